@@ -167,7 +167,10 @@ impl Out {
             px(height / 2)
         ));
         let (x, y, size) = (px(x), px(y + letters * 35 / 100), px(letters));
-        let text = escape(&page::flight(&flight.label));
+        let carried = flight.versions.iter().map(|version| {
+            format!(" <tspan class=\"letter version-{}\">{}</tspan>", version.0 % 4, version.letter())
+        });
+        let text = escape(&page::flight(&flight.label)).to_string() + &carried.collect::<String>();
         self.line(format_args!(
             "<text class=\"label\" x=\"{x}\" y=\"{y}\" font-size=\"{size}\">{text}</text>"
         ));

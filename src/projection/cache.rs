@@ -121,7 +121,7 @@ impl SceneCache {
             return Vec::new();
         };
         let names = view.history.world().names();
-        Preparing { index, names, layout, obstacles: &[] }.lost(
+        Preparing { index, names, layout, obstacles: &[], live: &LiveVersions::default() }.lost(
             view.history,
             view.time,
             view.selection.show_background,
@@ -142,16 +142,18 @@ impl SceneCache {
         let (groups, ends) = (Groups::of(world), partition::ends(world));
         let labels = Labels::of(world, layout, &ring, &groups, !selection.key.is_empty());
         let (names, obstacles) = (world.names(), &labels.obstacles[..]);
-        let prepared = Preparing { index: &index, names, layout, obstacles }
+        let (name, live) = (&selection.key, &LiveVersions::of(&index, world, key));
+        let prepared = Preparing { index: &index, names, layout, obstacles, live }
             .all(history, selection.show_background);
         let flight_paths =
             prepared.iter().filter(|one| !one.is_still()).map(Prepared::flight_path).collect();
         let coordinators =
             RequestView::all_coordinators(&index, world, trace, request_view.as_ref());
-        let live = &LiveVersions::of(&index, world, key);
-        let selected = selection.node;
+        let versions =
+            version_graph::versions(&index, world, name, (key, live), selection.versions);
+        let (selected, lost) = (selection.node, &versions.lost[..]);
         let nodes = NodesDrawing { world, layout, key, live, now, selected, coordinators };
-        let clients = ClientCards { index: &index, trace, world, layout, now, key: key.id, live };
+        let clients = ClientCards { index: &index, trace, world, layout, now, key: key.id, live, lost };
         let stage = Stage {
             size: layout.size,
             band: ring.band,
@@ -169,9 +171,6 @@ impl SceneCache {
             groups: Rc::new(partition::areas(world, layout, &groups)),
             partition_tag: labels.partition.map(Rc::new),
         };
-        let name = &selection.key;
-        let versions =
-            version_graph::versions(&index, world, name, (key, live), selection.versions);
         let scene = Scene {
             now,
             stage,

@@ -2,13 +2,15 @@
 //! once a step; a frame is then a little arithmetic a message.
 
 use super::layout::Layout;
+use super::live_versions::LiveVersions;
 use super::messages::{label, role};
 use super::trace_index::TraceIndex;
 use super::typeset::Font;
 use super::way::Way;
 use crate::dynamo::ids::Endpoint;
+use crate::dynamo::message::Message;
 use crate::scene::{
-    Area, FlightGlyph, FlightLabel, FlightPath, FlightRole, FlightShape, FlightStatus, Point,
+    Area, FlightGlyph, FlightLabel, FlightPath, FlightRole, FlightShape, FlightStatus, Point, VersionLetter,
 };
 use crate::sim::flight as sim;
 use crate::sim::history::History;
@@ -25,6 +27,8 @@ pub const CROSS: SimDuration = SimDuration::from_ms(15);
 const LETTERS: f64 = 12.0;
 const PILL_HEIGHT: f64 = 24.0;
 const PILL_AIR: f64 = 9.0;
+/// The versions that a pill names at most.
+const VERSIONS_MAX: usize = 4;
 /// With more messages than these no pill could be read.
 const PILLS_MAX: usize = 80;
 /// Messages that are held back on one link stand so far apart, in thousandths of the way.
@@ -39,6 +43,7 @@ pub struct Prepared {
     from: Rc<str>,
     to: Rc<str>,
     label: FlightLabel,
+    versions: Vec<VersionLetter>,
     role: FlightRole,
     way: Way,
     /// The longest part of its way on which its pill covers nothing.
@@ -56,6 +61,7 @@ pub struct Preparing<'a> {
     pub layout: &'a Layout,
     /// What no pill may cover.
     pub obstacles: &'a [Area],
+    pub live: &'a LiveVersions,
 }
 
 impl Preparing<'_> {
@@ -101,8 +107,14 @@ impl Preparing<'_> {
     pub fn one(&self, flight: &Rc<sim::Flight>, status: FlightStatus) -> Prepared {
         let envelope = &flight.envelope;
         let label = label(self.index, self.names, envelope);
+        let versions = self.carried(&envelope.message);
+        let mut text = page::flight(&label);
+        for version in &versions {
+            text.to_mut().extend([' ', version.letter()]);
+        }
         Prepared {
-            pill: pill_size(self.layout, &page::flight(&label)),
+            pill: pill_size(self.layout, &text),
+            versions,
             clear: None,
             flight: Rc::clone(flight),
             from: Rc::clone(self.names.endpoint(envelope.from)),
@@ -113,6 +125,21 @@ impl Preparing<'_> {
             status,
             behind: 0,
         }
+    }
+
+    /// Returns the letters of the live versions that a message carries, if there are only a few.
+    fn carried(&self, message: &Message) -> Vec<VersionLetter> {
+        let record = match message {
+            Message::ReplicaPut { record, .. } => Some(record),
+            Message::ReplicaGetDone { record, .. } => record.as_ref(),
+            Message::Reply(reply) => reply.record.as_ref(),
+            _ => None,
+        };
+        let few = record.filter(|record| record.siblings.len() <= VERSIONS_MAX);
+        let versions = few.into_iter().flat_map(|record| &record.siblings);
+        let mut letters: Vec<_> = versions.filter_map(|one| self.live.letter_of_write(one.origin)).collect();
+        letters.sort_unstable();
+        letters
     }
 
     /// Messages that were lost a moment before this time, each with the time of its loss.
@@ -165,6 +192,7 @@ impl Prepared {
             from: Rc::clone(&self.from),
             to: Rc::clone(&self.to),
             label: self.label.clone(),
+ versions: self.versions.clone(),
             role: self.role,
             status: self.status,
             selected: selected == Some(self.flight.id.0),

@@ -41,9 +41,12 @@ pub struct Layout {
 const MARGIN: i32 = 80;
 /// The smallest stage that is laid out.
 const STAGE_MIN: i32 = 1_600;
-/// In a room the smallest letters are this part of the height of the stage; and how small they are beside
-/// ordinary ones.
-const LARGE: f64 = 1.0 / 340.0;
+/// Letters grow with the stage. They have their ordinary size on a stage this large, in CSS pixels: for one
+/// reader, and for a room.
+const ORDINARY: (f64, f64) = (740.0, 470.0);
+const ORDINARY_IN_ROOM: (f64, f64) = (500.0, 340.0);
+/// How much they grow at most for one reader.
+const SCALE_MAX: f64 = 1.6;
 
 impl Layout {
     /// Returns the layout of a stage for so many nodes and clients, with letters for a room or for one reader.
@@ -51,34 +54,25 @@ impl Layout {
     pub fn new(size: Size, nodes: usize, clients: usize, is_large: bool) -> Self {
         let size = Size { width: size.width.max(STAGE_MIN), height: size.height.max(STAGE_MIN) };
         let stage = Area { left: 0, top: 0, width: size.width, height: size.height }.grown(-MARGIN);
-        // A phone held upright is in nobody's last row.
-        let is_large = is_large && size.width >= size.height;
-        let scale =
-            if is_large { (f64::from(size.height) / 10.0 * LARGE).clamp(1.3, 3.0) } else { 1.0 };
-        let fitting = |card: CardSize, strips: Vec<Strip>, scale: f64| {
-            let fits = |strip: Strip| {
-                let placed = nodes::around(strip.rest, nodes, CardSize { scale, ..card })?;
-                Some((strip, placed))
-            };
-            let fitting = strips.into_iter().filter_map(fits);
-            let largest =
-                fitting.max_by(|(_, one), (_, other)| one.radius.total_cmp(&other.radius));
-            largest.map(|(strip, placed)| Self::of(size, (card.form, scale), strip, placed))
-        };
-        // For a room letters have one size.
-        let sized = |card: &CardSize| if is_large { scale } else { card.scale };
-        let beside = nodes::ROOMY.iter().filter(|card| !is_large || card.scale <= 1.0);
-        let mut beside = beside.map(|card| (card, sized(card)));
-        let beside = beside
-            .find_map(|(card, scale)| fitting(*card, clients::left(stage, clients, scale), scale));
-        let found = beside.or_else(|| {
-            nodes::ALL.iter().find_map(|card| {
-                let scale = sized(card);
-                let mut strips = clients::above(stage, clients, scale);
-                strips.extend(clients::left(stage, clients, scale));
-                fitting(*card, strips, scale)
+        let (width, height) = if is_large { ORDINARY_IN_ROOM } else { ORDINARY };
+        let grown = (f64::from(size.width) / width).min(f64::from(size.height) / height) / 10.0;
+        let largest = grown.clamp(1.0, if is_large { f64::MAX } else { SCALE_MAX });
+        // A room needs large letters more than full cards.
+        let scale = if is_large { largest } else { 1.0 };
+        let fitting = |card: &CardSize, scale: f64| {
+            let card = CardSize { scale: scale * if is_large { 1.0 } else { card.scale }, ..*card };
+            let mut strips = clients::left(stage, clients, card.scale);
+            strips.extend(clients::above(stage, clients, card.scale));
+            strips.into_iter().find_map(|strip| {
+                let placed = nodes::around(strip.rest, nodes, card)?;
+                Some(Self::of(size, (card.form, card.scale), strip, placed))
             })
-        });
+        };
+        let enlarged = (0..).map(|step| largest - 0.1 * f64::from(step));
+        let found = enlarged
+            .take_while(|enlarged| *enlarged > scale)
+            .find_map(|enlarged| fitting(&nodes::ROOMY, enlarged))
+            .or_else(|| nodes::ALL.iter().find_map(|card| fitting(card, scale)));
         found.unwrap_or_else(|| {
             let wide = if size.width > size.height {
                 clients::left(stage, clients, scale)

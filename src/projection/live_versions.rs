@@ -3,7 +3,8 @@
 
 use super::trace_index::TraceIndex;
 use crate::check::judge::whole;
-use crate::dynamo::ids::Key;
+use crate::dynamo::ids::{Key, OpId};
+use crate::dynamo::quorum::plan::Replica;
 use crate::dynamo::value::Value;
 use crate::dynamo::version::{Record, Version};
 use crate::scene::{HeldValue, VersionLetter};
@@ -17,7 +18,7 @@ pub struct LiveVersions {
     whole: Option<Rc<Record>>,
     /// In the order in which they came to be known, where there are several.
     lettered: Vec<Rc<Version>>,
-    /// What all of these have.
+    /// The items that every stored copy has. A card with little room leaves these out first.
     common: Vec<Rc<str>>,
 }
 
@@ -32,8 +33,10 @@ impl LiveVersions {
         let place =
             |version: &Rc<Version>| known.iter().position(|one| one.version.same_as(version));
         lettered.sort_by_cached_key(|version| (place(version), version.origin));
-        let carts: Vec<Vec<Rc<str>>> =
-            lettered.iter().map(|version| items(&version.value)).collect();
+        let copies = world.hosts().iter().filter(|_| lettered.is_empty());
+        let copies = copies.filter_map(|host| host.node.store().get(key.id, Replica::own(host.node.id())));
+        let compared = copies.flat_map(|copy| &copy.siblings).chain(&lettered);
+        let carts: Vec<Vec<Rc<str>>> = compared.map(|version| items(&version.value)).collect();
         let mut common = carts.first().cloned().unwrap_or_default();
         common.retain(|item| carts.iter().all(|cart| cart.contains(item)));
         Self { whole, lettered, common }
@@ -59,14 +62,25 @@ impl LiveVersions {
         Some(VersionLetter(u8::try_from(at).unwrap_or(u8::MAX)))
     }
 
-    /// Returns a version as a card shows it: what tells it from the others comes first.
+    /// Returns the letter of the version that a request wrote.
     #[must_use]
-    pub fn value(&self, version: &Version) -> HeldValue {
+    pub fn letter_of_write(&self, op: OpId) -> Option<VersionLetter> {
+        self.letter(self.lettered.iter().find(|live| live.origin == op)?)
+    }
+
+    /// Returns versions as a card shows them, in the order of their letters.
+    #[must_use]
+    pub fn values(&self, versions: &[Rc<Version>]) -> Vec<HeldValue> {
+        let mut values: Vec<HeldValue> = versions.iter().map(|one| self.value(one)).collect();
+        values.sort_by_key(|value| value.letter);
+        values
+    }
+
+    /// Returns a version with the items first that tell it from the others.
+    fn value(&self, version: &Version) -> HeldValue {
         let mut items = items(&version.value);
         let letter = self.letter(version);
-        if letter.is_some() {
-            items.sort_by_key(|item| self.common.contains(item));
-        }
+        items.sort_by_key(|item| self.common.contains(item));
         HeldValue {
             text: Rc::from(log::value(&version.value)),
             items,
@@ -92,8 +106,8 @@ impl LiveVersions {
     }
 }
 
-/// The parts of a value that can be named.
-fn items(value: &Value) -> Vec<Rc<str>> {
+/// Returns the parts of a value that can be named.
+pub fn items(value: &Value) -> Vec<Rc<str>> {
     match value {
         Value::Tombstone => Vec::new(),
         Value::Text(text) => vec![Rc::clone(text)],

@@ -90,11 +90,7 @@ impl Pen<'_> {
         let before = self.letter_room(font, value.letter);
         let rest = if more > 0 { page::and_more("", more) } else { String::new() };
         let room = at.width - 2 * air - before - font.width(&rest);
-        let whole = page::held(value);
-        let text = match font.width(&whole) <= room {
-            true => whole.into_owned(),
-            false => font.fitted_version(value, room),
-        } + &rest;
+        let text = font.fitted_version(value, room) + &rest;
         let width = (font.width(&text) + before + 2 * air).min(at.width);
         let role = value.letter.map_or("chip", |VersionLetter(at)| {
             VERSION_ROLES[usize::from(at) % VERSION_ROLES.len()]
@@ -106,6 +102,26 @@ impl Pen<'_> {
         self.text(font, &text, Point { x: at.left + air + before, y }, Anchor::Start, "value");
     }
 
+    /// Draws a version that has the card to itself: in one line, or in two if it fits there.
+    fn only_version(&mut self, value: &HeldValue, y: i32, room: Area) {
+        let (whole, air) = (page::held(value), self.units(6.0));
+        let (large, font) = (self.font(13.5, 600), self.font(12.0, 600));
+        let width = room.width - 2 * air - self.letter_room(large, value.letter);
+        let Some(lines) = font.wrapped(&whole, width).filter(|_| value.letter.is_none()) else {
+            let height = self.units(24.0);
+            let letters = if large.width(&whole) <= width { 13.5 } else { 12.0 };
+            return self.chip(value, 0, Area { top: y - height / 2, height, ..room }, letters);
+        };
+        let width = font.width(lines[0]).max(font.width(lines[1])) + 2 * air;
+        let height = self.units(34.0);
+        let area = Area { top: y - height / 2, height, width, ..room };
+        self.marks.push(Mark::Box { area, corner: self.units(5.5), role: "chip" });
+        for (line, offset) in lines.into_iter().zip([-7.5, 7.0]) {
+            let at = Point { x: room.left + air, y: y + self.units(offset) };
+            self.text(font, line, at, Anchor::Start, "value");
+        }
+    }
+
     fn card(&mut self, content: &CardContent<'_>) {
         self.ground(11.0);
         let area = self.area;
@@ -114,13 +130,7 @@ impl Pen<'_> {
         let room = Area { left, top: 0, width: area.right() - self.units(8.0) - left, height: 0 };
         match content.holds {
             [] => {}
-            [only] if content.more == 0 => {
-                let height = self.units(24.0);
-                let at = Area { top: y - height / 2, height, ..room };
-                let is_short =
-                    self.font(13.5, 600).width(&page::held(only)) <= room.width - self.units(12.0);
-                self.chip(only, 0, at, if is_short { 13.5 } else { 11.5 });
-            }
+            [only] if content.more == 0 => self.only_version(only, y, room),
             several => {
                 let height = self.units(17.5);
                 for (value, row) in several.iter().take(2).zip(0..) {
@@ -133,7 +143,7 @@ impl Pen<'_> {
         let y = area.top + self.units(53.0);
         let mut right = area.right() - self.units(10.0);
         if let Some(place) = content.place {
-            let (font, text) = (self.font(11.5, 600), page::ordinal(place));
+            let (font, text) = (self.font(12.0, 600), page::ordinal(place));
             self.text(font, &text, Point { x: right, y }, Anchor::End, "place");
             right -= font.width(&text) + self.units(6.0);
         }

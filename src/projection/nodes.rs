@@ -198,9 +198,11 @@ impl NodesDrawing<'_> {
         self.world.stalled().filter(is_meant).count()
     }
 
-    /// What a node holds of the key, and how many siblings or cells are not named.
+    /// Returns what a node stores of the key, for itself or as a stand-in, and how many siblings or cells are not named.
     fn holds(&self, host: &Host) -> (Vec<HeldValue>, u32) {
-        let Some(record) = host.node.store().get(self.key.id, Replica::own(host.node.id())) else {
+        let store = host.node.store();
+        let hinted = || store.hinted().find(|(_, key, _)| *key == self.key.id).map(|(.., copy)| copy);
+        let Some(record) = store.get(self.key.id, Replica::own(host.node.id())).or_else(hinted) else {
             return (Vec::new(), 0);
         };
         let more =
@@ -215,8 +217,9 @@ impl NodesDrawing<'_> {
             });
             return (first.collect(), more(cells.iter().count()));
         }
-        let siblings = record.siblings.iter().take(NAMED_MAX);
-        (siblings.map(|version| self.live.value(version)).collect(), more(record.siblings.len()))
+        let mut siblings = self.live.values(&record.siblings);
+        siblings.truncate(NAMED_MAX);
+        (siblings, more(record.siblings.len()))
     }
 }
 
@@ -251,11 +254,13 @@ pub fn coordinators(world: &World) -> Rc<[NodeName]> {
 pub fn clients(cards: &ClientCards<'_>) -> Rc<[Rc<ClientGlyph>]> {
     let glyphs = cards.world.clients().iter().zip(&cards.layout.clients).map(|(client, area)| {
         let activity = cards.activity(client);
+        let (marks, tone) = cards.draw(client, activity, *area);
         Rc::new(ClientGlyph {
             id: client.id.0,
             name: Rc::clone(cards.world.names().client(client.id)),
             area: *area,
-            marks: cards.marks(client, activity, *area),
+            marks,
+ tone,
             activity,
             offset_us: client.skew_us,
         })

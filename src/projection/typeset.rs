@@ -44,6 +44,17 @@ impl Font {
         )
     }
 
+    /// Splits a list into two lines after a comma. Returns `None` if it fits in one, or not even in two.
+    #[must_use]
+    pub fn wrapped(self, text: &str, room: i32) -> Option<[&str; 2]> {
+        let fits = |line: &&str| self.width(line) <= room;
+        if fits(&text) {
+            return None;
+        }
+        let mut splits = text.rmatch_indices(", ").map(|(at, _)| [&text[..=at], &text[at + 2..]]);
+        splits.find(|lines| lines.iter().all(fits))
+    }
+
     /// Returns a name without its middle where it is too long: names that begin alike differ at their ends.
     /// Returns nothing where not even one letter has room.
     #[must_use]
@@ -53,11 +64,11 @@ impl Font {
         if self.width(&short) <= room + 1 { short.into_owned() } else { String::new() }
     }
 
-    /// Returns a version that doesn't fit as a whole: the items that tell it from others come first.
+    /// Returns a whole version if it fits, or else the items that tell it from others.
     #[must_use]
     pub fn fitted_version(self, value: &HeldValue, room: i32) -> String {
         let items: Vec<&str> = value.items.iter().map(AsRef::as_ref).collect();
-        match items.is_empty() {
+        match items.is_empty() || self.width(&page::held(value)) <= room {
             true => self.shortened(&page::held(value), room),
             false => self.fitted_items(&items, room),
         }

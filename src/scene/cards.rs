@@ -21,7 +21,7 @@ pub enum CardForm {
 pub enum ClientForm {
     /// Its name, the result of its last request, and a line about it.
     Card,
-    /// Its name and the result.
+    /// The same in two lines.
     Short,
     /// Both in one line.
     Row,
@@ -154,10 +154,41 @@ pub struct ClientGlyph {
     pub area: Area,
     /// What is on the card.
     pub marks: Vec<Mark>,
+    /// How its last request went, which colors the card.
+    pub tone: CardTone,
     /// What it is doing.
     pub activity: Activity,
     /// How far its wall clock is off, in microseconds.
     pub offset_us: i64,
+}
+
+/// How a client's last request went.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum CardTone {
+    /// It hasn't made one.
+    Idle,
+    /// It's waiting for the answer.
+    Active,
+    /// It succeeded.
+    Good,
+    /// It timed out, or read an old cart or several.
+    Warning,
+    /// It was refused, or its write was lost.
+    Bad,
+}
+
+impl CardTone {
+    /// Returns its class in the style sheets.
+    #[must_use]
+    pub const fn class(self) -> &'static str {
+        match self {
+            Self::Idle => "is-idle",
+            Self::Active => "is-active",
+            Self::Good => "is-good",
+            Self::Warning => "is-warning",
+            Self::Bad => "is-bad",
+        }
+    }
 }
 
 /// What a client is doing.

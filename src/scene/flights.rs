@@ -1,6 +1,6 @@
 //! Messages on their way, as the stage draws them.
 
-use super::{Point, RequestKind, RequestOutcome};
+use super::{Point, RequestKind, RequestOutcome, VersionLetter};
 use std::rc::Rc;
 
 /// A line between two ends.
@@ -69,6 +69,8 @@ pub struct FlightGlyph {
     pub to: Rc<str>,
     /// What its pill says.
     pub label: FlightLabel,
+    /// The versions that it carries, while several are live.
+    pub versions: Vec<VersionLetter>,
     /// What it is for.
     pub role: FlightRole,
     /// How it stands.

@@ -6,7 +6,7 @@ pub(crate) mod announcer;
 mod blank;
 mod branches;
 mod caption;
-mod choice;
+pub(crate) mod choice;
 mod client;
 mod clock;
 mod clock_offset;

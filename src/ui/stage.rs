@@ -25,6 +25,7 @@ mod light;
 mod links;
 mod marks;
 mod node_button;
+mod node_list;
 mod node_menu;
 mod partition_button;
 mod press;
@@ -42,6 +43,7 @@ use light::LightLayer;
 use links::LinkLayer;
 use node_button::NodeButtons;
 pub(crate) use node_button::button_id;
+use node_list::NodeList;
 use node_menu::NodeMenu;
 use partition_button::PartitionButton;
 use story::StoryLayer;
@@ -84,6 +86,7 @@ pub(crate) fn Stage(props: &StageProps) -> Html {
             { picture(props, on_press) }
             <NodeButtons nodes={props.stage.nodes.clone()} menu={props.menu}
                 chosen={props.chosen.clone()} on_menu={props.on_menu.clone()} />
+            <div class="node-list">{ for list(props) }</div>
             <div class="partition-slot">
                 { for partition_button(props) }
             </div>
@@ -120,6 +123,11 @@ fn picture(props: &StageProps, onclick: Callback<MouseEvent>) -> Html {
                 clients={stage.clients.clone()} />
         </svg>
     }
+}
+
+fn list(props: &StageProps) -> Option<Html> {
+    let nodes = &props.stage.nodes;
+    node_list::is_needed(nodes).then(|| html! { <NodeList nodes={nodes.clone()} on_menu={&props.on_menu} /> })
 }
 
 /// The button over the tag of the partitions, unless an open menu might cover a part of it.

@@ -20,14 +20,8 @@ const fn card(form: CardForm, scale: f64, width: f64, ring: f64) -> CardSize {
     CardSize { form, scale, width, ring }
 }
 
-/// What is tried beside clients at the left.
-pub const ROOMY: [CardSize; 5] = [
-    card(CardForm::Card, 1.2, 178.0, 96.0),
-    card(CardForm::Card, 1.1, 178.0, 88.0),
-    card(CardForm::Card, 1.0, 178.0, 84.0),
-    card(CardForm::Card, 1.0, 164.0, 76.0),
-    card(CardForm::Card, 1.0, 150.0, 66.0),
-];
+/// The card that a large stage enlarges.
+pub const ROOMY: CardSize = card(CardForm::Card, 1.0, 164.0, 78.0);
 
 /// What is tried after that, the largest first.
 pub const ALL: [CardSize; 12] = [

@@ -2,7 +2,7 @@
 //! first that has room.
 
 use super::{OLD_RING, clock_badge, member_status, node_state, node_state_unread, suspected_by};
-use crate::scene::{Gauge, MemberStatus, NodeState, NodeStatus, RequestKind, RequestOutcome};
+use crate::scene::{Gauge, MemberStatus, NodeGlyph, NodeState, NodeStatus, RequestKind, RequestOutcome};
 use crate::text::log;
 use std::rc::Rc;
 
@@ -100,9 +100,7 @@ pub fn ordinal(number: u8) -> String {
 /// Returns who keeps the key, as the middle of the ring says it: a line, then their names.
 #[must_use]
 pub fn kept_by(nodes: &[Rc<str>]) -> [Texts; 2] {
-    let many =
-        if nodes.len() == 1 { "1 node".to_owned() } else { format!("{} nodes", nodes.len()) };
-    [texts(["kept by"]), texts([nodes.join(" "), many])]
+    [texts(["kept by"]), texts([nodes.join(", "), nodes.join(" "), node_count(nodes.len())])]
 }
 
 /// What a client is doing, or how its last request ended.
@@ -114,16 +112,18 @@ pub enum ClientResult {
     Waiting(RequestKind),
     /// Its read missed a write.
     Stale,
+    /// Its write was acknowledged, and no node has it any more.
+    Lost,
     /// Its read found so many versions.
     Found(usize),
     /// Its request ended otherwise.
     Ended(RequestKind, RequestOutcome),
 }
 
-/// Returns a client's result. `what` is the cart that it wrote or read, or the key.
+/// Returns a client's result. `what` is the node that it waits for, or else its cart or key.
 #[must_use]
 pub fn client_result(result: &ClientResult, what: &str) -> Texts {
-    let with = |said: &str, short: &str| texts([format!("{said} {what}"), short.to_owned()]);
+    let with = |said: &str, short: &str| texts([format!("{said} via {what}"), short.to_owned()]);
     match result {
         ClientResult::Idle => texts(["idle"]),
         ClientResult::Waiting(RequestKind::Put) => with("saving", "saving…"),
@@ -131,7 +131,8 @@ pub fn client_result(result: &ClientResult, what: &str) -> Texts {
         ClientResult::Waiting(RequestKind::Delete) => with("deleting", "deleting…"),
         ClientResult::Stale => texts(["reads an old cart", "old cart", "old"]),
         ClientResult::Found(0) => texts(["finds nothing", "nothing"]),
-        ClientResult::Found(1) => with("reads", "reads a cart"),
+        ClientResult::Found(1) => texts(["reads"]),
+ ClientResult::Lost => texts(["told “saved”, but lost", "saved, but lost", "lost"]),
         ClientResult::Found(count) => {
             texts([format!("reads {count} versions"), format!("{count} versions")])
         }
@@ -142,7 +143,7 @@ pub fn client_result(result: &ClientResult, what: &str) -> Texts {
 fn ended(kind: RequestKind, outcome: RequestOutcome, what: &str) -> Texts {
     let with = |said: &str| texts([format!("{said}: {what}"), said.to_owned()]);
     match (kind, outcome) {
-        (RequestKind::Put, RequestOutcome::Ok) => with("saved"),
+        (RequestKind::Put, RequestOutcome::Ok) => texts(["saved"]),
         (RequestKind::Put, RequestOutcome::Unknown) => with("maybe saved"),
         (RequestKind::Put, _) => with("not saved"),
         (RequestKind::Delete, RequestOutcome::Ok) => with("deleted"),
@@ -152,12 +153,6 @@ fn ended(kind: RequestKind, outcome: RequestOutcome, what: &str) -> Texts {
         (RequestKind::Get, RequestOutcome::Unknown) => texts(["no answer"]),
         (RequestKind::Get, _) => texts(["can't read the cart", "can't read"]),
     }
-}
-
-/// Returns which node a client has asked.
-#[must_use]
-pub fn asks(node: &str) -> Texts {
-    texts([format!("asks {node}")])
 }
 
 /// Returns why a request was refused: it needs so many copies, and so many nodes are up.
@@ -196,8 +191,31 @@ pub fn asked_no_leader(node: &str) -> Texts {
 
 /// Returns what a stale read missed.
 #[must_use]
-pub fn misses(what: &str) -> Texts {
-    texts([format!("misses {what}")])
+pub fn misses(writer: &str, items: &[Rc<str>]) -> Texts {
+    let what = if items.is_empty() { "change".to_owned() } else { items.join(", ") };
+    let whose = log::whose(writer, &what);
+    texts([format!("misses {whose}"), format!("misses {what}"), "misses a write".to_owned()])
+}
+
+/// Returns what a node's card says below and beside its name, for screen readers and the list of nodes.
+#[must_use]
+pub fn node_contents(node: &NodeGlyph) -> String {
+    let carts = node.holds.iter().map(|cart| super::held(cart).into_owned());
+    let status = node.status.iter().flat_map(|status| node_status(status).into_iter().next());
+    carts.chain(status).collect::<Vec<String>>().join("; ")
+}
+
+/// Returns a row of the list of nodes.
+#[must_use]
+pub fn node_row(node: &NodeGlyph) -> String {
+    let parts = [node.name.to_string(), node.replica.map(ordinal).unwrap_or_default(), node_contents(node)];
+    parts.into_iter().filter(|part| !part.is_empty()).collect::<Vec<String>>().join(" · ")
+}
+
+/// Returns the title of that list.
+#[must_use]
+pub fn node_count(count: usize) -> String {
+    if count == 1 { "1 node".to_owned() } else { format!("{count} nodes") }
 }
 
 /// Returns the heads of the groups of a partition, as its tag lists them.

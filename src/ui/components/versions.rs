@@ -153,7 +153,7 @@ fn version(version: &VersionGlyph) -> Html {
         html! { <text key={number} {class} x={middle.clone()} {y}>{ text }</text> }
     };
     html! {
-        <g key={version.id} {class}>
+        <g key={version.id} class={classes!(class, version.letter.map(version_class))}>
             <rect x={px(place.x)} y={px(place.y)} width={px(size.width)} height={px(size.height)} rx="8" />
             <g>{ for version.letter.map(|letter| letter_tag(letter, place)) }</g>
             <g>{ for titles.chain(lines).zip(0..).map(line) }</g>

@@ -2,7 +2,7 @@
 
 use super::marks::marks;
 use super::press::{to_client, to_node};
-use crate::scene::{Activity, ClientGlyph, NodeGlyph, RequestOutcome};
+use crate::scene::{ClientGlyph, NodeGlyph};
 use crate::ui::attributes::{color_class, state_class};
 use std::rc::Rc;
 use yew::prelude::*;
@@ -50,13 +50,7 @@ pub(crate) fn ClientLayer(props: &ClientLayerProps) -> Html {
 }
 
 fn client(glyph: &ClientGlyph) -> Html {
-    let class = match glyph.activity {
-        Activity::Idle => "client is-idle",
-        Activity::Stale | Activity::Ended(_, RequestOutcome::Unknown) => "client is-warning",
-        Activity::Waiting(_) => "client is-active",
-        Activity::Ended(_, RequestOutcome::Ok | RequestOutcome::Pending) => "client is-good",
-        Activity::Ended(..) => "client is-bad",
-    };
+    let class = classes!("client", glyph.tone.class());
     html! {
         <g key={glyph.id} {class} data-leads-to={to_client(glyph.id)}>{ marks(&glyph.marks) }</g>
     }

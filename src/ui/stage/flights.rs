@@ -3,9 +3,9 @@
 
 use super::flight_positions::FlightPositions;
 use crate::app::ViewMsg;
-use crate::scene::{FlightGlyph, FlightPath, FlightShape, FlightStatus, Point, px};
+use crate::scene::{FlightGlyph, FlightPath, FlightShape, FlightStatus, Point, VersionLetter, px};
 use crate::text::page;
-use crate::ui::attributes::{fate_class, line, role_class, translate};
+use crate::ui::attributes::{fate_class, line, role_class, translate, version_class};
 use crate::ui::browser;
 use crate::ui::link::use_link;
 use std::rc::Rc;
@@ -97,8 +97,12 @@ fn flight((flight, place): (&FlightGlyph, &Point)) -> Html {
     html! {
         <g key={flight.id} {class} data-message={flight.id.to_string()} transform={translate(*place)}>
             <rect class="pill" x={px(-flight.width / 2)} y="-0.95em" width={px(flight.width)} height="1.9em" rx="0.95em" />
-            <text class="pill-text" dy="0.35em">{ text }</text>
+            <text class="pill-text" dy="0.35em">{ text }{ for flight.versions.iter().map(letter) }</text>
             <path class="lost-cross" d={cross} />
         </g>
     }
+}
+
+fn letter(version: &VersionLetter) -> Html {
+    html! { <tspan class={classes!("letter", version_class(*version))}>{ format!(" {}", version.letter()) }</tspan> }
 }

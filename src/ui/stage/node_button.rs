@@ -76,7 +76,7 @@ fn NodeButton(props: &NodeButtonProps) -> Html {
         page::node_button(&glyph.name, glyph.state, glyph.replica, hints, leads, member_status);
     html! {
         <button id={button_id(id)} class="node-button" ~style={over(glyph.area)} aria-label={description}
-            title={glyph.name.clone()} aria-pressed={props.is_chosen.map(aria_bool)}
+            aria-description={page::node_contents(glyph)} title={page::node_row(glyph)} aria-pressed={props.is_chosen.map(aria_bool)}
             aria-haspopup={props.is_chosen.is_none().then_some("true")}
             aria-expanded={props.is_chosen.is_none().then(|| aria_bool(props.is_open))}
             data-node={id.to_string()} data-testid={format!("node-{id}")} {onclick} {oncontextmenu}></button>

@@ -1,0 +1,117 @@
+//! Lays out a client's card in three lines, two or one.
+
+use super::Said;
+use crate::projection::layout::Layout;
+use crate::projection::pen::Pen;
+use crate::scene::{Anchor, Area, CardTone, ClientForm, Mark, Point};
+use crate::text::page;
+
+/// Returns the marks of a client's card.
+pub(super) fn marks(layout: &Layout, area: Area, name: &str, said: &Said, skew_us: i64) -> Vec<Mark> {
+    let mut pen = Pen::new(layout, area);
+    pen.ground(if area.height > layout.units(40.0) { 12.0 } else { 7.0 });
+    match layout.client_form {
+        ClientForm::Card => {
+            // A card above the cluster is lower than one beside it.
+            let is_low = area.height < layout.units(70.0);
+            let lines = if is_low { [15.0, 33.0, 50.0] } else { [18.0, 38.0, 58.0] };
+            let [first, second, third] = lines.map(|y| pen.line(y));
+            let rest = pen.clock(first, skew_us);
+            pen.client_name(rest, 14.5, name, rest.width);
+            pen.result(second, 13.0, said);
+            pen.detail(third, said);
+        }
+        ClientForm::Short => {
+            pen.row(pen.line(14.0), name, said);
+            let second = pen.line(31.0);
+            let rest = if said.why.is_empty() { pen.clock(second, skew_us) } else { second };
+            pen.detail(rest, said);
+        }
+        ClientForm::Row => pen.row(pen.line(13.0), name, said),
+        ClientForm::Name => {
+            let line = pen.line(11.0);
+            pen.client_name(line, 12.0, name, line.width);
+        }
+        ClientForm::Dot => {}
+    }
+    pen.marks
+}
+
+/// The free part of a line of text.
+#[derive(Clone, Copy)]
+struct Line {
+    start: Point,
+    width: i32,
+}
+
+impl Line {
+    const fn after(self, taken: i32) -> Self {
+        Self { start: Point { x: self.start.x + taken, y: self.start.y }, width: self.width - taken }
+    }
+}
+
+impl Pen<'_> {
+    /// Returns the line so many CSS pixels below the card's upper edge.
+    fn line(&self, y: f64) -> Line {
+        let air = self.units(10.0).min(self.area.width / 10);
+        let start = Point { x: self.area.left + air, y: self.area.top + self.units(y) };
+        Line { start, width: self.area.width - 2 * air }
+    }
+
+    /// Draws the name, and returns the rest of the line.
+    fn client_name(&mut self, line: Line, size: f64, name: &str, room: i32) -> Line {
+        let font = self.font(size, 700);
+        let name = font.fitted_name(name, room);
+        self.text(font, &name, line.start, Anchor::Start, "client-name");
+        line.after(font.width(&name) + self.units(7.0))
+    }
+
+    /// Draws the offset of a wrong clock at the end of the line, and returns the rest.
+    fn clock(&mut self, line: Line, skew_us: i64) -> Line {
+        if skew_us == 0 {
+            return line;
+        }
+        let font = self.font(12.0, 600);
+        let text = font.shortened(&page::clock_badge(skew_us), line.width);
+        let end = line.after(line.width).start;
+        self.text(font, &text, end, Anchor::End, "status is-warning clock-offset");
+        Line { width: line.width - font.width(&text) - self.units(8.0), ..line }
+    }
+
+    fn result(&mut self, line: Line, size: f64, said: &Said) {
+        let role = match said.tone {
+            CardTone::Idle => "status is-idle",
+            CardTone::Active => "status is-active",
+            CardTone::Good => "status is-good",
+            CardTone::Warning => "status is-warning",
+            CardTone::Bad => "status is-bad",
+        };
+        let font = self.font(size, 650);
+        self.text(font, &font.fitted(&said.result, line.width), line.start, Anchor::Start, role);
+    }
+
+    fn row(&mut self, line: Line, name: &str, said: &Said) {
+        let rest = self.client_name(line, 12.5, name, line.width * 40 / 100);
+        self.result(rest, 12.0, said);
+    }
+
+    /// Draws the reason of a failure, or else up to two carts side by side.
+    fn detail(&mut self, line: Line, said: &Said) {
+        if !said.why.is_empty() {
+            let font = self.font(12.0, 500);
+            return self.text(font, &font.fitted(&said.why, line.width), line.start, Anchor::Start, "why");
+        }
+        let font = self.font(12.0, 600);
+        let (each, gap) = match said.carts.len() {
+            0 | 1 => (line.width, 0),
+            _ => (line.width / 2, self.units(4.0)),
+        };
+        for (cart, column) in said.carts.iter().zip(0..2) {
+            let line = Line { width: each - gap, ..line.after(column * each) };
+            self.letter(font, cart.letter, line.start);
+            let line = line.after(self.letter_room(font, cart.letter));
+            let text = font.fitted_version(cart, line.width);
+            self.text(font, &text, line.start, Anchor::Start, "value");
+        }
+    }
+}

@@ -1,0 +1,35 @@
+//! A list of the nodes, for stages where they are dots too small to read or tap.
+
+use crate::scene::NodeGlyph;
+use crate::text::page::{self, labels};
+use crate::ui::components::choice::{Choice, Choosable};
+use std::rc::Rc;
+use yew::prelude::*;
+
+/// The smallest target that WCAG 2.5.8 allows, in tenths of a pixel.
+const TARGET: i32 = 240;
+
+/// Returns true if the nodes need a list.
+pub(super) fn is_needed(nodes: &[Rc<NodeGlyph>]) -> bool {
+    nodes.first().is_some_and(|node| node.area.height < TARGET)
+}
+
+#[derive(Properties, PartialEq)]
+pub(super) struct NodeListProps {
+    pub nodes: Rc<[Rc<NodeGlyph>]>,
+    pub on_menu: Callback<Option<u16>>,
+}
+
+/// Lists the replicas first, then the nodes with a status. Choosing one opens its menu.
+#[component]
+pub(super) fn NodeList(props: &NodeListProps) -> Html {
+    let mut nodes = props.nodes.to_vec();
+    nodes.sort_by_key(|node| (node.replica.unwrap_or(u8::MAX), node.status.is_none()));
+    let title = Choosable { value: "".into(), text: page::node_count(nodes.len()).into() };
+    let rows = nodes.iter().map(|node| Choosable { value: node.id.to_string().into(), text: page::node_row(node).into() });
+    let options: Vec<Choosable> = std::iter::once(title).chain(rows).collect();
+    html! {
+        <Choice label={labels::NODE_NAMES} name="node-list" chosen="" {options}
+            on_choose={props.on_menu.reform(|id: String| id.parse().ok())} />
+    }
+}
