@@ -13,6 +13,7 @@ mod branches;
 mod cluster_draft;
 pub mod drafts;
 pub mod examples;
+mod first_minute;
 mod lessons;
 mod link_draft;
 mod messages;
@@ -41,6 +42,7 @@ mod window;
 pub use cluster_draft::ClusterDraft;
 pub use drafts::Draft;
 pub use examples::Example;
+pub use first_minute::FirstMinuteMsg;
 pub use lessons::{LessonFile, Listed, Tab};
 pub use link_draft::LinkDraft;
 pub use model::{Model, PageView, Playhead};
@@ -48,7 +50,7 @@ pub use msg::{
     BranchMsg, BrowserFailure, ClientMsg, ClusterMsg, FileMsg, LessonMsg, MergeChoice, MessageMsg,
     Msg, RecordField, RecordMsg, TimeMsg, ViewMsg, WindowMove,
 };
-pub use open::keeps_sandbox;
+pub use open::{keeps_sandbox, opens_lessons};
 pub use panels::{LeftTab, Panel, Panels};
 pub use partition::PartitionDraft;
 pub use playback::{Playback, Speed};

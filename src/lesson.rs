@@ -32,6 +32,7 @@ pub use answer::{Answer, AnswerForm};
 pub use check::check;
 pub use compile::parse;
 pub use predict::{Choice, Prediction};
+pub(crate) use puzzle::move_of;
 pub use puzzle::{Judgment, Missing};
 pub use stand::Stand;
 pub use text::Text;

@@ -4,7 +4,8 @@
 //! Parts are joined by `&`. One says what is opened: `run=` with a scenario, which is the last part;
 //! `z=` with the same packed (deflate, in base64url), where that is shorter; `example=` with a name;
 //! `lesson=` with a name, and `step=` where it is not the first; `receipt=` with the code of one; or
-//! `lessons`, the list of them. Beside it stand `at=` (microseconds), `theme=`, `present=1` (for a
+//! `lessons`, the list of them. `workbench` opens the workbench as it was left.
+//! Beside it stand `at=` (microseconds), `theme=`, `present=1` (for a
 //! projector) and `fp=` (the fingerprint of the run). A text here is what a browser shows after
 //! percent-decoding.
 
@@ -72,7 +73,7 @@ pub enum Opens {
     },
     /// What a learner has answered and done in a lesson.
     Receipt(String),
-    /// Nothing: the link only says how the page looks.
+    /// Nothing new: the workbench, as it was left.
     Nothing,
 }
 
@@ -166,15 +167,28 @@ pub fn read(text: &str) -> Result<PageLink, LinkFault> {
         }
     }
     let step = reader.take_step();
-    let PartReader { opens, step: _, at, theme, presents, fingerprint, left_out } = reader;
-    let is_of_view = theme.is_some() || presents.is_some();
+    let PartReader { opens, step: _, at, theme, presents, workbench, fingerprint, left_out } =
+        reader;
+    let is_of_view = theme.is_some() || presents.is_some() || workbench.is_some();
     let opens = opens.or(is_of_view.then_some(Opens::Nothing)).ok_or(LinkFault::NoRun)?;
     Ok(PageLink { opens, step, at, theme, presents: presents.is_some(), fingerprint, left_out })
 }
 
 /// The names of the parts of a link.
-const PARTS: [&str; 11] =
-    ["run", "z", "example", "lesson", "lessons", "receipt", "step", "at", "theme", "present", "fp"];
+const PARTS: [&str; 12] = [
+    "run",
+    "z",
+    "example",
+    "lesson",
+    "lessons",
+    "receipt",
+    "step",
+    "at",
+    "theme",
+    "present",
+    "fp",
+    "workbench",
+];
 
 /// Returns true if a text is the part of a link after its `#`, rather than a scenario.
 #[must_use]
@@ -279,6 +293,7 @@ struct PartReader {
     at: Option<SimTime>,
     theme: Option<Theme>,
     presents: Option<()>,
+    workbench: Option<()>,
     fingerprint: Option<u64>,
     left_out: Vec<String>,
 }
@@ -312,6 +327,7 @@ impl PartReader {
                 self.opens = Some(Opens::Receipt(value.to_owned()));
                 true
             }
+            "workbench" => set(&mut self.workbench, value.is_empty().then_some(())),
             "step" => set(&mut self.step, Some(value.to_owned())),
             "at" => set(&mut self.at, value.parse().ok().map(SimTime)),
             "theme" => {

@@ -5,8 +5,10 @@ mod answer;
 mod card;
 mod catalog;
 mod clock_fields;
+mod light;
 mod open;
 mod pace;
+mod panels;
 mod puzzle;
 pub(super) mod receipt;
 mod record;
@@ -150,7 +152,7 @@ impl Model {
         *self.lessons.drawn.get_mut() = None;
     }
 
-    fn show_sandbox(&mut self) {
+    pub(super) fn show_sandbox(&mut self) {
         self.leave_lesson();
         self.lessons.requests.push(Request::ShowAddress(String::new()));
     }

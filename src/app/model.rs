@@ -3,6 +3,7 @@
 
 use super::branches::Undone;
 use super::examples::SANDBOX;
+use super::first_minute::FirstMinute;
 use super::lessons::Lessons;
 use super::open::Opening;
 use super::panels::Panels;
@@ -53,6 +54,7 @@ pub struct Model {
     /// The run that will take the place of this one.
     pub(super) opening: Option<Box<Opening>>,
     pub(super) lessons: Lessons,
+    pub(super) first_minute: Option<FirstMinute>,
     pub(super) cache: RefCell<SceneCache>,
     pub(super) system: RefCell<Option<(Policy, Rc<SystemPanel>)>>,
     drawn: RefCell<Option<Rc<Scene>>>,
@@ -96,18 +98,20 @@ pub enum PageView {
 /// Notices that stand at once.
 const NOTICES_MAX: usize = 5;
 
+/// Returns the default cluster before anything has happened.
+pub(super) fn default_run() -> (Scenario, History) {
+    let Ok(scenario) = scenario::parse(SANDBOX) else {
+        unreachable!("the sandbox is a scenario, as the tests see")
+    };
+    let history = History::new(scenario.setup());
+    (scenario, history)
+}
+
 impl Model {
     /// The sandbox: six nodes, two clients, and nothing has happened.
-    ///
-    /// # Panics
-    /// Never: the sandbox that comes with the program is a scenario, and a test opens it.
     #[must_use]
-    #[allow(clippy::expect_used)]
     pub fn new() -> Self {
-        let Ok(scenario) = scenario::parse(SANDBOX) else {
-            unreachable!("the sandbox is a scenario, as the tests see")
-        };
-        let history = History::new(scenario.setup());
+        let (scenario, history) = default_run();
         let mut model = Self {
             scenario,
             history,
@@ -130,6 +134,7 @@ impl Model {
             waits_until: None,
             opening: None,
             lessons: Lessons::default(),
+            first_minute: None,
             cache: RefCell::default(),
             system: RefCell::default(),
             drawn: RefCell::default(),

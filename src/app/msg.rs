@@ -2,10 +2,10 @@
 //! Each area is matched to its end by one function of `update`: a message that nobody handles does
 //! not compile.
 
-use super::{ClusterDraft, LeftTab, LessonFile, Panel, Tab};
+use super::{ClusterDraft, FirstMinuteMsg, LeftTab, LessonFile, Panel, Tab};
 use crate::dynamo::policy::{Knob, KnobValue, QuorumCount};
 use crate::dynamo::quorum::level::Level;
-use crate::scene::{Chance, End, LessonPath, LinkChange, Route, Size};
+use crate::scene::{Chance, End, LessonPanel, LessonPath, LinkChange, Route, Size};
 use crate::sim::latency::LatencyLaw;
 use crate::sim::weather::Weather;
 use crate::time::{SimDuration, SimTime};
@@ -30,6 +30,8 @@ pub enum Msg {
     File(FileMsg),
     /// What is done about lessons.
     Lesson(LessonMsg),
+    /// What a visitor does in the first minute.
+    FirstMinute(FirstMinuteMsg),
 }
 
 /// How the run is played, and where the playhead stands.
@@ -385,6 +387,10 @@ pub enum LessonMsg {
     Why,
     /// A hint, or one more.
     Hint,
+    /// Opens another panel of this step.
+    OpenPanel(LessonPanel),
+    /// Unfolds the timeline, or folds it.
+    ShowDiagram(bool),
     /// The link to what was answered and done, to be copied.
     CopyReceipt,
     /// A lesson is made of the run in the sandbox.
@@ -476,5 +482,11 @@ impl From<LessonMsg> for Msg {
 impl From<FileMsg> for Msg {
     fn from(msg: FileMsg) -> Self {
         Self::File(msg)
+    }
+}
+
+impl From<FirstMinuteMsg> for Msg {
+    fn from(msg: FirstMinuteMsg) -> Self {
+        Self::FirstMinute(msg)
     }
 }

@@ -24,10 +24,16 @@ pub(super) struct Opening {
 /// Whether the run in the sandbox stays what it is beside what a link opens.
 #[must_use]
 pub fn keeps_sandbox(text: &str) -> bool {
+    opens_lessons(text) || link::read(text).is_ok_and(|link| link.opens == Opens::Nothing)
+}
+
+/// Returns true if a link opens a lesson, a receipt or the list of lessons.
+#[must_use]
+pub fn opens_lessons(text: &str) -> bool {
     link::read(text).is_ok_and(|link| match link.opens {
         Opens::Run(run) => lesson::is_meant(&run),
-        Opens::Lessons | Opens::Lesson { .. } | Opens::Receipt(_) | Opens::Nothing => true,
-        Opens::Example(_) => false,
+        Opens::Lessons | Opens::Lesson { .. } | Opens::Receipt(_) => true,
+        Opens::Example(_) | Opens::Nothing => false,
     })
 }
 
@@ -73,7 +79,7 @@ impl Model {
             Opens::Lessons => self.show_list(),
             Opens::Lesson { name, step } => self.open_lesson(name, *step),
             Opens::Receipt(code) => self.open_receipt(code),
-            Opens::Nothing => {}
+            Opens::Nothing => self.leave_lesson(),
         }
     }
 

@@ -13,6 +13,8 @@ use crate::time::{SimDuration, SimTime};
 const GAP_US_MAX: u64 = 100_000;
 /// Where nothing flies the playhead moves so much faster.
 const WAITING: u64 = 20;
+/// Twice the common speed, so that the whole story fits in a minute.
+const FIRST_MINUTE: Speed = Speed(Speed::COMMON.0 + 1);
 /// Steps in one frame.
 const STEPS_MAX: u32 = 2_000;
 /// Steps of a run that is being opened, in one frame, and in one beat of the slower clock.
@@ -37,7 +39,8 @@ impl Model {
             self.wait_on(until, OPENED_IN_A_FRAME);
             return true;
         }
-        self.carry += passed_us.min(GAP_US_MAX) * self.speed.us_a_second();
+        let speed = if self.is_in_first_minute() { FIRST_MINUTE } else { self.speed };
+        self.carry += passed_us.min(GAP_US_MAX) * speed.us_a_second();
         let mut left = self.carry / 1_000_000;
         self.carry %= 1_000_000;
         for _ in 0..STEPS_MAX {

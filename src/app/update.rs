@@ -23,6 +23,7 @@ fn take(model: &mut Model, msg: Msg) -> Vec<Request> {
         if model.frame(passed_us) {
             model.turn_page(Some(before));
             model.follow_lesson();
+            model.follow_first_minute();
             model.changed();
         }
         return model.take_requests();
@@ -30,6 +31,12 @@ fn take(model: &mut Model, msg: Msg) -> Vec<Request> {
     let before = (model.time, model.playback);
     // What is done by hand is done where the playhead stands, and is looked at there.
     let acts = matches!(msg, Msg::Client(..) | Msg::Cluster(_));
+    if matches!(
+        msg,
+        Msg::File(FileMsg::OpenText(_) | FileMsg::OpenFile(_)) | Msg::Lesson(LessonMsg::ShowTab(_))
+    ) {
+        model.leave_first_minute();
+    }
     let mut requests = match msg {
         Msg::Time(msg) => {
             move_playhead(model, msg);
@@ -43,6 +50,7 @@ fn take(model: &mut Model, msg: Msg) -> Vec<Request> {
             look(model, msg);
             Vec::new()
         }
+        Msg::FirstMinute(msg) => model.update_first_minute(msg),
         Msg::File(msg) => open_or_save(model, msg),
         Msg::Lesson(msg) => {
             model.learn(msg);
@@ -50,6 +58,7 @@ fn take(model: &mut Model, msg: Msg) -> Vec<Request> {
         }
     };
     model.let_go_of_lost();
+    model.follow_first_minute();
     model.follow_lesson();
     if acts || before != (model.time, model.playback) {
         model.turn_page(None);
@@ -72,6 +81,8 @@ fn move_playhead(model: &mut Model, msg: TimeMsg) {
         TimeMsg::Frame(passed_us) => {
             model.frame(passed_us);
         }
+        // Event by event, the first minute would take three.
+        TimeMsg::Tick if model.is_in_first_minute() => model.jump_to_end(),
         TimeMsg::Tick => model.tick(),
         TimeMsg::TogglePlay if model.playback == Playback::Paused => model.play(),
         TimeMsg::Play => model.play(),

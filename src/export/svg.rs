@@ -168,7 +168,11 @@ impl Out {
         ));
         let (x, y, size) = (px(x), px(y + letters * 35 / 100), px(letters));
         let carried = flight.versions.iter().map(|version| {
-            format!(" <tspan class=\"letter version-{}\">{}</tspan>", version.0 % 4, version.letter())
+            format!(
+                " <tspan class=\"letter version-{}\">{}</tspan>",
+                version.0 % 4,
+                version.letter()
+            )
         });
         let text = escape(&page::flight(&flight.label)).to_string() + &carried.collect::<String>();
         self.line(format_args!(

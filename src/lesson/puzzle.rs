@@ -100,7 +100,7 @@ impl Lesson {
 }
 
 /// The move that a command is; none where only a script makes it.
-fn move_of(command: &Command) -> Option<MoveWord> {
+pub(crate) fn move_of(command: &Command) -> Option<MoveWord> {
     Some(match command {
         Command::Invoke(invocation) => match &invocation.operation {
             ClientOp::Get { .. } => MoveWord::Get,

@@ -153,7 +153,8 @@ impl SceneCache {
             version_graph::versions(&index, world, name, (key, live), selection.versions);
         let (selected, lost) = (selection.node, &versions.lost[..]);
         let nodes = NodesDrawing { world, layout, key, live, now, selected, coordinators };
-        let clients = ClientCards { index: &index, trace, world, layout, now, key: key.id, live, lost };
+        let clients =
+            ClientCards { index: &index, trace, world, layout, now, key: key.id, live, lost };
         let stage = Stage {
             size: layout.size,
             band: ring.band,

@@ -107,14 +107,23 @@ impl ClientCards<'_> {
         }
         let cart = self.written(ended.op);
         let (result, tone) = match outcome {
-            _ if self.lost.iter().any(|lost| lost.op == ended.op.0) => (ClientResult::Lost, CardTone::Bad),
-            RequestOutcome::Ok | RequestOutcome::Pending => (ClientResult::Ended(kind, outcome), CardTone::Good),
+            _ if self.lost.iter().any(|lost| lost.op == ended.op.0) => {
+                (ClientResult::Lost, CardTone::Bad)
+            }
+            RequestOutcome::Ok | RequestOutcome::Pending => {
+                (ClientResult::Ended(kind, outcome), CardTone::Good)
+            }
             RequestOutcome::Unknown => (ClientResult::Ended(kind, outcome), CardTone::Warning),
             _ => (ClientResult::Ended(kind, outcome), CardTone::Bad),
         };
         let what = cart.as_ref().map_or(self.world.names().key(ended.key), |cart| &cart.text);
         let result = page::client_result(&result, what);
-        Said { result, why: self.why(ended, kind, outcome), carts: cart.into_iter().collect(), tone }
+        Said {
+            result,
+            why: self.why(ended, kind, outcome),
+            carts: cart.into_iter().collect(),
+            tone,
+        }
     }
 
     /// Returns the versions in the answer to a read.
@@ -150,7 +159,8 @@ impl ClientCards<'_> {
 
     /// Returns the cart that a put wrote.
     fn written(&self, op: OpId) -> Option<HeldValue> {
-        let value = self.index.ledger.get(op)?.value.as_ref().filter(|value| !value.is_tombstone())?;
+        let value =
+            self.index.ledger.get(op)?.value.as_ref().filter(|value| !value.is_tombstone())?;
         let (text, letter) = (Rc::from(log::value(value)), self.live.letter_of_write(op));
         Some(HeldValue { text, items: items(value), letter, tombstone: false })
     }

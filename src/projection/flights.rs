@@ -10,7 +10,8 @@ use super::way::Way;
 use crate::dynamo::ids::Endpoint;
 use crate::dynamo::message::Message;
 use crate::scene::{
-    Area, FlightGlyph, FlightLabel, FlightPath, FlightRole, FlightShape, FlightStatus, Point, VersionLetter,
+    Area, FlightGlyph, FlightLabel, FlightPath, FlightRole, FlightShape, FlightStatus, Point,
+    VersionLetter,
 };
 use crate::sim::flight as sim;
 use crate::sim::history::History;
@@ -137,7 +138,8 @@ impl Preparing<'_> {
         };
         let few = record.filter(|record| record.siblings.len() <= VERSIONS_MAX);
         let versions = few.into_iter().flat_map(|record| &record.siblings);
-        let mut letters: Vec<_> = versions.filter_map(|one| self.live.letter_of_write(one.origin)).collect();
+        let mut letters: Vec<_> =
+            versions.filter_map(|one| self.live.letter_of_write(one.origin)).collect();
         letters.sort_unstable();
         letters
     }
@@ -192,7 +194,7 @@ impl Prepared {
             from: Rc::clone(&self.from),
             to: Rc::clone(&self.to),
             label: self.label.clone(),
- versions: self.versions.clone(),
+            versions: self.versions.clone(),
             role: self.role,
             status: self.status,
             selected: selected == Some(self.flight.id.0),

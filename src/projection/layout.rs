@@ -37,8 +37,8 @@ pub struct Layout {
     pub thickness: f64,
 }
 
-/// Room between everything and the edge of the stage, in tenths of a CSS pixel.
-const MARGIN: i32 = 80;
+/// Room between everything and the edge of the stage, in CSS pixels at ordinary letters.
+const MARGIN: f64 = 8.0;
 /// The smallest stage that is laid out.
 const STAGE_MIN: i32 = 1_600;
 /// Letters grow with the stage. They have their ordinary size on a stage this large, in CSS pixels: for one
@@ -53,10 +53,11 @@ impl Layout {
     #[must_use]
     pub fn new(size: Size, nodes: usize, clients: usize, is_large: bool) -> Self {
         let size = Size { width: size.width.max(STAGE_MIN), height: size.height.max(STAGE_MIN) };
-        let stage = Area { left: 0, top: 0, width: size.width, height: size.height }.grown(-MARGIN);
         let (width, height) = if is_large { ORDINARY_IN_ROOM } else { ORDINARY };
         let grown = (f64::from(size.width) / width).min(f64::from(size.height) / height) / 10.0;
         let largest = grown.clamp(1.0, if is_large { f64::MAX } else { SCALE_MAX });
+        let stage = Area { left: 0, top: 0, width: size.width, height: size.height }
+            .grown(-units(MARGIN, largest * largest.min(1.3)));
         // A room needs large letters more than full cards.
         let scale = if is_large { largest } else { 1.0 };
         let fitting = |card: &CardSize, scale: f64| {

@@ -34,7 +34,8 @@ impl LiveVersions {
             |version: &Rc<Version>| known.iter().position(|one| one.version.same_as(version));
         lettered.sort_by_cached_key(|version| (place(version), version.origin));
         let copies = world.hosts().iter().filter(|_| lettered.is_empty());
-        let copies = copies.filter_map(|host| host.node.store().get(key.id, Replica::own(host.node.id())));
+        let copies =
+            copies.filter_map(|host| host.node.store().get(key.id, Replica::own(host.node.id())));
         let compared = copies.flat_map(|copy| &copy.siblings).chain(&lettered);
         let carts: Vec<Vec<Rc<str>>> = compared.map(|version| items(&version.value)).collect();
         let mut common = carts.first().cloned().unwrap_or_default();

@@ -201,8 +201,10 @@ impl NodesDrawing<'_> {
     /// Returns what a node stores of the key, for itself or as a stand-in, and how many siblings or cells are not named.
     fn holds(&self, host: &Host) -> (Vec<HeldValue>, u32) {
         let store = host.node.store();
-        let hinted = || store.hinted().find(|(_, key, _)| *key == self.key.id).map(|(.., copy)| copy);
-        let Some(record) = store.get(self.key.id, Replica::own(host.node.id())).or_else(hinted) else {
+        let hinted =
+            || store.hinted().find(|(_, key, _)| *key == self.key.id).map(|(.., copy)| copy);
+        let Some(record) = store.get(self.key.id, Replica::own(host.node.id())).or_else(hinted)
+        else {
             return (Vec::new(), 0);
         };
         let more =
@@ -260,7 +262,7 @@ pub fn clients(cards: &ClientCards<'_>) -> Rc<[Rc<ClientGlyph>]> {
             name: Rc::clone(cards.world.names().client(client.id)),
             area: *area,
             marks,
- tone,
+            tone,
             activity,
             offset_us: client.skew_us,
         })

@@ -115,11 +115,15 @@ pub struct LessonScene {
     pub light: Spotlight,
     /// How much time passes, while nothing new can be seen and time runs fast.
     pub passing: Option<Rc<str>>,
-    /// What it looks at in any of its steps; all other panels are folded away.
+    /// The panels that this step needs.
     pub uses: Vec<LessonPanel>,
+    /// The one that is open.
+    pub panel: Option<LessonPanel>,
+    /// Whether the timeline is unfolded.
+    pub has_diagram: bool,
 }
 
-/// What is lit: all else is dimmed, unless nothing is.
+/// What is highlighted. Everything else stays as readable as before.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Spotlight {
     /// Nodes, by number.
@@ -156,6 +160,8 @@ impl Spotlight {
 /// A part of the page that a lesson can look at.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum LessonPanel {
+    /// The cart and buttons of the client with this number.
+    Client(u16),
     /// The key on the ring.
     Key,
     /// The messages on their way.
@@ -170,8 +176,18 @@ pub enum LessonPanel {
     Replicas,
     /// The diagram of time.
     Diagram,
-    /// The rules of the cluster and of the network.
+    /// The rules of the cluster.
     Rules,
+    /// Partitions and links.
+    Network,
+}
+
+impl LessonPanel {
+    /// Returns true if it opens beside the stage.
+    #[must_use]
+    pub const fn is_card(self) -> bool {
+        !matches!(self, Self::Key | Self::Diagram)
+    }
 }
 
 /// The card of a lesson.

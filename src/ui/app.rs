@@ -10,8 +10,8 @@ use super::shown::Shown;
 use super::stage::button_id;
 use super::{browser, crash};
 use crate::app::{
-    self, FileMsg, KeyChoice, LeftTab, LessonMsg, LinkDraft, Model, Msg, Panel, PartitionDraft,
-    Tab, TimeMsg, ViewMsg,
+    self, FileMsg, FirstMinuteMsg, KeyChoice, LeftTab, LessonMsg, LinkDraft, Model, Msg, Panel,
+    PartitionDraft, Tab, TimeMsg, ViewMsg,
 };
 use crate::scene::StandingGroup;
 use crate::text::page::help::ShortcutAction;
@@ -22,6 +22,8 @@ use wasm_bindgen::JsCast;
 use web_sys::{File, HashChangeEvent};
 use yew::prelude::*;
 
+mod first_minute;
+mod lesson;
 mod present;
 mod requests;
 mod shortcuts;
@@ -233,7 +235,9 @@ impl Component for App {
             PageMsg::Remember => self.remember(context),
             PageMsg::Leave => {
                 self.remember(context);
-                requests::keep_place(&self.model.place());
+                if !self.model.is_in_first_minute() {
+                    requests::keep_place(&self.model.place());
+                }
                 present::keep(self.presents);
             }
             PageMsg::Said => {
@@ -303,11 +307,13 @@ impl App {
     fn apply(&mut self, msg: impl Into<Msg>, context: &Context<Self>) {
         let msg = msg.into();
         let opens = matches!(msg, Msg::File(FileMsg::OpenText(_) | FileMsg::OpenFile(_)));
-        if matches!(msg, Msg::File(_) | Msg::Lesson(_)) {
+        if matches!(msg, Msg::File(_) | Msg::Lesson(_) | Msg::FirstMinute(_)) {
             // Another run has other nodes.
             self.menu = None;
         }
-        let goes_on = matches!(msg, Msg::Lesson(_)) || !self.model.is_in_lesson();
+        let (was_in_first_minute, had_onward) =
+            (self.model.is_in_first_minute(), self.has_onward());
+        let goes_on = matches!(msg, Msg::Lesson(_) | Msg::FirstMinute(_)) || !had_onward;
         if let Msg::View(looks) = &msg {
             show::reveal(looks);
         }
@@ -322,7 +328,10 @@ impl App {
         if opens {
             crash::keep_run(&self.model.saved_run());
         }
-        if self.model.is_in_lesson() && goes_on {
+        if was_in_first_minute && !self.model.is_in_first_minute() {
+            first_minute::note_visit();
+        }
+        if self.has_onward() && goes_on {
             // The link that opened the lesson is gone, or the form of an answer, and the focus with it.
             Timeout::new(0, || browser::focus_if_lost(ONWARD)).forget();
         }
@@ -333,7 +342,20 @@ impl App {
             Timeout::new(0, move || browser::focus_if_lost(near)).forget();
         }
         self.keyboard.rest(self.model.shows_list());
-        self.announcer.listen(&self.model.scene().account);
+        self.announce(context);
+    }
+
+    /// Returns true if the page has a button that leads through a story.
+    fn has_onward(&self) -> bool {
+        self.model.is_in_lesson() || self.model.is_in_first_minute()
+    }
+
+    /// Tells screen readers what is new.
+    fn announce(&mut self, context: &Context<Self>) {
+        match self.model.first_minute() {
+            Some(scene) => self.announcer.tell([scene.headline, scene.detail].join(" ").into()),
+            None => self.announcer.listen(&self.model.scene().account),
+        }
         if let Some(lesson) = self.model.lesson() {
             self.announcer.tell(lesson.card.heard.clone());
         }
@@ -355,6 +377,13 @@ impl App {
     /// sandbox is as it was left, too.
     fn begin(&mut self, context: &Context<Self>) {
         let fragment = browser::fragment();
+        if fragment.is_none()
+            && first_minute::is_first_visit()
+            && requests::remembered_run().is_none()
+        {
+            return self.apply(FirstMinuteMsg::Begin, context);
+        }
+        first_minute::note_visit();
         let keeps_sandbox = fragment.as_deref().is_some_and(app::keeps_sandbox);
         let stored = requests::remembered_run().filter(|_| keeps_sandbox || fragment.is_none());
         for text in stored.into_iter().chain(fragment) {

@@ -2,8 +2,8 @@
 //! thing its color.
 
 use crate::scene::{
-    FlightRole, FlightStatus, LessonPanel, NodeColor, NodeState, Point, Size, VersionLetter,
-    point_attr, push_point, px,
+    FlightRole, FlightStatus, NodeColor, NodeState, Point, Size, VersionLetter, point_attr,
+    push_point, px,
 };
 
 /// The `aria-` attributes spell their truth values out.
@@ -95,21 +95,6 @@ pub(crate) fn state_class(state: NodeState) -> &'static str {
         NodeState::Down => "state-down",
         NodeState::Paused => "state-paused",
     }
-}
-
-/// The names by which the style sheet knows parts of the page.
-pub(crate) fn panel_names(panels: &[LessonPanel]) -> String {
-    let name = |panel: &LessonPanel| match panel {
-        LessonPanel::Key => "key",
-        LessonPanel::Messages => "messages",
-        LessonPanel::Quorum => "quorum",
-        LessonPanel::Request => "request",
-        LessonPanel::Versions => "versions",
-        LessonPanel::Replicas => "replicas",
-        LessonPanel::Diagram => "diagram",
-        LessonPanel::Rules => "rules",
-    };
-    panels.iter().map(name).collect::<Vec<&str>>().join(" ")
 }
 
 /// A text cut to so many characters, with an ellipsis where something is missing.

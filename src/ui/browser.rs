@@ -62,6 +62,13 @@ pub(crate) fn stored(name: &str) -> Option<String> {
     storage()?.get_item(name).ok().flatten()
 }
 
+/// Returns true if anything is stored under a name that starts like this.
+pub(crate) fn has_stored(prefix: &str) -> bool {
+    storage().is_some_and(|storage| {
+        (0..).map_while(|at| storage.key(at).ok().flatten()).any(|name| name.starts_with(prefix))
+    })
+}
+
 /// Stores a text; false where storage is full or forbidden.
 pub(crate) fn store(name: &str, text: &str) -> bool {
     storage().is_some_and(|storage| storage.set_item(name, text).is_ok())
@@ -297,7 +304,7 @@ pub(crate) fn focus_first(element: &Element) {
 pub(crate) fn reveal(id: &str) {
     let found = element(id).and_then(|element| {
         let card = element.closest(".card").ok().flatten().unwrap_or(element);
-        let column = card.closest(".left, .right").ok().flatten()?;
+        let column = card.closest(".left, .right, .lesson-side").ok().flatten()?;
         Some((card, column))
     });
     if let Some((card, column)) = found {

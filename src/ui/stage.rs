@@ -72,10 +72,7 @@ pub(crate) struct StageProps {
 #[component]
 pub(crate) fn Stage(props: &StageProps) -> Html {
     let link = use_link();
-    let room = use_node_ref();
-    let on_size =
-        use_callback(link.clone(), |size: Size, link| link.send(ViewMsg::ResizeStage(size)));
-    use_size(&room, on_size);
+    let room = use_room();
     let on_press = use_callback((link, props.on_show.clone()), |event, (link, on_show)| {
         press::follow(&event, link, on_show);
     });
@@ -83,7 +80,7 @@ pub(crate) fn Stage(props: &StageProps) -> Html {
     html! {
         <div ref={room} class="stage" data-testid="stage" onpointerdown={cut.on_down}
             onpointermove={cut.on_move} onpointerup={cut.on_up} onpointercancel={cut.on_cancel}>
-            { picture(props, on_press) }
+            { picture(&props.stage, &props.light, Some(on_press)) }
             <NodeButtons nodes={props.stage.nodes.clone()} menu={props.menu}
                 chosen={props.chosen.clone()} on_menu={props.on_menu.clone()} />
             <div class="node-list">{ for list(props) }</div>
@@ -97,17 +94,49 @@ pub(crate) fn Stage(props: &StageProps) -> Html {
     }
 }
 
-fn picture(props: &StageProps, onclick: Callback<MouseEvent>) -> Html {
-    let StageProps { stage, light, .. } = props;
+#[derive(Properties, PartialEq)]
+pub(crate) struct PlainStageProps {
+    pub stage: scene::Stage,
+    pub light: Spotlight,
+    /// Takes the node that was pressed. Without it, the stage is only a picture.
+    pub on_node: Option<Callback<u16>>,
+}
+
+/// The stage without menus, inspectors or cuts.
+#[component]
+pub(crate) fn PlainStage(props: &PlainStageProps) -> Html {
+    let room = use_room();
+    html! {
+        <div ref={room} class="stage is-plain" data-testid="stage">
+            { picture(&props.stage, &props.light, None) }
+            <div>{ for props.on_node.iter().map(|on_node| node_button::plain_buttons(&props.stage.nodes, on_node)) }</div>
+        </div>
+    }
+}
+
+/// Returns the reference for the stage's element, and tells the model its size.
+#[hook]
+fn use_room() -> NodeRef {
+    let room = use_node_ref();
+    let link = use_link();
+    let on_size =
+        use_callback(link, |size: Size, link| link.send(ViewMsg::ResizeStage(size)));
+    use_size(&room, on_size);
+    room
+}
+
+fn picture(stage: &scene::Stage, light: &Spotlight, onclick: Option<Callback<MouseEvent>>) -> Html {
     let band = &stage.band;
     html! {
-        <svg class={classes!("stage-picture", stage.is_crowded.then_some("is-crowded"))} viewBox={view_box(stage.size)} aria-hidden="true" {onclick}>
+        <svg class={classes!("stage-picture", stage.is_crowded.then_some("is-crowded"), (!light.story.is_empty()).then_some("has-story"))}
+            viewBox={view_box(stage.size)} aria-hidden="true" {onclick}>
             { definitions() }
             <GroupLayer groups={stage.groups.clone()} cuts={stage.cuts.clone()} />
             <g class={classes!("ring", light.panels.contains(&LessonPanel::Key).then_some("is-explained"))}>
                 <BandLayer band={band.clone()} />
                 <KeyLayer mark={stage.key.clone()} band={band.clone()} middle={stage.middle.clone()} />
             </g>
+            <LightLayer light={light.clone()} nodes={stage.nodes.clone()} clients={stage.clients.clone()} />
             <WireLayer flight_paths={stage.flight_paths.clone()} />
             <TrailLayer flights={stage.flights.clone()} places={stage.places.clone()}
                 flight_paths={stage.flight_paths.clone()} />
@@ -117,8 +146,6 @@ fn picture(props: &StageProps, onclick: Callback<MouseEvent>) -> Html {
             <FlightLayer letters={stage.letters} flights={stage.flights.clone()} places={stage.places.clone()} />
             <NodeLayer nodes={stage.nodes.clone()} />
             <ClientLayer clients={stage.clients.clone()} />
-            <LightLayer light={light.clone()} size={stage.size} band={band.clone()}
-                nodes={stage.nodes.clone()} clients={stage.clients.clone()} />
             <StoryLayer story={light.story.clone()} nodes={stage.nodes.clone()}
                 clients={stage.clients.clone()} />
         </svg>
@@ -127,7 +154,8 @@ fn picture(props: &StageProps, onclick: Callback<MouseEvent>) -> Html {
 
 fn list(props: &StageProps) -> Option<Html> {
     let nodes = &props.stage.nodes;
-    node_list::is_needed(nodes).then(|| html! { <NodeList nodes={nodes.clone()} on_menu={&props.on_menu} /> })
+    node_list::is_needed(nodes)
+        .then(|| html! { <NodeList nodes={nodes.clone()} on_menu={&props.on_menu} /> })
 }
 
 /// The button over the tag of the partitions, unless an open menu might cover a part of it.

@@ -7,6 +7,14 @@ export const VIEWPORTS = {
   phone: { width: 390, height: 844 },
 };
 
+/** These, a phone held sideways, and the two projectors of the presenter view. */
+export const SCREENS = {
+  ...VIEWPORTS,
+  sideways: { width: 844, height: 390 },
+  hall: { width: 1280, height: 720 },
+  classroom: { width: 1024, height: 768 },
+};
+
 /** The color schemes of the system that the page follows. */
 export const THEMES = ['light', 'dark'];
 

@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { expect } from '@playwright/test';
-import { pageAddress, slowDown, VIEWPORTS } from './browser.mjs';
+import { pageAddress, SCREENS, slowDown } from './browser.mjs';
 
 export { THEMES, VIEWPORTS } from './browser.mjs';
 
@@ -14,17 +14,19 @@ const clocked = new WeakSet();
 
 /**
  * Opens the page and waits until the program has taken the place of the loading text.
- * `viewport` is a name of VIEWPORTS, `theme` one of THEMES, `fragment` what follows the `#`.
+ * `viewport` is a name of SCREENS, `theme` one of THEMES, `fragment` what follows the `#`. Without
+ * one it opens the workbench; `bare` opens the address alone, which shows a newcomer the first minute.
  *
  * The run stands still between two actions, however slow this machine is: it moves by steps and
  * jumps. Where it is to play, the test moves the clock itself (`ownClock`), or waits for what must
  * come in the end (`plays`).
  */
 export async function open(page, options = {}) {
-  const { theme = 'light', viewport = 'desk', fragment = '', reducedMotion = null, plays = false } = options;
+  const { theme = 'light', viewport = 'desk', reducedMotion = null, plays = false } = options;
+  const fragment = options.fragment || (options.bare ? '' : 'workbench');
   if (!plays && !clocked.has(page)) await holdTime(page);
   await slowDown(page);
-  await page.setViewportSize(VIEWPORTS[viewport]);
+  await page.setViewportSize(SCREENS[viewport]);
   await page.emulateMedia({ colorScheme: theme, reducedMotion });
   const address = options.address ?? pageAddress();
   await page.goto(fragment ? `${address}#${fragment}` : address);

@@ -3,17 +3,42 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
 import { open } from './helpers.mjs';
+import { crowd, opened } from './states.mjs';
 
 const STAGES = JSON.parse(readFileSync(new URL('stage-sizes.json', import.meta.url), 'utf8'));
+const LESSON = {
+  title: 'Sizes',
+  clients: ['Alice'],
+  script: [],
+  lesson: { question: 'How large?', minutes: 1, steps: [{ say: 'No panel.' }, { say: 'A panel.', look: ['versions'] }] },
+};
 
-for (const { window, stage, presents } of STAGES) {
+for (const { window, stage, lesson, presents } of STAGES) {
   const [width, height] = window;
-  test(`a window of ${width} x ${height}${presents ? ' in the presenter view' : ''} has the stage that is tested`, async ({ page }) => {
+  test(`a window of ${width} x ${height}${presents ? ' in the presenter view' : ''} has the stages that are tested`, async ({ page }) => {
+    const hasSize = async (size) => {
+      const box = await page.getByTestId('stage').boundingBox();
+      // A sentence of two lines above the stage takes a little of it.
+      const off = Math.max(Math.abs(box.width - size[0]), Math.abs(box.height - size[1]));
+      expect.soft(off, `${box.width} x ${box.height} is not ${size}`).toBeLessThanOrEqual(24);
+    };
     await open(page, { fragment: presents ? 'present=1' : '' });
     await page.setViewportSize({ width, height });
-    const box = await page.locator('.stage').boundingBox();
-    // A sentence of two lines above the stage takes a little of it.
-    expect(Math.abs(box.width - stage[0]), `${box.width} is not the width tested`).toBeLessThanOrEqual(24);
-    expect(Math.abs(box.height - stage[1]), `${box.height} is not the height tested`).toBeLessThanOrEqual(24);
+    await hasSize(stage);
+    await page.evaluate((fragment) => location.assign(`#${fragment}`), opened(LESSON, 0));
+    await expect(page.getByTestId('lesson')).toBeVisible();
+    for (const size of lesson) {
+      await hasSize(size);
+      await page.keyboard.press('PageDown');
+    }
   });
 }
+
+test('on a phone, 64 nodes are also a list that opens their menus', async ({ page }) => {
+  await open(page, { viewport: 'phone', fragment: opened(crowd(64), 0) });
+  const list = page.getByTestId('node-list');
+  await expect(list.locator('option:not([value=""])')).toHaveCount(64);
+  await list.selectOption('40');
+  await expect(page.getByTestId('node-40')).toHaveAttribute('aria-expanded', 'true');
+  await expect(page.getByTestId('node-menu')).toBeVisible();
+});

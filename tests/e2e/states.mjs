@@ -121,6 +121,51 @@ export const operations = (count) => ({
 /** Sixty operations, and among them the birth of siblings. */
 export const OPERATIONS = operations(60);
 
+/** So many nodes, one of them down, and a put. */
+export const crowd = (nodes) => ({
+  seed: 42,
+  cluster: { nodes, virtual_nodes: 4 },
+  clients,
+  script: [{ crash: ['D'] }, put('Alice', 'cart:42', ['milk', 'eggs'])],
+});
+
+/** The default cluster, on which B, C and F keep the cart. */
+const onSix = (script, cluster = {}, network = {}) => ({
+  seed: 42,
+  cluster: { nodes: 6, virtual_nodes: 4, ...cluster },
+  network: { latency: { fixed: '10ms' }, client_latency: { fixed: '10ms' }, ...network },
+  clients,
+  script,
+});
+const write = (at, client, value, via = 'C') => ({ at, put: { client, key: 'cart:42', value, via } });
+const read = (at, client, via) => ({ at, get: { client, key: 'cart:42', via } });
+const MILK = write('0ms', 'Alice', ['milk']);
+const EGGS = write('1s', 'Alice', ['milk', 'eggs']);
+const CRASH = { at: '900ms', crash: ['B'] };
+
+/** The moments that the stage must explain by itself, as links. */
+export const MOMENTS = {
+  put: opened(onSix([MILK, EGGS]), 1_015_000),
+  refusal: opened(onSix([MILK, CRASH, { suspect: { node: 'C', peer: 'B' } }, EGGS], { quorum: { n: 3, r: 1, w: 3 }, quorum_mode: 'strict' }), 1_100_000),
+  siblings: opened(onSix([MILK, read('500ms', 'Bob', 'F'), EGGS, write('1s', 'Bob', ['milk', 'jam'], 'F'), read('2s', 'Alice', 'F')]), 2_100_000),
+  stale: opened(
+    onSix([MILK, { at: '900ms', link: { from: 'C', to: 'F', delay: '100ms' } }, EGGS, read('1030ms', 'Bob', 'F')], { quorum: { n: 3, r: 1, w: 1 }, read_repair: 'none' }),
+    1_065_000,
+  ),
+  hint: opened(onSix([MILK, CRASH, EGGS]), 3_000_000),
+  partition: opened(onSix([MILK, { at: '900ms', partition: [['E', 'F', 'Alice'], ['A', 'B'], ['C', 'D', 'Bob']] }, write('1s', 'Alice', ['milk', 'eggs'], 'F')]), 4_000_000),
+  storm: opened(
+    onSix([MILK, write('5ms', 'Bob', ['jam'], 'F'), read('10ms', 'Alice', 'A'), read('15ms', 'Bob', 'D')], {}, { latency: { uniform: ['10ms', '80ms'] }, loss: '1/4' }),
+    48_000,
+  ),
+  leader: opened(
+    onSix([write('0ms', 'Alice', ['milk'], 'A'), { at: '500ms', crash: ['A'] }, { promote: { node: 'C' } }, EGGS], { preset: 'mysql', nodes: 4, leader: 'A' }),
+    1_100_000,
+  ),
+  twelve: opened(crowd(12), 2_000_000),
+  'sixty-four': opened(crowd(64), 2_000_000),
+};
+
 /** One row a state: its name, the link that opens it, and what to do there. */
 export const STATES = [
   { name: 'idle', steps: async () => {} },

@@ -2,11 +2,12 @@
 //! file and of every lesson, on each of the stages that the page has.
 
 use crate::scenarios::{files, files_of, read};
-use quorumscope::app::{ClusterMsg, Model, ViewMsg, update};
-use quorumscope::lesson;
+use quorumscope::app::{ClusterMsg, FileMsg, LessonMsg, Model, TimeMsg, ViewMsg, update};
 use quorumscope::projection::{SceneCache, Selection, View};
 use quorumscope::scenario;
-use quorumscope::scene::{Area, End, FlightShape, FlightStatus, Label, Mark, Size, Stage};
+use quorumscope::scene::{
+    Area, End, FlightShape, FlightStatus, Label, LessonPart, Mark, Size, Stage,
+};
 use quorumscope::sim::history::{Cursor, History};
 use std::collections::BTreeMap;
 use std::path::PathBuf;
@@ -16,16 +17,23 @@ use std::sync::atomic::{AtomicUsize, Ordering};
 
 /// The stages as `stage_sizes.spec.mjs` measures them in a browser, in CSS pixels: of a desktop, a small
 /// projector, a phone, a phone held sideways, and the presenter view.
-static STAGES: LazyLock<Vec<(Size, bool)>> = LazyLock::new(|| {
+pub static STAGES: LazyLock<Vec<(Size, bool)>> = LazyLock::new(|| stages(|row| vec![row.stage]));
+
+fn stages(sizes: fn(&StageRow) -> Vec<[i32; 2]>) -> Vec<(Size, bool)> {
     let rows: Vec<StageRow> =
         serde_json::from_str(include_str!("../e2e/stage-sizes.json")).expect("a list of stages");
     let size = |[width, height]: [i32; 2]| Size { width: width * 10, height: height * 10 };
-    rows.into_iter().map(|row| (size(row.stage), row.presents)).collect()
-});
+    rows.iter()
+        .flat_map(|row| sizes(row).into_iter().map(|stage| (size(stage), row.presents)))
+        .collect()
+}
 
 #[derive(serde::Deserialize)]
 struct StageRow {
+    /// In the workbench.
     stage: [i32; 2],
+    /// In a lesson, without a panel and with one.
+    lesson: Vec<[i32; 2]>,
     presents: bool,
 }
 
@@ -57,7 +65,7 @@ impl std::fmt::Display for Part<'_> {
     }
 }
 
-fn texts(marks: &[Mark]) -> impl Iterator<Item = &Label> {
+pub fn texts(marks: &[Mark]) -> impl Iterator<Item = &Label> {
     marks.iter().filter_map(|mark| match mark {
         Mark::Text(label) => Some(label),
         Mark::Box { .. } | Mark::Path { .. } => None,
@@ -205,10 +213,22 @@ fn nothing_covers_anything_at_any_step_of_any_file() {
 
 #[test]
 fn nothing_covers_anything_in_any_lesson() {
-    assert_clear(&files_of("lessons"), |text| {
-        let lesson = lesson::parse(text).expect("a lesson");
-        lesson.begin(lesson.steps().len() - 1).history
-    });
+    let stages = stages(|row| row.lesson.clone());
+    for path in files_of("lessons") {
+        for &(size, is_large) in &stages {
+            let mut model = Model::new();
+            update(&mut model, ViewMsg::ResizeStage(size));
+            update(&mut model, ViewMsg::Enlarge(is_large));
+            update(&mut model, FileMsg::OpenText(read(&path)));
+            while !matches!(model.lesson().expect("a lesson").card.part, LessonPart::Ends(_)) {
+                assert_eq!(faults(&model.scene().stage), [""; 0], "{} on {size:?}", path.display());
+                match model.is_moving() {
+                    true => update(&mut model, TimeMsg::Tick),
+                    false => update(&mut model, LessonMsg::Onward),
+                };
+            }
+        }
+    }
 }
 
 #[test]

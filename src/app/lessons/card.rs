@@ -4,12 +4,11 @@ use super::open::{Answered, Course, OpenLesson, Part};
 use super::puzzle::Verdict;
 use super::spoken::spoken;
 use crate::app::Model;
-use crate::lesson::{Act, Look, Missing, Step, Text};
+use crate::lesson::{Act, Missing, Step, Text};
 use crate::scenario::Moment;
-use crate::scenario::format::MoveWord;
 use crate::scene::{
     HandsRow, LessonCard, LessonEnd, LessonPanel, LessonPart, LessonScene, PuzzleCard, Reveal,
-    Spotlight, TaskCard,
+    TaskCard,
 };
 use crate::text::page::lesson as words;
 use std::rc::Rc;
@@ -37,6 +36,7 @@ impl Model {
             Part::Puzzle(_) | Part::End => None,
         };
         let part = self.lesson_part(open, &moment);
+        let light = self.spotlight(open, &part);
         let outdated = words::outdated(&open.outdated).map(Rc::from);
         let number = |count: usize| u32::try_from(count).unwrap_or(u32::MAX);
         let card = LessonCard {
@@ -54,8 +54,19 @@ impl Model {
             is_ready: open.is_ready(),
             is_nudged: open.is_nudged && !open.is_ready(),
         };
-        let (light, passing) = (self.spotlight(open), self.passing());
-        LessonScene { card: Rc::new(card), light, passing, uses: uses(open) }
+        // A receipt is read, not played with.
+        let is_useful =
+            |panel: &LessonPanel| open.review.is_none() || *panel == LessonPanel::Versions;
+        let uses: Vec<LessonPanel> = open.panels.iter().copied().filter(is_useful).collect();
+        let panel = open.panel.filter(is_useful).or(uses.first().copied());
+        LessonScene {
+            card: Rc::new(card),
+            light,
+            passing: self.passing(),
+            uses,
+            panel,
+            has_diagram: open.has_diagram,
+        }
     }
 
     fn lesson_part(&self, open: &OpenLesson, moment: &Moment<'_>) -> LessonPart {
@@ -154,24 +165,6 @@ impl Model {
             next: next.map(|next| (Rc::clone(&next.name), Rc::clone(&next.title))),
         }
     }
-
-    /// What the step looks at.
-    fn spotlight(&self, open: &OpenLesson) -> Spotlight {
-        if open.is_asking_why {
-            return self.story(open);
-        }
-        let mut light = Spotlight::default();
-        let Part::Step(Step { look, .. }) = open.part() else { return light };
-        for look in look {
-            match look {
-                Look::Node(node) => light.nodes.push(node.0),
-                Look::Client(client) => light.clients.push(client.0),
-                Look::Messages(_) => light.panels.push(LessonPanel::Messages),
-                other => light.panels.extend(panel(*other)),
-            }
-        }
-        light
-    }
 }
 
 /// What a screen reader hears: what is told and asked, or, once an answer was given, what has come.
@@ -194,45 +187,7 @@ fn heard(texts: &[&Option<Rc<str>>], part: &LessonPart) -> Rc<str> {
     }
 }
 
-/// The panels that the lesson looks at in any of its steps: the others are folded away in all of them,
-/// so that nothing moves from one to the next. A puzzle has what its moves need.
-fn uses(open: &OpenLesson) -> Vec<LessonPanel> {
-    let looks = open.lesson.steps().iter().flat_map(|step| &step.look);
-    let mut panels: Vec<LessonPanel> = looks.filter_map(|look| panel(*look)).collect();
-    if let Part::Puzzle(puzzle) = open.part() {
-        panels.extend(puzzle.allow.iter().filter_map(|word| panel_of_move(*word)));
-    }
-    panels.sort_unstable();
-    panels.dedup();
-    panels
-}
-
 /// What keeps a puzzle from being solved: as its author says it, or else as the checkers do.
 fn missing(missing: &Missing) -> Rc<str> {
     missing.told.as_ref().unwrap_or(&missing.found).as_str().into()
-}
-
-/// Where a move is made that is made neither on a client's card nor on a node.
-fn panel_of_move(word: MoveWord) -> Option<LessonPanel> {
-    match word {
-        MoveWord::Set => Some(LessonPanel::Quorum),
-        MoveWord::Partition
-        | MoveWord::Heal
-        | MoveWord::Network
-        | MoveWord::Link
-        | MoveWord::Skew => Some(LessonPanel::Rules),
-        _ => None,
-    }
-}
-
-fn panel(look: Look) -> Option<LessonPanel> {
-    match look {
-        Look::Key => Some(LessonPanel::Key),
-        Look::Quorum => Some(LessonPanel::Quorum),
-        Look::Request => Some(LessonPanel::Request),
-        Look::Versions => Some(LessonPanel::Versions),
-        Look::Replicas => Some(LessonPanel::Replicas),
-        Look::Diagram => Some(LessonPanel::Diagram),
-        Look::Node(_) | Look::Client(_) | Look::Messages(_) => None,
-    }
 }

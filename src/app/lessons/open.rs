@@ -8,7 +8,7 @@ use crate::app::shelf::Shelved;
 use crate::dynamo::ids::OpId;
 use crate::lesson::{self, Act, Answer, Lesson, Prediction, Stand, Step};
 use crate::scenario::{self, Performance, Problem, Script};
-use crate::scene::{LessonReview, Onward};
+use crate::scene::{LessonPanel, LessonReview, Onward};
 use crate::sim::history::{BranchId, Cursor, History};
 use crate::time::SimTime;
 use std::collections::BTreeMap;
@@ -46,6 +46,11 @@ pub(super) struct OpenLesson {
     /// Whether the page has done what the learner was to do here.
     pub is_shown: bool,
     pub is_speaking: bool,
+    /// The panels of this part, and the one that is open.
+    pub panels: Vec<LessonPanel>,
+    pub panel: Option<LessonPanel>,
+    /// Whether the timeline is unfolded.
+    pub has_diagram: bool,
     /// Hands that were raised for each option.
     pub hands: Vec<u32>,
     /// Whether the learner was asked to try first.
@@ -113,6 +118,9 @@ impl OpenLesson {
             review: None,
             is_shown: false,
             is_speaking: false,
+            panels: Vec::new(),
+            panel: None,
+            has_diagram: false,
             hands: Vec::new(),
             is_nudged: false,
             hints: 0,
@@ -210,6 +218,8 @@ impl OpenLesson {
             }
             LessonMsg::Speak(is_speaking) => self.is_speaking = is_speaking,
             LessonMsg::Why => self.is_asking_why = !self.is_asking_why,
+            LessonMsg::OpenPanel(panel) if self.panels.contains(&panel) => self.panel = Some(panel),
+            LessonMsg::ShowDiagram(is_shown) => self.has_diagram = is_shown,
             LessonMsg::Hint => self.hints += 1,
             _ => {}
         }

@@ -1,4 +1,4 @@
-//! How fast a lesson plays. Messages move slowly enough to follow. Where nothing new can be seen for a
+//! How fast a lesson or the first minute plays. Messages move slowly enough to follow. Where nothing new can be seen for a
 //! while, time runs fast, and the page says how much passes.
 
 use super::open::{Course, Part};
@@ -45,7 +45,7 @@ impl Stretch {
 impl Model {
     /// Returns how many times as fast as usual a lesson plays here, at least this.
     pub(in crate::app) fn lesson_pace(&mut self, usual: u64) -> u64 {
-        if !self.is_in_lesson() {
+        if !self.is_in_lesson() && !self.is_in_first_minute() {
             return usual;
         }
         let here = (self.history.current(), self.history.done().len());

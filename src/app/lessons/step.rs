@@ -186,9 +186,14 @@ impl Model {
         }
         self.follow_clients();
         if let Some(open) = &mut self.lessons.open {
-            let history = self.history.aside();
             let operations = open.operations.clone();
-            open.begun.insert(at, Stand { history, at: self.time, operations });
+            let copy = || Stand {
+                history: self.history.aside(),
+                at: self.time,
+                operations: operations.clone(),
+            };
+            open.begun.insert(at, copy());
+            open.choose_panels(copy());
         }
         self.predict();
         if let Some(open) = &mut self.lessons.open {

@@ -7,7 +7,13 @@ use crate::scene::{Anchor, Area, CardTone, ClientForm, Mark, Point};
 use crate::text::page;
 
 /// Returns the marks of a client's card.
-pub(super) fn marks(layout: &Layout, area: Area, name: &str, said: &Said, skew_us: i64) -> Vec<Mark> {
+pub(super) fn marks(
+    layout: &Layout,
+    area: Area,
+    name: &str,
+    said: &Said,
+    skew_us: i64,
+) -> Vec<Mark> {
     let mut pen = Pen::new(layout, area);
     pen.ground(if area.height > layout.units(40.0) { 12.0 } else { 7.0 });
     match layout.client_form {
@@ -46,7 +52,10 @@ struct Line {
 
 impl Line {
     const fn after(self, taken: i32) -> Self {
-        Self { start: Point { x: self.start.x + taken, y: self.start.y }, width: self.width - taken }
+        Self {
+            start: Point { x: self.start.x + taken, y: self.start.y },
+            width: self.width - taken,
+        }
     }
 }
 
@@ -99,7 +108,13 @@ impl Pen<'_> {
     fn detail(&mut self, line: Line, said: &Said) {
         if !said.why.is_empty() {
             let font = self.font(12.0, 500);
-            return self.text(font, &font.fitted(&said.why, line.width), line.start, Anchor::Start, "why");
+            return self.text(
+                font,
+                &font.fitted(&said.why, line.width),
+                line.start,
+                Anchor::Start,
+                "why",
+            );
         }
         let font = self.font(12.0, 600);
         let (each, gap) = match said.carts.len() {

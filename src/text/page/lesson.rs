@@ -1,11 +1,14 @@
 //! What the page says around a lesson. What the lesson itself says stands in its file.
 
 use crate::dynamo::message::Outcome;
+use crate::dynamo::quorum::level::Level;
 use crate::scene::{LessonEnd, LessonPath, LessonProgress, Onward, ReviewRow};
 use crate::sim::client::OpKind;
 use crate::time::SimDuration;
 
 /// The tab of the run that a user has for themselves.
+pub const WORKBENCH: &str = "Workbench";
+/// The title of the default run.
 pub const SANDBOX: &str = "Sandbox";
 /// The tab of the lessons, and the title of their list.
 pub const LESSONS: &str = "Lessons";
@@ -33,9 +36,10 @@ pub const AGAIN: &str = "Again";
 /// What Again does.
 pub const AGAIN_TIP: &str = "Starts this step again (R)";
 /// Into the sandbox with the run of the lesson.
-pub const GO_FREELY: &str = "Explore on your own";
+pub const GO_FREELY: &str = "Explore";
 /// What that does.
-pub const GO_FREELY_TIP: &str = "Copies this run into the sandbox. The lesson stays under Lessons.";
+pub const GO_FREELY_TIP: &str =
+    "Copies this run into the workbench. The lesson stays under Lessons.";
 /// In front of the speaker's note.
 pub const NOTE: &str = "Speaker notes:";
 /// Shows or hides what is for the speaker.
@@ -44,16 +48,19 @@ pub const SPEAK: &str = "Notes";
 pub const SPEAK_TIP: &str = "Speaker notes, and a count of raised hands";
 
 /// Where the button that leads on was pressed before an answer was given.
-const NUDGE_ANSWER: &str =
-    "Guess first: you learn more that way. Or press again to see the answer.";
+const NUDGE_ANSWER: &str = "Guess first, or press again to see the answer.";
 /// The same where the learner is to act.
 const NUDGE_ACT: &str = "Try it yourself first. Or press again to see how.";
 /// In front of what the learner said.
-pub const SAID: &str = "You said";
+pub const SAID: &str = "your guess";
 /// In front of what has happened.
-pub const WAS: &str = "It was";
+pub const WAS: &str = "what happened";
+/// Beside an answer that is both.
+pub const GUESSED: &str = "you guessed it";
+/// Unfolds the lanes of the timeline.
+pub const TIMELINE: &str = "Timeline";
 /// While that is still being played.
-pub const WATCH: &str = "watch what happens";
+pub const WATCH: &str = "Watch…";
 /// Lights the events that led to it.
 pub const WHY: &str = "Why?";
 /// What Why does.
@@ -61,9 +68,9 @@ pub const WHY_TIP: &str = "Highlights the events that led to this answer";
 /// The number that is asked for.
 pub const NUMBER: &str = "Your number";
 /// How a clock is filled in.
-pub const CLOCK: &str = "Your clock: a counter for each node, 0 for none";
+pub const CLOCK: &str = "Set a counter for each node";
 /// How nodes are chosen.
-pub const NODES: &str = "Your nodes: click them here or on the ring";
+pub const NODES: &str = "Pick them here, or click them in the picture";
 /// The list of answers in a receipt.
 pub const ANSWERS_GIVEN: &str = "Answers";
 /// The answers that can be chosen.
@@ -78,6 +85,8 @@ pub const EQUAL: &str = "They're the same";
 /// Neither is an ancestor of the other.
 pub const CONCURRENT: &str = "Neither: they're concurrent";
 
+/// In the place of the step at a puzzle.
+pub const PUZZLE: &str = "puzzle";
 /// Shows a hint.
 pub const HINT: &str = "Hint";
 /// The learner has done something else.
@@ -100,8 +109,7 @@ pub const NO_MOVE_LEFT: &str = "No moves left. Undo one, or start over.";
 pub const BOARD_STAYS: &str =
     "You can't change what happened before your first move. Go to a later moment.";
 /// A lesson is on the stage, and its cluster is to be another one.
-pub const CLUSTER_STAYS: &str =
-    "This lesson needs its own cluster. To change it, press \"Explore on your own\".";
+pub const CLUSTER_STAYS: &str = "This lesson needs its own cluster. To change it, press Explore.";
 /// The goal of a puzzle is reached.
 pub const SOLVED: &str = "Solved! Any solution counts.";
 
@@ -227,6 +235,12 @@ pub fn nudge(onward: Onward) -> &'static str {
     }
 }
 
+/// Returns N, R and W for the header of a lesson.
+#[must_use]
+pub fn quorum((n, r, w): (u8, Level, Level)) -> String {
+    format!("N = {n} · R = {} · W = {}", super::level(r), super::level(w))
+}
+
 /// The buttons that count hands.
 #[must_use]
 pub fn hand(option: &str, is_more: bool) -> String {
@@ -315,6 +329,10 @@ pub fn not_a_lesson(name: &str, problem: &str) -> String {
 fn move_name(step: &str) -> String {
     match step {
         "set" => "choose N, R and W".to_owned(),
+        "crash" => "kill".to_owned(),
+        "join" => "add a node".to_owned(),
+        "skew" => "set a clock".to_owned(),
+        "link" => "change a link".to_owned(),
         _ => step.replace('_', " "),
     }
 }

@@ -2,7 +2,9 @@
 //! first that has room.
 
 use super::{OLD_RING, clock_badge, member_status, node_state, node_state_unread, suspected_by};
-use crate::scene::{Gauge, MemberStatus, NodeGlyph, NodeState, NodeStatus, RequestKind, RequestOutcome};
+use crate::scene::{
+    Gauge, MemberStatus, NodeGlyph, NodeState, NodeStatus, RequestKind, RequestOutcome,
+};
 use crate::text::log;
 use std::rc::Rc;
 
@@ -132,7 +134,7 @@ pub fn client_result(result: &ClientResult, what: &str) -> Texts {
         ClientResult::Stale => texts(["reads an old cart", "old cart", "old"]),
         ClientResult::Found(0) => texts(["finds nothing", "nothing"]),
         ClientResult::Found(1) => texts(["reads"]),
- ClientResult::Lost => texts(["told “saved”, but lost", "saved, but lost", "lost"]),
+        ClientResult::Lost => texts(["told “saved”, but lost", "saved, but lost", "lost"]),
         ClientResult::Found(count) => {
             texts([format!("reads {count} versions"), format!("{count} versions")])
         }
@@ -208,7 +210,8 @@ pub fn node_contents(node: &NodeGlyph) -> String {
 /// Returns a row of the list of nodes.
 #[must_use]
 pub fn node_row(node: &NodeGlyph) -> String {
-    let parts = [node.name.to_string(), node.replica.map(ordinal).unwrap_or_default(), node_contents(node)];
+    let parts =
+        [node.name.to_string(), node.replica.map(ordinal).unwrap_or_default(), node_contents(node)];
     parts.into_iter().filter(|part| !part.is_empty()).collect::<Vec<String>>().join(" · ")
 }
 

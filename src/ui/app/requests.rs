@@ -79,7 +79,7 @@ impl App {
             }
             Request::ShowAddress(fragment) => {
                 let is_in_lessons =
-                    browser::fragment().is_some_and(|text| app::keeps_sandbox(&text));
+                    browser::fragment().is_some_and(|text| app::opens_lessons(&text));
                 match is_in_lessons {
                     true => drop(browser::set_fragment(&fragment)),
                     false => browser::enter_place(&fragment),

@@ -2,7 +2,8 @@
 
 use super::App;
 use crate::app::{
-    BranchMsg, ClientMsg, ClusterMsg, FileMsg, LessonMsg, Msg, TimeMsg, ViewMsg, WindowMove,
+    BranchMsg, ClientMsg, ClusterMsg, FileMsg, FirstMinuteMsg, LessonMsg, Msg, TimeMsg, ViewMsg,
+    WindowMove,
 };
 use crate::scene::NodeState;
 use crate::text::page::help::ShortcutAction;
@@ -16,6 +17,13 @@ impl App {
         let put = |client| Msg::Client(client, ClientMsg::Put);
         let is_in_lesson = self.model.is_in_lesson();
         let msg = match act {
+            ShortcutAction::StepForward | ShortcutAction::TogglePlay
+                if self.model.is_in_first_minute() =>
+            {
+                Some(FirstMinuteMsg::Onward.into())
+            }
+            // Any other change to the run would make the story untrue.
+            _ if self.model.is_in_first_minute() => None,
             // A presenter's clicker gives the lecture.
             ShortcutAction::StepForward if is_in_lesson && key == "PageDown" => {
                 Some(LessonMsg::Onward.into())

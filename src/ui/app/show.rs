@@ -2,7 +2,8 @@
 //! and its column scrolls to it.
 
 use super::App;
-use crate::app::{LeftTab, Panel, ViewMsg};
+use crate::app::{LeftTab, LessonMsg, Panel, ViewMsg};
+use crate::scene::LessonPanel;
 use crate::ui::browser;
 use crate::ui::components::{HEAL_ALL, MESSAGE_CARD};
 use crate::ui::shown::Shown;
@@ -12,6 +13,15 @@ use yew::Context;
 impl App {
     /// Opens the tab and the panel of a card, and leads to it once it is drawn.
     pub(super) fn show(&mut self, shown: Shown, context: &Context<Self>) {
+        if self.model.is_in_lesson() {
+            let panel = match shown {
+                Shown::Client(client) => LessonPanel::Client(client),
+                Shown::Key => LessonPanel::Replicas,
+                Shown::Partition | Shown::Links => LessonPanel::Network,
+                Shown::System => LessonPanel::Rules,
+            };
+            self.apply(LessonMsg::OpenPanel(panel), context);
+        }
         let (panel, tab) = match shown {
             Shown::Client(client) => (Panel::Client(client), LeftTab::Clients),
             Shown::Key => (Panel::Inspect, self.model.panels().left),

@@ -4,13 +4,12 @@ use super::App;
 use crate::app::{ClusterMsg, Draft, FileMsg, LeftTab, PageView, Panel, Playhead};
 use crate::scene::{ClientPanel, LessonList, LessonScene, Scene};
 use crate::text::page::{labels, link_code};
-use crate::ui::attributes::panel_names;
 use crate::ui::components::icons::{Icon, icon};
 use crate::ui::components::{
     Account, Blank, BlankScreen, Caption, ClientCard, ClientName, FlightList, HandBar, Help,
-    LeftColumn, LeftTabs, LessonCard, Lessons, LinkCode, LiveRegion, MessageInspector, NetworkCard,
+    LeftColumn, LeftTabs, Lessons, LinkCode, LiveRegion, MessageInspector, NetworkCard,
     NodeInspector, Notices, PanelSwitch, PartitionCard, QuorumCard, ReplicasCard, RequestCard,
-    RulesCard, SystemCard, TopBar, Transport, VersionsCard, WaitCard, WaitingList, part_name,
+    RulesCard, SystemCard, TopBar, Transport, VersionsCard, WaitCard, WaitingList,
 };
 use crate::ui::link::AppLink;
 use crate::ui::motion::Motion;
@@ -20,55 +19,61 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 impl App {
-    /// The whole page. The account comes after the time, so that nobody tabs through all of it to get
-    /// there.
+    /// Draws the page that the model is on, and what all pages share.
     pub(super) fn layout(&self) -> Html {
-        if let Some(list) = self.model.lesson_list() {
-            return self.lesson_list(list);
-        }
-        let (scene, position) = (&*self.model.scene(), self.model.position());
-        let lesson = self.model.lesson();
-        let lesson = lesson.as_deref();
+        let page = if let Some(scene) = self.model.first_minute() {
+            self.first_minute_page(scene)
+        } else if let Some(list) = self.model.lesson_list() {
+            self.lesson_list(list)
+        } else if let Some(lesson) = self.model.lesson() {
+            self.lesson_page(&lesson)
+        } else {
+            self.workbench()
+        };
         html! {
             <ContextProvider<AppLink> context={self.callbacks.link.clone()}>
-                <Motion is_moving={self.model.is_moving()} />
-                <div class="page" data-panel={self.model.panels().small.name()} data-presents={self.presents.then_some("")}
-                    data-lesson={lesson.map(|lesson| part_name(&lesson.card.part))}
-                    data-uses={lesson.map(|lesson| panel_names(&lesson.uses))}
-                    data-lit={lesson.map(|lesson| panel_names(&lesson.light.panels))}>
-                    { self.top_bar() }
-                    { self.left(scene) }
-                    { self.middle(scene, position, lesson) }
-                    { self.right(scene) }
-                    { self.panel_switch(scene) }
-                    { self.time(scene, position) }
-                    <div class="account-area">{ self.account(scene, lesson) }</div>
-                    <LiveRegion text={self.announcement.clone()} />
-                    { self.help() }
-                    <div class="covers">
-                        { for self.blank.map(|blank| self.blank(blank)) }
-                        { for self.code.iter().map(|link| self.code(link)) }
-                    </div>
+                <div class="pages">{ page }</div>
+                <LiveRegion text={self.announcement.clone()} />
+                { self.help() }
+                <div class="covers">
+                    { for self.blank.map(|blank| self.blank(blank)) }
+                    { for self.code.iter().map(|link| self.code(link)) }
                 </div>
+                <Motion is_moving={self.model.is_moving() && !self.model.shows_list()} />
             </ContextProvider<AppLink>>
         }
     }
 
-    /// The list of lessons has the page for itself.
+    /// The log comes after the timeline, so that nobody tabs through all of it to get there.
+    fn workbench(&self) -> Html {
+        let (scene, position) = (&*self.model.scene(), self.model.position());
+        html! {
+            <div key="workbench" class="page" data-panel={self.model.panels().small.name()} data-presents={self.presents.then_some("")}>
+                { self.top_bar() }
+                { self.left(scene) }
+                { self.middle(scene, position) }
+                { self.right(scene) }
+                { self.panel_switch(scene) }
+                { self.time(scene, position) }
+                <div class="account-area">
+                    <Account lines={scene.account.clone()} has_details={self.has_details}
+                        on_details={&self.callbacks.on_details} lit={Rc::<[u32]>::default()} />
+                </div>
+            </div>
+        }
+    }
+
     fn lesson_list(&self, list: LessonList) -> Html {
         html! {
-            <ContextProvider<AppLink> context={self.callbacks.link.clone()}>
-                <div class="page">
-                    { self.top_bar() }
-                    <Lessons {list} />
-                    <Notices notices={self.model.notices().to_vec()} />
-                    { self.help() }
-                </div>
-            </ContextProvider<AppLink>>
+            <div key="list" class="page">
+                { self.top_bar() }
+                <Lessons {list} />
+                <Notices notices={self.model.notices().to_vec()} />
+            </div>
         }
     }
 
-    fn top_bar(&self) -> Html {
+    pub(super) fn top_bar(&self) -> Html {
         html! {
             <TopBar tab={self.model.tab()} has_run={!self.model.shows_list()} can_replay={self.model.can_replay()} title={self.model.title().to_owned()} system={self.model.system()} settings={self.settings}
                 on_settings={&self.callbacks.on_settings} on_file={&self.callbacks.on_file}
@@ -105,7 +110,7 @@ impl App {
         panels.left == tab || panels.small == Panel::Quorum
     }
 
-    fn network(&self, scene: &Scene) -> Html {
+    pub(super) fn network(&self, scene: &Scene) -> Html {
         let callbacks = &self.callbacks;
         html! {
             <key="network">
@@ -118,30 +123,27 @@ impl App {
         }
     }
 
-    fn rules(&self) -> Html {
+    pub(super) fn rules(&self) -> Html {
         html! { <RulesCard key="rules" panel={self.model.system()} /> }
     }
 
     /// What happens.
-    fn middle(&self, scene: &Scene, position: Playhead, lesson: Option<&LessonScene>) -> Html {
+    fn middle(&self, scene: &Scene, position: Playhead) -> Html {
         html! {
             <main class="middle" aria-label={labels::STAGE}>
                 <div class="caption-row">
-                    { match lesson {
-                        Some(lesson) => html! { <LessonCard key="lesson" card={lesson.card.clone()} /> },
-                        None => self.caption(scene, position.in_past),
-                    } }
+                    { self.caption(scene, position.in_past) }
                     { for scene.stage.partition_tag.as_ref().map(|_| self.heal_all()) }
                     { for self.presents.then(|| self.presenter_buttons()) }
                     <HandBar key="hand" flights={scene.stage.flights.clone()} is_yours={scene.network.is_yours} />
                 </div>
-                { self.page_view(scene, lesson) }
+                { self.page_view(scene, None) }
                 <Notices notices={self.model.notices().to_vec()} />
             </main>
         }
     }
 
-    fn page_view(&self, scene: &Scene, lesson: Option<&LessonScene>) -> Html {
+    pub(super) fn page_view(&self, scene: &Scene, lesson: Option<&LessonScene>) -> Html {
         match self.model.page_view() {
             PageView::Ring => html! {
                 <Stage stage={scene.stage.clone()} inspected={scene.node.clone()} menu={self.menu}
@@ -154,7 +156,7 @@ impl App {
     }
 
     /// While a partition stands, the way out of it.
-    fn heal_all(&self) -> Html {
+    pub(super) fn heal_all(&self) -> Html {
         let onclick = self.callbacks.link.sends(ClusterMsg::HealPartitions);
         html! {
             <button key="heal" class="button heal-all" title={labels::HEAL_TIP} aria-label={labels::HEAL_ALL}
@@ -165,7 +167,7 @@ impl App {
     }
 
     /// What a lecturer needs of the bar that is hidden, and the way back to it.
-    fn presenter_buttons(&self) -> Html {
+    pub(super) fn presenter_buttons(&self) -> Html {
         let on_code = self.callbacks.link.sends(FileMsg::ShowCode);
         let on_blank = self.callbacks.on_blank.reform(|_: MouseEvent| Some(Blank::Black));
         let on_end = self.callbacks.on_present.reform(|_: MouseEvent| false);
@@ -207,8 +209,7 @@ impl App {
                 <RequestCard panel={scene.request.clone()} />
                 <VersionsCard panel={scene.versions.clone()} is_projected={self.settings.is_projected} />
                 <ReplicasCard panel={scene.replicas.clone()} />
-                <FlightList flights={scene.stage.flights.clone()} in_flight={scene.in_flight}
-                    is_yours={(!scene.network.weathers.is_empty()).then_some(scene.network.is_yours)} />
+                { Self::flight_list(scene) }
             </aside>
         }
     }
@@ -230,17 +231,22 @@ impl App {
             <section class="time" aria-label={labels::TIME}>
                 <Transport {position} in_flight={scene.in_flight}
                     waits={scene.waits.clone()} branches={Rc::new(self.model.branches())} />
-                <Timeline picture={scene.timeline.clone()} now={scene.now}
-                    message={scene.message.as_ref().map(|message| message.id)} />
+                { Self::timeline(scene) }
             </section>
         }
     }
 
-    fn account(&self, scene: &Scene, lesson: Option<&LessonScene>) -> Html {
+    pub(super) fn timeline(scene: &Scene) -> Html {
         html! {
-            <Account lines={scene.account.clone()} has_details={self.has_details}
-                on_details={&self.callbacks.on_details}
-                lit={lesson.map(|lesson| lesson.light.events.clone()).unwrap_or_default()} />
+            <Timeline picture={scene.timeline.clone()} now={scene.now}
+                message={scene.message.as_ref().map(|message| message.id)} />
+        }
+    }
+
+    pub(super) fn flight_list(scene: &Scene) -> Html {
+        html! {
+            <FlightList flights={scene.stage.flights.clone()} in_flight={scene.in_flight}
+                is_yours={(!scene.network.weathers.is_empty()).then_some(scene.network.is_yours)} />
         }
     }
 

@@ -2,11 +2,13 @@
 //! browser keeps the focus inside the dialog and closes it on Escape.
 
 use super::icons::{Icon, icon};
+use crate::app::FirstMinuteMsg;
 use crate::app::shortcuts::{Key, KeyChoice, SHORTCUTS, Shortcut};
 use crate::text::page::help::{self, PictureMark};
-use crate::text::page::labels;
+use crate::text::page::{first_minute, labels};
 use crate::ui::attributes::aria_bool;
 use crate::ui::browser;
+use crate::ui::link::use_link;
 use yew::prelude::*;
 
 mod marks;
@@ -28,6 +30,8 @@ pub(crate) struct HelpProps {
 #[component]
 pub(crate) fn Help(props: &HelpProps) -> Html {
     let onclick = props.on_close.reform(|_| ());
+    let link = use_link();
+    let on_replay = props.on_close.reform(move |_| link.send(FirstMinuteMsg::Begin));
     html! {
         <dialog id={DIALOG} class="help" aria-labelledby="help-title" data-testid="help-dialog">
             <div class="card-head">
@@ -38,6 +42,9 @@ pub(crate) fn Help(props: &HelpProps) -> Html {
                 </button>
             </div>
             <p>{ help::INTRODUCTION }</p>
+            <button class="button help-replay" data-testid="replay-first-minute" onclick={on_replay}>
+                { icon(Icon::Play) }{ first_minute::REPLAY }
+            </button>
             <div class="help-columns">{ for props.is_wanted.then(|| columns(props)) }</div>
         </dialog>
     }

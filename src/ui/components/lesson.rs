@@ -1,5 +1,5 @@
-//! The card of a lesson, in the place of the caption: where one is, what is told or asked, what can be
-//! done about it, and one button that leads on and never moves.
+//! The words of a lesson: where the learner is, what is told or asked, and what they can do. Below them is
+//! the button that leads on, which never moves.
 
 mod answer;
 mod ending;
@@ -22,6 +22,7 @@ use puzzle::puzzle;
 use reveal::reveal;
 use review::review;
 use std::rc::Rc;
+use web_sys::Element;
 use yew::prelude::*;
 
 /// The button that leads on: it keeps the focus from step to step.
@@ -30,33 +31,71 @@ pub(crate) const ONWARD: &str = "lesson-onward";
 #[derive(Properties, PartialEq)]
 pub(crate) struct LessonCardProps {
     pub card: Rc<Card>,
+    /// The lines of the log that led to the answer, while the learner asks why.
+    #[prop_or_default]
+    pub causes: Vec<Rc<str>>,
 }
 
-/// The card.
 #[component]
 pub(crate) fn LessonCard(props: &LessonCardProps) -> Html {
     let link = use_link();
     let card = &props.card;
-    let is_primary = card.is_ready.then_some("is-primary");
+    let element = use_node_ref();
+    use_effect_with((element.clone(), card.step, part_name(&card.part)), |(element, ..)| {
+        // New words start at their top. On a phone it's the parent that scrolls.
+        let scrolled = std::iter::successors(element.cast::<Element>(), |one| one.parent_element());
+        scrolled.take(2).for_each(|one| one.set_scroll_top(0));
+    });
     html! {
-        <section class="lesson-card" aria-label={words::CARD} data-testid="lesson"
-            data-part={part_name(&card.part)}>
-            { place(card, &link) }
-            <div class="lesson-body">
-                <p class="lesson-say" hidden={card.say.is_none()} data-testid="lesson-say">{ card.say.clone() }</p>
-                <p class="lesson-asks" hidden={card.asks.is_none()} data-testid="lesson-asks">{ card.asks.clone() }</p>
-                <p class="lesson-outdated" hidden={card.outdated.is_none()} data-testid="lesson-outdated">{ card.outdated.clone() }</p>
-                <div class="lesson-part">{ part(card, &link) }</div>
-                <p class="lesson-nudge" hidden={!card.is_nudged} data-testid="lesson-nudge">{ words::nudge(card.onward) }</p>
-                <p class="lesson-note" hidden={card.note.is_none()} data-testid="lesson-note">
-                    <b>{ words::NOTE }</b>{ " " }{ card.note.clone() }
-                </p>
-            </div>
-            <button id={ONWARD} class={classes!("button", "lesson-onward", is_primary)}
+        <section ref={element} class="lesson-card" tabindex="0" aria-label={words::CARD} data-testid="lesson"
+            data-part={part_name(&card.part)} data-step={card.step.to_string()} data-steps={card.steps.to_string()}>
+            { progress(card) }
+            <p class={classes!("lesson-say", card.asks.is_none().then_some("is-alone"))} hidden={card.say.is_none()}
+                data-testid="lesson-say">{ card.say.clone() }</p>
+            <p class="lesson-asks" hidden={card.asks.is_none()} data-testid="lesson-asks">{ card.asks.clone() }</p>
+            <p class="lesson-outdated" hidden={card.outdated.is_none()} data-testid="lesson-outdated">{ card.outdated.clone() }</p>
+            <div class="lesson-part">{ part(card, &link) }</div>
+            <ul class="lesson-causes" hidden={props.causes.is_empty()} data-testid="lesson-causes">
+                { for props.causes.iter().enumerate().map(|(key, text)| html! { <li {key}>{ text.clone() }</li> }) }
+            </ul>
+            <p class="lesson-note" hidden={card.note.is_none()} data-testid="lesson-note">
+                <b>{ words::NOTE }</b>{ " " }{ card.note.clone() }
+            </p>
+        </section>
+    }
+}
+
+/// The buttons that lead through a lesson.
+#[component]
+pub(crate) fn LessonNav(props: &LessonCardProps) -> Html {
+    let link = use_link();
+    let card = &props.card;
+    let tool = |name: &'static str,
+                picture,
+                label: &'static str,
+                tip: &'static str,
+                msg: LessonMsg| {
+        let is_pressed = matches!(msg, LessonMsg::Speak(_)).then(|| aria_bool(card.is_speaking));
+        html! {
+            <button class="lesson-tool" title={tip} aria-pressed={is_pressed} data-testid={name} onclick={link.sends(msg)}>
+                { icon(picture) }{ label }
+            </button>
+        }
+    };
+    html! {
+        <nav class="lesson-nav" aria-label={words::CARD}>
+            <p class="lesson-nudge" hidden={!card.is_nudged} data-testid="lesson-nudge">{ words::nudge(card.onward) }</p>
+            <button id={ONWARD} class={classes!("button", "lesson-onward", card.is_ready.then_some("is-primary"))}
                 data-testid="lesson-onward" onclick={link.sends(LessonMsg::Onward)}>
                 { words::onward(card.onward) }
             </button>
-        </section>
+            <div class="lesson-tools">
+                { tool("lesson-back", Icon::Back, words::BACK, words::BACK_TIP, LessonMsg::Back) }
+                { tool("lesson-again", Icon::Restart, words::AGAIN, words::AGAIN_TIP, LessonMsg::Again) }
+                { tool("lesson-speak", Icon::Speak, words::SPEAK, words::SPEAK_TIP, LessonMsg::Speak(!card.is_speaking)) }
+                { tool("lesson-free", Icon::Fork, words::GO_FREELY, words::GO_FREELY_TIP, LessonMsg::GoFreely) }
+            </div>
+        </nav>
     }
 }
 
@@ -73,33 +112,18 @@ pub(crate) fn part_name(part: &LessonPart) -> &'static str {
     }
 }
 
-/// Where one is, and the ways to elsewhere.
-fn place(card: &Card, link: &AppLink) -> Html {
-    let way = |name: &'static str, picture, title, tip, msg: LessonMsg| {
-        html! {
-            <button class="icon-button" aria-label={title} title={tip} data-testid={name}
-                onclick={link.sends(msg)}>
-                { icon(picture) }
-            </button>
-        }
-    };
+/// Draws one dash for each step.
+fn progress(card: &Card) -> Html {
+    let dash = |step: u32| html! { <i key={step} class={(step <= card.step).then_some("is-reached")}></i> };
     html! {
         <div class="lesson-place">
-            <h2 class="lesson-title">{ card.title.clone() }</h2>
+            <h2 class="visually-hidden">{ card.title.clone() }</h2>
+            <span class="lesson-dashes" aria-hidden="true">{ for (1..=card.steps).map(dash) }</span>
             <span class="lesson-step" data-testid="lesson-step">{ match card.part {
                 LessonPart::Reviews(_) => words::RECEIPT_OPEN.to_owned(),
+                LessonPart::Puzzles(_) => words::PUZZLE.to_owned(),
                 _ => words::step(card.step, card.steps),
             } }</span>
-            <div class="lesson-ways">
-                { way("lesson-back", Icon::Back, words::BACK, words::BACK_TIP, LessonMsg::Back) }
-                { way("lesson-again", Icon::Restart, words::AGAIN, words::AGAIN_TIP, LessonMsg::Again) }
-                { way("lesson-free", Icon::Fork, words::GO_FREELY, words::GO_FREELY_TIP, LessonMsg::GoFreely) }
-                <button class="icon-button" aria-label={words::SPEAK} title={words::SPEAK_TIP}
-                    aria-pressed={aria_bool(card.is_speaking)} data-testid="lesson-speak"
-                    onclick={link.sends(LessonMsg::Speak(!card.is_speaking))}>
-                    { icon(Icon::Speak) }
-                </button>
-            </div>
         </div>
     }
 }

@@ -38,15 +38,18 @@ pub(crate) struct TopBarProps {
 #[component]
 pub(crate) fn TopBar(props: &TopBarProps) -> Html {
     let link = use_link();
+    let is_workbench = props.tab == Tab::Sandbox;
+    let is_lesson = props.has_run && !is_workbench;
     html! {
         <header class="top-bar">
-            <h1 class="brand">{ logo() }<span class="brand-name">{ labels::PRODUCT }</span></h1>
+            { brand() }
             { tabs(props.tab, &link) }
             { title(props) }
-            { for props.has_run.then(|| system_badge(&props.system, &props.on_show)) }
+            { for is_workbench.then(|| system_badge(&props.system, &props.on_show)) }
             <span class="spring"></span>
-            { for props.has_run.then(|| about_run(props.can_replay, &link)) }
-            <OpenFile on_file={props.on_file.clone()} />
+            { for is_workbench.then(|| about_run(props.can_replay, &link)) }
+            { for is_lesson.then(|| share(&link)) }
+            { for (!is_lesson).then(|| html! { <OpenFile on_file={props.on_file.clone()} /> }) }
             { display_button() }
             <DisplayMenu settings={props.settings} on_change={props.on_settings.clone()}
                 on_present={&props.on_present} />
@@ -68,11 +71,19 @@ fn about_run(can_replay: bool, link: &AppLink) -> Html {
             { for can_replay.then(replay) }
             <BarButton title={labels::START_OVER} tip={labels::START_OVER_TIP} name="start-over"
                 picture={Icon::Restart} on_press={link.sends(FileMsg::StartOver)} />
+            { share(link) }
+            <BarButton title={labels::SAVE} tip={labels::SAVE_TIP} name="save" picture={Icon::Save}
+                on_press={link.sends(FileMsg::Save)} />
+        </>
+    }
+}
+
+fn share(link: &AppLink) -> Html {
+    html! {
+        <>
             <BarButton title={labels::SHARE} tip={labels::SHARE_TIP} name="share" picture={Icon::Share}
                 opens={SHARE_MENU} on_press={link.sends(FileMsg::Share)} />
             { share_menu(link) }
-            <BarButton title={labels::SAVE} tip={labels::SAVE_TIP} name="save" picture={Icon::Save}
-                on_press={link.sends(FileMsg::Save)} />
         </>
     }
 }
@@ -89,7 +100,7 @@ fn tabs(shown: Tab, link: &AppLink) -> Html {
     };
     html! {
         <nav class="tabs" aria-label={lesson::TABS}>
-            { tab(Tab::Sandbox, "tab-sandbox", Icon::Ring, lesson::SANDBOX) }
+            { tab(Tab::Sandbox, "tab-sandbox", Icon::Ring, lesson::WORKBENCH) }
             { tab(Tab::Lessons, "tab-lessons", Icon::Lessons, lesson::LESSONS) }
         </nav>
     }
@@ -97,7 +108,7 @@ fn tabs(shown: Tab, link: &AppLink) -> Html {
 
 /// The title of the run, where that says more than the tab.
 fn title(props: &TopBarProps) -> Html {
-    let is_said = props.tab != Tab::Sandbox || props.title == lesson::SANDBOX;
+    let is_said = !props.has_run || props.title == lesson::SANDBOX;
     html! {
         <span class="run-title" hidden={is_said} data-testid="title" title={props.title.clone()}>
             { &props.title }
@@ -140,6 +151,10 @@ fn BarButton(props: &BarButtonProps) -> Html {
             <span class="bar-word">{ props.title }</span>
         </button>
     }
+}
+
+pub(crate) fn brand() -> Html {
+    html! { <h1 class="brand">{ logo() }<span class="brand-name">{ labels::PRODUCT }</span></h1> }
 }
 
 /// The mark: a ring with three nodes.

@@ -5,9 +5,11 @@ use super::branches::Branches;
 use super::choice::{Choice, Choosable};
 use super::icons::{Icon, icon};
 use super::undo::Undo;
-use crate::app::{Playback, Playhead, Speed, TimeMsg};
-use crate::scene::{BranchPanel, Wait};
+use crate::app::{LessonMsg, Playback, Playhead, Speed, TimeMsg};
+use crate::scene::{BranchPanel, Timeline, Wait};
 use crate::text::page::{self, labels};
+use crate::ui::attributes::aria_bool;
+use crate::ui::browser;
 use crate::ui::link::{AppLink, use_link};
 use std::rc::Rc;
 use yew::prelude::*;
@@ -27,8 +29,7 @@ pub(crate) fn Transport(props: &TransportProps) -> Html {
     let position = props.position;
     html! {
         <div class="transport" role="group" aria-label={labels::TIME}>
-            <Buttons is_playing={position.playback != Playback::Paused} is_quiet={position.quiet}
-                is_start={position.at_start} is_over={position.at_edge && position.quiet} />
+            { buttons(position) }
             <span class="now" data-testid="now">{ page::time(position.now) }</span>
             <SpeedChoice speed={position.speed} />
             <span class="spring"></span>
@@ -36,6 +37,51 @@ pub(crate) fn Transport(props: &TransportProps) -> Html {
             <Branches panel={props.branches.clone()} />
             <Undo panel={props.branches.clone()} />
         </div>
+    }
+}
+
+#[derive(Properties, PartialEq)]
+pub(crate) struct ThinTransportProps {
+    pub position: Playhead,
+    pub picture: Rc<Timeline>,
+    /// Whether the lanes of the timeline are shown too.
+    pub is_unfolded: bool,
+}
+
+/// Positions of the slider.
+const STOPS: i32 = 100;
+
+/// The transport of a lesson: the buttons, and the whole run as one slider.
+#[component]
+pub(crate) fn ThinTransport(props: &ThinTransportProps) -> Html {
+    let link = use_link();
+    let (now, picture) = (props.position.now, props.picture.clone());
+    let length = picture.overview.scale.x_of(picture.edge).max(1);
+    let stop = ((picture.overview.scale.x_of(now) * STOPS + length / 2) / length).min(STOPS);
+    let oninput = link.reads(move |event: InputEvent| {
+        let time = match browser::value_of(&event).parse().ok()? {
+            STOPS => picture.edge,
+            stop => picture.overview.scale.time_at(length * stop / STOPS),
+        };
+        Some(TimeMsg::SeekTo(time).into())
+    });
+    html! {
+        <div class="transport">
+            { buttons(props.position) }
+            <input class="seek" type="range" max={STOPS.to_string()} value={stop.to_string()} aria-label={labels::SCRUBBER}
+                aria-valuetext={page::time(now)} data-testid="seek" {oninput} />
+            <span class="now" data-testid="now">{ page::time(now) }</span>
+            <SpeedChoice speed={props.position.speed} />
+            <button class="button is-quiet unfold" aria-expanded={aria_bool(props.is_unfolded)} data-testid="unfold-timeline"
+                onclick={link.sends(LessonMsg::ShowDiagram(!props.is_unfolded))}>{ page::lesson::TIMELINE }</button>
+        </div>
+    }
+}
+
+fn buttons(position: Playhead) -> Html {
+    html! {
+        <Buttons is_playing={position.playback != Playback::Paused} is_quiet={position.quiet}
+            is_start={position.at_start} is_over={position.at_edge && position.quiet} />
     }
 }
 

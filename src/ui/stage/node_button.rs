@@ -36,6 +36,20 @@ pub(crate) fn NodeButtons(props: &NodeButtonsProps) -> Html {
     }
 }
 
+/// Returns buttons that only report a press.
+pub(super) fn plain_buttons(nodes: &[Rc<NodeGlyph>], on_press: &Callback<u16>) -> Html {
+    let item = |glyph: &Rc<NodeGlyph>| {
+        let id = glyph.id;
+        html! {
+            <li key={id}>
+                <button class="node-button" ~style={over(glyph.area)} aria-label={page::node_row(glyph)}
+                    data-testid={format!("node-{id}")} onclick={on_press.reform(move |_| id)}></button>
+            </li>
+        }
+    };
+    html! { <ul class="node-buttons" aria-label={labels::NODES}>{ for nodes.iter().map(item) }</ul> }
+}
+
 /// The id of a node's button, to which the focus returns.
 pub(crate) fn button_id(id: u16) -> String {
     format!("node-button-{id}")

@@ -26,7 +26,10 @@ pub(super) fn NodeList(props: &NodeListProps) -> Html {
     let mut nodes = props.nodes.to_vec();
     nodes.sort_by_key(|node| (node.replica.unwrap_or(u8::MAX), node.status.is_none()));
     let title = Choosable { value: "".into(), text: page::node_count(nodes.len()).into() };
-    let rows = nodes.iter().map(|node| Choosable { value: node.id.to_string().into(), text: page::node_row(node).into() });
+    let rows = nodes.iter().map(|node| Choosable {
+        value: node.id.to_string().into(),
+        text: page::node_row(node).into(),
+    });
     let options: Vec<Choosable> = std::iter::once(title).chain(rows).collect();
     html! {
         <Choice label={labels::NODE_NAMES} name="node-list" chosen="" {options}

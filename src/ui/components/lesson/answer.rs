@@ -47,15 +47,19 @@ pub(crate) fn AnswerFields(props: &AnswerFieldsProps) -> Html {
     }
 }
 
-/// An answer to choose, and beside it the hands that were raised for it.
+/// An answer that one press gives, and beside it the hands that were raised for it.
 fn option(place: u8, option: &AnswerOption, link: &AppLink) -> Html {
-    let onchange = link.sends(LessonMsg::Choose(place));
+    let sender = link.clone();
+    let onclick = move |_| {
+        sender.send(LessonMsg::Choose(place));
+        sender.send(LessonMsg::Onward);
+    };
     html! {
         <div key={place} class="answer-option">
-            <label class={classes!("answer", option.is_chosen.then_some("is-chosen"))} data-testid="answer">
-                <input type="radio" name="answer" checked={option.is_chosen} {onchange} />
-                <span>{ option.text.clone() }</span>
-            </label>
+            <button class={classes!("answer", option.is_chosen.then_some("is-chosen"))}
+                aria-current={option.is_chosen.then_some("true")} data-testid="answer" {onclick}>
+                { option.text.clone() }
+            </button>
             { for option.hands.map(|hands| count_of_hands(place, &option.text, hands, link)) }
         </div>
     }

@@ -10,7 +10,7 @@ use yew::prelude::*;
 pub(super) fn ending(end: &LessonEnd, link: &AppLink) -> Html {
     let next = |(name, title): &(std::rc::Rc<str>, std::rc::Rc<str>)| {
         html! {
-            <a key="next" class="button is-small" href={words::address(name)} data-testid="next-lesson">
+            <a key="next" class="answer is-chosen next-lesson" href={words::address(name)} data-testid="next-lesson">
                 { words::next_lesson(title) }
             </a>
         }

@@ -13,7 +13,17 @@ pub(super) fn puzzle(card: &PuzzleCard, link: &AppLink) -> Html {
     let is_fresh = card.moves == 0;
     html! {
         <>
-            <p class="tag tag-good puzzle-solved" hidden={!card.is_solved} data-testid="puzzle-solved">{ words::SOLVED }</p>
+            <p class="puzzle-allowed">{ card.allowed.clone() }</p>
+            <div class="row">
+                <b class="puzzle-moves" data-testid="puzzle-moves">{ words::moves(card.moves, card.moves_most) }</b>
+                <button class="button is-small" disabled={is_fresh} data-testid="puzzle-undo"
+                    onclick={link.sends(BranchMsg::Undo)}>{ words::UNDO }</button>
+                <button class="button is-small" disabled={is_fresh} data-testid="puzzle-again"
+                    onclick={link.sends(LessonMsg::Again)}>{ words::BOARD_AGAIN }</button>
+                <button class="button is-small" hidden={!card.has_more_hints} data-testid="puzzle-hint"
+                    onclick={link.sends(LessonMsg::Hint)}>{ words::HINT }</button>
+            </div>
+            <p class="puzzle-solved" hidden={!card.is_solved} data-testid="puzzle-solved">{ words::SOLVED }</p>
             <p class="puzzle-still" hidden={!card.is_shown} data-testid="puzzle-shown">{ words::SOLUTION_SHOWN }</p>
             <p class="puzzle-still" hidden={!card.is_checking} data-testid="puzzle-checking">{ words::CHECKING }</p>
             <div class="puzzle-still" hidden={card.still.is_empty()} data-testid="puzzle-still">
@@ -23,16 +33,6 @@ pub(super) fn puzzle(card: &PuzzleCard, link: &AppLink) -> Html {
             <ol class="puzzle-hints" hidden={card.hints.is_empty()} data-testid="puzzle-hints">
                 { for card.hints.iter().enumerate().map(line) }
             </ol>
-            <div class="row">
-                <span class="tag tag-idle" data-testid="puzzle-moves">{ words::moves(card.moves, card.moves_most) }</span>
-                <span class="lesson-hint">{ card.allowed.clone() }</span>
-                <button class="button is-small" disabled={is_fresh} data-testid="puzzle-undo"
-                    onclick={link.sends(BranchMsg::Undo)}>{ words::UNDO }</button>
-                <button class="button is-small" disabled={is_fresh} data-testid="puzzle-again"
-                    onclick={link.sends(LessonMsg::Again)}>{ words::BOARD_AGAIN }</button>
-                <button class="button is-small" hidden={!card.has_more_hints} data-testid="puzzle-hint"
-                    onclick={link.sends(LessonMsg::Hint)}>{ words::HINT }</button>
-            </div>
         </>
     }
 }

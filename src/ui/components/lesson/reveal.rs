@@ -11,22 +11,23 @@ use yew::prelude::*;
 /// Both answers, why the learner's is a good guess or right, and what is to be kept in mind.
 pub(super) fn reveal(told: &Reveal, link: &AppLink) -> Html {
     let is_over = told.was.is_some();
+    let verdict = if told.is_same { words::GUESSED } else { words::WAS };
     html! {
         <>
-            <dl class={classes!("told", told.is_same.then_some("is-same"))} data-testid="lesson-reveal">
-                { for told.said.as_ref().map(|said| row("said", words::SAID, said.clone())) }
-                { row("was", words::WAS, told.was.clone().unwrap_or_else(|| Rc::from(words::WATCH))) }
+            <dl class={classes!("told", told.is_same.then_some("is-same"), is_over.then_some("is-over"))} data-testid="lesson-reveal">
+                { for told.said.as_ref().filter(|_| !told.is_same).map(|said| row("said", words::SAID, said.clone())) }
+                { row("was", verdict, told.was.clone().unwrap_or_else(|| Rc::from(words::WATCH))) }
             </dl>
             <div class="hands-rows">{ for told.hands.iter().map(hands) }</div>
-            <div class={classes!("told-more", (!is_over).then_some("is-to-come"))}>
-                <p hidden={told.because.is_none()} data-testid="lesson-because">{ told.because.clone() }</p>
-                <p hidden={told.after.is_none()} data-testid="lesson-after">{ told.after.clone() }</p>
-                <button class="button is-small" title={words::WHY_TIP}
+            <p class="lesson-after" hidden={!is_over}>
+                <span hidden={told.because.is_none()} data-testid="lesson-because">{ told.because.clone() }{ " " }</span>
+                <span hidden={told.after.is_none()} data-testid="lesson-after">{ told.after.clone() }{ " " }</span>
+                <button class="text-button lesson-why" title={words::WHY_TIP}
                     aria-pressed={aria_bool(told.is_asking_why)} data-testid="lesson-why"
                     onclick={link.sends(LessonMsg::Why)}>
                     { words::WHY }
                 </button>
-            </div>
+            </p>
         </>
     }
 }

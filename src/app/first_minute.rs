@@ -1,0 +1,213 @@
+//! The first minute: a short story on the default cluster. It acts as a user of the workbench would, so
+//! the workbench can open around the same run. It reads no file and no lesson.
+
+use super::model::{Model, default_run};
+use super::shelf::Shelved;
+use super::{MergeChoice, Playback, Request};
+use crate::dynamo::ids::{ClientId, NodeId};
+use crate::scene::{Beat, FirstMinuteScene, Spotlight};
+use crate::sim::command::Command;
+use crate::sim::world::Health;
+use crate::text::page::first_minute::{self as words, Facts};
+use crate::time::SimTime;
+
+const ALICE: u16 = 0;
+const BOB: u16 = 1;
+
+/// What a visitor does in the first minute.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum FirstMinuteMsg {
+    /// Starts the story on a new cluster.
+    Begin,
+    /// Kills this node, if it has a copy.
+    Kill(u16),
+    /// Presses the one button.
+    Onward,
+    /// Opens the workbench.
+    Skip,
+}
+
+/// The story while it runs.
+#[derive(Debug)]
+pub(super) struct FirstMinute {
+    beat: Beat,
+    /// The nodes that keep the cart.
+    replicas: Vec<NodeId>,
+    /// The node that the visitor pressed last.
+    pressed: Option<NodeId>,
+    stand_in: Option<NodeId>,
+    /// The workbench as it was before.
+    before: Box<Shelved>,
+}
+
+impl Model {
+    /// Returns the words and highlights of the first minute, while it runs.
+    #[must_use]
+    pub fn first_minute(&self) -> Option<FirstMinuteScene> {
+        let FirstMinute { beat, ref replicas, pressed, stand_in, .. } =
+            *self.first_minute.as_ref()?;
+        let world = self.history.world();
+        let (names, quorum) = (world.names(), world.cluster().policy.quorum);
+        let victim = pressed.filter(|node| replicas.contains(node));
+        let facts = Facts {
+            servers: world.hosts().len(),
+            copies: replicas.len(),
+            needed: quorum.w.of(quorum.n).into(),
+            clients: [ALICE, BOB].map(|client| &**names.client(ClientId(client))),
+            victim: names.node(victim.or(replicas.first().copied())?),
+            stand_in: stand_in.map_or("", |node| names.node(node)),
+            miss: pressed.filter(|_| victim.is_none()).map(|node| &**names.node(node)),
+        };
+        let (nodes, clients) = match beat {
+            Beat::Invite | Beat::Conflict => (replicas.clone(), vec![]),
+            Beat::Saved => (Vec::from_iter(stand_in), vec![ALICE]),
+            Beat::Returning => (Vec::from_iter(stand_in), vec![]),
+            Beat::Returned => (Vec::from_iter(victim), vec![]),
+            _ => Default::default(),
+        };
+        let nodes = nodes.iter().map(|node| node.0).collect();
+        let [headline, detail] = words::lines(beat, &facts).map(Into::into);
+        let onward = words::onward(beat, &facts).map(Into::into);
+        let light = Spotlight { nodes, clients, ..Spotlight::default() };
+        Some(FirstMinuteScene { beat, headline, detail, onward, light })
+    }
+
+    /// Returns true while the first minute runs.
+    #[must_use]
+    pub fn is_in_first_minute(&self) -> bool {
+        self.first_minute.is_some()
+    }
+
+    pub(super) fn update_first_minute(&mut self, msg: FirstMinuteMsg) -> Vec<Request> {
+        match (msg, self.beat()) {
+            (FirstMinuteMsg::Begin, _) => self.begin_first_minute(),
+            (FirstMinuteMsg::Kill(node), Some(Beat::Invite)) => self.kill_replica(NodeId(node)),
+            (_, None)
+            | (FirstMinuteMsg::Kill(_), _)
+            | (FirstMinuteMsg::Onward, Some(Beat::Invite)) => {}
+            (FirstMinuteMsg::Skip, _) | (FirstMinuteMsg::Onward, Some(Beat::Merged)) => {
+                self.leave_first_minute();
+                return vec![Request::Remember(self.remembered())];
+            }
+            (FirstMinuteMsg::Onward, Some(beat)) if beat.waits() => self.next_beat(),
+            (FirstMinuteMsg::Onward, Some(_)) => {
+                while self.beat().is_some_and(|beat| !beat.waits()) {
+                    self.jump_to_end();
+                    self.next_beat();
+                }
+            }
+        }
+        Vec::new()
+    }
+
+    /// Goes on to the next beat once this one has played.
+    pub(super) fn follow_first_minute(&mut self) {
+        if self.playback == Playback::Paused
+            && self.beat().is_some_and(|beat| !beat.waits())
+            && self.is_quiet()
+        {
+            self.next_beat();
+        }
+    }
+
+    /// Ends the story. Someone who breaks it off gets their own run back; after its end, Undo does that.
+    pub(super) fn leave_first_minute(&mut self) {
+        let Some(FirstMinute { beat, mut before, .. }) = self.first_minute.take() else { return };
+        if beat == Beat::Invite || (beat != Beat::Merged && before.has_deeds()) {
+            self.exchange(&mut before);
+        } else {
+            self.keep_replaced(before, self.history.commands().len());
+        }
+    }
+
+    fn beat(&self) -> Option<Beat> {
+        self.first_minute.as_ref().map(|story| story.beat)
+    }
+
+    fn begin_first_minute(&mut self) {
+        self.leave_first_minute();
+        self.show_sandbox();
+        let (scenario, history) = default_run();
+        let mut before = Box::new(Shelved::new(scenario, history, SimTime::ZERO));
+        self.exchange(&mut before);
+        self.put(ALICE);
+        self.jump_to_end();
+        let hosts = self.history.world().hosts().iter();
+        let holders = hosts.filter(|host| host.node.store().own().next().is_some());
+        let replicas = holders.map(|host| host.node.id()).collect();
+        self.first_minute = Some(FirstMinute {
+            beat: Beat::Invite,
+            replicas,
+            pressed: None,
+            stand_in: None,
+            before,
+        });
+    }
+
+    fn kill_replica(&mut self, node: NodeId) {
+        let exists = self.history.world().node(node).is_some();
+        let Some(story) = self.first_minute.as_mut().filter(|_| exists) else { return };
+        story.pressed = Some(node);
+        if story.replicas.contains(&node) {
+            self.next_beat();
+        }
+    }
+
+    /// Moves on by one beat, and does what happens in it.
+    fn next_beat(&mut self) {
+        let Some(mut story) = self.first_minute.take() else { return };
+        let victim = Vec::from_iter(story.pressed);
+        story.beat = match story.beat {
+            Beat::Invite => {
+                self.act(Command::Crash(victim));
+                self.add_item(ALICE, words::FIRST_ITEM);
+                self.ask_replica(&story, ALICE, Self::put);
+                Beat::Saving
+            }
+            Beat::Saving => {
+                let mut nodes = self.history.world().hosts().iter().map(|host| &host.node);
+                story.stand_in = nodes.find(|node| node.store().has_hints()).map(|node| node.id());
+                Beat::Saved
+            }
+            Beat::Saved => {
+                self.act(Command::Restart(victim));
+                Beat::Returning
+            }
+            Beat::Returning => Beat::Returned,
+            Beat::Returned => {
+                self.ask_replica(&story, BOB, Self::get);
+                Beat::Opening
+            }
+            Beat::Opening => {
+                for (client, item) in [ALICE, BOB].into_iter().zip(words::RIVAL_ITEMS) {
+                    self.add_item(client, item);
+                    self.ask_replica(&story, client, Self::put);
+                }
+                Beat::Editing
+            }
+            Beat::Editing => {
+                self.ask_replica(&story, ALICE, Self::get);
+                Beat::Reading
+            }
+            Beat::Reading => Beat::Conflict,
+            Beat::Conflict => {
+                self.ask_replica(&story, ALICE, |model, client| {
+                    model.merge(client, &MergeChoice::Union)
+                });
+                Beat::Merging
+            }
+            Beat::Merging | Beat::Merged => Beat::Merged,
+        };
+        self.first_minute = Some(story);
+        self.calm_down();
+    }
+
+    /// Sends a request straight to a live replica, a different one for each client. That saves a hop.
+    fn ask_replica(&mut self, story: &FirstMinute, client: u16, ask: fn(&mut Self, u16) -> bool) {
+        let hosts = self.history.world().hosts();
+        let is_up = |node: &NodeId| hosts[usize::from(node.0)].health == Health::Up;
+        self.asks_once = story.replicas.iter().rev().copied().filter(is_up).nth(client.into());
+        ask(self, client);
+        self.asks_once = None;
+    }
+}

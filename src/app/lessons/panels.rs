@@ -1,0 +1,89 @@
+//! Which panels a step of a lesson needs. Most need none, and only one is open at a time.
+
+use super::open::{OpenLesson, Part};
+use crate::dynamo::policy::Policy;
+use crate::lesson::{Act, Look, Stand, Step, move_of};
+use crate::scenario::format::MoveWord;
+use crate::scene::LessonPanel;
+use crate::sim::command::Command;
+use crate::sim::world::World;
+
+impl OpenLesson {
+    /// Finds the panels of the part that begins in this run, and opens the first.
+    pub(super) fn choose_panels(&mut self, mut trial: Stand) {
+        let world = std::rc::Rc::clone(trial.history.world());
+        let looks = |step: &Step| -> Vec<LessonPanel> {
+            step.look.iter().copied().filter_map(panel).collect()
+        };
+        let before = trial.history.done().len();
+        // The author's own solution shows which controls a learner needs.
+        let (solution, allowed, looked_at) = match self.part() {
+            Part::Step(step @ Step { act: Act::You(task), .. }) => {
+                (Some(&task.show), &[][..], looks(step))
+            }
+            Part::Step(step) => (None, &[][..], looks(step)),
+            Part::Puzzle(puzzle) => {
+                let all = self.lesson.steps().iter().flat_map(looks);
+                let versions = all.filter(|panel| *panel == LessonPanel::Versions).collect();
+                (Some(&puzzle.solution), &puzzle.allow[..], versions)
+            }
+            Part::End => (None, &[][..], Vec::new()),
+        };
+        if let Some(solution) = solution {
+            trial.play(&self.lesson, solution);
+        }
+        let commands = trial.history.done()[before..].iter().map(|logged| &logged.command);
+        let needed = commands.flat_map(|command| controls_of_command(command, &world));
+        let allowed = allowed.iter().flat_map(|word| controls(*word, &world));
+        self.panels =
+            needed.chain(allowed).chain(looked_at).collect();
+        self.has_diagram = self.panels.contains(&LessonPanel::Diagram);
+ self.panels.retain(|panel| panel.is_card());
+        // A learner who has requests to make starts at a client.
+        let client = self.panels.iter().find(|panel| matches!(panel, LessonPanel::Client(_)));
+        self.panel = client.or(self.panels.first()).copied();
+        self.panels.sort_unstable();
+        self.panels.dedup();
+    }
+}
+
+fn controls_of_command(command: &Command, world: &World) -> Vec<LessonPanel> {
+    let now = &world.cluster().policy;
+    let is_rule = |new: &Policy| {
+        *now != Policy { quorum: now.quorum, quorum_mode: now.quorum_mode, ..new.clone() }
+    };
+    match command {
+        Command::Invoke(invocation) => vec![LessonPanel::Client(invocation.client.0)],
+        Command::Set(policy) if is_rule(policy) => vec![LessonPanel::Rules, LessonPanel::Quorum],
+        _ => move_of(command).map(|word| controls(word, world)).unwrap_or_default(),
+    }
+}
+
+/// Returns the panels with the controls for a move. Moves on a node need none: it has a menu.
+fn controls(word: MoveWord, world: &World) -> Vec<LessonPanel> {
+    use MoveWord as Move;
+    match word {
+        Move::Put | Move::Get | Move::Delete | Move::Merge | Move::Skew => {
+            world.clients().iter().map(|client| LessonPanel::Client(client.id.0)).collect()
+        }
+        Move::Set | Move::Join => vec![LessonPanel::Quorum],
+        Move::Partition | Move::Heal | Move::Network | Move::Link => vec![LessonPanel::Network],
+        Move::Deliver | Move::Drop | Move::Hold | Move::Release | Move::Duplicate | Move::Delay => {
+            vec![LessonPanel::Messages]
+        }
+        _ => Vec::new(),
+    }
+}
+
+/// Returns the part of the page that a word in `look` means.
+pub(super) fn panel(look: Look) -> Option<LessonPanel> {
+    match look {
+        Look::Key => Some(LessonPanel::Key),
+        Look::Quorum => Some(LessonPanel::Quorum),
+        Look::Request => Some(LessonPanel::Request),
+        Look::Versions => Some(LessonPanel::Versions),
+        Look::Replicas => Some(LessonPanel::Replicas),
+        Look::Diagram => Some(LessonPanel::Diagram),
+        Look::Node(_) | Look::Client(_) | Look::Messages(_) => None,
+    }
+}

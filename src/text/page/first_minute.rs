@@ -1,0 +1,103 @@
+//! The words of the first minute. Names and numbers come from the run.
+
+use crate::scene::Beat;
+
+/// Leaves the story.
+pub const SKIP: &str = "Skip to the workbench";
+/// In the help.
+pub const REPLAY: &str = "Replay the first minute";
+
+/// What Alice adds while a replica is down.
+pub const FIRST_ITEM: &str = "eggs";
+/// What Alice and Bob then add at the same moment.
+pub const RIVAL_ITEMS: [&str; 2] = ["jam", "tea"];
+
+/// What the sentences say about the run.
+#[derive(Clone, Copy, Debug)]
+pub struct Facts<'a> {
+    /// The size of the cluster.
+    pub servers: usize,
+    /// N.
+    pub copies: usize,
+    /// W.
+    pub needed: usize,
+    /// The two clients.
+    pub clients: [&'a str; 2],
+    /// The replica that was killed, or before that, one to suggest.
+    pub victim: &'a str,
+    /// The node that kept a copy for it.
+    pub stand_in: &'a str,
+    /// A node that the visitor pressed, although it has no copy.
+    pub miss: Option<&'a str>,
+}
+
+/// Returns the headline of a beat and the line below it.
+#[must_use]
+pub fn lines(beat: Beat, facts: &Facts<'_>) -> [String; 2] {
+    let Facts { clients: [alice, bob], victim, stand_in, miss, .. } = *facts;
+    let [servers, copies, needed] = [facts.servers, facts.copies, facts.needed].map(spelled);
+    let (all, [hers, his]) = (copies.to_lowercase(), RIVAL_ITEMS);
+    match beat {
+        Beat::Invite => [
+            format!("{servers} servers. {copies} keep {alice}'s cart, none is in charge."),
+            miss.map_or(format!("Kill one of the {all}."), |miss| {
+                format!("{miss} has no copy. Try {victim}.")
+            }),
+        ],
+        Beat::Saving => [
+            format!("{victim} is down. {alice} adds {FIRST_ITEM}."),
+            "Will her cart be saved?".to_owned(),
+        ],
+        Beat::Saved => [
+            format!("{alice} added {FIRST_ITEM}. Saved anyway."),
+            format!(
+                "{needed} of {all} copies are enough. {stand_in} keeps {victim}'s copy until {victim} is back."
+            ),
+        ],
+        Beat::Returning => [
+            format!("{victim} is back, but it missed the {FIRST_ITEM}."),
+            format!("Watch {stand_in}."),
+        ],
+        Beat::Returned => [
+            format!("{victim} has caught up."),
+            format!("{stand_in} handed over the copy it kept."),
+        ],
+        Beat::Opening => {
+            [format!("{bob} opens the same cart."), format!("{alice} still has it open too.")]
+        }
+        Beat::Editing | Beat::Reading => [
+            format!("{alice} adds {hers}. At the same moment, {bob} adds {his}."),
+            "Whose cart wins?".to_owned(),
+        ],
+        Beat::Conflict => [
+            "Nobody wins. The servers keep both carts.".to_owned(),
+            format!("{alice} added {hers} and {bob} added {his}. Neither saw the other's change."),
+        ],
+        Beat::Merging => {
+            [format!("{alice} merges the two carts."), "The new cart replaces both.".to_owned()]
+        }
+        Beat::Merged => [
+            "One cart again, and nothing was lost.".to_owned(),
+            "The cluster is yours now. Rewind what happened, or change the rules.".to_owned(),
+        ],
+    }
+}
+
+/// Returns the label of the button.
+#[must_use]
+pub fn onward(beat: Beat, facts: &Facts<'_>) -> Option<String> {
+    Some(match beat {
+        Beat::Invite => return None,
+        Beat::Saved => format!("Bring {} back", facts.victim),
+        Beat::Returned => format!("Let {} edit the cart too", facts.clients[1]),
+        Beat::Conflict => "Merge them".to_owned(),
+        Beat::Merged => "Open the workbench".to_owned(),
+        _ => "Skip ahead".to_owned(),
+    })
+}
+
+/// Spells a number for the start of a sentence.
+fn spelled(number: usize) -> String {
+    let words = ["No", "One", "Two", "Three", "Four", "Five", "Six", "Seven", "Eight", "Nine"];
+    words.get(number).map_or_else(|| number.to_string(), |word| (*word).to_owned())
+}

@@ -1,0 +1,50 @@
+//! The page that a first-time visitor sees: the stage, two lines and one thing to do.
+
+use super::App;
+use crate::app::{FirstMinuteMsg, LessonMsg, Tab};
+use crate::scene::{Beat, FirstMinuteScene};
+use crate::text::page::{first_minute as words, lesson};
+use crate::ui::browser;
+use crate::ui::components::{ONWARD, brand};
+use crate::ui::stage::PlainStage;
+use yew::prelude::*;
+
+/// Returns true if no version of the page has stored anything in this browser.
+pub(super) fn is_first_visit() -> bool {
+    !browser::has_stored("quorumscope.")
+}
+
+/// Marks the visitor as known. Where storage is forbidden, every visit is a first one.
+pub(super) fn note_visit() {
+    browser::store("quorumscope.visited", "yes");
+}
+
+impl App {
+    pub(super) fn first_minute_page(&self, scene: FirstMinuteScene) -> Html {
+        let FirstMinuteScene { beat, headline, detail, onward, light } = scene;
+        let link = &self.callbacks.link;
+        let on_node = (beat == Beat::Invite)
+            .then(|| link.reads(|node| Some(FirstMinuteMsg::Kill(node).into())));
+        html! {
+            <div key="first-minute" class="page first-minute" data-testid="first-minute" data-beat={<&str>::from(beat)}>
+                <header class="first-bar">
+                    { brand() }
+                    <span class="spring"></span>
+                    <button class="text-button" data-testid="tab-lessons"
+                        onclick={link.sends(LessonMsg::ShowTab(Tab::Lessons))}>{ lesson::LESSONS }</button>
+                    <button class="text-button" data-testid="skip" onclick={link.sends(FirstMinuteMsg::Skip)}>{ words::SKIP }</button>
+                </header>
+                <main class="first-story">
+                    <div class="first-words">
+                        <h2 class="first-headline">{ headline }</h2>
+                        <p class="first-detail" data-testid="first-detail">{ detail }</p>
+                    </div>
+                    <PlainStage stage={self.model.scene().stage.clone()} {light} {on_node} />
+                    <button id={ONWARD} class={classes!("button", "first-onward", if beat.waits() { "is-primary" } else { "is-quiet" })}
+                        hidden={onward.is_none()} data-testid="first-onward"
+                        onclick={link.sends(FirstMinuteMsg::Onward)}>{ onward }</button>
+                </main>
+            </div>
+        }
+    }
+}

@@ -1,0 +1,122 @@
+//! The page of a lesson: words on the left, the stage on the right, a thin timeline below, and one panel
+//! if the step needs it.
+
+use super::App;
+use crate::app::LessonMsg;
+use crate::scene::{LessonPanel, LessonScene, Scene};
+use crate::text::page::{labels, lesson as words};
+use crate::ui::attributes::aria_bool;
+use crate::ui::components::{
+    ClientCard, HandBar, LessonCard, LessonNav, MessageInspector, Notices, QuorumCard,
+    ReplicasCard, RequestCard, ThinTransport, VersionsCard, WaitingList, part_name,
+};
+use std::rc::Rc;
+use yew::prelude::*;
+
+impl App {
+    pub(super) fn lesson_page(&self, lesson: &LessonScene) -> Html {
+        let scene = &*self.model.scene();
+        let lines = scene.account.iter().filter(|line| lesson.light.events.contains(&line.event));
+        let causes: Vec<Rc<str>> = lines.map(|line| line.text.clone()).collect();
+        html! {
+            <div key="lesson" class="page lesson-page" data-lesson={part_name(&lesson.card.part)}
+                data-presents={self.presents.then_some("")} data-has-panel={lesson.panel.map(|_| "")}>
+                { self.top_bar() }
+                <div class="lesson-side">
+                    <LessonCard card={lesson.card.clone()} {causes} />
+                    { self.side_panel(scene, lesson) }
+                </div>
+                <LessonNav card={lesson.card.clone()} />
+                <main class="lesson-stage" aria-label={labels::STAGE}>
+                    <div class="lesson-strip">
+                        <p key="quorum" class="lesson-quorum" data-testid="lesson-quorum">{ words::quorum(self.model.system().quorum) }</p>
+                        { for scene.stage.partition_tag.as_ref().filter(|_| lesson.uses.contains(&LessonPanel::Network)).map(|_| self.heal_all()) }
+                        <HandBar key="hand" flights={scene.stage.flights.clone()} is_yours={scene.network.is_yours} />
+                        { for self.presents.then(|| self.presenter_buttons()) }
+                    </div>
+                    { self.page_view(scene, Some(lesson)) }
+                    <Notices notices={self.model.notices().to_vec()} />
+                </main>
+                <section class="lesson-time" aria-label={labels::TIME}>
+                    <div>{ for lesson.has_diagram.then(|| Self::timeline(scene)) }</div>
+                    <ThinTransport position={self.model.position()} picture={scene.timeline.clone()}
+                        is_unfolded={lesson.has_diagram} />
+                </section>
+            </div>
+        }
+    }
+
+    /// Draws the step's panel. A message that the learner has picked takes its place.
+    fn side_panel(&self, scene: &Scene, lesson: &LessonScene) -> Html {
+        let has_message = scene.message.is_some();
+        let tab = |panel: &LessonPanel| {
+            let (id, title) = name(*panel, scene);
+            html! {
+                <button key={id.clone()} class="panel-tab" aria-pressed={aria_bool(lesson.panel == Some(*panel))}
+                    data-testid={format!("panel-{id}")}
+                    onclick={self.callbacks.link.sends(LessonMsg::OpenPanel(*panel))}>{ title }</button>
+            }
+        };
+        let card = match has_message {
+            true => {
+                Some(html! { <MessageInspector key="message" panel={scene.message.clone()} /> })
+            }
+            false => lesson.panel.map(|panel| self.panel_card(panel, scene)),
+        };
+        html! {
+            <aside class="lesson-panel" tabindex="0" hidden={card.is_none()} aria-label={labels::PANELS} data-testid="lesson-panel">
+                <div class="lesson-tabs" hidden={has_message || lesson.uses.len() < 2}>{ for lesson.uses.iter().map(tab) }</div>
+                <div class="lesson-cards">{ for card }</div>
+            </aside>
+        }
+    }
+
+    fn panel_card(&self, panel: LessonPanel, scene: &Scene) -> Html {
+        match panel {
+            LessonPanel::Client(id) => {
+                let client = scene.clients.iter().zip(self.model.drafts()).nth(id.into());
+                client.map_or_else(Html::default, |(panel, draft)| {
+                    html! {
+                        <ClientCard key={id} panel={panel.clone()} draft={draft.clone()}
+                            coordinators={scene.coordinators.clone()} is_shown=true />
+                    }
+                })
+            }
+            LessonPanel::Quorum => html! { <QuorumCard panel={scene.quorum.clone()} /> },
+            LessonPanel::Request => html! { <RequestCard panel={scene.request.clone()} /> },
+            LessonPanel::Replicas => html! { <ReplicasCard panel={scene.replicas.clone()} /> },
+            LessonPanel::Versions => {
+                html! { <VersionsCard panel={scene.versions.clone()} is_projected={self.settings.is_projected} /> }
+            }
+            LessonPanel::Messages => html! {
+                <key="messages">
+                    <WaitingList flights={scene.stage.flights.clone()} is_yours={scene.network.is_yours} />
+                    { Self::flight_list(scene) }
+                </>
+            },
+            LessonPanel::Rules => self.rules(),
+            LessonPanel::Network => self.network(scene),
+            LessonPanel::Key | LessonPanel::Diagram => Html::default(),
+        }
+    }
+}
+
+/// Returns a panel's test id and the label of its tab.
+fn name(panel: LessonPanel, scene: &Scene) -> (String, AttrValue) {
+    let (id, title) = match panel {
+        LessonPanel::Client(id) => {
+            let name = scene.clients.get(usize::from(id)).map(|client| client.name.clone());
+            return (format!("client-{id}"), name.unwrap_or_default().into());
+        }
+        LessonPanel::Key => ("key", labels::KEY),
+        LessonPanel::Messages => ("messages", labels::IN_FLIGHT),
+        LessonPanel::Quorum => ("quorum", labels::QUORUM),
+        LessonPanel::Request => ("request", labels::REQUEST),
+        LessonPanel::Versions => ("versions", labels::VERSIONS),
+        LessonPanel::Replicas => ("replicas", labels::REPLICAS),
+        LessonPanel::Diagram => ("diagram", words::TIMELINE),
+        LessonPanel::Rules => ("rules", labels::RULES),
+        LessonPanel::Network => ("network", labels::NETWORK_TAB),
+    };
+    (id.to_owned(), title.into())
+}

@@ -1,0 +1,97 @@
+// What a first-time visitor sees, and who skips it.
+
+import { expect, test } from '@playwright/test';
+import { axe, errorsOf, open, ownClock, reload, targets } from './helpers.mjs';
+
+const CONTROLS_MOST = 3;
+const WORDS_MOST = 40;
+/** The beats at which the story waits, after the first. */
+const BEATS = ['saved', 'returned', 'conflict', 'merged'];
+
+let errors;
+test.beforeEach(({ page }) => {
+  errors = errorsOf(page);
+});
+test.afterEach(() => {
+  expect(errors, 'the browser should report no error').toEqual([]);
+});
+
+const story = (page) => page.getByTestId('first-minute');
+const onward = (page) => page.getByTestId('first-onward');
+const controls = (page) => page.locator(':is(button, a, input, select, [tabindex="0"]):not(.node-button):visible').count();
+const wordsIn = async (page, selector) =>
+  (await page.locator(selector).filter({ visible: true }).allTextContents()).join(' ').match(/\S+/g).length;
+
+test('a first visit has few controls and words, and a click takes effect within a second', async ({ page }) => {
+  const fetched = [];
+  page.on('request', (request) => fetched.push(request.url()));
+  await ownClock(page);
+  await open(page, { bare: true });
+  expect(await controls(page)).toBeLessThanOrEqual(CONTROLS_MOST);
+  expect(await wordsIn(page, 'h1, h2, p, button, text')).toBeLessThanOrEqual(WORDS_MOST);
+  await expect(page.locator('.halo')).toHaveCount(3);
+  await page.getByTestId('node-4').click();
+  await expect(page.getByTestId('first-detail')).toHaveText(/\bE\b.*\bB\b/);
+  await page.getByTestId('node-1').click();
+  // The page's clock hasn't moved yet.
+  await expect(page.locator('.node.state-down')).toHaveCount(1);
+  await page.clock.runFor(1_000);
+  await expect(page.locator('.node', { hasText: 'eggs' }).first()).toBeVisible();
+  await page.clock.runFor(7_000);
+  await expect(story(page)).toHaveAttribute('data-beat', 'saved');
+  expect(fetched.filter((address) => address.endsWith('.json'))).toEqual([]);
+});
+
+for (const [viewport, theme, hasTouch] of [['projector', 'light', false], ['phone', 'dark', true], ['sideways', 'light', true]]) {
+  test.describe(viewport, () => {
+    test.use({ hasTouch });
+    test(`the story leads to the workbench by ${hasTouch ? 'touch' : 'keyboard'}`, async ({ page }) => {
+      await open(page, { bare: true, viewport, theme });
+      const press = async (control) => {
+        if (hasTouch) return control.tap();
+        await expect(control).toBeFocused();
+        await page.keyboard.press('Enter');
+      };
+      const stage = await page.getByTestId('stage').boundingBox();
+      await axe(page);
+      await targets(page, hasTouch ? 44 : 24);
+      for (let tab = 0; tab < 4 && !hasTouch; tab += 1) await page.keyboard.press('Tab');
+      await press(page.getByTestId('node-1'));
+      for (const beat of BEATS) {
+        await press(onward(page));
+        await expect(story(page)).toHaveAttribute('data-beat', beat);
+        expect(await controls(page)).toBeLessThanOrEqual(CONTROLS_MOST);
+        expect(await wordsIn(page, 'h1, h2, p, button')).toBeLessThanOrEqual(WORDS_MOST);
+        expect(await page.getByTestId('stage').boundingBox()).toEqual(stage);
+        for (const way of ['skip', 'tab-lessons']) await expect(page.getByTestId(way)).toBeInViewport({ ratio: 1 });
+        await press(onward(page));
+      }
+      await expect(page.getByTestId('client-0')).toContainText('tea');
+      await reload(page);
+      await expect(page.getByTestId('client-0')).toContainText('tea');
+    });
+  });
+}
+
+for (const [who, stored, fragment] of [
+  ['a visitor of the released version', 'quorumscope.theme', ''],
+  ['a link to the workbench', null, 'workbench'],
+  ['a link to a run', null, 'example=two-carts'],
+]) {
+  test(`${who} never sees it, and the help replays it`, async ({ page }) => {
+    await page.addInitScript((name) => {
+      if (name) localStorage.setItem(name, 'dark');
+      window.sawStory = false;
+      new MutationObserver(() => {
+        window.sawStory ||= document.querySelector('.first-minute') !== null;
+      }).observe(document, { childList: true, subtree: true });
+    }, stored);
+    await open(page, { bare: true, fragment });
+    await page.getByTestId('help').click();
+    expect(await page.evaluate(() => window.sawStory)).toBe(false);
+    await page.getByTestId('replay-first-minute').click();
+    await expect(story(page)).toHaveAttribute('data-beat', 'invite');
+    await page.getByTestId('skip').click();
+    await expect(page.getByTestId('put-0')).toBeVisible();
+  });
+}

@@ -1,0 +1,111 @@
+//! Every beat of the first minute is true of the run, whichever replica the visitor kills.
+
+use quorumscope::app::{
+    BranchMsg, ClientMsg, FileMsg, FirstMinuteMsg, Model, Msg, Request, TimeMsg, update,
+};
+use quorumscope::scene::{Activity, Beat, NodeGlyph, NodeState, RequestKind, RequestOutcome};
+use std::rc::Rc;
+
+const FRAME_US: u64 = 20_000;
+/// The ways in which a beat gets to its end: frames, reduced motion, and skipping ahead.
+const CLOCKS: [Msg; 3] = [
+    Msg::Time(TimeMsg::Frame(FRAME_US)),
+    Msg::Time(TimeMsg::Tick),
+    Msg::FirstMinute(FirstMinuteMsg::Onward),
+];
+
+fn begun() -> Model {
+    let mut model = Model::new();
+    let requests = update(&mut model, FirstMinuteMsg::Begin);
+    assert!(!requests.iter().any(|request| matches!(request, Request::Fetch(_))));
+    model
+}
+
+fn beat(model: &Model) -> Beat {
+    model.first_minute().expect("the first minute").beat
+}
+
+fn holders(model: &Model) -> Vec<Rc<NodeGlyph>> {
+    model.scene().stage.nodes.iter().filter(|node| !node.holds.is_empty()).cloned().collect()
+}
+
+/// Returns the number of items in each version on each node that has any.
+fn items(model: &Model) -> Vec<Vec<usize>> {
+    holders(model)
+        .iter()
+        .map(|node| node.holds.iter().map(|cart| cart.items.len()).collect())
+        .collect()
+}
+
+fn names(model: &Model, node: &NodeGlyph) -> bool {
+    let detail = model.first_minute().expect("the first minute").detail;
+    detail.split(|letter: char| !letter.is_alphanumeric()).any(|word| *word == *node.name)
+}
+
+/// Acts, and plays until the story waits again. No beat may take more than ten seconds of frames.
+fn play(model: &mut Model, act: FirstMinuteMsg, clock: &Msg) -> Beat {
+    update(model, act);
+    for _ in 0..10_000_000 / FRAME_US {
+        if beat(model).waits() {
+            break;
+        }
+        assert!(model.is_moving(), "{:?} stands still", beat(model));
+        update(model, clock.clone());
+    }
+    beat(model)
+}
+
+#[test]
+fn the_story_holds_for_every_replica() {
+    for (victim, clock) in
+        holders(&begun()).iter().flat_map(|node| CLOCKS.map(|clock| (node, clock)))
+    {
+        let mut model = begun();
+        assert_eq!(items(&model), [[1]; 3]);
+        assert_eq!(play(&mut model, FirstMinuteMsg::Kill(victim.id), &clock), Beat::Saved);
+        let saved = Activity::Ended(RequestKind::Put, RequestOutcome::Ok);
+        assert_eq!(model.scene().stage.clients[0].activity, saved);
+        let stand_in =
+            holders(&model).into_iter().find(|node| node.replica.is_none()).expect("a stand-in");
+        assert_eq!(stand_in.hints_for, [Rc::clone(&victim.name)]);
+        assert!(names(&model, &stand_in) && names(&model, victim));
+        assert_eq!(play(&mut model, FirstMinuteMsg::Onward, &clock), Beat::Returned);
+        assert_eq!(items(&model), [[2]; 3]);
+        assert_eq!(play(&mut model, FirstMinuteMsg::Onward, &clock), Beat::Conflict);
+        assert_eq!(items(&model), [[3, 3]; 3]);
+        assert_eq!(play(&mut model, FirstMinuteMsg::Onward, &clock), Beat::Merged);
+        assert_eq!(items(&model), [[4]; 3]);
+        let run = model.saved_run();
+        let requests = update(&mut model, FirstMinuteMsg::Onward);
+        assert!(matches!(requests[..], [Request::Remember(_)]) && !model.is_in_first_minute());
+        assert_eq!((model.saved_run(), model.notices().len()), (run, 0));
+    }
+}
+
+#[test]
+fn a_node_without_a_copy_stays_up_and_a_replica_is_suggested() {
+    let mut model = begun();
+    for node in model.scene().stage.nodes.iter().filter(|node| node.holds.is_empty()) {
+        update(&mut model, FirstMinuteMsg::Kill(node.id));
+        assert_eq!(beat(&model), Beat::Invite);
+        assert!(names(&model, node) && holders(&model).iter().any(|one| names(&model, one)));
+        assert!(model.scene().stage.nodes.iter().all(|node| node.state == NodeState::Up));
+    }
+}
+
+#[test]
+fn a_replay_does_not_cost_the_users_own_run() {
+    let skipped = vec![FirstMinuteMsg::Skip.into()];
+    let linked = vec![FileMsg::OpenText("workbench".to_owned()).into()];
+    let finished = [vec![FirstMinuteMsg::Onward.into(); 8], vec![BranchMsg::Undo.into()]].concat();
+    for way_out in [skipped, linked, finished] {
+        let mut model = Model::new();
+        update(&mut model, Msg::Client(1, ClientMsg::Put));
+        let own = model.saved_run();
+        update(&mut model, FirstMinuteMsg::Begin);
+        let victim = holders(&model)[0].id;
+        assert_eq!(update(&mut model, FirstMinuteMsg::Kill(victim)), []);
+        way_out.into_iter().for_each(|msg: Msg| drop(update(&mut model, msg)));
+        assert_eq!(model.saved_run(), own);
+    }
+}

@@ -1,0 +1,56 @@
+//! Each step of each lesson has one thing to look at.
+
+use crate::scenarios::{files_of, read};
+use quorumscope::app::{FileMsg, LessonMsg, Model, update};
+use quorumscope::scene::{LessonPanel, LessonPart, Reveal};
+
+#[test]
+fn answers_are_highlighted_and_panels_stay_put_within_a_step() {
+    for path in files_of("lessons") {
+        let mut model = Model::new();
+        update(&mut model, FileMsg::OpenText(read(&path)));
+        let mut before = model.lesson().expect("a lesson");
+        while !matches!(before.card.part, LessonPart::Ends(_)) {
+            update(&mut model, LessonMsg::Onward);
+            let now = model.lesson().expect("a lesson");
+            let place = format!("{}, step {}", path.display(), now.card.step);
+            if now.card.step == before.card.step {
+                assert_eq!(
+                    (now.panel, now.has_diagram),
+                    (before.panel, before.has_diagram),
+                    "{place}"
+                );
+            }
+            match &now.card.part {
+                LessonPart::Reveals(Reveal { was: Some(_), .. }) => {
+                    assert!(now.light.is_on(), "{place}")
+                }
+                LessonPart::Asks(_) => {
+                    assert!(now.uses.len() + usize::from(now.has_diagram) <= 1, "{place}");
+                    assert!(!matches!(now.panel, Some(LessonPanel::Client(_))), "{place}");
+                }
+                _ => {}
+            }
+            before = now;
+        }
+    }
+}
+
+#[test]
+fn the_highlight_moves_from_the_question_to_the_nodes_of_the_answer() {
+    let lesson = r#"{"version": 1, "title": "Where", "clients": ["Alice"], "script": [],
+        "cluster": {"nodes": 5, "preference": {"cart": ["B", "C", "E", "A", "D"]}},
+        "lesson": {"question": "Where?", "minutes": 1, "steps": [{"say": "A put.", "look": ["Alice"],
+            "do": [{"put": {"id": "p", "client": "Alice", "key": "cart", "value": ["milk"]}}],
+            "after": "A copy each is on {p.holders}."}]}}"#;
+    let lit = |model: &Model| {
+        let light = model.lesson().expect("a lesson").light.clone();
+        (light.nodes, light.clients)
+    };
+    let mut model = Model::new();
+    update(&mut model, FileMsg::OpenText(lesson.to_owned()));
+    update(&mut model, LessonMsg::Onward);
+    assert_eq!(lit(&model), (vec![], vec![0]));
+    update(&mut model, LessonMsg::Onward);
+    assert_eq!(lit(&model), (vec![1, 2, 4], vec![]));
+}

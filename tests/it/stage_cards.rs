@@ -1,0 +1,80 @@
+//! What the cards and messages on the stage show.
+
+use crate::stage_boxes::{STAGES, texts};
+use quorumscope::app::{ClientMsg, ClusterMsg, FileMsg, Model, Msg, TimeMsg, ViewMsg, update};
+use quorumscope::scene::{CardTone, End, Mark};
+use std::collections::BTreeSet;
+
+fn put(model: &mut Model, client: u16) {
+    update(model, Msg::Client(client, ClientMsg::Put));
+    update(model, TimeMsg::JumpToEnd);
+}
+
+fn said(marks: &[Mark], role: &str) -> Vec<String> {
+    texts(marks)
+        .filter(|label| label.role.starts_with(role))
+        .map(|label| label.text.to_string())
+        .collect()
+}
+
+#[test]
+fn a_failure_shows_its_whole_reason_on_every_stage() {
+    let mut model = Model::new();
+    update(&mut model, ClusterMsg::SetQuorum { n: 3, r: 1, w: 3 });
+    update(&mut model, ClusterMsg::SetSloppy(false));
+    let scene = model.scene();
+    let replica = |place| {
+        scene.stage.nodes.iter().find(|node| node.replica == Some(place)).expect("a replica").id
+    };
+    update(&mut model, ClusterMsg::Crash(replica(1)));
+    update(&mut model, Msg::Client(0, ClientMsg::ChooseCoordinator(Some(replica(2)))));
+    // The first put times out, and the second is refused.
+    for tone in [CardTone::Warning, CardTone::Bad] {
+        put(&mut model, 0);
+        for &(size, is_large) in &*STAGES {
+            update(&mut model, ViewMsg::ResizeStage(size));
+            update(&mut model, ViewMsg::Enlarge(is_large));
+            let alice = &model.scene().stage.clients[0];
+            let why = said(&alice.marks, "why").concat();
+            assert_eq!(alice.tone, tone);
+            assert!(
+                why.contains('3') && why.contains('2') && !why.contains('…'),
+                "{why} on {size:?}"
+            );
+        }
+    }
+}
+
+#[test]
+fn a_version_has_the_same_letter_on_nodes_clients_and_messages() {
+    let mut model = Model::new();
+    put(&mut model, 0);
+    update(&mut model, Msg::Client(1, ClientMsg::Put));
+    let mut carried = BTreeSet::new();
+    while !model.position().quiet {
+        update(&mut model, TimeMsg::StepForward);
+        let flights = &model.scene().stage.flights;
+        carried.extend(flights.iter().flat_map(|flight| &flight.versions).map(|one| one.letter()));
+    }
+    assert_eq!(carried, BTreeSet::from(['a', 'b']));
+    let stage = &model.scene().stage;
+    for node in stage.nodes.iter().filter(|node| node.replica.is_some()) {
+        for role in ["letter", "value"] {
+            let of_clients: Vec<String> =
+                stage.clients.iter().flat_map(|client| said(&client.marks, role)).collect();
+            assert_eq!((said(&node.marks, role), 2), (of_clients.clone(), of_clients.len()));
+        }
+    }
+}
+
+#[test]
+fn a_client_whose_acknowledged_write_is_lost_is_not_green() {
+    let mut model = Model::new();
+    update(&mut model, FileMsg::ChoosePreset("cassandra"));
+    update(&mut model, ClusterMsg::SetClock { of: End::Client(0), offset_us: 5_000_000 });
+    put(&mut model, 0);
+    put(&mut model, 1);
+    let tones: Vec<CardTone> =
+        model.scene().stage.clients.iter().map(|client| client.tone).collect();
+    assert_eq!(tones, [CardTone::Good, CardTone::Bad]);
+}
