@@ -199,7 +199,7 @@ fn fields_go_together(scope: &mut Scope<'_>, given: &LessonStep, place: &Place<'
         let name = if script.is_some() { "do" } else { "play" };
         scope.error(&place.field(name), sentence);
     }
-    if given.after.is_some() && script.is_none() && !is_asked && given.play.is_none() {
+    if given.after.is_some() && script.is_none() && !is_asked && !is_acted && given.play.is_none() {
         scope.error(&place.field("after"), "nothing happens in this step; write it into say");
     }
 }
