@@ -7,7 +7,6 @@ use super::{MergeChoice, Playback, Request};
 use crate::dynamo::ids::{ClientId, NodeId};
 use crate::scene::{Beat, FirstMinuteScene, Spotlight};
 use crate::sim::command::Command;
-use crate::sim::world::Health;
 use crate::text::page::first_minute::{self as words, Facts};
 use crate::time::SimTime;
 
@@ -202,11 +201,16 @@ impl Model {
         self.calm_down();
     }
 
-    /// Sends a request straight to a live replica, a different one for each client. That saves a hop.
+    /// Sends a request straight to a replica, which saves a hop. The first survivor coordinates while the
+    /// victim is down. It still suspects the victim afterwards, so the clients then use the other two.
     fn ask_replica(&mut self, story: &FirstMinute, client: u16, ask: fn(&mut Self, u16) -> bool) {
-        let hosts = self.history.world().hosts();
-        let is_up = |node: &NodeId| hosts[usize::from(node.0)].health == Health::Up;
-        self.asks_once = story.replicas.iter().rev().copied().filter(is_up).nth(client.into());
+        let mut survivors =
+            story.replicas.iter().copied().filter(|node| Some(*node) != story.pressed);
+        self.asks_once = match (story.beat, client) {
+            (Beat::Invite, _) => survivors.next(),
+            (_, ALICE) => story.pressed,
+            _ => survivors.next_back(),
+        };
         ask(self, client);
         self.asks_once = None;
     }

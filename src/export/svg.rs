@@ -70,7 +70,11 @@ impl Out {
 
     fn stage(&mut self, stage: &Stage) {
         for group in stage.groups.iter() {
-            self.line(format_args!("<path class=\"area\" d=\"{}\"/>", group.path));
+            self.line(format_args!(
+                "<path class=\"area group-{}\" d=\"{}\"/>",
+                group.number % 3,
+                group.path
+            ));
         }
         for cut in stage.cuts.iter() {
             self.line(format_args!("<path class=\"cut\" d=\"{}{}\"/>", cut.path, cut.arrows));
@@ -131,9 +135,8 @@ impl Out {
     }
 
     fn flight_path(&mut self, flight_path: &FlightPath) {
-        let (from, to, role) =
-            (point_attr(flight_path.from), point_attr(flight_path.to), role(flight_path.role));
-        self.line(format_args!("<path class=\"wire{role}\" d=\"M{from}L{to}\"/>"));
+        let (path, role) = (flight_path.wire(), role(flight_path.role));
+        self.line(format_args!("<path class=\"wire {role}\" d=\"{path}\"/>"));
     }
 
     fn flight(&mut self, flight: &FlightGlyph, place: Point, letters: i32) {

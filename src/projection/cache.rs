@@ -161,8 +161,8 @@ impl SceneCache {
             key: labels.key,
             middle: labels.middle,
             letters: tenths(pill_font(layout).size),
-            nodes: nodes.glyphs(),
-            clients: nodes::clients(&clients),
+            nodes: nodes.glyphs(&groups),
+            clients: nodes::clients(&clients, &groups),
             flight_paths,
             is_crowded: false,
             flights: Rc::from([]),
@@ -245,8 +245,8 @@ impl SceneCache {
                 let walk = ring::walk(ring, layout, key, n, &made_for.stand_ins);
                 let shown = (!selection.key.is_empty()).then_some(&walk);
                 let band = ring::band(ring, world.names(), layout, shown, &made_for.down);
-                let mark = ring::key_mark(&selection.key, key, layout, &walk, &band);
-                let kept_by = ring::kept_by(world.names(), layout, &band, &mark);
+                let mut mark = ring::key_mark(&selection.key, key, layout, &walk, &band);
+                let kept_by = ring::kept_by(world.names(), layout, &band, &mut mark);
                 let drawing = RingDrawing {
                     band: Rc::new(band),
                     mark: Rc::new(mark),

@@ -6,7 +6,7 @@ use super::live_versions::LiveVersions;
 use super::messages::{label, role};
 use super::trace_index::TraceIndex;
 use super::typeset::Font;
-use super::way::Way;
+use super::way::{Way, area};
 use crate::dynamo::ids::Endpoint;
 use crate::dynamo::message::Message;
 use crate::scene::{
@@ -47,6 +47,7 @@ pub struct Prepared {
     versions: Vec<VersionLetter>,
     role: FlightRole,
     way: Way,
+    cards: [Area; 2],
     /// The longest part of its way on which its pill covers nothing.
     clear: Option<(f64, f64)>,
     status: FlightStatus,
@@ -123,6 +124,7 @@ impl Preparing<'_> {
             label,
             role: role(&envelope.message),
             way: Way::between(self.layout, envelope.from, envelope.to),
+            cards: [envelope.from, envelope.to].map(|end| area(self.layout, end)),
             status,
             behind: 0,
         }
@@ -227,8 +229,9 @@ impl Prepared {
     /// The line that it moves along.
     #[must_use]
     pub fn flight_path(&self) -> FlightPath {
-        let Way { from, to } = self.way;
-        FlightPath { id: self.flight.id.0, from: from.point(), to: to.point(), role: self.role }
+        let (from, to) = (self.way.from.point(), self.way.to.point());
+        let ends = [self.cards[0].nearest(from), self.cards[1].nearest(to)];
+        FlightPath { id: self.flight.id.0, from, to, ends, role: self.role }
     }
 }
 

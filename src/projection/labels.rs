@@ -31,10 +31,8 @@ impl Labels {
         has_key: bool,
     ) -> Self {
         let mut key = has_key.then(|| Rc::clone(&ring.mark));
-        let of_key: Vec<Area> =
-            key.iter().flat_map(|key| &key.labels).map(|label| label.area).collect();
         let numbers: Vec<Area> = ring.band.numbers.iter().map(|number| number.area).collect();
-        let partition = partition::tag(world, layout, groups, [&numbers, &of_key]);
+        let partition = partition::tag(world, layout, groups, &numbers);
         let is_free = partition.is_none() && has_key;
         let middle = if is_free { Rc::clone(&ring.kept_by) } else { Rc::default() };
         if let (Some(key), Some(tag)) = (&mut key, &partition)

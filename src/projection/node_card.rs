@@ -17,8 +17,8 @@ pub struct CardContent<'a> {
     /// How many versions are not named in `holds`.
     pub more: u32,
     pub status: Option<&'a NodeStatus>,
-    /// Its place among those who keep the key, from 1.
-    pub place: Option<u8>,
+    /// Its place among those who keep the key, in a word.
+    pub place: Option<String>,
     pub leads: bool,
 }
 
@@ -33,6 +33,7 @@ fn status_role(status: &NodeStatus) -> &'static str {
         NodeStatus::Handles(_, gauge) if gauge.outcome == RequestOutcome::Pending => {
             "status is-active"
         }
+        NodeStatus::Lacks { is_coming: true, .. } => "status is-active",
         NodeStatus::Handles(..)
         | NodeStatus::Paused(_)
         | NodeStatus::Changes(_)
@@ -65,12 +66,13 @@ impl Pen<'_> {
         let most = self.area.width * 38 / 100;
         let name = font.fitted_name(name, most - self.units(10.0));
         let width = (font.width(&name) + self.units(10.0)).max(height);
-        let left = self.area.left + self.units(9.0);
+        let air = self.units(if self.layout.form == CardForm::Card { 7.0 } else { 3.5 });
+        let left = self.area.left + air + self.units(1.0);
         let back = Area { left, top: y - height / 2, width, height };
         self.marks.push(Mark::Box { area: back, corner: height / 2, role: "name-back" });
         self.text(font, &name, back.middle(), Anchor::Middle, "name");
         if !leads {
-            return back.right() + self.units(7.0);
+            return back.right() + air;
         }
         let crown = Area {
             left: back.right() + self.units(4.0),
@@ -142,10 +144,18 @@ impl Pen<'_> {
         }
         let y = area.top + self.units(53.0);
         let mut right = area.right() - self.units(10.0);
-        if let Some(place) = content.place {
-            let (font, text) = (self.font(12.0, 600), page::ordinal(place));
-            self.text(font, &text, Point { x: right, y }, Anchor::End, "place");
-            right -= font.width(&text) + self.units(6.0);
+        // The crown says who leads when the status needs the room.
+        let is_busy = content.leads
+            && content.status.is_some_and(|status| {
+                !matches!(
+                    status,
+                    NodeStatus::Down | NodeStatus::Answered(_) | NodeStatus::KeepsFor(_)
+                )
+            });
+        if let Some(text) = content.place.as_ref().filter(|_| !is_busy) {
+            let font = self.font(12.0, 600);
+            self.text(font, text, Point { x: right, y }, Anchor::End, "place");
+            right -= font.width(text) + self.units(6.0);
         }
         self.status(
             content.status,
@@ -165,7 +175,7 @@ impl Pen<'_> {
         self.ground(9.0);
         let area = self.area;
         let left = self.name(content.name, area.middle().y, (22.0, 12.5), content.leads);
-        let right = area.right() - self.units(6.0);
+        let right = area.right() - self.units(4.0);
         if let Some(first) = content.holds.first() {
             let others = u32::try_from(content.holds.len() - 1).unwrap_or(0);
             let height = self.units(16.5);
@@ -175,10 +185,11 @@ impl Pen<'_> {
         }
         let (font, y) = (self.font(11.0, 600), area.top + self.units(28.5));
         let at = Point { x: left + self.units(1.0), y };
-        match (content.status, content.place) {
+        let status = content.status.filter(|status| !matches!(status, NodeStatus::Answered(_)));
+        match (status, &content.place) {
             (Some(_), _) => self.status(content.status, font, at, right),
             (None, Some(place)) => {
-                self.text(font, &page::ordinal(place), at, Anchor::Start, "place");
+                self.text(font, &font.shortened(place, right - at.x), at, Anchor::Start, "place");
             }
             (None, None) => {}
         }

@@ -6,6 +6,7 @@ use super::live_versions::LiveVersions;
 use super::messages::outcome;
 use super::node_card::{self, CardContent};
 use super::node_status::StatusView;
+use super::partition::Groups;
 use super::request::Coordinator;
 use super::ring::color;
 use super::trace_index::TraceIndex;
@@ -20,7 +21,7 @@ use crate::scene::{
 use crate::sim::client::{Ended, OpKind};
 use crate::sim::flight::Flight;
 use crate::sim::world::{Health, Host, World};
-use crate::text::log;
+use crate::text::{log, page};
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
@@ -121,7 +122,7 @@ pub struct NodesDrawing<'a> {
 impl NodesDrawing<'_> {
     /// The nodes, by number.
     #[must_use]
-    pub fn glyphs(&self) -> Rc<[Rc<NodeGlyph>]> {
+    pub fn glyphs(&self, groups: &Groups) -> Rc<[Rc<NodeGlyph>]> {
         let n = self.world.cluster().policy.quorum.n;
         let primaries = self.world.cluster().view.ring.primaries(self.key, n);
         let suspects: Vec<(NodeId, NodeId)> = self.suspicions().collect();
@@ -133,7 +134,7 @@ impl NodesDrawing<'_> {
             suspects: &suspects,
         };
         let hosts = self.world.hosts();
-        hosts.iter().map(|host| Rc::new(self.glyph(host, &view))).collect()
+        hosts.iter().map(|host| Rc::new(self.glyph(host, &view, groups))).collect()
     }
 
     /// Who believes whom to be down.
@@ -146,7 +147,7 @@ impl NodesDrawing<'_> {
         })
     }
 
-    fn glyph(&self, host: &Host, view: &StatusView<'_>) -> NodeGlyph {
+    fn glyph(&self, host: &Host, view: &StatusView<'_>, groups: &Groups) -> NodeGlyph {
         let id = host.node.id();
         let names = self.world.names();
         let replica = view.primaries.iter().position(|primary| *primary == id);
@@ -166,7 +167,11 @@ impl NodesDrawing<'_> {
             holds: &holds,
             more,
             status: status.as_ref(),
-            place: replica,
+            place: match self.world.cluster().policy.topology {
+                // Every node keeps every key, so their order means nothing.
+                Topology::SingleLeader => role.leads.then(|| page::leader(is_up).to_owned()),
+                _ => replica.map(page::ordinal),
+            },
             leads: role.leads,
         };
         NodeGlyph {
@@ -175,6 +180,7 @@ impl NodesDrawing<'_> {
             color: color(id),
             area,
             marks: node_card::marks(self.layout, area, &content),
+            group: groups.number(Endpoint::Node(id)),
             state: state(host.health),
             member_status: member_status(self.world, id),
             offset_us: host.node.skew_us(),
@@ -253,7 +259,7 @@ pub fn coordinators(world: &World) -> Rc<[NodeName]> {
 
 /// The clients, by number.
 #[must_use]
-pub fn clients(cards: &ClientCards<'_>) -> Rc<[Rc<ClientGlyph>]> {
+pub fn clients(cards: &ClientCards<'_>, groups: &Groups) -> Rc<[Rc<ClientGlyph>]> {
     let glyphs = cards.world.clients().iter().zip(&cards.layout.clients).map(|(client, area)| {
         let activity = cards.activity(client);
         let (marks, tone) = cards.draw(client, activity, *area);
@@ -262,6 +268,7 @@ pub fn clients(cards: &ClientCards<'_>) -> Rc<[Rc<ClientGlyph>]> {
             name: Rc::clone(cards.world.names().client(client.id)),
             area: *area,
             marks,
+            group: groups.number(Endpoint::Client(client.id)),
             tone,
             activity,
             offset_us: client.skew_us,

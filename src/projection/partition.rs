@@ -48,7 +48,7 @@ impl Groups {
         found
     }
 
-    fn number(&self, end: Endpoint) -> Option<u16> {
+    pub fn number(&self, end: Endpoint) -> Option<u16> {
         self.numbers.get(&end).copied()
     }
 }

@@ -136,13 +136,47 @@ pub fn band(
     let (radius, thickness) = (tenths(layout.radius), tenths(layout.thickness));
     // Where the list was fixed by hand, the order on the ring says nothing.
     let met = walk.filter(|walk| walk.ends.is_some()).map_or(&[][..], |walk| &walk.met);
+    let numbers: Vec<ArcNumber> = met.iter().filter_map(|met| number(ring, layout, met)).collect();
+    let key = walk.map(|walk| {
+        Area::around(layout.at(walk.begins, layout.radius).point(), thickness, thickness)
+    });
+    let taken: Vec<Area> = numbers.iter().map(|number| number.area).chain(key).collect();
     Band {
+        owners: (0..ring.tokens().len())
+            .map(|token| owner(ring, names, layout, token, &taken))
+            .collect(),
         center: layout.center.point(),
         radius,
         thickness,
         arcs: (0..ring.tokens().len()).map(arc_of).collect(),
-        numbers: met.iter().filter_map(|met| number(ring, layout, met)).collect(),
+        numbers,
     }
+}
+
+/// Returns the name of an arc's owner, on a free part of the arc, if it has room.
+fn owner(
+    ring: &Ring,
+    names: &Names,
+    layout: &Layout,
+    token: usize,
+    taken: &[Area],
+) -> Option<Label> {
+    let (from, to) = range(ring, token);
+    let font = Font { size: layout.thickness * 0.78, weight: 700 };
+    let name = names.node(ring.tokens()[token].owner);
+    let length = (to - from) * TAU * layout.radius;
+    if font.size < 9.0
+        || length < font.size
+        || font.width(name) > tenths(layout.thickness.min(length))
+    {
+        return None;
+    }
+    let at = |part: f64| layout.at(from + (to - from) * part, layout.radius).point();
+    let end = font.size / length;
+    let parts = [0.5, end.min(0.5), (1.0 - end).max(0.5)];
+    let mut labels =
+        parts.into_iter().map(|part| font.label(name, at(part), Anchor::Middle, "arc-owner"));
+    labels.find(|label| !taken.iter().any(|other| other.meets(label.area)))
 }
 
 /// The number of a replica on the arc that makes it one.
@@ -230,9 +264,9 @@ pub fn is_in_well(layout: &Layout, area: Area) -> bool {
     corners.into_iter().all(|(x, y)| PointF::from(Point { x, y }).distance(layout.center) <= well)
 }
 
-/// Who keeps the key, in the middle of the ring, where that has room beside the key's name.
+/// Returns who keeps the key, for the middle of the ring. In a small ring the key's name moves there too.
 #[must_use]
-pub fn kept_by(names: &Names, layout: &Layout, band: &Band, mark: &KeyMark) -> Vec<Label> {
+pub fn kept_by(names: &Names, layout: &Layout, band: &Band, mark: &mut KeyMark) -> Vec<Label> {
     let keepers = band.arcs.iter().filter_map(|arc| match arc.part {
         ArcPart::Replica(number) => Some((number, arc.node)),
         _ => None,
@@ -245,21 +279,32 @@ pub fn kept_by(names: &Names, layout: &Layout, band: &Band, mark: &KeyMark) -> V
         return Vec::new();
     }
     let scale = layout.scale.max(0.9);
-    let fonts =
-        [Font { size: 12.0 * scale, weight: 500 }, Font { size: 15.0 * scale, weight: 700 }];
     let room = tenths(layout.well() * 1.5);
-    let lines =
-        page::kept_by(&keepers).into_iter().zip(fonts).zip(["kept-by", "keepers"]).zip([-9.0, 9.0]);
-    let labels = lines.map(|(((texts, font), role), y)| {
+    let line = |texts: &[String], (size, weight): (f64, u16), y: f64, role| {
+        let font = Font { size: size * scale, weight };
         let at = PointF { x: layout.center.x, y: layout.center.y + y * scale };
-        font.label(&font.fitted(&texts, room), at.point(), Anchor::Middle, role)
-    });
-    let labels: Vec<Label> = labels.collect();
-    let is_free = |label: &Label| {
-        is_in_well(layout, label.area.grown(40))
-            && !mark.labels.iter().any(|other| other.area.meets(label.area))
+        font.label(&font.fitted(texts, room), at.point(), Anchor::Middle, role)
     };
-    if labels.iter().all(is_free) { labels } else { Vec::new() }
+    let is_free = |label: &Label| {
+        is_in_well(layout, label.area) && !band.numbers.iter().any(|one| one.area.meets(label.area))
+    };
+    let [words, keepers] = page::kept_by(&keepers);
+    let large =
+        [line(&words, (12.0, 500), -9.0, "kept-by"), line(&keepers, (15.0, 700), 9.0, "keepers")];
+    let is_apart =
+        |label: &Label| !mark.labels.iter().any(|key| key.area.grown(20).meets(label.area));
+    if !mark.labels.is_empty() && large.iter().all(|label| is_free(label) && is_apart(label)) {
+        return large.into();
+    }
+    let name = line(&[mark.name.to_string()], (12.5, 700), -15.0, "key-name");
+    let small =
+        [line(&words, (12.0, 500), 0.0, "kept-by"), line(&keepers, (12.5, 700), 15.0, "keepers")];
+    if name.text != mark.name || !small.iter().chain([&name]).all(is_free) {
+        return Vec::new();
+    }
+    let hash = line(&[mark.hash.to_string()], (11.0, 500), -29.0, "key-hash");
+    mark.labels = [name, hash].into_iter().filter(is_free).collect();
+    small.into()
 }
 
 /// A place on the ring as a part of it, from 0 to 1.

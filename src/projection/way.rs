@@ -9,7 +9,9 @@ const ASIDE: f64 = 5.0;
 /// Air between a card and the end of a line.
 const AIR: f64 = 4.0;
 /// How far from its card a line begins that would else run behind another card.
-const PORT: f64 = 13.0;
+const PORT: f64 = 18.0;
+/// On a shorter way between two nodes, nobody would see a message move.
+const SHORTEST: f64 = 28.0;
 
 /// A straight line between two ends.
 #[derive(Clone, Copy, Debug)]
@@ -39,7 +41,10 @@ impl Way {
             others.filter(|other| way.part_within(**other).is_some()).count()
         };
         let past_ring = Self { from: port(layout, from, a), to: port(layout, to, b) };
-        let way = if crossed(direct) > crossed(past_ring) { past_ring } else { direct };
+        let is_cramped = direct.length() < SHORTEST * layout.scale
+            && matches!((from, to), (Endpoint::Node(_), Endpoint::Node(_)));
+        let way =
+            if is_cramped || crossed(direct) > crossed(past_ring) { past_ring } else { direct };
         way.aside(ASIDE, AIR)
     }
 

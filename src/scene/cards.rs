@@ -81,6 +81,8 @@ pub struct NodeGlyph {
     pub area: Area,
     /// What is on the card.
     pub marks: Vec<Mark>,
+    /// The number of its group while the network is partitioned.
+    pub group: Option<u16>,
     /// Whether it runs.
     pub state: NodeState,
     /// How it stands among the members.
@@ -154,6 +156,8 @@ pub struct ClientGlyph {
     pub area: Area,
     /// What is on the card.
     pub marks: Vec<Mark>,
+    /// The number of its group while the network is partitioned.
+    pub group: Option<u16>,
     /// How its last request went, which colors the card.
     pub tone: CardTone,
     /// What it is doing.

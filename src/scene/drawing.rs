@@ -71,6 +71,12 @@ impl Area {
             && other.bottom() <= self.bottom()
     }
 
+    /// Returns the place in the box that is nearest to another.
+    #[must_use]
+    pub fn nearest(self, to: Point) -> Point {
+        Point { x: to.x.min(self.right()).max(self.left), y: to.y.min(self.bottom()).max(self.top) }
+    }
+
     /// Returns the place where a line from the middle to another place leaves the box.
     #[must_use]
     pub fn edge_towards(self, to: Point) -> Point {

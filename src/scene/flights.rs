@@ -1,6 +1,6 @@
 //! Messages on their way, as the stage draws them.
 
-use super::{Point, RequestKind, RequestOutcome, VersionLetter};
+use super::{Point, RequestKind, RequestOutcome, VersionLetter, push_point};
 use std::rc::Rc;
 
 /// A line between two ends.
@@ -12,8 +12,25 @@ pub struct FlightPath {
     pub from: Point,
     /// To here.
     pub to: Point,
+    /// Where it touches the two cards. A line that goes around other cards starts and ends in front of its own.
+    pub ends: [Point; 2],
     /// The role that colors it.
     pub role: FlightRole,
+}
+
+impl FlightPath {
+    /// Returns the line from card to card as an SVG path.
+    #[must_use]
+    pub fn wire(&self) -> String {
+        let mut path = String::new();
+        for (command, point) in
+            [('M', self.ends[0]), ('L', self.from), ('L', self.to), ('L', self.ends[1])]
+        {
+            path.push(command);
+            push_point(&mut path, point);
+        }
+        path
+    }
 }
 
 /// What a message is for; it decides color and dash.

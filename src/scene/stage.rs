@@ -87,6 +87,8 @@ pub struct Band {
     pub thickness: i32,
     /// The arcs, clockwise from the top.
     pub arcs: Vec<Arc>,
+    /// For each arc its owner's name, where that has room.
+    pub owners: Vec<Option<Label>>,
     /// The places of those who keep the key, on the arcs that make them keep it.
     pub numbers: Vec<ArcNumber>,
 }

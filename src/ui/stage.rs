@@ -119,8 +119,7 @@ pub(crate) fn PlainStage(props: &PlainStageProps) -> Html {
 fn use_room() -> NodeRef {
     let room = use_node_ref();
     let link = use_link();
-    let on_size =
-        use_callback(link, |size: Size, link| link.send(ViewMsg::ResizeStage(size)));
+    let on_size = use_callback(link, |size: Size, link| link.send(ViewMsg::ResizeStage(size)));
     use_size(&room, on_size);
     room
 }
@@ -132,15 +131,15 @@ fn picture(stage: &scene::Stage, light: &Spotlight, onclick: Option<Callback<Mou
             viewBox={view_box(stage.size)} aria-hidden="true" {onclick}>
             { definitions() }
             <GroupLayer groups={stage.groups.clone()} cuts={stage.cuts.clone()} />
+            <LightLayer light={light.clone()} nodes={stage.nodes.clone()} clients={stage.clients.clone()} />
             <g class={classes!("ring", light.panels.contains(&LessonPanel::Key).then_some("is-explained"))}>
                 <BandLayer band={band.clone()} />
+                <WireLayer flight_paths={stage.flight_paths.clone()} />
+                <TrailLayer flights={stage.flights.clone()} places={stage.places.clone()}
+                    flight_paths={stage.flight_paths.clone()} />
+                <LinkLayer links={stage.links.clone()} />
                 <KeyLayer mark={stage.key.clone()} band={band.clone()} middle={stage.middle.clone()} />
             </g>
-            <LightLayer light={light.clone()} nodes={stage.nodes.clone()} clients={stage.clients.clone()} />
-            <WireLayer flight_paths={stage.flight_paths.clone()} />
-            <TrailLayer flights={stage.flights.clone()} places={stage.places.clone()}
-                flight_paths={stage.flight_paths.clone()} />
-            <LinkLayer links={stage.links.clone()} />
             <TagLayer tag={stage.partition_tag.clone()} />
             <DotLayer flights={stage.flights.clone()} places={stage.places.clone()} />
             <FlightLayer letters={stage.letters} flights={stage.flights.clone()} places={stage.places.clone()} />

@@ -1,13 +1,16 @@
 // Measures the page in headless Chromium against three budgets: how soon it can be used on a slow
 // machine and a slow line, how soon when it is visited again, and how much script a frame takes while
-// much is going on. Run it with `cargo xtask bench --page`.
+// much is going on. Run it with `cargo xtask bench --page`; `--against FOLDER` measures another build in
+// turns with this one.
 
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { chromium } from '@playwright/test';
 import { launchOptions, pageAddress, VIEWPORTS } from './browser.mjs';
-import { framesOf, percentile } from './frames.mjs';
+import { framesOf, percentile, TASKS } from './frames.mjs';
+
+const ADDRESSES = [pageAddress(), ...process.argv.slice(2)];
 
 // A middling phone on a slow mobile line. The server sends brotli, as public static hosts do.
 const SLOW = { cpu: 4, latency: 150, bitsPerSecond: 1_600_000 };
@@ -55,7 +58,13 @@ const BUSY_RUNS = [
     ],
   }),
 ];
-const PLAY = /^play/i;
+const SIX_NODES = busy('six nodes playing puts', 0, 0, {
+  cluster: { preset: 'dynamo', nodes: 6, virtual_nodes: 4 },
+  network: { latency: { uniform: ['5ms', '15ms'] }, client_latency: { uniform: ['5ms', '15ms'] } },
+  clients: clients(2),
+  script: Array.from({ length: 10 }, (_, place) => put(`${place * 20}ms`, `Client ${(place % 2) + 1}`, 'cart:42')),
+});
+const SIX_NODES_RUNS = 3;
 // Sixteen nodes that all keep every key: each put is some sixty events, so that these are more than
 // 100,000.
 const LONG_RUN = busy('a long run', 0, 0, {
@@ -74,7 +83,7 @@ const FRAMES_LEAST = 60;
 const SLOWLY = `${SLOW.cpu}x slower CPU, ${SLOW.bitsPerSecond / 1e6} Mbit/s, ${SLOW.latency} ms, brotli`;
 
 /** Opens the page slowly, and gives it with the milliseconds from navigation to usable controls. */
-async function visit(context) {
+async function visit(context, address) {
   const page = await context.newPage();
   const protocol = await context.newCDPSession(page);
   await protocol.send('Network.enable');
@@ -85,7 +94,7 @@ async function visit(context) {
     uploadThroughput: SLOW.bitsPerSecond / 8,
   });
   await protocol.send('Emulation.setCPUThrottlingRate', { rate: SLOW.cpu });
-  await page.goto(pageAddress(), { waitUntil: 'commit' });
+  await page.goto(address, { waitUntil: 'commit' });
   const marked = (name) => performance.getEntriesByName(name)[0]?.startTime;
   const found = await page.waitForFunction(marked, READY_MARK, { polling: 100 }).catch(() => {
     throw new Error(`the page never set performance.mark('${READY_MARK}')`);
@@ -94,18 +103,20 @@ async function visit(context) {
 }
 
 /** The same with a browser that has never been here, and then with the one that has. */
-async function visits() {
+async function visits(address) {
   const folder = mkdtempSync(join(tmpdir(), 'quorumscope-visits-'));
   const open = () =>
     chromium.launchPersistentContext(folder, { ...launchOptions(), viewport: VIEWPORTS.phone });
   const first = await open();
-  const { page, protocol, ready } = await visit(first);
+  const { page, protocol, ready } = await visit(first, address);
   await protocol.send('Emulation.setCPUThrottlingRate', { rate: 1 });
-  await page.getByRole('button', { name: PLAY }).first().click();
+  // Into the workbench, unless this build has no first minute.
+  for (const skip of await page.getByTestId('skip').all()) await skip.click();
+  await page.getByTestId('put-0').click();
   await page.waitForTimeout(VISIT_MS);
   await first.close();
   const second = await open();
-  const again = await visit(second);
+  const again = await visit(second, address);
   await second.close();
   rmSync(folder, { recursive: true });
   return { first: ready, again: again.ready };
@@ -114,25 +125,55 @@ async function visits() {
 async function measureVisits(browser) {
   // The first call lets the server compress its files, which a static host has done beforehand.
   const warm = await browser.newPage();
-  await warm.goto(pageAddress());
-  await warm.waitForLoadState('networkidle');
+  for (const address of ADDRESSES) await warm.goto(address, { waitUntil: 'networkidle', timeout: 120_000 });
   await warm.close();
-  const measured = [];
-  for (let run = 0; run < READY_RUNS; run += 1) {
-    measured.push(await visits());
+  return (await inTurns(READY_RUNS, visits)).flatMap((measured, build) => [
+    byMedian(`first usable action, ms (${SLOWLY})`, build, measured.map((run) => run.first), READY_BUDGET_MS),
+    byMedian('the same on a second visit', build, measured.map((run) => run.again), AGAIN_BUDGET_MS),
+  ]);
+}
+
+/** Measures each build so many times, in turns, and returns the results by build. */
+async function inTurns(runs, measure) {
+  const results = ADDRESSES.map(() => []);
+  for (let run = 0; run < runs; run += 1) {
+    for (const [build, address] of ADDRESSES.entries()) results[build].push(await measure(address));
   }
-  const row = (what, times, budget) => ({
-    what: `${what}, ms (${SLOWLY})`,
-    median: percentile(times, 50),
-    worst: Math.max(...times),
-    judged: percentile(times, 50),
-    by: 'median',
-    budget,
-  });
-  return [
-    row('first usable action', measured.map((run) => run.first), READY_BUDGET_MS),
-    row('the same on a second visit', measured.map((run) => run.again), AGAIN_BUDGET_MS),
-  ];
+  return results;
+}
+
+function byMedian(what, build, times, budget) {
+  const median = percentile(times, 50);
+  return { what, build, median, worst: Math.max(...times), judged: median, by: 'median', budget };
+}
+
+/** The usual case. Each run counts with its mean frame, so that the frames with an event count too. */
+async function measureSixNodes(browser) {
+  const mean = (values) => values.reduce((sum, value) => sum + value) / values.length;
+  const watch = async (address) => {
+    const page = await playing(browser, address, SIX_NODES);
+    const events = await traced(browser, page, ['toplevel']);
+    await page.close();
+    return { script: mean(framesOf(events)), task: mean(framesOf(events, TASKS)) };
+  };
+  return (await inTurns(SIX_NODES_RUNS, watch)).flatMap((measured, build) => [
+    byMedian(`script a frame, ms (${SIX_NODES.what})`, build, measured.map((run) => run.script), FRAME_BUDGET_MS),
+    byMedian('the same with style, layout and paint', build, measured.map((run) => run.task), STEP_BUDGET_MS),
+  ]);
+}
+
+async function playing(browser, address, run) {
+  const page = await browser.newPage({ viewport: VIEWPORTS.desk });
+  await page.goto(`${address}#${run.fragment}`);
+  await page.getByTestId('play').click({ timeout: 10_000 });
+  await page.waitForTimeout(1_000);
+  return page;
+}
+
+async function traced(browser, page, categories = []) {
+  await browser.startTracing(page, { categories: ['devtools.timeline', ...categories] });
+  await page.waitForTimeout(WATCHED_MS);
+  return JSON.parse(await browser.stopTracing()).traceEvents;
 }
 
 /** How many messages are in flight, as the page says. */
@@ -147,21 +188,16 @@ async function measureFrames(browser) {
 }
 
 async function framesIn(browser, run) {
-  const page = await browser.newPage({ viewport: VIEWPORTS.desk });
-  await page.goto(`${pageAddress()}#${run.fragment}`);
-  await page.getByRole('button', { name: PLAY }).first().click({ timeout: 10_000 });
-  await page.waitForTimeout(1_000);
+  const page = await playing(browser, pageAddress(), run);
   const before = await inFlight(page);
-  await browser.startTracing(page, { categories: ['devtools.timeline'] });
-  await page.waitForTimeout(WATCHED_MS);
-  const trace = JSON.parse(await browser.stopTracing());
+  const events = await traced(browser, page);
   const after = await inFlight(page);
   await page.close();
   const fewest = Math.min(before, after);
   if (fewest < run.messages) {
     throw new Error(`${run.what}: ${fewest} messages were in flight, not ${run.messages}`);
   }
-  const frames = framesOf(trace.traceEvents);
+  const frames = framesOf(events);
   if (frames.length < FRAMES_LEAST) {
     throw new Error(`${run.what}: only ${frames.length} frames were drawn in ${WATCHED_MS / 1e3} s`);
   }
@@ -220,7 +256,7 @@ async function measureLongRun(browser) {
 const browser = await chromium.launch(launchOptions());
 let failed = false;
 const rows = [];
-for (const measure of [measureVisits, measureFrames, measureLongRun]) {
+for (const measure of [measureVisits, measureSixNodes, measureFrames, measureLongRun]) {
   try {
     rows.push(...(await measure(browser)));
   } catch (error) {
@@ -230,13 +266,14 @@ for (const measure of [measureVisits, measureFrames, measureLongRun]) {
 }
 await browser.close();
 
+const isOther = (row) => row.build > 0;
 for (const row of rows) {
   const verdict = row.judged <= row.budget ? 'within' : 'OVER';
-  console.log(row.what);
+  console.log(isOther(row) ? `${row.what}, the other build` : row.what);
   console.log(
-    `  median ${row.median.toFixed(1)}  worst ${row.worst.toFixed(1)}  ` +
+    `  median ${row.median.toFixed(2)}  worst ${row.worst.toFixed(1)}  ` +
       `${row.by} ${row.judged.toFixed(1)} of ${row.budget}: ${verdict} budget`,
   );
 }
-failed ||= rows.some((row) => row.judged > row.budget);
+failed ||= rows.some((row) => !isOther(row) && row.judged > row.budget);
 process.exit(failed ? 1 : 0);

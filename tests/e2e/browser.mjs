@@ -15,6 +15,8 @@ export const SCREENS = {
   classroom: { width: 1024, height: 768 },
 };
 
+export const ROOMS = ['hall', 'classroom'];
+
 /** The color schemes of the system that the page follows. */
 export const THEMES = ['light', 'dark'];
 

@@ -15,11 +15,14 @@ const SCRIPT = new Set([
   'v8.callFunction',
 ]);
 
+/** Everything on the main thread, in a trace with the category `toplevel`. */
+export const TASKS = new Set(['ThreadControllerImpl::RunTask', 'RunTask']);
+
 /**
- * Milliseconds of script in each frame: from the first animation callback of a frame to that of
+ * Milliseconds of script, or of other events, in each frame: from the first animation callback of a frame to that of
  * the next, so that what the frame sets off between frames counts too.
  */
-export function framesOf(events) {
+export function framesOf(events, counted = SCRIPT) {
   const callbacks = events.filter((event) => event.name === 'FireAnimationFrame');
   const thread = busiestThread(callbacks);
   const onThread = (event) => event.ph === 'X' && threadOf(event) === thread;
@@ -34,7 +37,7 @@ export function framesOf(events) {
       painted = false;
     }
   }
-  const busy = join(events.filter((event) => onThread(event) && SCRIPT.has(event.name)));
+  const busy = join(events.filter((event) => onThread(event) && counted.has(event.name)));
   // The last frame has no end in the trace.
   return begins.slice(0, -1).map((begin, index) => overlap(busy, begin, begins[index + 1]) / 1e3);
 }

@@ -4,9 +4,9 @@
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { chromium } from '@playwright/test';
-import { launchOptions, THEMES, VIEWPORTS } from './browser.mjs';
+import { launchOptions, pageAddress, ROOMS, SCREENS, THEMES, VIEWPORTS } from './browser.mjs';
 import { open } from './helpers.mjs';
-import { STATES } from './states.mjs';
+import { MOMENTS, STATES } from './states.mjs';
 
 const folder = process.argv[2];
 if (!folder) {
@@ -26,6 +26,17 @@ for (const state of STATES) {
       console.log(file);
       await context.close();
     }
+  }
+}
+for (const viewport of Object.keys(SCREENS)) {
+  for (const theme of THEMES) {
+    const page = await browser.newPage();
+    await open(page, { theme, viewport, fragment: ROOMS.includes(viewport) ? 'present=1' : '' });
+    for (const [name, fragment] of Object.entries(MOMENTS)) {
+      await page.goto(`${pageAddress()}#${fragment}`);
+      await page.getByTestId('stage').screenshot({ path: join(folder, `stage-${name}-${viewport}-${theme}.png`) });
+    }
+    await page.close();
   }
 }
 await browser.close();

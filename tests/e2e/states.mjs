@@ -126,7 +126,7 @@ export const crowd = (nodes) => ({
   seed: 42,
   cluster: { nodes, virtual_nodes: 4 },
   clients,
-  script: [{ crash: ['D'] }, put('Alice', 'cart:42', ['milk', 'eggs'])],
+  script: [{ crash: ['D'] }, put('Alice', 'cart:42', ['milk', 'eggs']), { run_until: 'idle' }],
 });
 
 /** The default cluster, on which B, C and F keep the cart. */
@@ -135,7 +135,7 @@ const onSix = (script, cluster = {}, network = {}) => ({
   cluster: { nodes: 6, virtual_nodes: 4, ...cluster },
   network: { latency: { fixed: '10ms' }, client_latency: { fixed: '10ms' }, ...network },
   clients,
-  script,
+  script: [...script, { run_until: 'idle' }],
 });
 const write = (at, client, value, via = 'C') => ({ at, put: { client, key: 'cart:42', value, via } });
 const read = (at, client, via) => ({ at, get: { client, key: 'cart:42', via } });

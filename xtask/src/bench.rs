@@ -1,8 +1,10 @@
 //! `cargo xtask bench`: how fast the engine is natively, and the page in a browser.
 
+use crate::server::{Server, Site};
 use crate::{dist, e2e, rate, rust};
 use anyhow::Result;
 use clap::Args;
+use std::path::PathBuf;
 
 /// What is measured; all of it where nothing is named.
 #[derive(Args)]
@@ -16,6 +18,9 @@ pub struct Options {
     /// The page in a browser, against its budgets
     #[arg(long)]
     page: bool,
+    /// With --page: another built page, which is measured in turns with this one
+    #[arg(long, value_name = "FOLDER", requires = "page")]
+    against: Option<PathBuf>,
 }
 
 /// Runs the command.
@@ -35,7 +40,11 @@ pub fn run(options: &Options) -> Result<()> {
     if options.page || all {
         println!("=== Page");
         dist::build()?;
-        let (command, _server) = e2e::script("bench.mjs", Vec::new(), true)?;
+        let serve =
+            |folder| Server::start(Site { folder, mounts: vec!["/"], compress: true }, 0..=0);
+        let other = options.against.clone().map(serve).transpose()?;
+        let addresses = other.iter().map(|server| server.address("/").into()).collect();
+        let (command, _server) = e2e::script("bench.mjs", addresses, true)?;
         command.run()?;
     }
     Ok(())

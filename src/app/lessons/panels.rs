@@ -35,10 +35,9 @@ impl OpenLesson {
         let commands = trial.history.done()[before..].iter().map(|logged| &logged.command);
         let needed = commands.flat_map(|command| controls_of_command(command, &world));
         let allowed = allowed.iter().flat_map(|word| controls(*word, &world));
-        self.panels =
-            needed.chain(allowed).chain(looked_at).collect();
+        self.panels = needed.chain(allowed).chain(looked_at).collect();
         self.has_diagram = self.panels.contains(&LessonPanel::Diagram);
- self.panels.retain(|panel| panel.is_card());
+        self.panels.retain(|panel| panel.is_card());
         // A learner who has requests to make starts at a client.
         let client = self.panels.iter().find(|panel| matches!(panel, LessonPanel::Client(_)));
         self.panel = client.or(self.panels.first()).copied();

@@ -1,8 +1,9 @@
 //! Answers as people say them. Files and reports spell them in words of their own.
 
 use crate::dynamo::message::Outcome;
+use crate::dynamo::value::Value as Stored;
 use crate::lesson::{Answer, Prediction};
-use crate::scenario::format::{OutcomeWord, RelationWord};
+use crate::scenario::format::{OutcomeWord, RelationWord, Value};
 use crate::sim::world::World;
 use crate::text::page::lesson as words;
 use std::rc::Rc;
@@ -15,6 +16,10 @@ pub(super) fn spoken(answer: &Answer, prediction: &Prediction, world: &World) ->
         (Answer::Relation(RelationWord::After), _) => return words::AFTER.into(),
         (Answer::Relation(RelationWord::Equal), _) => return words::EQUAL.into(),
         (Answer::Relation(RelationWord::Concurrent), _) => return words::CONCURRENT.into(),
+        (Answer::Values(values), _) => {
+            let values = values.iter().map(|value| in_stored_order(value.clone(), world));
+            return Answer::Values(values.collect()).to_string().into();
+        }
         _ => return answer.to_string().into(),
     };
     let outcome = match outcome {
@@ -25,4 +30,23 @@ pub(super) fn spoken(answer: &Answer, prediction: &Prediction, world: &World) ->
         OutcomeWord::Pending => None,
     };
     words::outcome(outcome, kind, world.names().client(client)).into()
+}
+
+/// Orders a cart's items as the cards on the stage do, with new ones last. Answers keep them sorted.
+fn in_stored_order(mut value: Value, world: &World) -> Value {
+    let place = |item: &String| {
+        let copies = world.hosts().iter().flat_map(|host| host.node.store().own());
+        let places =
+            copies.flat_map(|(_, copy)| &copy.siblings).filter_map(|version| {
+                match &version.value {
+                    Stored::Cart(items) => items.iter().position(|stored| **stored == **item),
+                    _ => None,
+                }
+            });
+        places.max().unwrap_or(usize::MAX)
+    };
+    if let Value::Cart(items) = &mut value {
+        items.sort_by_cached_key(place);
+    }
+    value
 }

@@ -23,6 +23,7 @@ pub(super) fn marks(
             let lines = if is_low { [15.0, 33.0, 50.0] } else { [18.0, 38.0, 58.0] };
             let [first, second, third] = lines.map(|y| pen.line(y));
             let rest = pen.clock(first, skew_us);
+            let rest = if skew_us == 0 { pen.person(rest) } else { rest };
             pen.client_name(rest, 14.5, name, rest.width);
             pen.result(second, 13.0, said);
             pen.detail(third, said);
@@ -65,6 +66,17 @@ impl Pen<'_> {
         let air = self.units(10.0).min(self.area.width / 10);
         let start = Point { x: self.area.left + air, y: self.area.top + self.units(y) };
         Line { start, width: self.area.width - 2 * air }
+    }
+
+    /// Draws a head and shoulders, so that nobody counts a client as a server. Returns the rest of the line.
+    fn person(&mut self, line: Line) -> Line {
+        for (y, width, height) in [(-3.5, 6.0, 6.0), (3.2, 11.0, 5.5)] {
+            let middle =
+                Point { x: line.start.x + self.units(5.5), y: line.start.y + self.units(y) };
+            let area = Area::around(middle, self.units(width), self.units(height));
+            self.marks.push(Mark::Box { area, corner: self.units(3.0), role: "person" });
+        }
+        line.after(self.units(16.0))
     }
 
     /// Draws the name, and returns the rest of the line.

@@ -14,18 +14,26 @@ pub struct CardSize {
     pub width: f64,
     /// The smallest radius of a ring beside them, in the same unit.
     pub ring: f64,
+    /// The least room between two of them, in the same unit.
+    pub gap: f64,
 }
 
 const fn card(form: CardForm, scale: f64, width: f64, ring: f64) -> CardSize {
-    CardSize { form, scale, width, ring }
+    CardSize { form, scale, width, ring, gap: GAP }
+}
+
+/// Returns a full card with room for messages between neighbors.
+const fn airy(width: f64, ring: f64) -> CardSize {
+    CardSize { gap: 24.0, ..card(CardForm::Card, 1.0, width, ring) }
 }
 
 /// The card that a large stage enlarges.
-pub const ROOMY: CardSize = card(CardForm::Card, 1.0, 164.0, 78.0);
+pub const ROOMY: CardSize = airy(164.0, 78.0);
 
 /// What is tried after that, the largest first.
-pub const ALL: [CardSize; 12] = [
-    card(CardForm::Card, 1.0, 178.0, 84.0),
+pub const ALL: [CardSize; 13] = [
+    airy(178.0, 84.0),
+    airy(156.0, 66.0),
     card(CardForm::Card, 1.0, 164.0, 72.0),
     card(CardForm::Card, 1.0, 150.0, 60.0),
     card(CardForm::Card, 1.0, 138.0, 50.0),
@@ -77,7 +85,7 @@ struct Split {
 pub fn around(region: Area, nodes: usize, size: CardSize) -> Option<Placed> {
     let region = bounded(region);
     let (width, height) = (units(size.width, size.scale), units(height(size.form), size.scale));
-    let gap = units(GAP, size.scale);
+    let gap = units(size.gap, size.scale);
     let nodes = i32::try_from(nodes).ok()?;
     let in_row = ((region.width + gap) / (width + gap)).min(nodes);
     let in_column = (region.height + gap) / (height + gap);
@@ -129,7 +137,13 @@ fn place(
     let highest = if reaches(&above) { region.top + height + gap } else { region.top };
     let lowest = if reaches(&below) { region.bottom() - height - gap } else { region.bottom() };
     let column = |count: i32, x: i32| {
-        let y = move |place: i32| at(highest, lowest - highest, count, place);
+        // Between two rows on a narrow stage, a pair leaves the middle to the ring.
+        let is_pair =
+            count == 2 && reaches(&above) && reaches(&below) && region.height > region.width;
+        let y = move |place: i32| match is_pair {
+            true => highest + height / 2 + place * (lowest - highest - height),
+            false => at(highest, lowest - highest, count, place),
+        };
         (0..count).map(move |place| Area::around(Point { x, y: y(place) }, width, height))
     };
     let fits = |room: i32, count: i32, length: i32| count == 0 || room / count >= length + gap;
@@ -145,36 +159,37 @@ fn place(
         width: region.width - taken(left, width) - taken(right, width),
         height: region.height - taken(top, height) - taken(bottom, height),
     };
-    let radius = radius_within(inner, size.scale);
-    if radius < size.ring * size.scale {
-        return None;
-    }
     let at_right = column(right, region.right() - width / 2);
     let at_left = column(left, region.left + width / 2).rev();
-    let middle = inner.middle();
-    Some(Placed {
-        cards: above
-            .into_iter()
-            .chain(at_right)
-            .chain(below.into_iter().rev())
-            .chain(at_left)
-            .collect(),
-        center: middle.into(),
-        radius,
-    })
+    let cards: Vec<Area> =
+        above.into_iter().chain(at_right).chain(below.into_iter().rev()).chain(at_left).collect();
+    let radius = radius_among(&cards, inner.middle(), region, size.scale);
+    let mut neighbors = cards.iter().zip(cards.iter().cycle().skip(1)).filter(|_| cards.len() > 1);
+    let is_apart =
+        inner.width.min(inner.height) >= gap && !neighbors.any(|(one, next)| one.meets(*next));
+    let has_room = is_apart && radius >= size.ring * size.scale;
+    has_room.then(|| Placed { cards, center: inner.middle().into(), radius })
 }
 
-/// The largest ring, in CSS pixels.
-const RADIUS_MAX: f64 = 190.0;
+/// The largest ring, in CSS pixels at ordinary letters.
+const RADIUS_MAX: f64 = 125.0;
 
-/// The radius of the ring that has room with its walk.
-fn radius_within(inner: Area, scale: f64) -> f64 {
-    let half = f64::from(inner.width.min(inner.height)) / 20.0;
-    let outside = 17.0 * scale + half * 0.12;
-    (half - outside).min(RADIUS_MAX * scale)
+/// Returns the radius of the largest ring that, with its walk, stays in the region and clear of the cards.
+fn radius_among(cards: &[Area], center: Point, region: Area, scale: f64) -> f64 {
+    let edges = [
+        center.x - region.left,
+        region.right() - center.x,
+        center.y - region.top,
+        region.bottom() - center.y,
+    ];
+    let edges = edges.into_iter().map(|distance| f64::from(distance) / 10.0);
+    let cards = cards.iter().map(|card| PointF::from(card.nearest(center)).distance(center.into()));
+    let free = edges.chain(cards).fold(f64::MAX, f64::min);
+    (free * 0.88 - 17.0 * scale).min(RADIUS_MAX * scale)
 }
 
-/// How far the cards are from standing at equal angles, as a part of the ring.
+/// How far the cards are from standing at equal angles, as a part of the ring. A first card off the top
+/// counts a little, so that stages of similar sizes get the same arrangement.
 fn unevenness(placed: &Placed) -> f64 {
     let count = placed.cards.len() as f64;
     let aside = placed.cards.iter().enumerate().map(|(place, card)| {
@@ -185,7 +200,8 @@ fn unevenness(placed: &Placed) -> f64 {
     });
     let aside: Vec<f64> = aside.collect();
     let mean = aside.iter().sum::<f64>() / count.max(1.0);
-    aside.iter().map(|one| (one - mean) * (one - mean)).sum::<f64>() / count.max(1.0)
+    mean * mean / 4.0
+        + aside.iter().map(|one| (one - mean) * (one - mean)).sum::<f64>() / count.max(1.0)
 }
 
 /// The size of a dot in CSS pixels at ordinary letters, at most and at least, and how many circles of them

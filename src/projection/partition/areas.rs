@@ -10,7 +10,7 @@ use crate::scene::{
     Anchor, Area, CutLine, GroupArea, Label, Mark, PartitionTag, Point, point_attr, px,
 };
 use crate::sim::world::World;
-use crate::text::page::{self, labels};
+use crate::text::page::labels;
 use std::fmt::Write;
 use std::rc::Rc;
 
@@ -113,7 +113,7 @@ fn push_box(path: &mut String, area: Area) {
 fn push_link(path: &mut String, one: Area, next: Area) {
     let (from, to) = (PointF::from(one.middle()), PointF::from(next.middle()));
     let whole = from.distance(to).max(1.0);
-    let half = f64::from(one.height.min(one.width)) / 40.0;
+    let half = f64::from(one.height.min(one.width)) / 21.0;
     let (x, y) = ((to.y - from.y) / whole * half, -(to.x - from.x) / whole * half);
     let corners = [(from, 1.0), (to, 1.0), (to, -1.0), (from, -1.0)];
     let corners = corners
@@ -128,7 +128,7 @@ pub fn tag(
     world: &World,
     layout: &Layout,
     groups: &Groups,
-    [numbers, key]: [&[Area]; 2],
+    numbers: &[Area],
 ) -> Option<PartitionTag> {
     if groups.groups.is_empty() {
         return None;
@@ -137,37 +137,27 @@ pub fn tag(
     let (font, small) =
         (Font { size: 12.5 * scale, weight: 700 }, Font { size: 12.0 * scale, weight: 600 });
     let center = layout.center.point();
-    let names = |group: &Vec<Endpoint>| group.iter().map(|end| named(world, *end).name).collect();
-    let parted = page::parted(&groups.groups.iter().map(names).collect::<Vec<Vec<Rc<str>>>>());
-    let line = (font.size * 15.0) as i32;
-    let both = [
-        font.label(
-            labels::PARTITION,
-            Point { y: center.y - line / 2, ..center },
-            Anchor::Middle,
-            "tag-text",
-        ),
-        small.label(
-            &parted,
-            Point { y: center.y + line / 2, ..center },
-            Anchor::Middle,
-            "tag-text",
-        ),
-    ];
-    let one = [font.label(labels::PARTITION, center, Anchor::Middle, "tag-text")];
+    let names = |group: &Vec<Endpoint>| {
+        group.iter().map(|end| named(world, *end).name).collect::<Vec<Rc<str>>>().join(" ")
+    };
+    let line = (font.size * 13.0) as i32;
+    let top = center.y - line * i32::try_from(groups.groups.len()).unwrap_or(0) / 2;
+    let row = |font: Font, text: &str, y| {
+        font.label(text, Point { y, ..center }, Anchor::Middle, "tag-text")
+    };
+    let members =
+        groups.groups.iter().zip(1..).map(|(group, at)| row(small, &names(group), top + line * at));
+    let both: Vec<Label> =
+        std::iter::once(row(font, labels::PARTITION, top)).chain(members).collect();
+    let one = [row(font, labels::PARTITION, center.y)];
     let around = |texts: &[Label]| {
         let width = texts.iter().map(|text| text.area.width).max().unwrap_or(0);
         let lines = i32::try_from(texts.len()).unwrap_or(1);
-        Area::around(center, width + line, lines * line + line / 2)
+        Area::around(center, width + line, lines * line + line * 2 / 3)
     };
-    let fits = |area: Area, taken: &[Area]| {
-        is_in_well(layout, area) && !taken.iter().any(|other| other.meets(area))
-    };
-    let all = [numbers, key].concat();
-    // The key's name makes room for the word, not for the names.
-    let ways = [(&both[..], &all[..]), (&one[..], &all[..]), (&one[..], numbers)];
-    let found = ways.into_iter().find(|(texts, taken)| fits(around(texts), taken));
-    let found = found.map(|(texts, _)| texts);
+    let fits =
+        |area: Area| is_in_well(layout, area) && !numbers.iter().any(|other| other.meets(area));
+    let found = [&both[..], &one[..]].into_iter().find(|texts| fits(around(texts)));
     let area = found.map_or_else(|| Area::around(center, 240, 240), around);
     let mut marks = vec![Mark::Box { area, corner: (area.height / 2).min(130), role: "tag" }];
     match found {

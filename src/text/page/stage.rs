@@ -77,14 +77,15 @@ fn handles(client: &str, gauge: &Gauge) -> Texts {
 fn lacks(items: &[Rc<str>], is_coming: bool) -> Texts {
     let all = items.join(", ");
     match (items, is_coming) {
-        ([], true) => texts(["new copy on the way", "on the way"]),
+        ([], true) => texts(["new copy on the way", "behind"]),
         (_, true) => texts([
             format!("{all} still on the way"),
             format!("{all} on the way"),
-            "on the way".to_owned(),
+            format!("awaits {all}"),
+            "behind".to_owned(),
         ]),
-        ([], false) => texts(["old copy", "old"]),
-        (_, false) => texts([format!("misses {all}"), "old copy".to_owned(), "old".to_owned()]),
+        ([], false) => texts(["has an old copy", "behind"]),
+        (_, false) => texts([format!("misses {all}"), "behind".to_owned()]),
     }
 }
 
@@ -97,6 +98,12 @@ pub fn ordinal(number: u8) -> String {
         3 => "3rd".to_owned(),
         _ => format!("{number}th"),
     }
+}
+
+/// Returns what a single leader's card says in place of that.
+#[must_use]
+pub const fn leader(is_up: bool) -> &'static str {
+    if is_up { super::LEADER } else { "ex-leader" }
 }
 
 /// Returns who keeps the key, as the middle of the ring says it: a line, then their names.
@@ -219,13 +226,6 @@ pub fn node_row(node: &NodeGlyph) -> String {
 #[must_use]
 pub fn node_count(count: usize) -> String {
     if count == 1 { "1 node".to_owned() } else { format!("{count} nodes") }
-}
-
-/// Returns the heads of the groups of a partition, as its tag lists them.
-#[must_use]
-pub fn parted(groups: &[Vec<Rc<str>>]) -> String {
-    let groups: Vec<String> = groups.iter().map(|group| group.join(" ")).collect();
-    groups.join(" | ")
 }
 
 #[cfg(test)]

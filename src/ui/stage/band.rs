@@ -1,7 +1,8 @@
 //! The ring: the band of virtual nodes.
 
+use super::marks::label;
 use super::press::to_node;
-use crate::scene::{Arc, ArcPart, Band, px};
+use crate::scene::{Arc, ArcPart, Band, Label, px};
 use crate::ui::attributes::color_class;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -19,13 +20,13 @@ pub(crate) fn BandLayer(props: &BandLayerProps) -> Html {
     html! {
         <g class="band" stroke-width={px(band.thickness)}>
             <circle class="well" cx={px(band.center.x)} cy={px(band.center.y)} r={px(well)} />
-            <g>{ for band.arcs.iter().map(arc) }</g>
+            <g>{ for band.arcs.iter().zip(&band.owners).map(arc) }</g>
         </g>
     }
 }
 
 /// One virtual node's range.
-fn arc(arc: &Arc) -> Html {
+fn arc((arc, owner): (&Arc, &Option<Label>)) -> Html {
     let part = match arc.part {
         ArcPart::Outside => "part-outside",
         ArcPart::Replica(_) => "part-replica",
@@ -38,7 +39,7 @@ fn arc(arc: &Arc) -> Html {
     html! {
         <g key={arc.id} class={color_class(arc.color)} data-leads-to={to_node(arc.node)}>
             <path class={part} d={arc.path.clone()} />
-            { for hatch }
+            { for hatch.into_iter().chain(owner.as_ref().map(label)) }
         </g>
     }
 }

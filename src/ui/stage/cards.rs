@@ -1,5 +1,6 @@
 //! The cards of nodes and clients.
 
+use super::cuts::group_class;
 use super::marks::marks;
 use super::press::{to_client, to_node};
 use crate::scene::{ClientGlyph, NodeGlyph};
@@ -33,6 +34,7 @@ fn NodeCard(props: &NodeCardProps) -> Html {
         color_class(glyph.color),
         state_class(glyph.state),
         glyph.replica.map(|_| "is-keeper"),
+        glyph.group.map(group_class),
         glyph.selected.then_some("is-selected"),
     );
     html! { <g {class} data-leads-to={to_node(glyph.id)}>{ marks(&glyph.marks) }</g> }
@@ -50,7 +52,7 @@ pub(crate) fn ClientLayer(props: &ClientLayerProps) -> Html {
 }
 
 fn client(glyph: &ClientGlyph) -> Html {
-    let class = classes!("client", glyph.tone.class());
+    let class = classes!("client", glyph.tone.class(), glyph.group.map(group_class));
     html! {
         <g key={glyph.id} {class} data-leads-to={to_client(glyph.id)}>{ marks(&glyph.marks) }</g>
     }

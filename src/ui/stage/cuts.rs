@@ -23,6 +23,11 @@ pub(crate) fn GroupLayer(props: &GroupLayerProps) -> Html {
     }
 }
 
+/// Returns the class that tints a group's area and its cards.
+pub(super) fn group_class(number: u16) -> &'static str {
+    ["in-group group-3", "in-group group-1", "in-group group-2"][usize::from(number % 3)]
+}
+
 /// The outline lies under the area, whose boxes overlap: so no line crosses it.
 fn area(area: &GroupArea) -> Html {
     let outline = match area.number % 3 {
@@ -31,7 +36,7 @@ fn area(area: &GroupArea) -> Html {
         _ => "group-outline pattern-3",
     };
     html! {
-        <g key={area.id}>
+        <g key={area.id} class={group_class(area.number)}>
             <path class={outline} d={area.path.clone()} />
             <path class="group-area" d={area.path.clone()} />
         </g>

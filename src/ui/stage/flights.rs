@@ -5,7 +5,7 @@ use super::flight_positions::FlightPositions;
 use crate::app::ViewMsg;
 use crate::scene::{FlightGlyph, FlightPath, FlightShape, FlightStatus, Point, VersionLetter, px};
 use crate::text::page;
-use crate::ui::attributes::{fate_class, line, role_class, translate, version_class};
+use crate::ui::attributes::{fate_class, role_class, translate, version_class};
 use crate::ui::browser;
 use crate::ui::link::use_link;
 use std::rc::Rc;
@@ -24,9 +24,7 @@ pub(crate) fn WireLayer(props: &WireLayerProps) -> Html {
 }
 
 fn flight_path(flight_path: &FlightPath) -> Html {
-    let mut path = String::new();
-    line(&mut path, flight_path.from, flight_path.to);
-    html! { <path key={flight_path.id} class={format!("wire {}", role_class(flight_path.role))} d={path} /> }
+    html! { <path key={flight_path.id} class={format!("wire {}", role_class(flight_path.role))} d={flight_path.wire()} /> }
 }
 
 #[derive(Properties, PartialEq)]
