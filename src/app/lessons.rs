@@ -5,12 +5,14 @@ mod answer;
 mod card;
 mod catalog;
 mod clock_fields;
+mod first_key;
 mod open;
 mod pace;
 mod puzzle;
 pub(super) mod receipt;
 mod record;
 mod review;
+mod revisions;
 mod spoken;
 mod step;
 mod why;
@@ -262,6 +264,7 @@ impl Model {
         self.lessons.open = Some(Box::new(open));
         self.lessons.shelf = Some(Box::new(run));
         self.exchange_shelf();
+        self.show_first_key();
         match self.lessons.open.as_ref().is_some_and(|open| open.receipt.is_some()) {
             true => self.show_review(),
             false => self.begin_at(step),

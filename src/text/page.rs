@@ -12,6 +12,7 @@ pub mod help;
 mod knobs;
 pub mod labels;
 pub mod lesson;
+pub mod lesson_list;
 pub mod link_code;
 mod members;
 mod messages;

@@ -98,14 +98,23 @@ fn a_lost_write_is_found_at_once() {
     assert!(puzzle(&model).is_solved);
 }
 
+/// Plays the puzzle of `vector-clocks` up to its last move: Bob's put through Sx.
+fn write_first_clock(model: &mut Model) {
+    for (client, node, msg) in
+        [(0, 2, ClientMsg::Put), (1, 2, ClientMsg::Get), (0, 1, ClientMsg::Put)]
+    {
+        update(model, ask(client, node, msg));
+        until_answered(model, client.into());
+    }
+}
+
 #[test]
 fn what_is_under_way_and_changes_nothing_is_not_waited_for() {
     let mut model = Model::new();
     open(&mut model, "lesson=vector-clocks&step=9");
-    update(&mut model, ask(0, 0, ClientMsg::Put));
-    until_answered(&mut model, 0);
-    assert!(!puzzle(&model).still.is_empty(), "one write alone is known to be too few");
-    update(&mut model, ask(1, 2, ClientMsg::Put));
+    write_first_clock(&mut model);
+    assert!(!puzzle(&model).still.is_empty(), "one clock alone is known to be too few");
+    update(&mut model, ask(1, 0, ClientMsg::Put));
     while !puzzle(&model).is_solved && model.is_moving() {
         update(&mut model, TimeMsg::Frame(20_000));
     }
@@ -153,7 +162,7 @@ fn neither_a_shown_solution_nor_a_link_solves_a_puzzle() {
 fn a_task_that_is_done_is_praised_and_waits() {
     let mut model = Model::new();
     open(&mut model, "lesson=tour&step=3");
-    update(&mut model, ClusterMsg::Restart(4));
+    update(&mut model, ClusterMsg::Restart(1));
     while model.is_moving() {
         update(&mut model, TimeMsg::Frame(20_000));
     }
@@ -221,9 +230,8 @@ fn a_receipt_sums_up_and_replays_the_puzzle() {
         }
         onward(&mut model);
     }
-    update(&mut model, ask(0, 0, ClientMsg::Put));
-    until_answered(&mut model, 0);
-    update(&mut model, ask(1, 2, ClientMsg::Put));
+    write_first_clock(&mut model);
+    update(&mut model, ask(1, 0, ClientMsg::Put));
     watch_puzzle(&mut model);
     let solved = model.saved_run();
     onward(&mut model);

@@ -6,7 +6,7 @@ use crate::scenarios::{files_of, read};
 use quorumscope::app::{ClientMsg, ClusterMsg, MergeChoice, Model, Msg, TimeMsg, update};
 use quorumscope::scene::{Activity, End, PuzzleCard};
 use quorumscope::time::SimDuration;
-use serde_json::Value;
+use serde_json::{Value, json};
 
 const FRAME_US: u64 = 20_000;
 
@@ -133,6 +133,15 @@ impl Learner {
             "merge" => request(self, ClientMsg::Merge(MergeChoice::Union)),
             "crash" => self.act(ClusterMsg::Crash(self.node(&what[0]))),
             "restart" => self.act(ClusterMsg::Restart(self.node(&what[0]))),
+            "delete" => request(self, ClientMsg::Delete),
+            "pause" => self.act(ClusterMsg::PauseNode(self.node(&what[0]))),
+            "resume" => self.act(ClusterMsg::ResumeNode(self.node(&what[0]))),
+            "leave" => self.act(ClusterMsg::Leave(self.node(&what[0]))),
+            "heal" => self.act(ClusterMsg::HealPartitions),
+            "skew" => {
+                let text = what["offset"].as_str().expect("an offset").to_owned();
+                self.act(ClusterMsg::TypeClock { of: End::Node(self.node(&what["node"])), text });
+            }
             "follow" => self.act(ClusterMsg::Follow(self.node(&what["node"]))),
             "promote" => {
                 self.act(ClusterMsg::Promote { node: self.node(&what["node"]), fence: true });
@@ -205,4 +214,35 @@ fn a_solved_board_never_says_not_yet_and_a_missed_one_says_why() {
         }
     }
     assert!(puzzles > 0);
+}
+
+/// The test above plays each file's own solution. These reach the goal by other moves.
+#[test]
+fn puzzles_have_more_than_one_solution() {
+    let put =
+        |client: &str, via: &str| json!({"put": {"client": client, "value": ["tea"], "via": via}});
+    let get = |client: &str| json!({"get": {"client": client}});
+    let copies = |n: u8| json!({"set": {"quorum": {"n": n, "r": 2, "w": 2}}});
+    let wait = json!({"run_until": "idle"});
+    let solutions = [
+        ("ring", json!([copies(4), {"leave": ["B"]}])),
+        ("ring", json!([copies(4), copies(5), get("Alice")])),
+        ("write-all", json!([{"pause": ["C"]}, put("Alice", "A"), wait, {"resume": ["C"]}])),
+        ("clock-skew", json!([{"skew": {"node": "B", "offset": "2h"}}, put("Bob", "B")])),
+        (
+            "vector-clocks",
+            json!([
+                put("Bob", "Sz"),
+                wait,
+                get("Alice"),
+                wait,
+                put("Alice", "Sx"),
+                put("Bob", "Sy")
+            ]),
+        ),
+    ];
+    for (name, moves) in solutions {
+        let steps = card(&Learner::at(name, 1).model).steps as usize;
+        assert!(Learner::at(name, steps).solves_by(&moves), "{name}: {moves}");
+    }
 }

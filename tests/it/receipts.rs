@@ -3,7 +3,7 @@
 use crate::app_lessons::{card, onward, open, reveal};
 use quorumscope::app::{LessonMsg, Model, Request, update};
 use quorumscope::link;
-use quorumscope::scene::{AnswerForm, LessonPart};
+use quorumscope::scene::{AnswerForm, LessonPart, LessonReview};
 use serde_json::{Value, json};
 
 /// A question answered by a choice, by nodes, by a number and by a clock, and a step that only tells.
@@ -117,4 +117,55 @@ fn a_part_that_cannot_be_read_does_not_take_the_others_along() {
     next(&mut model);
     let LessonPart::Asks(AnswerForm::Nodes(nodes)) = &card(&model).part else { panic!("nodes") };
     assert!(nodes.iter().all(|node| node.is_chosen));
+}
+
+fn review(link: &str) -> (LessonReview, Model) {
+    let mut model = Model::new();
+    open(&mut model, link);
+    let LessonPart::Reviews(review) = card(&model).part.clone() else { panic!("a summary") };
+    (review, model)
+}
+
+fn judged(review: &LessonReview) -> Vec<(u32, bool)> {
+    review.rows.iter().filter_map(|row| Some((row.step, row.is_right?))).collect()
+}
+
+#[test]
+fn an_old_answer_follows_its_question_to_another_step() {
+    let receipt = json!({"lesson": "hinted-handoff", "answers": {
+        "4": {"values": [["eggs", "milk"]]}, "5": {"values": [["eggs", "jam", "milk"]]},
+    }});
+    let (review, model) = review(&link::to_receipt(&receipt.to_string()));
+    assert_eq!(judged(&review), [(5, true), (6, true)]);
+    assert_eq!(card(&model).outdated, None);
+}
+
+#[test]
+fn an_answer_to_another_edition_is_not_judged_even_if_it_fits() {
+    for (edition, is_judged) in [(json!(null), false), (json!(1), true), (json!(999), false)] {
+        let answers = json!({"5": {"values": [["eggs", "jam", "milk"]]}});
+        let receipt = json!({"lesson": "siblings", "edition": edition, "answers": answers});
+        let (review, model) = review(&link::to_receipt(&receipt.to_string()));
+        assert_eq!(judged(&review).len(), usize::from(is_judged), "{edition}");
+        assert_eq!(card(&model).outdated.is_none(), is_judged, "{edition}");
+    }
+}
+
+#[test]
+fn a_new_receipt_keeps_its_steps() {
+    let mut model = Model::new();
+    open(&mut model, "lesson=hinted-handoff&step=5");
+    update(&mut model, LessonMsg::Choose(0));
+    onward(&mut model);
+    let requests = update(&mut model, LessonMsg::CopyReceipt);
+    let [Request::CopyLink(link)] = &*requests else { panic!("a link, not {requests:?}") };
+    assert!(matches!(judged(&review(link).0)[..], [(5, _)]));
+}
+
+#[test]
+fn a_solution_to_an_earlier_puzzle_is_listed_but_not_judged() {
+    let receipt = json!({"lesson": "vector-clocks", "solution": Model::new().saved_run()});
+    let (review, _) = review(&link::to_receipt(&receipt.to_string()));
+    let last = review.rows.last().expect("a row");
+    assert_eq!((review.total.is_solved, last.said.is_some(), last.is_right), (None, true, None));
 }

@@ -3,7 +3,7 @@
 
 use super::answer::AnswerDraft;
 use super::open::Part;
-use super::{Awaited, OpenLesson};
+use super::{Awaited, OpenLesson, revisions};
 use crate::app::{Model, Request, Tone};
 use crate::lesson::{Answer, Stand};
 use crate::limits::LESSON_STEPS_MAX;
@@ -17,9 +17,11 @@ use serde_json::{Map, Value};
 use std::collections::BTreeMap;
 
 /// What a learner has answered and done.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 pub(in crate::app) struct Receipt {
     lesson: String,
+    /// The edition of the lesson that the step numbers refer to.
+    edition: usize,
     /// The lesson itself, where no list has it.
     #[serde(skip_serializing_if = "Option::is_none")]
     text: Option<String>,
@@ -28,6 +30,12 @@ pub(in crate::app) struct Receipt {
     /// The run in which the puzzle was solved, as a scenario.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub solution: Option<String>,
+    /// Answers to questions that the lesson no longer asks. They are shown, but never judged.
+    #[serde(skip)]
+    pub retired: Vec<Answer>,
+    /// Whether it came with a solution to a puzzle that has changed since.
+    #[serde(skip)]
+    pub has_retired_solution: bool,
     /// The code it was read from.
     #[serde(skip)]
     code: Option<String>,
@@ -41,13 +49,35 @@ impl Receipt {
         let lesson = part(written.get("lesson"));
         let answers: BTreeMap<String, Value> = part(written.get("answers")).unwrap_or_default();
         let answer = |(step, answer): (&String, &Value)| step.parse().ok().zip(part(Some(answer)));
-        Some(Self {
+        let mut receipt = Self {
             lesson: if text.is_some() { lesson.unwrap_or_default() } else { lesson? },
+            edition: part(written.get("edition")).unwrap_or_default(),
             text,
             answers: answers.iter().filter_map(answer).collect(),
             solution: part(written.get("solution")),
             code: Some(code.to_owned()),
-        })
+            ..Self::default()
+        };
+        // A lesson that travels inside its receipt can't have changed.
+        if receipt.text.is_none() {
+            receipt.migrate();
+        }
+        Some(receipt)
+    }
+
+    /// Moves each answer to the step that asks its question now, and retires the rest.
+    fn migrate(&mut self) {
+        for (step, answer) in std::mem::take(&mut self.answers) {
+            if let Some(step) = revisions::current_step(&self.lesson, self.edition, step) {
+                self.answers.insert(step, answer);
+            } else {
+                self.retired.push(answer);
+            }
+        }
+        if !revisions::keeps_puzzle(&self.lesson, self.edition) {
+            self.has_retired_solution = self.solution.take().is_some();
+        }
+        self.edition = revisions::edition(&self.lesson);
     }
 
     /// The link to it. One that was read keeps its own, with all that this version left out.
@@ -72,10 +102,11 @@ impl OpenLesson {
             .filter_map(|(at, answered)| answered.said.clone().map(|said| (at + 1, said)));
         Receipt {
             lesson: self.name.to_string(),
+            edition: revisions::edition(&self.name),
             text: self.name.is_empty().then(|| self.text.to_string()),
             answers: said.collect(),
             solution: self.solution.clone(),
-            code: None,
+            ..Receipt::default()
         }
     }
 
@@ -84,9 +115,10 @@ impl OpenLesson {
     pub(super) fn fill_in_received(&mut self, world: &World) {
         let Some(receipt) = &self.receipt else { return };
         let number = self.at + 1;
-        let last = if matches!(self.part(), Part::End) { usize::MAX } else { number };
+        let is_end = matches!(self.part(), Part::End);
+        let last = if is_end { usize::MAX } else { number };
         let answers = receipt.answers.range(number..=last).map(|(_, answer)| answer);
-        let mut outdated = Vec::new();
+        let mut outdated = if is_end { receipt.retired.clone() } else { Vec::new() };
         for answer in answers {
             let prediction = self.prediction.as_ref();
             match prediction.and_then(|prediction| AnswerDraft::of(answer, prediction, world)) {

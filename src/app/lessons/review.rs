@@ -9,18 +9,21 @@ use crate::lesson::{Act, Lesson, Question, Step};
 use crate::limits::LESSON_STEPS_MAX;
 use crate::scenario;
 use crate::scene::{LessonEnd, LessonReview, ReviewRow};
+use crate::text::page::lesson_list as words;
+use std::rc::Rc;
 
 impl Model {
     /// Shows what the receipt holds, and replays the puzzle beside it.
     pub(super) fn show_review(&mut self) {
         let Some(open) = &self.lessons.open else { return };
         let Some(receipt) = &open.receipt else { return };
-        let rows: Vec<ReviewRow> = rows(open, receipt);
+        let mut rows: Vec<ReviewRow> = rows(open, receipt);
         let is_solved = is_solved(&open.lesson, receipt);
         let is_asked = |step: usize| rows.iter().any(|row| row.step as usize == step);
         let others = receipt.answers.iter().filter(|(step, _)| !is_asked(**step));
-        let outdated = others.map(|(_, answer)| answer.clone()).collect();
+        let outdated = others.map(|(_, answer)| answer).chain(&receipt.retired).cloned().collect();
         let at = open.lesson.steps().len();
+        let retired_puzzle = receipt.has_retired_solution.then(|| retired_puzzle(at));
         if open.lesson.puzzle().is_none() {
             let stand = open.lesson.begin(at);
             self.take_stand(stand);
@@ -37,6 +40,7 @@ impl Model {
             is_solved,
             next: None,
         };
+        rows.extend(retired_puzzle);
         open.outdated = outdated;
         open.review = Some(LessonReview { total, rows });
         if !self.history.is_at_edge() {
@@ -72,9 +76,20 @@ fn row(lesson: &Lesson, receipt: &Receipt, at: usize, question: &Question) -> Re
     }
 }
 
-/// Whether the moves in the receipt solve the puzzle. `None` where the lesson has none.
+/// Returns the row for a solution to an earlier puzzle of the lesson.
+fn retired_puzzle(at: usize) -> ReviewRow {
+    ReviewRow {
+        step: u32::try_from(at + 1).unwrap_or(u32::MAX),
+        asks: words::PUZZLE.into(),
+        said: Some(words::SOLUTION_GIVEN.into()),
+        was: Rc::default(),
+        is_right: None,
+    }
+}
+
+/// Whether the moves in the receipt solve the puzzle. `None` where the lesson has none, or a new one.
 fn is_solved(lesson: &Lesson, receipt: &Receipt) -> Option<bool> {
-    let puzzle = lesson.puzzle()?;
+    let puzzle = lesson.puzzle().filter(|_| !receipt.has_retired_solution)?;
     let Some(Ok(run)) = receipt.solution.as_deref().map(scenario::parse) else {
         return Some(false);
     };

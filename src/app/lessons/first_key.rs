@@ -1,0 +1,28 @@
+//! The key that a lesson shows before any of its steps has used one.
+
+use crate::app::Model;
+use crate::lesson::{Lesson, Step};
+use std::rc::Rc;
+
+impl Model {
+    /// Puts the lesson's first key on the ring and into every client's field.
+    pub(super) fn show_first_key(&mut self) {
+        let open = self.lessons.open.as_ref();
+        let Some(key) = open.and_then(|open| first_key(&open.lesson)) else { return };
+        for client in (0..).take(self.drafts.len()) {
+            self.type_key(client, &key);
+        }
+    }
+}
+
+/// Plays the lesson until it uses a key, and returns that key.
+fn first_key(lesson: &Lesson) -> Option<Rc<str>> {
+    let mut stand = lesson.begin(0);
+    let mut scripts = lesson.steps().iter().filter_map(Step::script);
+    loop {
+        if let Some((key, _)) = stand.history.world().names().keys().next() {
+            return Some(Rc::clone(key));
+        }
+        stand.play(lesson, scripts.next()?);
+    }
+}
