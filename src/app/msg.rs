@@ -400,6 +400,8 @@ pub enum RecordMsg {
     Close,
     /// A field holds this text.
     Type(RecordField, String),
+    /// Turns the question of this step on or off.
+    SetAsking(usize, bool),
     /// Offer it as a file, once nothing is wrong with it.
     Save,
     /// Open it as a learner does, once nothing is wrong with it.

@@ -43,12 +43,27 @@ pub struct RecordedStep {
     pub asks: Option<RecordedQuestion>,
     /// What is told.
     pub say: Rc<str>,
-    /// What is asked; nothing where the step only tells.
+    /// Whether the learner guesses before the step plays.
+    pub is_asking: bool,
+    /// The wording of the question.
     pub ask: Rc<str>,
-    /// A wrong answer.
+    /// The right answer, computed from the run.
+    pub right: Rc<str>,
+    /// The wrong answers to choose from.
+    pub wrong_answers: Vec<RecordedAnswer>,
+    /// The `value` of the chosen wrong answer.
     pub wrong: Rc<str>,
-    /// What is told to whoever gave it.
+    /// The explanation for a learner who picks it.
     pub because: Rc<str>,
+}
+
+/// An entry in the editor's menu of wrong answers.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct RecordedAnswer {
+    /// Identifies the entry.
+    pub value: Rc<str>,
+    /// What the learner will read.
+    pub text: Rc<str>,
 }
 
 /// What can be asked about a step.
@@ -92,6 +107,8 @@ pub struct LessonRow {
     pub needs: Vec<Rc<str>>,
     /// How far this learner has come in it.
     pub progress: LessonProgress,
+    /// Whether this is the lesson to take next on the path.
+    pub is_next: bool,
 }
 
 /// How far a learner has come in a lesson.

@@ -40,7 +40,7 @@ pub fn card(model: &Model) -> Rc<LessonCard> {
 }
 
 /// Lets time pass until nothing moves any more.
-fn watch(model: &mut Model) {
+pub fn watch(model: &mut Model) {
     for _ in 0..FRAMES_MAX {
         if !model.is_moving() {
             return;
@@ -285,7 +285,7 @@ fn the_list_says_what_the_lessons_say() {
     }
 }
 
-fn record(model: &mut Model, msg: RecordMsg) -> Vec<Request> {
+pub fn record(model: &mut Model, msg: RecordMsg) -> Vec<Request> {
     update(model, LessonMsg::Record(msg))
 }
 
@@ -306,9 +306,9 @@ fn a_lesson_made_of_a_run_is_sound_opens_by_its_link_and_plays() {
         record(model, RecordMsg::Type(field, text.to_owned()));
     };
     field(&mut model, RecordField::Ask(2), "What does Bob read?");
-    assert_eq!(record(&mut model, RecordMsg::Save), [], "a question needs a wrong answer");
+    assert_eq!(record(&mut model, RecordMsg::Save), [], "a question needs an explanation");
     let Some(LessonList::Recording(panel)) = model.lesson_list() else { panic!("a recording") };
-    assert!(panel.faults.iter().any(|fault| fault.starts_with("Step 3: ")), "{:?}", panel.faults);
+    assert_eq!(panel.faults.len(), 1, "{:?}", panel.faults);
     field(&mut model, RecordField::Wrong(2), "nothing");
     field(&mut model, RecordField::Because(2), "C was one of three.");
     let requests = record(&mut model, RecordMsg::Save);
@@ -414,4 +414,14 @@ fn who_does_something_else_than_was_asked_for_is_told() {
     assert!(is_missed(&model));
     update(&mut model, LessonMsg::Again);
     assert!(!is_missed(&model));
+}
+
+#[test]
+fn a_lesson_shows_its_key_before_the_first_put() {
+    for path in files_of("lessons") {
+        let mut model = Model::new();
+        open(&mut model, &format!("lesson={}", name_of(&path)));
+        assert_eq!(&*model.scene().versions.key, "cart", "{}", path.display());
+        assert!(model.drafts().iter().all(|draft| &*draft.key == "cart"), "{}", path.display());
+    }
 }

@@ -12,7 +12,7 @@ const CRASH: &str = r#"{"crash": ["C"]},
 const MEASURE: &str = r#"{"op": "p2", "of": "outcome"}"#;
 const OTHERS: &str = r#"[
           {"if": [{"set": {"quorum": {"n": 3, "r": 1, "w": 3}}}],
-           "because": "So it would end if all three had to store it. Here {W} are enough."},
+           "because": "That would happen if all three had to store it."},
           {"answer": "unavailable", "because": "Nobody refuses it: A cannot know yet that C is down."}
         ]"#;
 // What takes their places.

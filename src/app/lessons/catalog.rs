@@ -23,8 +23,9 @@ pub struct Listed {
 }
 
 /// The lessons of the path for a lecture; the tour is the path of five minutes.
-const LECTURE: [&str; 7] = [
+const LECTURE: [&str; 8] = [
     "one-leader",
+    "ring",
     "any-node",
     "quorum",
     "stale-read",
@@ -77,6 +78,8 @@ impl Catalog {
             let needed = listed.iter().find(|one| one.name == *name);
             needed.map_or_else(|| Rc::clone(name), |one| Rc::clone(&one.title))
         };
+        let on_path = || listed.iter().filter(|one| is_on(path, &one.name));
+        let next = progress.next(&on_path().map(|one| &*one.name).collect::<Vec<_>>());
         let row = |one: &Listed| LessonRow {
             name: Rc::clone(&one.name),
             title: Rc::clone(&one.title),
@@ -84,8 +87,9 @@ impl Catalog {
             minutes: one.minutes,
             needs: one.needs.iter().map(title).collect(),
             progress: progress.of(&one.name),
+            is_next: next == Some(&*one.name),
         };
-        let rows = listed.iter().filter(|one| is_on(path, &one.name)).map(row).collect();
+        let rows = on_path().map(row).collect();
         LessonList::There { path, rows }
     }
 }
@@ -115,6 +119,13 @@ impl Progress {
             Some(&TO_THE_END) => LessonProgress::Done,
             Some(&step) => LessonProgress::Begun(step),
         }
+    }
+
+    /// Returns the lesson after the furthest finished one, or, at the end of the path, the first unfinished one.
+    fn next<'a>(&self, path: &[&'a str]) -> Option<&'a str> {
+        let is_done = |name: &&str| self.of(name) == LessonProgress::Done;
+        let furthest = path.iter().rposition(is_done).unwrap_or(0);
+        path[furthest..].iter().chain(path).copied().find(|name| !is_done(name))
     }
 
     /// The learner has come to this step, from 1. True if they had not been as far.
@@ -157,6 +168,17 @@ mod tests {
         assert!(catalog().after("siblings").is_none());
         let none = Catalog::read(Some("<html>")).list(LessonPath::Everything, &progress);
         assert!(matches!(none, LessonList::Failed(_)));
+    }
+
+    #[test]
+    fn the_path_leads_forward_and_then_back_to_skipped_lessons() {
+        let path = ["a", "b", "c"];
+        let mut progress = Progress::default();
+        assert_eq!(progress.next(&path), Some("a"));
+        for (finished, next) in [("b", Some("c")), ("c", Some("a")), ("a", None)] {
+            progress.finish(finished);
+            assert_eq!(progress.next(&path), next);
+        }
     }
 
     #[test]

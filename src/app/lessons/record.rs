@@ -1,6 +1,8 @@
 //! A lesson that is made of the run in the sandbox: what was done becomes its steps, and a teacher adds what
 //! is told and asked. What comes of it is a file like those of all lessons.
 
+mod menu;
+
 use crate::app::branches::deed;
 use crate::app::{Model, RecordField, RecordMsg, Request, Tone};
 use crate::lesson;
@@ -12,6 +14,7 @@ use crate::scene::{RecordedQuestion, RecordedStep, RecordingPanel};
 use crate::sim::history::History;
 use crate::text::page::recording as words;
 use crate::time::{SimDuration, SimTime};
+use menu::Menu;
 use serde_json::{Value, json};
 use std::rc::Rc;
 
@@ -38,6 +41,8 @@ struct Beat {
     script: Vec<Step>,
     /// The operation that can be asked about.
     asks: Option<(RecordedQuestion, String)>,
+    menu: Menu,
+    is_asking: bool,
     say: String,
     ask: String,
     wrong: String,
@@ -78,7 +83,34 @@ impl Recording {
         let title = file.title.clone().unwrap_or_default();
         let question = words::QUESTION.to_owned();
         let faults = Vec::new();
-        (!beats.is_empty()).then_some(Self { file, title, question, beats, faults, left_out })
+        let mut recording = Self { file, title, question, beats, faults, left_out };
+        recording.fill_menus();
+        (!recording.beats.is_empty()).then_some(recording)
+    }
+
+    /// Finds the answers by playing a draft in which every step asks.
+    fn fill_menus(&mut self) {
+        let draft = self.text(words::HEADING, self.beats.iter().map(Beat::draft_step).collect());
+        let Ok(draft) = lesson::parse(&draft) else { return };
+        let steps = self.beats.iter().flat_map(|beat| &beat.script);
+        let written = steps.filter_map(|step| match &step.action {
+            Action::Put(put) => put.value.clone(),
+            _ => None,
+        });
+        let menus = menu::menus(&draft, &written.collect::<Vec<_>>());
+        for (beat, menu) in self.beats.iter_mut().zip(menus) {
+            if let Some((first, _)) = menu.wrong.first() {
+                beat.wrong = first.value.to_string();
+            }
+            beat.ask.clone_from(&menu.ask);
+            beat.menu = menu;
+        }
+    }
+
+    fn set_asking(&mut self, step: usize, is_asking: bool) {
+        if let Some(beat) = self.beats.get_mut(step) {
+            beat.is_asking = is_asking && !beat.menu.wrong.is_empty();
+        }
     }
 
     fn field(&mut self, field: RecordField) -> Option<&mut String> {
@@ -86,26 +118,34 @@ impl Recording {
             RecordField::Title => &mut self.title,
             RecordField::Question => &mut self.question,
             RecordField::Say(step) => &mut self.beats.get_mut(step)?.say,
-            RecordField::Ask(step) => &mut self.beats.get_mut(step)?.ask,
+            RecordField::Ask(step) => {
+                self.set_asking(step, true);
+                &mut self.beats.get_mut(step)?.ask
+            }
             RecordField::Wrong(step) => &mut self.beats.get_mut(step)?.wrong,
             RecordField::Because(step) => &mut self.beats.get_mut(step)?.because,
         })
     }
 
     /// The lesson as a file.
-    fn text(&self) -> String {
+    fn text(&self, title: &str, steps: Vec<LessonStep>) -> String {
         let minutes = u8::try_from(self.beats.len().div_ceil(2)).unwrap_or(u8::MAX);
-        let steps = self.beats.iter().map(Beat::step).collect();
         let lesson =
             Lesson { question: self.question.clone(), minutes, needs: None, steps, puzzle: None };
         let file =
-            File { title: Some(self.title.clone()), lesson: Some(lesson), ..self.file.clone() };
+            File { title: Some(title.to_owned()), lesson: Some(lesson), ..self.file.clone() };
         scenario::written_for_people(&file)
     }
 
     /// The file, or nothing where something is wrong with it, which is told then.
     fn checked(&mut self) -> Option<String> {
-        let text = self.text();
+        let missing =
+            |(beat, number): (&Beat, usize)| Some(words::at_step(number, beat.missing()?).into());
+        self.faults = self.beats.iter().zip(1..).filter_map(missing).collect();
+        if !self.faults.is_empty() {
+            return None;
+        }
+        let text = self.text(&self.title, self.beats.iter().map(Beat::step).collect());
         let faults = lesson::check(&text, None);
         let told = faults.iter().map(|fault| words::fault(&fault.place(), fault.sentence()).into());
         self.faults = told.collect();
@@ -119,6 +159,9 @@ impl Recording {
             asks: beat.asks.as_ref().map(|(question, _)| *question),
             say: beat.say.as_str().into(),
             ask: beat.ask.as_str().into(),
+            is_asking: beat.is_asking,
+            right: Rc::clone(&beat.menu.right),
+            wrong_answers: beat.menu.wrong.iter().map(|(entry, _)| entry.clone()).collect(),
             wrong: beat.wrong.as_str().into(),
             because: beat.because.as_str().into(),
         };
@@ -132,28 +175,51 @@ impl Recording {
 }
 
 impl Beat {
+    /// Says what the teacher still has to fill in.
+    fn missing(&self) -> Option<&'static str> {
+        if !self.is_asking {
+            self.say.trim().is_empty().then_some(words::NO_TEXT)
+        } else if self.ask.trim().is_empty() {
+            Some(words::NO_QUESTION)
+        } else if self.wrong_answer().is_none() {
+            Some(words::NO_WRONG_ANSWER)
+        } else {
+            self.because.trim().is_empty().then_some(words::NO_REASON)
+        }
+    }
+
+    fn wrong_answer(&self) -> Option<Value> {
+        let chosen = self.menu.wrong.iter().find(|(entry, _)| *entry.value == self.wrong);
+        chosen.map(|(_, answer)| answer.clone())
+    }
+
     fn step(&self) -> LessonStep {
+        let wrong = self.wrong_answer().filter(|_| self.is_asking);
+        self.step_with(&self.say, &self.ask, wrong, &self.because)
+    }
+
+    /// Returns the step with placeholder texts, and with a question if it can have one.
+    fn draft_step(&self) -> LessonStep {
+        let wrong = self.asks.as_ref().map(|(question, _)| match question {
+            RecordedQuestion::Outcome => json!("unknown"),
+            RecordedQuestion::Values => json!([]),
+        });
+        self.step_with(words::QUESTION, words::QUESTION, wrong, words::QUESTION)
+    }
+
+    /// Returns the step with these texts. Without a wrong answer, it asks nothing.
+    fn step_with(&self, say: &str, ask: &str, wrong: Option<Value>, because: &str) -> LessonStep {
         let written = |text: &str| (!text.trim().is_empty()).then(|| text.trim().to_owned());
         let script = Some(self.script.clone());
-        let say = written(&self.say);
-        let (Some(ask), Some((question, op))) = (written(&self.ask), &self.asks) else {
-            return LessonStep { say, script, ..LessonStep::default() };
-        };
+        let step = LessonStep { say: written(say), script, ..LessonStep::default() };
+        let (Some(wrong), Some((question, op))) = (wrong, &self.asks) else { return step };
         let fact = match question {
             RecordedQuestion::Outcome => FactWord::Outcome,
             RecordedQuestion::Values => FactWord::Values,
         };
         let measure = Prediction { op: Some(op.clone()), of: Some(fact), ..Prediction::default() };
-        let answer = Some(answer(*question, &self.wrong));
-        let other = OtherAnswer { changed: None, answer, because: self.because.clone() };
-        LessonStep {
-            say,
-            ask: Some(ask),
-            script,
-            measure: Some(measure),
-            others: Some(vec![other]),
-            ..LessonStep::default()
-        }
+        let other = OtherAnswer { changed: None, answer: Some(wrong), because: because.to_owned() };
+        LessonStep { ask: written(ask), measure: Some(measure), others: Some(vec![other]), ..step }
     }
 }
 
@@ -166,16 +232,6 @@ fn asked(action: &mut Action, number: usize) -> Option<(RecordedQuestion, String
         _ => return None,
     };
     Some((question, id.get_or_insert_with(|| format!("s{number}")).clone()))
-}
-
-/// A wrong answer as a person writes it: an outcome, or the items of a cart, parted by commas.
-fn answer(question: RecordedQuestion, text: &str) -> Value {
-    let items = text.split(',').map(str::trim).filter(|item| !item.is_empty());
-    match question {
-        RecordedQuestion::Outcome => json!(text.trim()),
-        RecordedQuestion::Values if text.trim() == words::NOTHING => json!([]),
-        RecordedQuestion::Values => json!([items.collect::<Vec<&str>>()]),
-    }
 }
 
 impl Model {
@@ -198,6 +254,11 @@ impl Model {
                 let recording = self.lessons.recording.as_mut();
                 if let Some(into) = recording.and_then(|recording| recording.field(field)) {
                     *into = text;
+                }
+            }
+            RecordMsg::SetAsking(step, is_asking) => {
+                if let Some(recording) = &mut self.lessons.recording {
+                    recording.set_asking(step, is_asking);
                 }
             }
             RecordMsg::Save => {

@@ -1,48 +1,86 @@
 //! What the page says where a lesson is made of a run.
 
-/// The button that begins it, below the list of lessons.
-pub const BEGIN: &str = "Make a lesson of your run";
+/// The button that opens the editor, at the end of the list.
+pub const BEGIN: &str = "Turn your run into a lesson";
 /// What that does.
 pub const BEGIN_MEANING: &str =
-    "What you did in the sandbox becomes its steps. You add what is told and asked.";
+    "What you did in the workbench becomes the steps. You add the words.";
 /// The title of the page.
 pub const HEADING: &str = "Your lesson";
 /// What to do there.
-pub const ABOUT: &str = "Each step tells something, and may ask first: write a question, one wrong answer, \
-                         and why it is wrong. The right answer comes from the run.";
-/// The fields of the whole.
+pub const ABOUT: &str = "Describe each step, and choose where learners guess first. The run supplies the right answers.";
+/// The field for the lesson's title.
 pub const TITLE: &str = "Title";
-/// See there.
-pub const ANSWERS: &str = "The question that it answers";
-/// What stands there at first.
+/// The field for the lesson's question.
+pub const ANSWERS: &str = "The question your lesson answers";
+/// That field's default.
 pub const QUESTION: &str = "What happens here?";
-/// The field for what is told.
-pub const SAY: &str = "Tell";
-/// The field for a question about a write.
-pub const ASK_OUTCOME: &str = "Ask how it ends (optional)";
-/// The field for a question about a read.
-pub const ASK_VALUES: &str = "Ask what is read (optional)";
-/// A wrong answer to the first.
-pub const WRONG_OUTCOME: &str = "A wrong answer: ok, unknown or unavailable";
-/// A wrong answer to the second.
-pub const WRONG_VALUES: &str = "A wrong answer: items parted by commas, or nothing";
-/// Why it is wrong.
-pub const BECAUSE: &str = "Why it is wrong";
+/// The field for a step's text.
+pub const SAY: &str = "Text";
+/// The menu that turns a step's question on.
+pub const GUESS: &str = "Before this step plays";
+/// Its entry for no question.
+pub const ASK_NOTHING: &str = "Don't ask anything";
+/// Its entry for a question about a write.
+pub const ASK_OUTCOME: &str = "Ask how the write ends";
+/// Its entry for a question about a read.
+pub const ASK_VALUES: &str = "Ask what the read returns";
+/// The field for the wording of the question.
+pub const ASK: &str = "Question";
+/// The menu of wrong answers about a write.
+pub const WRONG_OUTCOME: &str = "Wrong outcome to offer";
+/// The menu of wrong answers about a read.
+pub const WRONG_VALUES: &str = "Wrong value to offer";
+/// The field that explains the wrong answer.
+pub const BECAUSE: &str = "Why it's wrong";
 /// The wrong answer that nothing is read.
 pub const NOTHING: &str = "nothing";
+/// The item of a wrong cart, where the run has none.
+pub const SOME_ITEM: &str = "milk";
 /// Opens it.
 pub const TRY: &str = "Try it";
 /// Offers it as a file.
-pub const SAVE: &str = "Save it as a file";
+pub const SAVE: &str = "Save as a file";
 /// Back to the list.
-pub const CLOSE: &str = "Back to the lessons";
+pub const CLOSE: &str = "Discard";
 /// In front of what is wrong with it.
-pub const FAULTS: &str = "Before that:";
+pub const FAULTS: &str = "Please fix:";
+/// A step has neither a text nor a question.
+pub const NO_TEXT: &str = "Write a text.";
+/// A question has no wording.
+pub const NO_QUESTION: &str = "Write the question.";
+/// A question has no wrong answer.
+pub const NO_WRONG_ANSWER: &str = "Choose a wrong answer.";
+/// A wrong answer has no explanation.
+pub const NO_REASON: &str = "Explain why the wrong answer is wrong.";
 /// The name of the file.
 pub const FILE: &str = "lesson.json";
 /// There is nothing to make it of.
-pub const NOTHING_DONE: &str =
-    "Nothing was done in the sandbox yet. Put something there, and come back.";
+pub const NOTHING_DONE: &str = "Your run is empty. Put something in the workbench, then come back.";
+
+/// Suggests a question about a write.
+#[must_use]
+pub fn ask_heard(client: &str) -> String {
+    format!("What does {client} hear?")
+}
+
+/// Suggests a question about a read.
+#[must_use]
+pub fn ask_read(client: &str) -> String {
+    format!("What does {client} read?")
+}
+
+/// Shows the answer that the run gives.
+#[must_use]
+pub fn right(answer: &str) -> String {
+    format!("Right answer: {answer}")
+}
+
+/// Says which step a problem is in, from 1.
+#[must_use]
+pub fn at_step(number: usize, sentence: &str) -> String {
+    format!("Step {number}: {sentence}")
+}
 
 /// Two deeds of one step.
 #[must_use]
@@ -53,7 +91,7 @@ pub fn and(one: &str, other: &str) -> String {
 /// What a step tells as long as nobody has written anything else.
 #[must_use]
 pub fn say(deed: &str) -> String {
-    format!("Now comes {deed}.")
+    format!("Watch {deed}.")
 }
 
 /// The heading of a step.
@@ -67,7 +105,7 @@ pub fn step(number: usize, deed: &str) -> String {
 pub fn fault(place: &str, sentence: &str) -> String {
     let step = place.split_once("steps[").and_then(|(_, rest)| rest.split_once(']'));
     match step.and_then(|(number, _)| number.parse::<usize>().ok()) {
-        Some(number) => format!("Step {}: {sentence}", number + 1),
+        Some(number) => at_step(number + 1, sentence),
         None => sentence.to_owned(),
     }
 }
@@ -76,5 +114,5 @@ pub fn fault(place: &str, sentence: &str) -> String {
 #[must_use]
 pub fn left_out(steps: usize) -> String {
     let steps = if steps == 1 { "step".to_owned() } else { format!("{steps} steps") };
-    format!("A lesson has room for so much: the last {steps} of your run stayed out of it.")
+    format!("Your run is too long for one lesson. The last {steps} didn't fit.")
 }

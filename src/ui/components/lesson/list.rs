@@ -1,13 +1,18 @@
-//! The list of lessons, each a link.
+//! The list of lessons, as numbered stops on a path.
 
 use super::record::recording;
 use crate::app::{LessonMsg, RecordMsg};
 use crate::scene::{LessonList, LessonPath, LessonProgress, LessonRow};
 use crate::text::page::lesson as words;
+use crate::text::page::lesson_list as list_words;
 use crate::text::page::recording as recording_words;
 use crate::ui::attributes::aria_bool;
+use crate::ui::components::icons::{Icon, icon};
 use crate::ui::link::{AppLink, use_link};
 use yew::prelude::*;
+
+/// Holds one symbol for each lesson. `tests/it/lesson_pictures.rs` draws it.
+const PICTURES: &str = "lesson-pictures.svg";
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct LessonsProps {
@@ -19,8 +24,9 @@ pub(crate) struct LessonsProps {
 pub(crate) fn Lessons(props: &LessonsProps) -> Html {
     let link = use_link();
     let is_recording = matches!(props.list, LessonList::Recording(_));
+    // The key keeps the list's scroll position from carrying over to the editor.
     html! {
-        <main class="lessons" data-testid="lessons">
+        <main key={u8::from(is_recording)} class={classes!("lessons", is_recording.then_some("is-editor"))} data-testid="lessons">
             <div class="lessons-head">
                 <h2 class="lessons-title">{ if is_recording { recording_words::HEADING } else { words::LESSONS } }</h2>
                 <p class="lessons-about" hidden={is_recording}>{ words::ABOUT }</p>
@@ -41,14 +47,8 @@ fn content(list: &LessonList, link: &AppLink) -> Html {
         },
         LessonList::There { path, rows } => html! {
             <>
-                { paths(*path, link) }
-                <ol class="lesson-rows">{ for rows.iter().map(row) }</ol>
-                <div class="lessons-own">
-                    <button class="button" data-testid="record" onclick={link.sends(LessonMsg::Record(RecordMsg::Begin))}>
-                        { recording_words::BEGIN }
-                    </button>
-                    <span class="muted">{ recording_words::BEGIN_MEANING }</span>
-                </div>
+                <div class="path-bar">{ progress(rows) }{ paths(*path, link) }</div>
+                <ol class="path">{ for rows.iter().zip(1..).map(stop).chain([own_lesson(link)]) }</ol>
             </>
         },
         LessonList::Recording(panel) => recording(panel, link),
@@ -65,25 +65,73 @@ fn paths(shown: LessonPath, link: &AppLink) -> Html {
         }
     };
     html! {
-        <div class="segments lesson-paths" role="group" aria-label={words::PATHS}>
+        <div class="segments" role="group" aria-label={words::PATHS}>
             { for LessonPath::ALL.into_iter().map(path) }
         </div>
     }
 }
 
-/// A lesson: its link covers the whole row.
-fn row(row: &LessonRow) -> Html {
-    let class = if row.progress == LessonProgress::Done { "tag tag-good" } else { "tag tag-wait" };
+/// Draws the button to the next lesson, and how many are done.
+fn progress(rows: &[LessonRow]) -> Html {
+    let done = rows.iter().filter(|row| row.progress == LessonProgress::Done).count();
+    let next = rows.iter().zip(1..).find(|(row, _)| row.is_next);
+    let href = next.map(|(row, _)| list_words::resume_address(&row.name, row.progress));
+    html! {
+        <p class="path-progress">
+            <a class="button is-primary" data-testid="path-next" hidden={next.is_none()} {href}>
+                { next.map(|(row, number)| list_words::go(row.progress, number)) }
+            </a>
+            <span data-testid="path-done">{ list_words::done(done, rows.len()) }</span>
+        </p>
+    }
+}
+
+/// Draws a lesson. Its link covers the whole card.
+fn stop((row, number): (&LessonRow, usize)) -> Html {
+    let is_done = row.progress == LessonProgress::Done;
+    let class =
+        classes!("path-stop", is_done.then_some("is-done"), row.is_next.then_some("is-next"));
+    let tag = if is_done { "tag tag-good" } else { "tag tag-wait" };
     let progress = words::progress(row.progress);
     html! {
-        <li key={&*row.name} class="lesson-row" data-testid="lesson-row">
-            <a class="lesson-link" href={words::address(&row.name)}>{ row.title.clone() }</a>
-            <p class="lesson-question">{ row.question.clone() }</p>
-            <p class="lesson-about">
-                <span>{ words::minutes(row.minutes) }</span>
-                <span hidden={row.needs.is_empty()}>{ words::after(&row.needs) }</span>
-                <span class={class} hidden={progress.is_none()}>{ progress }</span>
-            </p>
+        <li key={&*row.name} {class} data-testid="lesson-row" aria-current={row.is_next.then_some("step")}>
+            { line(if is_done { icon(Icon::Check) } else { number.into() }) }
+            <div class="path-card">
+                <svg class="path-picture" aria-hidden="true"><use href={format!("{PICTURES}#{}", row.name)} /></svg>
+                <div class="path-words">
+                    <p class="path-head">
+                        <a class="path-link" href={words::address(&row.name)}>{ row.title.clone() }</a>
+                        <span class="path-next" hidden={!row.is_next}>{ list_words::next(row.progress, number == 1) }</span>
+                        <span class={tag} hidden={progress.is_none()}>{ progress }</span>
+                    </p>
+                    <p class="path-question">{ row.question.clone() }</p>
+                    <p class="path-about">
+                        <span>{ words::minutes(row.minutes) }</span>
+                        <span hidden={row.needs.is_empty()}>{ words::after(&row.needs) }</span>
+                    </p>
+                </div>
+            </div>
         </li>
     }
+}
+
+/// Draws the last stop, which opens the editor.
+fn own_lesson(link: &AppLink) -> Html {
+    html! {
+        <li key="own lesson" class="path-stop">
+            { line(icon(Icon::Plus)) }
+            <div class="path-own">
+                <p class="path-question">{ list_words::OWN }</p>
+                <p class="muted">{ recording_words::BEGIN_MEANING }</p>
+                <button class="button" data-testid="record" onclick={link.sends(LessonMsg::Record(RecordMsg::Begin))}>
+                    { recording_words::BEGIN }
+                </button>
+            </div>
+        </li>
+    }
+}
+
+/// Draws a stop's mark, and the line on to the next stop.
+fn line(mark: Html) -> Html {
+    html! { <div class="path-line" aria-hidden="true"><span class="path-number">{ mark }</span></div> }
 }

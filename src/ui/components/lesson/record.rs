@@ -1,12 +1,17 @@
 //! A lesson in the making: one part for each step of the run, with fields for what is told and asked.
 
 use crate::app::{LessonMsg, RecordField, RecordMsg};
-use crate::scene::{RecordedQuestion, RecordedStep, RecordingPanel};
+use crate::scene::{RecordedAnswer, RecordedQuestion, RecordedStep, RecordingPanel};
 use crate::text::page::recording as words;
 use crate::ui::browser;
+use crate::ui::components::choice::{Choice, Choosable};
 use crate::ui::link::AppLink;
 use std::rc::Rc;
 use yew::prelude::*;
+
+/// The values in the menu that turns a question on or off.
+const ASKS: &str = "asks";
+const TELLS: &str = "tells";
 
 /// The page on which a lesson is made.
 pub(super) fn recording(panel: &RecordingPanel, link: &AppLink) -> Html {
@@ -37,27 +42,51 @@ pub(super) fn recording(panel: &RecordingPanel, link: &AppLink) -> Html {
 }
 
 fn step((place, step): (usize, &RecordedStep), link: &AppLink) -> Html {
-    let question = step.asks.map(|asks| {
-        let (ask, wrong) = match asks {
-            RecordedQuestion::Outcome => (words::ASK_OUTCOME, words::WRONG_OUTCOME),
-            RecordedQuestion::Values => (words::ASK_VALUES, words::WRONG_VALUES),
-        };
-        html! {
-            <>
-                { field(ask, RecordField::Ask(place), &step.ask, link) }
-                <div hidden={step.ask.is_empty()}>
-                    { field(wrong, RecordField::Wrong(place), &step.wrong, link) }
-                    { field(words::BECAUSE, RecordField::Because(place), &step.because, link) }
-                </div>
-            </>
-        }
-    });
+    let question = step.asks.map(|asks| question(place, step, asks, link));
     html! {
         <li key={place} class="card recorded-step">
             <h3 class="card-title">{ words::step(place + 1, &step.deed) }</h3>
             { field(words::SAY, RecordField::Say(place), &step.say, link) }
-            <div>{ for question }</div>
+            { for question }
         </li>
+    }
+}
+
+/// Draws the menu that turns a step's question on, and the question's fields.
+fn question(place: usize, step: &RecordedStep, asks: RecordedQuestion, link: &AppLink) -> Html {
+    let (ask, wrong) = match asks {
+        RecordedQuestion::Outcome => (words::ASK_OUTCOME, words::WRONG_OUTCOME),
+        RecordedQuestion::Values => (words::ASK_VALUES, words::WRONG_VALUES),
+    };
+    let kinds = [(TELLS, words::ASK_NOTHING), (ASKS, ask)]
+        .map(|(value, text)| Choosable { value: value.into(), text: text.into() });
+    let on_kind = link.reads(move |value: String| {
+        Some(LessonMsg::Record(RecordMsg::SetAsking(place, value == ASKS)).into())
+    });
+    let entry =
+        |RecordedAnswer { value, text }| Choosable { value: value.into(), text: text.into() };
+    let answers: Vec<Choosable> = step.wrong_answers.iter().cloned().map(entry).collect();
+    let on_answer = link.reads(move |value: String| {
+        Some(LessonMsg::Record(RecordMsg::Type(RecordField::Wrong(place), value)).into())
+    });
+    html! {
+        <>
+            <label class="recording-field">
+                <span>{ words::GUESS }</span>
+                <Choice label={words::GUESS} name={format!("recording-asks-{place}")} options={kinds.to_vec()}
+                    chosen={if step.is_asking { ASKS } else { TELLS }} on_choose={on_kind} />
+            </label>
+            <div class="recorded-question" hidden={!step.is_asking} data-testid={format!("recording-question-{place}")}>
+                { field(words::ASK, RecordField::Ask(place), &step.ask, link) }
+                <p class="recorded-right">{ words::right(&step.right) }</p>
+                <label class="recording-field">
+                    <span>{ wrong }</span>
+                    <Choice label={wrong} name={format!("recording-wrong-{place}")} options={answers}
+                        chosen={step.wrong.clone()} on_choose={on_answer} />
+                </label>
+                { field(words::BECAUSE, RecordField::Because(place), &step.because, link) }
+            </div>
+        </>
     }
 }
 

@@ -1,0 +1,89 @@
+// The list of lessons with its pictures and its path, and the editor for your own lessons.
+
+import { readFileSync } from 'node:fs';
+import { expect, test } from '@playwright/test';
+import { axe, errorsOf, open, THEMES } from './helpers.mjs';
+
+const LESSONS = JSON.parse(readFileSync(new URL('../../www/lessons.json', import.meta.url))).map(({ name }) => name);
+
+let errors;
+test.beforeEach(async ({ page }) => {
+  errors = errorsOf(page);
+});
+test.afterEach(() => {
+  expect(errors, 'the browser should report no error').toEqual([]);
+});
+
+const rows = (page) => page.getByTestId('lesson-row');
+const scrollsSideways = (page) => page.getByTestId('lessons').evaluate((list) => list.scrollWidth > list.clientWidth);
+
+/** Presses the clicker until the lesson shows this part. */
+async function clickOnTo(page, part) {
+  const card = page.getByTestId('lesson');
+  for (let press = 0; press < 80 && (await card.getAttribute('data-part')) !== part; press += 1) await page.keyboard.press('PageDown');
+  await expect(card).toHaveAttribute('data-part', part);
+}
+
+for (const viewport of ['desk', 'phone']) {
+  for (const theme of THEMES) {
+    test(`every lesson is listed in order with its picture: ${viewport}, ${theme}`, async ({ page }) => {
+      await open(page, { viewport, theme, fragment: 'lessons' });
+      await expect(rows(page)).toHaveCount(LESSONS.length);
+      for (const [place, name] of LESSONS.entries()) {
+        const row = rows(page).nth(place);
+        await expect(row.getByRole('link')).toHaveAttribute('href', `#lesson=${name}`);
+        await expect.poll(() => row.locator('use').evaluate((use) => use.getBBox().width), name).toBeGreaterThan(100);
+      }
+      expect(await scrollsSideways(page)).toBe(false);
+      await axe(page);
+    });
+  }
+}
+
+test('the path starts at the first lesson, and moves on when that is done', async ({ page }) => {
+  await open(page, { fragment: 'lessons' });
+  await expect(rows(page).first()).toHaveAttribute('aria-current', 'step');
+  await page.getByTestId('path-next').click();
+  await clickOnTo(page, 'asks');
+  await page.evaluate(() => window.location.assign('#lessons'));
+  await expect(page.getByTestId('path-next')).toHaveAttribute('href', `#lesson=${LESSONS[0]}&step=2`);
+  await page.getByTestId('path-next').click();
+  await clickOnTo(page, 'ends');
+  await page.evaluate(() => window.location.assign('#lessons'));
+  await expect(rows(page).first()).toHaveClass(/is-done/);
+  await expect(rows(page).nth(1)).toHaveAttribute('aria-current', 'step');
+  await axe(page);
+  // The shortest path is the tour alone, so nothing is left on it.
+  await page.locator('.path-bar .segment').first().click();
+  await expect(rows(page)).toHaveCount(1);
+  await expect(page.getByTestId('path-next')).toBeHidden();
+});
+
+test('a lesson is made of a run with menus, saved, and opened by its address', async ({ page }) => {
+  await open(page);
+  for (const button of ['put-0', 'get-1']) {
+    await page.getByTestId(button).click();
+    await page.keyboard.press('End');
+  }
+  await page.getByTestId('tab-lessons').click();
+  await page.getByTestId('record').click();
+  const question = page.getByTestId('recording-question-1');
+  await expect(question).toBeHidden();
+  await page.getByTestId('recording-asks-1').selectOption('asks');
+  await expect(question).toContainText('milk');
+  await page.getByTestId('recording-wrong-1').selectOption('nothing');
+  await page.getByTestId('recording-try').click();
+  await expect(page.getByTestId('recording-faults').getByRole('listitem')).toHaveCount(1);
+  await axe(page);
+  await question.getByRole('textbox').last().fill('Alice has put milk there.');
+  const [download] = await Promise.all([page.waitForEvent('download'), page.getByTestId('recording-save').click()]);
+  const { lesson } = JSON.parse(readFileSync(await download.path()));
+  expect(lesson.steps[1].others).toEqual([{ answer: [], because: 'Alice has put milk there.' }]);
+  await page.getByTestId('recording-try').click();
+  await expect(page.getByTestId('lesson')).toBeVisible();
+  const address = new URL(page.url());
+  await page.goto('about:blank');
+  await open(page, { fragment: decodeURIComponent(address.hash.slice(1)) });
+  await clickOnTo(page, 'asks');
+  await expect(page.getByTestId('answer')).toHaveCount(2);
+});

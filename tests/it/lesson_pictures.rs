@@ -1,0 +1,247 @@
+//! Draws `www/lesson-pictures.svg`: for each lesson, a close-up of the stage after one of its steps.
+//!
+//! `lesson_pictures.json` chooses the step and places the parts. Their contents and the arrows between them
+//! come from the run. Colors are the page's tokens, which the symbols inherit through `<use>`.
+
+use crate::app_lessons::{card, open};
+use crate::pinned;
+use crate::scenarios::{files_of, read};
+use quorumscope::app::{LessonMsg, Model, TimeMsg, ViewMsg, update};
+use quorumscope::scene::{
+    ArcPart, Area, FlightRole, Label, Mark, NodeColor, NodeState, Onward, Point, Scene, Size,
+    Stage, VersionsPanel, point_attr, px,
+};
+use serde::Deserialize;
+use std::collections::{BTreeMap, BTreeSet};
+use std::path::Path;
+
+const FILE: &str = "../www/lesson-pictures.svg";
+const ARROWHEAD: &str = "M-8 -5L0 0L-8 5";
+
+#[derive(Deserialize)]
+struct Recipes {
+    pictures: BTreeMap<String, Recipe>,
+    /// SVG attributes for the roles of marks. The page's security policy forbids inline styles.
+    paints: BTreeMap<String, BTreeMap<String, String>>,
+}
+
+#[derive(Deserialize)]
+struct Recipe {
+    step: u32,
+    /// The size of the stage that the parts are taken from, in pixels.
+    stage: Option<[i32; 2]>,
+    /// A node, a client, `ring` or `versions`: its center and width in a picture of 400 by 220.
+    parts: BTreeMap<String, [i32; 3]>,
+}
+
+/// Plays a step. Returns the model, and who sent a request to whom.
+fn play(lesson: &str, recipe: &Recipe) -> (Model, BTreeSet<(String, String)>) {
+    let mut model = Model::new();
+    open(&mut model, &format!("lesson={lesson}&step={}", recipe.step));
+    let [width, height] = recipe.stage.unwrap_or([900, 600]).map(|pixels| pixels * 10);
+    update(&mut model, ViewMsg::ResizeStage(Size { width, height }));
+    let mut requests = BTreeSet::new();
+    while card(&model).onward != Onward::Next {
+        update(&mut model, LessonMsg::Onward);
+        while model.is_moving() {
+            update(&mut model, TimeMsg::Frame(50_000));
+            for flight in model.scene().stage.flights.iter() {
+                let (from, to) = (flight.from.to_string(), flight.to.to_string());
+                if flight.role != FlightRole::Reply
+                    && !requests.contains(&(to.clone(), from.clone()))
+                {
+                    requests.insert((from, to));
+                }
+            }
+        }
+    }
+    (model, requests)
+}
+
+fn hue(color: NodeColor) -> String {
+    format!("var(--node-{})", color.0)
+}
+
+fn disc(at: Point, radius: i32, fill: &str) -> String {
+    let (x, y, radius) = (px(at.x), px(at.y), px(radius));
+    format!(
+        "<circle cx='{x}' cy='{y}' r='{radius}' fill='{fill}' stroke='var(--panel)' stroke-width='1.5'/>\n"
+    )
+}
+
+/// Draws an arrow between two parts, unless it would be too short or cross another part.
+fn arrow(from: Area, to: Area, parts: &BTreeMap<&String, Area>) -> Option<String> {
+    let start = from.grown(50).edge_towards(to.middle());
+    let end = to.grown(50).edge_towards(from.middle());
+    let (dx, dy) = (end.x - start.x, end.y - start.y);
+    let middle = Area::around(Point { x: start.x + dx / 2, y: start.y + dy / 2 }, 150, 150);
+    let angle = f64::from(dy).atan2(f64::from(dx)).to_degrees();
+    let (start, end) = (point_attr(start), point_attr(end));
+    parts.values().all(|part| !part.meets(middle)).then(|| {
+        format!(
+            "<g stroke='var(--accent)' stroke-width='2.5' stroke-linecap='round'><path d='M{start}L{end}'/>\
+             <path transform='translate({end}) rotate({angle:.0})' d='{ARROWHEAD}'/></g>\n"
+        )
+    })
+}
+
+impl Recipes {
+    fn paint(&self, role: &str) -> String {
+        let paints = role.split(' ').chain([role]).filter_map(|word| self.paints.get(word));
+        let mut attributes = BTreeMap::new();
+        attributes.extend(paints.flatten());
+        assert!(!attributes.is_empty(), "lesson_pictures.json has no paint for \"{role}\"");
+        attributes.iter().map(|(name, value)| format!(" {name}='{value}'")).collect()
+    }
+
+    fn label(&self, label: &Label) -> String {
+        let (x, y, size) = (px(label.place.x), px(label.place.y), px(label.size));
+        let (anchor, weight, paint) = (label.anchor.word(), label.weight, self.paint(label.role));
+        let text = label.text.replace('&', "&amp;").replace('<', "&lt;");
+        format!(
+            "<text x='{x}' y='{y}' text-anchor='{anchor}' font-size='{size}' font-weight='{weight}'{paint}>{text}</text>\n"
+        )
+    }
+
+    fn mark(&self, mark: &Mark) -> String {
+        match mark {
+            Mark::Box { area, corner, role } => {
+                let [x, y, width, height, corner] =
+                    [area.left, area.top, area.width, area.height, *corner].map(px);
+                let paint = self.paint(role);
+                format!(
+                    "<rect x='{x}' y='{y}' width='{width}' height='{height}' rx='{corner}'{paint}/>\n"
+                )
+            }
+            Mark::Path { path, role } => format!("<path d='{path}'{}/>\n", self.paint(role)),
+            Mark::Text(label) => self.label(label),
+        }
+    }
+
+    fn card(&self, attributes: &str, marks: &[Mark]) -> String {
+        let marks: String = marks.iter().map(|mark| self.mark(mark)).collect();
+        format!("<g {attributes}>\n{marks}</g>\n")
+    }
+
+    fn ring(&self, stage: &Stage) -> (Area, String) {
+        let (band, key) = (&stage.band, stage.key.as_ref().expect("a key on the ring"));
+        let mut out = String::new();
+        for arc in &band.arcs {
+            let opacity = if matches!(arc.part, ArcPart::Replica(_)) { 1.0 } else { 0.4 };
+            let (path, color, width) = (&arc.path, hue(arc.color), px(band.thickness));
+            out += &format!(
+                "<path d='{path}' stroke='{color}' stroke-width='{width}' opacity='{opacity}'/>\n"
+            );
+        }
+        out += &format!("<path d='{}' stroke='var(--accent)' stroke-width='2.5'/>\n", key.walk);
+        out += &disc(key.place, band.thickness * 6 / 10, "var(--accent)");
+        for number in &band.numbers {
+            out += &disc(number.area.middle(), number.area.width / 2, &hue(number.color));
+            out += &self.label(&number.label);
+        }
+        out.extend(key.labels.iter().chain(&*stage.middle).map(|label| self.label(label)));
+        let size = 2 * band.radius + 3 * band.thickness;
+        (Area::around(band.center, size, size), out)
+    }
+
+    /// Draws the clocks of the live versions, below those that they replaced.
+    fn versions(&self, panel: &VersionsPanel) -> (Area, String) {
+        let is_live = |id: u32| panel.versions.iter().any(|one| one.id == id && one.live);
+        let edges: Vec<_> = panel.edges.iter().filter(|(_, to, _)| is_live(*to)).collect();
+        let rows: [BTreeSet<u32>; 2] =
+            [edges.iter().map(|edge| edge.0).collect(), edges.iter().map(|edge| edge.1).collect()];
+        let whole = Area { left: 0, top: 0, width: 3_700, height: 1_800 };
+        let (mut out, mut areas) = (String::new(), BTreeMap::new());
+        for (row, y) in rows.iter().zip([320, 1_480]) {
+            let room = whole.width / i32::try_from(row.len()).expect("a few versions");
+            let versions = panel.versions.iter().filter(|one| row.contains(&one.id));
+            for (version, place) in versions.zip(0..) {
+                let area = Area::around(Point { x: room * place + room / 2, y }, 1_720, 640);
+                out += &self.card(
+                    "color='var(--line-3)'",
+                    &[Mark::Box { area, corner: 110, role: "card" }],
+                );
+                let counters = version.clock.entries.iter().map(|entry| {
+                    let color = hue(entry.color.expect("a node's counter"));
+                    format!("<tspan fill='{color}'>{}:{}</tspan>", entry.actor, entry.counter)
+                });
+                let (clock, at) =
+                    (counters.collect::<Vec<_>>().join(" "), point_attr(area.middle()));
+                out += &format!(
+                    "<g transform='translate({at})' text-anchor='middle' font-weight='650'>\
+                     <text y='-9' font-size='14' fill='var(--ink-2)'>{}</text>\
+                     <text y='18' font-size='21'>{clock}</text></g>\n",
+                    version.text
+                );
+                areas.insert(version.id, area);
+            }
+        }
+        out.extend(
+            edges
+                .iter()
+                .filter_map(|(from, to, _)| arrow(areas[from], areas[to], &BTreeMap::new())),
+        );
+        (whole, out)
+    }
+
+    /// Returns a part's box in its own coordinates, and its drawing.
+    fn part(&self, name: &str, scene: &Scene) -> (Area, String) {
+        let stage = &scene.stage;
+        if let Some(node) = stage.nodes.iter().find(|node| *node.name == *name) {
+            let attributes = match node.state {
+                NodeState::Up => format!("color='{}'", hue(node.color)),
+                _ => "color='var(--line-3)' stroke-dasharray='5 4'".to_owned(),
+            };
+            return (node.area, self.card(&attributes, &node.marks));
+        }
+        match (name, stage.clients.iter().find(|client| *client.name == *name)) {
+            (_, Some(client)) => (client.area, self.card("color='var(--line-3)'", &client.marks)),
+            ("ring", _) => self.ring(stage),
+            ("versions", _) => self.versions(&scene.versions),
+            _ => panic!("nothing on the stage is called {name}"),
+        }
+    }
+
+    fn symbol(&self, lesson: &str) -> String {
+        let recipe = self.pictures.get(lesson);
+        let recipe = recipe.unwrap_or_else(|| panic!("lesson_pictures.json lacks {lesson}"));
+        let (model, requests) = play(lesson, recipe);
+        let mut out = format!("<symbol id='{lesson}' viewBox='0 0 400 220' fill='none'>\n");
+        let mut placed: BTreeMap<&String, Area> = BTreeMap::new();
+        for (name, place) in &recipe.parts {
+            let [x, y, width] = place.map(|pixels| pixels * 10);
+            let (own, drawing) = self.part(name, &model.scene());
+            let area = Area::around(Point { x, y }, width, own.height * width / own.width);
+            assert!(
+                placed.values().all(|other| !other.meets(area)),
+                "{lesson}: {name} covers a part"
+            );
+            let (to, from) = (point_attr(area.middle()), own.middle());
+            let (scale, x, y) = (f64::from(width) / f64::from(own.width), px(from.x), px(from.y));
+            out += &format!(
+                "<g transform='translate({to}) scale({scale:.3}) translate(-{x} -{y})'>\n{drawing}</g>\n"
+            );
+            placed.insert(name, area);
+        }
+        out.extend(
+            requests
+                .iter()
+                .filter_map(|(from, to)| arrow(*placed.get(from)?, *placed.get(to)?, &placed)),
+        );
+        out + "</symbol>\n"
+    }
+}
+
+#[test]
+fn the_list_pictures_each_lesson_as_it_runs() {
+    let tests = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests");
+    let recipes: Recipes =
+        serde_json::from_str(&read(&tests.join("it/lesson_pictures.json"))).expect("recipes");
+    let mut out = "<svg xmlns='http://www.w3.org/2000/svg'>\n\
+                   <!-- Generated by tests/it/lesson_pictures.rs. -->\n"
+        .to_owned();
+    for path in files_of("lessons") {
+        out += &recipes.symbol(&path.file_stem().expect("a name").to_string_lossy());
+    }
+    pinned::hold(&(out + "</svg>\n"), &read(&tests.join(FILE)), FILE);
+}

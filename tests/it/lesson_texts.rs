@@ -1,0 +1,72 @@
+//! The page's lessons fit its layout, and no question changes unnoticed.
+
+use crate::pinned;
+use crate::scenarios::{files_of, read};
+use quorumscope::lesson::{self, Act, Lesson, Look};
+use std::path::Path;
+
+/// Characters of a question, a task or a goal, which are set in large type.
+const HEADLINE_MAX: usize = 110;
+/// Characters of an explanation: `because` and `after` together.
+const EXPLANATION_MAX: usize = 220;
+
+fn lessons() -> impl Iterator<Item = (String, Lesson)> {
+    files_of("lessons").into_iter().map(|path| {
+        let name = path.file_stem().expect("a name").to_string_lossy().into_owned();
+        (name, lesson::parse(&read(&path)).expect("a lesson"))
+    })
+}
+
+#[test]
+fn every_step_fits_beside_the_stage() {
+    let is_panel = |look: &&Look| {
+        matches!(
+            look,
+            Look::Quorum | Look::Request | Look::Versions | Look::Replicas | Look::Diagram
+        )
+    };
+    for (name, lesson) in lessons() {
+        let fits = |text: String, most| assert!(text.chars().count() <= most, "{name}: {text}");
+        for (at, step) in lesson.steps().iter().enumerate() {
+            assert!(step.look.iter().filter(is_panel).count() <= 1, "{name}, step {}", at + 1);
+            let (before, after) = (lesson.begin(at), lesson.begin(at + 1));
+            let (before, after) = (before.moment(&lesson), after.moment(&lesson));
+            match &step.act {
+                Act::You(task) => fits(task.text.fill(&before), HEADLINE_MAX),
+                Act::Ask(question) => {
+                    fits(question.text.fill(&before), HEADLINE_MAX);
+                    for choice in lesson.predict(question, &before).choices {
+                        let texts = choice.because.iter().chain(&step.after);
+                        fits(texts.map(|text| text.fill(&after)).collect(), EXPLANATION_MAX);
+                    }
+                }
+                Act::Tell | Act::Do(_) => {}
+            }
+        }
+        if let Some(puzzle) = lesson.puzzle() {
+            fits(puzzle.goal.fill(&lesson.board(puzzle).moment(&lesson)), HEADLINE_MAX);
+        }
+    }
+}
+
+/// Receipts store answers by step number. If a line changes here, add a row to
+/// `src/app/lessons/revisions.rs` before you accept it.
+#[test]
+fn a_changed_question_needs_a_revision() {
+    let mut lines = String::new();
+    for (name, lesson) in lessons() {
+        for (at, step) in lesson.steps().iter().enumerate() {
+            if let Act::Ask(question) = &step.act {
+                let prediction = lesson.predict(question, &lesson.begin(at).moment(&lesson));
+                let right = serde_json::to_string(prediction.right()).expect("JSON");
+                lines += &format!("{name} {} {right}\n", at + 1);
+            }
+        }
+    }
+    let file = "it/lesson_questions.txt";
+    pinned::hold(
+        &lines,
+        &read(&Path::new(env!("CARGO_MANIFEST_DIR")).join("tests").join(file)),
+        file,
+    );
+}
