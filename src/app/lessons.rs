@@ -5,6 +5,7 @@ mod answer;
 mod card;
 mod catalog;
 mod clock_fields;
+mod first_key;
 mod light;
 mod open;
 mod pace;
@@ -13,6 +14,7 @@ mod puzzle;
 pub(super) mod receipt;
 mod record;
 mod review;
+mod revisions;
 mod spoken;
 mod step;
 mod why;
@@ -261,14 +263,10 @@ impl Model {
     }
 
     fn show_opened(&mut self, open: OpenLesson, run: Shelved, step: u32) {
-        let end = open.lesson.begin(open.lesson.steps().len()).history;
         self.lessons.open = Some(Box::new(open));
         self.lessons.shelf = Some(Box::new(run));
         self.exchange_shelf();
-        // The ring shows the lesson's key before anyone has used it.
-        if let Some((key, _)) = end.world().names().keys().next() {
-            end.world().clients().iter().for_each(|client| self.type_key(client.id.0, key));
-        }
+        self.show_first_key();
         match self.lessons.open.as_ref().is_some_and(|open| open.receipt.is_some()) {
             true => self.show_review(),
             false => self.begin_at(step),

@@ -62,9 +62,15 @@ impl Layout {
         let scale = if is_large { largest } else { 1.0 };
         let fitting = |card: &CardSize, scale: f64| {
             let card = CardSize { scale: scale * if is_large { 1.0 } else { card.scale }, ..*card };
-            let mut strips = clients::left(stage, clients, card.scale);
-            strips.extend(clients::above(stage, clients, card.scale));
-            strips.into_iter().find_map(|strip| {
+            let [left, above] =
+                [clients::left, clients::above].map(|at| at(stage, clients, card.scale));
+            // On a wide stage, the cards shrink a little before the clients move above them.
+            let strips = match size.width * 10 > size.height * 12 {
+                true if card.is_airy() => [left, Vec::new()],
+                true => [left, above],
+                false => [above, left],
+            };
+            strips.into_iter().flatten().find_map(|strip| {
                 let placed = nodes::around(strip.rest, nodes, card)?;
                 Some(Self::of(size, (card.form, card.scale), strip, placed))
             })

@@ -291,8 +291,9 @@ pub fn kept_by(names: &Names, layout: &Layout, band: &Band, mark: &mut KeyMark) 
     let [words, keepers] = page::kept_by(&keepers);
     let large =
         [line(&words, (12.0, 500), -9.0, "kept-by"), line(&keepers, (15.0, 700), 9.0, "keepers")];
-    let is_apart =
-        |label: &Label| !mark.labels.iter().any(|key| key.area.grown(20).meets(label.area));
+    let is_apart = |label: &Label| {
+        !mark.labels.iter().any(|key| key.area.grown(layout.units(7.0)).meets(label.area))
+    };
     if !mark.labels.is_empty() && large.iter().all(|label| is_free(label) && is_apart(label)) {
         return large.into();
     }

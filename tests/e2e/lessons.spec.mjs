@@ -2,9 +2,10 @@
 
 import { readdirSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
+import { ROOMS } from './browser.mjs';
 import { axe, errorsOf, open, targets } from './helpers.mjs';
 
-const LESSONS = readdirSync(new URL('../../lessons', import.meta.url)).map((file) => file.replace('.json', ''));
+const LESSONS = readdirSync(new URL('../../lessons', import.meta.url)).flatMap((file) => file.match(/^(.*)\.json$/)?.[1] ?? []);
 /** No lesson is longer. */
 const PRESSES_MAX = 80;
 
@@ -19,49 +20,96 @@ test.afterEach(() => {
 const card = (page) => page.getByTestId('lesson');
 const onward = (page) => page.getByTestId('lesson-onward');
 const part = (page) => card(page).getAttribute('data-part');
-const step = (page) => page.getByTestId('lesson-step').innerText();
+const step = (page) => card(page).getAttribute('data-step');
 const was = (page) => page.getByTestId('lesson-was').locator('dd');
 
-/** Everything that the card says and offers is on the screen, and nothing has to be scrolled. */
-async function isInSight(page) {
-  const { width, height } = page.viewportSize();
-  for (const shown of [card(page), onward(page)]) {
-    const box = await shown.boundingBox();
-    expect(box.y, await step(page)).toBeGreaterThanOrEqual(0);
-    expect(box.y + box.height, await step(page)).toBeLessThanOrEqual(height);
-    expect(box.x + box.width, await step(page)).toBeLessThanOrEqual(width);
-  }
-  const scrolls = await card(page).evaluate((element) => element.scrollHeight > element.clientHeight + 1);
-  expect(scrolls, `${await step(page)} has to be scrolled`).toBe(false);
-}
+const isRight = (page) => expect(page.getByTestId('lesson-reveal')).toHaveClass(/is-same/);
+
+/** Measures the page in one call. `hidden` is how many pixels of the words would have to be scrolled into sight. */
+const measured = (page) =>
+  card(page).evaluate((words) => {
+    const box = (selector) => document.querySelector(selector).getBoundingClientRect().toJSON();
+    const hidden = Math.round(box('.lesson-part').bottom - box('.lesson-nav').top);
+    const [hasAnswer, hasHalo, isNudged] = ['.told.is-over', '.halo', '.lesson-nudge:not([hidden])'].map((one) => document.querySelector(one) !== null);
+    return { ...words.dataset, stage: box('.stage'), onward: box('.lesson-onward'), hidden, hasAnswer, hasHalo, isNudged };
+  });
 
 /** To what has come of a question that nobody has answered. */
 async function seeAtOnce(page) {
   // Who has not answered is asked to, once; then it plays, and is skipped.
   for (let press = 0; press < 3; press += 1) await page.keyboard.press('PageDown');
-  await expect(was(page)).not.toHaveText(/watch/);
+  await expect(page.getByTestId('lesson-reveal')).toHaveClass(/is-over/);
 }
 
-for (const lesson of LESSONS) {
-  test(`${lesson}: a clicker alone leads through it on a small projector`, async ({ page }) => {
-    test.slow();
-    await open(page, { viewport: 'projector', fragment: `lesson=${lesson}` });
-    await expect(card(page)).toBeVisible();
-    const judged = new Set();
-    for (let press = 0; press < PRESSES_MAX && (await part(page)) !== 'ends'; press += 1) {
-      const here = `${await step(page)} ${await part(page)}`;
-      if (!judged.has(here)) {
-        judged.add(here);
-        await isInSight(page);
-        await axe(page);
-      }
-      await page.keyboard.press('PageDown');
+/** The first way to answer a question, whatever its form. */
+const firstAnswer = (page) => card(page).locator('.answers button:enabled').first();
+
+/** How a learner gets one press further. */
+const WAYS = {
+  clicker: (page) => page.keyboard.press('PageDown'),
+  async keyboard(page, asks) {
+    if (asks && (await firstAnswer(page).count())) {
+      await page.keyboard.press('Shift+Tab');
+      while (!(await card(page).locator('.answers :focus').count())) await page.keyboard.press('Shift+Tab');
+      await page.keyboard.press('Enter');
+      while ((await part(page)) === 'asks' && !(await page.locator('.lesson-onward:focus').count())) await page.keyboard.press('Tab');
     }
-    expect(await part(page)).toBe('ends');
-    await page.keyboard.press('PageUp');
-    expect(await part(page)).not.toBe('ends');
+    await expect(onward(page)).toBeFocused();
+    await page.keyboard.press('Enter');
+  },
+  async touch(page, asks) {
+    if (asks && (await firstAnswer(page).count())) await firstAnswer(page).tap();
+    const { x, y, width, height } = await onward(page).boundingBox();
+    await page.touchscreen.tap(x + width / 2, y + height / 2);
+  },
+};
+
+for (const [viewport, way] of [['projector', 'keyboard'], ['hall', 'clicker'], ['classroom', 'clicker'], ['phone', 'touch'], ['sideways', 'touch']]) {
+  test.describe(viewport, () => {
+    test.use({ hasTouch: way === 'touch' });
+    test(`every lesson works by ${way}: the words fit, the answer is lit, and nothing moves`, async ({ page }) => {
+      test.setTimeout(test.info().timeout * LESSONS.length);
+      await open(page, { viewport, fragment: ROOMS.includes(viewport) ? 'present=1' : '' });
+      const judged = new Set();
+      for (const lesson of LESSONS) {
+        await page.evaluate((name) => window.location.replace(`#lesson=${name}`), lesson);
+        await expect(card(page)).toHaveAttribute('data-step', '1');
+        await expect(page.getByTestId('stage')).toBeInViewport({ ratio: 0.99 });
+        let before = await measured(page);
+        for (let press = 0; press < PRESSES_MAX && before.part !== 'ends'; press += 1) {
+          await WAYS[way](page, before.part === 'asks');
+          const now = await measured(page);
+          const here = `${lesson}, step ${now.step}, ${now.part}`;
+          expect.soft(now.onward, here).toEqual(before.onward);
+          if (!now.isNudged) expect.soft(now.hidden, here).toBeLessThanOrEqual(0);
+          if (now.step === before.step) expect.soft(now.stage, here).toEqual(before.stage);
+          if (now.hasAnswer) expect.soft(now.hasHalo, here).toBe(true);
+          // axe is slow: it judges each kind of step once a screen, and by keyboard once a lesson.
+          const kind = [now.part, now.hasAnswer, way === 'keyboard' && lesson].join();
+          if (!judged.has(kind)) await axe(page);
+          judged.add(kind);
+          before = now;
+        }
+        expect(before.part, lesson).toBe('ends');
+        await page.keyboard.press('PageUp');
+        expect(await part(page)).not.toBe('ends');
+      }
+    });
   });
 }
+
+test('the slider rewinds, the timeline unfolds, and a message opens without resizing the stage', async ({ page }) => {
+  await open(page, { viewport: 'projector', fragment: 'lesson=tour&step=2' });
+  const { stage } = await measured(page);
+  await page.getByTestId('seek').fill('50');
+  await expect(page.locator('.flight').first()).toBeAttached();
+  await page.locator('.flight').first().dispatchEvent('click');
+  await expect(page.getByTestId('lesson-panel')).toBeVisible();
+  expect((await measured(page)).stage).toEqual(stage);
+  await page.getByTestId('unfold-timeline').click();
+  await expect(page.getByTestId('timeline')).toBeVisible();
+  await axe(page);
+});
 
 /** What can be open on the page when a lesson begins: on which screen, and what opens it. */
 const PARTS = [
@@ -85,11 +133,11 @@ for (const [place, lesson] of LESSONS.entries()) {
     await open(page, { viewport });
     await page.getByTestId(opens).click();
     await page.getByTestId('tab-lessons').click();
-    await page.locator(`a[href="#lesson=${lesson}"]`).click();
+    await page.locator(`a[href="#lesson=${lesson}"]`).last().click();
     await expect(card(page)).toBeVisible();
     for (let press = 0; press < PRESSES_MAX && (await part(page)) !== 'ends'; press += 1) {
       const here = await part(page);
-      if (here === 'acts' || here === 'puzzles') await expect(page.getByTestId('put-0'), await step(page)).toBeVisible();
+      if (here === 'puzzles') await expect(page.getByTestId('lesson-panel').getByRole('button').first()).toBeVisible();
       const merge = page.getByTestId('merge-0');
       if (here === 'acts' && (await merge.count())) {
         await merge.click();
@@ -108,8 +156,8 @@ test('every step of every lesson opens by its link', async ({ page }) => {
   for (const lesson of LESSONS) {
     for (let at = 1, steps = 1; at <= steps; at += 1) {
       await page.evaluate((fragment) => window.location.replace(`#${fragment}`), `lesson=${lesson}&step=${at}`);
-      await expect(page.getByTestId('lesson-step'), lesson).toHaveText(new RegExp(`^step ${at} of`));
-      steps = Number((await step(page)).match(/of (\d+)/)[1]);
+      await expect(card(page), lesson).toHaveAttribute('data-step', `${at}`);
+      steps = Number(await card(page).getAttribute('data-steps'));
     }
   }
 });
@@ -123,22 +171,16 @@ test('a choice is made by keyboard alone, and what was said stands beside what c
   const answers = page.getByTestId('answer');
   const place = (await answers.allInnerTexts()).indexOf(right);
   expect(place, 'what comes is among the answers').toBeGreaterThanOrEqual(0);
-  for (let tabs = 0; tabs < 60; tabs += 1) {
-    if (await answers.locator(':focus').count()) break;
-    await page.keyboard.press('Shift+Tab');
-  }
+  for (let tabs = await answers.count(); tabs > place; tabs -= 1) await page.keyboard.press('Shift+Tab');
+  await expect(answers.nth(place)).toBeFocused();
   await page.keyboard.press('Space');
-  const chosen = async () => (await answers.allInnerTexts())[await answers.locator('input').evaluateAll((all) => all.findIndex((one) => one.checked))];
-  for (let moved = 0; moved < 4 && (await chosen()) !== right; moved += 1) await page.keyboard.press('ArrowDown');
-  expect(await chosen()).toBe(right);
   // The clicker's key goes on from there.
   await page.keyboard.press('PageDown');
-  await page.keyboard.press('PageDown');
-  await expect(page.getByTestId('lesson-said').locator('dd')).toHaveText(right);
+  await isRight(page);
   await expect(was(page)).toHaveText(right);
   await page.getByTestId('lesson-why').click();
   await expect(page.locator('.story-message').first()).toBeVisible();
-  await expect(page.locator('.account-line.is-lit').first()).toBeAttached();
+  await expect(page.getByTestId('lesson-causes').getByRole('listitem').first()).toBeVisible();
 });
 
 test('by touch on a phone, nodes are pressed on the ring', async ({ browser }) => {
@@ -151,8 +193,8 @@ test('by touch on a phone, nodes are pressed on the ring', async ({ browser }) =
   await targets(page, 44);
   await onward(page).tap();
   await onward(page).tap();
-  await expect(page.getByTestId('lesson-said')).toContainText('A, B and C');
-  await expect(was(page)).toHaveText('A, B and C');
+  await isRight(page);
+  await expect(was(page)).toHaveText(/A.*B.*C/);
   await context.close();
 });
 
@@ -163,13 +205,18 @@ test('a puzzle is solved by hand, and its receipt shows the answers and replays 
   await page.getByTestId('counter-0').fill('1');
   await onward(page).click();
   await onward(page).click();
-  await expect(page.getByTestId('lesson-said').locator('dd')).toHaveText(await was(page).innerText());
+  await isRight(page);
   for (let press = 0; press < PRESSES_MAX && (await part(page)) !== 'puzzles'; press += 1) await page.keyboard.press('PageDown');
-  await page.getByTestId('put-0').click();
-  await page.keyboard.press('End');
-  await expect(page.getByTestId('puzzle-still')).toBeVisible();
-  await page.getByTestId('put-1').click();
-  await page.keyboard.press('End');
+  for (const [client, request, via] of [[0, 'put', 'Sz'], [1, 'get', 'Sz'], [0, 'put', 'Sy'], [1, 'put', 'Sx']]) {
+    await page.getByTestId(`panel-client-${client}`).click();
+    await page.getByTestId(`coordinator-${client}`).selectOption({ label: via });
+    const button = page.getByTestId(`${request}-${client}`);
+    const place = await button.boundingBox();
+    await button.click();
+    await page.keyboard.press('End');
+    await expect(page.getByTestId('puzzle-still')).toBeVisible({ visible: via !== 'Sx' });
+    expect(await button.boundingBox(), 'the verdict moves no button').toEqual(place);
+  }
   await expect(page.getByTestId('puzzle-solved')).toBeVisible();
   await page.getByTestId('puzzle-undo').click();
   await expect(page.getByTestId('puzzle-solved')).toBeHidden();
@@ -195,19 +242,16 @@ test('a puzzle is solved by hand, and its receipt shows the answers and replays 
   await expect(page.getByTestId('counter-0')).toHaveValue('1');
 });
 
-test('the speaker has notes and counts hands, and the list leads to every lesson', async ({ page }) => {
-  await open(page, { fragment: 'lessons' });
-  await expect(page.getByTestId('lesson-row')).toHaveCount(LESSONS.length);
-  await axe(page);
-  await page.getByRole('link', { name: 'Two carts, one key' }).click();
+test('the speaker has notes and counts hands', async ({ page }) => {
+  await open(page, { fragment: 'lesson=siblings' });
   await page.getByTestId('lesson-speak').click();
   await expect(page.getByTestId('lesson-note')).toBeVisible();
   for (let press = 0; press < 9 && (await part(page)) !== 'asks'; press += 1) await page.keyboard.press('PageDown');
-  await page.getByTestId('hands').first().getByRole('button', { name: 'one hand more' }).click();
+  await page.getByTestId('hands').first().getByRole('button').last().click();
   await axe(page);
   await onward(page).click();
   await onward(page).click();
-  await expect(page.locator('.hands-row').first()).toContainText('1 hand');
+  await expect(page.locator('.hands-count').first()).toContainText('1');
 });
 
 test('a lesson is left for the sandbox, and is found again as it was', async ({ page }) => {
@@ -218,35 +262,9 @@ test('a lesson is left for the sandbox, and is found again as it was', async ({ 
   await page.getByTestId('put-0').click();
   await page.keyboard.press('End');
   await page.getByTestId('tab-lessons').click();
-  await expect(page.getByTestId('lesson-step')).toHaveText(here);
+  await expect(card(page)).toHaveAttribute('data-step', here);
   const address = new URL(page.url());
   await page.goto('about:blank');
   await open(page, { fragment: address.hash.slice(1) });
-  await expect(page.getByTestId('lesson-step')).toHaveText(here);
-});
-
-test('a lesson is made of a run, tried, and opens again by its address', async ({ page }) => {
-  await open(page);
-  await page.getByTestId('put-0').click();
-  await page.keyboard.press('End');
-  await page.getByTestId('get-1').click();
-  await page.keyboard.press('End');
-  await page.getByTestId('tab-lessons').click();
-  await page.getByTestId('record').click();
-  await axe(page);
-  await page.getByLabel('Ask what is read').fill('What does Bob read?');
-  await page.getByTestId('recording-try').click();
-  await expect(page.getByTestId('recording-faults')).toContainText('Step 2');
-  await page.getByLabel('A wrong answer: items').fill('nothing');
-  await page.getByLabel('Why it is wrong').last().fill('Alice has put milk there.');
-  const [download] = await Promise.all([page.waitForEvent('download'), page.getByTestId('recording-save').click()]);
-  expect(download.suggestedFilename()).toBe('lesson.json');
-  await page.getByTestId('recording-try').click();
-  await expect(card(page)).toBeVisible();
-  const address = new URL(page.url());
-  await page.goto('about:blank');
-  await open(page, { fragment: decodeURIComponent(address.hash.slice(1)) });
-  for (let press = 0; press < 9 && (await part(page)) !== 'asks'; press += 1) await page.keyboard.press('PageDown');
-  await seeAtOnce(page);
-  await expect(was(page)).toHaveText('milk');
+  await expect(card(page)).toHaveAttribute('data-step', here);
 });

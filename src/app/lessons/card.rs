@@ -157,9 +157,14 @@ impl Model {
         let next = self.lessons.catalog.after(&open.name);
         let asks = |step: &&Step| matches!(step.act, Act::Ask(_));
         let questions = open.lesson.steps().iter().filter(asks).count();
+        let is_retired = open.receipt.as_ref().is_some_and(|receipt| receipt.has_retired_solution);
         LessonEnd {
             questions: u32::try_from(questions).unwrap_or(u32::MAX),
-            is_solved: open.lesson.puzzle().map(|_| open.solution.is_some()),
+            is_solved: open
+                .lesson
+                .puzzle()
+                .filter(|_| !is_retired)
+                .map(|_| open.solution.is_some()),
             predictions: u32::try_from(said.clone().count()).unwrap_or(u32::MAX),
             as_predicted: u32::try_from(said.filter(as_said).count()).unwrap_or(u32::MAX),
             next: next.map(|next| (Rc::clone(&next.name), Rc::clone(&next.title))),

@@ -18,6 +18,12 @@ pub struct CardSize {
     pub gap: f64,
 }
 
+impl CardSize {
+    pub fn is_airy(self) -> bool {
+        self.gap > GAP
+    }
+}
+
 const fn card(form: CardForm, scale: f64, width: f64, ring: f64) -> CardSize {
     CardSize { form, scale, width, ring, gap: GAP }
 }

@@ -235,6 +235,14 @@ pub fn nudge(onward: Onward) -> &'static str {
     }
 }
 
+/// Keeps formulas such as "R + W > N" on one line.
+#[must_use]
+pub fn unbroken(text: &str) -> String {
+    let glue =
+        |text: String, sign| text.replace(&format!(" {sign} "), &format!("\u{a0}{sign}\u{a0}"));
+    ['=', '+', '>'].into_iter().fold(text.to_owned(), glue)
+}
+
 /// Returns N, R and W for the header of a lesson.
 #[must_use]
 pub fn quorum((n, r, w): (u8, Level, Level)) -> String {

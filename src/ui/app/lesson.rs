@@ -3,7 +3,7 @@
 
 use super::App;
 use crate::app::LessonMsg;
-use crate::scene::{LessonPanel, LessonScene, Scene};
+use crate::scene::{LessonPanel, LessonPart, LessonScene, Scene};
 use crate::text::page::{labels, lesson as words};
 use crate::ui::attributes::aria_bool;
 use crate::ui::components::{
@@ -16,6 +16,7 @@ use yew::prelude::*;
 impl App {
     pub(super) fn lesson_page(&self, lesson: &LessonScene) -> Html {
         let scene = &*self.model.scene();
+        let is_question = matches!(lesson.card.part, LessonPart::Asks(_) | LessonPart::Reveals(_));
         let lines = scene.account.iter().filter(|line| lesson.light.events.contains(&line.event));
         let causes: Vec<Rc<str>> = lines.map(|line| line.text.clone()).collect();
         html! {
@@ -30,7 +31,7 @@ impl App {
                 <main class="lesson-stage" aria-label={labels::STAGE}>
                     <div class="lesson-strip">
                         <p key="quorum" class="lesson-quorum" data-testid="lesson-quorum">{ words::quorum(self.model.system().quorum) }</p>
-                        { for scene.stage.partition_tag.as_ref().filter(|_| lesson.uses.contains(&LessonPanel::Network)).map(|_| self.heal_all()) }
+                        { for scene.stage.partition_tag.as_ref().filter(|_| !is_question).map(|_| self.heal_all()) }
                         <HandBar key="hand" flights={scene.stage.flights.clone()} is_yours={scene.network.is_yours} />
                         { for self.presents.then(|| self.presenter_buttons()) }
                     </div>
@@ -86,7 +87,7 @@ impl App {
             LessonPanel::Request => html! { <RequestCard panel={scene.request.clone()} /> },
             LessonPanel::Replicas => html! { <ReplicasCard panel={scene.replicas.clone()} /> },
             LessonPanel::Versions => {
-                html! { <VersionsCard panel={scene.versions.clone()} is_projected={self.settings.is_projected} /> }
+                html! { <VersionsCard panel={scene.versions.clone()} is_projected=true /> }
             }
             LessonPanel::Messages => html! {
                 <key="messages">

@@ -51,8 +51,8 @@ pub(crate) fn LessonCard(props: &LessonCardProps) -> Html {
             data-part={part_name(&card.part)} data-step={card.step.to_string()} data-steps={card.steps.to_string()}>
             { progress(card) }
             <p class={classes!("lesson-say", card.asks.is_none().then_some("is-alone"))} hidden={card.say.is_none()}
-                data-testid="lesson-say">{ card.say.clone() }</p>
-            <p class="lesson-asks" hidden={card.asks.is_none()} data-testid="lesson-asks">{ card.asks.clone() }</p>
+                data-testid="lesson-say">{ card.say.as_deref().map(words::unbroken) }</p>
+            <p class="lesson-asks" hidden={card.asks.is_none()} data-testid="lesson-asks">{ card.asks.as_deref().map(words::unbroken) }</p>
             <p class="lesson-outdated" hidden={card.outdated.is_none()} data-testid="lesson-outdated">{ card.outdated.clone() }</p>
             <div class="lesson-part">{ part(card, &link) }</div>
             <ul class="lesson-causes" hidden={props.causes.is_empty()} data-testid="lesson-causes">

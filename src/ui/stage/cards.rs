@@ -3,7 +3,7 @@
 use super::cuts::group_class;
 use super::marks::marks;
 use super::press::{to_client, to_node};
-use crate::scene::{ClientGlyph, NodeGlyph};
+use crate::scene::{ClientGlyph, MemberStatus, NodeGlyph};
 use crate::ui::attributes::{color_class, state_class};
 use std::rc::Rc;
 use yew::prelude::*;
@@ -35,6 +35,7 @@ fn NodeCard(props: &NodeCardProps) -> Html {
         state_class(glyph.state),
         glyph.replica.map(|_| "is-keeper"),
         glyph.group.map(group_class),
+        (glyph.member_status == MemberStatus::Left).then_some("has-left"),
         glyph.selected.then_some("is-selected"),
     );
     html! { <g {class} data-leads-to={to_node(glyph.id)}>{ marks(&glyph.marks) }</g> }
