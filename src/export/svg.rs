@@ -94,7 +94,7 @@ impl Out {
             ));
             self.label(&number.label);
         }
-        stage.middle.iter().for_each(|label| self.label(label));
+        stage.ring_words().for_each(|label| self.label(label));
         stage.flight_paths.iter().for_each(|flight_path| self.flight_path(flight_path));
         if let Some(tag) = &stage.partition_tag {
             self.group("parted", &tag.marks);
@@ -131,7 +131,6 @@ impl Out {
         }
         let at = point_attr(mark.place);
         self.line(format_args!("<path class=\"key\" stroke-width=\"{thickness}\" d=\"M{at}h0\"/>"));
-        mark.labels.iter().for_each(|label| self.label(label));
     }
 
     fn flight_path(&mut self, flight_path: &FlightPath) {
@@ -177,7 +176,8 @@ impl Out {
                 version.letter()
             )
         });
-        let text = escape(&page::flight(&flight.label)).to_string() + &carried.collect::<String>();
+        let text = escape(&page::pill(&flight.label, flight.status)).to_string()
+            + &carried.collect::<String>();
         self.line(format_args!(
             "<text class=\"label\" x=\"{x}\" y=\"{y}\" font-size=\"{size}\">{text}</text>"
         ));

@@ -2,7 +2,7 @@
 //! only time has passed, only the messages on their way are placed anew.
 
 use super::client_card::ClientCards;
-use super::flights::{Prepared, Preparing, is_crowd, make_room, pill_font};
+use super::flights::{Prepared, Preparing, covers_ring_words, is_crowd, make_room, pill_font};
 use super::labels::Labels;
 use super::layout::{Layout, tenths};
 use super::live_versions::LiveVersions;
@@ -111,6 +111,7 @@ impl SceneCache {
             Some(before) if **before == *flights => Rc::clone(before),
             _ => flights.into(),
         };
+        scene.stage.hides_ring_words = covers_ring_words(&scene.stage);
         self.flights = Some(Rc::clone(&scene.stage.flights));
         scene
     }
@@ -160,6 +161,7 @@ impl SceneCache {
             band: ring.band,
             key: labels.key,
             middle: labels.middle,
+            hides_ring_words: false,
             letters: tenths(pill_font(layout).size),
             nodes: nodes.glyphs(&groups),
             clients: nodes::clients(&clients, &groups),

@@ -153,7 +153,10 @@ impl ClientCards<'_> {
             missed.retain(|item| !read.iter().any(|cart| cart.items.contains(item)));
             Some(page::misses(self.world.names().client(writer), &missed))
         });
-        let result = page::client_result(&ClientResult::Stale, "");
+        let answered = self.index.ledger.get(ended.op).into_iter().flat_map(|read| &read.told_by);
+        let answered: Vec<&str> =
+            answered.map(|replica| &**self.world.names().node(replica.holder)).collect();
+        let result = page::client_result(&ClientResult::Stale, &answered.join(", "));
         Said { why: why.unwrap_or_default(), ..Said::of(result, CardTone::Warning) }
     }
 

@@ -11,7 +11,7 @@ use crate::dynamo::ids::Endpoint;
 use crate::dynamo::message::Message;
 use crate::scene::{
     Area, FlightGlyph, FlightLabel, FlightPath, FlightRole, FlightShape, FlightStatus, Point,
-    VersionLetter,
+    Stage, VersionLetter,
 };
 use crate::sim::flight as sim;
 use crate::sim::history::History;
@@ -110,7 +110,7 @@ impl Preparing<'_> {
         let envelope = &flight.envelope;
         let label = label(self.index, self.names, envelope);
         let versions = self.carried(&envelope.message);
-        let mut text = page::flight(&label);
+        let mut text = page::pill(&label, status);
         for version in &versions {
             text.to_mut().extend([' ', version.letter()]);
         }
@@ -269,6 +269,21 @@ pub fn make_room(
             flights[at].shape = FlightShape::Disc;
         }
     }
+}
+
+/// Returns true if a message is over the words in the ring. In a crowd, one nearly always is.
+#[must_use]
+pub fn covers_ring_words(stage: &Stage) -> bool {
+    stage.is_crowded
+        || stage.flights.iter().zip(&*stage.places).any(|(flight, place)| {
+            let area = match flight.shape {
+                FlightShape::Pill => Area::around(*place, flight.width, 2 * stage.letters),
+                FlightShape::Disc | FlightShape::Dot => {
+                    Area::around(*place, stage.letters, stage.letters)
+                }
+            };
+            stage.ring_words().any(|word| word.area.meets(area))
+        })
 }
 
 /// The letters of the messages' pills.

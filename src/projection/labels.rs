@@ -43,8 +43,11 @@ impl Labels {
         let cards = layout.nodes.iter().chain(&layout.clients).copied();
         let texts = key.iter().flat_map(|key| &key.labels).chain(&*middle).map(|text| text.area);
         let tag = partition.as_ref().map(|tag| tag.area);
-        let mut obstacles: Vec<Area> = cards.chain(numbers).chain(texts).chain(tag).collect();
+        let words = texts.clone().count();
+        let mut obstacles: Vec<Area> = texts.chain(cards).chain(numbers).chain(tag).collect();
         let links = links::marks(world, layout, &mut obstacles);
+        // The words in the ring give way to a passing message.
+        obstacles.drain(..words);
         Self { key, middle, partition, links, obstacles }
     }
 }

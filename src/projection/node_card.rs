@@ -88,7 +88,7 @@ impl Pen<'_> {
     fn chip(&mut self, value: &HeldValue, more: u32, at: Area, letters: f64) {
         let font = self.font(letters, 600);
         // Versions side by side need their room for what differs.
-        let air = self.units(if value.letter.is_some() { 5.0 } else { 6.0 });
+        let air = self.units(if value.letter.is_some() { 3.0 } else { 6.0 });
         let before = self.letter_room(font, value.letter);
         let rest = if more > 0 { page::and_more("", more) } else { String::new() };
         let room = at.width - 2 * air - before - font.width(&rest);
@@ -134,16 +134,16 @@ impl Pen<'_> {
             [] => {}
             [only] if content.more == 0 => self.only_version(only, y, room),
             several => {
-                let height = self.units(17.5);
+                let height = self.units(17.0);
                 for (value, row) in several.iter().take(2).zip(0..) {
-                    let top = area.top + self.units(4.5) + row * self.units(19.0);
+                    let top = area.top + self.units(5.0) + row * self.units(19.5);
                     let more = if row == 1 || several.len() == 1 { content.more } else { 0 };
                     self.chip(value, more, Area { top, height, ..room }, 12.0);
                 }
             }
         }
-        let y = area.top + self.units(53.0);
-        let mut right = area.right() - self.units(10.0);
+        let y = area.top + self.units(52.5);
+        let mut right = area.right() - self.units(5.0);
         // The crown says who leads when the status needs the room.
         let is_busy = content.leads
             && content.status.is_some_and(|status| {
@@ -154,13 +154,16 @@ impl Pen<'_> {
             });
         if let Some(text) = content.place.as_ref().filter(|_| !is_busy) {
             let font = self.font(12.0, 600);
-            self.text(font, text, Point { x: right, y }, Anchor::End, "place");
-            right -= font.width(text) + self.units(6.0);
+            let (width, height) = (font.width(text) + self.units(8.0), self.units(15.0));
+            let badge = Area { left: right - width, top: y - height / 2, width, height };
+            self.marks.push(Mark::Box { area: badge, corner: height / 2, role: "place-back" });
+            self.text(font, text, badge.middle(), Anchor::Middle, "place on-badge");
+            right = badge.left - self.units(3.0);
         }
         self.status(
             content.status,
             self.font(12.0, 600),
-            Point { x: area.left + self.units(11.0), y },
+            Point { x: area.left + self.units(9.0), y },
             right,
         );
     }

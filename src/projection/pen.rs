@@ -47,14 +47,18 @@ impl<'a> Pen<'a> {
     #[must_use]
     pub fn letter_room(&self, font: Font, letter: Option<VersionLetter>) -> i32 {
         let width = |letter: VersionLetter| font.width(&letter.letter().to_string());
-        letter.map_or(0, |letter| width(letter) + self.units(4.0))
+        letter.map_or(0, |letter| width(letter) + self.units(8.0))
     }
 
-    /// Draws a version's letter, where it has one.
+    /// Draws a version's letter on a badge, so that nobody reads "a milk".
     pub fn letter(&mut self, font: Font, letter: Option<VersionLetter>, at: Point) {
         if let Some(letter) = letter {
             let text = letter.letter().to_string();
-            self.text(font, &text, at, Anchor::Start, letter_role(letter));
+            let (width, height) = (font.width(&text) + self.units(5.0), self.units(13.0));
+            let area = Area { left: at.x, top: at.y - height / 2, width, height };
+            self.marks.push(Mark::Box { area, corner: self.units(4.0), role: letter_role(letter) });
+            let middle = Point { y: at.y - self.units(0.6), ..area.middle() };
+            self.text(font, &text, middle, Anchor::Middle, "letter-text on-badge");
         }
     }
 }

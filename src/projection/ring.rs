@@ -288,7 +288,7 @@ pub fn kept_by(names: &Names, layout: &Layout, band: &Band, mark: &mut KeyMark) 
     let is_free = |label: &Label| {
         is_in_well(layout, label.area) && !band.numbers.iter().any(|one| one.area.meets(label.area))
     };
-    let [words, keepers] = page::kept_by(&keepers);
+    let [words, keepers] = page::kept_by(&mark.name, &keepers);
     let large =
         [line(&words, (12.0, 500), -9.0, "kept-by"), line(&keepers, (15.0, 700), 9.0, "keepers")];
     let is_apart = |label: &Label| {
@@ -298,8 +298,10 @@ pub fn kept_by(names: &Names, layout: &Layout, band: &Band, mark: &mut KeyMark) 
         return large.into();
     }
     let name = line(&[mark.name.to_string()], (12.5, 700), -15.0, "key-name");
-    let small =
-        [line(&words, (12.0, 500), 0.0, "kept-by"), line(&keepers, (12.5, 700), 15.0, "keepers")];
+    let small = [
+        line(&words[1..], (12.0, 500), 0.0, "kept-by"),
+        line(&keepers, (12.5, 700), 15.0, "keepers"),
+    ];
     if name.text != mark.name || !small.iter().chain([&name]).all(is_free) {
         return Vec::new();
     }

@@ -88,7 +88,9 @@ impl Font {
             )
         };
         let fits = |text: &String| self.width(text) <= room;
-        let text = (1..items.len()).rev().map(some).find(fits);
+        // A bare "eggs +1" can be read as two eggs.
+        let counted = (1..items.len()).rev().map(some);
+        let text = counted.clone().map(|text| text + page::MORE).chain(counted).find(fits);
         text.unwrap_or_else(|| {
             let more = page::and_more("", u32::try_from(items.len() - 1).unwrap_or(0));
             self.shortened(items[0], room - self.width(&more)) + &more
@@ -129,7 +131,10 @@ mod tests {
         let items = ["milk", "eggs", "bread"];
         let room = |text: &str| FONT.width(text);
         assert_eq!(FONT.fitted_items(&items, 1_000), "milk, eggs, bread");
-        assert_eq!(FONT.fitted_items(&items, room("milk, eggs, bread") - 1), "milk, eggs +1");
+        assert_eq!(
+            FONT.fitted_items(&items, room("milk, eggs, bread") - 1),
+            format!("milk +2{}", page::MORE)
+        );
         assert_eq!(FONT.fitted_items(&items, room("milk +2")), "milk +2");
         let tight = FONT.fitted_items(&items, room("m… +2"));
         assert!(tight.ends_with("… +2") && FONT.width(&tight) <= room("m… +2"), "{tight}");

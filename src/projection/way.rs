@@ -22,7 +22,7 @@ pub struct Way {
 
 impl Way {
     /// Returns the way between the edges of two cards, a little to the right of the middle. Where it would run
-    /// behind another node's card, it goes from the sides that face the ring.
+    /// behind a card or be too short to see, it goes from the sides or corners that face the ring.
     #[must_use]
     pub fn between(layout: &Layout, from: Endpoint, to: Endpoint) -> Self {
         let (a, b) = (area(layout, from), area(layout, to));
@@ -36,15 +36,17 @@ impl Way {
         if layout.form == CardForm::Dot {
             return direct.aside(ASIDE, AIR);
         }
-        let crossed = |way: Self| {
-            let others = layout.nodes.iter().filter(|other| **other != a && **other != b);
-            others.filter(|other| way.part_within(**other).is_some()).count()
+        let is_between_nodes = matches!((from, to), (Endpoint::Node(_), Endpoint::Node(_)));
+        let flaws = |way: &Self| {
+            let hiding =
+                layout.nodes.iter().filter(|card| way.part_within(card.grown(-10)).is_some());
+            (hiding.count(), is_between_nodes && way.length() < SHORTEST * layout.scale)
         };
-        let past_ring = Self { from: port(layout, from, a), to: port(layout, to, b) };
-        let is_cramped = direct.length() < SHORTEST * layout.scale
-            && matches!((from, to), (Endpoint::Node(_), Endpoint::Node(_)));
-        let way =
-            if is_cramped || crossed(direct) > crossed(past_ring) { past_ring } else { direct };
+        let by_sides = Self { from: port(layout, from, a), to: port(layout, to, b) };
+        let corner =
+            |card: Area| card.grown(layout.units(PORT)).nearest(layout.center.point()).into();
+        let by_corners = Self { from: corner(a), to: corner(b) };
+        let way = [direct, by_sides, by_corners].into_iter().min_by_key(flaws).unwrap_or(direct);
         way.aside(ASIDE, AIR)
     }
 
@@ -87,7 +89,7 @@ impl Way {
     }
 
     /// Returns from which part to which part the way is inside a box.
-    fn part_within(self, area: Area) -> Option<(f64, f64)> {
+    pub fn part_within(self, area: Area) -> Option<(f64, f64)> {
         let tenths = |length: i32| f64::from(length) / 10.0;
         let (mut first, mut last) = (0.0_f64, 1.0_f64);
         for (from, to, low, high) in [

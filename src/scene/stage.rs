@@ -19,6 +19,8 @@ pub struct Stage {
     pub key: Option<Rc<KeyMark>>,
     /// What the middle of the ring says, while no partition's tag stands there.
     pub middle: Rc<Vec<Label>>,
+    /// Whether the words in the ring are hidden for a moment, because a message passes over them.
+    pub hides_ring_words: bool,
     /// The size of the letters of messages, in tenths of a CSS pixel.
     pub letters: i32,
     /// The nodes, in ring-name order.
@@ -44,6 +46,12 @@ pub struct Stage {
 }
 
 impl Stage {
+    /// Returns the words in the ring that are shown now.
+    pub fn ring_words(&self) -> impl Iterator<Item = &Label> {
+        let all = self.key.iter().flat_map(|key| &key.labels).chain(&*self.middle);
+        all.filter(|_| !self.hides_ring_words)
+    }
+
     /// Who stands on the two sides of a straight line through these places. Who has left is on neither.
     #[must_use]
     pub fn sides(&self, from: Point, to: Point) -> [Vec<End>; 2] {

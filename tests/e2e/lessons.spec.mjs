@@ -30,8 +30,8 @@ const measured = (page) =>
   card(page).evaluate((words) => {
     const box = (selector) => document.querySelector(selector).getBoundingClientRect().toJSON();
     const hidden = Math.round(box('.lesson-part').bottom - box('.lesson-nav').top);
-    const [hasAnswer, hasHalo, isNudged] = ['.told.is-over', '.halo', '.lesson-nudge:not([hidden])'].map((one) => document.querySelector(one) !== null);
-    return { ...words.dataset, stage: box('.stage'), onward: box('.lesson-onward'), hidden, hasAnswer, hasHalo, isNudged };
+    const [hasAnswer, hasHalo] = ['.told.is-over', '.halo'].map((one) => document.querySelector(one) !== null);
+    return { ...words.dataset, stage: box('.stage'), onward: box('.lesson-onward'), hidden, hasAnswer, hasHalo };
   });
 
 /** To what has come of a question that nobody has answered. */
@@ -81,7 +81,7 @@ for (const [viewport, way] of [['projector', 'keyboard'], ['hall', 'clicker'], [
           const now = await measured(page);
           const here = `${lesson}, step ${now.step}, ${now.part}`;
           expect.soft(now.onward, here).toEqual(before.onward);
-          if (!now.isNudged) expect.soft(now.hidden, here).toBeLessThanOrEqual(0);
+          expect.soft(now.hidden, here).toBeLessThanOrEqual(0);
           if (now.step === before.step) expect.soft(now.stage, here).toEqual(before.stage);
           if (now.hasAnswer) expect.soft(now.hasHalo, here).toBe(true);
           // axe is slow: it judges each kind of step once a screen, and by keyboard once a lesson.

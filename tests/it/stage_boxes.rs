@@ -119,7 +119,7 @@ fn labels(stage: &Stage) -> impl Iterator<Item = Part<'_>> {
         is_disc: true,
         ..Part::new("the ring's number", &one.label.text, one.area)
     });
-    let key = stage.key.iter().flat_map(|key| &key.labels).map(of_text("the key's"));
+    let key = stage.ring_words().map(of_text("the ring's word"));
     let tag = stage.partition_tag.iter().map(|tag| Part::new("the partition's tag", "", tag.area));
     let links = stage.links.iter().flat_map(|link| boxes(&link.word));
     let links = links.map(|area| Part::new("a link's word", "", area));
@@ -130,8 +130,7 @@ fn labels(stage: &Stage) -> impl Iterator<Item = Part<'_>> {
         let area = Area::around(*place, flight.width, stage.letters * 19 / 10);
         Part::new("a message from", &flight.from, area)
     });
-    let middle = stage.middle.iter().map(of_text("the ring's middle"));
-    numbers.chain(key).chain(middle).chain(tag).chain(links).chain(pills)
+    numbers.chain(key).chain(tag).chain(links).chain(pills)
 }
 
 /// What is wrong on a stage.

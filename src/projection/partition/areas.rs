@@ -6,6 +6,7 @@ use crate::dynamo::ids::{ClientId, Endpoint, NodeId};
 use crate::projection::layout::{Layout, PointF};
 use crate::projection::ring::is_in_well;
 use crate::projection::typeset::Font;
+use crate::projection::way::Way;
 use crate::scene::{
     Anchor, Area, CutLine, GroupArea, Label, Mark, PartitionTag, Point, point_attr, px,
 };
@@ -15,7 +16,7 @@ use std::fmt::Write;
 use std::rc::Rc;
 
 /// The largest margin of an area around its cards, in tenths of a CSS pixel.
-const MARGIN: i32 = 80;
+const MARGIN: i32 = 60;
 /// The corners of an area, in the same unit.
 const CORNER: i32 = 130;
 /// How far a line between neighbors reaches beyond the ring at least, in CSS pixels.
@@ -43,7 +44,12 @@ pub fn areas(world: &World, layout: &Layout, groups: &Groups) -> Vec<GroupArea> 
         let mut path = String::new();
         cards().for_each(|card| push_box(&mut path, card.grown(margin)));
         for (one, next) in cards().zip(cards().skip(1)) {
-            push_link(&mut path, *one, *next);
+            let between = PointF::from(one.middle()).towards(next.middle().into(), 0.5);
+            // Across a narrow stage, the strip would run under the ring.
+            if between.distance(layout.center) > layout.walk_radius() + f64::from(one.height) / 40.0
+            {
+                push_link(&mut path, *one, *next);
+            }
         }
         let id = run.nodes.first().and_then(|node| u32::try_from(*node).ok()).unwrap_or(u32::MAX);
         areas.push(GroupArea { id, number: run.number, path: Rc::from(path) });
@@ -68,7 +74,7 @@ fn margin(cards: &[Area]) -> i32 {
     };
     let neighbors = cards.iter().zip(cards.iter().cycle().skip(1));
     let least = neighbors.map(|(one, next)| apart(one, next)).filter(|apart| *apart > 0).min();
-    (least.unwrap_or(MARGIN) * 45 / 100).clamp(0, MARGIN)
+    (least.unwrap_or(MARGIN) * 30 / 100).clamp(0, MARGIN)
 }
 
 fn runs(world: &World, groups: &Groups) -> Vec<Run> {
@@ -194,7 +200,9 @@ pub fn cuts(world: &World, layout: &Layout) -> Vec<CutLine> {
         let whole = gap.distance(layout.center).max(1.0);
         let at = |distance: f64| layout.center.towards(gap, distance / whole);
         let inner = at(layout.walk_radius() + 7.0);
-        let outer = at((whole * 1.1).max(layout.walk_radius() + CUT));
+        let line = Way { from: inner, to: at((whole * 1.1).max(layout.walk_radius() + CUT)) };
+        let cards = [one, other].into_iter().filter_map(|card| line.part_within(*card));
+        let outer = line.at(cards.map(|(enters, _)| enters).fold(1.0, f64::min));
         let path = format!("M{}L{}", point_attr(inner.point()), point_attr(outer.point()));
         let arrows = match (onwards, back) {
             (true, true) => String::new(),

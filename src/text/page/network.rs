@@ -124,8 +124,8 @@ pub fn link_effect(rule: &LinkRule) -> String {
 pub const fn link_fate(fate: LinkFate) -> &'static str {
     match fate {
         LinkFate::Twice => "twice",
-        LinkFate::Slow => "slow",
-        LinkFate::Lossy => "lossy",
+        LinkFate::Slow => "slow link",
+        LinkFate::Lossy => "lossy link",
         LinkFate::Held => "held",
         LinkFate::Silent => "silent",
     }

@@ -3,13 +3,18 @@
 
 use super::{OLD_RING, clock_badge, member_status, node_state, node_state_unread, suspected_by};
 use crate::scene::{
-    Gauge, MemberStatus, NodeGlyph, NodeState, NodeStatus, RequestKind, RequestOutcome,
+    FlightLabel, FlightStatus, Gauge, MemberStatus, NodeGlyph, NodeState, NodeStatus, RequestKind,
+    RequestOutcome,
 };
 use crate::text::log;
+use std::borrow::Cow;
 use std::rc::Rc;
 
 /// Texts that say the same, the longest first.
 pub type Texts = Vec<String>;
+
+/// Follows the number of items that a card leaves out, if there is room.
+pub const MORE: &str = " more";
 
 fn texts<T: Into<String>, const N: usize>(texts: [T; N]) -> Texts {
     texts.into_iter().map(Into::into).collect()
@@ -50,6 +55,9 @@ pub fn node_status(status: &NodeStatus) -> Texts {
         }
         NodeStatus::Lacks { items, is_coming } => lacks(items, *is_coming),
         NodeStatus::OldRing => texts([OLD_RING]),
+        NodeStatus::Suspected(by) if by.len() == 1 => {
+            texts([format!("{} thinks it's down", by[0]), suspected_by(by), "suspected".to_owned()])
+        }
         NodeStatus::Suspected(by) => texts([suspected_by(by), "suspected".to_owned()]),
         NodeStatus::ClockOff(us) => texts([clock_badge(*us)]),
         NodeStatus::Answered(client) => {
@@ -108,8 +116,11 @@ pub const fn leader(is_up: bool) -> &'static str {
 
 /// Returns who keeps the key, as the middle of the ring says it: a line, then their names.
 #[must_use]
-pub fn kept_by(nodes: &[Rc<str>]) -> [Texts; 2] {
-    [texts(["kept by"]), texts([nodes.join(", "), nodes.join(" "), node_count(nodes.len())])]
+pub fn kept_by(key: &str, nodes: &[Rc<str>]) -> [Texts; 2] {
+    [
+        texts([&format!("{key} is kept by"), "kept by"]),
+        texts([nodes.join(", "), nodes.join(" "), node_count(nodes.len())]),
+    ]
 }
 
 /// What a client is doing, or how its last request ended.
@@ -129,7 +140,8 @@ pub enum ClientResult {
     Ended(RequestKind, RequestOutcome),
 }
 
-/// Returns a client's result. `what` is the node that it waits for, or else its cart or key.
+/// Returns a client's result. `what` is the node that it waits for, the nodes behind a stale read,
+/// or else its cart or key.
 #[must_use]
 pub fn client_result(result: &ClientResult, what: &str) -> Texts {
     let with = |said: &str, short: &str| texts([format!("{said} via {what}"), short.to_owned()]);
@@ -138,7 +150,9 @@ pub fn client_result(result: &ClientResult, what: &str) -> Texts {
         ClientResult::Waiting(RequestKind::Put) => with("saving", "saving…"),
         ClientResult::Waiting(RequestKind::Get) => with("reading", "reading…"),
         ClientResult::Waiting(RequestKind::Delete) => with("deleting", "deleting…"),
-        ClientResult::Stale => texts(["reads an old cart", "old cart", "old"]),
+        ClientResult::Stale => {
+            texts([&format!("old cart from {what}"), "reads an old cart", "old cart", "old"])
+        }
         ClientResult::Found(0) => texts(["finds nothing", "nothing"]),
         ClientResult::Found(1) => texts(["reads"]),
         ClientResult::Lost => texts(["told “saved”, but lost", "saved, but lost", "lost"]),
@@ -214,6 +228,24 @@ pub fn node_contents(node: &NodeGlyph) -> String {
     carts.chain(status).collect::<Vec<String>>().join("; ")
 }
 
+/// Returns what a message's pill says.
+#[must_use]
+pub fn pill(label: &FlightLabel, status: FlightStatus) -> Cow<'static, str> {
+    let text = super::flight(label);
+    if status == FlightStatus::Doomed { format!("lost: {text}").into() } else { text }
+}
+
+/// Returns the title of the list of nodes: what is down, or else how many there are.
+#[must_use]
+pub fn node_list(nodes: &[Rc<NodeGlyph>]) -> String {
+    let down: Vec<_> = nodes.iter().filter(|node| node.state == NodeState::Down).collect();
+    match down[..] {
+        [] => node_count(nodes.len()),
+        [only] => format!("{} down", only.name),
+        _ => format!("{} down", down.len()),
+    }
+}
+
 /// Returns a row of the list of nodes.
 #[must_use]
 pub fn node_row(node: &NodeGlyph) -> String {
@@ -222,9 +254,7 @@ pub fn node_row(node: &NodeGlyph) -> String {
     parts.into_iter().filter(|part| !part.is_empty()).collect::<Vec<String>>().join(" · ")
 }
 
-/// Returns the title of that list.
-#[must_use]
-pub fn node_count(count: usize) -> String {
+fn node_count(count: usize) -> String {
     if count == 1 { "1 node".to_owned() } else { format!("{count} nodes") }
 }
 

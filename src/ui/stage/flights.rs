@@ -83,7 +83,7 @@ pub(super) fn is_apart((flight, _): &(&FlightGlyph, &Point)) -> bool {
 
 /// One message: its pill, or a dot where there is no room for one; a lost one is a cross.
 fn flight((flight, place): (&FlightGlyph, &Point)) -> Html {
-    let text = page::flight(&flight.label);
+    let text = page::pill(&flight.label, flight.status);
     let cross = if flight.status == FlightStatus::Lost { "M-7 -7L7 7M7 -7L-7 7" } else { "" };
     let mut class = format!("flight {} {}", role_class(flight.role), fate_class(flight.status));
     if flight.selected {

@@ -22,7 +22,7 @@ pub(crate) fn KeyLayer(props: &KeyLayerProps) -> Html {
     html! {
         <g class="key-layer">
             <g>{ for mark.map(walk) }</g>
-            <g>{ for props.band.numbers.iter().map(number) }</g>
+            <g>{ for props.band.numbers.iter().map(|one| number(one, &props.band)) }</g>
             <g>{ for mark.map(|mark| key_mark(mark, props.band.thickness)) }</g>
             <g class="ring-middle" data-leads-to={TO_KEY}>{ for props.middle.iter().map(label) }</g>
         </g>
@@ -35,10 +35,11 @@ fn walk(mark: &KeyMark) -> Html {
 }
 
 /// The place of a node on the arc that makes it keep the key.
-fn number(number: &ArcNumber) -> Html {
+fn number(number: &ArcNumber, band: &Band) -> Html {
+    let is_down = band.arcs.iter().any(|arc| arc.node == number.node && arc.is_broken);
     let (at, radius) = (number.area.middle(), px(number.area.width / 2));
     html! {
-        <g key={number.node} class={classes!("number", color_class(number.color))}
+        <g key={number.node} class={classes!("number", color_class(number.color), is_down.then_some("is-broken"))}
             data-leads-to={to_node(number.node)}>
             <circle cx={px(at.x)} cy={px(at.y)} r={radius} />
             { label(&number.label) }

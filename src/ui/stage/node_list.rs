@@ -25,7 +25,7 @@ pub(super) struct NodeListProps {
 pub(super) fn NodeList(props: &NodeListProps) -> Html {
     let mut nodes = props.nodes.to_vec();
     nodes.sort_by_key(|node| (node.replica.unwrap_or(u8::MAX), node.status.is_none()));
-    let title = Choosable { value: "".into(), text: page::node_count(nodes.len()).into() };
+    let title = Choosable { value: "".into(), text: page::node_list(&nodes).into() };
     let rows = nodes.iter().map(|node| Choosable {
         value: node.id.to_string().into(),
         text: page::node_row(node).into(),
