@@ -221,10 +221,12 @@ impl<'t> Tidier<'t> {
 
     /// Returns true if a value can end before `rest`.
     fn is_end(&self, rest: &str) -> bool {
-        let rest = &rest[blanks(rest)..];
+        let (space, rest) = rest.split_at(blanks(rest));
         let ends = [',', ':', '}', ']', '\u{ff0c}', '\u{ff1a}', '\u{ff5d}', '\u{ff3d}'];
         rest.is_empty()
+            || space.contains(['\n', '\r'])
             || rest.starts_with(ends)
+            || rest.starts_with("# ")
             || rest.starts_with("//")
             || rest.starts_with("/*")
     }
@@ -241,8 +243,31 @@ fn trivia(text: &str, is_outside: bool) -> Option<usize> {
     if text.starts_with("//") || text.starts_with('#') || is_outside && text.starts_with("```") {
         return Some(line());
     }
-    if text.starts_with("/*") {
-        return text.find("*/").map(|end| end + 2);
+    if let Some(comment) = text.strip_prefix("/*") {
+        return comment.find("*/").map(|length| length + "/**/".len());
     }
     Some(blanks(text))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::tidied;
+    use serde_json::{Value, json};
+
+    #[test]
+    fn comments_quotes_and_accents_are_read_side_by_side() {
+        for (text, meant) in [
+            ("{/*/ seed: 3, /* */}", json!({})),
+            ("{title: 'a' # why\n}", json!({"title": "a"})),
+            ("{title: 'a'\n seed: 3}", json!({"title": "a", "seed": 3})),
+            ("{title: 'Bob\u{2019}s cart'}", json!({"title": "Bob\u{2019}s cart"})),
+            ("[Zoe\u{308}]", json!(["Zoe\u{308}"])),
+        ] {
+            assert_eq!(
+                serde_json::from_str::<Value>(&tidied(text).json).ok(),
+                Some(meant),
+                "{text}"
+            );
+        }
+    }
 }

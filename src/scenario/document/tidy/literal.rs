@@ -42,6 +42,10 @@ fn unquoted(
             },
             '\t' => json.push_str("\\t"),
             _ if letter < ' ' => return None,
+            // A curly apostrophe between straight quotes.
+            '\u{2019}' if first == '\'' && !is_end(&text[at + letter.len_utf8()..]) => {
+                json.push(letter)
+            }
             _ if closing.contains(letter) => {
                 let end = at + letter.len_utf8();
                 json.push('"');
@@ -59,7 +63,8 @@ fn unquoted(
 pub(super) fn word_length(text: &str) -> usize {
     let is_part = |letter: char| {
         let letter = narrow(letter);
-        letter.is_alphanumeric() || IN_WORDS.contains(letter) || is_unseen(letter)
+        let is_accent = matches!(letter, '\u{300}'..='\u{36f}');
+        letter.is_alphanumeric() || is_accent || IN_WORDS.contains(letter) || is_unseen(letter)
     };
     let length = text.find(|letter| !is_part(letter)).unwrap_or(text.len());
     let comment = ["//", "/*"].iter().filter_map(|comment| text[..length].find(comment)).min();
