@@ -79,6 +79,8 @@ pub struct Client {
     pub ended: Option<Ended>,
     /// The nodes that left it waiting in vain.
     pub failure_detector: Beliefs,
+    /// Who takes writes, as far as a refusal told it.
+    pub leader: Option<NodeId>,
     /// How far its wall clock is off, in microseconds. One that is off stamps its own writes, as
     /// Cassandra's drivers do; else the coordinator stamps them.
     pub skew_us: i64,
@@ -134,6 +136,9 @@ impl Client {
         if is_of_last {
             self.failure_detector.trust(asked);
         }
+        if reply.outcome == Outcome::NotLeader {
+            self.leader = reply.leader;
+        }
         if reply.outcome == Outcome::Ok {
             self.held.insert(key, reply.record.clone().unwrap_or_default());
         }
@@ -141,13 +146,21 @@ impl Client {
         true
     }
 
-    /// One of those it may ask that did not leave it waiting, by chance; any of them if all did.
+    /// The leader for a write, if this client knows it; else one of those it may ask that did not
+    /// leave it waiting, by chance; any of them if all did.
     pub fn pick(
         &mut self,
+        kind: OpKind,
         nodes: u16,
         now: SimTime,
         may_ask: impl Fn(NodeId) -> bool,
     ) -> Option<NodeId> {
+        let is_trusted =
+            |leader: &NodeId| self.failure_detector.trusts(*leader, now) && may_ask(*leader);
+        let leader = self.leader.filter(is_trusted);
+        if let (OpKind::Put | OpKind::Delete, Some(leader)) = (kind, leader) {
+            return Some(leader);
+        }
         let serving = (0..nodes).map(NodeId).filter(|node| may_ask(*node));
         let mut asked: Vec<NodeId> = serving.collect();
         if asked.iter().any(|node| self.failure_detector.trusts(*node, now)) {

@@ -60,7 +60,7 @@ impl World {
         let nodes = u16::try_from(self.hosts.len()).unwrap_or(u16::MAX);
         let (view, now) = (Rc::clone(&self.cluster.view), self.now);
         let state = Rc::make_mut(self.clients.get_mut(usize::from(client.0))?);
-        state.pick(nodes, now, |node| view.serves(node) && !tried.contains(&node))
+        state.pick(kind, nodes, now, |node| view.serves(node) && !tried.contains(&node))
     }
 
     /// A client asks the node that it has chosen.

@@ -43,6 +43,7 @@ pub(super) fn new_client(id: ClientId, seed: u64) -> Rc<Client> {
         held: BTreeMap::new(),
         ended: None,
         failure_detector: Beliefs::default(),
+        leader: None,
         skew_us: 0,
         stream: Stream::new(seed, StreamPurpose::Coordinators(id.0)),
     })

@@ -5,6 +5,7 @@ use crate::{read, read_json};
 use quorumscope::dynamo::ids::{Endpoint, NodeId};
 use quorumscope::link::{self, LinkFault, Opens, PageLink, Theme};
 use quorumscope::scenario::{self, Played, Problem, ProblemKind, Scenario};
+use quorumscope::sim::client::{Client, OpKind};
 use quorumscope::sim::command::Command;
 use quorumscope::sim::history::{BranchId, Cursor, History};
 use quorumscope::sim::trace::{TraceEvent, TraceKind};
@@ -99,6 +100,18 @@ fn the_trace_tells_who_sent_what_and_why() -> Result<(), Box<dyn Error>> {
     }
     assert_eq!(puts[..2], ["AB", "AC"]);
     assert!(trace.iter().any(|event| matches!(event.kind, TraceKind::Answered(..))));
+    Ok(())
+}
+
+#[test]
+fn a_client_picks_the_leader_that_refusals_named() -> Result<(), Box<dyn Error>> {
+    let played = scenario::play(&parsed(
+        r#"{"version": 1, "cluster": {"preset": "mysql", "nodes": 3, "leader": "C"}, "clients": ["Ann"],
+            "script": [{"put": {"client": "Ann", "value": "v", "via": "A"}}, {"run_until": "idle"}]}"#,
+    )?);
+    let mut client = Client::clone(&played.history.world().clients()[0]);
+    assert_eq!(client.leader, Some(NodeId(2)));
+    assert_eq!(client.pick(OpKind::Put, 3, played.ended_at, |_| true), Some(NodeId(2)));
     Ok(())
 }
 
