@@ -288,7 +288,12 @@ impl World {
         };
         let has_copies = |peer: &Node| {
             let theirs = peer.leadership();
-            leadership.is_asking() && !theirs.is_awaiting() && theirs.leader().is_some()
+            // A leader answers only members.
+            let is_member = self.cluster.view.members.contains(&id);
+            leadership.is_asking()
+                && is_member
+                && !theirs.is_awaiting()
+                && theirs.leader().is_some()
         };
         let stays = |peer: &Node| !peer.has_left();
         let entrusts = node.has_left() && !self.cluster.policy.has_leaders();

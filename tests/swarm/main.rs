@@ -1,5 +1,6 @@
 //! Swarm tests that run with the rest; `cargo xtask swarm` runs as many seeds as one has time for.
 
+mod one_leader;
 #[path = "../shared/pinned.rs"]
 mod pinned;
 #[path = "../shared/stale.rs"]
@@ -36,6 +37,13 @@ fn seeds_that_once_broke_a_promise_keep_it() {
         .map(|failure| failure.to_string())
         .collect();
     assert!(failures.is_empty(), "{}", failures.join("\n"));
+}
+
+#[test]
+fn seeds_that_change_n_during_a_read_keep_every_promise() {
+    for seed in [5_028_983, 5_049_691] {
+        hold(seed..seed + 1, universe::run_further);
+    }
 }
 
 #[test]

@@ -57,9 +57,10 @@ impl Node {
         self.ask_for_what_is_missing(policy);
     }
 
-    /// Once it runs, a follower asks its leader for what its disk lacks.
+    /// Once it runs, a follower asks its leader for what its disk lacks. A detached server stays detached.
     pub fn ask_for_what_is_missing(&mut self, policy: &Policy) {
-        if policy.topology == Topology::SingleLeader && !self.leads() {
+        let is_follower = !self.leads() && !self.leadership.is_detached();
+        if policy.topology == Topology::SingleLeader && is_follower {
             self.ask_for_copies_of_leader(false);
         }
     }

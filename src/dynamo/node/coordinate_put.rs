@@ -3,6 +3,7 @@
 //! the request on: its own copy is where the clock is incremented, and an increment that is not
 //! stored first could be given out twice.
 
+use super::semi_sync::replicas_of_write;
 use super::{ActorCounter, Coordination, Effects, Env, Node};
 use crate::dynamo::clock::{Actor, VectorClock};
 use crate::dynamo::ids::{Endpoint, Key, KeyId, NodeId, OpId};
@@ -53,7 +54,7 @@ impl Node {
     ) {
         let policy = &env.cluster.policy;
         let (n, mut required) =
-            (request.counts_by(policy).n, self.required_now(request.required(policy)));
+            (replicas_of_write(request, policy), self.required_now(request.required(policy)));
         required.hint_is_enough &= policy.keeps_hints();
         let counts = policy.hints_count || policy.hint_holder == HintHolder::Coordinator;
         let able = plan.iter().filter(|replica| counts || !replica.is_stand_in()).count();

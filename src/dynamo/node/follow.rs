@@ -10,7 +10,7 @@ use crate::dynamo::message::Message;
 use crate::dynamo::note::Note;
 use crate::dynamo::policy::Topology;
 use crate::dynamo::quorum::plan::Replica;
-use crate::dynamo::version::Record;
+use crate::dynamo::version::{Record, TAKEN_MAX};
 use std::rc::Rc;
 
 /// A message that says who leads, with the sender's copies.
@@ -77,7 +77,7 @@ impl Node {
         let Leadership { leader: Some(leader), asked: number, .. } = self.leadership else {
             return;
         };
-        if self.leadership.is_asking() {
+        if self.leadership.is_asking() && !self.has_left() {
             effects.send(self.id, Endpoint::Node(leader), Message::FollowRequest { number });
         }
     }
@@ -101,7 +101,16 @@ impl Node {
         asked: Option<u32>,
         effects: &mut Effects,
     ) {
-        let copies = self.store.placed().map(|(key, record)| (key, Rc::clone(record))).collect();
+        let copy = |(key, record): (Key, &Rc<Record>)| {
+            // A copy remembers only its last writes, so a node that has missed more can't tell whether its
+            // own are in it. It gets the first copy that it missed, and the others from the log.
+            let has_forgotten = asked.is_none() && record.taken_count() == TAKEN_MAX;
+            let mut log = self.store.hints().iter();
+            let missed =
+                has_forgotten.then(|| log.find(|hint| hint.target == node && hint.key == key));
+            (key, Rc::clone(missed.flatten().map_or(record, |hint| &hint.record)))
+        };
+        let copies = self.store.placed().map(copy).collect();
         let Leadership { leader: Some(leader), term, leader_term, .. } = self.leadership else {
             return;
         };
@@ -269,6 +278,9 @@ impl Node {
             self.leadership.detached.push(node);
             // If it is told to follow again, it gets all copies.
             self.store.hints_mut().take_where(|hint| hint.target == node);
+        }
+        if follows && !self.leadership.leaves_out(node) && self.view.members.contains(&node) {
+            self.send_open_writes(env, node, effects);
         }
         self.resume_semi_sync(env, effects);
     }

@@ -3,6 +3,7 @@
 //! Without the refusals a coordinator that has not heard would count copies that nobody reads.
 
 use super::coordinate_put::write_to;
+use super::semi_sync::replicas_of_write;
 use super::{Coordination, Effect, Effects, Env, Node, RequestInFlight, Timer};
 use crate::dynamo::ids::{Endpoint, Key, NodeId, OpId};
 use crate::dynamo::membership::{MembershipView, RingVersion};
@@ -152,7 +153,8 @@ impl Node {
                 let primaries: Vec<NodeId> = first.iter().chain(&besides).copied().collect();
                 let required = self.required_now(required).with_more(more);
                 let needed = required.answers;
-                put.go_on(n.saturating_add(more), required, &primaries);
+                let replicas = replicas_of_write(&work.request, policy);
+                put.go_on(replicas.saturating_add(more), required, &primaries);
                 let kept = put.asked().iter().map(|one| one.replica).collect();
                 let mut asked = plan;
                 asked.extend(besides.into_iter().map(Replica::own));

@@ -248,6 +248,7 @@ impl Node {
                 self.hint_is_home(key, replica, home, effects);
                 if term <= home.term {
                     self.copy_is_held(key.id, home, replica.primary, effects);
+                    self.acknowledge_from_log(env, replica.primary, home, effects);
                 }
                 self.resume_semi_sync(env, effects);
             }

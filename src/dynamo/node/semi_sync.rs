@@ -6,11 +6,16 @@
 
 use super::{Coordination, Effects, Env, Node, Timer};
 use crate::dynamo::ids::{NodeId, OpId};
+use crate::dynamo::message::ClientRequest;
 use crate::dynamo::note::Note;
-use crate::dynamo::policy::Topology;
+use crate::dynamo::policy::{Policy, Topology};
 use crate::dynamo::quorum::level::Required;
+use crate::dynamo::quorum::plan::Replica;
 use crate::dynamo::quorum::put::Asked;
-use crate::time::SimDuration;
+use crate::dynamo::store::{Hint, HintLife};
+use crate::dynamo::version::Record;
+use crate::time::{SimDuration, SimTime};
+use std::rc::Rc;
 
 /// Whether the leader of all keys waits for acknowledgements.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -31,6 +36,16 @@ impl SemiSync {
     }
 }
 
+/// Returns how many replicas a write can wait for. If fewer than W servers are left, the leader waits for
+/// the missing ones as for dead ones, and then goes on alone.
+pub(super) fn replicas_of_write(request: &ClientRequest, policy: &Policy) -> u8 {
+    let quorum = request.counts_by(policy);
+    match (policy.topology, policy.semi_sync_timeout) {
+        (Topology::SingleLeader, Some(_)) => quorum.n.max(quorum.w.of(quorum.n)),
+        _ => quorum.n,
+    }
+}
+
 impl Node {
     /// Whether this node waits for acknowledgements, as the leader of all keys.
     #[must_use]
@@ -46,15 +61,72 @@ impl Node {
         }
     }
 
+    /// Returns when the oldest write began that lacks acknowledgements. A later write with a smaller W can
+    /// make it visible while its client still waits.
+    fn waits_since(&self) -> Option<SimTime> {
+        let begun = self.work.values().filter_map(|work| match &work.coordination {
+            Coordination::Put { put, .. } if !work.replied && put.needed() > 1 => {
+                put.asked().first().map(|first| first.asked_at)
+            }
+            _ => None,
+        });
+        begun.chain(self.store.unacknowledged().oldest()).min()
+    }
+
+    /// Counts a copy that a follower got from the log as its acknowledgement of the writes in that copy.
+    pub(super) fn acknowledge_from_log(
+        &mut self,
+        env: Env<'_>,
+        follower: NodeId,
+        copy: &Record,
+        effects: &mut Effects,
+    ) {
+        if env.cluster.policy.topology != Topology::SingleLeader {
+            return;
+        }
+        let replica = Replica::own(follower);
+        let ops: Vec<OpId> = self.work.keys().copied().filter(|op| copy.has_taken(*op)).collect();
+        for op in ops {
+            let Some(work) = self.work.get_mut(&op).filter(|work| !work.replied) else { continue };
+            let Coordination::Put { put, .. } = &mut work.coordination else { continue };
+            if !put.asked().iter().any(|asked| asked.replica == replica) {
+                put.ask(replica, env.now);
+                effects.note(Note::AsksStandIn { op, replica });
+            }
+            self.put_answered(env, op, replica, effects);
+        }
+    }
+
+    /// Sends a new follower the writes that lack acknowledgements, so that it can acknowledge them.
+    pub(super) fn send_open_writes(&mut self, env: Env<'_>, target: NodeId, effects: &mut Effects) {
+        let life = HintLife { kept_at: env.now, grace: None };
+        let mut open = Vec::new();
+        for (key, _) in self.store.placed() {
+            let newest = self.store.unacknowledged().writes(key.id).last();
+            if let Some(write) = newest.filter(|write| !write.holders.contains(&target)) {
+                let record = Rc::clone(&write.record);
+                open.push(Hint { target, key, record, life, is_sent: false });
+            }
+        }
+        if open.is_empty() {
+            return;
+        }
+        for hint in open {
+            if !self.store.hints().has(target, hint.key.id, &hint.record) {
+                self.store.hints_mut().keep(hint);
+            }
+        }
+        self.replay_hints(env, target, effects);
+        self.arm_handoff(env, effects);
+    }
+
     /// Starts the timer while a write waits for followers.
     pub(super) fn time_semi_sync(&mut self, env: Env<'_>, effects: &mut Effects) {
         let policy = &env.cluster.policy;
         if self.semi_sync.is_armed || policy.topology != Topology::SingleLeader {
             return;
         }
-        if let (Some(timeout), Some(since)) =
-            (policy.semi_sync_timeout, self.store.unacknowledged().oldest())
-        {
+        if let (Some(timeout), Some(since)) = (policy.semi_sync_timeout, self.waits_since()) {
             self.semi_sync.is_armed = true;
             let left = timeout.as_us().saturating_sub(env.now.since(since).as_us());
             effects.timer(Timer::SemiSync, SimDuration::from_us(left));
@@ -64,8 +136,7 @@ impl Node {
     /// Goes on without acknowledgements, if the oldest write that waits for some has waited too long.
     pub(super) fn semi_sync_overdue(&mut self, env: Env<'_>, effects: &mut Effects) {
         self.semi_sync.is_armed = false;
-        let (timeout, oldest) =
-            (env.cluster.policy.semi_sync_timeout, self.store.unacknowledged().oldest());
+        let (timeout, oldest) = (env.cluster.policy.semi_sync_timeout, self.waits_since());
         let (Some(timeout), Some(since)) = (timeout, oldest) else { return };
         if env.now.since(since) < timeout {
             return self.time_semi_sync(env, effects);

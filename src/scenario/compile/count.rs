@@ -39,10 +39,16 @@ pub(super) fn quorum(
     let (r, w) = (r.level, w.level);
     let fields =
         [("r", Some(r), 1), ("w", Some(w), 1), ("pr", pr, 0), ("pw", pw, 0), ("dw", dw, 0)];
-    for (name, level, least) in fields {
+    let before = policy.quorum;
+    let before = [Some(before.r), Some(before.w), before.pr, before.pw, before.dw];
+    for ((name, level, least), before) in fields.into_iter().zip(before) {
         match level {
+            // N shrinks when servers leave. The counts stay, and a saved run repeats them in each `set`.
+            _ if policy.topology == Topology::SingleLeader && level == before => {}
             Some(Level::Count(count)) if count < least || count > n.min(REPLICAS_MAX) => {
-                let sentence = format!("{name} = {count} is not from {least} to n = {n}");
+                let most =
+                    if n > REPLICAS_MAX { REPLICAS_MAX.to_string() } else { format!("n = {n}") };
+                let sentence = format!("{name} = {count} is not from {least} to {most}");
                 problems.error(&place.field(name), sentence);
             }
             _ => {}

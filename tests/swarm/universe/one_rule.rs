@@ -98,7 +98,9 @@ impl OneRule {
                 let Some(asking) = self.asking.get(&(*op, node)) else { return Ok(()) };
                 let stands_in = replica.is_stand_in() && policy.repeats == Repeats::Skipped;
                 let is_replica = asking.primaries.contains(&replica.holder);
-                if asking.is_for(replica) && !(stands_in && is_replica) {
+                // With one leader, a server that has joined since is a replica too.
+                let has_joined = policy.topology == Topology::SingleLeader && asking.is_write();
+                if (asking.is_for(replica) || has_joined) && !(stands_in && is_replica) {
                     return Ok(());
                 }
                 Err(asking.broken(&format!("asks {replica:?} instead of another")))
