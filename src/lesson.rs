@@ -70,6 +70,8 @@ pub struct Step {
     pub look: Vec<Look>,
     /// What the speaker has before them.
     pub note: Option<Text>,
+    /// What is done at once when it begins.
+    pub setup: Option<Script>,
     /// What it is about.
     pub act: Act,
     /// What is told once it has happened.

@@ -214,8 +214,10 @@ impl Model {
             self.time = self.history.world().now();
             return;
         }
+        // A lesson's step ends where its explanation is true, even with messages under way.
+        let was_performing = self.is_performing();
         for _ in 0..JUMP_MAX {
-            if self.is_quiet() || !self.step_on() {
+            if self.is_quiet() || was_performing != self.is_performing() || !self.step_on() {
                 break;
             }
         }

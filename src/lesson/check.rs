@@ -44,6 +44,10 @@ impl Lesson {
             let steps = place.field("steps");
             let place = &steps.item(at);
             let found = inspection.faults.len();
+            if let Some(setup) = &step.setup {
+                let performance = stand.play(self, setup);
+                inspection.performed(&performance, setup, &stand, place, "setup");
+            }
             match &step.act {
                 Act::Tell => {}
                 Act::Do(script) => {
@@ -98,7 +102,7 @@ impl Inspection<'_> {
         }
         for checked in performance.checked().iter().filter(|checked| !checked.finding.held) {
             let found = &checked.finding.found;
-            if Some(checked.step) == script.last() {
+            if list != "setup" && Some(checked.step) == script.last() {
                 self.fault(&end, format!("{found}; take the steps that are missing{or}"));
             } else if checked.expected.is_some() {
                 let step = steps.item(checked.step);

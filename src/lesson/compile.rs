@@ -89,6 +89,7 @@ fn step(
     place: &Place<'_>,
 ) -> Option<Step> {
     fields_go_together(scope, given, place);
+    let setup = given.setup.as_deref().map(|steps| written(scope, steps, &place.field("setup")));
     let mut brief = |text: &Option<String>, name| {
         let text = text.as_deref();
         text.map(|text| Text::brief(text, scope, &place.field(name)))
@@ -110,10 +111,7 @@ fn step(
         changed(scope, other, &place.item(at))
     });
     let changed: Vec<Option<Script>> = changed.collect();
-    let script = given.script.as_deref().map(|steps| {
-        is_written(scope, steps, &place.field("do"));
-        scope.script(steps, &place.field("do"))
-    });
+    let script = given.script.as_deref().map(|steps| written(scope, steps, &place.field("do")));
     let script = match (script, &given.play) {
         (None, None) => None,
         (script, play) => {
@@ -158,7 +156,17 @@ fn step(
     };
     let after = given.after.as_deref();
     let after = after.map(|text| Text::brief(text, scope, &place.field("after")));
-    Some(Step { say, look, note, act, after, fixed_seed: given.fixed_seed.clone() })
+    Some(Step { say, look, note, setup, act, after, fixed_seed: given.fixed_seed.clone() })
+}
+
+/// Compiles a list of steps that must not be empty.
+fn written(
+    scope: &mut Scope<'_>,
+    steps: &[crate::scenario::format::Step],
+    place: &Place<'_>,
+) -> Script {
+    is_written(scope, steps, place);
+    scope.script(steps, place)
 }
 
 /// A list that is there has something in it.

@@ -20,12 +20,16 @@ pub struct Stand {
 
 impl Lesson {
     /// The run as it is when this step begins: all before it has been played as the file has it, and
-    /// what the learner was to do as it would be shown.
+    /// what the learner was to do as it would be shown. The step's own setup is done.
     #[must_use]
     pub fn begin(&self, step: usize) -> Stand {
         let mut stand = self.beginning();
-        for step in self.steps.iter().take(step) {
-            match &step.act {
+        for (at, one) in self.steps.iter().enumerate().take_while(|(at, _)| *at <= step) {
+            if let Some(setup) = &one.setup {
+                stand.play(self, setup);
+            }
+            match &one.act {
+                _ if at == step => {}
                 Act::You(Task { show: script, .. })
                 | Act::Do(script)
                 | Act::Ask(Question { script, .. }) => drop(stand.play(self, script)),

@@ -17,7 +17,7 @@ use crate::scene::{
 };
 use crate::sim::client::{Client, Ended};
 use crate::sim::trace::TraceEvent;
-use crate::sim::world::World;
+use crate::sim::world::{Health, World};
 use crate::text::log;
 use crate::text::page::{self, ClientResult, Texts};
 use crate::time::{SimDuration, SimTime};
@@ -156,7 +156,12 @@ impl ClientCards<'_> {
         let answered = self.index.ledger.get(ended.op).into_iter().flat_map(|read| &read.told_by);
         let answered: Vec<&str> =
             answered.map(|replica| &**self.world.names().node(replica.holder)).collect();
-        let result = page::client_result(&ClientResult::Stale, &answered.join(", "));
+        let result = if read.iter().all(|cart| cart.tombstone) {
+            ClientResult::Found(0)
+        } else {
+            ClientResult::Stale
+        };
+        let result = page::client_result(&result, &answered.join(", "));
         Said { why: why.unwrap_or_default(), ..Said::of(result, CardTone::Warning) }
     }
 
@@ -175,18 +180,20 @@ impl ClientCards<'_> {
             let has_failed = outcome == RequestOutcome::Unavailable;
             return if has_failed { page::no_connection() } else { Vec::new() };
         };
+        let host = self.world.hosts().get(usize::from(node.0));
+        let is_up = host.is_some_and(|host| host.health == Health::Up);
         match outcome {
             RequestOutcome::Unavailable => {
-                let host = self.world.hosts().get(usize::from(node.0));
                 let key = find_key(self.world, self.world.names().key(ended.key));
                 let cluster = self.world.cluster();
                 let primaries = cluster.view.ring.primaries(key, cluster.policy.quorum.n);
                 let up = host.map(|host| reachable(self.world, host, &primaries));
                 page::needs(gauge.needed, up.filter(|up| *up < gauge.needed))
             }
-            RequestOutcome::Unknown if gauge.filled < gauge.needed => {
+            RequestOutcome::Unknown if gauge.filled < gauge.needed && is_up => {
                 page::too_few(kind, gauge.filled, gauge.needed)
             }
+            RequestOutcome::Unknown => page::no_answer(self.world.names().node(node)),
             RequestOutcome::NotLeader => page::asked_no_leader(self.world.names().node(node)),
             _ => Vec::new(),
         }

@@ -137,8 +137,23 @@ impl Pen<'_> {
                 let height = self.units(17.0);
                 for (value, row) in several.iter().take(2).zip(0..) {
                     let top = area.top + self.units(5.0) + row * self.units(19.5);
-                    let more = if row == 1 || several.len() == 1 { content.more } else { 0 };
-                    self.chip(value, more, Area { top, height, ..room }, 12.0);
+                    let at = Area { top, height, ..room };
+                    if row == 1 && content.more > 0 {
+                        let font = self.font(12.0, 600);
+                        let text = font.fitted(
+                            &page::more_rows(content.more + 1, value.letter.is_some()),
+                            at.width,
+                        );
+                        self.text(
+                            font,
+                            &text,
+                            Point { x: left, ..at.middle() },
+                            Anchor::Start,
+                            "value",
+                        );
+                    } else {
+                        self.chip(value, 0, at, 12.0);
+                    }
                 }
             }
         }

@@ -206,7 +206,7 @@ pub fn key_mark(name: &Rc<str>, key: Key, layout: &Layout, walk: &Walk, band: &B
     });
     KeyMark {
         name: Rc::clone(name),
-        labels: key_labels(name, &hash, walk.begins, layout, band),
+        labels: key_labels(name, &page::hash(&hash), walk.begins, layout, band),
         hash: Rc::from(hash),
         place: layout.at(walk.begins, layout.radius).point(),
         walk: Rc::from(path.unwrap_or_default()),
@@ -305,7 +305,7 @@ pub fn kept_by(names: &Names, layout: &Layout, band: &Band, mark: &mut KeyMark) 
     if name.text != mark.name || !small.iter().chain([&name]).all(is_free) {
         return Vec::new();
     }
-    let hash = line(&[mark.hash.to_string()], (11.0, 500), -29.0, "key-hash");
+    let hash = line(&[page::hash(&mark.hash)], (11.0, 500), -29.0, "key-hash");
     mark.labels = [name, hash].into_iter().filter(is_free).collect();
     small.into()
 }

@@ -1,8 +1,8 @@
 //! Each step of each lesson has one thing to look at.
 
 use crate::scenarios::{files_of, read};
-use quorumscope::app::{FileMsg, LessonMsg, Model, update};
-use quorumscope::scene::{LessonPanel, LessonPart, Reveal};
+use quorumscope::app::{FileMsg, LessonMsg, Model, TimeMsg, update};
+use quorumscope::scene::{LessonPanel, LessonPart, NodeState, NodeStatus, Reveal};
 
 #[test]
 fn answers_are_highlighted_and_panels_stay_put_within_a_step() {
@@ -53,4 +53,34 @@ fn the_highlight_moves_from_the_question_to_the_nodes_of_the_answer() {
     assert_eq!(lit(&model), (vec![], vec![0]));
     update(&mut model, LessonMsg::Onward);
     assert_eq!(lit(&model), (vec![1, 2, 4], vec![]));
+}
+
+fn opened(name: &str, step: u32) -> Model {
+    let text = read(format!("{}/lessons/{name}.json", env!("CARGO_MANIFEST_DIR")).as_ref());
+    let mut model = Model::new();
+    update(&mut model, FileMsg::OpenText(format!("step={step}&run={text}")));
+    model
+}
+
+#[test]
+fn a_question_shows_its_setup_once_however_the_learner_gets_there() {
+    let linked = opened("tour", 2);
+    assert_eq!(linked.scene().stage.nodes[1].state, NodeState::Down);
+    let mut walked = opened("tour", 1);
+    while walked.lesson().expect("a lesson").card.step == 1 {
+        update(&mut walked, LessonMsg::Onward);
+    }
+    assert_eq!(walked.saved_run(), linked.saved_run());
+    update(&mut walked, LessonMsg::Again);
+    assert_eq!(walked.saved_run(), linked.saved_run());
+}
+
+#[test]
+fn jumping_to_the_end_stops_where_the_explanation_is_true() {
+    let mut model = opened("stale-read", 2);
+    update(&mut model, LessonMsg::Choose(0));
+    update(&mut model, LessonMsg::Onward);
+    update(&mut model, TimeMsg::JumpToEnd);
+    let status = &model.scene().stage.nodes[2].status;
+    assert!(matches!(status, Some(NodeStatus::Lacks { is_coming: true, .. })), "{status:?}");
 }

@@ -13,7 +13,13 @@ impl Model {
             return self.story(open);
         }
         let mut light = Spotlight::default();
-        let Part::Step(step) = open.part() else { return light };
+        let Part::Step(step) = open.part() else {
+            // A lesson about the ring keeps it explained for its puzzle.
+            let steps = open.lesson.steps();
+            let about_ring = steps.iter().filter(|step| step.look.contains(&Look::Key)).count();
+            light.panels.extend((2 * about_ring > steps.len()).then_some(LessonPanel::Key));
+            return light;
+        };
         for look in &step.look {
             match look {
                 Look::Node(node) => light.nodes.push(node.0),

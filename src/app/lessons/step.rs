@@ -141,6 +141,15 @@ impl Model {
             return self.begin_at(1);
         }
         let at = open.at;
+        let (lesson, operations) = (Rc::clone(&open.lesson), open.operations.clone());
+        if let Some(setup) = lesson.steps().get(at + 1).and_then(|step| step.setup.as_ref()) {
+            if !self.history.is_at_edge() {
+                self.jump_to_end();
+            }
+            let mut stand = Stand { history: self.history.aside(), at: self.time, operations };
+            stand.play(&lesson, setup);
+            self.take_stand(stand);
+        }
         self.enter(at + 1);
         self.play_by_itself();
     }

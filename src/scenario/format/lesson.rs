@@ -61,6 +61,9 @@ pub struct LessonStep {
     pub look: Option<Vec<String>>,
     /// What the speaker has before them.
     pub note: Option<String>,
+    /// What is done at once when the step begins, so that the picture matches its words.
+    #[schemars(schema_with = "steps")]
+    pub setup: Option<Vec<Step>>,
     /// What happens; where something is asked, once it is answered.
     #[serde(rename = "do")]
     #[schemars(schema_with = "steps")]

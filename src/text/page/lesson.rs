@@ -119,7 +119,7 @@ pub const SOLUTION_SHOWN: &str = "That's one solution. Start over to find your o
 /// The lesson is over.
 pub const ENDED: &str = "Done!";
 /// Copies a link that replays what was answered and done.
-pub const RECEIPT: &str = "Copy your receipt";
+pub const RECEIPT: &str = "Copy a link to your results";
 /// In the place of the step while a receipt is shown.
 pub const RECEIPT_OPEN: &str = "receipt";
 /// What a receipt is.
@@ -338,6 +338,8 @@ fn move_name(step: &str) -> String {
     match step {
         "set" => "choose N, R and W".to_owned(),
         "crash" => "kill".to_owned(),
+        "pause" => "pause a node".to_owned(),
+        "partition" => "cut the network".to_owned(),
         "join" => "add a node".to_owned(),
         "skew" => "set a clock".to_owned(),
         "link" => "change a link".to_owned(),

@@ -97,6 +97,13 @@ fn lacks(items: &[Rc<str>], is_coming: bool) -> Texts {
     }
 }
 
+/// Returns how many versions, or cells of a row, a card has no room for.
+#[must_use]
+pub fn more_rows(count: u32, are_versions: bool) -> Texts {
+    let long = are_versions.then(|| format!("+{count} versions"));
+    long.into_iter().chain([format!("+{count}{MORE}"), format!("+{count}")]).collect()
+}
+
 /// Returns a node's place in the order of those who keep a key, from 1.
 #[must_use]
 pub fn ordinal(number: u8) -> String {
@@ -111,7 +118,13 @@ pub fn ordinal(number: u8) -> String {
 /// Returns what a single leader's card says in place of that.
 #[must_use]
 pub const fn leader(is_up: bool) -> &'static str {
-    if is_up { super::LEADER } else { "ex-leader" }
+    if is_up { super::LEADER } else { "was leader" }
+}
+
+/// Labels the first digits of a key's hash.
+#[must_use]
+pub fn hash(digits: &str) -> String {
+    format!("hash {digits}")
 }
 
 /// Returns who keeps the key, as the middle of the ring says it: a line, then their names.
@@ -203,7 +216,13 @@ pub fn too_few(kind: RequestKind, filled: u8, needed: u8) -> Texts {
 /// Returns that a client could reach no node.
 #[must_use]
 pub fn no_connection() -> Texts {
-    texts(["reaches no node"])
+    texts(["couldn't connect"])
+}
+
+/// Returns that the coordinator never ended a request.
+#[must_use]
+pub fn no_answer(node: &str) -> Texts {
+    texts([format!("no answer from {node}"), "no answer".to_owned()])
 }
 
 /// Returns that the node asked does not lead the key.

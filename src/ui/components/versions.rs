@@ -165,8 +165,8 @@ fn version(version: &VersionGlyph) -> Html {
 fn letter_tag(letter: VersionLetter, Point { x, y }: Point) -> Html {
     html! {
         <g key="letter" class={classes!("version-letter", version_class(letter))}>
-            <circle cx={px(x + 95)} cy={px(y + 95)} r="6.5" />
-            <text x={px(x + 95)} y={px(y + 130)}>{ letter.letter() }</text>
+            <circle cx={px(x + 35)} cy={px(y + 35)} r="6.5" />
+            <text x={px(x + 35)} y={px(y + 70)}>{ letter.letter() }</text>
         </g>
     }
 }
