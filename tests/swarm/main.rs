@@ -40,8 +40,9 @@ fn seeds_that_once_broke_a_promise_keep_it() {
 }
 
 #[test]
-fn seeds_that_change_n_during_a_read_keep_every_promise() {
-    for seed in [5_028_983, 5_049_691] {
+fn seeds_that_change_n_keep_every_promise() {
+    // N changes during a read; in the last seed, while no node serves.
+    for seed in [5_028_983, 5_049_691, 5_073_200] {
         hold(seed..seed + 1, universe::run_further);
     }
 }

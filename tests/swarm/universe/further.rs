@@ -253,7 +253,7 @@ fn quorum(world: &World, dice: &mut Dice) -> Option<Command> {
         return None;
     }
     let serving = world.hosts().iter().filter(|host| cluster.view.serves(host.node.id())).count();
-    let n = u8::try_from(dice.between(1, serving.min(5) as u64)).ok()?;
+    let n = u8::try_from(dice.between(1, serving.clamp(1, 5) as u64)).ok()?;
     let mut level = || match dice.below(3) {
         0 => Level::Quorum,
         1 => Level::All,
