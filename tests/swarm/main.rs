@@ -40,9 +40,10 @@ fn seeds_that_once_broke_a_promise_keep_it() {
 }
 
 #[test]
-fn seeds_that_change_n_keep_every_promise() {
-    // N changes during a read; in the last seed, while no node serves.
-    for seed in [5_028_983, 5_049_691, 5_073_200] {
+fn seeds_with_further_trouble_that_once_failed_pass() {
+    // N changes during a read (two seeds), or while no node serves. A dead sole replica is replaced. One
+    // request is coordinated many times.
+    for seed in [5_028_983, 5_049_691, 5_073_200, 5_073_501, 5_077_316] {
         hold(seed..seed + 1, universe::run_further);
     }
 }

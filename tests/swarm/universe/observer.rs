@@ -108,6 +108,12 @@ impl Observer {
             if let TraceKind::Commanded(command) = &event.kind {
                 self.thinned |= policy.quorum.n < self.n || buries(command, world);
                 self.n = policy.quorum.n;
+                if self.n == 1 && buries(command, world) {
+                    // A dead sole replica streams nothing, however many copies an earlier N made.
+                    for key in self.pasts.keys().copied().collect::<Vec<_>>() {
+                        self.leave_copies(key, 1);
+                    }
+                }
             }
             if has_clocks || is_about_messages(event) {
                 self.read_event(event, policy)?;

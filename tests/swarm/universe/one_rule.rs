@@ -141,7 +141,13 @@ impl OneRule {
         if rules.is_empty() || !asked.iter().all(|replica| asking.is_for(replica)) {
             return Err(asking.broken(&format!("asks {asked:?} and waits for {needed}")));
         }
-        asking.rules = rules;
+        // Each rule once: otherwise the list doubles whenever the request comes again.
+        asking.rules.clear();
+        for rule in rules {
+            if !asking.rules.contains(&rule) {
+                asking.rules.push(rule);
+            }
+        }
         self.asking.insert((op, node), asking);
         Ok(())
     }
