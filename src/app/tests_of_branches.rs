@@ -5,9 +5,15 @@ use super::{BranchMsg, ClientMsg, ClusterMsg, FileMsg, Model, Msg, TimeMsg, upda
 use crate::scene::NodeState;
 use crate::sim::command::Command;
 use crate::sim::history::{BranchId, Cursor, Logged};
+use crate::text::log;
 use crate::time::SimTime;
 use proptest::prelude::*;
 use std::rc::Rc;
+
+/// Returns the name that Undo gives to the command at this place.
+fn command_name(model: &Model, place: usize) -> String {
+    log::deed(model.history.world().names(), &model.history.commands()[place].command, None)
+}
 
 /// Where a run stands, and all that happened in it.
 fn stand(model: &Model) -> (BranchId, u64, Cursor, SimTime) {
@@ -126,14 +132,16 @@ fn killed() -> Model {
 fn a_node_whose_kill_is_undone_runs_at_that_moment_and_the_run_goes_on_without_it() {
     let mut model = killed();
     let edge = model.time;
-    assert_eq!(model.branches().undo.as_deref(), Some("Bob's put of cart:42"));
+    let (kill, put) = (command_name(&model, 1), command_name(&model, 2));
+    assert!(kill.contains('C') && put.contains("Bob"), "{kill}, {put}");
+    assert_eq!(model.branches().undo.as_deref(), Some(&*put));
     update(&mut model, BranchMsg::Undo);
     assert_eq!(state_of(&model, 2), NodeState::Down);
-    assert_eq!(model.branches().undo.as_deref(), Some("the kill of C"));
+    assert_eq!(model.branches().undo.as_deref(), Some(&*kill));
     update(&mut model, BranchMsg::Undo);
     assert_eq!(state_of(&model, 2), NodeState::Up);
     assert!(model.time < edge);
-    assert_eq!(names(&model), ["the original", "without the kill of C"]);
+    assert_eq!(names(&model), [log::first_branch(), &log::branch_without(&kill)]);
     update(&mut model, Msg::Client(1, ClientMsg::Put));
     update(&mut model, TimeMsg::JumpToEnd);
     assert_eq!(state_of(&model, 2), NodeState::Up);
@@ -148,7 +156,8 @@ fn in_the_past_the_last_thing_before_that_moment_is_undone() {
     let kill = model.history.commands()[1].clone();
     assert!(matches!(*kill.command, Command::Crash(_)));
     update(&mut model, TimeMsg::SeekTo(kill.at));
-    while model.branches().undo.as_deref() != Some("the kill of C") {
+    let name = command_name(&model, 1);
+    while model.branches().undo.as_deref() != Some(&name) {
         update(&mut model, TimeMsg::StepBack);
     }
     update(&mut model, BranchMsg::Undo);
@@ -163,13 +172,16 @@ fn a_branch_is_named_shown_and_deleted() {
     let mut model = killed();
     update(&mut model, TimeMsg::SeekTo(SimTime(5_000)));
     update(&mut model, ClusterMsg::Crash(3));
-    assert_eq!(names(&model), ["the original", "with the kill of D"]);
+    let kill = command_name(&model, 1);
+    assert!(kill.contains('D'), "{kill}");
+    assert_eq!(names(&model), [log::first_branch(), &log::branch_with(&kill)]);
     update(&mut model, BranchMsg::Rename(1, " D dies ".to_owned()));
     update(&mut model, BranchMsg::Rename(0, "D dies".to_owned()));
-    assert_eq!(names(&model), ["D dies, 2", "D dies"]);
+    let numbered = log::branch_again("D dies", 2);
+    assert_eq!(names(&model), [&*numbered, "D dies"]);
     assert!(update(&mut model, BranchMsg::Rename(1, "  ".to_owned())).is_empty());
     assert!(!update(&mut model, BranchMsg::Delete(1)).is_empty());
-    assert_eq!(names(&model), ["D dies, 2"]);
+    assert_eq!(names(&model), [&*numbered]);
     assert_eq!(state_of(&model, 3), NodeState::Up);
     assert!(update(&mut model, BranchMsg::Delete(0)).is_empty(), "the last one stays");
 }
@@ -189,7 +201,7 @@ fn undo_brings_back_the_run_that_another_has_replaced() {
         let before = (stand(&model), model.saved_run(), model.branches());
         update(&mut model, msg);
         assert!(model.history.commands().is_empty(), "{what}: a new run");
-        assert_eq!(model.branches().undo.as_deref(), Some("the new run"), "{what}");
+        assert_eq!(model.branches().undo.as_deref(), Some(log::new_run()), "{what}");
         assert!(!update(&mut model, BranchMsg::Undo).is_empty(), "{what}: it is remembered");
         assert_eq!((stand(&model), model.saved_run(), model.branches()), before, "{what}");
     }
@@ -207,16 +219,17 @@ fn what_was_done_in_the_new_run_is_undone_first_and_nothing_is_lost() {
     update(&mut model, put());
     update(&mut model, TimeMsg::JumpToEnd);
     let second = model.saved_run();
-    assert_eq!(&*undo(&model), "Alice's put of cart:42");
+    let put_name = command_name(&model, 0);
+    assert_eq!(&*undo(&model), put_name);
     update(&mut model, BranchMsg::Undo);
     assert!(model.history.last_done().is_none(), "the put is taken back");
-    assert_eq!(&*undo(&model), "the new run");
+    assert_eq!(&*undo(&model), log::new_run());
     update(&mut model, BranchMsg::Redo);
     assert_eq!(model.saved_run(), second);
     update(&mut model, TimeMsg::JumpToStart);
     update(&mut model, BranchMsg::Undo);
     assert_eq!(model.saved_run(), first);
-    assert_eq!(&*undo(&model), "Alice's put of cart:42", "of the run that has come back");
+    assert_eq!(&*undo(&model), put_name, "of the run that has come back");
     // The one that it has taken the place of waits in turn.
     update(&mut model, TimeMsg::JumpToStart);
     update(&mut model, BranchMsg::Undo);

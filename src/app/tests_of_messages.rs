@@ -2,6 +2,7 @@
 
 use super::{BranchMsg, ClientMsg, ClusterMsg, FileMsg, MessageMsg, Model, Msg, TimeMsg, update};
 use crate::scene::{FlightStatus, MessageEnd, RequestOutcome};
+use crate::text::{log, page};
 use crate::time::SimTime;
 
 fn frames(model: &mut Model) {
@@ -85,7 +86,8 @@ fn a_message_of_the_past_never_happened_on_a_branch_of_its_own() {
     assert!(matches!(message.end, MessageEnd::Lost(_)), "{message:?}");
     assert!(model.time < end && message.sent <= model.time);
     let branches = model.branches().branches;
-    assert!(branches[1].is_shown && branches[1].name.starts_with("without the "), "{branches:?}");
+    let is_named = log::branch_without("*").split('*').all(|part| branches[1].name.contains(part));
+    assert!(branches[1].is_shown && is_named, "{branches:?}");
     assert_eq!(model.history.commands().len(), 2, "the put, and the loss");
     update(&mut model, BranchMsg::Switch(0));
     assert_eq!(model.history.whole_trace().len(), events);
@@ -129,6 +131,7 @@ fn a_message_arrives_later_by_a_length_or_at_a_moment() {
     assert_eq!(type_arrival("0.25 s").0, Some(MessageEnd::Arrives(SimTime(250_000))));
     let (end, said) = type_arrival("soon");
     assert_eq!(end, Some(MessageEnd::Arrives(SimTime(250_000))));
-    assert!(said.contains("no moment of the run") && said.contains("+20 ms"), "{said}");
-    assert!(type_arrival("0 s").1.contains("has gone by"));
+    assert_eq!(said, log::no_arrival("soon"));
+    let (_, said) = type_arrival("0 s");
+    assert_eq!(said, log::arrival_is_past("0 s", &page::time(model.time)));
 }

@@ -315,14 +315,6 @@ mod tests {
     }
 
     #[test]
-    fn a_node_button_says_what_the_marks_say() {
-        let said = |stands| node_button("E", NodeState::Down, Some(3), 0, false, stands);
-        assert_eq!(said(MemberStatus::Member), "Node E, down, replica 3");
-        let leaves = MemberStatus::Leaving { moved: 1, of: 4 };
-        assert_eq!(said(leaves), "Node E, down, leaving, 1 of 4 keys, replica 3");
-    }
-
-    #[test]
     fn last_words_name_the_crate_and_not_the_folders_of_who_built_it() {
         let elsewhere =
             "panicked at /root/.cargo/registry/src/index-19/yew-0.23.0/src/a.rs:1:2:\nno";

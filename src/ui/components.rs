@@ -11,6 +11,7 @@ mod client;
 mod clock;
 mod clock_offset;
 mod cluster_form;
+mod data;
 mod disk_restore;
 mod display_menu;
 mod flight_list;

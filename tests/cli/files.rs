@@ -1,7 +1,7 @@
 //! Every scenario file of the repository, through every command.
 
 use crate::scenarios::{files, read};
-use crate::{Ended, pinned, quorumscope};
+use crate::{Ended, pinned, quorumscope, sentences};
 use percent_encoding::percent_decode_str;
 use quorumscope::app::{FileMsg, Model, Request, update};
 use quorumscope::scenario;
@@ -33,7 +33,9 @@ fn no_file_has_a_fault() {
     let Ended { code, output, complaints } = quorumscope(&arguments);
     assert_eq!((code, complaints.as_str()), (0, ""));
     assert_eq!(output.lines().count(), files.len());
-    assert!(output.lines().all(|line| line.ends_with(": no fault")), "{output}");
+    for (line, file) in output.lines().zip(&files) {
+        sentences::hold("program: a file without faults", &line.replace(file, "FILE"), &["FILE"]);
+    }
 }
 
 #[test]

@@ -6,6 +6,8 @@ mod mistakes;
 mod pinned;
 #[path = "../shared/scenarios.rs"]
 mod scenarios;
+#[path = "../shared/sentences.rs"]
+mod sentences;
 mod usage;
 
 use std::io::Write;

@@ -1,6 +1,6 @@
 //! Files and links with mistakes: each is told, with its place, and the exit code says which kind.
 
-use crate::{piped, quorumscope, written};
+use crate::{piped, quorumscope, sentences, written};
 use serde_json::Value;
 
 /// Four faults: two names of fields, a number, and a client, in four parts of the file.
@@ -15,8 +15,13 @@ const FAULTS: &str = r#"{
   ]
 }
 "#;
-const PLACES: [&str; 4] =
-    ["(line 3, column 15)", "(line 4, column 36)", "(line 7, column 24)", "(line 8, column 43)"];
+const PLACES: [[&str; 2]; 4] = [["3", "15"], ["4", "36"], ["7", "24"], ["8", "43"]];
+
+pub fn has_place(text: &str, line_and_column: [&str; 2]) -> bool {
+    let numbers = text.split(|letter: char| !letter.is_ascii_digit());
+    let numbers: Vec<&str> = numbers.filter(|number| !number.is_empty()).collect();
+    numbers.windows(2).any(|pair| pair == line_and_column)
+}
 
 /// It can run, and does something that was hardly meant.
 const ODD: &str = r#"{"version": 1, "clients": ["Bob"], "script": [
@@ -36,11 +41,12 @@ fn every_fault_of_a_file_is_told_with_its_line_and_column() {
             let told: Vec<&str> = ended.complaints.lines().collect();
             assert_eq!(told.len(), PLACES.len(), "{command}: {told:?}");
             for (line, place) in told.iter().zip(PLACES) {
-                assert!(line.ends_with(place), "{command}: {line}");
-                let called = if argument == "-" { "standard input: " } else { name };
-                assert!(line.starts_with(called), "{command}: {line}");
+                assert!(has_place(line, place), "{command}: {line}");
+                assert!(argument == "-" || line.starts_with(name), "{command}: {line}");
             }
-            assert!(told[2].contains("did you mean \"Alice\"?"), "{}", told[2]);
+            let source = if argument == "-" { "standard input" } else { "a file" };
+            let told = ended.complaints.replace(name, "FILE");
+            sentences::hold(&format!("program: four faults in {source}"), &told, &["Alice"]);
         }
     }
 }
@@ -59,13 +65,14 @@ fn several_files_are_checked_whatever_is_wrong_with_the_first() {
         "tests/scenarios/two-carts-one-key.json",
     ]);
     assert_eq!(ended.code, 2);
-    assert_eq!(ended.output, "tests/scenarios/two-carts-one-key.json: no fault\n");
+    let output = ended.output.replace("tests/scenarios/two-carts-one-key.json", "FILE");
+    sentences::hold("program: a file without faults", &output, &["FILE"]);
     let told: Vec<&str> = ended.complaints.lines().collect();
     assert_eq!(told.len(), 4, "{told:?}");
-    assert!(told[0].contains("line 1, column 2: "), "{}", told[0]);
-    assert!(told[1].starts_with("nowhere.json: there is no such file"), "{}", told[1]);
-    assert!(told[2].starts_with("src: this is a folder"), "{}", told[2]);
-    assert!(told[3].contains("warning: script[2].put.value"), "{}", told[3]);
+    assert!(has_place(told[0], ["1", "2"]), "{}", told[0]);
+    sentences::hold("program: a missing file", told[1], &["nowhere.json"]);
+    sentences::hold("program: a folder", told[2], &["src"]);
+    sentences::hold("program: a warning", &told[3].replace(odd, "FILE"), &["script[2].put.value"]);
 
     let ended =
         quorumscope(&["check", "--json", broken, odd, "tests/scenarios/two-carts-one-key.json"]);
@@ -86,14 +93,22 @@ fn a_lesson_needs_those_of_the_page_and_those_beside_it() {
         "needs": ["needs-others", "quorum", "quorums", "needs-none"], "steps": [{"say": "So it is."}]}}"#;
     written("needs-none.json", "{}");
     let file = written("needs-others.json", lesson);
-    let ended = quorumscope(&["check", file.to_str().expect("a name")]);
+    let name = file.to_str().expect("a name");
+    let ended = quorumscope(&["check", name]);
     assert_eq!(ended.code, 2);
-    let told: Vec<&str> = ended.complaints.lines().collect();
+    let told: Vec<String> =
+        ended.complaints.lines().map(|line| line.replace(name, "FILE")).collect();
     assert_eq!(told.len(), 2, "{told:?}");
-    assert!(told[0].contains("lesson.needs[0]: no lesson comes before itself"), "{}", told[0]);
-    let unknown = "warning: lesson.needs[2]: no file beside this one is called so: unknown lesson";
-    assert!(told[1].contains(unknown), "{}", told[1]);
-    assert!(told[1].contains("did you mean \"quorum\"?"), "{}", told[1]);
+    sentences::hold("program: a lesson needs itself", &told[0], &["lesson.needs[0]"]);
+    sentences::hold(
+        "program: a lesson needs an unknown one",
+        &told[1],
+        &["lesson.needs[2]", "\"quorum\""],
+    );
+    let found: Value =
+        serde_json::from_str(&quorumscope(&["check", "--json", name]).output).expect("JSON");
+    assert_eq!(found[0]["problems"][0]["is_error"], true);
+    assert_eq!(found[0]["problems"][1]["is_error"], false);
 }
 
 #[test]
@@ -103,7 +118,8 @@ fn a_warning_counts_where_the_check_is_strict() {
     assert_eq!(piped(&["check", "-", "--strict", "nowhere.json"], ODD).code, 2);
     let run = piped(&["run", "-"], ODD);
     assert_eq!((run.code, run.complaints.as_str()), (0, ""));
-    assert!(run.output.contains("warning: script[2].put.value"), "{}", run.output);
+    let warning = run.output.lines().find(|line| line.contains("script[2].put.value"));
+    sentences::hold("program: a warning in a run", warning.expect("a warning"), &[]);
 }
 
 #[test]
@@ -121,18 +137,17 @@ fn parts_of_a_link_that_say_nothing_are_warnings() {
 fn a_damaged_link_gets_a_sentence() {
     let link = quorumscope(&["link", "tests/scenarios/two-carts-one-key.json"]).output;
     let cut = &link[..link.len() - 20];
-    for (link, sentence) in [
-        (cut, "the packed run is damaged"),
-        ("z=%25%25", "the packed run is damaged"),
-        ("#at=5", "this link has no run"),
-        ("example=nix", "no example named \"nix\""),
-        ("run={%22version%22:%202}", "version"),
+    for (link, what, data) in [
+        (cut, "cut off", &[][..]),
+        ("z=%25%25", "with wrong letters", &[]),
+        ("#at=5", "without a run", &[]),
+        ("example=nix", "to an unknown example", &["nix"]),
+        ("run={%22version%22:%202}", "in an unknown format", &["version"]),
     ] {
         for command in ["check", "run", "link"] {
             let ended = quorumscope(&[command, link]);
             assert_eq!((ended.code, ended.output.as_str()), (2, ""), "{command} {link}");
-            let told = &ended.complaints;
-            assert!(told.starts_with("the link: ") && told.contains(sentence), "{told}");
+            sentences::hold(&format!("program: {command}, a link {what}"), &ended.complaints, data);
         }
     }
 }
@@ -143,5 +158,5 @@ fn a_link_of_another_version_is_told_of() {
     let (_, run) = link.split_once('&').expect("two parts");
     let ended = quorumscope(&["run", &format!("fp=1&{run}")]);
     assert_eq!(ended.code, 0);
-    assert!(ended.complaints.contains("another version"), "{}", ended.complaints);
+    sentences::hold("program: a link from another version", &ended.complaints, &[]);
 }

@@ -1,6 +1,7 @@
 //! What each option does, on small files.
 
-use crate::{piped, quorumscope};
+use crate::mistakes::has_place;
+use crate::{piped, quorumscope, sentences};
 use quorumscope::scenario;
 use serde_json::Value;
 
@@ -24,30 +25,26 @@ const CLAIMS: &str = r#"{
 fn a_failed_expectation_is_told_with_what_was_expected_and_found() {
     let ended = piped(&["run", "-"], CLAIMS);
     assert_eq!((ended.code, ended.complaints.as_str()), (1, ""));
-    let told = &ended.output;
-    for part in [
-        "Claims\n",
-        "0.000 s  Alice asks ",
-        "Alice's put of cart is acknowledged",
-        "script[3] failed (line 10, column 5)\n",
-        "  expected: {\"op\":\"p1\",\"outcome\":\"unavailable\"}\n",
-        "  found:    ",
-        "1 of 2 expectations failed.\n",
-    ] {
-        assert!(told.contains(part), "{part} is missing in\n{told}");
-    }
+    let report: Value =
+        serde_json::from_str(&piped(&["run", "-", "--json"], CLAIMS).output).expect("JSON");
+    let fingerprint = report["fingerprint"].as_str().expect("a fingerprint");
+    let told = ended.output.replace(fingerprint, "FINGERPRINT");
+    let data = ["Claims\n", "0.000 s", "Alice", r#"{"op":"p1","outcome":"unavailable"}"#, "\"ok\""];
+    sentences::hold("program: a run with a failed expectation", &told, &data);
+    let failure = told.lines().find(|line| line.contains("script[3]")).expect("the failed step");
+    assert!(has_place(failure, ["10", "5"]), "{failure}");
     // A check does not play them.
     assert_eq!(piped(&["check", "-"], CLAIMS).code, 0);
 }
 
 #[test]
 fn a_run_of_a_lesson_says_that_it_is_one() {
-    let ended = quorumscope(&["run", "lessons/tour.json"]);
-    assert!(
-        ended.output.contains("\nThis is a lesson, and only the script before"),
-        "{}",
-        ended.output
-    );
+    let lesson = r#"{"version": 1, "title": "Mine",
+        "lesson": {"question": "What?", "minutes": 1, "steps": [{"say": "So it is."}]}}"#;
+    let plain = piped(&["run", "-"], r#"{"version": 1, "title": "Mine"}"#).output;
+    let told = piped(&["run", "-"], lesson).output;
+    let added: Vec<&str> = told.lines().filter(|line| !plain.contains(line)).collect();
+    sentences::hold("program: a run of a lesson", &added.join("\n"), &[]);
 }
 
 fn report(until: &str) -> (i32, Value) {
@@ -79,7 +76,8 @@ fn a_time_without_a_unit_is_refused_with_what_to_write() {
     for arguments in [["run", "-", "--until", "250"], ["link", "-", "--at", "0.25s"]] {
         let ended = piped(&arguments, CLAIMS);
         assert_eq!(ended.code, 2, "{arguments:?}");
-        assert!(ended.complaints.contains("write 250ms"), "{}", ended.complaints);
+        let told = ended.complaints.lines().next().expect("a complaint");
+        sentences::hold(&format!("program: the time {}", arguments[3]), told, &["250ms"]);
     }
 }
 
@@ -109,7 +107,5 @@ fn a_command_that_is_none_is_refused_and_help_is_given() {
     }
     let help = quorumscope(&["--help"]);
     assert_eq!(help.code, 0);
-    for command in ["run", "check", "link", "schema", "Exit codes"] {
-        assert!(help.output.contains(command), "{command}: {}", help.output);
-    }
+    sentences::hold("program: help", &help.output, &["run", "check", "link", "schema"]);
 }

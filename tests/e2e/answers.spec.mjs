@@ -87,7 +87,7 @@ async function choose(page, hand, options, place) {
 
 /** Goes on until the question is over and what came is told. */
 async function see(page, hand) {
-  const isOver = async () => (await part(page)) === 'reveals' && !/watch/.test(await came(page).innerText());
+  const isOver = async () => (await part(page)) === 'reveals' && (await page.locator('.told-more.is-to-come').count()) === 0;
   for (let press = 0; press < 4 && !(await isOver()); press += 1) await hand.onward(page);
   expect(await isOver(), `${await step(page)} tells what came`).toBe(true);
 }

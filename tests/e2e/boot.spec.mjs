@@ -3,9 +3,14 @@
 import { chromium, expect, test } from '@playwright/test';
 import { launchOptions, pageAddress } from './browser.mjs';
 import { axe, VIEWPORTS } from './helpers.mjs';
+import { hold, says } from './sentences.mjs';
 import { stateOf } from './states.mjs';
 
-const alert = (page) => page.locator('[data-boot] [role=alert]');
+/** Compares the alert without the browser's own error, which follows in parentheses. */
+async function explains(page, cause) {
+  const text = await page.locator('[data-boot] [role=alert]').textContent();
+  hold(`boot: ${cause}`, text.replace(/ \(.*/s, ''));
+}
 
 for (const [part, pattern] of [
   ['wasm', '**/*.wasm'],
@@ -14,14 +19,14 @@ for (const [part, pattern] of [
   test(`says so when the ${part} is missing`, async ({ page }) => {
     await page.route(pattern, (route) => route.fulfill({ status: 404, body: 'not here' }));
     await page.goto('');
-    await expect(alert(page)).toContainText('could not be started');
+    await explains(page, 'the program did not load');
     await axe(page);
   });
 
   test(`says so when the ${part} is blocked`, async ({ page }) => {
     await page.route(pattern, (route) => route.abort('blockedbyclient'));
     await page.goto('');
-    await expect(alert(page)).toContainText('could not be started');
+    await explains(page, 'the program did not load');
   });
 }
 
@@ -33,7 +38,7 @@ test('says so when the wasm came damaged', async ({ page }) => {
     await route.fulfill({ response, body });
   });
   await page.goto('');
-  await expect(alert(page)).toContainText('could not be started');
+  await explains(page, 'the program did not load');
 });
 
 test('says so when the browser has no WebAssembly', async ({ page }) => {
@@ -41,14 +46,14 @@ test('says so when the browser has no WebAssembly', async ({ page }) => {
     delete window.WebAssembly;
   });
   await page.goto('');
-  await expect(alert(page)).toContainText('no WebAssembly');
+  await explains(page, 'no WebAssembly');
 });
 
 test('explains itself where JavaScript is switched off', async ({ browser, baseURL }) => {
   const context = await browser.newContext({ javaScriptEnabled: false, viewport: VIEWPORTS.desk });
   const page = await context.newPage();
   await page.goto(baseURL);
-  await expect(page.locator('noscript p')).toContainText('JavaScript is switched off');
+  await says(page.locator('noscript p'), 'boot: no JavaScript', 'JavaScript');
   await context.close();
 });
 

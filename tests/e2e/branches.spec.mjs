@@ -1,8 +1,10 @@
 // Undo, redo and the branches of a run: by pointer, by keyboard alone, and by touch.
 
 import { expect, test } from '@playwright/test';
+import { nodeIs } from './checks.mjs';
 import { axe, errorsOf, open, targets } from './helpers.mjs';
 import { finish, kill, press, primaries } from './runs.mjs';
+import { isLabeled, notifies, says } from './sentences.mjs';
 
 let errors;
 test.beforeEach(async ({ page }) => {
@@ -12,7 +14,7 @@ test.afterEach(() => {
   expect(errors, 'the browser should report no error').toEqual([]);
 });
 
-const node = (page, number) => page.getByTestId(`node-${number}`);
+const undoes = (page) => page.locator('.undo-what');
 const branchNames = (page) => page.locator('.branch-name');
 
 /** A put, and then one of its replicas is killed. */
@@ -28,29 +30,32 @@ async function killOne(page) {
 
 test('a kill is undone by its button, done again, and both courses are kept', async ({ page }) => {
   await open(page);
-  await expect(page.getByTestId('undo')).toHaveAccessibleName(/nothing was done/);
+  await expect(page.getByTestId('undo')).toBeDisabled();
+  await isLabeled(page.getByTestId('undo'), 'branches: nothing to undo');
   const { second, name } = await killOne(page);
-  await expect(page.getByTestId('undo')).toContainText(`the kill of ${name}`);
+  await says(undoes(page), 'branches: undo a kill', name);
   await page.getByTestId('undo').click();
-  await expect(node(page, second)).toHaveAccessibleName(/up/);
-  await expect(page.getByTestId('notices')).toContainText(`Taken back: the kill of ${name}.`);
-  await expect(page.getByTestId('undo')).toContainText("Alice's put");
+  await nodeIs(page, second, 'up');
+  await notifies(page, 'information', 'a kill is undone', name);
+  await says(undoes(page), 'branches: undo a put', 'Alice');
   await expect(page.getByTestId('past-note')).toBeHidden();
-  await expect(page.getByTestId('redo')).toHaveAccessibleName(new RegExp(`the kill of ${name}`));
+  await isLabeled(page.getByTestId('redo'), 'branches: redo a kill', name);
   await page.getByTestId('redo').click();
-  await expect(node(page, second)).toHaveAccessibleName(/down/);
-  await expect(page.getByTestId('redo')).toHaveAccessibleName(/nothing is taken back/);
+  await nodeIs(page, second, 'down');
+  await expect(page.getByTestId('redo')).toBeDisabled();
+  await isLabeled(page.getByTestId('redo'), 'branches: nothing to redo');
   // What is done after an undo is a future of its own.
   await page.getByTestId('undo').click();
   await press(page, 'put-1');
   await finish(page);
-  await expect(node(page, second)).toHaveAccessibleName(/up/);
+  await nodeIs(page, second, 'up');
   await page.getByTestId('branches').click();
-  await expect(branchNames(page)).toHaveText(['the original', `without the kill of ${name}`]);
+  await expect(branchNames(page)).toHaveCount(2);
+  await says(branchNames(page), 'branches: names after an undo', name);
   await page.getByTestId('branch-0').click();
   await expect(page.getByTestId('branches-menu')).toBeHidden();
-  await expect(node(page, second)).toHaveAccessibleName(/down/);
-  await expect(page.getByTestId('notices')).toContainText('This is the branch “the original”');
+  await nodeIs(page, second, 'down');
+  await notifies(page, 'information', 'back in the first branch', await branchNames(page).first().textContent());
 });
 
 test('undo, redo and the list of branches need no pointer', async ({ page }) => {
@@ -62,13 +67,13 @@ test('undo, redo and the list of branches need no pointer', async ({ page }) => 
   await page.keyboard.press('x');
   await finish(page);
   await page.keyboard.press('Control+z');
-  await expect(node(page, second)).toHaveAccessibleName(/up/);
+  await nodeIs(page, second, 'up');
   await page.keyboard.press('Control+z');
-  await expect(page.getByTestId('undo')).toHaveAccessibleName(/nothing was done/);
+  await expect(page.getByTestId('undo')).toBeDisabled();
   await expect(page.getByTestId('now')).toHaveText('0.000 s');
   await page.keyboard.press('Control+Shift+z');
   await page.keyboard.press('Control+y');
-  await expect(node(page, second)).toHaveAccessibleName(/down/);
+  await nodeIs(page, second, 'down');
   await page.keyboard.press('Control+z');
   await page.keyboard.press('g');
   await finish(page);
@@ -78,7 +83,7 @@ test('undo, redo and the list of branches need no pointer', async ({ page }) => 
   await page.keyboard.press('Tab');
   await expect(page.getByTestId('branch-0')).toBeFocused();
   await page.keyboard.press('Enter');
-  await expect(node(page, second)).toHaveAccessibleName(/down/);
+  await nodeIs(page, second, 'down');
 });
 
 test('a branch gets a name, and is deleted after one question', async ({ page }) => {
@@ -91,17 +96,17 @@ test('a branch gets a name, and is deleted after one question', async ({ page })
   const name = page.getByTestId('branch-name');
   await name.fill('All are up');
   await name.press('Enter');
-  await expect(branchNames(page)).toHaveText(['the original', 'All are up']);
+  await expect(branchNames(page)).toHaveText([/./, 'All are up']);
   await axe(page);
   await page.getByTestId('doom-branch-1').click();
-  await expect(page.getByTestId('branches-menu')).toContainText('Delete “All are up”?');
+  await says(page.locator('.branch-question'), 'branches: confirm deleting', 'All are up');
   await axe(page);
   await page.getByTestId('keep-branch-1').click();
   await expect(branchNames(page)).toHaveCount(2);
   await page.getByTestId('doom-branch-1').click();
   await page.getByTestId('delete-branch-1').click();
   await expect(page.getByTestId('branches')).toBeHidden();
-  await expect(page.getByTestId('notices')).toContainText('The branch “All are up” is deleted.');
+  await notifies(page, 'information', 'a branch is deleted', 'All are up');
 });
 
 test('on a phone undo and the branches are in reach of a thumb', async ({ browser }) => {
@@ -113,7 +118,7 @@ test('on a phone undo and the branches are in reach of a thumb', async ({ browse
   await page.getByTestId('get-0').tap();
   await finish(page);
   await page.getByTestId('undo').tap();
-  await expect(page.getByTestId('undo')).toContainText("Alice's put");
+  await says(undoes(page), 'branches: undo a put', 'Alice');
   await page.getByTestId('panel-client-1').tap();
   await page.getByTestId('put-1').tap();
   await finish(page);
@@ -122,20 +127,20 @@ test('on a phone undo and the branches are in reach of a thumb', async ({ browse
   await targets(page, 44);
   await axe(page);
   await page.getByTestId('branch-0').tap();
-  await expect(page.getByTestId('undo')).toContainText("Alice's get");
+  await says(undoes(page), 'branches: undo a get', 'Alice');
   await context.close();
 });
 
 test('a link holds the branch that is shown', async ({ page }) => {
   await open(page);
-  await killOne(page);
+  const { second } = await killOne(page);
   await page.keyboard.press('Control+z');
   await press(page, 'put-1');
   await finish(page);
   await page.getByTestId('branches').click();
-  await expect(page.getByTestId('branches-menu')).toContainText('keep the branch that is shown');
+  await says(page.getByTestId('branches-menu').locator('.menu-note'), 'branches: what a link keeps');
   await page.keyboard.press('Escape');
   await page.reload();
+  await nodeIs(page, second, 'up');
   await expect(page.getByTestId('branches')).toBeHidden();
-  await expect(page.locator('.account-lines')).not.toContainText('is down');
 });

@@ -2,8 +2,10 @@
 // keyboard alone, and by touch.
 
 import { expect, test } from '@playwright/test';
+import { captionText, logLines } from './checks.mjs';
 import { errorsOf, open, targets } from './helpers.mjs';
-import { account, finish, part, press, primaries, showNetwork, showPartition } from './runs.mjs';
+import { finish, part, press, primaries, showNetwork, showPartition } from './runs.mjs';
+import { notifies, says } from './sentences.mjs';
 import { IN_THREE, opened } from './states.mjs';
 
 let errors;
@@ -16,7 +18,11 @@ test.afterEach(() => {
 
 const CASSANDRA = opened({ cluster: { preset: 'cassandra', nodes: 5 }, clients: ['Alice', 'Bob'] }, 0);
 const standing = (page) => page.locator('.standing-group');
-const said = (page) => page.getByTestId('partition-said');
+
+async function refuses(page, problem) {
+  await expect(page.getByTestId('partition-said')).toHaveAttribute('data-problem', problem);
+  await says(page.getByTestId('partition-said'), `network: partition refused, ${problem}`);
+}
 
 async function menuOf(page, node) {
   await page.getByTestId(`node-${node}`).click();
@@ -43,9 +49,9 @@ for (const viewport of ['projector', 'phone']) {
       const [first] = await primaries(page);
       await (await menuOf(page, first)).getByTestId(`wipe-${first}`).click();
       await expect(page.getByTestId('node-menu')).toHaveCount(0);
-      const lines = await account(page);
-      expect(lines.at(-1)).toMatch(/^The disk of [A-F] loses everything\.$/);
-      await expect(page.getByTestId('caption')).toContainText('loses everything');
+      await expect(page.locator(`.replica-row[data-holder="${first}"] .sibling-items`)).toHaveCount(0);
+      await says(logLines(page).last(), 'log: the first replica is wiped', 'ABCDEF'[first]);
+      await says(captionText(page), 'log: the first replica is wiped');
     });
 
     test('a clock goes five seconds ahead by its buttons, in the menu that stays open', async ({ page }) => {
@@ -56,7 +62,7 @@ for (const viewport of ['projector', 'phone']) {
       for (let count = 0; count < 6; count += 1) await menu.getByTestId('clock-faster-node-1').click();
       await menu.getByTestId('clock-slower-node-1').click();
       await expect(field).toHaveValue('+5 s');
-      await expect(page.locator('.nodes .status')).toHaveText(['clock +5 s']);
+      await expect(page.locator('.nodes .status')).toHaveText([/\+5 s/]);
       await page.keyboard.press('Escape');
       await expect(menu).toHaveCount(0);
     });
@@ -69,27 +75,27 @@ for (const viewport of ['projector', 'phone']) {
       await field.fill('5 s');
       await field.press('Enter');
       await expect(field).toHaveValue('+5 s');
-      await expect(page.locator('.clients .clock')).toHaveText('clock +5 s');
+      await expect(page.locator('.clients .clock')).toHaveText(/\+5 s/);
       await field.fill('soon');
       await field.press('Enter');
-      await expect(page.getByTestId('notices')).toContainText('Write one with its unit');
-      await expect(page.locator('.clients .clock')).toHaveText('clock +5 s');
+      await notifies(page, 'warning', 'an invalid clock offset', 'soon');
+      await expect(page.locator('.clients .clock')).toHaveText(/\+5 s/);
     });
 
     test('a partition in three is made by the form, healed in part, and as a whole', async ({ page }) => {
       await open(page, { viewport });
       await showNetwork(page);
       await expect(page.getByTestId('partition-apply')).toBeDisabled();
-      await expect(said(page)).toHaveText('Put at least one node into another group.');
+      await refuses(page, 'one-group');
       await part(page, [2, 2, 2]);
       await expect(standing(page)).toHaveCount(3);
       await expect(page.locator('.group-area')).toHaveCount(5);
       await expect(page.getByTestId('partition-tag')).toBeVisible();
-      await expect(said(page)).toHaveText('These groups are apart already.');
+      await refuses(page, 'apart-already');
       await expect(page.getByTestId('standing-2')).toContainText('C, D');
       await page.getByTestId('heal-group-2').click();
       await expect(standing(page)).toHaveCount(2);
-      expect((await account(page)).at(-1)).toBe('C and D reach everyone again, and can be reached.');
+      await says(logLines(page).last(), 'log: one group is healed', 'C', 'D');
       await page.getByTestId('heal-all').click();
       await expect(standing(page)).toHaveCount(0);
       await expect(page.locator('.group-area')).toHaveCount(0);
@@ -102,11 +108,11 @@ for (const viewport of ['projector', 'phone']) {
       await press(page, 'one-way');
       await press(page, 'group-node-4-2');
       await press(page, 'group-node-5-3');
-      await expect(said(page)).toHaveText('One way is between two groups: empty one of the three.');
+      await refuses(page, 'one-way-of-many');
       await expect(page.getByTestId('partition-apply')).toBeDisabled();
       await press(page, 'group-node-5-2');
       await press(page, 'partition-apply');
-      await expect(page.getByTestId('standing-2')).toContainText('reaches group 1, but hears nothing from there');
+      await says(page.getByTestId('standing-2').locator('.standing-reach'), 'network: a group that hears nothing', '1');
       await expect(page.locator('.cut-arrow[d^=M]').first()).toBeVisible();
     });
 
@@ -137,7 +143,7 @@ test('all of it by keyboard alone', async ({ page }) => {
   await page.keyboard.press('Control+a');
   await page.keyboard.type('5 s');
   await page.keyboard.press('Enter');
-  await expect(page.locator('.nodes .status')).toHaveText(['clock +5 s']);
+  await expect(page.locator('.nodes .status')).toHaveText([/\+5 s/]);
   await page.keyboard.press('Escape');
   await expect(page.getByTestId('node-menu')).toHaveCount(0);
   await tabTo(page, page.getByTestId('left-network'), 160);
@@ -181,12 +187,13 @@ for (const viewport of ['projector', 'phone']) {
     menu = await menuOf(page, node);
     await menu.getByTestId(`disk-${node}`).fill('next year');
     await menu.getByTestId(`restore-disk-${node}`).click();
-    await expect(page.getByTestId('notices')).toContainText('is no time of this run so far');
+    await notifies(page, 'warning', 'an invalid time for a disk', 'next year');
     await menu.getByTestId(`disk-${node}`).fill('0 s');
     await menu.getByTestId(`restore-disk-${node}`).click();
-    await expect.poll(async () => (await account(page)).join(' ')).toContain('what it held at 0.000 s');
+    await says(logLines(page).last(), 'log: a disk is restored', '0.000 s');
     if (!(await page.getByTestId(`replace-${node}`).first().isVisible())) await menuOf(page, node);
+    const told = await logLines(page).count();
     await page.getByTestId('node-menu').getByTestId(`replace-${node}`).click();
-    await expect.poll(async () => (await account(page)).join(' ')).toContain('takes the tokens of');
+    await says(logLines(page).nth(told), 'log: a dead node is replaced', 'ABCDEF'[node]);
   });
 }

@@ -1,5 +1,5 @@
 // One story, three ways to live it: with a pointer, by the keyboard alone, and by touch on a phone.
-// What is pressed is named as a user names it, by its role and its name.
+// Controls are found by test id; labels.spec.mjs checks their roles and names.
 
 import { expect, test } from '@playwright/test';
 import { errorsOf, open as openPage } from './helpers.mjs';
@@ -12,8 +12,8 @@ export const WAYS = {
 };
 
 /** Where a desk shows what a phone has a panel of its own for; the other panels are always in sight there. */
-const TAB_OF = { Alice: 'Clients', Bob: 'Clients', System: 'System', Network: 'Network' };
-const PANEL_OF = { Network: 'System' };
+const TAB_OF = { 'client-0': 'clients', 'client-1': 'clients', system: 'system', network: 'network' };
+const PANEL_OF = { system: 'quorum', network: 'quorum' };
 
 /** One test for each way in which this story is lived. */
 export function story(title, live) {
@@ -34,12 +34,9 @@ const MOST_STOPS = 250;
 
 /** The hand of somebody who uses the page in this way: 'pointer', 'keys' or 'touch'. */
 export function handOf(page, way) {
-  /** What is meant: a locator, or the first that is in sight of those with this role and name. */
-  const find = (role, name, within = page) => {
-    if (typeof role !== 'string') return role;
-    const exact = typeof name === 'string';
-    return within.getByRole(role, { name, exact }).filter({ visible: true }).first();
-  };
+  /** Returns a locator as it is, or the first visible control with this test id. */
+  const find = (target, within = page) =>
+    typeof target === 'string' ? within.getByTestId(target).filter({ visible: true }).first() : target;
 
   /** Brings the focus to a control by Tab, and by arrows where it is one of a group. */
   const reach = async (control) => {
@@ -72,8 +69,8 @@ export function handOf(page, way) {
     open: (options = {}) => openPage(page, { viewport: WAYS[way].viewport, ...options }),
 
     /** Presses a button, a link, a tab, a box to tick; or a locator. */
-    async press(role, name, within) {
-      const control = find(role, name, within);
+    async press(target, within) {
+      const control = find(target, within);
       await touch(control);
       if (way !== 'keys') return;
       // A box to tick acts on Space alone.
@@ -81,18 +78,19 @@ export function handOf(page, way) {
       await page.keyboard.press(isField ? 'Space' : 'Enter');
     },
 
-    /** Writes into the field with this label, in place of what it held, and confirms it with Enter. */
-    async type(label, text, within) {
-      const field = typeof label === 'string' || label instanceof RegExp ? find('textbox', label, within) : label;
+    /** Replaces a field's text and confirms it with Enter. */
+    async type(target, text, within) {
+      const field = find(target, within);
       await touch(field);
       await page.keyboard.press('Control+a');
       await page.keyboard.type(text);
       await page.keyboard.press('Enter');
     },
 
-    /** Chooses the option with this text from the list with this label. */
-    async choose(label, option, within) {
-      const list = typeof label === 'string' || label instanceof RegExp ? find('combobox', label, within) : label;
+    /** Chooses an option by its `value`, or by its `label` where that is data such as a node's name. */
+    async choose(target, { value, label }) {
+      const list = find(target);
+      const option = label ?? (await list.locator(`option[value="${value}"]`).textContent());
       if (way === 'keys') {
         await reach(list);
         await page.keyboard.type(option);
@@ -103,28 +101,32 @@ export function handOf(page, way) {
       await expect(list.locator('option:checked')).toHaveText(option);
     },
 
-    /** Brings a part of the page into sight: Alice, Bob, System, Network, Inspect or Account. */
+    /** Brings a part of the page into sight: client-0, client-1, system, network, inspect or account. */
     async show(part) {
       const onPhone = way === 'touch';
       const name = onPhone ? (PANEL_OF[part] ?? part) : TAB_OF[part];
       if (!name) return;
-      const tabs = page.getByRole('navigation', { name: onPhone ? 'Panels' : 'What the left column shows' });
-      const tab = find('button', new RegExp(`^${name}`), tabs);
+      const tab = find(onPhone ? `panel-${name}` : `left-${name}`);
       if ((await tab.getAttribute('aria-pressed')) !== 'true') await hand.press(tab);
       await expect(tab).toHaveAttribute('aria-pressed', 'true');
     },
 
     /** Opens the menu of a node on the stage, and returns it. */
     async menuOf(node) {
-      await hand.press('button', new RegExp(`^Node ${node},`));
+      await hand.press(`node-${node}`);
       const menu = page.getByTestId('node-menu');
       await expect(menu).toBeVisible();
       return menu;
     },
 
+    /** Chooses an action, such as kill or pause, from a node's menu. */
+    async toNode(node, action) {
+      await hand.press(`${action}-${node}`, await hand.menuOf(node));
+    },
+
     /** Goes on until nothing is under way. */
     async finish() {
-      const end = find('button', 'To the end');
+      const end = find('to-end');
       for (let count = 0; count < 8 && (await end.isEnabled()); count += 1) await hand.press(end);
       await expect(end).toBeDisabled();
     },

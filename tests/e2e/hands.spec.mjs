@@ -1,142 +1,141 @@
 // Messages in the hand, and the branches of a run: each story with a pointer, by keyboard alone, and by touch.
 
 import { expect } from '@playwright/test';
+import { messageIs, nodeIs, outcomeIs, putsInFlight, silentReplicas, stores } from './checks.mjs';
 import { story } from './hand.mjs';
 import { axe, targets } from './helpers.mjs';
+import { notifies, says } from './sentences.mjs';
 
 const card = (page) => page.getByTestId('message-inspector');
 const end = (page) => page.getByTestId('message-end');
-const said = (page) => page.getByTestId('notices');
-const replicas = (page) => page.getByRole('region', { name: 'Replicas' });
-const outcome = (page) => page.getByTestId('request-outcome');
-const onItsWay = (page, name) => page.getByTestId('flights').getByRole('button', { name });
 const leastTarget = (hand) => (hand.way === 'touch' ? 44 : 24);
 
 /** Alice's put is under way, and the copy for the third replica is opened. */
 async function openCopy(hand, page) {
   await hand.open();
-  await hand.press('button', 'Put');
-  await hand.press('button', 'Step forward');
-  await hand.show('Inspect');
-  await hand.press(onItsWay(page, 'put C → F'));
+  await hand.press('put-0');
+  await hand.press('step-forward');
+  await hand.show('inspect');
+  await hand.press(putsInFlight(page, 'C → F'));
   await expect(card(page)).toContainText('C → F');
 }
 
 story('a message is held, let go on, delayed, doubled, and delivered at once', async (hand, page) => {
   await openCopy(hand, page);
-  await expect(replicas(page).getByRole('listitem').last()).toHaveText(/F.*holds nothing/);
-  await hand.press('button', 'Hold');
-  await expect(end(page)).toHaveText('held back');
-  await hand.press('button', 'Let it go on');
+  await stores(page, 5, []);
+  await hand.press('hold');
+  await messageIs(page, 'held');
+  await hand.press('release');
   await expect(end(page)).toHaveText(/^0\.0\d\d s$/);
-  await hand.type('Delay by, or until', '0.2 s');
+  await hand.type('delay-field', '0.2 s');
   await expect(end(page)).toHaveText('0.200 s');
-  await hand.press('button', 'Twice');
-  await expect(onItsWay(page, 'put C → F')).toHaveCount(2);
+  await hand.press('duplicate');
+  await expect(putsInFlight(page, 'C → F')).toHaveCount(2);
   await axe(page);
   await targets(page, leastTarget(hand));
-  await hand.press('button', 'Deliver now');
-  await expect(card(page)).toContainText('arrived');
-  await expect(replicas(page).getByRole('listitem').last()).toHaveText(/F.*milk/);
+  await hand.press('deliver');
+  await messageIs(page, 'arrived');
+  await stores(page, 5, ['milk']);
 });
 
-story('a message is dropped, and its replica never hears of the put', async (hand, page) => {
+story('a message is dropped, and its replica gets the put from a stand-in', async (hand, page) => {
   await openCopy(hand, page);
-  await hand.press('button', 'Drop');
-  await expect(end(page)).toHaveText('dropped, never arrives');
+  await hand.press('drop');
+  await messageIs(page, 'lost', 'dropped');
   await hand.finish();
-  await expect(outcome(page)).toHaveText('ok');
-  await expect(replicas(page).getByRole('listitem').last()).toHaveText(/F.*holds nothing/);
+  await outcomeIs(page, 'ok');
+  await expect(silentReplicas(page)).toHaveText(['F']);
+  await stores(page, 5, ['milk']);
 });
 
 story('a message of the past never happened, and what did happen is kept', async (hand, page) => {
   await hand.open();
-  await hand.press('button', 'Put');
+  await hand.press('put-0');
   await hand.finish();
-  await hand.show('Account');
-  await hand.press('button', /C coordinates Alice's put/);
-  await hand.show('Inspect');
+  await hand.show('account');
+  // The second line says that the request has reached its coordinator.
+  await hand.press(page.locator('.account-line').nth(1));
+  await hand.show('inspect');
   await expect(card(page)).toContainText('Alice → C');
   await axe(page);
-  await hand.press('button', 'This one never happened');
-  await expect(end(page)).toHaveText('dropped, never arrives');
-  await expect(said(page)).toContainText('is lost where it was sent');
-  await hand.press('button', /2 branches: show them all/);
-  await expect(page.locator('.branch-name')).toHaveText(['the original', /^without the /]);
-  await hand.press('button', /^the original up to/);
+  await hand.press('never-happened');
+  await messageIs(page, 'lost', 'dropped');
+  await notifies(page, 'information', 'a request never happened', 'Alice', 'C');
+  await hand.press('branches');
+  await expect(page.locator('.branch-name')).toHaveCount(2);
+  await says(page.locator('.branch-name'), 'branches: names without a request', 'Alice', 'C');
+  await hand.press('branch-0');
   await hand.finish();
-  await expect(outcome(page)).toHaveText('ok');
+  await outcomeIs(page, 'ok');
 });
 
 story('all messages are held, and a put succeeds as they are delivered one by one', async (hand, page) => {
   await hand.open({ plays: true });
-  await hand.show('Inspect');
-  await hand.press('switch', /^You are the network/);
-  await hand.show('Alice');
-  await hand.press('button', 'Put');
-  await hand.show('Inspect');
-  const waiting = page.getByRole('region', { name: 'Waiting for you' });
-  const copies = waiting.getByRole('button', { name: /^Deliver put/ });
+  await hand.show('inspect');
+  await hand.press('hold-all');
+  await hand.show('client-0');
+  await hand.press('put-0');
+  await hand.show('inspect');
+  const waiting = (kind) => page.getByTestId('waiting').locator(`[data-kind=${kind}]`).getByTestId(/^deliver-/);
+  const copies = waiting('replica-put');
   await expect(copies).toHaveCount(2, { timeout: 20_000 });
-  await expect(outcome(page)).not.toHaveText('ok');
+  await outcomeIs(page, 'pending');
   await axe(page);
   await targets(page, leastTarget(hand));
   await hand.press(copies.first());
   await expect(copies).toHaveCount(1);
-  await hand.press(waiting.getByRole('button', { name: /^Deliver stored/ }));
-  await expect(outcome(page)).toHaveText('ok', { timeout: 20_000 });
+  await hand.press(waiting('stored'));
+  await outcomeIs(page, 'ok', { timeout: 20_000 });
   await expect(copies, 'the other copy waits still').toHaveCount(1);
 });
 
 story('a kill is taken back and done again; branches are named, listed, shown and deleted', async (hand, page) => {
   await hand.open();
-  const node = page.getByTestId('node-5');
-  await hand.press('button', 'Put');
+  await hand.press('put-0');
   await hand.finish();
-  await hand.press('button', 'Kill', await hand.menuOf('F'));
-  await expect(node).toHaveAccessibleName(/down/);
-  await hand.press('button', /^Undo the kill of F/);
-  await expect(node).toHaveAccessibleName(/up/);
-  await hand.press('button', /^Redo the kill of F/);
-  await expect(node).toHaveAccessibleName(/down/);
-  await hand.press('button', /^Undo the kill of F/);
-  await hand.show('Bob');
-  await hand.press('button', 'Put', page.getByRole('region', { name: 'Bob' }));
-  const branches = page.getByRole('button', { name: /2 branches: show them all/ });
+  await hand.toNode(5, 'kill');
+  await nodeIs(page, 5, 'down');
+  await hand.press('undo');
+  await nodeIs(page, 5, 'up');
+  await hand.press('redo');
+  await nodeIs(page, 5, 'down');
+  await hand.press('undo');
+  await hand.show('client-1');
+  await hand.press('put-1');
+  const inSecondRow = (id) => page.locator('.branch-row').nth(1).getByTestId(id);
+  const branches = page.getByTestId('branches');
   await hand.press(branches);
-  await hand.type('Name of the branch shown', 'All are up');
-  await expect(page.locator('.branch-name')).toHaveText(['the original', 'All are up']);
+  await hand.type('branch-name', 'All are up');
+  await expect(page.locator('.branch-name')).toHaveText([/./, 'All are up']);
   await axe(page);
   await targets(page, leastTarget(hand));
-  await hand.press('button', /^the original up to/);
-  await expect(node).toHaveAccessibleName(/down/);
+  await hand.press('branch-0');
+  await nodeIs(page, 5, 'down');
   await hand.press(branches);
-  await hand.press('button', 'Delete All are up…');
-  await expect(page.getByTestId('branches-menu')).toContainText('Delete “All are up”?');
-  await hand.press('button', 'Keep it');
-  await hand.press('button', 'Delete All are up…');
-  await hand.press('button', 'Delete', page.getByTestId('branches-menu'));
-  await expect(said(page)).toContainText('The branch “All are up” is deleted.');
+  await hand.press(inSecondRow(/^doom-branch/));
+  await says(page.locator('.branch-question'), 'branches: confirm deleting', 'All are up');
+  await hand.press(inSecondRow(/^keep-branch/));
+  await hand.press(inSecondRow(/^doom-branch/));
+  await hand.press(inSecondRow(/^delete-branch/));
+  await notifies(page, 'information', 'a branch is deleted', 'All are up');
   await expect(branches).toBeHidden();
-  await expect(node).toHaveAccessibleName(/down/);
+  await nodeIs(page, 5, 'down');
 });
 
 story('who acts in the past is told where the future is, and finds it there', async (hand, page) => {
   await hand.open();
-  await hand.press('button', 'Put');
+  await hand.press('put-0');
   await hand.finish();
-  await hand.press('button', 'Step back');
-  await hand.press('button', 'Step back');
-  await expect(page.getByText('in the past: acting makes a branch')).toBeVisible();
-  await hand.press('button', 'Pause', await hand.menuOf('F'));
-  await expect(said(page)).toContainText(
-    'You acted in the past. What came after it stays in the branch “the original”; this one is “with the pause of F”.',
-  );
+  await hand.press('step-back');
+  await hand.press('step-back');
+  await expect(page.getByTestId('past-note')).toBeVisible();
+  await hand.toNode(5, 'pause');
+  await notifies(page, 'information', 'a pause in the past', 'F');
   await axe(page);
-  await hand.press('button', /2 branches: show them all/);
-  await hand.press('button', /^the original up to/);
-  await expect(page.getByTestId('node-5')).toHaveAccessibleName(/up/);
+  await hand.press('branches');
+  await hand.press('branch-0');
+  await nodeIs(page, 5, 'up');
   await hand.finish();
-  await hand.show('Inspect');
-  await expect(outcome(page)).toHaveText('ok');
+  await hand.show('inspect');
+  await outcomeIs(page, 'ok');
 });

@@ -3,6 +3,7 @@
 import { expect } from '@playwright/test';
 import { story } from './hand.mjs';
 import { axe, targets } from './helpers.mjs';
+import { says } from './sentences.mjs';
 import { OPERATIONS, opened } from './states.mjs';
 
 const SIXTY = { fragment: opened(OPERATIONS, 1_200_000), reducedMotion: 'reduce' };
@@ -17,8 +18,8 @@ const APART = {
   ),
 };
 
-const small = (page) => page.getByRole('slider', { name: 'What the timeline shows of the run' });
-const lanes = (page) => page.getByRole('slider', { name: 'Time of the run' });
+const small = (page) => page.getByTestId('overview');
+const lanes = (page) => page.getByTestId('scrubber');
 const now = (page) => page.getByTestId('now');
 
 /** The first and the last time in sight, in seconds, as the run in small says them. */
@@ -59,16 +60,16 @@ const middle = ({ x, y, width, height }) => [x + width / 2, y + height / 2];
 story('buttons show less and more, the selected request, and the whole run', async (hand, page) => {
   await hand.open(SIXTY);
   const before = await length(page);
-  await hand.press('button', /^Zoom in/);
+  await hand.press('zoom-in');
   await expect.poll(() => length(page)).toBeLessThan(before);
-  await hand.press('button', /^Zoom out/);
-  await hand.press('button', /^Zoom out/);
+  await hand.press('zoom-out');
+  await hand.press('zoom-out');
   await expect.poll(() => length(page)).toBeGreaterThan(before);
-  await hand.press('button', /^Fit the selected request/);
+  await hand.press('fit');
   await expect.poll(() => length(page)).toBeLessThan(0.08);
   await axe(page);
   await targets(page, hand.way === 'touch' ? 44 : 24);
-  await hand.press('button', /^Fit the selected request/);
+  await hand.press('fit');
   await expect.poll(() => length(page)).toBeGreaterThan(2);
   await expect(now(page), 'the moment stays').toHaveText('1.200 s');
   await axe(page);
@@ -122,18 +123,19 @@ story('what was before comes into sight by panning', async (hand, page) => {
     const [x, y] = middle(await lanes(page).boundingBox());
     await fingers(page, [[x - 60, y], [x - 20, y]], [100, 100]);
   } else {
-    await hand.press('button', 'Earlier');
+    await hand.press('pan-earlier');
   }
   await expect.poll(() => from(page)).toBeLessThan(before);
 });
 
 story('a long time in which nothing happens takes little room, and says how long it is', async (hand, page) => {
   await hand.open(APART);
-  await hand.press('button', /^Fit the selected request/);
-  await hand.press('button', /^Fit the selected request/);
+  await hand.press('fit');
+  await hand.press('fit');
   await expect.poll(() => length(page)).toBeGreaterThan(4.9);
   const gap = page.locator('.idle').first();
-  await expect(gap).toHaveText(/^4\.\d s idle$/);
+  await expect(gap).toContainText(/\b4\.\d s/);
+  await says(gap, 'timeline: an idle gap');
   const [room, all] = [await gap.boundingBox(), await lanes(page).boundingBox()];
   expect(room.width).toBeLessThan(all.width / 2);
   await axe(page);

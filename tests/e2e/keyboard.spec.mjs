@@ -1,6 +1,7 @@
 // The whole run by keyboard alone, and a keyboard that does not get in the way of typing.
 
 import { expect, test } from '@playwright/test';
+import { hasLiveVersions, hintedCopies, nodeIs, outcomeIs } from './checks.mjs';
 import { errorsOf, open, reload } from './helpers.mjs';
 import { finish, primaries } from './runs.mjs';
 
@@ -25,23 +26,23 @@ test('the whole run is made without a mouse', async ({ page }) => {
   await tabTo(page, 'put-0');
   await page.keyboard.press('Enter');
   await finish(page);
-  await expect(page.getByTestId('request-outcome')).toHaveText('ok');
+  await outcomeIs(page, 'ok');
   // Kill the second replica through the menu of its node, which gives the focus back.
   await tabTo(page, `node-${second}`);
   await page.keyboard.press('Enter');
   await expect(page.getByTestId('node-menu').getByTestId(`kill-${second}`)).toBeFocused();
   await page.keyboard.press('Enter');
   await expect(page.getByTestId(`node-${second}`)).toBeFocused();
-  await expect(page.getByTestId(`node-${second}`)).toHaveAccessibleName(/down/);
+  await nodeIs(page, second, 'down');
   await page.keyboard.press('Escape');
   await page.keyboard.press('u');
   await finish(page);
-  await expect(page.locator('.node-button[aria-label*="keeps a hint"]')).toHaveCount(1);
+  await expect(hintedCopies(page)).toHaveCount(1);
   // Restart it by its number and X.
   await page.keyboard.press(String(second + 1));
   await page.keyboard.press('x');
   await finish(page);
-  await expect(page.locator('.node-button[aria-label*="keeps a hint"]')).toHaveCount(0);
+  await expect(hintedCopies(page)).toHaveCount(0);
   // A conflict, a read, and a merge.
   await page.keyboard.press('Shift+U');
   await finish(page);
@@ -50,7 +51,7 @@ test('the whole run is made without a mouse', async ({ page }) => {
   await tabTo(page, 'merge-0');
   await page.keyboard.press('Space');
   await finish(page);
-  await expect(page.getByTestId('live-versions')).toHaveText('one version');
+  await hasLiveVersions(page, 1);
   // The scrubber is a slider, and its keys move through the run.
   await tabTo(page, 'scrubber');
   await page.keyboard.press('Home');
@@ -128,18 +129,18 @@ test('single keys can be switched off, and the switch is remembered', async ({ p
 
 test('each single key can be switched off by itself, in the list that names it', async ({ page }) => {
   await open(page);
-  const key = (name) => page.getByTestId('help-dialog').getByRole('button', { name });
+  const key = (name) => page.getByTestId('shortcuts').getByRole('button').filter({ has: page.getByText(name, { exact: true }) });
   await page.keyboard.press('?');
-  await key(/^U: /).click();
-  await expect(key(/^U: /)).toHaveAttribute('aria-pressed', 'false');
+  await key('U').click();
+  await expect(key('U')).toHaveAttribute('aria-pressed', 'false');
   await page.keyboard.press('Escape');
   await reload(page);
   await page.keyboard.press('u');
   await page.keyboard.press('3');
-  await expect(page.getByTestId('node-inspector')).toContainText('Node C');
+  await expect(page.getByTestId('node-inspector').locator('.card-head .pip')).toHaveText('C');
   await expect(page.locator('.account-text')).toHaveCount(0);
   await page.keyboard.press('?');
-  await key(/^U: /).click();
+  await key('U').click();
   await page.keyboard.press('Escape');
   await expect(page.getByTestId('help-dialog')).toBeHidden();
   await page.keyboard.press('u');
@@ -192,11 +193,11 @@ test('the help names every key that acts, and each of them acts', async ({ page 
   await page.keyboard.press('-');
   await expect(page.getByTestId('speed')).toHaveValue('3');
   await page.keyboard.press('3');
-  await expect(page.getByTestId('node-inspector')).toContainText('Node C');
+  await expect(page.getByTestId('node-inspector').locator('.card-head .pip')).toHaveText('C');
   await page.keyboard.press('p');
-  await expect(page.getByTestId('node-2')).toHaveAccessibleName(/paused/);
+  await nodeIs(page, 2, 'paused');
   await page.keyboard.press('p');
-  await expect(page.getByTestId('node-2')).toHaveAccessibleName(/up/);
+  await nodeIs(page, 2, 'up');
   await page.keyboard.press('c');
   await expect(page.locator('.cut-line')).not.toHaveCount(0);
   await page.keyboard.press('h');

@@ -3,15 +3,17 @@
 
 import { readFileSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
+import { isPaused, outcomeIs } from './checks.mjs';
 import { errorsOf, open, ownClock, reload, started } from './helpers.mjs';
 import { finish, moment, openFile, press, siblings, step } from './runs.mjs';
+import { notifies, says } from './sentences.mjs';
 
 const notices = (page) => page.getByTestId('notices').locator('.notice');
 
 test('a shared link opens the same run at the same moment, paused', async ({ page, context, browser }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   await open(page);
-  await page.getByTestId('account').getByText('every message').click();
+  await page.getByTestId('account').getByRole('checkbox').click();
   await siblings(page);
   for (let count = 0; count < 7; count += 1) await page.keyboard.press('ArrowLeft');
   await page.getByTestId('share').click();
@@ -25,8 +27,8 @@ test('a shared link opens the same run at the same moment, paused', async ({ pag
   await other.setViewportSize(page.viewportSize());
   await other.goto(link);
   await started(other);
-  await other.getByTestId('account').getByText('every message').click();
-  await expect(other.getByTestId('play')).toHaveText('Play');
+  await other.getByTestId('account').getByRole('checkbox').click();
+  await isPaused(other);
   const paused = await other.getByTestId('now').innerText();
   await other.waitForTimeout(400);
   await expect(other.getByTestId('now')).toHaveText(paused);
@@ -48,7 +50,7 @@ test('a packed link, as the program prints it, opens as the same run', async ({ 
   // A run with another fingerprint would leave a notice.
   await expect(notices(page)).toHaveCount(0);
   await expect(page.getByTestId('now')).toHaveText('0.230 s');
-  await expect(page.getByTestId('play')).toHaveText('Play');
+  await isPaused(page);
   await page.getByTestId('share').click();
   await expect.poll(() => page.evaluate(() => navigator.clipboard.readText())).toContain('#');
   const shared = await page.evaluate(() => navigator.clipboard.readText());
@@ -60,7 +62,7 @@ test('a link that another version made says so once, and opens', async ({ page }
   const fragment = readFileSync(new URL('../shared/link.txt', import.meta.url), 'utf8').trim();
   await open(page, { fragment: `theme=dark&${fragment.replace(/fp=[0-9a-f]+/, 'fp=1')}` });
   await expect(notices(page)).toHaveCount(1);
-  await expect(notices(page)).toContainText('another version');
+  await notifies(page, 'warning', 'a link from another version');
   await expect(page.getByTestId('now')).toHaveText('0.230 s');
   await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark');
 });
@@ -93,16 +95,16 @@ test('a link that is followed right after a put opens, though the page stores th
 const RUN = { version: 1, clients: ['Alice', 'Bob'] };
 const run = (value) => `run=${encodeURIComponent(typeof value === 'string' ? value : JSON.stringify(value))}`;
 const BAD = [
-  ['no run', 'at=5', 'no run'],
-  ['a run that is no JSON', run('{'), 'could not be opened'],
-  ['a run that is cut off', run(JSON.stringify(RUN).slice(0, -4)), 'could not be opened'],
-  ['an encoding that is none', 'run=%E0%A4%A', 'could not be opened'],
+  ['no run', 'at=5'],
+  ['a run that is no JSON', run('{')],
+  ['a run that is cut off', run(JSON.stringify(RUN).slice(0, -4))],
+  ['an encoding that is none', 'run=%E0%A4%A'],
   ['a moment that is no number', `at=soon&${run(RUN)}`, 'soon'],
   ['a moment before the beginning', `at=-5&${run(RUN)}`, '-5'],
   ['a moment beyond what a clock holds', `at=99999999999999999999999&${run(RUN)}`, '99999999999999999999999'],
   ['a parameter that nobody knows', `speed=9&${run(RUN)}`, 'speed'],
-  ['a packed run that was cut off', 'at=5&z=rVXbjtpADP2VkR', 'packed run is damaged'],
-  ['a packed run in letters that it cannot have', 'z=no*run', 'packed run is damaged'],
+  ['a packed run that was cut off', 'at=5&z=rVXbjtpADP2VkR'],
+  ['a packed run in letters that it cannot have', 'z=no*run'],
   ['an example that is not there', 'example=nothing', 'nothing'],
   ['a theme that is none', `theme=pink&${run(RUN)}`, 'pink'],
   ['a fingerprint that is none', `fp=same&${run(RUN)}`, 'same'],
@@ -114,18 +116,20 @@ const BAD = [
   ['nothing where a name should be', run({ ...RUN, clients: [null] }), 'clients[0]'],
 ];
 
-for (const [what, fragment, names] of BAD) {
+for (const [what, fragment, ...names] of BAD) {
   test(`a link with ${what} gives one notice that names it, and a page that works`, async ({ page }) => {
     const errors = errorsOf(page);
     await open(page, { fragment });
     await expect(notices(page)).toHaveCount(1);
-    await expect(notices(page)).toContainText(names);
-    await expect(page.getByTestId('play')).toHaveText('Play');
+    await says(notices(page), `notices: a link with ${what}`, ...names);
+    // Without a run there is no part to name, and opening fails.
+    if (names.length === 0) await expect(notices(page)).toContainClass('is-error');
+    await isPaused(page);
     await press(page, 'put-0');
     await step(page, 3);
     await finish(page);
-    await expect(page.getByTestId('request-outcome')).toHaveText('ok');
-    await notices(page).getByRole('button', { name: 'Close' }).click();
+    await outcomeIs(page, 'ok');
+    await notices(page).getByRole('button').click();
     await expect(notices(page)).toHaveCount(0);
     expect(errors, 'the browser should report no error').toEqual([]);
   });
@@ -139,7 +143,7 @@ test('a file opens as a link does', async ({ page }) => {
   await expect(page.getByTestId('client-0')).toContainText('Carol');
   await page.getByTestId('open-field').setInputFiles(file('no run at all'));
   await expect(notices(page)).toHaveCount(1);
-  await expect(notices(page)).toContainText('could not be opened');
+  await notifies(page, 'error', 'opening plain text');
   await expect(page.getByTestId('client-0')).toContainText('Carol');
 });
 

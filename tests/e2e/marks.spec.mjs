@@ -2,8 +2,10 @@
 // pressed leads to the card that says more.
 
 import { expect, test } from '@playwright/test';
+import { LINK_CHANGE, requestIs } from './checks.mjs';
 import { axe, errorsOf, open } from './helpers.mjs';
 import { finish, press, primaries, siblings } from './runs.mjs';
+import { says } from './sentences.mjs';
 import { opened } from './states.mjs';
 
 let errors;
@@ -31,7 +33,8 @@ for (const viewport of ['desk', 'projector', 'phone']) {
     await finish(page);
     await press(page, 'delete-0');
     await finish(page);
-    expect((await held(page))[first]).toEqual(['× deleted']);
+    await expect(page.locator(`.replica-row[data-holder="${first}"] .sibling-line`)).toContainClass('is-tombstone');
+    await says(page.locator('.node').nth(first).locator('.value'), `stage: a deleted cart on a ${viewport}`);
     await expect(page.locator('.node .letter'), 'one version needs no letter').toHaveCount(0);
   });
 }
@@ -46,18 +49,18 @@ test('arcs, numbers and nodes on cards lead to the node', async ({ page }) => {
     await page.keyboard.press('Escape');
     await expect(inspector(page)).toHaveCount(0);
   }
-  await page.getByTestId('request').getByRole('button', { name: /^Show node/ }).first().click();
+  await page.getByTestId('request').locator('.pip-button').first().click();
   await expect(inspector(page)).toBeInViewport();
-  await page.getByTestId('replicas').getByRole('button', { name: /^Show node/ }).last().click();
+  await page.getByTestId('replicas').locator('.pip-button').last().click();
   await expect(inspector(page)).toBeInViewport({ ratio: 0.5 });
 });
 
 test('a version, the key, a client, the title and the system lead to their cards', async ({ page }) => {
   await open(page, { viewport: 'projector' });
   await siblings(page);
-  await expect(page.getByTestId('request')).toContainText('Get');
+  await requestIs(page, 'get');
   await page.getByTestId('versions').getByRole('button').first().click();
-  await expect(page.getByTestId('request')).toContainText('Put');
+  await requestIs(page, 'put');
   await page.locator('.key-name').click();
   await expect(page.getByTestId('replicas').locator('.card-title')).toBeInViewport();
   await page.getByTestId('system-badge').click();
@@ -95,7 +98,8 @@ test('links with rules of their own are seen in words and patterns, and lead to 
     link('Alice', 'E', { loss: '1/5' }), link('F', 'C', { duplicate: '1/5' }),
   ];
   await open(page, { fragment: opened({ cluster: { nodes: 6 }, clients: ['Alice', 'Bob'], script }, 1_000) });
-  await expect(page.locator('.link-text')).toHaveText(['silent', 'held', 'slow', 'lossy', 'twice']);
+  await expect(page.locator('.links-drawn .link')).toContainClass(['is-silent', 'is-held', 'is-slow', 'is-lossy', 'is-twice']);
+  await says(page.locator('.link-text'), 'stage: links with rules');
   const patterns = await page.locator('.link-arrow').evaluateAll((all) => all.map((one) => getComputedStyle(one).strokeDasharray));
   expect(new Set(patterns).size, 'no two look alike in gray').toBe(5);
   const boxes = await page.locator('.link-word').evaluateAll((all) => all.map((one) => one.getBoundingClientRect().toJSON()));
@@ -114,11 +118,11 @@ test('what was chosen for a link stays while its card is hidden', async ({ page 
   await open(page);
   await expect(page.getByTestId('network')).toHaveCount(0);
   await page.getByTestId('left-network').click();
-  await page.getByTestId('link-change').selectOption({ label: 'lose all' });
+  await page.getByTestId('link-change').selectOption(LINK_CHANGE.drop);
   await press(page, 'group-node-3-2');
   await page.getByTestId('left-clients').click();
   await expect(page.getByTestId('network')).toHaveCount(0);
   await page.getByTestId('left-network').click();
-  await expect(page.getByTestId('link-change').locator('option:checked')).toHaveText('lose all');
+  await expect(page.getByTestId('link-change')).toHaveValue(LINK_CHANGE.drop);
   await expect(page.getByTestId('group-node-3-2').getByRole('radio')).toBeChecked();
 });

@@ -2,8 +2,10 @@
 // alone, and by touch.
 
 import { expect, test } from '@playwright/test';
+import { hasInFlight, isPaused, messageIs, outcomeIs } from './checks.mjs';
 import { axe, errorsOf, open, targets } from './helpers.mjs';
 import { finish, midPut, press } from './runs.mjs';
+import { notifies, says } from './sentences.mjs';
 
 let errors;
 test.beforeEach(async ({ page }) => {
@@ -29,7 +31,8 @@ test('a message is held, let go on, delayed, doubled and delivered', async ({ pa
   await selectOne(page);
   await expect(end(page)).toHaveText(/^\d+\.\d{3} s$/);
   await page.getByTestId('hold').click();
-  await expect(end(page)).toHaveText('held back');
+  await messageIs(page, 'held');
+  await says(end(page), 'messages: held');
   await expect(waiting(page)).toHaveCount(1);
   await page.getByTestId('release').click();
   await expect(end(page)).toHaveText(/^\d+\.\d{3} s$/);
@@ -41,7 +44,7 @@ test('a message is held, let go on, delayed, doubled and delivered', async ({ pa
   await expect(end(page)).toHaveText('0.200 s');
   await page.getByTestId('delay-field').fill('soon');
   await page.getByTestId('delay').click();
-  await expect(page.getByTestId('notices')).toContainText('“soon” is no moment of the run.');
+  await notifies(page, 'warning', 'an invalid arrival time', 'soon');
   const before = await page.getByTestId('flights').locator('.flight-row').count();
   await page.getByTestId('duplicate').click();
   await expect(page.getByTestId('flights').locator('.flight-row')).toHaveCount(before + 1);
@@ -59,16 +62,18 @@ test('the cause of a message is a press away, and one of the past never happened
   // From cause to cause one comes to the request itself.
   for (let press = 0; press < 4; press += 1) await page.getByTestId('message-cause').click();
   await expect(card(page)).toContainText('Alice \u2192');
-  await expect(card(page)).toContainText('what Alice asked for');
+  await says(page.getByTestId('message-cause'), 'messages: the cause of a request', 'Alice');
   await finish(page);
   // A line of the account leads to the message from which it followed.
-  await page.locator('.account-line', { hasText: 'stores' }).first().click();
+  await page.locator('.account-line').nth(1).click();
   await expect(page.getByTestId('never-happened')).toBeVisible();
   await page.getByTestId('never-happened').click();
-  await expect(end(page)).toHaveText('dropped, never arrives');
-  await expect(page.getByTestId('notices')).toContainText('is lost where it was sent');
+  await messageIs(page, 'lost', 'dropped');
+  await notifies(page, 'information', 'a request never happened', 'Alice', 'C');
+  await says(end(page), 'messages: dropped');
   await page.getByTestId('branches').click();
-  await expect(page.locator('.branch-name')).toHaveText(['the original', /^without the /]);
+  await expect(page.locator('.branch-name')).toHaveCount(2);
+  await says(page.locator('.branch-name'), 'branches: names without a request', 'Alice', 'C');
 });
 
 test('you are the network: nothing arrives before you deliver it', async ({ page }) => {
@@ -80,16 +85,16 @@ test('you are the network: nothing arrives before you deliver it', async ({ page
   await press(page, 'put-0');
   await expect(waiting(page)).not.toHaveCount(0, { timeout: 20_000 });
   // The run stands still by itself: the next step is the user's.
-  await expect(page.getByTestId('play')).toHaveText('Play');
+  await isPaused(page);
   await axe(page);
   const count = await waiting(page).count();
-  await waiting(page).first().getByRole('button', { name: /^Drop/ }).click();
+  await waiting(page).first().getByTestId(/^drop-/).click();
   await expect(waiting(page)).toHaveCount(count - 1);
   await expect(page.getByTestId('deliver-next')).toBeFocused();
   await page.getByTestId('give-back').click();
   await expect(page.getByTestId('deliver-next')).toBeHidden();
   await finish(page);
-  await expect(page.getByTestId('request-outcome')).toHaveText('ok');
+  await outcomeIs(page, 'ok');
 });
 
 test('the keyboard alone is the network', async ({ page }) => {
@@ -98,16 +103,16 @@ test('the keyboard alone is the network', async ({ page }) => {
   await expect(page.getByTestId('deliver-next')).toBeVisible();
   await page.keyboard.press('u');
   await expect(waiting(page)).not.toHaveCount(0, { timeout: 20_000 });
-  await expect(page.getByTestId('play')).toHaveText('Play');
+  await isPaused(page);
   for (let count = 0; count < 12; count += 1) {
-    if ((await page.getByTestId('request-outcome').innerText()) === 'ok') break;
+    if ((await page.getByTestId('request-outcome').getAttribute('data-outcome')) === 'ok') break;
     await page.keyboard.press('d');
-    await expect(page.getByTestId('play')).toHaveText('Play', { timeout: 20_000 });
+    await isPaused(page, { timeout: 20_000 });
   }
-  await expect(page.getByTestId('request-outcome')).toHaveText('ok');
+  await outcomeIs(page, 'ok');
   // It is a thing that was done, and can be undone as any other.
   await page.keyboard.press('n');
-  await expect(page.getByTestId('undo')).toContainText('the end of your turn as the network');
+  await says(page.locator('.undo-what'), 'branches: undo giving back the network');
   await page.keyboard.press('Control+z');
   await expect(page.getByTestId('deliver-next')).toBeVisible();
 });
@@ -120,7 +125,7 @@ test('on a phone the messages that wait are a list in reach', async ({ browser }
   await page.getByTestId('hold-all').tap();
   await page.getByTestId('panel-client-0').tap();
   await page.getByTestId('put-0').tap();
-  await expect(page.getByTestId('play')).toHaveAccessibleName('Play', { timeout: 20_000 });
+  await isPaused(page, { timeout: 20_000 });
   await page.getByTestId('panel-inspect').tap();
   await expect(waiting(page)).not.toHaveCount(0);
   await targets(page, 44);
@@ -144,7 +149,8 @@ test('of a crowd each message is a dot, and a press on one opens it', async ({ p
     ],
   };
   await open(page, { fragment: `at=20000&run=${encodeURIComponent(JSON.stringify(run))}` });
-  await expect(page.locator('.flight-count')).toHaveText('133 messages in flight');
+  await hasInFlight(page, 133);
+  await says(page.locator('.flight-count'), 'messages: many in flight', '133');
   await expect(page.locator('.flight')).toHaveCount(0);
   const box = await page.getByTestId('stage').boundingBox();
   const [x, y] = (await page.locator('.dots.role-request').getAttribute('d')).match(/[\d.]+/g).map(Number);

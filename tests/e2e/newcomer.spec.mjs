@@ -1,8 +1,10 @@
 // Where people who tried the page stumbled, and no other file lives it through: each must not happen again.
 
 import { expect, test } from '@playwright/test';
+import { logLines, routes } from './checks.mjs';
 import { axe, errorsOf, open, started } from './helpers.mjs';
 import { finish, press, primaries, siblings } from './runs.mjs';
+import { hold, says } from './sentences.mjs';
 
 let errors;
 test.beforeEach(async ({ page }) => {
@@ -13,6 +15,11 @@ test.afterEach(() => {
 });
 
 const standing = (page) => page.locator('.standing-group');
+
+/** Asserts that the drawn line has nodes on both sides. */
+async function previewsCut(page) {
+  for (const side of [1, 2]) await expect(page.locator(`.cut-side.pattern-${side}`)).not.toHaveCount(0);
+}
 
 test('what the pointer is on stays under it when a card above it grows', async ({ page }) => {
   await open(page, { viewport: 'projector' });
@@ -67,9 +74,7 @@ test('arrow keys move in menus, and Escape leaves them', async ({ page }) => {
 test('the help explains the words of the cards, and names what only files can say', async ({ page }) => {
   await open(page);
   await page.keyboard.press('?');
-  for (const word of ['Clock', 'Event', 'Context', 'Blind', 'Stand-in', 'Siblings', 'Speed 1×']) {
-    await expect(page.getByTestId('help-words').getByText(word, { exact: true })).toBeAttached();
-  }
+  await says(page.getByTestId('help-words').locator('dt'), 'help: terms');
   await expect(page.getByTestId('only-in-files')).toContainText('expect');
   await axe(page);
 });
@@ -81,7 +86,7 @@ test('a line across the ring parts the cluster; Escape ends it', async ({ page }
     await page.mouse.move(stage.x + stage.width * 0.5, stage.y + 12);
     await page.mouse.down();
     await page.mouse.move(stage.x + stage.width * 0.56, stage.y + stage.height - 8, { steps: 6 });
-    await expect(page.getByTestId('cut-drawing')).toContainText('Let go to cut');
+    await previewsCut(page);
   };
   await draw();
   await page.keyboard.press('Escape');
@@ -93,22 +98,26 @@ test('a line across the ring parts the cluster; Escape ends it', async ({ page }
   await page.mouse.up();
   await page.getByTestId('left-network').click();
   await expect(standing(page)).toHaveCount(2);
-  const [, one, other] = /cut (.*) off from (.*)\./.exec(said);
-  await expect(standing(page).first()).toContainText(one);
-  await expect(standing(page).last()).toContainText(other);
+  const groups = await standing(page).locator('.standing-words > span:not(.standing-reach)').allTextContents();
+  for (const members of groups) expect(said).toContain(members);
+  hold('stage: drawing a cut', said.replace(groups[0], 'GROUP 1').replace(groups[1], 'GROUP 2'));
 });
 
 test('a request is dragged onto the node that is to be asked, or sent from its menu', async ({ page }) => {
   await open(page);
   await page.getByTestId('put-0').dragTo(page.getByTestId('node-3'));
-  await expect(page.locator('.account-lines')).toContainText('Alice asks D to put cart:42');
+  expect(await routes(page)).toEqual(['Alice > D:under-way']);
+  await says(logLines(page), 'log: a put is sent', 'Alice', 'D', 'cart:42');
+  const asks = await logLines(page).textContent();
   await finish(page);
-  await expect(page.locator('.account-text', { hasText: 'Alice asks' })).toHaveCount(1);
+  await expect(logLines(page).filter({ hasText: asks })).toHaveCount(1);
+  await expect(page.locator('.version')).toHaveCount(1);
   // It was asked this once.
   await expect(page.getByTestId('coordinator-0')).toHaveValue('');
   await page.getByTestId('node-4').click();
   await page.getByTestId('node-menu').getByTestId('get-1-through-4').click();
-  await expect(page.locator('.account-lines')).toContainText('Bob asks E to get cart:42');
+  expect(await routes(page)).toEqual(['Bob > E:under-way']);
+  await says(logLines(page).last(), 'log: a get is sent', 'Bob', 'E', 'cart:42');
   await expect(page.getByTestId('node-menu')).toHaveCount(0);
 });
 
@@ -120,7 +129,7 @@ test('R, W and what is asked of primaries are set in words, and shown in them', 
   await page.getByTestId('count-PW').selectOption({ label: '2' });
   await expect(page.getByTestId('system-badge')).toContainText('3/quorum/all');
   await expect(page.getByTestId('stepper-R')).toContainText('quorum');
-  await expect(page.locator('.account-lines')).toContainText('R = quorum (2), W = all (3), PW = 2');
+  await says(logLines(page).last(), 'log: quorums in words', 'quorum', 'all', 'PW', '2', '3');
   await page.getByTestId('stepper-N').getByRole('button').last().click();
   await expect(page.getByTestId('stepper-W')).toContainText('all');
   await expect(page.getByTestId('stepper-W').locator('output')).toHaveText('4');
@@ -136,7 +145,7 @@ test.describe('on a phone', () => {
   test('siblings are seen without scrolling, and the tab tells of them', async ({ page }) => {
     await open(page, { viewport: 'phone' });
     await siblings(page);
-    await expect(page.getByTestId('panel-client-0')).toContainText('2 siblings');
+    await says(page.getByTestId('panel-client-0').locator('.tag'), 'clients: siblings on a tab', '2');
     if (!(await page.getByTestId('client-0').isVisible())) await page.getByTestId('panel-client-0').click();
     for (const cart of await page.getByTestId('siblings-0').locator('.sibling-items').all()) {
       await expect(cart).toBeInViewport({ ratio: 1 });
@@ -153,7 +162,7 @@ test.describe('on a phone', () => {
     for (const y of [0.3, 0.6, 0.94]) {
       await touch.send('Input.dispatchTouchEvent', { type: 'touchMove', touchPoints: point(0.62, y) });
     }
-    await expect(page.getByTestId('cut-drawing')).toContainText('Let go to cut');
+    await previewsCut(page);
     await touch.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] });
     await expect(page.locator('.cut-line').first()).toBeAttached();
   });
@@ -170,5 +179,5 @@ test('a node that is down shows its name and what it keeps', async ({ page }) =>
   await expect(node).toHaveClass(/state-down/);
   await expect(node.locator('.name')).toBeVisible();
   await expect(node.locator('.value')).toHaveText('milk');
-  await expect(node.locator('.status')).toHaveText('down');
+  await says(node.locator('.status'), 'stage: the status of a dead node');
 });

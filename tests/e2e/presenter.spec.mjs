@@ -2,8 +2,10 @@
 
 import { expect, test } from '@playwright/test';
 import decodeQR from 'qr/decode.js';
+import { isPaused } from './checks.mjs';
 import { axe, errorsOf, open, started, targets, THEMES, VIEWPORTS } from './helpers.mjs';
 import { finish, press } from './runs.mjs';
+import { says } from './sentences.mjs';
 import { opened } from './states.mjs';
 
 /** What a phone reads in a picture of this part of the page. */
@@ -48,7 +50,7 @@ for (const viewport of Object.keys(VIEWPORTS)) {
     await page.goto(link);
     await started(page);
     await expect(page.getByTestId('now')).toHaveText(now);
-    await expect(page.getByTestId('play')).toHaveAccessibleName('Play');
+    await isPaused(page);
     expect(errors, 'the browser should report no error').toEqual([]);
   });
 }
@@ -109,16 +111,16 @@ test('a run that is too long for a code is offered as a link and as a file', asy
   const script = Array.from({ length: 200 }, () => ({ put: { client: 'Alice', key: 'cart:42', value: [item(), item()] } }));
   await open(page, { fragment: opened({ clients: ['Alice'], script }, 0), reducedMotion: 'reduce' });
   await page.keyboard.press('q');
-  await expect(code(page)).toContainText('too long');
+  await says(code(page).locator('p').first(), 'sharing: too long for a code');
   await expect(page.getByTestId('link-code-picture')).toHaveCount(0);
   await axe(page);
   await page.getByTestId('copy-code-link').click();
-  await expect(code(page).getByRole('status')).toHaveText('Copied.');
+  await says(code(page).getByRole('status'), 'sharing: copied');
   const link = await page.evaluate(() => navigator.clipboard.readText());
   expect(link).toBe(await page.getByTestId('link-code-link').innerText());
   const [download] = await Promise.all([
     page.waitForEvent('download'),
-    code(page).getByRole('button', { name: 'Save' }).click(),
+    page.getByTestId('save-code').click(),
   ]);
   expect(download.suggestedFilename()).toMatch(/\.json$/);
 });
@@ -158,7 +160,8 @@ test('the presenter view leaves the ring and time, large, and a reload stays in 
   await page.goto('about:blank');
   await open(page, { fragment: 'lesson=siblings&step=2&present=1' });
   await expect(page.getByTestId('present-end')).toBeVisible();
-  await expect(page.getByTestId('lesson-asks')).toContainText('What will the next read return?');
+  await expect(page.getByTestId('lesson')).toHaveAttribute('data-part', 'asks');
+  await expect(page.getByTestId('lesson-asks')).toBeVisible();
 });
 
 // What the buttons of two common clickers send: back, on, the show's beginning and end, the black screen.

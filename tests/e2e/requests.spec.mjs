@@ -2,8 +2,10 @@
 // until when, what counted, and what never arrives. And that no half of a picture can be seen.
 
 import { expect, test } from '@playwright/test';
+import { hasInFlight, messageIs, outcomeIs, routes } from './checks.mjs';
 import { errorsOf, open } from './helpers.mjs';
 import { choose, finish, kill, press, primaries, step } from './runs.mjs';
+import { says } from './sentences.mjs';
 
 const outcome = (page) => page.getByTestId('request-outcome');
 const path = (page) => page.getByTestId('request-path');
@@ -25,12 +27,6 @@ async function outsider(page) {
   return [0, 1, 2, 3, 4, 5].find((node) => !replicas.includes(node));
 }
 
-/** The way of the request as text, without what only keeps words apart. */
-async function way(page) {
-  const ways = await path(page).locator('.way').allInnerTexts();
-  return ways.map((text) => text.replaceAll(/\s+/g, ' ').trim());
-}
-
 /** Does something to a node through its menu. */
 async function toNode(page, node, what) {
   await page.getByTestId(`node-${node}`).click();
@@ -44,10 +40,12 @@ test('a request that is handed on shows whose hands it went through', async ({ p
   const node = await outsider(page);
   await choose(page, 'coordinator-0', String(node));
   await press(page, 'put-0');
-  await expect(path(page)).toContainText('on its way');
+  expect(await routes(page)).toEqual([`Alice > ${letter(node)}:under-way`]);
+  await says(path(page).locator('.way-word:visible'), 'requests: a hop under way');
   await finish(page);
-  expect(await way(page)).toEqual([`Alice → ${letter(node)} → ${letter(first)} coordinates`]);
-  await expect(outcome(page)).toHaveText('ok');
+  expect(await routes(page)).toEqual([`Alice > ${letter(node)} > ${letter(first)}*`]);
+  await says(path(page).locator('.way-word:visible'), 'requests: the coordinator');
+  await outcomeIs(page, 'ok');
   await expect(waits(page).locator('li')).toHaveCount(0);
 });
 
@@ -64,17 +62,18 @@ for (const [place, which] of ['first', 'second', 'third'].entries()) {
       await choose(page, 'coordinator-0', String(node));
       await press(page, 'put-0');
       await finish(page);
-      await expect(outcome(page), `through ${letter(node)}`).toHaveText('ok');
-      const [asked, other] = [`Alice → ${letter(node)}`, `${letter(node)} → ${letter(first)} coordinates`];
-      const seen = await way(page);
+      await expect(outcome(page), `through ${letter(node)}`).toHaveAttribute('data-outcome', 'ok');
+      const [asked, other] = [`Alice > ${letter(node)}`, `${letter(node)} > ${letter(first)}*`];
+      const seen = await routes(page);
       if (replicas.includes(node)) {
-        expect(seen).toEqual([`${asked} coordinates`]);
+        expect(seen).toEqual([`${asked}*`]);
       } else if (place > 0) {
-        expect(seen).toEqual([`Alice → ${other}`]);
+        expect(seen).toEqual([`Alice > ${other}`]);
       } else {
         // Each tries the dead one once; who takes its place then coordinates itself.
-        expect(seen[0]).toBe(`${asked} → ${letter(dead)} no connection`);
-        if (seen[1] !== other) standIns.push(`${letter(node)} coordinates itself`);
+        expect(seen[0]).toBe(`${asked} > ${letter(dead)}:no-connection`);
+        await says(path(page).locator('.is-lost .way-word'), 'requests: no connection');
+        if (seen[1] !== other) standIns.push(`${letter(node)}*`);
         expect(seen.slice(1)).toEqual([seen[1] === other ? other : standIns.at(-1)]);
       }
     }
@@ -92,9 +91,9 @@ test('a client that meets a dead node tries another, and both tries are shown', 
   };
   await open(page, { fragment: `at=0&run=${encodeURIComponent(JSON.stringify(run))}` });
   await page.keyboard.press('End');
-  const seen = await way(page);
-  expect(seen.at(-1)).toBe('Alice → C coordinates');
-  for (const one of seen.slice(0, -1)) expect(one).toMatch(/^Alice → [AB] no connection$/);
+  const seen = await routes(page);
+  expect(seen.at(-1)).toBe('Alice > C*');
+  for (const one of seen.slice(0, -1)) expect(one).toMatch(/^Alice > [AB]:no-connection$/);
 });
 
 test('a put that waits in a paused node says for whom, and until when', async ({ page }) => {
@@ -104,33 +103,36 @@ test('a put that waits in a paused node says for whom, and until when', async ({
   await choose(page, 'coordinator-0', String(first));
   await press(page, 'put-0');
   await step(page, 1);
-  await expect(path(page)).toContainText('paused, has not read it');
-  const name = letter(first);
-  await expect(waits(page)).toHaveText(new RegExp(`^Alice waits for ${name} \\(paused\\), [a-z ]+ at \\d+\\.\\d{3} s\\.$`));
-  await expect(count(page)).toHaveText(/^Alice waits, [a-z ]+ at \d+\.\d{3} s$/);
+  expect(await routes(page)).toEqual([`Alice > ${letter(first)}:waits`]);
+  await says(path(page).locator('.way-word:visible'), 'requests: unread at a paused node');
+  await says(waits(page), 'requests: waiting for a paused node', 'Alice', letter(first));
+  await says(count(page), 'requests: waiting, in short', 'Alice');
+  for (const said of [waits(page), count(page)]) await expect(said).toContainText(/\d\.\d{3} s/);
   await expect(page.locator('.flight.fate-waiting')).toHaveCount(1);
-  await expect(page.locator('.nodes .status').filter({ hasText: 'paused, 1 unread' })).toHaveCount(1);
+  await says(page.locator('.node.state-paused .status'), 'stage: the status of a paused node', '1');
   await toNode(page, first, 'resume');
   await finish(page);
-  await expect(outcome(page)).toHaveText('ok');
-  await expect(count(page)).toHaveText('nothing under way');
+  await outcomeIs(page, 'ok');
+  await hasInFlight(page, 0);
+  await says(count(page), 'messages: none in flight');
 });
 
 test('a dropped message never arrives, and is no more in flight', async ({ page }) => {
   await open(page);
   await press(page, 'put-0');
   await step(page, 3);
-  const before = Number.parseInt(await count(page).innerText(), 10);
+  const inFlight = async () => Number(await page.getByTestId('flights').getAttribute('data-in-flight'));
+  const before = await inFlight();
   await page.keyboard.press('m');
   await expect(page.getByTestId('message-end')).toHaveText(/^\d+\.\d{3} s$/);
   await page.getByTestId('drop').click();
   await page.keyboard.press('ArrowRight');
-  await expect(page.getByTestId('message-end')).toHaveText('dropped, never arrives');
+  await messageIs(page, 'lost', 'dropped');
   await expect(page.getByTestId('drop')).toBeHidden();
   await expect(page.getByTestId('deliver')).toBeHidden();
   expect(before).toBeGreaterThan(1);
-  const after = Number.parseInt(await count(page).innerText(), 10);
-  const rows = page.getByTestId('flights').locator('.flight-row', { hasNotText: 'dropped' });
+  const after = await inFlight();
+  const rows = page.getByTestId('flights').locator('.flight-row:not([data-status=lost])');
   expect(after, 'one that was dropped is not counted').toBe(await rows.count());
   expect(after).toBe(before - 1);
 });
@@ -144,10 +146,13 @@ test('what a partition will stop is not in flight', async ({ page }) => {
   await step(page, 1);
   const doomed = page.locator('.flight.fate-doomed');
   await expect(doomed).toHaveCount(1);
-  await expect(page.getByTestId('flights')).toContainText('will not arrive');
-  await expect(count(page)).toHaveText('1 message in flight');
-  await page.getByTestId('flights').locator('.flight-row', { hasText: 'will not arrive' }).click();
-  await expect(page.getByTestId('message-end')).toHaveText('never: a partition is in its way');
+  const row = page.getByTestId('flights').locator('[data-status=doomed]');
+  await says(row.locator('.flight-fate'), 'messages: doomed');
+  await hasInFlight(page, 1);
+  await says(count(page), 'messages: one in flight');
+  await row.click();
+  await messageIs(page, 'doomed', 'partition');
+  await says(page.getByTestId('message-end'), 'messages: a partition is in the way');
   await expect(page.getByTestId('drop')).toBeHidden();
 });
 
@@ -182,7 +187,8 @@ test('what counted counts still when the policy is another', async ({ page }) =>
   await press(page, 'sloppy');
   await expect(page.getByTestId('sloppy')).toHaveAttribute('aria-checked', 'false');
   expect([await filled.count(), await answers.count(), await page.locator('.gauge-text').allInnerTexts()]).toEqual(before);
-  await expect(page.getByTestId('request')).toContainText('too few replicas answered in time');
+  await expect(outcome(page)).toHaveAttribute('data-ending', 'too-few');
+  await says(page.locator('.request-meaning'), 'requests: a get with too few answers');
 });
 
 test('what was given up shows the answers that were missing, whatever is needed now', async ({ page }) => {
@@ -192,28 +198,28 @@ test('what was given up shows the answers that were missing, whatever is needed 
     const parts = page.getByTestId('request').locator('.meter-part');
     return [await parts.count(), await page.getByTestId('request').locator('.meter-part.is-filled').count()];
   };
-  await expect(page.getByTestId('request')).toContainText('too few replicas answered in time');
+  await expect(outcome(page)).toHaveAttribute('data-ending', 'too-few');
   expect(await bars()).toEqual([3, 2]);
   await page.getByTestId('stepper-R').getByRole('button').first().click();
   await expect(page.getByTestId('stepper-R')).toContainText('2');
   expect(await bars()).toEqual([3, 2]);
-  await expect(page.getByTestId('request')).toContainText('too few replicas answered in time');
+  await expect(outcome(page)).toHaveAttribute('data-ending', 'too-few');
 });
 
 test('a replica keeps the place that it had when it was asked', async ({ page }) => {
   await open(page);
   await press(page, 'put-0');
   await finish(page);
-  const parts = page.getByTestId('request').locator('.asked-part');
-  const before = await parts.allInnerTexts();
-  expect(before.filter((part) => /^(1st|2nd|3rd) replica$/.test(part)).length).toBeGreaterThan(1);
+  const places = () => page.locator('.asked-row').evaluateAll((rows) => rows.map((row) => row.dataset.place));
+  const before = await places();
+  expect(before.filter(Boolean).length).toBeGreaterThan(1);
   await page.getByTestId('stepper-N').getByRole('button').first().click();
-  const places = (texts) => texts.map((text) => text.replace(/^was /, ''));
-  expect(places(await parts.allInnerTexts())).toEqual(before);
-  expect((await parts.allInnerTexts()).filter((part) => part.startsWith('was '))).toEqual(['was 3rd replica']);
+  expect(await places()).toEqual(before);
+  await expect(page.locator('.asked-row[data-former]')).toHaveAttribute('data-place', '3');
+  await says(page.locator('.asked-part'), 'requests: replicas after N shrinks');
   await press(page, 'add-node');
   await finish(page);
-  expect(places(await parts.allInnerTexts())).toEqual(before);
+  expect(await places()).toEqual(before);
 });
 
 test('a message stands in its place from the moment that it can be seen', async ({ page }) => {

@@ -2,6 +2,7 @@
 // run of the sandbox is the same to the bit, so each of these always ends in the same picture.
 
 import { expect } from '@playwright/test';
+import { PRIMARIES } from './checks.mjs';
 
 /** Presses a control that may stand in a panel that a small screen does not show yet. */
 export async function press(page, name) {
@@ -60,13 +61,7 @@ export async function midPut(page) {
 
 /** The names of the nodes that keep the key, in walk order, as the page lists them. */
 export async function primaries(page) {
-  const labels = await page.locator('.node-button').evaluateAll((buttons) =>
-    buttons.map((button) => [button.dataset.testid, /replica (\d)/.exec(button.getAttribute('aria-label'))?.[1]]),
-  );
-  return labels
-    .filter(([, place]) => place)
-    .sort((left, right) => left[1] - right[1])
-    .map(([name]) => Number(name.replace('node-', '')));
+  return page.locator(PRIMARIES).evaluateAll((rows) => rows.map((row) => Number(row.dataset.holder)));
 }
 
 /** Kills a node through its menu. */
@@ -279,5 +274,5 @@ export async function part(page, counts) {
 export async function openNetwork(page) {
   await press(page, 'put-0');
   await showNetwork(page);
-  await page.getByTestId('weather-Storm').click();
+  await page.getByTestId('weather-storm').click();
 }

@@ -3,9 +3,11 @@
 
 import { expect, test } from '@playwright/test';
 import { slowDown } from './browser.mjs';
+import { captionText } from './checks.mjs';
 import { story } from './hand.mjs';
 import { open } from './helpers.mjs';
 import { finish, press, showNetwork, showSystem } from './runs.mjs';
+import { says } from './sentences.mjs';
 
 test('a typed text outlives a look at another tab, a blank screen and a code', async ({ page }) => {
   await open(page);
@@ -20,7 +22,7 @@ test('a typed text outlives a look at another tab, a blank screen and a code', a
     await expect(page.locator(cover)).toHaveCount(0);
   }
   await expect(page.getByTestId('node-names')).toHaveValue('Sx, Sy, Sz');
-  await page.getByRole('button', { name: 'Clients', exact: true }).click();
+  await page.getByTestId('left-clients').click();
   await expect(page.getByTestId('add-item-0')).toHaveValue('jam');
 });
 
@@ -28,7 +30,8 @@ test('the second press of a double click on a node does nothing to it', async ({
   await open(page);
   for (const node of [0, 3, 5]) {
     await page.getByTestId(`node-${node}`).dblclick();
-    await expect(page.getByTestId('caption')).toContainText('Press Put');
+    await expect(page.getByTestId('caption')).toContainClass('is-prompt');
+    await says(captionText(page), 'stage: the prompt of an empty run', 'Alice');
     await page.keyboard.press('Escape');
   }
 });
@@ -71,26 +74,27 @@ test('a link may say how the page looks, and nothing else', async ({ page }) => 
 
 test('a run that was opened at its beginning asks to be played', async ({ page }) => {
   await open(page, { fragment: 'example=two-carts' });
-  await expect(page.getByTestId('caption')).toContainText('Press Play');
+  await expect(page.getByTestId('caption')).toContainClass('is-prompt');
+  await says(captionText(page), 'stage: the prompt of an opened run');
 });
 
 story('an hour passes at a press, and what is done then is done then', async (hand, page) => {
   await hand.open();
-  await hand.show('Network');
-  await hand.press('button', '1 hour');
+  await hand.show('network');
+  await hand.press('wait-3600s');
   await expect(page.getByTestId('now')).toHaveText('3600.000 s');
-  await hand.show('Alice');
-  await hand.press('button', 'Put');
+  await hand.show('client-0');
+  await hand.press('put-0');
   await hand.finish();
   await expect(page.getByTestId('caption')).toContainText(/^36\d\d\.\d+ s/);
 });
 
 story('seven nodes of one token each are built, with chance from another seed', async (hand, page) => {
   await hand.open();
-  await hand.show('System');
-  await hand.type('Nodes', '7');
-  await hand.type('Tokens', '1');
-  await hand.type('Seed', '7');
+  await hand.show('system');
+  await hand.type('node-names', '7');
+  await hand.type('tokens', '1');
+  await hand.type('seed', '7');
   await expect(page.locator('.node-button')).toHaveCount(7);
   await expect(page.getByTestId('tokens')).toHaveValue('1');
   await expect(page.getByTestId('seed')).toHaveValue('7');
@@ -100,8 +104,8 @@ test('where a button is gone after its press the keyboard goes on beside it', as
   await open(page);
   await showNetwork(page);
   await page.getByTestId('group-node-0-2').click();
-  await page.getByRole('button', { name: 'Apply' }).press('Enter');
-  await page.getByRole('button', { name: /^Heal group/ }).first().press('Enter');
+  await page.getByTestId('partition-apply').press('Enter');
+  await page.getByTestId('heal-group-1').press('Enter');
   await expect
     .poll(() => page.evaluate(() => document.activeElement.closest('[data-testid=partition-card]') !== null))
     .toBe(true);
@@ -109,9 +113,9 @@ test('where a button is gone after its press the keyboard goes on beside it', as
 
 test('on a slow machine, too, a lesson that was chosen has the keyboard', async ({ page }) => {
   await open(page);
-  await page.getByRole('button', { name: 'Lessons', exact: true }).click();
+  await page.getByTestId('tab-lessons').click();
   await slowDown(page, 20);
-  await page.getByRole('link', { name: 'Two carts, one key' }).click();
+  await page.getByTestId('lesson-row').locator('a[href="#lesson=siblings"]').click();
   // What is asked is where the focus goes, not how soon so slow a machine has read the lesson.
   await expect(page.getByTestId('lesson-onward')).toBeFocused({ timeout: 50_000 });
 });

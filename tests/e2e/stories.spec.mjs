@@ -2,13 +2,16 @@
 // against the page as it is shipped.
 
 import { expect, test } from '@playwright/test';
+import {
+  clientIs, hasConverged, hasLiveVersions, hintedCopies, logLines, logOutcomes, messageIs, outcomeIs, stores,
+} from './checks.mjs';
 import { errorsOf, open } from './helpers.mjs';
 import {
   account, finish, hintForDown, kill, moment, press, primaries, restart, siblings, step, strictWithOneLeft,
 } from './runs.mjs';
+import { hold, isLabeled, notifies, says } from './sentences.mjs';
 
 const outcome = (page) => page.getByTestId('request-outcome');
-const said = (page, text) => expect(page.locator('.account-text', { hasText: text }).first()).toBeVisible();
 
 let errors;
 test.beforeEach(async ({ page }) => {
@@ -34,44 +37,55 @@ test('a put fills its quorum, answer by answer', async ({ page }) => {
   await press(page, 'put-0');
   await step(page, 2);
   await expect(page.locator('.flight')).not.toHaveCount(0);
-  const seen = await stepped(page, () => outcome(page).innerText());
-  expect(seen).toEqual(expect.arrayContaining(['W 1 of 2', 'W 2 of 2', 'ok']));
-  expect(seen.indexOf('W 1 of 2')).toBeLessThan(seen.indexOf('W 2 of 2'));
-  await said(page, "Alice's put of cart:42 is acknowledged: 2 of W = 2 stored.");
-  await expect(page.getByTestId('agreement')).toHaveText('in agreement');
-  await expect(page.getByTestId('client-0')).toContainText('Put: ok');
+  const filled = page.getByTestId('request').locator('.meter-part.is-filled');
+  const words = new Set();
+  const seen = await stepped(page, async () => {
+    words.add(await outcome(page).textContent());
+    return `${await outcome(page).getAttribute('data-outcome')} ${await filled.count()}`;
+  });
+  expect(seen.slice(-3)).toEqual(['pending 1', 'pending 2', 'ok 2']);
+  hold('requests: a quorum fills', [...words].join('\n'));
+  await says(logOutcomes(page), 'log: a put is acknowledged', 'Alice', 'cart:42', '2');
+  await hasConverged(page);
+  await says(page.getByTestId('agreement'), 'cards: replicas agree');
+  await clientIs(page, 0, 'ok');
+  await says(page.getByTestId('activity-0'), 'clients: a put is ok');
 });
 
 test('a stand-in keeps the copy of a dead replica and brings it home', async ({ page }) => {
   const [, second] = await primaries(page);
-  const name = await page.locator(`[data-testid=node-${second}]`).getAttribute('aria-label');
-  const letter = name.match(/Node (\w)/)[1];
+  const letter = 'ABCDEF'[second];
   await hintForDown(page);
-  await expect(outcome(page)).toHaveText('ok');
-  await expect(page.locator('.nodes .status').filter({ hasText: `for ${letter}` })).toHaveCount(1);
-  await expect(page.locator('.node-button[aria-label*="keeps a hint"]')).toHaveCount(1);
-  await expect(page.getByTestId('replicas')).toContainText(`stands in for ${letter}`);
-  await expect(page.getByTestId('replicas')).toContainText('down since');
+  await outcomeIs(page, 'ok');
+  await expect(hintedCopies(page)).toHaveAttribute('data-stands-in-for', letter);
+  const standIn = Number(await hintedCopies(page).getAttribute('data-holder'));
+  await says(page.locator('.node').nth(standIn).locator('.status'), 'stage: the status of a stand-in', letter);
+  await isLabeled(page.getByTestId(`node-${standIn}`), 'stage: a node with a hint');
+  await expect(page.locator('.replica-row[data-state=down]')).toHaveAttribute('data-holder', String(second));
+  await says(page.locator('.replica-note:visible'), 'cards: a dead replica and its stand-in', letter);
   await restart(page, second);
   await finish(page);
-  await said(page, `hint is delivered: ${letter} holds cart:42 itself`);
-  await expect(page.locator('.node-button[aria-label*="keeps a hint"]')).toHaveCount(0);
-  await expect(page.getByTestId('agreement')).toHaveText('in agreement');
+  await stores(page, second, ['milk']);
+  await says(logLines(page), 'log: a hint is kept and delivered', letter, 'cart:42');
+  await isLabeled(page.getByTestId(`node-${standIn}`), 'stage: a node without its hint');
+  await expect(hintedCopies(page)).toHaveCount(0);
+  await hasConverged(page);
 });
 
 test('a strict quorum with two of three replicas down fails, and says what that means', async ({ page }) => {
   await strictWithOneLeft(page);
   await press(page, 'put-0');
   await finish(page);
-  await expect(outcome(page)).toHaveText('unknown');
-  await expect(page.getByTestId('request')).toContainText('What was stored stays stored.');
-  await expect(page.getByTestId('client-0')).toContainText('Put: unknown');
+  await outcomeIs(page, 'unknown');
+  await says(outcome(page).or(page.locator('.request-meaning')), 'requests: an unknown put');
+  await clientIs(page, 0, 'unknown');
+  await says(page.getByTestId('activity-0'), 'clients: a put is unknown');
   await expect(page.getByTestId('replicas')).toContainText('milk');
   // Now the coordinator believes both down, and knows before it sends anything.
   await press(page, 'put-0');
   await finish(page);
-  await expect(outcome(page)).toHaveText('refused');
-  await expect(page.getByTestId('request')).toContainText('Refused before anything was sent');
+  await outcomeIs(page, 'unavailable');
+  await says(outcome(page).or(page.locator('.request-meaning')), 'requests: a refused put');
 });
 
 test('two clients conflict, and one merges both carts into one', async ({ page }) => {
@@ -81,36 +95,38 @@ test('two clients conflict, and one merges both carts into one', async ({ page }
   const [one, other] = [await carts.nth(0).boundingBox(), await carts.nth(1).boundingBox()];
   expect(Math.abs(one.y - other.y), 'siblings stand side by side').toBeLessThan(1);
   expect(one.x + one.width, 'siblings stand side by side').toBeLessThanOrEqual(other.x);
-  await expect(carts.filter({ hasText: 'by Alice' })).toContainText('milk');
-  await expect(carts.filter({ hasText: 'by Bob' })).toContainText('bread');
-  await expect(page.getByTestId('live-versions')).toHaveText('2 siblings');
+  await expect(carts.filter({ hasText: 'Alice' })).toContainText('milk');
+  await expect(carts.filter({ hasText: 'Bob' })).toContainText('bread');
+  await hasLiveVersions(page, 2);
+  await says(page.getByTestId('live-versions'), 'versions: two are live');
   const edges = await page.locator('.version-edge').count();
   await press(page, 'merge-0');
   await finish(page);
-  await expect(outcome(page)).toHaveText('ok');
-  await expect(page.getByTestId('live-versions')).toHaveText('one version');
+  await outcomeIs(page, 'ok');
+  await hasLiveVersions(page, 1);
+  await says(page.getByTestId('live-versions'), 'versions: one is live');
   await expect(page.locator('.version-edge')).toHaveCount(edges + 2);
   await expect(page.getByTestId('replicas').locator('.sibling-items').first()).toHaveText('milk, bread');
-  await expect(page.getByTestId('agreement')).toHaveText('in agreement');
+  await hasConverged(page);
   await expect(page.getByTestId('siblings-0')).toHaveCount(0);
   // The merge carried the context of both: the next read finds one cart, and adopts it.
   await press(page, 'get-1');
   await finish(page);
-  await said(page, 'Bob reads cart:42: milk, bread.');
+  await says(logOutcomes(page).last(), 'log: a merged cart is read', 'Bob', 'cart:42', 'milk, bread');
   await expect(page.getByTestId('client-1').locator('.chip-text')).toHaveText(['milk', 'bread']);
 });
 
 test('a conflict is also ended by keeping one of the carts', async ({ page }) => {
   await siblings(page);
-  await page.getByTestId('siblings-0').getByRole('button', { name: 'Keep this one, by Bob: bread' }).click();
+  await page.getByTestId('siblings-0').locator('.sibling-cart', { hasText: 'Bob' }).getByRole('button').click();
   await finish(page);
-  await expect(page.getByTestId('live-versions')).toHaveText('one version');
+  await hasLiveVersions(page, 1);
   await expect(page.getByTestId('replicas').locator('.sibling-items').first()).toHaveText('bread');
 });
 
 test('every step can be taken back, and forward again to the same picture', async ({ page }) => {
   await siblings(page);
-  await page.getByTestId('account').getByText('every message').click();
+  await page.getByTestId('account').getByRole('checkbox').click();
   const seen = [];
   for (let count = 0; count < 12; count += 1) {
     seen.push(await moment(page));
@@ -132,11 +148,12 @@ test('acting in the past makes a branch, says so, and keeps the other future', a
   await expect(page.getByTestId('past-note')).toBeHidden();
   await expect(page.getByTestId('branches')).toBeHidden();
   for (let count = 0; count < 5; count += 1) await page.keyboard.press('ArrowLeft');
-  await expect(page.getByTestId('past-note')).toContainText('in the past');
+  await expect(page.getByTestId('past-note')).toBeVisible();
+  await says(page.getByTestId('past-note'), 'branches: in the past');
   const [, , third] = await primaries(page);
   await kill(page, third);
-  await expect(page.getByTestId('notices')).toContainText('What came after it stays in the branch “the original”');
-  await expect(page.getByTestId('branches')).toContainText('with the kill of');
+  await says(page.locator('.branches-name'), 'branches: the name after a kill', 'ABCDEF'[third]);
+  await notifies(page, 'information', 'a replica is killed in the past', ...(await page.locator('.branch-name').allTextContents()));
   await finish(page);
   expect(await account(page)).not.toEqual(before);
   await page.getByTestId('branches').click();
@@ -169,5 +186,6 @@ test('a message can be lost by hand, and the account says so', async ({ page }) 
   await expect(page.getByTestId('message-inspector')).toBeVisible();
   await page.getByTestId('drop').click();
   await page.keyboard.press('ArrowRight');
-  await expect(page.locator('.account-text', { hasText: 'is dropped' }).first()).toBeAttached();
+  await messageIs(page, 'lost', 'dropped');
+  await says(logLines(page), 'log: a message is dropped');
 });

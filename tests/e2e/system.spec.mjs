@@ -1,14 +1,21 @@
 // The kind of cluster: presets, rules, names, and the way back to a clean start.
 
 import { expect, test } from '@playwright/test';
+import { clientIs, logLines, logOutcomes } from './checks.mjs';
 import { errorsOf, open, ownClock, reload } from './helpers.mjs';
 import { finish, press, showSystem } from './runs.mjs';
+import { notifies, says } from './sentences.mjs';
 
 const badge = (page) => page.getByTestId('system-badge');
 const rule = (page, name) => page.getByTestId(`knob-${name}`);
 const choose = (page, name, label) => page.getByTestId(`choose-${name}`).selectOption({ label });
 const now = (page) => page.getByTestId('now');
-const told = (page) => page.locator('.account-lines');
+
+/** Asserts the preset, its N/R/W, and how many rules differ from the preset. */
+async function systemIs(page, preset, quorum, changes = 0) {
+  await expect(page.getByTestId('rules')).toHaveAttribute('data-changes', String(changes));
+  await says(badge(page), `system: ${preset} ${quorum}, ${changes} changed`, preset, quorum);
+}
 
 let errors;
 test.beforeEach(async ({ page }) => {
@@ -20,24 +27,24 @@ test.afterEach(() => {
 
 test('a preset is one press, and its name stands beside the results', async ({ page }) => {
   await open(page);
-  await expect(badge(page)).toHaveText('Dynamo · 3/2/2');
   await showSystem(page);
-  for (const [name, text] of [
-    ['riak', 'Riak · 3/2/2'],
-    ['cassandra', 'Cassandra · 3/2/2'],
-    ['dynamodb', 'DynamoDB · 3/1/2'],
-    ['mysql', 'MySQL · 6/1/1'],
-    ['dynamo', 'Dynamo · 3/2/2'],
+  await systemIs(page, 'Dynamo', '3/2/2');
+  for (const [name, title, quorum] of [
+    ['riak', 'Riak', '3/2/2'],
+    ['cassandra', 'Cassandra', '3/2/2'],
+    ['dynamodb', 'DynamoDB', '3/1/2'],
+    ['mysql', 'MySQL', '6/1/1'],
+    ['dynamo', 'Dynamo', '3/2/2'],
   ]) {
     await page.getByTestId(`preset-${name}`).click();
-    await expect(badge(page)).toHaveText(text);
+    await systemIs(page, title, quorum);
     await expect(page.getByTestId(`preset-${name}`)).toHaveAttribute('aria-pressed', 'true');
     await page.getByTestId('left-clients').click();
     // Where one node leads, the others refuse.
-    await page.getByTestId('coordinator-0').selectOption({ label: name === 'mysql' ? 'A' : 'any node' });
+    await page.getByTestId('coordinator-0').selectOption({ value: name === 'mysql' ? '0' : '' });
     await press(page, 'put-0');
     await finish(page);
-    await expect(told(page)).toContainText("Alice's put of cart:42 is acknowledged");
+    await clientIs(page, 0, 'ok');
     await showSystem(page);
   }
 });
@@ -47,18 +54,18 @@ test('a rule is changed while the cluster runs, is marked, and is taken back', a
   await press(page, 'put-0');
   await finish(page);
   await showSystem(page);
-  await expect(rule(page, 'read_repair')).toContainText('after its reply (Dynamo, Riak)');
+  await says(rule(page, 'read_repair').locator('.knob-about'), 'system: about read repair');
   await choose(page, 'read_repair', 'none');
-  await expect(badge(page)).toHaveText('Dynamo · 3/2/2 · 1 change');
-  await expect(rule(page, 'read_repair')).toContainText('Differs from Dynamo: async.');
-  await expect(told(page)).toContainText('From now on: Read repair: none.');
-  await choose(page, 'tombstone_grace', '10 days');
-  await expect(badge(page)).toHaveText('Dynamo · 3/2/2 · 2 changes');
+  await systemIs(page, 'Dynamo', '3/2/2', 1);
+  await says(rule(page, 'read_repair').locator('.knob-usual'), 'system: a rule differs', 'Dynamo', 'async');
+  await says(logLines(page).last(), 'log: a rule changes', 'none');
+  await choose(page, 'tombstone_grace', await rule(page, 'tombstone_grace').locator('option', { hasText: '10' }).textContent());
+  await systemIs(page, 'Dynamo', '3/2/2', 2);
   await page.getByTestId('reset-knobs').click();
-  await expect(badge(page)).toHaveText('Dynamo · 3/2/2');
+  await systemIs(page, 'Dynamo', '3/2/2');
   await expect(page.getByTestId('reset-knobs')).toHaveCount(0);
   await page.keyboard.press('ArrowLeft');
-  await expect(badge(page)).toHaveText('Dynamo · 3/2/2 · 2 changes');
+  await systemIs(page, 'Dynamo', '3/2/2', 2);
 });
 
 test('what a running cluster cannot change begins a new run, and says so', async ({ page }) => {
@@ -66,11 +73,11 @@ test('what a running cluster cannot change begins a new run, and says so', async
   await press(page, 'put-0');
   await finish(page);
   await showSystem(page);
-  await expect(rule(page, 'hash')).toContainText('begins a new run');
+  await says(rule(page, 'hash').getByTestId('begins-anew'), 'system: a rule needs a new run');
   await choose(page, 'hash', 'murmur3');
-  await expect(page.locator('.notice')).toContainText('A new run begins');
+  await notifies(page, 'information', 'a rule starts a new run');
   await expect(now(page)).toHaveText('0.000 s');
-  await expect(badge(page)).toHaveText('Dynamo · 3/2/2 · 1 change');
+  await systemIs(page, 'Dynamo', '3/2/2', 1);
 });
 
 test('nodes and clients take the names of the paper', async ({ page }) => {
@@ -80,17 +87,18 @@ test('nodes and clients take the names of the paper', async ({ page }) => {
   await page.getByTestId('client-names').fill('Ann, Ben, Cy');
   await page.getByTestId('build-cluster').click();
   await expect(page.locator('.node-button')).toHaveCount(3);
-  await expect(page.getByTestId('node-0')).toHaveAttribute('aria-label', /^Node Sx/);
+  await expect(page.getByTestId('node-0')).toHaveAccessibleName(/\bSx\b/);
   await page.getByTestId('left-clients').click();
   await expect(page.getByTestId('client-2')).toContainText('Cy');
   await press(page, 'put-2');
   await finish(page);
-  await expect(told(page)).toContainText("Cy's put of cart:42 is acknowledged");
+  await clientIs(page, 2, 'ok');
+  await expect(logOutcomes(page).last()).toContainText('Cy');
   // Names that do not go together change nothing, and say what is wrong.
   await showSystem(page);
   await page.getByTestId('node-names').fill('Sx, Sx');
   await page.getByTestId('build-cluster').click();
-  await expect(page.locator('.notice.is-error')).toContainText('the name "Sx" is given twice');
+  await notifies(page, 'error', 'both nodes have one name', 'Sx');
   await expect(page.locator('.node-button')).toHaveCount(3);
 });
 
@@ -102,7 +110,7 @@ test('R starts over, and keeps the rules and what was typed', async ({ page }) =
   await expect(now(page)).not.toHaveText('0.000 s');
   await page.keyboard.press('r');
   await expect(now(page)).toHaveText('0.000 s');
-  await expect(badge(page)).toHaveText('Dynamo · 3/2/1 · 1 change');
+  await says(badge(page), 'system: Dynamo 3/2/1, 1 changed', 'Dynamo', '3/2/1');
   await expect(page.locator('.notice.is-information')).toHaveCount(1);
   await press(page, 'put-0');
   await finish(page);
@@ -130,10 +138,10 @@ test('by keyboard alone: Cassandra, and a rule of it', async ({ page }) => {
   await page.keyboard.press('Enter');
   await page.getByTestId('preset-cassandra').focus();
   await page.keyboard.press('Enter');
-  await expect(badge(page)).toHaveText('Cassandra · 3/2/2');
+  await systemIs(page, 'Cassandra', '3/2/2');
   await page.getByTestId('choose-digest_reads').focus();
   await page.keyboard.press('ArrowDown');
-  await expect(badge(page)).toHaveText('Cassandra · 3/2/2 · 1 change');
+  await systemIs(page, 'Cassandra', '3/2/2', 1);
 });
 
 test.describe('on a phone', () => {
@@ -144,7 +152,7 @@ test.describe('on a phone', () => {
     await page.getByTestId('panel-quorum').tap();
     await page.getByTestId('preset-riak').tap();
     await expect(page.getByTestId('preset-riak')).toHaveAttribute('aria-pressed', 'true');
-    await expect(page.getByTestId('preset-about')).toContainText('siblings are kept');
+    await says(page.getByTestId('preset-about'), 'system: about Riak');
     const height = (await page.getByTestId('preset-riak').boundingBox()).height;
     expect(height).toBeGreaterThanOrEqual(44);
     const help = await page.getByTestId('help').boundingBox();

@@ -2,6 +2,7 @@
 // steps where motion is not wanted.
 
 import { expect, test } from '@playwright/test';
+import { hasInFlight, isPaused, outcomeIs } from './checks.mjs';
 import { open, ownClock } from './helpers.mjs';
 import { choose, press } from './runs.mjs';
 
@@ -11,9 +12,9 @@ test('a put plays by itself until nothing is under way', async ({ page }) => {
   await open(page, { plays: true });
   await choose(page, 'speed', '6');
   await press(page, 'put-0');
-  await expect(page.getByTestId('request-outcome')).toHaveText('ok');
-  await expect(page.getByTestId('play')).toHaveText('Play');
-  await expect(page.locator('.flight-count')).toHaveText('nothing under way');
+  await outcomeIs(page, 'ok');
+  await isPaused(page);
+  await hasInFlight(page, 0);
 });
 
 test('a second on screen is ten milliseconds of the run', async ({ page }) => {
@@ -75,6 +76,6 @@ test('without motion the run goes from event to event', async ({ page }) => {
   const distinct = await page.evaluate(() => window.places.size);
   expect(distinct, 'messages stand still between events').toBeLessThan(40);
   await page.clock.runFor(20_000);
-  await expect(page.getByTestId('request-outcome')).toHaveText('ok');
-  await expect(page.getByTestId('play')).toHaveText('Play');
+  await outcomeIs(page, 'ok');
+  await isPaused(page);
 });

@@ -2,8 +2,10 @@
 // hand, and one moment found among sixty operations.
 
 import { expect, test } from '@playwright/test';
+import { captionText, hasLiveVersions } from './checks.mjs';
 import { axe, errorsOf, open, targets, THEMES } from './helpers.mjs';
 import { finish, press, showPanelOf } from './runs.mjs';
+import { says } from './sentences.mjs';
 import { OPERATIONS, opened } from './states.mjs';
 
 let errors;
@@ -153,7 +155,7 @@ test('a message in the timeline is pointed at, pressed, and its ends lead to the
   );
   const [x, y, end, low] = stroke;
   await page.mouse.move(box.x + (x + end) / 2, box.y + (y + low) / 2);
-  await expect(page.getByTestId('message-tip')).toHaveText(/^The request from Alice to \w, 0.000 s to 0\.\d+ s$/);
+  await says(page.getByTestId('message-tip'), 'timeline: a message under the pointer', 'Alice', '0.000 s');
   await page.mouse.down();
   await page.mouse.up();
   await expect(page.getByTestId('message-inspector')).toBeVisible();
@@ -169,14 +171,15 @@ for (const viewport of ['desk', 'projector']) {
     const warnings = page.locator('.overview-landmark.is-warn');
     await expect(warnings, 'one of very few').not.toHaveCount(0);
     expect(await warnings.count()).toBeLessThan(4);
-    const caption = page.getByTestId('caption');
+    const hasSiblings = async () => Number(await page.getByTestId('versions').getAttribute('data-live')) > 1;
     for (const warning of await warnings.all()) {
       const box = await warning.boundingBox();
       await page.mouse.click(box.x + box.width / 2, box.y + box.height / 2);
-      if ((await caption.innerText()).includes('siblings')) break;
+      if (await hasSiblings()) break;
     }
-    await expect(caption).toContainText('siblings');
-    await expect(page.locator('.landmark[aria-label*="Conflict born"]')).toHaveCount(1);
+    await hasLiveVersions(page, 2);
+    await says(captionText(page), 'log: siblings are born');
+    await expect(page.locator('.landmark [data-icon=fork]')).toHaveCount(1);
     for (const colorScheme of THEMES) {
       await page.emulateMedia({ colorScheme });
       await axe(page);

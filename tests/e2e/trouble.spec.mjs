@@ -6,15 +6,17 @@ import { createServer } from 'node:http';
 import { readFileSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
 import { pageAddress } from './browser.mjs';
+import { hasLiveVersions, outcomeIs } from './checks.mjs';
 import { axe, errorsOf, open, reload, started, targets } from './helpers.mjs';
 import { finish, openFile, overwriteMemory, press, refuseToDraw, siblings } from './runs.mjs';
+import { hold, notifies, says } from './sentences.mjs';
 
 const notices = (page) => page.getByTestId('notices').locator('.notice');
 
 async function isUsable(page) {
   await press(page, 'put-0');
   await finish(page);
-  await expect(page.getByTestId('request-outcome')).toHaveText('ok');
+  await outcomeIs(page, 'ok');
 }
 
 /** Waits until the browser keeps the run with this step: it is written once it was left alone for a moment. */
@@ -34,7 +36,7 @@ test('a full storage is said once, and the run can be saved', async ({ page }) =
   await open(page);
   await isUsable(page);
   await expect(notices(page)).toHaveCount(1);
-  await expect(notices(page)).toContainText('save the run as a file');
+  await notifies(page, 'warning', 'storage fails');
   const refused = () => page.evaluate(() => window.refused);
   const before = await refused();
   await isUsable(page);
@@ -58,7 +60,7 @@ test('a forbidden storage is no hindrance', async ({ page }) => {
   await isUsable(page);
   await expect(notices(page)).toHaveCount(1);
   await page.getByTestId('display').click();
-  await page.getByText('Dark', { exact: true }).click();
+  await page.getByTestId('display-menu').locator('label:has([value=dark])').click();
   await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark');
   expect(errors, 'the browser should report no error').toEqual([]);
 });
@@ -110,16 +112,19 @@ test('a frame that may only run scripts shows the page, where its host allows th
   await sandboxed(page, async (frame) => {
     await frame.getByTestId('put-0').click();
     await frame.getByTestId('to-end').click();
-    await expect(frame.getByTestId('request-outcome')).toHaveText('ok');
-    await expect(frame.getByTestId('notices')).toContainText('save the run as a file');
+    await outcomeIs(frame, 'ok');
+    const warnings = frame.locator('.notice.is-warning .notice-text');
+    const first = await warnings.textContent();
+    hold('notices: storage fails', first);
     await frame.getByTestId('share').click();
-    await expect(frame.getByTestId('notices')).toContainText('does not let the page copy');
+    await says(warnings.filter({ hasNotText: first }), 'notices: copying fails');
   });
 });
 
 test('a frame that may only run scripts says so, where its host allows nothing', async ({ page }) => {
   await sandboxed(page, async (frame) => {
-    await expect(frame.locator('[data-boot] [role=alert]')).toContainText('could not be started');
+    const text = await frame.locator('[data-boot] [role=alert]').textContent();
+    hold('boot: the program did not load', text.replace(/ \(.*/s, ''));
   });
 });
 
@@ -135,16 +140,16 @@ for (const [what, fail] of [
     await page.keyboard.press('u');
     const banner = page.getByTestId('crash');
     await expect(banner).toBeVisible();
-    await expect(banner.getByRole('alert')).toContainText('Quorumscope has stopped');
+    await says(banner.getByRole('alert').locator('h1, p, a, button'), 'boot: a crash in a run');
     await axe(page);
     await targets(page);
     const [download] = await Promise.all([
       page.waitForEvent('download'),
-      banner.getByRole('link', { name: 'Save the run' }).click(),
+      banner.getByRole('link').click(),
     ]);
     const saved = readFileSync(await download.path());
     // The page that has stopped stands there until the new one comes.
-    await Promise.all([page.waitForEvent('load'), banner.getByRole('button', { name: 'Reload' }).click()]);
+    await Promise.all([page.waitForEvent('load'), banner.getByRole('button').click()]);
     await started(page);
     await page.keyboard.press('End');
     await expect.poll(() => page.locator('.account-text').count()).toBeGreaterThan(10);
@@ -152,7 +157,7 @@ for (const [what, fail] of [
     await openFile(page, { name: 'run.json', mimeType: 'application/json', buffer: saved });
     await expect(notices(page)).toHaveCount(0);
     await page.keyboard.press('End');
-    await expect(page.getByTestId('live-versions')).toHaveText('2 siblings');
+    await hasLiveVersions(page, 2);
   });
 }
 
@@ -163,7 +168,7 @@ test('a fault while the page starts is said too', async ({ page }) => {
     };
   });
   await page.goto('');
-  await expect(page.getByTestId('crash')).toContainText('Quorumscope has stopped');
+  await says(page.getByTestId('crash').locator('h1'), 'boot: a crash at the start');
   await axe(page);
 });
 
@@ -174,7 +179,7 @@ test('a fault in a run that came from a link saves that run', async ({ page }) =
   await page.getByTestId('put-0').click();
   const [download] = await Promise.all([
     page.waitForEvent('download'),
-    page.getByRole('link', { name: 'Save the run' }).click(),
+    page.getByTestId('crash').getByRole('link').click(),
   ]);
   expect(JSON.parse(readFileSync(await download.path(), 'utf8')).clients).toEqual(['Carol']);
 });

@@ -2,20 +2,23 @@
 // with a pointer, by keyboard alone, and by touch on a phone.
 
 import { expect, test } from '@playwright/test';
+import {
+  captionText, clientIs, hasLiveVersions, hintedCopies, isPaused, logLines, logOutcomes, messageIs, nodeIs, requestIs, routes,
+} from './checks.mjs';
 import { handOf, story, WAYS } from './hand.mjs';
 import { open, reload } from './helpers.mjs';
 import { finish, hintForDown, primaries } from './runs.mjs';
+import { hold, notifies, says } from './sentences.mjs';
 import { OPERATIONS, opened, STALE } from './states.mjs';
 
-const region = (page, name) => page.getByRole('region', { name });
-const button = (page, name) => page.getByRole('button', { name });
+const [ALICE, BOB] = [0, 1];
 const request = (page) => page.getByTestId('request');
 const now = (page) => page.getByTestId('now');
 
 /** A client asks for this; the answer is still to come. */
 async function begin(hand, page, client, what) {
-  await hand.show(client);
-  await hand.press('button', what, region(page, client));
+  await hand.show(`client-${client}`);
+  await hand.press(`${what}-${client}`);
 }
 
 /** A client asks for this, and has its answer. */
@@ -33,199 +36,203 @@ async function letters(page) {
 
 story('a cart that was replaced is no sibling', async (hand, page) => {
   await hand.open();
-  await ask(hand, page, 'Alice', 'Put');
-  await ask(hand, page, 'Bob', 'Put');
-  await ask(hand, page, 'Alice', 'Put');
-  await hand.show('Inspect');
-  const versions = region(page, 'Versions');
-  await expect(versions).toContainText('2 siblings');
-  await expect(versions.getByRole('button', { name: /, stands$/ })).toHaveCount(2);
-  await expect(versions.getByRole('button', { name: /, does not stand$/ })).toHaveCount(1);
+  await ask(hand, page, ALICE, 'put');
+  await ask(hand, page, BOB, 'put');
+  await ask(hand, page, ALICE, 'put');
+  await hand.show('inspect');
+  await hasLiveVersions(page, 2);
+  await expect(page.locator('.version-button[data-live=true]:visible')).toHaveCount(2);
+  await expect(page.locator('.version-button[data-live=false]:visible')).toHaveCount(1);
 });
 
 story('of two puts at once the clocks say that neither had seen the other', async (hand, page) => {
   await hand.open();
-  await ask(hand, page, 'Alice', 'Put');
-  await begin(hand, page, 'Alice', 'Put');
-  await ask(hand, page, 'Alice', 'Put');
-  await hand.show('Inspect');
-  await expect(region(page, 'Versions')).toContainText('No writer of these had seen another of them');
-  await expect(button(page, /B2, has seen C1, not B1, stands$/)).toBeVisible();
+  await ask(hand, page, ALICE, 'put');
+  await begin(hand, page, ALICE, 'put');
+  await ask(hand, page, ALICE, 'put');
+  await hand.show('inspect');
+  hold('versions: concurrent writers', await page.locator('.versions-meaning').innerText());
+  await expect(page.locator('.version-button[data-live=true][data-event="B:2"][data-clock="C:1"]')).toBeVisible();
 });
 
 story('a stale read says so, and leads to the write that it missed', async (hand, page) => {
   await hand.open({ fragment: opened(STALE, 160_000) });
   await hand.finish();
-  await hand.show('Bob');
-  await expect(region(page, 'Bob')).toContainText("stale: misses Alice's milk, eggs, acknowledged 5 ms earlier");
-  await hand.press('button', 'Show the missed write');
-  await expect(request(page).getByRole('heading', { name: 'Put' })).toBeInViewport();
+  await hand.show('client-1');
+  await says(page.getByTestId('client-1').locator('.stale-text:visible'), 'clients: a stale read', 'Alice', 'milk, eggs', '5 ms');
+  await hand.press('show-missed');
+  await requestIs(page, 'put');
+  await expect(request(page).getByRole('heading')).toBeInViewport();
 });
 
 story('back at the start nothing has happened, and Start over forgets everything', async (hand, page) => {
   await hand.open();
-  await ask(hand, page, 'Alice', 'Put');
-  while (await button(page, 'Step back').isEnabled()) await hand.press('button', 'Step back');
-  await ask(hand, page, 'Bob', 'Put');
-  await hand.show('Account');
-  const account = region(page, 'What happens');
-  await expect(account).toContainText("Bob's put");
+  await ask(hand, page, ALICE, 'put');
+  while (await page.getByTestId('step-back').isEnabled()) await hand.press('step-back');
+  await ask(hand, page, BOB, 'put');
+  await hand.show('account');
+  const account = page.getByTestId('account');
+  await expect(logOutcomes(page)).toContainText(['Bob']);
   await expect(account).not.toContainText('Alice');
-  await hand.press('button', 'Start over');
-  await expect(account).toContainText('Nothing has happened yet.');
+  await hand.press('start-over');
+  await expect(logLines(page)).toHaveCount(0);
+  await says(account.locator('.empty:visible'), 'log: empty');
 });
 
 story("another key on one client's card changes nothing on the other's", async (hand, page) => {
   await hand.open();
-  await ask(hand, page, 'Alice', 'Put');
-  await ask(hand, page, 'Bob', 'Get');
-  await hand.show('Alice');
-  await hand.type('Key', 'cart:7', region(page, 'Alice'));
-  await expect(region(page, 'Alice')).toContainText('Put is blind: it replaces nothing.');
-  await hand.show('Bob');
-  await expect(region(page, 'Bob')).toContainText('Put replaces milk.');
+  await ask(hand, page, ALICE, 'put');
+  await ask(hand, page, BOB, 'get');
+  await hand.show('client-0');
+  await hand.type('key-0', 'cart:7');
+  await expect(page.getByTestId('replaces-0')).toHaveAttribute('data-replaces', 'nothing');
+  await hand.show('client-1');
+  await says(page.getByTestId('replaces-1'), 'clients: a put replaces one cart', 'milk');
 });
 
 story('a node shows what it holds: a cart, two siblings, or that it was deleted', async (hand, page) => {
   await hand.open();
   const held = page.locator('.node:has(.value)').first().locator('.value');
-  await ask(hand, page, 'Alice', 'Put');
+  await ask(hand, page, ALICE, 'put');
   await expect(held).toHaveText(['milk']);
-  await ask(hand, page, 'Bob', 'Put');
+  await ask(hand, page, BOB, 'put');
   await expect(held).toHaveText(['milk', 'bread']);
-  await ask(hand, page, 'Bob', 'Get');
-  await ask(hand, page, 'Bob', 'Delete');
-  await expect(held).toHaveText(['× deleted']);
+  await ask(hand, page, BOB, 'get');
+  await ask(hand, page, BOB, 'delete');
+  await expect(page.locator('.version.is-live')).toContainClass('is-tombstone');
+  await says(held, `stage: a deleted cart on a ${WAYS[hand.way].viewport}`);
 });
 
 story('the notice of a file that does not open covers no story, and goes when one opens', async (hand, page) => {
   await hand.open();
   const openFile = async (text) => {
-    const [chooser] = await Promise.all([page.waitForEvent('filechooser'), hand.press('button', 'Open')]);
+    const [chooser] = await Promise.all([page.waitForEvent('filechooser'), hand.press('open')]);
     await chooser.setFiles({ name: 'run.json', mimeType: 'application/json', buffer: Buffer.from(text) });
   };
-  const notice = page.getByText('could not be opened');
+  const notice = page.locator('.notice.is-error .notice-text');
   await openFile('no run');
   await expect(notice).toBeVisible();
   const [told, said] = [await page.getByTestId('caption').boundingBox(), await notice.boundingBox()];
   expect(said.y).toBeGreaterThan(told.y + told.height);
   await openFile('{ "version": 1, "clients": ["Carol"] }');
-  await expect(region(page, 'Carol')).toBeVisible();
+  await expect(page.getByRole('region', { name: 'Carol' })).toBeVisible();
   await expect(notice).toHaveCount(0);
 });
 
 story('who drops a message or kills a node stays paused', async (hand, page) => {
   await hand.open();
-  await begin(hand, page, 'Alice', 'Put');
-  for (let steps = 0; steps < 3; steps += 1) await hand.press('button', 'Step forward');
+  await begin(hand, page, ALICE, 'put');
+  for (let steps = 0; steps < 3; steps += 1) await hand.press('step-forward');
   const time = await now(page).innerText();
-  await hand.show('Inspect');
-  await hand.press(region(page, 'In flight').getByRole('listitem').getByRole('button').first());
-  await hand.press('button', 'Drop');
-  await expect(page.getByText('dropped, never arrives')).toBeVisible();
-  await expect(button(page, 'Deliver now')).toHaveCount(0);
-  await hand.press('button', 'Kill', await hand.menuOf('A'));
-  await expect(button(page, 'Node A, down')).toBeVisible();
-  await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible();
+  await hand.show('inspect');
+  await hand.press(page.getByTestId('flights').locator('.flight-row').first());
+  await hand.press('drop');
+  await messageIs(page, 'lost', 'dropped');
+  await expect(page.getByTestId('deliver')).toBeHidden();
+  await hand.toNode(0, 'kill');
+  await nodeIs(page, 0, 'down');
+  await isPaused(page);
   await expect(now(page)).toHaveText(time);
 });
 
 story('a request that is handed on names all whose hands it went through', async (hand, page) => {
   await hand.open();
   const [first, outsider] = await letters(page);
-  await hand.choose('Coordinator', outsider, region(page, 'Alice'));
-  await ask(hand, page, 'Alice', 'Put');
-  await hand.show('Inspect');
-  await expect(request(page)).toContainText(new RegExp(`Alice\\s*→\\s*${outsider}\\s*→\\s*${first}\\s*coordinates`));
+  await hand.choose('coordinator-0', { label: outsider });
+  await ask(hand, page, ALICE, 'put');
+  await hand.show('inspect');
+  expect(await routes(page)).toEqual([`Alice > ${outsider} > ${first}*`]);
 });
 
 story('with one copy less, a replica is called what it was when it was asked', async (hand, page) => {
   await hand.open();
-  await ask(hand, page, 'Alice', 'Put');
-  await hand.show('System');
-  await hand.press('button', 'N: one less');
-  await hand.show('Inspect');
-  await expect(request(page)).toContainText('was 3rd replica');
+  await ask(hand, page, ALICE, 'put');
+  await hand.show('system');
+  await hand.press(page.getByTestId('stepper-N').getByRole('button').first());
+  await hand.show('inspect');
+  await expect(request(page).locator('[data-former]')).toHaveAttribute('data-place', '3');
 });
 
 story('in a long run the timeline shows the messages of one request alone', async (hand, page) => {
   await hand.open({ fragment: opened(OPERATIONS, 1_200_000) });
-  await hand.press('button', /^Fit the selected request/);
-  const shown = page.getByRole('slider', { name: 'What the timeline shows of the run' });
-  await expect(shown).toHaveAttribute('aria-valuetext', /^1\.1\d\d s to 1\.2\d\d s of 2\.\d+ s$/);
+  await hand.press('fit');
+  const shown = await page.getByTestId('overview').getAttribute('aria-valuetext');
+  expect(shown).toMatch(/1\.1\d\d s\D+1\.2\d\d s\D+2\.\d+ s/);
 });
 
 story('a lesson that was chosen says its title, waits for Play, and outlives a reload', async (hand, page) => {
   await hand.open();
-  await hand.press('button', 'Lessons');
-  await hand.press('link', 'Two carts, one key');
-  const lesson = region(page, 'Lesson');
-  await expect(lesson.getByRole('heading', { name: 'Two carts, one key' })).toBeVisible();
-  await expect(lesson.getByRole('button', { name: 'Play' })).toBeFocused();
+  await hand.press('tab-lessons');
+  const link = page.getByTestId('lesson-row').locator('a[href="#lesson=siblings"]');
+  const title = page.getByTestId('lesson').getByRole('heading', { name: await link.textContent() });
+  await hand.press(link);
+  await expect(title).toBeVisible();
+  await expect(page.getByTestId('lesson-onward')).toBeFocused();
+  await isPaused(page);
   await reload(page);
-  await expect(lesson.getByRole('heading', { name: 'Two carts, one key' })).toBeVisible();
+  await expect(title).toBeVisible();
 });
 
 story('where the last write wins, the cart that was lost is named', async (hand, page) => {
   await hand.open();
-  await hand.show('System');
-  await hand.press('button', 'Cassandra');
-  await hand.show('Alice');
-  await hand.type('Offset of the clock, with its unit', '5 s', region(page, 'Alice'));
-  await ask(hand, page, 'Alice', 'Put');
-  await ask(hand, page, 'Bob', 'Put');
-  await hand.show('Inspect');
-  await expect(region(page, 'Versions')).toContainText("Bob's acknowledged bread is lost");
+  await hand.show('system');
+  await hand.press('preset-cassandra');
+  await hand.show('client-0');
+  await hand.type('clock-client-0', '5 s');
+  await ask(hand, page, ALICE, 'put');
+  await ask(hand, page, BOB, 'put');
+  await hand.show('inspect');
+  await says(page.locator('.lost-write:visible'), 'versions: a lost write after a clock is set', 'Bob', 'bread');
 });
 
 story('another system, names for its nodes and a partition need no file', async (hand, page) => {
   await hand.open();
-  await hand.show('System');
-  await hand.press('button', 'Riak');
-  await hand.type('Nodes', 'Sx, Sy, Sz');
-  await expect(button(page, /^Node Sz, up/)).toBeVisible();
-  await hand.show('Network');
-  await hand.press('radio', 'group 2', page.getByRole('radiogroup', { name: 'Group of Sz' }));
-  await hand.press('button', 'Apply');
-  await expect(region(page, 'Partition')).toContainText('Cut off now');
+  await hand.show('system');
+  await hand.press('preset-riak');
+  await hand.type('node-names', 'Sx, Sy, Sz');
+  await expect(page.getByTestId('node-2')).toHaveAccessibleName(/\bSz\b/);
+  await nodeIs(page, 2, 'up');
+  await hand.show('network');
+  await hand.press(page.getByTestId('group-node-2-2').getByRole('radio'));
+  await hand.press('partition-apply');
+  await expect(page.getByTestId('standing-2')).toContainText('Sz');
 });
 
 for (const way of ['pointer', 'keys']) {
   test(`in the presenter view nodes are larger and branches in reach, ${WAYS[way].title}`, async ({ page }) => {
     const hand = handOf(page, way);
-    const width = async () => (await button(page, /^Node A/).boundingBox()).width;
+    const width = async () => (await page.getByTestId('node-0').boundingBox()).width;
     await hand.open({ viewport: 'projector' });
-    await ask(hand, page, 'Alice', 'Put');
-    await hand.press('button', /^Undo/);
-    await ask(hand, page, 'Alice', 'Get');
+    await ask(hand, page, ALICE, 'put');
+    await hand.press('undo');
+    await ask(hand, page, ALICE, 'get');
     const before = await width();
-    await hand.press('button', 'Display');
-    await hand.press('button', /^Presenter view/);
-    await expect(region(page, 'Alice')).toBeHidden();
+    await hand.press('display');
+    await hand.press('present');
+    await expect(page.getByTestId('client-0')).toBeHidden();
     await expect.poll(width).toBeGreaterThan(before);
-    await hand.press('button', /2 branches/);
-    await expect(page.getByText('the original', { exact: true })).toBeVisible();
+    await hand.press('branches');
+    await expect(page.getByTestId('branch-0')).toBeVisible();
   });
 }
 
 story('who waits for a paused node says for whom, and until when', async (hand, page) => {
   await hand.open();
   const [first] = await letters(page);
-  await hand.press('button', 'Pause', await hand.menuOf(first));
-  await hand.choose('Coordinator', first, region(page, 'Alice'));
-  await begin(hand, page, 'Alice', 'Put');
-  await hand.press('button', 'Step forward');
-  await hand.show('Inspect');
-  const waits = new RegExp(`Alice waits for ${first} \\(paused\\), .* at \\d\\.\\d{3} s\\.`);
-  await expect(request(page)).toContainText(waits);
+  await hand.toNode('ABCDEF'.indexOf(first), 'pause');
+  await hand.choose('coordinator-0', { label: first });
+  await begin(hand, page, ALICE, 'put');
+  await hand.press('step-forward');
+  await hand.show('inspect');
+  await says(page.getByTestId('request-waits'), 'requests: waiting for a paused node', 'Alice', first);
 });
 
 story('a put that is to replace siblings says so before it is sent', async (hand, page) => {
   await hand.open();
-  await begin(hand, page, 'Alice', 'Put');
-  await ask(hand, page, 'Bob', 'Put');
-  await ask(hand, page, 'Bob', 'Get');
-  await expect(region(page, 'Bob')).toContainText('Put replaces [milk] and [bread].');
+  await begin(hand, page, ALICE, 'put');
+  await ask(hand, page, BOB, 'put');
+  await ask(hand, page, BOB, 'get');
+  await says(page.getByTestId('replaces-1'), 'clients: a put replaces siblings', 'milk', 'bread');
 });
 
 const PRESS_AGAIN = {
@@ -239,44 +246,46 @@ for (const [way, pressAgain] of Object.entries(PRESS_AGAIN)) {
   test(`who presses Bob's Get again hits it, though Alice's card has grown, ${WAYS[way].title}`, async ({ page }) => {
     const hand = handOf(page, way);
     await hand.open({ viewport: 'projector' });
-    await begin(hand, page, 'Alice', 'Put');
-    await ask(hand, page, 'Bob', 'Put');
-    await begin(hand, page, 'Alice', 'Get');
-    await begin(hand, page, 'Bob', 'Get');
+    await begin(hand, page, ALICE, 'put');
+    await ask(hand, page, BOB, 'put');
+    await begin(hand, page, ALICE, 'get');
+    await begin(hand, page, BOB, 'get');
     await finish(page);
-    await expect(region(page, 'Alice')).toContainText('2 siblings');
+    await expect(page.getByTestId('siblings-0').locator('.sibling-cart')).toHaveCount(2);
     await pressAgain(page);
-    await expect(region(page, 'Bob')).toContainText('getting…');
+    await clientIs(page, BOB, 'waiting');
+    await requestIs(page, 'get');
   });
 }
 
 story('a put is made and told where the page is at twice its size, or a phone is narrow', async (hand, page) => {
   await hand.open();
   await page.setViewportSize(hand.way === 'touch' ? { width: 320, height: 640 } : { width: 512, height: 309 });
-  await hand.press('button', 'Put', region(page, 'Alice'));
+  await hand.press('put-0');
   await hand.finish();
-  await expect(page.getByTestId('caption')).toContainText("Alice's put of cart:42 is acknowledged");
+  await says(captionText(page), 'log: a put is acknowledged', 'Alice', 'cart:42');
 });
 
 story('Share says that the link is copied, and a reload keeps the cart and the moment', async (hand, page) => {
   await hand.open();
-  await hand.type('Add an item', 'jam', region(page, 'Alice'));
-  await ask(hand, page, 'Alice', 'Put');
-  await hand.press('button', 'Step back');
+  await hand.type('add-item-0', 'jam');
+  await ask(hand, page, ALICE, 'put');
+  await hand.press('step-back');
   const time = await now(page).innerText();
-  await hand.press('button', 'Share');
-  await expect(page.getByText('The link is copied')).toBeVisible();
+  await hand.press('share');
+  await notifies(page, 'information', 'the link is copied');
   await reload(page);
   await expect(now(page)).toHaveText(time);
-  await expect(button(page, 'Remove jam')).toBeVisible();
+  await expect(page.getByTestId('client-0').getByRole('button', { name: 'jam' })).toBeVisible();
 });
 
 story('the card of a node that was chosen comes into sight', async (hand, page) => {
   await hand.open();
-  await hand.show('Inspect');
-  await hand.press('button', 'Show node F');
-  await expect(page.getByRole('heading', { name: 'Node F' })).toBeInViewport({ ratio: 1 });
-  await expect(page.getByTestId('node-inspector').getByRole('button', { name: 'Close' })).toBeInViewport({ ratio: 1 });
+  await hand.show('inspect');
+  await hand.press(page.locator('.replica-row[data-holder="5"]').getByRole('button'));
+  const head = page.getByTestId('node-inspector').locator('.card-head');
+  await expect(head.getByRole('heading', { name: /\bF\b/ })).toBeInViewport({ ratio: 1 });
+  await expect(head.getByRole('button')).toBeInViewport({ ratio: 1 });
 });
 
 /** Pairs of texts of the picture that lie on each other. */
@@ -297,7 +306,7 @@ for (const viewport of ['projector', 'phone']) {
   test(`no text lies on another where a node is down and one keeps its hint, on a ${viewport}`, async ({ page }) => {
     await open(page, { viewport });
     await hintForDown(page);
-    await expect(page.locator('.node-button[aria-label*="keeps a hint"]')).toHaveCount(1);
+    await expect(hintedCopies(page)).toHaveCount(1);
     expect(await overlaps(page)).toEqual([]);
   });
 }

@@ -2,8 +2,10 @@
 
 import { readFileSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
+import { clientIs, hasLiveVersions, logOutcomes, outcomeIs, requestIs } from './checks.mjs';
 import { errorsOf, open } from './helpers.mjs';
 import { finish, press, primaries, showPanelOf, threePuts } from './runs.mjs';
+import { hold, isLabeled, says } from './sentences.mjs';
 import { FAST_CLOCK, opened, SHARED_CLOCK, STALE, STATES } from './states.mjs';
 
 let errors;
@@ -14,17 +16,11 @@ test.afterEach(() => {
   expect(errors, 'the browser should report no error').toEqual([]);
 });
 
-/** A clock as the page writes it, as the events that its version's writer had seen and its own. */
-function clockOf(text) {
-  const apart = /, ([A-Z])(\d+), has (?:seen ([^,]*))?/.exec(text);
-  const seen = {};
-  if (apart) {
-    for (const [, actor, count] of (apart[3] ?? '').matchAll(/([A-Z])(\d+)/g)) seen[actor] = Number(count);
-    return { dot: [apart[1], Number(apart[2])], seen };
-  }
-  expect(text).toContain('clock ');
-  for (const [, actor, count] of text.matchAll(/([A-Z]):(\d+)/g)) seen[actor] = Number(count);
-  return { seen };
+/** Returns a listed version's own event, if that stands apart, and the events its writer had seen. */
+function clockOf({ clock, event }) {
+  expect(clock + event).not.toBe('');
+  const entries = (text) => [...text.matchAll(/(\w+):(\d+)/g)].map(([, actor, count]) => [actor, Number(count)]);
+  return { dot: entries(event)[0], seen: Object.fromEntries(entries(clock)) };
 }
 
 /** Whether a plain reading of the clock as shown says that one knows all that the other knows. */
@@ -38,18 +34,18 @@ for (const places of [[0, 1, 2], [1, 0, 1], [3, 4, 3]]) {
   test(`Alice, Bob, Alice put through nodes ${places.join(', ')}: two siblings, and no ancestor among them`, async ({ page }) => {
     await open(page);
     await threePuts(page, places);
-    await expect(page.getByTestId('live-versions')).toHaveText('2 siblings');
+    await hasLiveVersions(page, 2);
     await expect(page.locator('.version.is-live')).toHaveCount(2);
     await press(page, 'get-1');
     await finish(page);
     const carts = page.getByTestId('siblings-1').locator('.sibling-cart');
     await expect(carts).toHaveCount(2);
-    const shown = (await listed(page)).filter((text) => text.endsWith(', stands'));
+    const shown = (await listed(page)).filter((version) => version.live);
     const [one, other] = shown.map(clockOf);
-    expect(descends(one, other), shown.join(' | ')).toBe(false);
-    expect(descends(other, one), shown.join(' | ')).toBe(false);
-    await expect(page.locator('.versions-meaning')).toContainText('No writer of these had seen another of them');
-    await expect(page.getByTestId('siblings-1')).toContainText('no write replaces another');
+    expect(descends(one, other), JSON.stringify(shown)).toBe(false);
+    expect(descends(other, one), JSON.stringify(shown)).toBe(false);
+    hold('versions: concurrent writers', await page.locator('.versions-meaning').innerText());
+    await says(page.getByTestId('siblings-1').locator('.siblings-title'), 'clients: two siblings', '2');
   });
 }
 
@@ -65,23 +61,26 @@ const APART = {
   ],
 };
 
-/** The versions as the page lists them for a screen reader. */
+/** Returns the versions that the page lists. */
 const listed = (page) =>
-  page.locator('.versions-room li button').evaluateAll((all) => all.map((button) => button.getAttribute('aria-label')));
+  page.locator('.version-button').evaluateAll((all) =>
+    all.map(({ dataset: { clock, event, live } }) => ({ clock, event, live: live === 'true' })),
+  );
 
 test('an event that does not follow on what its writer had seen stands apart from it', async ({ page }) => {
   await open(page, { fragment: opened(APART, 0) });
   await finish(page);
-  await expect(page.getByTestId('live-versions')).toHaveText('2 siblings');
+  await hasLiveVersions(page, 2);
   expect(await listed(page)).toEqual([
-    'milk, by Alice, clock C:1, does not stand',
-    'bread, by Alice, clock B:1, stands',
-    '+jam −milk, by Bob, B2, has seen C1, not B1, stands',
-  ].map((text) => expect.stringContaining(text)));
-  const drawn = await page.locator('.version.is-live', { hasText: 'jam' }).locator('.version-clock').allTextContents();
-  expect(drawn.join(' ')).toBe('B2, has seen C1, not B1');
+    { clock: 'C:1', event: '', live: false },
+    { clock: 'B:1', event: '', live: true },
+    { clock: 'C:1', event: 'B:2', live: true },
+  ]);
+  await isLabeled(page.locator('.version-button'), 'versions: an event apart, spoken', 'C:1', 'B:1', '+jam −milk', 'Bob', 'B2');
+  const drawn = page.locator('.version.is-live', { hasText: 'jam' }).locator('.version-clock');
+  await says(drawn, 'versions: an event apart, drawn', 'B2', 'C1', 'B1');
   const row = page.getByTestId('replicas').locator('.replica-row').first();
-  await expect(row).toContainText(/jam\s*B2\s*has seen\s*C1\s*,?\s*not B1/);
+  await says(row.locator('.sibling-line', { hasText: 'jam' }), 'versions: an event apart, on a replica', 'B2', 'C1', 'B1');
   await expect(page.locator('.version-edge')).toHaveCount(1);
 });
 
@@ -89,12 +88,12 @@ test('siblings without events of their own share one clock, shown once', async (
   await open(page, { fragment: opened(SHARED_CLOCK, 0) });
   await finish(page);
   const card = page.getByTestId('versions');
-  await expect(page.getByTestId('live-versions')).toHaveText('2 siblings');
+  await hasLiveVersions(page, 2);
   await expect(card.locator('.shared-clock')).toContainText(/A:1\s*D:1/);
-  await expect(card.locator('.versions-meaning')).toContainText('not which of them came first');
+  hold('versions: a shared clock', await card.locator('.versions-meaning').innerText());
   await expect(card.locator('.version-clock')).toHaveCount(0);
   await expect(card.locator('.version-edge')).toHaveCount(0);
-  for (const text of await listed(page)) expect(text).not.toMatch(/clock|has seen/);
+  for (const version of await listed(page)) expect(version).toMatchObject({ clock: '', event: '' });
   await expect(page.getByTestId('siblings-1').locator('.sibling-cart')).toHaveCount(2);
   await expect(page.getByTestId('siblings-1').locator('.clock-entry')).toHaveCount(0);
 });
@@ -103,12 +102,12 @@ test("the lecture's walk has the lecture's clocks", async ({ page }) => {
   const walk = JSON.parse(readFileSync(new URL('../scenarios/the-walk-of-the-lecture.json', import.meta.url), 'utf8'));
   await open(page, { fragment: `at=0&run=${encodeURIComponent(JSON.stringify(walk))}` });
   await page.keyboard.press('End');
-  const said = (await listed(page)).map((text) => /clock ([^,]*), (.*)$/.exec(text)?.slice(1));
+  const said = (await listed(page)).map(({ clock, live }) => [clock, live]);
   expect(said).toEqual([
-    ['Sx:1', 'does not stand'],
-    ['Sx:1 Sy:1', 'does not stand'],
-    ['Sx:2 Sy:1', 'stands'],
-    ['Sx:1 Sy:1 Sz:1', 'stands'],
+    ['Sx:1', false],
+    ['Sx:1 Sy:1', false],
+    ['Sx:2 Sy:1', true],
+    ['Sx:1 Sy:1 Sz:1', true],
   ]);
   await expect(page.locator('.version-edge')).toHaveCount(3);
 });
@@ -147,19 +146,24 @@ for (const name of ['siblings', 'row', 'stale', 'fast-clock', 'shared-clock', 't
   }
 }
 
+async function isBlind(page) {
+  await expect(page.getByTestId('replaces-0')).toHaveAttribute('data-replaces', 'nothing');
+  await says(page.getByTestId('replaces-0'), 'clients: a blind put');
+}
+
 test('what a put replaces is said before it is sent', async ({ page }) => {
   await open(page);
-  await expect(page.getByTestId('replaces-0')).toHaveText('Put is blind: it replaces nothing.');
+  await isBlind(page);
   await press(page, 'put-0');
   await finish(page);
-  await expect(page.getByTestId('replaces-0')).toHaveText('Put replaces milk.');
+  await says(page.getByTestId('replaces-0'), 'clients: a put replaces one cart', 'milk');
   await press(page, 'put-1');
   await finish(page);
   await press(page, 'get-0');
   await finish(page);
-  await expect(page.getByTestId('replaces-0')).toHaveText('Put replaces [milk] and [bread].');
-  await page.getByTestId('client-0').getByRole('button', { name: 'Forget' }).click();
-  await expect(page.getByTestId('replaces-0')).toHaveText('Put is blind: it replaces nothing.');
+  await says(page.getByTestId('replaces-0'), 'clients: a put replaces siblings', 'milk', 'bread');
+  await page.getByTestId('context-0').getByRole('button').click();
+  await isBlind(page);
 });
 
 test("one client's key leaves the other's card alone", async ({ page }) => {
@@ -173,28 +177,30 @@ test("one client's key leaves the other's card alone", async ({ page }) => {
   await expect(page.getByTestId('siblings-1')).toBeVisible();
   const before = await card.innerText();
   await page.getByTestId('key-0').fill('cart:7');
-  await expect(page.getByTestId('replaces-0')).toHaveText('Put is blind: it replaces nothing.');
+  await isBlind(page);
   expect(await card.innerText()).toBe(before);
   await page.getByTestId('key-0').fill('cart:42');
-  await expect(page.getByTestId('replaces-0')).toContainText('Put replaces');
+  await expect(page.getByTestId('replaces-0')).toHaveAttribute('data-replaces', /^seen/);
 });
 
 test('a stale read is marked, and leads to the write that it missed', async ({ page }) => {
   await open(page, { fragment: opened(STALE, 160_000) });
   await finish(page);
   const note = page.getByTestId('client-1').getByTestId('stale');
-  await expect(note).toContainText("stale: misses Alice's milk, eggs, acknowledged 5 ms earlier");
-  await expect(page.getByTestId('client-1').locator('.card-head')).toContainText('Get: stale');
+  await says(note.locator('.stale-text'), 'clients: a stale read', 'Alice', 'milk, eggs', '5 ms');
+  await clientIs(page, 1, 'stale');
+  await says(page.getByTestId('activity-1'), 'clients: a get is stale');
   await expect(page.getByTestId('client-0').getByTestId('stale')).toHaveCount(0);
-  await expect(page.getByTestId('request-outcome')).toHaveText('ok, but stale');
-  await expect(page.locator('.landmark[aria-label*="Stale read"]')).toHaveCount(1);
-  await expect(page.locator('.account-text', { hasText: "misses Alice's milk, eggs" }).first()).toBeAttached();
-  await note.getByRole('button', { name: 'Show node B' }).click();
-  await expect(page.getByTestId('node-inspector')).toContainText('Node B');
+  await outcomeIs(page, 'stale');
+  await says(page.getByTestId('request-outcome'), 'requests: a stale get');
+  await expect(page.locator('.landmark [data-icon=stale]')).toHaveCount(1);
+  await says(logOutcomes(page).last(), 'log: a stale read', 'Alice', 'milk, eggs');
+  await note.locator('.pip-button', { hasText: 'B' }).click();
+  await expect(page.getByTestId('node-inspector').locator('.card-head .pip')).toHaveText('B');
   await note.getByTestId('show-missed').click();
-  await expect(page.getByTestId('request')).toContainText('Put');
+  await requestIs(page, 'put');
   await expect(page.getByTestId('request')).toContainText('Alice');
-  await expect(page.getByTestId('request-outcome')).toHaveText('ok');
+  await outcomeIs(page, 'ok');
 });
 
 test('a stale read leads there on a phone too', async ({ page }) => {
@@ -203,22 +209,23 @@ test('a stale read leads there on a phone too', async ({ page }) => {
   await showPanelOf(page, 'x-1');
   await page.getByTestId('client-1').getByTestId('show-missed').click();
   await expect(page.getByTestId('request')).toBeVisible();
-  await expect(page.getByTestId('request')).toContainText('Put');
+  await requestIs(page, 'put');
 });
 
 test('a fast clock and what it loses are shown', async ({ page }) => {
   await open(page, { fragment: opened(FAST_CLOCK, 400_000) });
   await finish(page);
-  await expect(page.getByTestId('client-0')).toContainText('clock +5 s');
-  await expect(page.locator('.clients .clock')).toHaveText(['clock +5 s']);
-  await expect(page.locator('.nodes .status').filter({ hasText: 'clock −200 ms' })).toHaveCount(1);
-  await expect(page.getByTestId('lost-writes')).toContainText("Bob's acknowledged bread is lost");
-  await expect(page.getByTestId('lost-writes')).toContainText("Alice's milk, 5.0");
+  await says(page.getByTestId('client-0').locator('.tag-clock'), 'clients: a fast clock', '+5 s');
+  await says(page.locator('.clients .clock'), 'stage: a fast clock', '+5 s');
+  await expect(page.locator('.nodes .status').filter({ hasText: '−200 ms' })).toHaveCount(1);
+  await says(page.getByTestId('lost-writes'), 'versions: a lost write', 'Bob', 'bread', 'Alice', 'milk', '5.0');
   await expect(page.locator('.version.is-lost')).toHaveCount(1);
   await expect(page.locator('.version.is-lost')).toContainText('bread');
   await expect(page.locator('.version.is-live')).toContainText(/milk.*5\.0/s);
-  await expect(page.locator('.versions-room li button[aria-label$=", stands"]')).toHaveAttribute('aria-label', /time-stamp 5\.0/);
+  await expect(page.getByTestId('versions')).toHaveAttribute('data-order', 'time');
+  await isLabeled(page.locator('.version-button[data-live=true]'), 'versions: a time-stamp, spoken', '5.0');
   await expect(page.getByTestId('replicas').locator('.time-stamp:visible').first()).toContainText('5.0');
-  await expect(page.locator('.landmark.is-bad[aria-label*="is acknowledged and lost"]')).toHaveCount(1);
-  await expect(page.getByTestId('replaces-1')).toHaveText('Put replaces what has an older time-stamp.');
+  await expect(page.locator('.landmark.is-bad [data-icon=delete]')).toHaveCount(1);
+  await expect(page.getByTestId('replaces-1')).toHaveAttribute('data-replaces', 'older');
+  await says(page.getByTestId('replaces-1'), 'clients: a put replaces older writes');
 });

@@ -1,6 +1,7 @@
 // What a visit begins with: a reload, a second tab, and the browser's Back.
 
 import { expect, test } from '@playwright/test';
+import { nodeIs } from './checks.mjs';
 import { errorsOf, open, reload } from './helpers.mjs';
 import { finish, kill, press } from './runs.mjs';
 
@@ -25,7 +26,7 @@ test('a reload and the first tab of a visit bring the run back, a second tab beg
   const errors = errorsOf(page);
   await reload(page);
   await isNotEmpty(page);
-  await expect(page.getByTestId('node-0')).not.toHaveAttribute('aria-label', /down/);
+  await nodeIs(page, 0, 'up');
   await page.close();
   await second.close();
   const next = await context.newPage();

@@ -3,6 +3,7 @@
 import { expect, test } from '@playwright/test';
 import { open, ownClock, started } from './helpers.mjs';
 import { account, finish, kill, press, primaries, siblings } from './runs.mjs';
+import { hold } from './sentences.mjs';
 
 /** Notes every text that the live region takes, and when, by the page's clock. */
 async function listen(page) {
@@ -25,7 +26,8 @@ test('one polite announcement an outcome, in the words of the account', async ({
   await press(page, 'put-0');
   await page.clock.runFor(30_000);
   const sentences = (await heard(page)).map((one) => one.text);
-  expect(sentences).toEqual(["Alice's put of cart:42 is acknowledged: 2 of W = 2 stored."]);
+  expect(sentences).toHaveLength(1);
+  hold('log: a put is acknowledged', sentences[0]);
   expect(await account(page)).toContain(sentences[0]);
 });
 

@@ -1,6 +1,7 @@
 //! Runs come in as text and go out as text; what cannot be opened leaves the run on screen alone.
 
 use crate::playing::play;
+use crate::sentences;
 use quorumscope::app::examples::EXAMPLES;
 use quorumscope::app::{
     BranchMsg, BrowserFailure, ClientMsg, ClusterMsg, FileMsg, MessageMsg, Model, Msg, Playback,
@@ -35,16 +36,17 @@ fn a_link_opens_the_same_picture_paused_at_its_moment() {
 #[test]
 fn what_is_no_run_leaves_a_notice_that_names_the_place() {
     let cases = [
-        ("", "no run"),
-        ("at=5", "no run"),
-        ("at=5&run={", "could not be opened"),
+        ("nothing", "", &[][..]),
+        ("a link without a run", "at=5", &[]),
+        ("a link with broken JSON", "at=5&run={", &[]),
         (
+            "a put without a value",
             r#"{"version": 1, "clients": ["Alice"], "script": [{"put": {"client": "Alcie"}}]}"#,
-            "script[0]",
+            &["script[0]"],
         ),
-        (r#"{"version": 1, "cluster": {"nodes": 3, "color": 1}}"#, "color"),
+        ("an unknown field", r#"{"version": 1, "cluster": {"nodes": 3, "color": 1}}"#, &["color"]),
     ];
-    for (text, expected) in cases {
+    for (what, text, data) in cases {
         let mut model = Model::new();
         update(&mut model, Msg::Client(0, ClientMsg::Put));
         play(&mut model);
@@ -52,7 +54,7 @@ fn what_is_no_run_leaves_a_notice_that_names_the_place() {
         update(&mut model, FileMsg::OpenText(text.to_owned()));
         let (tone, said) = notice(&model);
         assert_eq!(tone, Tone::Error, "{text}");
-        assert!(said.contains(expected) && said.contains("nothing is lost"), "{text}: {said}");
+        sentences::hold(&format!("notices: opening {what}"), &said, data);
         assert_eq!(*before, *model.scene(), "{text}");
     }
 }
@@ -94,11 +96,7 @@ fn acting_in_the_past_makes_a_branch_and_says_so() {
     assert!(matches!(requests.as_slice(), [Request::Remember(_)]));
     let (tone, text) = notice(&model);
     assert_eq!(tone, Tone::Information);
-    assert_eq!(
-        text,
-        "You acted in the past. What came after it stays in the branch “the original”; this one is \
-         “with the kill of D”."
-    );
+    sentences::hold("notices: a kill in the past", &text, &["D"]);
     assert_eq!(model.branches().branches.len(), 2);
     assert_eq!(model.position().playback, Playback::Paused);
     update(&mut model, BranchMsg::Switch(0));
@@ -126,7 +124,8 @@ fn what_cannot_be_done_is_not_done() {
     assert_eq!((quorum.n, quorum.r, quorum.w, quorum.n_most), (6, 1, 6, 6));
     update(&mut model, Msg::Client(0, ClientMsg::TypeKey(String::new())));
     update(&mut model, Msg::Client(0, ClientMsg::Put));
-    assert!(notice(&model).1.contains("key is empty"));
+    assert_eq!(notice(&model).0, Tone::Warning);
+    sentences::hold("notices: an empty key", &notice(&model).1, &["Alice"]);
     for failure in [BrowserFailure::Storage, BrowserFailure::Clipboard, BrowserFailure::Storage] {
         update(&mut model, FileMsg::BrowserFailed(failure));
     }
@@ -194,7 +193,7 @@ fn a_damaged_packed_run_leaves_the_run_on_screen() {
     let mut model = Model::new();
     update(&mut model, FileMsg::OpenText("at=5&z=not*base64".to_owned()));
     assert_eq!(notice(&model).0, Tone::Error);
-    assert!(notice(&model).1.contains("z: the packed run is damaged"), "{}", notice(&model).1);
+    sentences::hold("notices: opening a damaged link", &notice(&model).1, &[]);
     assert!(model.position().at_start);
 }
 
@@ -209,7 +208,7 @@ fn a_link_made_by_another_version_says_so_once_and_opens() {
     update(&mut model, FileMsg::OpenText(other));
     assert_eq!(model.notices().len(), 1);
     assert_eq!(notice(&model).0, Tone::Warning);
-    assert!(notice(&model).1.contains("another version"), "{}", notice(&model).1);
+    sentences::hold("notices: a link from another version", &notice(&model).1, &[]);
     assert!(model.position().at_start);
 }
 
@@ -223,7 +222,8 @@ fn a_link_opens_an_example_at_a_moment_and_has_the_page_look_so() {
     assert_eq!(model.title(), "Two carts, one key");
     assert_eq!(model.position().now, SimTime(12_000));
     update(&mut model, FileMsg::OpenText("example=nothing".to_owned()));
-    assert!(notice(&model).1.contains("nothing is lost"), "{}", notice(&model).1);
+    assert_eq!(notice(&model).0, Tone::Error);
+    sentences::hold("notices: opening an unknown example", &notice(&model).1, &["nothing"]);
 }
 
 /// The fingerprint is that of what the link opens, also where the run on screen stands between two

@@ -1,12 +1,11 @@
 //! One long story through the application, as its user lives it: a replica dies, a stand-in keeps
 //! its copy, the replica comes back and gets it, two clients disagree, one of them merges. What
-//! the page would show of it is compared with texts.
+//! the page would show of it is pinned in `story.txt`; its sentences are in the snapshot.
 
-use crate::pinned;
 use crate::playing::{play, walk_both_ways};
+use crate::{pinned, sentences};
 use quorumscope::app::{ClientMsg, ClusterMsg, MergeChoice, Model, Msg, ViewMsg, update};
-use quorumscope::scene::{Importance, Scene};
-use quorumscope::text::page;
+use quorumscope::scene::Scene;
 use std::fmt::Write;
 
 fn run(model: &mut Model, msg: Msg) {
@@ -14,16 +13,11 @@ fn run(model: &mut Model, msg: Msg) {
     play(model);
 }
 
-/// The account from this line on, one line each, and what the panels say at the end.
+/// Returns the time and importance of the log's lines from this one on, and the panels' state.
 fn text(scene: &Scene, from: usize) -> String {
     let mut out = String::new();
     for line in &scene.account[from..] {
-        let mark = match line.importance {
-            Importance::Detail => ' ',
-            Importance::Step => '-',
-            Importance::Outcome => '*',
-        };
-        writeln!(out, "{mark} {}", line.text).unwrap();
+        writeln!(out, "{} us {:?}", line.at.as_us(), line.importance).unwrap();
     }
     if let Some(request) = &scene.request {
         let (kind, outcome) = (request.kind, request.outcome);
@@ -39,8 +33,8 @@ fn text(scene: &Scene, from: usize) -> String {
             for asked in &one.replicas {
                 let answer = format!("{:?}", asked.answer);
                 let answer = answer.split('(').next().unwrap_or_default().to_owned();
-                let part = page::asked_part(&asked.part, asked.counts);
-                write!(out, " {} {part} {answer},", asked.node).unwrap();
+                let counts = if asked.counts { "" } else { " uncounted" };
+                write!(out, " {} {:?} {answer}{counts},", asked.node, asked.part).unwrap();
             }
         }
         writeln!(out).unwrap();
@@ -90,6 +84,8 @@ fn a_replica_dies_and_two_carts_meet() {
         msgs.iter().for_each(|msg| run(&mut model, msg.clone()));
         let scene = model.scene();
         writeln!(found, "== {title}\n{}", text(&scene, told)).unwrap();
+        let log: Vec<&str> = scene.account[told..].iter().map(|line| &*line.text).collect();
+        sentences::hold(&format!("story: {title}"), &log.join("\n"), &[]);
         told = scene.account.len();
     }
     pinned::hold(&found, include_str!("story.txt"), "it/story.txt");

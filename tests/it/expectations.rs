@@ -1,5 +1,7 @@
 //! Expectations that fail: what each says that it found, as a person would write it.
 
+use crate::sentences;
+use crate::wording::hold_values;
 use quorumscope::scenario;
 
 /// What came of each expectation of a script on a small cluster, where everything takes 4 ms.
@@ -35,15 +37,16 @@ fn a_count_out_of_its_bounds_is_told_with_them() {
            {"expect": {"verdict": {"initial": null, "regular": true}}},
            {"expect": {"verdict": {"initial": "milk", "regular": true}}}"#,
     );
-    assert_eq!(
-        told,
-        [
-            "stale_reads: 0, expected 1",
-            "linearizable: true; stale_reads: 0, expected {\"at_least\": 1}",
-            "lost_acknowledged_writes: 0, expected {\"at_least\": 2, \"at_most\": 3}",
-            "regular: false, expected true",
-            "regular: false, expected true",
-        ]
+    hold_values(
+        "expectations: counts",
+        &told,
+        &[
+            "stale_reads 0 1",
+            "linearizable true stale_reads 0 at_least 1",
+            "lost_acknowledged_writes 0 at_least 2 at_most 3",
+            "regular false true",
+            "regular false true",
+        ],
     );
 }
 
@@ -57,14 +60,10 @@ fn forms_of_forms_tell_which_of_them_failed() {
            {"expect": {"not": {"converged": "x"}}},
            {"expect": {"all": [{"not": {"any": [{"diverged": "x"}, {"node": "D", "absent": true}]}}]}}"#,
     );
-    assert_eq!(
-        told,
-        [
-            "all[2]: acks: [\"A\", \"B\", \"C\"], expected [\"A\"]",
-            "any[0]: converged: true, expected false; any[1]: outcome: \"ok\", expected \"unknown\"",
-            "not expected: converged: true",
-            "all[0]: not expected: any[1]: absent: true",
-        ]
+    hold_values(
+        "expectations: nested forms",
+        &told,
+        &["2 A B C A", "0 converged true false 1 ok unknown", "converged true", "0 1 true"],
     );
 }
 
@@ -86,16 +85,15 @@ fn operations_without_names_are_told_by_who_asked_and_when() {
                {"order": {"first": "one", "second": "two"}}, {"order": {"first": "two", "second": "three"}},
                {"order": {"first": "three", "second": "four"}}]}}"#,
     );
-    assert_eq!(
-        told,
-        [
-            "count: 0, expected {\"at_least\": 1}",
-            "count: 2, expected {\"at_most\": 1}",
-            "all[2]: the first was answered at 212ms, the second was asked at 0ms \
-             (hers is Alice's put at 0ms; his is Bob's put at 200ms)",
-            "four: there is no such operation (one is Alice's put at 0ms; two is Alice's put at 100ms; \
-             three is Bob's put at 200ms)",
-        ]
+    hold_values(
+        "expectations: unnamed operations",
+        &told,
+        &[
+            "0 at_least 1",
+            "2 at_most 1",
+            "2 212ms 0ms Alice 0ms Bob 200ms",
+            "Alice 0ms Alice 100ms Bob 200ms",
+        ],
     );
 }
 
@@ -113,16 +111,10 @@ fn what_came_of_a_write_is_told_of_its_own_version() {
            {"expect": {"live_versions": {"is": 1}}},
            {"expect": {"live_versions": {"is": {"at_least": 3}}}}"#,
     );
-    assert_eq!(
-        told,
-        [
-            "nodes: [\"A\", \"B\", \"C\"], expected [\"A\", \"D\"]",
-            "clock: {\"A\": 2}, expected {\"A\": 1}",
-            "it wrote no version that is known",
-            "the first has no answer, the second was asked at 0ms",
-            "is: 2, expected 1",
-            "is: 2, expected {\"at_least\": 3}",
-        ]
+    hold_values(
+        "expectations: writes",
+        &told,
+        &["A B C A D", "A 2 A 1", "", "0ms", "2 1", "2 at_least 3"],
     );
 }
 
@@ -135,7 +127,7 @@ fn a_choice_among_very_many_operations_is_given_up() {
             {{"some": {{"kind": "put", "as": "a"}}}}, {{"some": {{"kind": "put", "as": "b"}}}}, {{"some": {{"kind": "put", "as": "c"}}}},
             {{"any": [{{"op": "a", "outcome": "ok"}}, {{"op": "b", "outcome": "ok"}}, {{"op": "c", "outcome": "ok"}}]}}]}}}}"#
     );
-    assert_eq!(failures("", &steps), ["none of the first 100000 choices of operations decides it"]);
+    hold_values("expectations: too many choices", &failures("", &steps), &["100000"]);
 }
 
 #[test]
@@ -151,16 +143,17 @@ fn what_is_not_so_of_the_cluster_is_told() {
            {"leave": ["D"]}, {"run_until": "idle"},
            {"expect": {"knows": {"node": "A", "peer": "D", "is": "down"}}}"#,
     );
-    assert_eq!(
-        told,
-        [
-            "count: 1, expected 2",
-            "members: [\"A\", \"B\", \"C\", \"D\"], expected [\"A\", \"B\", \"C\"]",
-            "n: 3; r: 1, expected 2; w: 2, expected {\"at_most\": 1}; overlap: false, expected true",
-            "is: \"down\", expected \"up\"",
-            "is: \"up\", expected \"no-member\"",
-            "is: \"no-member\", expected \"down\"",
-        ]
+    hold_values(
+        "expectations: the cluster",
+        &told,
+        &[
+            "1 2",
+            "A B C D A B C",
+            "3 1 2 2 at_most 1 false true",
+            "down up",
+            "up no-member",
+            "no-member down",
+        ],
     );
 }
 
@@ -178,14 +171,15 @@ fn what_broke_a_session_is_told_by_who_asked_and_when() {
            {"expect": {"session": {"client": "Alice", "monotonic_reads": false}}},
            {"expect": {"resurrected": {}}}"#,
     );
-    assert_eq!(
-        told,
-        [
-            "read_your_writes: true; monotonic_reads: false, expected true; broken by Bob's get at 140ms",
-            "read_your_writes: false, expected true; broken by Alice's get at 160ms; monotonic_writes: true",
-            "monotonic_reads: true, expected false",
-            "count: 0, expected {\"at_least\": 1}",
-        ]
+    hold_values(
+        "expectations: sessions",
+        &told,
+        &[
+            "read_your_writes true monotonic_reads false true Bob 140ms",
+            "read_your_writes false true Alice 160ms monotonic_writes true",
+            "monotonic_reads true false",
+            "0 at_least 1",
+        ],
     );
 }
 
@@ -203,15 +197,10 @@ fn what_is_not_so_at_some_moment_is_told_with_its_time() {
            {"expect": {"not": {"once": {"knows": {"node": "A", "peer": "B", "is": "down"}}}}},
            {"expect": {"always": {"op": "w", "outcome": "ok"}}}"#,
     );
-    assert_eq!(
-        told,
-        [
-            "not at 102ms: is: 2, expected {\"at_most\": 1}",
-            "never so far; now is: 2, expected 3",
-            "siblings: 2, expected {\"at_most\": 1}; at 102ms",
-            "not expected: at 272ms: is: \"down\"",
-            "not at 0ms: outcome: \"pending\", expected \"ok\"",
-        ]
+    hold_values(
+        "expectations: always and once",
+        &told,
+        &["102ms 2 at_most 1", "2 3", "2 at_most 1 102ms", "272ms down", "0ms pending ok"],
     );
 }
 
@@ -225,8 +214,11 @@ fn a_verdict_after_every_event_of_very_many_operations_is_given_up() {
            {{"expect": {{"once": {{"session": {{"monotonic_reads": false}}}}}}}},
            {{"expect": {{"once": {{"all": [{{"some": {{"kind": "get", "as": "it"}}}}, {{"op": "it", "outcome": "unknown"}}]}}}}}}"#
     );
-    let found = "too many operations to judge, or to choose among, after every event";
-    assert_eq!(failures("", &steps), [found, found, found]);
+    let told = failures("", &steps);
+    assert_eq!(told.len(), 3);
+    for text in told {
+        sentences::hold("expectations: too many operations", &text, &[]);
+    }
 }
 
 #[test]
@@ -241,14 +233,10 @@ fn what_fails_in_a_trial_is_told_by_its_step_or_its_form() {
            {"expect": {"trial": {"do": [{"wipe": {"nodes": ["A", "B", "C"]}}], "expect": [{"verdict": {"lost_acknowledged_writes": 0}}]}}},
            {"expect": {"trial": {"do": [{"set": {"gossip": {"every": "1ms"}}}, {"advance": "10m"}], "expect": [{"converged": "x"}]}}}"#,
     );
-    assert_eq!(
-        told,
-        [
-            "expect[0]: is: 1, expected 0; expect[1]: outcome: \"unknown\", expected \"ok\"",
-            "do[3]: diverged at 1012ms",
-            "expect[0]: lost_acknowledged_writes: 1, expected 0",
-            "do[1]: all that an expectation tries ends after 50000 steps of the run",
-        ]
+    hold_values(
+        "expectations: trials",
+        &told,
+        &["0 1 0 1 unknown ok", "3 1012ms", "0 lost_acknowledged_writes 1 0", "1 50000"],
     );
 }
 
@@ -265,16 +253,17 @@ fn shares_are_told_as_numbers() {
     assert!(played.checked.iter().all(|checked| !checked.finding.held));
     let told: Vec<&str> =
         played.checked.iter().map(|checked| checked.finding.found.as_str()).collect();
-    assert_eq!(
-        told,
-        [
-            "share: 0.25, expected 0.3",
-            "share: 0.25, expected {\"at_least\": 0.250001}",
-            "share: 0.3125, expected 1",
-            "greatest_over_mean: 1, expected {\"at_least\": 1.000001, \"at_most\": 1.5}",
-            "share: 0, expected {\"at_least\": 0.000001}",
-            "1h has not come yet",
-        ]
+    hold_values(
+        "expectations: shares",
+        &told,
+        &[
+            "0.25 0.3",
+            "0.25 at_least 0.250001",
+            "0.3125 1",
+            "greatest_over_mean 1 at_least 1.000001 at_most 1.5",
+            "0 at_least 0.000001",
+            "1h",
+        ],
     );
 }
 
@@ -282,9 +271,10 @@ fn shares_are_told_as_numbers() {
 #[test]
 fn a_walk_by_hand_gives_all_keys_to_its_first_node() {
     let told = failures("", r#"{"expect": {"ring": {"node": "A", "share": 0.25}}}"#);
-    assert_eq!(told, ["share: 1, expected 0.25"]);
+    hold_values("expectations: a walk by hand", &told, &["1 0.25"]);
     let all = found("", r#"{"expect": {"ring": {"greatest_over_mean": 4}}}"#);
-    assert_eq!(all, [(true, "greatest_over_mean: 4".to_owned())]);
+    assert!(matches!(all[..], [(true, _)]), "{all:?}");
+    hold_values("expectations: a share that holds", &[&all[0].1], &["greatest_over_mean 4"]);
 }
 
 /// What has not been decided is not said to fail either, so that the opposite would hold.
@@ -296,7 +286,7 @@ fn too_many_choices_decide_nothing_within_not() {
             {{"some": {{"kind": "put", "as": "a"}}}}, {{"some": {{"kind": "put", "as": "b"}}}},
             {{"all": [{{"some": {{"kind": "put", "as": "c"}}}}, {{"any": [{{"order": {{"first": "a", "second": "c"}}}}, {{"order": {{"first": "b", "second": "c"}}}}]}}]}}]}}}}}}"#
     );
-    assert_eq!(failures("", &steps), ["none of the first 100000 choices of operations decides it"]);
+    hold_values("expectations: too many choices", &failures("", &steps), &["100000"]);
 }
 
 /// As long as nobody has used a key, nothing was lost of it.
@@ -305,8 +295,10 @@ fn a_key_that_is_used_late_has_lost_nothing_before() {
     let steps = r#"{"get": {"client": "Bob", "key": "early"}}, {"run_until": "idle"},
         {"put": {"client": "Bob", "key": "late", "value": "v"}}, {"run_until": "idle"},
         {"expect": {"always": {"verdict": {"key": "late", "lost_acknowledged_writes": 0, "linearizable": true}}}}"#;
-    let now = "always so far; now linearizable: true; lost_acknowledged_writes: 0";
-    assert_eq!(found("", steps), [(true, now.to_owned())]);
+    let all = found("", steps);
+    assert!(matches!(all[..], [(true, _)]), "{all:?}");
+    let values = ["linearizable true lost_acknowledged_writes 0"];
+    hold_values("expectations: always so far", &[&all[0].1], &values);
 }
 
 /// What cannot be found out does not hold, and neither does its opposite.
@@ -320,7 +312,7 @@ fn the_opposite_of_what_could_not_be_found_out_does_not_hold() {
            {"expect": {"not": {"all": [{"op": "w", "outcome": "ok"},
               {"trial": {"do": [{"advance": "2h"}], "expect": [{"op": "w", "outcome": "ok"}]}}]}}}"#,
     );
-    assert!(told.iter().all(|told| told.contains("tries ends after")), "{told:?}");
+    hold_values("expectations: a trial that is too long", &told, &["50000"; 3]);
 }
 
 /// What is decided for itself needs nothing that could not be found out.
@@ -356,7 +348,7 @@ fn a_node_that_is_down_believes_nothing() {
         "",
         r#"{"crash": ["A", "B"]}, {"expect": {"knows": {"node": "A", "peer": "B", "is": "up"}}}"#,
     );
-    assert_eq!(told, ["it is down, and believes nothing"]);
+    hold_values("expectations: a dead node", &told, &[""]);
 }
 
 #[test]

@@ -1,9 +1,10 @@
 //! What is broken by hand on the page: disks, clocks and partitions; and how it is healed in part.
 
 use crate::playing::{opened, play, walk_both_ways};
+use crate::sentences;
 use quorumscope::app::{ClientMsg, ClusterMsg, Model, Msg, PartitionDraft, Tone, update};
 use quorumscope::scene::{End, NodeGlyph, PartitionPanel, PartitionProblem, Scene};
-use quorumscope::text::page;
+use quorumscope::text::{log, page};
 use std::rc::Rc;
 
 fn partition(groups: &[&[u16]], clients: &[u16], one_way: bool) -> Msg {
@@ -14,9 +15,15 @@ fn partition(groups: &[&[u16]], clients: &[u16], one_way: bool) -> Msg {
 }
 
 /// Who is in which group, and whom each cannot reach.
+/// Lists each group with its members and the directions that are cut.
 fn standing(panel: &PartitionPanel) -> Vec<String> {
     let group = |group: &quorumscope::scene::StandingGroup| {
-        format!("{} {}: {}", group.number, page::members(group), page::reach(group))
+        let names: Vec<&str> = group.members.iter().map(|member| &*member.name).collect();
+        let cut = match group.cannot_reach.is_empty() {
+            true => format!("from {:?}", group.cannot_hear),
+            false => format!("to {:?}", group.cannot_reach),
+        };
+        format!("{} {}: {cut}", group.number, names.join(" "))
     };
     panel.groups.iter().map(group).collect()
 }
@@ -36,7 +43,7 @@ fn a_wiped_node_holds_nothing_and_runs_on() {
     let scene = model.scene();
     assert!(node(&scene, holder).holds.is_empty());
     let said = scene.account.last().expect("a line").text.to_string();
-    assert_eq!(said, format!("The disk of {} loses everything.", node(&scene, holder).name));
+    assert_eq!(said, log::wiped(&[&node(&scene, holder).name], None));
     assert!(update(&mut model, ClusterMsg::Wipe(99)).is_empty(), "there is no such node");
     walk_both_ways(&mut model);
 }
@@ -65,7 +72,7 @@ fn a_clock_is_set_by_buttons_and_by_text() {
         assert_eq!(model.scene().clients[0].offset_us, 5_000_000, "{text}");
         let notice = model.notices().last().expect("a notice");
         assert_eq!(notice.tone, Tone::Warning);
-        assert!(notice.text.contains("with its unit"), "{}", notice.text);
+        assert_eq!(*notice.text, log::no_offset(text));
     }
     update(&mut model, typed(End::Client(77), "5 s"));
     update(&mut model, typed(of, "99999999999999d"));
@@ -91,12 +98,10 @@ fn a_partition_in_three_stands_until_it_is_healed_in_part_and_whole() {
     let scene = model.scene();
     assert_eq!(
         standing(&scene.partition),
-        [
-            "1 A, B, Alice, Bob: cannot reach groups 2 and 3",
-            "2 C, D: cannot reach groups 1 and 3",
-            "3 E, F: cannot reach groups 1 and 2",
-        ]
+        ["1 A B Alice Bob: to [2, 3]", "2 C D: to [1, 3]", "3 E F: to [1, 2]",]
     );
+    let reach = page::reach(&scene.partition.groups[0]);
+    sentences::hold("network: a group cut off from two others", &reach, &["2", "3"]);
     assert!(scene.stage.partition_tag.is_some());
     let areas: Vec<u16> = scene.stage.groups.iter().map(|area| area.number).collect();
     assert_eq!(areas, [1, 2, 3, 1, 1], "one behind each group of nodes, one behind each client");
@@ -106,10 +111,7 @@ fn a_partition_in_three_stands_until_it_is_healed_in_part_and_whole() {
         members.iter().map(|member| member.end).collect::<Vec<End>>()
     };
     assert_eq!(update(&mut model, ClusterMsg::HealEnds(members(2))).len(), 1);
-    assert_eq!(
-        standing(&model.scene().partition),
-        ["1 A, B, Alice, Bob: cannot reach group 2", "2 E, F: cannot reach group 1"]
-    );
+    assert_eq!(standing(&model.scene().partition), ["1 A B Alice Bob: to [2]", "2 E F: to [1]"]);
     assert!(update(&mut model, ClusterMsg::HealEnds(members(2))).is_empty(), "they are free");
     update(&mut model, ClusterMsg::HealPartitions);
     assert!(model.scene().partition.groups.is_empty());
@@ -122,13 +124,9 @@ fn what_is_cut_one_way_is_said_and_has_arrows() {
     let mut model = Model::new();
     update(&mut model, partition(&[&[0, 1, 2], &[3, 4, 5]], &[0, 1], true));
     let scene = model.scene();
-    assert_eq!(
-        standing(&scene.partition),
-        [
-            "1 A, B, C, Alice, Bob: cannot reach group 2",
-            "2 D, E, F: reaches group 1, but hears nothing from there",
-        ]
-    );
+    assert_eq!(standing(&scene.partition), ["1 A B C Alice Bob: to [2]", "2 D E F: from [1]",]);
+    let reach = page::reach(&scene.partition.groups[1]);
+    sentences::hold("network: a group that hears nothing", &reach, &["1"]);
     let arrows: Vec<usize> =
         scene.stage.cuts.iter().map(|cut| cut.arrows.matches('M').count()).collect();
     assert_eq!(arrows, [2, 2], "between C and D and between F and A, an arrow of two lines each");

@@ -1,9 +1,9 @@
 //! Files as people, editors and chats save them: each form of a file is the same run, and a mistake in it is
 //! told where it stands in the text that they see. `docs/file-forms.md` lists the forms.
 
-use crate::composed;
 use crate::file_tokens::{self as tokens, Token};
 use crate::schema::Checked;
+use crate::{composed, sentences};
 use quorumscope::app::{FileMsg, Model, Tone, update};
 use quorumscope::lesson;
 use quorumscope::scenario::{self, ProblemKind};
@@ -173,66 +173,53 @@ fn a_name_is_the_same_with_its_accent_apart() {
     assert_eq!(scenario::parse(titled).expect("a scenario").title(), "Zoë");
 }
 
-/// What could mean two things, or nothing: the file, the line and the column, and what its sentence has.
+/// What could mean two things, or nothing: the file, the line and the column, and the cause.
 const REFUSED: &[(&[u8], usize, usize, &str)] = &[
     (b"{\"version\": 1,\n \"title\": \"Caf\xE9\"}", 2, 15, "Latin-1"),
-    (b"{\"version\": 1, \"cluster\": {\"nodes\": 6.5}}", 1, 37, "6.5"),
-    (b"{\"version\": 1, \"cluster\": {\"virtual_nodes\": 1.000}}", 1, 45, "1 or 1000"),
-    (b"{\"version\": 1, \"cluster\": {\"virtual_nodes\": \"6,5\"}}", 1, 45, "6,5"),
-    (b"{\"version\": 1, \"cluster\": {\"suspicion\": \"1,5s\"}}", 1, 41, "1500ms"),
-    (
-        b"{\"version\": 1, \"cluster\": {\"suspicion\": \"1.500s\"}}",
-        1,
-        41,
-        "\"1500ms\" or \"1500s\"",
-    ),
-    (b"{\"version\": 1, \"cluster\": {\"suspicion\": 5}}", 1, 41, "5ms"),
-    (b"{\"version\": 1, \"network\": {\"loss\": 1}}", 1, 36, "1/1"),
-    (b"{\"version\": 1,\n \"seed\": 1,\n \"seed\": 2}", 3, 2, "second time"),
+    (b"{\"version\": 1, \"cluster\": {\"nodes\": 6.5}}", 1, 37, "a fraction"),
+    (b"{\"version\": 1, \"cluster\": {\"virtual_nodes\": 1.000}}", 1, 45, "thousands"),
+    (b"{\"version\": 1, \"cluster\": {\"virtual_nodes\": \"6,5\"}}", 1, 45, "a decimal comma"),
+    (b"{\"version\": 1, \"cluster\": {\"suspicion\": \"1,5s\"}}", 1, 41, "a comma in a time"),
+    (b"{\"version\": 1, \"cluster\": {\"suspicion\": \"1.500s\"}}", 1, 41, "thousands in a time"),
+    (b"{\"version\": 1, \"cluster\": {\"suspicion\": 5}}", 1, 41, "no unit"),
+    (b"{\"version\": 1, \"network\": {\"loss\": 1}}", 1, 36, "a bare share"),
+    (b"{\"version\": 1,\n \"seed\": 1,\n \"seed\": 2}", 3, 2, "a field twice"),
     (b"{\"version\": 1,\n \"seed\": 1,\n \"Seed\": 2}", 1, 1, "two spellings"),
-    (b"{'version': 1, 'title': 'It's so'}", 1, 25, "quotes"),
-    (b"{version: 1, title: Two carts}", 1, 25, "quotes"),
-    (b"{\"version\": 1, \"seed\": 6,5}", 1, 26, "point"),
-    (b"{\"version\": 1, \"clients\": [\"A\" \"B\"]}", 1, 32, "comma"),
-    (b"{\"version\": 1, \"clients\": \"Alice, Bob\"}", 1, 27, "[\"Alice\", \"Bob\"]"),
-    (b"{\"version\": 1, /* so", 1, 16, "comment"),
-    (b"{\"version\": 1, \"cluster\": {", 1, 28, "ends"),
-    (b"Dear all,\nhere are the notes.", 1, 1, "no scenario"),
+    (b"{'version': 1, 'title': 'It's so'}", 1, 25, "an apostrophe"),
+    (b"{version: 1, title: Two carts}", 1, 25, "no quotes"),
+    (b"{\"version\": 1, \"seed\": 6,5}", 1, 26, "a comma in a number"),
+    (b"{\"version\": 1, \"clients\": [\"A\" \"B\"]}", 1, 32, "no comma"),
+    (b"{\"version\": 1, \"clients\": \"Alice, Bob\"}", 1, 27, "a list in a text"),
+    (b"{\"version\": 1, /* so", 1, 16, "an open comment"),
+    (b"{\"version\": 1, \"cluster\": {", 1, 28, "an open object"),
+    (b"Dear all,\nhere are the notes.", 1, 1, "a letter"),
     (b"PK\x03\x04\x14\0", 1, 1, "ZIP"),
-    (b"```\n{\"version\": 1}\n```\n```\n{\"version\": 1}\n```", 5, 1, "end of the file"),
+    (b"```\n{\"version\": 1}\n```\n```\n{\"version\": 1}\n```", 5, 1, "two blocks"),
 ];
 
 #[test]
 fn what_could_mean_two_things_is_refused_with_its_cause() {
-    let mut wrong = Vec::new();
-    for (bytes, line, column, words) in REFUSED {
+    for (bytes, line, column, cause) in REFUSED {
         let read = scenario::text_of(bytes).and_then(|text| scenario::parse(&text).map(drop));
-        let shown = String::from_utf8_lossy(bytes);
-        match read {
-            Ok(()) => wrong.push(format!("{shown}\n  was read")),
-            Err(problem) => {
-                let is_there = (problem.line(), problem.column()) == (*line, *column);
-                if !is_there || !problem.sentence().contains(words) {
-                    wrong.push(format!("{shown}\n  {problem} ({line}, {column}, {words})"));
-                }
-            }
-        }
+        let problem = read.expect_err(cause);
+        assert_eq!((problem.line(), problem.column()), (*line, *column), "{problem}");
+        sentences::hold(&format!("file-forms: {cause}"), problem.sentence(), &[]);
     }
-    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
 }
 
 #[test]
 fn a_file_that_is_no_scenario_is_told_what_it_is() {
-    for (bytes, words) in [
-        (&b"Dear all,\nhere are the notes."[..], "this is a text"),
+    for (bytes, what) in [
+        (&b"Dear all,\nhere are the notes."[..], "a letter"),
         (b"\x89PNG\r\n", "a picture"),
-        (b"", "empty"),
-        (b"at=5", "link"),
+        (b"", "an empty file"),
+        (b"at=5", "a file with half a link"),
     ] {
         let mut model = Model::new();
         update(&mut model, FileMsg::OpenFile(bytes.to_vec()));
         let notices: Vec<&str> = model.notices().iter().map(|notice| &*notice.text).collect();
         assert_eq!(notices.len(), 1, "{notices:?}");
-        assert!(notices[0].contains(words), "{notices:?}");
+        assert_eq!(model.notices()[0].tone, Tone::Error, "{what}");
+        sentences::hold(&format!("notices: opening {what}"), notices[0], &[]);
     }
 }

@@ -1,7 +1,7 @@
 //! Every rule of a cluster can be set in a file, and what can change while it runs can be changed by
 //! a step; a saved run does it too.
 
-use crate::scenarios;
+use crate::{scenarios, sentences};
 use quorumscope::check::judge::has_converged;
 use quorumscope::dynamo::policy::{Knob, Policy};
 use quorumscope::scenario::{self, Changes, Scenario};
@@ -116,8 +116,9 @@ fn a_saved_run_changes_the_same_rules() {
     for (name, value, expected, can_change) in rules() {
         let file = json!({"version": 1, "script": [{"set": {name: value}}]}).to_string();
         if !can_change {
-            let refusal = scenario::parse(&file).expect_err(name).to_string();
-            assert!(refusal.contains("cannot change while the cluster runs"), "{refusal}");
+            let refusal = scenario::parse(&file).expect_err(name);
+            assert_eq!(refusal.place(), format!("script[0].set.{name}"));
+            sentences::hold(&format!("malformed: setting {name}"), refusal.sentence(), &[]);
             continue;
         }
         let scenario = changing(name, &value);

@@ -2,6 +2,8 @@
 //! out of their history, and nothing else is another for it.
 
 use crate::scenarios::{files_of, read};
+use crate::sentences;
+use crate::wording::count_lines;
 use quorumscope::app::{ClientMsg, FileMsg, Model, Msg, Request, TimeMsg, update};
 use quorumscope::dynamo::ids::{ClientId, NodeId};
 use quorumscope::dynamo::node::Timer;
@@ -9,11 +11,13 @@ use quorumscope::dynamo::quorum::level::Needed;
 use quorumscope::dynamo::value::Value;
 use quorumscope::projection::{SceneCache, Selection, TimeWindow, View, scene, whole_account};
 use quorumscope::scenario::{self, Player, Scenario};
+use quorumscope::scene::{RequestKind, RequestOutcome};
 use quorumscope::sim::command::{ClientOp, Command, Invocation, WriteContext};
 use quorumscope::sim::history::{Cursor, History};
 use quorumscope::sim::ledger::Ledger;
 use quorumscope::sim::trace::{Trace, TraceKind, find, fingerprint};
 use quorumscope::sim::world::World;
+use quorumscope::text::log;
 use quorumscope::time::SimTime;
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -237,10 +241,11 @@ fn the_picture_beside_a_thinned_stretch_is_the_same_whenever_it_was_begun() {
     run_to(&mut history, at_s(2_000));
     look(&history);
     let account = whole_account(&history);
-    let tells = |what: &str| account.iter().filter(|line| line.text.contains(what)).count();
-    assert_eq!(tells("is acknowledged"), 6, "every write is told");
-    let told: Vec<&str> = account.iter().map(|line| line.text.as_ref()).collect();
-    assert_eq!(tells("is up again"), 1, "{told:#?}");
+    let ask = log::RequestSubject { client: "*", kind: RequestKind::Put, key: "k" };
+    let tally = log::Tally { filled: 2, needed: 2, mends: false, reads_first: false };
+    let acknowledged = log::ended(ask, RequestOutcome::Ok, tally);
+    assert_eq!(count_lines(&account, &acknowledged), 6, "every write is told");
+    assert_eq!(count_lines(&account, &log::restarted(&["*"])), 1, "{account:#?}");
     let whole = Selection { window: TimeWindow::Whole, ..selection.clone() };
     let whole = scene(&View { history: &history, time: history.world().now(), selection: &whole });
     assert_eq!(whole.timeline.lanes.iter().map(|lane| lane.outages.len()).sum::<usize>(), 1);
@@ -272,12 +277,17 @@ fn a_limit_names_what_lets_the_run_last_longer() {
         assert!(!checked.finding.held);
         checked.finding.found.clone()
     };
+    // Where a run stops depends on the size of the engine's types.
+    let without_numbers = |text: &str| {
+        let words = text.split(' ');
+        let words = words.map(|word| if word.contains(char::is_numeric) { "#" } else { word });
+        words.collect::<Vec<_>>().join(" ")
+    };
     let found = last(&scenario::play_at_most(&parsed(&long), 1_000));
-    assert!(found.contains("as many steps as it may, 1000,"), "{found}");
-    assert!(found.contains("a longer time between two rounds of \"gossip\""), "{found}");
+    sentences::hold("runs: too many steps", &without_numbers(&found), &["gossip"]);
+    assert!(found.contains("1000"), "{found}");
     let found = last(&scenario::play_within(&parsed(&long), 64 << 10));
-    assert!(found.contains("as much memory as it may"), "{found}");
-    assert!(found.contains("let it last longer"), "{found}");
+    sentences::hold("runs: too much memory", &without_numbers(&found), &[]);
     assert!(scenario::play(&parsed(&long)).checked.is_empty(), "an hour is no limit");
 }
 
@@ -311,7 +321,7 @@ fn a_long_run_is_opened_between_frames() {
     let before = model.scene();
     update(&mut model, Msg::File(FileMsg::OpenText(text.clone())));
     assert!(model.is_opening() && model.is_moving(), "it is too long for one go");
-    assert!(model.notices().last().is_some_and(|notice| notice.text.contains("is long")));
+    assert!(model.notices().last().is_some_and(|notice| &*notice.text == log::opening()));
     assert_eq!(model.scene().account, before.account, "the run on screen stays meanwhile");
     let mut frames = 0;
     while model.is_opening() {
@@ -331,5 +341,5 @@ fn a_long_run_is_opened_between_frames() {
     update(&mut other, Msg::File(FileMsg::OpenText(text)));
     update(&mut other, Msg::Client(0, ClientMsg::Put));
     assert!(!other.is_opening());
-    assert!(other.notices().iter().any(|notice| notice.text.contains("you went on")));
+    assert!(other.notices().iter().any(|notice| &*notice.text == log::not_opened_after_all()));
 }

@@ -18,6 +18,7 @@ mod fingerprints;
 mod history;
 mod inspectors;
 mod knobs;
+mod labels;
 mod layers;
 mod lesson_pace;
 mod lesson_rules;
@@ -49,6 +50,8 @@ mod scenarios;
 mod scene_pictures;
 mod schema;
 mod seeds;
+#[path = "../shared/sentences.rs"]
+mod sentences;
 #[path = "../shared/stale.rs"]
 mod shared_stale;
 mod siblings;
@@ -59,3 +62,4 @@ mod timeline;
 mod tree_inspector;
 mod versions_seen;
 mod waiting;
+mod wording;

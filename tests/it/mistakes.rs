@@ -1,10 +1,11 @@
-//! Files with mistakes that people make, each with all that it is told: `mistakes.txt` is the table.
+//! Files with mistakes that people make. `mistakes.txt` pins each problem's place and severity.
 //! A sentence says where the fault is and what to write instead, in the words of the file.
 
 use crate::mistakes_of_expectations::OF_EXPECTATIONS;
 use crate::mistakes_of_habit::{OF_OTHER_FILES, OF_OTHER_SCRIPTS, OF_OTHER_SYSTEMS};
 use crate::pinned;
 use crate::schema::Checked;
+use crate::wording::{hold_problems, place};
 use quorumscope::scenario::{self, Problem};
 
 /// Files that are broken before they are a scenario, or in one word of it.
@@ -331,37 +332,38 @@ fn problems(bytes: &[u8]) -> Vec<Problem> {
     }
 }
 
-/// All cases: what it is about, the part that is shown, and the file.
-fn cases() -> Vec<(&'static str, String, Vec<u8>)> {
-    let texts = OF_THE_TEXT.iter().map(|(what, bytes)| {
-        (*what, String::from_utf8_lossy(bytes).escape_debug().to_string(), bytes.to_vec())
-    });
-    let parts = OF_THE_PARTS
-        .iter()
-        .chain(OF_SEVERAL_PARTS)
-        .chain(OF_OTHER_SYSTEMS)
-        .map(|(what, text)| (*what, (*text).to_owned(), text.as_bytes().to_vec()));
+/// Returns all cases: the mistake, its topic in the snapshot of sentences, and the file.
+fn cases() -> Vec<(&'static str, &'static str, Vec<u8>)> {
+    let texts = OF_THE_TEXT.iter().map(|(what, bytes)| (*what, "syntax-errors", bytes.to_vec()));
     let files = OF_OTHER_FILES
         .iter()
-        .map(|(what, text)| (*what, text.escape_debug().to_string(), text.as_bytes().to_vec()));
+        .chain(OF_THE_PARTS)
+        .chain(OF_SEVERAL_PARTS)
+        .chain(OF_OTHER_SYSTEMS)
+        .map(|(what, text)| (*what, "file-errors", text.as_bytes().to_vec()));
     let scripts = OF_THE_SCRIPT
         .iter()
         .chain(OF_EXPECTATIONS)
         .chain(OF_OTHER_SCRIPTS)
-        .map(|(what, steps)| (*what, (*steps).to_owned(), script(steps).into_bytes()));
-    texts.chain(files).chain(parts).chain(scripts).collect()
+        .map(|(what, steps)| (*what, "script-errors", script(steps).into_bytes()));
+    texts.chain(files).chain(scripts).collect()
 }
 
 #[test]
-fn each_mistake_gets_its_sentence() {
-    let mut told = String::new();
-    for (what, shown, bytes) in cases() {
-        told += &format!("{what}\n    {}\n", shown.replace("\\\"", "\""));
-        for problem in problems(&bytes) {
-            told += &format!("  {:?}: {problem}\n", problem.kind());
+fn each_mistake_gets_its_place_and_its_sentence() {
+    let mut places = String::new();
+    for (what, topic, bytes) in cases() {
+        let problems = problems(&bytes);
+        if problems.is_empty() {
+            places += &format!("{what}: accepted\n");
+            continue;
+        }
+        hold_problems(&format!("{topic}: {what}"), &problems);
+        for problem in &problems {
+            places += &format!("{what}: {}\n", place(problem));
         }
     }
-    pinned::hold(&told, include_str!("mistakes.txt"), "it/mistakes.txt");
+    pinned::hold(&places, include_str!("mistakes.txt"), "it/mistakes.txt");
 }
 
 /// Words that a program written in Rust uses of itself.

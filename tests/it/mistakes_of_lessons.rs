@@ -1,8 +1,9 @@
 //! Lessons that are none: each is the example for authors with something changed, and is refused by the
 //! name of what is wrong.
 
+use crate::pinned;
+use crate::wording::hold_problems;
 use quorumscope::lesson;
-use quorumscope::scenario::{Problem, ProblemKind};
 
 // Parts of the example.
 const CLUSTER: &str = r#""preference""#;
@@ -21,50 +22,38 @@ const CLOCK: &str = r#"{"op": "p2", "of": "clock"}"#;
 const SHARE: &str = r#"{"ring": {"node": "A"}}"#;
 const PUZZLE: &str = r#"[{"some": {"kind": "put", "outcome": "unavailable"}}]"#;
 
-/// What is changed into what, and what is said of it.
+/// What is changed into what, and the mistake's name. `mistakes_of_lessons.txt` pins the places.
 const MISTAKES: &[(&[(&str, &str)], &str)] = &[
     (
         &[(r#""w": 3"#, r#""w": 2"#), (r#""answer": "unavailable""#, r#""answer": "ok""#)],
-        "there is no choice: whatever the others say comes out as the right answer, ok",
+        "no wrong answer is left",
     ),
-    (
-        &[(r#""answer": "unavailable""#, r#""answer": "no idea""#)],
-        "expected an outcome: ok, unavailable, unknown, pending or not-leader",
-    ),
-    (
-        &[("{p2.acks} have", "{p9.acks} have")],
-        "nothing fills {p9.acks}: no operation \"p9\" was begun before this is read",
-    ),
-    (&[("{W} of {N}", "{Q} of {N}")], "nothing fills {Q}; write {N}, {R}, {W}"),
+    (&[(r#""answer": "unavailable""#, r#""answer": "no idea""#)], "an unknown outcome"),
+    (&[("{p2.acks} have", "{p9.acks} have")], "an unknown operation in a text"),
+    (&[("{W} of {N}", "{Q} of {N}")], "an unknown placeholder"),
     (
         &[("Three nodes keep Alice's cart.", "{p1.acks} nodes keep Alice's cart.")],
-        "no operation \"p1\" was begun before this is read",
+        "an operation named too early",
     ),
-    (&[(r#""moves": 4"#, r#""moves": 2"#)], "3 moves are more than the 2 that there are"),
+    (&[(r#""moves": 4"#, r#""moves": 2"#)], "a solution with too many moves"),
     (
         &[(r#""allow": ["crash", "put"]"#, r#""allow": ["crash"]"#)],
-        "solution[1].put: allow does not have it: there are crash",
+        "a solution with a forbidden move",
     ),
     (
         &[(PUZZLE, r#"[{"live_versions": {"key": "cart", "is": 0}}]"#)],
-        "this holds before the first move",
+        "a puzzle solved from the start",
     ),
-    (&[(PUZZLE, r#"[{"some": {"kind": "put"}}]"#)], "near_misses[0]: this solves it"),
-    (
-        &[(r#""moves": 4"#, r#""not_yet": ["Not so.", "Nor so."], "moves": 4"#)],
-        "not_yet: 2 for 1 in expect: write one for each",
-    ),
-    (&[(OTHERS, "[]")], "others: a question needs a wrong answer, such as {\"answer\": "),
-    (
-        &[(r#""answer": "unavailable""#, r#""answer": "ok""#)],
-        "warning: lesson.steps[1].others[1]: this comes out as the right answer, ok, and nobody",
-    ),
+    (&[(PUZZLE, r#"[{"some": {"kind": "put"}}]"#)], "a near miss that solves it"),
+    (&[(r#""moves": 4"#, r#""not_yet": ["Not so.", "Nor so."], "moves": 4"#)], "too many hints"),
+    (&[(OTHERS, "[]")], "no other answers"),
+    (&[(r#""answer": "unavailable""#, r#""answer": "ok""#)], "a wrong answer that is right"),
     (
         &[(
             OTHERS,
             r#"[{"answer": "unavailable", "because": "1"}, {"answer": "unavailable", "because": "2"}]"#,
         )],
-        "warning: lesson.steps[1].others[1]: this comes out as one before it does, unavailable, and only",
+        "the same answer twice",
     ),
     (
         &[(
@@ -72,14 +61,14 @@ const MISTAKES: &[(&[(&str, &str)], &str)] = &[
             r#"[{"answer": "unavailable", "because": "1"}, {"answer": "unknown", "because": "2"},
             {"answer": "pending", "because": "3"}, {"answer": "not-leader", "because": "4"}]"#,
         )],
-        "warning: lesson.steps[1].others[3]: four answers are offered at most, and not-leader is one more",
+        "five answers",
     ),
     (
         &[
             (MEASURE, r#"{"node": "A", "of": "values"}"#),
             (OTHERS, r#"[{"answer": ["milk"], "because": "B"}]"#),
         ],
-        "others[0].answer: a cart is a list of its own: write [[\"milk\"]]",
+        "a cart without its list",
     ),
     (
         &[
@@ -87,62 +76,38 @@ const MISTAKES: &[(&[(&str, &str)], &str)] = &[
             (MEASURE, r#"{"node": "A", "of": "values"}"#),
             (OTHERS, r#"[{"answer": [["milk"]], "because": "B"}]"#),
         ],
-        "others[0]: this is [[\"milk\"]], and reads like [\"milk\"], which is another answer",
+        "two answers that read alike",
     ),
-    (
-        &[(MEASURE, r#"{"node": "A", "key": "crat", "of": "values"}"#)],
-        "measure.key: no step uses it: unknown key \"crat\"; the keys are cart; did you mean \"cart\"?",
-    ),
-    (&[(MEASURE, r#"{"verdict": "crat", "of": "regular"}"#)], "measure.verdict: no step uses it: "),
-    (&[(MEASURE, r#"{"count": "siblings", "key": "crat"}"#)], "measure.key: no step uses it: "),
-    (
-        &[(CRASH, GET), (MEASURE, r#"{"op": "g", "of": "holders"}"#)],
-        "measure.op: \"g\" is a get, which writes nothing; name a put, a delete or a merge",
-    ),
+    (&[(MEASURE, r#"{"node": "A", "key": "crat", "of": "values"}"#)], "an unknown key of a node"),
+    (&[(MEASURE, r#"{"verdict": "crat", "of": "regular"}"#)], "an unknown key of a verdict"),
+    (&[(MEASURE, r#"{"count": "siblings", "key": "crat"}"#)], "an unknown key of a count"),
+    (&[(CRASH, GET), (MEASURE, r#"{"op": "g", "of": "holders"}"#)], "the holders of a get"),
     (
         &[(CRASH, GET), (MEASURE, r#"{"count": "holders", "op": "g"}"#)],
-        "measure.op: \"g\" is a get",
+        "counting the holders of a get",
     ),
-    (
-        &[(CRASH, GET), (MEASURE, r#"{"relation": {"a": "p2", "b": "g"}}"#)],
-        "relation.b: \"g\" is a get",
-    ),
-    (&[(CRASH, GET), ("{p2.acks}", "{g.holders}")], "nothing fills {g.holders}: \"g\" is a get"),
-    (
-        &[(MEASURE, r#"{"relation": {"a": "p2", "b": "p2"}}"#)],
-        "relation: a version is always equal to itself; name two operations",
-    ),
-    (
-        &[(MEASURE, r#"{"op": "p2", "key": "cart", "of": "outcome"}"#)],
-        "measure.key: this does not belong to \"op\"; beside that stands of",
-    ),
-    (
-        &[(MEASURE, r#"{"count": "messages", "key": "cart"}"#)],
-        "measure.key: this does not belong to \"count\": \"messages\"; beside that stands op, kind",
-    ),
+    (&[(CRASH, GET), (MEASURE, r#"{"relation": {"a": "p2", "b": "g"}}"#)], "a relation to a get"),
+    (&[(CRASH, GET), ("{p2.acks}", "{g.holders}")], "the holders of a get in a text"),
+    (&[(MEASURE, r#"{"relation": {"a": "p2", "b": "p2"}}"#)], "a relation to itself"),
+    (&[(MEASURE, r#"{"op": "p2", "key": "cart", "of": "outcome"}"#)], "a key beside an operation"),
+    (&[(MEASURE, r#"{"count": "messages", "key": "cart"}"#)], "a key beside a count of messages"),
     (
         &[(MEASURE, r#"{"preference_list": "cart", "of": "values"}"#)],
-        "measure.of: this does not belong to \"preference_list\"; beside that stands nothing",
+        "a field beside a preference list",
     ),
-    (
-        &[(MEASURE, r#"{"op": "p2", "node": "A", "of": "values"}"#)],
-        "one thing is predicted, of op, node",
-    ),
+    (&[(MEASURE, r#"{"op": "p2", "node": "A", "of": "values"}"#)], "two measures"),
     (
         &[(MEASURE, CLOCK), (OTHERS, r#"[{"answer": {"a": 2}, "because": "B"}]"#)],
-        "others[0].answer.a: unknown actor \"a\"; the actors are A, B, C, Alice",
+        "an unknown actor",
     ),
     (
         &[(MEASURE, CLOCK), (OTHERS, r#"[{"answer": {"A": 2, "B": 0}, "because": "B"}]"#)],
-        "there is no choice: whatever the others say comes out as the right answer, A:2",
+        "the same clock with a zero",
     ),
-    (
-        &[(MEASURE, SHARE), (OTHERS, r#"[{"answer": 33, "because": "B"}]"#)],
-        "others[0].answer: a share is from 0 to 1; write a third as 0.33",
-    ),
+    (&[(MEASURE, SHARE), (OTHERS, r#"[{"answer": 33, "because": "B"}]"#)], "a share in percent"),
     (
         &[(MEASURE, r#"{"ring": {}}"#), (OTHERS, r#"[{"answer": 0.5, "because": "B"}]"#)],
-        "others[0].answer: the greatest share is at least the mean: write 1 or more",
+        "a greatest share below the mean",
     ),
     (
         &[
@@ -150,7 +115,7 @@ const MISTAKES: &[(&[(&str, &str)], &str)] = &[
             (MEASURE, SHARE),
             (OTHERS, r#"[{"answer": 0.334, "because": "B"}]"#),
         ],
-        "there is no choice: whatever the others say comes out as the right answer, 0.33",
+        "a share that rounds to the right one",
     ),
     (
         &[
@@ -158,7 +123,7 @@ const MISTAKES: &[(&[(&str, &str)], &str)] = &[
             (MEASURE, r#"{"op": "p2", "of": "holders"}"#),
             (OTHERS, r#"[{"answer": ["A"], "because": "B"}]"#),
         ],
-        "measure: the right answer is no node at all, and a learner picks some",
+        "an answer without nodes",
     ),
     (
         &[
@@ -166,30 +131,21 @@ const MISTAKES: &[(&[(&str, &str)], &str)] = &[
             (MEASURE, r#"{"op": "p2", "of": "holders"}"#),
             (OTHERS, r#"[{"answer": ["A"], "because": "B"}]"#),
         ],
-        "measure: \"D\" is part of the right answer, and no node while this is asked",
+        "an answer with a future node",
     ),
-    (&[("She puts milk into it.", "She puts\\nMilk. Into it.")], "3 sentences are more than 2"),
-    (
-        &[("{W} of {N} had", "{allow_mult, true} had")],
-        "or {{allow_mult, true}} for braces of the text itself",
-    ),
-    (&[("{W} of {N} had", "{{W}} had")], "{{W}} is shown as it is, in braces; write {W}"),
-    (&[("{W} of {N} had", "{{W had")], "a { without its }"),
+    (&[("She puts milk into it.", "She puts\\nMilk. Into it.")], "three sentences"),
+    (&[("{W} of {N} had", "{allow_mult, true} had")], "plain braces"),
+    (&[("{W} of {N} had", "{{W}} had")], "a placeholder in double braces"),
+    (&[("{W} of {N} had", "{{W had")], "an open brace"),
     (
         &[(
             MEASURE,
             r#"{"op": "p2", "of": "outcome"}, "play": {"holds": {"node": "C", "values": [["tea"]]}}"#,
         )],
-        "steps[1].play: this has not held, and nothing more happens; take the steps that are missing, or write",
+        "a moment that never comes",
     ),
-    (
-        &[(NETWORK, r#""manual""#)],
-        "steps[0].play: something is still under way, and on a manual network nothing happens by itself",
-    ),
-    (
-        &[(CRASH, r#"{"expect": {"live_versions": {"is": 2}}}, {"#)],
-        "steps[1].do[0].expect: this does not hold; found is: 1, expected 2",
-    ),
+    (&[(NETWORK, r#""manual""#)], "playing on a manual network"),
+    (&[(CRASH, r#"{"expect": {"live_versions": {"is": 2}}}, {"#)], "a failed expectation"),
 ];
 
 #[test]
@@ -197,25 +153,18 @@ fn what_makes_no_lesson_is_refused_by_name() {
     let page = include_str!("../../docs/lessons.md");
     let (_, example) = page.split_once("```json\n").expect("an example");
     let (example, _) = example.split_once("```").expect("its end");
-    let mut missed = Vec::new();
-    for &(edits, told) in MISTAKES {
+    let mut places = String::new();
+    for &(edits, what) in MISTAKES {
         let mistaken = edits.iter().fold(example.to_owned(), |text, (right, wrong)| {
             assert!(text.contains(right), "the example has no {right}");
             text.replacen(right, wrong, 1)
         });
         let found = lesson::check(&mistaken, None);
-        let found: Vec<String> = found.iter().map(told_as).collect();
-        if !found.iter().any(|found| found.contains(told)) {
-            missed.push(format!("{edits:?}\n  is not told {told:?}\n  but {found:#?}"));
+        hold_problems(&format!("lesson-errors: {what}"), &found);
+        // No lines or columns: they move whenever someone edits the example.
+        for problem in found {
+            places += &format!("{what}: {:?} {}\n", problem.kind(), problem.place());
         }
     }
-    assert!(missed.is_empty(), "{}", missed.join("\n"));
-}
-
-/// As a person reads it.
-fn told_as(problem: &Problem) -> String {
-    match problem.kind() {
-        ProblemKind::Error => problem.to_string(),
-        ProblemKind::Warning => format!("warning: {problem}"),
-    }
+    pinned::hold(&places, include_str!("mistakes_of_lessons.txt"), "it/mistakes_of_lessons.txt");
 }

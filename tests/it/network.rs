@@ -1,11 +1,13 @@
 //! The network as the page shows and changes it: its weather, delays, losses, and what is refused.
 
+use crate::sentences;
 use quorumscope::app::{ClientMsg, ClusterMsg, FileMsg, LinkDraft, Model, Msg, TimeMsg, update};
 use quorumscope::scenario;
 use quorumscope::scene::{Chance, End, LinkChange, NetworkPanel, Route};
 use quorumscope::sim::latency::LatencyLaw;
 use quorumscope::sim::setup::Probability;
 use quorumscope::sim::weather::Weather;
+use quorumscope::text::log;
 use quorumscope::time::SimDuration;
 
 fn panel(model: &Model) -> NetworkPanel {
@@ -82,10 +84,10 @@ fn what_is_typed_is_taken_or_answered_with_a_sentence() {
     type_latency(&mut model, 1, "0.4 s");
     assert_eq!(bounds(&model), [5_000, 400_000]);
     type_latency(&mut model, 0, "1 s");
-    assert!(last_notice(&model).contains("the first of the two would be the longer"));
+    assert_eq!(last_notice(&model), log::bounds_crossed("1 s"));
     for text in ["soon", "-5 ms", "9999999 d", ""] {
         type_latency(&mut model, 0, text);
-        assert!(last_notice(&model).contains("is no delay"), "{text}: {}", last_notice(&model));
+        assert_eq!(last_notice(&model), log::no_delay(text));
     }
     assert_eq!(bounds(&model), [5_000, 400_000]);
     let share = |of, out_of| Probability { of, out_of };
@@ -101,7 +103,7 @@ fn what_is_typed_is_taken_or_answered_with_a_sentence() {
     }
     for text in ["101 %", "many", "3/2", "", "1.234 %"] {
         update(&mut model, ClusterMsg::TypeShare(Chance::Duplicate, text.to_owned()));
-        assert!(last_notice(&model).contains("is no share of messages"), "{text}");
+        assert_eq!(last_notice(&model), log::no_share(text));
     }
     assert_eq!(panel(&model).chances[1], (Chance::Duplicate, Probability::NONE));
     plays_again(&model);
@@ -154,19 +156,27 @@ fn links(model: &Model) -> Vec<String> {
     panel(model).links.iter().map(row).collect()
 }
 
+/// Checks that the link from A to B has this one effect.
+fn hold_link(model: &Model, change: LinkChange, amount: &str) {
+    let rows = panel(model).links;
+    assert!(rows.len() == 1 && rows[0].effects.len() == 1, "{rows:?}");
+    let id = format!("network: a link with {change:?} {amount}");
+    sentences::hold(id.trim_end(), &links(model)[0], &["A B: ", amount]);
+}
+
 #[test]
 fn one_link_is_made_slow_lossy_or_silent_and_cleared() {
-    for (change, text, said) in [
-        (LinkChange::Hold, "", "A B: held back"),
-        (LinkChange::Drop, "", "A B: lost"),
-        (LinkChange::Delay, "40 ms", "A B: 40 ms longer"),
-        (LinkChange::Latency, "0.2 s", "A B: 200 ms"),
-        (LinkChange::Loss, "20 %", "A B: 20 % lost"),
-        (LinkChange::Duplicate, "1/3", "A B: 1/3 twice"),
+    for (change, text, amount) in [
+        (LinkChange::Hold, "", ""),
+        (LinkChange::Drop, "", ""),
+        (LinkChange::Delay, "40 ms", "40 ms"),
+        (LinkChange::Latency, "0.2 s", "200 ms"),
+        (LinkChange::Loss, "20 %", "20 %"),
+        (LinkChange::Duplicate, "1/3", "1/3"),
     ] {
         let mut model = Model::new();
         change_link(&mut model, change, text);
-        assert_eq!(links(&model), [said]);
+        hold_link(&model, change, amount);
         let before = model.saved_run();
         change_link(&mut model, change, text);
         assert_eq!(model.saved_run(), before, "it is so already");
@@ -182,16 +192,16 @@ fn one_link_is_made_slow_lossy_or_silent_and_cleared() {
 #[test]
 fn what_is_chosen_last_for_a_link_is_in_force() {
     let mut model = Model::new();
-    for (change, text, said) in [
-        (LinkChange::Latency, "10 ms", "A B: 10 ms"),
-        (LinkChange::Latency, "20 ms", "A B: 20 ms"),
-        (LinkChange::Latency, "10 ms", "A B: 10 ms"),
-        (LinkChange::Delay, "100 ms", "A B: 100 ms longer"),
-        (LinkChange::Drop, "", "A B: lost"),
-        (LinkChange::Hold, "", "A B: held back"),
+    for (change, text) in [
+        (LinkChange::Latency, "10 ms"),
+        (LinkChange::Latency, "20 ms"),
+        (LinkChange::Latency, "10 ms"),
+        (LinkChange::Delay, "100 ms"),
+        (LinkChange::Drop, ""),
+        (LinkChange::Hold, ""),
     ] {
         change_link(&mut model, change, text);
-        assert_eq!(links(&model), [said]);
+        hold_link(&model, change, text);
     }
     plays_again(&model);
 }
@@ -200,9 +210,9 @@ fn what_is_chosen_last_for_a_link_is_in_force() {
 fn what_a_link_cannot_be_made_is_refused_in_words() {
     let mut model = Model::new();
     change_link(&mut model, LinkChange::Delay, "a while");
-    assert!(last_notice(&model).contains("“a while” is no delay"));
+    assert_eq!(last_notice(&model), log::no_delay("a while"));
     change_link(&mut model, LinkChange::Loss, "most");
-    assert!(last_notice(&model).contains("“most” is no share of messages"));
+    assert_eq!(last_notice(&model), log::no_share("most"));
     assert_eq!(links(&model), [""; 0]);
     let ends = panel(&model).ends;
     let place = |end: End| ends.iter().position(|one| one.end == end).expect("an end");

@@ -1,5 +1,6 @@
 //! What the page says of a run is true of it, and starting anew starts anew.
 
+use crate::sentences;
 use quorumscope::app::{
     ClientMsg, ClusterMsg, FileMsg, Model, Msg, PartitionDraft, TimeMsg, Tone, update,
 };
@@ -77,7 +78,7 @@ fn a_fault_that_changes_nothing_is_said_to_change_nothing() {
     let name = model.scene().stage.nodes[usize::from(others[0])].name.clone();
     let notice = model.notices().last().expect("a notice").clone();
     assert_eq!(notice.tone, Tone::Information);
-    assert!(notice.text.starts_with(&*name) && notice.text.contains("cart:42"), "{notice:?}");
+    sentences::hold("notices: a kill that changes nothing", &notice.text, &[&name, "cart:42"]);
 }
 
 #[test]

@@ -2,6 +2,7 @@
 //! is by its coordinator's own count, who is asked, who waits until when, and which messages come.
 
 use crate::scenarios::files;
+use crate::wording::count_lines;
 use quorumscope::dynamo::ids::{Endpoint, NodeId, OpId};
 use quorumscope::dynamo::message::{self, Message, Part};
 use quorumscope::dynamo::node::{Coordination, RequestInFlight};
@@ -10,13 +11,14 @@ use quorumscope::dynamo::quorum::put;
 use quorumscope::projection::{SceneCache, Selection, View};
 use quorumscope::scene::{
     AskedPart, CoordinationPanel, FlightStatus, HopEnd, LogLine, ReplicaAnswer, ReplicaProgress,
-    RequestOutcome, RequestPanel, Scene,
+    RequestKind, RequestOutcome, RequestPanel, Scene,
 };
 use quorumscope::sim::flight::FlightId;
 use quorumscope::sim::history::{Cursor, History};
 use quorumscope::sim::ledger::Ledger;
 use quorumscope::sim::trace::{TraceEvent, TraceKind};
 use quorumscope::sim::world::{Host, World};
+use quorumscope::text::log;
 use quorumscope::{limits, scenario};
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
@@ -77,7 +79,14 @@ fn compare_account(history: &History, scene: &Scene, path: &Path) {
         }
     }
     let anew: usize = begun.values().map(|times| times - 1).sum();
-    let told = scene.account.iter().filter(|line| line.text.contains("may be done twice")).count();
+    let templates = [RequestKind::Put, RequestKind::Get, RequestKind::Delete].map(|kind| {
+        let ask = log::RequestSubject { client: "*", kind, key: "*" };
+        let (same, other) =
+            (log::coordinates_too("*", ask, "*"), log::coordinates_too("*", ask, "**"));
+        [log::asks_again(ask, "*", "*"), same, other]
+    });
+    let templates: BTreeSet<&String> = templates.iter().flatten().collect();
+    let told: usize = templates.iter().map(|one| count_lines(&scene.account, one)).sum();
     assert!(told <= anew + asked_again, "{}: {told} of {anew} and {asked_again}", path.display());
     // Who needs no answer has no quorum to speak of.
     let is_empty = |line: &&LogLine| line.text.contains("of 0 ");

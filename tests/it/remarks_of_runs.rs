@@ -2,15 +2,23 @@
 //! could not be done as they are written.
 
 use crate::mistakes::script;
-use quorumscope::scenario;
+use crate::wording::hold_values;
+use quorumscope::scenario::{self, Problem};
 
 /// What each expectation that failed says, and the warnings.
-fn told(steps: &str) -> (Vec<String>, Vec<String>) {
+fn told(steps: &str) -> (Vec<String>, Vec<Problem>) {
     let scenario = scenario::parse(&script(steps)).expect("a well-formed file");
     let played = scenario::play(&scenario);
     let failed = played.checked.iter().filter(|checked| !checked.finding.held);
-    let warnings = played.warnings.iter().map(ToString::to_string).collect();
-    (failed.map(|checked| checked.finding.found.clone()).collect(), warnings)
+    (failed.map(|checked| checked.finding.found.clone()).collect(), played.warnings)
+}
+
+/// Checks each warning's path and the values it names, and compares the sentences with the snapshot.
+#[track_caller]
+fn hold_warnings(id: &str, warnings: &[Problem], expected: &[(&str, &str)]) {
+    let (places, values): (Vec<&str>, Vec<&str>) = expected.iter().copied().unzip();
+    assert_eq!(warnings.iter().map(Problem::place).collect::<Vec<_>>(), places);
+    hold_values(id, &warnings.iter().map(Problem::sentence).collect::<Vec<_>>(), &values);
 }
 
 #[test]
@@ -20,12 +28,10 @@ fn what_was_found_is_written_as_a_file_would_and_says_what_differs() {
            {"expect": {"op": "w", "outcome": "unknown", "values": [["eggs", "milk"]]}},
            {"expect": {"node": "A", "values": ["tea"], "absent": false}}"#,
     );
-    assert_eq!(
-        found,
-        [
-            "outcome: \"ok\", expected \"unknown\"; values: [[\"eggs\", \"milk\"]]",
-            "values: [[\"eggs\", \"milk\"]], expected [\"tea\"]; absent: false",
-        ]
+    hold_values(
+        "runs: values that differ",
+        &found,
+        &["ok unknown eggs milk", "eggs milk tea false"],
     );
 }
 
@@ -34,12 +40,10 @@ fn what_does_nothing_and_what_comes_too_late_is_warned_of() {
     let (_, warnings) = told(
         r#"{"handoff": {"from": "D", "to": "A"}}, {"advance": "1s"}, {"at": "500ms", "heal": true}"#,
     );
-    assert_eq!(
-        warnings,
-        [
-            "script[0].handoff: \"D\" holds nothing for \"A\"",
-            "script[2].at: 500ms had passed; done at 1s",
-        ]
+    hold_warnings(
+        "runs: idle and late steps",
+        &warnings,
+        &[("script[0].handoff", "D A"), ("script[2].at", "500ms 1s")],
     );
 }
 
@@ -50,13 +54,10 @@ fn who_waits_for_nothing_or_not_at_all_is_told() {
            {"run_until": {"op": "g"}}, {"delete": {"client": "Bob", "context": "g"}},
            {"at": "5s", "heal": true}, {"run_until": {"time": "1s"}}"#,
     );
-    assert_eq!(
-        warnings,
-        [
-            "script[1].put: the operation of its context has no answer yet, and this replaces nothing; \
-             wait for that with run_until",
-            "script[5].run_until: 1s had passed: it is 5s already",
-        ]
+    hold_warnings(
+        "runs: missing and needless waits",
+        &warnings,
+        &[("script[1].put", "run_until"), ("script[5].run_until", "1s 5s")],
     );
 }
 
@@ -94,8 +95,8 @@ fn a_handoff_to_whom_a_copy_belongs_by_now_is_no_handoff_of_nothing() {
             {"expect": {"node": "B", "values": ["v"]}}, {"handoff": {"from": "D", "to": "B"}}]}"#;
     let played = scenario::play(&scenario::parse(file).expect("a well-formed file"));
     assert!(played.held());
-    let warnings: Vec<String> = played.warnings.iter().map(ToString::to_string).collect();
-    assert_eq!(warnings, ["script[6].handoff: \"D\" holds nothing for \"B\""]);
+    let warnings = played.warnings;
+    hold_warnings("runs: a second handoff", &warnings, &[("script[6].handoff", "D B")]);
 }
 
 #[test]
@@ -107,18 +108,19 @@ fn a_message_that_is_not_on_its_way_is_told_of() {
            {"hold": {"message": 1}}, {"hold": {"message": 1}}, {"drop": {"message": 2}}, {"deliver": {"message": 2}},
            {"advance": "1ms"}, {"delay": {"message": 1, "until": "21ms"}}"#,
     );
-    assert_eq!(found, ["message 1 cannot arrive at 21ms: it is 22ms already; write a later time"]);
-    assert_eq!(
-        warnings,
-        [
-            "script[0].hold: there is no message 0 yet: none was sent so far",
-            "script[2].drop: there is no message 7 yet: the only one so far is 0",
-            "script[5].delay: message 0 has come to \"A\", which reads it when it goes on",
-            "script[8].duplicate: message 0 arrived at \"A\" at 20ms",
-            "script[9].release: nobody holds message 1 back",
-            "script[11].hold: message 1 is held back already",
-            "script[13].deliver: message 2 was lost at 21ms",
-        ]
+    hold_values("runs: an arrival in the past", &found, &["1 21ms 22ms"]);
+    hold_warnings(
+        "runs: messages that are not in flight",
+        &warnings,
+        &[
+            ("script[0].hold", "0"),
+            ("script[2].drop", "7 0"),
+            ("script[5].delay", "0 A"),
+            ("script[8].duplicate", "0 A 20ms"),
+            ("script[9].release", "1"),
+            ("script[11].hold", "1"),
+            ("script[13].deliver", "2 21ms"),
+        ],
     );
 }
 
@@ -130,14 +132,15 @@ fn a_disk_that_cannot_be_set_back_is_told_of() {
            {"restore": {"nodes": ["C"], "as_of": "2001ms"}},
            {"replace": {"node": "A"}}"#,
     );
-    assert_eq!(found, ["nothing is as of 2001ms yet: it is 2s; write an earlier time"]);
-    assert_eq!(
-        warnings,
-        [
-            "script[5].restore: \"A\" is up, and its disk is in use: crash it first, and restart it then",
-            "script[5].restore: \"B\" stalls, and its disk is in use: crash it first, and restart it then",
-            "script[5].restore: \"F\" was no node at 500ms: its disk stays as it is",
-            "script[7].replace: \"A\" is up and hands over what it holds itself; crash it first for one that is gone",
-        ]
+    hold_values("runs: a backup from the future", &found, &["2001ms 2s"]);
+    hold_warnings(
+        "runs: disks that cannot be restored",
+        &warnings,
+        &[
+            ("script[5].restore", "A"),
+            ("script[5].restore", "B"),
+            ("script[5].restore", "F 500ms"),
+            ("script[7].replace", "A"),
+        ],
     );
 }

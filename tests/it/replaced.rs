@@ -1,7 +1,9 @@
 //! Nodes that are gone for good, and disks that are set back, as the page does it.
 
+use crate::sentences;
 use quorumscope::app::{ClientMsg, ClusterMsg, FileMsg, Model, Msg, TimeMsg, update};
 use quorumscope::scenario;
+use quorumscope::text::log;
 
 fn finish(model: &mut Model) {
     update(model, TimeMsg::JumpToEnd);
@@ -59,7 +61,7 @@ fn a_time_that_is_none_of_the_run_is_answered() {
     for text in ["10 d", "-1 s", "yesterday", "5"] {
         let before = model.saved_run();
         update(&mut model, ClusterMsg::Restore { node, text: text.to_owned() });
-        assert!(last_notice(&model).contains("is no time of this run so far"), "{text}");
+        assert_eq!(last_notice(&model), log::no_time_of_run(text, model.position().now));
         assert_eq!(model.saved_run(), before, "{text}");
     }
     update(&mut model, ClusterMsg::Restart(node));
@@ -99,7 +101,7 @@ fn a_node_has_no_backup_from_before_it_was_one() {
     update(&mut model, ClusterMsg::Crash(node));
     let before = model.saved_run();
     update(&mut model, ClusterMsg::Restore { node, text: "0 s".to_owned() });
-    assert!(last_notice(&model).contains("was no node at 0.000 s"), "{}", last_notice(&model));
+    sentences::hold("notices: a disk from before the node", &last_notice(&model), &["0.000 s"]);
     assert_eq!(model.saved_run(), before);
 }
 

@@ -1,8 +1,11 @@
 //! Rows of cells: what is shown of a row that nobody wrote, and runs with them saved.
 
 use crate::playing::{named, opened};
+use crate::sentences;
+use crate::wording::count_lines;
 use quorumscope::app::{TimeMsg, update};
 use quorumscope::scenario;
+use quorumscope::text::log;
 
 #[test]
 fn a_row_that_nobody_wrote_is_shown_as_one() {
@@ -14,8 +17,11 @@ fn a_row_that_nobody_wrote_is_shown_as_one() {
     let shown: Vec<String> = versions
         .map(|version| format!("{} {} {}", version.live, version.text, version.author))
         .collect();
-    let mixed = "true mixed c1=2, c2=9 nobody: cells of client";
-    assert_eq!(shown, ["false c1=1, c2=9 client", "false c1=2, c2=3 client", mixed]);
+    let nobody = log::nobody(&["client"]);
+    assert_eq!(shown.len(), 3);
+    assert_eq!(shown[..2], ["false c1=1, c2=9 client", "false c1=2, c2=3 client"]);
+    assert!(scene.versions.versions[2].mixed);
+    sentences::hold("versions: a mixed row", &shown[2], &["true", "c1=2, c2=9", &nobody]);
     let edges: Vec<_> = scene.versions.edges.iter().map(|(from, to, _)| (*from, *to)).collect();
     assert_eq!(edges, [(0, 2), (1, 2)]);
     for row in scene.replicas.rows.iter() {
@@ -23,10 +29,9 @@ fn a_row_that_nobody_wrote_is_shown_as_one() {
             row.siblings.iter().map(|one| (one.items.concat(), &one.author)).collect();
         assert_eq!(held.len(), 1, "{}", row.name);
         assert_eq!(held[0].0, "c1=2, c2=9");
-        assert_eq!(held[0].1.as_ref(), "nobody: cells of client");
+        assert_eq!(held[0].1.as_ref(), nobody);
     }
-    let told = scene.account.iter().filter(|line| line.text.contains("that no write made"));
-    assert_eq!(told.count(), 1);
+    assert_eq!(count_lines(&scene.account, &log::row_mixed("*", "*", "*", "*")), 1);
     // A disc has a line a cell.
     for node in scene.stage.nodes.iter() {
         let holds: Vec<&str> = node.holds.iter().map(|value| &*value.text).collect();

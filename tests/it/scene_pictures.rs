@@ -1,7 +1,7 @@
 //! The picture as values, and the exported stage of a known moment to the byte.
 
-use crate::clusters;
 use crate::pinned;
+use crate::{clusters, sentences};
 use quorumscope::app::{ClientMsg, ClusterMsg, MessageMsg, Model, Msg, TimeMsg, update};
 use quorumscope::export::svg;
 use quorumscope::scene::{FlightStatus, Point, QuorumVerdict, Scene};
@@ -68,5 +68,10 @@ fn the_exported_stage_is_known_to_the_byte() {
         update(&mut model, TimeMsg::Frame(16_667));
     }
     let found = svg(&model.scene());
+    // The picture contains sentences, and their widths size its labels.
+    if sentences::recording().is_some() {
+        let path = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/it/stage.svg");
+        return std::fs::write(path, found).expect("a writable file");
+    }
     pinned::hold(&found, include_str!("stage.svg"), "it/stage.svg");
 }

@@ -1,11 +1,13 @@
 //! The kind of cluster, as the page shows and changes it: presets, rules, names, and starting over.
 
+use crate::sentences;
 use quorumscope::app::{
-    ClientMsg, ClusterDraft, ClusterMsg, FileMsg, Model, Msg, Request, TimeMsg, update,
+    ClientMsg, ClusterDraft, ClusterMsg, FileMsg, Model, Msg, Request, TimeMsg, Tone, update,
 };
 use quorumscope::dynamo::policy::{Knob, PRESETS};
 use quorumscope::dynamo::quorum::level::Level;
 use quorumscope::scenario;
+use quorumscope::text::{log, page};
 
 fn played(model: &Model) -> u64 {
     let scenario = scenario::parse(&model.saved_run()).expect("a saved run is a scenario");
@@ -101,7 +103,12 @@ fn back_to_the_preset_is_one_step_and_can_be_taken_back() {
     assert_eq!(model.system().changes, 0);
     update(&mut model, TimeMsg::StepBack);
     assert_eq!(model.system().changes, 2);
-    let told = model.scene().account.iter().any(|line| line.text.contains("Read repair: none"));
+    let rule = page::knob(Knob::ReadRepair).0;
+    let told = model
+        .scene()
+        .account
+        .iter()
+        .any(|line| line.text.contains(rule) && line.text.contains("none"));
     assert!(told, "{:?}", model.scene().account);
 }
 
@@ -116,12 +123,7 @@ fn nodes_and_clients_take_the_names_that_are_typed() {
     assert_eq!(system.clients.join(" "), "Ann Ben Cy");
     assert_eq!(model.drafts().len(), 3);
     assert!(model.position().at_start);
-    assert_eq!(
-        notices(&model),
-        [
-            "A new run begins: a cluster that runs cannot change that. Undo brings back the one before."
-        ]
-    );
+    assert_eq!(notices(&model), [log::begun_anew()]);
     put(&mut model);
     assert!(model.scene().account.iter().any(|line| line.text.starts_with("Ann")));
 
@@ -132,7 +134,9 @@ fn nodes_and_clients_take_the_names_that_are_typed() {
         let names = named(nodes, clients);
         assert_eq!(update(&mut model, names), []);
         assert_eq!(model.saved_run(), before, "what runs stays: {nodes:?} {clients:?}");
-        assert!(notices(&model).last().is_some_and(|text| text.starts_with("No new run: ")));
+        let id = format!("notices: a cluster of nodes {nodes:?} and clients {clients:?}");
+        sentences::hold(&id, notices(&model).last().expect("a notice"), &[]);
+        assert_eq!(model.notices().last().map(|notice| notice.tone), Some(Tone::Error));
     }
 }
 
@@ -151,7 +155,9 @@ fn tokens_and_the_seed_are_what_is_typed_and_an_empty_field_changes_nothing() {
     assert_eq!(model.scene().stage.band.arcs.len(), names.len(), "one token a node");
     for (tokens, seed) in [("many", "7"), ("1", "-7"), ("0", "7"), ("70000", "7")] {
         assert_eq!(update(&mut model, numbers(tokens, seed)), []);
-        assert!(notices(&model).last().is_some_and(|text| text.starts_with("No new run: ")));
+        let id = format!("notices: a cluster with {tokens} tokens and seed {seed}");
+        sentences::hold(&id, notices(&model).last().expect("a notice"), &[]);
+        assert_eq!(model.notices().last().map(|notice| notice.tone), Some(Tone::Error));
         assert_eq!((model.system().virtual_nodes, model.system().seed), (1, 7));
     }
 }
@@ -219,5 +225,5 @@ fn acting_at_the_start_does_nothing_again_that_was_done_there() {
     update(&mut model, TimeMsg::JumpToEnd);
     let lines: Vec<String> =
         model.scene().account.iter().map(|line| line.text.to_string()).collect();
-    assert!(lines.iter().all(|line| !line.starts_with("Alice")), "{lines:?}");
+    assert!(lines.iter().all(|line| !line.contains("Alice")), "{lines:?}");
 }

@@ -1,9 +1,12 @@
 //! The Merkle tree in the inspector, as a user of the page comes to see it.
 
 use crate::playing::opened;
+use crate::sentences;
 use quorumscope::app::{ClusterMsg, Model, TimeMsg, ViewMsg, update};
+use quorumscope::dynamo::merkle::Difference;
+use quorumscope::dynamo::node::Progress;
 use quorumscope::scene::{TreeCell, TreeFound, TreePanel};
-use quorumscope::text::page;
+use quorumscope::text::{log, page};
 
 /// One key missed a write on C, one is nowhere but on A, and one is the same everywhere.
 const RUN: &str = r#"{
@@ -45,7 +48,7 @@ fn a_comparison_is_seen_from_both_of_its_ends() {
     assert_eq!(found(&begun, |found| found == TreeFound::Asked), 1);
     play(&mut model);
     let done = panel(&model).expect("the last comparison stays");
-    assert_eq!(page::tree_progress(done.progress), "done");
+    assert_eq!(done.progress, Progress::Done);
     assert!(matches!(done.levels[0][0].found, TreeFound::Different(_)));
     let leaves = done.levels[2].iter().filter(|cell| matches!(cell.found, TreeFound::Different(_)));
     let keys: Vec<String> = done
@@ -54,9 +57,11 @@ fn a_comparison_is_seen_from_both_of_its_ends() {
         .map(|(key, found)| page::tree_key(key, &done.node, &done.peer, *found))
         .collect();
     assert!(leaves.count() <= keys.len());
-    let mut sorted = keys.clone();
-    sorted.sort();
-    assert_eq!(sorted, ["cart: other versions", "wish: C lacks it"]);
+    let difference = |name: &str| done.keys.iter().find(|(key, _)| &**key == name).map(|one| one.1);
+    assert_eq!(keys.len(), 2);
+    assert!(matches!(difference("cart"), Some(Difference::Different(_))));
+    assert!(matches!(difference("wish"), Some(Difference::RemoteMissing(_))));
+    sentences::hold("cards: keys that differ", &keys.join("\n"), &["cart", "wish", "C"]);
     update(&mut model, ViewMsg::SelectNode(Some(2)));
     assert_eq!(panel(&model), Some(done));
     update(&mut model, ViewMsg::SelectNode(Some(1)));
@@ -72,11 +77,11 @@ fn a_comparison_is_seen_from_both_of_its_ends() {
     let told: Vec<String> =
         model.scene().account.iter().map(|line| line.text.to_string()).collect();
     for sentence in [
-        "A and C differ in cart and wish: A sends its copies.",
-        "A and C have compared all they share: 2 keys are mended.",
-        "The trees of C and A are equal: the replicas agree in all they share.",
+        log::keys_differ("A", "C", &["cart", "wish"]),
+        log::exchange_done("A", "C", 2),
+        log::agree("C", "A"),
     ] {
-        assert!(told.iter().any(|line| line == sentence), "{sentence}: {told:#?}");
+        assert!(told.contains(&sentence), "{sentence}: {told:#?}");
     }
 }
 

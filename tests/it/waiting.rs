@@ -1,6 +1,8 @@
 //! Time that passes on the page while nobody does anything.
 
+use crate::wording::count_lines;
 use quorumscope::app::{ClientMsg, ClusterMsg, FileMsg, Model, Msg, Playback, TimeMsg, update};
+use quorumscope::text::log;
 use quorumscope::time::{SimDuration, SimTime};
 
 const MINUTE: SimDuration = SimDuration::from_s(60);
@@ -32,18 +34,17 @@ fn the_hint_window_can_be_waited_for() {
     wait(&mut model, MINUTE);
     update(&mut model, ClusterMsg::Crash(replica));
     wait(&mut model, MINUTE);
-    let tells = |model: &Model, what: &str| {
-        model.scene().account.iter().any(|line| line.text.contains(what))
-    };
+    let (kept, refused) = (log::hint_kept("*", "*", "*"), log::hint_refused("*", "*", "*"));
+    let tells = |model: &Model, what: &str| count_lines(&model.scene().account, what) > 0;
     update(&mut model, Msg::Client(0, ClientMsg::Put));
     wait(&mut model, HOUR);
-    assert!(tells(&model, "keeps a hint") && !tells(&model, "keeps no hint"));
+    assert!(tells(&model, &kept) && !tells(&model, &refused));
     for _ in 0..3 {
         wait(&mut model, HOUR);
     }
     update(&mut model, Msg::Client(0, ClientMsg::Put));
     wait(&mut model, MINUTE);
-    assert!(tells(&model, "away for longer than the window"), "three hours are over");
+    assert!(tells(&model, &refused), "three hours are over");
 }
 
 #[test]

@@ -17,6 +17,7 @@ mod progress;
 mod rate;
 mod rust;
 mod screens;
+mod sentences;
 mod serve;
 mod server;
 mod stages;
@@ -45,6 +46,8 @@ enum Command {
     Test(test::Options),
     /// Run the end-to-end tests alone, against dist/ as it stands
     E2e(e2e::Options),
+    /// Rewrite the snapshot of sentences after a change of wording
+    Sentences(sentences::Options),
     /// Live through the main stories in Firefox and WebKit, against dist/ as it stands
     Browsers(browsers::Options),
     /// Let a reader without a plan loose on the page in dist/
@@ -77,6 +80,7 @@ fn run(command: Command) -> anyhow::Result<bool> {
         Command::Serve(options) => serve::run(&options)?,
         Command::Test(options) => return test::run(&options),
         Command::E2e(options) => e2e::run(&options)?,
+        Command::Sentences(options) => sentences::run(&options)?,
         Command::Browsers(options) => browsers::run(&options)?,
         Command::Monkey(options) => monkey::run(&options)?,
         Command::Dist => dist::run()?,

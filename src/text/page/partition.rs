@@ -120,18 +120,4 @@ mod tests {
             assert_eq!(clock_field(us), text);
         }
     }
-
-    #[test]
-    fn a_group_says_whom_it_cannot_reach_and_hear() {
-        let mut group = StandingGroup {
-            number: 1,
-            members: vec![],
-            cannot_reach: vec![2, 3],
-            cannot_hear: vec![],
-        };
-        assert_eq!(reach(&group), "cannot reach groups 2 and 3");
-        group.cannot_reach.clear();
-        group.cannot_hear = vec![2];
-        assert_eq!(reach(&group), "reaches group 2, but hears nothing from there");
-    }
 }

@@ -2,6 +2,7 @@
 
 use super::clock::clock;
 use super::clock_offset::ClockOffset;
+use super::data::variant;
 use super::stale::stale_note;
 use crate::app::{ClientMsg, Draft, Msg};
 use crate::scene::{Activity, ClientPanel, End, NodeName, Replaces, RequestOutcome};
@@ -61,6 +62,10 @@ fn handle(name: &str, client: u16) -> String {
 }
 
 fn head(panel: &ClientPanel, heading: String) -> Html {
+    let activity = match panel.activity {
+        Activity::Ended(_, outcome) => variant(outcome),
+        other => variant(other),
+    };
     let initial: String = panel.name.chars().take(1).collect();
     let offset =
         if panel.offset_us == 0 { String::new() } else { page::clock_badge(panel.offset_us) };
@@ -70,7 +75,8 @@ fn head(panel: &ClientPanel, heading: String) -> Html {
             <h2 id={heading} class="card-title" tabindex="-1">{ panel.name.clone() }</h2>
             <span class="tag tag-clock" hidden={panel.offset_us == 0}>{ offset }</span>
             <span class="spring"></span>
-            <span class={classes!("tag", activity_class(panel.activity))}>
+            <span class={classes!("tag", activity_class(panel.activity))}
+                data-testid={handle("activity", panel.id)} data-activity={activity}>
                 { page::activity(panel.activity) }
             </span>
         </div>
@@ -131,7 +137,7 @@ fn context(panel: &ClientPanel, link: &AppLink) -> Html {
             <button class="text-button" hidden={!can_forget} title={labels::FORGET_TIP} onclick={forget}>
                 { labels::FORGET }
             </button>
-            <p class="replaces" data-testid={handle("replaces", panel.id)}>
+            <p class="replaces" data-testid={handle("replaces", panel.id)} data-replaces={variant(&panel.replaces)}>
                 { page::replaces(&panel.replaces) }
             </p>
         </div>

@@ -1,6 +1,7 @@
 //! The messages in flight as a list: the way to each of them for a keyboard and a screen reader,
 //! and a count of what is still to come for everybody.
 
+use super::data::variant;
 use super::hand::NetworkSwitch;
 use crate::app::ViewMsg;
 use crate::scene::{FlightGlyph, FlightStatus};
@@ -30,7 +31,8 @@ pub(crate) fn FlightList(props: &FlightListProps) -> Html {
     let listed = || props.flights.iter().filter(|flight| flight.status != FlightStatus::Lost);
     let rows = listed().take(LISTED_MAX).map(|flight| row(flight, &link));
     html! {
-        <section class="card flights-card" aria-labelledby="flights-title" data-testid="flights">
+        <section class="card flights-card" aria-labelledby="flights-title" data-testid="flights"
+            data-in-flight={props.in_flight.to_string()}>
             <div class="card-head">
                 <h2 id="flights-title" class="card-title">{ labels::IN_FLIGHT }</h2>
                 <span class="spring"></span>
@@ -49,7 +51,8 @@ fn row(flight: &FlightGlyph, link: &AppLink) -> Html {
     let class = classes!("flight-label", role_class(flight.role));
     html! {
         <li key={flight.id}>
-            <button class="flight-row" aria-pressed={aria_bool(flight.selected)} {onclick}>
+            <button class="flight-row" aria-pressed={aria_bool(flight.selected)} {onclick}
+                data-kind={variant(&flight.label)} data-status={variant(flight.status)}>
                 <span {class}>{ page::flight(&flight.label) }</span>
                 <span class="mono">{ page::way(&flight.from, &flight.to) }</span>
                 <span class="flight-fate">{ page::status(flight.status) }</span>

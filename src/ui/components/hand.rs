@@ -1,6 +1,7 @@
 //! What the user has in hand who is the network: the switch, the next message on the stage, and the list
 //! of all that wait.
 
+use super::data::variant;
 use super::icons::{Icon, icon};
 use crate::app::{ClusterMsg, MessageMsg, Msg, ViewMsg};
 use crate::scene::{FlightGlyph, FlightStatus};
@@ -109,7 +110,7 @@ fn row(flight: &FlightGlyph, link: &AppLink) -> Html {
         }
     };
     html! {
-        <li key={id} class="waiting-row">
+        <li key={id} class="waiting-row" data-kind={variant(&flight.label)}>
             <button class="flight-row" aria-pressed={aria_bool(flight.selected)}
                 onclick={link.sends(ViewMsg::SelectMessage(Some(id)))}>
                 <span {class}>{ page::flight(&flight.label) }</span>

@@ -1,5 +1,6 @@
 //! The few icons of the page, drawn on a grid of 24 and colored by the text around them.
 
+use super::data::variant;
 use yew::prelude::*;
 
 /// An icon by name.
@@ -103,6 +104,8 @@ impl Icon {
 /// Draws an icon; what it means is said by the button around it.
 pub(crate) fn icon(icon: Icon) -> Html {
     html! {
-        <svg class="icon" viewBox="0 0 24 24" aria-hidden="true"><path d={icon.path()} /></svg>
+        <svg class="icon" viewBox="0 0 24 24" aria-hidden="true" data-icon={variant(icon)}>
+            <path d={icon.path()} />
+        </svg>
     }
 }

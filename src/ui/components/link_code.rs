@@ -97,7 +97,8 @@ fn Actions(props: &ActionsProps) -> Html {
                 <button class="button" data-testid="copy-code-link" onclick={on_copy}>
                     { icon(Icon::Share) }{ link_code::COPY }
                 </button>
-                <button class="button" hidden={!props.has_file} title={labels::SAVE_TIP} onclick={on_save}>
+                <button class="button" hidden={!props.has_file} title={labels::SAVE_TIP} onclick={on_save}
+                    data-testid="save-code">
                     { icon(Icon::Save) }{ labels::SAVE }
                 </button>
                 <button class="button" autofocus=true data-testid="close-code" onclick={|_| close()}>

@@ -2,6 +2,7 @@
 //! to it. It takes no room while nothing is selected.
 
 use super::clock::{shared_clock, sibling_lines};
+use super::data::variant;
 use super::icons::{Icon, icon};
 use super::inspector::{close_button, fact, text};
 use crate::app::{MessageMsg, Msg, TimeMsg, ViewMsg};
@@ -53,7 +54,13 @@ fn message_card(message: &MessagePanel, link: &AppLink) -> Html {
 
 fn facts(message: &MessagePanel, link: &AppLink) -> Html {
     let (ends, end) = page::message_end(message.end, &message.to);
-    let end = html! { <span data-testid="message-end">{ end }</span> };
+    let loss = match message.end {
+        MessageEnd::Doomed(loss) | MessageEnd::Lost(loss) => Some(variant(loss)),
+        _ => None,
+    };
+    let end = html! {
+        <span data-testid="message-end" data-end={variant(message.end)} data-loss={loss}>{ end }</span>
+    };
     let carries = if message.carries.is_empty() {
         html! { <span class="muted">{ labels::CARRIES_NOTHING }</span> }
     } else {

@@ -1,6 +1,7 @@
 //! The card of the network: its weather, how long messages take, and what happens to some of them.
 
 use super::choice::{Choice, Choosable};
+use super::data::variant;
 use super::hand::NetworkSwitch;
 use super::link_rules::LinkRules;
 use crate::app::{ClusterMsg, LinkDraft};
@@ -61,7 +62,7 @@ fn weathers(panel: &NetworkPanel, link: &AppLink) -> Vec<Html> {
         let name = page::weather(weather).0;
         html! {
             <button key={name} class="segment" aria-pressed={aria_bool(panel.weather == Some(weather))}
-                data-testid={format!("weather-{name}")}
+                data-testid={format!("weather-{}", variant(weather))}
                 onclick={link.sends(ClusterMsg::ChooseWeather(weather))}>
                 { name }
             </button>
@@ -94,7 +95,7 @@ fn Delay(props: &DelayProps) -> Html {
             }
         }
     };
-    let name = page::route(route);
+    let (name, id) = (page::route(route), variant(route));
     let field = |(place, bound): (usize, &_)| {
         let onchange = link.reads(move |event: Event| {
             let text = browser::value_of(&event);
@@ -105,7 +106,7 @@ fn Delay(props: &DelayProps) -> Html {
                 <span>{ page::bound(law, place) }</span>
                 <input class="field" aria-label={page::bound_of(route, law, place)} maxlength="24"
                     autocomplete="off" spellcheck="false" enterkeyhint="done"
-                    data-testid={format!("delay-{name}-{place}")} value={page::delay_field(*bound)} {onchange} />
+                    data-testid={format!("delay-{id}-{place}")} value={page::delay_field(*bound)} {onchange} />
             </label>
         }
     };
@@ -114,7 +115,7 @@ fn Delay(props: &DelayProps) -> Html {
             <div class="network-head">
                 <b>{ name }</b>
                 <span class="spring"></span>
-                <Choice label={page::law_of(route)} name={format!("law-{name}")} chosen={chosen.to_string()}
+                <Choice label={page::law_of(route)} name={format!("law-{id}")} chosen={chosen.to_string()}
                     options={options.collect::<Vec<_>>()} {on_choose} />
             </div>
             <div class="network-fields">{ for bounds.iter().enumerate().map(field) }</div>
@@ -132,7 +133,7 @@ fn chances(panel: &NetworkPanel, link: &AppLink) -> Html {
             <label key={name} class="network-field">
                 <span>{ name }</span>
                 <input class="field" maxlength="24" autocomplete="off" spellcheck="false" enterkeyhint="done"
-                    data-testid={format!("chance-{name}")} value={page::share_field(*share)} {onchange} />
+                    data-testid={format!("chance-{}", variant(chance))} value={page::share_field(*share)} {onchange} />
             </label>
         }
     };

@@ -2,6 +2,7 @@
 //! other, and the groups that stand, each with a button that heals it.
 
 use super::clock_offset::end_handle;
+use super::data::variant;
 use super::icons::{Icon, icon};
 use crate::app::{ClusterMsg, PartitionDraft};
 use crate::scene::{NamedEnd, PartitionPanel, StandingGroup};
@@ -102,7 +103,8 @@ fn apply(draft: &PartitionDraft, panel: &PartitionPanel, link: &AppLink) -> Html
                 onclick={link.sends(draft.msg(panel))}>
                 { icon(Icon::CutOff) }{ labels::PARTITION_APPLY }
             </button>
-            <p id="partition-said" class="partition-said" data-testid="partition-said">{ said }</p>
+            <p id="partition-said" class="partition-said" data-testid="partition-said"
+                data-problem={problem.map(variant)}>{ said }</p>
         </>
     }
 }

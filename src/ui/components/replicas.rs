@@ -1,6 +1,7 @@
 //! Which replica holds what of the selected key.
 
 use super::clock::{card_head, pip_button, shared_clock, sibling_lines};
+use super::data::variant;
 use crate::scene::{Agreement, NodeState, ReplicaRow, ReplicasPanel};
 use crate::text::page::{self, labels};
 use crate::ui::link::{AppLink, use_link};
@@ -23,7 +24,9 @@ pub(crate) fn ReplicasCard(props: &ReplicasCardProps) -> Html {
         Agreement::Diverged => "tag tag-wait",
     };
     let agreement = page::agreement(panel.agreement, &panel.behind);
-    let tag = html! { <span {class} data-testid="agreement">{ agreement }</span> };
+    let tag = html! {
+        <span {class} data-testid="agreement" data-agreement={variant(panel.agreement)}>{ agreement }</span>
+    };
     html! {
         <section class="card replicas-card" aria-labelledby="replicas-title" data-testid="replicas">
             { card_head("replicas-title", labels::REPLICAS, &panel.key, tag) }
@@ -40,7 +43,8 @@ fn row(row: &ReplicaRow, link: &AppLink) -> Html {
     let stands_in = row.stands_in_for.as_ref().map(|primary| page::stands_in_for(primary));
     let class = classes!("replica-row", is_away.then_some("is-away"));
     html! {
-        <li key={row.node} {class}>
+        <li key={row.node} {class} data-holder={row.node.to_string()} data-state={variant(row.state)}
+            data-stands-in-for={row.stands_in_for.clone()}>
             { pip_button(row.node, &row.name, row.color, link) }
             <span class="replica-holds">
                 { note(away) }

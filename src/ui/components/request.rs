@@ -2,10 +2,11 @@
 //! waits for whom.
 
 use super::clock::pip_button;
+use super::data::variant;
 use super::stale::stale_note;
 use crate::scene::{
-    CoordinationPanel, Hop, HopEnd, ReplicaAnswer, ReplicaProgress, RequestOutcome, RequestPanel,
-    Wait, Way,
+    AskedPart, CoordinationPanel, Hop, HopEnd, ReplicaAnswer, ReplicaProgress, RequestOutcome,
+    RequestPanel, Wait, Way,
 };
 use crate::text::page::{self, labels};
 use crate::ui::link::{AppLink, use_link};
@@ -65,6 +66,7 @@ fn request(panel: &RequestPanel, link: &AppLink) -> Html {
 
 /// What was asked, and what came of it.
 fn head(panel: &RequestPanel) -> Html {
+    let outcome = if panel.stale.is_some() { "stale".to_owned() } else { variant(panel.outcome) };
     let class = match panel.outcome {
         RequestOutcome::Pending | RequestOutcome::Unknown => "tag tag-wait",
         RequestOutcome::Ok if panel.stale.is_some() => "tag tag-wait",
@@ -76,7 +78,10 @@ fn head(panel: &RequestPanel) -> Html {
             <h2 class="card-title">{ page::request_kind(panel.kind) }</h2>
             <span class="mono">{ panel.key.clone() }</span>
             <span class="spring"></span>
-            <span {class} data-testid="request-outcome">{ page::request_outcome(panel) }</span>
+            <span {class} data-testid="request-outcome" data-outcome={outcome}
+                data-kind={variant(panel.kind)} data-ending={variant(panel.ending)}>
+                { page::request_outcome(panel) }
+            </span>
         </div>
     }
 }
@@ -88,7 +93,7 @@ fn wait((number, wait): (usize, &Wait)) -> Html {
 /// One way of a request from hand to hand.
 fn path(number: usize, way: &Way, link: &AppLink) -> Html {
     html! {
-        <li key={number} class="way">
+        <li key={number} class="way" data-coordinates={way.coordinates.then_some("")}>
             <span class="way-from">{ way.from.clone() }</span>
             { for way.hops.iter().enumerate().map(|(number, hop)| stop(number, hop, link)) }
             <span class="way-word" hidden={!way.coordinates}>{ page::COORDINATES_ITSELF }</span>
@@ -104,7 +109,8 @@ fn stop(number: usize, hop: &Hop, link: &AppLink) -> Html {
         HopEnd::Lost | HopEnd::NoConnection => "way-hop is-lost",
     };
     html! {
-        <span key={number} {class}>
+        <span key={number} {class} data-end={variant(hop.end)}
+            data-coordinates={hop.coordinates.then_some("")}>
             <span class="way-arrow">{ page::ARROW }</span>
             { pip_button(hop.node, &hop.to, hop.color, link) }
             <span class="way-word">{ page::hop(hop) }</span>
@@ -131,6 +137,10 @@ fn coordination(number: usize, one: &CoordinationPanel, is_one: bool, link: &App
 
 /// One of those asked.
 fn asked(number: usize, replica: &ReplicaProgress, link: &AppLink) -> Html {
+    let (place, is_former) = match replica.part {
+        AskedPart::Replica { place, still } => (Some(place.to_string()), !still),
+        _ => (None, false),
+    };
     let class = match replica.answer {
         ReplicaAnswer::Awaited | ReplicaAnswer::KeptItsOwn(_) => "tag tag-idle",
         ReplicaAnswer::Stored(_) | ReplicaAnswer::Sent(..) | ReplicaAnswer::Digest(_)
@@ -145,7 +155,7 @@ fn asked(number: usize, replica: &ReplicaProgress, link: &AppLink) -> Html {
         ReplicaAnswer::Refused => "tag tag-bad",
     };
     html! {
-        <li key={number} class="asked-row">
+        <li key={number} class="asked-row" data-place={place} data-former={is_former.then_some("")}>
             { pip_button(replica.id, &replica.node, replica.color, link) }
             <span class="asked-part">{ page::asked_part(&replica.part, replica.counts) }</span>
             <span {class}>{ page::answer(replica.answer) }</span>

@@ -41,7 +41,8 @@ pub(crate) fn RulesCard(props: &SystemCardProps) -> Html {
     let link = use_link();
     let panel = &props.panel;
     html! {
-        <section class="card rules-card" aria-labelledby="rules-title" data-testid="rules">
+        <section class="card rules-card" aria-labelledby="rules-title" data-testid="rules"
+            data-changes={panel.changes.to_string()}>
             <div class="card-head">
                 <h2 id="rules-title" class="card-title">{ labels::RULES }</h2>
                 <span class="spring"></span>
@@ -109,7 +110,7 @@ fn KnobLine(props: &KnobLineProps) -> Html {
             </div>
             <p class="knob-about">
                 { about }
-                { for row.begins_anew.then(|| html! { <span key="anew">{ " (" }{ labels::BEGINS_ANEW }{ ")" }</span> }) }
+                { for row.begins_anew.then(|| html! { <span key="anew" data-testid="begins-anew">{ " (" }{ labels::BEGINS_ANEW }{ ")" }</span> }) }
                 { for row.is_changed.then(|| html! { <span key="usual" class="knob-usual">{ " " }{ page::usual(row.knob, row.usual, props.preset) }</span> }) }
             </p>
         </li>

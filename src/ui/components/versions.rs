@@ -1,6 +1,7 @@
 //! The versions of the selected key as a graph: an arrow leads to the version that replaces one.
 
 use super::clock::{card_head, shared_clock};
+use super::data::{counters, variant};
 use super::icons::{Icon, icon};
 use crate::app::ViewMsg;
 use crate::scene::{LostWrite, Point, Size, VersionGlyph, VersionLetter, VersionsPanel, px};
@@ -39,7 +40,8 @@ pub(crate) fn VersionsCard(props: &VersionsCardProps) -> Html {
     use_size(&room, on_size);
     let panel = &props.panel;
     html! {
-        <section class="card versions-card" aria-labelledby="versions-title" data-testid="versions">
+        <section class="card versions-card" aria-labelledby="versions-title" data-testid="versions"
+            data-order={variant(panel.order)} data-live={panel.live.to_string()}>
             { card_head("versions-title", labels::VERSIONS, &panel.key, live_tag(panel.live)) }
             <div ref={room} class="versions-room">
                 <p class="empty" hidden={!panel.versions.is_empty()}>{ labels::VERSIONS_EMPTY }</p>
@@ -124,7 +126,8 @@ fn in_words(version: &VersionGlyph, drawing: Size, link: &AppLink) -> Html {
     html! {
         <li key={version.id}>
             <button class="version-button" ~style={place} aria-label={words} title={labels::VERSION_TIP}
-                data-testid={format!("version-{}", version.id)}
+                data-testid={format!("version-{}", version.id)} data-live={version.live.to_string()}
+                data-clock={counters(&version.clock.entries)} data-event={counters(version.clock.event.as_slice())}
                 onclick={link.inspects(ViewMsg::SelectRequest(Some(op)))}></button>
         </li>
     }

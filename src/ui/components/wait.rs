@@ -2,6 +2,7 @@
 
 use crate::app::TimeMsg;
 use crate::text::page::{self, labels};
+use crate::time::SimDuration;
 use crate::ui::link::use_link;
 use yew::prelude::*;
 
@@ -9,9 +10,10 @@ use yew::prelude::*;
 #[component]
 pub(crate) fn WaitCard() -> Html {
     let link = use_link();
-    let wait = |(length, name): &(_, &'static str)| {
+    let wait = |(length, name): &(SimDuration, &'static str)| {
         html! {
-            <button key={*name} class="button is-small" onclick={link.sends(TimeMsg::LetPass(*length))}>
+            <button key={*name} class="button is-small" onclick={link.sends(TimeMsg::LetPass(*length))}
+                data-testid={format!("wait-{}s", length.as_us() / 1_000_000)}>
                 { *name }
             </button>
         }

@@ -1,10 +1,12 @@
 // The main stories of the page, each written once and lived through in every browser.
 
 import { expect } from '@playwright/test';
+import { PAUSED } from '../checks.mjs';
 import { named, test } from './reader.mjs';
 
-const outcome = named('request-outcome');
-const agreement = named('agreement');
+const ok = `${named('request-outcome')}[data-outcome=ok]`;
+const converged = `${named('agreement')}[data-agreement=converged]`;
+const liveVersions = (count) => `${named('versions')}[data-live="${count}"]`;
 /** Who holds the key: its three replicas, and whoever stands in for one. */
 const holders = '.replica-rows > li';
 
@@ -12,10 +14,10 @@ test('a put plays by itself until its quorum has stored it', async ({ reader }) 
   await reader.open();
   await reader.choose('speed', '6');
   await reader.click('put-0');
-  await reader.sees(outcome, 'ok');
-  await reader.sees('.account-text', "Alice's put of cart:42 is acknowledged");
-  await reader.sees(agreement, 'in agreement');
-  await reader.sees(named('play'), 'Play');
+  await reader.sees(ok);
+  await reader.sees('.is-outcome .account-text', 'Alice');
+  await reader.sees(converged);
+  await reader.sees(PAUSED);
 });
 
 test('a killed replica gets its copy from a stand-in once it is back', async ({ reader }) => {
@@ -25,12 +27,12 @@ test('a killed replica gets its copy from a stand-in once it is back', async ({ 
   await reader.toNode(second, 'kill');
   await reader.click('put-0');
   await reader.finish();
-  await reader.sees(outcome, 'ok');
+  await reader.sees(ok);
   await reader.counts(holders, 4);
   await reader.toNode(second, 'restart');
   await reader.finish();
   await reader.counts(holders, 3);
-  await reader.sees(agreement, 'in agreement');
+  await reader.sees(converged);
 });
 
 test('two clients conflict, and one merges both carts', async ({ reader }) => {
@@ -41,10 +43,10 @@ test('two clients conflict, and one merges both carts', async ({ reader }) => {
   await reader.click('get-0');
   await reader.finish();
   await reader.counts(`${named('siblings-0')} .sibling-cart`, 2);
-  await reader.sees(named('live-versions'), '2 siblings');
+  await reader.sees(liveVersions(2));
   await reader.click('merge-0');
   await reader.finish();
-  await reader.sees(named('live-versions'), 'one version');
+  await reader.sees(liveVersions(1));
 });
 
 /** What the page shows of a moment, to the tenth of a pixel. */
@@ -83,8 +85,8 @@ test('a shared link opens the same run at the same moment', async ({ reader }) =
   const [fragment, here] = [await address(), await moment(reader)];
   await reader.visit.goTo('about:blank');
   await reader.open(fragment);
-  await reader.sees(named('play'), 'Play');
+  await reader.sees(PAUSED);
   expect(await moment(reader)).toEqual(here);
   await reader.finish();
-  await reader.sees(named('live-versions'), '2 siblings');
+  await reader.sees(liveVersions(2));
 });

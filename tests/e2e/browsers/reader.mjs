@@ -2,6 +2,7 @@
 
 import { expect, test as base } from '@playwright/test';
 import { pageAddress, VIEWPORTS } from '../browser.mjs';
+import { PRIMARIES } from '../checks.mjs';
 import * as firefox from './firefox.mjs';
 import * as webkit from './webkit.mjs';
 
@@ -88,12 +89,9 @@ class Reader {
   }
 
   /** The nodes that keep the key, in walk order, as the page lists them. */
-  async replicas() {
-    const labels = await this.visit.read(() =>
-      [...document.querySelectorAll('.node-button')].map((button) => button.getAttribute('aria-label')),
-    );
-    const places = labels.map((label, node) => [/replica (\d)/.exec(label)?.[1], node]);
-    return places.filter(([place]) => place).sort(([one], [other]) => one - other).map(([, node]) => node);
+  replicas() {
+    const holders = (rows) => [...document.querySelectorAll(rows)].map((row) => Number(row.dataset.holder));
+    return this.visit.read(holders, PRIMARIES);
   }
 
   /** Does something to a node through its menu. */

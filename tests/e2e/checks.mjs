@@ -1,0 +1,70 @@
+// Reads the engine's state from classes and data attributes, whatever the page calls it.
+
+import { expect } from '@playwright/test';
+
+/** Selects the Play button while the run is paused. */
+export const PAUSED = '[data-testid=play]:has([data-icon=play])';
+/** Selects the key's replicas in walk order. `data-holder` is the node's number. */
+export const PRIMARIES = '.replica-row:not([data-stands-in-for])';
+
+/** Values of the options for a link's rule and for the law of delays. */
+export const LINK_CHANGE = { drop: '1', delay: '2' };
+export const LAW = { fixed: '0' };
+
+export const isPaused = (page, options) => expect(page.locator(PAUSED)).toBeAttached(options);
+export const isPlaying = (page) => expect(page.getByTestId('play').locator('[data-icon=pause]')).toBeAttached();
+
+/** Asserts that a node is up, down or paused. */
+export const nodeIs = (page, node, state) => expect(page.locator('.nodes .node').nth(node)).toContainClass(`state-${state}`);
+
+/** Asserts that the selected request is pending, ok, stale, unknown, unavailable or not-leader. */
+export const outcomeIs = (page, outcome, options) =>
+  expect(page.getByTestId('request-outcome')).toHaveAttribute('data-outcome', outcome, options);
+
+/** Asserts that the selected request is a put, a get or a delete. */
+export const requestIs = (page, kind) => expect(page.getByTestId('request-outcome')).toHaveAttribute('data-kind', kind);
+
+/** Asserts that a client is idle or waiting, or that its last request had this outcome. */
+export const clientIs = (page, client, activity) =>
+  expect(page.getByTestId(`activity-${client}`)).toHaveAttribute('data-activity', activity);
+
+/** Asserts the selected message's `MessageEnd`, and the cause if it's lost or doomed. */
+export async function messageIs(page, end, loss) {
+  await expect(page.getByTestId('message-end')).toHaveAttribute('data-end', end);
+  if (loss) await expect(page.getByTestId('message-end')).toHaveAttribute('data-loss', loss);
+}
+
+export const hasLiveVersions = (page, count) => expect(page.getByTestId('versions')).toHaveAttribute('data-live', String(count));
+export const hasInFlight = (page, count) => expect(page.getByTestId('flights')).toHaveAttribute('data-in-flight', String(count));
+export const hasConverged = (page) => expect(page.getByTestId('agreement')).toHaveAttribute('data-agreement', 'converged');
+
+/** Finds the copies that stand-ins keep. */
+export const hintedCopies = (page) => page.locator('.replica-row[data-stands-in-for]');
+
+/** Asserts that a replica stores these carts. */
+export async function stores(page, node, carts) {
+  const row = page.locator(`${PRIMARIES}[data-holder="${node}"]`);
+  await expect(row).toBeVisible();
+  await expect(row.locator('.sibling-items')).toHaveText(carts);
+}
+
+/** Finds the listed puts from a coordinator to a replica; `way` is written `C → F`. */
+export const putsInFlight = (page, way) => page.getByTestId('flights').locator('[data-kind=replica-put]', { hasText: way });
+
+export const logLines = (page) => page.locator('.account-text');
+export const logOutcomes = (page) => page.locator('.account-line.is-outcome .account-text');
+export const captionText = (page) => page.locator('.caption-text');
+
+/** Returns the selected request's routes, such as `Alice > D > B:no-connection`. A `*` marks the coordinator. */
+export const routes = (page) =>
+  page.getByTestId('request-path').locator('.way').evaluateAll((ways) => {
+    const stop = (element, name) => {
+      const { end = 'arrived', coordinates } = element.dataset;
+      return element.querySelector(name).textContent + (end === 'arrived' ? '' : `:${end}`) + (coordinates === '' ? '*' : '');
+    };
+    const hops = (way) => [...way.querySelectorAll('.way-hop')].map((hop) => stop(hop, '.pip'));
+    return ways.map((way) => [stop(way, '.way-from'), ...hops(way)].join(' > '));
+  });
+
+/** Finds the names of the replicas that never answered the selected request. */
+export const silentReplicas = (page) => page.locator('.asked-row:has(.tag-wait) .pip');

@@ -1,0 +1,56 @@
+// The roles and names of the controls. Other specs find controls by test id, so only this one sees their labels.
+
+import { expect, test } from '@playwright/test';
+import { open } from './helpers.mjs';
+import { branches, midPut, openMenu, part, showSystem, siblings } from './runs.mjs';
+import { hold } from './sentences.mjs';
+
+/** Compares the controls and headings that a screen reader finds in a part of the page. */
+async function offers(page, name, area = page.getByTestId(name)) {
+  await expect(area).toBeVisible();
+  const lines = (await area.ariaSnapshot()).matchAll(/^ *- '?(\w+ "(?:\\.|[^"\\])*")/gm);
+  hold(`controls: ${name}`, [...new Set([...lines].map(([, line]) => line))].join('\n'));
+}
+
+test('the bars and menus name their controls', async ({ page }) => {
+  await open(page);
+  await branches(page);
+  for (const bar of ['top-bar', 'transport', 'timeline', 'left-tabs']) await offers(page, bar, page.locator(`.${bar}`));
+  for (const menu of ['branches', 'display', 'share']) {
+    await openMenu(page, menu);
+    await offers(page, `${menu}-menu`);
+    await page.keyboard.press('Escape');
+  }
+  await page.keyboard.press('b');
+  await offers(page, 'blank');
+});
+
+test('clients, nodes and messages name their controls', async ({ page }) => {
+  await open(page);
+  await siblings(page);
+  for (const card of ['client-0', 'quorum', 'replicas']) await offers(page, card);
+  await midPut(page);
+  await page.keyboard.press('m');
+  await offers(page, 'message-inspector');
+  await offers(page, 'flights');
+  await page.getByTestId('hold').click();
+  await offers(page, 'waiting');
+  await page.getByTestId('node-5').click();
+  await offers(page, 'node-menu');
+  await page.getByTestId('node-menu').getByTestId('kill-5').click();
+  await page.getByTestId('node-5').click();
+  await offers(page, 'node-menu of a dead node', page.getByTestId('node-menu'));
+});
+
+test('the system and the network name their controls', async ({ page }) => {
+  await open(page);
+  await showSystem(page);
+  for (const card of ['system', 'rules']) await offers(page, card);
+  await part(page, [4, 2]);
+  for (const card of ['network', 'partition-card', 'wait']) await offers(page, card);
+});
+
+test('a phone names its panels', async ({ page }) => {
+  await open(page, { viewport: 'phone' });
+  await offers(page, 'panel-switch', page.locator('.panel-switch'));
+});

@@ -1,0 +1,49 @@
+// Compares what the page says with the snapshot in tests/sentences. See docs/sentences.md.
+
+import { appendFileSync, existsSync, readFileSync } from 'node:fs';
+import { expect } from '@playwright/test';
+
+/** The file that collects sentences while `cargo xtask sentences` runs. */
+const RECORDING = process.env.QUORUMSCOPE_RECORD_SENTENCES;
+
+/** Compares a text with the entry `id`, written `topic: name`. */
+export function hold(id, text) {
+  expect(text, id).toMatch(/\S/);
+  const found = text.split('\n').filter(Boolean).map((line) => `  ${line}\n`).join('');
+  if (RECORDING) {
+    // One write, so that parallel tests don't mix their lines.
+    appendFileSync(RECORDING, `${id}\n${found}`);
+    return;
+  }
+  const file = new URL(`../sentences/${id.split(': ')[0]}.txt`, import.meta.url);
+  const snapshot = existsSync(file) ? readFileSync(file, 'utf8').replaceAll('\r', '') : '';
+  const entry = snapshot.split(/^(?=\S)/m).find((one) => one.startsWith(`${id}\n`)) ?? '';
+  expect(found, `${id}: to accept the new wording, run cargo xtask sentences`).toBe(entry.slice(id.length + 1));
+}
+
+/** Waits for texts that contain `data`. It never waits for a wording, because a recording couldn't. */
+async function holdWhenReady(read, id, data) {
+  let text;
+  const isReady = () => text.trim() && data.every((part) => text.includes(part));
+  const look = async () => {
+    text = (await read()).map((one) => one.replaceAll(/\s+/g, ' ').trim()).join('\n');
+    return isReady() ? true : text;
+  };
+  await expect.poll(look, `${id}: a text with ${JSON.stringify(data)}`).toBe(true);
+  hold(id, text);
+}
+
+/** Compares the texts of all matches, one line each. `data` lists what every wording must contain. */
+export function says(locator, id, ...data) {
+  return holdWhenReady(() => locator.allTextContents(), id, data);
+}
+
+/** Like `says`, for the `aria-label` of all matches. */
+export function isLabeled(locator, id, ...data) {
+  return holdWhenReady(() => locator.evaluateAll((all) => all.map((one) => one.ariaLabel ?? '')), id, data);
+}
+
+/** Like `says`, for the newest notice of a tone: information, warning or error. */
+export function notifies(page, tone, name, ...data) {
+  return says(page.locator(`.notice.is-${tone} .notice-text`).last(), `notices: ${name}`, ...data);
+}

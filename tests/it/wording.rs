@@ -1,0 +1,43 @@
+//! Reads facts out of sentences without depending on their wording.
+
+use crate::sentences;
+use quorumscope::scenario::Problem;
+use quorumscope::scene::LogLine;
+
+/// Counts the lines that match `template`: a sentence from `text`, with `*` for any name.
+pub fn count_lines(lines: &[LogLine], template: &str) -> usize {
+    let matches = |line: &&LogLine| {
+        let mut parts = template.split('*');
+        parts.try_fold(&*line.text, |rest, part| Some(rest.split_once(part)?.1)).is_some()
+    };
+    lines.iter().filter(matches).count()
+}
+
+/// Compares `texts` with the snapshot. Each must also contain its row of `values`, in any order.
+#[track_caller]
+pub fn hold_values(id: &str, texts: &[impl AsRef<str>], values: &[&str]) {
+    let texts: Vec<&str> = texts.iter().map(AsRef::as_ref).collect();
+    assert_eq!(texts.len(), values.len(), "{id}: {texts:#?}");
+    for (text, values) in texts.iter().zip(values) {
+        let words = text.split(|letter: char| !letter.is_alphanumeric() && !"_.-".contains(letter));
+        let mut words: Vec<&str> = words.map(|word| word.trim_end_matches('.')).collect();
+        for value in values.split_whitespace() {
+            let at = words.iter().position(|word| *word == value);
+            words.swap_remove(at.unwrap_or_else(|| panic!("{id}: {value} is missing in {text}")));
+        }
+    }
+    sentences::hold(id, &texts.join("\n"), &[]);
+}
+
+/// Compares the sentences of `problems` with the snapshot. The caller checks their places.
+#[track_caller]
+pub fn hold_problems(id: &str, problems: &[Problem]) {
+    let texts: Vec<&str> = problems.iter().map(Problem::sentence).collect();
+    sentences::hold(id, &texts.join("\n"), &[]);
+}
+
+/// Returns a problem's severity, line, column and path.
+pub fn place(problem: &Problem) -> String {
+    let (kind, line, column) = (problem.kind(), problem.line(), problem.column());
+    format!("{kind:?} {line}:{column} {}", problem.place()).trim_end().to_owned()
+}
