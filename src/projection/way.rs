@@ -166,12 +166,11 @@ fn port(layout: &Layout, end: Endpoint, area: Area) -> PointF {
     let out = layout.units(PORT);
     let is_beside =
         i64::from(x.abs()) * i64::from(area.height) > i64::from(y.abs()) * i64::from(area.width);
-    let port = if is_beside {
-        Point { x: middle.x + (area.width / 2 + out) * x.signum(), y: middle.y }
-    } else {
-        Point { x: middle.x, y: middle.y + (area.height / 2 + out) * y.signum() }
-    };
-    port.into()
+    let beside = Point { x: middle.x + (area.width / 2 + out) * x.signum(), y: middle.y };
+    let before = Point { x: middle.x, y: middle.y + (area.height / 2 + out) * y.signum() };
+    let [first, second] = if is_beside { [beside, before] } else { [before, beside] };
+    let is_covered = layout.nodes.iter().any(|card| card.nearest(first) == first);
+    if is_covered { second.into() } else { first.into() }
 }
 
 #[cfg(test)]

@@ -65,6 +65,6 @@ test('the program waits for the font, so that no text moves when it comes', asyn
 test('a font that never comes keeps nobody waiting', async ({ page }) => {
   await page.route(/\.woff2$/, () => {});
   // The page waits for it, and the program doesn't.
-  await page.goto(pageAddress(), { waitUntil: 'commit' });
+  await page.goto(`${pageAddress()}#workbench`, { waitUntil: 'commit' });
   await expect(page.getByTestId('put-0')).toBeVisible();
 });

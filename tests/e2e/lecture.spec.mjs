@@ -22,8 +22,9 @@ test.afterEach(() => {
   expect(errors, 'the browser should report no error').toEqual([]);
 });
 
-const account = (page) => page.locator('.account-lines');
 const card = (page, client) => page.getByTestId(`client-${client}`);
+const saved = (page) => card(page, 0).locator('[data-activity=ok]');
+const failed = (page) => card(page, 0).locator('[data-activity=unavailable], [data-activity=unknown]');
 
 /** The hands of the lecturer, which count what they do. */
 class Lecturer {
@@ -50,13 +51,9 @@ class Lecturer {
     await this.act(this.page.getByTestId(name).click());
   }
 
-  async button(scope, name) {
-    await this.act(this.page.getByTestId(scope).getByRole('button', { name }).click());
-  }
-
-  /** Goes to the moment of a landmark on the timeline. */
-  async goTo(text) {
-    await this.act(this.page.locator(`.landmark[aria-label*="${text}"]`).click());
+  /** Goes to the moment of the last landmark with this icon. */
+  async goTo(icon) {
+    await this.act(this.page.locator(`.landmark:has([data-icon=${icon}])`).last().click());
   }
 
   async choose(name, label) {
@@ -79,7 +76,7 @@ class Lecturer {
   }
 
   /** Waiting is no action. */
-  async see(control, text) {
+  async see(control, text = '') {
     const isSeen = async () => (await control.filter({ hasText: text }).count()) > 0;
     for (let waited = 0; waited < WAIT_MOST_MS && !(await isSeen()); waited += PACE_MS) {
       await this.page.clock.runFor(PACE_MS);
@@ -104,8 +101,9 @@ async function scene(lecturer, { begin, show, most = 8 }) {
   expect(lecturer.taken(), 'actions to show').toBeLessThanOrEqual(most);
 }
 
-const fewer = (lecturer, letter) => lecturer.button(`stepper-${letter}`, /fewer|less|lower|−/i);
-const more = (lecturer, letter) => lecturer.button(`stepper-${letter}`, /more|higher|\+/i);
+const stepper = (lecturer, letter) => lecturer.page.getByTestId(`stepper-${letter}`).getByRole('button');
+const fewer = (lecturer, letter) => lecturer.act(stepper(lecturer, letter).first().click());
+const more = (lecturer, letter) => lecturer.act(stepper(lecturer, letter).last().click());
 
 test('quorums: two of three, one of three and a stale read, three of three with one down', async ({ page }) => {
   test.slow();
@@ -114,7 +112,7 @@ test('quorums: two of three, one of three and a stale read, three of three with 
     begin: async () => {},
     show: async () => {
       await lecturer.click('put-0');
-      await lecturer.see(account(page), "Alice's put of cart:42 is acknowledged");
+      await lecturer.see(saved(page));
     },
     most: 1,
   });
@@ -129,13 +127,13 @@ test('quorums: two of three, one of three and a stale read, three of three with 
       await lecturer.key(String(replica + 1));
       await lecturer.key('x');
       await lecturer.click('put-0');
-      await lecturer.see(account(page), "Alice's put of cart:42 is acknowledged");
+      await lecturer.see(saved(page));
       await lecturer.key('x');
       // The hint may be home before the reader has been sent there: back to when the node came up.
-      await lecturer.goTo(`${'ABCDEF'[replica]} is up again`);
+      await lecturer.goTo('restart');
       await lecturer.through('get-1', replica);
       await lecturer.key('Space');
-      await lecturer.see(card(page, 1).getByTestId('stale'), "stale: misses Alice's");
+      await lecturer.see(card(page, 1).getByTestId('stale'), 'Alice');
     },
   });
   await scene(lecturer, {
@@ -148,7 +146,7 @@ test('quorums: two of three, one of three and a stale read, three of three with 
       await lecturer.key(String(replica + 1));
       await lecturer.key('x');
       await lecturer.click('put-0');
-      await lecturer.see(card(page, 0).locator('.card-head'), /unavailable|unknown|refused/i);
+      await lecturer.see(failed(page));
     },
   });
 });
@@ -166,7 +164,7 @@ test('the clocks of the paper, siblings, and their merge', async ({ page }) => {
     },
     show: async () => {
       await lecturer.through('put-0', 0);
-      await lecturer.see(account(page), 'is acknowledged');
+      await lecturer.see(saved(page));
       await finish(page);
       await holds('Sx:1');
       await lecturer.through('put-0', 1);
@@ -177,11 +175,11 @@ test('the clocks of the paper, siblings, and their merge', async ({ page }) => {
       await finish(page);
       await lecturer.through('put-0', 0);
       await finish(page);
-      await lecturer.see(account(page), '2 siblings');
+      await lecturer.see(page.locator('.versions-card[data-live="2"]'));
       for (const clock of ['Sx:2', 'Sy:1', 'Sz:1']) await holds(clock);
       await lecturer.click('merge-0');
       await finish(page);
-      await lecturer.see(page.getByTestId('live-versions'), 'one version');
+      await lecturer.see(page.locator('.versions-card[data-live="1"]'));
     },
   });
 });
@@ -201,10 +199,10 @@ test('a clock that is fast, and a leader that is killed', async ({ page }) => {
       await finish(page);
       await lecturer.click('put-1');
       await finish(page);
-      await lecturer.see(account(page), /lost/i);
+      await lecturer.see(page.getByTestId('lost-writes'), 'bread');
       await lecturer.click('get-1');
       await finish(page);
-      await expect(account(page)).toContainText('Bob reads cart:42: milk');
+      await expect(card(page, 1).locator('.chip-text')).toHaveText(['milk']);
     },
   });
   await scene(lecturer, {
@@ -216,14 +214,14 @@ test('a clock that is fast, and a leader that is killed', async ({ page }) => {
     show: async () => {
       await lecturer.choose('coordinator-0', 'A');
       await lecturer.click('put-0');
-      await lecturer.see(account(page), "Alice's put of cart:42 is acknowledged");
+      await lecturer.see(saved(page));
       await lecturer.key('1');
       await lecturer.key('x');
       await lecturer.click('put-0');
-      await lecturer.see(card(page, 0).locator('.card-head'), /unavailable|unknown|refused/i);
+      await lecturer.see(failed(page));
       await lecturer.click('node-1');
-      await lecturer.button('node-menu', /^Promote$/);
-      await lecturer.see(account(page), /leads/);
+      await lecturer.act(page.getByTestId('node-menu').getByTestId('promote-1').click());
+      await lecturer.see(page.locator('.node.state-up:has(.crown) .name'), 'B');
     },
   });
 });

@@ -38,7 +38,7 @@ for (const file of readdirSync(FOLDER)) {
       },
       [local, session],
     );
-    await open(page);
+    await open(page, { bare: true });
     // What a tab keeps is for when its page is loaded again.
     await reload(page);
 

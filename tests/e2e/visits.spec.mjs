@@ -1,6 +1,7 @@
 // What a visit begins with: a reload, a second tab, and the browser's Back.
 
 import { expect, test } from '@playwright/test';
+import { nodeIs } from './checks.mjs';
 import { errorsOf, open, reload } from './helpers.mjs';
 import { finish, kill, press } from './runs.mjs';
 
@@ -16,7 +17,7 @@ test('a reload and the first tab of a visit bring the run back, a second tab beg
   await isNotEmpty(page);
 
   const second = await context.newPage();
-  await open(second);
+  await open(second, { bare: true });
   await isEmpty(second);
   await kill(second, 0);
   await finish(second);
@@ -25,11 +26,11 @@ test('a reload and the first tab of a visit bring the run back, a second tab beg
   const errors = errorsOf(page);
   await reload(page);
   await isNotEmpty(page);
-  await expect(page.getByTestId('node-0')).not.toHaveAttribute('aria-label', /down/);
+  await nodeIs(page, 0, 'up');
   await page.close();
   await second.close();
   const next = await context.newPage();
-  await open(next);
+  await open(next, { bare: true });
   await isNotEmpty(next);
   expect(errors).toEqual([]);
 });
@@ -66,5 +67,5 @@ test('Back leads from a lesson to the list and on to the workbench, and Forward 
   // Who leaves by the page itself needs Back no more.
   await page.getByTestId('tab-sandbox').click();
   await expect(page.getByTestId('lesson')).toBeHidden();
-  await expect(page).toHaveURL(/^[^#]*$/);
+  await expect(page).toHaveURL(/^[^#]*(#workbench)?$/);
 });

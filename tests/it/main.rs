@@ -19,6 +19,7 @@ mod first_minute;
 mod history;
 mod inspectors;
 mod knobs;
+mod labels;
 mod layers;
 mod lesson_editor;
 mod lesson_focus;
@@ -54,6 +55,8 @@ mod scenarios;
 mod scene_pictures;
 mod schema;
 mod seeds;
+#[path = "../shared/sentences.rs"]
+mod sentences;
 #[path = "../shared/stale.rs"]
 mod shared_stale;
 mod siblings;
@@ -65,3 +68,4 @@ mod timeline;
 mod tree_inspector;
 mod versions_seen;
 mod waiting;
+mod wording;

@@ -37,12 +37,13 @@ const fn airy(width: f64, ring: f64) -> CardSize {
 pub const ROOMY: CardSize = airy(164.0, 78.0);
 
 /// What is tried after that, the largest first.
-pub const ALL: [CardSize; 13] = [
+pub const ALL: [CardSize; 14] = [
     airy(178.0, 84.0),
     airy(156.0, 66.0),
     card(CardForm::Card, 1.0, 164.0, 72.0),
     card(CardForm::Card, 1.0, 150.0, 60.0),
     card(CardForm::Card, 1.0, 138.0, 50.0),
+    card(CardForm::Card, 0.95, 176.0, 44.0),
     card(CardForm::Card, 0.95, 128.0, 44.0),
     card(CardForm::Card, 0.95, 118.0, 40.0),
     card(CardForm::Small, 1.0, 116.0, 48.0),
@@ -143,11 +144,12 @@ fn place(
     let highest = if reaches(&above) { region.top + height + gap } else { region.top };
     let lowest = if reaches(&below) { region.bottom() - height - gap } else { region.bottom() };
     let column = |count: i32, x: i32| {
-        // Between two rows on a narrow stage, a pair leaves the middle to the ring.
-        let is_pair =
-            count == 2 && reaches(&above) && reaches(&below) && region.height > region.width;
+        // A pair between two rows leaves the middle to the ring: on a tall stage, all of it.
+        let is_pair = count == 2 && reaches(&above) && reaches(&below);
+        let most = (lowest - highest - height) / 2;
+        let apart = if region.height > region.width { most } else { most.min(region.height / 4) };
         let y = move |place: i32| match is_pair {
-            true => highest + height / 2 + place * (lowest - highest - height),
+            true => region.middle().y + (2 * place - 1) * apart,
             false => at(highest, lowest - highest, count, place),
         };
         (0..count).map(move |place| Area::around(Point { x, y: y(place) }, width, height))

@@ -98,7 +98,7 @@ pub const FORGET: &str = "Forget";
 /// What Forget does.
 pub const FORGET_TIP: &str = "Forget the context: the next put replaces nothing";
 /// Writes the union of all siblings.
-pub const MERGE_UNION: &str = "Merge: union";
+pub const MERGE_UNION: &str = "Merge them";
 /// Writes one of the siblings.
 pub const KEEP: &str = "Keep this one";
 /// A cart without items.

@@ -61,7 +61,7 @@ pub fn node_status(status: &NodeStatus) -> Texts {
         NodeStatus::Suspected(by) => texts([suspected_by(by), "suspected".to_owned()]),
         NodeStatus::ClockOff(us) => texts([clock_badge(*us)]),
         NodeStatus::Answered(client) => {
-            texts([format!("answered {client}"), "answered".to_owned()])
+            texts([format!("answered {client}"), format!("told {client}"), "replied".to_owned()])
         }
     }
 }

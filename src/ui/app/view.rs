@@ -57,7 +57,7 @@ impl App {
                 { self.time(scene, position) }
                 <div class="account-area">
                     <Account lines={scene.account.clone()} has_details={self.has_details}
-                        on_details={&self.callbacks.on_details} lit={Rc::<[u32]>::default()} />
+                        on_details={&self.callbacks.on_details} />
                 </div>
             </div>
         }

@@ -17,8 +17,6 @@ pub(crate) struct AccountProps {
     /// Whether every message is told, and not only steps.
     pub has_details: bool,
     pub on_details: Callback<bool>,
-    /// The events that are lit, because they led to an answer.
-    pub lit: Rc<[u32]>,
 }
 
 /// The running account, which follows its newest line.
@@ -35,7 +33,7 @@ pub(crate) fn Account(props: &AccountProps) -> Html {
             <p class="empty" hidden={wanted().next().is_some()}>{ labels::ACCOUNT_EMPTY }</p>
             // It begins at its end, where the newest line is: the style sheet sees to that.
             <div class="account-lines" tabindex="0" role="group" aria-labelledby="account-title">
-                <ol>{ for rows(wanted().skip(older), &props.lit, &on_seek) }</ol>
+                <ol>{ for rows(wanted().skip(older), &on_seek) }</ol>
             </div>
         </section>
     }
@@ -56,18 +54,13 @@ fn head(props: &AccountProps) -> Html {
 }
 
 /// The lines. An event that several lines tell of has a key for each.
-fn rows<'a>(
-    lines: impl Iterator<Item = &'a LogLine>,
-    lit: &[u32],
-    on_seek: &Callback<u32>,
-) -> Vec<Html> {
+fn rows<'a>(lines: impl Iterator<Item = &'a LogLine>, on_seek: &Callback<u32>) -> Vec<Html> {
     let (mut event, mut place) = (None, 0);
     let row = |line: &LogLine| {
         place = if event == Some(line.event) { place + 1 } else { 0 };
         event = Some(line.event);
         let key = u64::from(line.event) << 8 | place;
-        let is_lit = lit.binary_search(&line.event).is_ok();
-        html! { <AccountRow {key} line={line.clone()} {is_lit} on_seek={on_seek.clone()} /> }
+        html! { <AccountRow {key} line={line.clone()} on_seek={on_seek.clone()} /> }
     };
     lines.map(row).collect()
 }
@@ -75,7 +68,6 @@ fn rows<'a>(
 #[derive(Properties, PartialEq)]
 struct AccountRowProps {
     line: LogLine,
-    is_lit: bool,
     /// Takes the number of the event that the line tells.
     on_seek: Callback<u32>,
 }
@@ -89,7 +81,6 @@ fn AccountRow(props: &AccountRowProps) -> Html {
         Importance::Step => "account-line is-step",
         Importance::Outcome => "account-line is-outcome",
     };
-    let class = classes!(class, props.is_lit.then_some("is-lit"));
     let event = line.event;
     let onclick = props.on_seek.reform(move |_| event);
     html! {
