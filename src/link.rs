@@ -176,18 +176,8 @@ pub fn read(text: &str) -> Result<PageLink, LinkFault> {
 
 /// The names of the parts of a link.
 const PARTS: [&str; 12] = [
-    "run",
-    "z",
-    "example",
-    "lesson",
-    "lessons",
-    "receipt",
-    "step",
-    "at",
-    "theme",
-    "present",
-    "fp",
-    "workbench",
+    "run", "z", "example", "lesson", "lessons", "receipt", "step", "at", "theme", "present", "fp",
+    WORKBENCH,
 ];
 
 /// Returns true if a text is the part of a link after its `#`, rather than a scenario.
@@ -197,6 +187,9 @@ pub fn is_meant(text: &str) -> bool {
     let name = text.split(['=', '&']).next().unwrap_or_default();
     PARTS.contains(&name)
 }
+
+/// The link that opens the workbench, even on a first visit.
+pub const WORKBENCH: &str = "workbench";
 
 /// The link that opens the list of lessons.
 pub const LESSONS: &str = "lessons";
@@ -327,7 +320,7 @@ impl PartReader {
                 self.opens = Some(Opens::Receipt(value.to_owned()));
                 true
             }
-            "workbench" => set(&mut self.workbench, value.is_empty().then_some(())),
+            WORKBENCH => set(&mut self.workbench, value.is_empty().then_some(())),
             "step" => set(&mut self.step, Some(value.to_owned())),
             "at" => set(&mut self.at, value.parse().ok().map(SimTime)),
             "theme" => {

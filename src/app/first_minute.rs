@@ -16,8 +16,10 @@ const BOB: u16 = 1;
 /// What a visitor does in the first minute.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum FirstMinuteMsg {
-    /// Starts the story on a new cluster.
+    /// Starts the story for a new visitor, who keeps its run afterwards.
     Begin,
+    /// Starts it again. Afterwards the workbench is as it was.
+    Replay,
     /// Kills this node, if it has a copy.
     Kill(u16),
     /// Presses the one button.
@@ -37,13 +39,14 @@ pub(super) struct FirstMinute {
     stand_in: Option<NodeId>,
     /// The workbench as it was before.
     before: Box<Shelved>,
+    is_replay: bool,
 }
 
 impl Model {
     /// Returns the words and highlights of the first minute, while it runs.
     #[must_use]
     pub fn first_minute(&self) -> Option<FirstMinuteScene> {
-        let FirstMinute { beat, ref replicas, pressed, stand_in, .. } =
+        let FirstMinute { beat, ref replicas, pressed, stand_in, is_replay, .. } =
             *self.first_minute.as_ref()?;
         let world = self.history.world();
         let (names, quorum) = (world.names(), world.cluster().policy.quorum);
@@ -55,6 +58,7 @@ impl Model {
             clients: [ALICE, BOB].map(|client| &**names.client(ClientId(client))),
             victim: names.node(victim.or(replicas.first().copied())?),
             stand_in: stand_in.map_or("", |node| names.node(node)),
+            is_replay,
             miss: pressed.filter(|_| victim.is_none()).map(|node| &**names.node(node)),
         };
         let (nodes, clients) = match beat {
@@ -79,14 +83,15 @@ impl Model {
 
     pub(super) fn update_first_minute(&mut self, msg: FirstMinuteMsg) -> Vec<Request> {
         match (msg, self.beat()) {
-            (FirstMinuteMsg::Begin, _) => self.begin_first_minute(),
-            (FirstMinuteMsg::Kill(node), Some(Beat::Invite)) => self.kill_replica(NodeId(node)),
-            (_, None)
-            | (FirstMinuteMsg::Kill(_), _)
-            | (FirstMinuteMsg::Onward, Some(Beat::Invite)) => {}
+            (FirstMinuteMsg::Begin, _) => self.begin_first_minute(false),
+            (FirstMinuteMsg::Replay, _) => self.begin_first_minute(true),
+            (FirstMinuteMsg::Kill(node), Some(Beat::Invite)) => {
+                self.kill_replica(Some(NodeId(node)))
+            }
+            (FirstMinuteMsg::Onward, Some(Beat::Invite)) => self.kill_replica(None),
+            (_, None) | (FirstMinuteMsg::Kill(_), _) => {}
             (FirstMinuteMsg::Skip, _) | (FirstMinuteMsg::Onward, Some(Beat::Merged)) => {
-                self.leave_first_minute();
-                return vec![Request::Remember(self.remembered())];
+                return self.leave_first_minute();
             }
             (FirstMinuteMsg::Onward, Some(beat)) if beat.waits() => self.next_beat(),
             (FirstMinuteMsg::Onward, Some(_)) => {
@@ -109,21 +114,23 @@ impl Model {
         }
     }
 
-    /// Ends the story. Someone who breaks it off gets their own run back; after its end, Undo does that.
-    pub(super) fn leave_first_minute(&mut self) {
-        let Some(FirstMinute { beat, mut before, .. }) = self.first_minute.take() else { return };
-        if beat == Beat::Invite || (beat != Beat::Merged && before.has_deeds()) {
-            self.exchange(&mut before);
-        } else {
-            self.keep_replaced(before, self.history.commands().len());
+    /// Ends the story. Its run stays, and is remembered, if a new visitor has done something in it.
+    pub(super) fn leave_first_minute(&mut self) -> Vec<Request> {
+        match self.first_minute.take() {
+            Some(mut story) if story.is_replay || story.beat == Beat::Invite => {
+                self.exchange(&mut story.before)
+            }
+            Some(_) => return vec![Request::Remember(self.remembered())],
+            None => {}
         }
+        Vec::new()
     }
 
     fn beat(&self) -> Option<Beat> {
         self.first_minute.as_ref().map(|story| story.beat)
     }
 
-    fn begin_first_minute(&mut self) {
+    fn begin_first_minute(&mut self, is_replay: bool) {
         self.leave_first_minute();
         self.show_sandbox();
         let (scenario, history) = default_run();
@@ -140,14 +147,16 @@ impl Model {
             pressed: None,
             stand_in: None,
             before,
+            is_replay,
         });
     }
 
-    fn kill_replica(&mut self, node: NodeId) {
-        let exists = self.history.world().node(node).is_some();
-        let Some(story) = self.first_minute.as_mut().filter(|_| exists) else { return };
-        story.pressed = Some(node);
-        if story.replicas.contains(&node) {
+    /// Kills a node if it has a copy. A clicker can't choose one, and gets the first.
+    fn kill_replica(&mut self, node: Option<NodeId>) {
+        let Some(story) = &mut self.first_minute else { return };
+        let node = node.or(story.replicas.first().copied());
+        story.pressed = node.filter(|node| self.history.world().node(*node).is_some());
+        if node.is_some_and(|node| story.replicas.contains(&node)) {
             self.next_beat();
         }
     }

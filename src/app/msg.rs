@@ -387,7 +387,7 @@ pub enum LessonMsg {
     Why,
     /// A hint, or one more.
     Hint,
-    /// Opens another panel of this step.
+    /// Opens a panel for the rest of this step.
     OpenPanel(LessonPanel),
     /// Unfolds the timeline, or folds it.
     ShowDiagram(bool),

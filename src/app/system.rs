@@ -23,8 +23,7 @@ impl Model {
             Some((made_for, panel)) if made_for == policy => Rc::clone(panel),
             _ => {
                 let (preset, setup) = (self.scenario.preset(), self.scenario.setup());
-                let panel =
-                    projection::system(preset, &Policy::of_new_cluster(preset), policy, setup);
+                let panel = projection::system(preset, policy, setup);
                 let panel = Rc::new(panel);
                 *kept = Some((policy.clone(), Rc::clone(&panel)));
                 panel

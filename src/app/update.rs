@@ -31,12 +31,6 @@ fn take(model: &mut Model, msg: Msg) -> Vec<Request> {
     let before = (model.time, model.playback);
     // What is done by hand is done where the playhead stands, and is looked at there.
     let acts = matches!(msg, Msg::Client(..) | Msg::Cluster(_));
-    if matches!(
-        msg,
-        Msg::File(FileMsg::OpenText(_) | FileMsg::OpenFile(_)) | Msg::Lesson(LessonMsg::ShowTab(_))
-    ) {
-        model.leave_first_minute();
-    }
     let mut requests = match msg {
         Msg::Time(msg) => {
             move_playhead(model, msg);
@@ -53,8 +47,10 @@ fn take(model: &mut Model, msg: Msg) -> Vec<Request> {
         Msg::FirstMinute(msg) => model.update_first_minute(msg),
         Msg::File(msg) => open_or_save(model, msg),
         Msg::Lesson(msg) => {
+            let leaves = matches!(msg, LessonMsg::ShowTab(_));
+            let requests = if leaves { model.leave_first_minute() } else { Vec::new() };
             model.learn(msg);
-            Vec::new()
+            requests
         }
     };
     model.let_go_of_lost();
@@ -205,6 +201,10 @@ fn look(model: &mut Model, msg: ViewMsg) {
 }
 
 fn open_or_save(model: &mut Model, msg: FileMsg) -> Vec<Request> {
+    if matches!(msg, FileMsg::OpenText(_) | FileMsg::OpenFile(_)) {
+        // What is opened takes the place of the story's run, so that isn't remembered.
+        model.leave_first_minute();
+    }
     match msg {
         FileMsg::OpenText(text) => return model.open_text(&text),
         FileMsg::OpenFile(bytes) => return model.open_file(&bytes),

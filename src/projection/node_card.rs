@@ -39,6 +39,7 @@ fn status_role(status: &NodeStatus) -> &'static str {
         | NodeStatus::Changes(_)
         | NodeStatus::KeepsFor(_)
         | NodeStatus::Lacks { .. }
+        | NodeStatus::AwaitsFollow
         | NodeStatus::OldRing
         | NodeStatus::Suspected(_)
         | NodeStatus::ClockOff(_) => "status is-warning",

@@ -54,6 +54,9 @@ impl StatusView<'_> {
                 RequestOutcome::Ok => {}
             }
         }
+        if host.node.leadership().is_detached() {
+            return Some(NodeStatus::AwaitsFollow);
+        }
         if !hints_for.is_empty() {
             return Some(NodeStatus::KeepsFor(hints_for.to_vec()));
         }
@@ -63,8 +66,7 @@ impl StatusView<'_> {
         if ring_is_old(self.world, host) {
             return Some(NodeStatus::OldRing);
         }
-        let by = self.suspects.iter().filter(|(_, peer)| *peer == id);
-        let by: Vec<Rc<str>> = by.map(|(by, _)| Rc::clone(self.world.names().node(*by))).collect();
+        let by = self.suspected_by(id);
         if !by.is_empty() {
             return Some(NodeStatus::Suspected(by));
         }
@@ -73,6 +75,13 @@ impl StatusView<'_> {
         }
         let answered = coordinator.filter(|_| outcome == Some(RequestOutcome::Ok))?;
         Some(NodeStatus::Answered(Rc::clone(self.world.names().client(answered.client))))
+    }
+
+    /// Returns the names of the nodes that believe this one is down.
+    #[must_use]
+    pub fn suspected_by(&self, id: NodeId) -> Vec<Rc<str>> {
+        let by = self.suspects.iter().filter(|(_, peer)| *peer == id);
+        by.map(|(by, _)| Rc::clone(self.world.names().node(*by))).collect()
     }
 
     /// How many nodes the coordinator may ask and believes up, where these are too few.

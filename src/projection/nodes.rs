@@ -159,7 +159,8 @@ impl NodesDrawing<'_> {
         let hints_for: Vec<Rc<str>> = hints_for.into_iter().collect();
         let is_up = host.health != Health::Down;
         let coordinator = self.coordinators.iter().find(|one| is_up && one.node == id);
-        let status = view.of(host, coordinator, self.unread(id), &hints_for);
+        let unread = self.unread(id);
+        let status = view.of(host, coordinator, unread, &hints_for);
         let role = leader_role(self.world, host, self.key);
         let area = self.layout.nodes.get(usize::from(id.0)).copied().unwrap_or_default();
         let content = CardContent {
@@ -189,6 +190,9 @@ impl NodesDrawing<'_> {
             more,
             gauge: coordinator.map(|one| one.gauge.clone()),
             status,
+            suspected_by: view.suspected_by(id),
+            unread,
+            ring_is_old: ring_is_old(self.world, host),
             hints_for,
             role,
             selected: self.selected == Some(id.0),

@@ -5,16 +5,12 @@ use crate::scene::{KnobRow, SystemPanel};
 use crate::sim::setup::Setup;
 
 /// What runs under this policy now; it began as the setup says, from the preset of this name. A rule is
-/// as usual where the preset has it so, or a cluster of it that is created in the page (`created`).
+/// as usual where the preset has it so, or a cluster of it that is created in the page.
 #[must_use]
-pub fn system(
-    preset: &'static str,
-    created: &Policy,
-    policy: &Policy,
-    setup: &Setup,
-) -> SystemPanel {
+pub fn system(preset: &'static str, policy: &Policy, setup: &Setup) -> SystemPanel {
     let mut usual = Policy::named(preset).unwrap_or_default();
     usual.count_replicas(usize::from(policy.quorum.n));
+    let created = &Policy::of_new_cluster(preset);
     let row = |knob: &Knob| KnobRow {
         knob: *knob,
         value: knob.value(policy),

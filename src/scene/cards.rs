@@ -49,6 +49,8 @@ pub enum NodeStatus {
     },
     /// It handles this client's request.
     Handles(Rc<str>, Gauge),
+    /// It doesn't follow the new leader until an operator tells it to.
+    AwaitsFollow,
     /// It keeps copies for these nodes.
     KeepsFor(Vec<Rc<str>>),
     /// It lacks these items, which are on their way or not.
@@ -99,6 +101,12 @@ pub struct NodeGlyph {
     pub gauge: Option<Gauge>,
     /// What its card says of it.
     pub status: Option<NodeStatus>,
+    /// The nodes that believe it is down, whether or not its card says so.
+    pub suspected_by: Vec<Rc<str>>,
+    /// Messages that it hasn't read while it is paused.
+    pub unread: usize,
+    /// Whether another node knows a newer ring.
+    pub ring_is_old: bool,
     /// The primaries it keeps hinted copies for.
     pub hints_for: Vec<Rc<str>>,
     /// Its part where one node leads.

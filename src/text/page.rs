@@ -125,12 +125,21 @@ fn replicas(count: u8) -> String {
 
 /// Whether replicas agree.
 #[must_use]
-pub fn agreement(agreement: Agreement, behind: &[Rc<str>]) -> Cow<'static, str> {
-    match (agreement, behind) {
-        (Agreement::Nothing, _) => Cow::Borrowed("nothing stored"),
-        (Agreement::Converged, _) => Cow::Borrowed("in agreement"),
+pub fn agreement(agreement: Agreement) -> &'static str {
+    match agreement {
+        Agreement::Nothing => "nothing stored",
+        Agreement::Converged => "in agreement",
+        Agreement::Diverged => "diverged",
+    }
+}
+
+/// Like [`agreement`], but names the replicas that are behind.
+#[must_use]
+pub fn who_is_behind(state: Agreement, behind: &[Rc<str>]) -> Cow<'static, str> {
+    match (state, behind) {
         (Agreement::Diverged, [one]) => Cow::Owned(format!("{one} is behind")),
-        (Agreement::Diverged, _) => Cow::Owned(format!("{} are behind", log::list(behind))),
+        (Agreement::Diverged, [_, ..]) => Cow::Owned(format!("{} are behind", log::list(behind))),
+        _ => Cow::Borrowed(agreement(state)),
     }
 }
 
@@ -221,6 +230,12 @@ pub fn client_news(siblings: usize, is_stale: bool) -> String {
 
 /// The badge of a node that leads.
 pub const LEADER: &str = "leader";
+
+/// Names the nodes that hints are kept for. Part of the released library; the page says it in full.
+#[must_use]
+pub fn hint_for(primaries: &[Rc<str>]) -> String {
+    format!("hint for {}", primaries.join(", "))
+}
 
 /// The mark of a node that others believe to be down.
 #[must_use]

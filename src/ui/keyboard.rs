@@ -171,7 +171,7 @@ fn takes_text(element: &Element, key: &str) -> bool {
     let fields = match key {
         "PageUp" | "PageDown" => "textarea, select, [contenteditable], dialog[open]",
         _ => {
-            "textarea, select, [contenteditable], dialog[open], input:not([type=checkbox]):not([type=radio])"
+            "textarea, select, [contenteditable], dialog[open], input:not([type=checkbox], [type=radio], [type=range])"
         }
     };
     element.closest(fields).is_ok_and(|found| found.is_some())

@@ -126,9 +126,14 @@ fn use_room() -> NodeRef {
 
 fn picture(stage: &scene::Stage, light: &Spotlight, onclick: Option<Callback<MouseEvent>>) -> Html {
     let band = &stage.band;
+    let class = classes!(
+        "stage-picture",
+        stage.is_crowded.then_some("is-crowded"),
+        (!light.story.is_empty()).then_some("has-story"),
+        light.panels.contains(&LessonPanel::Messages).then_some("lights-messages")
+    );
     html! {
-        <svg class={classes!("stage-picture", stage.is_crowded.then_some("is-crowded"), (!light.story.is_empty()).then_some("has-story"))}
-            viewBox={view_box(stage.size)} aria-hidden="true" {onclick}>
+        <svg {class} viewBox={view_box(stage.size)} aria-hidden="true" {onclick}>
             { definitions() }
             <GroupLayer groups={stage.groups.clone()} cuts={stage.cuts.clone()} />
             <LightLayer light={light.clone()} nodes={stage.nodes.clone()} clients={stage.clients.clone()} />

@@ -52,7 +52,7 @@ async function answer(page, hand, wanted, isRight) {
     const texts = await options.allInnerTexts();
     const place = texts.findIndex((text) => (text === wanted) === isRight);
     expect(place, `${wanted} is among ${texts.join(' | ')}`).toBeGreaterThanOrEqual(0);
-    return choose(page, hand, options, place);
+    return hand.press(page, options.nth(place));
   }
   const nodes = page.locator('[data-testid^=answer-node-]');
   if (await nodes.count()) {
@@ -74,20 +74,9 @@ async function answer(page, hand, wanted, isRight) {
   return undefined;
 }
 
-/** By keyboard a group of choices is one stop, and arrows go on from there. */
-async function choose(page, hand, options, place) {
-  if (hand === FINGER) return hand.press(page, options.nth(place));
-  const inputs = options.locator('input');
-  await reach(page, page.locator('fieldset.answers'));
-  await page.keyboard.press('Space');
-  const chosen = () => inputs.evaluateAll((all) => all.findIndex((one) => one.checked));
-  for (let moved = 0; moved < 5 && (await chosen()) !== place; moved += 1) await page.keyboard.press('ArrowDown');
-  return expect(await chosen()).toBe(place);
-}
-
 /** Goes on until the question is over and what came is told. */
 async function see(page, hand) {
-  const isOver = async () => (await part(page)) === 'reveals' && (await page.locator('.told-more.is-to-come').count()) === 0;
+  const isOver = async () => (await page.locator('.told.is-over').count()) === 1;
   for (let press = 0; press < 4 && !(await isOver()); press += 1) await hand.onward(page);
   expect(await isOver(), `${await step(page)} tells what came`).toBe(true);
 }
@@ -111,8 +100,8 @@ for (const [way, hand, viewport] of [['touch on a phone', FINGER, 'phone'], ['ke
             await answer(page, hand, right, isRight);
             await see(page, hand);
             await expect(came(page), 'an answer changes nothing').toHaveText(right);
-            const said = page.getByTestId('lesson-said').locator('dd');
-            await (isRight ? expect(said).toHaveText(right) : expect(said).not.toHaveText(right));
+            await expect(page.locator('.told.is-same')).toHaveCount(isRight ? 1 : 0);
+            if (!isRight) await expect(page.getByTestId('lesson-said').locator('dd')).not.toHaveText(right);
           }
         }
         await hand.onward(page);

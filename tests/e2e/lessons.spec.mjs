@@ -3,6 +3,7 @@
 import { readdirSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
 import { ROOMS } from './browser.mjs';
+import { isPlaying } from './checks.mjs';
 import { axe, errorsOf, open, targets } from './helpers.mjs';
 
 const LESSONS = readdirSync(new URL('../../lessons', import.meta.url)).flatMap((file) => file.match(/^(.*)\.json$/)?.[1] ?? []);
@@ -103,9 +104,13 @@ test('the slider rewinds, the timeline unfolds, and a message opens without resi
   const { stage } = await measured(page);
   await page.getByTestId('seek').fill('50');
   await expect(page.locator('.flight').first()).toBeAttached();
+  await page.keyboard.press('k');
+  await isPlaying(page);
   await page.locator('.flight').first().dispatchEvent('click');
   await expect(page.getByTestId('lesson-panel')).toBeVisible();
   expect((await measured(page)).stage).toEqual(stage);
+  await page.locator('.client').last().click();
+  await expect(page.getByTestId('put-1')).toBeVisible();
   await page.getByTestId('unfold-timeline').click();
   await expect(page.getByTestId('timeline')).toBeVisible();
   await axe(page);
@@ -122,31 +127,27 @@ const PARTS = [
   ['phone', 'panel-account'],
 ];
 
-test('there is a lesson for each part of the page', () => {
-  expect(LESSONS.length).toBeGreaterThanOrEqual(PARTS.length);
-});
-
-for (const [place, lesson] of LESSONS.entries()) {
-  const [viewport, opens] = PARTS[place % PARTS.length];
-  test(`${lesson}: can be finished on a ${viewport} after ${opens} was open`, async ({ page }) => {
-    test.slow();
+for (const [viewport, opens] of PARTS) {
+  test(`every lesson can be finished on a ${viewport} after ${opens} was open`, async ({ page }) => {
+    test.setTimeout(test.info().timeout * LESSONS.length);
     await open(page, { viewport });
-    await page.getByTestId(opens).click();
-    await page.getByTestId('tab-lessons').click();
-    await page.locator(`a[href="#lesson=${lesson}"]`).last().click();
-    await expect(card(page)).toBeVisible();
-    for (let press = 0; press < PRESSES_MAX && (await part(page)) !== 'ends'; press += 1) {
-      const here = await part(page);
-      if (here === 'puzzles') await expect(page.getByTestId('lesson-panel').getByRole('button').first()).toBeVisible();
-      const merge = page.getByTestId('merge-0');
-      if (here === 'acts' && (await merge.count())) {
-        await merge.click();
-        await page.keyboard.press('End');
-        await expect(page.getByTestId('lesson-after')).toBeVisible();
+    for (const lesson of LESSONS) {
+      await page.getByTestId(opens).click();
+      await page.evaluate((name) => window.location.assign(`#lesson=${name}`), lesson);
+      await expect(card(page)).toBeVisible();
+      for (let press = 0, here = await part(page); press < PRESSES_MAX && here !== 'ends'; press += 1, here = await part(page)) {
+        if (here === 'puzzles') await expect(page.getByTestId('lesson-panel').locator('.card')).toBeVisible();
+        const merge = page.getByTestId('merge-0');
+        if (here === 'acts' && (await merge.count())) {
+          await merge.click();
+          await page.keyboard.press('End');
+          await expect(page.getByTestId('lesson-after')).toBeVisible();
+        }
+        await page.keyboard.press('PageDown');
       }
-      await page.keyboard.press('PageDown');
+      expect(await part(page), lesson).toBe('ends');
+      await page.getByTestId('tab-sandbox').click();
     }
-    expect(await part(page)).toBe('ends');
   });
 }
 

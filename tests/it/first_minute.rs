@@ -1,8 +1,6 @@
 //! Every beat of the first minute is true of the run, whichever replica the visitor kills.
 
-use quorumscope::app::{
-    BranchMsg, ClientMsg, FileMsg, FirstMinuteMsg, Model, Msg, Request, TimeMsg, update,
-};
+use quorumscope::app::{ClientMsg, FileMsg, FirstMinuteMsg, Model, Msg, Request, TimeMsg, update};
 use quorumscope::scene::{Activity, Beat, NodeGlyph, NodeState, RequestKind, RequestOutcome};
 use std::rc::Rc;
 
@@ -97,15 +95,17 @@ fn a_node_without_a_copy_stays_up_and_a_replica_is_suggested() {
 fn a_replay_does_not_cost_the_users_own_run() {
     let skipped = vec![FirstMinuteMsg::Skip.into()];
     let linked = vec![FileMsg::OpenText("workbench".to_owned()).into()];
-    let finished = [vec![FirstMinuteMsg::Onward.into(); 8], vec![BranchMsg::Undo.into()]].concat();
+    let finished = vec![FirstMinuteMsg::Onward.into(); 8];
     for way_out in [skipped, linked, finished] {
         let mut model = Model::new();
         update(&mut model, Msg::Client(1, ClientMsg::Put));
         let own = model.saved_run();
-        update(&mut model, FirstMinuteMsg::Begin);
+        update(&mut model, FirstMinuteMsg::Replay);
         let victim = holders(&model)[0].id;
         assert_eq!(update(&mut model, FirstMinuteMsg::Kill(victim)), []);
-        way_out.into_iter().for_each(|msg: Msg| drop(update(&mut model, msg)));
+        way_out
+            .into_iter()
+            .for_each(|msg: Msg| assert_eq!(update(&mut model, msg), [], "nothing is stored"));
         assert_eq!(model.saved_run(), own);
     }
 }

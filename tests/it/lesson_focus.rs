@@ -23,7 +23,7 @@ fn answers_are_highlighted_and_panels_stay_put_within_a_step() {
             }
             match &now.card.part {
                 LessonPart::Reveals(Reveal { was: Some(_), .. }) => {
-                    assert!(now.light.is_on(), "{place}")
+                    assert!(now.light.nodes.len() + now.light.clients.len() > 0, "{place}")
                 }
                 LessonPart::Asks(_) => {
                     assert!(now.uses.len() + usize::from(now.has_diagram) <= 1, "{place}");

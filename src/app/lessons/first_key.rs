@@ -1,7 +1,7 @@
 //! The key that a lesson shows before any of its steps has used one.
 
 use crate::app::Model;
-use crate::lesson::{Lesson, Step};
+use crate::lesson::Lesson;
 use std::rc::Rc;
 
 impl Model {
@@ -18,7 +18,10 @@ impl Model {
 /// Plays the lesson until it uses a key, and returns that key.
 fn first_key(lesson: &Lesson) -> Option<Rc<str>> {
     let mut stand = lesson.begin(0);
-    let mut scripts = lesson.steps().iter().filter_map(Step::script);
+    let mut scripts = lesson.steps().iter().enumerate().flat_map(|(at, step)| {
+        // The first step's setup is done already.
+        step.setup.iter().filter(move |_| at > 0).chain(step.script())
+    });
     loop {
         if let Some((key, _)) = stand.history.world().names().keys().next() {
             return Some(Rc::clone(key));

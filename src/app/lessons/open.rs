@@ -218,7 +218,12 @@ impl OpenLesson {
             }
             LessonMsg::Speak(is_speaking) => self.is_speaking = is_speaking,
             LessonMsg::Why => self.is_asking_why = !self.is_asking_why,
-            LessonMsg::OpenPanel(panel) if self.panels.contains(&panel) => self.panel = Some(panel),
+            LessonMsg::OpenPanel(panel) if panel.is_card() => {
+                if let Err(place) = self.panels.binary_search(&panel) {
+                    self.panels.insert(place, panel);
+                }
+                self.panel = Some(panel);
+            }
             LessonMsg::ShowDiagram(is_shown) => self.has_diagram = is_shown,
             LessonMsg::Hint => self.hints += 1,
             _ => {}

@@ -41,6 +41,12 @@ impl OpenLesson {
         // A learner who has requests to make starts at a client.
         let client = self.panels.iter().find(|panel| matches!(panel, LessonPanel::Client(_)));
         self.panel = client.or(self.panels.first()).copied();
+        // Other authors' puzzles may count on the rules, and on letting time pass, for these moves.
+        let has_skew =
+            matches!(self.part(), Part::Puzzle(puzzle) if puzzle.allow.contains(&MoveWord::Skew));
+        if self.name.is_empty() && (has_skew || self.panels.contains(&LessonPanel::Network)) {
+            self.panels.extend([LessonPanel::Rules, LessonPanel::Network]);
+        }
         self.panels.sort_unstable();
         self.panels.dedup();
     }

@@ -167,7 +167,7 @@ impl TraceIndex {
                 (Importance::Outcome, log::leads_on(node))
             }
             Note::Follows { leader, .. } => {
-                (Importance::Outcome, log::follows(node, context.node(*leader)))
+                (Importance::Outcome, log::follows(node, context.node(*leader), 0))
             }
             Note::Detaches { leader, writes } => {
                 (Importance::Outcome, log::detaches(node, context.node(*leader), *writes))

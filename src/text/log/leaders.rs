@@ -48,8 +48,11 @@ pub fn discards_log(node: &str, leader: &str, writes: u32) -> String {
 
 /// A node follows a leader, and holds what it does.
 #[must_use]
-pub fn follows(node: &str, leader: &str) -> String {
-    format!("{node} follows {leader}.")
+pub fn follows(node: &str, leader: &str, discarded: u32) -> String {
+    match discarded {
+        0 => format!("{node} follows {leader}."),
+        _ => format!("{node} follows {leader} and discards {}.", writes_counted(discarded)),
+    }
 }
 
 /// A node holds writes that its new leader lacks.

@@ -29,6 +29,8 @@ pub struct Facts<'a> {
     pub stand_in: &'a str,
     /// A node that the visitor pressed, although it has no copy.
     pub miss: Option<&'a str>,
+    /// Whether the visitor has a run of their own to return to.
+    pub is_replay: bool,
 }
 
 /// Returns the headline of a beat and the line below it.
@@ -78,7 +80,11 @@ pub fn lines(beat: Beat, facts: &Facts<'_>) -> [String; 2] {
         }
         Beat::Merged => [
             "One cart again, and nothing was lost.".to_owned(),
-            "The cluster is yours now. Rewind what happened, or change the rules.".to_owned(),
+            match facts.is_replay {
+                true => "Your own run is waiting in the workbench.".to_owned(),
+                false => "The cluster is yours now. Rewind it, change the rules, or take a lesson."
+                    .to_owned(),
+            },
         ],
     }
 }

@@ -237,6 +237,8 @@ pub const PROMOTE_TIP: &str = "It leads from now on; the old leader is fenced an
 pub const PROMOTE_UNFENCED: &str = "Promote, no fence";
 /// What that does.
 pub const PROMOTE_UNFENCED_TIP: &str = "It leads from now on; the old leader may go on leading too";
+/// Makes a node follow.
+pub const FOLLOW: &str = "Follow the leader";
 /// What that does.
 pub const FOLLOW_TIP: &str = "It copies the leader, and gives up what the leader doesn't have";
 /// Pauses a node.
@@ -266,6 +268,8 @@ pub const CUT_OFF_TIP: &str = "No message between this node and the others gets 
 pub const HEAL: &str = "Heal the network";
 /// What Heal does.
 pub const HEAL_TIP: &str = "All partitions end";
+/// The short status of a node that others believe to be down.
+pub const SUSPECTED: &str = "suspected";
 /// A cut on the stage.
 pub const PARTITION: &str = "partition";
 /// What the tag of a partition on the stage does.

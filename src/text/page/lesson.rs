@@ -298,6 +298,12 @@ pub fn summary(end: &LessonEnd) -> String {
     if parts.is_empty() { String::new() } else { format!("{}.", parts.join(", ")) }
 }
 
+/// Sums up guesses alone. Part of the released library; the page uses [`summary`].
+#[must_use]
+pub fn predicted(predictions: u32, as_predicted: u32) -> String {
+    format!("{as_predicted} of {predictions} right.")
+}
+
 /// Says what a receipt has answered to a question, and what was right.
 #[must_use]
 pub fn reviewed(row: &ReviewRow) -> String {

@@ -37,7 +37,7 @@ pub fn phi(peer: &str, milli: u64) -> String {
 #[must_use]
 pub fn follow(discards: u32) -> String {
     match discards {
-        0 => "Follow the leader".to_string(),
+        0 => super::labels::FOLLOW.to_string(),
         1 => "Follow the leader, discard 1 write".to_string(),
         _ => format!("Follow the leader, discard {discards} writes"),
     }

@@ -1,6 +1,7 @@
 //! What the cards of the stage say. Each text comes in several lengths, the longest first: a card shows the
 //! first that has room.
 
+use super::labels::SUSPECTED;
 use super::{OLD_RING, clock_badge, member_status, node_state, node_state_unread, suspected_by};
 use crate::scene::{
     FlightLabel, FlightStatus, Gauge, MemberStatus, NodeGlyph, NodeState, NodeStatus, RequestKind,
@@ -54,11 +55,12 @@ pub fn node_status(status: &NodeStatus) -> Texts {
             ])
         }
         NodeStatus::Lacks { items, is_coming } => lacks(items, *is_coming),
+        NodeStatus::AwaitsFollow => texts(["waits for Follow", "waits"]),
         NodeStatus::OldRing => texts([OLD_RING]),
         NodeStatus::Suspected(by) if by.len() == 1 => {
-            texts([format!("{} thinks it's down", by[0]), suspected_by(by), "suspected".to_owned()])
+            texts([format!("{} thinks it's down", by[0]), suspected_by(by), SUSPECTED.to_owned()])
         }
-        NodeStatus::Suspected(by) => texts([suspected_by(by), "suspected".to_owned()]),
+        NodeStatus::Suspected(by) => texts([suspected_by(by), SUSPECTED.to_owned()]),
         NodeStatus::ClockOff(us) => texts([clock_badge(*us)]),
         NodeStatus::Answered(client) => {
             texts([format!("answered {client}"), format!("told {client}"), "replied".to_owned()])

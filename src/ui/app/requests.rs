@@ -133,7 +133,9 @@ impl App {
         browser::keep_in_tab(RUN, &text);
         if browser::store(RUN, &text) {
             // A link's run is no longer the one on screen, and a reload must not bring it back.
-            if self.model.tab() == Tab::Sandbox {
+            if self.model.tab() == Tab::Sandbox
+                && browser::fragment().as_deref() != Some(crate::link::WORKBENCH)
+            {
                 browser::forget_fragment();
             }
         } else if !self.storage_failed {

@@ -16,6 +16,13 @@ impl App {
         let get = |client| Msg::Client(client, ClientMsg::Get);
         let put = |client| Msg::Client(client, ClientMsg::Put);
         let is_in_lesson = self.model.is_in_lesson();
+        let is_about_screen = matches!(
+            act,
+            ShortcutAction::Present
+                | ShortcutAction::Darken
+                | ShortcutAction::Whiten
+                | ShortcutAction::Help
+        );
         let msg = match act {
             ShortcutAction::StepForward | ShortcutAction::TogglePlay
                 if self.model.is_in_first_minute() =>
@@ -23,7 +30,7 @@ impl App {
                 Some(FirstMinuteMsg::Onward.into())
             }
             // Any other change to the run would make the story untrue.
-            _ if self.model.is_in_first_minute() => None,
+            _ if self.model.is_in_first_minute() && !is_about_screen => None,
             // A presenter's clicker gives the lecture.
             ShortcutAction::StepForward if is_in_lesson && key == "PageDown" => {
                 Some(LessonMsg::Onward.into())
@@ -82,7 +89,8 @@ impl App {
     /// The screen shows nothing, and nobody sees the run go on behind it.
     fn go_blank(&mut self, blank: Blank) -> Option<Msg> {
         self.blank = Some(blank);
-        Some(TimeMsg::Pause.into())
+        // The first minute has no Play button, and waits by itself.
+        (!self.model.is_in_first_minute()).then_some(TimeMsg::Pause.into())
     }
 
     /// The client at this place.

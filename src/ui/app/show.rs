@@ -20,6 +20,7 @@ impl App {
                 Shown::Partition | Shown::Links => LessonPanel::Network,
                 Shown::System => LessonPanel::Rules,
             };
+            self.apply(ViewMsg::SelectMessage(None), context);
             self.apply(LessonMsg::OpenPanel(panel), context);
         }
         let (panel, tab) = match shown {

@@ -31,7 +31,7 @@ pub(crate) struct HelpProps {
 pub(crate) fn Help(props: &HelpProps) -> Html {
     let onclick = props.on_close.reform(|_| ());
     let link = use_link();
-    let on_replay = props.on_close.reform(move |_| link.send(FirstMinuteMsg::Begin));
+    let on_replay = props.on_close.reform(move |_| link.send(FirstMinuteMsg::Replay));
     html! {
         <dialog id={DIALOG} class="help" aria-labelledby="help-title" data-testid="help-dialog">
             <div class="card-head">

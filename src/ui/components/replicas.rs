@@ -23,7 +23,7 @@ pub(crate) fn ReplicasCard(props: &ReplicasCardProps) -> Html {
         Agreement::Converged => "tag tag-good",
         Agreement::Diverged => "tag tag-wait",
     };
-    let agreement = page::agreement(panel.agreement, &panel.behind);
+    let agreement = page::who_is_behind(panel.agreement, &panel.behind);
     let tag = html! {
         <span {class} data-testid="agreement" data-agreement={variant(panel.agreement)}>{ agreement }</span>
     };

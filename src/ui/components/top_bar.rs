@@ -49,7 +49,7 @@ pub(crate) fn TopBar(props: &TopBarProps) -> Html {
             <span class="spring"></span>
             { for is_workbench.then(|| about_run(props.can_replay, &link)) }
             { for is_lesson.then(|| share(&link)) }
-            { for (!is_lesson).then(|| html! { <OpenFile on_file={props.on_file.clone()} /> }) }
+            <OpenFile on_file={props.on_file.clone()} />
             { display_button() }
             <DisplayMenu settings={props.settings} on_change={props.on_settings.clone()}
                 on_present={&props.on_present} />

@@ -1,0 +1,31 @@
+// A failover with one leader, made by hand.
+
+import { expect, test } from '@playwright/test';
+import { stores } from './checks.mjs';
+import { open } from './helpers.mjs';
+import { finish, press } from './runs.mjs';
+import { says } from './sentences.mjs';
+
+test('after a promotion every server has both carts, and the old leader waits for Follow', async ({ page }) => {
+  const onNode = async (action, node) => {
+    await press(page, `node-${node}`);
+    await page.getByTestId('node-menu').getByTestId(`${action}-${node}`).click();
+    await finish(page);
+  };
+  await open(page);
+  for (const control of ['left-system', 'preset-mysql', 'left-clients']) await press(page, control);
+  await page.getByTestId('key-1').fill('cart:7');
+  for (const control of ['put-0', 'put-1', 'add-node', 'add-node']) {
+    await press(page, control);
+    await finish(page);
+  }
+  await expect(page.getByTestId('fixed-N').locator('output')).toHaveText('8');
+  await onNode('kill', 0);
+  await onNode('promote', 7);
+  await onNode('restart', 0);
+  await says(page.locator('.node').first().locator('.status'), 'stage: a fenced leader');
+  for (const [key, cart] of [['cart:42', 'milk'], ['cart:7', 'bread']]) {
+    await page.getByTestId('key-1').fill(key);
+    for (let node = 0; node < 8; node += 1) await stores(page, node, [cart]);
+  }
+});
