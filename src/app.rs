@@ -4,7 +4,7 @@
 //! `update` is the only way in. What the browser must do (copy, save, remember) comes out as
 //! `Request` values, so that this layer decides and the page only obeys.
 
-pub use crate::link::Theme;
+pub use crate::link::{Theme, WORKBENCH};
 use std::rc::Rc;
 
 mod act;

@@ -1,5 +1,11 @@
+import { existsSync } from 'node:fs';
 import { defineConfig } from '@playwright/test';
 import { launchOptions, pageAddress, SLOWDOWN, VIEWPORTS } from './browser.mjs';
+
+// The full browser draws its own toolbar for every test, even headless. Its shell saves over a second each.
+const options = launchOptions();
+const shell = `${options.executablePath}-headless-shell`;
+if (existsSync(shell)) options.executablePath = shell;
 
 export default defineConfig({
   testDir: '.',
@@ -15,7 +21,7 @@ export default defineConfig({
   reporter: 'list',
   use: {
     baseURL: pageAddress(),
-    launchOptions: launchOptions(),
+    launchOptions: options,
     viewport: VIEWPORTS.desk,
     locale: 'en-GB',
     timezoneId: 'UTC',

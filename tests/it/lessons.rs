@@ -57,6 +57,9 @@ fn a_link_to_a_step_opens_the_run_that_one_comes_to() {
         let lesson = parsed(&path, &text);
         let mut stand = lesson.begin(0);
         for (at, step) in lesson.steps().iter().enumerate() {
+            if let Some(setup) = step.setup.as_ref().filter(|_| at > 0) {
+                stand.play(&lesson, setup);
+            }
             let linked = lesson.begin(at);
             let place = format!("{}: step {at}", path.display());
             assert_eq!(linked.history.fingerprint(), stand.history.fingerprint(), "{place}");

@@ -18,8 +18,8 @@ const PLACES: [&str; 4] = [
     "C:\\Program Files (x86)\\Google\\Chrome\\Application\\chrome.exe",
 ];
 
-/// Debian's packages of both.
-const PACKAGES: [&str; 2] = ["chromium", "chromium-driver"];
+/// Debian's packages of both, and of the lighter shell that the end-to-end tests prefer.
+const PACKAGES: [&str; 3] = ["chromium", "chromium-driver", "chromium-headless-shell"];
 
 /// A browser and the program that drives it.
 pub struct Browser {

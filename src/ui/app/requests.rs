@@ -134,7 +134,7 @@ impl App {
         if browser::store(RUN, &text) {
             // A link's run is no longer the one on screen, and a reload must not bring it back.
             if self.model.tab() == Tab::Sandbox
-                && browser::fragment().as_deref() != Some(crate::link::WORKBENCH)
+                && browser::fragment().as_deref() != Some(app::WORKBENCH)
             {
                 browser::forget_fragment();
             }
