@@ -40,8 +40,11 @@ pub fn opens_lessons(text: &str) -> bool {
 impl Model {
     /// Opens a link or the text of a run, paused. The run on screen is kept where the text is none.
     pub(super) fn open_text(&mut self, text: &str) -> Vec<Request> {
-        self.forget_errors();
-        let link = match link::read(text) {
+        let link = link::read(text);
+        if !link.as_ref().is_ok_and(|link| link.opens == Opens::Nothing) {
+            self.forget_errors();
+        }
+        let link = match link {
             Ok(link) => link,
             Err(fault) => {
                 self.notify(Tone::Error, log::not_opened(&fault.to_string()));

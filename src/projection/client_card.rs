@@ -17,7 +17,7 @@ use crate::scene::{
 };
 use crate::sim::client::{Client, Ended};
 use crate::sim::trace::TraceEvent;
-use crate::sim::world::{Health, World};
+use crate::sim::world::World;
 use crate::text::log;
 use crate::text::page::{self, ClientResult, Texts};
 use crate::time::{SimDuration, SimTime};
@@ -181,7 +181,6 @@ impl ClientCards<'_> {
             return if has_failed { page::no_connection() } else { Vec::new() };
         };
         let host = self.world.hosts().get(usize::from(node.0));
-        let is_up = host.is_some_and(|host| host.health == Health::Up);
         match outcome {
             RequestOutcome::Unavailable => {
                 let key = find_key(self.world, self.world.names().key(ended.key));
@@ -190,7 +189,7 @@ impl ClientCards<'_> {
                 let up = host.map(|host| reachable(self.world, host, &primaries));
                 page::needs(gauge.needed, up.filter(|up| *up < gauge.needed))
             }
-            RequestOutcome::Unknown if gauge.filled < gauge.needed && is_up => {
+            RequestOutcome::Unknown if gauge.outcome == RequestOutcome::Unknown => {
                 page::too_few(kind, gauge.filled, gauge.needed)
             }
             RequestOutcome::Unknown => page::no_answer(self.world.names().node(node)),

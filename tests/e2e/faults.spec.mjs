@@ -75,11 +75,11 @@ for (const viewport of ['projector', 'phone']) {
       await field.fill('5 s');
       await field.press('Enter');
       await expect(field).toHaveValue('+5 s');
-      await expect(page.locator('.clients .clock')).toHaveText(/\+5 s/);
+      await expect(page.locator('.clients .clock-offset')).toHaveText(/\+5 s/);
       await field.fill('soon');
       await field.press('Enter');
       await notifies(page, 'warning', 'an invalid clock offset', 'soon');
-      await expect(page.locator('.clients .clock')).toHaveText(/\+5 s/);
+      await expect(page.locator('.clients .clock-offset')).toHaveText(/\+5 s/);
     });
 
     test('a partition in three is made by the form, healed in part, and as a whole', async ({ page }) => {

@@ -71,7 +71,7 @@ story('where time-stamps decide, the clock of a client is set too', async (hand,
   await notifies(page, 'warning', 'an invalid clock offset', 'soon');
   await axe(page);
   await hand.type('clock-client-0', '5 s');
-  await expect(page.locator('.clients .clock')).toHaveText(/\+5 s/);
+  await expect(page.locator('.clients .clock-offset')).toHaveText(/\+5 s/);
 });
 
 story('a partition in three groups is made, healed in part, and as a whole', async (hand, page) => {

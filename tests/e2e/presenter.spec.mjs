@@ -201,11 +201,12 @@ for (const [clicker, keys] of Object.entries(CLICKERS)) {
 }
 
 for (const viewport of ['desk', 'projector']) {
-  test(`a lesson without inspectors has the whole width for a room, on a ${viewport}`, async ({ page }) => {
+  test(`a lesson without inspectors gives the stage all the width beside the words, on a ${viewport}`, async ({ page }) => {
     await open(page, { viewport, fragment: 'lesson=stale-read&step=2&present=1' });
+    const words = await page.getByTestId('lesson').boundingBox();
     for (const part of ['.stage', '.transport']) {
       const { width } = await page.locator(part).boundingBox();
-      expect(width, part).toBeGreaterThan(VIEWPORTS[viewport].width * 0.9);
+      expect(width, part).toBeCloseTo(VIEWPORTS[viewport].width - words.width, 0);
     }
   });
 }

@@ -6,11 +6,16 @@ import { open } from './helpers.mjs';
 import { crowd, opened } from './states.mjs';
 
 const STAGES = JSON.parse(readFileSync(new URL('stage-sizes.json', import.meta.url), 'utf8'));
+const TASK = {
+  you: 'Use the panel.',
+  until: [{ some: { kind: 'put' } }],
+  show: [{ put: { client: 'Alice', key: 'cart', value: ['milk'] } }],
+};
 const LESSON = {
   title: 'Sizes',
   clients: ['Alice'],
   script: [],
-  lesson: { question: 'How large?', minutes: 1, steps: [{ say: 'No panel.' }, { say: 'A panel.', look: ['versions'] }] },
+  lesson: { question: 'How large?', minutes: 1, steps: [{ say: 'No panel.' }, TASK] },
 };
 
 for (const { window, stage, lesson, presents } of STAGES) {

@@ -267,6 +267,7 @@ story('a put is made and told where the page is at twice its size, or a phone is
 });
 
 story('Share says that the link is copied, and a reload keeps the cart and the moment', async (hand, page) => {
+  await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
   await hand.open();
   await hand.type('add-item-0', 'jam');
   await ask(hand, page, ALICE, 'put');

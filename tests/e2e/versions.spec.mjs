@@ -216,7 +216,7 @@ test('a fast clock and what it loses are shown', async ({ page }) => {
   await open(page, { fragment: opened(FAST_CLOCK, 400_000) });
   await finish(page);
   await says(page.getByTestId('client-0').locator('.tag-clock'), 'clients: a fast clock', '+5 s');
-  await says(page.locator('.clients .clock'), 'stage: a fast clock', '+5 s');
+  await says(page.locator('.clients .clock-offset'), 'stage: a fast clock', '+5 s');
   await expect(page.locator('.nodes .status').filter({ hasText: '−200 ms' })).toHaveCount(1);
   await says(page.getByTestId('lost-writes'), 'versions: a lost write', 'Bob', 'bread', 'Alice', 'milk', '5.0');
   await expect(page.locator('.version.is-lost')).toHaveCount(1);

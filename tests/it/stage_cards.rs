@@ -78,3 +78,16 @@ fn a_client_whose_acknowledged_write_is_lost_is_not_green() {
         model.scene().stage.clients.iter().map(|client| client.tone).collect();
     assert_eq!(tones, [CardTone::Good, CardTone::Bad]);
 }
+
+#[test]
+fn a_reason_stays_when_the_coordinator_dies_later() {
+    let mut model = Model::new();
+    update(&mut model, ClusterMsg::SetQuorum { n: 6, r: 1, w: 6 });
+    update(&mut model, ClusterMsg::Crash(1));
+    update(&mut model, Msg::Client(0, ClientMsg::ChooseCoordinator(Some(0))));
+    put(&mut model, 0);
+    let why = said(&model.scene().stage.clients[0].marks, "why");
+    assert!(why.concat().contains('5'), "{why:?}");
+    update(&mut model, ClusterMsg::Crash(0));
+    assert_eq!(said(&model.scene().stage.clients[0].marks, "why"), why);
+}

@@ -14,7 +14,14 @@ pub(crate) struct LinkLayerProps {
 /// The links.
 #[component]
 pub(crate) fn LinkLayer(props: &LinkLayerProps) -> Html {
-    html! { <g class="links-drawn" data-leads-to={TO_LINKS}>{ for props.links.iter().map(link) }</g> }
+    // The words come last, so that no arrow crosses one.
+    let word = |mark: &LinkMark| html! { <g key={mark.id}>{ marks(&mark.word) }</g> };
+    html! {
+        <g class="links-drawn" data-leads-to={TO_LINKS}>
+            <g>{ for props.links.iter().map(link) }</g>
+            <g>{ for props.links.iter().map(word) }</g>
+        </g>
+    }
 }
 
 fn link(mark: &LinkMark) -> Html {
@@ -28,7 +35,6 @@ fn link(mark: &LinkMark) -> Html {
     html! {
         <g key={mark.id} {class}>
             <path class="link-arrow" d={mark.path.clone()} />
-            { marks(&mark.word) }
         </g>
     }
 }
