@@ -134,7 +134,7 @@ fn picture(stage: &scene::Stage, light: &Spotlight, onclick: Option<Callback<Mou
     );
     html! {
         <svg {class} viewBox={view_box(stage.size)} aria-hidden="true" {onclick}>
-            { definitions() }
+            <Definitions />
             <GroupLayer groups={stage.groups.clone()} cuts={stage.cuts.clone()} />
             <LightLayer light={light.clone()} nodes={stage.nodes.clone()} clients={stage.clients.clone()} />
             <g class={classes!("ring", light.panels.contains(&LessonPanel::Key).then_some("is-explained"),
@@ -147,7 +147,7 @@ fn picture(stage: &scene::Stage, light: &Spotlight, onclick: Option<Callback<Mou
                 <KeyLayer mark={stage.key.clone()} band={band.clone()} middle={stage.middle.clone()} />
             </g>
             <TagLayer tag={stage.partition_tag.clone()} />
-            <DotLayer flights={stage.flights.clone()} places={stage.places.clone()} />
+            <g>{ for stage.is_crowded.then(|| html! { <DotLayer flights={stage.flights.clone()} places={stage.places.clone()} /> }) }</g>
             <FlightLayer letters={stage.letters} flights={stage.flights.clone()} places={stage.places.clone()} />
             <NodeLayer nodes={stage.nodes.clone()} />
             <ClientLayer clients={stage.clients.clone()} />
@@ -183,7 +183,8 @@ fn open_menu(props: &StageProps) -> Option<Html> {
 }
 
 /// Patterns and arrowheads that the layers refer to.
-fn definitions() -> Html {
+#[component]
+fn Definitions() -> Html {
     html! {
         <defs>
             <pattern id="hatch" width="6" height="6" patternTransform="rotate(45)"

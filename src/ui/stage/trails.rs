@@ -17,14 +17,13 @@ pub(crate) struct TrailLayerProps {
 /// The ways behind the messages.
 #[component]
 pub(crate) fn TrailLayer(props: &TrailLayerProps) -> Html {
-    let trail = |role: FlightRole, is_lost: bool| {
-        let class = classes!("trail", role_class(role), is_lost.then_some("is-lost"));
-        html! { <path {class} d={ways(props, role, is_lost)} /> }
-    };
-    let trails = |role: &FlightRole| {
-        html! { <>{ trail(*role, false) }{ trail(*role, true) }</> }
-    };
-    html! { <g class="trails">{ for ROLES.iter().map(trails) }</g> }
+    let kinds = ROLES.into_iter().flat_map(|role| [(role, false), (role, true)]);
+    let trails = kinds.enumerate().filter_map(|(key, (role, is_lost))| {
+        let path = Some(ways(props, role, is_lost)).filter(|path| !path.is_empty())?;
+        let class = format!("trail {}{}", role_class(role), if is_lost { " is-lost" } else { "" });
+        Some(html! { <path {key} {class} d={path} /> })
+    });
+    html! { <g class="trails">{ for trails }</g> }
 }
 
 /// The ways of all messages of one role, either of the lost ones or of the others.

@@ -38,13 +38,29 @@ enum Grip {
     End,
 }
 
-/// The whole run.
+/// The whole run. A frame only moves its playhead.
 #[component]
 pub(crate) fn Overview(props: &OverviewProps) -> Html {
+    let x = px(props.picture.overview.scale.x_of(props.now));
+    html! {
+        <div class="overview-room">
+            <Handle picture={props.picture.clone()} />
+            <span class="overview-playhead" ~style={format!("--x:{x}px")}></span>
+        </div>
+    }
+}
+
+#[derive(Properties, PartialEq)]
+struct HandleProps {
+    picture: Rc<Timeline>,
+}
+
+#[component]
+fn Handle(props: &HandleProps) -> Html {
     let link = use_link();
     let room = use_node_ref();
     let state = use_mut_ref(<(Pointers, Grip)>::default);
-    let OverviewProps { picture, now } = props;
+    let picture = &props.picture;
     let handler = |act: fn(&mut (Pointers, Grip), &PointerEvent, &Element, &Timeline, &AppLink)| {
         let (state, room) = (Rc::clone(&state), room.clone());
         let (picture, link) = (Rc::clone(picture), link.clone());
@@ -72,7 +88,6 @@ pub(crate) fn Overview(props: &OverviewProps) -> Html {
             <Course course={picture.overview.clone()} width={picture.size.width} />
             <span class="overview-window" data-testid="window"
                 ~style={format!("--x:{}px;--width:{}px", px(left), px(right - left))}></span>
-            <span class="overview-playhead" ~style={format!("--x:{}px", px(picture.overview.scale.x_of(*now)))}></span>
         </div>
     }
 }
