@@ -203,7 +203,7 @@ for (const [clicker, keys] of Object.entries(CLICKERS)) {
 for (const viewport of ['desk', 'projector']) {
   test(`a lesson without inspectors gives the stage all the width beside the words, on a ${viewport}`, async ({ page }) => {
     await open(page, { viewport, fragment: 'lesson=stale-read&step=2&present=1' });
-    const words = await page.getByTestId('lesson').boundingBox();
+    const words = await page.locator('.lesson-side').boundingBox();
     for (const part of ['.stage', '.transport']) {
       const { width } = await page.locator(part).boundingBox();
       expect(width, part).toBeCloseTo(VIEWPORTS[viewport].width - words.width, 0);
