@@ -14,6 +14,7 @@ mod cluster_draft;
 pub mod drafts;
 pub mod examples;
 mod first_minute;
+pub mod lecture;
 mod lessons;
 mod link_draft;
 mod messages;
@@ -51,7 +52,7 @@ pub use msg::{
     Msg, RecordField, RecordMsg, TimeMsg, ViewMsg, WindowMove,
 };
 pub use open::{keeps_sandbox, opens_lessons};
-pub use panels::{LeftTab, Panel, Panels};
+pub use panels::Panel;
 pub use partition::PartitionDraft;
 pub use playback::{Playback, Speed};
 pub use shortcuts::{KeyChoice, SHORTCUTS};

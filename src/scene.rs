@@ -14,6 +14,7 @@ mod css;
 mod drawing;
 mod first_minute;
 mod flights;
+mod headline;
 mod lesson;
 mod network;
 mod panels;
@@ -31,6 +32,7 @@ pub use css::{point_attr, push_point, px};
 pub use drawing::{Anchor, Area, Label, Mark};
 pub use first_minute::{Beat, FirstMinuteScene};
 pub use flights::*;
+pub use headline::{Headline, LectureCard};
 pub use lesson::*;
 pub use network::{Chance, LinkChange, LinkFate, LinkMark, LinkRow, NetworkPanel, Route, RouteRow};
 pub use panels::*;
@@ -110,6 +112,8 @@ pub struct Scene {
     pub message: Option<Rc<MessagePanel>>,
     /// Lanes, strokes and landmarks of the whole run.
     pub timeline: Rc<Timeline>,
+    /// The words above the stage, once something has happened.
+    pub headline: Option<Headline>,
     /// The running account, newest last.
     pub account: Rc<Vec<LogLine>>,
 }

@@ -9,6 +9,7 @@ mod attributes;
 mod browser;
 mod components;
 mod crash;
+mod folds;
 mod hooks;
 mod keyboard;
 mod link;

@@ -1,5 +1,7 @@
 //! The runs that come with the program, each a scenario.
 
+use super::lecture::SCENES;
+
 /// A run that comes with the program.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Example {
@@ -14,7 +16,7 @@ pub struct Example {
 /// The universe that the program opens with, in which nothing has happened.
 pub const SANDBOX: &str = include_str!("../../runs/sandbox.json");
 
-/// All examples, in the order in which they are offered.
+/// The examples besides the scenes of the lecture.
 pub const EXAMPLES: [Example; 1] = [Example {
     name: "two-carts",
     title: "Two carts, one key",
@@ -24,5 +26,8 @@ pub const EXAMPLES: [Example; 1] = [Example {
 /// The example of this name.
 #[must_use]
 pub fn example(name: &str) -> Option<&'static Example> {
-    EXAMPLES.iter().find(|example| example.name == name)
+    EXAMPLES
+        .iter()
+        .chain(SCENES.iter().map(|scene| &scene.example))
+        .find(|example| example.name == name)
 }

@@ -185,7 +185,7 @@ impl Model {
     fn return_to_lesson(&mut self) {
         self.lessons.tab = Tab::Lessons;
         self.exchange_shelf();
-        self.show_client(0);
+        self.close_panels();
         self.show_step();
     }
 

@@ -4,9 +4,10 @@
 use super::branches::Undone;
 use super::examples::SANDBOX;
 use super::first_minute::FirstMinute;
+use super::lecture::Lecture;
 use super::lessons::Lessons;
 use super::open::Opening;
-use super::panels::Panels;
+use super::panels::Panel;
 use super::shelf::{ReplacedRun, Shelved};
 use super::{Draft, Notice, Playback, Speed, Tone};
 use crate::dynamo::ids::{NodeId, OpId};
@@ -33,7 +34,8 @@ pub struct Model {
     pub(super) carry: u64,
     pub(super) page_view: PageView,
     pub(super) selection: Selection,
-    pub(super) panels: Panels,
+    pub(super) panel: Panel,
+    pub(super) lecture: Option<Lecture>,
     pub(super) drafts: Vec<Rc<Draft>>,
     /// The node that the request which is being made goes to, whatever the client's field says.
     pub(super) asks_once: Option<NodeId>,
@@ -121,7 +123,8 @@ impl Model {
             carry: 0,
             page_view: PageView::default(),
             selection: Selection::default(),
-            panels: Panels::default(),
+            panel: Panel::default(),
+            lecture: None,
             drafts: Vec::new(),
             asks_once: None,
             readings: Vec::new(),

@@ -113,7 +113,11 @@ impl Model {
         let history = player.played(&scenario).history;
         let is_other = |made| made != history.fingerprint();
         let is_other = link.fingerprint.is_some_and(is_other);
+        let about = scenario.about().into();
         self.replace(scenario, history);
+        if let Opens::Example(name) = &link.opens {
+            self.begin_scene(name, about);
+        }
         if let Some(at) = link.at {
             self.seek_to(at);
         }

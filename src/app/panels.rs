@@ -1,57 +1,44 @@
-//! Which panels are open where a screen has no room for all of them. A lesson opens on its clients.
+//! Which panel the workbench shows beside the stage.
 
 use super::model::Model;
+use crate::scene::FlightRole;
 
-/// What the left column shows.
+/// What the side of the workbench shows.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum LeftTab {
-    /// The clients, and N, R and W.
+pub enum Panel {
+    /// Nothing was chosen: the first client if the stage has no room for its buttons, or else the cards.
     #[default]
-    Clients,
-    /// The rules.
-    System,
-    /// Who reaches whom.
+    Home,
+    /// The cards that have something to say: request, versions, the selected node or message.
+    Cards,
+    /// The client with this number.
+    Client(u16),
+    /// The system, N, R and W, and all other rules.
+    Rules,
+    /// Partitions, delays and losses.
     Network,
 }
 
-/// The one panel of a small screen.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Panel {
-    /// The client with this number.
-    Client(u16),
-    /// The kind of cluster, and N, R and W.
-    Quorum,
-    /// The right column.
-    Inspect,
-    /// The log.
-    Account,
-}
-
-/// The open panels.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Panels {
-    /// In the left column.
-    pub left: LeftTab,
-    /// On a small screen.
-    pub small: Panel,
-}
-
-impl Default for Panels {
-    fn default() -> Self {
-        Self { left: LeftTab::Clients, small: Panel::Client(0) }
-    }
-}
-
 impl Model {
-    /// Returns the open panels.
+    /// Returns the open panel.
     #[must_use]
-    pub fn panels(&self) -> Panels {
-        self.panels
+    pub fn panel(&self) -> Panel {
+        match self.panel {
+            // Another run may have fewer clients.
+            Panel::Client(client) if usize::from(client) >= self.drafts.len() => Panel::Home,
+            panel => panel,
+        }
     }
 
-    /// Opens the panel of this client, and closes the inspectors.
-    pub(super) fn show_client(&mut self, client: u16) {
-        self.panels = Panels { small: Panel::Client(client), ..Panels::default() };
+    /// Returns the kind of message that the stage and the timeline leave out.
+    #[must_use]
+    pub fn hidden_messages(&self) -> Option<FlightRole> {
+        self.selection.hidden
+    }
+
+    /// Closes the open panel and the inspectors.
+    pub(super) fn close_panels(&mut self) {
+        self.panel = Panel::Home;
         (self.selection.node, self.selection.message) = (None, None);
     }
 }

@@ -3,6 +3,7 @@
 //! that back.
 
 use super::branches::Undone;
+use super::lecture::Lecture;
 use super::model::{Model, PendingRead};
 use super::open::Opening;
 use super::{Draft, Playback, Tone};
@@ -24,6 +25,7 @@ pub(super) struct Shelved {
     readings: Vec<Option<PendingRead>>,
     selection: Selection,
     undone: Vec<Undone>,
+    lecture: Option<Lecture>,
     /// The run that will take the place of this one.
     opening: Option<Box<Opening>>,
 }
@@ -40,12 +42,24 @@ impl Shelved {
     /// A run that nobody has looked at yet.
     pub(super) fn new(scenario: Scenario, history: History, time: SimTime) -> Self {
         let (drafts, readings, selection, undone, opening) = Default::default();
-        Self { scenario, history, time, drafts, readings, selection, undone, opening }
+        Self {
+            scenario,
+            history,
+            time,
+            drafts,
+            readings,
+            selection,
+            undone,
+            opening,
+            lecture: None,
+        }
     }
 
     /// Whether anything was done in it.
     pub(super) fn has_deeds(&self) -> bool {
-        self.history.branches().count() > 1 || !self.history.commands().is_empty()
+        // A scene can be opened again, so it must not push the user's own run off the shelf.
+        let scripted = self.lecture.as_ref().map_or(0, |lecture| lecture.commands);
+        self.history.branches().count() > 1 || self.history.commands().len() > scripted
     }
 }
 
@@ -60,10 +74,12 @@ impl Model {
         swap(&mut self.readings, &mut shelf.readings);
         swap(&mut self.selection, &mut shelf.selection);
         swap(&mut self.undone, &mut shelf.undone);
+        swap(&mut self.lecture, &mut shelf.lecture);
         // The room is the page's, whatever is shown in it.
         let left = &shelf.selection;
         (self.selection.stage, self.selection.timeline) = (left.stage, left.timeline);
         (self.selection.versions, self.selection.is_large) = (left.versions, left.is_large);
+        self.selection.needs = left.needs;
         self.selection.show_background = left.show_background;
         self.playback = Playback::Paused;
         self.carry = 0;

@@ -21,6 +21,7 @@ fn take(model: &mut Model, msg: Msg) -> Vec<Request> {
     if let Msg::Time(TimeMsg::Frame(passed_us)) = msg {
         let before = model.time;
         if model.frame(passed_us) {
+            model.follow_lecture();
             model.turn_page(Some(before));
             model.follow_lesson();
             model.follow_first_minute();
@@ -54,6 +55,7 @@ fn take(model: &mut Model, msg: Msg) -> Vec<Request> {
         }
     };
     model.let_go_of_lost();
+    model.follow_lecture();
     model.follow_first_minute();
     model.follow_lesson();
     if acts || before != (model.time, model.playback) {
@@ -81,6 +83,7 @@ fn move_playhead(model: &mut Model, msg: TimeMsg) {
         TimeMsg::Tick if model.is_in_first_minute() => model.jump_to_end(),
         TimeMsg::Tick => model.tick(),
         TimeMsg::TogglePlay if model.playback == Playback::Paused => model.play(),
+        TimeMsg::Cue => model.play_cue(),
         TimeMsg::Play => model.play(),
         TimeMsg::TogglePlay | TimeMsg::Pause => model.pause(),
         TimeMsg::StepForward => model.step_forward(),
@@ -188,8 +191,11 @@ fn look(model: &mut Model, msg: ViewMsg) {
             }
         }
         ViewMsg::SelectRequest(request) => model.selection.request = request,
-        ViewMsg::OpenTab(tab) => model.panels.left = tab,
-        ViewMsg::OpenPanel(panel) => model.panels.small = panel,
+        ViewMsg::Hide(role) => model.selection.hidden = role,
+        ViewMsg::FitStage(size, needs) => {
+            (model.selection.stage, model.selection.needs) = (size, needs)
+        }
+        ViewMsg::OpenPanel(panel) => model.panel = panel,
         ViewMsg::Enlarge(is_large) => model.selection.is_large = is_large,
         ViewMsg::ShowBackground(show) => model.selection.show_background = show,
         ViewMsg::ResizeStage(size) => model.selection.stage = size,

@@ -3,6 +3,7 @@
 
 use super::client_card::ClientCards;
 use super::flights::{Prepared, Preparing, covers_ring_words, is_crowd, make_room, pill_font};
+use super::headline::headline;
 use super::labels::Labels;
 use super::layout::{Layout, tenths};
 use super::live_versions::LiveVersions;
@@ -19,7 +20,9 @@ use super::{
 };
 use crate::dynamo::ids::{Key, KeyId, NodeId, OpId};
 use crate::dynamo::ring::Ring;
-use crate::scene::{FlightGlyph, LogLine, Point, RequestPanel, Scene, Size, Stage, Timeline};
+use crate::scene::{
+    ClientForm, FlightGlyph, LogLine, Point, RequestPanel, Scene, Size, Stage, StageNeeds, Timeline,
+};
 use crate::sim::history::{BranchId, Cursor, History};
 use crate::sim::world::{Health, World};
 use crate::time::SimTime;
@@ -40,10 +43,16 @@ pub struct SceneCache {
     flights: Option<Rc<[FlightGlyph]>>,
 }
 
-type LayoutKey = (Size, usize, usize, bool);
+type LayoutKey = (Size, usize, usize, bool, StageNeeds);
 
 fn layout_key(world: &World, selection: &Selection) -> LayoutKey {
-    (selection.stage, world.hosts().len(), world.clients().len(), selection.is_large)
+    (
+        selection.stage,
+        world.hosts().len(),
+        world.clients().len(),
+        selection.is_large,
+        selection.needs,
+    )
 }
 
 #[derive(Debug, PartialEq)]
@@ -125,7 +134,7 @@ impl SceneCache {
         Preparing { index, names, layout, obstacles: &[], live: &LiveVersions::default() }.lost(
             view.history,
             view.time,
-            view.selection.show_background,
+            view.selection,
         )
     }
 
@@ -144,8 +153,8 @@ impl SceneCache {
         let labels = Labels::of(world, layout, &ring, &groups, !selection.key.is_empty());
         let (names, obstacles) = (world.names(), &labels.obstacles[..]);
         let (name, live) = (&selection.key, &LiveVersions::of(&index, world, key));
-        let prepared = Preparing { index: &index, names, layout, obstacles, live }
-            .all(history, selection.show_background);
+        let prepared =
+            Preparing { index: &index, names, layout, obstacles, live }.all(history, selection);
         let flight_paths =
             prepared.iter().filter(|one| !one.is_still()).map(Prepared::flight_path).collect();
         let coordinators =
@@ -158,6 +167,7 @@ impl SceneCache {
             ClientCards { index: &index, trace, world, layout, now, key: key.id, live, lost };
         let stage = Stage {
             size: layout.size,
+            has_controls: layout.client_form == ClientForm::Controls,
             band: ring.band,
             key: labels.key,
             middle: labels.middle,
@@ -185,6 +195,7 @@ impl SceneCache {
             network: Rc::new(network::panel(world, Rc::clone(&ends))),
             partition: Rc::new(partition::panel(world, &groups, ends)),
             request: request_view.as_ref().map(|request_view| request(&index, world, request_view)),
+            headline: headline(&index, world, lost),
             versions: Rc::new(versions),
             replicas: Rc::new(panels::replicas(&index, world, name, (key, live))),
             node: selection.node.and_then(|node| panels::node(world, key, node)).map(Rc::new),
@@ -214,7 +225,7 @@ impl SceneCache {
         match &self.layout {
             Some((made_for, layout)) if *made_for == key => Rc::clone(layout),
             _ => {
-                let layout = Rc::new(Layout::new(key.0, key.1, key.2, key.3));
+                let layout = Rc::new(Layout::new(key.0, key.1, key.2, key.3, key.4));
                 self.layout = Some((key, Rc::clone(&layout)));
                 layout
             }

@@ -6,6 +6,7 @@ use super::live_versions::LiveVersions;
 use super::messages::{label, role};
 use super::trace_index::TraceIndex;
 use super::typeset::Font;
+use super::view::Selection;
 use super::way::{Way, area};
 use crate::dynamo::ids::Endpoint;
 use crate::dynamo::message::Message;
@@ -69,9 +70,9 @@ pub struct Preparing<'a> {
 impl Preparing<'_> {
     /// The messages that are on their way or held back at the cursor.
     #[must_use]
-    pub fn all(&self, history: &History, show_background: bool) -> Vec<Prepared> {
+    pub fn all(&self, history: &History, selection: &Selection) -> Vec<Prepared> {
         let world = history.world();
-        let is_shown = |flight: &&Rc<sim::Flight>| show_background || !is_background(flight);
+        let is_shown = |flight: &&Rc<sim::Flight>| is_shown(flight, selection);
         let one = |flight: &Rc<sim::Flight>, status: FlightStatus| {
             let is_doomed = world.loss_ahead(flight).is_some();
             self.one(flight, if is_doomed { FlightStatus::Doomed } else { status })
@@ -152,7 +153,7 @@ impl Preparing<'_> {
         &self,
         history: &History,
         time: SimTime,
-        show_background: bool,
+        selection: &Selection,
     ) -> Vec<(Prepared, SimTime)> {
         let trace = history.trace();
         let happened =
@@ -162,13 +163,18 @@ impl Preparing<'_> {
             .rev()
             .take_while(|(_, at)| *at + CROSS > time)
             .filter_map(|(event, at)| match &find(trace, *event)?.kind {
-                TraceKind::Lost(flight, _) if show_background || !is_background(flight) => {
+                TraceKind::Lost(flight, _) if is_shown(flight, selection) => {
                     Some((self.one(flight, FlightStatus::Lost), *at))
                 }
                 _ => None,
             })
             .collect()
     }
+}
+
+fn is_shown(flight: &sim::Flight, selection: &Selection) -> bool {
+    (selection.show_background || !is_background(flight))
+        && selection.hidden != Some(role(&flight.envelope.message))
 }
 
 impl Prepared {

@@ -6,7 +6,7 @@
 mod clients;
 mod nodes;
 
-use crate::scene::{Area, CardForm, ClientForm, Point, Size};
+use crate::scene::{Area, CardForm, ClientForm, Point, Size, StageNeeds};
 use clients::Strip;
 use nodes::{CardSize, Placed};
 use std::f64::consts::TAU;
@@ -24,6 +24,8 @@ pub struct Layout {
     pub size: Size,
     /// How large the letters of the cards are, beside ordinary ones.
     pub scale: f64,
+    /// The smallest text allowed, in CSS pixels.
+    pub least_letters: f64,
     pub form: CardForm,
     /// The nodes, by number.
     pub nodes: Vec<Area>,
@@ -44,28 +46,67 @@ const STAGE_MIN: i32 = 1_600;
 /// Letters grow with the stage. They have their ordinary size on a stage this large, in CSS pixels: for one
 /// reader, and for a room.
 const ORDINARY: (f64, f64) = (740.0, 470.0);
+const ORDINARY_WITH_CONTROLS: (f64, f64) = (860.0, 470.0);
 const ORDINARY_IN_ROOM: (f64, f64) = (500.0, 340.0);
 /// How much they grow at most for one reader.
 const SCALE_MAX: f64 = 1.6;
+/// The smallest text of a full card at scale 1, in tenths of a CSS pixel.
+const SMALLEST_LETTERS: f64 = 120.0;
 
 impl Layout {
     /// Returns the layout of a stage for so many nodes and clients, with letters for a room or for one reader.
     #[must_use]
-    pub fn new(size: Size, nodes: usize, clients: usize, is_large: bool) -> Self {
+    pub fn new(
+        size: Size,
+        nodes: usize,
+        clients: usize,
+        is_large: bool,
+        needs: StageNeeds,
+    ) -> Self {
+        let least_letters = f64::from(needs.least_letters) / 10.0;
+        let plain =
+            || Self::fit(size, (nodes, clients), is_large, StageNeeds { controls: false, ..needs });
+        let mut layout = Self::fit(size, (nodes, clients), is_large, needs);
+        // A room has to read what the nodes store. The buttons can go into the side panel.
+        if is_large && needs.controls && layout.form != CardForm::Card {
+            layout = plain();
+        }
+        Self { least_letters, ..layout }
+    }
+
+    fn fit(
+        size: Size,
+        (nodes, clients): (usize, usize),
+        is_large: bool,
+        needs: StageNeeds,
+    ) -> Self {
         let size = Size { width: size.width.max(STAGE_MIN), height: size.height.max(STAGE_MIN) };
-        let (width, height) = if is_large { ORDINARY_IN_ROOM } else { ORDINARY };
+        let (width, height) = match (is_large, needs.controls) {
+            (true, _) => ORDINARY_IN_ROOM,
+            (false, true) => ORDINARY_WITH_CONTROLS,
+            (false, false) => ORDINARY,
+        };
         let grown = (f64::from(size.width) / width).min(f64::from(size.height) / height) / 10.0;
         let largest = grown.clamp(1.0, if is_large { f64::MAX } else { SCALE_MAX });
+        // A room needs large letters more than full cards.
+        let scale = match needs.least_letters {
+            0 if is_large => largest,
+            0 => 1.0,
+            least => f64::from(least) / SMALLEST_LETTERS,
+        };
         let stage = Area { left: 0, top: 0, width: size.width, height: size.height }
             .grown(-units(MARGIN, largest * largest.min(1.3)));
-        // A room needs large letters more than full cards.
-        let scale = if is_large { largest } else { 1.0 };
+        let controls = clients::with_controls(stage, clients, scale).filter(|_| needs.controls);
+        let has_controls = controls.is_some();
         let fitting = |card: &CardSize, scale: f64| {
             let card = CardSize { scale: scale * if is_large { 1.0 } else { card.scale }, ..*card };
             let [left, above] =
                 [clients::left, clients::above].map(|at| at(stage, clients, card.scale));
             // On a wide stage, the cards shrink a little before the clients move above them.
             let strips = match size.width * 10 > size.height * 12 {
+                _ if has_controls => {
+                    [Vec::from_iter(clients::with_controls(stage, clients, card.scale)), Vec::new()]
+                }
                 true if card.is_airy() => [left, Vec::new()],
                 true => [left, above],
                 false => [above, left],
@@ -88,7 +129,7 @@ impl Layout {
             };
             let strips = wide.into_iter().chain(clients::above(stage, clients, scale));
             let room = |strip: &Strip| strip.rest.width.min(strip.rest.height);
-            let strip = strips.max_by_key(room);
+            let strip = controls.or_else(|| strips.max_by_key(room));
             let strip = strip.unwrap_or_else(|| Strip {
                 form: ClientForm::Dot,
                 clients: Vec::new(),
@@ -104,6 +145,7 @@ impl Layout {
         Self {
             size,
             scale,
+            least_letters: 0.0,
             form,
             nodes: cards,
             client_form: strip.form,

@@ -4,6 +4,7 @@ use super::clocks::{clock, order, time_stamp, version_clock};
 use super::live_versions::LiveVersions;
 use super::nodes::{leader_role, member_status, ring_is_old, state};
 use super::ring::color;
+use super::tolerance::tolerance;
 use super::trace_index::TraceIndex;
 use super::tree::tree;
 use crate::dynamo::ids::{Key, NodeId};
@@ -98,6 +99,7 @@ pub fn quorum(world: &World) -> QuorumPanel {
         counts: QuorumCount::ALL.into_iter().map(count).collect(),
         sloppy,
         verdict,
+        tolerance: tolerance(policy, world.cluster().view.members.len()),
     }
 }
 

@@ -27,7 +27,7 @@ impl<'a> Pen<'a> {
     /// Returns letters of a size, which is given in the same unit, and of a weight.
     #[must_use]
     pub fn font(&self, size: f64, weight: u16) -> Font {
-        Font { size: size * self.layout.scale, weight }
+        Font { size: (size * self.layout.scale).max(self.layout.least_letters), weight }
     }
 
     /// Draws the card itself.

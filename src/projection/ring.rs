@@ -165,7 +165,7 @@ fn owner(
     let font = Font { size: layout.thickness * 0.78, weight: 700 };
     let name = names.node(ring.tokens()[token].owner);
     let length = (to - from) * TAU * layout.radius;
-    if font.size < 9.0
+    if font.size < layout.least_letters.max(9.0)
         || length < font.size
         || font.width(name) > tenths(layout.thickness.min(length))
     {
@@ -183,11 +183,11 @@ fn owner(
 fn number(ring: &Ring, layout: &Layout, met: &Visited) -> Option<ArcNumber> {
     let ArcPart::Replica(number) = met.part else { return None };
     let radius = number_radius(layout);
-    if layout.radius < NUMBERED {
+    if layout.radius < NUMBERED || radius * 1.7 < layout.least_letters {
         return None;
     }
     let (owner, at) = (ring.tokens()[met.token].owner, layout.at(met.badge, layout.radius).point());
-    let font = Font { size: radius * 1.3, weight: 700 };
+    let font = Font { size: (radius * 1.3).max(layout.least_letters), weight: 700 };
     Some(ArcNumber {
         node: owner.0,
         color: color(owner),
@@ -221,7 +221,10 @@ const AIR: f64 = 5.0;
 fn key_labels(name: &str, hash: &str, turn: f64, layout: &Layout, band: &Band) -> Vec<Label> {
     let well = layout.well() - AIR;
     let fonts = [(13.0, 700), (11.0, 500)];
-    let fonts = fonts.map(|(size, weight)| Font { size: size * layout.scale.max(0.9), weight });
+    let fonts = fonts.map(|(size, weight)| Font {
+        size: (size * layout.scale.max(0.9)).max(layout.least_letters),
+        weight,
+    });
     let short = fonts[0].fitted_name(name, tenths(well * 1.25));
     let place = |lines: &[&str], turn: f64, part: f64| {
         let (line, widths) = (fonts[0].size * 1.25, lines.iter().zip(fonts));

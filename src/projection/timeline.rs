@@ -14,7 +14,7 @@ pub use window::{Stretch, TimeWindow, Zoom};
 use super::trace_index::{Activity, End, TraceIndex, Track};
 use super::view::{Selection, View};
 use crate::dynamo::ids::{Endpoint, OpId};
-use crate::scene::{Lane, Overview, Point, Size, Stroke, Timeline};
+use crate::scene::{FlightRole, Lane, Overview, Point, Size, Stroke, Timeline};
 use crate::sim::history::{BranchId, Cursor, History};
 use crate::sim::trace::find;
 use crate::time::SimTime;
@@ -34,6 +34,7 @@ pub struct TimelineKey {
     edge: Cursor,
     size: Size,
     has_background: bool,
+    hidden: Option<FlightRole>,
     whole: Stretch,
     /// What the lanes show; the overview does not depend on it.
     shown: Stretch,
@@ -63,6 +64,7 @@ impl<'a> TimelineDrawing<'a> {
             edge: history.edge(),
             size,
             has_background: show_background,
+            hidden: selection.hidden,
             whole: Stretch::whole(&time, edge.max(now)),
             shown: window.stretch(&time, size.width, now, edge),
         };
@@ -127,7 +129,9 @@ impl<'a> TimelineDrawing<'a> {
         let numbers = noted.iter().copied().chain(sent.iter().map(|(_, number)| *number));
         let tracks = numbers.filter_map(|number| self.index.track_of(number));
         let is_shown = |track: &&Track| {
-            track.from != track.to && track.ended.is_none_or(|ended| ended >= from)
+            self.key.hidden != Some(track.role)
+                && track.from != track.to
+                && track.ended.is_none_or(|ended| ended >= from)
         };
         Ok(tracks.filter(is_shown).collect())
     }

@@ -11,6 +11,7 @@ mod members;
 mod notes;
 mod operations;
 mod path;
+mod problems;
 mod stale;
 mod tracks;
 mod versions;
@@ -80,6 +81,7 @@ pub struct TraceIndex {
     pub lines: Vec<LogLine>,
     /// Those of them that tell more than a single message.
     pub steps: Vec<LogLine>,
+    pub problems: Vec<problems::Problem>,
     pub moments: Vec<LandmarkEvent>,
     /// The places of the landmarks in that list, by how grave they are.
     pub by_gravity: [Vec<usize>; LandmarkKind::GRAVITIES],
@@ -133,6 +135,7 @@ impl TraceIndex {
             seeds: BTreeMap::new(),
             stale: BTreeMap::new(),
             tracks: Vec::new(),
+            problems: Vec::new(),
             is_cut: false,
             losses: Vec::new(),
             lines: Vec::new(),

@@ -1,7 +1,7 @@
 //! What a scene is computed from: a run with a cursor in it, a time, and what the user looks at.
 
 use super::timeline::{TimeWindow, Zoom};
-use crate::scene::Size;
+use crate::scene::{FlightRole, Size, StageNeeds};
 use crate::sim::history::History;
 use crate::time::SimTime;
 use std::rc::Rc;
@@ -38,6 +38,10 @@ pub struct Selection {
     pub stage: Size,
     /// Whether its texts are larger than usual, as for a room.
     pub is_large: bool,
+    /// What else its layout has to meet.
+    pub needs: StageNeeds,
+    /// The kind of message that the stage and the timeline leave out.
+    pub hidden: Option<FlightRole>,
     /// The size of the lanes of the timeline.
     pub timeline: Size,
     /// Which stretch of the run they show.
@@ -59,6 +63,8 @@ impl Default for Selection {
     fn default() -> Self {
         Self {
             is_large: false,
+            needs: StageNeeds::default(),
+            hidden: None,
             key: Rc::from(""),
             node: None,
             message: None,

@@ -19,6 +19,8 @@ pub enum CardForm {
 /// How much of a client has room on the stage.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ClientForm {
+    /// A card with room for its cart and buttons.
+    Controls,
     /// Its name, the result of its last request, and a line about it.
     Card,
     /// The same in two lines.
@@ -214,4 +216,13 @@ pub enum Activity {
     Waiting(RequestKind),
     /// Its last request of this kind ended so.
     Ended(RequestKind, RequestOutcome),
+}
+
+/// What the page asks of the stage's layout, besides its size.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct StageNeeds {
+    /// Whether the clients' cards should hold their carts and buttons, if they fit.
+    pub controls: bool,
+    /// The smallest text allowed, in tenths of a CSS pixel. With 0, text follows the stage's size.
+    pub least_letters: i32,
 }

@@ -97,6 +97,19 @@ pub struct QuorumPanel {
     pub sloppy: bool,
     /// What the configuration promises.
     pub verdict: QuorumVerdict,
+    /// How many servers can fail.
+    pub tolerance: Tolerance,
+}
+
+/// How many servers can fail, whichever they are.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Tolerance {
+    /// While puts still succeed.
+    pub writes: usize,
+    /// While gets still succeed.
+    pub reads: usize,
+    /// With their disks, right after a put was acknowledged, while a copy of it is left.
+    pub data: usize,
 }
 
 impl QuorumPanel {

@@ -13,6 +13,8 @@ use std::rc::Rc;
 pub struct Stage {
     /// The size the layout was made for.
     pub size: Size,
+    /// Whether the clients' cards leave room for their carts and buttons.
+    pub has_controls: bool,
     /// The band of virtual nodes.
     pub band: Rc<Band>,
     /// The key's mark and its walk.

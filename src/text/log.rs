@@ -419,11 +419,11 @@ pub fn reaped(node: &str, key: &str) -> String {
 #[must_use]
 pub fn conflict_born(node: &str, key: &str, siblings: u32, share_clock: bool) -> String {
     let why = match (share_clock, siblings) {
-        (true, _) => "they share one clock",
-        (false, 2) => "neither writer had seen the other's",
-        (false, _) => "no writer had seen another's",
+        (true, _) => "one shared clock can't order the writes",
+        (false, 2) => "neither writer had seen the other's cart",
+        (false, _) => "no writer had seen the others' carts",
     };
-    format!("{node} now holds {siblings} siblings of {key}: {why}.")
+    format!("Conflict: {why}. {node} keeps {siblings} siblings of {key}.")
 }
 
 /// Siblings became one.

@@ -12,6 +12,7 @@ pub mod first_minute;
 pub mod help;
 mod knobs;
 pub mod labels;
+pub mod lecture;
 pub mod lesson;
 pub mod lesson_list;
 pub mod link_code;
@@ -25,6 +26,7 @@ mod stage;
 pub mod timeline;
 mod trees;
 mod versions;
+pub mod workbench;
 
 pub use branches::*;
 pub use knobs::{

@@ -3,14 +3,14 @@
 
 use super::components::announcer::{self, Announcer};
 use super::components::{Blank, DELIVER_NEXT, DIALOG, MESSAGE_CARD, ONWARD, SHARE_BUTTON};
+use super::folds::{Fold, Unfolded};
 use super::keyboard::Keyboard;
 use super::link::AppLink;
 use super::settings::{Settings, store_keys, stored_keys};
 use super::shown::Shown;
-use super::stage::button_id;
 use super::{browser, crash};
 use crate::app::{
-    self, FileMsg, FirstMinuteMsg, KeyChoice, LeftTab, LessonMsg, LinkDraft, Model, Msg, Panel,
+    self, FileMsg, FirstMinuteMsg, KeyChoice, LessonMsg, LinkDraft, Model, Msg, Panel,
     PartitionDraft, Tab, TimeMsg, ViewMsg,
 };
 use crate::scene::StandingGroup;
@@ -29,6 +29,7 @@ mod requests;
 mod shortcuts;
 mod show;
 mod view;
+mod workbench;
 
 /// The name under which the run is remembered.
 const RUN: &str = "quorumscope.run";
@@ -41,10 +42,10 @@ pub(crate) enum PageMsg {
     Inspect(Msg),
     /// A shortcut was pressed, by this key.
     Act(ShortcutAction, String),
-    /// A small screen shows another panel.
+    /// The workbench shows another panel.
     Panel(Panel),
-    /// The left column shows something else.
-    Left(LeftTab),
+    /// A fold opens or closes.
+    Toggle(Fold),
     /// The help opens or closes.
     Help(bool),
     /// The menu of a node opens, or the open one closes.
@@ -86,7 +87,7 @@ pub(crate) enum PageMsg {
 struct Callbacks {
     link: AppLink,
     on_panel: Callback<Panel>,
-    on_left: Callback<LeftTab>,
+    on_fold: Callback<Fold>,
     on_menu: Callback<Option<u16>>,
     on_show: Callback<Shown>,
     on_link_draft: Callback<LinkDraft>,
@@ -108,7 +109,7 @@ impl Callbacks {
         Self {
             link: AppLink::new(scope.callback(PageMsg::App), scope.callback(PageMsg::Inspect)),
             on_panel: scope.callback(PageMsg::Panel),
-            on_left: scope.callback(PageMsg::Left),
+            on_fold: scope.callback(PageMsg::Toggle),
             on_menu: scope.callback(PageMsg::Menu),
             on_show: scope.callback(PageMsg::Show),
             on_link_draft: scope.callback(PageMsg::LinkDraft),
@@ -133,6 +134,7 @@ pub(crate) struct App {
     settings: Settings,
     keyboard: Rc<Keyboard>,
     menu: Option<u16>,
+    unfolded: Unfolded,
     /// What stands in forms whose cards may be hidden.
     link_draft: LinkDraft,
     partition_draft: PartitionDraft,
@@ -169,6 +171,7 @@ impl Component for App {
             callbacks: Callbacks::new(context),
             settings,
             menu: None,
+            unfolded: Unfolded::stored(),
             link_draft: LinkDraft::default(),
             partition_draft: PartitionDraft::default(),
             standing_groups: Vec::new(),
@@ -202,12 +205,12 @@ impl Component for App {
         match msg {
             PageMsg::App(msg) => self.apply(msg, context),
             PageMsg::Inspect(msg) => {
-                self.apply(ViewMsg::OpenPanel(Panel::Inspect), context);
+                self.apply(ViewMsg::OpenPanel(Panel::Cards), context);
                 self.apply(msg, context);
             }
             PageMsg::Act(act, key) => self.act(act, &key, context),
-            PageMsg::Panel(panel) => self.apply(ViewMsg::OpenPanel(panel), context),
-            PageMsg::Left(tab) => self.apply(ViewMsg::OpenTab(tab), context),
+            PageMsg::Panel(panel) => self.open_panel(panel, context),
+            PageMsg::Toggle(fold) => self.toggle(fold),
             PageMsg::Help(is_open) => self.show_help(is_open),
             PageMsg::Menu(node) => self.open_menu(node, context),
             PageMsg::Show(shown) => self.show(shown, context),
@@ -411,17 +414,6 @@ impl App {
         }
     }
 
-    /// Opens the menu of a node, which goes into the inspector, or closes the open one.
-    fn open_menu(&mut self, node: Option<u16>, context: &Context<Self>) {
-        let closed = std::mem::replace(&mut self.menu, node);
-        if let (Some(closed), None) = (closed, node) {
-            give_focus_back(closed);
-        }
-        if node.is_some() {
-            self.apply(ViewMsg::SelectNode(node), context);
-        }
-    }
-
     /// Opens the help, or closes it.
     fn show_help(&mut self, is_open: bool) {
         self.wants_help |= is_open;
@@ -439,10 +431,4 @@ impl App {
         settings.apply();
         app::update(&mut self.model, ViewMsg::Enlarge(settings.is_projected));
     }
-}
-
-/// The focus goes to the button of a node whose menu has closed, if nothing else has taken it. The menu
-/// is still drawn now, and what disappears with the focus takes it along.
-fn give_focus_back(node: u16) {
-    Timeout::new(0, move || browser::focus_if_lost(&button_id(node))).forget();
 }

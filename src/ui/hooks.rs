@@ -1,6 +1,7 @@
 //! Hooks for what Yew has none for: the size of an element, animation frames, media queries, the end
 //! of a drag, a column that stands still, and zoom by wheel.
 
+mod brief;
 mod escape;
 mod frame;
 mod media;
@@ -8,6 +9,7 @@ mod size;
 mod steady;
 mod wheel;
 
+pub(crate) use brief::use_brief_opening;
 pub(crate) use escape::use_escape;
 pub(crate) use frame::use_frame;
 pub(crate) use media::use_media;

@@ -12,6 +12,4 @@ pub(crate) enum Shown {
     Partition,
     /// The links that have rules of their own.
     Links,
-    /// The kind of cluster.
-    System,
 }

@@ -5,11 +5,13 @@
 //! frame in which only messages move redraws only those.
 
 use super::attributes::view_box;
-use super::hooks::use_size;
+use super::browser;
+use super::components::ClientControls;
+use super::hooks::{use_media, use_size};
 use super::link::use_link;
 use super::shown::Shown;
-use crate::app::ViewMsg;
-use crate::scene::{self, LessonPanel, NodePanel, Size, Spotlight};
+use crate::app::{Draft, ViewMsg};
+use crate::scene::{self, ClientPanel, LessonPanel, NodePanel, Size, Spotlight, StageNeeds, px};
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -49,9 +51,19 @@ use partition_button::PartitionButton;
 use story::StoryLayer;
 use trails::TrailLayer;
 
+type Clients = (Vec<Rc<ClientPanel>>, Vec<Rc<Draft>>);
+
+/// Where the clients' buttons can be on the stage. Fingers and small screens get them in a panel.
+const DESK: &str = "(not (pointer: coarse)) and (height >= 30rem) and ((width >= 60rem) or ((width >= 45rem) and (orientation: landscape)))";
+/// An element as high as the presenter view's smallest text.
+const LEAST_LETTERS: &str = "least-letters";
+
 #[derive(Properties, PartialEq)]
 pub(crate) struct StageProps {
     pub stage: scene::Stage,
+    /// The clients and their carts, in the workbench.
+    pub clients: Option<Clients>,
+    pub presents: bool,
     /// The node in the inspector, which knows whom it can be compared with.
     pub inspected: Option<Rc<NodePanel>>,
     /// The node whose menu is open.
@@ -72,7 +84,10 @@ pub(crate) struct StageProps {
 #[component]
 pub(crate) fn Stage(props: &StageProps) -> Html {
     let link = use_link();
-    let room = use_room();
+    let is_workbench = props.clients.is_some();
+    let is_desk = use_media(DESK);
+    let room = use_room(is_workbench && is_desk, is_workbench && props.presents);
+    let open = if is_workbench { props.inspected.as_ref().map(|node| node.id) } else { props.menu };
     let on_press = use_callback((link, props.on_show.clone()), |event, (link, on_show)| {
         press::follow(&event, link, on_show);
     });
@@ -81,7 +96,9 @@ pub(crate) fn Stage(props: &StageProps) -> Html {
         <div ref={room} class="stage" data-testid="stage" onpointerdown={cut.on_down}
             onpointermove={cut.on_move} onpointerup={cut.on_up} onpointercancel={cut.on_cancel}>
             { picture(&props.stage, &props.light, Some(on_press)) }
-            <NodeButtons nodes={props.stage.nodes.clone()} menu={props.menu}
+            <span id={LEAST_LETTERS}></span>
+            <div>{ for controls(props) }</div>
+            <NodeButtons nodes={props.stage.nodes.clone()} menu={open}
                 chosen={props.chosen.clone()} on_menu={props.on_menu.clone()} />
             <div class="node-list">{ for list(props) }</div>
             <div class="partition-slot">
@@ -105,7 +122,7 @@ pub(crate) struct PlainStageProps {
 /// The stage without menus, inspectors or cuts.
 #[component]
 pub(crate) fn PlainStage(props: &PlainStageProps) -> Html {
-    let room = use_room();
+    let room = use_room(false, false);
     html! {
         <div ref={room} class="stage is-plain" data-testid="stage">
             { picture(&props.stage, &props.light, None) }
@@ -116,10 +133,16 @@ pub(crate) fn PlainStage(props: &PlainStageProps) -> Html {
 
 /// Returns the reference for the stage's element, and tells the model its size.
 #[hook]
-fn use_room() -> NodeRef {
+fn use_room(controls: bool, presents: bool) -> NodeRef {
     let room = use_node_ref();
     let link = use_link();
-    let on_size = use_callback(link, |size: Size, link| link.send(ViewMsg::ResizeStage(size)));
+    let on_size =
+        use_callback((link, controls, presents), |size: Size, (link, controls, presents)| {
+            let probe = browser::element(LEAST_LETTERS).filter(|_| *presents);
+            let least_letters =
+                probe.map_or(0, |probe| browser::tenths(probe.get_bounding_client_rect().height()));
+            link.send(ViewMsg::FitStage(size, StageNeeds { controls: *controls, least_letters }));
+        });
     use_size(&room, on_size);
     room
 }
@@ -155,6 +178,19 @@ fn picture(stage: &scene::Stage, light: &Spotlight, onclick: Option<Callback<Mou
                 clients={stage.clients.clone()} />
         </svg>
     }
+}
+
+fn controls(props: &StageProps) -> impl Iterator<Item = Html> {
+    let stage = &props.stage;
+    let is_stored = stage.nodes.iter().any(|node| !node.holds.is_empty());
+    let clients = props.clients.iter().filter(|_| stage.has_controls);
+    let clients = clients.flat_map(|(panels, drafts)| panels.iter().zip(drafts));
+    clients.zip(&*stage.clients).map(move |((panel, draft), glyph)| {
+        let style = format!("{};font-size:{}px", node_button::over(glyph.area), px(stage.letters));
+        html! {
+            <ClientControls key={glyph.id} panel={panel.clone()} draft={draft.clone()} {style} {is_stored} on_show={&props.on_show} />
+        }
+    })
 }
 
 fn list(props: &StageProps) -> Option<Html> {

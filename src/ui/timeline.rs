@@ -1,4 +1,4 @@
-//! The run as lanes over time, and below it all of it in small. The lanes are the scrubber too: drag, or use
+//! The run as lanes over time, and below it all of it in small. The lanes are the scrubber too: click, or use
 //! the keys of a slider.
 
 use super::attributes::view_box;

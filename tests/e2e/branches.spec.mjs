@@ -14,7 +14,7 @@ test.afterEach(() => {
   expect(errors, 'the browser should report no error').toEqual([]);
 });
 
-const undoes = (page) => page.locator('.undo-what');
+const undoes = (page) => page.getByTestId('undo');
 const branchNames = (page) => page.locator('.branch-name');
 
 /** A put, and then one of its replicas is killed. */
@@ -33,11 +33,11 @@ test('a kill is undone by its button, done again, and both courses are kept', as
   await expect(page.getByTestId('undo')).toBeDisabled();
   await isLabeled(page.getByTestId('undo'), 'branches: nothing to undo');
   const { second, name } = await killOne(page);
-  await says(undoes(page), 'branches: undo a kill', name);
+  await isLabeled(undoes(page), 'branches: undo a kill', name);
   await page.getByTestId('undo').click();
   await nodeIs(page, second, 'up');
   await notifies(page, 'information', 'a kill is undone', name);
-  await says(undoes(page), 'branches: undo a put', 'Alice');
+  await isLabeled(undoes(page), 'branches: undo a put', 'Alice');
   await expect(page.getByTestId('past-note')).toBeHidden();
   await isLabeled(page.getByTestId('redo'), 'branches: redo a kill', name);
   await page.getByTestId('redo').click();
@@ -118,7 +118,7 @@ test('on a phone undo and the branches are in reach of a thumb', async ({ browse
   await page.getByTestId('get-0').tap();
   await finish(page);
   await page.getByTestId('undo').tap();
-  await says(undoes(page), 'branches: undo a put', 'Alice');
+  await isLabeled(undoes(page), 'branches: undo a put', 'Alice');
   await page.getByTestId('panel-client-1').tap();
   await page.getByTestId('put-1').tap();
   await finish(page);
@@ -127,7 +127,7 @@ test('on a phone undo and the branches are in reach of a thumb', async ({ browse
   await targets(page, 44);
   await axe(page);
   await page.getByTestId('branch-0').tap();
-  await says(undoes(page), 'branches: undo a get', 'Alice');
+  await isLabeled(undoes(page), 'branches: undo a get', 'Alice');
   await context.close();
 });
 

@@ -146,7 +146,7 @@ test('all of it by keyboard alone', async ({ page }) => {
   await expect(page.locator('.nodes .status')).toHaveText([/\+5 s/]);
   await page.keyboard.press('Escape');
   await expect(page.getByTestId('node-menu')).toHaveCount(0);
-  await tabTo(page, page.getByTestId('left-network'), 160);
+  await tabTo(page, page.getByTestId('open-network'), 160);
   await page.keyboard.press('Enter');
   for (const [node, moves] of [[2, 1], [3, 1], [4, 2], [5, 2]]) {
     const group = page.getByTestId(`group-node-${node}-1`).getByRole('radio');

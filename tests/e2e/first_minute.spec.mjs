@@ -87,7 +87,7 @@ for (const [who, stored, fragment] of [
       }).observe(document, { childList: true, subtree: true });
     }, stored);
     await open(page, { bare: true, fragment });
-    await page.getByTestId('help').click();
+    await press(page, 'help');
     expect(await page.evaluate(() => window.sawStory)).toBe(false);
     await page.getByTestId('replay-first-minute').click();
     await expect(story(page)).toHaveAttribute('data-beat', 'invite');

@@ -3,6 +3,7 @@
 
 import { expect, test } from '@playwright/test';
 import { errorsOf, open as openPage } from './helpers.mjs';
+import { reveal } from './places.mjs';
 
 /** How a browser has to be for each way, and the size of the page that goes with it. */
 export const WAYS = {
@@ -11,9 +12,8 @@ export const WAYS = {
   touch: { title: 'by touch on a phone', use: { hasTouch: true, isMobile: true }, viewport: 'phone' },
 };
 
-/** Where a desk shows what a phone has a panel of its own for; the other panels are always in sight there. */
-const TAB_OF = { 'client-0': 'clients', 'client-1': 'clients', system: 'system', network: 'network' };
-const PANEL_OF = { system: 'quorum', network: 'quorum' };
+/** A test id in each part of the page that `show` knows by another name. */
+const INSIDE = { inspect: 'replicas' };
 
 /** One test for each way in which this story is lived. */
 export function story(title, live) {
@@ -60,6 +60,12 @@ export function handOf(page, way) {
     return way === 'touch' ? seen.tap() : seen.click();
   };
 
+  /** Finds a control, after opening its panel if needed. */
+  const bring = async (target, within) => {
+    if (typeof target === 'string') await reveal(page, target, hand.press);
+    return find(target, within);
+  };
+
   const hand = {
     way,
     find,
@@ -70,7 +76,7 @@ export function handOf(page, way) {
 
     /** Presses a button, a link, a tab, a box to tick; or a locator. */
     async press(target, within) {
-      const control = find(target, within);
+      const control = await bring(target, within);
       await touch(control);
       if (way !== 'keys') return;
       // A box to tick acts on Space alone.
@@ -80,7 +86,7 @@ export function handOf(page, way) {
 
     /** Replaces a field's text and confirms it with Enter. */
     async type(target, text, within) {
-      const field = find(target, within);
+      const field = await bring(target, within);
       await touch(field);
       await page.keyboard.press('Control+a');
       await page.keyboard.type(text);
@@ -89,7 +95,7 @@ export function handOf(page, way) {
 
     /** Chooses an option by its `value`, or by its `label` where that is data such as a node's name. */
     async choose(target, { value, label }) {
-      const list = find(target);
+      const list = await bring(target);
       const option = label ?? (await list.locator(`option[value="${value}"]`).textContent());
       if (way === 'keys') {
         await reach(list);
@@ -103,12 +109,7 @@ export function handOf(page, way) {
 
     /** Brings a part of the page into sight: client-0, client-1, system, network, inspect or account. */
     async show(part) {
-      const onPhone = way === 'touch';
-      const name = onPhone ? (PANEL_OF[part] ?? part) : TAB_OF[part];
-      if (!name) return;
-      const tab = find(onPhone ? `panel-${name}` : `left-${name}`);
-      if ((await tab.getAttribute('aria-pressed')) !== 'true') await hand.press(tab);
-      await expect(tab).toHaveAttribute('aria-pressed', 'true');
+      await reveal(page, INSIDE[part] ?? part, hand.press);
     },
 
     /** Opens the menu of a node on the stage, and returns it. */
@@ -126,7 +127,7 @@ export function handOf(page, way) {
 
     /** Goes on until nothing is under way. */
     async finish() {
-      const end = find('to-end');
+      const end = page.getByTestId('to-end');
       for (let count = 0; count < 8 && (await end.isEnabled()); count += 1) await hand.press(end);
       await expect(end).toBeDisabled();
     },

@@ -13,14 +13,14 @@ const SLOW = {
   plays: true,
 };
 
-story('the presenter view hides all panels, time goes on in it, and they come back', async (hand, page) => {
+story('the presenter view hides the header and the details, time goes on in it, and they come back', async (hand, page) => {
   await hand.open();
   await hand.press('put-0');
   await hand.finish();
-  const panels = page.locator('aside, .panel-switch, .account-area').filter({ visible: true });
+  const panels = page.locator('.top-bar, .request-card, .account').filter({ visible: true });
   await expect(panels).not.toHaveCount(0);
   const before = await page.getByTestId('now').innerText();
-  await hand.press('display');
+  await hand.press('more');
   await axe(page);
   await hand.press('present');
   await expect(panels).toHaveCount(0);
@@ -34,7 +34,7 @@ story('the presenter view hides all panels, time goes on in it, and they come ba
 
 story('the screen goes black, and comes back as it was', async (hand, page) => {
   await hand.open();
-  await hand.press('display');
+  await hand.press('more');
   await hand.press('present');
   await hand.press('present-blank');
   await expect(page.getByTestId('blank')).toBeVisible();

@@ -58,7 +58,7 @@ async function drag(hand, page, [x, y], by) {
 const middle = ({ x, y, width, height }) => [x + width / 2, y + height / 2];
 
 story('buttons show less and more, the selected request, and the whole run', async (hand, page) => {
-  await hand.open(SIXTY);
+  await hand.open({ ...SIXTY, lanes: true });
   const before = await length(page);
   await hand.press('zoom-in');
   await expect.poll(() => length(page)).toBeLessThan(before);
@@ -76,7 +76,7 @@ story('buttons show less and more, the selected request, and the whole run', asy
 });
 
 story('the timeline zooms without a button, and the moment stays', async (hand, page) => {
-  await hand.open(SIXTY);
+  await hand.open({ ...SIXTY, lanes: true });
   const before = await length(page);
   const [x, y] = middle(await lanes(page).boundingBox());
   if (hand.way === 'keys') {
@@ -96,7 +96,7 @@ story('the timeline zooms without a button, and the moment stays', async (hand, 
 });
 
 story('the window in the small run is a handle that leads anywhere', async (hand, page) => {
-  await hand.open(SIXTY);
+  await hand.open({ ...SIXTY, lanes: true });
   const before = await from(page);
   const long = await length(page);
   if (hand.way === 'keys') {
@@ -117,7 +117,7 @@ story('the window in the small run is a handle that leads anywhere', async (hand
 });
 
 story('what was before comes into sight by panning', async (hand, page) => {
-  await hand.open(SIXTY);
+  await hand.open({ ...SIXTY, lanes: true });
   const before = await from(page);
   if (hand.way === 'touch') {
     const [x, y] = middle(await lanes(page).boundingBox());
@@ -129,7 +129,7 @@ story('what was before comes into sight by panning', async (hand, page) => {
 });
 
 story('a long time in which nothing happens takes little room, and says how long it is', async (hand, page) => {
-  await hand.open(APART);
+  await hand.open({ ...APART, lanes: true });
   await hand.press('fit');
   await hand.press('fit');
   await expect.poll(() => length(page)).toBeGreaterThan(4.9);

@@ -16,6 +16,7 @@ const clocked = new WeakSet();
  * Opens the page and waits until the program has taken the place of the loading text.
  * `viewport` is a name of SCREENS, `theme` one of THEMES, `fragment` what follows the `#`. Without
  * one it opens the workbench; `bare` opens the address alone, which shows a newcomer the first minute.
+ * Replicas, log, messages and timeline are unfolded, because tests read them; `calm` leaves them folded.
  *
  * The run stands still between two actions, however slow this machine is: it moves by steps and
  * jumps. Where it is to play, the test moves the clock itself (`ownClock`), or waits for what must
@@ -25,6 +26,7 @@ export async function open(page, options = {}) {
   const { theme = 'light', viewport = 'desk', reducedMotion = null, plays = false } = options;
   const fragment = options.fragment || (options.bare ? '' : 'workbench');
   if (!plays && !clocked.has(page)) await holdTime(page);
+  if (!options.calm && !options.bare) await unfold(page, options.lanes ?? !['phone', 'sideways'].includes(viewport));
   await slowDown(page);
   await page.setViewportSize(SCREENS[viewport]);
   await page.emulateMedia({ colorScheme: theme, reducedMotion });
@@ -35,10 +37,22 @@ export async function open(page, options = {}) {
   if (fragment.startsWith('lesson=')) await expect(page.getByTestId('lesson')).toBeAttached();
 }
 
+/** Starts like a tab in which the user has unfolded all cards, and perhaps the timeline's lanes. */
+export async function unfold(page, lanes = true) {
+  await page.addInitScript((folds) => {
+    try {
+      sessionStorage['quorumscope.unfolded'] ??= folds;
+    } catch {
+      // Blank pages and sandboxed frames have no storage.
+    }
+  }, `replicas messages log ${lanes ? 'timeline' : ''}`);
+}
+
 /** Waits until the program has taken the place of the loading text. */
 export async function started(page) {
   await expect(page.locator('[data-boot]'), 'the program should replace the loading text').toHaveCount(0);
-  await expect(page.locator('body')).not.toBeEmpty();
+  // The stage's size decides where the clients' buttons are, and the page learns it in its first frame.
+  await page.evaluate(() => new Promise((done) => new ResizeObserver(() => done()).observe(document.body)));
 }
 
 /** Loads the page anew, and waits until the program has started. */

@@ -20,6 +20,9 @@ test('the whole run is made without a mouse', async ({ page }) => {
   await open(page);
   const [first, second] = await primaries(page);
   // Alice talks to the first replica.
+  await tabTo(page, 'open-client-0');
+  await page.keyboard.press('Enter');
+  await expect(page.locator('#client-0')).toBeFocused();
   await tabTo(page, 'coordinator-0');
   await page.keyboard.type(String.fromCharCode(65 + first));
   await expect(page.getByTestId('coordinator-0')).toHaveValue(String(first));
@@ -32,9 +35,10 @@ test('the whole run is made without a mouse', async ({ page }) => {
   await page.keyboard.press('Enter');
   await expect(page.getByTestId('node-menu').getByTestId(`kill-${second}`)).toBeFocused();
   await page.keyboard.press('Enter');
-  await expect(page.getByTestId(`node-${second}`)).toBeFocused();
+  await expect(page.getByTestId(`restart-${second}`)).toBeFocused();
   await nodeIs(page, second, 'down');
   await page.keyboard.press('Escape');
+  await expect(page.getByTestId(`node-${second}`)).toBeFocused();
   await page.keyboard.press('u');
   await finish(page);
   await expect(hintedCopies(page)).toHaveCount(1);

@@ -2,6 +2,7 @@
 
 import { expect, test } from '@playwright/test';
 import { open } from './helpers.mjs';
+import { reveal } from './places.mjs';
 import { branches, midPut, openMenu, part, showSystem, siblings } from './runs.mjs';
 import { hold } from './sentences.mjs';
 
@@ -15,8 +16,8 @@ async function offers(page, name, area = page.getByTestId(name)) {
 test('the bars and menus name their controls', async ({ page }) => {
   await open(page);
   await branches(page);
-  for (const bar of ['top-bar', 'transport', 'timeline', 'left-tabs']) await offers(page, bar, page.locator(`.${bar}`));
-  for (const menu of ['branches', 'display', 'share']) {
+  for (const bar of ['top-bar', 'transport', 'timeline', 'fold-buttons']) await offers(page, bar, page.locator(`.${bar}`));
+  for (const menu of ['branches', 'scenes', 'more', 'share']) {
     await openMenu(page, menu);
     await offers(page, `${menu}-menu`);
     await page.keyboard.press('Escape');
@@ -28,7 +29,7 @@ test('the bars and menus name their controls', async ({ page }) => {
 test('clients, nodes and messages name their controls', async ({ page }) => {
   await open(page);
   await siblings(page);
-  for (const card of ['client-0', 'quorum', 'replicas']) await offers(page, card);
+  for (const card of ['controls-0', 'client-0', 'quorum', 'replicas']) await offers(page, card, await reveal(page, card));
   await midPut(page);
   await page.keyboard.press('m');
   await offers(page, 'message-inspector');
@@ -45,7 +46,7 @@ test('clients, nodes and messages name their controls', async ({ page }) => {
 test('the system and the network name their controls', async ({ page }) => {
   await open(page);
   await showSystem(page);
-  for (const card of ['system', 'rules']) await offers(page, card);
+  for (const card of ['system', 'cluster', 'rules']) await offers(page, card);
   await part(page, [4, 2]);
   for (const card of ['network', 'partition-card', 'wait']) await offers(page, card);
 });

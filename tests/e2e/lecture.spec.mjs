@@ -1,10 +1,11 @@
-// A lecture, as it is given: each scene begins within three actions of the one before, and is shown
+// A lecture given by hand, without the ready-made scenes: each scene begins within three actions of the one before, and is shown
 // within so many. An action is a click, a key, a choice from a list, a field that is filled in, or a request
 // dragged onto a node. The run plays on while the lecturer acts and speaks, by a clock that runs at the pace
 // of a person, whatever that of the machine is.
 
 import { expect, test } from '@playwright/test';
 import { errorsOf, open, ownClock } from './helpers.mjs';
+import { reveal } from './places.mjs';
 import { finish, primaries } from './runs.mjs';
 
 /** To begin a scene. */
@@ -47,8 +48,13 @@ class Lecturer {
     await this.page.clock.runFor(PACE_MS);
   }
 
+  /** Finds a control. Opening its panel is an action. */
+  find(name) {
+    return reveal(this.page, name, (button) => this.act(button.click()));
+  }
+
   async click(name) {
-    await this.act(this.page.getByTestId(name).click());
+    await this.act((await this.find(name)).click());
   }
 
   /** Goes to the moment of the last landmark with this icon. */
@@ -57,11 +63,11 @@ class Lecturer {
   }
 
   async choose(name, label) {
-    await this.act(this.page.getByTestId(name).selectOption({ label }));
+    await this.act((await this.find(name)).selectOption({ label }));
   }
 
   async fill(name, text) {
-    const field = this.page.getByTestId(name);
+    const field = await this.find(name);
     await field.fill(text);
     await this.act(field.press('Enter'));
   }
@@ -117,6 +123,8 @@ test('quorums: two of three, one of three and a stale read, three of three with 
     most: 1,
   });
   const replica = (await primaries(page))[2];
+  // N, R and W stay open beside the stage for the next two scenes.
+  await lecturer.click('open-rules');
   await scene(lecturer, {
     begin: async () => {
       await lecturer.key('r');
@@ -133,7 +141,7 @@ test('quorums: two of three, one of three and a stale read, three of three with 
       await lecturer.goTo('restart');
       await lecturer.through('get-1', replica);
       await lecturer.key('Space');
-      await lecturer.see(card(page, 1).getByTestId('stale'), 'Alice');
+      await lecturer.see(card(page, 1).locator('[data-activity=stale]'));
     },
   });
   await scene(lecturer, {
@@ -158,9 +166,9 @@ test('the clocks of the paper, siblings, and their merge', async ({ page }) => {
   const holds = (entries) => lecturer.see(graph, entries);
   await scene(lecturer, {
     begin: async () => {
-      await lecturer.click('left-system');
+      await lecturer.click('open-rules');
       await lecturer.fill('node-names', 'Sx, Sy, Sz');
-      await lecturer.click('left-clients');
+      await lecturer.click('close-panel');
     },
     show: async () => {
       await lecturer.through('put-0', 0);
@@ -189,9 +197,9 @@ test('a clock that is fast, and a leader that is killed', async ({ page }) => {
   const lecturer = await Lecturer.enter(page);
   await scene(lecturer, {
     begin: async () => {
-      await lecturer.click('left-system');
+      await lecturer.click('open-rules');
       await lecturer.click('preset-cassandra');
-      await lecturer.click('left-clients');
+      await lecturer.click('close-panel');
     },
     show: async () => {
       await lecturer.fill('clock-client-0', '5 s');
@@ -207,9 +215,9 @@ test('a clock that is fast, and a leader that is killed', async ({ page }) => {
   });
   await scene(lecturer, {
     begin: async () => {
-      await lecturer.click('left-system');
+      await lecturer.click('open-rules');
       await lecturer.click('preset-mysql');
-      await lecturer.click('left-clients');
+      await lecturer.click('close-panel');
     },
     show: async () => {
       await lecturer.choose('coordinator-0', 'A');

@@ -5,6 +5,7 @@ import { expect, test } from '@playwright/test';
 import { ROOMS } from './browser.mjs';
 import { isPlaying } from './checks.mjs';
 import { axe, errorsOf, open, targets } from './helpers.mjs';
+import { reveal } from './places.mjs';
 
 const LESSONS = readdirSync(new URL('../../lessons', import.meta.url)).flatMap((file) => file.match(/^(.*)\.json$/)?.[1] ?? []);
 /** No lesson is longer. */
@@ -118,13 +119,13 @@ test('the slider rewinds, the timeline unfolds, and a message opens without resi
 
 /** What can be open on the page when a lesson begins: on which screen, and what opens it. */
 const PARTS = [
-  ['desk', 'left-system'],
-  ['desk', 'left-network'],
+  ['desk', 'open-rules'],
+  ['desk', 'open-network'],
   ['desk', 'node-2'],
   ['phone', 'panel-client-1'],
-  ['phone', 'panel-quorum'],
-  ['phone', 'panel-inspect'],
-  ['phone', 'panel-account'],
+  ['phone', 'panel-rules'],
+  ['phone', 'panel-cards'],
+  ['phone', 'panel-network'],
 ];
 
 for (const [viewport, opens] of PARTS) {
@@ -210,7 +211,7 @@ test('a puzzle is solved by hand, and its receipt shows the answers and replays 
   for (let press = 0; press < PRESSES_MAX && (await part(page)) !== 'puzzles'; press += 1) await page.keyboard.press('PageDown');
   for (const [client, request, via] of [[0, 'put', 'Sz'], [1, 'get', 'Sz'], [0, 'put', 'Sy'], [1, 'put', 'Sx']]) {
     await page.getByTestId(`panel-client-${client}`).click();
-    await page.getByTestId(`coordinator-${client}`).selectOption({ label: via });
+    await (await reveal(page, `coordinator-${client}`)).selectOption({ label: via });
     const button = page.getByTestId(`${request}-${client}`);
     const place = await button.boundingBox();
     await button.click();

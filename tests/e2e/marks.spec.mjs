@@ -63,7 +63,7 @@ test('a version, the key, a client, the title and the system lead to their cards
   await requestIs(page, 'put');
   await page.locator('.key-name').click();
   await expect(page.getByTestId('replicas').locator('.card-title')).toBeInViewport();
-  await page.getByTestId('system-badge').click();
+  await page.getByTestId('open-rules').click();
   await expect(page.getByTestId('system')).toBeVisible();
   await page.locator('.client').last().click();
   await expect(page.getByTestId('client-1')).toBeInViewport({ ratio: 0.5 });
@@ -117,12 +117,12 @@ test('links with rules of their own are seen in words and patterns, and lead to 
 test('what was chosen for a link stays while its card is hidden', async ({ page }) => {
   await open(page);
   await expect(page.getByTestId('network')).toHaveCount(0);
-  await page.getByTestId('left-network').click();
+  await page.getByTestId('open-network').click();
   await page.getByTestId('link-change').selectOption(LINK_CHANGE.drop);
   await press(page, 'group-node-3-2');
-  await page.getByTestId('left-clients').click();
+  await page.getByTestId('close-panel').click();
   await expect(page.getByTestId('network')).toHaveCount(0);
-  await page.getByTestId('left-network').click();
+  await page.getByTestId('open-network').click();
   await expect(page.getByTestId('link-change')).toHaveValue(LINK_CHANGE.drop);
   await expect(page.getByTestId('group-node-3-2').getByRole('radio')).toBeChecked();
 });

@@ -5,7 +5,7 @@ import { expect, test } from '@playwright/test';
 import { hasInFlight, isPaused, messageIs, outcomeIs } from './checks.mjs';
 import { axe, errorsOf, open, targets } from './helpers.mjs';
 import { finish, midPut, press } from './runs.mjs';
-import { notifies, says } from './sentences.mjs';
+import { isLabeled, notifies, says } from './sentences.mjs';
 
 let errors;
 test.beforeEach(async ({ page }) => {
@@ -78,10 +78,10 @@ test('the cause of a message is a press away, and one of the past never happened
 
 test('you are the network: nothing arrives before you deliver it', async ({ page }) => {
   await open(page, { plays: true });
-  await page.getByTestId('left-network').click();
+  await page.getByTestId('open-network').click();
   await page.getByTestId('hold-all-here').click();
   await expect(page.getByTestId('deliver-next')).toBeVisible();
-  await page.getByTestId('left-clients').click();
+  await page.getByTestId('close-panel').click();
   await press(page, 'put-0');
   await expect(waiting(page)).not.toHaveCount(0, { timeout: 20_000 });
   // The run stands still by itself: the next step is the user's.
@@ -112,7 +112,7 @@ test('the keyboard alone is the network', async ({ page }) => {
   await outcomeIs(page, 'ok');
   // It is a thing that was done, and can be undone as any other.
   await page.keyboard.press('n');
-  await says(page.locator('.undo-what'), 'branches: undo giving back the network');
+  await isLabeled(page.getByTestId('undo'), 'branches: undo giving back the network');
   await page.keyboard.press('Control+z');
   await expect(page.getByTestId('deliver-next')).toBeVisible();
 });
@@ -121,12 +121,12 @@ test('on a phone the messages that wait are a list in reach', async ({ browser }
   const context = await browser.newContext({ hasTouch: true, isMobile: true });
   const page = await context.newPage();
   await open(page, { viewport: 'phone', plays: true });
-  await page.getByTestId('panel-inspect').tap();
+  await page.getByTestId('panel-cards').tap();
   await page.getByTestId('hold-all').tap();
   await page.getByTestId('panel-client-0').tap();
   await page.getByTestId('put-0').tap();
   await isPaused(page, { timeout: 20_000 });
-  await page.getByTestId('panel-inspect').tap();
+  await page.getByTestId('panel-cards').tap();
   await expect(waiting(page)).not.toHaveCount(0);
   await targets(page, 44);
   await axe(page);
@@ -150,7 +150,7 @@ test('of a crowd each message is a dot, and a press on one opens it', async ({ p
   };
   await open(page, { fragment: `at=20000&run=${encodeURIComponent(JSON.stringify(run))}` });
   await hasInFlight(page, 133);
-  await says(page.locator('.flight-count'), 'messages: many in flight', '133');
+  await hasInFlight(page, 133);
   await expect(page.locator('.flight')).toHaveCount(0);
   const box = await page.getByTestId('stage').boundingBox();
   const [x, y] = (await page.locator('.dots.role-request').getAttribute('d')).match(/[\d.]+/g).map(Number);

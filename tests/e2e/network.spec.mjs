@@ -57,7 +57,7 @@ test('the law of the delays and its bounds are set, and what is no delay is answ
   await lost(page).fill('100');
   await lost(page).press('Enter');
   await expect(lost(page)).toHaveValue('100 %');
-  await page.getByTestId('left-clients').click();
+  await page.getByTestId('close-panel').click();
   await press(page, 'put-0');
   await finish(page);
   await outcomeIs(page, 'unknown');
@@ -86,7 +86,7 @@ test('one link holds its messages back until it is cleared', async ({ page }) =>
 
 test('the weather is changed by keyboard alone', async ({ page }) => {
   await open(page);
-  await page.getByTestId('left-network').focus();
+  await page.getByTestId('open-network').focus();
   await page.keyboard.press('Enter');
   const rain = weather(page, 'rain');
   const hasFocus = () => rain.evaluate((button) => button === document.activeElement);

@@ -5,6 +5,7 @@ import { logLines, routes } from './checks.mjs';
 import { axe, errorsOf, open, started } from './helpers.mjs';
 import { finish, press, primaries, siblings } from './runs.mjs';
 import { hold, says } from './sentences.mjs';
+import { reveal } from './places.mjs';
 
 let errors;
 test.beforeEach(async ({ page }) => {
@@ -43,7 +44,7 @@ test('a reload brings back the moment and what was typed', async ({ page }) => {
   const item = page.getByTestId('add-item-1');
   await item.fill('jam');
   await item.press('Enter');
-  await page.getByTestId('key-1').fill('cart:7');
+  await (await reveal(page, 'key-1')).fill('cart:7');
   const now = await page.getByTestId('now').textContent();
   expect(now).not.toBe('0.000 s');
   await page.reload();
@@ -96,7 +97,7 @@ test('a line across the ring parts the cluster; Escape ends it', async ({ page }
   await draw();
   const said = await page.getByTestId('cut-drawing').textContent();
   await page.mouse.up();
-  await page.getByTestId('left-network').click();
+  await page.getByTestId('open-network').click();
   await expect(standing(page)).toHaveCount(2);
   const groups = await standing(page).locator('.standing-words > span:not(.standing-reach)').allTextContents();
   for (const members of groups) expect(said).toContain(members);
@@ -127,14 +128,14 @@ test('R, W and what is asked of primaries are set in words, and shown in them', 
   await page.getByTestId('count-R').selectOption({ label: 'quorum' });
   await page.getByTestId('count-W').selectOption({ label: 'all' });
   await page.getByTestId('count-PW').selectOption({ label: '2' });
-  await expect(page.getByTestId('system-badge')).toContainText('3/quorum/all');
+  await expect(page.getByTestId('open-rules')).toContainText('N 3 · R quorum · W all');
   await expect(page.getByTestId('stepper-R')).toContainText('quorum');
   await says(logLines(page).last(), 'log: quorums in words', 'quorum', 'all', 'PW', '2', '3');
-  await page.getByTestId('stepper-N').getByRole('button').last().click();
+  await (await reveal(page, 'stepper-N')).getByRole('button').last().click();
   await expect(page.getByTestId('stepper-W')).toContainText('all');
   await expect(page.getByTestId('stepper-W').locator('output')).toHaveText('4');
   await page.reload();
-  await expect(page.getByTestId('system-badge')).toContainText('4/quorum/all');
+  await expect(page.getByTestId('open-rules')).toContainText('N 4 · R quorum · W all');
   // Shown without a press, since they say more than numbers.
   await expect(page.getByTestId('count-PW')).toBeVisible();
 });

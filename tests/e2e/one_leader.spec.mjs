@@ -5,6 +5,7 @@ import { stores } from './checks.mjs';
 import { open } from './helpers.mjs';
 import { finish, press } from './runs.mjs';
 import { says } from './sentences.mjs';
+import { reveal } from './places.mjs';
 
 test('after a promotion every server has both carts, and the old leader waits for Follow', async ({ page }) => {
   const onNode = async (action, node) => {
@@ -13,8 +14,8 @@ test('after a promotion every server has both carts, and the old leader waits fo
     await finish(page);
   };
   await open(page);
-  for (const control of ['left-system', 'preset-mysql', 'left-clients']) await press(page, control);
-  await page.getByTestId('key-1').fill('cart:7');
+  for (const control of ['open-rules', 'preset-mysql', 'close-panel']) await press(page, control);
+  await (await reveal(page, 'key-1')).fill('cart:7');
   for (const control of ['put-0', 'put-1', 'add-node', 'add-node']) {
     await press(page, control);
     await finish(page);
@@ -25,7 +26,7 @@ test('after a promotion every server has both carts, and the old leader waits fo
   await onNode('restart', 0);
   await says(page.locator('.node').first().locator('.status'), 'stage: a fenced leader');
   for (const [key, cart] of [['cart:42', 'milk'], ['cart:7', 'bread']]) {
-    await page.getByTestId('key-1').fill(key);
+    await (await reveal(page, 'key-1')).fill(key);
     for (let node = 0; node < 8; node += 1) await stores(page, node, [cart]);
   }
 });

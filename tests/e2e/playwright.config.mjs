@@ -22,6 +22,7 @@ export default defineConfig({
   use: {
     baseURL: pageAddress(),
     launchOptions: options,
+    actionTimeout: 15_000 * SLOWDOWN,
     viewport: VIEWPORTS.desk,
     locale: 'en-GB',
     timezoneId: 'UTC',

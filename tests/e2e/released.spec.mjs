@@ -4,6 +4,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
 import { errorsOf, open, reload } from './helpers.mjs';
+import { press } from './runs.mjs';
 
 const FOLDER = new URL('../released/storage/', import.meta.url);
 
@@ -49,7 +50,7 @@ for (const file of readdirSync(FOLDER)) {
     }
     await expect(root).toHaveAttribute('data-theme', local['quorumscope.theme'] ?? 'system');
     await expect(root).toHaveAttribute('data-size', local['quorumscope.size'] ?? '');
-    await page.getByTestId('help').click();
+    await press(page, 'help');
     await expect(page.getByTestId('dots-step')).toBeChecked({ checked: shows.dots_step });
     await page.keyboard.press('Escape');
 

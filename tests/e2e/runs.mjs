@@ -3,30 +3,16 @@
 
 import { expect } from '@playwright/test';
 import { PRIMARIES } from './checks.mjs';
+import { reveal } from './places.mjs';
 
-/** Presses a control that may stand in a panel that a small screen does not show yet. */
+/** Presses a control, after opening its panel if needed. */
 export async function press(page, name) {
-  const control = page.getByTestId(name);
-  if (!(await control.isVisible())) {
-    await showPanelOf(page, name);
-  }
-  await control.click();
+  await (await reveal(page, name)).click();
 }
 
-/** Chooses from a list that may stand in a panel that a small screen does not show yet. */
+/** Chooses from a list, after opening its panel if needed. */
 export async function choose(page, name, value) {
-  const list = page.getByTestId(name);
-  if (!(await list.isVisible())) {
-    await showPanelOf(page, name);
-  }
-  await list.selectOption(value);
-}
-
-/** Has a small screen show the panel in which this control stands. */
-export async function showPanelOf(page, name) {
-  const client = /-(\d)$/.exec(name)?.[1];
-  const panel = client === undefined ? 'quorum' : `client-${client}`;
-  await page.getByTestId(`panel-${panel}`).click();
+  await (await reveal(page, name)).selectOption(value);
 }
 
 /** Steps forward so many events. */
@@ -93,6 +79,7 @@ export async function siblings(page) {
 export async function strictWithOneLeft(page) {
   const [first, second, third] = await primaries(page);
   await press(page, 'sloppy');
+  await reveal(page, 'replicas');
   await choose(page, 'coordinator-0', String(first));
   await kill(page, second);
   await kill(page, third);
@@ -108,8 +95,8 @@ export async function restart(page, node) {
 /** Everything that the page says of a run and a moment of it, to compare two moments. */
 export async function moment(page) {
   const said = {};
-  for (const name of ['account', 'now', 'caption', 'request', 'versions', 'replicas', 'quorum', 'flights']) {
-    said[name] = await page.getByTestId(name).innerText();
+  for (const name of ['account', 'now', 'caption', 'request', 'versions', 'replicas', 'open-rules', 'flights']) {
+    said[name] = await page.getByTestId(name).allInnerTexts();
   }
   // The picture is hidden from what reads text, and it must be the same to the tenth of a pixel.
   said.stage = await page.locator('.stage-picture').innerHTML();
@@ -138,7 +125,7 @@ export async function openMenu(page, name) {
 
 /** The help is open. */
 export async function openHelp(page) {
-  await page.getByTestId('help').click();
+  await press(page, 'help');
   await expect(page.getByTestId('help-dialog')).toBeVisible();
 }
 
@@ -233,17 +220,8 @@ export async function threePuts(page, [first, second, third]) {
   }
 }
 
-/** The rules of the cluster: a tab of the left column, or a panel of a small screen. */
-export async function showSystem(page) {
-  const tab = page.getByTestId('left-system');
-  await ((await tab.isVisible()) ? tab : page.getByTestId('panel-quorum')).click();
-}
-
-/** Who reaches whom: a tab of the left column, or a part of a panel of a small screen. */
-export async function showNetwork(page) {
-  const tab = page.getByTestId('left-network');
-  await ((await tab.isVisible()) ? tab : page.getByTestId('panel-quorum')).click();
-}
+export const showSystem = (page) => reveal(page, 'system');
+export const showNetwork = (page) => reveal(page, 'network');
 
 /** Cassandra, of which one rule was changed. */
 export async function openSystem(page) {

@@ -27,7 +27,7 @@ for (const { window, stage, lesson, presents } of STAGES) {
       const off = Math.max(Math.abs(box.width - size[0]), Math.abs(box.height - size[1]));
       expect.soft(off, `${box.width} x ${box.height} is not ${size}`).toBeLessThanOrEqual(24);
     };
-    await open(page, { fragment: presents ? 'present=1' : '' });
+    await open(page, { calm: true, fragment: presents ? 'present=1' : '' });
     await page.setViewportSize({ width, height });
     await hasSize(stage);
     await page.evaluate((fragment) => location.assign(`#${fragment}`), opened(LESSON, 0));

@@ -190,7 +190,7 @@ export const STATES = [
   { name: 'sixty-operations', fragment: opened(OPERATIONS, 1_200_000), steps: async () => {} },
   { name: 'error', fragment: 'at=0&run={', steps: async () => {} },
   { name: 'node-menu', steps: runs.openNodeMenu },
-  { name: 'display-menu', steps: (page) => runs.openMenu(page, 'display') },
+  { name: 'more-menu', steps: (page) => runs.openMenu(page, 'more') },
   { name: 'system', steps: runs.openSystem },
   { name: 'network', steps: runs.openNetwork },
   { name: 'help', steps: runs.openHelp },

@@ -22,8 +22,8 @@ test('a typed text outlives a look at another tab, a blank screen and a code', a
     await expect(page.locator(cover)).toHaveCount(0);
   }
   await expect(page.getByTestId('node-names')).toHaveValue('Sx, Sy, Sz');
-  await page.getByTestId('left-clients').click();
-  await expect(page.getByTestId('add-item-0')).toHaveValue('jam');
+  await page.getByTestId('close-panel').click();
+  await expect(page.getByTestId('controls-0')).toContainText('jam');
 });
 
 test('the second press of a double click on a node does nothing to it', async ({ page }) => {
@@ -31,7 +31,7 @@ test('the second press of a double click on a node does nothing to it', async ({
   for (const node of [0, 3, 5]) {
     await page.getByTestId(`node-${node}`).dblclick();
     await expect(page.getByTestId('caption')).toContainClass('is-prompt');
-    await says(captionText(page), 'stage: the prompt of an empty run', 'Alice');
+    await says(captionText(page), 'stage: the prompt of an empty run');
     await page.keyboard.press('Escape');
   }
 });
@@ -86,7 +86,7 @@ story('an hour passes at a press, and what is done then is done then', async (ha
   await hand.show('client-0');
   await hand.press('put-0');
   await hand.finish();
-  await expect(page.getByTestId('caption')).toContainText(/^36\d\d\.\d+ s/);
+  await expect(page.getByTestId('now')).toContainText(/^36\d\d\.\d+ s/);
 });
 
 story('seven nodes of one token each are built, with chance from another seed', async (hand, page) => {

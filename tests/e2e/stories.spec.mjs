@@ -164,7 +164,7 @@ test('acting in the past makes a branch, says so, and keeps the other future', a
 
 test('the scrubber leads to any moment, and a line of the account to its own', async ({ page }) => {
   await siblings(page);
-  const scrubber = page.getByTestId('scrubber');
+  const scrubber = page.getByTestId('seek');
   const box = await scrubber.boundingBox();
   await page.mouse.move(box.x + box.width - 2, box.y + box.height / 2);
   await page.mouse.down();

@@ -5,8 +5,9 @@ import { clientIs, logLines, logOutcomes } from './checks.mjs';
 import { errorsOf, open, ownClock, reload } from './helpers.mjs';
 import { finish, press, showSystem } from './runs.mjs';
 import { notifies, says } from './sentences.mjs';
+import { reveal } from './places.mjs';
 
-const badge = (page) => page.getByTestId('system-badge');
+const badge = (page) => page.getByTestId('open-rules');
 const rule = (page, name) => page.getByTestId(`knob-${name}`);
 const choose = (page, name, label) => page.getByTestId(`choose-${name}`).selectOption({ label });
 const now = (page) => page.getByTestId('now');
@@ -28,20 +29,20 @@ test.afterEach(() => {
 test('a preset is one press, and its name stands beside the results', async ({ page }) => {
   await open(page);
   await showSystem(page);
-  await systemIs(page, 'Dynamo', '3/2/2');
+  await systemIs(page, 'Dynamo', 'N 3 · R 2 · W 2');
   for (const [name, title, quorum] of [
-    ['riak', 'Riak', '3/2/2'],
-    ['cassandra', 'Cassandra', '3/2/2'],
-    ['dynamodb', 'DynamoDB', '3/1/2'],
-    ['mysql', 'MySQL', '6/1/1'],
-    ['dynamo', 'Dynamo', '3/2/2'],
+    ['riak', 'Riak', 'N 3 · R 2 · W 2'],
+    ['cassandra', 'Cassandra', 'N 3 · R 2 · W 2'],
+    ['dynamodb', 'DynamoDB', 'N 3 · R 1 · W 2'],
+    ['mysql', 'MySQL', 'N 6 · R 1 · W 1'],
+    ['dynamo', 'Dynamo', 'N 3 · R 2 · W 2'],
   ]) {
     await page.getByTestId(`preset-${name}`).click();
     await systemIs(page, title, quorum);
     await expect(page.getByTestId(`preset-${name}`)).toHaveAttribute('aria-pressed', 'true');
-    await page.getByTestId('left-clients').click();
+    await page.getByTestId('close-panel').click();
     // Where one node leads, the others refuse.
-    await page.getByTestId('coordinator-0').selectOption({ value: name === 'mysql' ? '0' : '' });
+    await (await reveal(page, 'coordinator-0')).selectOption({ value: name === 'mysql' ? '0' : '' });
     await press(page, 'put-0');
     await finish(page);
     await clientIs(page, 0, 'ok');
@@ -56,16 +57,16 @@ test('a rule is changed while the cluster runs, is marked, and is taken back', a
   await showSystem(page);
   await says(rule(page, 'read_repair').locator('.knob-about'), 'system: about read repair');
   await choose(page, 'read_repair', 'none');
-  await systemIs(page, 'Dynamo', '3/2/2', 1);
+  await systemIs(page, 'Dynamo', 'N 3 · R 2 · W 2', 1);
   await says(rule(page, 'read_repair').locator('.knob-usual'), 'system: a rule differs', 'Dynamo', 'async');
   await says(logLines(page).last(), 'log: a rule changes', 'none');
   await choose(page, 'tombstone_grace', await rule(page, 'tombstone_grace').locator('option', { hasText: '10' }).textContent());
-  await systemIs(page, 'Dynamo', '3/2/2', 2);
+  await systemIs(page, 'Dynamo', 'N 3 · R 2 · W 2', 2);
   await page.getByTestId('reset-knobs').click();
-  await systemIs(page, 'Dynamo', '3/2/2');
+  await systemIs(page, 'Dynamo', 'N 3 · R 2 · W 2');
   await expect(page.getByTestId('reset-knobs')).toHaveCount(0);
   await page.keyboard.press('ArrowLeft');
-  await systemIs(page, 'Dynamo', '3/2/2', 2);
+  await systemIs(page, 'Dynamo', 'N 3 · R 2 · W 2', 2);
 });
 
 test('what a running cluster cannot change begins a new run, and says so', async ({ page }) => {
@@ -77,7 +78,7 @@ test('what a running cluster cannot change begins a new run, and says so', async
   await choose(page, 'hash', 'murmur3');
   await notifies(page, 'information', 'a rule starts a new run');
   await expect(now(page)).toHaveText('0.000 s');
-  await systemIs(page, 'Dynamo', '3/2/2', 1);
+  await systemIs(page, 'Dynamo', 'N 3 · R 2 · W 2', 1);
 });
 
 test('nodes and clients take the names of the paper', async ({ page }) => {
@@ -88,7 +89,7 @@ test('nodes and clients take the names of the paper', async ({ page }) => {
   await page.getByTestId('build-cluster').click();
   await expect(page.locator('.node-button')).toHaveCount(3);
   await expect(page.getByTestId('node-0')).toHaveAccessibleName(/\bSx\b/);
-  await page.getByTestId('left-clients').click();
+  await page.getByTestId('close-panel').click();
   await expect(page.getByTestId('client-2')).toContainText('Cy');
   await press(page, 'put-2');
   await finish(page);
@@ -104,17 +105,17 @@ test('nodes and clients take the names of the paper', async ({ page }) => {
 
 test('R starts over, and keeps the rules and what was typed', async ({ page }) => {
   await open(page);
-  await page.getByTestId('stepper-W').getByRole('button').first().click();
+  await (await reveal(page, 'stepper-W')).getByRole('button').first().click();
   await press(page, 'put-0');
   await finish(page);
   await expect(now(page)).not.toHaveText('0.000 s');
   await page.keyboard.press('r');
   await expect(now(page)).toHaveText('0.000 s');
-  await says(badge(page), 'system: Dynamo 3/2/1, 1 changed', 'Dynamo', '3/2/1');
+  await says(badge(page), 'system: Dynamo 3/2/1, 1 changed', 'Dynamo', 'N 3 · R 2 · W 1');
   await expect(page.locator('.notice.is-information')).toHaveCount(1);
   await press(page, 'put-0');
   await finish(page);
-  await page.getByTestId('start-over').click();
+  await press(page, 'start-over');
   await expect(now(page)).toHaveText('0.000 s');
 });
 
@@ -123,7 +124,7 @@ test('an example is replayed as it was opened, and starting over is empty', asyn
   await page.keyboard.press('End');
   const end = await now(page).innerText();
   await press(page, 'put-0');
-  await page.getByTestId('replay').click();
+  await press(page, 'replay');
   await expect(now(page)).toHaveText('0.000 s');
   await page.keyboard.press('End');
   await expect(now(page)).toHaveText(end);
@@ -134,14 +135,14 @@ test('an example is replayed as it was opened, and starting over is empty', asyn
 
 test('by keyboard alone: Cassandra, and a rule of it', async ({ page }) => {
   await open(page, { viewport: 'projector' });
-  await page.getByTestId('left-system').focus();
+  await page.getByTestId('open-rules').focus();
   await page.keyboard.press('Enter');
   await page.getByTestId('preset-cassandra').focus();
   await page.keyboard.press('Enter');
-  await systemIs(page, 'Cassandra', '3/2/2');
+  await systemIs(page, 'Cassandra', 'N 3 · R 2 · W 2');
   await page.getByTestId('choose-digest_reads').focus();
   await page.keyboard.press('ArrowDown');
-  await systemIs(page, 'Cassandra', '3/2/2', 1);
+  await systemIs(page, 'Cassandra', 'N 3 · R 2 · W 2', 1);
 });
 
 test.describe('on a phone', () => {
@@ -149,14 +150,14 @@ test.describe('on a phone', () => {
 
   test('the system is a panel, and a tap chooses it', async ({ page }) => {
     await open(page, { viewport: 'phone' });
-    await page.getByTestId('panel-quorum').tap();
+    await page.getByTestId('panel-rules').tap();
     await page.getByTestId('preset-riak').tap();
     await expect(page.getByTestId('preset-riak')).toHaveAttribute('aria-pressed', 'true');
     await says(page.getByTestId('preset-about'), 'system: about Riak');
     const height = (await page.getByTestId('preset-riak').boundingBox()).height;
     expect(height).toBeGreaterThanOrEqual(44);
-    const help = await page.getByTestId('help').boundingBox();
-    expect(help.x + help.width).toBeLessThanOrEqual(390);
+    const more = await page.getByTestId('more').boundingBox();
+    expect(more.x + more.width).toBeLessThanOrEqual(390);
   });
 });
 
@@ -166,12 +167,12 @@ for (const [name, width, height] of [
   ['on the narrowest phone', 320, 640],
 ]) {
   test(`${name} every control can be reached`, async ({ page }) => {
-    await open(page);
+    await open(page, { calm: true, viewport: 'phone' });
     await page.setViewportSize({ width, height });
     const sideways = await page.evaluate(() => document.documentElement.scrollWidth - window.innerWidth);
     expect(sideways, 'nothing is scrolled sideways').toBeLessThanOrEqual(0);
     for (const control of ['put-0', 'get-0', 'play', 'start-over', 'help']) {
-      const target = page.getByTestId(control);
+      const target = await reveal(page, control);
       await target.scrollIntoViewIfNeeded();
       await expect(target).toBeInViewport({ ratio: 1 });
       await target.click({ trial: true });

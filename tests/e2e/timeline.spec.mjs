@@ -4,9 +4,10 @@
 import { expect, test } from '@playwright/test';
 import { captionText, hasLiveVersions } from './checks.mjs';
 import { axe, errorsOf, open, targets, THEMES } from './helpers.mjs';
-import { finish, press, showPanelOf } from './runs.mjs';
+import { finish, press } from './runs.mjs';
 import { says } from './sentences.mjs';
 import { OPERATIONS, opened } from './states.mjs';
+import { reveal } from './places.mjs';
 
 let errors;
 test.beforeEach(async ({ page }) => {
@@ -167,7 +168,7 @@ test('a message in the timeline is pointed at, pressed, and its ends lead to the
 
 for (const viewport of ['desk', 'projector']) {
   test(`the birth of siblings is found among sixty operations on a ${viewport}`, async ({ page }) => {
-    await open(page, { fragment: opened(OPERATIONS, 100_000), viewport, reducedMotion: 'reduce' });
+    await open(page, { fragment: opened(OPERATIONS, 100_000), viewport, lanes: true, reducedMotion: 'reduce' });
     const warnings = page.locator('.overview-landmark.is-warn');
     await expect(warnings, 'one of very few').not.toHaveCount(0);
     expect(await warnings.count()).toBeLessThan(4);
@@ -202,7 +203,7 @@ const overlaps = (page) =>
 
 for (const viewport of ['desk', 'projector', 'phone']) {
   test(`no name, time or landmark lies over another on a ${viewport}`, async ({ page }) => {
-    await open(page, sixty({ viewport }));
+    await open(page, sixty({ lanes: true, viewport }));
     expect(await overlaps(page)).toEqual([]);
     await page.keyboard.press('f');
     expect(await overlaps(page)).toEqual([]);
@@ -215,7 +216,7 @@ test.describe('on a touch screen', () => {
   test.use({ hasTouch: true, isMobile: true });
 
   test('two fingers zoom, one pans the axis, and a press on the whole run leads there', async ({ page }) => {
-    await open(page, sixty({ viewport: 'phone' }));
+    await open(page, sixty({ lanes: true, viewport: 'phone' }));
     const protocol = await page.context().newCDPSession(page);
     const touch = (type, ...points) =>
       protocol.send('Input.dispatchTouchEvent', {
@@ -241,7 +242,7 @@ test.describe('on a touch screen', () => {
     await expect.poll(async () => Number.parseFloat(await page.getByTestId('now').innerText())).toBeLessThan(0.2);
     await expect.poll(async () => (await shown(page))[0]).toBeLessThan(0.2);
     await targets(page, 44);
-    await showPanelOf(page, 'put-0');
+    await reveal(page, 'put-0');
     await axe(page);
   });
 });

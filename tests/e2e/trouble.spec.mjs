@@ -59,8 +59,8 @@ test('a forbidden storage is no hindrance', async ({ page }) => {
   await open(page);
   await isUsable(page);
   await expect(notices(page)).toHaveCount(1);
-  await page.getByTestId('display').click();
-  await page.getByTestId('display-menu').locator('label:has([value=dark])').click();
+  await page.getByTestId('more').click();
+  await page.getByTestId('more-menu').locator('label:has([value=dark])').click();
   await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark');
   expect(errors, 'the browser should report no error').toEqual([]);
 });

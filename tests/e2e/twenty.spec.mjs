@@ -207,7 +207,7 @@ for (const way of ['pointer', 'keys']) {
     await hand.press('undo');
     await ask(hand, page, ALICE, 'get');
     const before = await width();
-    await hand.press('display');
+    await hand.press('more');
     await hand.press('present');
     await expect(page.getByTestId('client-0')).toBeHidden();
     await expect.poll(width).toBeGreaterThan(before);

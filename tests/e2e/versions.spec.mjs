@@ -4,9 +4,10 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
 import { clientIs, hasLiveVersions, logOutcomes, outcomeIs, requestIs } from './checks.mjs';
 import { errorsOf, open } from './helpers.mjs';
-import { finish, press, primaries, showPanelOf, threePuts } from './runs.mjs';
+import { finish, press, primaries, threePuts } from './runs.mjs';
 import { hold, isLabeled, says } from './sentences.mjs';
 import { FAST_CLOCK, opened, SHARED_CLOCK, STALE, STATES } from './states.mjs';
+import { reveal } from './places.mjs';
 
 let errors;
 test.beforeEach(async ({ page }) => {
@@ -118,7 +119,7 @@ for (const name of ['siblings', 'row', 'stale', 'fast-clock', 'shared-clock', 't
       const state = STATES.find((one) => one.name === name);
       await open(page, { viewport, fragment: state.fragment });
       await state.steps(page);
-      if (viewport === 'phone') await page.getByTestId('panel-inspect').click();
+      if (viewport === 'phone') await page.getByTestId('panel-cards').click();
       const wrong = await page.evaluate(() => {
         const texts = [...document.querySelectorAll('.stage-picture text, .versions-graph text')];
         const boxes = texts.filter((text) => text.textContent && text.checkVisibility())
@@ -176,21 +177,21 @@ test("one client's key leaves the other's card alone", async ({ page }) => {
   const card = page.getByTestId('client-1');
   await expect(page.getByTestId('siblings-1')).toBeVisible();
   const before = await card.innerText();
-  await page.getByTestId('key-0').fill('cart:7');
+  await (await reveal(page, 'key-0')).fill('cart:7');
   await isBlind(page);
   expect(await card.innerText()).toBe(before);
-  await page.getByTestId('key-0').fill('cart:42');
+  await (await reveal(page, 'key-0')).fill('cart:42');
   await expect(page.getByTestId('replaces-0')).toHaveAttribute('data-replaces', /^seen/);
 });
 
 test('a stale read is marked, and leads to the write that it missed', async ({ page }) => {
   await open(page, { fragment: opened(STALE, 160_000) });
   await finish(page);
-  const note = page.getByTestId('client-1').getByTestId('stale');
-  await says(note.locator('.stale-text'), 'clients: a stale read', 'Alice', 'milk, eggs', '5 ms');
+  const note = page.getByTestId('request').getByTestId('stale');
+  await says(page.locator('.caption.is-warning .caption-text'), 'clients: a stale read', 'Alice', 'milk, eggs', '5 ms');
   await clientIs(page, 1, 'stale');
   await says(page.getByTestId('activity-1'), 'clients: a get is stale');
-  await expect(page.getByTestId('client-0').getByTestId('stale')).toHaveCount(0);
+  await clientIs(page, 0, 'ok');
   await outcomeIs(page, 'stale');
   await says(page.getByTestId('request-outcome'), 'requests: a stale get');
   await expect(page.locator('.landmark [data-icon=stale]')).toHaveCount(1);
@@ -206,8 +207,8 @@ test('a stale read is marked, and leads to the write that it missed', async ({ p
 test('a stale read leads there on a phone too', async ({ page }) => {
   await open(page, { fragment: opened(STALE, 160_000), viewport: 'phone' });
   await finish(page);
-  await showPanelOf(page, 'x-1');
-  await page.getByTestId('client-1').getByTestId('show-missed').click();
+  await reveal(page, 'client-1');
+  await page.getByTestId('show-missed').click();
   await expect(page.getByTestId('request')).toBeVisible();
   await requestIs(page, 'put');
 });

@@ -40,11 +40,11 @@ test('after a reload one starts over with an empty cluster, or replays the run',
   await press(page, 'put-0');
   await finish(page);
   await reload(page);
-  await page.getByTestId('replay').click();
+  await press(page, 'replay');
   await expect(now(page)).toHaveText('0.000 s');
   await finish(page);
   await expect(now(page)).not.toHaveText('0.000 s');
-  await page.getByTestId('start-over').click();
+  await press(page, 'start-over');
   await finish(page);
   await expect(now(page)).toHaveText('0.000 s');
   await expect(page.getByTestId('replay')).toHaveCount(0);

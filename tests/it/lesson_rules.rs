@@ -4,8 +4,7 @@
 use crate::app_lessons::{card, onward, open, puzzle};
 use crate::scenarios::files_of;
 use quorumscope::app::{
-    ClientMsg, ClusterMsg, LeftTab, LessonMsg, Model, Msg, Panel, Panels, Request, Tab, TimeMsg,
-    ViewMsg, update,
+    ClientMsg, ClusterMsg, LessonMsg, Model, Msg, Panel, Request, Tab, TimeMsg, ViewMsg, update,
 };
 use quorumscope::scene::{
     Activity, AnswerForm, LessonList, LessonPart, LessonProgress, LessonReview,
@@ -13,15 +12,14 @@ use quorumscope::scene::{
 
 /// Everything else that can be open on the page.
 fn elsewhere() -> Vec<Vec<ViewMsg>> {
-    let panels = [Panel::Quorum, Panel::Inspect, Panel::Account, Panel::Client(1)];
-    let tabs = [LeftTab::System, LeftTab::Network].map(|tab| vec![ViewMsg::OpenTab(tab)]);
+    let panels = [Panel::Rules, Panel::Network, Panel::Cards, Panel::Client(1)];
     let panels = panels.map(|panel| vec![ViewMsg::OpenPanel(panel)]);
-    let node = vec![ViewMsg::SelectNode(Some(2)), ViewMsg::OpenPanel(Panel::Inspect)];
-    tabs.into_iter().chain(panels).chain([node]).collect()
+    let node = vec![ViewMsg::SelectNode(Some(2)), ViewMsg::OpenPanel(Panel::Cards)];
+    panels.into_iter().chain([node]).collect()
 }
 
 fn is_on_clients(model: &Model) -> bool {
-    model.panels() == Panels::default() && model.scene().node.is_none()
+    model.panel() == Panel::Home && model.scene().node.is_none()
 }
 
 #[test]

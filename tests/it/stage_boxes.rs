@@ -6,7 +6,7 @@ use quorumscope::app::{ClusterMsg, FileMsg, LessonMsg, Model, TimeMsg, ViewMsg, 
 use quorumscope::projection::{SceneCache, Selection, View};
 use quorumscope::scenario;
 use quorumscope::scene::{
-    Area, End, FlightShape, FlightStatus, Label, LessonPart, Mark, Size, Stage,
+    Area, End, FlightShape, FlightStatus, Label, LessonPart, Mark, Size, Stage, StageNeeds,
 };
 use quorumscope::sim::history::{Cursor, History};
 use std::collections::BTreeMap;
@@ -17,19 +17,25 @@ use std::sync::atomic::{AtomicUsize, Ordering};
 
 /// The stages as `stage_sizes.spec.mjs` measures them in a browser, in CSS pixels: of a desktop, a small
 /// projector, a phone, a phone held sideways, and the presenter view.
-pub static STAGES: LazyLock<Vec<(Size, bool)>> = LazyLock::new(|| stages(|row| vec![row.stage]));
+pub static STAGES: LazyLock<Vec<(Size, bool, StageNeeds)>> =
+    LazyLock::new(|| stages(|row| vec![row.stage]));
 
-fn stages(sizes: fn(&StageRow) -> Vec<[i32; 2]>) -> Vec<(Size, bool)> {
+fn stages(sizes: fn(&StageRow) -> Vec<[i32; 2]>) -> Vec<(Size, bool, StageNeeds)> {
     let rows: Vec<StageRow> =
         serde_json::from_str(include_str!("../e2e/stage-sizes.json")).expect("a list of stages");
     let size = |[width, height]: [i32; 2]| Size { width: width * 10, height: height * 10 };
+    let needs = |row: &StageRow| StageNeeds {
+        controls: row.window[0] >= 960,
+        least_letters: if row.presents { row.window[1] * 263 / 1_000 } else { 0 },
+    };
     rows.iter()
-        .flat_map(|row| sizes(row).into_iter().map(|stage| (size(stage), row.presents)))
+        .flat_map(|row| sizes(row).into_iter().map(|stage| (size(stage), row.presents, needs(row))))
         .collect()
 }
 
 #[derive(serde::Deserialize)]
 struct StageRow {
+    window: [i32; 2],
     /// In the workbench.
     stage: [i32; 2],
     /// In a lesson, without a panel and with one.
@@ -134,7 +140,7 @@ fn labels(stage: &Stage) -> impl Iterator<Item = Part<'_>> {
 }
 
 /// What is wrong on a stage.
-fn faults(stage: &Stage) -> Vec<String> {
+pub fn faults(stage: &Stage) -> Vec<String> {
     let whole = Area { left: 0, top: 0, width: stage.size.width, height: stage.size.height };
     let mut faults = Vec::new();
     let nodes = stage.nodes.iter().map(|node| (&node.name, node.area, &node.marks));
@@ -162,9 +168,9 @@ fn faults(stage: &Stage) -> Vec<String> {
 /// What is wrong in a run: each fault with the first step at which it shows.
 fn faults_of_run(history: &mut History, place: &str) -> BTreeMap<String, String> {
     let key = history.edge_world().names().keys().next().map(|(name, _)| Rc::clone(name));
-    let stages = STAGES.iter().map(|&(stage, is_large)| {
+    let stages = STAGES.iter().map(|&(stage, is_large, needs)| {
         let key = key.clone().unwrap_or_default();
-        let selection = Selection { key, stage, is_large, ..Selection::default() };
+        let selection = Selection { key, stage, is_large, needs, ..Selection::default() };
         (selection, SceneCache::default())
     });
     let mut stages: Vec<(Selection, SceneCache)> = stages.collect();
@@ -214,7 +220,7 @@ fn nothing_covers_anything_at_any_step_of_any_file() {
 fn nothing_covers_anything_in_any_lesson() {
     let stages = stages(|row| row.lesson.clone());
     for path in files_of("lessons") {
-        for &(size, is_large) in &stages {
+        for &(size, is_large, _) in &stages {
             let mut model = Model::new();
             update(&mut model, ViewMsg::ResizeStage(size));
             update(&mut model, ViewMsg::Enlarge(is_large));
@@ -232,11 +238,11 @@ fn nothing_covers_anything_in_any_lesson() {
 
 #[test]
 fn every_number_of_nodes_and_clients_has_room() {
-    for &(size, is_large) in &*STAGES {
+    for &(size, is_large, needs) in &*STAGES {
         for nodes in (1..=20).chain([24, 32, 48, 64]) {
             let mut model = Model::new();
             update(&mut model, crate::clusters::of_nodes(nodes));
-            update(&mut model, ViewMsg::ResizeStage(size));
+            update(&mut model, ViewMsg::FitStage(size, needs));
             update(&mut model, ViewMsg::Enlarge(is_large));
             let groups = [0, 1]
                 .map(|side| (0..nodes).filter(|node| node % 2 == side).map(End::Node).collect());
@@ -251,10 +257,10 @@ fn every_number_of_nodes_and_clients_has_room() {
 #[test]
 fn desktops_have_full_cards_for_eighteen_nodes_and_phones_small_ones_for_twelve() {
     let holds = |node: &quorumscope::scene::NodeGlyph, least: i32| node.area.height >= least;
-    for (stage, nodes, least) in [(STAGES[0].0, 18, 600), (STAGES[2].0, 12, 340)] {
+    for ((stage, _, needs), nodes, least) in [(STAGES[0], 18, 600), (STAGES[2], 12, 340)] {
         let mut model = Model::new();
         update(&mut model, crate::clusters::of_nodes(nodes));
-        update(&mut model, ViewMsg::ResizeStage(stage));
+        update(&mut model, ViewMsg::FitStage(stage, needs));
         let scene = model.scene();
         assert!(
             scene.stage.nodes.iter().all(|node| holds(node, least)),

@@ -31,8 +31,8 @@ fn a_failure_shows_its_whole_reason_on_every_stage() {
     // The first put times out, and the second is refused.
     for tone in [CardTone::Warning, CardTone::Bad] {
         put(&mut model, 0);
-        for &(size, is_large) in &*STAGES {
-            update(&mut model, ViewMsg::ResizeStage(size));
+        for &(size, is_large, needs) in &*STAGES {
+            update(&mut model, ViewMsg::FitStage(size, needs));
             update(&mut model, ViewMsg::Enlarge(is_large));
             let alice = &model.scene().stage.clients[0];
             let why = said(&alice.marks, "why").concat();

@@ -180,7 +180,7 @@ impl Model {
 
     /// A part begins in the run as it stands; a puzzle in one of its own.
     pub(super) fn enter(&mut self, at: usize) {
-        self.show_client(0);
+        self.close_panels();
         let Some(open) = &mut self.lessons.open else { return };
         open.at = at;
         open.forget_part();

@@ -17,14 +17,19 @@ pub(super) fn marks(
     let mut pen = Pen::new(layout, area);
     pen.ground(if area.height > layout.units(40.0) { 12.0 } else { 7.0 });
     match layout.client_form {
+        ClientForm::Controls => {
+            // Two icon buttons end the first line. The cart and its buttons come between name and result.
+            let first = pen.line(17.0);
+            pen.head(Line { width: first.width - layout.units(50.0), ..first }, name, skew_us);
+            pen.result(pen.line(107.0), 13.0, said);
+            pen.detail(pen.line(127.0), said);
+        }
         ClientForm::Card => {
             // A card above the cluster is lower than one beside it.
             let is_low = area.height < layout.units(70.0);
             let lines = if is_low { [15.0, 33.0, 50.0] } else { [18.0, 38.0, 58.0] };
             let [first, second, third] = lines.map(|y| pen.line(y));
-            let rest = pen.clock(first, skew_us);
-            let rest = if skew_us == 0 { pen.person(rest) } else { rest };
-            pen.client_name(rest, 14.5, name, rest.width);
+            pen.head(first, name, skew_us);
             pen.result(second, 13.0, said);
             pen.detail(third, said);
         }
@@ -66,6 +71,11 @@ impl Pen<'_> {
         let air = self.units(10.0).min(self.area.width / 10);
         let start = Point { x: self.area.left + air, y: self.area.top + self.units(y) };
         Line { start, width: self.area.width - 2 * air }
+    }
+
+    fn head(&mut self, line: Line, name: &str, skew_us: i64) {
+        let rest = if skew_us == 0 { self.person(line) } else { self.clock(line, skew_us) };
+        self.client_name(rest, 14.5, name, rest.width);
     }
 
     /// Draws a head and shoulders, so that nobody counts a client as a server. Returns the rest of the line.

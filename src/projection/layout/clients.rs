@@ -20,6 +20,10 @@ const ABOVE: (f64, f64) = (236.0, 62.0);
 const SHORT: (f64, f64) = (236.0, 44.0);
 const ROW: (f64, f64) = (176.0, 26.0);
 const NAME: (f64, f64) = (72.0, 22.0);
+/// A card with a cart and buttons, and the narrowest stage that has such cards. `www/workbench.css` places
+/// the controls in it.
+const CONTROLS: (f64, f64) = (188.0, 140.0);
+const CONTROLS_STAGE: f64 = 560.0;
 /// The narrowest card above.
 const ABOVE_LEAST: f64 = 118.0;
 /// Room between clients, and between them and the cluster.
@@ -38,6 +42,17 @@ pub fn left(stage: Area, count: usize, scale: f64) -> Vec<Strip> {
     forms.into_iter().filter_map(|(form, size)| column(stage, count, form, size, scale)).collect()
 }
 
+/// Returns cards with room for carts and buttons, if they fit.
+pub fn with_controls(stage: Area, count: usize, scale: f64) -> Option<Strip> {
+    let fits = (1..=CARDS_MAX).contains(&count) && stage.width >= units(CONTROLS_STAGE, scale);
+    let mut strip = column(stage, count, ClientForm::Controls, CONTROLS, scale).filter(|_| fits)?;
+    // Spare width sets the clients apart, and lets a request to the nearest node be read.
+    let air =
+        ((stage.width - units(CONTROLS_STAGE + 60.0, scale)) / 4).clamp(0, units(56.0, scale));
+    strip.rest = Area { left: strip.rest.left + air, width: strip.rest.width - air, ..strip.rest };
+    Some(strip)
+}
+
 fn column(
     stage: Area,
     count: usize,
@@ -48,10 +63,10 @@ fn column(
     let (width, height, gap) = (units(width, scale), units(height, scale), units(GAP, scale));
     let clients = i32::try_from(count).ok()?;
     let apart = (stage.height / clients).min(height + units(44.0, scale));
-    if apart < height + gap || form != ClientForm::Card && apart < height + gap / 2 {
+    if apart < height + gap {
         return None;
     }
-    let apart = if form == ClientForm::Card { apart } else { height + gap };
+    let apart = if count <= CARDS_MAX { apart } else { height + gap };
     let top = stage.top + (stage.height - apart * clients + apart - height) / 2;
     let taken = width + units(APART, scale);
     Some(Strip {

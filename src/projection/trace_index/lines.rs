@@ -8,7 +8,7 @@ use crate::dynamo::message::{
 use crate::dynamo::note::Note;
 use crate::dynamo::version::Record;
 use crate::projection::messages::outcome;
-use crate::scene::{Importance, LandmarkKind, RequestKind};
+use crate::scene::{CardTone, Importance, LandmarkKind, RequestKind};
 use crate::sim::flight::{Flight, Handling, Loss};
 use crate::sim::trace::TraceKind;
 use crate::text::log;
@@ -23,7 +23,10 @@ pub(super) struct Named<'a> {
 impl TraceIndex {
     pub(super) fn take(&mut self, context: &EventContext<'_>) {
         match &context.of().kind {
-            TraceKind::Commanded(command) => self.on_command(context, command),
+            TraceKind::Commanded(command) => {
+                self.clear_problem(context.event);
+                self.on_command(context, command);
+            }
             TraceKind::Invoked(request, node) => self.on_invoked(context, request, *node),
             TraceKind::Sent(flight) => {
                 self.follow_request(context, flight);
@@ -137,7 +140,14 @@ impl TraceIndex {
         }
         if named.ask.kind == RequestKind::Get && reply.outcome == message::Outcome::Ok {
             let found = read(named.ask, reply.record.as_deref());
-            return self.on_read(context, reply.op, found);
+            self.on_read(context, reply.op, found);
+            let is_conflict =
+                |record: &Rc<Record>| record.siblings.len() > 1 && !record.is_deleted();
+            if self.stale.contains_key(&reply.op) || reply.record.as_ref().is_some_and(is_conflict)
+            {
+                self.flag(None, CardTone::Warning);
+            }
+            return;
         }
         let operation = self.operations.get(&reply.op);
         let tally = operation.and_then(|operation| operation.told).unwrap_or(named.tally);
@@ -153,9 +163,13 @@ impl TraceIndex {
             None if lacks_primaries && reply.outcome == message::Outcome::Unknown => {
                 log::ended_without_primaries(named.ask, tally.filled)
             }
+            None if lacks_primaries && reply.outcome == message::Outcome::Unavailable => {
+                log::refused_without_primaries(named.ask)
+            }
             None => log::ended(named.ask, outcome(reply.outcome), tally),
         };
         self.push_line(context, Importance::Outcome, text);
+        self.flag_if_failed(reply.op, reply.outcome);
         if reply.outcome == message::Outcome::Ok {
             self.on_acknowledged(context, reply.op);
         }

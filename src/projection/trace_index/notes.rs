@@ -9,7 +9,7 @@ use crate::dynamo::quorum::level::Shortfall;
 use crate::dynamo::quorum::plan::Replica;
 use crate::dynamo::version::Record;
 use crate::projection::messages::outcome;
-use crate::scene::{Importance, LandmarkKind, RequestKind};
+use crate::scene::{CardTone, Importance, LandmarkKind, RequestKind};
 use crate::sim::trace::TraceKind;
 use crate::text::log;
 use std::rc::Rc;
@@ -314,8 +314,13 @@ impl TraceIndex {
         if has > 1 && has > had && self.conflicts.insert((key, fingerprint(record))) {
             let siblings = u32::try_from(has).unwrap_or(u32::MAX);
             let share_clock = self.policy.versioning == Versioning::VectorClock;
-            let text = log::conflict_born(node, context.names.key(key), siblings, share_clock);
+            let has_delete = record.siblings.iter().any(|version| version.value.is_tombstone());
+            let text = match has == 2 && has_delete && !record.is_deleted() && !share_clock {
+                true => log::conflict_with_delete(node),
+                false => log::conflict_born(node, context.names.key(key), siblings, share_clock),
+            };
             self.push_landmark(context, Importance::Outcome, LandmarkKind::ConflictBorn, text);
+            self.flag(None, CardTone::Warning);
         }
         let Some(op) = op.filter(|_| had > 1 && has == 1) else { return };
         let is_write = self.operations.get(&op).is_some_and(|op| op.kind() != RequestKind::Get);

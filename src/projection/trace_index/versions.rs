@@ -11,7 +11,7 @@ use crate::dynamo::ids::{KeyId, NodeId, OpId};
 use crate::dynamo::message::RequestBody;
 use crate::dynamo::value::Value;
 use crate::dynamo::version::{Record, Version};
-use crate::scene::{Importance, LandmarkKind};
+use crate::scene::{CardTone, Importance, LandmarkKind};
 use crate::sim::ledger::OpRecord;
 use crate::sim::names::Names;
 use crate::text::log;
@@ -77,6 +77,7 @@ impl TraceIndex {
         if have_answered && self.unkept.remove(&op) {
             let text = log::lost_at_once(operation.ask(context.names));
             self.push_landmark(context, Importance::Outcome, LandmarkKind::LostWrite, text);
+            self.flag(Some(op), CardTone::Bad);
         }
     }
 

@@ -27,7 +27,10 @@ pub fn read(ask: RequestSubject<'_>, found: ReadResult<'_>) -> String {
         ReadResult::One(value) => format!("{client} reads {key}: {value}."),
         ReadResult::Siblings(values) => {
             let count = values.len();
-            format!("{client} reads {count} siblings of {key}: {}.", values.join(" | "))
+            format!(
+                "Conflict: {client} reads {count} versions of {key}. The siblings are “{}”.",
+                values.join("” and “")
+            )
         }
     }
 }
@@ -41,7 +44,7 @@ pub fn whose(client: &str, what: &str) -> String {
 /// A write is acknowledged, and no replica has kept it.
 #[must_use]
 pub fn lost_at_once(ask: RequestSubject<'_>) -> String {
-    format!("{} is acknowledged and lost: of all who were asked none has kept it.", ask.of())
+    format!("Lost: no node kept {}. {} was told “saved”.", ask.of(), ask.client)
 }
 
 /// A read missed a write that was acknowledged before it was asked; `answered` are those of whose
@@ -53,12 +56,9 @@ pub fn stale_read<T: AsRef<str>>(
     before: SimDuration,
     answered: &[T],
 ) -> String {
-    let who = if answered.is_empty() {
-        String::new()
-    } else {
-        format!(" The answer came from {}.", list(answered))
-    };
-    format!("{found} That is {}.{who}", stale(missed, before))
+    let who = if answered.is_empty() { "the answer".to_owned() } else { list(answered) };
+    let when = if before == SimDuration::ZERO { "just".to_owned() } else { length(before) };
+    format!("Stale read: {who} didn't have {missed}, saved {when} before. {found}")
 }
 
 /// What makes a read stale.
@@ -75,28 +75,42 @@ pub fn stale(missed: &str, before: SimDuration) -> String {
 pub fn ended(ask: RequestSubject<'_>, outcome: RequestOutcome, tally: Tally) -> String {
     let Tally { filled, needed, mends, reads_first } = tally;
     let letter = ask.letter(tally);
-    let of = ask.of();
+    let (of, nodes) = (ask.of(), counted(filled, "node", "nodes"));
     match (outcome, ask.kind) {
         (RequestOutcome::Ok, _) if filled < needed => {
-            format!("{of} is acknowledged by a hint alone: nobody can read it yet.")
+            format!("Saved as a hint only. Nobody can read {of} yet.")
+        }
+        (RequestOutcome::Ok, RequestKind::Delete) => {
+            format!(
+                "Delete saved on {nodes} ({letter} = {needed}). A tombstone replaces the versions that {} had seen.",
+                ask.client
+            )
         }
         (RequestOutcome::Ok, _) => {
-            format!("{of} is acknowledged: {filled} of {letter} = {needed} stored.")
+            format!("Saved on {nodes} ({letter} = {needed}). {of} is acknowledged.")
         }
         (RequestOutcome::Unknown, RequestKind::Get) if mends => {
-            format!("{of} has no answer: {filled} of {needed} held the newest in time.")
+            format!(
+                "Timed out: {filled} of {needed} nodes were repaired in time. {of} has no answer."
+            )
         }
         (RequestOutcome::Unknown, RequestKind::Get) => {
-            format!("{of} has no answer: {filled} of {needed} replied in time.")
+            format!("Timed out: {filled} of {needed} nodes answered. {of} has no answer.")
         }
         (RequestOutcome::Unknown, _) if reads_first => format!(
-            "{of} ends: {filled} of {needed} replied in time with what it deletes; nothing is written."
+            "Timed out: {filled} of {needed} nodes answered. {of} had to read first, and wrote nothing."
         ),
         (RequestOutcome::Unknown, _) => {
-            format!("{of} is unknown: {filled} of {needed} stored; what was stored stays stored.")
+            format!(
+                "Timed out: {filled} of {needed} nodes answered. Nodes that stored {of} keep it."
+            )
         }
-        (RequestOutcome::Unavailable, _) => format!("{of} was refused before anything was sent."),
-        (RequestOutcome::NotLeader, _) => format!("{of} was refused: that node is not the leader."),
+        (RequestOutcome::Unavailable, _) => {
+            format!("Refused: too few servers up. {of} changed nothing.")
+        }
+        (RequestOutcome::NotLeader, _) => {
+            format!("Refused: that node isn't the leader. {of} changed nothing.")
+        }
         (RequestOutcome::Pending, _) => format!("{of} is under way."),
     }
 }
@@ -104,11 +118,11 @@ pub fn ended(ask: RequestSubject<'_>, outcome: RequestOutcome, tally: Tally) -> 
 /// A client stopped waiting.
 #[must_use]
 pub fn gave_up(ask: RequestSubject<'_>, node: &str, after: SimDuration) -> String {
-    let start = format!("No answer from {node} in {}", length(after));
+    let start = format!("Timed out: no answer from {node} in {}", length(after));
     match ask.kind {
-        RequestKind::Get => format!("{start}: {} has no answer.", ask.of()),
+        RequestKind::Get => format!("{start}. {} failed.", ask.of()),
         RequestKind::Put | RequestKind::Delete => {
-            format!("{start}: {} is unknown. What was stored stays stored.", ask.of())
+            format!("{start}. {} may or may not be saved.", ask.of())
         }
     }
 }
@@ -117,4 +131,29 @@ pub fn gave_up(ask: RequestSubject<'_>, node: &str, after: SimDuration) -> Strin
 #[must_use]
 pub fn too_late(ask: RequestSubject<'_>) -> String {
     format!("The answer to {} comes too late: {} no longer waits.", ask.of(), ask.client)
+}
+
+/// Explains a refusal by the servers that the coordinator sees up.
+#[must_use]
+pub fn too_few_up(ask: RequestSubject<'_>, needed: u8, up: u8) -> String {
+    let (needed, up) = (counted(needed, "copy", "copies"), counted(up, "server", "servers"));
+    format!("Refused: {needed} needed, only {up} up. {} changed nothing.", ask.of())
+}
+
+/// Explains a refusal under PR or PW.
+#[must_use]
+pub fn refused_without_primaries(ask: RequestSubject<'_>) -> String {
+    format!("Refused: too few primaries up. Stand-ins don't count for {}.", ask.of())
+}
+
+/// Explains a tombstone next to a cart.
+#[must_use]
+pub fn conflict_with_delete(node: &str) -> String {
+    format!(
+        "Conflict: a delete removes only what its client had seen. {node} keeps both the tombstone and the cart."
+    )
+}
+
+fn counted(count: u8, one: &str, many: &str) -> String {
+    format!("{count} {}", if count == 1 { one } else { many })
 }

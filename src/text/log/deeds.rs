@@ -16,15 +16,15 @@ pub fn deed(names: &Names, command: &Command, flight: Option<&Flight>) -> String
     match command {
         Command::Invoke(invocation) => request(names, invocation),
         Command::Seed(seed) => format!("the first value of {}", seed.key),
-        Command::Crash(of) => format!("the kill of {}", nodes(of)),
-        Command::Restart(of) => format!("the restart of {}", nodes(of)),
-        Command::Pause(of) => format!("the pause of {}", nodes(of)),
-        Command::Resume(of) => format!("the end of the pause of {}", nodes(of)),
-        Command::Wipe(of, _) => format!("the wiped disk of {}", nodes(of)),
+        Command::Crash(of) => format!("{}'s crash", nodes(of)),
+        Command::Restart(of) => format!("{}'s restart", nodes(of)),
+        Command::Pause(of) => format!("{}'s pause", nodes(of)),
+        Command::Resume(of) => format!("{} resuming", nodes(of)),
+        Command::Wipe(of, _) => format!("{}'s wipe", nodes(of)),
         Command::Restore(disks) => format!("the backup of {}", nodes(&disks.nodes())),
         Command::Partition(_) => "the partition".to_owned(),
         Command::Cut(..) => "the one-way partition".to_owned(),
-        Command::Heal | Command::HealEnds(_) => "the end of the partition".to_owned(),
+        Command::Heal | Command::HealEnds(_) => "the heal".to_owned(),
         Command::Link(rule) => {
             format!("the rule from {} to {}", name(rule.from), name(rule.to))
         }
@@ -33,21 +33,21 @@ pub fn deed(names: &Names, command: &Command, flight: Option<&Flight>) -> String
         }
         Command::HoldAll => "your turn as the network".to_owned(),
         Command::ReleaseAll => "the end of your turn as the network".to_owned(),
-        Command::Network(_) => "the change of the network".to_owned(),
+        Command::Network(_) => "the network change".to_owned(),
         Command::Suspect(of, peer) | Command::Trust(of, peer) => {
             format!("what {} was told of {}", node(*of), node(*peer))
         }
-        Command::Skew(of, _) => format!("the change of {}'s clock", name(*of)),
-        Command::Join(joined) => format!("the arrival of {}", list(joined)),
-        Command::Leave(of) => format!("the leave of {}", nodes(of)),
+        Command::Skew(of, _) => format!("{}'s clock change", name(*of)),
+        Command::Join(joined) => format!("{} joining", list(joined)),
+        Command::Leave(of) => format!("{} leaving", nodes(of)),
         Command::Replace(of, _) => format!("the replacement of {}", node(*of)),
-        Command::Set(_) => "the change of the rules".to_owned(),
+        Command::Set(_) => "the rule change".to_owned(),
         Command::Deliver(_) => format!("the delivery of {which}"),
         Command::Drop(_) => format!("the loss of {which}"),
         Command::Handle(_, handling) => format!("{} of {which}", handled(*handling)),
         Command::TimeOut(_) | Command::Finish(_) => "the end of a wait".to_owned(),
         Command::HandOff(from, _) => format!("the handoff of {}", node(*from)),
-        Command::Promote(of, _) => format!("the promotion of {}", node(*of)),
+        Command::Promote(of, _) => format!("{}'s promotion", node(*of)),
         Command::Follow(of, leader) => format!("{}'s change to {}", node(*of), node(*leader)),
         Command::AntiEntropy(from, to) => {
             format!("the comparison of {} and {}", node(*from), node(*to))
@@ -71,7 +71,7 @@ fn request(names: &Names, invocation: &Invocation) -> String {
         ClientOp::Put { .. } => "put",
         ClientOp::Merge(_) => "merge",
     };
-    format!("{}'s {verb} of {}", names.client(invocation.client), invocation.key)
+    format!("{}'s {verb}", names.client(invocation.client))
 }
 
 const fn handled(handling: Handling) -> &'static str {
@@ -112,26 +112,22 @@ pub fn branch_again(name: &str, number: usize) -> String {
 pub fn branched(branch: &str, parent: Option<&str>) -> String {
     match parent {
         Some(parent) => format!(
-            "You acted in the past. What came after it stays in the branch “{parent}”; this one is “{branch}”."
+            "You changed the past, so this is a new branch: “{branch}”. The old one is “{parent}”."
         ),
-        None => format!(
-            "You acted in the past. What came after it stays in the other branches; this one is “{branch}”."
-        ),
+        None => format!("You changed the past, so this is a new branch: “{branch}”."),
     }
 }
 
 /// Something was taken back.
 #[must_use]
 pub fn undone(deed: &str, at: &str, branch: &str) -> String {
-    format!(
-        "Taken back: {deed}. The run stands at {at} and goes on without it; with it, it stays in “{branch}”."
-    )
+    format!("Undone: {deed} at {at}. The branch “{branch}” still has it.")
 }
 
 /// Something was done again.
 #[must_use]
 pub fn redone(deed: &str) -> String {
-    format!("Done again: {deed}.")
+    format!("Redone: {deed}.")
 }
 
 /// A message of the past is lost as soon as it is sent.

@@ -10,14 +10,14 @@ use crate::time::SimTime;
 #[must_use]
 pub fn crashed<T: AsRef<str>>(nodes: &[T]) -> String {
     let are = if nodes.len() == 1 { "is" } else { "are" };
-    format!("{} {are} down: memory and timers are lost, what was stored is kept.", list(nodes))
+    format!("{} {are} down. Memory is lost, but the data on disk is safe.", list(nodes))
 }
 
 /// Crashed nodes come back.
 #[must_use]
 pub fn restarted<T: AsRef<str>>(nodes: &[T]) -> String {
     let are = if nodes.len() == 1 { "is" } else { "are" };
-    format!("{} {are} up again, with what is on disk.", list(nodes))
+    format!("{} {are} back, with the data on disk.", list(nodes))
 }
 
 /// Stored data is lost.
@@ -74,7 +74,11 @@ pub fn partitioned<T: AsRef<str>>(groups: &[String], bridges: &[T], is_further: 
 /// One side cannot reach the other.
 #[must_use]
 pub fn cut<T: AsRef<str>>(from: &[T], to: &[T]) -> String {
-    format!("No message gets from {} to {}.", list(from), list(to))
+    format!(
+        "One-way cut: no message gets from {} to {}. The other way is open, but a connection needs both.",
+        list(from),
+        list(to)
+    )
 }
 
 /// All partitions end.

@@ -8,8 +8,10 @@ use crate::time::SimDuration;
 #[must_use]
 pub fn no_leader(ask: RequestSubject<'_>) -> String {
     match ask.kind {
-        RequestKind::Get => format!("{} has no answer: nobody led the key in time.", ask.of()),
-        _ => format!("{} is unknown: nobody led the key in time.", ask.of()),
+        RequestKind::Get => {
+            format!("Timed out: the key had no leader. {} has no answer.", ask.of())
+        }
+        _ => format!("Timed out: the key had no leader. {} may or may not be saved.", ask.of()),
     }
 }
 
@@ -25,7 +27,7 @@ pub fn no_term(node: &str, ask: RequestSubject<'_>) -> String {
 /// A node that does not lead has refused a write.
 #[must_use]
 pub fn not_leader(ask: RequestSubject<'_>, leader: &str) -> String {
-    format!("{} was refused: only the leader takes writes, and {leader} leads.", ask.of())
+    format!("Refused: only the leader, {leader}, takes writes. {} changed nothing.", ask.of())
 }
 
 /// A node was promoted.

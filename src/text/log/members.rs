@@ -6,7 +6,7 @@ use super::{RequestSubject, Tally, list};
 #[must_use]
 pub fn joins<T: AsRef<str>>(nodes: &[T]) -> String {
     let verb = if nodes.len() == 1 { "joins" } else { "join" };
-    format!("{} {verb} the ring: what is theirs from now on is streamed to them.", list(nodes))
+    format!("{} {verb} the ring. The other nodes hand over a share of their data.", list(nodes))
 }
 
 /// Nodes are to leave.
@@ -14,25 +14,20 @@ pub fn joins<T: AsRef<str>>(nodes: &[T]) -> String {
 pub fn leaves<T: AsRef<str>>(nodes: &[T]) -> String {
     let (verb, what) =
         if nodes.len() == 1 { ("leaves", "it holds") } else { ("leave", "they hold") };
-    format!("{} {verb} the ring for good: what {what} is streamed to others.", list(nodes))
+    format!("{} {verb} the ring for good. The data {what} moves to other nodes.", list(nodes))
 }
 
 /// Nodes that are down are to leave.
 #[must_use]
 pub fn is_removed<T: AsRef<str>>(nodes: &[T]) -> String {
     let (verb, it) = if nodes.len() == 1 { ("is", "it") } else { ("are", "they") };
-    format!(
-        "{} {verb} removed for good: what {it} held is streamed by those who hold it, too.",
-        list(nodes)
-    )
+    format!("{} {verb} removed for good. Other replicas hand over the data {it} held.", list(nodes))
 }
 
 /// A node is replaced.
 #[must_use]
 pub fn replaces(old: &str, new: &str) -> String {
-    format!(
-        "{new}, new and empty, takes the tokens of {old}: what is its from now on is streamed to it."
-    )
+    format!("A new, empty {new} replaces {old}. Other replicas send it the data.")
 }
 
 /// There is no room for another node.
@@ -80,9 +75,9 @@ pub fn change_waits<T: AsRef<str>>(nodes: &[T]) -> String {
 #[must_use]
 pub const fn ring_changed(is_settled: bool) -> &'static str {
     if is_settled {
-        "The change of members is complete: the new ring stands alone."
+        "The new ring is in use. Every replica has received its share of the data."
     } else {
-        "Everything is transferred: the new ring is read from now on."
+        "All data has moved. Reads use the new ring now."
     }
 }
 

@@ -77,8 +77,15 @@ pub fn link_ruled(from: &str, to: &str, rule: &LinkRule) -> String {
         LinkEffect::Usual => {
             return format!("Messages{kind} from {from} to {to} travel as usual again.");
         }
-        LinkEffect::Delay(_) | LinkEffect::Drop | LinkEffect::Hold => {
-            return format!("The link from {from} to {to} is disturbed.");
+        LinkEffect::Delay(by) => {
+            return format!(
+                "Messages{kind} from {from} to {to} are now slow. The delay is {}.",
+                length(*by)
+            );
+        }
+        LinkEffect::Drop => return format!("Messages{kind} from {from} to {to} are now lost."),
+        LinkEffect::Hold => {
+            return format!("Messages{kind} from {from} to {to} are now held back.");
         }
     };
     let parts = [

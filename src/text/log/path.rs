@@ -92,10 +92,10 @@ pub fn takes_up_again(node: &str, ask: RequestSubject<'_>) -> String {
 #[must_use]
 pub fn not_connected(ask: RequestSubject<'_>, node: &str, asked: usize) -> String {
     let whom = match asked {
-        0 | 1 => format!("{} could not connect with {node}", ask.client),
-        _ => format!("{} could connect with no node", ask.client),
+        0 | 1 => format!("{} couldn't reach {node}", ask.client),
+        _ => format!("{} couldn't reach any node", ask.client),
     };
-    format!("{whom}: {} is unavailable, and nothing was sent.", ask.of())
+    format!("Failed: {whom}. {} changed nothing.", ask.of())
 }
 
 /// Why a client asks a second node.

@@ -38,10 +38,10 @@ pub fn ended_without_primaries(ask: RequestSubject<'_>, filled: u8) -> String {
     let of = ask.of();
     match ask.kind {
         RequestKind::Get => {
-            format!("{of} has no answer: {filled} replied in time, but too few of them primaries.")
+            format!("Timed out: {filled} answered, but too few were primaries. {of} has no answer.")
         }
         RequestKind::Put | RequestKind::Delete => format!(
-            "{of} is unknown: {filled} stored, but too few of them primaries; what was stored stays stored."
+            "Timed out: {filled} answered, but too few were primaries. Nodes that stored {of} keep it."
         ),
     }
 }

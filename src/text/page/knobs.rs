@@ -198,9 +198,9 @@ pub fn usual(knob: Knob, value: KnobValue, preset_name: &str) -> String {
 pub fn system_badge(preset_name: &str, (n, r, w): (u8, Level, Level), changes: usize) -> String {
     let (name, r, w) = (preset(preset_name).0, level(r), level(w));
     match changes {
-        0 => format!("{name} · {n}/{r}/{w}"),
-        1 => format!("{name} · {n}/{r}/{w} · 1 change"),
-        _ => format!("{name} · {n}/{r}/{w} · {changes} changes"),
+        0 => format!("{name} · N {n} · R {r} · W {w}"),
+        1 => format!("{name} · N {n} · R {r} · W {w} · 1 change"),
+        _ => format!("{name} · N {n} · R {r} · W {w} · {changes} changes"),
     }
 }
 

@@ -11,7 +11,7 @@ pub const SAVE: &str = "Save";
 /// What Save does.
 pub const SAVE_TIP: &str = "Save this run as a file";
 /// Opens a file.
-pub const OPEN: &str = "Open";
+pub const OPEN: &str = "Open a file";
 /// What Open does.
 pub const OPEN_TIP: &str = "Open a saved run";
 /// The display menu.
@@ -85,7 +85,7 @@ pub const ASKED_BY: &str = "Ask this node";
 /// Writes a tombstone.
 pub const DELETE: &str = "Delete";
 /// What Delete does.
-pub const DELETE_TIP: &str = "Write a tombstone for this key";
+pub const DELETE_TIP: &str = "Delete the cart: writes a tombstone";
 /// In front of the context.
 pub const CONTEXT: &str = "context";
 /// What a context is.
@@ -117,7 +117,7 @@ pub const W_MEANING: &str = "to write";
 /// Under R.
 pub const R_MEANING: &str = "to read";
 /// The part of the card with words for W and R, and with PW, PR and DW.
-pub const COUNTS: &str = "As words; PW, PR, DW";
+pub const COUNTS: &str = "Consistency levels, PW, PR, DW";
 /// In the overlap picture.
 pub const WRITTEN: &str = "written";
 /// In the overlap picture.
@@ -127,7 +127,8 @@ pub const BOTH: &str = "both";
 /// The switch between sloppy and strict quorums.
 pub const SLOPPY: &str = "Sloppy quorum";
 /// What the switch does.
-pub const SLOPPY_MEANING: &str = "stand-ins count for replicas that are down";
+pub const SLOPPY_MEANING: &str =
+    "If a replica is down, the next node stands in and counts toward R and W.";
 
 /// Title of the empty request card.
 pub const REQUEST: &str = "Request";
@@ -153,7 +154,7 @@ pub const HOLDS_NOTHING: &str = "holds nothing";
 /// The key has no replicas listed.
 pub const REPLICAS_EMPTY: &str = "The replicas of a key stand here once a client has a key.";
 /// In front of the share.
-pub const SHARE_OF_RING: &str = "owns of the ring";
+pub const SHARE_OF_RING: &str = "share of the ring";
 /// Which ring a node knows.
 pub const NODE_RING: &str = "knows";
 /// How far its wall clock is off.
@@ -197,11 +198,11 @@ pub const IN_FLIGHT: &str = "In flight";
 /// The list is empty.
 pub const IN_FLIGHT_EMPTY: &str = "No message is on its way.";
 /// Title of the account.
-pub const ACCOUNT: &str = "What happens";
+pub const ACCOUNT: &str = "Log";
 /// Tab of the account.
-pub const ACCOUNT_TAB: &str = "Account";
+pub const ACCOUNT_TAB: &str = "Log";
 /// The account is empty.
-pub const ACCOUNT_EMPTY: &str = "Every step is told here in words. Nothing has happened yet.";
+pub const ACCOUNT_EMPTY: &str = "What happens will be listed here.";
 /// Shows the details too.
 pub const ACCOUNT_DETAILS: &str = "every message";
 
@@ -250,14 +251,14 @@ pub const RESUME_NODE: &str = "Resume";
 /// What Resume does.
 pub const RESUME_NODE_TIP: &str = "The node goes on where it stopped";
 /// In front of the nodes that a node can be compared with.
-pub const COMPARE_WITH: &str = "Compare with";
+pub const COMPARE_WITH: &str = "Run anti-entropy with";
 /// What Compare does.
 pub const COMPARE_WITH_TIP: &str =
     "The two compare their Merkle trees, a hash a message, and mend the keys that differ";
 /// A node leaves.
-pub const LEAVE: &str = "Leave";
+pub const LEAVE: &str = "Leave the ring";
 /// What Leave does.
-pub const LEAVE_TIP: &str = "It streams what it holds to others, and is no member any more";
+pub const LEAVE_TIP: &str = "Hands its data to other nodes and leaves for good";
 /// A node joins.
 pub const ADD_NODE: &str = "Add a node";
 /// Cuts a node off.
@@ -282,7 +283,7 @@ pub const PARTITION_HOW: &str =
 /// The switch for one way.
 pub const ONE_WAY: &str = "One way";
 /// What it does.
-pub const ONE_WAY_MEANING: &str = "group 1 cannot reach 2, but 2 reaches 1";
+pub const ONE_WAY_MEANING: &str = "Only messages from group 1 to 2 are lost, replies included.";
 /// Makes the partition.
 pub const PARTITION_APPLY: &str = "Apply";
 /// In front of the groups that stand.
@@ -319,8 +320,7 @@ pub const SCRUBBER: &str = "Time of the run";
 /// The landmarks of the timeline.
 pub const LANDMARKS: &str = "Moments worth jumping to";
 /// Nothing has happened yet.
-pub const TIMELINE_EMPTY: &str =
-    "Each message becomes a line here, from sender to receiver. Drag to go back in time.";
+pub const TIMELINE_EMPTY: &str = "Each message becomes a line here, from sender to receiver. Click to go back in time; drag to zoom in.";
 
 /// The tabs of the left column.
 pub const LEFT_TABS: &str = "What the left column shows";
@@ -329,7 +329,7 @@ pub const CLIENTS_TAB: &str = "Clients";
 /// The tab of the rules, and the title of their card.
 pub const SYSTEM: &str = "System";
 /// Where the kind of cluster in the top bar leads.
-pub const SYSTEM_TIP: &str = "The system that runs, with N/R/W: show its rules";
+pub const SYSTEM_TIP: &str = "Change the system, N, R and W, the nodes and other rules";
 /// What choosing a preset does.
 pub const PRESET_TIP: &str = "A new run with the rules of this system; nodes and clients stay";
 /// The presets as a group.
@@ -404,7 +404,8 @@ pub const CLEAR: &str = "Clear";
 /// The button that has an empty node take a dead one's place.
 pub const REPLACE: &str = "Replace";
 /// What that does.
-pub const REPLACE_TIP: &str = "It is gone for good: an empty node takes its name and its tokens, and its peers send it what it lacks";
+pub const REPLACE_TIP: &str =
+    "A new, empty node takes its place and gets the data from other replicas";
 /// The field for the time of a disk.
 pub const DISK_AS_OF: &str = "Disk at";
 /// What it is for.

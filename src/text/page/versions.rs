@@ -20,13 +20,13 @@ pub fn live_versions(live: u32) -> Cow<'static, str> {
 pub fn versions_meaning(live: u32, known: u32, order: Order) -> &'static str {
     match (order, live) {
         (_, 0) => "Each put makes a version; an arrow leads to the version that replaces it.",
-        (Order::Time, _) => "The latest time-stamp stands, whatever its writer had read.",
-        (Order::Leader, _) => "The leader's last write stands, whatever its writer had read.",
+        (Order::Time, _) => "The latest timestamp wins.",
+        (Order::Leader, _) => "The leader's last write wins.",
         (Order::Arrival, _) => "What arrives last at a replica stands there.",
-        (_, 1) if known == 1 => "One version, and nothing it replaces.",
-        (_, 1) => "One version stands: an arrow leads from each to the one that replaces it.",
+        (_, 1) if known == 1 => "The first version.",
+        (_, 1) => "Each arrow leads to the version that replaced it.",
         (Order::Events, _) => {
-            "No writer of these had seen another of them: they are concurrent, and a client must merge."
+            "Their clocks are concurrent, so they all stay until a client merges them."
         }
         (Order::Clocks, _) => {
             "Siblings share one clock: it says what they know together, not which of them came first."
@@ -52,10 +52,9 @@ pub fn lost_write(lost: &LostWrite) -> String {
         Some(by) => {
             let (stands, gone) = (time_stamp(by.stamp_us), time_stamp(by.lost_stamp_us));
             let LostTo { author, value: instead, .. } = by;
-            let order = if by.stamp_us == by.lost_stamp_us { "wins at" } else { "is later than" };
-            format!(
-                "{client}'s acknowledged {value} is lost: the time-stamp of {author}'s {instead}, {stands}, {order} {gone}."
-            )
+            let order =
+                if by.stamp_us == by.lost_stamp_us { "wins the tie with" } else { "wins over" };
+            format!("{author}'s {instead} ({stands}) {order} {client}'s {value} ({gone}).")
         }
     }
 }
@@ -174,7 +173,7 @@ pub fn siblings_held(count: usize) -> String {
 #[must_use]
 pub fn replaces(replaces: &Replaces) -> Cow<'static, str> {
     match replaces {
-        Replaces::Nothing => Cow::Borrowed("Put is blind: it replaces nothing."),
+        Replaces::Nothing => Cow::Borrowed("Nothing read yet, so a put replaces nothing."),
         Replaces::NothingThere => Cow::Borrowed("Put replaces nothing: the key was not found."),
         Replaces::Seen(values) => Cow::Owned(format!("Put replaces {}.", each(values))),
         Replaces::SeenIfNothingElse(values) => {
@@ -244,4 +243,14 @@ pub fn version(version: &VersionGlyph) -> String {
     };
     parts.push(member_status.to_string());
     parts.join(", ")
+}
+
+/// Returns the headline of a write that lost against a later timestamp.
+#[must_use]
+pub fn lost_to_timestamp(lost: &LostWrite) -> Option<String> {
+    let by = lost.by.as_ref().filter(|by| by.stamp_us > by.lost_stamp_us)?;
+    Some(format!(
+        "Lost: {}'s cart has a later timestamp. {} was told “saved”, but no node kept {}.",
+        by.author, lost.client, lost.value
+    ))
 }

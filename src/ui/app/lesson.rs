@@ -79,11 +79,13 @@ impl App {
                 client.map_or_else(Html::default, |(panel, draft)| {
                     html! {
                         <ClientCard key={id} panel={panel.clone()} draft={draft.clone()}
-                            coordinators={scene.coordinators.clone()} is_shown=true />
+                            coordinators={scene.coordinators.clone()} is_shown=true is_on_stage=false />
                     }
                 })
             }
-            LessonPanel::Quorum => html! { <QuorumCard panel={scene.quorum.clone()} /> },
+            LessonPanel::Quorum => {
+                html! { <QuorumCard panel={scene.quorum.clone()} folds=false /> }
+            }
             LessonPanel::Request => html! { <RequestCard panel={scene.request.clone()} /> },
             LessonPanel::Replicas => html! { <ReplicasCard panel={scene.replicas.clone()} /> },
             LessonPanel::Versions => {

@@ -1,7 +1,6 @@
-//! The presenter view: the ring and time have the page for themselves, light and large, for a room.
+//! The presenter view: the stage, the versions and N, R and W, large enough for a room.
 
 use super::App;
-use crate::app::Theme;
 use crate::ui::browser;
 use crate::ui::settings::Settings;
 
@@ -29,12 +28,12 @@ impl App {
             return self.show_room();
         }
         self.presents = false;
-        self.show_settings(Settings::stored());
+        self.show_settings(Settings { theme: self.settings.theme, ..Settings::stored() });
     }
 
     /// Shows the view. The reader's own settings are kept for afterwards.
     pub(super) fn show_room(&mut self) {
         self.presents = true;
-        self.show_settings(Settings { theme: Theme::Light, is_projected: true });
+        self.show_settings(Settings { is_projected: true, ..self.settings });
     }
 }

@@ -1,13 +1,14 @@
 //! What a shortcut does now: the same messages that the buttons send.
 
 use super::App;
+use crate::app::lecture::SCENES;
 use crate::app::{
-    BranchMsg, ClientMsg, ClusterMsg, FileMsg, FirstMinuteMsg, LessonMsg, Msg, TimeMsg, ViewMsg,
-    WindowMove,
+    BranchMsg, ClientMsg, ClusterMsg, FileMsg, FirstMinuteMsg, LessonMsg, Msg, Panel, TimeMsg,
+    ViewMsg, WindowMove,
 };
 use crate::scene::NodeState;
 use crate::text::page::help::ShortcutAction;
-use crate::ui::components::Blank;
+use crate::ui::components::{Blank, open_scene};
 use yew::Context;
 
 impl App {
@@ -31,10 +32,7 @@ impl App {
             }
             // Any other change to the run would make the story untrue.
             _ if self.model.is_in_first_minute() && !is_about_screen => None,
-            // A presenter's clicker gives the lecture.
-            ShortcutAction::StepForward if is_in_lesson && key == "PageDown" => {
-                Some(LessonMsg::Onward.into())
-            }
+            ShortcutAction::StepForward if key == "PageDown" => Some(self.onward()),
             ShortcutAction::StepBack if is_in_lesson && key == "PageUp" => {
                 Some(LessonMsg::Back.into())
             }
@@ -79,10 +77,25 @@ impl App {
                 self.show_help(true);
                 None
             }
-            ShortcutAction::Escape => self.deselect(),
+            ShortcutAction::Escape => {
+                self.close_topmost(context);
+                None
+            }
         };
         if let Some(msg) = msg {
             self.apply(msg, context);
+        }
+    }
+
+    /// Returns what a clicker's Next does: it gives the lesson or the lecture, or else steps.
+    fn onward(&self) -> Msg {
+        match self.model.lecture() {
+            _ if self.model.is_in_lesson() => LessonMsg::Onward.into(),
+            Some(scene) if scene.cue.is_some() => TimeMsg::Cue.into(),
+            Some(scene) if scene.is_over && scene.number + 1 < SCENES.len() => {
+                open_scene(scene.number + 1)
+            }
+            _ => TimeMsg::StepForward.into(),
         }
     }
 
@@ -137,13 +150,16 @@ impl App {
         flights.get(next).map(|flight| ViewMsg::SelectMessage(Some(flight.id)).into())
     }
 
-    /// Clears the selection, of whichever kind it is.
-    fn deselect(&self) -> Option<Msg> {
+    /// Closes the selected message, or else the selected node, or else the open panel.
+    fn close_topmost(&mut self, context: &Context<Self>) {
         let scene = self.model.scene();
         if scene.message.is_some() {
-            Some(ViewMsg::SelectMessage(None).into())
+            self.apply(ViewMsg::SelectMessage(None), context);
+        } else if scene.node.is_some() {
+            self.open_menu(None, context);
+            self.apply(ViewMsg::SelectNode(None), context);
         } else {
-            scene.node.is_some().then(|| ViewMsg::SelectNode(None).into())
+            self.open_panel(Panel::Home, context);
         }
     }
 }

@@ -2,11 +2,13 @@
 //! and its column scrolls to it.
 
 use super::App;
-use crate::app::{LeftTab, LessonMsg, Panel, ViewMsg};
+use crate::app::{LessonMsg, Panel, ViewMsg};
 use crate::scene::LessonPanel;
 use crate::ui::browser;
-use crate::ui::components::{HEAL_ALL, MESSAGE_CARD};
+use crate::ui::components::{HEAL_ALL, MESSAGE_CARD, NODE_ACTIONS};
+use crate::ui::folds::Fold;
 use crate::ui::shown::Shown;
+use crate::ui::stage::button_id;
 use gloo_timers::callback::Timeout;
 use yew::Context;
 
@@ -18,27 +20,80 @@ impl App {
                 Shown::Client(client) => LessonPanel::Client(client),
                 Shown::Key => LessonPanel::Replicas,
                 Shown::Partition | Shown::Links => LessonPanel::Network,
-                Shown::System => LessonPanel::Rules,
             };
             self.apply(ViewMsg::SelectMessage(None), context);
             self.apply(LessonMsg::OpenPanel(panel), context);
+        } else {
+            let panel = match shown {
+                Shown::Client(client) => Panel::Client(client),
+                Shown::Key => {
+                    self.unfolded.set(Fold::Replicas, true);
+                    Panel::Cards
+                }
+                Shown::Partition | Shown::Links => Panel::Network,
+            };
+            self.open_panel(panel, context);
         }
-        let (panel, tab) = match shown {
-            Shown::Client(client) => (Panel::Client(client), LeftTab::Clients),
-            Shown::Key => (Panel::Inspect, self.model.panels().left),
-            Shown::Partition | Shown::Links => (Panel::Quorum, LeftTab::Network),
-            Shown::System => (Panel::Quorum, LeftTab::System),
-        };
-        self.apply(ViewMsg::OpenPanel(panel), context);
-        self.apply(ViewMsg::OpenTab(tab), context);
         let title = match shown {
             Shown::Client(client) => format!("client-{client}"),
             Shown::Key => "replicas-title".to_owned(),
             Shown::Partition => HEAL_ALL.to_owned(),
             Shown::Links => "links-title".to_owned(),
-            Shown::System => "system-title".to_owned(),
         };
         Timeout::new(0, move || browser::lead_to(&title)).forget();
+    }
+
+    /// Shows a panel in place of the inspectors. A panel of the header takes the focus.
+    pub(super) fn open_panel(&mut self, panel: Panel, context: &Context<Self>) {
+        let title = match (panel, self.model.panel()) {
+            (Panel::Rules, _) => "system-title".to_owned(),
+            (Panel::Network, _) => "network-title".to_owned(),
+            (Panel::Client(client), _) => format!("client-{client}"),
+            (_, Panel::Client(client)) => format!("open-client-{client}"),
+            (_, Panel::Rules) => "open-rules".to_owned(),
+            (_, Panel::Network) => "open-network".to_owned(),
+            _ => String::new(),
+        };
+        if panel != Panel::Cards {
+            self.apply(ViewMsg::SelectNode(None), context);
+            self.apply(ViewMsg::SelectMessage(None), context);
+        }
+        self.apply(ViewMsg::OpenPanel(panel), context);
+        Timeout::new(0, move || match panel {
+            Panel::Home | Panel::Cards => browser::focus_if_lost(&title),
+            _ => browser::lead_to(&title),
+        })
+        .forget();
+    }
+
+    pub(super) fn toggle(&mut self, fold: Fold) {
+        self.unfolded.set(fold, !self.unfolded.has(fold));
+        let title = match fold {
+            Fold::Replicas => "replicas-title",
+            Fold::Messages => "flights-title",
+            Fold::Log => "account-title",
+            Fold::Timeline => return,
+        };
+        Timeout::new(0, move || browser::reveal(title)).forget();
+    }
+
+    /// Opens or closes a node's actions: a menu in a lesson, its panel in the workbench.
+    pub(super) fn open_menu(&mut self, node: Option<u16>, context: &Context<Self>) {
+        let is_in_lesson = self.model.is_in_lesson();
+        let closed = match is_in_lesson {
+            true => std::mem::replace(&mut self.menu, node),
+            false => self.model.scene().node.as_ref().map(|node| node.id),
+        };
+        if node.is_some() || !is_in_lesson {
+            self.apply(ViewMsg::SelectNode(node), context);
+        }
+        // The page is drawn after this update, and an element that goes takes the focus along.
+        Timeout::new(0, move || match (browser::element(NODE_ACTIONS), closed) {
+            (Some(actions), _) if node.is_some() => browser::focus_first(&actions),
+            (None, Some(closed)) => browser::focus_if_lost(&button_id(closed)),
+            _ => {}
+        })
+        .forget();
     }
 }
 

@@ -28,7 +28,7 @@ pub(crate) fn Account(props: &AccountProps) -> Html {
     let wanted = || props.lines.iter().filter(|line| line.importance >= least);
     let older = wanted().count().saturating_sub(SHOWN_MAX);
     html! {
-        <section class="account" aria-labelledby="account-title" data-testid="account">
+        <section class="card account" aria-labelledby="account-title" data-testid="account">
             { head(props) }
             <p class="empty" hidden={wanted().next().is_some()}>{ labels::ACCOUNT_EMPTY }</p>
             // It begins at its end, where the newest line is: the style sheet sees to that.

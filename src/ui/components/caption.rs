@@ -1,45 +1,37 @@
-//! The line above the stage: what has just happened, large enough for the last row of a lecture
-//! hall; before anything has happened, what to do first, or to play what lies ahead. A screen reader hears the same from the
-//! announcer, so it is not live itself.
+//! The headline above the stage. Screen readers hear the announcer, so it isn't a live region.
 
-use crate::scene::{Importance, LogLine};
-use crate::text::page::{self, labels};
+use crate::scene::Headline;
+use crate::text::page::{labels, workbench};
 use std::rc::Rc;
 use yew::prelude::*;
 
+/// A first sentence with more bytes than this gets smaller letters, so that it fits without a cut.
+const LONG: usize = 58;
+
 #[derive(Properties, PartialEq)]
 pub(crate) struct CaptionProps {
-    pub account: Rc<Vec<LogLine>>,
+    pub headline: Option<Headline>,
+    /// What to watch in a scene that hasn't started.
+    pub watch: Option<Rc<str>>,
     /// Whether acting now makes a new branch.
     pub in_past: bool,
-    /// Whether the clients' cards are there to act with.
-    pub has_cards: bool,
-    /// Who can act first: the first client's name.
-    pub client: Rc<str>,
-    /// The name of the node that this client talks to, where one is chosen.
-    pub coordinator: Option<Rc<str>>,
 }
 
-/// The caption.
 #[component]
 pub(crate) fn Caption(props: &CaptionProps) -> Html {
-    let newest = props.account.iter().rev().find(|line| line.importance >= Importance::Step);
-    let time = newest.map(|line| page::time(line.at)).unwrap_or_default();
-    let first_step = || match props.in_past {
-        true => labels::RUN_AHEAD.into(),
-        false => {
-            page::first_step(&props.client, props.coordinator.as_deref(), props.has_cards).into()
-        }
+    let (text, tone) = match (&props.watch, &props.headline) {
+        (Some(watch), _) => (&**watch, "is-prompt"),
+        (None, Some(headline)) => (&*headline.text, headline.tone.class()),
+        (None, None) if props.in_past => (labels::RUN_AHEAD, "is-prompt"),
+        (None, None) => (workbench::FIRST_STEP, "is-prompt"),
     };
-    let text: Rc<str> = newest.map_or_else(first_step, |line| line.text.clone());
-    let class = classes!("caption", newest.is_none().then_some("is-prompt"));
+    let (reason, detail) = workbench::split(text);
+    let is_long = reason.len() > LONG && !detail.is_empty() || text.len() > 2 * LONG;
     html! {
-        <p {class} data-testid="caption">
-            <span class="caption-time" hidden={time.is_empty()}>{ time }</span>
-            <span class="caption-text">{ text }</span>
+        <p class={classes!("caption", tone, is_long.then_some("is-long"))} data-testid="caption">
+            <span class="caption-text"><b class="caption-reason">{ reason }</b>{ detail }</span>
             <span class="past-note" hidden={!props.in_past} title={labels::IN_PAST} data-testid="past-note">
                 { labels::IN_PAST_SHORT }
-                <span class="past-more">{ labels::IN_PAST_MORE }</span>
             </span>
         </p>
     }

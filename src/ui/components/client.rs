@@ -3,7 +3,6 @@
 use super::clock::clock;
 use super::clock_offset::ClockOffset;
 use super::data::variant;
-use super::stale::stale_note;
 use crate::app::{ClientMsg, Draft, Msg};
 use crate::scene::{Activity, ClientPanel, End, NodeName, Replaces, RequestOutcome};
 use crate::text::page::{self, labels};
@@ -13,10 +12,12 @@ use yew::prelude::*;
 
 mod ask;
 mod cart;
+mod controls;
 mod siblings;
 mod target;
 
 use ask::AskButton;
+pub(crate) use controls::ClientControls;
 use target::CoordinatorChoice;
 
 #[derive(Properties, PartialEq)]
@@ -25,8 +26,9 @@ pub(crate) struct ClientCardProps {
     pub draft: Rc<Draft>,
     /// The nodes that it can talk to.
     pub coordinators: Rc<[NodeName]>,
-    /// Whether a small screen shows this card now.
     pub is_shown: bool,
+    /// Whether its buttons are on the stage, so that this card leaves them out.
+    pub is_on_stage: bool,
 }
 
 /// A client's card.
@@ -35,22 +37,21 @@ pub(crate) fn ClientCard(props: &ClientCardProps) -> Html {
     let link = use_link();
     let (panel, draft) = (&props.panel, &props.draft);
     let heading = format!("client-{}", panel.id);
-    let class = classes!("card", "client-card", props.is_shown.then_some("is-shown"));
+    let has_buttons = !props.is_on_stage;
     html! {
-        <section {class} aria-labelledby={heading.clone()} data-testid={heading.clone()}>
+        <section class="card client-card" hidden={!props.is_shown} aria-labelledby={heading.clone()} data-testid={heading.clone()}>
             { head(panel, heading) }
             <div class="client-where">
                 { target::key_field(panel.id, &draft.key, &link) }
                 <CoordinatorChoice client={panel.id} chosen={draft.coordinator}
                     coordinators={props.coordinators.clone()} />
             </div>
-            { cart::cart(panel.id, &draft.items, &link) }
-            { actions(panel.id) }
+            { cart::cart(panel.id, &draft.items, has_buttons, &link) }
+            <div class="row">{ for has_buttons.then(|| actions(panel.id)) }</div>
             { context(panel, &link) }
             <div class="client-clock">{ for clock_offset(panel) }</div>
             <div class="client-siblings">
-                { for panel.stale.iter().map(|stale| stale_note(stale, &link)) }
-                { for (panel.siblings.len() > 1).then(|| siblings::siblings(panel, &link)) }
+                { for (panel.siblings.len() > 1).then(|| siblings::siblings(panel, has_buttons, &link)) }
             </div>
         </section>
     }
@@ -87,26 +88,32 @@ fn head(panel: &ClientPanel, heading: String) -> Html {
 fn activity_class(activity: Activity) -> &'static str {
     match activity {
         Activity::Idle => "tag-idle",
-        Activity::Waiting(_) | Activity::Stale | Activity::Ended(_, RequestOutcome::Unknown) => {
-            "tag-wait"
-        }
+        Activity::Waiting(_) => "tag-active",
+        Activity::Stale | Activity::Ended(_, RequestOutcome::Unknown) => "tag-wait",
         Activity::Ended(_, RequestOutcome::Ok | RequestOutcome::Pending) => "tag-good",
         Activity::Ended(_, RequestOutcome::Unavailable | RequestOutcome::NotLeader) => "tag-bad",
     }
 }
 
-/// Put, Get and Delete.
 fn actions(client: u16) -> Html {
     html! {
-        <div class="row">
+        <>
+            { put_and_get(client) }
+            <span class="spring"></span>
+            <AskButton {client} msg={ClientMsg::Delete} name="delete" title={labels::DELETE}
+                tip={labels::DELETE_TIP} class="button is-quiet" />
+        </>
+    }
+}
+
+fn put_and_get(client: u16) -> Html {
+    html! {
+        <>
             <AskButton {client} msg={ClientMsg::Put} name="put" title={labels::PUT} tip={labels::ASK_TIP}
                 class="button is-primary" />
             <AskButton {client} msg={ClientMsg::Get} name="get" title={labels::GET} tip={labels::ASK_TIP}
                 class="button" />
-            <span class="spring"></span>
-            <AskButton {client} msg={ClientMsg::Delete} name="delete" title={labels::DELETE}
-                tip={labels::DELETE_TIP} class="button is-quiet" />
-        </div>
+        </>
     }
 }
 

@@ -89,7 +89,7 @@ pub(crate) fn WaitingList(props: &HandProps) -> Html {
             <div class="card-head">
                 <h2 id="waiting-title" class="card-title">{ page::WAITING }</h2>
                 <span class="spring"></span>
-                <span class="tag tag-wait">{ count }</span>
+                <span class="tag tag-active">{ count }</span>
             </div>
             <p class="empty" hidden={count > 0}>{ page::WAITING_EMPTY }</p>
             <ul class="flight-rows">{ for rows }</ul>

@@ -14,14 +14,12 @@ pub(crate) enum Icon {
     End,
     Share,
     Save,
-    Open,
     Lessons,
     Ring,
     Speak,
-    Display,
+    More,
     Blank,
     Code,
-    Help,
     Close,
     Delete,
     Plus,
@@ -48,15 +46,14 @@ impl Icon {
     /// The outline.
     fn path(self) -> &'static str {
         match self {
-            Self::Start => "M6 5v14M19 6l-9 6 9 6z",
-            Self::Back => "M16 6l-9 6 9 6z",
+            Self::Start => "M4 6v12M13 7l-5 5 5 5M20 7l-5 5 5 5",
+            Self::Back => "M13 6l-8 6 8 6zM18 6v12",
             Self::Play => "M8 5.5l11 6.5-11 6.5z",
             Self::Pause => "M8 6v12M16 6v12",
-            Self::Forward => "M8 6l9 6-9 6z",
-            Self::End => "M18 5v14M5 6l9 6-9 6z",
+            Self::Forward => "M11 6l8 6-8 6zM6 6v12",
+            Self::End => "M20 6v12M11 7l5 5-5 5M4 7l5 5-5 5",
             Self::Share => "M12 15V4M8 7.5L12 4l4 3.5M6 12v7h12v-7",
             Self::Save => "M12 4v11M8 11.5l4 3.5 4-3.5M5 19h14",
-            Self::Open => "M4 18V6h6l2 2.5h8V18z",
             // An open book.
             Self::Lessons => {
                 "M12 7c-2-1.500-4.500-2-8-2v12.500c3.500 0 6 .500 8 2 2-1.500 4.500-2 8-2V5c-3.500 0-6 .500-8 2v12.500"
@@ -66,14 +63,11 @@ impl Icon {
             }
             // A speaker's desk.
             Self::Speak => "M5 9h14l-2 5H7zM12 14v5M8 19.500h8M12 9V5.500",
-            Self::Display => "M12 4a8 8 0 1 0 0 16zM12 4a8 8 0 0 1 0 16",
+            Self::More => "M5 11.500v1h1v-1zM11.500 11.500v1h1v-1zM18 11.500v1h1v-1z",
             // A screen, crossed out.
             Self::Blank => "M4 6h16v10H4zM9 19.500h6M5 19.500L19 3.500",
             // Squares of a code.
             Self::Code => "M5 5h5v5H5zM14 5h5v5h-5zM5 14h5v5H5zM14 14v2M18 14h1M16 18h3M14 19v.100",
-            Self::Help => {
-                "M9 9.2A3 3 0 0 1 12 6.5c1.700 0 3 1.100 3 2.700 0 2.300-3 2.500-3 4.800M12 17.500v.100"
-            }
             Self::Close | Self::Cross => "M6 6l12 12M18 6L6 18",
             Self::Delete => "M5 7h14M10 7V4.500h4V7M7 7l1 13h8l1-13",
             Self::Plus => "M12 6v12M6 12h12",

@@ -2,12 +2,13 @@
 
 use super::clock::pip;
 use super::icons::{Icon, icon};
-use super::node_actions::{Target, node_actions};
+use super::node_actions::{NODE_ACTIONS, Target, node_actions};
 use super::trees::tree;
 use crate::app::ViewMsg;
 use crate::scene::{NodePanel, NodeState};
 use crate::text::page::{self, labels};
 use crate::ui::link::{AppLink, use_link};
+use crate::ui::menu;
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -16,13 +17,15 @@ pub(crate) struct NodeInspectorProps {
     pub panel: Option<Rc<NodePanel>>,
     /// Whether the network is.
     pub is_partitioned: bool,
+    /// Closes the panel.
+    pub on_menu: Callback<Option<u16>>,
 }
 
 /// The selected node.
 #[component]
 pub(crate) fn NodeInspector(props: &NodeInspectorProps) -> Html {
     let link = use_link();
-    let card = |panel: &Rc<NodePanel>| node_card(panel, props.is_partitioned, &link);
+    let card = |panel: &Rc<NodePanel>| node_card(panel, props, &link);
     html! { <div class="inspector-slot">{ for props.panel.iter().map(card) }</div> }
 }
 
@@ -56,7 +59,7 @@ fn listed(texts: impl Iterator<Item = String>, none: &'static str) -> Html {
     text(texts.join(", "))
 }
 
-fn node_card(node: &NodePanel, is_partitioned: bool, link: &AppLink) -> Html {
+fn node_card(node: &NodePanel, props: &NodeInspectorProps, link: &AppLink) -> Html {
     let class = if node.state == NodeState::Up { "tag tag-good" } else { "tag tag-wait" };
     let NodePanel { id, ref name, offset_us, state, member_status, role, .. } = *node;
     let (clients, fellows) = (&node.clients, &node.fellows);
@@ -66,14 +69,18 @@ fn node_card(node: &NodePanel, is_partitioned: bool, link: &AppLink) -> Html {
             <div class="card-head">
                 { pip(&node.name, node.color) }
                 <h2 class="card-title">{ page::node_title(&node.name) }</h2>
-                <span {class}>{ page::node_state_since(state, node.since) }</span>
-                { close_button(link, ViewMsg::SelectNode(None)) }
+                <span {class} title={page::node_state_since(state, node.since)}>{ page::node_state(state) }</span>
+                <span class="spring"></span>
+                <button class="icon-button" aria-label={labels::CLOSE} onclick={props.on_menu.reform(|_| None)}>{ icon(Icon::Close) }</button>
+            </div>
+            <div id={NODE_ACTIONS} class="node-menu" role="group" aria-label={page::node_title(name)} data-testid="node-menu"
+                onkeydown={|event| menu::on_key(&event)}>
+                { node_actions(&target, props.is_partitioned, link) }
             </div>
             <dl class="facts">
                 { node_facts(node) }
                 { for rare_node_facts(node) }
             </dl>
-            <div class="row">{ node_actions(&target, is_partitioned, link) }</div>
             <div>{ for node.tree.iter().map(tree) }</div>
         </section>
     }

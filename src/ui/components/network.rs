@@ -29,7 +29,7 @@ pub(crate) fn NetworkCard(props: &NetworkCardProps) -> Html {
     html! {
         <section class="card network-card" aria-labelledby="network-title" data-testid="network">
             <div class="card-head">
-                <h2 id="network-title" class="card-title">{ labels::NETWORK_TITLE }</h2>
+                <h2 id="network-title" class="card-title" tabindex="-1">{ labels::NETWORK_TITLE }</h2>
             </div>
             { if panel.weathers.is_empty() { by_hand() } else { settings(props, &link) } }
         </section>

@@ -1,4 +1,4 @@
-//! What can be done to a node: the same buttons in its menu on the stage and in its inspector.
+//! What can be done to a node: the buttons of its panel in the workbench, and of its menu in a lesson.
 
 use super::clock_offset::ClockOffset;
 use super::disk_restore::DiskRestore;
@@ -10,6 +10,9 @@ use crate::ui::link::AppLink;
 use std::borrow::Cow;
 use std::rc::Rc;
 use yew::prelude::*;
+
+/// The id of the element around the buttons.
+pub(crate) const NODE_ACTIONS: &str = "node-menu";
 
 /// The node that something is done to.
 pub(crate) struct Target<'a> {
@@ -27,7 +30,7 @@ pub(crate) struct Target<'a> {
 
 /// What can be done by a button.
 struct NodeAction {
-    /// A test's handle, and its key among the buttons.
+    /// A test's handle.
     name: &'static str,
     title: Cow<'static, str>,
     tip: &'static str,
@@ -41,11 +44,10 @@ pub(crate) fn node_actions(target: &Target<'_>, is_partitioned: bool, link: &App
     let is_gone = is_down && target.member_status.may_leave();
     let actions = run_actions(target)
         .into_iter()
-        .chain([wipe(target.id)])
         .chain(is_gone.then(|| replace(target.id)))
-        .chain(target.member_status.may_leave().then(|| leave(target.id)))
+        .chain([network_action(target.id, is_partitioned), wipe(target.id)])
         .chain(leader_actions(target))
-        .chain([network_action(target.id, is_partitioned)]);
+        .chain(target.member_status.may_leave().then(|| leave(target.id)));
     let can_compare = target.state == NodeState::Up && !target.fellows.is_empty();
     html! {
         <>
@@ -61,8 +63,15 @@ pub(crate) fn node_actions(target: &Target<'_>, is_partitioned: bool, link: &App
 
 fn button(id: u16, action: NodeAction, link: &AppLink) -> Html {
     let NodeAction { name, title, tip, picture, msg } = action;
+    // An action and its opposite are one button, which keeps the focus.
+    let key = match name {
+        "restart" => "kill",
+        "resume" => "pause",
+        "heal" => "cut-off",
+        name => name,
+    };
     html! {
-        <button key={name} class="button is-small" title={tip} data-testid={format!("{name}-{id}")}
+        <button {key} class="button is-small" title={tip} data-testid={format!("{name}-{id}")}
             onclick={link.sends(msg)}>
             { icon(picture) }{ title }
         </button>

@@ -16,12 +16,19 @@ pub(crate) struct NoticesProps {
     pub notices: Vec<Notice>,
 }
 
-/// The notices. The region exists before its content, or a screen reader would not hear it.
+/// Shows the newest notice. Earlier warnings and errors wait their turn; earlier news is dropped. The
+/// region exists before its content, or a screen reader wouldn't hear it.
 #[component]
 pub(crate) fn Notices(props: &NoticesProps) -> Html {
+    let link = use_link();
+    use_effect_with(props.notices.clone(), move |notices| {
+        for outdated in notices.iter().rev().skip(1).filter(|one| one.tone == Tone::Information) {
+            link.send(ViewMsg::DismissNotice(outdated.id));
+        }
+    });
     html! {
         <div class="notices" role="status" aria-live="polite" data-testid="notices">
-            { for props.notices.iter().map(|one| html! { <OneNotice key={one.id} notice={one.clone()} /> }) }
+            { for props.notices.last().map(|one| html! { <OneNotice key={one.id} notice={one.clone()} /> }) }
         </div>
     }
 }

@@ -1,8 +1,7 @@
-//! Which panel a screen shows that has no room for all of them. On a wide screen every panel is
-//! visible and the switch is not.
+//! The tabs of the workbench's panels, where the stage has no room for the clients' buttons.
 
 use crate::app::Panel;
-use crate::text::page::{self, labels};
+use crate::text::page::{self, labels, workbench};
 use crate::ui::attributes::aria_bool;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -10,18 +9,18 @@ use yew::prelude::*;
 impl Panel {
     /// The panels that are there whoever the clients are, and what their tabs say.
     const FIXED: [(Self, &'static str); 3] = [
-        (Self::Quorum, labels::SYSTEM),
-        (Self::Inspect, labels::INSPECT),
-        (Self::Account, labels::ACCOUNT_TAB),
+        (Self::Cards, workbench::DETAILS),
+        (Self::Rules, labels::RULES),
+        (Self::Network, labels::NETWORK_TAB),
     ];
 
     /// The name by which the style sheet knows it.
     pub(crate) fn name(self) -> &'static str {
         match self {
             Self::Client(_) => "client",
-            Self::Quorum => "quorum",
-            Self::Inspect => "inspect",
-            Self::Account => "account",
+            Self::Rules => "rules",
+            Self::Home | Self::Cards => "cards",
+            Self::Network => "network",
         }
     }
 
@@ -29,7 +28,7 @@ impl Panel {
     fn id(self) -> String {
         match self {
             Self::Client(client) => format!("panel-client-{client}"),
-            Self::Quorum | Self::Inspect | Self::Account => format!("panel-{}", self.name()),
+            _ => format!("panel-{}", self.name()),
         }
     }
 }

@@ -4,8 +4,9 @@ use super::choice::{Choice, Choosable};
 use super::icons::{Icon, icon};
 use crate::app::ClusterMsg;
 use crate::scene::{CountRow, QuorumPanel, QuorumVerdict};
-use crate::text::page::{self, labels};
+use crate::text::page::{self, labels, workbench};
 use crate::ui::attributes::{aria_bool, number};
+use crate::ui::hooks::use_brief_opening;
 use crate::ui::link::{AppLink, use_link};
 use std::rc::Rc;
 use yew::prelude::*;
@@ -13,6 +14,8 @@ use yew::prelude::*;
 #[derive(Properties, PartialEq)]
 pub(crate) struct QuorumCardProps {
     pub panel: Rc<QuorumPanel>,
+    /// Whether the switch and the text about R + W are folded away. A lesson shows them as it needs.
+    pub folds: bool,
 }
 
 /// The quorum card.
@@ -20,20 +23,50 @@ pub(crate) struct QuorumCardProps {
 pub(crate) fn QuorumCard(props: &QuorumCardProps) -> Html {
     let link = use_link();
     let panel = &props.panel;
+    let fold = use_brief_opening((panel.n, panel.r, panel.w));
+    let promises = html! {
+        <>{ sloppy_switch(panel.sloppy, &link) }{ overlap(panel.n, panel.r, panel.stored) }{ verdict(panel.verdict) }</>
+    };
+    let rest = match props.folds {
+        false => html! { <>{ promises }{ add_node(&link) }</> },
+        true => html! {
+            <>
+                { tolerance(panel) }
+                <details ref={fold} class="counts" data-testid="promises">
+                    <summary data-testid="unfold-promises">{ workbench::promises(panel.sloppy) }</summary>
+                    { promises }
+                </details>
+                { counts(panel, &link) }
+            </>
+        },
+    };
     html! {
         <section class="card quorum-card" aria-labelledby="quorum-title" data-testid="quorum">
             <div class="card-head">
                 <h2 id="quorum-title" class="card-title">{ labels::QUORUM }</h2>
             </div>
             { steppers(panel, &link) }
-            { counts(panel, &link) }
-            { overlap(panel.n, panel.r, panel.stored) }
-            { verdict(panel.verdict) }
-            { sloppy_switch(panel.sloppy, &link) }
-            <button class="button is-small" data-testid="add-node" onclick={link.sends(ClusterMsg::AddNode)}>
-                { icon(Icon::Plus) }{ labels::ADD_NODE }
-            </button>
+            { rest }
         </section>
+    }
+}
+
+pub(super) fn add_node(link: &AppLink) -> Html {
+    html! {
+        <button class="button is-small" data-testid="add-node" onclick={link.sends(ClusterMsg::AddNode)}>
+            { icon(Icon::Plus) }{ labels::ADD_NODE }
+        </button>
+    }
+}
+
+fn tolerance(panel: &QuorumPanel) -> Html {
+    let row =
+        |(count, holds): (usize, &'static str)| html! { <li><b>{ count }</b>{ " " }{ holds }</li> };
+    html! {
+        <div class="tolerance" data-testid="tolerance">
+            <h3>{ workbench::CAN_FAIL }</h3>
+            <ul>{ for workbench::tolerance(panel.tolerance).map(row) }</ul>
+        </div>
     }
 }
 
@@ -203,7 +236,7 @@ fn verdict(verdict: QuorumVerdict) -> Html {
     let (formula, promise, limit) = page::verdict(verdict);
     let class = match verdict {
         QuorumVerdict::Overlap { .. } => "verdict is-good",
-        QuorumVerdict::SloppyOverlap { .. } | QuorumVerdict::Gap => "verdict is-warn",
+        QuorumVerdict::SloppyOverlap { .. } | QuorumVerdict::Gap => "verdict",
     };
     html! {
         <div {class} data-testid="verdict">

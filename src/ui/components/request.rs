@@ -68,7 +68,8 @@ fn request(panel: &RequestPanel, link: &AppLink) -> Html {
 fn head(panel: &RequestPanel) -> Html {
     let outcome = if panel.stale.is_some() { "stale".to_owned() } else { variant(panel.outcome) };
     let class = match panel.outcome {
-        RequestOutcome::Pending | RequestOutcome::Unknown => "tag tag-wait",
+        RequestOutcome::Pending => "tag tag-active",
+        RequestOutcome::Unknown => "tag tag-wait",
         RequestOutcome::Ok if panel.stale.is_some() => "tag tag-wait",
         RequestOutcome::Ok => "tag tag-good",
         RequestOutcome::Unavailable | RequestOutcome::NotLeader => "tag tag-bad",

@@ -1,8 +1,7 @@
-//! What a stale read missed: said in a sentence, with a way to the write that it missed and to those
-//! who answered.
+//! Links from a stale read to the write that it missed and to the nodes that answered. The headline
+//! tells the rest.
 
 use super::clock::pip_button;
-use super::icons::{Icon, icon};
 use crate::app::ViewMsg;
 use crate::scene::StaleReadPanel;
 use crate::text::page::{self, labels};
@@ -14,12 +13,8 @@ pub(crate) fn stale_note(stale: &StaleReadPanel, link: &AppLink) -> Html {
     let show = link.inspects(ViewMsg::SelectRequest(Some(stale.missed)));
     html! {
         <div key="stale" class="stale-note" data-testid="stale">
-            <p class="stale-text">
-                { icon(Icon::Stale) }
-                <span>{ page::stale(stale) }</span>
-            </p>
             <div class="row">
-                <button class="button is-small" data-testid="show-missed" onclick={show}>
+                <button class="button is-small" title={page::stale(stale)} data-testid="show-missed" onclick={show}>
                     { labels::SHOW_MISSED }
                 </button>
                 <span class="spring"></span>

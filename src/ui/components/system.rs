@@ -2,6 +2,7 @@
 
 use super::choice::{Choice, Choosable};
 use super::cluster_form::ClusterForm;
+use super::quorum::add_node;
 use crate::app::{ClusterMsg, FileMsg};
 use crate::scene::{KnobRow, SystemPanel};
 use crate::text::page::{self, labels};
@@ -28,7 +29,20 @@ pub(crate) fn SystemCard(props: &SystemCardProps) -> Html {
             <div class="row" role="group" aria-label={labels::PRESETS}>
                 { for panel.presets.iter().map(|name| preset(name, panel, &link)) }
             </div>
-            <p class="system-about" data-testid="preset-about">{ page::preset(panel.preset).1 }</p>
+            <div class="row system-nodes">{ add_node(&link) }</div>
+        </section>
+    }
+}
+
+/// The form for a new cluster.
+#[component]
+pub(crate) fn ClusterCard(props: &SystemCardProps) -> Html {
+    let panel = &props.panel;
+    html! {
+        <section class="card" aria-labelledby="cluster-title" data-testid="cluster">
+            <div class="card-head">
+                <h2 id="cluster-title" class="card-title">{ page::workbench::CLUSTER }</h2>
+            </div>
             <ClusterForm nodes={panel.nodes.join(", ")} clients={panel.clients.join(", ")}
                 tokens={panel.virtual_nodes} seed={panel.seed} />
         </section>
@@ -48,6 +62,7 @@ pub(crate) fn RulesCard(props: &SystemCardProps) -> Html {
                 <span class="spring"></span>
                 { for (panel.changes > 0).then(|| reset(&link)) }
             </div>
+            <p class="system-about" data-testid="preset-about">{ page::preset(panel.preset).1 }</p>
             <ul class="knobs">
                 { for panel.knobs.iter().map(|row| html! {
                     <KnobLine key={row.knob.name()} row={row.clone()} preset={panel.preset} />
@@ -70,7 +85,7 @@ fn preset(name: &'static str, panel: &SystemPanel, link: &AppLink) -> Html {
     let is_chosen = panel.preset == name;
     let class = classes!("button", "is-small", is_chosen.then_some("is-primary"));
     html! {
-        <button key={name} {class} aria-pressed={aria_bool(is_chosen)} title={labels::PRESET_TIP}
+        <button key={name} {class} aria-pressed={aria_bool(is_chosen)} title={page::preset(name).1}
             data-testid={format!("preset-{name}")} onclick={link.sends(FileMsg::ChoosePreset(name))}>
             { page::preset(name).0 }
         </button>

@@ -1,80 +1,121 @@
 //! The bar at the top: the name, the tabs, and what concerns the run as a whole.
 
-use super::display_menu::{DISPLAY_MENU, DisplayMenu};
 use super::icons::{Icon, icon};
-use crate::app::{FileMsg, LessonMsg, Tab};
-use crate::scene::SystemPanel;
-use crate::text::page::{self, labels, lesson, link_code};
-use crate::ui::browser;
+use super::more_menu::{MoreMenu, menu_item};
+use super::scenes::SceneMenu;
+use super::undo::Undo;
+use crate::app::{FileMsg, LessonMsg, Panel, Tab};
+use crate::scene::{BranchPanel, NetworkPanel, SystemPanel};
+use crate::text::page::{self, labels, lesson, link_code, workbench};
+use crate::ui::attributes::aria_bool;
 use crate::ui::link::{AppLink, use_link};
 use crate::ui::settings::Settings;
-use crate::ui::shown::Shown;
 use std::rc::Rc;
-use web_sys::{File, HtmlElement};
+use web_sys::File;
 use yew::prelude::*;
+
+/// What the bar shows of the workbench.
+#[derive(PartialEq)]
+pub(crate) struct WorkbenchBar {
+    pub system: Rc<SystemPanel>,
+    pub network: Rc<NetworkPanel>,
+    pub is_partitioned: bool,
+    pub branches: Rc<BranchPanel>,
+    pub panel: Panel,
+    /// The scene of the lecture that is on the stage.
+    pub scene: Option<usize>,
+    pub is_blank: bool,
+    /// Whether the run was opened with something done in it.
+    pub can_replay: bool,
+}
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct TopBarProps {
-    pub tab: Tab,
+    /// `None` among the lessons.
+    pub workbench: Option<WorkbenchBar>,
     /// Whether a run is on the stage.
     pub has_run: bool,
-    /// Whether that run was opened with something done in it.
-    pub can_replay: bool,
     /// The title of the run.
     pub title: AttrValue,
-    pub system: Rc<SystemPanel>,
     pub settings: Settings,
     pub on_settings: Callback<Settings>,
     /// Takes a file that was chosen to be opened.
     pub on_file: Callback<File>,
     pub on_help: Callback<()>,
-    /// What is pressed in the bar leads to its card.
-    pub on_show: Callback<Shown>,
-    /// The presenter view is wanted.
+    pub on_panel: Callback<Panel>,
     pub on_present: Callback<bool>,
 }
 
-/// The bar at the top.
 #[component]
 pub(crate) fn TopBar(props: &TopBarProps) -> Html {
     let link = use_link();
-    let is_workbench = props.tab == Tab::Sandbox;
-    let is_lesson = props.has_run && !is_workbench;
+    let bar = props.workbench.as_ref();
     html! {
         <header class="top-bar">
             { brand() }
-            { tabs(props.tab, &link) }
+            { tabs(if bar.is_some() { Tab::Sandbox } else { Tab::Lessons }, &link) }
+            <div class="bar-group">{ for bar.map(|bar| run_buttons(bar, &link)) }</div>
             { title(props) }
-            { for is_workbench.then(|| system_badge(&props.system, &props.on_show)) }
             <span class="spring"></span>
-            { for is_workbench.then(|| about_run(props.can_replay, &link)) }
-            { for is_lesson.then(|| share(&link)) }
-            <OpenFile on_file={props.on_file.clone()} />
-            { display_button() }
-            <DisplayMenu settings={props.settings} on_change={props.on_settings.clone()}
-                on_present={&props.on_present} />
-            { help_button(&props.on_help) }
+            <div class="bar-group bar-panels">{ for bar.map(|bar| panel_buttons(bar, &props.on_panel)) }</div>
+            <div class="bar-group">{ for props.has_run.then(|| share(&link)) }</div>
+            <MoreMenu settings={props.settings} on_change={&props.on_settings} on_present={&props.on_present}
+                on_file={&props.on_file} on_help={&props.on_help}>
+                { for bar.map(|bar| run_items(bar, &link)) }
+            </MoreMenu>
         </header>
     }
 }
 
-/// What can be done with the run as a whole.
-fn about_run(can_replay: bool, link: &AppLink) -> Html {
-    let replay = || {
-        html! {
-            <BarButton title={labels::REPLAY} tip={labels::REPLAY_TIP} name="replay"
-                picture={Icon::Play} on_press={link.sends(FileMsg::Replay)} />
-        }
-    };
+/// Undo and Save appear in free room, once there is something to undo or save.
+fn run_buttons(bar: &WorkbenchBar, link: &AppLink) -> Html {
     html! {
         <>
-            { for can_replay.then(replay) }
-            <BarButton title={labels::START_OVER} tip={labels::START_OVER_TIP} name="start-over"
-                picture={Icon::Restart} on_press={link.sends(FileMsg::StartOver)} />
-            { share(link) }
-            <BarButton title={labels::SAVE} tip={labels::SAVE_TIP} name="save" picture={Icon::Save}
-                on_press={link.sends(FileMsg::Save)} />
+            <SceneMenu shown={bar.scene} />
+            <div class="bar-group" hidden={bar.is_blank && bar.branches.undo.is_none() && bar.branches.redo.is_none()}>
+                <Undo panel={bar.branches.clone()} />
+                <BarButton title={labels::SAVE} tip={labels::SAVE_TIP} name="save" picture={Icon::Save}
+                    on_press={link.sends(FileMsg::Save)} />
+            </div>
         </>
+    }
+}
+
+fn run_items(bar: &WorkbenchBar, link: &AppLink) -> Html {
+    let replay = bar.can_replay && bar.scene.is_none();
+    html! {
+        <>
+            { menu_item("start-over", labels::START_OVER, link.sends(FileMsg::StartOver)) }
+            { for replay.then(|| menu_item("replay", labels::REPLAY, link.sends(FileMsg::Replay))) }
+            { menu_item("save-file", labels::SAVE_TIP, link.sends(FileMsg::Save)) }
+        </>
+    }
+}
+
+fn panel_buttons(bar: &WorkbenchBar, on_panel: &Callback<Panel>) -> Html {
+    let SystemPanel { preset, quorum, changes, .. } = *bar.system;
+    // A scene's file made those changes, not the user.
+    let changes = if bar.scene.is_some() { 0 } else { changes };
+    html! {
+        <>
+            { panel_button(Panel::Rules, page::system_badge(preset, quorum, changes), bar.panel, on_panel) }
+            { panel_button(Panel::Network, workbench::network(&bar.network, bar.is_partitioned), bar.panel, on_panel) }
+        </>
+    }
+}
+
+/// Draws a button that opens a panel beside the stage, or closes it.
+pub(crate) fn panel_button(
+    panel: Panel,
+    label: String,
+    shown: Panel,
+    on_panel: &Callback<Panel>,
+) -> Html {
+    let id = format!("open-{}", panel.name());
+    let next = if shown == panel { Panel::Home } else { panel };
+    html! {
+        <button id={id.clone()} class="button opener" aria-expanded={aria_bool(shown == panel)} data-testid={id}
+            title={(panel == Panel::Rules).then_some(labels::SYSTEM_TIP)} onclick={on_panel.reform(move |_| next)}>{ label }</button>
     }
 }
 
@@ -108,22 +149,12 @@ fn tabs(shown: Tab, link: &AppLink) -> Html {
 
 /// The title of the run, where that says more than the tab.
 fn title(props: &TopBarProps) -> Html {
-    let is_said = !props.has_run || props.title == lesson::SANDBOX;
+    let is_scene = props.workbench.as_ref().is_some_and(|bar| bar.scene.is_some());
+    let is_said = is_scene || !props.has_run || props.title == lesson::SANDBOX;
     html! {
         <span class="run-title" hidden={is_said} data-testid="title" title={props.title.clone()}>
             { &props.title }
         </span>
-    }
-}
-
-/// The kind of cluster that runs.
-fn system_badge(panel: &SystemPanel, on_show: &Callback<Shown>) -> Html {
-    let class = if panel.changes == 0 { "tag tag-idle" } else { "tag tag-wait" };
-    html! {
-        <button class={classes!("system-badge", class)} title={labels::SYSTEM_TIP} data-testid="system-badge"
-            onclick={on_show.reform(|_| Shown::System)}>
-            { page::system_badge(panel.preset, panel.quorum, panel.changes) }
-        </button>
     }
 }
 
@@ -182,53 +213,5 @@ fn share_menu(link: &AppLink) -> Html {
                 { link_code::SHOW }
             </button>
         </div>
-    }
-}
-fn display_button() -> Html {
-    html! {
-        <button class="button bar-button" popovertarget={DISPLAY_MENU} title={labels::DISPLAY_TIP}
-            aria-label={labels::DISPLAY} data-testid="display">
-            { icon(Icon::Display) }
-        </button>
-    }
-}
-
-fn help_button(on_help: &Callback<()>) -> Html {
-    html! {
-        <button class="button bar-button" title={labels::HELP_TIP} aria-label={labels::HELP}
-            data-testid="help" onclick={on_help.reform(|_| ())}>
-            { icon(Icon::Help) }
-        </button>
-    }
-}
-
-#[derive(Properties, PartialEq)]
-struct OpenFileProps {
-    on_file: Callback<File>,
-}
-
-/// Opens a saved run: a visible button in front of the browser's own field.
-#[component]
-fn OpenFile(props: &OpenFileProps) -> Html {
-    let field = use_node_ref();
-    let on_press = use_callback(field.clone(), |_, field| {
-        if let Some(field) = field.cast::<HtmlElement>() {
-            field.click();
-        }
-    });
-    let on_file = props.on_file.clone();
-    let onchange = move |event: Event| {
-        if let Some(file) = browser::chosen_file(&event) {
-            on_file.emit(file);
-        }
-    };
-    html! {
-        <>
-            <BarButton title={labels::OPEN} tip={labels::OPEN_TIP} name="open" picture={Icon::Open}
-                {on_press} />
-            <input ref={field} id="open-field" type="file" class="visually-hidden" tabindex="-1"
-                aria-hidden="true" accept=".json,application/json,text/plain" data-testid="open-field"
-                {onchange} />
-        </>
     }
 }

@@ -4,12 +4,13 @@
 use super::branches::Branches;
 use super::choice::{Choice, Choosable};
 use super::icons::{Icon, icon};
-use super::undo::Undo;
-use crate::app::{LessonMsg, Playback, Playhead, Speed, TimeMsg};
-use crate::scene::{BranchPanel, Timeline, Wait};
-use crate::text::page::{self, labels};
+use crate::app::{LessonMsg, Playback, Playhead, Speed, TimeMsg, ViewMsg};
+use crate::scene::{BranchPanel, FlightRole, Timeline, Wait};
+use crate::text::page::{self, labels, workbench};
+use crate::time::SimTime;
 use crate::ui::attributes::aria_bool;
 use crate::ui::browser;
+use crate::ui::folds::Fold;
 use crate::ui::link::{AppLink, use_link};
 use std::rc::Rc;
 use yew::prelude::*;
@@ -17,25 +18,32 @@ use yew::prelude::*;
 #[derive(Properties, PartialEq)]
 pub(crate) struct TransportProps {
     pub position: Playhead,
-    /// How many messages will arrive, or are held back.
-    pub in_flight: usize,
-    pub waits: Rc<Vec<Wait>>,
+    pub picture: Rc<Timeline>,
+    /// Who waits for a time-out, while no message is in flight.
+    pub waits: Option<Rc<Vec<Wait>>>,
     pub branches: Rc<BranchPanel>,
+    pub hidden: Option<FlightRole>,
+    pub is_unfolded: bool,
+    pub on_fold: Callback<Fold>,
 }
 
-/// The transport bar.
+/// The transport of the workbench.
 #[component]
 pub(crate) fn Transport(props: &TransportProps) -> Html {
     let position = props.position;
+    let onclick = use_callback(props.on_fold.clone(), |_, on_fold| on_fold.emit(Fold::Timeline));
+    let waits = props.waits.as_ref().filter(|waits| !waits.is_empty());
+    let has_filter = props.is_unfolded || props.hidden.is_some();
     html! {
         <div class="transport" role="group" aria-label={labels::TIME}>
             { buttons(position) }
+            { seek(position.now, &props.picture) }
+            <span class="flight-count muted">{ waits.map(|waits| page::waits(waits)) }</span>
+            <Branches panel={props.branches.clone()} />
+            <span class="message-filter">{ for has_filter.then(|| html! { <MessageFilter hidden={props.hidden} /> }) }</span>
             <span class="now" data-testid="now">{ page::time(position.now) }</span>
             <SpeedChoice speed={position.speed} />
-            <span class="spring"></span>
-            <Ahead in_flight={props.in_flight} waits={props.waits.clone()} />
-            <Branches panel={props.branches.clone()} />
-            <Undo panel={props.branches.clone()} />
+            { unfold(props.is_unfolded, onclick) }
         </div>
     }
 }
@@ -55,7 +63,41 @@ const STOPS: i32 = 100;
 #[component]
 pub(crate) fn ThinTransport(props: &ThinTransportProps) -> Html {
     let link = use_link();
-    let (now, picture) = (props.position.now, props.picture.clone());
+    let now = props.position.now;
+    html! {
+        <div class="transport">
+            { buttons(props.position) }
+            { seek(now, &props.picture) }
+            <span class="now" data-testid="now">{ page::time(now) }</span>
+            <SpeedChoice speed={props.position.speed} />
+            { unfold(props.is_unfolded, link.sends(LessonMsg::ShowDiagram(!props.is_unfolded))) }
+        </div>
+    }
+}
+
+fn unfold(is_unfolded: bool, onclick: Callback<MouseEvent>) -> Html {
+    html! {
+        <button class="button is-quiet unfold" aria-expanded={aria_bool(is_unfolded)} aria-label={page::lesson::TIMELINE}
+            data-testid="unfold-timeline" {onclick}><span>{ page::lesson::TIMELINE }</span></button>
+    }
+}
+
+fn seek(now: SimTime, picture: &Rc<Timeline>) -> Html {
+    // Past the last event the slider stays at its end, and isn't drawn again.
+    html! { <Seek now={now.min(picture.edge)} picture={picture.clone()} /> }
+}
+
+#[derive(Properties, PartialEq)]
+struct SeekProps {
+    now: SimTime,
+    picture: Rc<Timeline>,
+}
+
+/// The whole run as one slider.
+#[component]
+fn Seek(props: &SeekProps) -> Html {
+    let link = use_link();
+    let (now, picture) = (props.now, props.picture.clone());
     let length = picture.overview.scale.x_of(picture.edge).max(1);
     let stop = ((picture.overview.scale.x_of(now) * STOPS + length / 2) / length).min(STOPS);
     let oninput = link.reads(move |event: InputEvent| {
@@ -66,15 +108,8 @@ pub(crate) fn ThinTransport(props: &ThinTransportProps) -> Html {
         Some(TimeMsg::SeekTo(time).into())
     });
     html! {
-        <div class="transport">
-            { buttons(props.position) }
-            <input class="seek" type="range" max={STOPS.to_string()} value={stop.to_string()} aria-label={labels::SCRUBBER}
-                aria-valuetext={page::time(now)} data-testid="seek" {oninput} />
-            <span class="now" data-testid="now">{ page::time(now) }</span>
-            <SpeedChoice speed={props.position.speed} />
-            <button class="button is-quiet unfold" aria-expanded={aria_bool(props.is_unfolded)} data-testid="unfold-timeline"
-                onclick={link.sends(LessonMsg::ShowDiagram(!props.is_unfolded))}>{ page::lesson::TIMELINE }</button>
-        </div>
+        <input class="seek" type="range" max={STOPS.to_string()} value={stop.to_string()} aria-label={labels::SCRUBBER}
+            aria-valuetext={page::time(now)} data-testid="seek" {oninput} />
     }
 }
 
@@ -173,17 +208,23 @@ fn choosable(value: impl ToString, text: String) -> Choosable {
 }
 
 #[derive(Properties, PartialEq)]
-struct AheadProps {
-    in_flight: usize,
-    waits: Rc<Vec<Wait>>,
+struct MessageFilterProps {
+    hidden: Option<FlightRole>,
 }
 
-/// What is still to come: messages, or, where there are none, the ends of waits.
 #[component]
-fn Ahead(props: &AheadProps) -> Html {
-    let text = match props.in_flight {
-        0 => page::waits(&props.waits),
-        count => page::in_flight(count).into_owned(),
-    };
-    html! { <span class="flight-count muted">{ text }</span> }
+fn MessageFilter(props: &MessageFilterProps) -> Html {
+    let link = use_link();
+    let on_choose = link.reads(|place: String| {
+        Some(ViewMsg::Hide(workbench::HIDDEN.get(place.parse::<usize>().ok()?)?.0).into())
+    });
+    let chosen = workbench::HIDDEN.iter().position(|(role, _)| *role == props.hidden).unwrap_or(0);
+    let options = workbench::HIDDEN
+        .iter()
+        .enumerate()
+        .map(|(place, (_, text))| choosable(place, (*text).to_owned()));
+    html! {
+        <Choice label={workbench::HIDE} name="hide-messages" chosen={chosen.to_string()}
+            options={options.collect::<Vec<_>>()} {on_choose} />
+    }
 }

@@ -1,4 +1,4 @@
-//! Undo and redo, beside the transport: the button says what will be taken back.
+//! Undo and redo. The tooltip says what will be taken back.
 
 use super::icons::{Icon, icon};
 use crate::app::BranchMsg;
@@ -27,8 +27,7 @@ pub(crate) fn Undo(props: &UndoProps) -> Html {
             <button class="button undo-button" aria-label={title.clone()} {title} data-testid="undo"
                 aria-disabled={off(undo)} onclick={link.sends(BranchMsg::Undo)}>
                 { icon(Icon::Undo) }
-                <span class="undo-word">{ page::UNDO }</span>{ " " }
-                <span class="undo-what">{ undo.clone().unwrap_or_default() }</span>
+                <span class="undo-word">{ page::UNDO }</span>
             </button>
             <button class="button transport-button" aria-label={again.clone()} title={again}
                 data-testid="redo" aria-disabled={off(redo)} onclick={link.sends(BranchMsg::Redo)}>

@@ -1,11 +1,11 @@
-//! The menu beside a node. It takes the focus, and closes when the focus leaves it, on Escape, and when
+//! The menu beside a node in a lesson. It takes the focus, and closes when the focus leaves it, on Escape, and when
 //! something was chosen.
 
 use super::node_button::over;
 use crate::scene::{NodeGlyph, NodePanel};
 use crate::text::page;
 use crate::ui::browser;
-use crate::ui::components::{Target, node_actions};
+use crate::ui::components::{NODE_ACTIONS, Target, node_actions};
 use crate::ui::link::use_link;
 use crate::ui::menu;
 use std::rc::Rc;
@@ -31,11 +31,6 @@ pub(crate) struct NodeMenuProps {
 pub(crate) fn NodeMenu(props: &NodeMenuProps) -> Html {
     let link = use_link();
     let menu = use_node_ref();
-    use_effect_with(menu.clone(), |menu| {
-        if let Some(menu) = menu.cast::<Element>() {
-            browser::focus_first(&menu);
-        }
-    });
     let glyph = &props.glyph;
     let title = AttrValue::from(page::node_title(&glyph.name));
     let is_left = glyph.area.right() + MENU_ROOM > props.stage_width;
@@ -46,7 +41,7 @@ pub(crate) fn NodeMenu(props: &NodeMenuProps) -> Html {
     let NodeGlyph { id, ref name, offset_us, state, member_status, role, .. } = **glyph;
     let target = Target { id, name, offset_us, state, member_status, role, clients, fellows };
     html! {
-        <div ref={menu.clone()} id="node-menu" {class} ~style={over(glyph.area)} role="group"
+        <div ref={menu.clone()} id={NODE_ACTIONS} {class} ~style={over(glyph.area)} role="group"
             aria-label={title.clone()} data-testid="node-menu"
             onclick={props.on_menu.reform(|_| None)} onkeydown={on_key(&props.on_menu)}
             onfocusout={on_focus_out(menu, &props.on_menu)}>

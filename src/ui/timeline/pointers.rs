@@ -23,6 +23,7 @@ pub(crate) struct Pointers {
     began: i32,
     /// Whether something was dragged or pinched since.
     has_moved: bool,
+    has_pinched: bool,
 }
 
 /// What the pointers do.
@@ -51,7 +52,7 @@ impl Pointers {
         if is_first {
             self.began = x;
         }
-        self.has_moved = !is_first;
+        (self.has_moved, self.has_pinched) = (!is_first, !is_first);
         is_first
     }
 
@@ -69,6 +70,12 @@ impl Pointers {
         }
         self.has_moved = true;
         Some(Gesture::Drag(x - before))
+    }
+
+    /// Returns where the only pointer went down and where it is now, once it has been dragged.
+    pub(crate) fn span(&self) -> Option<(i32, i32)> {
+        let [only] = self.down[..] else { return None };
+        (self.has_moved && !self.has_pinched).then_some((self.began, only.x))
     }
 
     /// A pointer goes up. True if it was pressed and never dragged.

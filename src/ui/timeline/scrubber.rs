@@ -1,10 +1,10 @@
 //! The slider that lies over the lanes. A press on a message selects it, one on its end leads there, and
-//! all else moves the playhead; two fingers zoom.
+//! any other moves the playhead. A drag zooms in on what it covers; two fingers zoom too.
 
 use super::messages::{Messages, Pointed};
 use super::pointers::{Gesture, Pointers};
-use crate::app::{TimeMsg, ViewMsg};
-use crate::scene::{Point, StrokePart, Timeline, stroke_at};
+use crate::app::{TimeMsg, ViewMsg, WindowMove};
+use crate::scene::{Point, StrokePart, Timeline, px, stroke_at};
 use crate::text::page::{self, labels};
 use crate::time::SimTime;
 use crate::ui::browser;
@@ -16,6 +16,8 @@ use yew::prelude::*;
 /// So close to a message, in tenths of a pixel, it is meant: a finger is less exact.
 const REACH: i32 = 60;
 const REACH_OF_FINGER: i32 = 140;
+/// A shorter drag is a press by an unsteady hand.
+const SPAN_LEAST: i32 = 120;
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct ScrubberProps {
@@ -31,12 +33,14 @@ pub(crate) fn Scrubber(props: &ScrubberProps) -> Html {
     let room = use_node_ref();
     let pointers = use_mut_ref(Pointers::default);
     let pointed = use_state_eq(|| None::<Pointed>);
+    let span = use_state_eq(|| None::<(i32, i32)>);
     let surface = Surface {
         room: room.clone(),
         picture: props.picture.clone(),
         now: props.now,
         link,
         pointed: pointed.setter(),
+        span: span.setter(),
     };
     let handler = |act: fn(&Surface, &mut Pointers, &PointerEvent, &Element)| {
         let (surface, pointers) = (surface.clone(), Rc::clone(&pointers));
@@ -63,7 +67,11 @@ pub(crate) fn Scrubber(props: &ScrubberProps) -> Html {
                 aria-valuenow={milliseconds(now)} aria-valuetext={page::playhead(now, picture.edge)}
                 data-testid="scrubber" onpointerdown={handler(press)} onpointermove={handler(Surface::drag)}
                 onpointerup={handler(Surface::release)} onpointercancel={handler(Surface::cancel)}
-                {onpointerleave}></div>
+                {onpointerleave}>
+                { for span.map(|(from, to)| html! {
+                    <span class="zoom-span" ~style={format!("--x:{}px;--width:{}px", px(from.min(to)), px((to - from).abs()))}></span>
+                }) }
+            </div>
             <Messages picture={picture.clone()} {now} pointed={*pointed} on_point={
                 let pointed = pointed.setter();
                 Callback::from(move |at| pointed.set(at))
@@ -80,6 +88,7 @@ struct Surface {
     now: SimTime,
     link: AppLink,
     pointed: UseStateSetter<Option<Pointed>>,
+    span: UseStateSetter<Option<(i32, i32)>>,
 }
 
 impl Surface {
@@ -88,9 +97,10 @@ impl Surface {
         match pointers.drag(event, room) {
             Some(Gesture::Drag(_)) => {
                 self.pointed.set(None);
-                self.seek(place);
+                self.span.set(pointers.span());
             }
             Some(Gesture::Pinch(zoom, pan)) => {
+                self.span.set(None);
                 self.link.send(ViewMsg::MoveWindow(zoom));
                 self.link.send(ViewMsg::MoveWindow(pan));
             }
@@ -100,7 +110,14 @@ impl Surface {
     }
 
     fn release(&self, pointers: &mut Pointers, event: &PointerEvent, room: &Element) {
-        if !pointers.release(event) {
+        let span = pointers.span();
+        let is_press = pointers.release(event);
+        self.span.set(None);
+        if let Some((from, to)) = span.filter(|(from, to)| (to - from).abs() >= SPAN_LEAST) {
+            let [from, to] = [from, to].map(|x| self.picture.scale.time_at(x));
+            return self.link.send(ViewMsg::MoveWindow(WindowMove::Span(from, to)));
+        }
+        if !is_press && span.is_none() {
             return;
         }
         let place = browser::place_in(event, room);
@@ -111,6 +128,7 @@ impl Surface {
     }
 
     fn cancel(&self, pointers: &mut Pointers, event: &PointerEvent, _: &Element) {
+        self.span.set(None);
         pointers.release(event);
     }
 

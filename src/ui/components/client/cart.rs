@@ -7,28 +7,43 @@ use crate::ui::browser;
 use crate::ui::components::icons::{Icon, icon};
 use crate::ui::link::AppLink;
 use std::rc::Rc;
+use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 /// The cart as chips, with a field for one item more.
-pub(super) fn cart(client: u16, items: &[Rc<str>], link: &AppLink) -> Html {
-    let onsubmit = link.reads(move |event: SubmitEvent| {
-        event.prevent_default();
-        browser::taken_from_form(&event).map(|text| Msg::Client(client, ClientMsg::AddItem(text)))
-    });
+pub(super) fn cart(client: u16, items: &[Rc<str>], has_field: bool, link: &AppLink) -> Html {
     html! {
         <div class="cart" role="group" aria-label={labels::CART}>
             { for items.iter().map(|item| chip(client, item, link)) }
-            <form class="chip chip-add" {onsubmit}>
-                <input class="chip-field" aria-label={labels::ADD_ITEM} maxlength="32"
-                    placeholder={labels::ADD_ITEM_PLACEHOLDER} autocomplete="off" enterkeyhint="done"
-                    data-testid={handle("add-item", client)} />
-            </form>
+            { for has_field.then(|| item_field(client, link)) }
         </div>
     }
 }
 
+/// Adds what was typed on Enter, or when the field is left: a click on Put must not lose it.
+pub(super) fn item_field(client: u16, link: &AppLink) -> Html {
+    let add = move |text: String| Msg::Client(client, ClientMsg::AddItem(text));
+    let onsubmit = link.reads(move |event: SubmitEvent| {
+        event.prevent_default();
+        browser::taken_from_form(&event).map(add)
+    });
+    let onchange = link.reads(move |event: Event| {
+        let field: HtmlInputElement = event.target_dyn_into()?;
+        let text = field.value();
+        field.set_value("");
+        Some(add(text))
+    });
+    html! {
+        <form class="chip chip-add" {onsubmit}>
+            <input class="chip-field" aria-label={labels::ADD_ITEM} maxlength="32"
+                placeholder={labels::ADD_ITEM_PLACEHOLDER} autocomplete="off" enterkeyhint="done"
+                data-testid={handle("add-item", client)} {onchange} />
+        </form>
+    }
+}
+
 /// An item, with a button that takes it out.
-fn chip(client: u16, item: &Rc<str>, link: &AppLink) -> Html {
+pub(super) fn chip(client: u16, item: &Rc<str>, link: &AppLink) -> Html {
     let onclick = link.sends(Msg::Client(client, ClientMsg::RemoveItem(item.to_string())));
     html! {
         <span key={item.clone()} class="chip">

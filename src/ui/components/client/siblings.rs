@@ -10,7 +10,7 @@ use crate::ui::link::AppLink;
 use yew::prelude::*;
 
 /// All siblings, and the button that merges them.
-pub(super) fn siblings(panel: &ClientPanel, link: &AppLink) -> Html {
+pub(super) fn siblings(panel: &ClientPanel, has_merge: bool, link: &AppLink) -> Html {
     let client = panel.id;
     let carts = panel.siblings.iter().enumerate();
     let carts = carts.map(|(place, sibling)| sibling_cart(client, place, sibling, link));
@@ -18,11 +18,17 @@ pub(super) fn siblings(panel: &ClientPanel, link: &AppLink) -> Html {
         <div key="siblings" class="siblings" data-testid={handle("siblings", client)}>
             <p class="siblings-title">{ page::siblings_held(panel.siblings.len()) }</p>
             <div class="siblings-row">{ for carts }</div>
-            <button class="button is-primary is-wide" data-testid={handle("merge", client)}
-                onclick={link.sends(Msg::Client(client, ClientMsg::Merge(MergeChoice::Union)))}>
-                { icon(Icon::Merge) }{ labels::MERGE_UNION }
-            </button>
+            { for has_merge.then(|| merge(client, labels::MERGE_UNION, link)) }
         </div>
+    }
+}
+
+pub(super) fn merge(client: u16, title: &'static str, link: &AppLink) -> Html {
+    html! {
+        <button class="button is-primary is-wide" data-testid={handle("merge", client)}
+            onclick={link.sends(Msg::Client(client, ClientMsg::Merge(MergeChoice::Union)))}>
+            { icon(Icon::Merge) }{ title }
+        </button>
     }
 }
 

@@ -1,0 +1,84 @@
+//! The words of the workbench's header, headline and panels.
+
+use super::weather;
+use crate::scene::{FlightRole, NetworkPanel, Tolerance};
+
+/// The headline before anything has happened.
+pub const FIRST_STEP: &str = "Put a cart, or click a server to break it.";
+/// Opens the rest of the header's actions.
+pub const MORE: &str = "More";
+/// The tab of the cards.
+pub const DETAILS: &str = "Details";
+/// Leads the buttons that unfold more cards.
+pub const SHOW: &str = "Show";
+/// Unfolds the list of messages in flight.
+pub const MESSAGES: &str = "Messages";
+/// Merges siblings, on a client's card.
+pub const MERGE: &str = "Merge";
+/// The card with the nodes' and clients' names.
+pub const CLUSTER: &str = "Cluster";
+/// Heads the three numbers of `tolerance`.
+pub const CAN_FAIL: &str = "Servers that can fail";
+/// Names the list of `HIDDEN`.
+pub const HIDE: &str = "Hide one kind of message";
+/// The choices of that list.
+pub const HIDDEN: [(Option<FlightRole>, &str); 6] = [
+    (None, "All messages"),
+    (Some(FlightRole::Request), "Hide requests"),
+    (Some(FlightRole::Reply), "Hide replies"),
+    (Some(FlightRole::Hint), "Hide hints"),
+    (Some(FlightRole::Repair), "Hide repairs"),
+    (Some(FlightRole::Gossip), "Hide gossip"),
+];
+
+/// Splits a headline into its first sentence and the rest.
+#[must_use]
+pub fn split(text: &str) -> (&str, &str) {
+    text.split_at(text.find(". ").map_or(text.len(), |end| end + 1))
+}
+
+/// Returns the label of the header's button for the network.
+#[must_use]
+pub fn network(panel: &NetworkPanel, is_partitioned: bool) -> String {
+    let state = match panel.weather {
+        _ if is_partitioned => "split",
+        _ if panel.is_yours || panel.weathers.is_empty() => "manual",
+        Some(known) if panel.links.is_empty() => weather(known).0,
+        _ => "custom",
+    };
+    format!("Network: {}", state.to_ascii_lowercase())
+}
+
+/// Returns each number with what still holds.
+#[must_use]
+pub const fn tolerance(tolerance: Tolerance) -> [(usize, &'static str); 3] {
+    [
+        (tolerance.writes, "and writes still work"),
+        (tolerance.reads, "and reads still work"),
+        (tolerance.data, "for good, and no saved cart is lost"),
+    ]
+}
+
+/// Returns the summary of the fold with the switch for stand-ins and the text about R + W.
+#[must_use]
+pub const fn promises(is_sloppy: bool) -> &'static str {
+    if is_sloppy { "Sloppy quorum is on · R + W" } else { "Sloppy quorum is off · R + W" }
+}
+
+/// Names the button that opens a client's panel.
+#[must_use]
+pub fn client_panel(name: &str) -> String {
+    format!("{name}: key, coordinator and context")
+}
+
+/// Names the button for the items that don't fit on a client's card.
+#[must_use]
+pub fn more_items(count: usize) -> String {
+    format!("+{count}: show the whole cart")
+}
+
+/// Labels a version's timestamp, which is in microseconds.
+#[must_use]
+pub fn stamped(us: i64) -> String {
+    format!("timestamp {}", super::time_stamp(us))
+}

@@ -1,0 +1,181 @@
+//! The workbench: a headline, the stage, one column beside it, and time below. The column keeps its room
+//! while it's empty, so the stage stands still when a card appears.
+
+use super::App;
+use crate::app::{Draft, Panel};
+use crate::scene::{ClientPanel, Scene};
+use crate::text::page::{self, labels};
+use crate::ui::components::{
+    Account, Caption, ClientCard, ClientName, ClusterCard, FoldButtons, HandBar, MessageInspector,
+    NodeInspector, Notices, PanelSwitch, QuorumCard, ReplicasCard, RequestCard, SceneCard,
+    SceneMenu, Side, SystemCard, Transport, VersionList, VersionsCard, WaitingList, WorkbenchBar,
+    panel_button,
+};
+use crate::ui::folds::Fold;
+use std::rc::Rc;
+use yew::prelude::*;
+
+impl App {
+    pub(super) fn workbench(&self) -> Html {
+        let (scene, position) = (&*self.model.scene(), self.model.position());
+        let (lecture, panel) = (self.model.lecture(), self.shown_panel(scene));
+        let watch = lecture.as_ref().and_then(|card| card.watch.clone());
+        let in_past = position.in_past && lecture.as_ref().is_none_or(|card| card.cue.is_none());
+        let has_timeline = self.unfolded.has(Fold::Timeline) && !self.presents;
+        html! {
+            <div key="workbench" class="page workbench" data-panel={panel.name()} data-presents={self.presents.then_some("")}
+                data-in-scene={lecture.as_ref().map(|_| "")} data-tone={scene.headline.as_ref().map(|headline| headline.tone.class())}
+                data-blank={self.is_blank().then_some("")}>
+                { if self.presents { self.presenter_bar() } else { self.top_bar() } }
+                <main class="middle" aria-label={labels::STAGE}>
+                    <div class="caption-row">
+                        <Caption key="caption" headline={scene.headline.clone()} {watch} {in_past} />
+                        { for scene.stage.partition_tag.as_ref().map(|_| self.heal_all()) }
+                        <HandBar key="hand" flights={scene.stage.flights.clone()} is_yours={scene.network.is_yours} />
+                    </div>
+                    { self.page_view(scene, None) }
+                </main>
+                // Time comes before the column, so that nobody tabs through the log to get there.
+                <section class="time" aria-label={labels::TIME}>
+                    <Transport {position} picture={scene.timeline.clone()} waits={(scene.in_flight == 0).then(|| scene.waits.clone())}
+                        branches={Rc::new(self.model.branches())} hidden={self.model.hidden_messages()}
+                        is_unfolded={has_timeline} on_fold={&self.callbacks.on_fold} />
+                    <div class="time-lanes">{ for has_timeline.then(|| Self::timeline(scene)) }</div>
+                </section>
+                <aside class="side" aria-label={labels::RIGHT}>
+                    <div>{ for lecture.map(|card| html! { <SceneCard {card} /> }) }</div>
+                    <div>{ for (!scene.stage.has_controls).then(|| self.panel_switch(scene, panel)) }</div>
+                    { self.side(scene, panel) }
+                    <Notices notices={self.model.notices().to_vec()} />
+                </aside>
+            </div>
+        }
+    }
+
+    /// Returns true if nothing has happened in this run, on any branch.
+    fn is_blank(&self) -> bool {
+        let position = self.model.position();
+        position.at_start && position.at_edge && self.model.branches().branches.len() == 1
+    }
+
+    fn shown_panel(&self, scene: &Scene) -> Panel {
+        let has_other_way_to_act =
+            scene.stage.has_controls || self.model.lecture().is_some();
+        match self.model.panel() {
+            Panel::Home if has_other_way_to_act || scene.clients.is_empty() => Panel::Cards,
+            Panel::Home => Panel::Client(0),
+            panel => panel,
+        }
+    }
+
+    pub(super) fn workbench_bar(&self) -> WorkbenchBar {
+        let scene = self.model.scene();
+        WorkbenchBar {
+            system: self.model.system(),
+            network: scene.network.clone(),
+            is_partitioned: scene.stage.partition_tag.is_some(),
+            branches: Rc::new(self.model.branches()),
+            panel: self.model.panel(),
+            scene: self.model.lecture().map(|card| card.number),
+            is_blank: self.is_blank(),
+            can_replay: self.model.can_replay(),
+        }
+    }
+
+    fn presenter_bar(&self) -> Html {
+        let system = self.model.system();
+        let label = page::system_badge(system.preset, system.quorum, 0);
+        html! {
+            <header class="presenter-bar">
+                <SceneMenu shown={self.model.lecture().map(|card| card.number)} />
+                { panel_button(Panel::Rules, label, self.model.panel(), &self.callbacks.on_panel) }
+                <span class="spring"></span>
+                { self.presenter_buttons() }
+            </header>
+        }
+    }
+
+    fn side(&self, scene: &Scene, panel: Panel) -> Html {
+        let is_on_stage = scene.stage.has_controls;
+        let client = |(client, draft): (&Rc<ClientPanel>, &Rc<Draft>)| {
+            html! {
+                <ClientCard key={client.name.clone()} panel={client.clone()} draft={draft.clone()} {is_on_stage}
+                    coordinators={scene.coordinators.clone()} is_shown={panel == Panel::Client(client.id)} />
+            }
+        };
+        let settings = match panel {
+            Panel::Rules => Some(self.all_rules(scene)),
+            Panel::Network => Some(self.network(scene)),
+            _ => None,
+        };
+        let has_cards = settings.is_none();
+        html! {
+            <>
+                <Side {panel} can_close={is_on_stage && panel != Panel::Cards && scene.node.is_none() && scene.message.is_none()}
+                    step={(scene.request.clone(), scene.versions.clone(), scene.clients.clone())}
+                    is_empty={self.is_blank() && panel == Panel::Cards} on_panel={&self.callbacks.on_panel}>
+                    <NodeInspector panel={scene.node.clone()} is_partitioned={scene.stage.partition_tag.is_some()}
+                        on_menu={&self.callbacks.on_menu} />
+                    <MessageInspector panel={scene.message.clone()} />
+                    <div class="cards">{ for scene.clients.iter().zip(self.model.drafts()).map(client) }</div>
+                    <div class="cards">{ for settings }</div>
+                    <div class="cards" hidden={!has_cards}>{ self.cards(scene) }</div>
+                </Side>
+                <FoldButtons unfolded={self.unfolded} is_offered={has_cards && !self.presents && !self.is_blank()}
+                    on_fold={&self.callbacks.on_fold} />
+            </>
+        }
+    }
+
+    fn all_rules(&self, scene: &Scene) -> Html {
+        html! {
+            <key="all-rules">
+                <SystemCard panel={self.model.system()} />
+                <QuorumCard panel={scene.quorum.clone()} folds=true />
+                <ClusterCard panel={self.model.system()} />
+                { self.rules() }
+            </>
+        }
+    }
+
+    /// Draws the cards that have something to say, and those that were unfolded.
+    fn cards(&self, scene: &Scene) -> Html {
+        let has_versions = !scene.versions.versions.is_empty();
+        let waiting = html! { <WaitingList flights={scene.stage.flights.clone()} is_yours={scene.network.is_yours} /> };
+        let list = has_versions.then(|| html! { <VersionList panel={scene.versions.clone()} /> });
+        if self.presents {
+            return html! {
+                <key="room">{ for list }</>
+            };
+        }
+        let is_open = |fold| self.unfolded.has(fold);
+        // A scene is for an audience, and about its versions.
+        let is_scene = self.model.lecture().is_some();
+        let cards = [
+            list.filter(|_| is_scene),
+            Some(waiting),
+            scene.request.as_ref().map(|panel| html! { <RequestCard panel={panel.clone()} /> }),
+            (has_versions && !is_scene).then(|| html! { <VersionsCard panel={scene.versions.clone()} is_projected={self.settings.is_projected} /> }),
+            is_open(Fold::Replicas).then(|| html! { <ReplicasCard panel={scene.replicas.clone()} /> }),
+            is_open(Fold::Log).then(|| html! {
+                <Account lines={scene.account.clone()} has_details={self.has_details} on_details={&self.callbacks.on_details} />
+            }),
+            // Last, because its height changes with every message.
+            is_open(Fold::Messages).then(|| Self::flight_list(scene)),
+        ];
+        let slots = cards
+            .into_iter()
+            .enumerate()
+            .filter_map(|(slot, card)| card.map(|card| html! { <key={slot}>{ card }</> }));
+        html! { <key="desk">{ for slots }</> }
+    }
+
+    fn panel_switch(&self, scene: &Scene, shown: Panel) -> Html {
+        let name = |panel: &Rc<ClientPanel>| {
+            let (id, name, siblings) = (panel.id, panel.name.clone(), panel.siblings.len());
+            ClientName { id, name, siblings, is_stale: panel.stale.is_some() }
+        };
+        let clients: Vec<ClientName> = scene.clients.iter().map(name).collect();
+        html! { <PanelSwitch {clients} {shown} on_choose={&self.callbacks.on_panel} /> }
+    }
+}

@@ -1,0 +1,90 @@
+//! The header's menu of everything else: files, the presenter view, help, theme and size.
+
+use super::icons::{Icon, icon};
+use crate::app::Theme;
+use crate::text::page::{labels, workbench};
+use crate::ui::browser;
+use crate::ui::settings::{Settings, theme_title};
+use web_sys::{File, HtmlElement};
+use yew::prelude::*;
+
+const BUTTON: &str = "more";
+const MENU: &str = "more-menu";
+
+#[derive(Properties, PartialEq)]
+pub(super) struct MoreMenuProps {
+    pub settings: Settings,
+    pub on_change: Callback<Settings>,
+    pub on_present: Callback<bool>,
+    pub on_file: Callback<File>,
+    pub on_help: Callback<()>,
+    /// The items that concern the run.
+    pub children: Html,
+}
+
+/// The browser closes it on Escape and on a press outside.
+#[component]
+pub(super) fn MoreMenu(props: &MoreMenuProps) -> Html {
+    let settings = props.settings;
+    let onchange = props.on_change.reform(move |event: Event| Settings {
+        is_projected: browser::is_checked(&event),
+        ..settings
+    });
+    let field = use_node_ref();
+    let on_open = use_callback(field.clone(), |_, field| {
+        if let Some(field) = field.cast::<HtmlElement>() {
+            field.click();
+        }
+    });
+    let on_file = use_callback(props.on_file.clone(), |event: Event, on_file| {
+        if let Some(file) = browser::chosen_file(&event) {
+            on_file.emit(file);
+        }
+    });
+    // A dialog gives the focus back to where it was, and the item is gone by then.
+    let on_help = props.on_help.reform(|_| browser::focus(BUTTON));
+    html! {
+        <>
+            <button id={BUTTON} class="button bar-button" popovertarget={MENU} title={workbench::MORE}
+                aria-label={workbench::MORE} data-testid={BUTTON}>{ icon(Icon::More) }</button>
+            <div id={MENU} popover="auto" class="menu" data-testid={MENU}>
+                { menu_item("present", labels::PRESENT, props.on_present.reform(|_| true)) }
+                <div>{ props.children.clone() }</div>
+                { menu_item("open", labels::OPEN, on_open) }
+                { menu_item("help", labels::HELP, on_help) }
+                <fieldset class="menu-group">
+                    <legend>{ labels::THEME }</legend>
+                    <div>{ for Theme::ALL.into_iter().map(|theme| choice(theme, props)) }</div>
+                </fieldset>
+                <label class="menu-choice">
+                    <input type="checkbox" checked={settings.is_projected} {onchange} />
+                    <span>{ labels::PROJECTOR }</span>
+                </label>
+            </div>
+            <input ref={field} id="open-field" type="file" hidden=true accept=".json,application/json,text/plain"
+                data-testid="open-field" onchange={on_file} />
+        </>
+    }
+}
+
+pub(super) fn menu_item(
+    name: &'static str,
+    title: &'static str,
+    onclick: Callback<MouseEvent>,
+) -> Html {
+    html! {
+        <button class="menu-item" popovertarget={MENU} popovertargetaction="hide" data-testid={name} {onclick}>{ title }</button>
+    }
+}
+
+fn choice(theme: Theme, props: &MoreMenuProps) -> Html {
+    let settings = props.settings;
+    let onchange = props.on_change.reform(move |_| Settings { theme, ..settings });
+    html! {
+        <label key={theme.name()} class="menu-choice">
+            <input type="radio" name="theme" value={theme.name()} checked={settings.theme == theme}
+                {onchange} />
+            <span>{ theme_title(theme) }</span>
+        </label>
+    }
+}

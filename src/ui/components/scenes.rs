@@ -1,0 +1,74 @@
+//! The menu of the lecture's scenes, and the card of the one on the stage.
+
+use super::icons::{Icon, icon};
+use crate::app::lecture::SCENES;
+use crate::app::{FileMsg, Msg, TimeMsg};
+use crate::scene::LectureCard;
+use crate::text::page::lecture as words;
+use crate::ui::link::use_link;
+use crate::ui::{browser, menu};
+use yew::prelude::*;
+
+const MENU: &str = "scenes-menu";
+
+/// Puts a scene's link into the address bar, and returns the message that opens it.
+pub(crate) fn open_scene(number: usize) -> Msg {
+    let link = format!("example={}", SCENES[number].example.name);
+    browser::set_fragment(&link);
+    FileMsg::OpenText(link).into()
+}
+
+#[derive(Properties, PartialEq)]
+pub(crate) struct SceneMenuProps {
+    pub shown: Option<usize>,
+}
+
+#[component]
+pub(crate) fn SceneMenu(props: &SceneMenuProps) -> Html {
+    let link = use_link();
+    let item = |number: usize| {
+        let example = SCENES[number].example;
+        html! {
+            <button key={number} class="menu-item" aria-current={(props.shown == Some(number)).then_some("true")}
+                popovertarget={MENU} popovertargetaction="hide" data-testid={format!("scene-{}", example.name)}
+                onclick={link.reads(move |_| Some(open_scene(number)))}>{ words::numbered(number, example.title) }</button>
+        }
+    };
+    html! {
+        <>
+            <button class="button opener" popovertarget={MENU} data-testid="scenes">{ words::SCENES }</button>
+            <div id={MENU} popover="auto" class="menu menu-scenes" data-testid={MENU} onkeydown={|event| menu::on_key(&event)}>
+                <h2 class="menu-title">{ words::MENU_TITLE }</h2>
+                <div>{ for (0..SCENES.len()).map(item) }</div>
+            </div>
+        </>
+    }
+}
+
+#[derive(Properties, PartialEq)]
+pub(crate) struct SceneCardProps {
+    pub card: LectureCard,
+}
+
+/// Both buttons keep their places; the one to press next is blue.
+#[component]
+pub(crate) fn SceneCard(props: &SceneCardProps) -> Html {
+    let link = use_link();
+    let LectureCard { number, cue, is_playing, .. } = props.card;
+    let opens = |number| link.reads(move |_| Some(open_scene(number)));
+    let (state, picture, label, onclick) = match cue {
+        Some(_) if is_playing => ("playing", Icon::End, words::SKIP, link.sends(TimeMsg::Cue)),
+        Some(label) => ("waiting", Icon::Play, label, link.sends(TimeMsg::Cue)),
+        None => ("over", Icon::Restart, words::AGAIN, opens(number)),
+    };
+    html! {
+        <section class="scene-card" aria-labelledby="scene-title" data-testid="scene" data-scene={SCENES[number].example.name} data-state={state}>
+            <h2 id="scene-title" class="scene-title">{ words::numbered(number, SCENES[number].example.title) }</h2>
+            <button class={classes!("button", (cue.is_some() && !is_playing).then_some("is-primary"))} data-testid="cue" {onclick}>
+                { icon(picture) }{ label }
+            </button>
+            <button class={classes!("button", cue.is_none().then_some("is-primary"))} hidden={number + 1 == SCENES.len()}
+                data-testid="next-scene" onclick={opens((number + 1) % SCENES.len())}>{ words::NEXT }</button>
+        </section>
+    }
+}

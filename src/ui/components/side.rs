@@ -1,0 +1,71 @@
+//! The workbench's column of cards, and the buttons that unfold more of them.
+
+use super::icons::{Icon, icon};
+use crate::app::Panel;
+use crate::scene::{ClientPanel, RequestPanel, VersionsPanel};
+use crate::text::page::{labels, workbench};
+use crate::ui::attributes::aria_bool;
+use crate::ui::folds::{Fold, Unfolded};
+use crate::ui::hooks::use_steady;
+use std::rc::Rc;
+use web_sys::Element;
+use yew::prelude::*;
+
+/// What makes cards grow and shrink by themselves.
+type Step = (Option<Rc<RequestPanel>>, Rc<VersionsPanel>, Vec<Rc<ClientPanel>>);
+
+#[derive(Properties, PartialEq)]
+pub(crate) struct SideProps {
+    pub panel: Panel,
+    pub can_close: bool,
+    pub is_empty: bool,
+    pub step: Step,
+    pub on_panel: Callback<Panel>,
+    pub children: Html,
+}
+
+/// Scrolls so that nothing moves under the pointer when a card above it grows.
+#[component]
+pub(crate) fn Side(props: &SideProps) -> Html {
+    let column = use_node_ref();
+    use_steady(&column, props.step.clone());
+    use_effect_with((props.panel, column.clone()), |(_, column)| {
+        if let Some(column) =
+            column.cast::<Element>().filter(|column| column.has_attribute("tabindex"))
+        {
+            column.set_scroll_top(0);
+        }
+    });
+    let onclick = use_callback(props.on_panel.clone(), |_, on_panel| on_panel.emit(Panel::Home));
+    html! {
+        <div ref={column} class="right" role="group" aria-label={workbench::DETAILS} tabindex={(!props.is_empty).then_some("0")}>
+            <button class="icon-button side-close" hidden={!props.can_close} aria-label={labels::CLOSE}
+                data-testid="close-panel" {onclick}>{ icon(Icon::Close) }</button>
+            { props.children.clone() }
+        </div>
+    }
+}
+
+#[derive(Properties, PartialEq)]
+pub(crate) struct FoldButtonsProps {
+    pub unfolded: Unfolded,
+    pub is_offered: bool,
+    pub on_fold: Callback<Fold>,
+}
+
+#[component]
+pub(crate) fn FoldButtons(props: &FoldButtonsProps) -> Html {
+    let button = |fold: Fold, title: &'static str| {
+        html! {
+            <button class="panel-tab" aria-pressed={aria_bool(props.unfolded.has(fold))}
+                data-testid={format!("unfold-{}", fold.name())} onclick={props.on_fold.reform(move |_| fold)}>{ title }</button>
+        }
+    };
+    html! {
+        <div class="fold-buttons" role="group" aria-label={workbench::SHOW} hidden={!props.is_offered}>
+            { button(Fold::Replicas, labels::REPLICAS) }
+            { button(Fold::Log, labels::ACCOUNT) }
+            { button(Fold::Messages, workbench::MESSAGES) }
+        </div>
+    }
+}

@@ -1,0 +1,42 @@
+//! The parts of the workbench that stay folded until somebody asks. A tab remembers which are open.
+
+use super::browser;
+
+const UNFOLDED: &str = "quorumscope.unfolded";
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Fold {
+    Replicas,
+    Messages,
+    Log,
+    Timeline,
+}
+
+impl Fold {
+    const ALL: [Self; 4] = [Self::Replicas, Self::Messages, Self::Log, Self::Timeline];
+
+    pub(crate) fn name(self) -> &'static str {
+        ["replicas", "messages", "log", "timeline"][self as usize]
+    }
+}
+
+/// The folds that are open.
+#[derive(Clone, Copy, Default, PartialEq, Eq)]
+pub(crate) struct Unfolded([bool; 4]);
+
+impl Unfolded {
+    pub(crate) fn stored() -> Self {
+        let names = browser::kept_in_tab(UNFOLDED).unwrap_or_default();
+        Self(Fold::ALL.map(|fold| names.split(' ').any(|name| name == fold.name())))
+    }
+
+    pub(crate) fn has(self, fold: Fold) -> bool {
+        self.0[fold as usize]
+    }
+
+    pub(crate) fn set(&mut self, fold: Fold, is_open: bool) {
+        self.0[fold as usize] = is_open;
+        let open = Fold::ALL.into_iter().filter(|fold| self.has(*fold));
+        browser::keep_in_tab(UNFOLDED, &open.map(Fold::name).collect::<Vec<_>>().join(" "));
+    }
+}

@@ -1,0 +1,29 @@
+// Where the workbench keeps the controls that aren't always in sight.
+
+const RULES = /^(sloppy|unfold-promises|add-node|stepper-|preset-|choose-|count|reset-knobs|node-names|client-names|build-cluster|tokens$|seed$|system$|quorum$)/;
+const NETWORK = /^(weather-|group-|partition-apply|one-way|link-(from|to|change|amount|apply)|wait-|hold-all-here|network$)/;
+const MORE = /^(help|open|start-over|replay|present|save-file)$/;
+const CLIENT = /^(?:put|get|delete|merge|add-item|key|coordinator|context|siblings|client|clock(?:-faster|-slower)?-client)-(\d+)$/;
+const CARDS = /^(hold-all|request|versions|replicas|account|flights|waiting)$/;
+
+/** Returns the buttons that lead to a control. A screen has at most one of them. */
+function openers(name) {
+  const client = CLIENT.exec(name)?.[1];
+  if (client) return [`open-client-${client}`, `panel-client-${client}`];
+  if (RULES.test(name)) return ['open-rules', 'panel-rules'];
+  if (NETWORK.test(name)) return ['open-network', 'panel-network'];
+  if (CARDS.test(name)) return ['close-panel', 'panel-cards'];
+  return MORE.test(name) ? ['more'] : [];
+}
+
+/** Opens the panel, menu or fold that holds a control, unless it's in sight. Returns the control. */
+export async function reveal(page, name, press = (button) => button.click()) {
+  const control = page.getByTestId(name);
+  const ways = name === 'sloppy' ? ['unfold-promises'] : openers(name);
+  if (ways.length === 0 || (await control.isVisible())) return control;
+  if (name === 'sloppy') await reveal(page, 'stepper-R', press);
+  for (const way of ways.map((id) => page.getByTestId(id))) {
+    if ((await way.isVisible()) && !(await control.isVisible())) await press(way);
+  }
+  return control;
+}

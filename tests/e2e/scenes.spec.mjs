@@ -1,0 +1,139 @@
+// The ready-made lecture, click by click, and the presenter view that shows it to a room.
+
+import { expect, test } from '@playwright/test';
+import { clientIs, hasLiveVersions, nodeIs } from './checks.mjs';
+import { axe, errorsOf, open, reload } from './helpers.mjs';
+import { finish, kill, press } from './runs.mjs';
+import { says } from './sentences.mjs';
+import { crowd, MOMENTS, opened } from './states.mjs';
+
+const clocks = (page) => page.locator('.version-row').evaluateAll((rows) => rows.map((row) => row.dataset.clock));
+const node = (page, number) => page.locator('.nodes .node').nth(number);
+
+/** What the room sees after each cue of each scene. */
+const POINTS = {
+  quorum: [
+    async (page) => {
+      await clientIs(page, 0, 'ok');
+      await expect(page.locator('.nodes .node:has(.chip)')).toHaveCount(2);
+    },
+  ],
+  'stale-read': [(page) => clientIs(page, 1, 'stale')],
+  'write-all': [(page) => clientIs(page, 0, 'unavailable')],
+  'vector-clocks': [
+    async (page) => {
+      await hasLiveVersions(page, 2);
+      expect(await clocks(page)).toEqual(['Sx:1', 'Sx:1 Sy:1', 'Sx:2 Sy:1', 'Sx:1 Sy:1 Sz:1']);
+    },
+    (page) => hasLiveVersions(page, 1),
+  ],
+  'fast-clock': [
+    async (page) => {
+      await expect(page.locator('.version-row.is-lost')).toContainText('bread');
+      await expect(page.locator('.version-row[data-live=true]')).toContainText('milk');
+    },
+  ],
+  failover: [
+    async (page) => {
+      await nodeIs(page, 0, 'down');
+      await clientIs(page, 0, 'not-leader');
+    },
+    async (page) => {
+      await expect(node(page, 1).locator('.crown')).toBeVisible();
+      await clientIs(page, 0, 'ok');
+    },
+  ],
+};
+
+/** Returns the visible texts that are smaller than 2.6 % of the picture's height. */
+const tooSmall = (page) =>
+  page.locator('.page *').evaluateAll((all) =>
+    all
+      .filter((one) => one.matches('input, select') || [...one.childNodes].some((child) => child.nodeValue?.trim()))
+      .filter((one) => one.checkVisibility({ opacityProperty: true, visibilityProperty: true }))
+      .filter((one) => Number.parseFloat(getComputedStyle(one).fontSize) < 0.026 * innerHeight)
+      .map((one) => `${one.textContent}: ${getComputedStyle(one).fontSize}`),
+  );
+
+for (const [view, viewport, fragment] of [['workbench', 'projector', 'workbench'], ['presenter view', 'hall', 'present=1']]) {
+  test(`in the ${view}, one click leads to the next scene and at most two to its point`, async ({ page }) => {
+    const errors = errorsOf(page);
+    await open(page, { viewport, fragment, calm: true, plays: true });
+    await page.evaluate(() => addEventListener('click', () => (window.clicks += 1), true));
+    const clicks = () => page.evaluate(() => [window.clicks, (window.clicks = 0)][0]);
+    for (let gear = 0; gear < 4; gear += 1) await page.keyboard.press('+');
+    await press(page, 'scenes');
+    await clicks();
+    for (const [name, points] of Object.entries(POINTS)) {
+      await press(page, name === 'quorum' ? 'scene-quorum' : 'next-scene');
+      await expect(page).toHaveURL(new RegExp(`#example=${name}$`));
+      expect(await clicks()).toBe(1);
+      await says(page.locator('.caption-text'), `scenes: ${name}, what to watch`);
+      for (const [cue, point] of points.entries()) {
+        await press(page, 'cue');
+        const state = cue + 1 < points.length ? 'waiting' : 'over';
+        await expect(page.getByTestId('scene')).toHaveAttribute('data-state', state, { timeout: 30_000 });
+        await point(page);
+        await says(page.locator('.caption-text'), `scenes: ${name}, cue ${cue + 1}`);
+        await expect(page.locator('.version-row').last()).toBeInViewport({ ratio: 1 });
+        if (fragment === 'present=1') expect(await tooSmall(page)).toEqual([]);
+      }
+      expect(await clicks()).toBeLessThanOrEqual(2);
+    }
+    await axe(page);
+    expect(errors).toEqual([]);
+  });
+}
+
+test('a clicker alone gives the lecture, and a reload stays in the scene', async ({ page }) => {
+  await open(page, { fragment: 'example=quorum&present=1', viewport: 'classroom' });
+  // One press starts a cue, and a second skips to its end.
+  for (const [name, points] of Object.entries(POINTS)) {
+    await expect(page.getByTestId('scene')).toHaveAttribute('data-scene', name);
+    for (const point of points) {
+      await page.keyboard.press('PageDown');
+      await page.keyboard.press('PageDown');
+      if (name === 'vector-clocks') await reload(page);
+      await point(page);
+    }
+    await page.keyboard.press('PageDown');
+  }
+});
+
+for (const [width, height] of [[1280, 720], [1024, 768], [1920, 1080]]) {
+  test(`up to eight nodes, no text is smaller than 2.6 % of ${width} x ${height}`, async ({ page }) => {
+    await open(page, { fragment: 'present=1' });
+    await page.setViewportSize({ width, height });
+    const { put, siblings, stale, partition, leader } = MOMENTS;
+    for (const link of [put, siblings, stale, partition, leader, ...[5, 7, 8].map((nodes) => opened(crowd(nodes), 2_000_000))]) {
+      await page.evaluate((hash) => new Promise((done) => {
+        addEventListener('hashchange', () => done(), { once: true });
+        location.hash = hash;
+      }), link);
+      await expect.poll(() => tooSmall(page)).toEqual([]);
+      await expect(page.locator('.nodes .chip').first(), 'nodes show what they store').toBeVisible();
+    }
+    for (const panel of ['node-0', 'open-rules', 'scenes']) {
+      await press(page, panel);
+      expect(await tooSmall(page), panel).toEqual([]);
+    }
+  });
+}
+
+for (const viewport of ['hall', 'classroom']) {
+  test(`the presenter view keeps the theme, and has systems, clients and nodes, in a ${viewport}`, async ({ page }) => {
+    await open(page, { viewport, fragment: 'theme=dark' });
+    await press(page, 'present');
+    await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark');
+    await press(page, 'preset-cassandra');
+    await expect(page.getByTestId('open-rules')).toContainText('Cassandra');
+    await press(page, 'open-rules');
+    await kill(page, 0);
+    await press(page, 'put-1');
+    await finish(page);
+    await nodeIs(page, 0, 'down');
+    await clientIs(page, 1, 'ok');
+    await expect(page.getByTestId('present-end')).toBeVisible();
+    await axe(page);
+  });
+}

@@ -1,0 +1,90 @@
+//! The six scenes: each file shows what it claims, and the page stops where that can be seen.
+
+use crate::stage_boxes::faults;
+use quorumscope::app::lecture::SCENES;
+use quorumscope::app::{BranchMsg, ClientMsg, ClusterMsg, FileMsg, Model, Msg, TimeMsg, update};
+use quorumscope::scenario;
+use quorumscope::scene::CardTone::{self, Bad, Idle, Warning};
+
+/// The headline's tone after each cue of each scene.
+const TONES: [&[CardTone]; 6] =
+    [&[Idle], &[Warning], &[Bad], &[Warning, Idle], &[Bad], &[Bad, Idle]];
+const FRAME: TimeMsg = TimeMsg::Frame(100_000);
+
+fn open(model: &mut Model, number: usize) {
+    update(model, FileMsg::OpenText(format!("example={}", SCENES[number].example.name)));
+}
+
+#[test]
+fn every_file_meets_its_expectations() {
+    for scene in &SCENES {
+        let file = scenario::parse(scene.example.text).expect("a scenario");
+        assert_eq!(file.title(), scene.example.title);
+        let played = scenario::play(&file);
+        assert!(played.held(), "{}", scene.example.name);
+    }
+}
+
+#[test]
+fn each_cue_ends_on_its_point_whether_it_is_played_stepped_or_skipped() {
+    for (number, tones) in TONES.into_iter().enumerate() {
+        let ends = [FRAME, TimeMsg::Tick, TimeMsg::Cue].map(|onward| {
+            let mut model = Model::new();
+            open(&mut model, number);
+            assert!(model.lecture().expect("a scene").watch.is_some() && !model.is_moving());
+            for tone in tones {
+                update(&mut model, TimeMsg::Cue);
+                // At most 15 seconds of frames.
+                for _ in 0..150 {
+                    if model.is_moving() {
+                        update(&mut model, onward);
+                    }
+                }
+                assert!(!model.is_moving(), "scene {number}");
+                let scene = model.scene();
+                assert_eq!(
+                    scene.headline.as_ref().map(|one| one.tone),
+                    Some(*tone),
+                    "scene {number}: {:?}",
+                    scene.headline
+                );
+                assert_eq!(faults(&scene.stage), [""; 0]);
+            }
+            assert!(model.lecture().expect("a scene").is_over);
+            (model.position().now, model.drafts().to_vec())
+        });
+        assert!(ends.iter().all(|end| *end == ends[0]), "scene {number}: {ends:?}");
+    }
+}
+
+#[test]
+fn a_changed_scene_offers_no_cue() {
+    let mut model = Model::new();
+    open(&mut model, 0);
+    update(&mut model, ClusterMsg::Crash(0));
+    let card = model.lecture().expect("a scene");
+    assert_eq!((card.cue, card.watch, card.is_over), (None, None, false));
+}
+
+#[test]
+fn undo_brings_back_the_users_run_after_any_number_of_scenes() {
+    let mut model = Model::new();
+    update(&mut model, Msg::Client(0, ClientMsg::Put));
+    let own = model.saved_run();
+    (0..SCENES.len()).for_each(|number| open(&mut model, number));
+    update(&mut model, BranchMsg::Undo);
+    assert_eq!((model.saved_run(), model.lecture()), (own, None));
+}
+
+#[test]
+fn a_problem_stays_in_the_headline_until_somebody_acts() {
+    let mut model = Model::new();
+    open(&mut model, 1);
+    update(&mut model, TimeMsg::JumpToEnd);
+    let stale = model.scene().headline.clone().expect("a headline");
+    update(&mut model, TimeMsg::JumpToEnd);
+    assert_ne!(model.scene().account.last().expect("a line").text, stale.text);
+    assert_eq!(model.scene().headline, Some(stale));
+    update(&mut model, Msg::Client(1, ClientMsg::Get));
+    assert_eq!(model.scene().headline.as_ref().map(|one| one.tone), Some(Idle));
+}
