@@ -1,4 +1,4 @@
-//! Picks the headline: the last problem since somebody acted, or else the newest step.
+//! Picks the headline: the line pinned since somebody acted, or else the newest step.
 
 use super::node_status::reachable;
 use super::trace_index::TraceIndex;
@@ -11,18 +11,27 @@ use crate::text::{log, page};
 /// Returns the headline at the cursor. `lost` are the lost writes of the key on the stage.
 pub fn headline(index: &TraceIndex, world: &World, lost: &[LostWrite]) -> Option<Headline> {
     let happened = world.trace_length();
-    let problems = &index.problems[..index.problems.partition_point(|one| one.event < happened)];
-    let standing = problems.last().filter(|one| one.until.is_none_or(|until| until >= happened));
-    let Some(problem) = standing else {
+    let pins = &index.pins[..index.pins.partition_point(|one| one.event < happened)];
+    let standing = pins.last().filter(|one| one.until.is_none_or(|until| until >= happened));
+    let Some(pin) = standing else {
         let steps = &index.steps[..index.steps.partition_point(|line| line.event < happened)];
         return steps.last().map(|line| Headline { text: line.text.clone(), tone: CardTone::Idle });
     };
-    let reason = problem.op.and_then(|op| match lost.iter().find(|lost| lost.op == op.0) {
-        Some(lost) => page::lost_to_timestamp(lost),
+    let reason = pin.op.and_then(|op| match lost.iter().find(|lost| lost.op == op.0) {
+        Some(lost) => page::lost_to_timestamp(lost, worst_clock(world)),
         None => too_few_up(index, world, op),
     });
-    let text = reason.map_or_else(|| problem.text.clone(), Into::into);
-    Some(Headline { text, tone: problem.tone })
+    let text = reason.map_or_else(|| pin.text.clone(), Into::into);
+    Some(Headline { text, tone: pin.tone })
+}
+
+/// Returns whose wall clock is furthest off, and by how many microseconds.
+fn worst_clock(world: &World) -> Option<(&str, i64)> {
+    let names = world.names();
+    let nodes =
+        world.hosts().iter().map(|host| (&**names.node(host.node.id()), host.node.skew_us()));
+    let clients = world.clients().iter().map(|client| (&**names.client(client.id), client.skew_us));
+    nodes.chain(clients).filter(|(_, us)| *us != 0).max_by_key(|(_, us)| us.unsigned_abs())
 }
 
 /// Explains a refusal by the number of servers that its coordinator sees up.

@@ -1,6 +1,6 @@
 //! How many servers can fail under a policy. `tests/it/tolerance.rs` checks the numbers against the engine.
 
-use crate::dynamo::policy::{Policy, QuorumMode, Topology};
+use crate::dynamo::policy::{Policy, Repeats, Topology};
 use crate::dynamo::quorum::level::Level;
 use crate::scene::Tolerance;
 
@@ -8,15 +8,21 @@ use crate::scene::Tolerance;
 pub fn tolerance(policy: &Policy, members: usize) -> Tolerance {
     let quorum = policy.quorum;
     let n = usize::from(quorum.n);
-    let spare = |pool: usize, needed: u8, primaries: Option<Level>| {
-        let of_primaries = primaries.map(|level| n.saturating_sub(level.of(quorum.n).into()));
-        pool.saturating_sub(needed.max(1).into()).min(of_primaries.unwrap_or(usize::MAX))
+    let spare = |needed: u8, others_count: bool, primaries: Option<Level>| {
+        let needed = usize::from(needed.max(1));
+        let spare = match (others_count, policy.repeats) {
+            (false, _) => n.saturating_sub(needed),
+            (true, Repeats::Skipped) => members.saturating_sub(needed),
+            // In Riak, one server can stand in for all replicas.
+            (true, Repeats::Kept) => members.saturating_sub(1),
+        };
+        primaries.map_or(spare, |level| spare.min(n.saturating_sub(level.of(quorum.n).into())))
     };
-    let is_sloppy = policy.quorum_mode == QuorumMode::Sloppy && !policy.has_leaders();
+    let is_sloppy = policy.uses_stand_ins();
     let is_hint_enough = quorum.stored() == 0 && policy.hinted_handoff;
-    let writers = if is_sloppy && policy.hints_count || is_hint_enough { members } else { n };
-    let writes = spare(writers, quorum.writes(), quorum.pw);
-    let reads = spare(if is_sloppy { members } else { n }, quorum.reads(), quorum.pr);
+    let writes =
+        spare(quorum.writes(), is_sloppy && policy.hints_count || is_hint_enough, quorum.pw);
+    let reads = spare(quorum.reads(), is_sloppy, quorum.pr);
     let with_leader = match policy.topology {
         Topology::Masterless => usize::MAX,
         // Only an operator promotes a follower.

@@ -11,7 +11,7 @@ mod members;
 mod notes;
 mod operations;
 mod path;
-mod problems;
+mod pins;
 mod stale;
 mod tracks;
 mod versions;
@@ -81,7 +81,9 @@ pub struct TraceIndex {
     pub lines: Vec<LogLine>,
     /// Those of them that tell more than a single message.
     pub steps: Vec<LogLine>,
-    pub problems: Vec<problems::Problem>,
+    pub pins: Vec<pins::Pin>,
+    /// What to say when the changes of members are complete. Once two overlap, neither is named.
+    changes: Vec<String>,
     pub moments: Vec<LandmarkEvent>,
     /// The places of the landmarks in that list, by how grave they are.
     pub by_gravity: [Vec<usize>; LandmarkKind::GRAVITIES],
@@ -135,7 +137,8 @@ impl TraceIndex {
             seeds: BTreeMap::new(),
             stale: BTreeMap::new(),
             tracks: Vec::new(),
-            problems: Vec::new(),
+            changes: Vec::new(),
+            pins: Vec::new(),
             is_cut: false,
             losses: Vec::new(),
             lines: Vec::new(),

@@ -429,7 +429,7 @@ pub fn conflict_born(node: &str, key: &str, siblings: u32, share_clock: bool) ->
 /// Siblings became one.
 #[must_use]
 pub fn conflict_merged(node: &str, ask: RequestSubject<'_>, siblings: u32) -> String {
-    format!("{} supersedes {siblings} siblings: {node} holds one version again.", ask.of())
+    format!("Merged: {node} has one version again. {} replaces {siblings} siblings.", ask.of())
 }
 
 /// The name of a kind of message.

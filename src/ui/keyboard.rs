@@ -103,8 +103,15 @@ impl Keyboard {
             return None;
         }
         let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
-        if target.as_ref().is_some_and(|target| takes_text(target, &key)) {
+        if key == "Escape" && has_open_layer() {
             return None;
+        }
+        if let Some(field) = target.as_ref().filter(|target| takes_text(target, &key)) {
+            if key != "Escape" {
+                return None;
+            }
+            // Escape leaves a field, so that shortcuts work again.
+            let _ = field.unchecked_ref::<HtmlElement>().blur();
         }
         let act = self.choice.borrow().act_of(&name_of(event), event.shift_key())?;
         if self.rests.get() && act != ShortcutAction::Help {
@@ -135,6 +142,13 @@ impl Keyboard {
             _ => false,
         }
     }
+}
+
+/// Returns true if Escape has a menu or a dialog to close.
+fn has_open_layer() -> bool {
+    let open =
+        super::browser::document().map(|page| page.query_selector(":popover-open, dialog[open]"));
+    matches!(open, Some(Ok(Some(_))))
 }
 
 /// The name by which the table knows a key, whatever the state of Caps Lock.

@@ -11,15 +11,16 @@ pub(crate) fn on_key(event: &KeyboardEvent) {
     let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
     let Some(target) = target else { return };
     let Some(menu) = target.closest(".menu, .node-menu").ok().flatten() else { return };
-    let is_text = target.tag_name() == "INPUT";
+    // A node's panel stays open, so Home and End go on moving through the run.
+    let has_ends = target.tag_name() != "INPUT" && !matches!(menu.matches(".right *"), Ok(true));
     let controls = browser::controls_in(&menu);
     let Some(last) = controls.len().checked_sub(1) else { return };
     let now = controls.iter().position(|control| target == **control);
     let next = match event.key().as_str() {
         "ArrowDown" => now.map_or(0, |now| if now == last { 0 } else { now + 1 }),
         "ArrowUp" => now.map_or(last, |now| now.checked_sub(1).unwrap_or(last)),
-        "Home" if !is_text => 0,
-        "End" if !is_text => last,
+        "Home" if has_ends => 0,
+        "End" if has_ends => last,
         _ => return,
     };
     event.prevent_default();

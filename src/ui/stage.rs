@@ -105,7 +105,7 @@ pub(crate) fn Stage(props: &StageProps) -> Html {
                 { for partition_button(props) }
             </div>
             <div>{ for cut.preview }</div>
-            <div class="node-menu-slot">{ for open_menu(props) }</div>
+            <div class="node-menu-slot">{ for open_menu(props).filter(|_| !is_workbench) }</div>
             <p class="stage-passing" hidden={props.passing.is_none()} data-testid="lesson-passing">{ props.passing.clone() }</p>
         </div>
     }
@@ -182,13 +182,15 @@ fn picture(stage: &scene::Stage, light: &Spotlight, onclick: Option<Callback<Mou
 
 fn controls(props: &StageProps) -> impl Iterator<Item = Html> {
     let stage = &props.stage;
-    let is_stored = stage.nodes.iter().any(|node| !node.holds.is_empty());
+    let has_conflict =
+        stage.nodes.iter().flat_map(|node| &node.holds).any(|one| one.letter.is_some());
     let clients = props.clients.iter().filter(|_| stage.has_controls);
     let clients = clients.flat_map(|(panels, drafts)| panels.iter().zip(drafts));
     clients.zip(&*stage.clients).map(move |((panel, draft), glyph)| {
         let style = format!("{};font-size:{}px", node_button::over(glyph.area), px(stage.letters));
         html! {
-            <ClientControls key={glyph.id} panel={panel.clone()} draft={draft.clone()} {style} {is_stored} on_show={&props.on_show} />
+            <ClientControls key={glyph.id} panel={panel.clone()} draft={draft.clone()} {style} {has_conflict}
+                on_menu={props.menu.map(|_| props.on_menu.clone())} on_show={&props.on_show} />
         }
     })
 }

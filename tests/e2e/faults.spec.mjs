@@ -4,6 +4,7 @@
 import { expect, test } from '@playwright/test';
 import { captionText, logLines } from './checks.mjs';
 import { errorsOf, open, targets } from './helpers.mjs';
+import { reveal } from './places.mjs';
 import { finish, part, press, primaries, showNetwork, showPartition } from './runs.mjs';
 import { notifies, says } from './sentences.mjs';
 import { IN_THREE, opened } from './states.mjs';
@@ -48,7 +49,6 @@ for (const viewport of ['projector', 'phone']) {
       await finish(page);
       const [first] = await primaries(page);
       await (await menuOf(page, first)).getByTestId(`wipe-${first}`).click();
-      await expect(page.getByTestId('node-menu')).toHaveCount(0);
       await expect(page.locator(`.replica-row[data-holder="${first}"] .sibling-items`)).toHaveCount(0);
       await says(logLines(page).last(), 'log: the first replica is wiped', 'ABCDEF'[first]);
       await says(captionText(page), 'log: the first replica is wiped');
@@ -71,7 +71,7 @@ for (const viewport of ['projector', 'phone']) {
       await open(page, { viewport });
       await expect(page.getByTestId('clock-client-0')).toHaveCount(0);
       await open(page, { viewport, fragment: CASSANDRA, address: `${new URL(page.url()).origin}/?cassandra` });
-      const field = page.getByTestId('clock-client-0');
+      const field = await reveal(page, 'clock-client-0');
       await field.fill('5 s');
       await field.press('Enter');
       await expect(field).toHaveValue('+5 s');

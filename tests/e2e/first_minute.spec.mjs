@@ -87,7 +87,8 @@ for (const [who, stored, fragment] of [
       }).observe(document, { childList: true, subtree: true });
     }, stored);
     await open(page, { bare: true, fragment });
-    await press(page, 'help');
+    await page.getByTestId('more').click();
+    await page.getByTestId('help').click();
     expect(await page.evaluate(() => window.sawStory)).toBe(false);
     await page.getByTestId('replay-first-minute').click();
     await expect(story(page)).toHaveAttribute('data-beat', 'invite');

@@ -172,7 +172,7 @@ story('nodes and clients are named, and one more node joins', async (hand, page)
   await expect(page.locator('.node-button')).toHaveCount(3);
   await expect(node(page, 0)).toHaveAccessibleName(/\bSx\b/);
   await hand.type('client-names', 'Ann, Ben');
-  await expect(captionText(page)).toContainText('Ann');
+  await expect(page.locator('.client-name')).toHaveText(['Ann', 'Ben']);
   await hand.press('add-node');
   await expect(page.locator('.node-button')).toHaveCount(4);
 });

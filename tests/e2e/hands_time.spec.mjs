@@ -110,7 +110,7 @@ story('the window in the small run is a handle that leads anywhere', async (hand
   if (hand.way === 'keys') {
     await page.keyboard.press('Home');
   } else {
-    await drag(hand, page, middle(await page.getByTestId('window').boundingBox()), -400);
+    await drag(hand, page, middle(await page.getByTestId('window').boundingBox()), -650);
   }
   await expect.poll(() => from(page)).toBe(0);
   await expect(now(page), 'the moment stays').toHaveText('1.200 s');

@@ -3,6 +3,7 @@
 import { expect, test } from '@playwright/test';
 import { hasLiveVersions, hintedCopies, nodeIs, outcomeIs } from './checks.mjs';
 import { errorsOf, open, reload } from './helpers.mjs';
+import { reveal } from './places.mjs';
 import { finish, primaries } from './runs.mjs';
 
 /** Moves the focus with Tab until it is on this control. */
@@ -97,7 +98,7 @@ test('every control that is seen is reached with Tab, in an order, and shows its
 
 test('keys that write a letter do nothing else in a text field', async ({ page }) => {
   await open(page);
-  const key = page.getByTestId('key-0');
+  const key = await reveal(page, 'key-0');
   await key.click();
   await key.fill('');
   await page.keyboard.type('u g?x1 .k');

@@ -48,7 +48,7 @@ test('the system and the network name their controls', async ({ page }) => {
   await showSystem(page);
   for (const card of ['system', 'cluster', 'rules']) await offers(page, card);
   await part(page, [4, 2]);
-  for (const card of ['network', 'partition-card', 'wait']) await offers(page, card);
+  for (const card of ['network', 'partition-card', 'delays', 'wait']) await offers(page, card);
 });
 
 test('a phone names its panels', async ({ page }) => {

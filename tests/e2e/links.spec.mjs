@@ -4,7 +4,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
 import { isPaused, outcomeIs } from './checks.mjs';
-import { errorsOf, open, ownClock, reload, started } from './helpers.mjs';
+import { errorsOf, open, ownClock, reload, started, unfold } from './helpers.mjs';
 import { finish, moment, openFile, press, siblings, step } from './runs.mjs';
 import { notifies, says } from './sentences.mjs';
 
@@ -25,6 +25,7 @@ test('a shared link opens the same run at the same moment, paused', async ({ pag
   const other = await (await browser.newContext({ locale: 'en-GB', timezoneId: 'UTC' })).newPage();
   const errors = errorsOf(other);
   await other.setViewportSize(page.viewportSize());
+  await unfold(other);
   await other.goto(link);
   await started(other);
   await other.getByTestId('account').getByRole('checkbox').click();

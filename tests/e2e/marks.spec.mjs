@@ -65,7 +65,7 @@ test('a version, the key, a client, the title and the system lead to their cards
   await expect(page.getByTestId('replicas').locator('.card-title')).toBeInViewport();
   await page.getByTestId('open-rules').click();
   await expect(page.getByTestId('system')).toBeVisible();
-  await page.locator('.client').last().click();
+  await page.locator('.client-name').last().click();
   await expect(page.getByTestId('client-1')).toBeInViewport({ ratio: 0.5 });
 });
 

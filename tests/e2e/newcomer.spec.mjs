@@ -28,12 +28,13 @@ test('what the pointer is on stays under it when a card above it grows', async (
   await press(page, 'put-1');
   await finish(page);
   await press(page, 'get-0');
-  const put = page.getByTestId('put-1');
-  await put.hover();
-  const before = await put.boundingBox();
+  await reveal(page, 'client-0');
+  const below = page.locator('#versions-title');
+  await below.hover();
+  const before = await below.boundingBox();
   await finish(page);
   await expect(page.getByTestId('siblings-0')).toBeVisible();
-  await expect.poll(async () => Math.abs((await put.boundingBox()).y - before.y)).toBeLessThan(2);
+  await expect.poll(async () => Math.abs((await below.boundingBox()).y - before.y)).toBeLessThan(2);
 });
 
 test('a reload brings back the moment and what was typed', async ({ page }) => {
@@ -119,12 +120,11 @@ test('a request is dragged onto the node that is to be asked, or sent from its m
   await page.getByTestId('node-menu').getByTestId('get-1-through-4').click();
   expect(await routes(page)).toEqual(['Bob > E:under-way']);
   await says(logLines(page).last(), 'log: a get is sent', 'Bob', 'E', 'cart:42');
-  await expect(page.getByTestId('node-menu')).toHaveCount(0);
 });
 
 test('R, W and what is asked of primaries are set in words, and shown in them', async ({ page }) => {
   await open(page);
-  await page.getByTestId('counts').locator('summary').click();
+  await (await reveal(page, 'counts')).locator('summary').click();
   await page.getByTestId('count-R').selectOption({ label: 'quorum' });
   await page.getByTestId('count-W').selectOption({ label: 'all' });
   await page.getByTestId('count-PW').selectOption({ label: '2' });

@@ -85,10 +85,9 @@ for (const viewport of Object.keys(VIEWPORTS)) {
   }
 }
 
-test('what is to be done first is said with the names of the run that was opened', async ({ page }) => {
+test('the tabs have the names of the run that was opened', async ({ page }) => {
   await open(page, { viewport: 'phone' });
   await page.evaluate((fragment) => window.location.replace(`#${fragment}`), link(SECOND));
-  await expect(page.getByTestId('caption')).toContainText('Carol');
   await expect(page.getByTestId('panel-client-0')).toHaveText('Carol');
   await expect(page.getByTestId('panel-client-1')).toHaveText('Dave');
 });

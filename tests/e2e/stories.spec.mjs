@@ -6,6 +6,7 @@ import {
   clientIs, hasConverged, hasLiveVersions, hintedCopies, logLines, logOutcomes, messageIs, outcomeIs, stores,
 } from './checks.mjs';
 import { errorsOf, open } from './helpers.mjs';
+import { reveal } from './places.mjs';
 import {
   account, finish, hintForDown, kill, moment, press, primaries, restart, siblings, step, strictWithOneLeft,
 } from './runs.mjs';
@@ -91,6 +92,7 @@ test('a strict quorum with two of three replicas down fails, and says what that 
 test('two clients conflict, and one merges both carts into one', async ({ page }) => {
   await siblings(page);
   const carts = page.getByTestId('siblings-0').locator('.sibling-cart');
+  await reveal(page, 'siblings-0');
   await expect(carts).toHaveCount(2);
   const [one, other] = [await carts.nth(0).boundingBox(), await carts.nth(1).boundingBox()];
   expect(Math.abs(one.y - other.y), 'siblings stand side by side').toBeLessThan(1);
@@ -118,7 +120,7 @@ test('two clients conflict, and one merges both carts into one', async ({ page }
 
 test('a conflict is also ended by keeping one of the carts', async ({ page }) => {
   await siblings(page);
-  await page.getByTestId('siblings-0').locator('.sibling-cart', { hasText: 'Bob' }).getByRole('button').click();
+  await (await reveal(page, 'siblings-0')).locator('.sibling-cart', { hasText: 'Bob' }).getByRole('button').click();
   await finish(page);
   await hasLiveVersions(page, 1);
   await expect(page.getByTestId('replicas').locator('.sibling-items').first()).toHaveText('bread');

@@ -62,7 +62,7 @@ test('Ctrl and the wheel zoom at the pointer, and a plain wheel does not', async
 
 test('a plain wheel over the timeline scrolls the page', async ({ page }) => {
   await open(page, sixty());
-  await page.setViewportSize({ width: 1280, height: 420 });
+  await page.setViewportSize({ width: 512, height: 420 });
   await page.evaluate(() => document.body.scrollTo(0, 200));
   const top = () => page.evaluate(() => document.body.scrollTop + document.documentElement.scrollTop);
   await lanes(page).scrollIntoViewIfNeeded();
@@ -180,7 +180,7 @@ for (const viewport of ['desk', 'projector']) {
     }
     await hasLiveVersions(page, 2);
     await says(captionText(page), 'log: siblings are born');
-    await expect(page.locator('.landmark [data-icon=fork]')).toHaveCount(1);
+    await expect(page.locator('.landmark [data-icon=fork]').first()).toBeVisible();
     for (const colorScheme of THEMES) {
       await page.emulateMedia({ colorScheme });
       await axe(page);

@@ -59,7 +59,7 @@ story('a stale read says so, and leads to the write that it missed', async (hand
   await hand.open({ fragment: opened(STALE, 160_000) });
   await hand.finish();
   await hand.show('client-1');
-  await says(page.getByTestId('client-1').locator('.stale-text:visible'), 'clients: a stale read', 'Alice', 'milk, eggs', '5 ms');
+  await says(page.locator('.caption.is-warning .caption-text'), 'clients: a stale read', 'Alice', 'milk, eggs', '5 ms');
   await hand.press('show-missed');
   await requestIs(page, 'put');
   await expect(request(page).getByRole('heading')).toBeInViewport();
@@ -115,7 +115,7 @@ story('the notice of a file that does not open covers no story, and goes when on
   const [told, said] = [await page.getByTestId('caption').boundingBox(), await notice.boundingBox()];
   expect(said.y).toBeGreaterThan(told.y + told.height);
   await openFile('{ "version": 1, "clients": ["Carol"] }');
-  await expect(page.getByRole('region', { name: 'Carol' })).toBeVisible();
+  await expect(page.locator('.client-name')).toHaveText('Carol');
   await expect(notice).toHaveCount(0);
 });
 
@@ -154,7 +154,7 @@ story('with one copy less, a replica is called what it was when it was asked', a
 });
 
 story('in a long run the timeline shows the messages of one request alone', async (hand, page) => {
-  await hand.open({ fragment: opened(OPERATIONS, 1_200_000) });
+  await hand.open({ fragment: opened(OPERATIONS, 1_200_000), lanes: true });
   await hand.press('fit');
   const shown = await page.getByTestId('overview').getAttribute('aria-valuetext');
   expect(shown).toMatch(/1\.1\d\d s\D+1\.2\d\d s\D+2\.\d+ s/);
@@ -199,9 +199,9 @@ story('another system, names for its nodes and a partition need no file', async 
 });
 
 for (const way of ['pointer', 'keys']) {
-  test(`in the presenter view nodes are larger and branches in reach, ${WAYS[way].title}`, async ({ page }) => {
+  test(`in the presenter view names are larger and branches in reach, ${WAYS[way].title}`, async ({ page }) => {
     const hand = handOf(page, way);
-    const width = async () => (await page.getByTestId('node-0').boundingBox()).width;
+    const width = async () => (await page.locator('.node .name').first().boundingBox()).width;
     await hand.open({ viewport: 'projector' });
     await ask(hand, page, ALICE, 'put');
     await hand.press('undo');
@@ -209,7 +209,7 @@ for (const way of ['pointer', 'keys']) {
     const before = await width();
     await hand.press('more');
     await hand.press('present');
-    await expect(page.getByTestId('client-0')).toBeHidden();
+    await expect(page.getByTestId('request')).toBeHidden();
     await expect.poll(width).toBeGreaterThan(before);
     await hand.press('branches');
     await expect(page.getByTestId('branch-0')).toBeVisible();
@@ -277,7 +277,7 @@ story('Share says that the link is copied, and a reload keeps the cart and the m
   await notifies(page, 'information', 'the link is copied');
   await reload(page);
   await expect(now(page)).toHaveText(time);
-  await expect(page.getByTestId('client-0').getByRole('button', { name: 'jam' })).toBeVisible();
+  await expect(page.getByRole('button', { name: 'jam' })).toBeVisible();
 });
 
 story('the card of a node that was chosen comes into sight', async (hand, page) => {

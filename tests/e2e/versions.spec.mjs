@@ -163,7 +163,7 @@ test('what a put replaces is said before it is sent', async ({ page }) => {
   await press(page, 'get-0');
   await finish(page);
   await says(page.getByTestId('replaces-0'), 'clients: a put replaces siblings', 'milk', 'bread');
-  await page.getByTestId('context-0').getByRole('button').click();
+  await (await reveal(page, 'context-0')).getByRole('button').click();
   await isBlind(page);
 });
 
@@ -174,12 +174,12 @@ test("one client's key leaves the other's card alone", async ({ page }) => {
   await finish(page);
   await press(page, 'get-1');
   await finish(page);
-  const card = page.getByTestId('client-1');
+  const card = await reveal(page, 'client-1');
   await expect(page.getByTestId('siblings-1')).toBeVisible();
-  const before = await card.innerText();
+  const before = await card.textContent();
   await (await reveal(page, 'key-0')).fill('cart:7');
   await isBlind(page);
-  expect(await card.innerText()).toBe(before);
+  expect(await card.textContent()).toBe(before);
   await (await reveal(page, 'key-0')).fill('cart:42');
   await expect(page.getByTestId('replaces-0')).toHaveAttribute('data-replaces', /^seen/);
 });

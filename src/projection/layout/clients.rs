@@ -45,7 +45,7 @@ pub fn left(stage: Area, count: usize, scale: f64) -> Vec<Strip> {
 /// Returns cards with room for carts and buttons, if they fit.
 pub fn with_controls(stage: Area, count: usize, scale: f64) -> Option<Strip> {
     let fits = (1..=CARDS_MAX).contains(&count) && stage.width >= units(CONTROLS_STAGE, scale);
-    let mut strip = column(stage, count, ClientForm::Controls, CONTROLS, scale).filter(|_| fits)?;
+    let mut strip = fits.then(|| column(stage, count, ClientForm::Controls, CONTROLS, scale))??;
     // Spare width sets the clients apart, and lets a request to the nearest node be read.
     let air =
         ((stage.width - units(CONTROLS_STAGE + 60.0, scale)) / 4).clamp(0, units(56.0, scale));

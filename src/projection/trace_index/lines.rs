@@ -24,7 +24,7 @@ impl TraceIndex {
     pub(super) fn take(&mut self, context: &EventContext<'_>) {
         match &context.of().kind {
             TraceKind::Commanded(command) => {
-                self.clear_problem(context.event);
+                self.unpin(context.event);
                 self.on_command(context, command);
             }
             TraceKind::Invoked(request, node) => self.on_invoked(context, request, *node),
@@ -145,7 +145,7 @@ impl TraceIndex {
                 |record: &Rc<Record>| record.siblings.len() > 1 && !record.is_deleted();
             if self.stale.contains_key(&reply.op) || reply.record.as_ref().is_some_and(is_conflict)
             {
-                self.flag(None, CardTone::Warning);
+                self.pin(None, CardTone::Warning);
             }
             return;
         }
@@ -169,8 +169,11 @@ impl TraceIndex {
             None => log::ended(named.ask, outcome(reply.outcome), tally),
         };
         self.push_line(context, Importance::Outcome, text);
-        self.flag_if_failed(reply.op, reply.outcome);
+        self.pin_if_failed(reply.op, reply.outcome);
         if reply.outcome == message::Outcome::Ok {
+            if named.ask.kind == RequestKind::Delete {
+                self.pin_quietly();
+            }
             self.on_acknowledged(context, reply.op);
         }
     }

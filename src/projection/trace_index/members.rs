@@ -26,6 +26,12 @@ impl TraceIndex {
             Command::Leave(nodes) => log::leaves(&context.nodes(nodes)),
             _ => return,
         };
+        self.changes.extend(match command {
+            Command::Join(names) => Some(log::has_joined(names)),
+            Command::Replace(node, _) => Some(log::was_replaced(context.node(*node))),
+            Command::Leave(nodes) => Some(log::has_left(&context.nodes(nodes))),
+            _ => None,
+        });
         self.push_landmark(context, Importance::Outcome, LandmarkKind::Members, text);
     }
 
@@ -56,7 +62,10 @@ impl TraceIndex {
                 (Importance::Outcome, log::change_waits(&context.nodes(nodes)))
             }
             Note::RingChanged { is_settled, .. } => {
-                let text = log::ring_changed(*is_settled).to_owned();
+                let text = match self.changes.len() {
+                    1 if *is_settled => self.changes.remove(0),
+                    _ => log::ring_changed(*is_settled).to_owned(),
+                };
                 return self.push_landmark(
                     context,
                     Importance::Outcome,

@@ -320,7 +320,7 @@ impl TraceIndex {
                 false => log::conflict_born(node, context.names.key(key), siblings, share_clock),
             };
             self.push_landmark(context, Importance::Outcome, LandmarkKind::ConflictBorn, text);
-            self.flag(None, CardTone::Warning);
+            self.pin(None, CardTone::Warning);
         }
         let Some(op) = op.filter(|_| had > 1 && has == 1) else { return };
         let is_write = self.operations.get(&op).is_some_and(|op| op.kind() != RequestKind::Get);
@@ -329,6 +329,7 @@ impl TraceIndex {
             let siblings = u32::try_from(had).unwrap_or(u32::MAX);
             let text = log::conflict_merged(node, named.ask, siblings);
             self.push_landmark(context, Importance::Outcome, LandmarkKind::ConflictMerged, text);
+            self.pin_quietly();
         }
     }
 

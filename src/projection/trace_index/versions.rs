@@ -77,7 +77,7 @@ impl TraceIndex {
         if have_answered && self.unkept.remove(&op) {
             let text = log::lost_at_once(operation.ask(context.names));
             self.push_landmark(context, Importance::Outcome, LandmarkKind::LostWrite, text);
-            self.flag(Some(op), CardTone::Bad);
+            self.pin(Some(op), CardTone::Bad);
         }
     }
 

@@ -58,7 +58,9 @@ pub fn stale_read<T: AsRef<str>>(
 ) -> String {
     let who = if answered.is_empty() { "the answer".to_owned() } else { list(answered) };
     let when = if before == SimDuration::ZERO { "just".to_owned() } else { length(before) };
-    format!("Stale read: {who} didn't have {missed}, saved {when} before. {found}")
+    format!(
+        "Stale read: {who} didn't have the latest write. {missed} was saved {when} before. {found}"
+    )
 }
 
 /// What makes a read stale.
@@ -87,7 +89,7 @@ pub fn ended(ask: RequestSubject<'_>, outcome: RequestOutcome, tally: Tally) -> 
             )
         }
         (RequestOutcome::Ok, _) => {
-            format!("Saved on {nodes} ({letter} = {needed}). {of} is acknowledged.")
+            format!("Saved as soon as {nodes} had it ({letter} = {needed}). {of} is acknowledged.")
         }
         (RequestOutcome::Unknown, RequestKind::Get) if mends => {
             format!(

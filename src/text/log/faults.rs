@@ -75,7 +75,7 @@ pub fn partitioned<T: AsRef<str>>(groups: &[String], bridges: &[T], is_further: 
 #[must_use]
 pub fn cut<T: AsRef<str>>(from: &[T], to: &[T]) -> String {
     format!(
-        "One-way cut: no message gets from {} to {}. The other way is open, but a connection needs both.",
+        "One-way cut: no message gets from {} to {}. Messages the other way arrive, but their replies are lost.",
         list(from),
         list(to)
     )

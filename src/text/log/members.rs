@@ -126,3 +126,23 @@ pub fn why_ring(from: &str, to: &str) -> String {
 pub fn why_gossip(from: &str, to: &str) -> String {
     format!("Gossip: {from} and {to} compare how far they know the members.")
 }
+
+/// Says that a join is complete.
+#[must_use]
+pub fn has_joined<T: AsRef<str>>(nodes: &[T]) -> String {
+    format!("{} joined the ring. Only the keys in the new ranges had to move.", list(nodes))
+}
+
+/// Says that a leave is complete.
+#[must_use]
+pub fn has_left<T: AsRef<str>>(nodes: &[T]) -> String {
+    format!("{} left the ring. Other nodes keep those keys now.", list(nodes))
+}
+
+/// Says that a replacement is complete.
+#[must_use]
+pub fn was_replaced(node: &str) -> String {
+    format!(
+        "{node} was replaced. The new node has the same tokens, and got its data from other replicas."
+    )
+}

@@ -373,8 +373,7 @@ pub const RUN_AHEAD: &str = "Press Play to see what happens.";
 /// The title of the card of waiting.
 pub const WAIT_TITLE: &str = "Let time pass";
 /// What comes of that.
-pub const WAIT_ABOUT: &str =
-    "Hints end, graces run out, and replicas compare by themselves, however long that takes.";
+pub const WAIT_ABOUT: &str = "Skip ahead until hints and tombstones expire, or anti-entropy runs.";
 /// The title of the card of the network.
 pub const NETWORK_TITLE: &str = "How messages travel";
 /// The choice of a weather.
@@ -407,7 +406,7 @@ pub const REPLACE: &str = "Replace";
 pub const REPLACE_TIP: &str =
     "A new, empty node takes its place and gets the data from other replicas";
 /// The field for the time of a disk.
-pub const DISK_AS_OF: &str = "Disk at";
+pub const DISK_AS_OF: &str = "Backup of";
 /// What it is for.
 pub const DISK_AS_OF_TIP: &str =
     "A backup: the node gets back what its disk held at this time of the run";

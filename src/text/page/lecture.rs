@@ -15,6 +15,8 @@ pub(crate) const FAILOVER: SceneWords = ("The leader dies", &["Kill the leader",
 pub const SCENES: &str = "Scenes";
 /// The heading of the menu.
 pub const MENU_TITLE: &str = "A lecture in six scenes";
+/// Ends the menu.
+pub const MENU_NOTE: &str = "V opens the presenter view. A clicker leads through all six.";
 /// Opens the following scene.
 pub const NEXT: &str = "Next scene";
 /// Opens this scene from its start.

@@ -15,7 +15,8 @@ pub const LESSONS: &str = "Lessons";
 /// Landmark name of both tabs.
 pub const TABS: &str = "Pages";
 /// Under the title of the list.
-pub const ABOUT: &str = "Make a prediction, watch what happens, and find out why.";
+pub const ABOUT: &str =
+    "Make a prediction, watch what happens, and find out why. Then solve a puzzle.";
 /// Group label of the paths.
 pub const PATHS: &str = "How much time you have";
 /// While the list or a lesson is being fetched.

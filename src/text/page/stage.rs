@@ -94,7 +94,7 @@ fn lacks(items: &[Rc<str>], is_coming: bool) -> Texts {
             format!("awaits {all}"),
             "behind".to_owned(),
         ]),
-        ([], false) => texts(["has an old copy", "behind"]),
+        ([], false) => texts(["missed a write", "behind"]),
         (_, false) => texts([format!("misses {all}"), "behind".to_owned()]),
     }
 }

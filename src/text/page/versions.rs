@@ -247,10 +247,12 @@ pub fn version(version: &VersionGlyph) -> String {
 
 /// Returns the headline of a write that lost against a later timestamp.
 #[must_use]
-pub fn lost_to_timestamp(lost: &LostWrite) -> Option<String> {
+pub fn lost_to_timestamp(lost: &LostWrite, wrong_clock: Option<(&str, i64)>) -> Option<String> {
     let by = lost.by.as_ref().filter(|by| by.stamp_us > by.lost_stamp_us)?;
+    let clock =
+        wrong_clock.map(|(of, us)| format!("{of}'s clock is off by {}. ", clock_offset(us)));
+    let (client, author, clock) = (&lost.client, &by.author, clock.unwrap_or_default());
     Some(format!(
-        "Lost: {}'s cart has a later timestamp. {} was told “saved”, but no node kept {}.",
-        by.author, lost.client, lost.value
+        "{client}'s write is lost: {author}'s has a later timestamp. {clock}{client} was still told “saved”."
     ))
 }

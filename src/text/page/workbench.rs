@@ -17,8 +17,12 @@ pub const MESSAGES: &str = "Messages";
 pub const MERGE: &str = "Merge";
 /// The card with the nodes' and clients' names.
 pub const CLUSTER: &str = "Cluster";
+/// Heads the list of versions.
+pub const VERSIONS: &str = "Versions and clocks";
+/// The card with single links, delays and losses.
+pub const LINKS: &str = "Delays and losses";
 /// Heads the three numbers of `tolerance`.
-pub const CAN_FAIL: &str = "Servers that can fail";
+pub const CAN_FAIL: &str = "How many servers can fail?";
 /// Names the list of `HIDDEN`.
 pub const HIDE: &str = "Hide one kind of message";
 /// The choices of that list.
@@ -49,20 +53,28 @@ pub fn network(panel: &NetworkPanel, is_partitioned: bool) -> String {
     format!("Network: {}", state.to_ascii_lowercase())
 }
 
-/// Returns each number with what still holds.
+/// Returns each number with the words before and after it.
 #[must_use]
-pub const fn tolerance(tolerance: Tolerance) -> [(usize, &'static str); 3] {
+pub const fn tolerance(tolerance: Tolerance) -> [(usize, &'static str, &'static str); 3] {
     [
-        (tolerance.writes, "and writes still work"),
-        (tolerance.reads, "and reads still work"),
-        (tolerance.data, "for good, and no saved cart is lost"),
+        (tolerance.writes, "Writes still work with", "down"),
+        (tolerance.reads, "Reads still work with", "down"),
+        (
+            tolerance.data,
+            "A saved cart survives",
+            if tolerance.data == 1 { "lost disk" } else { "lost disks" },
+        ),
     ]
 }
 
 /// Returns the summary of the fold with the switch for stand-ins and the text about R + W.
 #[must_use]
 pub const fn promises(is_sloppy: bool) -> &'static str {
-    if is_sloppy { "Sloppy quorum is on · R + W" } else { "Sloppy quorum is off · R + W" }
+    if is_sloppy {
+        "Sloppy quorum (on) and the R + W rule"
+    } else {
+        "Sloppy quorum (off) and the R + W rule"
+    }
 }
 
 /// Names the button that opens a client's panel.
@@ -81,4 +93,11 @@ pub fn more_items(count: usize) -> String {
 #[must_use]
 pub fn stamped(us: i64) -> String {
     format!("timestamp {}", super::time_stamp(us))
+}
+
+/// Returns the headline of a system that was just chosen.
+#[must_use]
+pub fn system(preset: &str) -> String {
+    let (name, about) = super::preset(preset);
+    format!("This cluster works like {name}. {about}")
 }

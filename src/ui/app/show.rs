@@ -81,9 +81,10 @@ impl App {
     pub(super) fn open_menu(&mut self, node: Option<u16>, context: &Context<Self>) {
         let is_in_lesson = self.model.is_in_lesson();
         let closed = match is_in_lesson {
-            true => std::mem::replace(&mut self.menu, node),
+            true => self.menu,
             false => self.model.scene().node.as_ref().map(|node| node.id),
         };
+        self.menu = node;
         if node.is_some() || !is_in_lesson {
             self.apply(ViewMsg::SelectNode(node), context);
         }

@@ -66,9 +66,10 @@ impl App {
         html! {
             <key="network">
                 <NetworkCard panel={scene.network.clone()} draft={self.link_draft.clone()}
-                    on_draft={&callbacks.on_link_draft} />
-                <PartitionCard panel={scene.partition.clone()} draft={self.partition_draft.clone()}
-                    on_draft={&callbacks.on_partition_draft} />
+                    on_draft={&callbacks.on_link_draft}>
+                    <PartitionCard panel={scene.partition.clone()} draft={self.partition_draft.clone()}
+                        on_draft={&callbacks.on_partition_draft} />
+                </NetworkCard>
                 <WaitCard />
             </>
         }

@@ -20,6 +20,10 @@ impl App {
         let (scene, position) = (&*self.model.scene(), self.model.position());
         let (lecture, panel) = (self.model.lecture(), self.shown_panel(scene));
         let watch = lecture.as_ref().and_then(|card| card.watch.clone());
+        let is_new_system = panel == Panel::Rules && self.is_blank() && !self.presents;
+        let watch = watch.or_else(|| {
+            is_new_system.then(|| page::workbench::system(self.model.system().preset).into())
+        });
         let in_past = position.in_past && lecture.as_ref().is_none_or(|card| card.cue.is_none());
         let has_timeline = self.unfolded.has(Fold::Timeline) && !self.presents;
         html! {
@@ -59,8 +63,7 @@ impl App {
     }
 
     fn shown_panel(&self, scene: &Scene) -> Panel {
-        let has_other_way_to_act =
-            scene.stage.has_controls || self.model.lecture().is_some();
+        let has_other_way_to_act = scene.stage.has_controls || self.model.lecture().is_some();
         match self.model.panel() {
             Panel::Home if has_other_way_to_act || scene.clients.is_empty() => Panel::Cards,
             Panel::Home => Panel::Client(0),

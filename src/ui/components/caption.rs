@@ -11,7 +11,7 @@ const LONG: usize = 58;
 #[derive(Properties, PartialEq)]
 pub(crate) struct CaptionProps {
     pub headline: Option<Headline>,
-    /// What to watch in a scene that hasn't started.
+    /// What to watch in a scene that hasn't started, or in a system that was just chosen.
     pub watch: Option<Rc<str>>,
     /// Whether acting now makes a new branch.
     pub in_past: bool,

@@ -19,6 +19,8 @@ pub(crate) struct NetworkCardProps {
     /// What is chosen in the form for one link.
     pub draft: LinkDraft,
     pub on_draft: Callback<LinkDraft>,
+    /// The card that comes between the weather and the fine print.
+    pub children: Html,
 }
 
 /// The card of the network.
@@ -27,12 +29,16 @@ pub(crate) fn NetworkCard(props: &NetworkCardProps) -> Html {
     let link = use_link();
     let panel = &props.panel;
     html! {
-        <section class="card network-card" aria-labelledby="network-title" data-testid="network">
-            <div class="card-head">
-                <h2 id="network-title" class="card-title" tabindex="-1">{ labels::NETWORK_TITLE }</h2>
-            </div>
-            { if panel.weathers.is_empty() { by_hand() } else { settings(props, &link) } }
-        </section>
+        <>
+            <section class="card network-card" aria-labelledby="network-title" data-testid="network">
+                <div class="card-head">
+                    <h2 id="network-title" class="card-title" tabindex="-1">{ labels::NETWORK_TITLE }</h2>
+                </div>
+                { if panel.weathers.is_empty() { by_hand() } else { weather(panel, &link) } }
+            </section>
+            { props.children.clone() }
+            { for (!panel.weathers.is_empty()).then(|| settings(props, &link)) }
+        </>
     }
 }
 
@@ -40,8 +46,7 @@ fn by_hand() -> Html {
     html! { <p class="network-about">{ labels::NETWORK_BY_HAND }</p> }
 }
 
-fn settings(props: &NetworkCardProps, link: &AppLink) -> Html {
-    let panel = &props.panel;
+fn weather(panel: &NetworkPanel, link: &AppLink) -> Html {
     let about = panel.weather.map_or(labels::OWN_WEATHER, |weather| page::weather(weather).1);
     html! {
         <>
@@ -49,11 +54,20 @@ fn settings(props: &NetworkCardProps, link: &AppLink) -> Html {
                 { for weathers(panel, link) }
             </div>
             <p class="network-about" data-testid="weather-about">{ about }</p>
-            { for panel.routes.iter().map(|row| html! { <Delay key={page::route(row.route)} row={row.clone()} /> }) }
-            { chances(panel, link) }
+        </>
+    }
+}
+
+fn settings(props: &NetworkCardProps, link: &AppLink) -> Html {
+    let panel = &props.panel;
+    html! {
+        <section class="card" aria-labelledby="delays-title" data-testid="delays">
+            <h2 id="delays-title" class="card-title">{ page::workbench::LINKS }</h2>
             <LinkRules panel={panel.clone()} draft={props.draft.clone()} on_draft={&props.on_draft} />
             <NetworkSwitch is_yours={panel.is_yours} name="hold-all-here" />
-        </>
+            { for panel.routes.iter().map(|row| html! { <Delay key={page::route(row.route)} row={row.clone()} /> }) }
+            { chances(panel, link) }
+        </section>
     }
 }
 

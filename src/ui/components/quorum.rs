@@ -60,8 +60,7 @@ pub(super) fn add_node(link: &AppLink) -> Html {
 }
 
 fn tolerance(panel: &QuorumPanel) -> Html {
-    let row =
-        |(count, holds): (usize, &'static str)| html! { <li><b>{ count }</b>{ " " }{ holds }</li> };
+    let row = |(count, before, after): (usize, &'static str, &'static str)| html! { <li>{ before }{ " " }<b>{ count }</b>{ " " }{ after }</li> };
     html! {
         <div class="tolerance" data-testid="tolerance">
             <h3>{ workbench::CAN_FAIL }</h3>

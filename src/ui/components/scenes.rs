@@ -40,6 +40,7 @@ pub(crate) fn SceneMenu(props: &SceneMenuProps) -> Html {
             <div id={MENU} popover="auto" class="menu menu-scenes" data-testid={MENU} onkeydown={|event| menu::on_key(&event)}>
                 <h2 class="menu-title">{ words::MENU_TITLE }</h2>
                 <div>{ for (0..SCENES.len()).map(item) }</div>
+                <p class="menu-note">{ words::MENU_NOTE }</p>
             </div>
         </>
     }

@@ -30,7 +30,7 @@ pub(crate) fn VersionList(props: &VersionListProps) -> Html {
         panel.versions.iter().enumerate().filter(|(at, one)| *at >= older || one.live || one.lost);
     html! {
         <section class="card version-list" aria-label={labels::VERSIONS} data-testid="versions" data-live={panel.live.to_string()}>
-            <h2 class="card-title">{ labels::VERSIONS }</h2>
+            <h2 class="card-title">{ page::workbench::VERSIONS }</h2>
             <ol>{ for shown.map(|(_, version)| row(version)) }</ol>
             { shared_clock(&panel.shared_clock) }
         </section>

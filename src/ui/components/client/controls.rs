@@ -1,7 +1,7 @@
 //! A client's cart and buttons, laid over its card on the stage. Each has a fixed place.
 
 use super::{cart, handle, put_and_get, siblings};
-use crate::app::{ClientMsg, Draft, Msg, ViewMsg};
+use crate::app::{ClientMsg, Draft, Msg};
 use crate::scene::{Activity, ClientPanel};
 use crate::text::page::{self, labels, workbench};
 use crate::ui::components::icons::{Icon, icon};
@@ -11,7 +11,7 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 /// The width of the cart's row, and what a chip takes besides its text, in average letters.
-const ROW: usize = 27;
+const ROW: usize = 29;
 const CHIP: usize = 5;
 
 #[derive(Properties, PartialEq)]
@@ -20,8 +20,10 @@ pub(crate) struct ClientControlsProps {
     pub draft: Rc<Draft>,
     /// The card's place and letter size, for the style sheet.
     pub style: String,
-    /// Whether any node stores the key on the stage.
-    pub is_stored: bool,
+    /// Whether the nodes still have siblings. Another client may have merged them.
+    pub has_conflict: bool,
+    /// Closes the panel of a node that was clicked.
+    pub on_menu: Option<Callback<Option<u16>>>,
     pub on_show: Callback<Shown>,
 }
 
@@ -35,20 +37,20 @@ pub(crate) fn ClientControls(props: &ClientControlsProps) -> Html {
     let more = workbench::client_panel(&panel.name);
     let can_merge = panel.siblings.len() > 1 && !matches!(panel.activity, Activity::Waiting(_));
     html! {
-        <div class="client-controls" ~style={props.style.clone()} role="group" aria-label={panel.name.clone()}
+        <div class={classes!("client-controls", (can_merge && props.has_conflict).then_some("has-conflict"))} ~style={props.style.clone()} role="group" aria-label={panel.name.clone()}
             aria-description={page::activity(panel.activity).to_string()} data-testid={handle("controls", client)}>
             <div class="controls-cart" role="group" aria-label={labels::CART}>
                 <button class="chip" hidden={left_out == 0} aria-label={workbench::more_items(left_out)} onclick={&show}>{ format!("+{left_out}") }</button>
                 { for items[left_out..].iter().map(|item| cart::chip(client, item, &link)) }
             </div>
             // A request's card takes the place of a node's panel.
-            <div class="controls-ask" onclick={link.sends(ViewMsg::SelectNode(None))}>
+            <div class="controls-ask" onclick={props.on_menu.as_ref().map(|on_menu| on_menu.reform(|_| None))}>
                 { cart::item_field(client, &link) }
                 { put_and_get(client) }
             </div>
             <div class="controls-merge">{ for can_merge.then(|| siblings::merge(client, workbench::MERGE, &link)) }</div>
             <div class="controls-more">
-                <button class="icon-button" hidden={!props.is_stored && !panel.has_read} aria-label={labels::DELETE} title={labels::DELETE_TIP}
+                <button class="icon-button controls-delete" aria-label={labels::DELETE} title={labels::DELETE_TIP}
                     data-testid={handle("delete", client)} onclick={link.sends(Msg::Client(client, ClientMsg::Delete))}>{ icon(Icon::Delete) }</button>
                 <button id={handle("open-client", client)} class="icon-button" aria-label={more.clone()} title={more}
                     data-testid={handle("open-client", client)} onclick={show}>{ icon(Icon::More) }</button>

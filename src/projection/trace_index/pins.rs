@@ -1,0 +1,48 @@
+//! Log lines that stay in the headline, because routine steps after them would hide the point.
+
+use super::TraceIndex;
+use crate::dynamo::ids::OpId;
+use crate::dynamo::message::Outcome;
+use crate::scene::CardTone;
+use std::rc::Rc;
+
+/// A refusal, a time-out, a stale read, a lost write, a conflict, its merge, or a delete.
+#[derive(Clone, Debug)]
+pub struct Pin {
+    pub event: u32,
+    /// The event of the next command.
+    pub until: Option<u32>,
+    pub op: Option<OpId>,
+    pub text: Rc<str>,
+    pub tone: CardTone,
+}
+
+impl TraceIndex {
+    /// Pins the last line.
+    pub(super) fn pin(&mut self, op: Option<OpId>, tone: CardTone) {
+        let Some(line) = self.lines.last() else { return };
+        let (event, text) = (line.event, Rc::clone(&line.text));
+        self.pins.push(Pin { event, until: None, op, text, tone });
+    }
+
+    pub(super) fn pin_if_failed(&mut self, op: OpId, outcome: Outcome) {
+        match outcome {
+            Outcome::Ok => {}
+            Outcome::Unknown => self.pin(Some(op), CardTone::Warning),
+            _ => self.pin(Some(op), CardTone::Bad),
+        }
+    }
+
+    /// Pins the last line, unless another is pinned.
+    pub(super) fn pin_quietly(&mut self) {
+        if self.pins.last().is_none_or(|last| last.until.is_some()) {
+            self.pin(None, CardTone::Idle);
+        }
+    }
+
+    pub(super) fn unpin(&mut self, event: u32) {
+        if let Some(last) = self.pins.last_mut() {
+            last.until.get_or_insert(event);
+        }
+    }
+}
