@@ -136,6 +136,7 @@ test('R, W and what is asked of primaries are set in words, and shown in them', 
   await expect(page.getByTestId('stepper-W').locator('output')).toHaveText('4');
   await page.reload();
   await expect(page.getByTestId('open-rules')).toContainText('N 4 · R quorum · W all');
+  await reveal(page, 'counts');
   // Shown without a press, since they say more than numbers.
   await expect(page.getByTestId('count-PW')).toBeVisible();
 });

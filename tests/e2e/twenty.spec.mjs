@@ -277,7 +277,7 @@ story('Share says that the link is copied, and a reload keeps the cart and the m
   await notifies(page, 'information', 'the link is copied');
   await reload(page);
   await expect(now(page)).toHaveText(time);
-  await expect(page.getByRole('button', { name: 'jam' })).toBeVisible();
+  await expect(page.locator('.chip-text:visible', { hasText: 'jam' })).toBeVisible();
 });
 
 story('the card of a node that was chosen comes into sight', async (hand, page) => {
