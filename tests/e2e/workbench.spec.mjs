@@ -143,6 +143,13 @@ for (const [screen, [width, height]] of Object.entries(SMALL)) {
   });
 }
 
+test('projector size leaves Undo and the whole header in sight', async ({ page }) => {
+  await open(page, { calm, viewport: 'hall', fragment: MOMENTS.stale });
+  await press(page, 'more');
+  await page.getByTestId('more-menu').getByRole('checkbox').check();
+  for (const name of ['undo', 'redo', 'more', 'unfold-timeline']) await expect(page.getByTestId(name)).toBeInViewport({ ratio: 1 });
+});
+
 test('with forced colors, axe finds nothing and the open panel is marked', async ({ page }) => {
   await page.emulateMedia({ forcedColors: 'active' });
   await open(page, { calm, fragment: MOMENTS.siblings });
