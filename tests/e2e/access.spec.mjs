@@ -2,38 +2,42 @@
 // is too small, no text over another, and nothing that runs out of the screen.
 
 import { expect, test } from '@playwright/test';
-import { axe, errorsOf, open, targets, THEMES, VIEWPORTS } from './helpers.mjs';
+import { axe, errorsOf, open, started, targets, VIEWPORTS } from './helpers.mjs';
 import { STATES } from './states.mjs';
 
-for (const { name, fragment, steps, fails } of STATES) {
-  for (const viewport of Object.keys(VIEWPORTS)) {
-    test(`${name} on a ${viewport} is accessible in both themes`, async ({ page }) => {
-      const errors = errorsOf(page);
-      // Without motion, so that no color is on its way to the next theme while it is judged.
-      await open(page, { viewport, fragment, reducedMotion: 'reduce' });
-      await steps(page);
-      for (const colorScheme of THEMES) {
-        await page.emulateMedia({ colorScheme });
-        await axe(page);
-      }
-      await targets(page);
-      const [wide, high] = await page.evaluate(() => {
-        const { scrollWidth, clientWidth, scrollHeight, clientHeight } = document.documentElement;
-        return [scrollWidth - clientWidth, scrollHeight - clientHeight];
-      });
-      expect([wide, high], 'nothing runs out of the screen').toEqual([0, 0]);
-      if (!fails) expect(errors, 'the browser should report no error').toEqual([]);
-    });
-  }
+async function fits(page, target) {
+  await targets(page, target);
+  const beyond = await page.evaluate(() => {
+    const { scrollWidth, clientWidth, scrollHeight, clientHeight } = document.documentElement;
+    return [scrollWidth - clientWidth, scrollHeight - clientHeight];
+  });
+  expect(beyond, 'nothing runs out of the screen').toEqual([0, 0]);
 }
 
-test.describe('on a touch screen', () => {
-  test.use({ hasTouch: true, isMobile: true });
-  for (const { name, fragment, steps } of STATES) {
-    test(`${name}: every target is as large as a fingertip`, async ({ page }) => {
-      await open(page, { viewport: 'phone', fragment });
-      await steps(page);
-      await targets(page, 44);
-    });
-  }
-});
+for (const viewport of ['desk', 'phone']) {
+  const isPhone = viewport === 'phone';
+  test.describe(isPhone ? 'on a phone' : 'on a desk and a projector', () => {
+    test.use({ hasTouch: isPhone, isMobile: isPhone });
+    for (const { name, fragment, steps, fails } of STATES) {
+      test(`${name} is accessible in both themes`, async ({ page }) => {
+        const errors = errorsOf(page);
+        // Without motion, so that no color is on its way to the next theme while it is judged.
+        await open(page, { viewport, fragment, reducedMotion: 'reduce', lanes: !isPhone || name === 'sixty-operations' });
+        await steps(page);
+        await axe(page);
+        await fits(page, isPhone ? 44 : 24);
+        // A theme changes only colors, and a projector only sizes.
+        await page.emulateMedia({ colorScheme: 'dark' });
+        await axe(page, ['color-contrast', 'link-in-text-block']);
+        // A program that has stopped lays nothing out again.
+        if (!isPhone && !fails) {
+          await page.setViewportSize(VIEWPORTS.projector);
+          await started(page);
+          await axe(page, ['target-size', 'scrollable-region-focusable', 'button-name']);
+          await fits(page, 24);
+        }
+        if (!fails) expect(errors, 'the browser should report no error').toEqual([]);
+      });
+    }
+  });
+}

@@ -15,9 +15,15 @@ export const WAYS = {
 /** A test id in each part of the page that `show` knows by another name. */
 const INSIDE = { inspect: 'replicas' };
 
-/** One test for each way in which this story is lived. */
-export function story(title, live) {
-  for (const [way, { title: how, use }] of Object.entries(WAYS)) {
+/** Tests a story by pointer. Use it where another story covers the same kinds of control in every way. */
+export const story = (title, live) => storyBy(['pointer'], title, live);
+
+/** Tests a story by pointer, keyboard and touch, because its controls or its layout differ between them. */
+export const storyEveryWay = (title, live) => storyBy(Object.keys(WAYS), title, live);
+
+function storyBy(ways, title, live) {
+  for (const way of ways) {
+    const { title: how, use } = WAYS[way];
     test.describe(how, () => {
       test.use(use);
       test(title, async ({ page }) => {

@@ -1,8 +1,8 @@
-// Messages in the hand, and the branches of a run: each story with a pointer, by keyboard alone, and by touch.
+// Messages in the hand, and the branches of a run.
 
 import { expect } from '@playwright/test';
 import { messageIs, nodeIs, outcomeIs, putsInFlight, silentReplicas, stores } from './checks.mjs';
-import { story } from './hand.mjs';
+import { story, storyEveryWay } from './hand.mjs';
 import { axe, targets } from './helpers.mjs';
 import { notifies, says } from './sentences.mjs';
 
@@ -20,7 +20,7 @@ async function openCopy(hand, page) {
   await expect(card(page)).toContainText('C → F');
 }
 
-story('a message is held, let go on, delayed, doubled, and delivered at once', async (hand, page) => {
+storyEveryWay('a message is held, let go on, delayed, doubled, and delivered at once', async (hand, page) => {
   await openCopy(hand, page);
   await stores(page, 5, []);
   await hand.press('hold');
@@ -69,7 +69,7 @@ story('a message of the past never happened, and what did happen is kept', async
   await outcomeIs(page, 'ok');
 });
 
-story('all messages are held, and a put succeeds as they are delivered one by one', async (hand, page) => {
+storyEveryWay('all messages are held, and a put succeeds as they are delivered one by one', async (hand, page) => {
   await hand.open({ plays: true });
   await hand.show('inspect');
   await hand.press('hold-all');
@@ -89,7 +89,7 @@ story('all messages are held, and a put succeeds as they are delivered one by on
   await expect(copies, 'the other copy waits still').toHaveCount(1);
 });
 
-story('a kill is taken back and done again; branches are named, listed, shown and deleted', async (hand, page) => {
+storyEveryWay('a kill is taken back and done again; branches are named, listed, shown and deleted', async (hand, page) => {
   await hand.open();
   await hand.press('put-0');
   await hand.finish();

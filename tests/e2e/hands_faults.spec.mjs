@@ -1,9 +1,8 @@
-// Faults, the network and the kind of cluster, changed by hand: each story with a pointer, by keyboard alone,
-// and by touch.
+// Faults, the network and the kind of cluster, changed by hand.
 
 import { expect } from '@playwright/test';
 import { captionText, LAW, LINK_CHANGE, logLines, nodeIs, putsInFlight, silentReplicas, stores } from './checks.mjs';
-import { story } from './hand.mjs';
+import { story, storyEveryWay } from './hand.mjs';
 import { axe, targets } from './helpers.mjs';
 import { isLabeled, notifies, says } from './sentences.mjs';
 import { opened } from './states.mjs';
@@ -19,7 +18,7 @@ async function group(hand, page, member, number) {
   await expect(choice).toBeChecked();
 }
 
-story('a node is killed, started again, paused, woken, and loses its disk', async (hand, page) => {
+storyEveryWay('a node is killed, started again, paused, woken, and loses its disk', async (hand, page) => {
   await hand.open();
   for (const [action, state] of [['kill', 'down'], ['restart', 'up'], ['pause', 'paused'], ['resume', 'up'], ['wipe', 'up']]) {
     await hand.toNode(5, action);
@@ -54,7 +53,7 @@ story('a node is cut off from all others, and reached again', async (hand, page)
   await expect(page.getByTestId('partition-tag')).toBeHidden();
 });
 
-story('the clock of a node is set five seconds ahead', async (hand, page) => {
+storyEveryWay('the clock of a node is set five seconds ahead', async (hand, page) => {
   await hand.open();
   const menu = await hand.menuOf(5);
   await hand.type('clock-node-5', '5 s', menu);
@@ -74,7 +73,7 @@ story('where time-stamps decide, the clock of a client is set too', async (hand,
   await expect(page.locator('.clients .clock-offset')).toHaveText(/\+5 s/);
 });
 
-story('a partition in three groups is made, healed in part, and as a whole', async (hand, page) => {
+storyEveryWay('a partition in three groups is made, healed in part, and as a whole', async (hand, page) => {
   await hand.open();
   await hand.show('network');
   for (const [member, number] of [[2, 2], [3, 2], [4, 3], [5, 3]]) await group(hand, page, member, number);
@@ -121,7 +120,7 @@ story('on all links messages are slow, some are lost, and some come twice', asyn
   await expect(putsInFlight(page, 'C → F')).toHaveCount(2);
 });
 
-story('on one link all messages are lost until it is cleared', async (hand, page) => {
+storyEveryWay('on one link all messages are lost until it is cleared', async (hand, page) => {
   await hand.open();
   await hand.show('network');
   await hand.choose('link-from', { label: 'C' });
@@ -146,7 +145,7 @@ story('on one link all messages are lost until it is cleared', async (hand, page
   await says(rule.locator('.standing-words > span'), 'network: a delayed link', '2 s');
 });
 
-story('the cluster becomes like Cassandra; a rule of it is changed, and changed back', async (hand, page) => {
+storyEveryWay('the cluster becomes like Cassandra; a rule of it is changed, and changed back', async (hand, page) => {
   await hand.open();
   await hand.show('system');
   await hand.press('preset-cassandra');

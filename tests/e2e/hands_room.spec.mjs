@@ -1,8 +1,8 @@
-// In front of a room, and while the run plays: each story with a pointer, by keyboard alone, and by touch.
+// In front of a room, and while the run plays.
 
 import { expect } from '@playwright/test';
 import { isPaused, isPlaying } from './checks.mjs';
-import { story } from './hand.mjs';
+import { story, storyEveryWay } from './hand.mjs';
 import { axe, targets } from './helpers.mjs';
 import { isLabeled } from './sentences.mjs';
 import { opened } from './states.mjs';
@@ -13,7 +13,7 @@ const SLOW = {
   plays: true,
 };
 
-story('the presenter view hides the header and the details, time goes on in it, and they come back', async (hand, page) => {
+storyEveryWay('the presenter view hides the header and the details, time goes on in it, and they come back', async (hand, page) => {
   await hand.open();
   await hand.press('put-0');
   await hand.finish();
@@ -32,7 +32,7 @@ story('the presenter view hides the header and the details, time goes on in it, 
   await expect(panels).not.toHaveCount(0);
 });
 
-story('the screen goes black, and comes back as it was', async (hand, page) => {
+storyEveryWay('the screen goes black, and comes back as it was', async (hand, page) => {
   await hand.open();
   await hand.press('more');
   await hand.press('present');
@@ -45,7 +45,7 @@ story('the screen goes black, and comes back as it was', async (hand, page) => {
   await isLabeled(page.locator('.present-button'), 'controls: presenter view');
 });
 
-story('the link is shown as a code for the phones of a room', async (hand, page) => {
+storyEveryWay('the link is shown as a code for the phones of a room', async (hand, page) => {
   await hand.open();
   await hand.press('share');
   await axe(page);
@@ -64,7 +64,7 @@ story('a run that plays is accessible too, and is stopped', async (hand, page) =
   await isPlaying(page);
   await isLabeled(page.getByTestId('play'), 'controls: play while playing');
   await axe(page);
-  await targets(page, hand.way === 'touch' ? 44 : 24);
+  await targets(page, 24);
   await isPlaying(page);
   await hand.press('play');
   await isPaused(page);

@@ -1,7 +1,7 @@
-// The timeline of a long run: each story with a pointer, by keyboard alone, and by touch.
+// The timeline of a long run.
 
 import { expect } from '@playwright/test';
-import { story } from './hand.mjs';
+import { story, storyEveryWay } from './hand.mjs';
 import { axe, targets } from './helpers.mjs';
 import { says } from './sentences.mjs';
 import { OPERATIONS, opened } from './states.mjs';
@@ -57,7 +57,7 @@ async function drag(hand, page, [x, y], by) {
 
 const middle = ({ x, y, width, height }) => [x + width / 2, y + height / 2];
 
-story('buttons show less and more, the selected request, and the whole run', async (hand, page) => {
+storyEveryWay('buttons show less and more, the selected request, and the whole run', async (hand, page) => {
   await hand.open({ ...SIXTY, lanes: true });
   const before = await length(page);
   await hand.press('zoom-in');
@@ -75,7 +75,7 @@ story('buttons show less and more, the selected request, and the whole run', asy
   await axe(page);
 });
 
-story('the timeline zooms without a button, and the moment stays', async (hand, page) => {
+storyEveryWay('the timeline zooms without a button, and the moment stays', async (hand, page) => {
   await hand.open({ ...SIXTY, lanes: true });
   const before = await length(page);
   const [x, y] = middle(await lanes(page).boundingBox());
@@ -95,7 +95,7 @@ story('the timeline zooms without a button, and the moment stays', async (hand, 
   expect(await page.evaluate(() => window.visualViewport.scale), 'the page itself does not zoom').toBe(1);
 });
 
-story('the window in the small run is a handle that leads anywhere', async (hand, page) => {
+storyEveryWay('the window in the small run is a handle that leads anywhere', async (hand, page) => {
   await hand.open({ ...SIXTY, lanes: true });
   const before = await from(page);
   const long = await length(page);
@@ -116,7 +116,7 @@ story('the window in the small run is a handle that leads anywhere', async (hand
   await expect(now(page), 'the moment stays').toHaveText('1.200 s');
 });
 
-story('what was before comes into sight by panning', async (hand, page) => {
+storyEveryWay('what was before comes into sight by panning', async (hand, page) => {
   await hand.open({ ...SIXTY, lanes: true });
   const before = await from(page);
   if (hand.way === 'touch') {

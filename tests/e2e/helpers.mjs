@@ -108,17 +108,18 @@ export function errorsOf(page) {
   return errors;
 }
 
-/** Asserts that axe finds nothing against WCAG 2.2 AA and its own best practices. */
-export async function axe(page) {
-  await page.evaluate(axeSource);
-  const violations = await page.evaluate(async () => {
+/** Asserts that axe finds nothing against WCAG 2.2 AA and its own best practices, or against these `rules`. */
+export async function axe(page, rules) {
+  if (await page.evaluate(() => !window.axe)) await page.evaluate(axeSource);
+  const violations = await page.evaluate(async (only) => {
     const tags = ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa', 'best-practice'];
     // A color on its way to another is neither of the two.
     const still = new CSSStyleSheet();
     still.replaceSync('*, *::before, *::after { transition: none !important }');
     document.adoptedStyleSheets.push(still);
     const result = await window.axe.run(document, {
-      runOnly: { type: 'tag', values: tags },
+      runOnly: only ?? { type: 'tag', values: tags },
+      resultTypes: ['violations'],
       // axe ships this one switched off.
       rules: { 'target-size': { enabled: true } },
     });
@@ -126,7 +127,7 @@ export async function axe(page) {
     return result.violations.flatMap((violation) =>
       violation.nodes.map((node) => `${violation.id}: ${node.target.join(' ')}: ${violation.help}`),
     );
-  });
+  }, rules);
   expect(violations, 'axe should find no violation').toEqual([]);
 }
 

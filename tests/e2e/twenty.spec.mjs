@@ -1,11 +1,10 @@
-// The twenty problems that newcomers once had with the page: each story is what they did, and must end well
-// with a pointer, by keyboard alone, and by touch on a phone.
+// The twenty problems that newcomers once had with the page: each story is what they did, and must end well.
 
 import { expect, test } from '@playwright/test';
 import {
   captionText, clientIs, hasLiveVersions, hintedCopies, isPaused, logLines, logOutcomes, messageIs, nodeIs, requestIs, routes,
 } from './checks.mjs';
-import { handOf, story, WAYS } from './hand.mjs';
+import { handOf, story, storyEveryWay, WAYS } from './hand.mjs';
 import { open, reload } from './helpers.mjs';
 import { finish, hintForDown, primaries } from './runs.mjs';
 import { hold, notifies, says } from './sentences.mjs';
@@ -55,7 +54,7 @@ story('of two puts at once the clocks say that neither had seen the other', asyn
   await expect(page.locator('.version-button[data-live=true][data-event="B:2"][data-clock="C:1"]')).toBeVisible();
 });
 
-story('a stale read says so, and leads to the write that it missed', async (hand, page) => {
+storyEveryWay('a stale read says so, and leads to the write that it missed', async (hand, page) => {
   await hand.open({ fragment: opened(STALE, 160_000) });
   await hand.finish();
   await hand.show('client-1');
@@ -90,7 +89,7 @@ story("another key on one client's card changes nothing on the other's", async (
   await says(page.getByTestId('replaces-1'), 'clients: a put replaces one cart', 'milk');
 });
 
-story('a node shows what it holds: a cart, two siblings, or that it was deleted', async (hand, page) => {
+storyEveryWay('a node shows what it holds: a cart, two siblings, or that it was deleted', async (hand, page) => {
   await hand.open();
   const held = page.locator('.node:has(.value)').first().locator('.value');
   await ask(hand, page, ALICE, 'put');
@@ -103,7 +102,7 @@ story('a node shows what it holds: a cart, two siblings, or that it was deleted'
   await says(held, `stage: a deleted cart on a ${WAYS[hand.way].viewport}`);
 });
 
-story('the notice of a file that does not open covers no story, and goes when one opens', async (hand, page) => {
+storyEveryWay('the notice of a file that does not open covers no story, and goes when one opens', async (hand, page) => {
   await hand.open();
   const openFile = async (text) => {
     const [chooser] = await Promise.all([page.waitForEvent('filechooser'), hand.press('open')]);
@@ -160,7 +159,7 @@ story('in a long run the timeline shows the messages of one request alone', asyn
   expect(shown).toMatch(/1\.1\d\d s\D+1\.2\d\d s\D+2\.\d+ s/);
 });
 
-story('a lesson that was chosen says its title, waits for Play, and outlives a reload', async (hand, page) => {
+storyEveryWay('a lesson that was chosen says its title, waits for Play, and outlives a reload', async (hand, page) => {
   await hand.open();
   await hand.press('tab-lessons');
   const link = page.getByTestId('lesson-row').locator('a[href="#lesson=siblings"]');
@@ -258,7 +257,7 @@ for (const [way, pressAgain] of Object.entries(PRESS_AGAIN)) {
   });
 }
 
-story('a put is made and told where the page is at twice its size, or a phone is narrow', async (hand, page) => {
+storyEveryWay('a put is made and told where the page is at twice its size, or a phone is narrow', async (hand, page) => {
   await hand.open();
   await page.setViewportSize(hand.way === 'touch' ? { width: 320, height: 640 } : { width: 512, height: 309 });
   await hand.press('put-0');
@@ -280,7 +279,7 @@ story('Share says that the link is copied, and a reload keeps the cart and the m
   await expect(page.locator('.chip-text:visible', { hasText: 'jam' })).toBeVisible();
 });
 
-story('the card of a node that was chosen comes into sight', async (hand, page) => {
+storyEveryWay('the card of a node that was chosen comes into sight', async (hand, page) => {
   await hand.open();
   await hand.show('inspect');
   await hand.press(page.locator('.replica-row[data-holder="5"]').getByRole('button'));
