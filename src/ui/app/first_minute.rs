@@ -25,6 +25,8 @@ impl App {
         let link = &self.callbacks.link;
         let on_node = (beat == Beat::Invite)
             .then(|| link.reads(|node| Some(FirstMinuteMsg::Kill(node).into())));
+        // These buttons work before the program's second part has loaded. The last one opens the workbench.
+        let is_early = beat != Beat::Merged;
         html! {
             <div key="first-minute" class="page first-minute" data-testid="first-minute" data-beat={<&str>::from(beat)}>
                 <header class="first-bar">
@@ -34,7 +36,7 @@ impl App {
                         onclick={link.sends(LessonMsg::ShowTab(Tab::Lessons))}>{ lesson::LESSONS }</button>
                     <button class="text-button" data-testid="skip" onclick={link.sends(FirstMinuteMsg::Skip)}>{ words::SKIP }</button>
                 </header>
-                <main class="first-story">
+                <main class="first-story" data-early={is_early.then_some("")}>
                     <div class="first-words">
                         <h2 class="first-headline">{ headline }</h2>
                         <p class="first-detail" data-testid="first-detail">{ detail }</p>
