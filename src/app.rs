@@ -14,6 +14,7 @@ mod cluster_draft;
 pub mod drafts;
 pub mod examples;
 mod first_minute;
+mod header;
 pub mod lecture;
 mod lessons;
 mod link_draft;
@@ -29,6 +30,7 @@ mod play;
 pub mod playback;
 mod shelf;
 pub mod shortcuts;
+mod snapshot;
 mod system;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests;
@@ -56,7 +58,8 @@ pub use panels::Panel;
 pub use partition::PartitionDraft;
 pub use playback::{Playback, Speed};
 pub use shortcuts::{KeyChoice, SHORTCUTS};
-pub use update::update;
+pub use snapshot::Snapshot;
+pub use update::{update, update_lazily};
 
 /// What the browser is asked to do.
 #[derive(Clone, Debug, PartialEq, Eq)]

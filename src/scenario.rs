@@ -40,6 +40,7 @@ pub use play::{
 };
 pub use read::LessonParts;
 pub use report::{Report, report};
+pub(crate) use save::CommandLog;
 pub use save::{save, saved, written_for_people};
 #[cfg(not(target_arch = "wasm32"))]
 pub use schema::schema;

@@ -1,14 +1,13 @@
 //! The first minute: a short story on the default cluster. It acts as a user of the workbench would, so
 //! the workbench can open around the same run. It reads no file and no lesson.
 
-use super::model::{Model, default_run};
+use super::model::Model;
 use super::shelf::Shelved;
-use super::{MergeChoice, Playback, Request};
+use super::{MergeChoice, Playback};
 use crate::dynamo::ids::{ClientId, NodeId};
 use crate::scene::{Beat, FirstMinuteScene, Spotlight};
 use crate::sim::command::Command;
 use crate::text::page::first_minute::{self as words, Facts};
-use crate::time::SimTime;
 
 const ALICE: u16 = 0;
 const BOB: u16 = 1;
@@ -81,7 +80,7 @@ impl Model {
         self.first_minute.is_some()
     }
 
-    pub(super) fn update_first_minute(&mut self, msg: FirstMinuteMsg) -> Vec<Request> {
+    pub(super) fn update_first_minute(&mut self, msg: FirstMinuteMsg) {
         match (msg, self.beat()) {
             (FirstMinuteMsg::Begin, _) => self.begin_first_minute(false),
             (FirstMinuteMsg::Replay, _) => self.begin_first_minute(true),
@@ -91,7 +90,7 @@ impl Model {
             (FirstMinuteMsg::Onward, Some(Beat::Invite)) => self.kill_replica(None),
             (_, None) | (FirstMinuteMsg::Kill(_), _) => {}
             (FirstMinuteMsg::Skip, _) | (FirstMinuteMsg::Onward, Some(Beat::Merged)) => {
-                return self.leave_first_minute();
+                self.leave_first_minute();
             }
             (FirstMinuteMsg::Onward, Some(beat)) if beat.waits() => self.next_beat(),
             (FirstMinuteMsg::Onward, Some(_)) => {
@@ -101,7 +100,6 @@ impl Model {
                 }
             }
         }
-        Vec::new()
     }
 
     /// Goes on to the next beat once this one has played.
@@ -115,15 +113,14 @@ impl Model {
     }
 
     /// Ends the story. Its run stays, and is remembered, if a new visitor has done something in it.
-    pub(super) fn leave_first_minute(&mut self) -> Vec<Request> {
+    pub(super) fn leave_first_minute(&mut self) {
         match self.first_minute.take() {
             Some(mut story) if story.is_replay || story.beat == Beat::Invite => {
                 self.exchange(&mut story.before)
             }
-            Some(_) => return vec![Request::Remember(self.remembered())],
+            Some(_) => self.remember(),
             None => {}
         }
-        Vec::new()
     }
 
     fn beat(&self) -> Option<Beat> {
@@ -133,8 +130,7 @@ impl Model {
     fn begin_first_minute(&mut self, is_replay: bool) {
         self.leave_first_minute();
         self.show_sandbox();
-        let (scenario, history) = default_run();
-        let mut before = Box::new(Shelved::new(scenario, history, SimTime::ZERO));
+        let mut before = Box::new(Shelved::of_default_cluster());
         self.exchange(&mut before);
         self.put(ALICE);
         self.jump_to_end();

@@ -282,8 +282,7 @@ impl Model {
         if let Some(sandbox) = sandbox {
             self.keep_replaced(sandbox, self.history.commands().len());
         }
-        let remembered = self.remembered();
-        self.lessons.requests.push(Request::Remember(remembered));
+        self.remember();
     }
 
     /// The sandbox is on the stage, and the lesson that was there waits beside it.

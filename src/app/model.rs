@@ -2,14 +2,14 @@
 //! write. The page reads it here and changes it nowhere but in `update`.
 
 use super::branches::Undone;
-use super::examples::SANDBOX;
 use super::first_minute::FirstMinute;
+use super::header::Header;
 use super::lecture::Lecture;
 use super::lessons::Lessons;
 use super::open::Opening;
 use super::panels::Panel;
 use super::shelf::{ReplacedRun, Shelved};
-use super::{Draft, Notice, Playback, Speed, Tone};
+use super::{Draft, Notice, Playback, Snapshot, Speed, Tone};
 use crate::dynamo::ids::{NodeId, OpId};
 use crate::dynamo::policy::Policy;
 use crate::projection::{SceneCache, Selection, View};
@@ -24,7 +24,7 @@ use std::rc::Rc;
 /// The application.
 #[derive(Debug)]
 pub struct Model {
-    pub(super) scenario: Scenario,
+    pub(super) header: Rc<Header>,
     pub(super) history: History,
     /// The playhead: not before the world at the cursor, and before what comes next.
     pub(super) time: SimTime,
@@ -55,6 +55,8 @@ pub struct Model {
     pub(super) waits_until: Option<SimTime>,
     /// The run that will take the place of this one.
     pub(super) opening: Option<Box<Opening>>,
+    /// The run that this update asks the browser to store.
+    pub(super) to_store: Option<Snapshot>,
     pub(super) lessons: Lessons,
     pub(super) first_minute: Option<FirstMinute>,
     pub(super) cache: RefCell<SceneCache>,
@@ -100,22 +102,14 @@ pub enum PageView {
 /// Notices that stand at once.
 const NOTICES_MAX: usize = 5;
 
-/// Returns the default cluster before anything has happened.
-pub(super) fn default_run() -> (Scenario, History) {
-    let Ok(scenario) = scenario::parse(SANDBOX) else {
-        unreachable!("the sandbox is a scenario, as the tests see")
-    };
-    let history = History::new(scenario.setup());
-    (scenario, history)
-}
-
 impl Model {
     /// The sandbox: six nodes, two clients, and nothing has happened.
     #[must_use]
     pub fn new() -> Self {
-        let (scenario, history) = default_run();
+        let header = Rc::new(Header::of_default_cluster());
+        let history = History::new(&header.setup);
         let mut model = Self {
-            scenario,
+            header,
             history,
             time: SimTime::ZERO,
             playback: Playback::Paused,
@@ -136,6 +130,7 @@ impl Model {
             lets_pass: false,
             waits_until: None,
             opening: None,
+            to_store: None,
             lessons: Lessons::default(),
             first_minute: None,
             cache: RefCell::default(),
@@ -206,13 +201,13 @@ impl Model {
     /// The run of this branch as the text of a scenario.
     #[must_use]
     pub fn saved_run(&self) -> String {
-        scenario::save(&self.scenario, &self.history)
+        scenario::save(self.header.scenario(), &self.history)
     }
 
     /// The title of the run.
     #[must_use]
     pub fn title(&self) -> &str {
-        match self.scenario.title() {
+        match self.header.title.as_str() {
             "" => page::no_title(),
             title => title,
         }

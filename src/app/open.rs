@@ -151,11 +151,6 @@ impl Model {
         of_lesson.unwrap_or_else(|| link::write_shortest(&self.saved_run(), self.time))
     }
 
-    /// The run and the moment, to be found again by this browser: quick to write.
-    pub(super) fn remembered(&self) -> String {
-        format!("at={}&run={}", self.time.as_us(), self.saved_run())
-    }
-
     pub(super) fn browser_failed(&mut self, failure: BrowserFailure) {
         let text = match failure {
             BrowserFailure::Storage => log::not_remembered(),

@@ -3,6 +3,7 @@
 //! that back.
 
 use super::branches::Undone;
+use super::header::Header;
 use super::lecture::Lecture;
 use super::model::{Model, PendingRead};
 use super::open::Opening;
@@ -18,7 +19,7 @@ use std::rc::Rc;
 /// A run with all that a user had before them.
 #[derive(Debug)]
 pub(super) struct Shelved {
-    scenario: Scenario,
+    header: Rc<Header>,
     history: History,
     time: SimTime,
     drafts: Vec<Rc<Draft>>,
@@ -41,18 +42,20 @@ pub(super) struct ReplacedRun {
 impl Shelved {
     /// A run that nobody has looked at yet.
     pub(super) fn new(scenario: Scenario, history: History, time: SimTime) -> Self {
+        Self::with_header(Header::of(scenario), history, time)
+    }
+
+    /// Returns the default cluster before anything has happened.
+    pub(super) fn of_default_cluster() -> Self {
+        let header = Header::of_default_cluster();
+        let history = History::new(&header.setup);
+        Self::with_header(header, history, SimTime::ZERO)
+    }
+
+    fn with_header(header: Header, history: History, time: SimTime) -> Self {
+        let header = Rc::new(header);
         let (drafts, readings, selection, undone, opening) = Default::default();
-        Self {
-            scenario,
-            history,
-            time,
-            drafts,
-            readings,
-            selection,
-            undone,
-            opening,
-            lecture: None,
-        }
+        Self { header, history, time, drafts, readings, selection, undone, opening, lecture: None }
     }
 
     /// Whether anything was done in it.
@@ -67,7 +70,7 @@ impl Model {
     /// The run on the shelf comes onto the stage, paused, and that on the stage onto the shelf.
     pub(super) fn exchange(&mut self, shelf: &mut Shelved) {
         swap(&mut self.opening, &mut shelf.opening);
-        swap(&mut self.scenario, &mut shelf.scenario);
+        swap(&mut self.header, &mut shelf.header);
         swap(&mut self.history, &mut shelf.history);
         swap(&mut self.time, &mut shelf.time);
         swap(&mut self.drafts, &mut shelf.drafts);

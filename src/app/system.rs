@@ -22,7 +22,7 @@ impl Model {
         match &*kept {
             Some((made_for, panel)) if made_for == policy => Rc::clone(panel),
             _ => {
-                let (preset, setup) = (self.scenario.preset(), self.scenario.setup());
+                let (preset, setup) = (self.header.preset, &self.header.setup);
                 let panel = projection::system(preset, policy, setup);
                 let panel = Rc::new(panel);
                 *kept = Some((policy.clone(), Rc::clone(&panel)));
@@ -47,7 +47,7 @@ impl Model {
 
     /// Every rule that can change while running is the preset's again.
     pub(super) fn reset_knobs(&mut self) -> bool {
-        let usual = Policy::of_new_cluster(self.scenario.preset());
+        let usual = Policy::of_new_cluster(self.header.preset);
         let nodes = u8::try_from(self.history.world().hosts().len()).unwrap_or(u8::MAX);
         self.set_policy(|policy| {
             for knob in Knob::ALL.iter().filter(|knob| !knob.is_fixed()) {
@@ -103,7 +103,7 @@ impl Model {
     /// Whether the run on the stage was opened with something done in it.
     #[must_use]
     pub fn can_replay(&self) -> bool {
-        !self.scenario.is_blank() && !self.is_in_lesson()
+        self.header.has_script && !self.is_in_lesson()
     }
 
     /// Shows the run as it was opened.
@@ -111,8 +111,8 @@ impl Model {
         if !self.can_replay() {
             return false;
         }
-        let history = played(&self.scenario);
-        self.replace(self.scenario.clone(), history);
+        let history = played(self.header.scenario());
+        self.replace(self.header.scenario().clone(), history);
         self.notify(Tone::Information, log::started_over());
         true
     }
@@ -122,7 +122,7 @@ impl Model {
         if self.keeps_cluster() {
             return false;
         }
-        match scenario::anew(&self.scenario, changes) {
+        match scenario::anew(self.header.scenario(), changes) {
             Err(problem) => {
                 self.notify(Tone::Error, log::not_begun(&problem.to_string()));
                 false

@@ -3,8 +3,8 @@
 
 use super::model::Model;
 use super::{
-    BranchMsg, ClientMsg, ClusterMsg, FileMsg, LessonMsg, Msg, Playback, Request, Speed, TimeMsg,
-    Tone, ViewMsg,
+    BranchMsg, ClientMsg, ClusterMsg, FileMsg, LessonMsg, Msg, Playback, Request, Snapshot, Speed,
+    TimeMsg, Tone, ViewMsg,
 };
 use crate::dynamo::ids::NodeId;
 use crate::sim::command::Command;
@@ -13,7 +13,15 @@ use crate::text::log;
 
 /// Takes one message.
 pub fn update(model: &mut Model, msg: impl Into<Msg>) -> Vec<Request> {
-    take(model, msg.into())
+    let (requests, snapshot) = update_lazily(model, msg.into());
+    snapshot.map(|run| Request::Remember(run.text())).into_iter().chain(requests).collect()
+}
+
+/// Takes one message like [`update`], but returns a snapshot in place of `Request::Remember`. The page
+/// stores only the last of several quick actions, so it serializes only that one.
+pub fn update_lazily(model: &mut Model, msg: Msg) -> (Vec<Request>, Option<Snapshot>) {
+    let requests = take(model, msg);
+    (requests, model.to_store.take())
 }
 
 fn take(model: &mut Model, msg: Msg) -> Vec<Request> {
@@ -32,28 +40,23 @@ fn take(model: &mut Model, msg: Msg) -> Vec<Request> {
     let before = (model.time, model.playback);
     // What is done by hand is done where the playhead stands, and is looked at there.
     let acts = matches!(msg, Msg::Client(..) | Msg::Cluster(_));
-    let mut requests = match msg {
-        Msg::Time(msg) => {
-            move_playhead(model, msg);
-            Vec::new()
-        }
+    let mut requests = Vec::new();
+    match msg {
+        Msg::Time(msg) => move_playhead(model, msg),
         Msg::Client(client, msg) => remember_if(model, |model| act_as_client(model, client, msg)),
         Msg::Cluster(msg) => remember_if(model, |model| change_cluster(model, msg)),
         Msg::Message(id, msg) => remember_if(model, |model| model.change_message(id, &msg)),
         Msg::Branch(msg) => remember_if(model, |model| change_branches(model, &msg)),
-        Msg::View(msg) => {
-            look(model, msg);
-            Vec::new()
-        }
+        Msg::View(msg) => look(model, msg),
         Msg::FirstMinute(msg) => model.update_first_minute(msg),
-        Msg::File(msg) => open_or_save(model, msg),
+        Msg::File(msg) => requests = open_or_save(model, msg),
         Msg::Lesson(msg) => {
-            let leaves = matches!(msg, LessonMsg::ShowTab(_));
-            let requests = if leaves { model.leave_first_minute() } else { Vec::new() };
+            if matches!(msg, LessonMsg::ShowTab(_)) {
+                model.leave_first_minute();
+            }
             model.learn(msg);
-            requests
         }
-    };
+    }
     model.let_go_of_lost();
     model.follow_lecture();
     model.follow_first_minute();
@@ -69,9 +72,10 @@ fn take(model: &mut Model, msg: Msg) -> Vec<Request> {
 }
 
 /// Asks the browser to keep the run, if it has changed. That of a lesson is kept by its address.
-fn remember_if(model: &mut Model, act: impl FnOnce(&mut Model) -> bool) -> Vec<Request> {
-    let is_kept = act(model) && !model.is_in_lesson();
-    if is_kept { vec![Request::Remember(model.remembered())] } else { Vec::new() }
+fn remember_if(model: &mut Model, act: impl FnOnce(&mut Model) -> bool) {
+    if act(model) && !model.is_in_lesson() {
+        model.remember();
+    }
 }
 
 fn move_playhead(model: &mut Model, msg: TimeMsg) {
@@ -210,19 +214,20 @@ fn open_or_save(model: &mut Model, msg: FileMsg) -> Vec<Request> {
     if matches!(msg, FileMsg::OpenText(_) | FileMsg::OpenFile(_)) {
         // What is opened takes the place of the story's run, so that isn't remembered.
         model.leave_first_minute();
+        model.to_store = None;
     }
     match msg {
         FileMsg::OpenText(text) => return model.open_text(&text),
         FileMsg::OpenFile(bytes) => return model.open_file(&bytes),
         FileMsg::ChoosePreset(preset) => {
-            return remember_if(model, |model| model.choose_preset(preset));
+            remember_if(model, |model| model.choose_preset(preset));
         }
         FileMsg::BuildCluster(draft) => {
-            return remember_if(model, |model| model.build_cluster(&draft));
+            remember_if(model, |model| model.build_cluster(&draft));
         }
         FileMsg::StartOver if model.is_in_lesson() => model.learn(LessonMsg::Again),
-        FileMsg::StartOver => return remember_if(model, Model::start_over),
-        FileMsg::Replay => return remember_if(model, Model::replay),
+        FileMsg::StartOver => remember_if(model, Model::start_over),
+        FileMsg::Replay => remember_if(model, Model::replay),
         FileMsg::ReturnTo(place) => model.return_to(&place),
         FileMsg::Share => return vec![Request::CopyLink(model.link())],
         FileMsg::ShowCode => {

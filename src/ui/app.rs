@@ -11,7 +11,7 @@ use super::shown::Shown;
 use super::{browser, crash};
 use crate::app::{
     self, FileMsg, FirstMinuteMsg, KeyChoice, LessonMsg, LinkDraft, Model, Msg, Panel,
-    PartitionDraft, Tab, TimeMsg, ViewMsg,
+    PartitionDraft, Snapshot, Tab, TimeMsg, ViewMsg,
 };
 use crate::scene::StandingGroup;
 use crate::text::page::help::ShortcutAction;
@@ -152,7 +152,7 @@ pub(crate) struct App {
     announcer: Announcer,
     announcement: Rc<str>,
     speech: Option<Timeout>,
-    unsaved: Option<(String, Timeout)>,
+    unsaved: Option<(Rc<Snapshot>, Timeout)>,
     storage_failed: bool,
     /// The browser goes back to the entry before the lessons, because the reader has left them.
     goes_back: bool,
@@ -190,7 +190,7 @@ impl Component for App {
             keyboard,
         };
         app.show_settings(settings);
-        crash::keep_run(&app.model.saved_run());
+        crash::note_run(Rc::new(app.model.snapshot()));
         if let Some(progress) = browser::stored(requests::PROGRESS) {
             app.apply(LessonMsg::RecallProgress(progress), context);
         }
@@ -324,11 +324,16 @@ impl App {
             browser::keep_focus();
         }
         let message = if let Msg::Message(id, _) = msg { Some(id) } else { None };
-        for request in app::update(&mut self.model, msg) {
+        let (requests, changed_run) = app::update_lazily(&mut self.model, msg);
+        if let Some(run) = changed_run {
+            self.remember_soon(run, context);
+        }
+        for request in requests {
             self.perform(request, context);
         }
         self.follow_partition();
         if opens {
+            crash::note_run(Rc::new(self.model.snapshot()));
             crash::keep_run(&self.model.saved_run());
         }
         if was_in_first_minute && !self.model.is_in_first_minute() {

@@ -2,12 +2,25 @@
 //! the window, where `www/boot.js` finds them when nothing of the program can be trusted any more.
 
 use super::browser;
+use crate::app::Snapshot;
 use crate::text::page;
 use js_sys::Reflect;
+use std::cell::Cell;
+use std::rc::Rc;
 use wasm_bindgen::JsValue;
 use web_sys::console;
 
-/// Keeps the text of the run outside of the program's own memory.
+thread_local! {
+    /// The latest run, which the window may not have yet. The model is out of a panic hook's reach.
+    static LATEST: Cell<Option<Rc<Snapshot>>> = const { Cell::new(None) };
+}
+
+/// Notes the run that a panic will leave with the window.
+pub(crate) fn note_run(run: Rc<Snapshot>) {
+    LATEST.set(Some(run));
+}
+
+/// Keeps the text of the run outside of the program's own memory, for a trap that runs no hook.
 pub(crate) fn keep_run(text: &str) {
     leave("lastRun", text);
 }
@@ -18,6 +31,9 @@ pub(crate) fn install() {
         let technical = information.to_string();
         console::error_1(&JsValue::from_str(&technical));
         leave("lastWords", &page::last_words(&technical));
+        if let Some(run) = LATEST.take() {
+            keep_run(&run.text());
+        }
     }));
 }
 

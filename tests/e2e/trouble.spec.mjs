@@ -172,7 +172,7 @@ test('a fault while the page starts is said too', async ({ page }) => {
   await axe(page);
 });
 
-test('a fault in a run that came from a link saves that run', async ({ page }) => {
+test('a fault in a run that came from a link saves that run with its last action', async ({ page }) => {
   const run = JSON.stringify({ version: 1, clients: ['Carol'] });
   await open(page, { fragment: `at=0&run=${encodeURIComponent(run)}` });
   await refuseToDraw(page);
@@ -181,7 +181,8 @@ test('a fault in a run that came from a link saves that run', async ({ page }) =
     page.waitForEvent('download'),
     page.getByTestId('crash').getByRole('link').click(),
   ]);
-  expect(JSON.parse(readFileSync(await download.path(), 'utf8')).clients).toEqual(['Carol']);
+  const saved = JSON.parse(readFileSync(await download.path(), 'utf8'));
+  expect(saved).toMatchObject({ clients: ['Carol'], script: [{ put: { client: 'Carol' } }] });
 });
 
 test('errors of other scripts are not taken for faults of the program', async ({ page }) => {

@@ -239,7 +239,7 @@ impl Model {
     pub(super) fn record(&mut self, msg: RecordMsg) {
         match msg {
             RecordMsg::Begin => {
-                let recording = Recording::of(&self.scenario, &self.history);
+                let recording = Recording::of(self.header.scenario(), &self.history);
                 match &recording {
                     None => self.notify(Tone::Information, words::NOTHING_DONE),
                     Some(Recording { left_out: 0, .. }) => {}

@@ -1,10 +1,11 @@
 //! What the model asks of the browser, and what the browser answers.
 
 use super::{App, PageMsg, RUN};
-use crate::app::{self, BrowserFailure, FileMsg, LessonFile, LessonMsg, Request, Tab};
+use crate::app::{self, BrowserFailure, FileMsg, LessonFile, LessonMsg, Request, Snapshot, Tab};
 use crate::ui::settings::Settings;
 use crate::ui::{browser, crash};
 use gloo_timers::callback::Timeout;
+use std::rc::Rc;
 use wasm_bindgen_futures::JsFuture;
 use web_sys::File;
 use yew::prelude::*;
@@ -65,14 +66,7 @@ impl App {
             }
             // What a link asks for lasts as long as the page: the reader has not chosen it.
             Request::ShowTheme(theme) => self.show_settings(Settings { theme, ..self.settings }),
-            Request::Remember(text) => {
-                crash::keep_run(&text);
-                let scope = context.link().clone();
-                let wait = Timeout::new(REMEMBER_AFTER_MS, move || {
-                    scope.send_message(PageMsg::Remember);
-                });
-                self.unsaved = Some((text, wait));
-            }
+            Request::Remember(text) => self.store(&text, context),
             Request::Fetch(file) => fetch(file, context),
             Request::ShowAddress(fragment) if fragment.is_empty() => {
                 self.goes_back = browser::leave_place();
@@ -125,13 +119,27 @@ impl App {
         self.apply(bytes.map_or(failed, FileMsg::OpenFile), context);
     }
 
-    /// Writes the run to storage; that this is impossible is said once.
+    /// Stores the run after a pause, unless a newer one replaces it.
+    pub(super) fn remember_soon(&mut self, run: Snapshot, context: &Context<Self>) {
+        let run = Rc::new(run);
+        crash::note_run(Rc::clone(&run));
+        let scope = context.link().clone();
+        let wait = Timeout::new(REMEMBER_AFTER_MS, move || scope.send_message(PageMsg::Remember));
+        self.unsaved = Some((run, wait));
+    }
+
+    /// Stores the run that waits, if there is one.
     pub(super) fn remember(&mut self, context: &Context<Self>) {
-        let Some((text, _)) = self.unsaved.take() else {
-            return;
-        };
-        browser::keep_in_tab(RUN, &text);
-        if browser::store(RUN, &text) {
+        if let Some((run, _)) = self.unsaved.take() {
+            self.store(&run.text(), context);
+        }
+    }
+
+    /// Writes a run to storage, and warns once if that fails.
+    fn store(&mut self, text: &str, context: &Context<Self>) {
+        crash::keep_run(text);
+        browser::keep_in_tab(RUN, text);
+        if browser::store(RUN, text) {
             // A link's run is no longer the one on screen, and a reload must not bring it back.
             if self.model.tab() == Tab::Sandbox
                 && browser::fragment().as_deref() != Some(app::WORKBENCH)

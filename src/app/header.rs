@@ -1,0 +1,77 @@
+//! What the page shows of a run's scenario. The default cluster has a header without its file being
+//! read, so the first picture needs neither the reader nor the writer of files.
+
+use super::examples::SANDBOX;
+use crate::dynamo::policy::Policy;
+use crate::scenario::{self, Scenario, letter_name};
+use crate::sim::latency::Latency;
+use crate::sim::names::Names;
+use crate::sim::setup::{Network, Probability, Setup};
+use crate::time::SimDuration;
+use std::cell::OnceCell;
+
+/// The title and the cluster that a run began with.
+#[derive(Debug)]
+pub(super) struct Header {
+    pub title: String,
+    pub preset: &'static str,
+    pub setup: Setup,
+    /// True if the run was opened with steps in it.
+    pub has_script: bool,
+    /// Empty only for the default cluster, until its file is needed.
+    source: OnceCell<Scenario>,
+}
+
+impl Header {
+    pub(super) fn of(scenario: Scenario) -> Self {
+        Self {
+            title: scenario.title().to_owned(),
+            preset: scenario.preset(),
+            setup: scenario.setup().clone(),
+            has_script: !scenario.is_blank(),
+            source: scenario.into(),
+        }
+    }
+
+    /// Returns the header of `runs/sandbox.json`.
+    pub(super) fn of_default_cluster() -> Self {
+        let latency = Latency::Uniform(SimDuration::from_ms(5), SimDuration::from_ms(15));
+        let nodes = (0..6).map(|node| letter_name(node).into()).collect();
+        let setup = Setup {
+            seed: 42,
+            names: Names::new(nodes, vec!["Alice".into(), "Bob".into()]),
+            policy: Policy { virtual_nodes: 4, ..Policy::default() },
+            leader: None,
+            preference: Vec::new(),
+            network: Some(Network {
+                client_latency: latency.clone(),
+                latency,
+                loss: Probability::NONE,
+                duplicate: Probability::NONE,
+            }),
+        };
+        let title = "Sandbox".to_owned();
+        Self { title, preset: "dynamo", setup, has_script: false, source: OnceCell::new() }
+    }
+
+    /// Returns the whole scenario, for saving, replaying and starting over.
+    pub(super) fn scenario(&self) -> &Scenario {
+        self.source.get_or_init(|| match scenario::parse(SANDBOX) {
+            Ok(scenario) => scenario,
+            Err(_) => unreachable!("a test reads the default cluster's file"),
+        })
+    }
+}
+
+#[cfg(all(test, not(target_arch = "wasm32")))]
+mod tests {
+    use super::Header;
+
+    #[test]
+    fn the_default_cluster_equals_its_file() {
+        let built = Header::of_default_cluster();
+        let read = Header::of(built.scenario().clone());
+        let shown = |one: Header| (one.title, one.preset, one.setup, one.has_script);
+        assert_eq!(shown(built), shown(read));
+    }
+}
