@@ -33,6 +33,8 @@ export async function open(page, options = {}) {
   const address = options.address ?? pageAddress();
   await page.goto(fragment ? `${address}#${fragment}` : address);
   await started(page);
+  // A first visit holds most input back until the program's second part has loaded.
+  if (!options.early) await expect(page.locator('.loading-status')).toHaveCount(0);
   // A lesson is read once the program has started, and no key leads on before it is there.
   if (fragment.startsWith('lesson=')) await expect(page.getByTestId('lesson')).toBeAttached();
 }
