@@ -2,6 +2,17 @@
 // leave a picture standing that no longer answers. It stands in a file of its own, and not in the
 // page, so that a content security policy needs no 'unsafe-inline'; and it is no part of the program,
 // because a program that has failed can say nothing.
+
+/** Returns true if the program will certainly open the first minute, and has nothing to restore. */
+const isFirstVisit = () => {
+  try {
+    const stored = [localStorage, sessionStorage].flatMap(Object.keys);
+    return !location.hash && !stored.some((name) => name.startsWith('quorumscope.'));
+  } catch {
+    return false;
+  }
+};
+
 const boot = () => {
   const notice = document.querySelector('[data-boot]');
   const message = document.querySelector('[data-boot-message]');
@@ -91,11 +102,16 @@ const boot = () => {
   };
 
   // The wasm is compiled while it comes in, and the browser keeps the code for the next visit.
-  Promise.all([import(glue.href), fetch(wasm.content), tabs(), font])
-    .then(([program, response]) => program.default({ module_or_path: response }))
+  const response = fetch(wasm.content);
+  const canDraw = Promise.all([tabs(), font]);
+  // Only a split build has `startInParts`, from www/split/loader.js.
+  const start = (program) =>
+    program.startInParts?.({ response, canDraw, isFirstVisit }) ??
+    canDraw.then(() => program.default({ module_or_path: response }));
+  Promise.all([import(glue.href).then(start), response])
     .catch((error) => {
       console.error(error);
-      if (window.lastRun) return stopped(error);
+      if (window.lastRun || window.lastWords) return stopped(error);
       explain(
         'Quorumscope could not be started: a part of the page did not load, or this browser is too old for it. Reload the page to try again.',
         error && error.message,

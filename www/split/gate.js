@@ -1,0 +1,46 @@
+// Keeps input away from the program until its second part has loaded. Only clicks on the buttons that the
+// build has rehearsed get through, so every other control waits by default. See docs/first-load.md.
+
+/** Events that are delivered later. Others, such as pointer moves, would be out of date by then. */
+const DEFERRED = ['click', 'keydown', 'hashchange'];
+/** Events that the program also listens to outside #app. */
+const PAGE_EVENTS = ['keydown', 'pointerdown', 'hashchange', 'pagehide', 'visibilitychange'];
+
+/** Returns true for a key that only moves the focus, modifies another, or becomes a click. */
+function isBrowserKey({ key }, control) {
+  return ['Tab', 'Shift', 'Control', 'Alt', 'Meta'].includes(key) || (control && ['Enter', ' '].includes(key));
+}
+
+/** Starts holding input back. Returns a function that stops it and delivers what has waited, in order. */
+function holdInput(onWait) {
+  const queue = [];
+  const intercept = (event) => {
+    const { type, target } = event;
+    if (!target.closest?.('#app') && !PAGE_EVENTS.includes(type)) return;
+    const control = target.closest?.('button, a, input, label, summary');
+    if (type === 'click' && queue.length === 0 && control?.matches('[data-early] button')) return;
+    event.stopImmediatePropagation();
+    if (!DEFERRED.includes(type) || isBrowserKey(event, control) || event.repeat) return;
+    if (type === 'click' && !control) return;
+    // A replayed click has its default action. A replayed key doesn't, so a key keeps it now.
+    if (type === 'click') event.preventDefault();
+    queue.push([control ?? target, event]);
+    onWait();
+  };
+
+  const handlers = Object.keys(HTMLElement.prototype).filter((name) => name.startsWith('on'));
+  const types = [...handlers.map((name) => name.slice(2)), 'focusin', 'focusout', ...PAGE_EVENTS];
+  for (const type of types) addEventListener(type, intercept, true);
+
+  return async () => {
+    for (const type of types) removeEventListener(type, intercept, true);
+    for (const [target, event] of queue) {
+      // A click is void once its button is gone. A shortcut belongs to the whole page.
+      const isGone = target.isConnected === false;
+      if (isGone && event.type === 'click') continue;
+      (isGone ? document.body : target).dispatchEvent(new event.constructor(event.type, event));
+      // Yew redraws in a microtask, and the next event needs the new page.
+      await Promise.resolve();
+    }
+  };
+}

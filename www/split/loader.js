@@ -1,0 +1,96 @@
+// Starts a program that comes in two parts. `cargo xtask dist` appends the files of this folder to
+// wasm-bindgen's module, which defines the `__wbg_` functions. It also defines SECOND_PART, a file name.
+// See docs/first-load.md.
+
+const RETRY_MS = 2_000;
+const secondAddress = new URL(SECOND_PART, import.meta.url);
+
+async function compileSecondPart() {
+  const response = await fetch(secondAddress);
+  if (!response.ok) throw new Error(`${response.status} for ${response.url}`);
+  // Streaming needs the right type, which some hosts don't send.
+  if (response.headers.get('Content-Type') === 'application/wasm') return WebAssembly.compileStreaming(response);
+  return WebAssembly.compile(await response.arrayBuffer());
+}
+
+/** The last resort, for a call that no rehearsal made. A running call can't wait for a promise. */
+function compileSecondPartBlocking() {
+  const request = new XMLHttpRequest();
+  request.open('GET', secondAddress, false);
+  // A blocking request returns only text. This encoding keeps each byte in a character's low bits.
+  request.overrideMimeType('text/plain; charset=x-user-defined');
+  request.send();
+  return new WebAssembly.Module(Uint8Array.from(request.responseText, (byte) => byte.charCodeAt(0)));
+}
+
+/** Instantiates the first part. Returns functions that start it, and that add the second part. */
+async function instantiateFirstPart(response) {
+  let isLinked = false;
+  const link = (second) => {
+    // The second part replaces the placeholders in the function table.
+    if (!isLinked) new WebAssembly.Instance(second, { primary: instance.exports });
+    isLinked = true;
+  };
+  const placeholderFor = (_, slot) => (...values) => {
+    performance.mark('quorumscope-blocked', { detail: slot });
+    link(compileSecondPartBlocking());
+    return instance.exports.table.get(Number(slot))(...values);
+  };
+  const placeholder = new Proxy({}, { get: placeholderFor });
+  const { instance, module } = await __wbg_load(await response, { ...__wbg_get_imports(), placeholder });
+  return { link, start: () => __wbg_finalize_init(instance, module) };
+}
+
+async function untilLoaded(onFailure) {
+  for (;;) {
+    try {
+      return await compileSecondPart();
+    } catch (error) {
+      console.warn(error);
+      onFailure();
+      await new Promise((resolve) => setTimeout(resolve, RETRY_MS));
+    }
+  }
+}
+
+/** Starts the program once `canDraw` resolves. `response` is the promise of its first part. */
+export async function startInParts({ response, canDraw, isFirstVisit }) {
+  const loading = Promise.all([instantiateFirstPart(response), canDraw]).then(([first]) => first);
+  if (!isFirstVisit()) return startWhole(loading);
+  const status = document.body.appendChild(document.createElement('p'));
+  status.className = 'loading-status';
+  status.setAttribute('role', 'status');
+  try {
+    await startEarly(loading, status, isFirstVisit);
+  } finally {
+    status.remove();
+  }
+}
+
+async function startWhole(loading) {
+  const [first, second] = await Promise.all([loading, compileSecondPart()]);
+  first.link(second);
+  first.start();
+}
+
+/** Shows the picture, then runs the first part alone, then adds the second. */
+async function startEarly(loading, status, isFirstVisit) {
+  const onWait = () => {
+    status.textContent ||= 'Still loading. Your action will run in a moment.';
+  };
+  const picture = showPicture(onWait);
+  const first = await loading.finally(picture.remove);
+  status.textContent = '';
+  // The address or the storage may have changed while the first part loaded.
+  if (!isFirstVisit()) return startWhole(loading);
+  const releaseInput = holdInput(onWait);
+  // Requested now, it loads while the program draws.
+  const second = untilLoaded(() => {
+    status.textContent = "Couldn't load the rest of the page. Check your connection, or reload.";
+  });
+  first.start();
+  await picture.replay();
+  first.link(await second);
+  performance.mark('quorumscope-loaded');
+  await releaseInput();
+}
