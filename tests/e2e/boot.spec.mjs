@@ -2,12 +2,13 @@
 
 import { chromium, expect, test } from '@playwright/test';
 import { launchOptions, pageAddress } from './browser.mjs';
-import { axe, VIEWPORTS } from './helpers.mjs';
+import { axe, started, VIEWPORTS } from './helpers.mjs';
 import { hold, says } from './sentences.mjs';
 import { stateOf } from './states.mjs';
 
 /** Compares the alert without the browser's own error, which follows in parentheses. */
 async function explains(page, cause) {
+  await expect(page.locator('[data-boot] [role=alert]')).toBeVisible();
   const text = await page.locator('[data-boot] [role=alert]').textContent();
   hold(`boot: ${cause}`, text.replace(/ \(.*/s, ''));
 }
@@ -63,7 +64,7 @@ test('draws nothing before its styles are there', async ({ page }) => {
   const released = new Promise((resolve) => {
     release = resolve;
   });
-  await page.route('**/base-*.css', async (route) => {
+  await page.route('**/*.css', async (route) => {
     await released;
     await route.continue();
   });
@@ -71,8 +72,9 @@ test('draws nothing before its styles are there', async ({ page }) => {
   // Long enough for the program to come and to draw, if it did not wait.
   await page.waitForResponse('**/*.wasm').then((response) => response.finished());
   await page.waitForTimeout(1_000);
+  expect(await page.evaluate(() => document.querySelectorAll('.page').length)).toBe(0);
   release();
-  await expect(page.getByTestId('account').locator('li').last()).toBeInViewport();
+  await started(page);
 });
 
 /** What the browser does with the program's code during a visit, until it does what is named. */

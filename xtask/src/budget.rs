@@ -1,18 +1,18 @@
 //! The page's size: what a static host sends, compressed with brotli at its highest quality.
 
+use crate::split;
 use anyhow::{Context, Result, bail};
 use std::fs;
 use std::io::Write;
 use std::path::Path;
 
-/// A tripwire in bytes, over wasm, JavaScript, styles, HTML and the font together. What counts is the time to
-/// the first action, which the benchmark of the page measures; a page that grows past this has
-/// taken in something that nobody weighed. 400,000 is what the goal of that time asks for: the page
-/// outgrew it with files read by serde, the checkers and plain Yew, and again with the rules of a cluster
-/// and the faults that can be made on the page (47,000), and with the steps and the forms of expectation
-/// that files can hold and the network by hand (83,000), each of which was weighed. Lessons, with their
-/// judge and their recorder, messages in the hand, branches and the timeline cost it another quarter million.
-const BUDGET: usize = 1_000_000;
+/// The budget in bytes for the wasm that the first action waits for. On the benchmark's slow line,
+/// every 20,000 bytes cost 0.1 s.
+const FIRST_PART: usize = 360_000;
+
+/// A tripwire over wasm, JavaScript, styles, HTML and the font together. A link or a stored run waits
+/// for all of them.
+const TOTAL: usize = 1_050_000;
 
 /// The endings of the files that the budget counts.
 const COUNTED: [&str; 5] = ["wasm", "js", "css", "html", "woff2"];
@@ -36,15 +36,27 @@ pub fn check(folder: &Path) -> Result<()> {
     }
     let raw: usize = files.iter().map(|file| file.raw).sum();
     let total: usize = files.iter().map(|file| file.compressed).sum();
-    println!("{raw:>10} {total:>10}  together, of {BUDGET}");
-    verdict(total)
+    println!("{raw:>10} {total:>10}  together, of {TOTAL}");
+    verdict("the page", total, TOTAL)?;
+    if !split::is_split(folder) {
+        println!("The page is in one piece, so it has no first part to measure.");
+        return Ok(());
+    }
+    let first = first_part(&files);
+    println!("{first:>21}  the first part, of {FIRST_PART}");
+    verdict("the first part", first, FIRST_PART)
 }
 
-fn verdict(total: usize) -> Result<()> {
-    match total {
+fn first_part(files: &[Measured]) -> usize {
+    let is_first = |name: &str| name.ends_with(".wasm") && !name.starts_with(split::SECOND_PART);
+    files.iter().filter(|file| is_first(&file.name)).map(|file| file.compressed).sum()
+}
+
+fn verdict(what: &str, size: usize, budget: usize) -> Result<()> {
+    match size {
         0 => bail!("there is no page to measure; run `cargo xtask dist`"),
-        total if total > BUDGET => {
-            bail!("the page is {} bytes over its budget of {BUDGET}", total - BUDGET)
+        size if size > budget => {
+            bail!("{what} is {} bytes over its budget of {budget}", size - budget)
         }
         _ => Ok(()),
     }
@@ -92,7 +104,7 @@ pub fn compress(content: &[u8]) -> Result<Vec<u8>> {
 
 #[cfg(test)]
 mod tests {
-    use super::{BUDGET, compress, verdict};
+    use super::{Measured, compress, first_part, verdict};
 
     #[test]
     fn compresses() {
@@ -103,8 +115,16 @@ mod tests {
 
     #[test]
     fn the_budget_itself_is_within_the_budget() {
-        assert!(verdict(BUDGET).is_ok());
-        assert!(verdict(BUDGET + 1).is_err());
-        assert!(verdict(0).is_err());
+        assert!(verdict("it", 100, 100).is_ok());
+        assert!(verdict("it", 101, 100).is_err());
+        assert!(verdict("it", 0, 100).is_err());
+    }
+
+    #[test]
+    fn the_first_part_is_the_wasm_without_the_second_part() {
+        let files = [("quorumscope-1_bg.wasm", 1), ("second-part-1.wasm", 2), ("boot.js", 4)];
+        let files =
+            files.map(|(name, compressed)| Measured { name: name.into(), raw: 0, compressed });
+        assert_eq!(first_part(&files), 1);
     }
 }

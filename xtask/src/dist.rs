@@ -1,9 +1,11 @@
 //! `cargo xtask dist`: builds the folder that a static host serves.
 
 use crate::progress::Progress;
+use crate::split::Splitter;
 use crate::tools::{self, Tool};
-use crate::{node, process, rust, workspace};
+use crate::{node, process, rust, styles, workspace};
 use anyhow::{Context, Result};
+use clap::Args;
 use duct::{Expression, cmd};
 use std::fs;
 use std::path::PathBuf;
@@ -13,28 +15,73 @@ use std::time::Instant;
 /// What the progress calls the page.
 const PAGE: &str = "the page";
 
+/// How the page is built.
+#[derive(Args, Default)]
+pub struct Options {
+    /// Build the program in one piece, which needs neither wasm-split nor a browser
+    #[arg(long, conflicts_with = "quick")]
+    unsplit: bool,
+    /// Build only the page, in one piece and without wasm-opt, to try a change
+    #[arg(long)]
+    quick: bool,
+}
+
 /// Builds the page and, beside it, the schema of scenario files.
 ///
 /// # Errors
 /// A tool cannot be installed, or the build fails.
-pub fn run() -> Result<()> {
-    build()?;
+pub fn run(options: &Options) -> Result<()> {
+    if options.quick {
+        return run_trunk(None);
+    }
+    if options.unsplit {
+        build_unsplit()?
+    } else {
+        build()?
+    }
     let schema = rust::cargo(["run", "--quiet", "--bin", "quorumscope", "--", "schema"]).read()?;
     let file = workspace::dist().join("scenario.schema.json");
     fs::write(&file, schema + "\n").with_context(|| format!("cannot write {}", file.display()))
 }
 
-/// Installs what the build needs, and builds the page.
+/// Installs what the build needs, and builds the page: in two parts if the tools for that are available.
 ///
 /// # Errors
 /// A tool cannot be installed, or the build fails.
 pub fn build() -> Result<()> {
+    match Splitter::ready() {
+        Ok(splitter) => {
+            run_trunk(None)?;
+            let start = Instant::now();
+            splitter.split().context("cannot split the page")?;
+            println!("Split the page in {:.1} s.", start.elapsed().as_secs_f64());
+            Ok(())
+        }
+        Err(reason) if workspace::in_continuous_integration() => {
+            Err(reason.context("the page must be split where CI is set"))
+        }
+        Err(reason) => {
+            println!("Building the page in one piece, so a first visit takes longer: {reason:#}.");
+            build_unsplit()
+        }
+    }
+}
+
+/// Builds the page in one piece.
+///
+/// # Errors
+/// A tool cannot be installed, or the build fails.
+pub fn build_unsplit() -> Result<()> {
+    run_trunk(node::wasm_opt()?)
+}
+
+/// Fills `dist/`. The program is optimized only if the folder of a wasm-opt is given.
+fn run_trunk(wasm_opt: Option<PathBuf>) -> Result<()> {
     let start = Instant::now();
     rust::ready_for_wasm()?;
     fetch()?;
     set_up()?;
     let (trunk, wasm_bindgen) = (tools::TRUNK.ready()?, tools::WASM_BINDGEN.ready()?);
-    let wasm_opt = node::wasm_opt()?;
     let page =
         if wasm_opt.is_some() { SourcePage::optimized() } else { SourcePage::not_optimized()? };
     let folders: Vec<PathBuf> = [wasm_bindgen].into_iter().chain(wasm_opt).collect();
@@ -45,6 +92,7 @@ pub fn build() -> Result<()> {
         // Trunk 0.21 ends with a usage error where NO_COLOR is 1.
         .env_remove("NO_COLOR")
         .run()?;
+    styles::join(&workspace::dist()).context("cannot join the style sheets")?;
     println!("Built {} in {:.1} s.", workspace::dist().display(), start.elapsed().as_secs_f64());
     Ok(())
 }

@@ -3,7 +3,7 @@
 use crate::counts::Counts;
 use crate::node::Node;
 use crate::server::{Server, Site};
-use crate::{browser, process, workspace};
+use crate::{browser, process, split, workspace};
 use anyhow::Result;
 use clap::Args;
 use duct::Expression;
@@ -59,12 +59,16 @@ fn test(options: &Options, read: impl FnMut(&str)) -> Result<()> {
 /// Node, its packages, the browser or the built page is missing.
 pub fn script(
     script: &str,
-    arguments: Vec<OsString>,
+    mut arguments: Vec<OsString>,
     compress: bool,
 ) -> Result<(Expression, Server)> {
     let node = Node::find()?;
     node.packages()?;
     let browser = browser::program()?;
+    if script == PLAYWRIGHT && !split::is_split(&workspace::dist()) {
+        println!("The page is in one piece, so the tests of its two parts don't apply.");
+        arguments.push("--grep-invert=@split".into());
+    }
     let site = Site { folder: workspace::dist(), mounts: vec!["/", SUB_PATH], compress };
     let server = Server::start(site, 0..=0)?;
     let command = node

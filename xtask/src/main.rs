@@ -8,6 +8,7 @@ mod cache;
 mod counts;
 mod dist;
 mod e2e;
+mod hashed;
 mod monkey;
 mod mutants;
 mod node;
@@ -20,7 +21,9 @@ mod screens;
 mod sentences;
 mod serve;
 mod server;
+mod split;
 mod stages;
+mod styles;
 mod swarm;
 mod test;
 mod tools;
@@ -53,7 +56,7 @@ enum Command {
     /// Let a reader without a plan loose on the page in dist/
     Monkey(monkey::Options),
     /// Build the folder dist/, ready for any static host
-    Dist,
+    Dist(dist::Options),
     /// Measure the engine natively and as wasm, and the page in a browser
     Bench(bench::Options),
     /// Run simulated clusters drawn by seeds, and stop at the first broken promise
@@ -83,7 +86,7 @@ fn run(command: Command) -> anyhow::Result<bool> {
         Command::Sentences(options) => sentences::run(&options)?,
         Command::Browsers(options) => browsers::run(&options)?,
         Command::Monkey(options) => monkey::run(&options)?,
-        Command::Dist => dist::run()?,
+        Command::Dist(options) => dist::run(&options)?,
         Command::Bench(options) => bench::run(&options)?,
         Command::Swarm(options) => swarm::run(&options)?,
         Command::Mutants(options) => mutants::run(&options)?,

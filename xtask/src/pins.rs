@@ -12,6 +12,10 @@ pub const WASM_BINDGEN: &str = "0.2.129";
 /// npm's build of Binaryen, for wasm-opt. Debian's is too old for what today's compiler writes.
 pub const BINARYEN: &str = "132.0.0";
 
+/// conda-forge's build of Binaryen, which splits the page and optimizes its parts. Version 121 adds
+/// a second function table, which makes the first part about 7 KB larger.
+pub const WASM_SPLIT: &str = "118";
+
 /// The oldest major version of Node that the end-to-end tests run on.
 pub const NODE_MAJOR: u32 = 20;
 

@@ -22,7 +22,7 @@ pub fn run(options: &Options) -> Result<()> {
         // The script runs in another folder than this command does.
         Some(folder) => std::path::absolute(folder)?,
     };
-    dist::build()?;
+    dist::build_unsplit()?;
     let (command, _server) = e2e::script("screens.mjs", vec![folder.into()], false)?;
     command.run()?;
     Ok(())

@@ -26,7 +26,7 @@ pub struct Options {
 /// # Errors
 /// The page cannot be built, or no port is free.
 pub fn run(options: &Options) -> Result<()> {
-    dist::build()?;
+    dist::build_unsplit()?;
     let site = Site { folder: workspace::dist(), mounts: vec!["/"], compress: false };
     let server = Server::start(site, options.port.map_or(PORTS, |port| port..=port))?;
     let address = server.address("/");

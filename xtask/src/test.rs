@@ -94,7 +94,7 @@ fn run_page(report: &mut Report, skip_browser: bool) {
             Err(error) => Finding::check(Err(error)),
         });
     }
-    let built = report.stage("page", || Finding::check(dist::run()));
+    let built = report.stage("page", || Finding::check(dist::run(&dist::Options::default())));
     report.stage("page size", || {
         Finding::check(if_built(built).and_then(|()| budget::check(&workspace::dist())))
     });

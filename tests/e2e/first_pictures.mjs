@@ -1,0 +1,36 @@
+// Copies the first minute's opening picture from the running program, for www/split/picture.js.
+
+import { pageAddress, VIEWPORTS, SCREENS } from './browser.mjs';
+
+/** The stage's layout depends on the window, so each common shape gets its own picture. */
+const WINDOWS = [...Object.values(VIEWPORTS), SCREENS.sideways, { width: 390, height: 664 }, { width: 820, height: 1100 }];
+
+async function copyPage() {
+  await document.fonts.ready;
+  // The stage is measured between two frames.
+  await new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve)));
+  const copy = document.querySelector('.pages').cloneNode(true);
+  // A content security policy blocks style attributes.
+  for (const button of copy.querySelectorAll('.node-button')) {
+    button.dataset.area = ['--x', '--y', '--width', '--height'].map((name) => parseFloat(button.style.getPropertyValue(name)));
+    button.removeAttribute('style');
+  }
+  if (copy.querySelector('[style]')) throw new Error('the first picture has a style attribute');
+  const html = copy.outerHTML.replaceAll('data-testid=', 'data-stands-for=');
+  // Unlike a template, a data block is parsed only if it is used.
+  return `<script type="text/html" data-width="${innerWidth}" data-height="${innerHeight}">${html}</script>\n`;
+}
+
+/** Returns the HTML of all pictures. */
+export async function firstPictures(browser) {
+  const page = await browser.newPage();
+  await page.goto(pageAddress());
+  await page.getByTestId('first-minute').waitFor();
+  let html = '';
+  for (const size of WINDOWS) {
+    await page.setViewportSize(size);
+    html += await page.evaluate(copyPage);
+  }
+  await page.close();
+  return html;
+}

@@ -1,0 +1,58 @@
+//! Binaryen's native programs. They come from conda-forge: npm's package has no wasm-split, and
+//! Debian's can't read what today's compiler writes.
+
+use crate::{cache, pins, process};
+use anyhow::{Context, Result};
+use duct::cmd;
+use std::path::{Path, PathBuf};
+
+/// The features that rustc uses for wasm32.
+const FEATURES: [&str; 6] = [
+    "--enable-bulk-memory",
+    "--enable-multivalue",
+    "--enable-mutable-globals",
+    "--enable-nontrapping-float-to-int",
+    "--enable-reference-types",
+    "--enable-sign-ext",
+];
+
+/// An installation of the pinned version.
+pub struct Binaryen {
+    programs: PathBuf,
+}
+
+impl Binaryen {
+    /// Finds it in the cache, or installs it there.
+    ///
+    /// # Errors
+    /// micromamba is missing or fails.
+    pub fn ready() -> Result<Self> {
+        let programs = if cfg!(windows) { "env/Library/bin" } else { "env/bin" };
+        let root = cache::folder(
+            &format!("wasm-split-{}", pins::WASM_SPLIT),
+            |root| process::version(root.join(programs).join("wasm-split")).is_some(),
+            install,
+        )?;
+        Ok(Self { programs: root.join(programs) })
+    }
+
+    /// Runs one of its programs in `folder`.
+    ///
+    /// # Errors
+    /// The program fails.
+    pub fn run(&self, program: &str, folder: &Path, words: &[&str]) -> Result<()> {
+        cmd(self.programs.join(program), FEATURES.iter().chain(words)).dir(folder).run()?;
+        Ok(())
+    }
+}
+
+fn install(root: &Path) -> Result<()> {
+    let micromamba = process::find("micromamba")
+        .context("wasm-split is missing: put micromamba on PATH to have it installed")?;
+    let package = format!("binaryen={}", pins::WASM_SPLIT);
+    println!("Installing {package} for wasm-split, about 10 seconds, once.");
+    let create = ["create", "--quiet", "--yes", "--prefix", "./env", &package];
+    let channel = ["--override-channels", "--channel", "conda-forge"];
+    cmd(micromamba, create.into_iter().chain(channel)).dir(root).run()?;
+    Ok(())
+}
