@@ -16,6 +16,8 @@ const ADDRESSES = [pageAddress(), ...process.argv.slice(2)];
 const SLOW = { cpu: 4, latency: 150, bitsPerSecond: 1_600_000 };
 const READY_MARK = 'quorumscope-ready';
 const READY_BUDGET_MS = 3_000;
+// The workbench, links and lessons wait for the program's second part.
+const LOADED_BUDGET_MS = 7_000;
 const AGAIN_BUDGET_MS = 1_200;
 const READY_RUNS = 5;
 // A first visit lasts so long: Chromium keeps the code of a program once some of it has become hot.
@@ -109,6 +111,8 @@ async function visits(address) {
     chromium.launchPersistentContext(folder, { ...launchOptions(), viewport: VIEWPORTS.phone });
   const first = await open();
   const { page, protocol, ready } = await visit(first, address);
+  await page.locator('.loading-status').waitFor({ state: 'detached' });
+  const loaded = await page.evaluate(() => performance.getEntriesByName('quorumscope-loaded')[0]?.startTime);
   await protocol.send('Emulation.setCPUThrottlingRate', { rate: 1 });
   // Into the workbench, unless this build has no first minute.
   for (const skip of await page.getByTestId('skip').all()) await skip.click();
@@ -119,7 +123,7 @@ async function visits(address) {
   const again = await visit(second, address);
   await second.close();
   rmSync(folder, { recursive: true });
-  return { first: ready, again: again.ready };
+  return { first: ready, loaded: loaded ?? ready, again: again.ready };
 }
 
 async function measureVisits(browser) {
@@ -130,6 +134,7 @@ async function measureVisits(browser) {
   return (await inTurns(READY_RUNS, visits)).flatMap((measured, build) => [
     byMedian(`first usable action, ms (${SLOWLY})`, build, measured.map((run) => run.first), READY_BUDGET_MS),
     byMedian('the same on a second visit', build, measured.map((run) => run.again), AGAIN_BUDGET_MS),
+    byMedian('the whole program on a first visit', build, measured.map((run) => run.loaded), LOADED_BUDGET_MS),
   ]);
 }
 

@@ -20,6 +20,10 @@ class Reader {
   async open(fragment = '') {
     await this.visit.goTo(`${pageAddress()}#${fragment || 'workbench'}`);
     await this.sees(named('play'));
+    await this.watchForFaults();
+  }
+
+  async watchForFaults() {
     await this.visit.read(() => {
       window.faults = [];
       addEventListener('error', (event) => window.faults.push(event.message));

@@ -1,0 +1,27 @@
+// A host in front of the built page that holds a part of the program back, in any browser.
+
+import { once } from 'node:events';
+import { createServer, get } from 'node:http';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { pageAddress } from './browser.mjs';
+
+const DELAY_MS = 5_000;
+
+/** Starts the host. The named file comes after five seconds, and never before `release` is called. */
+export async function slowHost(file = 'second-part') {
+  let release;
+  const released = new Promise((resolve) => {
+    release = resolve;
+  });
+  let requests = 0;
+  const server = createServer(async (request, response) => {
+    // A second request is a blocking one. Answering it lets the test fail with its reason.
+    if (request.url.includes(file) && ++requests === 1) await Promise.all([sleep(DELAY_MS), released]);
+    get(pageAddress(), { path: request.url }, (answer) => answer.pipe(response.writeHead(answer.statusCode, answer.headers)));
+  });
+  await once(server.listen(0, '127.0.0.1').unref(), 'listening');
+  return { address: `http://127.0.0.1:${server.address().port}/`, release, stop: () => server.close() };
+}
+
+/** Runs in the page, and returns the table slots of the calls that froze it. */
+export const blockedCalls = () => performance.getEntriesByName('quorumscope-blocked').map((mark) => mark.detail);
