@@ -150,7 +150,8 @@ fn tabs(shown: Tab, link: &AppLink) -> Html {
 /// The title of the run, where that says more than the tab.
 fn title(props: &TopBarProps) -> Html {
     let is_scene = props.workbench.as_ref().is_some_and(|bar| bar.scene.is_some());
-    let is_said = is_scene || !props.has_run || [lesson::SANDBOX, page::no_title()].contains(&&*props.title);
+    let is_said =
+        is_scene || !props.has_run || [lesson::SANDBOX, page::no_title()].contains(&&*props.title);
     html! {
         <span class="run-title" hidden={is_said} data-testid="title" title={props.title.clone()}>
             { &props.title }
