@@ -7,58 +7,40 @@
 pub use crate::link::{Theme, WORKBENCH};
 use std::rc::Rc;
 
-mod act;
-mod act_faults;
-mod branches;
-mod cluster_draft;
+mod actions;
 pub mod drafts;
 pub mod examples;
-mod first_minute;
-mod header;
-pub mod lecture;
+mod forms;
 mod lessons;
-mod link_draft;
-mod messages;
 mod model;
 mod msg;
-mod network;
-mod open;
-mod panels;
-mod partition;
-mod place;
-mod play;
 pub mod playback;
-mod shelf;
+mod runs;
 pub mod shortcuts;
-mod snapshot;
-mod system;
+mod state;
+mod stories;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests;
-#[cfg(all(test, not(target_arch = "wasm32")))]
-mod tests_of_branches;
-#[cfg(all(test, not(target_arch = "wasm32")))]
-mod tests_of_messages;
+mod time_travel;
 mod update;
-mod wait;
-mod window;
 
-pub use cluster_draft::ClusterDraft;
 pub use drafts::Draft;
 pub use examples::Example;
-pub use first_minute::FirstMinuteMsg;
-pub use lessons::{LessonFile, Listed, Tab};
-pub use link_draft::LinkDraft;
+pub use forms::cluster::ClusterDraft;
+pub use forms::link::LinkDraft;
+pub use forms::partition::PartitionDraft;
+pub use lessons::Listed;
+pub use lessons::state::{LessonFile, Tab};
 pub use model::{Model, PageView, Playhead};
 pub use msg::{
-    BranchMsg, BrowserFailure, ClientMsg, ClusterMsg, FileMsg, LessonMsg, MergeChoice, MessageMsg,
-    Msg, RecordField, RecordMsg, TimeMsg, ViewMsg, WindowMove,
+    BranchMsg, BrowserFailure, ClientMsg, ClusterMsg, FileMsg, FirstMinuteMsg, LessonMsg,
+    MergeChoice, MessageMsg, Msg, RecordField, RecordMsg, TimeMsg, ViewMsg, WindowMove,
 };
-pub use open::{keeps_sandbox, opens_lessons};
-pub use panels::Panel;
-pub use partition::PartitionDraft;
 pub use playback::{Playback, Speed};
+pub use runs::open::{keeps_sandbox, opens_lessons};
 pub use shortcuts::{KeyChoice, SHORTCUTS};
-pub use snapshot::Snapshot;
+pub use state::panel::Panel;
+pub use state::snapshot::Snapshot;
 pub use update::{update, update_lazily};
 
 /// What the browser is asked to do.

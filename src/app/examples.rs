@@ -1,6 +1,6 @@
 //! The runs that come with the program, each a scenario.
 
-use super::lecture::SCENES;
+use crate::text::page::lecture::{self as words, SceneWords};
 
 /// A run that comes with the program.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -30,4 +30,38 @@ pub fn example(name: &str) -> Option<&'static Example> {
         .iter()
         .chain(SCENES.iter().map(|scene| &scene.example))
         .find(|example| example.name == name)
+}
+
+/// An example with the moments at which it waits for the lecturer.
+#[derive(Clone, Copy, Debug)]
+pub struct LectureScene {
+    /// The file, and the name in its link.
+    pub example: Example,
+    pub(super) labels: &'static [&'static str],
+    /// The `at` of the step that each cue starts with.
+    pub(super) cues_ms: &'static [u64],
+}
+
+/// The scenes in the order of the lecture.
+pub static SCENES: [LectureScene; 6] = [
+    scene("quorum", include_str!("../../runs/quorum.json"), words::QUORUM, &[100]),
+    scene("stale-read", include_str!("../../runs/stale-read.json"), words::STALE_READ, &[100]),
+    scene("write-all", include_str!("../../runs/write-all.json"), words::WRITE_ALL, &[100]),
+    scene(
+        "vector-clocks",
+        include_str!("../../runs/vector-clocks.json"),
+        words::VECTOR_CLOCKS,
+        &[200, 340],
+    ),
+    scene("fast-clock", include_str!("../../runs/fast-clock.json"), words::FAST_CLOCK, &[100]),
+    scene("failover", include_str!("../../runs/failover.json"), words::FAILOVER, &[100, 400]),
+];
+
+const fn scene(
+    name: &'static str,
+    text: &'static str,
+    (title, labels): SceneWords,
+    cues_ms: &'static [u64],
+) -> LectureScene {
+    LectureScene { example: Example { name, title, text }, labels, cues_ms }
 }

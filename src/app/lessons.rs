@@ -2,10 +2,12 @@
 //! its own; the one that is not on the stage waits on a shelf, as it was left.
 
 mod answer;
+mod board;
 mod card;
 mod catalog;
 mod clock_fields;
 mod first_key;
+mod hand_in;
 mod light;
 mod open;
 mod pace;
@@ -16,74 +18,22 @@ mod record;
 mod review;
 mod revisions;
 mod spoken;
+pub(super) mod state;
 mod step;
 mod why;
 
 pub use catalog::Listed;
 
-use super::shelf::Shelved;
 use super::{LessonMsg, Model, Request, Tone};
+use crate::app::state::run::Shelved;
 use crate::link;
-use crate::scene::{LessonList, LessonPath, LessonScene};
+use crate::scene::{LessonList, LessonScene};
 use crate::text::page::lesson as words;
 use catalog::{Catalog, Progress};
 use open::OpenLesson;
 use receipt::Receipt;
-use record::Recording;
-use std::cell::RefCell;
+use state::{Awaited, LessonFile, Tab};
 use std::rc::Rc;
-
-/// What the page shows.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Tab {
-    /// The run that a user has for themselves.
-    #[default]
-    Sandbox,
-    /// The lesson that is open, or the list of all.
-    Lessons,
-}
-
-/// A file that the browser is asked to fetch.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum LessonFile {
-    /// What there is.
-    List,
-    /// The lesson of this name.
-    Lesson(String),
-}
-
-/// All that the page knows of lessons.
-#[derive(Debug, Default)]
-pub(super) struct Lessons {
-    tab: Tab,
-    catalog: Catalog,
-    path: LessonPath,
-    progress: Progress,
-    /// The lesson that is being fetched, and where it is to begin.
-    awaited: Option<Awaited>,
-    open: Option<Box<OpenLesson>>,
-    /// While a lesson is open: the sandbox, or in the sandbox the lesson.
-    shelf: Option<Box<Shelved>>,
-    /// How fast time runs now, and up to when.
-    stretch: Option<pace::Stretch>,
-    /// How many such stretches were played since somebody did something.
-    stretches: u32,
-    drawn: RefCell<Option<Rc<LessonScene>>>,
-    /// The lesson that is being made of the run in the sandbox.
-    recording: Option<Box<Recording>>,
-    /// What the browser is to be asked: a lesson goes on while frames pass, too.
-    requests: Vec<Request>,
-}
-
-#[derive(Debug)]
-struct Awaited {
-    name: String,
-    /// From 1.
-    step: u32,
-    /// What somebody has answered and done in it.
-    receipt: Option<Receipt>,
-    has_failed: bool,
-}
 
 impl Model {
     /// What the page shows.

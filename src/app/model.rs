@@ -1,16 +1,14 @@
 //! The state of the application: a run, the playhead in it, what the user looks at and is about to
 //! write. The page reads it here and changes it nowhere but in `update`.
 
-use super::branches::Undone;
-use super::first_minute::FirstMinute;
-use super::header::Header;
-use super::lecture::Lecture;
-use super::lessons::Lessons;
-use super::open::Opening;
-use super::panels::Panel;
-use super::shelf::{ReplacedRun, Shelved};
 use super::{Draft, Notice, Playback, Snapshot, Speed, Tone};
-use crate::dynamo::ids::{NodeId, OpId};
+use crate::app::lessons::state::Lessons;
+use crate::app::state::first_minute::FirstMinute;
+use crate::app::state::header::Header;
+use crate::app::state::lecture::Lecture;
+use crate::app::state::panel::Panel;
+use crate::app::state::run::{Opening, PendingRead, ReplacedRun, Shelved, Undone};
+use crate::dynamo::ids::NodeId;
 use crate::dynamo::policy::Policy;
 use crate::projection::{SceneCache, Selection, View};
 use crate::scenario::{self, Scenario};
@@ -62,13 +60,6 @@ pub struct Model {
     pub(super) cache: RefCell<SceneCache>,
     pub(super) system: RefCell<Option<(Policy, Rc<SystemPanel>)>>,
     drawn: RefCell<Option<Rc<Scene>>>,
-}
-
-/// A read under way, and the draft as it was when it began.
-#[derive(Clone, Debug)]
-pub(super) struct PendingRead {
-    pub op: OpId,
-    pub draft: Rc<Draft>,
 }
 
 /// Where the playhead stands and how it moves.

@@ -6,7 +6,7 @@ mod view;
 
 pub use view::{ViewMsg, WindowMove};
 
-use super::{ClusterDraft, FirstMinuteMsg, LessonFile, Tab};
+use super::{ClusterDraft, LessonFile, Tab};
 use crate::dynamo::policy::{Knob, KnobValue, QuorumCount};
 use crate::dynamo::quorum::level::Level;
 use crate::scene::{Chance, End, LessonPanel, LessonPath, LinkChange, Route};
@@ -443,4 +443,19 @@ impl From<FirstMinuteMsg> for Msg {
     fn from(msg: FirstMinuteMsg) -> Self {
         Self::FirstMinute(msg)
     }
+}
+
+/// What a visitor does in the first minute.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum FirstMinuteMsg {
+    /// Starts the story for a new visitor, who keeps its run afterwards.
+    Begin,
+    /// Starts it again. Afterwards the workbench is as it was.
+    Replay,
+    /// Kills this node, if it has a copy.
+    Kill(u16),
+    /// Presses the one button.
+    Onward,
+    /// Opens the workbench.
+    Skip,
 }

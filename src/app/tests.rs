@@ -1,6 +1,9 @@
 //! Any sequence of messages is taken without a panic, and the picture depends on the run, the
 //! playhead and what is looked at alone: not on the way there, nor on what was shared on that way.
 
+mod branches;
+mod messages;
+
 use super::{
     BranchMsg, ClientMsg, ClusterMsg, FileMsg, MergeChoice, MessageMsg, Model, Msg, Speed, TimeMsg,
     ViewMsg, WindowMove, update,

@@ -120,3 +120,22 @@ fn an_import_against_the_layers_is_seen() {
     let with_tests = "fn a() {}\n#[cfg(test)]\nmod tests {\n    use crate::app;\n}";
     assert!(used(&words(with_tests)).is_empty());
 }
+
+#[test]
+fn what_the_model_holds_does_not_know_the_model() {
+    let app = Path::new(env!("CARGO_MANIFEST_DIR")).join("src/app");
+    let others = [
+        "drafts",
+        "lessons/state",
+        "lessons/open",
+        "lessons/board",
+        "lessons/receipt",
+        "lessons/record",
+    ];
+    let others = others.map(|name| app.join(name).with_extension("rs"));
+    for file in rust_files(&app.join("state")).into_iter().chain(others) {
+        let text = std::fs::read_to_string(&file).expect("a text");
+        let code = text.split("mod tests {").next().unwrap_or_default();
+        assert!(!words(code).iter().any(|word| word.ends_with("Model")), "{}", file.display());
+    }
+}

@@ -1,7 +1,7 @@
 //! The six scenes: each file shows what it claims, and the page stops where that can be seen.
 
 use crate::stage_boxes::faults;
-use quorumscope::app::lecture::SCENES;
+use quorumscope::app::examples::SCENES;
 use quorumscope::app::{BranchMsg, ClientMsg, ClusterMsg, FileMsg, Model, Msg, TimeMsg, update};
 use quorumscope::scenario;
 use quorumscope::scene::CardTone::{self, Bad, Idle, Warning};

@@ -1,7 +1,7 @@
 //! The picture of a lesson: its card, and what is lit on the page for it.
 
+use super::board::Verdict;
 use super::open::{Answered, Course, OpenLesson, Part};
-use super::puzzle::Verdict;
 use super::spoken::spoken;
 use crate::app::Model;
 use crate::lesson::{Act, Missing, Step, Text};

@@ -1,10 +1,10 @@
 //! The lesson that is open: where it is, and what the learner has said.
 
 use super::answer::AnswerDraft;
-use super::puzzle::Board;
+use super::board::Board;
 use super::receipt::Receipt;
 use crate::app::LessonMsg;
-use crate::app::shelf::Shelved;
+use crate::app::state::run::Shelved;
 use crate::dynamo::ids::OpId;
 use crate::lesson::{self, Act, Answer, Lesson, Prediction, Stand, Step};
 use crate::scenario::{self, Performance, Problem, Script};

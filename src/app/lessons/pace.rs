@@ -2,10 +2,10 @@
 //! while, time runs fast, and the page says how much passes.
 
 use super::open::{Course, Part};
+use super::state::Stretch;
 use crate::app::Model;
 use crate::lesson::Act;
 use crate::projection::CROSS;
-use crate::sim::history::BranchId;
 use crate::sim::trace::{TraceEvent, TraceKind, place};
 use crate::text::page::lesson as words;
 use crate::time::{SimDuration, SimTime};
@@ -23,18 +23,6 @@ const TWICE_AS_FAST_EVERY: u32 = 5;
 const SEEN_CALMLY: u32 = 12;
 /// Steps that are looked ahead at most.
 const STEPS_MOST: u32 = 50_000;
-
-/// A stretch of the run in which nothing new can be seen.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) struct Stretch {
-    /// Where it was found.
-    branch: BranchId,
-    done: usize,
-    from: SimTime,
-    until: SimTime,
-    /// How many times as fast as usual time runs in it.
-    pace: u64,
-}
 
 impl Stretch {
     fn length(&self) -> SimDuration {

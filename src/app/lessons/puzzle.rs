@@ -1,41 +1,10 @@
 //! A puzzle on the stage: moves are counted, judged and taken back.
 
+use super::board::{Board, Verdict};
 use super::open::Part;
 use crate::app::{Model, Tone};
-use crate::lesson::Judgment;
 use crate::sim::command::Command;
-use crate::sim::history::BranchId;
 use crate::text::page::lesson as words;
-
-/// The board of a puzzle.
-#[derive(Debug)]
-pub(super) struct Board {
-    /// Commands that were there before the first move.
-    before: usize,
-    /// What the judge says of the moves; nothing before the first one.
-    pub verdict: Option<Verdict>,
-    /// What will come of the moves if no other follows, and after which moves that was found.
-    foreseen: Option<((BranchId, usize), Judgment)>,
-}
-
-/// What the judge says of the moves.
-#[derive(Debug)]
-pub(super) enum Verdict {
-    /// What is under way can still change the answer.
-    Checking,
-    /// This is the answer.
-    Known(Judgment),
-}
-
-impl Board {
-    pub(super) fn is_solved(&self) -> bool {
-        matches!(&self.verdict, Some(Verdict::Known(judgment)) if judgment.is_solved)
-    }
-
-    fn is_known(&self) -> bool {
-        matches!(self.verdict, Some(Verdict::Known(_)))
-    }
-}
 
 impl Model {
     /// The moves of a puzzle are counted from here.

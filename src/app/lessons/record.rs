@@ -1,10 +1,11 @@
 //! A lesson that is made of the run in the sandbox: what was done becomes its steps, and a teacher adds what
 //! is told and asked. What comes of it is a file like those of all lessons.
 
+mod edit;
 mod menu;
 
-use crate::app::branches::deed;
-use crate::app::{Model, RecordField, RecordMsg, Request, Tone};
+use crate::app::RecordField;
+use crate::app::time_travel::branches::deed;
 use crate::lesson;
 use crate::scenario::format::{
     Action, FactWord, File, Lesson, LessonStep, OtherAnswer, Prediction, Step,
@@ -232,50 +233,4 @@ fn asked(action: &mut Action, number: usize) -> Option<(RecordedQuestion, String
         _ => return None,
     };
     Some((question, id.get_or_insert_with(|| format!("s{number}")).clone()))
-}
-
-impl Model {
-    /// What a teacher does to the lesson that is made of the run in the sandbox.
-    pub(super) fn record(&mut self, msg: RecordMsg) {
-        match msg {
-            RecordMsg::Begin => {
-                let recording = Recording::of(self.header.scenario(), &self.history);
-                match &recording {
-                    None => self.notify(Tone::Information, words::NOTHING_DONE),
-                    Some(Recording { left_out: 0, .. }) => {}
-                    Some(recording) => {
-                        self.notify(Tone::Warning, words::left_out(recording.left_out));
-                    }
-                }
-                self.lessons.recording = recording.map(Box::new);
-            }
-            RecordMsg::Close => self.lessons.recording = None,
-            RecordMsg::Type(field, text) => {
-                let recording = self.lessons.recording.as_mut();
-                if let Some(into) = recording.and_then(|recording| recording.field(field)) {
-                    *into = text;
-                }
-            }
-            RecordMsg::SetAsking(step, is_asking) => {
-                if let Some(recording) = &mut self.lessons.recording {
-                    recording.set_asking(step, is_asking);
-                }
-            }
-            RecordMsg::Save => {
-                if let Some(text) = self.recorded() {
-                    let name = words::FILE.to_owned();
-                    self.lessons.requests.push(Request::SaveFile { name, text });
-                }
-            }
-            RecordMsg::Try => {
-                if let Some(text) = self.recorded() {
-                    self.open_own_lesson(&text, 1, None);
-                }
-            }
-        }
-    }
-
-    fn recorded(&mut self) -> Option<String> {
-        self.lessons.recording.as_mut()?.checked()
-    }
 }

@@ -1,7 +1,7 @@
 //! What a shortcut does now: the same messages that the buttons send.
 
 use super::App;
-use crate::app::lecture::SCENES;
+use crate::app::examples::SCENES;
 use crate::app::{
     BranchMsg, ClientMsg, ClusterMsg, FileMsg, FirstMinuteMsg, LessonMsg, Msg, Panel, TimeMsg,
     ViewMsg, WindowMove,

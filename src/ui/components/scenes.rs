@@ -1,7 +1,7 @@
 //! The menu of the lecture's scenes, and the card of the one on the stage.
 
 use super::icons::{Icon, icon};
-use crate::app::lecture::SCENES;
+use crate::app::examples::SCENES;
 use crate::app::{FileMsg, Msg, TimeMsg};
 use crate::scene::LectureCard;
 use crate::text::page::lecture as words;

@@ -1,6 +1,6 @@
 //! The form of a partition: who goes into which group, and whether that can be done.
 
-use super::ClusterMsg;
+use crate::app::ClusterMsg;
 use crate::scene::{End, PartitionPanel, PartitionProblem, StandingGroup};
 use std::collections::BTreeMap;
 

@@ -1,8 +1,8 @@
 //! What the user changes of the network: its weather, how long messages take, how many are lost.
 
-use super::Tone;
-use super::act_faults::endpoint;
-use super::model::Model;
+use crate::app::Tone;
+use crate::app::actions::faults::endpoint;
+use crate::app::model::Model;
 use crate::limits::RUN_US_MAX;
 use crate::scenario;
 use crate::scene::{Chance, End, LinkChange, Route};
@@ -15,11 +15,11 @@ use crate::text::log;
 use crate::time::SimDuration;
 
 impl Model {
-    pub(super) fn choose_weather(&mut self, weather: Weather) -> bool {
+    pub(in crate::app) fn choose_weather(&mut self, weather: Weather) -> bool {
         self.set_network(|network| *network = weather.network())
     }
 
-    pub(super) fn choose_law(&mut self, route: Route, law: LatencyLaw) -> bool {
+    pub(in crate::app) fn choose_law(&mut self, route: Route, law: LatencyLaw) -> bool {
         self.set_network(|network| {
             let latency = latency_of(network, route);
             let next = latency.under(law);
@@ -31,7 +31,7 @@ impl Model {
     }
 
     /// One of the lengths of time that describe a delay, as a person wrote it.
-    pub(super) fn type_latency(&mut self, route: Route, place: usize, text: &str) -> bool {
+    pub(in crate::app) fn type_latency(&mut self, route: Route, place: usize, text: &str) -> bool {
         let Some(delay) = self.read_delay(text) else { return false };
         let mut is_crossed = false;
         let has_changed = self.set_network(|network| {
@@ -48,7 +48,7 @@ impl Model {
     }
 
     /// To how many messages something happens, as a person wrote it.
-    pub(super) fn type_share(&mut self, chance: Chance, text: &str) -> bool {
+    pub(in crate::app) fn type_share(&mut self, chance: Chance, text: &str) -> bool {
         let Some(share) = self.read_share(text) else { return false };
         self.set_network(|network| match chance {
             Chance::Loss => network.loss = share,
@@ -58,7 +58,7 @@ impl Model {
 
     /// From now on the messages of a link travel otherwise. False if there is no such link, or what was
     /// written says nothing.
-    pub(super) fn change_link(
+    pub(in crate::app) fn change_link(
         &mut self,
         from: End,
         to: End,
@@ -100,7 +100,7 @@ impl Model {
     }
 
     /// A link has no rules any more. False if it had none.
-    pub(super) fn clear_link(&mut self, from: End, to: End) -> bool {
+    pub(in crate::app) fn clear_link(&mut self, from: End, to: End) -> bool {
         let (from, to) = (endpoint(from), endpoint(to));
         let rules = &self.history.world().faults().rules;
         let is_ruled = rules.iter().any(|rule| rule.from == from && rule.to == to);

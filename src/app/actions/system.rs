@@ -1,10 +1,10 @@
 //! What kind of cluster runs. What a running cluster can change is a command, and can be taken back
 //! like any other; the rest begins a new run, and says so.
 
-use super::Tone;
-use super::cluster_draft::{ClusterDraft, number_in};
-use super::model::Model;
-use super::open::played;
+use crate::app::Tone;
+use crate::app::forms::cluster::{ClusterDraft, number_in};
+use crate::app::model::Model;
+use crate::app::runs::open::played;
 use crate::dynamo::policy::{Knob, KnobValue, Policy};
 use crate::projection;
 use crate::scenario::{self, Changes, Scenario};
@@ -32,7 +32,7 @@ impl Model {
     }
 
     /// A rule says this from now on. False if it did before.
-    pub(super) fn set_knob(&mut self, knob: Knob, value: KnobValue) -> bool {
+    pub(in crate::app) fn set_knob(&mut self, knob: Knob, value: KnobValue) -> bool {
         if !knob.is_fixed() {
             return self.set_policy(|policy| knob.set(policy, value));
         }
@@ -46,7 +46,7 @@ impl Model {
     }
 
     /// Every rule that can change while running is the preset's again.
-    pub(super) fn reset_knobs(&mut self) -> bool {
+    pub(in crate::app) fn reset_knobs(&mut self) -> bool {
         let usual = Policy::of_new_cluster(self.header.preset);
         let nodes = u8::try_from(self.history.world().hosts().len()).unwrap_or(u8::MAX);
         self.set_policy(|policy| {
@@ -60,7 +60,7 @@ impl Model {
     }
 
     /// A fresh run under this preset.
-    pub(super) fn choose_preset(&mut self, preset: &str) -> bool {
+    pub(in crate::app) fn choose_preset(&mut self, preset: &str) -> bool {
         let policy = Policy::of_new_cluster(preset);
         let changes = Changes { preset: Some(preset), policy: Some(&policy), ..Changes::default() };
         let has_begun = self.begin_anew(changes, log::new_system());
@@ -73,7 +73,7 @@ impl Model {
     }
 
     /// A fresh run of the cluster in the form, under the rules of now.
-    pub(super) fn build_cluster(&mut self, draft: &ClusterDraft) -> bool {
+    pub(in crate::app) fn build_cluster(&mut self, draft: &ClusterDraft) -> bool {
         let (Ok(nodes), Ok(tokens), Ok(seed)) =
             (draft.nodes(), number_in(&draft.tokens), number_in(&draft.seed))
         else {
@@ -94,7 +94,7 @@ impl Model {
     }
 
     /// Begins an empty run under the rules of now.
-    pub(super) fn start_over(&mut self) -> bool {
+    pub(in crate::app) fn start_over(&mut self) -> bool {
         let policy = self.history.world().cluster().policy.clone();
         let changes = Changes { policy: Some(&policy), ..Changes::default() };
         self.begin_anew(changes, log::emptied())
@@ -107,7 +107,7 @@ impl Model {
     }
 
     /// Shows the run as it was opened.
-    pub(super) fn replay(&mut self) -> bool {
+    pub(in crate::app) fn replay(&mut self) -> bool {
         if !self.can_replay() {
             return false;
         }
@@ -135,7 +135,7 @@ impl Model {
     }
 
     /// True in a lesson, which needs the cluster that it has. That is said.
-    pub(super) fn keeps_cluster(&mut self) -> bool {
+    pub(in crate::app) fn keeps_cluster(&mut self) -> bool {
         let keeps = self.is_in_lesson();
         if keeps {
             self.notify(Tone::Warning, page::lesson::CLUSTER_STAYS);

@@ -1,7 +1,7 @@
 //! What is undone can be done again, and no future is lost but by deleting its branch.
 
-use super::tests::{acting, branch_messages, time_messages};
-use super::{BranchMsg, ClientMsg, ClusterMsg, FileMsg, Model, Msg, TimeMsg, update};
+use crate::app::tests::{acting, branch_messages, time_messages};
+use crate::app::{BranchMsg, ClientMsg, ClusterMsg, FileMsg, Model, Msg, TimeMsg, update};
 use crate::scene::NodeState;
 use crate::sim::command::Command;
 use crate::sim::history::{BranchId, Cursor, Logged};

@@ -1,8 +1,7 @@
 //! A run that waits to be stored. Taking a snapshot copies pointers; the JSON is written only when
 //! the browser stores it, or after a panic.
 
-use super::header::Header;
-use super::model::Model;
+use crate::app::state::header::Header;
 use crate::scenario::CommandLog;
 use crate::time::SimTime;
 use std::rc::Rc;
@@ -10,9 +9,9 @@ use std::rc::Rc;
 /// A run and its playhead, independent of what happens to the model afterwards.
 #[derive(Debug)]
 pub struct Snapshot {
-    header: Rc<Header>,
-    log: CommandLog,
-    time: SimTime,
+    pub(in crate::app) header: Rc<Header>,
+    pub(in crate::app) log: CommandLog,
+    pub(in crate::app) time: SimTime,
 }
 
 impl Snapshot {
@@ -20,20 +19,6 @@ impl Snapshot {
     #[must_use]
     pub fn text(&self) -> String {
         format!("at={}&run={}", self.time.as_us(), self.log.text(self.header.scenario()))
-    }
-}
-
-impl Model {
-    /// Returns the run on the stage as it is now.
-    #[must_use]
-    pub fn snapshot(&self) -> Snapshot {
-        let header = Rc::clone(&self.header);
-        Snapshot { header, log: CommandLog::of(&self.history), time: self.time }
-    }
-
-    /// Asks the browser to store the run as it is now.
-    pub(super) fn remember(&mut self) {
-        self.to_store = Some(self.snapshot());
     }
 }
 

@@ -1,6 +1,6 @@
 //! The form for one link: who sends to whom, and what becomes of it.
 
-use super::ClusterMsg;
+use crate::app::ClusterMsg;
 use crate::scene::{LinkChange, NamedEnd};
 
 /// What the form holds. Ends go by their places in the list.

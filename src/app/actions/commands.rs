@@ -1,8 +1,8 @@
 //! What the user does to the universe. Acting in the past makes a branch; after every act playback
 //! follows the live edge, so that the user sees what comes of it.
 
-use super::model::Model;
-use super::{MergeChoice, Playback, Tone};
+use crate::app::model::Model;
+use crate::app::{MergeChoice, Playback, Tone};
 use crate::dynamo::clock::VectorClock;
 use crate::dynamo::ids::{ClientId, Endpoint, NodeId};
 use crate::dynamo::policy::{Policy, Quorum, QuorumMode, Topology};
@@ -18,7 +18,7 @@ use std::rc::Rc;
 impl Model {
     /// Does something to the universe at the playhead. In the past that makes a branch, which is named
     /// after it. False if there was no room for it.
-    pub(super) fn act(&mut self, command: Command) -> bool {
+    pub(in crate::app) fn act(&mut self, command: Command) -> bool {
         if !self.allows(&command) {
             return false;
         }
@@ -42,7 +42,7 @@ impl Model {
 
     /// Does something to the universe at the playhead, after which there is nothing to be done again.
     /// False if there was no room for it.
-    pub(super) fn do_here(&mut self, command: Command) -> bool {
+    pub(in crate::app) fn do_here(&mut self, command: Command) -> bool {
         // Who goes on with the run on screen wants that one.
         if self.opening.take().is_some() {
             self.notify(Tone::Information, log::not_opened_after_all());
@@ -67,7 +67,7 @@ impl Model {
     }
 
     /// A client acts on the key in its field. False if it could not.
-    pub(super) fn invoke(&mut self, client: u16, operation: ClientOp) -> bool {
+    pub(in crate::app) fn invoke(&mut self, client: u16, operation: ClientOp) -> bool {
         let Some(draft) = self.drafts.get(usize::from(client)) else { return false };
         let key = Rc::clone(&draft.key);
         if key.is_empty() {
@@ -85,7 +85,7 @@ impl Model {
         self.act(Command::Invoke(invocation))
     }
 
-    pub(super) fn get(&mut self, client: u16) -> bool {
+    pub(in crate::app) fn get(&mut self, client: u16) -> bool {
         let done = self.invoke(client, ClientOp::Get { contact: None, cells: None });
         if done {
             self.await_reading(client);
@@ -93,13 +93,13 @@ impl Model {
         done
     }
 
-    pub(super) fn put(&mut self, client: u16) -> bool {
+    pub(in crate::app) fn put(&mut self, client: u16) -> bool {
         let Some(draft) = self.drafts.get(usize::from(client)) else { return false };
         let value = Value::cart(draft.items.iter().map(AsRef::as_ref));
         self.write(client, value)
     }
 
-    pub(super) fn delete(&mut self, client: u16) -> bool {
+    pub(in crate::app) fn delete(&mut self, client: u16) -> bool {
         self.write(client, Value::Tombstone)
     }
 
@@ -111,7 +111,7 @@ impl Model {
     }
 
     /// Writes one version over the siblings that the client holds.
-    pub(super) fn merge(&mut self, client: u16, rule: &MergeChoice) -> bool {
+    pub(in crate::app) fn merge(&mut self, client: u16, rule: &MergeChoice) -> bool {
         let Some(value) = self.merged(client, rule) else {
             let name = self.history.world().names().client(ClientId(client));
             self.notify(Tone::Warning, log::nothing_to_merge(name));
@@ -155,7 +155,7 @@ impl Model {
         }
     }
 
-    pub(super) fn forget_context(&mut self, client: u16) {
+    pub(in crate::app) fn forget_context(&mut self, client: u16) {
         let Some(draft) = self.drafts.get(usize::from(client)) else { return };
         let key = Rc::clone(&draft.key);
         self.look_at(key);
@@ -165,7 +165,7 @@ impl Model {
     }
 
     /// Does something to one node, if it is in this state.
-    pub(super) fn set_health(
+    pub(in crate::app) fn set_health(
         &mut self,
         node: u16,
         command: fn(Vec<NodeId>) -> Command,
@@ -198,13 +198,13 @@ impl Model {
     }
 
     /// The node follows the last promoted of the others that lead. False if none does.
-    pub(super) fn follow(&mut self, node: u16) -> bool {
+    pub(in crate::app) fn follow(&mut self, node: u16) -> bool {
         let leader = self.history.world().leader_besides(NodeId(node));
         leader.is_some_and(|leader| self.act(Command::Follow(NodeId(node), leader)))
     }
 
     /// A node joins under the first letter that is free. False if there is no room for it.
-    pub(super) fn add_node(&mut self) -> bool {
+    pub(in crate::app) fn add_node(&mut self) -> bool {
         let world = self.history.world();
         if world.hosts().len() >= usize::from(NODES_MAX) {
             self.notify(Tone::Warning, log::no_more_nodes(NODES_MAX));
@@ -217,7 +217,7 @@ impl Model {
     }
 
     /// A member leaves. False if it is none, or if too few would stay.
-    pub(super) fn leave(&mut self, node: u16) -> bool {
+    pub(in crate::app) fn leave(&mut self, node: u16) -> bool {
         let (id, world) = (NodeId(node), self.history.world());
         let (members, n) = (&world.cluster().view.members, world.cluster().policy.members_min());
         if members.binary_search(&id).is_err() || self.waits_to_change(id) {
@@ -231,7 +231,7 @@ impl Model {
         self.act(Command::Leave(vec![id]))
     }
 
-    pub(super) fn cut_off(&mut self, nodes: &[u16]) -> bool {
+    pub(in crate::app) fn cut_off(&mut self, nodes: &[u16]) -> bool {
         let world = self.history.world();
         let end = |node: u16| Endpoint::Node(NodeId(node));
         let count = u16::try_from(world.hosts().len()).unwrap_or(u16::MAX);
@@ -247,14 +247,14 @@ impl Model {
     }
 
     /// A node that runs compares what it holds with another.
-    pub(super) fn compare(&mut self, node: u16, peer: u16) -> bool {
+    pub(in crate::app) fn compare(&mut self, node: u16, peer: u16) -> bool {
         let hosts = self.history.world().hosts();
         let runs = hosts.get(usize::from(node)).is_some_and(|host| host.health == Health::Up);
         let command = Command::AntiEntropy(NodeId(node), NodeId(peer));
         runs && node != peer && usize::from(peer) < hosts.len() && self.act(command)
     }
 
-    pub(super) fn set_quorum(&mut self, n: u8, r: u8, w: u8) -> bool {
+    pub(in crate::app) fn set_quorum(&mut self, n: u8, r: u8, w: u8) -> bool {
         let nodes = u8::try_from(self.history.world().hosts().len()).unwrap_or(u8::MAX);
         let now = &self.history.world().cluster().policy;
         let n = match now.topology {
@@ -290,12 +290,12 @@ impl Model {
         })
     }
 
-    pub(super) fn set_sloppy(&mut self, sloppy: bool) -> bool {
+    pub(in crate::app) fn set_sloppy(&mut self, sloppy: bool) -> bool {
         let mode = if sloppy { QuorumMode::Sloppy } else { QuorumMode::Strict };
         self.set_policy(|policy| policy.quorum_mode = mode)
     }
 
-    pub(super) fn set_policy(&mut self, change: impl FnOnce(&mut Policy)) -> bool {
+    pub(in crate::app) fn set_policy(&mut self, change: impl FnOnce(&mut Policy)) -> bool {
         let now = &self.history.world().cluster().policy;
         let mut policy = now.clone();
         change(&mut policy);

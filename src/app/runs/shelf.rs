@@ -2,73 +2,15 @@
 //! that another has taken the place of. Whoever starts over, chooses another system or opens a file can take
 //! that back.
 
-use super::branches::Undone;
-use super::header::Header;
-use super::lecture::Lecture;
-use super::model::{Model, PendingRead};
-use super::open::Opening;
-use super::{Draft, Playback, Tone};
-use crate::projection::Selection;
-use crate::scenario::Scenario;
-use crate::sim::history::History;
+use crate::app::model::Model;
+use crate::app::state::run::{ReplacedRun, Shelved};
+use crate::app::{Playback, Tone};
 use crate::text::log;
-use crate::time::SimTime;
 use std::mem::swap;
-use std::rc::Rc;
-
-/// A run with all that a user had before them.
-#[derive(Debug)]
-pub(super) struct Shelved {
-    header: Rc<Header>,
-    history: History,
-    time: SimTime,
-    drafts: Vec<Rc<Draft>>,
-    readings: Vec<Option<PendingRead>>,
-    selection: Selection,
-    undone: Vec<Undone>,
-    lecture: Option<Lecture>,
-    /// The run that will take the place of this one.
-    opening: Option<Box<Opening>>,
-}
-
-/// A run that another has taken the place of.
-#[derive(Debug)]
-pub(super) struct ReplacedRun {
-    run: Box<Shelved>,
-    /// How many commands there were when the other one came.
-    begun_with: usize,
-}
-
-impl Shelved {
-    /// A run that nobody has looked at yet.
-    pub(super) fn new(scenario: Scenario, history: History, time: SimTime) -> Self {
-        Self::with_header(Header::of(scenario), history, time)
-    }
-
-    /// Returns the default cluster before anything has happened.
-    pub(super) fn of_default_cluster() -> Self {
-        let header = Header::of_default_cluster();
-        let history = History::new(&header.setup);
-        Self::with_header(header, history, SimTime::ZERO)
-    }
-
-    fn with_header(header: Header, history: History, time: SimTime) -> Self {
-        let header = Rc::new(header);
-        let (drafts, readings, selection, undone, opening) = Default::default();
-        Self { header, history, time, drafts, readings, selection, undone, opening, lecture: None }
-    }
-
-    /// Whether anything was done in it.
-    pub(super) fn has_deeds(&self) -> bool {
-        // A scene can be opened again, so it must not push the user's own run off the shelf.
-        let scripted = self.lecture.as_ref().map_or(0, |lecture| lecture.commands);
-        self.history.branches().count() > 1 || self.history.commands().len() > scripted
-    }
-}
 
 impl Model {
     /// The run on the shelf comes onto the stage, paused, and that on the stage onto the shelf.
-    pub(super) fn exchange(&mut self, shelf: &mut Shelved) {
+    pub(in crate::app) fn exchange(&mut self, shelf: &mut Shelved) {
         swap(&mut self.opening, &mut shelf.opening);
         swap(&mut self.header, &mut shelf.header);
         swap(&mut self.history, &mut shelf.history);
@@ -97,7 +39,7 @@ impl Model {
 
     /// Keeps a run that this one has taken the place of, if anything was done in it. This one began with so
     /// many commands.
-    pub(super) fn keep_replaced(&mut self, run: Box<Shelved>, begun_with: usize) {
+    pub(in crate::app) fn keep_replaced(&mut self, run: Box<Shelved>, begun_with: usize) {
         if run.has_deeds() {
             self.replaced = Some(ReplacedRun { run, begun_with });
         } else if let Some(earlier) = &mut self.replaced {
@@ -107,7 +49,7 @@ impl Model {
 
     /// Whether undo brings back the run that was here before: nothing was done in this one yet, or all of
     /// it is ahead of the playhead.
-    pub(super) fn has_replaced_run(&self) -> bool {
+    pub(in crate::app) fn has_replaced_run(&self) -> bool {
         let is_untouched = |replaced: &ReplacedRun| {
             self.history.branches().count() == 1
                 && self.history.commands().len() == replaced.begun_with
@@ -118,7 +60,7 @@ impl Model {
     }
 
     /// Brings back the run that was here before, and keeps this one in its place. False if there is none.
-    pub(super) fn bring_back_run(&mut self) -> bool {
+    pub(in crate::app) fn bring_back_run(&mut self) -> bool {
         let Some(ReplacedRun { mut run, .. }) = self.replaced.take() else { return false };
         self.exchange(&mut run);
         // What is undone next is of the run that has come back.

@@ -1,7 +1,7 @@
 //! What the user does to single messages, and as the network.
 
-use super::model::Model;
-use super::{MessageMsg, Tone};
+use crate::app::model::Model;
+use crate::app::{MessageMsg, Tone};
 use crate::limits::RUN_US_MAX;
 use crate::scenario;
 use crate::sim::command::Command;
@@ -13,7 +13,7 @@ use std::rc::Rc;
 
 impl Model {
     /// Does something to a message. False if there is none of this number that it can be done to.
-    pub(super) fn change_message(&mut self, id: u64, msg: &MessageMsg) -> bool {
+    pub(in crate::app) fn change_message(&mut self, id: u64, msg: &MessageMsg) -> bool {
         let id = FlightId(id);
         let command = match msg {
             MessageMsg::NeverHappened => return self.never_happened(id),
@@ -85,7 +85,7 @@ impl Model {
 
     /// Goes to an event, and puts the message into the inspector of which it tells or from which it
     /// followed.
-    pub(super) fn inspect_event(&mut self, event: u32) {
+    pub(in crate::app) fn inspect_event(&mut self, event: u32) {
         self.seek_to_event(event);
         let trace = self.history.whole_trace();
         let found = find(trace, event);
@@ -98,20 +98,20 @@ impl Model {
 
     /// A message that was taken back with its cause is in nobody's hand any more: the next one of its
     /// number is another.
-    pub(super) fn let_go_of_lost(&mut self) {
+    pub(in crate::app) fn let_go_of_lost(&mut self) {
         let next = self.history.edge_world().next_flight().0;
         self.selection.message = self.selection.message.filter(|message| *message < next);
     }
 
     /// Every message between nodes waits for the user from now on, or none does any more.
-    pub(super) fn hold_all(&mut self, holds: bool) -> bool {
+    pub(in crate::app) fn hold_all(&mut self, holds: bool) -> bool {
         let world = self.history.world();
         let is_so = world.faults().holds_all == holds || world.is_by_hand();
         !is_so && self.act(if holds { Command::HoldAll } else { Command::ReleaseAll })
     }
 
     /// Delivers the message that has waited longest, of those that are shown.
-    pub(super) fn deliver_next(&mut self) -> bool {
+    pub(in crate::app) fn deliver_next(&mut self) -> bool {
         let world = self.history.world();
         let next =
             world.held().find(|flight| self.shows(flight) && world.loss_ahead(flight).is_none());
@@ -125,12 +125,12 @@ impl Model {
     }
 
     /// True of a message that is drawn: gossip is only where the user wants to see it.
-    pub(super) fn shows(&self, flight: &Flight) -> bool {
+    pub(in crate::app) fn shows(&self, flight: &Flight) -> bool {
         self.selection.show_background || !flight.envelope.message.kind().is_background()
     }
 
     /// True where the user is the network, and nothing moves before they deliver something.
-    pub(super) fn is_in_hand(&self) -> bool {
+    pub(in crate::app) fn is_in_hand(&self) -> bool {
         let world = self.history.world();
         world.faults().holds_all
             && self.history.is_at_edge()

@@ -1,9 +1,10 @@
 //! The first minute: a short story on the default cluster. It acts as a user of the workbench would, so
 //! the workbench can open around the same run. It reads no file and no lesson.
 
-use super::model::Model;
-use super::shelf::Shelved;
-use super::{MergeChoice, Playback};
+use crate::app::model::Model;
+use crate::app::state::first_minute::FirstMinute;
+use crate::app::state::run::Shelved;
+use crate::app::{FirstMinuteMsg, MergeChoice, Playback};
 use crate::dynamo::ids::{ClientId, NodeId};
 use crate::scene::{Beat, FirstMinuteScene, Spotlight};
 use crate::sim::command::Command;
@@ -11,35 +12,6 @@ use crate::text::page::first_minute::{self as words, Facts};
 
 const ALICE: u16 = 0;
 const BOB: u16 = 1;
-
-/// What a visitor does in the first minute.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum FirstMinuteMsg {
-    /// Starts the story for a new visitor, who keeps its run afterwards.
-    Begin,
-    /// Starts it again. Afterwards the workbench is as it was.
-    Replay,
-    /// Kills this node, if it has a copy.
-    Kill(u16),
-    /// Presses the one button.
-    Onward,
-    /// Opens the workbench.
-    Skip,
-}
-
-/// The story while it runs.
-#[derive(Debug)]
-pub(super) struct FirstMinute {
-    beat: Beat,
-    /// The nodes that keep the cart.
-    replicas: Vec<NodeId>,
-    /// The node that the visitor pressed last.
-    pressed: Option<NodeId>,
-    stand_in: Option<NodeId>,
-    /// The workbench as it was before.
-    before: Box<Shelved>,
-    is_replay: bool,
-}
 
 impl Model {
     /// Returns the words and highlights of the first minute, while it runs.
@@ -80,7 +52,7 @@ impl Model {
         self.first_minute.is_some()
     }
 
-    pub(super) fn update_first_minute(&mut self, msg: FirstMinuteMsg) {
+    pub(in crate::app) fn update_first_minute(&mut self, msg: FirstMinuteMsg) {
         match (msg, self.beat()) {
             (FirstMinuteMsg::Begin, _) => self.begin_first_minute(false),
             (FirstMinuteMsg::Replay, _) => self.begin_first_minute(true),
@@ -103,7 +75,7 @@ impl Model {
     }
 
     /// Goes on to the next beat once this one has played.
-    pub(super) fn follow_first_minute(&mut self) {
+    pub(in crate::app) fn follow_first_minute(&mut self) {
         if self.playback == Playback::Paused
             && self.beat().is_some_and(|beat| !beat.waits())
             && self.is_quiet()
@@ -113,7 +85,7 @@ impl Model {
     }
 
     /// Ends the story. Its run stays, and is remembered, if a new visitor has done something in it.
-    pub(super) fn leave_first_minute(&mut self) {
+    pub(in crate::app) fn leave_first_minute(&mut self) {
         match self.first_minute.take() {
             Some(mut story) if story.is_replay || story.beat == Beat::Invite => {
                 self.exchange(&mut story.before)

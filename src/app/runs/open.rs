@@ -1,25 +1,19 @@
 //! Runs come in as text, from a link, a file or the browser's memory, and go out as text.
 
-use super::examples::example;
-use super::model::Model;
-use super::{BrowserFailure, Request, Tone};
+use crate::app::examples::example;
+use crate::app::model::Model;
+use crate::app::state::run::Opening;
+use crate::app::{BrowserFailure, Request, Snapshot, Tone};
 use crate::lesson;
 use crate::limits::{RUN_BYTES_MAX, RUN_STEPS_MAX};
 use crate::link::{self, Opens, PageLink};
-use crate::scenario::{self, Player, Scenario};
+use crate::scenario::{self, CommandLog, Player, Scenario};
 use crate::sim::history::History;
 use crate::text::log;
+use std::rc::Rc;
 
 /// Steps of a run that may be played while nobody can do anything.
 const STEPS_AT_ONCE: u64 = 100_000;
-
-/// A run that takes so long to play that it is played between frames, before it is shown.
-#[derive(Debug)]
-pub(super) struct Opening {
-    scenario: Scenario,
-    player: Player,
-    link: PageLink,
-}
 
 /// Whether the run in the sandbox stays what it is beside what a link opens.
 #[must_use]
@@ -39,7 +33,7 @@ pub fn opens_lessons(text: &str) -> bool {
 
 impl Model {
     /// Opens a link or the text of a run, paused. The run on screen is kept where the text is none.
-    pub(super) fn open_text(&mut self, text: &str) -> Vec<Request> {
+    pub(in crate::app) fn open_text(&mut self, text: &str) -> Vec<Request> {
         let link = link::read(text);
         if !link.as_ref().is_ok_and(|link| link.opens == Opens::Nothing) {
             self.forget_errors();
@@ -57,7 +51,7 @@ impl Model {
     }
 
     /// Opens the bytes of a file: a run, a lesson, or the part of a link after its `#`.
-    pub(super) fn open_file(&mut self, bytes: &[u8]) -> Vec<Request> {
+    pub(in crate::app) fn open_file(&mut self, bytes: &[u8]) -> Vec<Request> {
         self.forget_errors();
         match scenario::text_of(bytes) {
             Ok(text) if link::is_meant(&text) => return self.open_text(&text),
@@ -104,7 +98,7 @@ impl Model {
 
     /// Plays the run that is being opened on for so many steps, and shows it once it is at its end.
     /// False if it is not.
-    pub(super) fn go_on_opening(&mut self, mut opening: Box<Opening>, steps: u64) -> bool {
+    pub(in crate::app) fn go_on_opening(&mut self, mut opening: Box<Opening>, steps: u64) -> bool {
         if !opening.player.go_on(&opening.scenario, steps) {
             self.opening = Some(opening);
             return false;
@@ -132,7 +126,7 @@ impl Model {
 
     /// The run and the moment, to be shared. The fingerprint is that of the run that the link opens:
     /// what is due at the very moment of its end has happened in it, though perhaps not yet here.
-    pub(super) fn link(&self) -> String {
+    pub(in crate::app) fn link(&self) -> String {
         if let Some(link) = self.lesson_link() {
             return link;
         }
@@ -146,12 +140,12 @@ impl Model {
     }
 
     /// The same in as few letters as can be: whoever reads it now has this version of the program.
-    pub(super) fn shortest_link(&self) -> String {
+    pub(in crate::app) fn shortest_link(&self) -> String {
         let of_lesson = self.lesson_link();
         of_lesson.unwrap_or_else(|| link::write_shortest(&self.saved_run(), self.time))
     }
 
-    pub(super) fn browser_failed(&mut self, failure: BrowserFailure) {
+    pub(in crate::app) fn browser_failed(&mut self, failure: BrowserFailure) {
         let text = match failure {
             BrowserFailure::Storage => log::not_remembered(),
             BrowserFailure::Clipboard => log::not_copied(),
@@ -164,6 +158,20 @@ impl Model {
 }
 
 /// A scenario played to its end, or as far as a run in the page may go.
-pub(super) fn played(scenario: &Scenario) -> History {
+pub(in crate::app) fn played(scenario: &Scenario) -> History {
     scenario::play_within(scenario, RUN_BYTES_MAX).history
+}
+
+impl Model {
+    /// Returns the run on the stage as it is now.
+    #[must_use]
+    pub fn snapshot(&self) -> Snapshot {
+        let header = Rc::clone(&self.header);
+        Snapshot { header, log: CommandLog::of(&self.history), time: self.time }
+    }
+
+    /// Asks the browser to store the run as it is now.
+    pub(in crate::app) fn remember(&mut self) {
+        self.to_store = Some(self.snapshot());
+    }
 }

@@ -22,14 +22,14 @@ impl ClusterDraft {
     ///
     /// # Errors
     /// There is no such number of nodes.
-    pub(super) fn nodes(&self) -> Result<Option<Nodes>, ParseIntError> {
+    pub(in crate::app) fn nodes(&self) -> Result<Option<Nodes>, ParseIntError> {
         if self.nodes.trim().parse::<i128>().is_ok() {
             return Ok(number_in(&self.nodes)?.map(Nodes::Count));
         }
         Ok(names(&self.nodes).map(Nodes::Names))
     }
 
-    pub(super) fn clients(&self) -> Option<Vec<String>> {
+    pub(in crate::app) fn clients(&self) -> Option<Vec<String>> {
         names(&self.clients)
     }
 }
@@ -38,7 +38,7 @@ impl ClusterDraft {
 ///
 /// # Errors
 /// The text is no such number.
-pub(super) fn number_in<T: FromStr>(field: &str) -> Result<Option<T>, T::Err> {
+pub(in crate::app) fn number_in<T: FromStr>(field: &str) -> Result<Option<T>, T::Err> {
     match field.trim() {
         "" => Ok(None),
         number => number.parse().map(Some),

@@ -1,7 +1,7 @@
 //! Which stretch of the run the timeline shows: what a user does to it, and how it follows the playhead.
 
-use super::WindowMove;
-use super::model::Model;
+use crate::app::WindowMove;
+use crate::app::model::Model;
 use crate::projection::{Stretch, TimeWindow, View};
 use crate::time::SimTime;
 
@@ -12,7 +12,7 @@ const MARGIN: u64 = 12;
 
 impl Model {
     /// The timeline shows another stretch.
-    pub(super) fn move_window(&mut self, change: WindowMove) {
+    pub(in crate::app) fn move_window(&mut self, change: WindowMove) {
         let width = self.selection.timeline.width.max(1);
         let edge = self.history.edge_world().now();
         let fit = if change == WindowMove::Fit { self.selected_times() } else { None };
@@ -64,7 +64,7 @@ impl Model {
 
     /// Where the playhead has left what was zoomed to, the timeline goes on page by page. `moved_from`:
     /// it has moved by itself, and is followed only if it was in sight there.
-    pub(super) fn turn_page(&mut self, moved_from: Option<SimTime>) {
+    pub(in crate::app) fn turn_page(&mut self, moved_from: Option<SimTime>) {
         if !matches!(self.selection.window, TimeWindow::From(..)) {
             return;
         }

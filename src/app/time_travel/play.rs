@@ -1,8 +1,8 @@
 //! Playback: how the playhead moves through what has happened, and how the world goes on with it
 //! at the live edge.
 
-use super::model::Model;
-use super::{Playback, Speed, Tone};
+use crate::app::model::Model;
+use crate::app::{Playback, Speed, Tone};
 use crate::sim::history::Cursor;
 use crate::sim::trace::TraceKind;
 use crate::sim::world::{Health, Host};
@@ -21,13 +21,13 @@ const STEPS_MAX: u32 = 2_000;
 const OPENED_IN_A_FRAME: u64 = 10_000;
 const OPENED_IN_A_BEAT: u64 = 100_000;
 /// Steps of one jump to the end.
-pub(super) const JUMP_MAX: u32 = 20_000;
+pub(in crate::app) const JUMP_MAX: u32 = 20_000;
 /// For how long a loss is shown, and therefore played.
 const CROSS: SimDuration = crate::projection::CROSS;
 
 impl Model {
     /// Real time has passed. True if the picture changed.
-    pub(super) fn frame(&mut self, passed_us: u64) -> bool {
+    pub(in crate::app) fn frame(&mut self, passed_us: u64) -> bool {
         if let Some(opening) = self.opening.take() {
             self.go_on_opening(opening, OPENED_IN_A_FRAME);
             return true;
@@ -69,7 +69,7 @@ impl Model {
     }
 
     /// A beat of the reduced-motion clock: the next event at once.
-    pub(super) fn tick(&mut self) {
+    pub(in crate::app) fn tick(&mut self) {
         if let Some(opening) = self.opening.take() {
             self.go_on_opening(opening, OPENED_IN_A_BEAT);
             return;
@@ -97,12 +97,12 @@ impl Model {
     }
 
     /// When the next thing happens, by itself or because a lesson does it.
-    pub(super) fn next_at(&self) -> Option<SimTime> {
+    pub(in crate::app) fn next_at(&self) -> Option<SimTime> {
         if self.is_performing() { self.next_performed() } else { self.history.next_at() }
     }
 
     /// To the next event. False if there is none.
-    pub(super) fn step_on(&mut self) -> bool {
+    pub(in crate::app) fn step_on(&mut self) -> bool {
         if self.is_performing() {
             let next = self.next_performed();
             next.into_iter().for_each(|next| self.perform_until(Some(next)));
@@ -119,7 +119,7 @@ impl Model {
     }
 
     /// Nothing comes any more. Where that is because the run is as large as it may be, it is said.
-    pub(super) fn stop(&mut self) {
+    pub(in crate::app) fn stop(&mut self) {
         self.pause();
         if self.history.is_full() {
             self.notify(Tone::Warning, log::no_more_time());
@@ -136,7 +136,7 @@ impl Model {
     }
 
     /// True where nothing is under way, gossip that nothing waits for left aside.
-    pub(super) fn is_quiet(&self) -> bool {
+    pub(in crate::app) fn is_quiet(&self) -> bool {
         let world = self.history.world();
         let is_idle = world.is_quiet() && !self.is_spreading() && !self.is_performing();
         self.history.is_at_edge() && is_idle
@@ -156,7 +156,7 @@ impl Model {
     }
 
     /// True where nothing moves on the stage until the next event.
-    pub(super) fn is_waiting(&self) -> bool {
+    pub(in crate::app) fn is_waiting(&self) -> bool {
         let moves = self.history.world().flights().any(|flight| self.shows(flight));
         !moves && !self.shows_loss()
     }
@@ -168,7 +168,7 @@ impl Model {
             .any(|event| matches!(event.kind, TraceKind::Lost(..)))
     }
 
-    pub(super) fn play(&mut self) {
+    pub(in crate::app) fn play(&mut self) {
         self.waits_until = None;
         self.playback = self.following();
         self.lets_pass = self.is_in_hand();
@@ -178,18 +178,18 @@ impl Model {
         }
     }
 
-    pub(super) fn pause(&mut self) {
+    pub(in crate::app) fn pause(&mut self) {
         self.waits_until = None;
         self.playback = Playback::Paused;
     }
 
-    pub(super) fn step_forward(&mut self) {
+    pub(in crate::app) fn step_forward(&mut self) {
         self.pause();
         self.step_on();
         self.adopt_readings();
     }
 
-    pub(super) fn step_back(&mut self) {
+    pub(in crate::app) fn step_back(&mut self) {
         self.pause();
         let last = self.history.world().now();
         if self.time > last {
@@ -201,13 +201,13 @@ impl Model {
         self.time = self.history.world().now();
     }
 
-    pub(super) fn jump_to_start(&mut self) {
+    pub(in crate::app) fn jump_to_start(&mut self) {
         self.pause();
         self.history.seek(Cursor(0));
         self.time = SimTime::ZERO;
     }
 
-    pub(super) fn jump_to_end(&mut self) {
+    pub(in crate::app) fn jump_to_end(&mut self) {
         self.pause();
         if !self.history.is_at_edge() {
             self.history.seek(self.history.edge());
@@ -224,7 +224,7 @@ impl Model {
         self.adopt_readings();
     }
 
-    pub(super) fn seek_to(&mut self, time: SimTime) {
+    pub(in crate::app) fn seek_to(&mut self, time: SimTime) {
         self.pause();
         let edge = self.history.edge_world().now();
         let most = if self.history.is_at_edge() { edge.max(self.time) } else { edge };
@@ -232,14 +232,14 @@ impl Model {
         self.history.seek_time(self.time);
     }
 
-    pub(super) fn seek_to_event(&mut self, event: u32) {
+    pub(in crate::app) fn seek_to_event(&mut self, event: u32) {
         self.pause();
         self.history.seek_event(event);
         self.time = self.history.world().now();
     }
 
     /// Brings the playhead to this gear; beyond the last gear is the last gear.
-    pub(super) fn set_speed(&mut self, speed: Speed) {
+    pub(in crate::app) fn set_speed(&mut self, speed: Speed) {
         let last = Speed::GEARS_HUNDREDTHS.len() - 1;
         self.speed = Speed(speed.0.min(u8::try_from(last).unwrap_or(u8::MAX)));
     }

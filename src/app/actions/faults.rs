@@ -1,7 +1,7 @@
 //! What the user breaks by hand: disks, clocks, and the network between groups; and how it is mended.
 
-use super::Tone;
-use super::model::Model;
+use crate::app::Tone;
+use crate::app::model::Model;
 use crate::dynamo::ids::{ClientId, Endpoint, NodeId};
 use crate::limits::{GROUPS_MAX, NODES_MAX, RUN_US_MAX};
 use crate::scenario;
@@ -14,12 +14,12 @@ use std::rc::Rc;
 
 impl Model {
     /// A node loses its disk.
-    pub(super) fn wipe(&mut self, node: u16) -> bool {
+    pub(in crate::app) fn wipe(&mut self, node: u16) -> bool {
         self.exists(End::Node(node)) && self.act(Command::Wipe(vec![NodeId(node)], None))
     }
 
     /// An empty node takes the place of one that is down. False if it is up or no member.
-    pub(super) fn replace_node(&mut self, node: u16) -> bool {
+    pub(in crate::app) fn replace_node(&mut self, node: u16) -> bool {
         let (id, world) = (NodeId(node), self.history.world());
         let is_member = world.cluster().view.members.binary_search(&id).is_ok();
         if !is_member || !self.is_down(node) || self.waits_to_change(id) {
@@ -35,7 +35,7 @@ impl Model {
 
     /// A node that is down gets back the disk of a time that a person wrote. False if it is up, or if
     /// that time is none of the run so far.
-    pub(super) fn restore(&mut self, node: u16, text: &str) -> bool {
+    pub(in crate::app) fn restore(&mut self, node: u16, text: &str) -> bool {
         if !self.is_down(node) {
             return false;
         }
@@ -55,7 +55,7 @@ impl Model {
     }
 
     /// True if a change of members that waits for another takes this node away.
-    pub(super) fn waits_to_change(&self, node: NodeId) -> bool {
+    pub(in crate::app) fn waits_to_change(&self, node: NodeId) -> bool {
         // Who has died since it was told to leave can be told once more that it is gone.
         let is_down = self.is_down(node.0);
         self.history.world().waiting().iter().any(|change| {
@@ -70,7 +70,7 @@ impl Model {
     }
 
     /// A wall clock is off. False if it is so already.
-    pub(super) fn set_clock(&mut self, of: End, offset_us: i64) -> bool {
+    pub(in crate::app) fn set_clock(&mut self, of: End, offset_us: i64) -> bool {
         let most = i64::try_from(RUN_US_MAX).unwrap_or(i64::MAX);
         let offset_us = offset_us.clamp(-most, most);
         let is_off = self.offset_us(of);
@@ -78,7 +78,7 @@ impl Model {
     }
 
     /// A wall clock is off by what a person wrote. False if that is no length of time.
-    pub(super) fn type_clock(&mut self, of: End, text: &str) -> bool {
+    pub(in crate::app) fn type_clock(&mut self, of: End, text: &str) -> bool {
         match scenario::read_signed_us(text) {
             Some(offset_us) => self.set_clock(of, offset_us),
             None => {
@@ -90,7 +90,7 @@ impl Model {
 
     /// Groups are cut off from each other. False if fewer than two are left without those that do not
     /// exist, or one way if there are more.
-    pub(super) fn partition(&mut self, groups: &[Vec<End>], one_way: bool) -> bool {
+    pub(in crate::app) fn partition(&mut self, groups: &[Vec<End>], one_way: bool) -> bool {
         let mut seen: Vec<End> = Vec::new();
         let mut take = |end: &End| {
             let is_new = self.exists(*end) && !seen.contains(end);
@@ -111,13 +111,13 @@ impl Model {
         }
     }
 
-    pub(super) fn heal(&mut self) -> bool {
+    pub(in crate::app) fn heal(&mut self) -> bool {
         let is_cut = !self.history.world().faults().cuts.is_empty();
         is_cut && self.act(Command::Heal)
     }
 
     /// Some reach everyone again. False if no partition holds any of them.
-    pub(super) fn heal_ends(&mut self, ends: &[End]) -> bool {
+    pub(in crate::app) fn heal_ends(&mut self, ends: &[End]) -> bool {
         let ends = ends.iter().filter(|end| self.exists(**end));
         let ends: Vec<Endpoint> = ends.map(|end| endpoint(*end)).collect();
         let cuts = &self.history.world().faults().cuts;
@@ -126,7 +126,7 @@ impl Model {
         ends.iter().any(holds) && self.act(Command::HealEnds(ends))
     }
 
-    pub(super) fn exists(&self, end: End) -> bool {
+    pub(in crate::app) fn exists(&self, end: End) -> bool {
         self.offset_us(end).is_some()
     }
 
@@ -142,7 +142,7 @@ impl Model {
     }
 }
 
-pub(super) fn endpoint(end: End) -> Endpoint {
+pub(in crate::app) fn endpoint(end: End) -> Endpoint {
     match end {
         End::Node(node) => Endpoint::Node(NodeId(node)),
         End::Client(client) => Endpoint::Client(ClientId(client)),

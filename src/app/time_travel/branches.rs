@@ -1,26 +1,16 @@
 //! What was done is taken back and done again, and the branches that come of that are named, shown
 //! and deleted.
 
-use super::Tone;
-use super::model::Model;
+use crate::app::Tone;
+use crate::app::model::Model;
+use crate::app::state::run::Undone;
 use crate::limits::{BRANCHES_MAX, NAME_BYTES_MAX};
 use crate::scene::{BranchPanel, BranchRow};
 use crate::sim::flight::Flight;
-use crate::sim::history::{BranchId, History, Logged, TakenBack};
+use crate::sim::history::{BranchId, History, Logged};
 use crate::sim::trace::TraceKind;
 use crate::text::{log, page};
-use crate::time::SimTime;
 use std::rc::Rc;
-
-/// Something that was taken back.
-#[derive(Clone, Debug)]
-pub(super) struct Undone {
-    taken: TakenBack,
-    /// Where the playhead stood then.
-    time: SimTime,
-    /// What it was.
-    deed: Rc<str>,
-}
 
 impl Model {
     /// Every branch, and what can be undone and done again.
@@ -48,7 +38,7 @@ impl Model {
 
     /// Takes back the last thing that was done up to the playhead. The run stands still there. False
     /// if there is none.
-    pub(super) fn undo(&mut self) -> bool {
+    pub(in crate::app) fn undo(&mut self) -> bool {
         if self.has_replaced_run() {
             return self.bring_back_run();
         }
@@ -74,7 +64,7 @@ impl Model {
     }
 
     /// Does again what was taken back last. False if nothing was.
-    pub(super) fn redo(&mut self) -> bool {
+    pub(in crate::app) fn redo(&mut self) -> bool {
         let Some(undone) = self.undone.pop() else {
             self.notify(Tone::Information, log::nothing_to_redo());
             return false;
@@ -95,7 +85,7 @@ impl Model {
     }
 
     /// Shows a branch at its end. False if there is none of this number.
-    pub(super) fn switch_branch(&mut self, branch: u32) -> bool {
+    pub(in crate::app) fn switch_branch(&mut self, branch: u32) -> bool {
         if !self.history.switch(BranchId(branch)) {
             return false;
         }
@@ -105,7 +95,7 @@ impl Model {
     }
 
     /// Gives a branch another name. False if there is none of this number, or if that is no name.
-    pub(super) fn rename_branch(&mut self, branch: u32, name: &str) -> bool {
+    pub(in crate::app) fn rename_branch(&mut self, branch: u32, name: &str) -> bool {
         let name = name.trim();
         if name.len() > NAME_BYTES_MAX as usize {
             self.notify(Tone::Warning, log::too_long(NAME_BYTES_MAX));
@@ -122,7 +112,7 @@ impl Model {
     }
 
     /// Forgets a branch with its future. False if there is none of this number, or no other.
-    pub(super) fn delete_branch(&mut self, branch: u32) -> bool {
+    pub(in crate::app) fn delete_branch(&mut self, branch: u32) -> bool {
         let branch = BranchId(branch);
         let Some(name) = self.history.name_of(branch) else { return false };
         let is_shown = self.history.current() == branch;
@@ -145,14 +135,14 @@ impl Model {
     }
 
     /// Names the only branch of a run that is new.
-    pub(super) fn name_first_branch(&mut self) {
+    pub(in crate::app) fn name_first_branch(&mut self) {
         if self.history.branch_name().is_empty() {
             self.name_branch(log::first_branch());
         }
     }
 
     /// Names the branch that has just come about.
-    pub(super) fn name_branch(&mut self, name: &str) {
+    pub(in crate::app) fn name_branch(&mut self, name: &str) {
         let name = self.unused_name(name);
         self.history.name_branch(name);
     }
@@ -166,7 +156,7 @@ impl Model {
     }
 
     /// Says what has become of the branches, in place of what was said of them before.
-    pub(super) fn notify_of_branch(&mut self, text: String) {
+    pub(in crate::app) fn notify_of_branch(&mut self, text: String) {
         let before = self.branch_notice.take();
         self.notices.retain(|notice| Some(notice.id) != before);
         self.branch_notice = Some(self.next_notice);
@@ -174,13 +164,13 @@ impl Model {
     }
 
     /// The last thing that was done, as a noun.
-    pub(super) fn last_deed(&self) -> String {
+    pub(in crate::app) fn last_deed(&self) -> String {
         self.history.last_done().map(|last| deed(&self.history, last)).unwrap_or_default()
     }
 }
 
 /// What was done, as a noun.
-pub(super) fn deed(history: &History, logged: &Logged) -> String {
+pub(in crate::app) fn deed(history: &History, logged: &Logged) -> String {
     let flight = message_of(history, logged);
     log::deed(history.edge_world().names(), &logged.command, flight)
 }

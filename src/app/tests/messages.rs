@@ -1,6 +1,8 @@
 //! The user as the network: messages are held back, delivered one by one, and unsent.
 
-use super::{BranchMsg, ClientMsg, ClusterMsg, FileMsg, MessageMsg, Model, Msg, TimeMsg, update};
+use crate::app::{
+    BranchMsg, ClientMsg, ClusterMsg, FileMsg, MessageMsg, Model, Msg, TimeMsg, update,
+};
 use crate::scene::{FlightStatus, MessageEnd, RequestOutcome};
 use crate::text::{log, page};
 use crate::time::SimTime;

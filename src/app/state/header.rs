@@ -1,7 +1,7 @@
 //! What the page shows of a run's scenario. The default cluster has a header without its file being
 //! read, so the first picture needs neither the reader nor the writer of files.
 
-use super::examples::SANDBOX;
+use crate::app::examples::SANDBOX;
 use crate::dynamo::policy::Policy;
 use crate::scenario::{self, Scenario, letter_name};
 use crate::sim::latency::Latency;
@@ -12,7 +12,7 @@ use std::cell::OnceCell;
 
 /// The title and the cluster that a run began with.
 #[derive(Debug)]
-pub(super) struct Header {
+pub(in crate::app) struct Header {
     pub title: String,
     pub preset: &'static str,
     pub setup: Setup,
@@ -23,7 +23,7 @@ pub(super) struct Header {
 }
 
 impl Header {
-    pub(super) fn of(scenario: Scenario) -> Self {
+    pub(in crate::app) fn of(scenario: Scenario) -> Self {
         Self {
             title: scenario.title().to_owned(),
             preset: scenario.preset(),
@@ -34,7 +34,7 @@ impl Header {
     }
 
     /// Returns the header of `runs/sandbox.json`.
-    pub(super) fn of_default_cluster() -> Self {
+    pub(in crate::app) fn of_default_cluster() -> Self {
         let latency = Latency::Uniform(SimDuration::from_ms(5), SimDuration::from_ms(15));
         let nodes = (0..6).map(|node| letter_name(node).into()).collect();
         let setup = Setup {
@@ -55,7 +55,7 @@ impl Header {
     }
 
     /// Returns the whole scenario, for saving, replaying and starting over.
-    pub(super) fn scenario(&self) -> &Scenario {
+    pub(in crate::app) fn scenario(&self) -> &Scenario {
         self.source.get_or_init(|| match scenario::parse(SANDBOX) {
             Ok(scenario) => scenario,
             Err(_) => unreachable!("a test reads the default cluster's file"),

@@ -1,8 +1,8 @@
 //! Where somebody was in a run: the moment, and what was typed and not yet put. A reload brings it back.
 
-use super::Draft;
-use super::model::Model;
-use super::play::JUMP_MAX;
+use crate::app::Draft;
+use crate::app::model::Model;
+use crate::app::time_travel::play::JUMP_MAX;
 use crate::time::SimTime;
 use serde::{Deserialize, Serialize};
 use std::rc::Rc;
@@ -22,7 +22,7 @@ impl Model {
     }
 
     /// Goes back to where somebody was in this run. What is no such text changes nothing.
-    pub(super) fn return_to(&mut self, text: &str) {
+    pub(in crate::app) fn return_to(&mut self, text: &str) {
         let Ok(place) = serde_json::from_str::<Place>(text) else { return };
         if place.drafts.len() == self.drafts.len() {
             self.keep_drafts(&place.drafts);

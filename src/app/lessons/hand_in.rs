@@ -1,0 +1,87 @@
+//! Writes the receipt of the open lesson, and opens one.
+
+use super::answer::AnswerDraft;
+use super::open::Part;
+use super::receipt::Receipt;
+use super::{Awaited, OpenLesson, revisions};
+use crate::app::{Model, Request, Tone};
+use crate::lesson::Stand;
+use crate::limits::LESSON_STEPS_MAX;
+use crate::scenario;
+use crate::sim::world::World;
+use crate::text::page::lesson as words;
+
+impl OpenLesson {
+    fn as_receipt(&self) -> Receipt {
+        let said = self
+            .answers
+            .iter()
+            .filter_map(|(at, answered)| answered.said.clone().map(|said| (at + 1, said)));
+        Receipt {
+            lesson: self.name.to_string(),
+            edition: revisions::edition(&self.name),
+            text: self.name.is_empty().then(|| self.text.to_string()),
+            answers: said.collect(),
+            solution: self.solution.clone(),
+            ..Receipt::default()
+        }
+    }
+
+    /// Fills in the answer that the receipt has for this part. What doesn't fit is kept beside it; at the
+    /// end, so is what was answered at steps that the lesson no longer has.
+    pub(super) fn fill_in_received(&mut self, world: &World) {
+        let Some(receipt) = &self.receipt else { return };
+        let number = self.at + 1;
+        let is_end = matches!(self.part(), Part::End);
+        let last = if is_end { usize::MAX } else { number };
+        let answers = receipt.answers.range(number..=last).map(|(_, answer)| answer);
+        let mut outdated = if is_end { receipt.retired.clone() } else { Vec::new() };
+        for answer in answers {
+            let prediction = self.prediction.as_ref();
+            match prediction.and_then(|prediction| AnswerDraft::of(answer, prediction, world)) {
+                Some(draft) => self.draft = draft,
+                None => outdated.push(answer.clone()),
+            }
+        }
+        self.outdated = outdated;
+    }
+}
+
+impl Model {
+    /// Asks the browser to copy the link to what was answered and done.
+    pub(super) fn copy_receipt(&mut self) {
+        let receipt = self.lessons.open.as_ref().map(|open| open.as_receipt());
+        if let Some(link) = receipt.and_then(|receipt| receipt.link()) {
+            self.lessons.requests.push(Request::CopyLink(link));
+        }
+    }
+
+    /// Opens the lesson of a receipt, with its answers.
+    pub(in crate::app) fn open_receipt(&mut self, code: &str) {
+        let Some(receipt) = Receipt::read(code) else {
+            return self.notify(Tone::Error, words::NO_RECEIPT);
+        };
+        if let Some(text) = receipt.text.clone() {
+            return self.open_own_lesson(&text, 1, Some(receipt));
+        }
+        // What is open was gone through with other answers.
+        self.close_lesson();
+        self.open_lesson(&receipt.lesson.clone(), 1);
+        if let Some(Awaited { receipt: awaited, .. }) = &mut self.lessons.awaited {
+            *awaited = Some(receipt);
+        }
+    }
+
+    /// The run in which somebody solved the puzzle takes the place of its board. It stands before the
+    /// first move, and is played like any other.
+    pub(super) fn lay_out_solution(&mut self, first_move: usize) {
+        let Some(open) = &self.lessons.open else { return };
+        let solution = open.receipt.as_ref().and_then(|receipt| receipt.solution.as_deref());
+        let Some(Ok(run)) = solution.map(scenario::parse) else { return };
+        let mut history = scenario::play_at_most(&run, LESSON_STEPS_MAX).history;
+        let operations = open.operations.clone();
+        let Some(first) = history.commands().get(first_move).cloned() else { return };
+        history.seek(first.after);
+        self.take_stand(Stand { history, at: first.at, operations });
+    }
+}

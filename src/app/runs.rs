@@ -1,0 +1,5 @@
+//! Opening, sharing and storing runs, and swapping one for another.
+
+pub(super) mod open;
+mod place;
+mod shelf;

@@ -1,0 +1,6 @@
+//! Playback, waiting, undo and branches, and the timeline's window.
+
+pub(super) mod branches;
+pub(super) mod play;
+mod wait;
+mod window;
