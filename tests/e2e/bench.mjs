@@ -8,6 +8,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { chromium } from '@playwright/test';
 import { launchOptions, pageAddress, VIEWPORTS } from './browser.mjs';
+import { unfold } from './helpers.mjs';
 import { framesOf, percentile, TASKS } from './frames.mjs';
 
 const ADDRESSES = [pageAddress(), ...process.argv.slice(2)];
@@ -169,6 +170,8 @@ async function measureSixNodes(browser) {
 
 async function playing(browser, address, run) {
   const page = await browser.newPage({ viewport: VIEWPORTS.desk });
+  // Busy runs are the worst case, with every card and the timeline open.
+  if (run.messages) await unfold(page);
   await page.goto(`${address}#${run.fragment}`);
   await page.getByTestId('play').click({ timeout: 10_000 });
   await page.waitForTimeout(1_000);
@@ -182,7 +185,7 @@ async function traced(browser, page, categories = []) {
 }
 
 /** How many messages are in flight, as the page says. */
-const inFlight = async (page) => Number.parseInt(await page.locator('.flight-count').textContent(), 10);
+const inFlight = async (page) => Number(await page.getByTestId('flights').getAttribute('data-in-flight'));
 
 async function measureFrames(browser) {
   const rows = [];
@@ -219,6 +222,7 @@ async function framesIn(browser, run) {
 /** A run of 100,000 events: a step back from its end, and what panning its timeline takes. */
 async function measureLongRun(browser) {
   const page = await browser.newPage({ viewport: VIEWPORTS.desk });
+  await unfold(page);
   await page.goto(`${pageAddress()}#${LONG_RUN.fragment}`);
   await page.getByTestId('to-end').click({ timeout: 60_000 });
   await page.waitForFunction(() => document.querySelector('[data-testid=now]').textContent.startsWith('8.'));

@@ -3,6 +3,7 @@
 use crate::counts::Counts;
 use crate::node::Node;
 use crate::server::{Server, Site};
+use crate::slowest::Slowest;
 use crate::{browser, process, split, workspace};
 use anyhow::Result;
 use clap::Args;
@@ -39,9 +40,12 @@ pub fn run(options: &Options) -> Result<()> {
 ///
 /// # Errors
 /// Something to run them with is missing, or a test fails.
-pub fn count(counts: &mut Counts) -> Result<()> {
+pub fn count(counts: &mut Counts, slowest: &mut Slowest) -> Result<()> {
     let all = Options { slowdown: 1, arguments: Vec::new() };
-    test(&all, |line| counts.read_playwright(line))
+    test(&all, |line| {
+        counts.read_playwright(line);
+        slowest.read(line);
+    })
 }
 
 fn test(options: &Options, read: impl FnMut(&str)) -> Result<()> {

@@ -21,6 +21,7 @@ mod screens;
 mod sentences;
 mod serve;
 mod server;
+mod slowest;
 mod split;
 mod stages;
 mod styles;

@@ -1,6 +1,7 @@
 //! `cargo xtask test`: every check and every test.
 
 use crate::counts::Counts;
+use crate::slowest::Slowest;
 use crate::stages::{Finding, Report};
 use crate::{browser, browsers, budget, dist, e2e, process, rust, tools, workspace};
 use anyhow::{Context, Result, bail};
@@ -32,7 +33,8 @@ pub fn run(options: &Options) -> Result<bool> {
     }
     let mut report = Report::new(strict);
     let page = (!options.native).then(|| prepare_page(options.skip_browser));
-    run_native(&mut report);
+    let mut slowest = Slowest::default();
+    run_native(&mut report, &mut slowest);
     if let Some(page) = page {
         // What could not be prepared fails in its own stage, which says why.
         let _ = page.join();
@@ -43,8 +45,9 @@ pub fn run(options: &Options) -> Result<bool> {
             report.leave_out(stage, "--native");
         }
     } else {
-        run_page(&mut report, options.skip_browser);
+        run_page(&mut report, &mut slowest, options.skip_browser);
     }
+    println!("\n=== slowest tests\n{}", slowest.table());
     Ok(report.close())
 }
 
@@ -68,18 +71,18 @@ fn prepare_page(skip_browser: bool) -> JoinHandle<()> {
     })
 }
 
-fn run_native(report: &mut Report) {
+fn run_native(report: &mut Report, slowest: &mut Slowest) {
     report.stage("format", || Finding::check(format()));
     report.stage("clippy, native", || {
         let words = ["clippy", "--workspace", "--all-targets", "--", "-D", "warnings"];
         Finding::check(checked(&rust::cargo(words)))
     });
     report.stage("tests, native", || {
-        rust_tests(&rust::cargo(["test", "--workspace", "--no-fail-fast"]))
+        rust_tests(&rust::cargo(["test", "--workspace", "--no-fail-fast"]), slowest)
     });
 }
 
-fn run_page(report: &mut Report, skip_browser: bool) {
+fn run_page(report: &mut Report, slowest: &mut Slowest, skip_browser: bool) {
     report.stage("clippy, wasm32", || {
         let package = ["clippy", "--package", "quorumscope", "--target", rust::WASM, "--lib"];
         let rest = ["--bins", "--test", "browser", "--", "-D", "warnings"];
@@ -90,7 +93,7 @@ fn run_page(report: &mut Report, skip_browser: bool) {
         report.leave_out(BROWSER_TESTS, "--skip-browser");
     } else {
         report.stage(BROWSER_TESTS, || match browser_tests() {
-            Ok(command) => rust_tests(&command),
+            Ok(command) => rust_tests(&command, slowest),
             Err(error) => Finding::check(Err(error)),
         });
     }
@@ -104,7 +107,7 @@ fn run_page(report: &mut Report, skip_browser: bool) {
     } else {
         report.stage(END_TO_END, || {
             let mut counts = Counts::default();
-            let outcome = if_built(built).and_then(|()| e2e::count(&mut counts));
+            let outcome = if_built(built).and_then(|()| e2e::count(&mut counts, slowest));
             Finding::tests(counts, outcome)
         });
         report.stage(OTHER_BROWSERS, || {
@@ -130,9 +133,12 @@ fn if_built(built: bool) -> Result<()> {
     if built { Ok(()) } else { bail!("not run, because the page was not built") }
 }
 
-fn rust_tests(command: &Expression) -> Finding {
+fn rust_tests(command: &Expression, slowest: &mut Slowest) -> Finding {
     let mut counts = Counts::default();
-    let outcome = process::run_reading(command, |line| counts.read_rust(line));
+    let outcome = process::run_reading(&command.stderr_to_stdout(), |line| {
+        counts.read_rust(line);
+        slowest.read(line);
+    });
     Finding::tests(counts, outcome)
 }
 

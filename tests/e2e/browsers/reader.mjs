@@ -21,6 +21,11 @@ class Reader {
     await this.visit.goTo(`${pageAddress()}#${fragment || 'workbench'}`);
     await this.sees(named('play'));
     await this.watchForFaults();
+    // The stories read these cards from the start, before the page offers their buttons.
+    await this.visit.read(() => {
+      for (const fold of document.querySelectorAll('[data-testid^=unfold-]:is([aria-pressed=false], [aria-expanded=false])')) fold.click();
+    });
+    await this.sees(named('controls-0'));
   }
 
   async watchForFaults() {
