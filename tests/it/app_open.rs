@@ -252,3 +252,11 @@ fn a_shared_link_is_of_this_version_wherever_the_run_stands() {
         }
     }
 }
+
+#[test]
+fn a_link_to_a_moment_fills_the_carts_with_what_was_written() {
+    let mut model = Model::new();
+    update(&mut model, FileMsg::OpenText("example=two-carts&at=250000".to_owned()));
+    let carts: Vec<String> = model.drafts().iter().map(|draft| draft.items.join(" ")).collect();
+    assert_eq!(carts, ["milk eggs", "milk jam"]);
+}

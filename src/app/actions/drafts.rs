@@ -7,6 +7,7 @@ use crate::dynamo::ids::{KeyId, NodeId};
 use crate::dynamo::message::{Outcome, RequestBody};
 use crate::dynamo::value::Value;
 use crate::limits::{ITEMS_MAX, NAME_BYTES_MAX, VALUE_BYTES_MAX};
+use crate::sim::command::{ClientOp, Command, Invocation};
 use crate::text::log;
 use std::rc::Rc;
 
@@ -141,9 +142,20 @@ impl Model {
             }
         }
     }
-}
 
-impl Model {
+    /// Fills each cart with what its client last wrote, so that an opened run's cards agree with it.
+    pub(in crate::app) fn recall_carts(&mut self) {
+        for logged in self.history.commands().iter().filter(|logged| logged.at <= self.time) {
+            if let Command::Invoke(Invocation { client, key, operation, .. }) = &*logged.command
+                && let ClientOp::Put { value: Value::Cart(items), .. } = operation
+                && let Some(draft) =
+                    self.drafts.get_mut(usize::from(client.0)).filter(|draft| draft.key == *key)
+            {
+                Rc::make_mut(draft).items = items.to_vec();
+            }
+        }
+    }
+
     /// Somebody else acts for the clients: each one's fields hold the key that it uses, and the cart that
     /// it has read or writes.
     pub(in crate::app) fn follow_clients(&mut self) {

@@ -114,6 +114,7 @@ impl Model {
         }
         if let Some(at) = link.at {
             self.seek_to(at);
+            self.recall_carts();
         }
         if is_other {
             self.notify(Tone::Warning, log::made_by_another_version());
