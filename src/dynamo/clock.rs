@@ -7,8 +7,8 @@
 
 use super::ids::{ClientId, NodeId};
 use crate::time::SimTime;
-use std::cmp::Ordering;
 use std::fmt;
+use std::sync::Arc;
 
 /// Who increments a clock.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -57,14 +57,16 @@ pub enum Relation {
 /// A vector clock: entries in the order of their actors, one an actor.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct VectorClock {
-    entries: Vec<Entry>,
+    /// Shared, because a put copies its context five times and changes it once. `None` is the only
+    /// form of the empty clock. `Arc` lets callers send clocks to other threads.
+    entries: Option<Arc<[Entry]>>,
 }
 
 impl VectorClock {
     /// A clock that knows nothing.
     #[must_use]
     pub const fn new() -> Self {
-        Self { entries: Vec::new() }
+        Self { entries: None }
     }
 
     /// A clock of these entries; of two entries of one actor the larger counter is kept.
@@ -80,22 +82,19 @@ impl VectorClock {
     /// The entries, in the order of their actors.
     #[must_use]
     pub fn entries(&self) -> &[Entry] {
-        &self.entries
+        self.entries.as_deref().unwrap_or_default()
     }
 
     /// True if it knows nothing.
     #[must_use]
     pub fn is_empty(&self) -> bool {
-        self.entries.is_empty()
+        self.entries.is_none()
     }
 
     /// How many events of this actor are known.
     #[must_use]
     pub fn counter(&self, actor: Actor) -> u64 {
-        match self.find(actor) {
-            Ok(at) => self.entries[at].counter,
-            Err(_) => 0,
-        }
+        self.entries().iter().find(|entry| entry.actor == actor).map_or(0, |entry| entry.counter)
     }
 
     /// Adds one event of this actor and returns its dot.
@@ -114,10 +113,10 @@ impl VectorClock {
     #[must_use]
     pub fn descends(&self, other: &Self) -> bool {
         // Both are in the order of their actors: one walk through both finds each actor's equal.
-        let mut mine = self.entries.iter();
-        other.entries.iter().all(|entry| {
-            let same = mine.find(|mine| mine.actor >= entry.actor);
-            same.is_some_and(|mine| mine.actor == entry.actor && mine.counter >= entry.counter)
+        let mut mine = self.entries().iter();
+        other.entries().iter().all(|entry| {
+            let same = mine.find(|mine| mine.actor == entry.actor);
+            same.is_some_and(|mine| mine.counter >= entry.counter)
         })
     }
 
@@ -146,7 +145,7 @@ impl VectorClock {
 
     /// Learns all that `other` knows.
     pub fn merge(&mut self, other: &Self) {
-        for entry in &other.entries {
+        for entry in other.entries() {
             self.raise(*entry);
         }
     }
@@ -155,12 +154,12 @@ impl VectorClock {
     /// and returns how many it dropped.
     pub fn truncate_sparing(&mut self, limit: u16, spares: impl Fn(Actor) -> bool) -> u32 {
         let mut dropped = 0;
-        while self.entries.len() > usize::from(limit) {
-            let open = self.entries.iter().filter(|entry| !spares(entry.actor));
+        while self.entries().len() > usize::from(limit) {
+            let open = self.entries().iter().filter(|entry| !spares(entry.actor));
             let Some(oldest) = open.min_by_key(|entry| (entry.stamp, entry.actor)).copied() else {
                 break;
             };
-            self.entries.retain(|entry| entry.actor != oldest.actor);
+            self.keep_actors(|actor| actor != oldest.actor);
             dropped += 1;
         }
         dropped
@@ -168,26 +167,25 @@ impl VectorClock {
 
     /// Forgets all but the events of these actors.
     pub fn keep_actors(&mut self, keeps: impl Fn(Actor) -> bool) {
-        self.entries.retain(|entry| keeps(entry.actor));
+        let kept = self.entries().iter().copied().filter(|entry| keeps(entry.actor));
+        self.entries = Some(kept.collect::<Arc<[Entry]>>()).filter(|kept| !kept.is_empty());
     }
 
     /// Raises an actor's counter to at least that of `entry`.
     fn raise(&mut self, entry: Entry) {
-        match self.find(entry.actor) {
+        let known = self.entries();
+        match known.binary_search_by_key(&entry.actor, |mine| mine.actor) {
             Ok(at) => {
-                let mine = &mut self.entries[at];
-                match entry.counter.cmp(&mine.counter) {
-                    Ordering::Greater => *mine = entry,
-                    Ordering::Equal => mine.stamp = mine.stamp.max(entry.stamp),
-                    Ordering::Less => {}
+                let is_newer = (entry.counter, entry.stamp) > (known[at].counter, known[at].stamp);
+                if is_newer && let Some(entries) = &mut self.entries {
+                    Arc::make_mut(entries)[at] = entry;
                 }
             }
-            Err(at) => self.entries.insert(at, entry),
+            Err(at) => {
+                let all = known[..at].iter().chain([&entry]).chain(&known[at..]);
+                self.entries = Some(all.copied().collect());
+            }
         }
-    }
-
-    fn find(&self, actor: Actor) -> Result<usize, usize> {
-        self.entries.binary_search_by(|entry| entry.actor.cmp(&actor))
     }
 }
 
@@ -205,7 +203,7 @@ impl fmt::Display for Actor {
 impl fmt::Display for VectorClock {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
         formatter.write_str("{")?;
-        for (at, entry) in self.entries.iter().enumerate() {
+        for (at, entry) in self.entries().iter().enumerate() {
             let separator = if at == 0 { "" } else { " " };
             write!(formatter, "{separator}{}:{}", entry.actor, entry.counter)?;
         }

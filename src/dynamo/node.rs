@@ -273,9 +273,14 @@ impl Node {
         effects: &mut Effects,
     ) {
         let env = Env { now, cluster };
-        self.expire(env, effects);
+        // Most runs have no value with a time to live, and shouldn't pay for these calls.
+        if self.store.expires_at().is_some() {
+            self.expire(env, effects);
+        }
         self.take(env, input, effects);
-        self.arm_expiry(env, effects);
+        if self.store.expires_at().is_some() {
+            self.arm_expiry(env, effects);
+        }
     }
 
     fn take(&mut self, env: Env<'_>, input: Input<'_>, effects: &mut Effects) {

@@ -212,7 +212,18 @@ impl Ring {
     #[must_use]
     pub fn primaries(&self, key: Key, n: u8) -> Vec<NodeId> {
         let count = if self.is_full { usize::MAX } else { usize::from(n) };
-        self.walk(key).take(count).collect()
+        // Every request comes here. Unlike `walk`, this needs no second list of the nodes it has met.
+        let mut primaries = Vec::with_capacity(usize::from(n));
+        let fixed = self.fixed_walk(key.id).unwrap_or(&[]);
+        let mut nodes = fixed.iter().copied().chain(self.env(key.position));
+        while primaries.len() < count
+            && let Some(node) = nodes.next()
+        {
+            if primaries.iter().all(|known| *known != node) {
+                primaries.push(node);
+            }
+        }
+        primaries
     }
 
     /// The nodes that hold some range together with this one, by number: those that are primaries

@@ -62,13 +62,24 @@ impl Store {
 
     /// Replaces what the holder has of a key in this role.
     pub fn put(&mut self, key: Key, replica: Replica, record: Rc<Record>) {
+        self.replace(key, replica, record);
+    }
+
+    /// Stores a copy like [`Self::put`], and returns the copy that it replaces.
+    pub(super) fn replace(
+        &mut self,
+        key: Key,
+        replica: Replica,
+        record: Rc<Record>,
+    ) -> Option<Rc<Record>> {
         self.note_expiry(&record);
         let kept = StoredCopy { position: key.position, record };
-        if replica.is_stand_in() {
-            self.hinted.insert((replica.primary, key.id), kept);
+        let before = if replica.is_stand_in() {
+            self.hinted.insert((replica.primary, key.id), kept)
         } else {
-            self.own.insert(key.id, kept);
-        }
+            self.own.insert(key.id, kept)
+        };
+        before.map(|kept| kept.record)
     }
 
     /// Reconciles an incoming copy with what is here. Returns what was here and what is here then.

@@ -64,9 +64,8 @@ pub struct Host {
     chance: Stream,
 }
 
-/// Chance for the links that leave one place.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-struct Links(BTreeMap<Endpoint, Stream>);
+/// Chance for the links that leave one place, by the number of the other end.
+type Links = BTreeMap<u32, Stream>;
 
 /// What the queue holds.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -416,8 +415,7 @@ impl World {
     fn run_node(&mut self, node: NodeId, input: Input<'_>, cause: u32, trace: &mut Trace) {
         let Some(host) = self.hosts.get_mut(usize::from(node.0)) else { return };
         let mut effects = std::mem::take(&mut trace.effects);
-        let cluster = Rc::clone(&self.cluster);
-        Rc::make_mut(&mut host.node).step(self.now, &cluster, input, &mut effects);
+        Rc::make_mut(&mut host.node).step(self.now, &self.cluster, input, &mut effects);
         let (incarnation, mut published) = (host.incarnation, Vec::new());
         for effect in effects.0.drain(..) {
             match effect {
@@ -437,8 +435,8 @@ impl World {
         }
         trace.effects = effects;
         // What others do about it may come back to this node: all that it did comes before that.
-        for view in published {
-            self.publish(&view, cause, trace);
+        for view in &published {
+            self.publish(view, cause, trace);
         }
         self.notice_view(node, cause, trace);
     }
@@ -461,10 +459,9 @@ impl World {
     }
 
     fn schedule(&mut self, after: SimDuration, event: Event) {
-        // By hand clocks go on: what expires is no event of the protocol.
-        let is_of_clocks = matches!(event, Event::Timer { timer: Timer::Expiry, .. });
-        let is_clockless = self.is_by_hand() && !matches!(event, Event::Flight(_)) && !is_of_clocks;
-        if !is_clockless {
+        // With manual delivery no timer fires, so nodes needn't check before they set one. Clocks
+        // still run, and values still expire.
+        if !self.is_by_hand() || matches!(event, Event::Timer { timer: Timer::Expiry, .. }) {
             self.queue.insert(self.now + after, event);
         }
     }

@@ -114,7 +114,7 @@ impl Node {
                 None if policy.has_leaders() && !self.applied_requests.insert(request.op) => {
                     self.confirm_request(env, from, request, effects);
                 }
-                None => self.coordinate_put(env, from, request, &plan, tried, effects),
+                None => self.coordinate_put(env, from, request, plan, tried, effects),
                 Some(_) => {
                     let needed = request.required(policy).answers;
                     let why = (Outcome::NotLeader, needed, Shortfall::Answers);

@@ -18,6 +18,7 @@ use crate::dynamo::quorum::plan::Replica;
 use crate::dynamo::quorum::put::PutQuorum;
 use crate::dynamo::reconcile::{self, ClientWrite};
 use crate::dynamo::version::Record;
+use std::borrow::Cow;
 use std::rc::Rc;
 
 /// The message that asks a replica to store a client's write.
@@ -48,7 +49,7 @@ impl Node {
         env: Env<'_>,
         from: Endpoint,
         request: &Rc<ClientRequest>,
-        plan: &[Replica],
+        mut plan: Vec<Replica>,
         tried: &[NodeId],
         effects: &mut Effects,
     ) {
@@ -68,7 +69,7 @@ impl Node {
         let may_wait = |shortfall: &Shortfall| {
             *shortfall == Shortfall::Answers && policy.topology == Topology::SingleLeader
         };
-        let refusal = self.refusal(n, required, plan, able);
+        let refusal = self.refusal(n, required, &plan, able);
         if let Some(shortfall) = refusal.filter(|shortfall| !may_wait(shortfall)) {
             let why = (Outcome::Unavailable, required.with_more(more).answers, shortfall);
             return self.refuse(env, from, request, why, effects);
@@ -86,8 +87,7 @@ impl Node {
         let record = self.new_record(env, request, own);
         let (n, required) = (n.saturating_add(more), required.with_more(more));
         let needed = required.answers;
-        let besides = besides.into_iter().map(Replica::own);
-        let plan: Vec<Replica> = plan.iter().copied().chain(besides).collect();
+        plan.extend(besides.into_iter().map(Replica::own));
         let put = PutQuorum::new(n, needed, counts, &plan, env.now)
             .with_primaries(required.primaries)
             .or_any_hint(required.hint_is_enough);
@@ -130,8 +130,7 @@ impl Node {
         effects: &mut Effects,
     ) {
         let (op, key) = (Some(request.op), request.key);
-        let before = self.store.get(key.id, own).cloned();
-        self.store.put(key, own, Rc::clone(record));
+        let before = self.store.replace(key, own, Rc::clone(record));
         let record = Rc::clone(record);
         effects.note(Note::Stored { op, key: key.id, replica: own, before, record });
         if own.is_stand_in() {
@@ -158,10 +157,10 @@ impl Node {
         }
         let local = local.as_deref();
         let is_by_time = policy.versioning_of_copies() == Versioning::LastWriteWins;
-        let mut context = context.clone();
+        let mut context = Cow::Borrowed(context);
         let mut timestamp_us = timestamp_us.unwrap_or_else(|| self.timestamp_us(env));
         if let Some(local) = local.filter(|_| policy.has_leaders()) {
-            supersede(local, &mut context, &mut timestamp_us);
+            supersede(local, context.to_mut(), &mut timestamp_us);
         }
         let write =
             ClientWrite { origin: request.op, value, context: &context, timestamp_us, ttl: *ttl };
@@ -231,11 +230,11 @@ impl Node {
     /// became of it: a later one may stand in its place.
     fn copy_after(&self, env: Env<'_>, key: KeyId, record: Rc<Record>) -> Rc<Record> {
         let versioning = env.cluster.policy.versioning;
-        match self.store.shown(key, Replica::own(self.id)) {
-            Some(copy) if versioning == Versioning::LastWriteWins => {
-                Rc::new(reconcile::merge(versioning, copy, &record))
-            }
-            _ => record,
+        if versioning == Versioning::LastWriteWins
+            && let Some(copy) = self.store.shown(key, Replica::own(self.id))
+        {
+            return Rc::new(reconcile::merge(versioning, copy, &record));
         }
+        record
     }
 }

@@ -177,8 +177,9 @@ impl PutQuorum {
         let (n, primaries) = (usize::from(self.n), usize::from(self.primaries_needed));
         let needed = usize::from(self.needed);
         // A primary that was silent may speak after its stand-in has.
-        let heard = if self.filled() < self.needed { n } else { n.max(self.asked.len()) };
-        !self.is_met() && (refused + needed.max(primaries) > n || stored + refused >= heard)
+        let heard = || if self.filled() < self.needed { n } else { n.max(self.asked.len()) };
+        let all_answered = stored + refused >= n && stored + refused >= heard();
+        (refused + needed.max(primaries) > n || all_answered) && !self.is_met()
     }
 
     /// True while an answer may come that nobody has given up on.

@@ -23,6 +23,12 @@ impl Queue {
     /// Puts an event behind all that come at the same time.
     pub fn insert(&mut self, at: SimTime, event: Event) {
         let comes_before = |other: &Due| other.at <= at;
+        if self.0.back().is_none_or(comes_before) {
+            return self.0.push_back(Due { at, event });
+        }
+        if !self.0.front().is_some_and(comes_before) {
+            return self.0.push_front(Due { at, event });
+        }
         // A message comes before all but a few: the search begins in front, and doubles.
         let mut near = 1;
         while self.0.get(near - 1).is_some_and(comes_before) {

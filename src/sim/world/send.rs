@@ -1,13 +1,12 @@
 //! How a message leaves: what the network does to it is decided here, from the stream of chance of
 //! its link, and from the faults of the moment.
 
-use super::{Event, Links, World};
+use super::{Event, World};
 use crate::dynamo::ids::Endpoint;
-use crate::dynamo::message::{Envelope, MessageKind};
+use crate::dynamo::message::Envelope;
 use crate::sim::faults::LinkEffect;
 use crate::sim::flight::{Flight, FlightId, Handling, Loss};
 use crate::sim::random::{Stream, StreamPurpose};
-use crate::sim::setup::Network;
 use crate::sim::trace::{Trace, TraceKind};
 use crate::time::SimDuration;
 use std::rc::Rc;
@@ -55,7 +54,7 @@ impl World {
         self.next_flight += 1;
         self.record(Some(cause), TraceKind::Sent(Rc::clone(&flight)), trace);
         match after {
-            Some(after) => self.schedule(after, Event::Flight(flight)),
+            Some(after) => self.queue.insert(self.now + after, Event::Flight(flight)),
             None => {
                 self.held.insert(flight.id, flight);
             }
@@ -83,7 +82,7 @@ impl World {
     fn passage(&mut self, envelope: &Envelope) -> Passage {
         let kind = envelope.message.kind();
         let (from, to) = (envelope.from, envelope.to);
-        let Some(network) = self.network.clone() else {
+        let Some(network) = self.network.as_deref() else {
             let now = Passage::Flies(SimDuration::ZERO, None, None);
             return if kind.is_at_once_by_hand() { now } else { Passage::Waits };
         };
@@ -99,8 +98,16 @@ impl World {
             Some(LinkEffect::Delay(longer)) => (*longer, false),
             effect => (SimDuration::ZERO, effect == Some(&LinkEffect::Drop)),
         };
-        let (after, lost, again) = self.sample_link(&network, from, to, kind);
-        let after = after + longer;
+        let links = match from {
+            Endpoint::Node(node) => &mut self.hosts[usize::from(node.0)].links,
+            Endpoint::Client(client) => &mut self.client_links[usize::from(client.0)],
+        };
+        let new_stream = || Stream::new(self.seed, StreamPurpose::Link(number(from), number(to)));
+        let stream = Rc::make_mut(links).entry(number(to)).or_insert_with(new_stream);
+        let travel = self.faults.conditions(from, to, kind, network);
+        let after = travel.latency.draw(stream) + longer;
+        let lost = travel.loss.draw(stream);
+        let again = travel.duplicate.draw(stream).then(|| travel.latency.draw(stream));
         let drop_reason = if blocked {
             Some(Loss::Partition)
         } else if drops {
@@ -112,35 +119,6 @@ impl World {
         let until =
             if drop_reason.is_some() { SimDuration::from_us(after.as_us() / 2) } else { after };
         Passage::Flies(until, drop_reason, again)
-    }
-
-    /// Delay, loss and duplicate, from the stream of this link.
-    fn sample_link(
-        &mut self,
-        network: &Network,
-        from: Endpoint,
-        to: Endpoint,
-        kind: MessageKind,
-    ) -> (SimDuration, bool, Option<SimDuration>) {
-        let seed = self.seed;
-        let links = match from {
-            Endpoint::Node(node) => &mut self.hosts[usize::from(node.0)].links,
-            Endpoint::Client(client) => &mut self.client_links[usize::from(client.0)],
-        };
-        let travel = self.faults.conditions(from, to, kind, network);
-        let stream = Rc::make_mut(links).stream(seed, from, to);
-        let after = travel.latency.draw(stream);
-        let lost = travel.loss.draw(stream);
-        let again = travel.duplicate.draw(stream).then(|| travel.latency.draw(stream));
-        (after, lost, again)
-    }
-}
-
-impl Links {
-    fn stream(&mut self, seed: u64, from: Endpoint, to: Endpoint) -> &mut Stream {
-        self.0
-            .entry(to)
-            .or_insert_with(|| Stream::new(seed, StreamPurpose::Link(number(from), number(to))))
     }
 }
 
