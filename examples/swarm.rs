@@ -7,11 +7,7 @@
 //! acknowledgement means is checked. With `--fingerprints` it prints a line a seed, by which the runs of
 //! two versions of the engine can be compared.
 
-#[path = "../tests/shared/stale.rs"]
-mod stale;
-#[path = "../tests/swarm/universe/mod.rs"]
-mod universe;
-
+use quorumscope::lab::swarm;
 use std::cell::Cell;
 use std::process::ExitCode;
 use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
@@ -94,11 +90,11 @@ fn run(order: Order) -> u64 {
             }
             SEED.set(seed);
             if order.fingerprints {
-                println!("{seed} {:016x}", universe::fingerprint_of(seed, order.further));
+                println!("{seed} {:016x}", swarm::fingerprint_of(seed, order.further));
                 done.fetch_add(1, Ordering::Relaxed);
                 continue;
             }
-            let run = if order.further { universe::run_further } else { universe::run };
+            let run = if order.further { swarm::run_further } else { swarm::run };
             match run(seed) {
                 Ok(taken) => {
                     steps.fetch_add(taken, Ordering::Relaxed);

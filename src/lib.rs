@@ -12,6 +12,7 @@ pub mod check;
 pub mod cli;
 pub mod dynamo;
 pub mod export;
+pub mod lab;
 pub mod lesson;
 pub mod limits;
 pub mod link;

@@ -10,7 +10,6 @@ pub mod history;
 pub mod latency;
 pub mod ledger;
 pub mod names;
-pub mod pbs;
 pub mod random;
 pub mod setup;
 pub mod summary;
@@ -18,3 +17,6 @@ pub mod thin;
 pub mod trace;
 pub mod weather;
 pub mod world;
+
+// Released code imports it from here.
+pub use crate::lab::pbs;

@@ -58,8 +58,6 @@ mod schema;
 mod seeds;
 #[path = "../shared/sentences.rs"]
 mod sentences;
-#[path = "../shared/stale.rs"]
-mod shared_stale;
 mod siblings;
 mod stage_boxes;
 mod stage_cards;

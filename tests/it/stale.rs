@@ -1,8 +1,8 @@
 //! Every stale read of every scenario is told when it ends, as the verdict has it when all is over.
 
 use crate::scenarios::files;
-use crate::shared_stale::compare;
 use quorumscope::check::judge;
+use quorumscope::lab::swarm::stale::compare;
 use quorumscope::scenario;
 
 #[test]

@@ -1,6 +1,5 @@
 //! Walks every order of a small run, depth first.
 
-use crate::observer::{Observer, Violation};
 use quorumscope::check::judge;
 use quorumscope::dynamo::clock::VectorClock;
 use quorumscope::dynamo::ids::{ClientId, NodeId, OpId};
@@ -9,6 +8,7 @@ use quorumscope::dynamo::node::Node;
 use quorumscope::dynamo::quorum::level::{Level, Needed};
 use quorumscope::dynamo::quorum::plan::Replica;
 use quorumscope::dynamo::value::Value;
+use quorumscope::lab::swarm::{Observer, Violation};
 use quorumscope::scenario;
 use quorumscope::sim::client::Client;
 use quorumscope::sim::command::{ClientOp, Command, Invocation, WriteContext};

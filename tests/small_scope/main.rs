@@ -12,11 +12,6 @@
 //!
 //! The number of states is part of the test: where it changes, what the engine can do has changed.
 
-#[path = "../swarm/universe/observer.rs"]
-mod observer;
-#[path = "../swarm/universe/past.rs"]
-mod past;
-
 mod explore;
 mod handed_on;
 

@@ -3,13 +3,11 @@
 mod one_leader;
 #[path = "../shared/pinned.rs"]
 mod pinned;
-#[path = "../shared/stale.rs"]
-mod stale;
-mod universe;
 
+use quorumscope::lab::swarm::{self, Failure};
+use quorumscope::sim::trace::fingerprint;
 use std::ops::Range;
 use std::sync::atomic::{AtomicU64, Ordering};
-use universe::Failure;
 
 /// How many seeds run with the tests; `SWARM_SEEDS` in the environment says otherwise.
 const SEEDS: u64 = 2_000;
@@ -33,7 +31,7 @@ const ONCE_BROKEN: [u64; 14] = [
 fn seeds_that_once_broke_a_promise_keep_it() {
     let failures: Vec<String> = ONCE_BROKEN
         .into_iter()
-        .filter_map(|seed| universe::run(seed).err())
+        .filter_map(|seed| swarm::run(seed).err())
         .map(|failure| failure.to_string())
         .collect();
     assert!(failures.is_empty(), "{}", failures.join("\n"));
@@ -44,19 +42,34 @@ fn seeds_with_further_trouble_that_once_failed_pass() {
     // N changes during a read (two seeds), or while no node serves. A dead sole replica is replaced. One
     // request is coordinated many times.
     for seed in [5_028_983, 5_049_691, 5_073_200, 5_073_501, 5_077_316] {
-        hold(seed..seed + 1, universe::run_further);
+        hold(seed..seed + 1, swarm::run_further);
     }
 }
 
 #[test]
 fn every_seed_keeps_every_promise() {
-    hold(0..asked_for().unwrap_or(SEEDS), universe::run);
+    hold(0..asked_for().unwrap_or(SEEDS), swarm::run);
 }
 
 #[test]
 fn every_seed_with_further_trouble_keeps_every_promise() {
     let seeds = asked_for().unwrap_or(FURTHER_SEEDS);
-    hold(SEEDS..SEEDS + seeds, universe::run_further);
+    hold(SEEDS..SEEDS + seeds, swarm::run_further);
+}
+
+/// Pins the first seeds, ten to a line, so that a seed that failed elsewhere can be replayed here.
+#[test]
+fn a_seed_is_the_same_run_everywhere() {
+    let line = |number: u64| {
+        let seeds = number * 10..(number + 1) * 10;
+        let mut events = Vec::new();
+        for seed in seeds.clone() {
+            events.extend_from_slice(swarm::trace_of(seed, false).events());
+        }
+        format!("{seeds:?} {} {:016x}\n", events.len(), fingerprint(&events))
+    };
+    let computed: String = (0..32).map(line).collect();
+    pinned::hold(&computed, include_str!("seeds.txt"), "swarm/seeds.txt");
 }
 
 fn asked_for() -> Option<u64> {

@@ -7,9 +7,9 @@
 
 use quorumscope::dynamo::ids::NodeId;
 use quorumscope::dynamo::policy::Policy;
+use quorumscope::lab::pbs::{LatencyFit, Legs, ONE, Runners, within_versions};
 use quorumscope::sim::latency::Latency;
 use quorumscope::sim::names::Names;
-use quorumscope::sim::pbs::{LatencyFit, Legs, ONE, Runners, within_versions};
 use quorumscope::sim::random::{Stream, StreamPurpose};
 use quorumscope::sim::setup::Setup;
 use quorumscope::time::SimDuration;

@@ -5,16 +5,16 @@ use super::Universe;
 use super::acts;
 use super::hints::{is_off_for_good, is_stranded};
 use super::observer::{Kept, Violation};
-use quorumscope::dynamo::ids::{ClientId, Key, NodeId};
-use quorumscope::dynamo::note::Note;
-use quorumscope::dynamo::policy::ReadRepair;
-use quorumscope::dynamo::quorum::level::{Level, Needed};
-use quorumscope::dynamo::quorum::plan::Replica;
-use quorumscope::dynamo::version::Record;
-use quorumscope::sim::command::{ClientOp, Command, Invocation};
-use quorumscope::sim::trace::TraceKind;
-use quorumscope::sim::world::Host;
-use quorumscope::time::SimDuration;
+use crate::dynamo::ids::{ClientId, Key, NodeId};
+use crate::dynamo::note::Note;
+use crate::dynamo::policy::ReadRepair;
+use crate::dynamo::quorum::level::{Level, Needed};
+use crate::dynamo::quorum::plan::Replica;
+use crate::dynamo::version::Record;
+use crate::sim::command::{ClientOp, Command, Invocation};
+use crate::sim::trace::TraceKind;
+use crate::sim::world::Host;
+use crate::time::SimDuration;
 use std::rc::Rc;
 
 /// A mended cluster is at rest after this long.

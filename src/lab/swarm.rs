@@ -22,24 +22,25 @@ mod one_rule;
 mod past;
 mod reached;
 mod restores;
+pub mod stale;
 mod trees;
 
 pub use failure::Failure;
+pub use observer::{Kept, Observer, Violation};
 
+use crate::dynamo::ids::NodeId;
+use crate::scenario::{self, Scenario};
+use crate::sim::command::Command;
+use crate::sim::setup::Network;
+use crate::sim::trace::{Trace, fingerprint};
+use crate::sim::world::{Health, World};
+use crate::time::{SimDuration, SimTime};
 use acknowledged::Acknowledgements;
 use acts::Mood;
 use dice::Dice;
 use further::Further;
 use kept_writes::ToldToFollow;
-use observer::{Kept, Observer};
 use one_rule::OneRule;
-use quorumscope::dynamo::ids::NodeId;
-use quorumscope::scenario::{self, Scenario};
-use quorumscope::sim::command::Command;
-use quorumscope::sim::setup::Network;
-use quorumscope::sim::trace::{Trace, fingerprint};
-use quorumscope::sim::world::{Health, World};
-use quorumscope::time::{SimDuration, SimTime};
 use reached::Reached;
 use std::collections::BTreeSet;
 use std::rc::Rc;
@@ -48,7 +49,7 @@ use std::rc::Rc;
 const STEPS_BETWEEN_COUNTS: u64 = 16;
 
 /// A run while it is watched.
-pub struct Universe {
+struct Universe {
     world: World,
     trace: Trace,
     observer: Observer,
@@ -90,8 +91,13 @@ pub fn run_further(seed: u64) -> Result<u64, Box<Failure>> {
 
 /// What a seed's run did, in one number: a change of the engine that changes no run leaves it.
 pub fn fingerprint_of(seed: u64, further: bool) -> u64 {
+    fingerprint(trace_of(seed, further).events())
+}
+
+/// Runs a seed and returns its trace, up to the first broken promise.
+pub fn trace_of(seed: u64, further: bool) -> Trace {
     let further = if further { Further::draw(seed) } else { None };
-    fingerprint(play(seed, further.as_ref()).1.trace.events())
+    play(seed, further.as_ref()).1.trace
 }
 
 fn run_with(seed: u64, further: Option<Further>) -> Result<u64, Box<Failure>> {
@@ -229,8 +235,8 @@ impl Universe {
 
     /// Reads are stale as they end if and only if the verdict says so when all is over.
     fn check_staleness(&self) -> Kept {
-        let compared = crate::stale::compare(self.trace.events(), &self.world, |_| None);
-        compared.map(|_| ()).map_err(|detail| observer::Violation::new("stale", detail))
+        let compared = stale::compare(self.trace.events(), &self.world, |_| None);
+        compared.map(|_| ()).map_err(|detail| Violation::new("stale", detail))
     }
 
     /// Checks what happened after so many events.
@@ -252,27 +258,6 @@ impl Universe {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use observer::Violation;
-
-    /// What the first seeds did when it was last looked at, a line for ten of them.
-    const EXPECTED: &str = include_str!("../seeds.txt");
-    const LINES: u64 = 32;
-
-    fn line(number: u64) -> String {
-        let seeds = number * 10..(number + 1) * 10;
-        let mut events = Vec::new();
-        for seed in seeds.clone() {
-            events.extend_from_slice(play(seed, None).1.trace.events());
-        }
-        format!("{seeds:?} {} {:016x}\n", events.len(), fingerprint(&events))
-    }
-
-    /// A seed that failed elsewhere can be looked into here, and what a change does to runs is seen.
-    #[test]
-    fn a_seed_is_the_same_run_everywhere() {
-        let computed: String = (0..LINES).map(line).collect();
-        crate::pinned::hold(&computed, EXPECTED, "swarm/seeds.txt");
-    }
 
     #[test]
     fn what_a_failure_prints_is_the_run_that_failed() {

@@ -10,20 +10,20 @@
 //!   where one node leads all keys, every leader for a write.
 
 use super::observer::{Kept, Violation};
-use quorumscope::dynamo::ids::{ClientId, Endpoint, NodeId, OpId};
-use quorumscope::dynamo::message::{
+use crate::dynamo::ids::{ClientId, Endpoint, NodeId, OpId};
+use crate::dynamo::message::{
     ClientRequest, Envelope, Message, MessageKind, Outcome, Part, RequestBody,
 };
-use quorumscope::dynamo::note::Note;
-use quorumscope::dynamo::policy::{HintHolder, Policy, ReadRepair, Topology};
-use quorumscope::dynamo::quorum::level::{Needed, Required};
-use quorumscope::dynamo::quorum::plan::Replica;
-use quorumscope::sim::command::Command;
-use quorumscope::sim::faults::{LinkEffect, LinkRule};
-use quorumscope::sim::flight::Handling;
-use quorumscope::sim::trace::{TraceEvent, TraceKind};
-use quorumscope::sim::world::{Health, World};
-use quorumscope::time::{SimDuration, SimTime};
+use crate::dynamo::note::Note;
+use crate::dynamo::policy::{HintHolder, Policy, ReadRepair, Topology};
+use crate::dynamo::quorum::level::{Needed, Required};
+use crate::dynamo::quorum::plan::Replica;
+use crate::sim::command::Command;
+use crate::sim::faults::{LinkEffect, LinkRule};
+use crate::sim::flight::Handling;
+use crate::sim::trace::{TraceEvent, TraceKind};
+use crate::sim::world::{Health, World};
+use crate::time::{SimDuration, SimTime};
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 

@@ -10,17 +10,17 @@
 
 use super::observer::{Kept, Violation};
 use super::one_rule::goes_on_by;
-use quorumscope::dynamo::ids::{KeyId, NodeId, OpId};
-use quorumscope::dynamo::message::{ClientReply, ClientRequest, Outcome};
-use quorumscope::dynamo::note::Note;
-use quorumscope::dynamo::policy::{HintHolder, Policy, Quorum, Versioning};
-use quorumscope::dynamo::quorum::level::Required;
-use quorumscope::dynamo::quorum::plan::Replica;
-use quorumscope::dynamo::reconcile;
-use quorumscope::dynamo::version::Record;
-use quorumscope::sim::command::Command;
-use quorumscope::sim::trace::{TraceEvent, TraceKind};
-use quorumscope::sim::world::{Health, World};
+use crate::dynamo::ids::{KeyId, NodeId, OpId};
+use crate::dynamo::message::{ClientReply, ClientRequest, Outcome};
+use crate::dynamo::note::Note;
+use crate::dynamo::policy::{HintHolder, Policy, Quorum, Versioning};
+use crate::dynamo::quorum::level::Required;
+use crate::dynamo::quorum::plan::Replica;
+use crate::dynamo::reconcile;
+use crate::dynamo::version::Record;
+use crate::sim::command::Command;
+use crate::sim::trace::{TraceEvent, TraceKind};
+use crate::sim::world::{Health, World};
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 

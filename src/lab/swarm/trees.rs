@@ -3,8 +3,8 @@
 
 use super::Universe;
 use super::observer::{Kept, Violation};
-use quorumscope::dynamo::ids::NodeId;
-use quorumscope::time::SimDuration;
+use crate::dynamo::ids::NodeId;
+use crate::time::SimDuration;
 
 /// Sweeps after which the trees are equal. In one sweep every node meets every other, which is
 /// enough where no exchange is given up, and none is passed over because a slow one is under way.
@@ -41,7 +41,7 @@ impl Universe {
         let pairs = pairs.flat_map(|(at, one)| {
             nodes[at + 1..].iter().map(move |other| (one.as_ref(), other.as_ref()))
         });
-        let root = |node: &quorumscope::dynamo::node::Node, peer: NodeId| {
+        let root = |node: &crate::dynamo::node::Node, peer: NodeId| {
             node.tree_with(now, cluster, peer).root()
         };
         pairs

@@ -3,9 +3,9 @@
 //! writer had been shown, and theirs. A clock that claims more than that hides a write that nothing
 //! superseded, and a checker that believed clocks would not notice.
 
-use quorumscope::dynamo::clock::Dot;
-use quorumscope::dynamo::ids::OpId;
-use quorumscope::dynamo::version::Record;
+use crate::dynamo::clock::Dot;
+use crate::dynamo::ids::OpId;
+use crate::dynamo::version::Record;
 use std::collections::BTreeMap;
 
 /// A set of versions of one key, by number.

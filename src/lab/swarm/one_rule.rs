@@ -5,14 +5,14 @@
 //! Asked by a new N and counted by an old R, a read could miss what all replicas had acknowledged.
 
 use super::observer::{Kept, Violation};
-use quorumscope::dynamo::ids::{Endpoint, NodeId, OpId};
-use quorumscope::dynamo::message::{ClientRequest, Message, Part, RequestBody};
-use quorumscope::dynamo::note::Note;
-use quorumscope::dynamo::policy::{Policy, Quorum, Repeats, Topology};
-use quorumscope::dynamo::quorum::level::{Needed, Required};
-use quorumscope::dynamo::quorum::plan::Replica;
-use quorumscope::sim::trace::{TraceEvent, TraceKind};
-use quorumscope::sim::world::World;
+use crate::dynamo::ids::{Endpoint, NodeId, OpId};
+use crate::dynamo::message::{ClientRequest, Message, Part, RequestBody};
+use crate::dynamo::note::Note;
+use crate::dynamo::policy::{Policy, Quorum, Repeats, Topology};
+use crate::dynamo::quorum::level::{Needed, Required};
+use crate::dynamo::quorum::plan::Replica;
+use crate::sim::trace::{TraceEvent, TraceKind};
+use crate::sim::world::World;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 

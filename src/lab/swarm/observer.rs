@@ -15,16 +15,16 @@
 //! - *messages*: each message is delivered, lost, held or under way, and only one of these.
 
 use super::past::{Past, Versions};
-use quorumscope::dynamo::ids::{ClientId, Endpoint, KeyId, NodeId, OpId};
-use quorumscope::dynamo::message::{ClientReply, ClientRequest, Outcome, Part, RequestBody};
-use quorumscope::dynamo::note::Note;
-use quorumscope::dynamo::policy::{Policy, Versioning};
-use quorumscope::dynamo::quorum::plan::Replica;
-use quorumscope::dynamo::version::{Record, Version};
-use quorumscope::sim::command::Command;
-use quorumscope::sim::flight::{Flight, FlightId};
-use quorumscope::sim::trace::{TraceEvent, TraceKind};
-use quorumscope::sim::world::{Health, World};
+use crate::dynamo::ids::{ClientId, Endpoint, KeyId, NodeId, OpId};
+use crate::dynamo::message::{ClientReply, ClientRequest, Outcome, Part, RequestBody};
+use crate::dynamo::note::Note;
+use crate::dynamo::policy::{Policy, Versioning};
+use crate::dynamo::quorum::plan::Replica;
+use crate::dynamo::version::{Record, Version};
+use crate::sim::command::Command;
+use crate::sim::flight::{Flight, FlightId};
+use crate::sim::trace::{TraceEvent, TraceKind};
+use crate::sim::world::{Health, World};
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 

@@ -1,14 +1,14 @@
 //! Whether stale reads are the same, told one by one as they end and judged when all is over; and
 //! lost writes, walked and judged.
 
-use quorumscope::check::durability::lost_writes;
-use quorumscope::check::judge;
-use quorumscope::check::staleness::missed_by;
-use quorumscope::dynamo::ids::OpId;
-use quorumscope::dynamo::value::Value;
-use quorumscope::sim::ledger::{Ledger, OpRecord};
-use quorumscope::sim::trace::{TraceEvent, TraceKind};
-use quorumscope::sim::world::World;
+use crate::check::durability::lost_writes;
+use crate::check::judge;
+use crate::check::staleness::missed_by;
+use crate::dynamo::ids::OpId;
+use crate::dynamo::value::Value;
+use crate::sim::ledger::{Ledger, OpRecord};
+use crate::sim::trace::{TraceEvent, TraceKind};
+use crate::sim::world::World;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// What is stale by each of the two, in words, where they differ; and how many stale reads there

@@ -6,16 +6,16 @@
 
 use super::acts::{Mood, NODES_MAX, may_change_members};
 use super::dice::Dice;
-use quorumscope::dynamo::ids::{Endpoint, NodeId};
-use quorumscope::dynamo::policy::{Policy, Quorum, Topology, Versioning};
-use quorumscope::dynamo::quorum::level::{Level, Needed};
-use quorumscope::sim::command::{ClientOp, Command, Invocation, Restoration};
-use quorumscope::sim::faults::{LinkConditions, LinkEffect, LinkRule};
-use quorumscope::sim::flight::{FlightId, Handling};
-use quorumscope::sim::latency::Latency;
-use quorumscope::sim::setup::{Network, Probability};
-use quorumscope::sim::world::{Health, World};
-use quorumscope::time::{SimDuration, SimTime};
+use crate::dynamo::ids::{Endpoint, NodeId};
+use crate::dynamo::policy::{Policy, Quorum, Topology, Versioning};
+use crate::dynamo::quorum::level::{Level, Needed};
+use crate::sim::command::{ClientOp, Command, Invocation, Restoration};
+use crate::sim::faults::{LinkConditions, LinkEffect, LinkRule};
+use crate::sim::flight::{FlightId, Handling};
+use crate::sim::latency::Latency;
+use crate::sim::setup::{Network, Probability};
+use crate::sim::world::{Health, World};
+use crate::time::{SimDuration, SimTime};
 use serde_json::{Value, json};
 use std::rc::Rc;
 

@@ -8,18 +8,18 @@
 
 use super::Universe;
 use super::observer::{Kept, Violation};
-use quorumscope::check::Judgement;
-use quorumscope::check::judge;
-use quorumscope::dynamo::ids::{Key, KeyId, NodeId, OpId};
-use quorumscope::dynamo::message::{ClientReply, Message, Outcome, RequestBody};
-use quorumscope::dynamo::note::Note;
-use quorumscope::dynamo::policy::Topology;
-use quorumscope::dynamo::quorum::level::Level;
-use quorumscope::dynamo::term::Term;
-use quorumscope::dynamo::version::Record;
-use quorumscope::sim::command::Command;
-use quorumscope::sim::ledger::Ledger;
-use quorumscope::sim::trace::TraceKind;
+use crate::check::Judgement;
+use crate::check::judge;
+use crate::dynamo::ids::{Key, KeyId, NodeId, OpId};
+use crate::dynamo::message::{ClientReply, Message, Outcome, RequestBody};
+use crate::dynamo::note::Note;
+use crate::dynamo::policy::Topology;
+use crate::dynamo::quorum::level::Level;
+use crate::dynamo::term::Term;
+use crate::dynamo::version::Record;
+use crate::sim::command::Command;
+use crate::sim::ledger::Ledger;
+use crate::sim::trace::TraceKind;
 use std::collections::{BTreeMap, BTreeSet};
 
 impl Universe {

@@ -1,11 +1,11 @@
 //! What is printed of a seed that failed: everything needed to see it again.
 
 use super::observer::Violation;
-use quorumscope::scenario::{self, Scenario};
-use quorumscope::sim::command::Command;
-use quorumscope::sim::history::History;
-use quorumscope::sim::trace::TraceEvent;
-use quorumscope::time::SimTime;
+use crate::scenario::{self, Scenario};
+use crate::sim::command::Command;
+use crate::sim::history::History;
+use crate::sim::trace::TraceEvent;
+use crate::time::SimTime;
 use std::fmt::{self, Write};
 
 /// Where `cargo xtask serve` shows the page.

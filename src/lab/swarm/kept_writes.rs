@@ -3,12 +3,12 @@
 
 use super::Universe;
 use super::observer::{Kept, Violation};
-use quorumscope::dynamo::ids::NodeId;
-use quorumscope::dynamo::note::Note;
-use quorumscope::dynamo::policy::Topology;
-use quorumscope::sim::command::Command;
-use quorumscope::sim::trace::{TraceEvent, TraceKind};
-use quorumscope::sim::world::World;
+use crate::dynamo::ids::NodeId;
+use crate::dynamo::note::Note;
+use crate::dynamo::policy::Topology;
+use crate::sim::command::Command;
+use crate::sim::trace::{TraceEvent, TraceKind};
+use crate::sim::world::World;
 use std::collections::BTreeSet;
 
 /// The servers that may give up writes.

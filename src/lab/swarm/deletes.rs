@@ -4,17 +4,17 @@
 
 use super::Universe;
 use super::observer::{Kept, Violation};
-use quorumscope::dynamo::ids::{ClientId, Key, NodeId};
-use quorumscope::dynamo::note::Note;
-use quorumscope::dynamo::policy::ReadRepair;
-use quorumscope::dynamo::quorum::level::Needed;
-use quorumscope::dynamo::quorum::plan::Replica;
-use quorumscope::dynamo::value::Value;
-use quorumscope::dynamo::version::Version;
-use quorumscope::sim::command::{ClientOp, Command, Invocation, WriteContext};
-use quorumscope::sim::flight::Flight;
-use quorumscope::sim::trace::{TraceEvent, TraceKind};
-use quorumscope::time::SimDuration;
+use crate::dynamo::ids::{ClientId, Key, NodeId};
+use crate::dynamo::note::Note;
+use crate::dynamo::policy::ReadRepair;
+use crate::dynamo::quorum::level::Needed;
+use crate::dynamo::quorum::plan::Replica;
+use crate::dynamo::value::Value;
+use crate::dynamo::version::Version;
+use crate::sim::command::{ClientOp, Command, Invocation, WriteContext};
+use crate::sim::flight::Flight;
+use crate::sim::trace::{TraceEvent, TraceKind};
+use crate::time::SimDuration;
 use std::collections::BTreeSet;
 use std::rc::Rc;
 

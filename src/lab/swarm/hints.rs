@@ -7,16 +7,16 @@
 
 use super::Universe;
 use super::observer::{Kept, Violation};
-use quorumscope::dynamo::failure_detector::phi::{THRESHOLD, convict_after};
-use quorumscope::dynamo::ids::NodeId;
-use quorumscope::dynamo::message::{Message, Purpose};
-use quorumscope::dynamo::node::Node;
-use quorumscope::dynamo::note::Note;
-use quorumscope::dynamo::policy::{Detector, Policy};
-use quorumscope::sim::command::Command;
-use quorumscope::sim::trace::TraceKind;
-use quorumscope::sim::world::{Health, Host, World};
-use quorumscope::time::SimDuration;
+use crate::dynamo::failure_detector::phi::{THRESHOLD, convict_after};
+use crate::dynamo::ids::NodeId;
+use crate::dynamo::message::{Message, Purpose};
+use crate::dynamo::node::Node;
+use crate::dynamo::note::Note;
+use crate::dynamo::policy::{Detector, Policy};
+use crate::sim::command::Command;
+use crate::sim::trace::TraceKind;
+use crate::sim::world::{Health, Host, World};
+use crate::time::SimDuration;
 
 /// Periods of gossip after which the last heartbeat of a node is known to all.
 const PERIODS_OF_NEWS: u64 = 20;

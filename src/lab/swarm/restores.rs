@@ -2,12 +2,12 @@
 //! writes next is counted as other writes were.
 
 use super::dice::Dice;
-use quorumscope::dynamo::clock::Actor;
-use quorumscope::dynamo::note::Note;
-use quorumscope::dynamo::version::Version;
-use quorumscope::sim::command::{Command, Seed};
-use quorumscope::sim::trace::{TraceEvent, TraceKind};
-use quorumscope::sim::world::World;
+use crate::dynamo::clock::Actor;
+use crate::dynamo::note::Note;
+use crate::dynamo::version::Version;
+use crate::sim::command::{Command, Seed};
+use crate::sim::trace::{TraceEvent, TraceKind};
+use crate::sim::world::World;
 use std::rc::Rc;
 
 /// A node gets back a copy that it, or another, held before: its next writes are counted as others

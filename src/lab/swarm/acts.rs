@@ -5,18 +5,18 @@ use super::cluster::Drawn;
 use super::dice::Dice;
 use super::hints::is_off_for_good;
 use super::restores::restore;
-use quorumscope::dynamo::clock::VectorClock;
-use quorumscope::dynamo::ids::{ClientId, Endpoint, Key, NodeId};
-use quorumscope::dynamo::message::MessageKind;
-use quorumscope::dynamo::policy::{Topology, Versioning};
-use quorumscope::dynamo::quorum::level::{Level, Needed};
-use quorumscope::dynamo::value::Value;
-use quorumscope::sim::command::{ClientOp, Command, Invocation, MergeRule, Seed, WriteContext};
-use quorumscope::sim::faults::{LinkEffect, LinkRule};
-use quorumscope::sim::flight::Handling;
-use quorumscope::sim::trace::TraceEvent;
-use quorumscope::sim::world::{Health, Host, World};
-use quorumscope::time::SimDuration;
+use crate::dynamo::clock::VectorClock;
+use crate::dynamo::ids::{ClientId, Endpoint, Key, NodeId};
+use crate::dynamo::message::MessageKind;
+use crate::dynamo::policy::{Topology, Versioning};
+use crate::dynamo::quorum::level::{Level, Needed};
+use crate::dynamo::value::Value;
+use crate::sim::command::{ClientOp, Command, Invocation, MergeRule, Seed, WriteContext};
+use crate::sim::faults::{LinkEffect, LinkRule};
+use crate::sim::flight::Handling;
+use crate::sim::trace::TraceEvent;
+use crate::sim::world::{Health, Host, World};
+use crate::time::SimDuration;
 use std::rc::Rc;
 
 /// The keys of a swarm.
@@ -235,7 +235,7 @@ fn rule(world: &World, dice: &mut Dice) -> LinkRule {
     LinkRule { from: end(world, dice), to: end(world, dice), kind, effect }
 }
 
-fn flight(world: &World, dice: &mut Dice) -> Option<quorumscope::sim::flight::FlightId> {
+fn flight(world: &World, dice: &mut Dice) -> Option<crate::sim::flight::FlightId> {
     let flights: Vec<_> = world.flights().chain(world.held()).map(|flight| flight.id).collect();
     (!flights.is_empty()).then(|| *dice.pick(&flights))
 }
