@@ -117,6 +117,15 @@ fn every_module_uses_only_the_layers_above_it() {
     assert!(seen > 500, "only {seen} imports were found");
 }
 
+/// Each such branch is protocol code that a run on a network never exercises.
+#[test]
+fn the_protocol_gains_no_branches_for_manual_delivery() {
+    let files = rust_files(&Path::new(env!("CARGO_MANIFEST_DIR")).join("src/dynamo"));
+    let texts = files.iter().map(|file| std::fs::read_to_string(file).expect("a text"));
+    let branches: usize = texts.map(|text| text.matches(".manual").count()).sum();
+    assert!(branches <= 21, "{branches} branches: handle the new case in sim/world/by_hand.rs");
+}
+
 #[test]
 fn an_import_against_the_layers_is_seen() {
     let code = "use crate::sim::world::World;\n// use crate::app;\nlet x = crate::ui::page();";

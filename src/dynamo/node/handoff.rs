@@ -19,7 +19,7 @@ impl Node {
     /// Sees to it that a round is due while there are hints.
     pub(super) fn arm_handoff(&mut self, env: Env<'_>, effects: &mut Effects) {
         self.gossip_for_hints(env, effects);
-        if self.has_errands() && self.handoff_rounds.is_none() && !env.cluster.manual {
+        if self.has_errands() && self.handoff_rounds.is_none() {
             self.handoff_rounds = Some(0);
             effects.timer(Timer::Handoff, env.cluster.policy.handoff_every);
         }

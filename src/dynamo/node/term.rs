@@ -129,7 +129,7 @@ impl Node {
         let patience = env.cluster.policy.replica_timeout;
         let Some(seat) = self.seats.get_mut(key.id) else { return };
         let next = seat.waiting.iter().map(|waiting| waiting.until.since(env.now)).min();
-        if let Some(left) = next.filter(|_| !seat.is_armed && !env.cluster.manual) {
+        if let Some(left) = next.filter(|_| !seat.is_armed) {
             seat.is_armed = true;
             effects.timer(Timer::Term(key.id), patience.min(left).max(SimDuration::from_us(1)));
         }

@@ -169,7 +169,7 @@ impl Node {
         if moves.owed.is_empty() {
             return self.announce(env, effects);
         }
-        if moves.rounds.is_none() && !env.cluster.manual {
+        if moves.rounds.is_none() {
             moves.rounds = Some(0);
             effects.timer(Timer::Transfer, env.cluster.policy.handoff_every);
         }
