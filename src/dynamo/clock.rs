@@ -57,7 +57,7 @@ pub enum Relation {
 /// A vector clock: entries in the order of their actors, one an actor.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct VectorClock {
-    /// Shared, because a put copies its context five times and changes it once. `None` is the only
+    /// Shared, because a put copies its context four times and changes it once. `None` is the only
     /// form of the empty clock. `Arc` lets callers send clocks to other threads.
     entries: Option<Arc<[Entry]>>,
 }
