@@ -67,7 +67,7 @@ pub struct TraceEvent {
     pub number: u32,
     /// When.
     pub at: SimTime,
-    /// The event it followed from.
+    /// The event that triggered it. [`Self::further_causes`] names the others.
     pub cause: Option<u32>,
     /// What.
     pub kind: TraceKind,

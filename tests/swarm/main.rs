@@ -1,5 +1,6 @@
 //! Swarm tests that run with the rest; `cargo xtask swarm` runs as many seeds as one has time for.
 
+mod causes;
 mod one_leader;
 #[path = "../shared/pinned.rs"]
 mod pinned;
