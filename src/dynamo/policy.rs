@@ -3,19 +3,19 @@
 //! struct. A policy is data, and only this module knows the presets by name.
 
 mod counts;
+mod fields;
 mod knobs;
 mod presets;
 mod text;
 
 pub use counts::QuorumCount;
+pub use fields::*;
 pub use knobs::{Knob, KnobValue};
 pub use presets::{PRESETS, Preset};
 
 use super::quorum::level::Level;
 use super::ring::claim::LARGEST_RING;
 use crate::time::SimDuration;
-use schemars::JsonSchema;
-use serde::{Deserialize, Serialize};
 
 /// How many replicas, replies and acknowledgements (section 4.5).
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -81,52 +81,6 @@ impl From<&Policy> for Quorum {
     }
 }
 
-/// Whether stand-ins count.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[serde(rename_all = "kebab-case")]
-pub enum QuorumMode {
-    /// Only the key's primaries count.
-    Strict,
-    /// Stand-ins for primaries that the coordinator believes down count too (section 4.6).
-    Sloppy,
-}
-
-/// Which hash gives a key its place on the ring.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[serde(rename_all = "kebab-case")]
-pub enum KeyHash {
-    /// MD5 of the key (section 4.2): 128 bits.
-    #[default]
-    Md5,
-    /// SHA-1 of the Erlang term of bucket and key (Riak): 160 bits, of which the ring keeps 128.
-    Riak,
-    /// The token of `Murmur3Partitioner` (Cassandra): 64 bits.
-    Murmur3,
-}
-
-/// Whose a key is that stands exactly on a token.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[serde(rename_all = "kebab-case")]
-pub enum Boundary {
-    /// The next token's: "larger than" is strict in section 4.2, and in Riak's `chash`.
-    #[default]
-    Next,
-    /// That token's own: a range of Cassandra ends with its token.
-    Own,
-}
-
-/// What the walk does with a node it has met before, once it looks for stand-ins.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[serde(rename_all = "kebab-case")]
-pub enum Repeats {
-    /// It passes the node over: a list holds distinct machines (section 4.3).
-    #[default]
-    Skipped,
-    /// It takes the node again: one machine can stand in for two, and be a primary beside it
-    /// (`riak_core_apl`).
-    Kept,
-}
-
 /// Where tokens stand (section 6.2).
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Placement {
@@ -142,179 +96,6 @@ pub enum Placement {
         /// Q, which Riak calls the ring size.
         partitions: u16,
     },
-}
-
-/// Who may take writes.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[serde(rename_all = "kebab-case")]
-pub enum Topology {
-    /// Any replica of the key.
-    Masterless,
-    /// One leader for all keys.
-    SingleLeader,
-    /// The first node of the preference list that is up.
-    LeaderPerPartition,
-}
-
-/// How versions are told apart and which of them stays.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[serde(rename_all = "kebab-case")]
-pub enum Versioning {
-    /// One clock a record; concurrent records become siblings.
-    VectorClock,
-    /// A clock and a dot a sibling: a context drops exactly what its reader saw.
-    DottedVersionVector,
-    /// The larger timestamp, cell by cell.
-    LastWriteWins,
-    /// Whatever arrives last at a replica.
-    LastArrivalWins,
-}
-
-/// Who increments a clock.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[serde(rename_all = "kebab-case")]
-pub enum ActorRule {
-    /// The coordinating node.
-    Node,
-    /// The coordinating node, under a new name when it finds its own history gone.
-    NodeEpoch,
-    /// The client.
-    Client,
-}
-
-/// When a read mends what it found stale.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[serde(rename_all = "kebab-case")]
-pub enum ReadRepair {
-    /// After the reply, all that answered (section 5).
-    Async,
-    /// Before the reply, those contacted (Cassandra).
-    Blocking,
-    /// Never.
-    None,
-}
-
-/// Where the extra copy of a write stands that its primary missed.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[serde(rename_all = "kebab-case")]
-pub enum HintHolder {
-    /// On the next healthy node of the walk, as readable data (Dynamo, Riak).
-    StandIn,
-    /// On the coordinator, as a message to be sent later (Cassandra).
-    Coordinator,
-}
-
-/// How many replicas a read asks.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[serde(rename_all = "kebab-case")]
-pub enum ReadContacts {
-    /// All N.
-    All,
-    /// Only as many as must answer.
-    Needed,
-}
-
-/// How a node finds out that another is down (section 4.8.3).
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[serde(rename_all = "kebab-case")]
-pub enum Detector {
-    /// From a request that it left without an answer, until it is tried again.
-    Lazy,
-    /// From the silence of its heartbeats (phi accrual; Cassandra). Where nodes do not gossip there
-    /// are none, and it is lazy.
-    Phi,
-}
-
-/// Every way in which one cluster differs from another.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Policy {
-    /// Which hash places keys.
-    pub hash: KeyHash,
-    /// Whose a key is that stands exactly on a token.
-    pub boundary: Boundary,
-    /// Whether one node may stand in more than once.
-    pub repeats: Repeats,
-    /// Where tokens stand.
-    pub placement: Placement,
-    /// Tokens a node, where the placement does not fix them.
-    pub virtual_nodes: u16,
-    /// N, R and W.
-    pub quorum: Quorum,
-    /// Whether stand-ins count.
-    pub quorum_mode: QuorumMode,
-    /// Who may take writes.
-    pub topology: Topology,
-    /// How versions are told apart.
-    pub versioning: Versioning,
-    /// Who increments a clock.
-    pub actor: ActorRule,
-    /// When a read mends.
-    pub read_repair: ReadRepair,
-    /// How many replicas a read asks.
-    pub read_contacts: ReadContacts,
-    /// Whether a read asks only the nearest replica for its copy and the others for a digest of
-    /// theirs (Cassandra).
-    pub digest_reads: bool,
-    /// Whether "I have nothing" counts towards R.
-    pub notfound_ok: bool,
-    /// Whether a majority of "I have nothing" ends a read early.
-    pub basic_quorum: bool,
-    /// Whether writes that a primary missed are kept for it.
-    pub hinted_handoff: bool,
-    /// Where they are kept.
-    pub hint_holder: HintHolder,
-    /// Whether a stand-in's copy counts towards W.
-    pub hints_count: bool,
-    /// For how long after a primary went silent hints are kept for it; `None`: always.
-    pub max_hint_window: Option<SimDuration>,
-    /// How often a holder of hints tries to bring them home.
-    pub handoff_every: SimDuration,
-    /// How often two nodes compare all they hold; `None`: never.
-    pub anti_entropy: Option<SimDuration>,
-    /// How often nodes talk about members; `None`: never.
-    pub gossip: Option<SimDuration>,
-    /// How a node finds out that another is down.
-    pub detector: Detector,
-    /// Whether a delete without a context reads one first, so that its tombstone supersedes what is
-    /// stored (Riak).
-    pub delete_reads: bool,
-    /// Whether a read that finds one tombstone on all primaries has them forget it, once its grace
-    /// is over; a delete then reads back what it wrote (Riak).
-    pub reaps_tombstones: bool,
-    /// Whether replicas leave a tombstone out of their answers once its grace is over (Cassandra):
-    /// from that moment on what a read finds depends on whom it asks, compacted or not.
-    pub tombstones_expire: bool,
-    /// For how long a tombstone is kept, from its deletion; where tombstones are reaped, from the
-    /// read that found it everywhere (Riak's `delete_mode`). `None`: always.
-    pub tombstone_grace: Option<SimDuration>,
-    /// Entries after which a clock is truncated; `None`: never.
-    pub clock_limit: Option<u16>,
-    /// When a request is given up.
-    pub request_timeout: SimDuration,
-    /// When a silent replica is suspected and the walk goes on.
-    pub replica_timeout: SimDuration,
-    /// For how long a suspected node is not asked.
-    pub suspicion: SimDuration,
-    /// How long it takes to notice that no connection comes about; `None`: as long as until a silent
-    /// replica is suspected.
-    pub connect_timeout: Option<SimDuration>,
-    /// What a client does about a coordinator that does not answer.
-    pub client_retry: ClientRetry,
-    /// For how long the one leader of all keys waits for acknowledgements before it goes on without
-    /// them (MySQL: `rpl_semi_sync_source_timeout`); `None`: for ever.
-    pub semi_sync_timeout: Option<SimDuration>,
-}
-
-/// What a client does that asked a node of its own choice and got no answer. One that it could not
-/// connect with was sent nothing, so another is asked in any case.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[serde(rename_all = "kebab-case")]
-pub enum ClientRetry {
-    /// It gives up: what it sent may still happen.
-    #[default]
-    None,
-    /// It asks another node for the same, each node once: it may so be done twice.
-    Silent,
 }
 
 impl Placement {

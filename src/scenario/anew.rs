@@ -4,7 +4,7 @@
 use super::compiled::Scenario;
 use super::error::Problem;
 use super::format::{Cluster, File, Nodes, Quorum};
-use super::{parse, save};
+use super::parse;
 use crate::dynamo::policy::{PRESETS, Policy, Topology};
 
 /// What is otherwise than in the scenario from which it comes.
@@ -39,11 +39,11 @@ pub fn anew(scenario: &Scenario, changes: Changes<'_>) -> Result<Scenario, Probl
             ..Cluster::default()
         };
     }
+    let usual = cluster.preset.as_deref().and_then(Policy::named).unwrap_or_default();
     if let Some(policy) = changes.policy {
-        cluster = with_rules(cluster, policy);
+        cluster.set_difference(policy, &usual);
     }
     if let Some(nodes) = changes.nodes {
-        let usual = cluster.preset.as_deref().and_then(Policy::named).unwrap_or_default();
         let quorum = changes.policy.unwrap_or(&usual).quorum;
         // So few keep fewer copies.
         if let Some(count) = nodes.count().filter(|count| (1..quorum.n).contains(count)) {
@@ -72,32 +72,6 @@ pub fn anew(scenario: &Scenario, changes: Changes<'_>) -> Result<Scenario, Probl
     }
     // All that a file holds can be written: texts, numbers, and maps by text.
     parse(&serde_json::to_string(&file).unwrap_or_default())
-}
-
-/// A cluster with the rules of a policy: those that its preset has are left to that.
-fn with_rules(cluster: Cluster, policy: &Policy) -> Cluster {
-    let usual = cluster.preset.as_deref().and_then(Policy::named).unwrap_or_default();
-    let (rules, usual) = (save::cluster(policy), save::cluster(&usual));
-    /// The rules that differ, field by field.
-    macro_rules! differing {
-        ($($field:ident)+) => {
-            Cluster {
-                preset: cluster.preset,
-                nodes: cluster.nodes,
-                preference: cluster.preference,
-                leader: cluster.leader,
-                $($field: rules.$field.filter(|rule| usual.$field.as_ref() != Some(rule)),)+
-            }
-        };
-    }
-    differing! {
-        placement partitions hash boundary repeats virtual_nodes topology quorum quorum_mode
-        versioning actor read_repair read_contacts digest_reads notfound_ok basic_quorum
-        hinted_handoff hint_holder handoff_every max_hint_window hints_count anti_entropy gossip
-        detector suspicion delete_reads reaps_tombstones tombstones_expire tombstone_grace
-        clock_limit request_timeout replica_timeout connect_timeout client_retry
-        semi_sync_timeout
-    }
 }
 
 impl Scenario {

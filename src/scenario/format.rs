@@ -14,6 +14,7 @@ mod request;
 mod step;
 mod value;
 
+pub(super) use cluster::FileForm;
 pub use cluster::{Cluster, Every, Nodes, PlacementWord, Quorum};
 pub use count::{AmongCount, Count, CountWords, ReadCount, WriteCount};
 pub use expect::{

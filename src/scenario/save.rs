@@ -5,8 +5,6 @@ mod network;
 mod operations;
 mod step;
 
-pub(in crate::scenario) use step::cluster;
-
 use super::compiled::Scenario;
 use super::format::Action;
 use super::format::{File, RunUntil, Step, Until};

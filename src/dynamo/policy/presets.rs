@@ -1,8 +1,9 @@
 //! The presets: the rows of the comparison that an engineer of Riak or Cassandra would check first.
 
+use super::fields::DYNAMO;
 use super::{
-    ActorRule, Boundary, ClientRetry, Detector, HintHolder, KeyHash, Placement, Policy, Quorum,
-    QuorumMode, ReadContacts, ReadRepair, Repeats, Topology, Versioning,
+    ActorRule, Boundary, Detector, HintHolder, KeyHash, Placement, Policy, Quorum, QuorumMode,
+    ReadContacts, ReadRepair, Repeats, Topology, Versioning,
 };
 use crate::time::SimDuration;
 
@@ -22,48 +23,6 @@ pub const PRESETS: [Preset; 5] = [
     Preset { name: "dynamodb", policy: DYNAMODB },
     Preset { name: "mysql", policy: MYSQL },
 ];
-
-/// The store of the paper. It counts with dots: the paper orders versions by their clocks, and does
-/// not say what becomes of a put with a stale context through a node that has taken another put
-/// meanwhile. By the clocks alone an acknowledged write would be lost there, or (Riak before 2.0)
-/// what the writer replaced would stay beside it.
-const DYNAMO: Policy = Policy {
-    hash: KeyHash::Md5,
-    boundary: Boundary::Next,
-    repeats: Repeats::Skipped,
-    placement: Placement::RandomTokens,
-    virtual_nodes: 8,
-    quorum: Quorum::of(3, 2, 2),
-    quorum_mode: QuorumMode::Sloppy,
-    topology: Topology::Masterless,
-    versioning: Versioning::DottedVersionVector,
-    actor: ActorRule::Node,
-    read_repair: ReadRepair::Async,
-    read_contacts: ReadContacts::All,
-    digest_reads: false,
-    notfound_ok: true,
-    basic_quorum: false,
-    hinted_handoff: true,
-    hint_holder: HintHolder::StandIn,
-    hints_count: true,
-    max_hint_window: None,
-    handoff_every: SimDuration::from_ms(100),
-    anti_entropy: None,
-    gossip: None,
-    detector: Detector::Lazy,
-    delete_reads: false,
-    reaps_tombstones: false,
-    tombstones_expire: false,
-    tombstone_grace: None,
-    clock_limit: None,
-    request_timeout: SimDuration::from_ms(500),
-    replica_timeout: SimDuration::from_ms(60),
-    suspicion: SimDuration::from_ms(500),
-    connect_timeout: None,
-    client_retry: ClientRetry::None,
-    // MySQL's default. It means something only where one node leads all keys.
-    semi_sync_timeout: Some(SimDuration::from_s(10)),
-};
 
 /// Riak 2.1 and later, a bucket of a type with siblings. Its active anti-entropy is on unless an
 /// operator turns it off, and starts an exchange every 15 seconds (`riak_kv.schema`: `anti_entropy`

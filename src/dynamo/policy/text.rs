@@ -2,132 +2,62 @@
 //! that differ from the paper's store are written, so that a field that comes later moves no
 //! fingerprint of a run that does not use it.
 
-use super::{
-    ActorRule, Boundary, ClientRetry, Detector, HintHolder, KeyHash, Placement, Policy, Quorum,
-    QuorumMode, ReadContacts, ReadRepair, Repeats, Topology, Versioning,
-};
+use super::fields::{DYNAMO, policy_fields};
+use super::{Placement, Policy, Quorum};
 use crate::dynamo::quorum::level::Level;
+use crate::time::SimDuration;
 use std::fmt::{self, Display};
+
+macro_rules! changed_field {
+    ($($section:ident {$(
+        $(#[$doc:meta])* $field:ident: $type:ty = $default:expr, trace($position:literal)
+        $(, $part:ident $details:tt)*;
+    )+})+) => {
+        /// Returns the name and value of the field at this position, unless it has its default.
+        #[deny(unreachable_patterns, reason = "a position used twice would hide a field")]
+        fn changed_field(policy: &Policy, position: u8) -> Option<(&'static str, &dyn Display)> {
+            match position {
+                $($($position => (policy.$field != DYNAMO.$field)
+                    .then_some((stringify!($field), policy.$field.traced())),)+)+
+                _ => None,
+            }
+        }
+    };
+}
+policy_fields!(changed_field);
 
 impl Display for Policy {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let Self {
-            hash,
-            boundary,
-            repeats,
-            placement,
-            virtual_nodes,
-            quorum,
-            quorum_mode,
-            topology,
-            versioning,
-            actor,
-            read_repair,
-            read_contacts,
-            digest_reads,
-            notfound_ok,
-            basic_quorum,
-            hinted_handoff,
-            hint_holder,
-            hints_count,
-            max_hint_window,
-            handoff_every,
-            anti_entropy,
-            gossip,
-            detector,
-            delete_reads,
-            reaps_tombstones,
-            tombstones_expire,
-            tombstone_grace,
-            clock_limit,
-            request_timeout: _,
-            replica_timeout: _,
-            suspicion: _,
-            connect_timeout: _,
-            client_retry: _,
-            semi_sync_timeout: _,
-        } = self;
-        let paper = Self::default();
-        let mut fields = Fields { formatter, separator: "" };
-        fields.write("hash", hash, &paper.hash)?;
-        fields.write("boundary", boundary, &paper.boundary)?;
-        fields.write("repeats", repeats, &paper.repeats)?;
-        fields.write("placement", placement, &paper.placement)?;
-        fields.write("virtual_nodes", virtual_nodes, &paper.virtual_nodes)?;
-        fields.write("quorum", quorum, &paper.quorum)?;
-        fields.write("quorum_mode", quorum_mode, &paper.quorum_mode)?;
-        fields.write("topology", topology, &paper.topology)?;
-        fields.write("versioning", versioning, &paper.versioning)?;
-        fields.write("actor", actor, &paper.actor)?;
-        fields.write("read_repair", read_repair, &paper.read_repair)?;
-        fields.write("read_contacts", read_contacts, &paper.read_contacts)?;
-        fields.write("digest_reads", digest_reads, &paper.digest_reads)?;
-        fields.write("notfound_ok", notfound_ok, &paper.notfound_ok)?;
-        fields.write("basic_quorum", basic_quorum, &paper.basic_quorum)?;
-        fields.write("hinted_handoff", hinted_handoff, &paper.hinted_handoff)?;
-        fields.write("hint_holder", hint_holder, &paper.hint_holder)?;
-        fields.write("hints_count", hints_count, &paper.hints_count)?;
-        fields.write_option("max_hint_window", *max_hint_window, paper.max_hint_window)?;
-        fields.write("handoff_every", handoff_every, &paper.handoff_every)?;
-        fields.write_option("anti_entropy", *anti_entropy, paper.anti_entropy)?;
-        fields.write_option("gossip", *gossip, paper.gossip)?;
-        fields.write("detector", detector, &paper.detector)?;
-        fields.write("delete_reads", delete_reads, &paper.delete_reads)?;
-        fields.write("reaps_tombstones", reaps_tombstones, &paper.reaps_tombstones)?;
-        fields.write("tombstones_expire", tombstones_expire, &paper.tombstones_expire)?;
-        fields.write_option("tombstone_grace", *tombstone_grace, paper.tombstone_grace)?;
-        fields.write_option("clock_limit", *clock_limit, paper.clock_limit)?;
-        self.write_patience(&mut fields, &paper)
-    }
-}
-
-impl Policy {
-    /// Writes how long nodes and clients wait.
-    fn write_patience(&self, fields: &mut Fields<'_, '_>, paper: &Self) -> fmt::Result {
-        fields.write("request_timeout", &self.request_timeout, &paper.request_timeout)?;
-        fields.write("replica_timeout", &self.replica_timeout, &paper.replica_timeout)?;
-        fields.write("suspicion", &self.suspicion, &paper.suspicion)?;
-        fields.write_option("connect_timeout", self.connect_timeout, paper.connect_timeout)?;
-        fields.write("client_retry", &self.client_retry, &paper.client_retry)?;
-        fields.write_option("semi_sync_timeout", self.semi_sync_timeout, paper.semi_sync_timeout)
-    }
-}
-
-/// Fields as `name=value`, those left out that are as usual.
-struct Fields<'a, 'b> {
-    formatter: &'a mut fmt::Formatter<'b>,
-    separator: &'static str,
-}
-
-impl Fields<'_, '_> {
-    fn write<T: Display + PartialEq>(&mut self, name: &str, value: &T, usual: &T) -> fmt::Result {
-        if value == usual {
-            return Ok(());
+        let mut separator = "";
+        for (name, value) in (0..=u8::MAX).filter_map(|position| changed_field(self, position)) {
+            write!(formatter, "{separator}{name}={value}")?;
+            separator = " ";
         }
-        let separator = std::mem::replace(&mut self.separator, " ");
-        write!(self.formatter, "{separator}{name}={value}")
-    }
-
-    fn write_option<T: Display + PartialEq>(
-        &mut self,
-        name: &str,
-        value: Option<T>,
-        usual: Option<T>,
-    ) -> fmt::Result {
-        self.write(name, &OrNull(value), &OrNull(usual))
+        Ok(())
     }
 }
 
-/// What a file writes as `null` where there is nothing.
-#[derive(PartialEq)]
-struct OrNull<T>(Option<T>);
+/// A field's value that the trace prints as it is.
+trait Plain: Display + Sized {
+    fn traced(&self) -> &dyn Display {
+        self
+    }
+}
 
-impl<T: Display> Display for OrNull<T> {
-    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match &self.0 {
-            Some(value) => value.fmt(formatter),
-            None => formatter.write_str("null"),
-        }
+impl<T: Words + Display> Plain for T {}
+impl Plain for bool {}
+impl Plain for u16 {}
+impl Plain for SimDuration {}
+impl Plain for Quorum {}
+
+/// A field's value that may be missing. The trace then prints `null`, as files do.
+trait OrNull {
+    fn traced(&self) -> &dyn Display;
+}
+
+impl<T: Plain> OrNull for Option<T> {
+    fn traced(&self) -> &dyn Display {
+        self.as_ref().map_or(&"null", T::traced)
     }
 }
 
@@ -168,24 +98,32 @@ pub(super) trait Words: Sized + 'static {
     fn word(&self) -> &'static str;
 }
 
-/// The word of each variant.
+/// Declares enums that files, the trace and the page all spell in kebab-case.
 macro_rules! words {
-    ($($of:ident { $($variant:ident = $word:literal),+ $(,)? })+) => {$(
-        impl Words for $of {
-            const ALL: &'static [Self] = &[$(Self::$variant),+];
+    ($($(#[$attribute:meta])* pub enum $name:ident $variants:tt)+) => {$(
+        $(#[$attribute])*
+        #[derive(Clone, Copy, Debug, PartialEq, Eq, strum::IntoStaticStr, strum::VariantArray)]
+        #[derive(serde::Serialize, serde::Deserialize, schemars::JsonSchema)]
+        #[serde(rename_all = "kebab-case")]
+        #[strum(serialize_all = "kebab-case")]
+        pub enum $name $variants
+
+        impl super::text::Words for $name {
+            const ALL: &'static [Self] = strum::VariantArray::VARIANTS;
 
             fn word(&self) -> &'static str {
-                match self { $(Self::$variant => $word),+ }
+                self.into()
             }
         }
 
-        impl Display for $of {
-            fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
-                formatter.write_str(self.word())
+        impl std::fmt::Display for $name {
+            fn fmt(&self, formatter: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+                formatter.write_str(self.into())
             }
         }
     )+};
 }
+pub(super) use words;
 
 impl Words for Placement {
     // How many partitions are claimed follows from the number of nodes: a file says it in words of
@@ -203,34 +141,21 @@ impl Words for Placement {
     }
 }
 
-words! {
-    KeyHash { Md5 = "md5", Riak = "riak", Murmur3 = "murmur3" }
-    Boundary { Next = "next", Own = "own" }
-    Repeats { Skipped = "skipped", Kept = "kept" }
-    QuorumMode { Strict = "strict", Sloppy = "sloppy" }
-    Topology {
-        Masterless = "masterless",
-        SingleLeader = "single-leader",
-        LeaderPerPartition = "leader-per-partition",
-    }
-    Versioning {
-        VectorClock = "vector-clock",
-        DottedVersionVector = "dotted-version-vector",
-        LastWriteWins = "last-write-wins",
-        LastArrivalWins = "last-arrival-wins",
-    }
-    ActorRule { Node = "node", NodeEpoch = "node-epoch", Client = "client" }
-    ReadRepair { Async = "async", Blocking = "blocking", None = "none" }
-    HintHolder { StandIn = "stand-in", Coordinator = "coordinator" }
-    ReadContacts { All = "all", Needed = "needed" }
-    Detector { Lazy = "lazy", Phi = "phi" }
-    ClientRetry { None = "none", Silent = "silent" }
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::time::SimDuration;
+    use crate::dynamo::policy::ReadRepair;
+
+    #[test]
+    fn fields_keep_the_order_that_fingerprints_depend_on() {
+        let expected = "hash=murmur3 boundary=own virtual_nodes=16 quorum_mode=strict \
+            versioning=last-write-wins read_repair=blocking read_contacts=needed digest_reads=true \
+            hint_holder=coordinator hints_count=false max_hint_window=10800000000us \
+            gossip=1000000us detector=phi tombstones_expire=true tombstone_grace=864000000000us \
+            semi_sync_timeout=null";
+        let cassandra = Policy::named("cassandra").expect("a preset");
+        assert_eq!(Policy { semi_sync_timeout: None, ..cassandra }.to_string(), expected);
+    }
 
     #[test]
     fn only_what_differs_from_the_paper_is_written() {

@@ -4,11 +4,11 @@ use super::count::quorum;
 use super::network::network;
 use super::scope::checked_name;
 use crate::dynamo::ids::NodeId;
-use crate::dynamo::policy::{PRESETS, Placement, Policy, Topology};
+use crate::dynamo::policy::{Knob, PRESETS, Placement, Policy, Topology, policy_fields};
 use crate::dynamo::ring::claim::LARGEST_RING;
 use crate::limits::{CLIENTS_MAX, NODES_MAX, PERIOD_US_MIN, RUN_US_MAX, VIRTUAL_NODES_MAX};
 use crate::scenario::error::{Problems, unknown};
-use crate::scenario::format::{Cluster, File, Nodes, Nullable, PlacementWord};
+use crate::scenario::format::{Cluster, File, FileForm, Nodes, PlacementWord};
 use crate::scenario::place::Place;
 use crate::scenario::wording::{several_names, unknown_word};
 use crate::sim::names::Names;
@@ -183,10 +183,34 @@ fn set<T: Copy>(field: &mut T, given: Option<T>) {
     *field = given.unwrap_or(*field);
 }
 
-/// The same for a field that may be null.
-fn set_or_null<T: Copy>(field: &mut Option<T>, given: Option<Nullable<T>>) {
-    *field = given.map_or(*field, |given| given.0);
+type Check = fn(SimDuration, &Place<'_>, &mut Problems);
+
+macro_rules! set_rules {
+    (layout $layout:tt rules {$(
+        $(#[$doc:meta])* $field:ident: $type:ty = $default:expr, trace $trace:tt, knob $knob:tt,
+        file $file:tt $(, check($position:literal, $check:ident))?;
+    )+}) => {
+        /// Copies the given rules into the policy.
+        fn set_rules(cluster: &Cluster, policy: &mut Policy) {
+            $(if let Some(given) = cluster.$field {
+                policy.$field = given.into_policy();
+            })+
+        }
+
+        /// Returns the check at this position, with the field's name and the duration, if given.
+        #[deny(unreachable_patterns, reason = "a position used twice would skip a check")]
+        fn check_at(position: u8, cluster: &Cluster) -> Option<(Check, &'static str, SimDuration)> {
+            match position {
+                $($($position => {
+                    let length: $type = cluster.$field?.into_policy();
+                    Some(($check, stringify!($field), Option::from(length)?))
+                })?)+
+                _ => None,
+            }
+        }
+    };
 }
+policy_fields!(set_rules);
 
 /// The fields that can also be changed while running.
 pub(super) fn rules(
@@ -199,73 +223,32 @@ pub(super) fn rules(
     if let Some(given) = cluster.quorum {
         quorum(given, policy, nodes, &place.field("quorum"), problems);
     }
-    set(&mut policy.quorum_mode, cluster.quorum_mode);
-    set(&mut policy.versioning, cluster.versioning);
-    set(&mut policy.actor, cluster.actor);
-    set(&mut policy.read_repair, cluster.read_repair);
     set(&mut policy.repeats, cluster.repeats);
-    set(&mut policy.read_contacts, cluster.read_contacts);
-    set(&mut policy.digest_reads, cluster.digest_reads);
-    set(&mut policy.hint_holder, cluster.hint_holder);
-    set(&mut policy.detector, cluster.detector);
-    set(&mut policy.client_retry, cluster.client_retry);
-    set(&mut policy.notfound_ok, cluster.notfound_ok);
-    set(&mut policy.basic_quorum, cluster.basic_quorum);
-    set(&mut policy.hinted_handoff, cluster.hinted_handoff);
-    set(&mut policy.hints_count, cluster.hints_count);
-    set(&mut policy.delete_reads, cluster.delete_reads);
-    set(&mut policy.reaps_tombstones, cluster.reaps_tombstones);
-    set(&mut policy.tombstones_expire, cluster.tombstones_expire);
-    if let Some(Nullable(every)) = cluster.anti_entropy {
-        let place = &place.field("anti_entropy");
-        policy.anti_entropy =
-            every.map(|every| period(every.every, &place.field("every"), problems));
-        if policy.anti_entropy.is_some() && !policy.compares_copies() {
-            problems.error(place, COMPARES_NOTHING);
+    set_rules(cluster, policy);
+    for (check, name, length) in (0..=u8::MAX).filter_map(|position| check_at(position, cluster)) {
+        check(length, &place.field(name), problems);
+        if name == Knob::AntiEntropy.name() && !policy.compares_copies() {
+            problems.error(&place.field(name), COMPARES_NOTHING);
         }
-    }
-    if let Some(Nullable(every)) = cluster.gossip {
-        let place = &place.field("gossip");
-        policy.gossip = every.map(|every| period(every.every, &place.field("every"), problems));
-    }
-    set_or_null(&mut policy.max_hint_window, cluster.max_hint_window);
-    set_or_null(&mut policy.tombstone_grace, cluster.tombstone_grace);
-    set_or_null(&mut policy.clock_limit, cluster.clock_limit);
-    if let Some(every) = cluster.handoff_every {
-        policy.handoff_every = period(every, &place.field("handoff_every"), problems);
-    }
-    let mut timeout = |name: &str, length: SimDuration| {
-        if length == SimDuration::ZERO || length.as_us() > RUN_US_MAX {
-            let sentence = "a time-out must be longer than nothing and shorter than a run";
-            problems.error(&place.field(name), sentence);
-        }
-        length
-    };
-    if let Some(given) = cluster.request_timeout {
-        policy.request_timeout = timeout("request_timeout", given);
-    }
-    if let Some(given) = cluster.replica_timeout {
-        policy.replica_timeout = timeout("replica_timeout", given);
-    }
-    if let Some(given) = cluster.suspicion {
-        policy.suspicion = timeout("suspicion", given);
-    }
-    if let Some(Nullable(given)) = cluster.connect_timeout {
-        policy.connect_timeout = given.map(|given| timeout("connect_timeout", given));
-    }
-    if let Some(Nullable(given)) = cluster.semi_sync_timeout {
-        policy.semi_sync_timeout = given.map(|given| timeout("semi_sync_timeout", given));
     }
 }
 
-/// How often something comes round. A period so short that rounds would crowd out everything else
-/// is refused.
-fn period(length: SimDuration, place: &Place<'_>, problems: &mut Problems) -> SimDuration {
-    if !(PERIOD_US_MIN..=RUN_US_MAX).contains(&length.as_us()) {
-        let sentence = "a period is not shorter than a millisecond nor longer than a run";
-        problems.error(place, sentence);
+fn timeout(length: SimDuration, place: &Place<'_>, problems: &mut Problems) {
+    if !(1..=RUN_US_MAX).contains(&length.as_us()) {
+        problems.error(place, "a time-out must be longer than nothing and shorter than a run");
     }
-    length
+}
+
+/// Refuses a period so short that its rounds would crowd out everything else.
+fn period(length: SimDuration, place: &Place<'_>, problems: &mut Problems) {
+    if !(PERIOD_US_MIN..=RUN_US_MAX).contains(&length.as_us()) {
+        problems.error(place, "a period is not shorter than a millisecond nor longer than a run");
+    }
+}
+
+/// Checks a period that is written as `{"every": ...}`.
+fn every(length: SimDuration, place: &Place<'_>, problems: &mut Problems) {
+    period(length, &place.field("every"), problems);
 }
 
 type Walks = Vec<(Option<Rc<str>>, Vec<NodeId>)>;

@@ -2,10 +2,7 @@
 
 use super::count::{AmongCount, ReadCount, WriteCount};
 use super::given::{Nullable, given};
-use crate::dynamo::policy::{
-    self, ActorRule, Boundary, ClientRetry, Detector, HintHolder, KeyHash, PRESETS, QuorumMode,
-    ReadContacts, ReadRepair, Repeats, Topology, Versioning,
-};
+use crate::dynamo::policy::{self, *};
 use crate::dynamo::quorum::level::Level;
 use crate::dynamo::ring::claim::LARGEST_RING;
 use crate::limits::NODES_MAX;
@@ -16,95 +13,138 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Deserializer, Serialize};
 use std::collections::BTreeMap;
 
-/// A cluster; what is not given is the preset's. `set` takes the same fields, those apart that
-/// cannot change while the cluster runs.
-#[serde_with::apply(Option => #[serde(default, deserialize_with = "given", skip_serializing_if = "Option::is_none")])]
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[serde(deny_unknown_fields, expecting = "an object such as {\"quorum_mode\": \"strict\"}")]
-pub struct Cluster {
-    /// `dynamo`, `riak`, `cassandra`, `dynamodb`, `mysql`.
-    #[schemars(extend("enum" = PRESETS.map(|preset| preset.name)))]
-    #[serde_with(skip_apply)]
-    #[serde(default, deserialize_with = "preset", skip_serializing_if = "Option::is_none")]
-    pub preset: Option<String>,
-    /// Names, or how many.
-    pub nodes: Option<Nodes>,
-    /// Key, or `*`, to the walk order of that key.
-    pub preference: Option<BTreeMap<String, Vec<String>>>,
-    /// Where tokens stand.
-    pub placement: Option<PlacementWord>,
-    /// Equal partitions that the nodes claim in turns, for the placement `claim`: a power of two.
-    #[schemars(range(min = 8, max = LARGEST_RING))]
-    pub partitions: Option<u16>,
-    /// The hash that places keys.
-    pub hash: Option<KeyHash>,
-    /// Whose a key is that stands on a token: the `next` one's, or its `own`.
-    pub boundary: Option<Boundary>,
-    /// What the walk for stand-ins does with a node it has met: `skipped` or `kept`.
-    pub repeats: Option<Repeats>,
-    /// Tokens a node.
-    pub virtual_nodes: Option<u16>,
-    /// Who may take writes.
-    pub topology: Option<Topology>,
-    /// The leader of a single-leader cluster.
-    pub leader: Option<String>,
-    /// N, R and W.
-    pub quorum: Option<Quorum>,
-    /// `strict` or `sloppy`.
-    pub quorum_mode: Option<QuorumMode>,
-    /// How versions are told apart.
-    pub versioning: Option<Versioning>,
-    /// Who increments a clock.
-    pub actor: Option<ActorRule>,
-    /// `async`, `blocking` or `none`.
-    pub read_repair: Option<ReadRepair>,
-    /// How many replicas a read asks: `all` or `needed`.
-    pub read_contacts: Option<ReadContacts>,
-    /// Whether a read asks one replica for its copy and the others for a digest of theirs.
-    pub digest_reads: Option<bool>,
-    /// Whether "I have nothing" counts towards R.
-    pub notfound_ok: Option<bool>,
-    /// Whether a majority of "I have nothing" ends a read.
-    pub basic_quorum: Option<bool>,
-    /// Whether missed writes are kept for their primaries.
-    pub hinted_handoff: Option<bool>,
-    /// Where: at a `stand-in` or at the `coordinator`.
-    pub hint_holder: Option<HintHolder>,
-    /// How often they are brought home.
-    pub handoff_every: Option<SimDuration>,
-    /// For how long; null: always.
-    pub max_hint_window: Option<Nullable<SimDuration>>,
-    /// Whether a stand-in's copy counts towards W.
-    pub hints_count: Option<bool>,
-    /// How often two nodes compare all they hold; null: never.
-    pub anti_entropy: Option<Nullable<Every>>,
-    /// How often nodes talk about members; null: never.
-    pub gossip: Option<Nullable<Every>>,
-    /// How a node finds out that another is down: `lazy` or `phi`.
-    pub detector: Option<Detector>,
-    /// For how long a suspected node is not asked.
-    pub suspicion: Option<SimDuration>,
-    /// Whether a delete without a context reads one first.
-    pub delete_reads: Option<bool>,
-    /// Whether a read that finds a tombstone everywhere has it forgotten.
-    pub reaps_tombstones: Option<bool>,
-    /// Whether an old tombstone is left out of answers.
-    pub tombstones_expire: Option<bool>,
-    /// How long a tombstone is kept; null: always.
-    pub tombstone_grace: Option<Nullable<SimDuration>>,
-    /// Entries after which a clock is truncated; null: never.
-    pub clock_limit: Option<Nullable<u16>>,
-    /// When a request is given up.
-    pub request_timeout: Option<SimDuration>,
-    /// When a silent replica is suspected.
-    pub replica_timeout: Option<SimDuration>,
-    /// When it is noticed that no connection comes about; null: as `replica_timeout`.
-    pub connect_timeout: Option<Nullable<SimDuration>>,
-    /// `none`, or `silent`: a client asks another node where one is silent, each once.
-    pub client_retry: Option<ClientRetry>,
-    /// One leader, W above 1: after so long without acknowledgements it goes on without them; null:
-    /// never.
-    pub semi_sync_timeout: Option<Nullable<SimDuration>>,
+macro_rules! cluster {
+    (layout $layout:tt rules {$(
+        $(#[$doc:meta])* $field:ident: $type:ty = $default:expr, trace $trace:tt, knob $knob:tt,
+        file($written:ty, $help:literal) $(, check $check:tt)?;
+    )+}) => {
+        /// A cluster; what is not given is the preset's. `set` takes the same fields, those apart that
+        /// cannot change while the cluster runs.
+        #[serde_with::apply(Option => #[serde(default, deserialize_with = "given", skip_serializing_if = "Option::is_none")])]
+        #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+        #[serde(deny_unknown_fields, expecting = "an object such as {\"quorum_mode\": \"strict\"}")]
+        pub struct Cluster {
+            /// `dynamo`, `riak`, `cassandra`, `dynamodb`, `mysql`.
+            #[schemars(extend("enum" = PRESETS.map(|preset| preset.name)))]
+            #[serde_with(skip_apply)]
+            #[serde(default, deserialize_with = "preset", skip_serializing_if = "Option::is_none")]
+            pub preset: Option<String>,
+            /// Names, or how many.
+            pub nodes: Option<Nodes>,
+            /// Key, or `*`, to the walk order of that key.
+            pub preference: Option<BTreeMap<String, Vec<String>>>,
+            /// Where tokens stand.
+            pub placement: Option<PlacementWord>,
+            /// Equal partitions that the nodes claim in turns, for the placement `claim`: a power of two.
+            #[schemars(range(min = 8, max = LARGEST_RING))]
+            pub partitions: Option<u16>,
+            /// The hash that places keys.
+            pub hash: Option<KeyHash>,
+            /// Whose a key is that stands on a token: the `next` one's, or its `own`.
+            pub boundary: Option<Boundary>,
+            /// What the walk for stand-ins does with a node it has met: `skipped` or `kept`.
+            pub repeats: Option<Repeats>,
+            /// Tokens a node.
+            pub virtual_nodes: Option<u16>,
+            /// Who may take writes.
+            pub topology: Option<Topology>,
+            /// The leader of a single-leader cluster.
+            pub leader: Option<String>,
+            /// N, R and W.
+            pub quorum: Option<Quorum>,
+            $(#[doc = $help] pub $field: Option<$written>,)+
+        }
+
+        impl Cluster {
+            /// Returns every field of the policy that can change while the cluster runs.
+            pub(in crate::scenario) fn rules_of(policy: &Policy) -> Self {
+                Self {
+                    repeats: Some(policy.repeats),
+                    quorum: Some(Quorum::of(policy.quorum)),
+                    $($field: Some(FileForm::from_policy(policy.$field)),)+
+                    ..Self::default()
+                }
+            }
+
+            /// Replaces the policy fields with those where `policy` differs from `preset`.
+            pub(in crate::scenario) fn set_difference(&mut self, policy: &Policy, preset: &Policy) {
+                let (new, usual) = (Self::of(policy), Self::of(preset));
+                self.placement = changed(new.placement, usual.placement);
+                self.partitions = changed(new.partitions, usual.partitions);
+                self.hash = changed(new.hash, usual.hash);
+                self.boundary = changed(new.boundary, usual.boundary);
+                self.repeats = changed(new.repeats, usual.repeats);
+                self.virtual_nodes = changed(new.virtual_nodes, usual.virtual_nodes);
+                self.topology = changed(new.topology, usual.topology);
+                self.quorum = changed(new.quorum, usual.quorum);
+                $(self.$field = changed(new.$field, usual.$field);)+
+            }
+        }
+    };
+}
+policy_fields!(cluster);
+
+impl Cluster {
+    /// Returns every field of the policy, including those that are fixed once the cluster runs.
+    fn of(policy: &Policy) -> Self {
+        let (placement, partitions) = match policy.placement {
+            Placement::RandomTokens => (PlacementWord::RandomTokens, None),
+            Placement::RandomTokensEqualPartitions => {
+                (PlacementWord::RandomTokensEqualPartitions, None)
+            }
+            Placement::EqualPartitions => (PlacementWord::EqualPartitions, None),
+            Placement::Claim { partitions } => (PlacementWord::Claim, Some(partitions)),
+        };
+        Self {
+            placement: Some(placement),
+            partitions,
+            hash: Some(policy.hash),
+            boundary: Some(policy.boundary),
+            topology: Some(policy.topology),
+            virtual_nodes: Some(policy.virtual_nodes),
+            ..Self::rules_of(policy)
+        }
+    }
+}
+
+fn changed<T: PartialEq>(value: Option<T>, usual: Option<T>) -> Option<T> {
+    if value == usual { None } else { value }
+}
+
+/// The form that a policy's value of type `T` has in a file.
+pub(in crate::scenario) trait FileForm<T> {
+    fn from_policy(value: T) -> Self;
+    fn into_policy(self) -> T;
+}
+
+impl<T> FileForm<T> for T {
+    fn from_policy(value: T) -> Self {
+        value
+    }
+
+    fn into_policy(self) -> T {
+        self
+    }
+}
+
+impl<T, F: FileForm<T>> FileForm<Option<T>> for Nullable<F> {
+    fn from_policy(value: Option<T>) -> Self {
+        Self(value.map(F::from_policy))
+    }
+
+    fn into_policy(self) -> Option<T> {
+        self.0.map(F::into_policy)
+    }
+}
+
+impl FileForm<SimDuration> for Every {
+    fn from_policy(every: SimDuration) -> Self {
+        Self { every }
+    }
+
+    fn into_policy(self) -> SimDuration {
+        self.every
+    }
 }
 
 fn preset<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Option<String>, D::Error> {

@@ -3,14 +3,13 @@
 use super::operations::name_of;
 use crate::dynamo::clock::VectorClock;
 use crate::dynamo::ids::{Endpoint, NodeId};
-use crate::dynamo::policy::{Placement, Policy};
 use crate::dynamo::value::Value;
 use crate::scenario::duration::SignedDuration;
 use crate::scenario::format::{
     self, Action, AllMessages, AmongCount, AntiEntropy, Belief, Clock, Cluster, Delay, Deliver,
-    Drop, Every, Finish, Follow, Get, Handoff, Heal, HeldMessages, Link, Merge, MergeWord,
-    Nullable, OfMessage, OfOperation, OneWay, Partition, PlacementWord, Promote, Put, Quorum,
-    ReadCount, Replace, Restore, Skew, Switch, Wipe, WriteCount,
+    Drop, Finish, Follow, Get, Handoff, Heal, HeldMessages, Link, Merge, MergeWord, OfMessage,
+    OfOperation, OneWay, Partition, Promote, Put, ReadCount, Replace, Restore, Skew, Switch, Wipe,
+    WriteCount,
 };
 use crate::sim::command::{ClientOp, Command, Invocation, MergeRule, Seed, WriteContext};
 use crate::sim::faults::{LinkConditions, LinkEffect, LinkRule};
@@ -70,7 +69,7 @@ pub(super) fn action(names: &Names, command: &Command) -> Action {
         Command::Replace(node, name) => {
             Action::Replace(Replace { node: write.node(*node), by: Some(name.to_string()) })
         }
-        Command::Set(policy) => Action::Set(Box::new(rules(policy))),
+        Command::Set(policy) => Action::Set(Box::new(Cluster::rules_of(policy))),
         Command::Deliver(flight) => {
             Action::Deliver(Deliver { message: Some(flight.0), ..Deliver::default() })
         }
@@ -230,74 +229,4 @@ impl Writer<'_> {
 
 fn texts(names: &[Rc<str>]) -> Vec<String> {
     names.iter().map(ToString::to_string).collect()
-}
-
-/// Every rule of a cluster, those too that cannot change while it runs.
-pub(in crate::scenario) fn cluster(policy: &Policy) -> Cluster {
-    let placement = match policy.placement {
-        Placement::RandomTokens => Some(PlacementWord::RandomTokens),
-        Placement::RandomTokensEqualPartitions => Some(PlacementWord::RandomTokensEqualPartitions),
-        Placement::EqualPartitions => Some(PlacementWord::EqualPartitions),
-        Placement::Claim { .. } => Some(PlacementWord::Claim),
-    };
-    let partitions = match policy.placement {
-        Placement::Claim { partitions } => Some(partitions),
-        _ => None,
-    };
-    Cluster {
-        placement,
-        partitions,
-        hash: Some(policy.hash),
-        boundary: Some(policy.boundary),
-        topology: Some(policy.topology),
-        virtual_nodes: Some(policy.virtual_nodes),
-        ..rules(policy)
-    }
-}
-
-/// Every rule that can change while running, as it is now. Every field stands here, so that nobody
-/// adds one and forgets to save it.
-fn rules(policy: &Policy) -> Cluster {
-    let every = |period: Option<_>| Some(Nullable(period.map(|every| Every { every })));
-    Cluster {
-        preset: None,
-        nodes: None,
-        preference: None,
-        placement: None,
-        partitions: None,
-        hash: None,
-        boundary: None,
-        repeats: Some(policy.repeats),
-        virtual_nodes: None,
-        topology: None,
-        leader: None,
-        quorum: Some(Quorum::of(policy.quorum)),
-        quorum_mode: Some(policy.quorum_mode),
-        versioning: Some(policy.versioning),
-        actor: Some(policy.actor),
-        read_repair: Some(policy.read_repair),
-        read_contacts: Some(policy.read_contacts),
-        digest_reads: Some(policy.digest_reads),
-        notfound_ok: Some(policy.notfound_ok),
-        basic_quorum: Some(policy.basic_quorum),
-        hinted_handoff: Some(policy.hinted_handoff),
-        hint_holder: Some(policy.hint_holder),
-        handoff_every: Some(policy.handoff_every),
-        max_hint_window: Some(Nullable(policy.max_hint_window)),
-        hints_count: Some(policy.hints_count),
-        anti_entropy: every(policy.anti_entropy),
-        gossip: every(policy.gossip),
-        detector: Some(policy.detector),
-        suspicion: Some(policy.suspicion),
-        delete_reads: Some(policy.delete_reads),
-        reaps_tombstones: Some(policy.reaps_tombstones),
-        tombstones_expire: Some(policy.tombstones_expire),
-        tombstone_grace: Some(Nullable(policy.tombstone_grace)),
-        clock_limit: Some(Nullable(policy.clock_limit)),
-        request_timeout: Some(policy.request_timeout),
-        replica_timeout: Some(policy.replica_timeout),
-        connect_timeout: Some(Nullable(policy.connect_timeout)),
-        client_retry: Some(policy.client_retry),
-        semi_sync_timeout: Some(Nullable(policy.semi_sync_timeout)),
-    }
 }
