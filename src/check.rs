@@ -28,10 +28,11 @@ pub use history::{
 pub use linearizable::{Judgement, Linearizability, STEP_LIMIT, linearizable, linearizable_within};
 pub use lost::{ResurrectedDelete, lost_acknowledged_writes, resurrected_deletes};
 pub use order::VersionOrder;
-pub use regular::{IrregularRead, Irregularity, Regularity, StaleRead, regular, stale_reads};
+pub use regular::{IrregularRead, Irregularity, Regularity, regular};
 pub use session::{
     BackwardRead, DetachedWrite, ForgottenWrite, SessionGuarantees, session_guarantees,
 };
+pub use staleness::{StaleRead, stale_reads};
 
 /// What there is of a key when its history ends, and the rule it was kept by.
 #[derive(Clone, Debug, PartialEq, Eq)]

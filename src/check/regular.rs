@@ -1,4 +1,4 @@
-//! Regularity, and the reads that miss a write.
+//! Regularity.
 //!
 //! Lamport ("On interprocess communication", 1986) calls a register regular if a read returns the
 //! last value written before it began, or one being written while it runs. That is what R + W > N
@@ -13,9 +13,8 @@
 //! Without this middle verdict a teacher could only say "not linearizable" both of a quorum that
 //! overlaps and of one that does not.
 
-use super::history::{KeyHistory, Operation, OperationId};
+use super::history::{KeyHistory, OperationId};
 use super::table::{Read, Table};
-use std::collections::BTreeSet;
 
 /// Why a read fits no regular register.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -55,18 +54,6 @@ impl Regularity {
     }
 }
 
-/// A read that returned only what acknowledged writes had replaced before the read began: it had
-/// ended before one of them was asked for, or one of them names it in its context, though the two
-/// overlap. A register that may put overlapping writes into either order allows the latter.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct StaleRead {
-    /// Which read.
-    pub read: OperationId,
-    /// The newest write that was complete when the read began; where that alone does not make the
-    /// read stale, the newest that names in its context what the read returned.
-    pub missed: OperationId,
-}
-
 /// Judges every answered read by itself.
 #[must_use]
 pub fn regular(history: &KeyHistory) -> Regularity {
@@ -82,22 +69,6 @@ pub fn regular(history: &KeyHistory) -> Regularity {
     Regularity { irregular_reads }
 }
 
-/// Lists the reads that missed a write which was acknowledged before they began. Siblings count
-/// as stale only if all of them are: a reply that shows the newest write beside an older one did
-/// not miss it.
-#[must_use]
-pub fn stale_reads(history: &KeyHistory) -> Vec<StaleRead> {
-    let table = Table::new(history);
-    table
-        .reads
-        .iter()
-        .filter_map(|read| {
-            let missed = missed_by(history, &table, read)?;
-            Some(StaleRead { read: read.id, missed })
-        })
-        .collect()
-}
-
 fn irregularity(table: &Table<'_>, read: &Read<'_>) -> Option<Irregularity> {
     let Some(content) = read.content() else {
         return Some(Irregularity::Siblings);
@@ -110,36 +81,4 @@ fn irregularity(table: &Table<'_>, read: &Read<'_>) -> Option<Irregularity> {
     }
     let by = table.writes[table.newest_complete_before(read.invoked)].id;
     Some(Irregularity::Overwritten { by })
-}
-
-fn missed_by(history: &KeyHistory, table: &Table<'_>, read: &Read<'_>) -> Option<OperationId> {
-    let (mut has_source, mut named) = (false, Vec::new());
-    for content in read.shown() {
-        for source in table.current_sources(read, content) {
-            if !table.is_named_before(source, read.invoked) {
-                return None;
-            }
-            named.push(table.writes[source].id);
-        }
-        has_source |= table.sources(read, content).next().is_some();
-    }
-    // A value that nobody wrote is wrong, but it is not old.
-    let newest = table.writes[table.newest_complete_before(read.invoked)].id;
-    let newest = has_source.then_some(newest);
-    if named.is_empty() { newest } else { newest_that_names(history, table, read, &named) }
-}
-
-/// The write invoked last of those that were complete before the read began and name one of these.
-fn newest_that_names(
-    history: &KeyHistory,
-    table: &Table<'_>,
-    read: &Read<'_>,
-    named: &[OperationId],
-) -> Option<OperationId> {
-    let complete = table.writes.iter().filter(|write| write.completed < read.invoked);
-    let complete: BTreeSet<OperationId> = complete.map(|write| write.id).collect();
-    let names = |operation: &&Operation| {
-        complete.contains(&operation.id) && operation.context.iter().any(|id| named.contains(id))
-    };
-    history.operations().iter().rev().find(names).map(|operation| operation.id)
 }

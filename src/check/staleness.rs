@@ -1,25 +1,105 @@
-//! Stale reads, as they end: what a read missed is known at the moment of its answer, and nothing
-//! that comes later takes it back. A write that is under way then may be what the read shows; if its
-//! client hears later that it was refused, it was not, and more reads are stale; so too where it was a
-//! delete that found nothing.
+//! Stale reads: a read with R answers looks as good as any, even if all R replicas were behind.
 //!
-//! The definition is that of the verdict [`super::stale_reads`], which judges a run that is
-//! over, looked up backwards in the ledger. Of the writes that were acknowledged before the read
-//! was asked, take the one that left its client last. The read missed it if each value in the answer
-//! (or the absence of one) comes only from writes that had ended before that one began: none of
-//! them can be it, follow it, or overlap it. A write that overlaps it is replaced too where one of
-//! those acknowledged had seen it, or was put after it by their leader: a delete that reads first may
-//! read what was written after the delete was asked for. Values are compared as the client sees them,
-//! so that a retry is no other write. One of several siblings that is new enough is enough.
+//! `missed_write` is the rule. Two callers look up the writes for it: [`stale_reads`] in the indexed
+//! history of a finished run, and [`missed_by`] in the ledger, because indexing the history again
+//! after every read would slow the page down. Both compare values as the client sees them, so a
+//! retry doesn't count as another write.
 //!
-//! Without this a read that ended with R answers looks as good as any, though all of R were behind.
+//! A read that is stale when it ends stays stale. More reads can turn out stale later: a pending
+//! write that explained one may be refused, or be a delete that finds nothing.
 
+use super::history::{KeyHistory, OperationId};
 use super::judge::was_refused;
+use super::table::{NEVER, Read, Table, position};
 use crate::dynamo::ids::OpId;
 use crate::dynamo::message::Outcome;
 use crate::dynamo::value::Value;
 use crate::sim::ledger::{Ledger, OpRecord};
 use crate::time::SimDuration;
+use std::collections::BTreeMap;
+
+/// A write's interval in the run. The write that began later is the greater one.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+struct Write<Id> {
+    began: u64,
+    /// [`NEVER`] unless acknowledged: such a write may take effect at any later time.
+    ended: u64,
+    id: Id,
+}
+
+/// Returns the write that a read missed, or `None` if the read isn't stale.
+///
+/// `sources` are the writes that the answer can have come from. Of the writes acknowledged before
+/// the read began, `newest` is the latest, and `seen_by` finds the latest that had seen a source.
+/// The read is stale if every source was replaced: it ended before `newest` began, or it was seen.
+/// An answer without a source is wrong, but not stale.
+fn missed_write<Id: Copy + Ord>(
+    newest: Write<Id>,
+    sources: impl Iterator<Item = Write<Id>>,
+    seen_by: impl Fn(Id) -> Option<Write<Id>>,
+) -> Option<Id> {
+    let (mut has_source, mut replacement) = (false, None);
+    for source in sources {
+        has_source = true;
+        if source.ended >= newest.began {
+            replacement = replacement.max(Some(seen_by(source.id)?));
+        }
+    }
+    has_source.then_some(replacement.unwrap_or(newest).id)
+}
+
+/// A read that returned only what acknowledged writes had replaced before the read began: it had
+/// ended before one of them was asked for, or one of them names it in its context, though the two
+/// overlap. A register that may put overlapping writes into either order allows the latter.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct StaleRead {
+    /// Which read.
+    pub read: OperationId,
+    /// The newest write that was complete when the read began; where that alone does not make the
+    /// read stale, the newest that names in its context what the read returned.
+    pub missed: OperationId,
+}
+
+/// Lists the reads that missed a write which was acknowledged before they began. Siblings count
+/// as stale only if all of them are: a reply that shows the newest write beside an older one did
+/// not miss it.
+#[must_use]
+pub fn stale_reads(history: &KeyHistory) -> Vec<StaleRead> {
+    let table = Table::new(history);
+    let named_by = named_by(history, &table);
+    let write = |id: usize| Write {
+        began: table.writes[id].invoked,
+        ended: table.writes[id].completed,
+        id,
+    };
+    let judge = |read: &Read<'_>| {
+        // One overwritten source says as much as all of them, so the index skips the rest.
+        let sources = read.shown().into_iter().flat_map(|content| {
+            table.current_sources(read, content).chain(table.sources(read, content).next())
+        });
+        let seen_by = |source: usize| {
+            named_by[source].iter().map(|&id| write(id)).rfind(|by| by.ended < read.invoked)
+        };
+        let newest = write(table.newest_complete_before(read.invoked));
+        let missed = missed_write(newest, sources.map(write), seen_by)?;
+        Some(StaleRead { read: read.id, missed: table.writes[missed].id })
+    };
+    table.reads.iter().filter_map(judge).collect()
+}
+
+/// Lists for each write the writes that name it in their context, in invocation order.
+fn named_by(history: &KeyHistory, table: &Table<'_>) -> Vec<Vec<usize>> {
+    let numbers: BTreeMap<OperationId, usize> =
+        table.writes.iter().enumerate().map(|(number, write)| (write.id, number)).collect();
+    let mut named_by = vec![Vec::new(); table.writes.len()];
+    for operation in history.operations() {
+        let Some(write) = numbers.get(&operation.id) else { continue };
+        for named in operation.context.iter().filter_map(|id| numbers.get(id)) {
+            named_by[*named].push(*write);
+        }
+    }
+    named_by
+}
 
 /// An acknowledged write that a read missed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -40,34 +120,24 @@ pub fn missed_by(ledger: &Ledger, read: OpId, initial: Option<&Value>) -> Option
         return None;
     }
     let writes = || ledger.iter().rev().filter(|op| op.key == read.key && op.is_write());
-    let is_known = |op: &&OpRecord| ended(op).is_some_and(|end| end < read.invoked_event);
-    let newest = writes().filter(is_known).max_by_key(|write| left(write))?;
-    let mut comes_from_anywhere = false;
-    let mut named_by: Option<&OpRecord> = None;
-    for shown in shown(read) {
-        // Nobody knows on which replica a value has expired by now: its end overlaps all that follows.
-        let has_expired = |op: &OpRecord| op.expired.is_some_and(|(_, event)| event <= answered);
-        if shown.is_none() && writes().any(has_expired) {
-            return None;
-        }
-        let wrote = |op: &OpRecord| op.value.as_ref().and_then(Value::living) == shown;
-        let sources = writes().filter(|op| {
-            left(op).is_some_and(|left| left <= answered) && !was_refused(op) && wrote(op)
-        });
-        for source in sources {
-            if ended(source).is_none_or(|end| Some(end) >= left(newest)) {
-                let names = |write: &&OpRecord| is_known(write) && write.covers(source);
-                let by = writes().filter(names).max_by_key(|write| left(write))?;
-                named_by = named_by.into_iter().chain([by]).max_by_key(|write| left(write));
-            }
-            comes_from_anywhere = true;
-        }
-        comes_from_anywhere |= initial.and_then(Value::living) == shown;
-    }
-    let missed = named_by.unwrap_or(newest);
-    let acknowledged = missed.completed_at?;
-    let missed = Missed { write: missed.op, before: read.invoked_at.since(acknowledged) };
-    comes_from_anywhere.then_some(missed)
+    let known = || writes().filter(|op| interval(op).ended < position(read.invoked_event.into()));
+    let newest = known().map(interval).max()?;
+    let shown = shown(read);
+    let shows = |value: Option<&Value>| shown.contains(&value.and_then(Value::living));
+    let in_time = |moment: Option<(_, u32)>| moment.is_some_and(|(_, event)| event <= answered);
+    let written =
+        writes().filter(|op| in_time(op.sent) && !was_refused(op) && shows(op.value.as_ref()));
+    // Each replica expires a value by its own clock, so an expiry is a delete that never ends.
+    let has_expired = shows(None) && writes().any(|op| in_time(op.expired));
+    let expiry = has_expired.then_some(Write { began: 0, ended: NEVER, id: None });
+    let initial = shows(initial).then_some(Write { began: 0, ended: 0, id: None });
+    let seen_by = |source: Option<OpId>| {
+        let source = ledger.get(source?)?;
+        known().filter(|write| write.covers(source)).map(interval).max()
+    };
+    let sources = expiry.into_iter().chain(initial).chain(written.map(interval));
+    let write = missed_write(newest, sources, seen_by).flatten()?;
+    Some(Missed { write, before: read.invoked_at.since(ledger.get(write)?.completed_at?) })
 }
 
 /// What an answer shows: each value, or that there is none.
@@ -80,13 +150,9 @@ fn shown(read: &OpRecord) -> Vec<Option<&Value>> {
     shown
 }
 
-/// The event with which a write left its client: before, nothing can have come of it.
-fn left(write: &OpRecord) -> Option<u32> {
-    write.sent.map(|(_, event)| event)
-}
-
-/// The event of a write's acknowledgement. One whose outcome is unknown may take effect at any
-/// later time.
-fn ended(write: &OpRecord) -> Option<u32> {
-    write.completed_event.filter(|_| write.outcome == Some(Outcome::Ok))
+/// Returns the interval of a client's write. Only the initial value and an expiry have no id.
+fn interval(write: &OpRecord) -> Write<Option<OpId>> {
+    let acknowledged = write.completed_event.filter(|_| write.outcome == Some(Outcome::Ok));
+    let ended = acknowledged.map_or(NEVER, |event| position(event.into()));
+    Write { began: position(write.began().1.into()), ended, id: Some(write.op) }
 }

@@ -84,8 +84,6 @@ pub(super) struct Table<'history> {
     /// In invocation order.
     pub reads: Vec<Read<'history>>,
     by_content: BTreeMap<RegisterContent, Vec<ReadSource>>,
-    /// By write: when the first acknowledged write whose context names it was complete.
-    named_from: Vec<u64>,
     /// Acknowledged writes by completion: (completed, the latest invoked of these up to here).
     newest_by_completion: Vec<(u64, usize)>,
 }
@@ -107,10 +105,9 @@ impl<'history> Table<'history> {
                 OperationKind::Read { values } => reads.extend(row_of_read(operation, values)),
             }
         }
-        let named_from = named_from(history, &writes);
         let by_content = sources_by_content(&writes);
         let newest_by_completion = newest_by_completion(&writes);
-        Self { writes, reads, by_content, named_from, newest_by_completion }
+        Self { writes, reads, by_content, newest_by_completion }
     }
 
     /// The acknowledged write that was invoked last of those complete before `position`.
@@ -146,11 +143,6 @@ impl<'history> Table<'history> {
             .filter(move |&write| self.writes[write].completed >= overwritten_before)
     }
 
-    /// Whether a write whose context names this one was complete before `position`.
-    pub(super) fn is_named_before(&self, write: usize, position: u64) -> bool {
-        self.named_from[write] < position
-    }
-
     fn sources_until(&self, position: u64, content: RegisterContent) -> &[ReadSource] {
         let sources = self.by_content.get(&content).map_or(&[][..], Vec::as_slice);
         let invoked =
@@ -160,7 +152,7 @@ impl<'history> Table<'history> {
 }
 
 /// Zero is the initial value's position, so that of an event is one more than its sequence number.
-const fn position(sequence: u64) -> u64 {
+pub(super) const fn position(sequence: u64) -> u64 {
     sequence + 1
 }
 
@@ -204,19 +196,6 @@ fn sources_by_content(writes: &[TableWrite]) -> BTreeMap<RegisterContent, Vec<Re
         sources.push(ReadSource { write: index, latest_completion: before.max(write.completed) });
     }
     by_content
-}
-
-fn named_from(history: &KeyHistory, writes: &[TableWrite]) -> Vec<u64> {
-    let numbers: BTreeMap<OperationId, usize> =
-        writes.iter().enumerate().map(|(number, write)| (write.id, number)).collect();
-    let mut named_from = vec![NEVER; writes.len()];
-    for operation in history.operations() {
-        let Some(write) = numbers.get(&operation.id) else { continue };
-        for named in operation.context.iter().filter_map(|id| numbers.get(id)) {
-            named_from[*named] = named_from[*named].min(writes[*write].completed);
-        }
-    }
-    named_from
 }
 
 fn newest_by_completion(writes: &[TableWrite]) -> Vec<(u64, usize)> {
