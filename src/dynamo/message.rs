@@ -3,11 +3,13 @@
 mod comparison;
 mod gossip;
 mod kind;
+mod outcome;
 mod request;
 
 pub use comparison::ExchangeStep;
 pub use gossip::{EndpointState, GossipMessage, Heartbeat, RingDigest};
-pub use kind::MessageKind;
+pub use kind::{MessageKind, MessageRole};
+pub use outcome::RequestOutcome;
 pub use request::ClientRequest;
 
 use super::clock::VectorClock;

@@ -13,50 +13,23 @@ use std::rc::Rc;
 #[must_use]
 pub fn role(message: &Message) -> FlightRole {
     match message {
-        Message::Gossip(news) => match news.kind() {
-            MessageKind::StaleRing => FlightRole::Reply,
-            _ => FlightRole::Gossip,
-        },
-        Message::Request(_) | Message::ReplicaGet { .. } => FlightRole::Request,
-        Message::Reply(_) | Message::ReplicaGetDone { .. } | Message::ReplicaDigest { .. } => {
-            FlightRole::Reply
+        // A copy that a leaving node hands on counts as a transfer, but is drawn as a write.
+        Message::ReplicaPut { purpose: Purpose::Write | Purpose::Entrust(_), replica, .. } => {
+            if replica.is_stand_in() {
+                FlightRole::Hint
+            } else {
+                FlightRole::Request
+            }
         }
-        Message::ReplicaPut { purpose: Purpose::Repair, .. }
-        | Message::Reap { .. }
-        | Message::Compare { .. }
-        | Message::ReplicaPut { purpose: Purpose::Transfer | Purpose::CatchUp, .. }
-        | Message::ReplicaPutDone {
-            purpose: Purpose::Repair | Purpose::Transfer | Purpose::CatchUp,
-            ..
-        } => FlightRole::Repair,
-        Message::ReplicaPut { purpose: Purpose::Handoff | Purpose::Replay(_), .. }
-        | Message::ReplicaPutDone { purpose: Purpose::Handoff | Purpose::Replay(_), .. } => {
-            FlightRole::Hint
-        }
-        Message::ReplicaPut { replica, .. } if replica.is_stand_in() => FlightRole::Hint,
-        Message::ReplicaPut { .. }
-        | Message::LeaderAnnounce { .. }
-        | Message::TakeOver { .. }
-        | Message::Confirm { .. }
-        | Message::FollowRequest { .. } => FlightRole::Request,
-        Message::ReplicaPutDone { .. }
-        | Message::ForwardAck { .. }
-        | Message::Promise { .. }
-        | Message::Deposed { .. }
-        | Message::Confirmed { .. }
-        | Message::LeaderAnnounceAck { .. } => FlightRole::Reply,
+        Message::ReplicaPutDone { purpose: Purpose::Entrust(_), .. } => FlightRole::Reply,
+        _ => message.kind().role(),
     }
 }
 
 /// How the protocol's outcome is shown.
 #[must_use]
 pub const fn outcome(outcome: message::Outcome) -> RequestOutcome {
-    match outcome {
-        message::Outcome::Ok => RequestOutcome::Ok,
-        message::Outcome::Unavailable => RequestOutcome::Unavailable,
-        message::Outcome::Unknown => RequestOutcome::Unknown,
-        message::Outcome::NotLeader => RequestOutcome::NotLeader,
-    }
+    RequestOutcome::of(outcome)
 }
 
 /// What a message's pill says.
@@ -79,35 +52,21 @@ pub fn label(index: &TraceIndex, names: &Names, envelope: &Envelope) -> FlightLa
         Message::ReplicaPut { purpose: Purpose::Handoff | Purpose::Replay(_), .. } => {
             FlightLabel::Handoff
         }
-        Message::Gossip(_)
-        | Message::Reap { .. }
-        | Message::ReplicaPut { purpose: Purpose::Transfer | Purpose::CatchUp, .. } => {
-            FlightLabel::Other(Rc::from(log::message(envelope.message.kind())))
+        Message::ReplicaPut { purpose: Purpose::Write | Purpose::Entrust(_), replica, .. } => {
+            if replica.is_stand_in() {
+                FlightLabel::HintedPut(Rc::clone(names.node(replica.primary)))
+            } else {
+                FlightLabel::ReplicaPut
+            }
         }
-        Message::ReplicaPut { replica, .. } if replica.is_stand_in() => {
-            FlightLabel::HintedPut(Rc::clone(names.node(replica.primary)))
-        }
-        Message::ForwardAck { .. }
-        | Message::LeaderAnnounce { .. }
-        | Message::LeaderAnnounceAck { .. }
-        | Message::FollowRequest { .. }
-        | Message::TakeOver { .. }
-        | Message::Promise { .. }
-        | Message::Deposed { .. }
-        | Message::Confirm { .. }
-        | Message::Confirmed { .. }
-        | Message::ReplicaDigest { .. }
-        | Message::ReplicaGet { digest: true, .. } => {
-            FlightLabel::Other(Rc::from(log::message(envelope.message.kind())))
-        }
-        Message::ReplicaPut { .. } => FlightLabel::ReplicaPut,
         Message::ReplicaPutDone { .. } => FlightLabel::Stored,
-        Message::ReplicaGet { .. } => FlightLabel::ReplicaGet,
+        Message::ReplicaGet { digest: false, .. } => FlightLabel::ReplicaGet,
         Message::ReplicaGetDone { record, .. } => {
             let siblings = record.as_ref().map_or(0, |record| record.siblings.len());
             FlightLabel::Copy(u32::try_from(siblings).unwrap_or(u32::MAX))
         }
         Message::Compare { step, .. } => FlightLabel::Other(Rc::from(step_label(step))),
+        other => FlightLabel::Other(Rc::from(other.kind().label())),
     }
 }
 
@@ -211,6 +170,7 @@ pub fn why(index: &TraceIndex, names: &Names, envelope: &Envelope) -> Option<Str
         Message::Reap { .. } => log::why_reap(from, ask),
         Message::ReplicaGet { digest: true, .. } => log::why_digest_read(from, ask, to),
         Message::ReplicaPut { .. } => log::why_write(from, ask, to),
-        _ => log::why_read(from, ask, to),
+        Message::ReplicaGet { .. } => log::why_read(from, ask, to),
+        _ => return None,
     })
 }

@@ -3,6 +3,8 @@
 use super::{Point, RequestKind, RequestOutcome, VersionLetter, push_point};
 use std::rc::Rc;
 
+pub use crate::dynamo::message::MessageRole as FlightRole;
+
 /// A line between two ends.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct FlightPath {
@@ -31,21 +33,6 @@ impl FlightPath {
         }
         path
     }
-}
-
-/// What a message is for; it decides color and dash.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum FlightRole {
-    /// A request, from client to coordinator or from coordinator to replica.
-    Request,
-    /// An answer on its way back.
-    Reply,
-    /// A write that carries a hint, or a hint on its way home.
-    Hint,
-    /// A repair: of a read, or of anti-entropy.
-    Repair,
-    /// Gossip and other talk about members.
-    Gossip,
 }
 
 /// Which message it is: decides the short label on its pill.

@@ -7,6 +7,8 @@ use super::{
 };
 use std::rc::Rc;
 
+pub use crate::dynamo::message::RequestOutcome;
+
 /// The stage. Its static parts are shared, so that a frame in which only messages move
 /// compares by pointer.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -227,19 +229,4 @@ pub enum RequestKind {
     Put,
     /// A write of a tombstone.
     Delete,
-}
-
-/// What a client can know of its request.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum RequestOutcome {
-    /// Not answered yet.
-    Pending,
-    /// The quorum answered.
-    Ok,
-    /// Refused before anything was sent.
-    Unavailable,
-    /// Given up with too few answers: what was stored stays stored.
-    Unknown,
-    /// Refused because this node is not the leader of the key.
-    NotLeader,
 }

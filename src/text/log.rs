@@ -435,45 +435,7 @@ pub fn conflict_merged(node: &str, ask: RequestSubject<'_>, siblings: u32) -> St
 /// The name of a kind of message.
 #[must_use]
 pub const fn message(kind: MessageKind) -> &'static str {
-    match kind {
-        MessageKind::Request => "request",
-        MessageKind::Reply => "reply",
-        MessageKind::Put => "write",
-        MessageKind::PutAck => "acknowledgement",
-        MessageKind::Get => "read",
-        MessageKind::GetReply => "copy",
-        MessageKind::Digest => "digest request",
-        MessageKind::DigestReply => "digest",
-        MessageKind::Repair => "repair",
-        MessageKind::RepairAck => "repair's acknowledgement",
-        MessageKind::Handoff => "hinted copy",
-        MessageKind::HandoffAck => "handoff's acknowledgement",
-        MessageKind::Reap => "forget",
-        MessageKind::ForwardAck => "heard",
-        MessageKind::LeaderAnnounce => "leader's copies",
-        MessageKind::LeaderAnnounceAck => "confirmation",
-        MessageKind::FollowRequest => "follow",
-        MessageKind::TakeOver => "new term",
-        MessageKind::Promise => "promise",
-        MessageKind::Deposed => "deposed",
-        MessageKind::Confirm => "still leader?",
-        MessageKind::Confirmed => "still leader",
-        MessageKind::CatchUp => "catch-up",
-        MessageKind::CatchUpAck => "catch-up's acknowledgement",
-        MessageKind::TreeHash => "question for a hash",
-        MessageKind::TreeHashReply => "hash",
-        MessageKind::TreeKeys => "question for keys",
-        MessageKind::TreeKeysReply => "list of keys",
-        MessageKind::AntiEntropy => "copy to compare",
-        MessageKind::AntiEntropyReply => "answer to a compared copy",
-        MessageKind::Transfer => "transfer",
-        MessageKind::TransferAck => "transfer's acknowledgement",
-        MessageKind::StaleRing => "refusal",
-        MessageKind::Ring => "new ring",
-        MessageKind::GossipSyn => "gossip",
-        MessageKind::GossipAck => "gossip's answer",
-        MessageKind::GossipAck2 => "gossip's end",
-    }
+    kind.noun()
 }
 
 /// What an exported picture shows, for those who cannot see it.

@@ -8,6 +8,7 @@ mod operations;
 mod ring;
 mod versions;
 
+pub use crate::dynamo::message::RequestOutcome as OutcomeWord;
 pub use amount::{Amount, Bounds};
 pub use cluster::{BeliefWord, Knows, Messages, QuorumInForce};
 pub use judged::{Resurrected, Session};
@@ -20,7 +21,6 @@ pub use versions::{LiveVersions, MostSiblings};
 use super::given::{Nullable, given};
 use super::value::{Clock, Value};
 use crate::dynamo::clock;
-use crate::dynamo::message::Outcome;
 use schemars::{JsonSchema, Schema};
 use serde::{Deserialize, Serialize};
 use serde_json::json;
@@ -182,37 +182,6 @@ fn one_form(schema: &mut Schema) {
         schema
     });
     schema.insert("oneOf".to_owned(), forms.collect());
-}
-
-/// How an operation ended.
-#[derive(
-    Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema, strum::IntoStaticStr,
-)]
-#[serde(rename_all = "kebab-case")]
-#[strum(serialize_all = "kebab-case")]
-pub enum OutcomeWord {
-    /// It was done.
-    Ok,
-    /// It was refused before anything was sent.
-    Unavailable,
-    /// It was given up with too few answers: what was stored stays stored.
-    Unknown,
-    /// It has not ended.
-    Pending,
-    /// The node that was asked does not lead.
-    NotLeader,
-}
-
-impl From<Option<Outcome>> for OutcomeWord {
-    fn from(outcome: Option<Outcome>) -> Self {
-        match outcome {
-            None => Self::Pending,
-            Some(Outcome::Ok) => Self::Ok,
-            Some(Outcome::Unavailable) => Self::Unavailable,
-            Some(Outcome::Unknown) => Self::Unknown,
-            Some(Outcome::NotLeader) => Self::NotLeader,
-        }
-    }
 }
 
 /// Whom a coordinator would ask.

@@ -1,7 +1,7 @@
 //! What the page says of requests, of their answers, and of the messages between them.
 
 use super::{milliseconds, ordinal, time};
-use crate::dynamo::message::Part;
+use crate::dynamo::message::{MessageKind, Part};
 use crate::scene::{
     Activity, AfterWait, AskedPart, CoordinationPanel, Counted, FlightLabel, FlightStatus, Hop,
     HopEnd, MessageEnd, NodeState, ReplicaAnswer, RequestEnding, RequestKind, RequestOutcome,
@@ -52,13 +52,7 @@ pub fn look_at_node(name: &str) -> String {
 /// How a request stands, in a word.
 #[must_use]
 pub fn outcome(outcome: RequestOutcome) -> &'static str {
-    match outcome {
-        RequestOutcome::Pending => "waiting",
-        RequestOutcome::Ok => "ok",
-        RequestOutcome::Unavailable => "refused",
-        RequestOutcome::Unknown => "unknown",
-        RequestOutcome::NotLeader => "not the leader",
-    }
+    outcome.label()
 }
 
 /// What the outcome means, in a sentence; nothing for one that explains itself.
@@ -198,8 +192,8 @@ pub fn answer(answer: ReplicaAnswer) -> Cow<'static, str> {
 #[must_use]
 pub fn flight(label: &FlightLabel) -> Cow<'static, str> {
     match label {
-        FlightLabel::Client(RequestKind::Get) | FlightLabel::ReplicaGet => Cow::Borrowed("get"),
-        FlightLabel::Client(RequestKind::Put) | FlightLabel::ReplicaPut => Cow::Borrowed("put"),
+        FlightLabel::Client(RequestKind::Get) => Cow::Borrowed("get"),
+        FlightLabel::Client(RequestKind::Put) => Cow::Borrowed("put"),
         FlightLabel::Client(RequestKind::Delete) => Cow::Borrowed("delete"),
         FlightLabel::ClientReply(RequestKind::Get, RequestOutcome::Ok) => Cow::Borrowed("value"),
         FlightLabel::ClientReply(_, how) => Cow::Borrowed(outcome(*how)),
@@ -207,12 +201,14 @@ pub fn flight(label: &FlightLabel) -> Cow<'static, str> {
         FlightLabel::Forward(RequestKind::Put) => Cow::Borrowed("forward put"),
         FlightLabel::Forward(RequestKind::Delete) => Cow::Borrowed("forward delete"),
         FlightLabel::HintedPut(primary) => Cow::Owned(format!("put, hint {primary}")),
-        FlightLabel::Stored => Cow::Borrowed("stored"),
+        FlightLabel::ReplicaGet => Cow::Borrowed(MessageKind::Get.label()),
+        FlightLabel::ReplicaPut => Cow::Borrowed(MessageKind::Put.label()),
+        FlightLabel::Stored => Cow::Borrowed(MessageKind::PutAck.label()),
         FlightLabel::Copy(0) => Cow::Borrowed("nothing"),
-        FlightLabel::Copy(1) => Cow::Borrowed("copy"),
+        FlightLabel::Copy(1) => Cow::Borrowed(MessageKind::GetReply.label()),
         FlightLabel::Copy(count) => Cow::Owned(format!("{count} siblings")),
-        FlightLabel::Handoff => Cow::Borrowed("handoff"),
-        FlightLabel::Repair => Cow::Borrowed("repair"),
+        FlightLabel::Handoff => Cow::Borrowed(MessageKind::Handoff.label()),
+        FlightLabel::Repair => Cow::Borrowed(MessageKind::Repair.label()),
         FlightLabel::Other(name) => Cow::Owned(name.to_string()),
     }
 }
