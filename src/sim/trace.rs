@@ -484,10 +484,5 @@ fn write_leadership(formatter: &mut fmt::Formatter<'_>, node: NodeId, note: &Not
 /// The name of an outcome in scenarios and exports.
 #[must_use]
 pub const fn name(outcome: Outcome) -> &'static str {
-    match outcome {
-        Outcome::Ok => "ok",
-        Outcome::Unavailable => "unavailable",
-        Outcome::Unknown => "unknown",
-        Outcome::NotLeader => "not-leader",
-    }
+    crate::dynamo::message::RequestOutcome::of(outcome).name()
 }
