@@ -6,7 +6,7 @@ use crate::limits::RUN_US_MAX;
 use crate::sim::setup::Probability;
 use crate::time::{SimDuration, SimTime};
 use schemars::{JsonSchema, Schema, SchemaGenerator, json_schema};
-use serde::{Deserialize, Deserializer, Serialize, Serializer};
+use serde::{Serialize, Serializer};
 use std::borrow::Cow;
 
 const UNITS: [(&str, u64); 6] = [
@@ -189,11 +189,7 @@ impl<'de> OfKinds<'de> for SimDuration {
     }
 }
 
-impl<'de> Deserialize<'de> for SimDuration {
-    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
-        kinds::read(deserializer)
-    }
-}
+kinds::deserialize!(SimDuration);
 
 impl Serialize for SimDuration {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
@@ -213,11 +209,7 @@ impl<'de> OfKinds<'de> for SignedDuration {
     }
 }
 
-impl<'de> Deserialize<'de> for SignedDuration {
-    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
-        kinds::read(deserializer)
-    }
-}
+kinds::deserialize!(SignedDuration);
 
 impl Serialize for SignedDuration {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
@@ -242,11 +234,7 @@ impl<'de> OfKinds<'de> for Probability {
     }
 }
 
-impl<'de> Deserialize<'de> for Probability {
-    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
-        kinds::read(deserializer)
-    }
-}
+kinds::deserialize!(Probability);
 
 impl Serialize for Probability {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {

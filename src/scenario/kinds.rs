@@ -58,6 +58,18 @@ pub(super) fn read<'de, T: OfKinds<'de>, D: Deserializer<'de>>(
     deserializer.deserialize_any(KindVisitor { is_strict, kind: PhantomData })
 }
 
+/// Implements `Deserialize` by [`OfKinds`]. The orphan rule forbids one implementation for all.
+macro_rules! deserialize {
+    ($type:ty) => {
+        impl<'de> serde::Deserialize<'de> for $type {
+            fn deserialize<D: serde::Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
+                $crate::scenario::kinds::read(deserializer)
+            }
+        }
+    };
+}
+pub(super) use deserialize;
+
 struct KindVisitor<T> {
     /// Accepts only the spelling that the schema describes.
     is_strict: bool,

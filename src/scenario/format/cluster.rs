@@ -189,11 +189,7 @@ impl<'de> OfKinds<'de> for Nodes {
     }
 }
 
-impl<'de> Deserialize<'de> for Nodes {
-    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
-        kinds::read(deserializer)
-    }
-}
+kinds::deserialize!(Nodes);
 
 /// Where tokens stand.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]

@@ -17,7 +17,7 @@ use crate::time::SimDuration;
 use schemars::JsonSchema;
 use serde::de::MapAccess;
 use serde::de::value::MapAccessDeserializer;
-use serde::{Deserialize, Deserializer, Serialize};
+use serde::{Deserialize, Serialize};
 
 /// A lesson. Its steps and its puzzle are types of their own, because they are read one by one: a
 /// fault in one of them does not hide those in the others.
@@ -140,8 +140,4 @@ impl<'de> OfKinds<'de> for PlayUntil {
     }
 }
 
-impl<'de> Deserialize<'de> for PlayUntil {
-    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
-        kinds::read(deserializer)
-    }
-}
+kinds::deserialize!(PlayUntil);

@@ -6,7 +6,7 @@ use crate::time::SimDuration;
 use schemars::JsonSchema;
 use serde::de::MapAccess;
 use serde::de::value::MapAccessDeserializer;
-use serde::{Deserialize, Deserializer, Serialize};
+use serde::{Deserialize, Serialize};
 
 /// Requests arrive.
 #[serde_with::apply(Option => #[serde(default, deserialize_with = "given", skip_serializing_if = "Option::is_none")])]
@@ -100,11 +100,7 @@ impl<'de> OfKinds<'de> for HeldMessages {
     }
 }
 
-impl<'de> Deserialize<'de> for HeldMessages {
-    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
-        kinds::read(deserializer)
-    }
-}
+kinds::deserialize!(HeldMessages);
 
 /// A message that arrives at another time.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]

@@ -186,11 +186,7 @@ impl<'de> OfKinds<'de> for RunUntil {
     }
 }
 
-impl<'de> Deserialize<'de> for RunUntil {
-    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
-        kinds::read(deserializer)
-    }
-}
+kinds::deserialize!(RunUntil);
 
 /// What a step says beside its action.
 const TIMES: [&str; 3] = ["at", "after", "comment"];

@@ -46,11 +46,7 @@ impl<'de> OfKinds<'de> for Value {
     }
 }
 
-impl<'de> Deserialize<'de> for Value {
-    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
-        kinds::read(deserializer)
-    }
-}
+kinds::deserialize!(Value);
 
 impl Value {
     /// A value of the store as a file writes it; a tombstone is none.
