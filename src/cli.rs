@@ -1,6 +1,6 @@
 //! The program for a terminal: runs scenario files, checks them, and makes links of them, for people
 //! who do not write Rust. Exits with 0 where all is well, 1 where an expectation or a strict check
-//! fails, and 2 where something cannot be read or run.
+//! fails, and 2 where something cannot be read, run or written.
 
 mod check;
 mod link;
@@ -12,7 +12,9 @@ use crate::scenario::{self, parse_time};
 use crate::text::program;
 use crate::time::SimTime;
 use clap::{Parser, Subcommand};
-use std::io::{Write, stderr, stdout};
+use serde::Serialize;
+use std::error::Error;
+use std::io::{ErrorKind, Write, stderr, stdout};
 use std::process::ExitCode;
 
 /// What the command line asks for.
@@ -66,7 +68,7 @@ struct CommandOutput {
     code: u8,
 }
 
-/// What is wrong: something cannot be read, or run.
+/// What is wrong: something cannot be read, run or written.
 const FAULT: u8 = 2;
 
 /// The program.
@@ -91,9 +93,28 @@ pub fn replay(file: &str) -> ExitCode {
 }
 
 impl CommandOutput {
-    fn give(self) -> ExitCode {
-        // Whoever reads only the first lines has closed the pipe, and is content.
-        let _ = stdout().write_all(self.output.as_bytes());
+    /// Replaces the output with a value as JSON, or fails if the value can't be serialized.
+    fn with_json(self, value: &impl Serialize) -> Self {
+        match serde_json::to_string_pretty(value) {
+            Ok(json) => Self { output: json + "\n", ..self },
+            Err(error) => self.unwritten(&error),
+        }
+    }
+
+    fn unwritten(self, error: &dyn Error) -> Self {
+        let complaints = format!("{}{}\n", self.complaints, program::unwritten(&error.to_string()));
+        Self { output: String::new(), complaints, code: FAULT }
+    }
+
+    fn give(mut self) -> ExitCode {
+        // A closed pipe is fine: `head` closes it once it has its lines.
+        if let Err(error) =
+            stdout().write_all(self.output.as_bytes()).and_then(|()| stdout().flush())
+            && error.kind() != ErrorKind::BrokenPipe
+        {
+            self = self.unwritten(&error);
+        }
+        // If this fails too, only the exit code is left to report with.
         let _ = stderr().write_all(self.complaints.as_bytes());
         ExitCode::from(self.code)
     }

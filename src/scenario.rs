@@ -14,6 +14,7 @@ mod duration;
 mod error;
 mod expect;
 pub mod format;
+mod json;
 mod kinds;
 mod place;
 mod play;
@@ -40,7 +41,7 @@ pub use play::{
 };
 pub use read::LessonParts;
 pub use report::{Report, report};
-pub use save::{save, saved, written_for_people};
+pub use save::{save, saved, try_save, try_written_for_people, written_for_people};
 #[cfg(not(target_arch = "wasm32"))]
 pub use schema::schema;
 
@@ -106,7 +107,7 @@ pub fn as_json(text: &str) -> Result<Cow<'_, str>, Problem> {
     };
     let respelled = match read(true) {
         Ok(_) => None,
-        Err(_) => read(false).ok().and_then(|file: File| serde_json::to_string(&file).ok()),
+        Err(_) => read(false).ok().map(|file: File| json::compact(&file)).transpose()?,
     };
     Ok(respelled.map_or(json, Cow::Owned))
 }

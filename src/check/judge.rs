@@ -2,8 +2,8 @@
 //! checkers judge, and what all nodes hold at the end becomes its ending.
 
 use crate::check::{
-    self, Ending, KeyHistory, Moment, Operation, OperationId, OperationKind, ValueId, Verdict,
-    VersionOrder,
+    self, Ending, HistoryError, KeyHistory, Moment, Operation, OperationId, OperationKind, ValueId,
+    Verdict, VersionOrder,
 };
 use crate::dynamo::clock::Dot;
 use crate::dynamo::ids::{Key, OpId};
@@ -30,6 +30,20 @@ pub fn judge(
     key: Key,
     initial: Option<&Value>,
 ) -> Option<Verdict> {
+    try_judge(ledger, world, at, key, initial).ok()
+}
+
+/// Judges a key as [`judge`] does.
+///
+/// # Errors
+/// If the ledger contradicts itself, which is a bug in the simulator.
+pub fn try_judge(
+    ledger: &Ledger,
+    world: &World,
+    at: SimTime,
+    key: Key,
+    initial: Option<&Value>,
+) -> Result<Verdict, HistoryError> {
     let mut values = Values::default();
     let initial = initial.and_then(|value| values.number(value));
     let mut ops: Vec<&OpRecord> =
@@ -45,14 +59,14 @@ pub fn judge(
     let mut operations: Vec<Operation> = asked.collect();
     operations.extend(ops.iter().filter_map(|op| expiry(op)));
     operations.sort_by_key(|operation| operation.invoked.sequence);
-    let history = KeyHistory::new(initial, operations).ok()?;
+    let history = KeyHistory::new(initial, operations)?;
     let order = if world.cluster().policy.has_clocks() {
         VersionOrder::Causal
     } else {
         VersionOrder::LastWriteWins
     };
     let has_converged = has_converged(world, key);
-    Some(check::verdict(&history, &Ending { surviving: held.writes, has_converged, order }))
+    Ok(check::verdict(&history, &Ending { surviving: held.writes, has_converged, order }))
 }
 
 /// What a key held before the first operation on it: the newest of what a script put there before

@@ -5,7 +5,6 @@ use super::{CommandOutput, FAULT};
 use crate::scenario::{Problem, ProblemKind};
 use crate::text::program;
 use serde::Serialize;
-use std::fmt::Write;
 
 /// All that was found in a file.
 #[derive(Serialize)]
@@ -42,21 +41,15 @@ pub(super) fn check(
     } else {
         u8::from(strict && found().next().is_some())
     };
-    let (mut output, mut complaints) = (String::new(), String::new());
     if json {
-        // Texts and numbers can always be written.
-        output = serde_json::to_string_pretty(&checked).unwrap_or_default();
-        output.push('\n');
-    } else {
-        for FileReport { file, problems } in &checked {
-            // A text takes whatever is written into it.
-            let _ = match problems.is_empty() {
-                true => writeln!(output, "{}", program::no_fault(file)),
-                false => problems
-                    .iter()
-                    .try_for_each(|found| writeln!(complaints, "{file}: {}", found.told())),
-            };
+        return CommandOutput { code, ..CommandOutput::default() }.with_json(&checked);
+    }
+    let (mut output, mut complaints) = (String::new(), String::new());
+    for FileReport { file, problems } in &checked {
+        if problems.is_empty() {
+            output += &format!("{}\n", program::no_fault(file));
         }
+        complaints.extend(problems.iter().map(|found| format!("{file}: {}\n", found.told())));
     }
     CommandOutput { output, complaints, code }
 }

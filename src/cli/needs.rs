@@ -13,7 +13,7 @@ const LISTED: &str = include_str!("../../www/lessons.json");
 /// Those of its needs that no lesson meets.
 pub(super) fn problems(source: &Source) -> Vec<Problem> {
     let Ok(lesson) = lesson::parse(&source.text) else { return Vec::new() };
-    let listed: Vec<Listed> = serde_json::from_str(LISTED).unwrap_or_default();
+    let listed: Vec<Listed> = serde_json::from_str(LISTED).expect("the built-in list of lessons");
     let listed: Vec<&str> = listed.iter().map(|lesson| &*lesson.name).collect();
     let own = Path::new(&source.name);
     let place = &Place::Root.field("lesson");

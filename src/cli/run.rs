@@ -22,15 +22,12 @@ fn played(file: &str, json: bool, until: Option<SimTime>) -> Result<CommandOutpu
         Some(until) => scenario::play_until(&scenario, until),
         None => scenario::play(&scenario),
     };
-    let mut output = if json {
-        // All that a report holds can be written: texts, numbers, and maps by text.
-        serde_json::to_string_pretty(&scenario::report(&played)).unwrap_or_default()
-    } else {
-        told(&source.text, &scenario, &played)
-    };
-    output.push('\n');
     let complaints = of_the_link(&source, &played, until.is_some());
-    Ok(CommandOutput { output, complaints, code: u8::from(!played.held()) })
+    let ended = CommandOutput { output: String::new(), complaints, code: u8::from(!played.held()) };
+    if json {
+        return Ok(ended.with_json(&scenario::report(&played)));
+    }
+    Ok(CommandOutput { output: told(&source.text, &scenario, &played) + "\n", ..ended })
 }
 
 /// What the page would say of the link.
@@ -91,5 +88,5 @@ fn told(text: &str, scenario: &Scenario, played: &Played) -> String {
 /// What the file expects, as it would be written.
 fn expected(checked: &CheckedExpectation) -> Option<String> {
     let expected = checked.expected.as_ref()?;
-    serde_json::to_string(expected).ok()
+    Some(serde_json::to_string(expected).unwrap_or_else(|error| error.to_string()))
 }

@@ -4,7 +4,7 @@
 use super::compiled::Scenario;
 use super::error::Problem;
 use super::format::{Cluster, File, Nodes, Quorum};
-use super::parse;
+use super::{json, parse};
 use crate::dynamo::policy::{PRESETS, Policy, Topology};
 
 /// What is otherwise than in the scenario from which it comes.
@@ -70,8 +70,7 @@ pub fn anew(scenario: &Scenario, changes: Changes<'_>) -> Result<Scenario, Probl
         // What it showed, it shows no more.
         (file.title, file.about) = (None, None);
     }
-    // All that a file holds can be written: texts, numbers, and maps by text.
-    parse(&serde_json::to_string(&file).unwrap_or_default())
+    parse(&json::compact(&file)?)
 }
 
 impl Scenario {

@@ -115,12 +115,13 @@ pub fn report(played: &Played) -> Report {
     let messages: BTreeMap<_, _> =
         summary.sent().iter().map(|(kind, count)| (kind.name(), *count)).collect();
     debug_assert!(messages.len() <= MessageKind::ALL.len(), "every kind has one name");
+    let mut warnings = played.warnings.iter().map(ToString::to_string).collect();
     Report {
         ops: ledger.iter().map(|op| op_report(played, op)).collect(),
         nodes: nodes(played),
-        verdicts: verdicts(played, &ledger),
+        verdicts: verdicts(played, &ledger, &mut warnings),
         expectations: expectations(played),
-        warnings: played.warnings.iter().map(ToString::to_string).collect(),
+        warnings,
         messages,
         events: history.edge().0,
         fingerprint: format!("{:016x}", summary.fingerprint()),
@@ -207,14 +208,22 @@ fn cells(played: &Played, row: &Row) -> Option<BTreeMap<String, CellReport>> {
     (row.writers().len() > 1).then(|| cells.collect())
 }
 
-fn verdicts(played: &Played, ledger: &Ledger) -> BTreeMap<String, VerdictReport> {
+fn verdicts(
+    played: &Played,
+    ledger: &Ledger,
+    warnings: &mut Vec<String>,
+) -> BTreeMap<String, VerdictReport> {
     let world = played.history.edge_world();
     let mut verdicts = BTreeMap::new();
     for (name, key) in world.names().keys() {
         let initial = judge::initial(played.history.commands(), name);
-        let Some(verdict) = judge::judge(ledger, world, played.ended_at, key, initial.as_ref())
-        else {
-            continue;
+        let verdict = match judge::try_judge(ledger, world, played.ended_at, key, initial.as_ref())
+        {
+            Ok(verdict) => verdict,
+            Err(error) => {
+                warnings.push(format!("internal error: couldn't judge \"{name}\": {error}"));
+                continue;
+            }
         };
         let counts = verdict.counts();
         let report = VerdictReport {

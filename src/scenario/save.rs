@@ -6,33 +6,56 @@ mod operations;
 mod step;
 
 use super::compiled::Scenario;
+use super::error::Problem;
 use super::format::Action;
 use super::format::{File, RunUntil, Step, Until};
+use super::json;
 use crate::sim::history::History;
 use crate::sim::names::Names;
 use crate::time::SimDuration;
 use operations::Operations;
 
-/// The current branch of a run, up to its edge, as the text of a scenario.
-#[must_use]
-pub fn save(scenario: &Scenario, history: &History) -> String {
-    // All that a file holds can be written: texts, numbers, and maps by text.
-    serde_json::to_string(&saved(scenario, history)).unwrap_or_default()
+/// Returns the current branch of a run, up to its edge, as the text of a scenario.
+///
+/// # Errors
+/// If serializing fails, which is a bug.
+pub fn try_save(scenario: &Scenario, history: &History) -> Result<String, Problem> {
+    json::compact(&saved(scenario, history))
 }
 
-/// A file as text that people read and change: a line for each field.
+/// Returns the text of [`try_save`].
+///
+/// # Panics
+/// If serializing fails, which is a bug.
 #[must_use]
-pub fn written_for_people(file: &File) -> String {
-    let compact = serde_json::to_string(file).unwrap_or_default();
+pub fn save(scenario: &Scenario, history: &History) -> String {
+    json::or_panic(try_save(scenario, history))
+}
+
+/// Returns a file as text for people to edit, with a line for each field.
+///
+/// # Errors
+/// If serializing fails, which is a bug.
+pub fn try_written_for_people(file: &File) -> Result<String, Problem> {
+    let compact = json::compact(file)?;
     let mut lines = Vec::new();
     let mut reader = serde_json::Deserializer::from_str(&compact);
     let copied =
         serde_transcode::transcode(&mut reader, &mut serde_json::Serializer::pretty(&mut lines));
-    // What was just written can be read, and what can be read can be written.
-    copied.ok().and_then(|()| String::from_utf8(lines).ok()).unwrap_or(compact)
+    // A file that is nested too deep for the reader stays on one line, and loses nothing.
+    Ok(copied.ok().and_then(|()| String::from_utf8(lines).ok()).unwrap_or(compact))
 }
 
-/// The same before it is written.
+/// Returns the text of [`try_written_for_people`].
+///
+/// # Panics
+/// If serializing fails, which is a bug.
+#[must_use]
+pub fn written_for_people(file: &File) -> String {
+    json::or_panic(try_written_for_people(file))
+}
+
+/// Returns the current branch of a run, up to its edge, as a file.
 #[must_use]
 pub fn saved(scenario: &Scenario, history: &History) -> File {
     let world = history.edge_world();

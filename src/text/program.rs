@@ -128,3 +128,9 @@ pub fn expectations(held: usize, failed: usize) -> String {
 pub fn run_ended(at: &str, steps: u64, fingerprint: u64) -> String {
     format!("The run ended at {at} after {steps} steps; its fingerprint is {fingerprint:016x}.")
 }
+
+/// Says that the output is missing or incomplete, as on a full disk.
+#[must_use]
+pub fn unwritten(reason: &str) -> String {
+    format!("couldn't write the output: {reason}")
+}

@@ -2,6 +2,7 @@
 
 mod files;
 mod mistakes;
+mod output;
 #[path = "../shared/pinned.rs"]
 mod pinned;
 #[path = "../shared/scenarios.rs"]

@@ -167,3 +167,14 @@ pub const OF_EXPECTATIONS: &[(&str, &str)] = &[
         r#"{"expect": {"always": {"moved": {"since": "0s", "share": 0}}}}"#,
     ),
 ];
+
+/// Each `all` gains a list when it is read, so only then is this deeper than JSON may be.
+#[test]
+fn short_forms_that_nest_too_deep_get_the_same_error_as_deep_text() {
+    let refusal = |depth: usize| {
+        let form = r#"{"all":"#.repeat(depth) + r#"{"converged":"k"}"# + &"}".repeat(depth);
+        let text = format!(r#"{{"version":1,"script":[{{"expect":{form}}}]}}"#);
+        quorumscope::scenario::parse(&text).expect_err("too deep").sentence().to_owned()
+    };
+    assert_eq!(refusal(70), refusal(200));
+}

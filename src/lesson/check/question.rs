@@ -138,7 +138,7 @@ fn meant_cart(answer: &Answer, right: &Answer) -> Option<Answer> {
 /// An answer as a file has it.
 fn written(answer: &Answer) -> String {
     fn json(value: &impl Serialize) -> String {
-        serde_json::to_string(value).unwrap_or_default()
+        serde_json::to_string(value).unwrap_or_else(|error| error.to_string())
     }
     match answer {
         Answer::Values(values) => json(values),

@@ -122,8 +122,8 @@ fn names(given: &format::Puzzle) -> Vec<String> {
 }
 
 fn name_of(form: &Expect) -> String {
-    let fields = form.fields();
-    let head = Expect::FORMS.iter().find(|form| fields.get(form.head).is_some());
+    let fields = format::field_names(form);
+    let head = Expect::FORMS.iter().find(|form| fields.iter().any(|field| field == form.head));
     let name = head.map(|form| form.head.replace('_', " ")).unwrap_or_default();
     // What holds at some moment, or at all of them, says more than that.
     let within = [&form.once, &form.always, &form.not].into_iter().flatten().next();

@@ -19,6 +19,7 @@ use crate::scenario::format::{
     Amount, Bounds, Expect, Form, Nullable, Plan, PreferenceList, Relation, Value, Verdict,
     field_names,
 };
+use crate::scenario::json;
 use crate::scenario::place::Place;
 
 /// `None` where something is wrong with it, which is noted.
@@ -59,6 +60,11 @@ pub(super) fn claim(scope: &mut Scope<'_>, given: &Expect, place: &Place<'_>) ->
 /// Exactly one form, with nothing of another, and with something that can fail.
 fn one_form(scope: &mut Scope<'_>, given: &Expect, place: &Place<'_>) -> Option<&'static str> {
     let fields = field_names(given);
+    if fields.is_empty() && json::compact(given).is_ok_and(|written| written != "{}") {
+        // Short forms, such as one item in place of a list, nest deeper than the file's text does.
+        scope.error(place, "lists and objects are nested too deep");
+        return None;
+    }
     let is_given = |name: &str| fields.iter().any(|field| field == name);
     let mut heads = Expect::FORMS.iter().filter(|form| is_given(form.head));
     let (first, second) = (heads.next(), heads.next());

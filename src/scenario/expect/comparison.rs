@@ -2,6 +2,7 @@
 
 use super::Finding;
 use crate::scenario::format::Amount;
+use crate::scenario::json::unwritten;
 use serde::Serialize;
 use serde_json::ser::{Formatter, Serializer};
 use std::io;
@@ -86,9 +87,10 @@ impl FieldComparison {
 /// numbers with their noughts.
 fn json<T: Serialize>(value: &T) -> String {
     let mut written = Vec::new();
-    // What a scenario holds can be written, and writing to memory does not fail.
-    let _ = value.serialize(&mut Serializer::with_formatter(&mut written, Blanks));
-    String::from_utf8_lossy(&written).into_owned()
+    match value.serialize(&mut Serializer::with_formatter(&mut written, Blanks)) {
+        Ok(()) => String::from_utf8_lossy(&written).into_owned(),
+        Err(error) => unwritten(&error).to_string(),
+    }
 }
 
 struct Blanks;

@@ -64,13 +64,22 @@ fn verdicts(
     key: Option<&str>,
     comparison: &mut FieldComparison,
 ) -> Option<Vec<Verdict>> {
-    let Some(key) = key else {
-        let keys = run.world().names().keys();
-        return Some(keys.filter_map(|(name, _)| run.verdict(name)).collect());
+    let mut judge = |key: &str| {
+        let verdict = run.verdict(key);
+        if verdict.is_none() {
+            comparison.fail(why_no_verdict(run, key));
+        }
+        verdict
     };
-    let verdict = run.verdict(key);
-    if verdict.is_none() {
-        comparison.fail("the key has not been used yet");
+    match key {
+        Some(key) => judge(key).map(|verdict| vec![verdict]),
+        None => Some(run.world().names().keys().filter_map(|(name, _)| judge(name)).collect()),
     }
-    verdict.map(|verdict| vec![verdict])
+}
+
+pub(super) fn why_no_verdict(run: Observed<'_>, key: &str) -> &'static str {
+    match run.world().names().find_key(key) {
+        Some(_) => "internal error: the key's history contradicts itself",
+        None => "the key has not been used yet",
+    }
 }

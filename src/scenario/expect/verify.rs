@@ -168,7 +168,7 @@ fn verdict(run: Observed<'_>, key: &str, claim: &VerdictClaim, comparison: &mut 
         None => run.verdict(key),
     };
     let Some(verdict) = verdict else {
-        return comparison.fail("the key has not been used yet");
+        return comparison.fail(judged::why_no_verdict(run, key));
     };
     let counts = verdict.counts();
     let linearizable = verdict.linearizability.holds();

@@ -126,11 +126,12 @@ pub struct Form {
 
 impl Expect {
     /// Its fields as they are written.
+    ///
+    /// # Panics
+    /// If serializing fails, which is a bug.
     #[must_use]
     pub fn fields(&self) -> serde_json::Value {
-        // Through text, of which the program has a writer and a reader.
-        let written = serde_json::to_string(self).unwrap_or_default();
-        serde_json::from_str(&written).unwrap_or_default()
+        json!(self)
     }
 
     /// The forms. Where one has no claims, its head can fail.

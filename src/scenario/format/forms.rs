@@ -1,16 +1,20 @@
 //! Objects that have one of several forms.
 
+use crate::scenario::json;
 use crate::scenario::words::FieldName;
 use serde::Serialize;
 use serde::de::value::{MapAccessDeserializer, StringDeserializer};
 use serde::de::{DeserializeSeed, Error, IntoDeserializer, MapAccess};
 use serde_json::{Map, Value};
 
-/// The names of the fields with which an object is written.
+/// Returns the names of an object's fields in JSON, or no names if it is nested too deep to read.
+///
+/// # Panics
+/// If serializing fails, which is a bug.
 #[must_use]
 pub fn field_names(object: &impl Serialize) -> Vec<String> {
-    // Through text, of which the program has a writer and a reader.
-    let written = serde_json::to_string(object).unwrap_or_default();
+    // Going through text spares the page a second serializer for each type.
+    let written = json::or_panic(json::compact(object));
     let written: Map<String, Value> = serde_json::from_str(&written).unwrap_or_default();
     written.into_iter().map(|(name, _)| name).collect()
 }

@@ -2,6 +2,7 @@
 
 use super::super::super::duration::read_us;
 use super::super::super::words::{is_unseen, narrow, seen};
+use crate::scenario::json;
 use serde::de::IgnoredAny;
 
 /// Opening quotes, each with the quotes that can close it.
@@ -134,6 +135,5 @@ fn is_json(word: &str) -> bool {
 }
 
 fn in_quotes(word: &str) -> String {
-    // Serializing a text can't fail.
-    serde_json::to_string(word).unwrap_or_default()
+    json::or_panic(json::compact(&word))
 }

@@ -1,0 +1,35 @@
+//! Writes the parts of a scenario as JSON. Only a bug can make that fail, such as a map whose keys
+//! aren't text. Even then, no caller gets an empty text that it could store over a good one.
+
+use super::error::{Problem, ProblemKind};
+use super::place::Place;
+use serde::Serialize;
+use std::fmt::Display;
+
+/// Returns the value as JSON on one line.
+pub(super) fn compact(value: &impl Serialize) -> Result<String, Problem> {
+    serde_json::to_string(value).map_err(|error| unwritten(&error))
+}
+
+/// Panics with the problem, for functions whose signature can't return it.
+pub(super) fn or_panic<T>(written: Result<T, Problem>) -> T {
+    written.unwrap_or_else(|problem| panic!("{problem}"))
+}
+
+pub(super) fn unwritten(error: &dyn Display) -> Problem {
+    let sentence = format!("internal error: couldn't write JSON: {error}");
+    Problem::new(ProblemKind::Error, Place::Root.path(), sentence)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use std::collections::BTreeMap;
+
+    #[test]
+    fn a_value_that_json_cannot_hold_is_a_problem() {
+        let map = BTreeMap::from([((1, 2), 3)]);
+        let problem = compact(&map).expect_err("keys that aren't text");
+        assert!(problem.sentence().ends_with("key must be a string"));
+    }
+}
