@@ -5,36 +5,58 @@ mod network;
 mod operations;
 mod step;
 
-pub(in crate::scenario) use step::cluster;
-
 use super::compiled::Scenario;
+use super::error::Problem;
 use super::format::Action;
 use super::format::{File, RunUntil, Step, Until};
+use super::json;
 use crate::sim::history::{History, Logged};
 use crate::sim::names::Names;
 use crate::time::{SimDuration, SimTime};
 use operations::Operations;
 use std::rc::Rc;
 
-/// The current branch of a run, up to its edge, as the text of a scenario.
-#[must_use]
-pub fn save(scenario: &Scenario, history: &History) -> String {
-    CommandLog::of(history).text(scenario)
+/// Returns the current branch of a run, up to its edge, as the text of a scenario.
+///
+/// # Errors
+/// If serializing fails, which is a bug.
+pub fn try_save(scenario: &Scenario, history: &History) -> Result<String, Problem> {
+    json::compact(&saved(scenario, history))
 }
 
-/// A file as text that people read and change: a line for each field.
+/// Returns the text of [`try_save`].
+///
+/// # Panics
+/// If serializing fails, which is a bug.
 #[must_use]
-pub fn written_for_people(file: &File) -> String {
-    let compact = serde_json::to_string(file).unwrap_or_default();
+pub fn save(scenario: &Scenario, history: &History) -> String {
+    json::or_panic(try_save(scenario, history))
+}
+
+/// Returns a file as text for people to edit, with a line for each field.
+///
+/// # Errors
+/// If serializing fails, which is a bug.
+pub fn try_written_for_people(file: &File) -> Result<String, Problem> {
+    let compact = json::compact(file)?;
     let mut lines = Vec::new();
     let mut reader = serde_json::Deserializer::from_str(&compact);
     let copied =
         serde_transcode::transcode(&mut reader, &mut serde_json::Serializer::pretty(&mut lines));
-    // What was just written can be read, and what can be read can be written.
-    copied.ok().and_then(|()| String::from_utf8(lines).ok()).unwrap_or(compact)
+    // A file that is nested too deep for the reader stays on one line, and loses nothing.
+    Ok(copied.ok().and_then(|()| String::from_utf8(lines).ok()).unwrap_or(compact))
 }
 
-/// The same before it is written.
+/// Returns the text of [`try_written_for_people`].
+///
+/// # Panics
+/// If serializing fails, which is a bug.
+#[must_use]
+pub fn written_for_people(file: &File) -> String {
+    json::or_panic(try_written_for_people(file))
+}
+
+/// Returns the current branch of a run, up to its edge, as a file.
 #[must_use]
 pub fn saved(scenario: &Scenario, history: &History) -> File {
     CommandLog::of(history).file(scenario)
@@ -61,8 +83,7 @@ impl CommandLog {
 
     /// Returns the text of a scenario with these commands as its script.
     pub(crate) fn text(&self, scenario: &Scenario) -> String {
-        // All that a file holds can be written: texts, numbers, and maps by text.
-        serde_json::to_string(&self.file(scenario)).unwrap_or_default()
+        json::or_panic(json::compact(&self.file(scenario)))
     }
 
     fn file(&self, scenario: &Scenario) -> File {

@@ -1,5 +1,6 @@
 //! The list of lessons as it is fetched, and how far this learner has come in each.
 
+use crate::scenario::json;
 use crate::scene::{LessonList, LessonPath, LessonProgress, LessonRow};
 use crate::text::page::lesson as words;
 use serde::{Deserialize, Serialize};
@@ -110,7 +111,7 @@ impl Progress {
 
     /// The same as text.
     pub(super) fn write(&self) -> String {
-        serde_json::to_string(self).unwrap_or_default()
+        json::or_panic(json::compact(self))
     }
 
     fn of(&self, name: &str) -> LessonProgress {

@@ -3,6 +3,7 @@
 use crate::app::Draft;
 use crate::app::model::Model;
 use crate::app::time_travel::play::JUMP_MAX;
+use crate::scenario::json;
 use crate::time::SimTime;
 use serde::{Deserialize, Serialize};
 use std::rc::Rc;
@@ -18,7 +19,7 @@ impl Model {
     #[must_use]
     pub fn place(&self) -> String {
         let place = Place { at_us: self.time.as_us(), drafts: self.drafts.clone() };
-        serde_json::to_string(&place).unwrap_or_default()
+        json::or_panic(json::compact(&place))
     }
 
     /// Goes back to where somebody was in this run. What is no such text changes nothing.
