@@ -3,7 +3,7 @@
 /// A stand-in has stored.
 #[must_use]
 pub fn hint_stored(node: &str, key: &str, primary: &str) -> String {
-    format!("{node} keeps {key} for {primary}, with a hint that names {primary}.")
+    format!("{node} keeps {key} for {primary}, and will pass it on when {primary} is back.")
 }
 
 /// A hinted copy has come home.

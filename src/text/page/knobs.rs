@@ -238,7 +238,7 @@ pub fn preset(name: &str) -> (&'static str, &'static str) {
         ),
         "cassandra" => (
             "Cassandra",
-            "Any node coordinates; the last write by the clock wins, cell by cell; hints lie at the coordinator.",
+            "Any node coordinates; the last write by the clock wins, cell by cell; the coordinator stores hints.",
         ),
         "dynamodb" => (
             "DynamoDB",
