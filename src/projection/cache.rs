@@ -195,7 +195,7 @@ impl SceneCache {
             network: Rc::new(network::panel(world, Rc::clone(&ends))),
             partition: Rc::new(partition::panel(world, &groups, ends)),
             request: request_view.as_ref().map(|request_view| request(&index, world, request_view)),
-            headline: headline(&index, world, lost),
+            headline: headline(&index, history, lost),
             versions: Rc::new(versions),
             replicas: Rc::new(panels::replicas(&index, world, name, (key, live))),
             node: selection.node.and_then(|node| panels::node(world, key, node)).map(Rc::new),

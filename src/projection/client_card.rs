@@ -83,7 +83,8 @@ impl ClientCards<'_> {
     pub fn draw(&self, client: &Client, activity: Activity, area: Area) -> (Vec<Mark>, CardTone) {
         let said = self.said(client, activity);
         let name = self.world.names().client(client.id);
-        (drawing::marks(self.layout, area, name, &said, client.skew_us), said.tone)
+        let can_merge = client.held.values().any(|held| held.siblings.len() > 1);
+        (drawing::marks(self.layout, area, name, &said, client.skew_us, can_merge), said.tone)
     }
 
     fn said(&self, client: &Client, activity: Activity) -> Said {

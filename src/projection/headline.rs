@@ -1,15 +1,20 @@
 //! Picks the headline: the line pinned since somebody acted, or else the newest step.
 
+use super::messages::role;
 use super::node_status::reachable;
 use super::trace_index::TraceIndex;
-use crate::dynamo::ids::OpId;
+use crate::dynamo::ids::{Endpoint, OpId};
 use crate::dynamo::message::Outcome;
-use crate::scene::{CardTone, Headline, LostWrite};
-use crate::sim::world::World;
+use crate::scene::{CardTone, FlightRole, Headline, LostWrite};
+use crate::sim::flight::Loss;
+use crate::sim::history::History;
+use crate::sim::trace::{TraceKind, find};
+use crate::sim::world::{Health, World};
 use crate::text::{log, page};
 
 /// Returns the headline at the cursor. `lost` are the lost writes of the key on the stage.
-pub fn headline(index: &TraceIndex, world: &World, lost: &[LostWrite]) -> Option<Headline> {
+pub fn headline(index: &TraceIndex, history: &History, lost: &[LostWrite]) -> Option<Headline> {
+    let world = history.world();
     let happened = world.trace_length();
     let pins = &index.pins[..index.pins.partition_point(|one| one.event < happened)];
     let standing = pins.last().filter(|one| one.until.is_none_or(|until| until >= happened));
@@ -19,7 +24,11 @@ pub fn headline(index: &TraceIndex, world: &World, lost: &[LostWrite]) -> Option
     };
     let reason = pin.op.and_then(|op| match lost.iter().find(|lost| lost.op == op.0) {
         Some(lost) => page::lost_to_timestamp(lost, worst_clock(world)),
-        None => too_few_up(index, world, op),
+        None => too_few_up(index, world, op).or_else(|| {
+            let (first, rest) = page::workbench::split(&pin.text);
+            cause_of_time_out(index, history, op, pin.event)
+                .map(|cause| format!("{first} {cause}{rest}"))
+        }),
     });
     let text = reason.map_or_else(|| pin.text.clone(), Into::into);
     Some(Headline { text, tone: pin.tone })
@@ -44,4 +53,36 @@ fn too_few_up(index: &TraceIndex, world: &World, op: OpId) -> Option<String> {
     let primaries = cluster.view.ring.primaries(operation.request.key, cluster.policy.quorum.n);
     let (needed, up) = (operation.told?.needed, reachable(world, coordinator, &primaries));
     (up < needed).then(|| log::too_few_up(operation.ask(world.names()), needed, up))
+}
+
+/// Names the fault behind a time-out that the client heard of at event `until`.
+fn cause_of_time_out(
+    index: &TraceIndex,
+    history: &History,
+    op: OpId,
+    until: u32,
+) -> Option<String> {
+    let (world, operation) = (history.world(), index.operations.get(&op)?);
+    let client = world.clients().get(usize::from(operation.request.client.0))?;
+    client.ended.filter(|ended| ended.op == op && ended.outcome == Outcome::Unknown)?;
+    let cluster = world.cluster();
+    let mut down = cluster.view.ring.primaries(operation.request.key, cluster.policy.quorum.n);
+    down.retain(|node| world.hosts()[usize::from(node.0)].health == Health::Down);
+    let up = usize::from(cluster.policy.quorum.n).saturating_sub(down.len());
+    if up < operation.tally.needed.into() && !down.is_empty() && !cluster.policy.uses_stand_ins() {
+        let names: Vec<_> = down.iter().map(|node| world.names().node(*node)).collect();
+        return Some(log::down_without_stand_in(&names));
+    }
+    let coordinator = Endpoint::Node(operation.coordinator?);
+    let since =
+        &index.losses[index.losses.partition_point(|(event, _)| *event < operation.event)..];
+    since.iter().take_while(|(event, _)| *event < until).find_map(|(event, _)| {
+        let TraceKind::Lost(flight, Loss::Partition) = &find(history.trace(), *event)?.kind else {
+            return None;
+        };
+        let (envelope, role) = (&flight.envelope, role(&flight.envelope.message));
+        let matters = matches!(role, FlightRole::Request | FlightRole::Reply)
+            && [envelope.from, envelope.to].contains(&coordinator);
+        matters.then(|| log::dropped_by_partition(role == FlightRole::Reply).to_owned())
+    })
 }

@@ -190,6 +190,20 @@ impl Pen<'_> {
         self.text(font, &text, at, Anchor::Start, status_role(status));
     }
 
+    /// Draws siblings by their letters alone: a small card can't show what tells them apart.
+    fn letters(&mut self, content: &CardContent<'_>, at: Area) {
+        let (font, mut place) = (self.font(12.0, 600), Point { x: at.left, y: at.middle().y });
+        for value in content.holds {
+            self.letter(font, value.letter, place);
+            place.x += self.letter_room(font, value.letter);
+        }
+        if content.more > 0 {
+            let more =
+                font.shortened(page::and_more("", content.more).trim(), at.right() - place.x);
+            self.text(font, &more, place, Anchor::Start, "value");
+        }
+    }
+
     fn small(&mut self, content: &CardContent<'_>) {
         self.ground(9.0);
         let area = self.area;
@@ -200,7 +214,11 @@ impl Pen<'_> {
             let height = self.units(16.5);
             let top = area.top + self.units(3.5);
             let at = Area { left, top, width: right - left, height };
-            self.chip(first, content.more + others, at, 12.0);
+            if others == 0 || content.holds.iter().any(|value| value.letter.is_none()) {
+                self.chip(first, content.more + others, at, 12.0);
+            } else {
+                self.letters(content, at);
+            }
         }
         let (font, y) = (self.font(11.0, 600), area.top + self.units(28.5));
         let at = Point { x: left + self.units(1.0), y };

@@ -84,6 +84,8 @@ pub struct TraceIndex {
     pub pins: Vec<pins::Pin>,
     /// What to say when the changes of members are complete. Once two overlap, neither is named.
     changes: Vec<String>,
+    /// The sentence of the last key that moved in this change.
+    last_move: Option<String>,
     pub moments: Vec<LandmarkEvent>,
     /// The places of the landmarks in that list, by how grave they are.
     pub by_gravity: [Vec<usize>; LandmarkKind::GRAVITIES],
@@ -138,6 +140,7 @@ impl TraceIndex {
             stale: BTreeMap::new(),
             tracks: Vec::new(),
             changes: Vec::new(),
+            last_move: None,
             pins: Vec::new(),
             is_cut: false,
             losses: Vec::new(),

@@ -16,6 +16,7 @@ mod file_forms;
 mod file_tokens;
 mod fingerprints;
 mod first_minute;
+mod headlines;
 mod history;
 mod inspectors;
 mod knobs;

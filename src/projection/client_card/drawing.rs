@@ -13,6 +13,7 @@ pub(super) fn marks(
     name: &str,
     said: &Said,
     skew_us: i64,
+    can_merge: bool,
 ) -> Vec<Mark> {
     let mut pen = Pen::new(layout, area);
     pen.ground(if area.height > layout.units(40.0) { 12.0 } else { 7.0 });
@@ -21,7 +22,8 @@ pub(super) fn marks(
             // Two icon buttons end the first line. The cart and its buttons come between name and result.
             let first = pen.line(17.0);
             pen.head(Line { width: first.width - layout.units(50.0), ..first }, name, skew_us);
-            pen.result(pen.line(107.0), 13.0, said);
+            let (line, button) = (pen.line(107.0), if can_merge { layout.units(54.0) } else { 0 });
+            pen.result(Line { width: line.width - button, ..line }, 13.0, said);
             pen.detail(pen.line(127.0), said);
         }
         ClientForm::Card => {

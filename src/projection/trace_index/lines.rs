@@ -145,7 +145,11 @@ impl TraceIndex {
                 |record: &Rc<Record>| record.siblings.len() > 1 && !record.is_deleted();
             if self.stale.contains_key(&reply.op) || reply.record.as_ref().is_some_and(is_conflict)
             {
-                self.pin(None, CardTone::Warning);
+                // If the missed write is lost, that is the reason.
+                self.pin(
+                    self.stale.get(&reply.op).map(|stale| stale.missed.write),
+                    CardTone::Warning,
+                );
             }
             return;
         }
@@ -168,6 +172,12 @@ impl TraceIndex {
             }
             None => log::ended(named.ask, outcome(reply.outcome), tally),
         };
+        let counted = self.ledger.get(reply.op).filter(|_| reply.outcome == message::Outcome::Ok);
+        let stand_ins =
+            counted.iter().flat_map(|op| &op.told_by).filter(|replica| replica.is_stand_in());
+        let text = stand_ins.fold(text, |text, replica| {
+            log::with_stand_in(&text, context.node(replica.holder), context.node(replica.primary))
+        });
         self.push_line(context, Importance::Outcome, text);
         self.pin_if_failed(reply.op, reply.outcome);
         if reply.outcome == message::Outcome::Ok {

@@ -49,6 +49,7 @@ impl TraceIndex {
             }
             Note::Moved { key, to } => {
                 let text = log::moved(name, context.names.key(*key), context.node(*to));
+                self.last_move = Some(text.clone());
                 (Importance::Step, text)
             }
             Note::MovesDone(_) => (Importance::Detail, log::moves_done(name)),
@@ -62,8 +63,9 @@ impl TraceIndex {
                 (Importance::Outcome, log::change_waits(&context.nodes(nodes)))
             }
             Note::RingChanged { is_settled, .. } => {
-                let text = match self.changes.len() {
-                    1 if *is_settled => self.changes.remove(0),
+                let text = match (self.changes.len(), self.last_move.take()) {
+                    (1, _) if *is_settled => self.changes.remove(0),
+                    (_, Some(moved)) => format!("{moved} {}", log::ring_changed(*is_settled)),
                     _ => log::ring_changed(*is_settled).to_owned(),
                 };
                 return self.push_landmark(

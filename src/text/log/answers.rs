@@ -84,7 +84,7 @@ pub fn ended(ask: RequestSubject<'_>, outcome: RequestOutcome, tally: Tally) -> 
         }
         (RequestOutcome::Ok, RequestKind::Delete) => {
             format!(
-                "Delete saved on {nodes} ({letter} = {needed}). A tombstone replaces the versions that {} had seen.",
+                "Delete saved as soon as {nodes} had it ({letter} = {needed}). A tombstone replaces the versions that {} had seen.",
                 ask.client
             )
         }
@@ -154,6 +154,25 @@ pub fn conflict_with_delete(node: &str) -> String {
     format!(
         "Conflict: a delete removes only what its client had seen. {node} keeps both the tombstone and the cart."
     )
+}
+
+/// Adds that a stand-in counted toward the quorum.
+#[must_use]
+pub fn with_stand_in(text: &str, holder: &str, primary: &str) -> String {
+    format!("{text} {holder} stood in for {primary}.")
+}
+
+/// Says which replicas are down, as the cause of a time-out.
+#[must_use]
+pub fn down_without_stand_in<T: AsRef<str>>(down: &[T]) -> String {
+    let are = if down.len() == 1 { "is" } else { "are" };
+    format!("{} {are} down, and no stand-in counts.", list(down))
+}
+
+/// Says what a partition dropped, as the cause of a time-out.
+#[must_use]
+pub const fn dropped_by_partition(is_reply: bool) -> &'static str {
+    if is_reply { "The partition dropped replies." } else { "The partition dropped messages." }
 }
 
 fn counted(count: u8, one: &str, many: &str) -> String {

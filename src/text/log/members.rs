@@ -45,7 +45,7 @@ pub fn must_stay(node: &str, n: u8) -> String {
 /// A key has arrived where it belongs from now on.
 #[must_use]
 pub fn moved(node: &str, key: &str, to: &str) -> String {
-    format!("{to} has stored {key}, which {node} passes on.")
+    format!("{node} handed {key} to {to}.")
 }
 
 /// A node has done its part of a change.
@@ -77,7 +77,7 @@ pub const fn ring_changed(is_settled: bool) -> &'static str {
     if is_settled {
         "The new ring is in use. Every replica has received its share of the data."
     } else {
-        "All data has moved. Reads use the new ring now."
+        "Only keys with a new replica had to move. Reads use the new ring now."
     }
 }
 

@@ -78,7 +78,7 @@ fn handles(client: &str, gauge: &Gauge) -> Texts {
     };
     match outcome {
         RequestOutcome::Unknown => {
-            texts([format!("gave up: {count} {done}"), format!("only {count} {done}"), count])
+            texts([format!("gave up: {count} answered"), format!("{count} answered"), count])
         }
         _ => texts([format!("{client}: {count} {done}"), format!("{count} {done}"), count]),
     }

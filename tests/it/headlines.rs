@@ -1,0 +1,60 @@
+//! The headline names the cause of an outcome.
+
+use crate::sentences;
+use crate::stage_boxes::faults;
+use quorumscope::app::{ClientMsg, ClusterMsg, FileMsg, Model, Msg, TimeMsg, ViewMsg, update};
+use quorumscope::scene::{End, Size};
+
+/// Plays each action to its end. In the default cluster, B, C and F keep the cart.
+fn after(actions: &[Msg]) -> Model {
+    let mut model = Model::new();
+    for action in actions {
+        update(&mut model, action.clone());
+        update(&mut model, TimeMsg::JumpToEnd);
+    }
+    model
+}
+
+#[test]
+fn outcomes_name_their_causes() {
+    let put = || Msg::Client(0, ClientMsg::AskOnce(2, Box::new(ClientMsg::Put)));
+    let all_copies = |is_sloppy| {
+        let rules = [
+            ClusterMsg::SetQuorum { n: 3, r: 2, w: 3 },
+            ClusterMsg::SetSloppy(is_sloppy),
+            ClusterMsg::Crash(1),
+        ];
+        rules.map(Msg::from).into_iter().chain([put()]).collect()
+    };
+    let groups = vec![[0, 1, 3, 4, 5].map(End::Node).to_vec(), vec![End::Node(2), End::Client(0)]];
+    let cases = [
+        ("a stand-in", all_copies(true), " B"),
+        ("no stand-in", all_copies(false), " B"),
+        (
+            "a one-way cut",
+            vec![ClusterMsg::Partition { groups, one_way: true }.into(), put()],
+            "partition",
+        ),
+        ("a join", vec![put(), ClusterMsg::AddNode.into()], "G"),
+        (
+            "a read after a lost write",
+            vec![
+                FileMsg::OpenText("example=fast-clock".into()).into(),
+                Msg::Client(1, ClientMsg::Get),
+            ],
+            "+5 s",
+        ),
+    ];
+    for (name, actions, cause) in cases {
+        let text = after(&actions).scene().headline.clone().expect("a headline").text;
+        sentences::hold(&format!("headlines: {name}"), &text, &[cause]);
+    }
+}
+
+#[test]
+fn siblings_fit_the_cards_of_the_narrowest_phone() {
+    let mut model = Model::new();
+    update(&mut model, FileMsg::OpenText("example=two-carts&at=390000".into()));
+    update(&mut model, ViewMsg::ResizeStage(Size { width: 3_200, height: 2_550 }));
+    assert_eq!(faults(&model.scene().stage), [""; 0]);
+}
