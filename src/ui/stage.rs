@@ -203,7 +203,8 @@ fn list(props: &StageProps) -> Option<Html> {
 
 /// The button over the tag of the partitions, unless an open menu might cover a part of it.
 fn partition_button(props: &StageProps) -> Option<Html> {
-    let tag = props.stage.partition_tag.clone().filter(|_| props.menu.is_none())?;
+    let has_menu = props.menu.is_some() && props.clients.is_none();
+    let tag = props.stage.partition_tag.clone().filter(|_| !has_menu)?;
     Some(html! { <PartitionButton {tag} on_show={props.on_show.clone()} /> })
 }
 

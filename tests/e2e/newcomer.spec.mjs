@@ -66,7 +66,7 @@ test('arrow keys move in menus, and Escape leaves them', async ({ page }) => {
   await page.keyboard.press('ArrowUp');
   await page.keyboard.press('ArrowUp');
   await expect(menu.getByRole('button').last()).toBeFocused();
-  await page.keyboard.press('Home');
+  await page.keyboard.press('ArrowDown');
   await expect(menu.getByTestId('kill-1')).toBeFocused();
   await expect(page.getByTestId('now')).toHaveText('0.000 s');
   await page.keyboard.press('Escape');

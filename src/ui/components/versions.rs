@@ -43,7 +43,9 @@ pub(crate) fn VersionsCard(props: &VersionsCardProps) -> Html {
         <section class="card versions-card" aria-labelledby="versions-title" data-testid="versions"
             data-order={variant(panel.order)} data-live={panel.live.to_string()}>
             { card_head("versions-title", labels::VERSIONS, &panel.key, live_tag(panel.live)) }
-            <div ref={room} class="versions-room">
+            // The graph's height follows from its width, so measuring the graph itself would loop.
+            <div ref={room} class="versions-width"></div>
+            <div class="versions-room">
                 <p class="empty" hidden={!panel.versions.is_empty()}>{ labels::VERSIONS_EMPTY }</p>
                 <div class="versions-drawing">
                     { graph(panel) }
