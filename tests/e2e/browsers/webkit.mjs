@@ -2,14 +2,33 @@
 
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
+import { setTimeout } from 'node:timers/promises';
 import { Builder, By, Capabilities, Key } from 'selenium-webdriver';
 import { findFreePort } from 'selenium-webdriver/net/portprober.js';
 import { DriverService } from 'selenium-webdriver/remote/index.js';
 import { Select } from 'selenium-webdriver/lib/select.js';
 import { program } from './programs.mjs';
 
-/** Starts the screen and the driver; each visit is a browser of its own. */
+const START_MS = 40_000;
+
+/** MiniBrowser sometimes hangs while it starts, before any page loads. It then gets a new driver, once. */
 export async function start() {
+  let driver = await startDriver();
+  return {
+    visit: async (size) => {
+      const visit = await Promise.race([driver.visit(size), setTimeout(START_MS, null, { ref: false })]);
+      if (visit) return visit;
+      console.log("WebKit didn't start. Restarting its driver.");
+      await driver.stop();
+      driver = await startDriver();
+      return driver.visit(size);
+    },
+    stop: () => driver.stop(),
+  };
+}
+
+/** Starts the screen and the driver; each visit is a browser of its own. */
+async function startDriver() {
   const screen = await startScreen();
   const port = await findFreePort();
   const service = new DriverService(program('WEBKIT_DRIVER_PATH'), {
