@@ -1,5 +1,5 @@
-//! Every sentence, label and tooltip of the program, as typed tables. The picture and the page
-//! name what they mean; only this layer knows how it is said.
+//! Sentences, labels and tooltips. Other layers pass in names and numbers; this one chooses the words.
+//! `docs/terms.md` lists the terms to use.
 
 pub mod log;
 pub mod page;

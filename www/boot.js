@@ -1,7 +1,6 @@
-// Starts the program, and says in words why it did not start or has stopped, where the browser would
-// leave a picture standing that no longer answers. It stands in a file of its own, and not in the
-// page, so that a content security policy needs no 'unsafe-inline'; and it is no part of the program,
-// because a program that has failed can say nothing.
+// Starts the app, and shows an error if it fails to load or crashes. This isn't an inline script, so the
+// content security policy doesn't need 'unsafe-inline'. It's separate from the wasm, which can't report
+// anything after a crash.
 
 /** Returns true if the program will certainly open the first minute, and has nothing to restore. */
 const isFirstVisit = () => {
@@ -22,7 +21,7 @@ const boot = () => {
   const explain = (sentence, detail) => {
     message.setAttribute('role', 'alert');
     message.textContent = detail ? `${sentence} (${detail})` : sentence;
-    // A program that fails while it draws its first picture has taken the notice away already.
+    // If the app failed during its first render, it has already removed the notice.
     if (!notice.isConnected) document.body.prepend(notice);
   };
 
@@ -33,8 +32,8 @@ const boot = () => {
     return parent.appendChild(element);
   };
 
-  // The program leaves its last run, and its last words where it had any, with the window. A fault
-  // without words is a trap: the memory is gone, or what was in it.
+  // The app stores its last run and any panic message on `window`. A crash without a message is a wasm
+  // trap, such as running out of memory.
   const stopped = (error) => {
     if (document.getElementById('crash')) return;
     const main = add(document.body, 'main', 'crash', '');
@@ -42,10 +41,10 @@ const boot = () => {
     main.dataset.testid = 'crash';
     const banner = add(main, 'section', '', '');
     banner.setAttribute('role', 'alert');
-    add(banner, 'h1', 'crash-title', 'Quorumscope has stopped: this is a fault in the program.');
+    add(banner, 'h1', 'crash-title', 'Quorumscope has crashed because of a bug.');
     const run = String(window.lastRun || '');
-    const saved = 'The run can still be saved. Reload the page to go on; the last state is opened again.';
-    add(banner, 'p', '', run ? saved : 'Reload the page to begin anew.');
+    const saved = 'You can still save your run. Reload the page to continue where you left off.';
+    add(banner, 'p', '', run ? saved : 'Reload the page to start over.');
     add(banner, 'code', 'crash-code', window.lastWords || error);
     if (run) {
       const save = add(banner, 'a', 'button', 'Save the run');
@@ -56,16 +55,16 @@ const boot = () => {
     reload.addEventListener('click', () => {
       location.reload();
     });
-    // What still stands there answers nobody.
+    // The rest of the page no longer responds, so disable it.
     for (const page of document.querySelectorAll('.page')) page.setAttribute('inert', '');
   };
 
   if (typeof WebAssembly !== 'object') {
-    explain('Quorumscope cannot run here: this browser has no WebAssembly, or it is switched off.');
+    explain("Quorumscope needs WebAssembly, but it's unsupported or turned off in this browser.");
     return;
   }
 
-  // Errors of extensions and of other scripts are not the program's.
+  // Ignore errors from extensions and other scripts.
   const isOurs = (error, file) => error instanceof WebAssembly.RuntimeError || file === glue.href;
   addEventListener('error', (event) => {
     if (event.error && isOurs(event.error, event.filename)) stopped(event.error);
@@ -74,22 +73,21 @@ const boot = () => {
     if (isOurs(event.reason)) stopped(event.reason);
   });
 
-  // What is drawn is measured, so the styles come first; one that never comes is no reason to wait.
-  const hasCome = (link) =>
+  // The app measures its layout, so wait for each style sheet to load or fail.
+  const whenSettled = (link) =>
     link.sheet ||
     new Promise((resolve) => {
       link.addEventListener('load', resolve);
       link.addEventListener('error', resolve);
     });
-  const styles = [...document.querySelectorAll('link[rel=stylesheet]')].map(hasCome);
-  // Texts are measured too, so the program waits for the font that the page has preloaded. A few seconds
-  // are enough for a font that is on its way; then the program starts without it.
+  const styles = [...document.querySelectorAll('link[rel=stylesheet]')].map(whenSettled);
+  // It also measures text, so wait up to three seconds for the preloaded font.
   const seconds = new Promise((resolve) => setTimeout(resolve, 3_000));
   const font = Promise.all(styles).then(() =>
     Promise.race([document.fonts.load('1em "Inter Subset"').catch(console.warn), seconds]),
   );
 
-  // Every tab holds a lock for as long as it is open, so a later one knows that it is not alone.
+  // Each open tab holds a shared lock, which lets new tabs detect it.
   const tabs = async () => {
     try {
       const { held } = await navigator.locks.query();
@@ -97,11 +95,11 @@ const boot = () => {
       document.documentElement.toggleAttribute('data-other-tabs', isOther);
       navigator.locks.request('quorumscope.tab', { mode: 'shared' }, () => new Promise(() => {}));
     } catch {
-      // Without locks (an address without encryption, a closed frame) every tab is taken for the only one.
+      // Locks are unavailable on insecure origins and in sandboxed frames. Assume this is the only tab.
     }
   };
 
-  // The wasm is compiled while it comes in, and the browser keeps the code for the next visit.
+  // The browser compiles the wasm as it downloads, and caches the code for the next visit.
   const response = fetch(wasm.content);
   const canDraw = Promise.all([tabs(), font]);
   // Only a split build has `startInParts`, from www/split/loader.js.
@@ -113,13 +111,12 @@ const boot = () => {
       console.error(error);
       if (window.lastRun || window.lastWords) return stopped(error);
       explain(
-        'Quorumscope could not be started: a part of the page did not load, or this browser is too old for it. Reload the page to try again.',
+        "Couldn't start Quorumscope: part of the page didn't load, or this browser is too old. Reload to try again.",
         error && error.message,
       );
     });
 };
 
-// It waits for the document alone: a deferred script would wait for the style sheets before it asks
-// for the wasm.
+// Wait only for the document. A deferred script would also wait for the style sheets, delaying the wasm.
 if (document.readyState === 'loading') addEventListener('DOMContentLoaded', boot);
 else boot();

@@ -1,11 +1,11 @@
-//! The sentences of the running account, of landmarks, of notices and of the reasons for messages,
-//! as one typed table: what a sentence needs to name is an argument of its function. Outcomes are
-//! named exactly: a write that got too few answers is "unknown", never "failed and undone".
+//! Sentences for the log, landmarks, notices and message explanations, one function per sentence.
+//!
+//! Writes are never rolled back, so a sentence must not say that a timed-out write failed or was undone.
 
+mod actions;
 mod answers;
 mod cells;
 mod comparison;
-mod deeds;
 mod deletes;
 mod faults;
 mod hints;
@@ -17,10 +17,10 @@ mod path;
 mod reasons;
 mod shortfall;
 
+pub use actions::*;
 pub use answers::*;
 pub use cells::*;
 pub use comparison::*;
-pub use deeds::*;
 pub use deletes::*;
 pub use faults::*;
 pub use hints::*;
@@ -39,61 +39,54 @@ use crate::scene::{RequestKind, RequestOutcome};
 use crate::sim::flight::Loss;
 use crate::time::SimDuration;
 
-/// Who asked what of which key: what most sentences about a request begin with.
+/// The client, kind and key that identify a request in a sentence.
 #[derive(Clone, Copy, Debug)]
 pub struct RequestSubject<'a> {
-    /// The client's name.
     pub client: &'a str,
-    /// What it asked for.
     pub kind: RequestKind,
-    /// The key.
     pub key: &'a str,
 }
 
-/// Answers that count, of those needed.
+/// A request's progress toward its quorum.
 #[derive(Clone, Copy, Debug)]
 pub struct Tally {
-    /// Answers that count, so far.
+    /// Answers counted so far.
     pub filled: u8,
-    /// Answers needed.
     pub needed: u8,
-    /// Whether those count that hold what a read answers with, because its reply waits for repairs.
+    /// Whether a read is waiting for repairs, in which case only up-to-date replicas count.
     pub mends: bool,
-    /// Whether a delete counts what it reads first.
+    /// Whether this tally is for the read that precedes a delete.
     pub reads_first: bool,
 }
 
 impl Tally {
-    /// So many of those needed; answers beyond that are counted, not measured.
+    /// Formats the tally as "1 of W = 2", or "3 so far, W = 2" once it exceeds the quorum.
     fn of(self, letter: char) -> String {
         let Self { filled, needed, .. } = self;
         if filled > needed {
-            format!("{filled} by now, {letter} = {needed}")
+            format!("{filled} so far, {letter} = {needed}")
         } else {
             format!("{filled} of {letter} = {needed}")
         }
     }
 
-    /// What those have done who count.
     fn done(self) -> &'static str {
-        if self.mends { "hold the newest" } else { "answered" }
+        if self.mends { "are up to date" } else { "answered" }
     }
 }
 
 impl RequestSubject<'_> {
-    /// The request as a noun.
+    /// Names the request, as in "Alice's put of cart:42".
     #[must_use]
     pub fn of(self) -> String {
         format!("{}'s {} of {}", self.client, verb(self.kind), self.key)
     }
 
-    /// The letter of the quorum that is counted.
     const fn letter(self, tally: Tally) -> char {
         if tally.reads_first { 'R' } else { quorum_letter(self.kind) }
     }
 }
 
-/// The verb, and the noun, of a request.
 #[must_use]
 pub const fn verb(kind: RequestKind) -> &'static str {
     match kind {
@@ -110,7 +103,7 @@ const fn quorum_letter(kind: RequestKind) -> char {
     }
 }
 
-/// A list as one reads it aloud: A, B and C.
+/// Joins names as in "A, B and C".
 #[must_use]
 pub fn list<T: AsRef<str>>(names: &[T]) -> String {
     match names {
@@ -123,7 +116,7 @@ pub fn list<T: AsRef<str>>(names: &[T]) -> String {
     }
 }
 
-/// A length of time in milliseconds, or seconds from one second on.
+/// Formats a duration in milliseconds, or in seconds if it's at least one second.
 #[must_use]
 pub fn length(length: SimDuration) -> String {
     let us = length.as_us();
@@ -135,7 +128,6 @@ pub fn length(length: SimDuration) -> String {
     }
 }
 
-/// A value in a sentence.
 #[must_use]
 pub fn value(value: &Value) -> String {
     match value {
@@ -149,31 +141,28 @@ pub fn value(value: &Value) -> String {
     }
 }
 
-/// A cell of a row.
 #[must_use]
 pub fn cell(name: &str, text: &str) -> String {
     format!("{name}={text}")
 }
 
-/// A tombstone as a value.
 #[must_use]
 pub const fn deleted() -> &'static str {
     "deleted"
 }
 
-/// A cart without items.
 #[must_use]
 pub const fn empty_cart() -> &'static str {
     "empty cart"
 }
 
-/// What a version did that holds the same as its ancestors together.
+/// Labels a version whose value is the union of its ancestors.
 #[must_use]
 pub const fn merged() -> &'static str {
     "merged"
 }
 
-/// The change that a version made: items that came and went.
+/// Formats added and removed items, as in "+eggs −milk".
 #[must_use]
 pub fn change<T: AsRef<str>>(added: &[T], removed: &[T]) -> String {
     let plus = added.iter().map(|item| format!("+{}", item.as_ref()));
@@ -181,26 +170,24 @@ pub fn change<T: AsRef<str>>(added: &[T], removed: &[T]) -> String {
     plus.chain(minus).collect::<Vec<_>>().join(" ")
 }
 
-/// Who wrote what was there from the start.
+/// Returns the author shown for initial data.
 #[must_use]
 pub const fn seed_author() -> &'static str {
     "seed"
 }
 
-/// A client asks a node, perhaps only for some cells.
+/// Describes a client's request. `cells` is empty unless it asks for specific cells.
 #[must_use]
 pub fn invoked<T: AsRef<str>>(ask: RequestSubject<'_>, node: &str, cells: &[T]) -> String {
     let only = if cells.is_empty() { String::new() } else { format!(", only {}", list(cells)) };
     format!("{} asks {node} to {} {}{only}.", ask.client, verb(ask.kind), ask.key)
 }
 
-/// A node that stands in, among those asked.
 #[must_use]
 pub fn in_place_of(holder: &str, primary: &str) -> String {
     format!("{holder} in place of {primary}")
 }
 
-/// A node coordinates.
 #[must_use]
 pub fn coordinates<T: AsRef<str>>(
     node: &str,
@@ -214,11 +201,11 @@ pub fn coordinates<T: AsRef<str>>(
     let whom = list(asked);
     match (stores_first, asked.is_empty()) {
         (true, false) => format!(
-            "{node} coordinates {}: it stores first, then asks {whom}. {letter} = {needed} of N = {n}.",
+            "{node} coordinates {}: it stores a copy, then asks {whom}. {letter} = {needed} of N = {n}.",
             ask.of()
         ),
         (true, true) => format!(
-            "{node} coordinates {} and stores it alone. {letter} = {needed} of N = {n}.",
+            "{node} coordinates {} and stores the only copy. {letter} = {needed} of N = {n}.",
             ask.of()
         ),
         (false, _) => format!(
@@ -228,7 +215,7 @@ pub fn coordinates<T: AsRef<str>>(
     }
 }
 
-/// A replica's answer has come to the coordinator; `siblings` is what it holds, for a read.
+/// Describes a replica's answer. For a read, `siblings` is the number of versions it returned.
 #[must_use]
 pub fn replica_answered(
     node: &str,
@@ -240,45 +227,42 @@ pub fn replica_answered(
     let tally = tally.of(ask.letter(tally));
     match (ask.kind, siblings) {
         (RequestKind::Get, None | Some(0)) if node == replica => {
-            format!("{node} has nothing itself: {tally}.")
+            format!("{node} has no local copy: {tally}.")
         }
         (RequestKind::Get, _) if node == replica => {
             format!("{node} reads its own copy: {tally}.")
         }
         (RequestKind::Get, None | Some(0)) => {
-            format!("{replica} tells {node} that it has nothing: {tally}.")
+            format!("{replica} tells {node} that it has no copy: {tally}.")
         }
         (RequestKind::Get, Some(1)) => format!("{replica} sends {node} its copy: {tally}."),
         (RequestKind::Get, Some(count)) => {
             format!("{replica} sends {node} its {count} siblings: {tally}.")
         }
-        _ => format!("{node} hears that {replica} has stored: {tally}."),
+        _ => format!("{node} gets an acknowledgement from {replica}: {tally}."),
     }
 }
 
-/// What a node makes of the silence of another.
+/// How a time-out affects a node's suspicion of its peer.
 #[derive(Clone, Copy, Debug)]
 pub enum SilenceVerdict {
-    /// That it is down, from now on.
+    /// The peer is now suspected.
     New,
-    /// That it is down, as before.
+    /// The peer was already suspected.
     Old,
-    /// Nothing: it judges by heartbeats.
+    /// No effect, because the node uses heartbeats to detect failures.
     None,
 }
 
-/// What a coordinator does about a node that stays silent.
+/// The node a coordinator falls back to after a time-out.
 #[derive(Clone, Copy, Debug)]
 pub enum Instead<'a> {
-    /// It asks nobody else.
     Nobody,
-    /// It asks this node to stand in.
     StandIn(&'a str),
-    /// It asks this other replica.
     Replica(&'a str),
 }
 
-/// A node did not answer in time.
+/// Reports that `peer` didn't answer in time.
 #[must_use]
 pub fn silent(
     node: &str,
@@ -288,9 +272,9 @@ pub fn silent(
     instead: Instead<'_>,
 ) -> String {
     let belief = match belief {
-        SilenceVerdict::New => format!("now believes {peer} is down"),
-        SilenceVerdict::Old => format!("still believes {peer} is down"),
-        SilenceVerdict::None => "goes on without it".to_owned(),
+        SilenceVerdict::New => format!("now suspects {peer} is down"),
+        SilenceVerdict::Old => format!("still suspects {peer} is down"),
+        SilenceVerdict::None => "continues without it".to_owned(),
     };
     let then = match instead {
         Instead::Nobody => String::new(),
@@ -300,31 +284,27 @@ pub fn silent(
     format!("No answer from {peer} within {}: {node} {belief}{then}.", length(after))
 }
 
-/// A node believes another to be down, for a reason of its own.
 #[must_use]
 pub fn suspects(node: &str, peer: &str) -> String {
-    format!("{node} now believes {peer} is down.")
+    format!("{node} now suspects {peer} is down.")
 }
 
-/// A node believes another to be up again.
 #[must_use]
 pub fn trusts(node: &str, peer: &str) -> String {
-    format!("{node} hears from {peer}, and believes again that it is up.")
+    format!("{node} hears from {peer} and no longer suspects it.")
 }
 
-/// Enough answers came.
 #[must_use]
 pub fn quorum_met(node: &str, ask: RequestSubject<'_>, tally: Tally) -> String {
     let Tally { filled, needed, .. } = tally;
     let letter = ask.letter(tally);
     let done = tally.done();
     if filled < needed && ask.kind != RequestKind::Get {
-        return format!("At ANY a hint is enough: {node} can answer {}.", ask.client);
+        return format!("At level ANY, a hint is enough: {node} can answer {}.", ask.client);
     }
     format!("{filled} of {letter} = {needed} {done}: {node} can answer {}.", ask.client)
 }
 
-/// Too few answers came, or too few could be asked.
 #[must_use]
 pub fn quorum_failed(
     node: &str,
@@ -346,41 +326,37 @@ pub fn quorum_failed(
         (RequestOutcome::Unknown, Shortfall::Primaries { filled, needed }) => {
             primaries_missing(node, ask, filled, needed)
         }
-        (_, Shortfall::Majority) => format!(
-            "{node} refuses {}: nobody leads the key without a majority of its replicas, and it knows fewer.",
-            ask.of()
-        ),
+        (_, Shortfall::Majority) => {
+            format!("{node} refuses {}: it sees too few replicas up to elect a leader.", ask.of())
+        }
         (RequestOutcome::Unavailable, Shortfall::Answers) => format!(
-            "{node} refuses {}: it knows fewer than {letter} = {needed} replicas to ask. Nothing was sent.",
+            "{node} refuses {}: it sees fewer than {letter} = {needed} replicas up. Nothing was sent.",
             ask.of()
         ),
         (RequestOutcome::NotLeader, _) => {
-            format!("{node} refuses {}: it is not the leader.", ask.of())
+            format!("{node} refuses {}: it isn't the leader.", ask.of())
         }
-        _ => format!("{node} gives {} up: {filled} of {letter} = {needed} {done}.", ask.of()),
+        _ => format!("{node} gives up on {}: {filled} of {letter} = {needed} {done}.", ask.of()),
     }
 }
 
-/// A replica has stored.
 #[must_use]
 pub fn stored(node: &str, key: &str, what: &str) -> String {
     format!("{node} stores {key}: {what}.")
 }
 
-/// A read found stale copies.
 #[must_use]
 pub fn repairs<T: AsRef<str>>(node: &str, ask: RequestSubject<'_>, stale: &[T]) -> String {
-    format!("{} found {} stale: {node} sends the newest versions.", ask.of(), list(stale))
+    format!("{} found stale data on {}: {node} sends the newest versions.", ask.of(), list(stale))
 }
 
-/// A stale copy is not mended in time: the newest versions go to replicas that were not asked.
+/// Reports that a slow read repair is being extended to replicas the read didn't contact.
 #[must_use]
 pub fn repairs_more<T: AsRef<str>>(node: &str, ask: RequestSubject<'_>, more: &[T]) -> String {
     let (of, more) = (ask.of(), list(more));
-    format!("{of} waits for a copy to be mended: {node} sends the newest versions to {more} too.")
+    format!("{of} is still waiting for a repair. {node} also sends the newest versions to {more}.")
 }
 
-/// One that was stale has stored what the reply of a read waits for.
 #[must_use]
 pub fn mended_before_reply(
     node: &str,
@@ -388,34 +364,29 @@ pub fn mended_before_reply(
     ask: RequestSubject<'_>,
     tally: Tally,
 ) -> String {
-    format!("{node} hears that {replica} is mended: {}.", tally.of(ask.letter(tally)))
+    format!("{node} hears that {replica} is repaired: {}.", tally.of(ask.letter(tally)))
 }
 
-/// One of those asked knows a newer ring.
 #[must_use]
 pub fn refused(node: &str, replica: &str, ask: RequestSubject<'_>) -> String {
-    format!("{replica} does not take {} from {node}: it knows a newer ring.", ask.of())
+    format!("{replica} refuses {} from {node}, whose view of the ring is out of date.", ask.of())
 }
 
-/// A stale copy is mended.
 #[must_use]
 pub fn repaired(node: &str, key: &str) -> String {
     format!("Read repair: {node} now holds the newest versions of {key}.")
 }
 
-/// A read found that nothing but a tombstone is left.
 #[must_use]
 pub fn reaps(node: &str, key: &str) -> String {
-    format!("All replicas of {key} hold its tombstone: {node} tells them to forget it.")
+    format!("All replicas of {key} have its tombstone, so {node} tells them to purge it.")
 }
 
-/// A tombstone is forgotten.
 #[must_use]
 pub fn reaped(node: &str, key: &str) -> String {
-    format!("{node} forgets the tombstone of {key}.")
+    format!("{node} purges the tombstone for {key}.")
 }
 
-/// Versions became siblings.
 #[must_use]
 pub fn conflict_born(node: &str, key: &str, siblings: u32, share_clock: bool) -> String {
     let why = match (share_clock, siblings) {
@@ -426,31 +397,28 @@ pub fn conflict_born(node: &str, key: &str, siblings: u32, share_clock: bool) ->
     format!("Conflict: {why}. {node} keeps {siblings} siblings of {key}.")
 }
 
-/// Siblings became one.
 #[must_use]
 pub fn conflict_merged(node: &str, ask: RequestSubject<'_>, siblings: u32) -> String {
     format!("Merged: {node} has one version again. {} replaces {siblings} siblings.", ask.of())
 }
 
-/// The name of a kind of message.
 #[must_use]
 pub const fn message(kind: MessageKind) -> &'static str {
     kind.noun()
 }
 
-/// What an exported picture shows, for those who cannot see it.
+/// Returns the alt text of an exported picture.
 #[must_use]
 pub fn picture(at: &str) -> String {
     format!("The cluster at {at}")
 }
 
-/// A message will never arrive.
 #[must_use]
 pub fn lost(kind: MessageKind, from: &str, to: &str, loss: Loss) -> String {
     let what = message(kind);
     match loss {
         Loss::Chance => format!("The network loses the {what} from {from} to {to}."),
-        Loss::Partition => format!("The partition stops the {what} from {from} to {to}."),
+        Loss::Partition => format!("The partition blocks the {what} from {from} to {to}."),
         Loss::Down => format!("The {what} from {from} to {to} is lost: one of them is down."),
         Loss::Dropped => format!("The {what} from {from} to {to} is dropped."),
     }

@@ -1,5 +1,5 @@
-//! What the page says outside of the running account: labels, tooltips, help, and the sentences
-//! that stand where there is nothing to show yet. Each of those says what to do next.
+//! Page text other than the log: labels, tooltips, help and empty states. An empty state should tell the user
+//! what to do next.
 
 use crate::scene::{Agreement, HeldValue, MemberStatus, NodeState, QuorumVerdict};
 use crate::text::log;
@@ -41,29 +41,27 @@ pub use stage::*;
 pub use trees::*;
 pub use versions::*;
 
-/// The sentence above the stage while nothing has happened yet. Without the clients' cards a node's menu
-/// has the button.
+/// Returns the prompt for an empty run. Without client cards, the Put button is in a node's menu.
 #[must_use]
 pub fn first_step(client: &str, coordinator: Option<&str>, has_cards: bool) -> String {
     let press = if has_cards { "Press Put" } else { "Click a node and press Put" };
     let node = coordinator.unwrap_or("a coordinator");
-    format!("{press} to write {client}'s cart, and watch {node} ask its replicas.")
+    format!("{press} to write {client}'s cart, and watch {node} send out the copies.")
 }
 
-/// A run without a title.
 #[must_use]
 pub const fn no_title() -> &'static str {
     "Run"
 }
 
-/// A time of the run in seconds, to the millisecond.
+/// Formats a time in seconds with three decimals.
 #[must_use]
 pub fn time(time: SimTime) -> String {
     let us = time.as_us();
     format!("{}.{:03} s", us / 1_000_000, us % 1_000_000 / 1_000)
 }
 
-/// A short length of time, in milliseconds to a tenth.
+/// Formats microseconds as milliseconds with at most one decimal.
 #[must_use]
 pub fn milliseconds(us: u64) -> String {
     let tenths = us / 100;
@@ -74,7 +72,7 @@ pub fn milliseconds(us: u64) -> String {
     }
 }
 
-/// A gear, as a multiple of the common one.
+/// Formats a playback speed as a multiple of normal speed.
 #[must_use]
 pub fn gear(hundredths: u32) -> String {
     let (whole, part) = (hundredths / 100, hundredths % 100);
@@ -85,39 +83,37 @@ pub fn gear(hundredths: u32) -> String {
     }
 }
 
-/// The place of the playhead for a screen reader.
+/// Describes the playhead's position for screen readers.
 #[must_use]
 pub fn playhead(now: SimTime, edge: SimTime) -> String {
     format!("{} of {}", time(now), time(edge))
 }
 
-/// What N, R and W promise, first in a formula, then in a sentence, then what they do not promise.
+/// Returns the formula, the guarantee and the caveat for a choice of N, R and W.
 #[must_use]
 pub fn verdict(verdict: QuorumVerdict) -> (&'static str, String, &'static str) {
     match verdict {
         QuorumVerdict::Overlap { by } => (
             "R + W > N: overlap",
-            format!("A read meets the last completed write in at least {}.", replicas(by)),
-            "Not promised: the order of writes that overlap in time, or what a failed write left.",
+            format!("Every read overlaps the last completed write on at least {}.", replicas(by)),
+            "There's no guarantee about the order of concurrent writes, or about failed writes.",
         ),
         QuorumVerdict::SloppyOverlap { by } => (
             "R + W > N: overlap, until a stand-in counts",
             format!(
-                "With all replicas up, a read meets the last completed write in at least {}.",
+                "With all replicas up, reads overlap the last completed write on at least {}.",
                 replicas(by)
             ),
-            "Not promised: the same while a stand-in counts; then a read can miss the write.",
+            "Once a stand-in counts toward the quorum, a read can miss the write.",
         ),
         QuorumVerdict::Gap => (
             "R + W ≤ N: no overlap",
-            "A read may meet no replica of the last completed write: fast, but it can be stale."
-                .to_string(),
-            "Promised only: replicas agree in the end, once repairs have come through.",
+            "Reads are fast but can be stale: they may miss the last completed write.".to_string(),
+            "The only guarantee is that replicas agree eventually, after repairs.",
         ),
     }
 }
 
-/// A number of replicas.
 fn replicas(count: u8) -> String {
     match count {
         1 => "one replica".to_string(),
@@ -125,12 +121,11 @@ fn replicas(count: u8) -> String {
     }
 }
 
-/// Whether replicas agree.
 #[must_use]
 pub fn agreement(agreement: Agreement) -> &'static str {
     match agreement {
         Agreement::Nothing => "nothing stored",
-        Agreement::Converged => "in agreement",
+        Agreement::Converged => "in sync",
         Agreement::Diverged => "diverged",
     }
 }
@@ -145,7 +140,6 @@ pub fn who_is_behind(state: Agreement, behind: &[Rc<str>]) -> Cow<'static, str> 
     }
 }
 
-/// How a node is.
 #[must_use]
 pub fn node_state(state: NodeState) -> &'static str {
     match state {
@@ -155,7 +149,6 @@ pub fn node_state(state: NodeState) -> &'static str {
     }
 }
 
-/// How a node is, and how many messages it has not read.
 #[must_use]
 pub fn node_state_unread(state: NodeState, unread: usize) -> String {
     match unread {
@@ -164,19 +157,16 @@ pub fn node_state_unread(state: NodeState, unread: usize) -> String {
     }
 }
 
-/// How a node is and since when.
 #[must_use]
 pub fn node_state_since(state: NodeState, since: SimTime) -> String {
     format!("{} since {}", node_state(state), time(since))
 }
 
-/// A text that stands for more of its kind.
 #[must_use]
 pub fn and_more(text: &str, more: u32) -> String {
     format!("{text} +{more}")
 }
 
-/// What a node holds, on its disc.
 #[must_use]
 pub fn held(value: &HeldValue) -> Cow<'_, str> {
     match value.tombstone {
@@ -184,7 +174,7 @@ pub fn held(value: &HeldValue) -> Cow<'_, str> {
         false => Cow::Borrowed(&value.text),
     }
 }
-/// A node's button beside the picture: its name and all that the picture says by marks.
+/// Returns a node button's accessible name, including the state that the stage shows visually.
 #[must_use]
 pub fn node_button(
     name: &str,
@@ -214,13 +204,12 @@ pub fn node_button(
     text
 }
 
-/// A client asks through a node.
 #[must_use]
 pub fn ask_through(client: &str, request: &str, node: &str) -> String {
     format!("{client}: {request} through node {node}")
 }
 
-/// What is new on a client's panel while another is shown; nothing where there is nothing.
+/// Returns the badge for a hidden client panel, or an empty string if there's nothing to flag.
 #[must_use]
 pub fn client_news(siblings: usize, is_stale: bool) -> String {
     match siblings {
@@ -230,46 +219,40 @@ pub fn client_news(siblings: usize, is_stale: bool) -> String {
     }
 }
 
-/// The badge of a node that leads.
 pub const LEADER: &str = "leader";
 
-/// Names the nodes that hints are kept for. Part of the released library; the page says it in full.
+/// Names the targets of hints. Kept for API compatibility; the page doesn't use it.
 #[must_use]
 pub fn hint_for(primaries: &[Rc<str>]) -> String {
     format!("hint for {}", primaries.join(", "))
 }
 
-/// The mark of a node that others believe to be down.
 #[must_use]
 pub fn suspected_by(nodes: &[std::rc::Rc<str>]) -> String {
     format!("suspected by {}", nodes.join(", "))
 }
 
-/// A node's share of the ring, in thousandths.
+/// Formats a node's share of the ring as a percentage.
 #[must_use]
 pub fn share(thousandths: u32) -> String {
     format!("{}.{} %", thousandths / 10, thousandths % 10)
 }
 
-/// The button that takes an item out of a cart.
 #[must_use]
 pub fn remove_item(item: &str) -> String {
     format!("Remove {item}")
 }
 
-/// Whom a node stands in for.
 #[must_use]
 pub fn stands_in_for(primary: &str) -> String {
     format!("stands in for {primary}")
 }
 
-/// The title of a node's card.
 #[must_use]
 pub fn node_title(name: &str) -> String {
     format!("Node {name}")
 }
 
-/// A key that a node stores.
 #[must_use]
 pub fn stored_key(key: &str, siblings: u32) -> String {
     match siblings {
@@ -278,31 +261,28 @@ pub fn stored_key(key: &str, siblings: u32) -> String {
     }
 }
 
-/// A hint that a node keeps.
 #[must_use]
 pub fn kept_hint(primary: &str, key: &str) -> String {
     format!("{primary} ({key})")
 }
 
-/// A stepper's buttons.
 #[must_use]
 pub fn stepper(letter: &str, up: bool) -> String {
     format!("{letter}: one {}", if up { "more" } else { "less" })
 }
 
-/// The overlap picture in words.
+/// Returns the alt text of the quorum overlap diagram.
 #[must_use]
 pub fn overlap(n: u8, r: u8, w: u8) -> String {
     format!("Of {n} replicas, a put waits for {w} and a get for {r}.")
 }
 
-/// From whom a message goes to whom.
 #[must_use]
 pub fn way(from: &str, to: &str) -> String {
     format!("{from} → {to}")
 }
 
-/// What a panic says, without the folders in which the machine that built the program kept the crates.
+/// Strips the build machine's Cargo registry path from a panic message.
 #[must_use]
 pub fn last_words(panic: &str) -> String {
     const CRATES: &str = "/registry/src/";
@@ -326,7 +306,7 @@ mod tests {
     }
 
     #[test]
-    fn gears_drop_a_closing_nought() {
+    fn speeds_drop_trailing_zeros() {
         assert_eq!(gear(10), "0.1×");
         assert_eq!(gear(25), "0.25×");
         assert_eq!(gear(100), "1×");
@@ -334,7 +314,7 @@ mod tests {
     }
 
     #[test]
-    fn last_words_name_the_crate_and_not_the_folders_of_who_built_it() {
+    fn panic_messages_omit_the_registry_path() {
         let elsewhere =
             "panicked at /root/.cargo/registry/src/index-19/yew-0.23.0/src/a.rs:1:2:\nno";
         assert_eq!(last_words(elsewhere), "panicked at yew-0.23.0/src/a.rs:1:2:\nno");

@@ -1,5 +1,5 @@
-//! How much room a text takes. The widths are those of the font that the page ships, which has no
-//! kerning and no ligatures: a text is as wide as its characters together.
+//! Text measurement. The bundled font has no kerning or ligatures, so a string's width is the sum of its
+//! characters' widths.
 
 use std::borrow::Cow;
 
@@ -9,33 +9,30 @@ use self::advances::{ADVANCES, UNITS_PER_EM};
 
 mod advances;
 
-/// A weight as CSS counts it. The font has those from 400 to 700.
+/// A CSS font weight. The font supports 400 to 700.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Weight(pub u16);
 
 impl Weight {
-    /// The weight of running text.
     pub const REGULAR: Self = Self(400);
-    /// The boldest weight of the font.
     pub const BOLD: Self = Self(700);
 
-    /// Returns how far the weight is from regular to bold, from 0 to 1.
+    /// Maps the weight to a scale from 0 (regular) to 1 (bold).
     fn boldness(self) -> f32 {
         let weight = self.0.clamp(Self::REGULAR.0, Self::BOLD.0);
         f32::from(weight - Self::REGULAR.0) / f32::from(Self::BOLD.0 - Self::REGULAR.0)
     }
 }
 
-/// Returns the width of a text in the unit of `size`, the size of its font.
+/// Returns the width of `text` in the same unit as the font size, `size`.
 ///
-/// The system's fonts draw what the page's font lacks. Their widths differ, so such a character counts
-/// as one of the wide ones of its script.
+/// Characters missing from the bundled font fall back to system fonts, so their widths are generous
+/// estimates.
 pub fn width(text: &str, size: f32, weight: Weight) -> f32 {
     text.graphemes(true).map(|letter| ems(letter, weight)).sum::<f32>() * size
 }
 
-/// Returns the text, or as many of its letters as fit into `room` with an ellipsis. The ellipsis is
-/// there even where it alone is too wide.
+/// Truncates `text` with an ellipsis to fit `room`. Keeps the ellipsis even if it doesn't fit.
 pub fn shortened(text: &str, size: f32, weight: Weight, room: f32) -> Cow<'_, str> {
     if width(text, size, weight) <= room {
         return Cow::Borrowed(text);
@@ -49,8 +46,7 @@ pub fn shortened(text: &str, size: f32, weight: Weight, room: f32) -> Cow<'_, st
     Cow::Owned(kept.trim_end_matches([' ', ',']).to_string() + ELLIPSIS)
 }
 
-/// Returns the text, or its first and last letters with an ellipsis between them, as many as fit into
-/// `room`. One letter and the ellipsis are there even where they are too wide.
+/// Replaces the middle of `text` with an ellipsis to fit `room`. Keeps at least one letter and the ellipsis.
 pub fn without_middle(text: &str, size: f32, weight: Weight, room: f32) -> Cow<'_, str> {
     if width(text, size, weight) <= room {
         return Cow::Borrowed(text);
@@ -66,11 +62,11 @@ pub fn without_middle(text: &str, size: f32, weight: Weight, room: f32) -> Cow<'
 
 const ELLIPSIS: &str = "…";
 
-/// Returns the width of a letter, with the marks that combine with it, in sizes of its font.
+/// Returns the width of a grapheme in ems.
 fn ems(letter: &str, weight: Weight) -> f32 {
     let known: Option<f32> = letter.chars().map(|character| advance(character, weight)).sum();
     known.unwrap_or_else(|| match letter.chars().next().map_or(0, u32::from) {
-        // Alphabets: Latin, Greek, Cyrillic, and those of the Near East and India.
+        // Latin, Greek, Cyrillic, Middle Eastern and Indic scripts.
         ..0x1100 | 0x1e00..0x2000 => 0.8,
         // Emoji.
         0x1f000..0x20000 => 1.3,
@@ -79,7 +75,7 @@ fn ems(letter: &str, weight: Weight) -> f32 {
     })
 }
 
-/// Returns the width of a character of the page's font in sizes of the font.
+/// Returns a character's width in ems, or `None` if the font lacks it.
 fn advance(character: char, weight: Weight) -> Option<f32> {
     let code = u16::try_from(u32::from(character)).ok()?;
     let row = ADVANCES.binary_search_by_key(&code, |&(known, ..)| known).ok()?;
@@ -109,9 +105,9 @@ mod tests {
         assert!(regular("iii") < regular("mmm") / 2.0);
     }
 
-    /// `tests/e2e/font.spec.mjs` holds the same file against a browser.
+    /// `tests/e2e/font.spec.mjs` checks the same file in a browser.
     #[test]
-    fn the_widths_are_those_that_a_browser_measures() {
+    fn widths_match_browser_measurements() {
         #[derive(serde::Deserialize)]
         struct Measured {
             text: String,
@@ -128,7 +124,7 @@ mod tests {
     }
 
     #[test]
-    fn a_weight_between_is_as_wide_as_its_place_says() {
+    fn widths_are_interpolated_between_weights() {
         let [thin, middle, thick] =
             [400, 550, 700].map(|weight| width("milk", SIZE, Weight(weight)));
         assert!(thin < thick);
@@ -188,8 +184,7 @@ mod tests {
         assert_eq!(without_middle("👨‍👩‍👧", SIZE, Weight::BOLD, 1.0), "👨‍👩‍👧…");
     }
 
-    /// Adds the characters of a file, or of all files below a folder, that the font lacks. What a
-    /// module tests with is not ours to say.
+    /// Collects the characters under `path` that the font lacks, skipping test modules.
     fn collect_unknown(path: &Path, unknown: &mut Vec<(PathBuf, char)>) {
         if path.is_dir() {
             for entry in fs::read_dir(path).expect("a readable folder") {
@@ -204,7 +199,7 @@ mod tests {
     }
 
     #[test]
-    fn the_font_has_every_character_that_the_program_says() {
+    fn the_font_has_every_character_in_use() {
         let root = Path::new(env!("CARGO_MANIFEST_DIR"));
         let mut unknown = Vec::new();
         for place in ["src", "lessons", "runs", "index.html", "www/boot.js", "www/lessons.json"] {

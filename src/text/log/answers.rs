@@ -1,28 +1,23 @@
-//! What the account says when a client has its answer, or stops waiting for one.
+//! Log lines for the result of a request, as its client sees it.
 
 use super::{RequestSubject, Tally, length, list};
 use crate::scene::{RequestKind, RequestOutcome};
 use crate::time::SimDuration;
 
-/// What a read found.
 #[derive(Clone, Copy, Debug)]
 pub enum ReadResult<'a> {
-    /// Nothing was ever stored.
     Nothing,
-    /// Only tombstones.
+    /// The read found only tombstones.
     Deleted,
-    /// One value.
     One(&'a str),
-    /// Siblings.
     Siblings(&'a [String]),
 }
 
-/// A client has its answer to a read.
 #[must_use]
 pub fn read(ask: RequestSubject<'_>, found: ReadResult<'_>) -> String {
     let RequestSubject { client, key, .. } = ask;
     match found {
-        ReadResult::Nothing => format!("{client} reads {key}: nothing is stored there."),
+        ReadResult::Nothing => format!("{client} reads {key}: not found."),
         ReadResult::Deleted => format!("{client} reads {key}: it was deleted."),
         ReadResult::One(value) => format!("{client} reads {key}: {value}."),
         ReadResult::Siblings(values) => {
@@ -35,20 +30,17 @@ pub fn read(ask: RequestSubject<'_>, found: ReadResult<'_>) -> String {
     }
 }
 
-/// A client's write, named by what it wrote.
 #[must_use]
 pub fn whose(client: &str, what: &str) -> String {
     format!("{client}'s {what}")
 }
 
-/// A write is acknowledged, and no replica has kept it.
 #[must_use]
 pub fn lost_at_once(ask: RequestSubject<'_>) -> String {
     format!("Lost: no node kept {}. {} was told “saved”.", ask.of(), ask.client)
 }
 
-/// A read missed a write that was acknowledged before it was asked; `answered` are those of whose
-/// answers it is made.
+/// Reports a read that missed an acknowledged write. `answered` lists the nodes whose replies it used.
 #[must_use]
 pub fn stale_read<T: AsRef<str>>(
     found: &str,
@@ -63,16 +55,15 @@ pub fn stale_read<T: AsRef<str>>(
     )
 }
 
-/// What makes a read stale.
 #[must_use]
 pub fn stale(missed: &str, before: SimDuration) -> String {
     if before == SimDuration::ZERO {
-        return format!("stale: misses {missed}, acknowledged before it was asked");
+        return format!("stale: missed {missed}, acknowledged just before the read");
     }
-    format!("stale: misses {missed}, acknowledged {} earlier", length(before))
+    format!("stale: missed {missed}, acknowledged {} earlier", length(before))
 }
 
-/// A client has its answer to a write, or to a read that got none.
+/// Reports the outcome of a write or a failed read.
 #[must_use]
 pub fn ended(ask: RequestSubject<'_>, outcome: RequestOutcome, tally: Tally) -> String {
     let Tally { filled, needed, mends, reads_first } = tally;
@@ -92,12 +83,10 @@ pub fn ended(ask: RequestSubject<'_>, outcome: RequestOutcome, tally: Tally) -> 
             format!("Saved as soon as {nodes} had it ({letter} = {needed}). {of} is acknowledged.")
         }
         (RequestOutcome::Unknown, RequestKind::Get) if mends => {
-            format!(
-                "Timed out: {filled} of {needed} nodes were repaired in time. {of} has no answer."
-            )
+            format!("Timed out: {filled} of {needed} nodes were repaired in time. {of} failed.")
         }
         (RequestOutcome::Unknown, RequestKind::Get) => {
-            format!("Timed out: {filled} of {needed} nodes answered. {of} has no answer.")
+            format!("Timed out: {filled} of {needed} nodes answered. {of} failed.")
         }
         (RequestOutcome::Unknown, _) if reads_first => format!(
             "Timed out: {filled} of {needed} nodes answered. {of} had to read first, and wrote nothing."
@@ -108,16 +97,15 @@ pub fn ended(ask: RequestSubject<'_>, outcome: RequestOutcome, tally: Tally) -> 
             )
         }
         (RequestOutcome::Unavailable, _) => {
-            format!("Refused: too few servers up. {of} changed nothing.")
+            format!("Refused: too few nodes up. {of} changed nothing.")
         }
         (RequestOutcome::NotLeader, _) => {
             format!("Refused: that node isn't the leader. {of} changed nothing.")
         }
-        (RequestOutcome::Pending, _) => format!("{of} is under way."),
+        (RequestOutcome::Pending, _) => format!("{of} is in progress."),
     }
 }
 
-/// A client stopped waiting.
 #[must_use]
 pub fn gave_up(ask: RequestSubject<'_>, node: &str, after: SimDuration) -> String {
     let start = format!("Timed out: no answer from {node} in {}", length(after));
@@ -129,16 +117,15 @@ pub fn gave_up(ask: RequestSubject<'_>, node: &str, after: SimDuration) -> Strin
     }
 }
 
-/// An answer came that nobody waits for any more.
 #[must_use]
 pub fn too_late(ask: RequestSubject<'_>) -> String {
-    format!("The answer to {} comes too late: {} no longer waits.", ask.of(), ask.client)
+    format!("The answer to {} arrives too late: {} has stopped waiting.", ask.of(), ask.client)
 }
 
-/// Explains a refusal by the servers that the coordinator sees up.
+/// Explains a refusal. `up` is the number of nodes the coordinator considers up.
 #[must_use]
 pub fn too_few_up(ask: RequestSubject<'_>, needed: u8, up: u8) -> String {
-    let (needed, up) = (counted(needed, "copy", "copies"), counted(up, "server", "servers"));
+    let (needed, up) = (counted(needed, "copy", "copies"), counted(up, "node", "nodes"));
     format!("Refused: {needed} needed, only {up} up. {} changed nothing.", ask.of())
 }
 
@@ -148,7 +135,6 @@ pub fn refused_without_primaries(ask: RequestSubject<'_>) -> String {
     format!("Refused: too few primaries up. Stand-ins don't count for {}.", ask.of())
 }
 
-/// Explains a tombstone next to a cart.
 #[must_use]
 pub fn conflict_with_delete(node: &str) -> String {
     format!(

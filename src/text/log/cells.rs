@@ -1,50 +1,44 @@
-//! Sentences that only stores by timestamp need: rows of cells, digests, tombstones past their grace.
+//! Log lines for last-write-wins stores: rows, digests and expired tombstones.
 
 use super::{RequestSubject, Tally, list};
 
-/// A row whose cells come from several writes, or from a part of one.
+/// Labels a row whose cells come from several writes, or from part of one.
 #[must_use]
 pub fn mixed(value: &str) -> String {
     format!("mixed {value}")
 }
 
-/// Who wrote such a row.
+/// Returns the author shown for a mixed row.
 #[must_use]
 pub fn nobody<T: AsRef<str>>(clients: &[T]) -> String {
-    format!("nobody: cells of {}", list(clients))
+    format!("a mix of {}", list(clients))
 }
 
-/// A node holds such a row.
 #[must_use]
 pub fn row_mixed(node: &str, key: &str, value: &str, author: &str) -> String {
-    format!("{node} now holds a row of {key} that no write made ({author}): {value}.")
+    format!("{node} now holds a row for {key} that no single client wrote ({author}): {value}.")
 }
 
-/// A replica's digest has come to the coordinator.
 #[must_use]
 pub fn digest_came(node: &str, replica: &str, ask: RequestSubject<'_>, tally: Tally) -> String {
     let tally = tally.of(ask.letter(tally));
     format!("{replica} sends {node} a digest of its copy: {tally}.")
 }
 
-/// Digests differ.
 #[must_use]
 pub fn digests_differ(node: &str, ask: RequestSubject<'_>) -> String {
-    format!("The digests for {} differ: {node} asks all of them again, for their copies.", ask.of())
+    format!("The digests for {} differ, so {node} asks those replicas for full copies.", ask.of())
 }
 
-/// A value's time to live is over on a replica.
 #[must_use]
 pub fn expired(node: &str, key: &str) -> String {
-    format!(
-        "By the wall clock of {node} the time to live of {key} is over: it is a tombstone there."
-    )
+    format!("{key} has expired according to {node}'s clock, so that copy is now a tombstone.")
 }
 
-/// Compaction forgot what the grace had kept.
 #[must_use]
 pub fn purged(node: &str, key: &str) -> String {
     format!(
-        "{node} forgets the tombstone of {key}: its grace is over. A replica that missed the delete can bring the old value back."
+        "{node} purges the expired tombstone for {key}. A replica that missed the delete can \
+         bring the old value back."
     )
 }

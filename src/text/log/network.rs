@@ -1,4 +1,4 @@
-//! The network changes while a run goes on.
+//! Log lines for network changes and manual delivery.
 
 use super::{length, message};
 use crate::dynamo::message::MessageKind;
@@ -8,7 +8,6 @@ use crate::sim::latency::Latency;
 use crate::sim::setup::{Network, Probability};
 use crate::time::SimDuration;
 
-/// Messages travel in another way from now on.
 #[must_use]
 pub fn network_changed(network: &Network) -> String {
     let Network { latency, client_latency, loss, duplicate } = network;
@@ -23,13 +22,12 @@ pub fn network_changed(network: &Network) -> String {
         }
     };
     format!(
-        "From now on a message takes {delays}; {} is lost, {} comes twice.",
+        "Messages now take {delays}. Lost: {}. Duplicated: {}.",
         share(*loss),
         share(*duplicate)
     )
 }
 
-/// How long messages take.
 #[must_use]
 pub fn delay(law: &Latency) -> String {
     match law {
@@ -46,36 +44,33 @@ fn share(share: Probability) -> String {
     let common = greatest_common_divisor(share.of, share.out_of);
     match (share.of / common, share.out_of / common) {
         (0, _) => "none".to_owned(),
-        (of, out_of) if of == out_of => "each".to_owned(),
+        (of, out_of) if of == out_of => "all".to_owned(),
         (of, out_of) => format!("{of} in {out_of}"),
     }
 }
 
-/// Of two numbers, the second of which is not zero.
+/// Requires `other` to be nonzero.
 fn greatest_common_divisor(one: u32, other: u32) -> u32 {
     if one == 0 { other } else { greatest_common_divisor(other % one, one) }
 }
 
-/// Somebody is the network.
 #[must_use]
 pub const fn holds_all() -> &'static str {
-    "You are the network: every message between nodes waits until it is delivered by hand."
+    "You are the network: messages between nodes wait until you deliver them."
 }
 
-/// Nobody is the network any more.
 #[must_use]
 pub const fn releases_all() -> &'static str {
-    "The network delivers by itself again: what waited goes on its way."
+    "Messages are delivered automatically again, including the held ones."
 }
 
-/// A link gets a rule.
 #[must_use]
 pub fn link_ruled(from: &str, to: &str, rule: &LinkRule) -> String {
-    let kind = rule.kind.map(|kind| format!(" of the kind {}", message(kind))).unwrap_or_default();
+    let kind = rule.kind.map(|kind| format!(" ({} only)", message(kind))).unwrap_or_default();
     let LinkConditions { latency, loss, duplicate } = match &rule.effect {
         LinkEffect::Travel(conditions) => conditions,
         LinkEffect::Usual => {
-            return format!("Messages{kind} from {from} to {to} travel as usual again.");
+            return format!("Messages{kind} from {from} to {to} are back to normal.");
         }
         LinkEffect::Delay(by) => {
             return format!(
@@ -85,19 +80,19 @@ pub fn link_ruled(from: &str, to: &str, rule: &LinkRule) -> String {
         }
         LinkEffect::Drop => return format!("Messages{kind} from {from} to {to} are now lost."),
         LinkEffect::Hold => {
-            return format!("Messages{kind} from {from} to {to} are now held back.");
+            return format!("Messages{kind} from {from} to {to} are now held.");
         }
     };
     let parts = [
-        latency.as_ref().map(|law| format!("each takes {}", delay(law))),
-        loss.map(|lost| format!("{} is lost", share(lost))),
-        duplicate.map(|twice| format!("{} comes twice", share(twice))),
+        latency.as_ref().map(|law| format!("Latency: {}", delay(law))),
+        loss.map(|lost| format!("Lost: {}", share(lost))),
+        duplicate.map(|twice| format!("Duplicated: {}", share(twice))),
     ];
     let parts: Vec<String> = parts.into_iter().flatten().collect();
-    format!("From now on, of the messages{kind} from {from} to {to}: {}.", parts.join("; "))
+    format!("New settings for messages{kind} from {from} to {to}. {}.", parts.join(". "))
 }
 
-/// Something is done to a message by hand; `until`: how long until it ends.
+/// Describes a manual action on a message. `until` is the time left before it's due.
 #[must_use]
 pub fn handled(
     kind: MessageKind,
@@ -108,17 +103,19 @@ pub fn handled(
 ) -> String {
     let what = message(kind);
     let when = match until {
-        None | Some(SimDuration::ZERO) => "at once".to_owned(),
-        Some(until) => format!("{} from now", length(until)),
+        None | Some(SimDuration::ZERO) => "immediately".to_owned(),
+        Some(until) => format!("in {}", length(until)),
     };
     match handling {
-        Handling::Hold => format!("The {what} from {from} to {to} is held back."),
-        Handling::Release => format!("The {what} from {from} to {to} goes on: it is due {when}."),
+        Handling::Hold => format!("The {what} from {from} to {to} is held."),
+        Handling::Release => {
+            format!("The {what} from {from} to {to} is released. It's due {when}.")
+        }
         Handling::Delay(_) => {
-            format!("The {what} from {from} to {to} is delayed: it is due {when}.")
+            format!("The {what} from {from} to {to} is delayed. It's due {when}.")
         }
         Handling::Duplicate => {
-            format!("The {what} from {from} to {to} is doubled: a second copy is under way.")
+            format!("The {what} from {from} to {to} is duplicated.")
         }
     }
 }

@@ -1,45 +1,44 @@
-//! What the account says of the path of a request: whom its client asks, who hands it on to whom,
-//! and what becomes of connections.
+//! Log lines for connecting, forwarding and retrying.
 
 use super::{RequestSubject, length};
 use crate::time::SimDuration;
 
-/// A node hands a write on.
 #[must_use]
 pub fn forwards(node: &str, ask: RequestSubject<'_>, to: &str) -> String {
-    format!("{node} is no replica of {}: it hands {} on to {to}.", ask.key, ask.of())
+    format!("{node} isn't a replica of {}, so it forwards {} to {to}.", ask.key, ask.of())
 }
 
-/// A node hands a write on to the leader of its key.
 #[must_use]
 pub fn routes(node: &str, ask: RequestSubject<'_>, to: &str) -> String {
-    format!("{node} routes {} to {to}, which leads {} as far as {node} knows.", ask.of(), ask.key)
+    format!(
+        "{node} forwards {} to {to}, the last leader of {} that {node} knows about.",
+        ask.of(),
+        ask.key
+    )
 }
 
-/// A node hands a write on that others did not take up.
 #[must_use]
 pub fn forwards_next(node: &str, ask: RequestSubject<'_>, to: &str) -> String {
-    format!("{node} chooses again, and hands {} on to {to}.", ask.of())
+    format!("{node} tries again and forwards {} to {to}.", ask.of())
 }
 
-/// A connection is begun that does not come about.
 #[must_use]
 pub fn connects(from: &str, to: &str) -> String {
-    format!("{from} tries to connect with {to}.")
+    format!("{from} tries to connect to {to}.")
 }
 
-/// No connection came about.
 #[must_use]
 pub fn no_connection(from: &str, to: &str, after: SimDuration, suspects: bool) -> String {
     let belief =
-        if suspects { format!(" {from} now believes {to} is down.") } else { String::new() };
+        if suspects { format!(" {from} now suspects {to} is down.") } else { String::new() };
     format!(
-        "{from} could not connect with {to} within {}: nothing was sent.{belief}",
+        "{from} couldn't connect to {to} within {}, so nothing was sent.{belief}",
         length(after)
     )
 }
 
-/// One to whom a request was handed on gave no sign of having begun.
+/// Reports that a forwarded request wasn't confirmed in time. `news` is true if `peer` wasn't already
+/// suspected.
 #[must_use]
 pub fn unheard(
     node: &str,
@@ -48,47 +47,42 @@ pub fn unheard(
     after: SimDuration,
     news: bool,
 ) -> String {
-    let belief = if news { "now believes" } else { "still believes" };
+    let belief = if news { "now suspects" } else { "still suspects" };
     format!(
-        "No sign from {peer} within {} that it has begun {}: {node} {belief} {peer} is down, \
-         though it may still do what it was sent.",
+        "After {}, {peer} hasn't confirmed receiving {}. {node} {belief} {peer} is down, but the \
+         request may still run.",
         length(after),
         ask.of()
     )
 }
 
-/// A client asks another node, having sent nothing to the one before.
 #[must_use]
 pub fn asks_instead(ask: RequestSubject<'_>, node: &str) -> String {
     format!("{} asks {node} instead.", ask.client)
 }
 
-/// A client asks another node for the same, since one was silent.
 #[must_use]
 pub fn asks_again(ask: RequestSubject<'_>, before: &str, node: &str) -> String {
     format!(
-        "{} has no answer from {before}, and asks {node} for the same {}: it may be done twice.",
+        "{} got no answer from {before} and retries the {} through {node}. It may run twice.",
         ask.client,
         super::verb(ask.kind)
     )
 }
 
-/// A second node coordinates what another has begun.
 #[must_use]
 pub fn coordinates_too(node: &str, ask: RequestSubject<'_>, other: &str) -> String {
     if node == other {
-        return format!("{} came to {node} twice: it may be done twice.", ask.of());
+        return format!("{} reached {node} twice, so it may run twice.", ask.of());
     }
-    format!("{} is coordinated by {other} and by {node}: it may be done twice.", ask.of())
+    format!("Both {other} and {node} coordinate {}, so it may run twice.", ask.of())
 }
 
-/// A leader that was refused for its term has a new one, and begins anew what waited for it.
 #[must_use]
 pub fn takes_up_again(node: &str, ask: RequestSubject<'_>) -> String {
-    format!("{node} takes up {} again, in its new term: it is done once.", ask.of())
+    format!("{node} resumes {} in its new term. It runs only once.", ask.of())
 }
 
-/// A client could connect with nobody whom it may ask.
 #[must_use]
 pub fn not_connected(ask: RequestSubject<'_>, node: &str, asked: usize) -> String {
     let whom = match asked {
@@ -98,20 +92,17 @@ pub fn not_connected(ask: RequestSubject<'_>, node: &str, asked: usize) -> Strin
     format!("Failed: {whom}. {} changed nothing.", ask.of())
 }
 
-/// Why a client asks a second node.
 #[must_use]
 pub fn why_request_again(ask: RequestSubject<'_>, before: &str, node: &str) -> String {
-    format!("{} got nothing from {before}, and asks {node} for the same.", ask.client)
+    format!("{} got no answer from {before} and is retrying through {node}.", ask.client)
 }
 
-/// Why a node hands a request on to a second one.
 #[must_use]
 pub fn why_forward_again(from: &str, ask: RequestSubject<'_>, before: &str, to: &str) -> String {
-    format!("{before} did not take up {}: {from} hands it on to {to} instead.", ask.of())
+    format!("{before} didn't accept {}, so {from} forwards it to {to} instead.", ask.of())
 }
 
-/// A request that was handed on is refused.
 #[must_use]
 pub fn why_refusal(from: &str, ask: RequestSubject<'_>, to: &str) -> String {
-    format!("{to} handed {} on to {from}, which refuses it.", ask.of())
+    format!("{to} forwarded {} to {from}, which refused it.", ask.of())
 }

@@ -1,35 +1,30 @@
-//! The words of the first minute. Names and numbers come from the run.
+//! Text for the first-minute introduction. Names and numbers come from the run.
 
 use crate::scene::Beat;
 
-/// Leaves the story.
 pub const SKIP: &str = "Skip to the workbench";
-/// In the help.
 pub const REPLAY: &str = "Replay the first minute";
 
-/// What Alice adds while a replica is down.
+/// The item Alice adds while a replica is down.
 pub const FIRST_ITEM: &str = "eggs";
-/// What Alice and Bob then add at the same moment.
+/// The items Alice and Bob add concurrently.
 pub const RIVAL_ITEMS: [&str; 2] = ["jam", "tea"];
 
-/// What the sentences say about the run.
+/// The names and numbers that the introduction mentions.
 #[derive(Clone, Copy, Debug)]
 pub struct Facts<'a> {
-    /// The size of the cluster.
     pub servers: usize,
     /// N.
     pub copies: usize,
     /// W.
     pub needed: usize,
-    /// The two clients.
     pub clients: [&'a str; 2],
-    /// The replica that was killed, or before that, one to suggest.
+    /// The replica that was killed, or the one to suggest killing.
     pub victim: &'a str,
-    /// The node that kept a copy for it.
     pub stand_in: &'a str,
-    /// A node that the visitor pressed, although it has no copy.
+    /// A node the visitor clicked that has no copy.
     pub miss: Option<&'a str>,
-    /// Whether the visitor has a run of their own to return to.
+    /// Whether the visitor has an earlier run to return to.
     pub is_replay: bool,
 }
 
@@ -89,7 +84,7 @@ pub fn lines(beat: Beat, facts: &Facts<'_>) -> [String; 2] {
     }
 }
 
-/// Returns the label of the button.
+/// Returns the label of the button that advances the story.
 #[must_use]
 pub fn onward(beat: Beat, facts: &Facts<'_>) -> Option<String> {
     Some(match beat {

@@ -1,220 +1,163 @@
-//! The help dialog: what the marks mean, and what each shortcut does.
+//! The help dialog: legend, glossary and shortcuts.
 
-/// Title of the dialog.
 pub const TITLE: &str = "Reading the picture";
-/// What the page is.
-pub const INTRODUCTION: &str = "A whole key-value cluster runs in this page. Clients put and get \
-carts, any node coordinates, and everything you see is what the cluster really did.";
-/// Title of the marks.
+pub const INTRODUCTION: &str = "A whole key-value cluster runs in this page. Clients put and get shopping carts, and you \
+    see exactly what the nodes do.";
 pub const MARKS: &str = "Marks";
-/// Title of the shortcuts.
 pub const SHORTCUTS: &str = "Shortcuts";
-/// The switch for single-key shortcuts.
 pub const SINGLE_KEYS: &str = "Single-key shortcuts";
-/// What the switch is for.
-pub const SINGLE_KEYS_MEANING: &str = "Switch them all off if you dictate. To switch off one that you \
-press by accident, press it in this list.";
-/// The switch for the comma and the full stop.
-pub const DOTS_STEP: &str = "Comma and full stop step back and forward";
-/// What that costs.
-pub const DOTS_STEP_MEANING: &str = "As in players of videos. Leave it off if you use a clicker: many send a full stop for a black screen.";
+pub const SINGLE_KEYS_MEANING: &str =
+    "Turn these off if you use voice input. To turn off just one, click it in this list.";
+pub const DOTS_STEP: &str = "Comma and period step back and forward";
+pub const DOTS_STEP_MEANING: &str = "Works like a video player. Leave it off with a clicker: many send a period to blank the screen.";
 
-/// A mark of the picture.
+/// A symbol in the legend.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum PictureMark {
     /// The ring.
     Band,
-    /// A skipped arc.
     Skipped,
-    /// The place of a node that keeps the key.
+    /// A replica's position in the preference list.
     Place,
-    /// A node that keeps the key.
+    /// A replica of the key.
     Keeper,
-    /// A node that does not.
+    /// A node that isn't a replica.
     Other,
-    /// A node that leads.
     Leader,
-    /// A node that is down.
     Down,
-    /// Two versions that stand beside each other.
     Versions,
-    /// A lost message.
     Lost,
-    /// The kinds of messages.
     Messages,
 }
 
-/// The marks and what they mean.
 pub const MARK_MEANINGS: [(PictureMark, &str); 10] = [
-    (
-        PictureMark::Band,
-        "The ring of hashes. Each arc belongs to the node of its color; a node has many arcs.",
-    ),
+    (PictureMark::Band, "The hash ring. Each node owns several arcs, shown in its color."),
     (
         PictureMark::Place,
-        "The order of the nodes that keep the key: clockwise from its hash, the first N different ones.",
+        "The key's replicas, in order: the first N distinct nodes clockwise from its hash.",
     ),
     (
         PictureMark::Skipped,
-        "Hatched, when you point at the ring: this node is in the order already, so it is skipped.",
+        "Hatched when you point at the ring: skipped, because its node is already a replica.",
     ),
     (PictureMark::Keeper, "A filled name: this node keeps the key."),
-    (PictureMark::Other, "An empty name: this node doesn't keep the key, but can handle requests."),
-    (PictureMark::Leader, "A crown: this node leads the key."),
-    (PictureMark::Down, "A dashed card: the node is down. What it had stored is kept."),
-    (PictureMark::Versions, "Two versions at once. Each has its color and letter everywhere."),
+    (
+        PictureMark::Other,
+        "An outlined name: this node doesn't keep the key, but can handle requests.",
+    ),
+    (PictureMark::Leader, "A crown: this node is the key's leader."),
+    (PictureMark::Down, "A dashed card: the node is down. The data on its disk is safe."),
+    (
+        PictureMark::Versions,
+        "Two concurrent versions. Each keeps the same color and letter everywhere.",
+    ),
     (PictureMark::Lost, "A message that never arrives."),
     (PictureMark::Messages, "Messages, from the top: request, reply, hint, repair, gossip."),
 ];
 
-/// Title of the words.
-pub const WORDS: &str = "Words";
+pub const WORDS: &str = "Terms";
 
-/// The words that cards and messages use, and what they mean.
 pub const WORD_MEANINGS: [(&str, &str); 10] = [
     (
         "Coordinator",
-        "The node that does a request: it asks the key's replicas and answers the client.",
+        "The node that handles a request: it asks the key's replicas and answers the client.",
     ),
     (
         "Clock",
-        "What a version knows of: C:1 B:2 is one write that C coordinated and two of B's. A version \
-         whose clock holds all of another's takes its place; where neither does, both stay.",
+        "A version's history: C:1 B:2 means one write coordinated by C and two by B. A version \
+         replaces another only if its clock includes the other's.",
     ),
-    (
-        "Event",
-        "The framed entry of a clock, also called its dot: the one write that made this version, apart \
-         from what its writer had seen.",
-    ),
+    ("Dot", "The boxed entry in a clock. It identifies the write that created this version."),
     (
         "Context",
-        "The clock of what a client read last. Its next put brings it along, and replaces that and \
-         nothing else.",
+        "The clock a client last read. Its next put replaces only the versions that this clock covers.",
     ),
     ("Blind", "A put without a context. It has seen nothing, so it replaces nothing."),
-    (
-        "Siblings",
-        "Versions of which none has seen the other. A client reads all of them and merges.",
-    ),
+    ("Siblings", "Concurrent versions of one key. A client reads them all and merges them."),
     (
         "Stand-in",
-        "A node that takes a copy for a replica that is believed down, with a hint whose it is. It \
-         brings the copy home later.",
+        "A node that keeps a copy for a replica that seems to be down. A hint tells it where to \
+         hand the copy off later.",
     ),
-    (
-        "Tombstone",
-        "What a delete writes: that there is nothing any more. It can be a sibling, too.",
-    ),
-    ("Stale", "A read that missed a write which was acknowledged before the read was asked."),
+    ("Tombstone", "The marker that a delete writes in place of a value. It can be a sibling, too."),
+    ("Stale", "A read is stale if it misses a write acknowledged before the read began."),
     (
         "Speed 1\u{d7}",
-        "Ten milliseconds of the run take a second on screen, about one hop of a message. Where \
-         nothing moves, time goes faster.",
+        "One second on screen is 10 ms of the run, about one network hop. Idle time passes faster.",
     ),
 ];
 
-/// Title of what only files can say.
-pub const IN_FILES: &str = "In files alone";
+pub const IN_FILES: &str = "Only in files";
 
-/// What a scenario file can say and the page has no control for.
+/// Scenario features that have no control on the page.
 pub const ONLY_IN_FILES: [&str; 12] = [
-    "Of a request: its own R, W, PR, PW and DW, a time-stamp, a time to live, a context other than its \
-     client's last, the replicas and the cells that it asks for, values that are no carts, and a name (id) by \
-     which other steps speak of it.",
-    "Data that is there from the start (the step seed).",
-    "A key's replicas by name (preference), and the number of partitions that nodes claim.",
-    "Rules with other times and numbers than their menus offer.",
-    "Delays by a table; on one link, delays that vary, rules for one kind of message, and delay, loss and \
-     doubling together.",
-    "Nodes that join under a name of your choice, and several that join or leave at once.",
-    "Wiping and restoring one key alone, replacing a node under another name, and which of two leaders a node \
-     follows.",
-    "What a node is told to believe of another (suspect, trust), and when it forgets old tombstones (compact).",
-    "A network by hand (manual), on which each delivery, answer, timeout, repair and handoff is a step.",
-    "What is expected of the run (expect): values, clocks, messages, what sessions could rely on, whether it is \
-     linearizable; and until when it goes on (run_until).",
-    "The title of a run, and remarks for whoever reads the file.",
-    "Of a lesson: tasks, hints, notes, further answers and the puzzle.",
+    "Per-request options: R, W, PR, PW, DW, timestamp, time to live, context, specific \
+     replicas and cells, values other than carts, and an id for other steps to refer to.",
+    "Initial data (the seed step).",
+    "An explicit preference list for a key (preference), and the number of ring partitions.",
+    "Rule values that the menus don't offer.",
+    "Latency tables. Per link: variable latency, rules for one kind of message, and combined \
+     delay, loss and duplication.",
+    "Naming a new node, and adding or removing several nodes at once.",
+    "Wiping or restoring a single key, naming a replacement node, and choosing which of two leaders to follow.",
+    "Making one node suspect or trust another (suspect, trust), and purging old tombstones (compact).",
+    "A scripted network (manual), where each delivery, answer, time-out, repair and handoff is a step.",
+    "Expectations about values, clocks, messages, session guarantees and linearizability \
+     (expect), and an end time (run_until).",
+    "A title for the run, and comments.",
+    "In lessons: tasks, hints, notes, extra answers and the puzzle.",
 ];
 
-/// What a shortcut does.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, strum::VariantArray)]
 pub enum ShortcutAction {
-    /// Plays or pauses.
     TogglePlay,
-    /// One event forward.
     StepForward,
-    /// One event back.
     StepBack,
-    /// To the beginning.
     ToStart,
-    /// To the live edge.
     ToEnd,
-    /// Back to the run as it was opened.
+    /// Resets to an empty cluster.
     StartOver,
-    /// One gear up.
     Faster,
-    /// One gear down.
     Slower,
-    /// Selects the node with this place in the ring's names, from 0.
     SelectNode,
-    /// Kills the selected node, or restarts it.
     KillOrRestart,
-    /// Pauses the selected node, or resumes it.
     PauseOrResume,
-    /// Cuts the selected node off.
     CutOff,
-    /// Ends all partitions.
     Heal,
-    /// The first client's get.
     GetFirst,
-    /// The first client's put.
     PutFirst,
-    /// The second client's get.
     GetSecond,
-    /// The second client's put.
     PutSecond,
     /// Selects the next message in flight.
     NextMessage,
-    /// Holds every message between nodes, or ends that.
+    /// Toggles manual delivery.
     BeNetwork,
-    /// Delivers the message that has waited longest.
     DeliverNext,
-    /// Takes back the last thing that was done.
     Undo,
-    /// Does it again.
     Redo,
-    /// The timeline shows the selected request, or the whole run.
     FitTimeline,
-    /// Makes the screen black.
     Darken,
-    /// Makes the screen white.
     Whiten,
-    /// Shows the ring and time alone, larger, or all again.
     Present,
-    /// Shows the link as a code.
     ShowCode,
-    /// Shows the help.
     Help,
-    /// Closes what is open, or selects nothing.
     Escape,
 }
 
-/// The button that switches a key off, or on again.
+/// Labels the button that turns a shortcut on or off.
 #[must_use]
 pub fn key_switch(key: &str, meaning: &str) -> String {
     format!("{key}: {meaning}")
 }
 
-/// What a shortcut does, in words.
 #[must_use]
 pub fn act(act: ShortcutAction) -> &'static str {
     match act {
         ShortcutAction::TogglePlay => "Play or pause",
-        ShortcutAction::StepForward => "Step forward, to the next event",
-        ShortcutAction::StepBack => "Step back, to the event before",
-        ShortcutAction::ToStart => "To the start",
-        ShortcutAction::ToEnd => "To the end, until nothing is under way",
+        ShortcutAction::StepForward => "Step to the next event",
+        ShortcutAction::StepBack => "Step to the previous event",
+        ShortcutAction::ToStart => "Go to the start",
+        ShortcutAction::ToEnd => "Go to the end",
         ShortcutAction::StartOver => "Start over with an empty cluster",
         ShortcutAction::Faster => "Faster",
         ShortcutAction::Slower => "Slower",
@@ -228,16 +171,16 @@ pub fn act(act: ShortcutAction) -> &'static str {
         ShortcutAction::GetSecond => "Second client: get",
         ShortcutAction::PutSecond => "Second client: put",
         ShortcutAction::NextMessage => "Select the next message in flight",
-        ShortcutAction::BeNetwork => "Be the network, or give it back",
-        ShortcutAction::DeliverNext => "Deliver the next message that waits",
-        ShortcutAction::Undo => "Undo the last thing that was done",
-        ShortcutAction::Redo => "Redo it",
-        ShortcutAction::FitTimeline => "Timeline: fit the selected request; again: the whole run",
-        ShortcutAction::Darken => "A black screen; any key brings the picture back",
-        ShortcutAction::Whiten => "A white screen",
-        ShortcutAction::Present => "Presenter view: the ring and time alone, larger",
-        ShortcutAction::ShowCode => "The link as a QR code, for everybody's phone",
+        ShortcutAction::BeNetwork => "Turn manual delivery on or off",
+        ShortcutAction::DeliverNext => "Deliver the next held message",
+        ShortcutAction::Undo => "Undo the last action",
+        ShortcutAction::Redo => "Redo",
+        ShortcutAction::FitTimeline => "Zoom to the selected request or the whole run",
+        ShortcutAction::Darken => "Black screen (press any key to return)",
+        ShortcutAction::Whiten => "White screen",
+        ShortcutAction::Present => "Presenter view: just the ring and timeline",
+        ShortcutAction::ShowCode => "Show the link as a QR code",
         ShortcutAction::Help => "This help",
-        ShortcutAction::Escape => "Close, or select nothing",
+        ShortcutAction::Escape => "Close or deselect",
     }
 }

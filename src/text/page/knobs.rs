@@ -1,4 +1,4 @@
-//! The rules of a policy in words: what each changes, who has it so, and what it can be set to.
+//! Names, descriptions and value labels for policy knobs.
 
 use crate::dynamo::policy::{Knob, KnobValue, QuorumCount};
 use crate::dynamo::quorum::level::Level;
@@ -6,18 +6,19 @@ use crate::text::log::length;
 use crate::time::SimDuration;
 use std::borrow::Cow;
 
-/// What a rule is called, and in one sentence what it changes and who has it so.
+/// Returns a knob's label and description.
 #[must_use]
-#[allow(clippy::too_many_lines, reason = "one table, a row a rule")]
+#[allow(clippy::too_many_lines, reason = "one table, one row per rule")]
 pub const fn knob(knob: Knob) -> (&'static str, &'static str) {
     match knob {
         Knob::Versioning => (
             "Conflicts",
-            "Dynamo and Riak keep concurrent versions as siblings. Cassandra keeps the latest time-stamp; in DynamoDB, the leader's log decides.",
+            "Dynamo and Riak keep concurrent versions as siblings. Cassandra keeps the latest \
+             timestamp; in DynamoDB, the leader's log decides.",
         ),
         Knob::QuorumMode => (
             "Quorum",
-            "Whether stand-ins for nodes that are believed down count. Dynamo and Riak: sloppy; Cassandra and DynamoDB: strict.",
+            "Stand-ins count toward a sloppy quorum (Dynamo, Riak), but not a strict one (Cassandra, DynamoDB).",
         ),
         Knob::Topology => (
             "Who takes writes",
@@ -25,7 +26,7 @@ pub const fn knob(knob: Knob) -> (&'static str, &'static str) {
         ),
         Knob::ReadRepair => (
             "Read repair",
-            "When a read mends the stale copies that it met: after its reply (Dynamo, Riak), before it (Cassandra), or never.",
+            "When a read repairs stale copies: after replying (Dynamo, Riak), before replying (Cassandra), or never.",
         ),
         Knob::ReadContacts => (
             "A read asks",
@@ -33,115 +34,115 @@ pub const fn knob(knob: Knob) -> (&'static str, &'static str) {
         ),
         Knob::DigestReads => (
             "Digest reads",
-            "One replica is asked for its copy and the others for a hash of theirs, which is less to send (Cassandra).",
+            "One replica sends its copy and the others send only a hash, which saves bandwidth (Cassandra).",
         ),
         Knob::NotfoundOk => (
             "\"Not found\" counts",
-            "Whether a replica that holds nothing is an answer towards R (Riak's notfound_ok).",
+            "Whether a replica without a copy counts toward R (Riak's notfound_ok).",
         ),
         Knob::BasicQuorum => (
             "Basic quorum",
-            "Whether a read ends once a majority holds nothing (Riak's basic_quorum).",
+            "Whether a read ends once a majority answers “not found” (Riak's basic_quorum).",
         ),
-        Knob::HintedHandoff => (
-            "Hinted handoff",
-            "Whether what a replica missed is kept for it and brought home later.",
-        ),
+        Knob::HintedHandoff => {
+            ("Hinted handoff", "Whether the writes a replica misses are kept and delivered later.")
+        }
         Knob::HintHolder => (
-            "Hints lie",
-            "At a stand-in, as data that reads can find (Dynamo, Riak), or at the coordinator, where nobody can read them (Cassandra).",
+            "Store hints",
+            "On a stand-in, where reads can see them (Dynamo, Riak), or on the coordinator, where \
+             they can't (Cassandra).",
         ),
         Knob::HintsCount => {
-            ("Hints count", "Whether a hinted copy counts towards W (Dynamo, Riak).")
+            ("Hints count", "Whether a hinted copy counts toward W (Dynamo, Riak).")
         }
         Knob::MaxHintWindow => (
             "Hint window",
-            "For how long after a node went silent hints are kept for it (Cassandra: three hours).",
+            "How long a node can be down before others stop storing hints for it (Cassandra: three hours).",
         ),
-        Knob::HandoffEvery => ("Handoff every", "How often a holder tries to bring hints home."),
+        Knob::HandoffEvery => ("Handoff every", "How often a node tries to deliver its hints."),
         Knob::AntiEntropy => (
             "Anti-entropy every",
-            "How often a node compares its copies with one other node's (Cassandra: only by hand). Riak compares one pair of partitions every 15 seconds: about 20 minutes for five nodes.",
+            "How often a node compares its copies with a peer's (Cassandra: only manually). Riak \
+             compares one pair of partitions every 15 seconds: about 20 minutes for five nodes.",
         ),
         Knob::Gossip => (
             "Gossip every",
-            "How often each node tells another what it knows of the members (Cassandra: every second).",
+            "How often each node shares its view of the cluster with a peer (Cassandra: every second).",
         ),
         Knob::Detector => (
-            "Failures are found",
-            "By a request that stays without an answer, or from the rhythm of heartbeats (phi, Cassandra).",
+            "Detect failures",
+            "A node is suspected when a request times out, or when its heartbeats are late (Cassandra's phi).",
         ),
-        Knob::Suspicion => {
-            ("Suspicion lasts", "For how long a node that is believed down is not asked.")
-        }
+        Knob::Suspicion => ("Suspicion lasts", "How long coordinators skip a suspected node."),
         Knob::Actor => (
             "Clocks count",
-            "By node (Dynamo), by node with a new name after its history is lost (Riak), or by client.",
+            "One counter per node (Dynamo), per node and epoch (Riak), or per client. Data loss starts a new epoch.",
         ),
         Knob::ClockLimit => (
             "Clock entries",
-            "After how many entries a clock is truncated; what was cut off makes false siblings (the paper: 10).",
+            "Longer clocks are truncated, which can create false siblings (Dynamo paper: 10).",
         ),
         Knob::DeleteReads => (
             "A delete reads first",
-            "So that its tombstone replaces what is stored, read or not (Riak).",
+            "Lets the tombstone replace versions that the client hasn't read (Riak).",
         ),
         Knob::ReapsTombstones => (
-            "Tombstones are reaped",
-            "A read that finds one tombstone on all replicas has them forget it (Riak).",
+            "Reads purge tombstones",
+            "A tombstone is purged once a read finds it on every replica (Riak).",
         ),
         Knob::TombstonesExpire => (
             "Tombstones expire",
-            "Replicas leave a tombstone out of their answers once its grace is over (Cassandra).",
+            "Replicas stop returning a tombstone after its grace period (Cassandra).",
         ),
         Knob::TombstoneGrace => (
             "Tombstones last",
-            "For how long a tombstone is kept (Cassandra: ten days; Riak: three seconds).",
+            "The grace period before a tombstone can be purged (Cassandra: ten days; Riak: three seconds).",
         ),
-        Knob::RequestTimeout => ("A request waits", "When it is given up, and ends unknown."),
-        Knob::ReplicaTimeout => {
-            ("A replica has", "When a silent replica is suspected, and the next is asked.")
+        Knob::RequestTimeout => {
+            ("Request time-out", "How long a request waits before it ends with an unknown outcome.")
         }
-        Knob::ConnectTimeout => (
-            "A connection has",
-            "When it is noticed that none comes about: nothing was sent, and the next is tried.",
+        Knob::ReplicaTimeout => (
+            "Replica time-out",
+            "How long to wait before suspecting a replica and asking the next node.",
         ),
+        Knob::ConnectTimeout => {
+            ("Connect time-out", "How long to wait for a connection before trying the next node.")
+        }
         Knob::ClientRetry => (
-            "Silence makes a client",
-            "Give up, or ask another node for the same: then it may be done twice.",
+            "On time-out, clients",
+            "A client can give up or retry through another node. A retried request may run twice.",
         ),
         Knob::SemiSyncTimeout => (
-            "One leader waits",
-            "With W above 1: after this long without acknowledgements the leader goes on alone (MySQL: 10 seconds).",
+            "Semi-sync time-out",
+            "With W above 1, how long the leader waits before continuing without followers (MySQL: 10 seconds).",
         ),
         Knob::Hash => (
-            "Keys are placed by",
-            "The hash that gives a key its place on the ring: MD5 (Dynamo), SHA-1 (Riak), Murmur3 (Cassandra).",
+            "Hash function",
+            "Maps a key to its position on the ring: MD5 (Dynamo), SHA-1 (Riak), Murmur3 (Cassandra).",
         ),
         Knob::Boundary => (
             "A key on a token",
-            "It belongs to the next token (Dynamo, Riak) or to that one (Cassandra).",
+            "A key that lands exactly on a token belongs to the next one (Dynamo, Riak) or to that one (Cassandra).",
         ),
         Knob::Repeats => (
-            "A node met twice",
-            "It is passed over on the walk (Dynamo), or may stand in a second time (Riak).",
+            "A repeated node",
+            "A node that comes up twice on the ring is skipped (Dynamo) or can stand in again (Riak).",
         ),
         Knob::Placement => (
-            "Tokens stand",
-            "At random, or on equal partitions (the paper's strategies 1, 2 and 3; Riak claims in turns).",
+            "Token placement",
+            "Random, or on equal partitions (the Dynamo paper's strategies 1, 2 and 3). Riak assigns them round-robin.",
         ),
     }
 }
 
-/// A rule's value, as a choice in its list.
 #[must_use]
 pub fn knob_value(knob: Knob, value: KnobValue) -> Cow<'static, str> {
     match (knob, value) {
         (_, KnobValue::Flag(true)) => Cow::Borrowed("yes"),
         (_, KnobValue::Flag(false)) => Cow::Borrowed("no"),
         (Knob::AntiEntropy | Knob::Gossip, KnobValue::Duration(None)) => Cow::Borrowed("never"),
-        (Knob::ConnectTimeout, KnobValue::Duration(None)) => Cow::Borrowed("as a replica"),
-        (_, KnobValue::Duration(None)) => Cow::Borrowed("for ever"),
+        (Knob::ConnectTimeout, KnobValue::Duration(None)) => Cow::Borrowed("same as replica"),
+        (_, KnobValue::Duration(None)) => Cow::Borrowed("forever"),
         (_, KnobValue::Duration(Some(duration))) => Cow::Owned(long(duration)),
         (_, KnobValue::Count(None)) => Cow::Borrowed("no limit"),
         (_, KnobValue::Count(Some(count))) => Cow::Owned(count.to_string()),
@@ -151,28 +152,28 @@ pub fn knob_value(knob: Knob, value: KnobValue) -> Cow<'static, str> {
     }
 }
 
-/// What a word of a file means behind the name of its rule, where the word alone does not say it.
+/// Returns a menu label for values whose spelling in files would be unclear.
 fn choice(knob: Knob, word: &str) -> Option<&'static str> {
     Some(match (knob, word) {
         (Knob::ReadContacts, "needed") => "as many as needed",
-        (Knob::HintHolder, "stand-in") => "at a stand-in",
-        (Knob::HintHolder, "coordinator") => "at the coordinator",
-        (Knob::Detector, "lazy") => "by silence",
+        (Knob::HintHolder, "stand-in") => "on a stand-in",
+        (Knob::HintHolder, "coordinator") => "on the coordinator",
+        (Knob::Detector, "lazy") => "by time-outs",
         (Knob::Detector, "phi") => "by heartbeats",
         (Knob::Actor, "node") => "by node",
         (Knob::Actor, "node-epoch") => "by node and epoch",
         (Knob::Actor, "client") => "by client",
         (Knob::ClientRetry, "none") => "give up",
         (Knob::ClientRetry, "silent") => "ask another node",
-        (Knob::Boundary, "next") => "is the next token's",
-        (Knob::Boundary, "own") => "is that token's",
-        (Knob::Repeats, "skipped") => "is passed over",
+        (Knob::Boundary, "next") => "goes to the next",
+        (Knob::Boundary, "own") => "stays on it",
+        (Knob::Repeats, "skipped") => "is skipped",
         (Knob::Repeats, "kept") => "may stand in again",
         _ => return None,
     })
 }
 
-/// A length of time, in the largest unit of which it is a whole number.
+/// Formats a duration in the largest unit that divides it evenly.
 fn long(duration: SimDuration) -> String {
     let seconds = duration.as_us() / 1_000_000;
     let is_whole = |unit: u64| seconds > 0 && duration.as_us().is_multiple_of(unit * 1_000_000);
@@ -187,13 +188,13 @@ fn long(duration: SimDuration) -> String {
     }
 }
 
-/// What the preset says of a rule that was changed.
+/// Shows the preset's default for a knob that was changed.
 #[must_use]
 pub fn usual(knob: Knob, value: KnobValue, preset_name: &str) -> String {
-    format!("Differs from {}: {}.", preset(preset_name).0, knob_value(knob, value))
+    format!("{} default: {}.", preset(preset_name).0, knob_value(knob, value))
 }
 
-/// The preset and N, R and W in short, and how many rules differ.
+/// Summarizes the preset, N, R, W and the number of changed rules.
 #[must_use]
 pub fn system_badge(preset_name: &str, (n, r, w): (u8, Level, Level), changes: usize) -> String {
     let (name, r, w) = (preset(preset_name).0, level(r), level(w));
@@ -204,53 +205,53 @@ pub fn system_badge(preset_name: &str, (n, r, w): (u8, Level, Level), changes: u
     }
 }
 
-/// How many answers, as they are asked for: a number or a word.
 #[must_use]
 pub fn level(level: Level) -> Cow<'static, str> {
     level.word().map_or_else(|| Cow::Owned(level.of(0).to_string()), Cow::Borrowed)
 }
 
-/// A count of a quorum: its letters, and what is counted.
+/// Returns a quorum parameter's abbreviation and caption.
 #[must_use]
 pub const fn quorum_count_name(count: QuorumCount) -> (&'static str, &'static str) {
     match count {
         QuorumCount::W => ("W", "to write"),
         QuorumCount::R => ("R", "to read"),
-        QuorumCount::Pw => ("PW", "primaries of W"),
-        QuorumCount::Pr => ("PR", "primaries of R"),
-        QuorumCount::Dw => ("DW", "have stored"),
+        QuorumCount::Pw => ("PW", "primary writes"),
+        QuorumCount::Pr => ("PR", "primary reads"),
+        QuorumCount::Dw => ("DW", "on disk"),
     }
 }
 
-/// What a count can be made to say.
 #[must_use]
 pub fn count_choice(choice: Option<Level>) -> Cow<'static, str> {
-    choice.map_or(Cow::Borrowed("not asked"), level)
+    choice.map_or(Cow::Borrowed("not set"), level)
 }
 
-/// A preset's name as people say it, and in one sentence what it is.
+/// Returns a preset's display name and description.
 #[must_use]
 pub fn preset(name: &str) -> (&'static str, &'static str) {
     match name {
         "riak" => (
             "Riak",
-            "Any node coordinates; siblings are kept; nodes compare their trees, and deletes read first.",
+            "Any node coordinates, and siblings are kept. Nodes run anti-entropy, and deletes read first.",
         ),
         "cassandra" => (
             "Cassandra",
-            "Any node coordinates; the last write by the clock wins, cell by cell; the coordinator stores hints.",
+            "Any node coordinates and stores hints. In each cell, the latest timestamp wins.",
         ),
         "dynamodb" => (
             "DynamoDB",
-            "A majority elects a leader for each partition, and its log orders all writes. Time-stamps matter only between regions.",
+            "A majority elects a leader for each partition, and its log orders all writes. Timestamps \
+             matter only between regions.",
         ),
         "mysql" => (
             "MySQL",
-            "One leader for all keys; followers apply its log, and reads of them may be old.",
+            "One leader takes all writes. Followers apply its log, so their reads can be stale.",
         ),
         _ => (
             "Dynamo",
-            "Any node coordinates, stand-ins count, and concurrent versions are siblings. Clocks have dots and no limit here: the paper's can lose writes or invent conflicts.",
+            "Any node coordinates, stand-ins count, and siblings are kept. Clocks here are dotted and \
+             unlimited; the paper's can lose writes or create false conflicts.",
         ),
     }
 }

@@ -1,4 +1,5 @@
-//! The titles and buttons of the lecture's scenes. What to watch is the `about` of each file in `runs/`.
+//! Titles and buttons for the lecture scenes. Each scene's prompt is the `about` field of its file in
+//! `runs/`.
 
 /// A title, and the label of each cue.
 pub(crate) type SceneWords = (&'static str, &'static [&'static str]);
@@ -11,20 +12,14 @@ pub(crate) const VECTOR_CLOCKS: SceneWords =
 pub(crate) const FAST_CLOCK: SceneWords = ("A fast clock loses a write", &["Bob puts bread, jam"]);
 pub(crate) const FAILOVER: SceneWords = ("The leader dies", &["Kill the leader", "Promote B"]);
 
-/// Opens the menu.
 pub const SCENES: &str = "Scenes";
-/// The heading of the menu.
 pub const MENU_TITLE: &str = "A lecture in six scenes";
-/// Ends the menu.
-pub const MENU_NOTE: &str = "V opens the presenter view. A clicker leads through all six.";
-/// Opens the following scene.
+pub const MENU_NOTE: &str = "V opens the presenter view. A clicker steps through all six.";
 pub const NEXT: &str = "Next scene";
-/// Opens this scene from its start.
 pub const AGAIN: &str = "Replay scene";
-/// Jumps to the end of the cue that is playing.
 pub const SKIP: &str = "Skip ahead";
 
-/// Returns a scene's title with its place, which counts from 0.
+/// Prefixes a scene's title with its number. `number` is zero-based.
 #[must_use]
 pub fn numbered(number: usize, title: &str) -> String {
     format!("{}. {title}", number + 1)

@@ -1,4 +1,4 @@
-//! The card of the network: its weather, the laws of delays, and what the fields hold.
+//! Labels and field values for the network card.
 
 use crate::scene::{Chance, LinkChange, LinkFate, LinkRow, Route};
 use crate::sim::faults::{LinkConditions, LinkEffect, LinkRule};
@@ -8,7 +8,7 @@ use crate::sim::weather::Weather;
 use crate::text::log;
 use crate::time::SimDuration;
 
-/// How long time passes at a press, and what stands on the button.
+/// The durations and labels of the "Let time pass" buttons.
 pub const WAITS: [(SimDuration, &str); 5] = [
     (SimDuration::from_s(1), "1 s"),
     (SimDuration::from_s(60), "1 min"),
@@ -17,27 +17,26 @@ pub const WAITS: [(SimDuration, &str); 5] = [
     (SimDuration::from_s(864_000), "10 days"),
 ];
 
-/// A weather: its name, and what it does to messages.
+/// Returns a weather preset's name and description.
 #[must_use]
 pub const fn weather(weather: Weather) -> (&'static str, &'static str) {
     match weather {
         Weather::Calm => ("Calm", "Messages take 5 to 15 ms, and all of them arrive."),
         Weather::Breeze => (
             "Breeze",
-            "Messages take 20 ms on average, a few of them much longer, so that they overtake each other.",
+            "Messages take 20 ms on average. A few take much longer and arrive out of order.",
         ),
         Weather::Rain => (
             "Rain",
-            "Messages take 40 ms on average; one in fifty is lost, and one in a hundred comes twice.",
+            "Messages take 40 ms on average. One in fifty is lost, and one in a hundred is duplicated.",
         ),
         Weather::Storm => (
             "Storm",
-            "Messages take 100 ms on average; one in ten is lost, and one in twenty comes twice.",
+            "Messages take 100 ms on average. One in ten is lost, and one in twenty is duplicated.",
         ),
     }
 }
 
-/// Between whom messages travel.
 #[must_use]
 pub const fn route(route: Route) -> &'static str {
     match route {
@@ -46,18 +45,17 @@ pub const fn route(route: Route) -> &'static str {
     }
 }
 
-/// A law of delays.
 #[must_use]
 pub const fn law(law: LatencyLaw) -> &'static str {
     match law {
-        LatencyLaw::Fixed => "always",
-        LatencyLaw::Uniform => "anything between",
+        LatencyLaw::Fixed => "fixed",
+        LatencyLaw::Uniform => "within a range",
         LatencyLaw::Exponential => "mostly short, some long",
-        LatencyLaw::Table => "as the file lists",
+        LatencyLaw::Table => "from the file",
     }
 }
 
-/// What one of the lengths of time says that describe a delay.
+/// Labels the parameter of a latency distribution at index `place`.
 #[must_use]
 pub const fn bound(law: LatencyLaw, place: usize) -> &'static str {
     match (law, place) {
@@ -68,47 +66,45 @@ pub const fn bound(law: LatencyLaw, place: usize) -> &'static str {
     }
 }
 
-/// The same for who cannot see beside what it stands.
+/// Returns the accessible name of a latency field.
 #[must_use]
 pub fn bound_of(of: Route, of_law: LatencyLaw, place: usize) -> String {
     format!("{}: {}", route(of), bound(of_law, place))
 }
 
-/// The law of a route, for who cannot see beside what it stands.
+/// Returns the accessible name of a latency distribution menu.
 #[must_use]
 pub const fn law_of(route: Route) -> &'static str {
     match route {
-        Route::Nodes => "How long messages take between nodes",
-        Route::Clients => "How long messages take to and from clients",
+        Route::Nodes => "Latency between nodes",
+        Route::Clients => "Latency to and from clients",
     }
 }
 
-/// What can be made of the messages on a link.
 #[must_use]
 pub const fn link_change(change: LinkChange) -> &'static str {
     match change {
-        LinkChange::Hold => "hold all back",
-        LinkChange::Drop => "lose all",
-        LinkChange::Delay => "take longer, by",
-        LinkChange::Latency => "always take",
-        LinkChange::Loss => "lose",
-        LinkChange::Duplicate => "send twice",
+        LinkChange::Hold => "hold all",
+        LinkChange::Drop => "drop all",
+        LinkChange::Delay => "delay by",
+        LinkChange::Latency => "set latency to",
+        LinkChange::Loss => "drop some",
+        LinkChange::Duplicate => "duplicate",
     }
 }
 
-/// What a rule does to the messages of its link.
 #[must_use]
 pub fn link_effect(rule: &LinkRule) -> String {
     let effect = match &rule.effect {
-        LinkEffect::Hold => "held back".to_owned(),
+        LinkEffect::Hold => "held".to_owned(),
         LinkEffect::Drop => "lost".to_owned(),
-        LinkEffect::Usual => "as usual".to_owned(),
-        LinkEffect::Delay(delay) => format!("{} longer", exact_length(delay.as_us())),
+        LinkEffect::Usual => "normal".to_owned(),
+        LinkEffect::Delay(delay) => format!("delayed {}", exact_length(delay.as_us())),
         LinkEffect::Travel(LinkConditions { latency, loss, duplicate }) => {
             let parts = [
                 latency.as_ref().map(log::delay),
                 loss.map(|share| format!("{} lost", share_field(share))),
-                duplicate.map(|share| format!("{} twice", share_field(share))),
+                duplicate.map(|share| format!("{} duplicated", share_field(share))),
             ];
             parts.into_iter().flatten().collect::<Vec<String>>().join(", ")
         }
@@ -119,7 +115,7 @@ pub fn link_effect(rule: &LinkRule) -> String {
     }
 }
 
-/// What becomes of the messages of a link, in a word on the stage.
+/// Returns a faulty link's label on the stage.
 #[must_use]
 pub const fn link_fate(fate: LinkFate) -> &'static str {
     match fate {
@@ -131,34 +127,30 @@ pub const fn link_fate(fate: LinkFate) -> &'static str {
     }
 }
 
-/// A link, one way.
 #[must_use]
 pub fn link_name(row: &LinkRow) -> String {
     format!("{} \u{2192} {}", row.from.name, row.to.name)
 }
 
-/// The button that clears a link.
 #[must_use]
 pub fn clear_link(row: &LinkRow) -> String {
     format!("Clear the link from {} to {}", row.from.name, row.to.name)
 }
 
-/// What can happen to a message.
 #[must_use]
 pub const fn chance(chance: Chance) -> &'static str {
     match chance {
         Chance::Loss => "Lost",
-        Chance::Duplicate => "Come twice",
+        Chance::Duplicate => "Duplicated",
     }
 }
 
-/// A delay, as its field holds it.
 #[must_use]
 pub fn delay_field(delay: SimDuration) -> String {
     exact_length(delay.as_us())
 }
 
-/// A length of time as a field holds it: exactly, in the largest unit that fits.
+/// Formats microseconds in the largest unit that loses no precision.
 pub(super) fn exact_length(us: u64) -> String {
     match us {
         _ if us.is_multiple_of(1_000_000) => format!("{} s", us / 1_000_000),
@@ -167,7 +159,7 @@ pub(super) fn exact_length(us: u64) -> String {
     }
 }
 
-/// A share in percent, as its field holds it; one that is no round figure as so many of so many.
+/// Formats a probability as a percentage, or as a fraction if two decimals wouldn't be exact.
 #[must_use]
 pub fn share_field(share: Probability) -> String {
     let hundredths = u64::from(share.of) * 10_000;
@@ -188,7 +180,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_share_is_said_in_percent_where_that_is_exact() {
+    fn probabilities_are_percentages_when_exact() {
         let said = |of, out_of| share_field(Probability { of, out_of });
         assert_eq!(said(0, 1_000), "0 %");
         assert_eq!(said(20, 1_000), "2 %");

@@ -1,22 +1,19 @@
-//! What the page says of faults that are made by hand: partitions, and clocks that are off.
+//! Labels for partitions and clock skew.
 
 use super::network::exact_length;
 use crate::scene::{NamedEnd, PartitionProblem, StandingGroup};
 use crate::text::log::list;
 
-/// A group by its number.
 #[must_use]
 pub fn group(number: u16) -> String {
     format!("group {number}")
 }
 
-/// Who is in a group.
 #[must_use]
 pub fn members(group: &StandingGroup) -> String {
     group.members.iter().map(|member| member.name.as_ref()).collect::<Vec<&str>>().join(", ")
 }
 
-/// Whom a group cannot reach, and who cannot reach it.
 #[must_use]
 pub fn reach(group: &StandingGroup) -> String {
     let groups = |numbers: &[u16]| {
@@ -25,21 +22,19 @@ pub fn reach(group: &StandingGroup) -> String {
     };
     let mut parts = Vec::new();
     if !group.cannot_reach.is_empty() {
-        parts.push(format!("cannot reach {}", groups(&group.cannot_reach)));
+        parts.push(format!("can't reach {}", groups(&group.cannot_reach)));
     }
     if !group.cannot_hear.is_empty() {
-        parts.push(format!("reaches {}, but hears nothing from there", groups(&group.cannot_hear)));
+        parts.push(format!("can reach {}, but gets nothing back", groups(&group.cannot_hear)));
     }
     parts.join("; ")
 }
 
-/// The button that has a group reach everyone again.
 #[must_use]
 pub fn heal_group(group: &StandingGroup) -> String {
     format!("Heal group {}: {}", group.number, members(group))
 }
 
-/// How many groups stand.
 #[must_use]
 pub fn groups_standing(count: usize) -> String {
     match count {
@@ -48,52 +43,48 @@ pub fn groups_standing(count: usize) -> String {
     }
 }
 
-/// The choice of a group for a node or a client.
 #[must_use]
 pub fn group_of(end: &NamedEnd) -> String {
     format!("Group of {}", end.name)
 }
 
-/// Why a partition cannot be made.
 #[must_use]
 pub const fn partition_problem(problem: PartitionProblem) -> &'static str {
     match problem {
         PartitionProblem::OneGroup => "Put at least one node into another group.",
-        PartitionProblem::OneWayOfMany => "One way is between two groups: empty one of the three.",
-        PartitionProblem::ApartAlready => "These groups are apart already.",
+        PartitionProblem::OneWayOfMany => "A one-way partition needs exactly two groups.",
+        PartitionProblem::ApartAlready => "These groups are already separated.",
     }
 }
 
-/// What a partition of these groups does.
 #[must_use]
 pub fn partition_meaning(groups: &[u8], one_way: bool) -> String {
     let numbers: Vec<String> = groups.iter().map(ToString::to_string).collect();
     match (numbers.as_slice(), one_way) {
         ([from, to], true) => {
-            format!("Then no message gets from group {from} to group {to}; the other way they do.")
+            format!("Blocks messages from group {from} to group {to}, but not the other way.")
         }
-        _ => format!("Then no message crosses between groups {}.", list(&numbers)),
+        _ => format!("Blocks all messages between groups {}.", list(&numbers)),
     }
 }
 
-/// What a line that is being drawn across the stage would do.
+/// Previews the partition that the user is drawing.
 #[must_use]
 pub fn drawn_cut(sides: &[Vec<&str>; 2]) -> String {
     match sides.each_ref().map(|side| side.join(", ")) {
         [one, other] if one.is_empty() || other.is_empty() => {
-            "All are on one side of this line: it cuts nobody off.".to_owned()
+            "Draw the line between nodes to separate them.".to_owned()
         }
         [one, other] => format!("Let go to cut {one} off from {other}."),
     }
 }
 
-/// The group of controls of one wall clock.
 #[must_use]
 pub fn clock_of(name: &str) -> String {
-    format!("Wall clock of {name}")
+    format!("{name}'s clock")
 }
 
-/// How far a wall clock is off, as its field holds it: exactly, in the largest unit that fits.
+/// Formats a signed clock offset in the largest unit that loses no precision.
 #[must_use]
 pub fn clock_field(us: i64) -> String {
     let sign = match us {

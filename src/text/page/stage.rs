@@ -1,5 +1,4 @@
-//! What the cards of the stage say. Each text comes in several lengths, the longest first: a card shows the
-//! first that has room.
+//! Text for the cards on the stage. Each comes in several lengths, and a card shows the longest that fits.
 
 use super::labels::SUSPECTED;
 use super::{OLD_RING, clock_badge, member_status, node_state, node_state_unread, suspected_by};
@@ -11,7 +10,7 @@ use crate::text::log;
 use std::borrow::Cow;
 use std::rc::Rc;
 
-/// Texts that say the same, the longest first.
+/// Alternative wordings, longest first.
 pub type Texts = Vec<String>;
 
 /// Follows the number of items that a card leaves out, if there is room.
@@ -21,7 +20,6 @@ fn texts<T: Into<String>, const N: usize>(texts: [T; N]) -> Texts {
     texts.into_iter().map(Into::into).collect()
 }
 
-/// Returns what a node's card says of it.
 #[must_use]
 pub fn node_status(status: &NodeStatus) -> Texts {
     match status {
@@ -68,7 +66,6 @@ pub fn node_status(status: &NodeStatus) -> Texts {
     }
 }
 
-/// How far a coordinator is, and for whom.
 fn handles(client: &str, gauge: &Gauge) -> Texts {
     let Gauge { kind, needed, filled, outcome } = *gauge;
     let count = format!("{} of {needed}", filled.min(needed));
@@ -95,18 +92,18 @@ fn lacks(items: &[Rc<str>], is_coming: bool) -> Texts {
             "behind".to_owned(),
         ]),
         ([], false) => texts(["missed a write", "behind"]),
-        (_, false) => texts([format!("misses {all}"), "behind".to_owned()]),
+        (_, false) => texts([format!("missed {all}"), "behind".to_owned()]),
     }
 }
 
-/// Returns how many versions, or cells of a row, a card has no room for.
+/// Labels the versions or cells that don't fit on a card.
 #[must_use]
 pub fn more_rows(count: u32, are_versions: bool) -> Texts {
     let long = are_versions.then(|| format!("+{count} versions"));
     long.into_iter().chain([format!("+{count}{MORE}"), format!("+{count}")]).collect()
 }
 
-/// Returns a node's place in the order of those who keep a key, from 1.
+/// Formats a one-based position in the preference list.
 #[must_use]
 pub fn ordinal(number: u8) -> String {
     match number {
@@ -117,19 +114,18 @@ pub fn ordinal(number: u8) -> String {
     }
 }
 
-/// Returns what a single leader's card says in place of that.
+/// Returns the label that a single leader shows instead of an ordinal.
 #[must_use]
 pub const fn leader(is_up: bool) -> &'static str {
     if is_up { super::LEADER } else { "was leader" }
 }
 
-/// Labels the first digits of a key's hash.
 #[must_use]
 pub fn hash(digits: &str) -> String {
     format!("hash {digits}")
 }
 
-/// Returns who keeps the key, as the middle of the ring says it: a line, then their names.
+/// Returns the two lines in the middle of the ring: a caption and the replicas' names.
 #[must_use]
 pub fn kept_by(key: &str, nodes: &[Rc<str>]) -> [Texts; 2] {
     [
@@ -141,22 +137,18 @@ pub fn kept_by(key: &str, nodes: &[Rc<str>]) -> [Texts; 2] {
 /// What a client is doing, or how its last request ended.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ClientResult {
-    /// It has asked for nothing yet.
     Idle,
-    /// It waits.
     Waiting(RequestKind),
-    /// Its read missed a write.
     Stale,
-    /// Its write was acknowledged, and no node has it any more.
+    /// The write was acknowledged, but no node has it anymore.
     Lost,
-    /// Its read found so many versions.
+    /// The read returned this many versions.
     Found(usize),
-    /// Its request ended otherwise.
     Ended(RequestKind, RequestOutcome),
 }
 
-/// Returns a client's result. `what` is the node that it waits for, the nodes behind a stale read,
-/// or else its cart or key.
+/// Describes a client's result. `what` is the node it's waiting for, the nodes that served a stale read, or
+/// otherwise its cart or key.
 #[must_use]
 pub fn client_result(result: &ClientResult, what: &str) -> Texts {
     let with = |said: &str, short: &str| texts([format!("{said} via {what}"), short.to_owned()]);
@@ -193,7 +185,7 @@ fn ended(kind: RequestKind, outcome: RequestOutcome, what: &str) -> Texts {
     }
 }
 
-/// Returns why a request was refused: it needs so many copies, and so many nodes are up.
+/// Explains that a request was refused because too few nodes are up.
 #[must_use]
 pub fn needs(needed: u8, up: Option<u8>) -> Texts {
     let copies = if needed == 1 { "1 copy".to_owned() } else { format!("{needed} copies") };
@@ -205,7 +197,6 @@ pub fn needs(needed: u8, up: Option<u8>) -> Texts {
     }
 }
 
-/// Returns how many answered of those that were needed.
 #[must_use]
 pub fn too_few(kind: RequestKind, filled: u8, needed: u8) -> Texts {
     let who = match kind {
@@ -215,33 +206,29 @@ pub fn too_few(kind: RequestKind, filled: u8, needed: u8) -> Texts {
     texts([format!("only {filled} of {needed} {who}"), format!("{filled} of {needed} {who}")])
 }
 
-/// Returns that a client could reach no node.
 #[must_use]
 pub fn no_connection() -> Texts {
     texts(["couldn't connect"])
 }
 
-/// Returns that the coordinator never ended a request.
 #[must_use]
 pub fn no_answer(node: &str) -> Texts {
     texts([format!("no answer from {node}"), "no answer".to_owned()])
 }
 
-/// Returns that the node asked does not lead the key.
 #[must_use]
 pub fn asked_no_leader(node: &str) -> Texts {
     texts([format!("{node} isn't the leader"), "not the leader".to_owned()])
 }
 
-/// Returns what a stale read missed.
 #[must_use]
 pub fn misses(writer: &str, items: &[Rc<str>]) -> Texts {
     let what = if items.is_empty() { "change".to_owned() } else { items.join(", ") };
     let whose = log::whose(writer, &what);
-    texts([format!("misses {whose}"), format!("misses {what}"), "misses a write".to_owned()])
+    texts([format!("missed {whose}"), format!("missed {what}"), "missed a write".to_owned()])
 }
 
-/// Returns what a node's card says below and beside its name, for screen readers and the list of nodes.
+/// Returns a node's values and status, for screen readers and the node list.
 #[must_use]
 pub fn node_contents(node: &NodeGlyph) -> String {
     let carts = node.holds.iter().map(|cart| super::held(cart).into_owned());
@@ -249,14 +236,13 @@ pub fn node_contents(node: &NodeGlyph) -> String {
     carts.chain(status).collect::<Vec<String>>().join("; ")
 }
 
-/// Returns what a message's pill says.
 #[must_use]
 pub fn pill(label: &FlightLabel, status: FlightStatus) -> Cow<'static, str> {
     let text = super::flight(label);
     if status == FlightStatus::Doomed { format!("lost: {text}").into() } else { text }
 }
 
-/// Returns the title of the list of nodes: what is down, or else how many there are.
+/// Returns the node list's title: the nodes that are down, or the node count if none are.
 #[must_use]
 pub fn node_list(nodes: &[Rc<NodeGlyph>]) -> String {
     let down: Vec<_> = nodes.iter().filter(|node| node.state == NodeState::Down).collect();
@@ -267,7 +253,6 @@ pub fn node_list(nodes: &[Rc<NodeGlyph>]) -> String {
     }
 }
 
-/// Returns a row of the list of nodes.
 #[must_use]
 pub fn node_row(node: &NodeGlyph) -> String {
     let parts =

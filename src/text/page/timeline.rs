@@ -1,4 +1,4 @@
-//! What the timeline says: of its landmarks, of gaps and messages, and of what it does not draw.
+//! Labels and tooltips for the timeline.
 
 use super::time;
 use crate::dynamo::message::MessageKind;
@@ -6,26 +6,16 @@ use crate::scene::{Landmark, LandmarkKind, StrokePart};
 use crate::text::log;
 use crate::time::{SimDuration, SimTime};
 
-/// The window over the whole run.
-pub const WINDOW: &str = "What the timeline shows of the run";
-/// The messages in sight, for whoever goes through them by keyboard.
-pub const MESSAGES: &str = "Messages in sight";
-/// What changes the stretch that is shown.
+pub const WINDOW: &str = "Visible time range";
+pub const MESSAGES: &str = "Visible messages";
 pub const TOOLS: &str = "Zoom";
-/// The number on a landmark that stands for a hundred or more.
 pub const MANY: &str = "99+";
-/// Shows less, larger.
-pub const CLOSER: &str = "Zoom in (Ctrl and wheel)";
-/// Shows more, smaller.
-pub const FURTHER: &str = "Zoom out (Ctrl and wheel)";
-/// Shows the selected request, or the whole run.
-pub const FIT: &str = "Fit the selected request; again: the whole run (F)";
-/// Shows what was before.
+pub const CLOSER: &str = "Zoom in (Ctrl + scroll)";
+pub const FURTHER: &str = "Zoom out (Ctrl + scroll)";
+pub const FIT: &str = "Zoom to the selected request or the whole run (F)";
 pub const EARLIER: &str = "Earlier";
-/// Shows what comes after.
 pub const LATER: &str = "Later";
 
-/// What a landmark marks, in a few words.
 #[must_use]
 pub fn landmark(kind: LandmarkKind) -> &'static str {
     match kind {
@@ -34,18 +24,17 @@ pub fn landmark(kind: LandmarkKind) -> &'static str {
         LandmarkKind::HintStored => "Hint stored",
         LandmarkKind::HintDelivered => "Hint delivered",
         LandmarkKind::Repaired => "Replica repaired",
-        LandmarkKind::ConflictBorn => "Conflict born",
+        LandmarkKind::ConflictBorn => "New conflict",
         LandmarkKind::ConflictMerged => "Conflict merged",
         LandmarkKind::Fault => "Fault",
         LandmarkKind::Healed => "Healed",
         LandmarkKind::StaleRead => "Stale read",
         LandmarkKind::LostWrite => "Acknowledged write lost",
-        LandmarkKind::Members => "Members change",
+        LandmarkKind::Members => "Ring change",
     }
 }
 
-/// A landmark's whole tooltip. Of several that share a button the gravest is told first, and where they
-/// are many, not all.
+/// Returns a landmark's tooltip. Grouped landmarks start with the most severe, and long lists are truncated.
 #[must_use]
 pub fn landmark_tip(mark: &Landmark) -> String {
     let (kind, texts) = (landmark(mark.kind), mark.texts.join(" "));
@@ -55,12 +44,11 @@ pub fn landmark_tip(mark: &Landmark) -> String {
     let (count, first, last) = (mark.count, time(mark.first), time(mark.last));
     let rest = match count.saturating_sub(mark.texts.len()) {
         0 => String::new(),
-        rest => format!(" And {rest} more: zoom in to see each."),
+        rest => format!(" Zoom in to see {rest} more."),
     };
     format!("{kind}, one of {count} moments from {first} to {last}. {texts}{rest}")
 }
 
-/// How long nothing happens.
 #[must_use]
 pub fn idle(length: SimDuration) -> String {
     let tenths = length.as_us() / 100_000;
@@ -71,19 +59,18 @@ pub fn idle(length: SimDuration) -> String {
     }
 }
 
-/// The messages that are too close together to be drawn one by one.
+/// Labels messages that are too dense to draw individually.
 #[must_use]
 pub fn crowd(count: usize) -> String {
-    format!("{count} messages, drawn as density: zoom in to see each")
+    format!("{count} messages: zoom in to see them individually")
 }
 
-/// What the window shows, for whoever hears it.
+/// Describes the visible time range for screen readers.
 #[must_use]
 pub fn window((from, to): (SimTime, SimTime), edge: SimTime) -> String {
     format!("{} to {} of {}", time(from), time(to), time(edge))
 }
 
-/// A message on the timeline, or one of its ends.
 #[must_use]
 pub fn message_tip(
     part: StrokePart,
@@ -106,7 +93,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_length_of_a_gap_is_short_and_true() {
+    fn idle_labels_round_down() {
         let said = [17, 999, 1_000, 2_149, 99_999, 100_000, 3_600_000]
             .map(|ms| idle(SimDuration::from_ms(ms)));
         let wanted = ["17 ms", "999 ms", "1.0 s", "2.1 s", "99.9 s", "100 s", "3600 s"];

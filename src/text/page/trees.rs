@@ -1,42 +1,38 @@
-//! What the inspector of a Merkle tree says.
+//! Labels for the Merkle tree inspector.
 
 use crate::dynamo::merkle::Difference;
 use crate::dynamo::node::Progress;
 use crate::scene::{TreeCell, TreeFound};
 use crate::text::log::short_hash;
 
-/// The button that has a node compared with another.
 #[must_use]
 pub fn compare_with(peer: &str) -> String {
     format!("Compare with {peer}")
 }
 
-/// The title of the card.
 #[must_use]
 pub fn tree_title(node: &str, peer: &str) -> String {
     format!("Merkle trees of {node} and {peer}")
 }
 
-/// How far an exchange is, in a word or two.
 #[must_use]
 pub const fn tree_progress(progress: Progress) -> &'static str {
     match progress {
         Progress::Comparing => "comparing",
-        Progress::Mending => "mending",
+        Progress::Mending => "repairing",
         Progress::Done => "done",
-        Progress::GivenUp => "given up",
+        Progress::GivenUp => "abandoned",
     }
 }
 
-/// What the tree shows.
 #[must_use]
 pub fn tree_meaning(node: &str, peer: &str) -> String {
     format!(
-        "{node} asks {peer} for a hash, and goes down only where it differs from its own. The last row holds the leaves."
+        "{node} compares hashes with {peer} and descends only where they differ. The bottom row shows the leaves."
     )
 }
 
-/// A node of the tree: its hash, and what the peer's is.
+/// Formats a tree node's hash and how it compares with the peer's.
 #[must_use]
 pub fn tree_cell(cell: TreeCell) -> String {
     let hash = short_hash(cell.hash);
@@ -48,18 +44,16 @@ pub fn tree_cell(cell: TreeCell) -> String {
     }
 }
 
-/// A level of the tree.
 #[must_use]
 pub fn tree_level(level: usize) -> String {
     format!("Level {level}")
 }
 
-/// A key that was found to differ.
 #[must_use]
 pub fn tree_key(key: &str, node: &str, peer: &str, difference: Difference) -> String {
     match difference {
-        Difference::Missing(_) => format!("{key}: {node} lacks it"),
-        Difference::RemoteMissing(_) => format!("{key}: {peer} lacks it"),
-        Difference::Different(_) => format!("{key}: other versions"),
+        Difference::Missing(_) => format!("{key}: missing on {node}"),
+        Difference::RemoteMissing(_) => format!("{key}: missing on {peer}"),
+        Difference::Different(_) => format!("{key}: versions differ"),
     }
 }

@@ -1,11 +1,10 @@
-//! What the page says of versions: their clocks, their authors, and how they stand to each other.
+//! Labels for versions, clocks and timestamps.
 
 use crate::scene::{ClockEntry, LostTo, LostWrite, Order, Replaces, VersionClock, VersionGlyph};
 use crate::text::log::length;
 use crate::time::SimDuration;
 use std::borrow::Cow;
 
-/// The number of live versions of a key.
 #[must_use]
 pub fn live_versions(live: u32) -> Cow<'static, str> {
     match live {
@@ -15,55 +14,52 @@ pub fn live_versions(live: u32) -> Cow<'static, str> {
     }
 }
 
-/// What the graph of versions shows: `live` versions that stand, of `known`.
+/// Returns the caption of a version graph with `live` current versions out of `known`.
 #[must_use]
 pub fn versions_meaning(live: u32, known: u32, order: Order) -> &'static str {
     match (order, live) {
-        (_, 0) => "Each put makes a version; an arrow leads to the version that replaces it.",
+        (_, 0) => "Each put creates a version. An arrow points to the version that replaces it.",
         (Order::Time, _) => "The latest timestamp wins.",
         (Order::Leader, _) => "The leader's last write wins.",
-        (Order::Arrival, _) => "What arrives last at a replica stands there.",
+        (Order::Arrival, _) => "Each replica keeps the write that arrives last.",
         (_, 1) if known == 1 => "The first version.",
-        (_, 1) => "Each arrow leads to the version that replaced it.",
+        (_, 1) => "Each arrow points from a version to its replacement.",
         (Order::Events, _) => {
             "Their clocks are concurrent, so they all stay until a client merges them."
         }
-        (Order::Clocks, _) => {
-            "Siblings share one clock: it says what they know together, not which of them came first."
-        }
+        (Order::Clocks, _) => "These siblings share one clock, so it can't tell which came first.",
     }
 }
 
-/// How many versions are held by nobody that is up, and replaced by nothing that stands.
+/// Mentions versions that haven't been replaced but aren't on any running node.
 #[must_use]
 pub fn versions_astray(count: u32) -> String {
     match count {
-        1 => " One more is held by no node that is up.".to_string(),
-        _ => format!(" {count} more are held by no node that is up."),
+        1 => " One more isn't on any running node.".to_string(),
+        _ => format!(" {count} more aren't on any running node."),
     }
 }
 
-/// An acknowledged write that is gone.
 #[must_use]
 pub fn lost_write(lost: &LostWrite) -> String {
     let LostWrite { client, value, by, .. } = lost;
     match by {
-        None => format!("{client}'s acknowledged {value} is lost: nobody holds it any more."),
+        None => format!("{client}'s write ({value}) was acknowledged, but no node has it anymore."),
         Some(by) => {
-            let (stands, gone) = (time_stamp(by.stamp_us), time_stamp(by.lost_stamp_us));
+            let (winner, loser) = (time_stamp(by.stamp_us), time_stamp(by.lost_stamp_us));
             let LostTo { author, value: instead, .. } = by;
             let order =
                 if by.stamp_us == by.lost_stamp_us { "wins the tie with" } else { "wins over" };
-            format!("{author}'s {instead} ({stands}) {order} {client}'s {value} ({gone}).")
+            format!("{author}'s {instead} ({winner}) {order} {client}'s {value} ({loser}).")
         }
     }
 }
 
-/// A wall clock's reading in microseconds, as seconds: to the millisecond where that is all of it.
+/// Formats microseconds as seconds with three decimals, or six if needed.
 #[must_use]
 pub fn time_stamp(us: i64) -> String {
     if us == i64::MIN {
-        return "before all".to_string();
+        return "earliest".to_string();
     }
     let sign = if us < 0 { "\u{2212}" } else { "" };
     let (seconds, rest) = (us.unsigned_abs() / 1_000_000, us.unsigned_abs() % 1_000_000);
@@ -73,39 +69,34 @@ pub fn time_stamp(us: i64) -> String {
     }
 }
 
-/// How far a wall clock is off.
 #[must_use]
 pub fn clock_offset(us: i64) -> String {
     let sign = if us < 0 { "\u{2212}" } else { "+" };
     format!("{sign}{}", length(SimDuration::from_us(us.unsigned_abs())))
 }
 
-/// The badge of a node or client whose wall clock is off.
 #[must_use]
 pub fn clock_badge(us: i64) -> String {
     format!("clock {}", clock_offset(us))
 }
 
-/// How many older versions are not drawn.
 #[must_use]
 pub fn versions_left_out(count: u32) -> String {
     format!(" {count} older not shown")
 }
 
-/// An entry of a clock.
 #[must_use]
 pub fn clock_entry(entry: &ClockEntry) -> String {
     format!("{}:{}", entry.actor, entry.counter)
 }
 
-/// A whole clock.
 #[must_use]
 pub fn clock(entries: &[ClockEntry]) -> String {
     let entries: Vec<String> = entries.iter().map(clock_entry).collect();
     entries.join(" ")
 }
 
-/// One event of an actor.
+/// Formats a dot, such as "A2".
 #[must_use]
 pub fn clock_event(actor: &str, counter: u64) -> String {
     // A name that ends in a digit would run into the number.
@@ -113,7 +104,7 @@ pub fn clock_event(actor: &str, counter: u64) -> String {
     format!("{actor}{between}{counter}")
 }
 
-/// What a writer had not seen of the actor of its own event.
+/// Formats the range of an actor's writes that a writer hadn't seen.
 #[must_use]
 pub fn unseen(actor: &str, (first, last): (u64, u64)) -> String {
     match first == last {
@@ -122,15 +113,14 @@ pub fn unseen(actor: &str, (first, last): (u64, u64)) -> String {
     }
 }
 
-/// After what a writer had seen: what it had not.
+/// Formats the gap in a writer's context. `anything` is true if it follows a list of seen writes.
 #[must_use]
 pub fn but_not(actor: &str, range: (u64, u64), anything: bool) -> String {
     let unseen = unseen(actor, range);
     if anything { format!("not {unseen}") } else { format!("has not seen {unseen}") }
 }
 
-/// A version's clock: the paper's list where that says exactly what its writer had seen, and else
-/// its event apart from that.
+/// Formats a plain vector clock if that is exact, and otherwise the dot followed by its context.
 #[must_use]
 pub fn version_clock(shown: &VersionClock) -> String {
     let Some(event) = &shown.event else { return clock(&shown.entries) };
@@ -145,8 +135,7 @@ pub fn version_clock(shown: &VersionClock) -> String {
     }
 }
 
-/// A text in lines of at most so many letters, broken between words; a longer word has a line of
-/// its own.
+/// Wraps text at word boundaries to `letters` characters per line. Longer words aren't split.
 #[must_use]
 pub fn wrapped(text: &str, letters: usize) -> Vec<String> {
     let mut lines: Vec<String> = Vec::new();
@@ -163,13 +152,11 @@ pub fn wrapped(text: &str, letters: usize) -> Vec<String> {
     lines
 }
 
-/// Above the siblings that a client holds.
 #[must_use]
 pub fn siblings_held(count: usize) -> String {
-    format!("{count} siblings: no write replaces another. Merge them:")
+    format!("{count} siblings from concurrent writes. Merge them:")
 }
 
-/// What a client's next put replaces.
 #[must_use]
 pub fn replaces(replaces: &Replaces) -> Cow<'static, str> {
     match replaces {
@@ -179,12 +166,11 @@ pub fn replaces(replaces: &Replaces) -> Cow<'static, str> {
         Replaces::SeenIfNothingElse(values) => {
             Cow::Owned(format!("Put replaces {}, if nothing else is there.", each(values)))
         }
-        Replaces::Older => Cow::Borrowed("Put replaces what has an older time-stamp."),
+        Replaces::Older => Cow::Borrowed("Put replaces data with an older timestamp."),
         Replaces::Anything => Cow::Borrowed("Put replaces whatever is there."),
     }
 }
 
-/// Several carts in one sentence.
 fn each(values: &[std::rc::Rc<str>]) -> String {
     match values {
         [only] => only.to_string(),
@@ -192,22 +178,20 @@ fn each(values: &[std::rc::Rc<str>]) -> String {
     }
 }
 
-/// Who wrote a version.
 #[must_use]
 pub fn written_by(author: &str) -> String {
     format!("by {author}")
 }
 
-/// The button that keeps one sibling, for a screen reader.
 #[must_use]
 pub fn keep_sibling(author: &str, items: &str) -> String {
     format!("Keep this one, by {author}: {items}")
 }
 
-/// Lines of a version's title in the graph that say what it holds.
+/// The maximum number of lines for a value in the version graph.
 const TITLE_LINES: usize = 3;
 
-/// A version's title in the graph, in lines of so many letters: what it holds, and its author.
+/// Wraps a version's value and author to `letters` characters per line.
 #[must_use]
 pub fn version_title(text: &str, author: Option<&str>, letters: usize) -> Vec<String> {
     let mut title = wrapped(text, letters);
@@ -224,7 +208,6 @@ pub fn version_title(text: &str, author: Option<&str>, letters: usize) -> Vec<St
     title
 }
 
-/// A version in words.
 #[must_use]
 pub fn version(version: &VersionGlyph) -> String {
     let VersionGlyph { text, author, .. } = version;
@@ -235,17 +218,16 @@ pub fn version(version: &VersionGlyph) -> String {
     } else if !clock.is_empty() {
         parts.push(format!("clock {clock}"));
     }
-    parts.extend(version.stamp_us.map(|stamp| format!("time-stamp {}", time_stamp(stamp))));
-    let member_status = match (version.live, version.lost) {
-        (true, _) => "stands",
-        (false, true) => "acknowledged, and lost",
-        (false, false) => "does not stand",
+    parts.extend(version.stamp_us.map(|stamp| format!("timestamp {}", time_stamp(stamp))));
+    let status = match (version.live, version.lost) {
+        (true, _) => "current",
+        (false, true) => "acknowledged but lost",
+        (false, false) => "not current",
     };
-    parts.push(member_status.to_string());
+    parts.push(status.to_string());
     parts.join(", ")
 }
 
-/// Returns the headline of a write that lost against a later timestamp.
 #[must_use]
 pub fn lost_to_timestamp(lost: &LostWrite, wrong_clock: Option<(&str, i64)>) -> Option<String> {
     let by = lost.by.as_ref().filter(|by| by.stamp_us > by.lost_stamp_us)?;

@@ -1,31 +1,19 @@
-//! The words of the workbench's header, headline and panels.
+//! Text for the workbench's header, headline and panels.
 
 use super::weather;
 use crate::scene::{FlightRole, NetworkPanel, Tolerance};
 
-/// The headline before anything has happened.
-pub const FIRST_STEP: &str = "Put a cart, or click a server to break it.";
-/// Opens the rest of the header's actions.
+pub const FIRST_STEP: &str = "Put a cart, or click a node to break it.";
 pub const MORE: &str = "More";
-/// The tab of the cards.
 pub const DETAILS: &str = "Details";
-/// Leads the buttons that unfold more cards.
 pub const SHOW: &str = "Show";
-/// Unfolds the list of messages in flight.
 pub const MESSAGES: &str = "Messages";
-/// Merges siblings, on a client's card.
 pub const MERGE: &str = "Merge";
-/// The card with the nodes' and clients' names.
 pub const CLUSTER: &str = "Cluster";
-/// Heads the list of versions.
 pub const VERSIONS: &str = "Versions and clocks";
-/// The card with single links, delays and losses.
 pub const LINKS: &str = "Delays and losses";
-/// Heads the three numbers of `tolerance`.
-pub const CAN_FAIL: &str = "How many servers can fail?";
-/// Names the list of `HIDDEN`.
+pub const CAN_FAIL: &str = "How many nodes can fail?";
 pub const HIDE: &str = "Hide one kind of message";
-/// The choices of that list.
 pub const HIDDEN: [(Option<FlightRole>, &str); 6] = [
     (None, "All messages"),
     (Some(FlightRole::Request), "Hide requests"),
@@ -41,7 +29,6 @@ pub fn split(text: &str) -> (&str, &str) {
     text.split_at(text.find(". ").map_or(text.len(), |end| end + 1))
 }
 
-/// Returns the label of the header's button for the network.
 #[must_use]
 pub fn network(panel: &NetworkPanel, is_partitioned: bool) -> String {
     let state = match panel.weather {
@@ -67,7 +54,7 @@ pub const fn tolerance(tolerance: Tolerance) -> [(usize, &'static str, &'static 
     ]
 }
 
-/// Returns the summary of the fold with the switch for stand-ins and the text about R + W.
+/// Returns the title of the collapsible section on quorum guarantees.
 #[must_use]
 pub const fn promises(is_sloppy: bool) -> &'static str {
     if is_sloppy {
@@ -95,7 +82,6 @@ pub fn stamped(us: i64) -> String {
     format!("timestamp {}", super::time_stamp(us))
 }
 
-/// Returns the headline of a system that was just chosen.
 #[must_use]
 pub fn system(preset: &str) -> String {
     let (name, about) = super::preset(preset);
