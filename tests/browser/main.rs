@@ -1,6 +1,6 @@
-//! What only a browser can show, run by wasm-bindgen-test in headless Chromium.
+//! Tests that need a browser. wasm-bindgen-test runs them in headless Chromium.
 //!
-//! On any other target this crate is empty: `cargo xtask test` runs it with the browser's tests.
+//! This crate is empty on other targets. `cargo xtask test` runs it with the browser tests.
 #![cfg(target_arch = "wasm32")]
 
 #[path = "../shared/composed.rs"]

@@ -1,4 +1,4 @@
-//! Lost writes and values that come back after their delete.
+//! Lost writes, and deleted values that come back.
 
 use proptest::prelude::*;
 use quorumscope::check::VersionOrder::{self, Causal, LastWriteWins};
@@ -12,7 +12,7 @@ use crate::notation::{history, ids, moment};
 
 const INITIAL: u32 = OperationId::INITIAL.0;
 
-/// A name, the order, the history, what is held at the end, what is lost.
+/// Name, version order, history, surviving writes, lost writes.
 type Lost = (&'static str, VersionOrder, &'static str, &'static [u32], &'static [u32]);
 
 const LOST: &[Lost] = &[
@@ -108,8 +108,8 @@ fn acknowledged_writes_are_lost_or_kept() {
     }
 }
 
-/// One to eight writes of any length that overlap in any way, made at any time while they run, with
-/// contexts that name any of those made before.
+/// Generates a few writes that overlap arbitrarily. Each creates its version at a random point in its
+/// interval, with a context drawn from earlier versions.
 fn overlapping() -> impl Strategy<Value = KeyHistory> {
     let row = (0_u64..12, 0_u64..6, 0_u64..6, 0_u8..4, any::<u16>());
     prop::collection::vec(row, 1..8).prop_map(|mut rows| {
@@ -138,7 +138,7 @@ fn overlapping() -> impl Strategy<Value = KeyHistory> {
     })
 }
 
-/// The definition, tried literally: what each write replaces, until nothing is added.
+/// Applies the definition directly, by computing the transitive closure of "replaces".
 fn lost_by_definition(
     history: &KeyHistory,
     surviving: &BTreeSet<OperationId>,
@@ -180,9 +180,9 @@ fn lost_by_definition(
 }
 
 proptest! {
-    /// Whatever overlaps, and whoever was made last.
+    /// Holds however the writes overlap, and in whatever order their versions were created.
     #[test]
-    fn what_is_lost_is_what_the_definition_says(history in overlapping(), held in any::<u8>()) {
+    fn lost_writes_match_the_definition(history in overlapping(), held in any::<u8>()) {
         let surviving = (0..8).filter(|name| held >> name & 1 == 1).map(OperationId).collect();
         for order in [Causal, LastWriteWins] {
             let found = lost_acknowledged_writes(&history, &surviving, order);
@@ -209,7 +209,7 @@ fn more_writes_than_a_word_has_bits() {
     }
 }
 
-/// The delete, the read, the value and the read that had seen it gone.
+/// The delete, the read, the resurrected value, and any earlier read that saw the delete.
 type Found = (u32, u32, u32, Option<u32>);
 
 const RESURRECTED: &[(&str, VersionOrder, &str, &[Found])] = &[

@@ -1,11 +1,10 @@
-//! The whole verdict, and convergence.
+//! The combined verdict and the convergence check.
 
 use quorumscope::check::{Counts, Ending, OperationId, VersionOrder, converged, verdict};
 use std::collections::BTreeSet;
 
 use crate::notation::history;
 
-/// Whether replicas that hold these versions agree.
 fn have_converged(held: &[&[u32]]) -> bool {
     let copies: Vec<BTreeSet<u32>> =
         held.iter().map(|versions| versions.iter().copied().collect()).collect();
@@ -27,7 +26,7 @@ fn replicas_agree_or_not() {
     }
 }
 
-/// One history in which everything goes wrong once or more.
+/// A history with every kind of violation.
 const DISASTER: &str = "
     1 a w1 0-1
     2 a r0 2-3

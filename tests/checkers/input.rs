@@ -1,4 +1,4 @@
-//! What is refused as a history.
+//! Validation of histories.
 
 use quorumscope::check::{HistoryError, KeyHistory, Moment, OperationId};
 use quorumscope::time::SimTime;
@@ -67,7 +67,7 @@ fn sequence_numbers_leave_room_for_never() {
 }
 
 #[test]
-fn what_holds_together_is_kept() {
+fn consistent_histories_are_accepted() {
     let text = "1 a w1 0-0 <init\n2 b r1 0-3!\n3 a d 0@9-4? <1,init,4\n4 a w1 5-? <1";
     let rows = operations(text);
     let history = KeyHistory::new(None, rows.clone()).expect("a well-formed history");

@@ -1,4 +1,4 @@
-//! Long histories: made so that an order exists, and then broken in one place.
+//! Long histories that are linearizable by construction, then broken in one place.
 
 use quorumscope::check::{
     Ending, Judgement, KeyHistory, Operation, OperationId, OperationKind, OperationOutcome,
@@ -9,7 +9,7 @@ use std::collections::BTreeSet;
 use crate::notation::moment;
 use crate::oracle::is_legal_order;
 
-/// A small generator of numbers; the histories must be the same on every run.
+/// A small deterministic random number generator.
 struct Numbers(u64);
 
 impl Numbers {
@@ -19,8 +19,8 @@ impl Numbers {
     }
 }
 
-/// Operations that take effect one after the other, each at ten times its number, and last up to
-/// `spread` before and after that. Writes write one of `values` values, or all different ones.
+/// Generates operations that take effect 10 time units apart and extend up to `spread` either way. Writes
+/// pick from `values` values, or are all distinct if it is `None`.
 fn made(operations: u32, spread: u64, values: Option<u32>) -> Vec<Operation> {
     let mut numbers = Numbers(u64::from(operations) + spread);
     let mut held = None;

@@ -1,4 +1,4 @@
-//! Linearizability: published histories, hand-made ones, and every order of small random ones.
+//! Linearizability of published, handwritten and small random histories.
 
 use proptest::prelude::*;
 use quorumscope::check::{
@@ -23,7 +23,7 @@ fn published_histories() {
     }
 }
 
-/// The published values are numbers or letters; their text is good enough for interning.
+/// Parses a published history. Its values are numbers or letters, so they are interned as text.
 fn published(case: &Value) -> KeyHistory {
     let mut values: Vec<String> = Vec::new();
     let mut intern = |value: &Value| {
@@ -66,7 +66,7 @@ fn published(case: &Value) -> KeyHistory {
     KeyHistory::new(initial, operations).expect("a well-formed history")
 }
 
-/// A name, the initial value, the history, the order found and the operation that cannot fit.
+/// Name, initial value, history, expected order, and the first operation that doesn't fit.
 type Case = (&'static str, Option<u32>, &'static str, &'static [u32], Option<u32>);
 
 const CASES: &[Case] = &[
@@ -164,7 +164,7 @@ fn hand_made_histories() {
         assert_eq!(judged.order, ids(order), "{name}");
         let expected = if cannot_fit.is_some() { Judgement::Violated } else { Judgement::Holds };
         assert_eq!(judged.judgement, expected, "{name}");
-        assert!(is_legal_order(&history, &judged.order), "{name}: the order is none");
+        assert!(is_legal_order(&history, &judged.order), "{name}: the order is invalid");
     }
 }
 
@@ -174,7 +174,7 @@ fn agrees_with_every_order(history: &KeyHistory) {
     assert_eq!(judged.cannot_fit, misfit, "{history:#?}");
     assert_eq!(judged.holds(), misfit.is_none(), "{history:#?}");
     assert!(is_legal_order(history, &judged.order), "{:?} of {history:#?}", judged.order);
-    // The order holds all that was answered before the misfit, and the misfit has no place.
+    // The order includes every operation that completed before the misfit, but not the misfit itself.
     let until = history
         .operations()
         .iter()
@@ -209,7 +209,7 @@ proptest! {
     }
 }
 
-/// Writes of few values by many clients at once: the worst that the search can meet.
+/// Builds the worst case for the search: many concurrent writes of a few values.
 fn crowd(clients: u32) -> KeyHistory {
     let mut text = String::new();
     for client in 0..clients {

@@ -1,6 +1,5 @@
-//! The checkers against published histories, against oracles that try every order, and against
-//! hand-made cases. Cases are data in the notation of the `notation` module; each table of cases
-//! has one function that checks them.
+//! Tests the checkers against published histories, brute-force oracles and handwritten cases. The cases are
+//! tables, written in the format of the `notation` module.
 
 mod durability;
 mod endings;

@@ -1,9 +1,9 @@
-//! Histories as text, one operation a line: `name client kind interval context`.
+//! A text format for histories, one operation per line: `name client kind interval context`.
 //!
 //! - kind: `w5` writes 5, `d` deletes, `r5` reads 5, `r` reads nothing, `r1,2` reads siblings;
-//! - interval: `0-3` acknowledged, `0-?` pending, `0-3?` given up, `0-3!` refused; `0@2-3` made at 2;
-//!   `2-~` by itself, a value that expires;
-//! - context: `<1,2` covers the writes 1 and 2, `<init` the initial value.
+//! - interval: `0-3` acknowledged, `0-?` pending, `0-3?` timed out, `0-3!` refused, `0@2-3` version created
+//!   at 2, `2-~` a value expires;
+//! - context: `<1,2` covers writes 1 and 2, `<init` the initial value.
 
 use std::collections::BTreeSet;
 
@@ -12,22 +12,20 @@ use quorumscope::check::{
 };
 use quorumscope::time::SimTime;
 
-/// Reads a history; `initial` is the value that was there before.
+/// Parses a history whose key starts with the value `initial`.
 pub fn history(initial: Option<u32>, text: &str) -> KeyHistory {
     KeyHistory::new(initial.map(ValueId), operations(text)).expect("a well-formed history")
 }
 
-/// Reads the operations alone.
 pub fn operations(text: &str) -> Vec<Operation> {
     text.lines().map(str::trim).filter(|line| !line.is_empty()).map(operation).collect()
 }
 
-/// Names of operations.
 pub fn ids(names: &[u32]) -> Vec<OperationId> {
     names.iter().copied().map(OperationId).collect()
 }
 
-/// A moment at which time and sequence agree.
+/// Returns a moment whose time equals its sequence number.
 pub fn moment(sequence: u64) -> Moment {
     Moment { at: SimTime(sequence), sequence }
 }

@@ -1,5 +1,5 @@
-//! The definitions, tried literally: every order of a handful of operations. Slow and plain, so
-//! that the fast checkers have something independent to agree with.
+//! Brute-force oracles that try every order of a few operations. They are slow and simple, and give the fast
+//! checkers an independent reference.
 
 use proptest::prelude::*;
 use quorumscope::check::{
@@ -9,7 +9,7 @@ use std::collections::BTreeSet;
 
 use crate::notation::moment;
 
-/// Whether an order must hold an operation, may hold it, or holds no place for it.
+/// Whether an order must, may or must not include an operation.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Part {
     Must,
@@ -17,8 +17,7 @@ enum Part {
     Not,
 }
 
-/// The operation whose reply leaves the history without an order, by trying every order of every
-/// beginning.
+/// Returns the first operation whose reply breaks linearizability. Tries every order of every prefix.
 pub fn first_misfit(history: &KeyHistory) -> Option<OperationId> {
     let mut replies: Vec<(u64, bool, &Operation)> = history
         .operations()
@@ -28,7 +27,7 @@ pub fn first_misfit(history: &KeyHistory) -> Option<OperationId> {
             _ => None,
         })
         .collect();
-    // Replies at one point count in the order writes, reads, each by invocation.
+    // Simultaneous replies sort writes before reads, then by invocation.
     replies.sort_by_key(|&(at, read, _)| (at, read));
     (1..=replies.len())
         .find(|&answered| {
@@ -46,7 +45,7 @@ pub fn first_misfit(history: &KeyHistory) -> Option<OperationId> {
         .map(|answered| replies[answered - 1].2.id)
 }
 
-/// The reads that fit into no order of all the writes, each by itself.
+/// Returns the reads that fit no order of the writes. Each read is checked separately.
 pub fn irregular_reads(history: &KeyHistory) -> Vec<OperationId> {
     history
         .operations()
@@ -68,7 +67,7 @@ pub fn irregular_reads(history: &KeyHistory) -> Vec<OperationId> {
         .collect()
 }
 
-/// Whether the operations named are, in this order, a run of a register, real time respected.
+/// Returns true if `order` is a legal register history that respects real time.
 pub fn is_legal_order(history: &KeyHistory, order: &[OperationId]) -> bool {
     let find = |id: &OperationId| history.operations().iter().find(|other| other.id == *id);
     let operations: Vec<&Operation> = order.iter().filter_map(find).collect();
@@ -140,8 +139,8 @@ fn is_read(operation: &Operation) -> bool {
     matches!(operation.kind, OperationKind::Read { .. })
 }
 
-/// Random histories of up to `operations` operations that write and read values below `values`.
-/// With `distinct`, every write has a value of its own.
+/// Generates histories of up to `operations` operations on values below `values`. With `distinct`, every
+/// write has a unique value.
 pub fn histories(
     operations: usize,
     values: u32,

@@ -10,8 +10,7 @@ use crate::oracle::{first_misfit, histories, irregular_reads};
 
 use Irregularity::{NeverWritten, Overwritten, Siblings};
 
-/// A name, the initial value, the history, the irregular reads, and the stale reads with the
-/// write that each missed.
+/// Name, initial value, history, irregular reads, and stale reads paired with the write they missed.
 type Case = (
     &'static str,
     Option<u32>,
@@ -178,7 +177,7 @@ proptest! {
         let found: Vec<OperationId> =
             judged.irregular_reads.iter().map(|irregular| irregular.read).collect();
         prop_assert_eq!(&found, &irregular_reads(&history));
-        // What is linearizable is regular, and a stale read is never regular.
+        // Linearizable implies regular, and a stale read is never regular.
         prop_assert!(judged.holds() || first_misfit(&history).is_some());
         for stale in stale_reads(&history) {
             prop_assert!(found.contains(&stale.read));

@@ -8,7 +8,7 @@ use crate::notation::history;
 /// Violations as pairs of a write and a read, or an earlier and a later read.
 type Pairs = &'static [(u32, u32)];
 
-/// Violations as what came before, the write, and the read that shows the one without the other.
+/// Violations as an earlier operation, a write, and a read that sees the write without its predecessor.
 type Triples = &'static [(u32, u32, u32)];
 
 struct Case {
@@ -35,7 +35,7 @@ const fn case(name: &'static str, order: VersionOrder, text: &'static str) -> Ca
     }
 }
 
-/// What every store owes a session whatever its version order.
+/// Cases that apply under either version order.
 const EITHER_ORDER: &[Case] = &[
     case("nothing happened", Causal, ""),
     case("an own write is read", Causal, "1 a w1 0-1\n2 a r1 2-3"),
@@ -122,7 +122,7 @@ const EITHER_ORDER: &[Case] = &[
     ),
 ];
 
-/// What a store that keeps siblings owes besides.
+/// Extra cases for stores that keep siblings.
 const SIBLINGS: &[Case] = &[
     Case {
         read_your_writes: &[(1, 3)],
@@ -217,7 +217,7 @@ const SIBLINGS: &[Case] = &[
     case("a blind delete removes nothing", Causal, "1 a d 0-1\n2 a r0 2-3"),
 ];
 
-/// What is no violation where the last write wins.
+/// Cases for last-write-wins stores.
 const LAST_WRITE_WINS: &[Case] = &[
     case("a blind write of another replaces", LastWriteWins, "1 a w1 0-1\n2 b w2 2-3\n3 a r2 4-5"),
     case("so does one at the same time", LastWriteWins, "1 a w1 0-4\n2 b w2 2-3\n3 a r2 5-6"),
@@ -251,7 +251,7 @@ const LAST_WRITE_WINS: &[Case] = &[
 ];
 
 #[test]
-fn what_every_store_owes() {
+fn session_guarantees_under_either_order() {
     for case in EITHER_ORDER {
         check(case, Causal);
         check(case, LastWriteWins);
@@ -259,12 +259,12 @@ fn what_every_store_owes() {
 }
 
 #[test]
-fn what_a_store_with_siblings_owes() {
+fn session_guarantees_with_siblings() {
     SIBLINGS.iter().for_each(|case| check(case, case.order));
 }
 
 #[test]
-fn what_a_store_in_which_the_last_write_wins_owes() {
+fn session_guarantees_with_last_write_wins() {
     LAST_WRITE_WINS.iter().for_each(|case| check(case, case.order));
 }
 

@@ -1,4 +1,4 @@
-//! Every scenario file of the repository, through every command.
+//! Runs every command on every scenario file in the repository.
 
 use crate::scenarios::{files, read};
 use crate::{Ended, pinned, quorumscope, sentences};
@@ -19,7 +19,7 @@ fn link_of(file: &str) -> String {
     output.trim_end().to_owned()
 }
 
-/// The file that shows what a warning is about.
+/// This file triggers a warning on purpose.
 const WARNED: &str = "any-follower-has-the-whole-data-set.json";
 
 #[test]
@@ -68,7 +68,7 @@ fn every_file_runs_as_it_expects_and_its_link_is_the_same_run() {
     }
 }
 
-/// What the page does with a link, without its browser.
+/// Opens a link in the page's model, without a browser.
 fn opened(link: &str) -> Model {
     let mut model = Model::new();
     update(&mut model, FileMsg::OpenText(link.to_owned()));
@@ -82,7 +82,7 @@ fn the_page_opens_every_link_as_the_same_run_and_shares_it_again() {
         let file = path.to_str().expect("a name in ASCII");
         let link = link_of(file);
         let plain = percent_decode_str(&link).decode_utf8().expect("a text");
-        // It would say so if the fingerprint were another.
+        // A different fingerprint would raise a notice.
         let mut model = opened(&plain);
         let Some(Request::CopyLink(shared)) = update(&mut model, FileMsg::Share).pop() else {
             panic!("{file}: no link")
@@ -92,10 +92,9 @@ fn the_page_opens_every_link_as_the_same_run_and_shares_it_again() {
     }
 }
 
-/// The link by which the end-to-end tests open the page. It changes where the run of the file does, or
-/// the way in which runs are packed.
+/// Pins the link that the end-to-end tests open. It changes if the run or the link encoding changes.
 #[test]
-fn a_printed_link_is_as_the_end_to_end_tests_know_it() {
+fn the_printed_link_matches_the_pinned_link() {
     let link =
         quorumscope(&["link", "tests/scenarios/two-carts-one-key.json", "--at", "230ms"]).output;
     assert!(link.starts_with("at=230000&fp=") && link.contains("&z="), "{link}");

@@ -1,4 +1,4 @@
-//! The program for a terminal, used as its users do: by its commands, on files, links and pipes.
+//! Tests the CLI binary on files, links and pipes.
 
 mod files;
 mod mistakes;
@@ -15,7 +15,6 @@ use std::io::Write;
 use std::path::PathBuf;
 use std::process::{Command, Stdio};
 
-/// How the program ended, and what it said.
 #[derive(Debug, PartialEq, Eq)]
 struct Ended {
     code: i32,
@@ -23,12 +22,12 @@ struct Ended {
     complaints: String,
 }
 
-/// Runs the program in the folder of the repository.
+/// Runs the program in the repository root.
 fn quorumscope(arguments: &[&str]) -> Ended {
     piped(arguments, "")
 }
 
-/// The same with a text on standard input.
+/// Runs the program with `input` on standard input.
 fn piped(arguments: &[&str], input: &str) -> Ended {
     let mut program = Command::new(env!("CARGO_BIN_EXE_quorumscope"))
         .args(arguments)
@@ -39,7 +38,7 @@ fn piped(arguments: &[&str], input: &str) -> Ended {
         .spawn()
         .expect("the program starts");
     let mut pipe = program.stdin.take().expect("a pipe");
-    // A program that reads no input may have ended by now.
+    // The program may already have exited if it reads no input.
     let _ = pipe.write_all(input.as_bytes());
     drop(pipe);
     let ended = program.wait_with_output().expect("the program ends");
@@ -50,7 +49,7 @@ fn piped(arguments: &[&str], input: &str) -> Ended {
     }
 }
 
-/// A file of this name with this text, among what the tests write.
+/// Writes a temporary file and returns its path.
 fn written(name: &str, text: &str) -> PathBuf {
     let path = PathBuf::from(env!("CARGO_TARGET_TMPDIR")).join(name);
     std::fs::write(&path, text).expect("a writable file");

@@ -1,9 +1,9 @@
-//! Files and links with mistakes: each is told, with its place, and the exit code says which kind.
+//! Errors in files and links are reported with their location and the right exit code.
 
 use crate::{piped, quorumscope, sentences, written};
 use serde_json::Value;
 
-/// Four faults: two names of fields, a number, and a client, in four parts of the file.
+/// Four errors in different parts of the file: two field names, a number and a client.
 const FAULTS: &str = r#"{
   "version": 1,
   "cluster": {"presett": "riak"},
@@ -23,7 +23,7 @@ pub fn has_place(text: &str, line_and_column: [&str; 2]) -> bool {
     numbers.windows(2).any(|pair| pair == line_and_column)
 }
 
-/// It can run, and does something that was hardly meant.
+/// A valid scenario that probably doesn't do what its author meant.
 const ODD: &str = r#"{"version": 1, "clients": ["Bob"], "script": [
   {"set": {"versioning": "last-write-wins"}},
   {"put": {"client": "Bob", "value": {"a": "1"}}},
@@ -31,7 +31,7 @@ const ODD: &str = r#"{"version": 1, "clients": ["Bob"], "script": [
 ]}"#;
 
 #[test]
-fn every_fault_of_a_file_is_told_with_its_line_and_column() {
+fn every_error_is_reported_with_its_line_and_column() {
     let file = written("faults.json", FAULTS);
     let name = file.to_str().expect("a name");
     for command in ["check", "run", "link"] {
@@ -88,7 +88,7 @@ fn several_files_are_checked_whatever_is_wrong_with_the_first() {
 }
 
 #[test]
-fn a_lesson_needs_those_of_the_page_and_those_beside_it() {
+fn prerequisites_may_be_built_in_or_neighboring_lessons() {
     let lesson = r#"{"version": 1, "title": "Mine", "lesson": {"question": "What?", "minutes": 1,
         "needs": ["needs-others", "quorum", "quorums", "needs-none"], "steps": [{"say": "So it is."}]}}"#;
     written("needs-none.json", "{}");
@@ -123,7 +123,7 @@ fn a_warning_counts_where_the_check_is_strict() {
 }
 
 #[test]
-fn parts_of_a_link_that_say_nothing_are_warnings() {
+fn meaningless_link_parameters_are_warnings() {
     let link = "#at=soon&theme=pink&speed=9&example=two-carts";
     let ended = quorumscope(&["check", link]);
     assert_eq!((ended.code, ended.complaints.lines().count()), (0, 3), "{}", ended.complaints);
@@ -153,7 +153,7 @@ fn a_damaged_link_gets_a_sentence() {
 }
 
 #[test]
-fn a_link_of_another_version_is_told_of() {
+fn a_link_from_another_version_is_reported() {
     let link = quorumscope(&["link", "tests/scenarios/two-carts-one-key.json"]).output;
     let (_, run) = link.split_once('&').expect("two parts");
     let ended = quorumscope(&["run", &format!("fp=1&{run}")]);

@@ -22,7 +22,7 @@ const CLAIMS: &str = r#"{
 "#;
 
 #[test]
-fn a_failed_expectation_is_told_with_what_was_expected_and_found() {
+fn a_failed_expectation_reports_expected_and_actual_values() {
     let ended = piped(&["run", "-"], CLAIMS);
     assert_eq!((ended.code, ended.complaints.as_str()), (1, ""));
     let report: Value =
@@ -33,7 +33,7 @@ fn a_failed_expectation_is_told_with_what_was_expected_and_found() {
     sentences::hold("program: a run with a failed expectation", &told, &data);
     let failure = told.lines().find(|line| line.contains("script[3]")).expect("the failed step");
     assert!(has_place(failure, ["10", "5"]), "{failure}");
-    // A check does not play them.
+    // `check` doesn't evaluate expectations.
     assert_eq!(piped(&["check", "-"], CLAIMS).code, 0);
 }
 
@@ -60,7 +60,7 @@ fn a_run_goes_to_its_end_or_to_the_time_that_was_asked_for() {
         let length = |part: &str| report[part].as_array().expect("a list").len();
         (code, length("ops"), length("expectations"))
     };
-    // The put waits for its end, so nothing was claimed yet.
+    // The put is still pending, so no expectation has been evaluated.
     assert_eq!(counts("15ms"), (0, 1, 0));
     assert_eq!(report("15ms").1["ops"][0]["outcome"], "pending");
     assert_eq!(counts("999ms"), (1, 1, 2));
@@ -82,7 +82,7 @@ fn a_time_without_a_unit_is_refused_with_what_to_write() {
 }
 
 #[test]
-fn a_link_stands_behind_the_address_of_the_page() {
+fn a_link_is_appended_to_the_page_url() {
     let fragment = piped(&["link", "-", "--at", "30ms"], CLAIMS).output;
     assert!(fragment.starts_with("at=30000&fp="), "{fragment}");
     let address = "https://example.org/page/?a=1#old";
@@ -99,7 +99,7 @@ fn the_schema_is_the_one_of_the_files() {
 }
 
 #[test]
-fn a_command_that_is_none_is_refused_and_help_is_given() {
+fn an_unknown_command_is_rejected_with_help() {
     for arguments in [&[][..], &["play", "x"], &["run"], &["check"], &["run", "-", "--jsn"]] {
         let ended = quorumscope(arguments);
         assert_eq!(ended.code, 2, "{arguments:?}");

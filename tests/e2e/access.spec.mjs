@@ -1,5 +1,5 @@
-// Every state of the page in both themes and three sizes: no violation that axe knows, no target that
-// is too small, no text over another, and nothing that runs out of the screen.
+// Checks every page state in both themes and three sizes for axe violations, small targets, overlapping text
+// and overflow.
 
 import { expect, test } from '@playwright/test';
 import { axe, errorsOf, open, started, targets, VIEWPORTS } from './helpers.mjs';
@@ -21,7 +21,7 @@ for (const viewport of ['desk', 'phone']) {
     for (const { name, fragment, steps, fails } of STATES) {
       test(`${name} is accessible in both themes`, async ({ page }) => {
         const errors = errorsOf(page);
-        // Without motion, so that no color is on its way to the next theme while it is judged.
+        // Reduce motion so that colors aren't checked in the middle of a theme transition.
         await open(page, { viewport, fragment, reducedMotion: 'reduce', lanes: !isPhone || name === 'sixty-operations' });
         await steps(page);
         await axe(page);
@@ -29,7 +29,7 @@ for (const viewport of ['desk', 'phone']) {
         // A theme changes only colors, and a projector only sizes.
         await page.emulateMedia({ colorScheme: 'dark' });
         await axe(page, ['color-contrast', 'link-in-text-block']);
-        // A program that has stopped lays nothing out again.
+        // A crashed program doesn't redo its layout.
         if (!isPhone && !fails) {
           await page.setViewportSize(VIEWPORTS.projector);
           await started(page);

@@ -1,12 +1,12 @@
-// Every lesson from start to end as learners play it: each question is answered wrongly, then rightly, by
-// touch on a phone and by keyboard alone.
+// Plays every lesson by touch on a phone and by keyboard. Each question gets a wrong answer, then the right
+// one.
 
 import { readdirSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
 import { errorsOf, open } from './helpers.mjs';
 
 const LESSONS = readdirSync(new URL('../../lessons', import.meta.url)).map((file) => file.replace('.json', ''));
-/** No lesson is longer. */
+/** Enough presses to finish any lesson. */
 const PRESSES_MAX = 80;
 
 const part = (page) => page.getByTestId('lesson').getAttribute('data-part');
@@ -20,7 +20,7 @@ const FINGER = {
   write: (page, field, text) => field.fill(text),
 };
 
-/** Everything by keys: a control is reached by Tab. */
+/** Keyboard input, which reaches controls with Tab. */
 const KEYS = {
   press: async (page, control) => {
     await reach(page, control);
@@ -45,7 +45,7 @@ async function reach(page, control) {
   expect(await has(), 'it is reached by keyboard').toBe(true);
 }
 
-/** Fills in the form as `wanted` says it, or, where that is not wanted, in any other way. */
+/** Enters `wanted` if `isRight`, and a different answer otherwise. */
 async function answer(page, hand, wanted, isRight) {
   const options = page.getByTestId('answer');
   if (await options.count()) {
@@ -74,7 +74,7 @@ async function answer(page, hand, wanted, isRight) {
   return undefined;
 }
 
-/** Goes on until the question is over and what came is told. */
+/** Advances until the question's result is shown. */
 async function see(page, hand) {
   const isOver = async () => (await page.locator('.told.is-over').count()) === 1;
   for (let press = 0; press < 4 && !(await isOver()); press += 1) await hand.onward(page);

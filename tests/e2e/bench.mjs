@@ -1,7 +1,6 @@
-// Measures the page in headless Chromium against three budgets: how soon it can be used on a slow
-// machine and a slow line, how soon when it is visited again, and how much script a frame takes while
-// much is going on. Run it with `cargo xtask bench --page`; `--against FOLDER` measures another build in
-// turns with this one.
+// Measures the page in headless Chromium against three budgets: time to interactive on a slow device and
+// network, the same on a repeat visit, and script time per frame under load.
+// Run it with `cargo xtask bench --page`. `--against FOLDER` alternates between this build and another.
 
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -13,7 +12,7 @@ import { framesOf, percentile, TASKS } from './frames.mjs';
 
 const ADDRESSES = [pageAddress(), ...process.argv.slice(2)];
 
-// A middling phone on a slow mobile line. The server sends brotli, as public static hosts do.
+// A mid-range phone on a slow mobile network. The server sends Brotli, as public static hosts do.
 const SLOW = { cpu: 4, latency: 150, bitsPerSecond: 1_600_000 };
 const READY_MARK = 'quorumscope-ready';
 const READY_BUDGET_MS = 3_000;
@@ -21,10 +20,10 @@ const READY_BUDGET_MS = 3_000;
 const LOADED_BUDGET_MS = 7_000;
 const AGAIN_BUDGET_MS = 1_200;
 const READY_RUNS = 5;
-// A first visit lasts so long: Chromium keeps the code of a program once some of it has become hot.
+// Length of the first visit. Chromium caches compiled code only after some of it gets hot.
 const VISIT_MS = 8_000;
 
-/** A link to a run that stands still while much is on its way, and how many messages that are. */
+/** Describes a link to a paused run with about `messages` messages in flight. */
 const busy = (what, messages, at, run) => ({
   what,
   messages,
@@ -35,10 +34,10 @@ const put = (at, client, key, via = {}) => ({ at, put: { client, key, value: ['m
 const get = (at, client, key, via = {}) => ({ at, get: { client, key, ...via } });
 const via = (place) => ({ via: String.fromCharCode(65 + place) });
 
-// Messages take so long that none of the first arrives while it is watched, and yet all move in
-// every frame.
+// Latency is high enough that the first messages don't arrive during the measurement, but all move in every
+// frame.
 const BUSY_RUNS = [
-  // All twelve nodes keep every key, so that each request asks eleven others at once.
+  // All twelve nodes replicate every key, so each request fans out to eleven.
   busy('12 nodes', 200, 8_000, {
     cluster: { preset: 'dynamo', nodes: 12, virtual_nodes: 8, quorum: { n: 12, r: 6, w: 6 } },
     network: { latency: { fixed: '200ms' }, client_latency: { fixed: '4ms' } },
@@ -49,8 +48,8 @@ const BUSY_RUNS = [
       ...clients(4).map((client, place) => put('50ms', client, `cart:${place}`, via(place))),
     ],
   }),
-  // Most puts are handed on first, and reach their fifteen others after that. Nobody is given up while this
-  // is watched: that would ask hundreds of stand-ins at one moment.
+  // Most puts are forwarded, then fan out to fifteen replicas. Time-outs are long, because hitting one during
+  // the measurement would contact hundreds of stand-ins at once.
   busy('64 nodes', 1_000, 412_000, {
     cluster: { preset: 'dynamo', nodes: 64, virtual_nodes: 4, quorum: { n: 16, r: 8, w: 8 }, replica_timeout: '2s', request_timeout: '5s' },
     network: { latency: { fixed: '400ms' }, client_latency: { fixed: '4ms' } },
@@ -68,8 +67,7 @@ const SIX_NODES = busy('six nodes playing puts', 0, 0, {
   script: Array.from({ length: 10 }, (_, place) => put(`${place * 20}ms`, `Client ${(place % 2) + 1}`, 'cart:42')),
 });
 const SIX_NODES_RUNS = 3;
-// Sixteen nodes that all keep every key: each put is some sixty events, so that these are more than
-// 100,000.
+// With sixteen replicas a put takes about sixty events, so this run has over 100,000.
 const LONG_RUN = busy('a long run', 0, 0, {
   cluster: { preset: 'dynamo', nodes: 16, virtual_nodes: 4, quorum: { n: 16, r: 8, w: 8 } },
   network: { latency: { fixed: '1ms' } },
@@ -80,12 +78,12 @@ const STEP_BUDGET_MS = 16;
 const STEPS = 20;
 const FRAME_BUDGET_MS = 8;
 const WATCHED_MS = 10_000;
-// Fewer than this, and the page was not playing while it was watched.
+// Fewer frames mean that the page wasn't playing during the measurement.
 const FRAMES_LEAST = 60;
 
 const SLOWLY = `${SLOW.cpu}x slower CPU, ${SLOW.bitsPerSecond / 1e6} Mbit/s, ${SLOW.latency} ms, brotli`;
 
-/** Opens the page slowly, and gives it with the milliseconds from navigation to usable controls. */
+/** Opens the page with throttling. Returns it with the milliseconds from navigation to usable controls. */
 async function visit(context, address) {
   const page = await context.newPage();
   const protocol = await context.newCDPSession(page);
@@ -105,7 +103,7 @@ async function visit(context, address) {
   return { page, protocol, ready: await found.jsonValue() };
 }
 
-/** The same with a browser that has never been here, and then with the one that has. */
+/** Measures a first and a repeat visit in a fresh browser profile. */
 async function visits(address) {
   const folder = mkdtempSync(join(tmpdir(), 'quorumscope-visits-'));
   const open = () =>
@@ -115,7 +113,7 @@ async function visits(address) {
   await page.locator('.loading-status').waitFor({ state: 'detached' });
   const loaded = await page.evaluate(() => performance.getEntriesByName('quorumscope-loaded')[0]?.startTime);
   await protocol.send('Emulation.setCPUThrottlingRate', { rate: 1 });
-  // Into the workbench, unless this build has no first minute.
+  // Skip the first minute, if this build has one.
   for (const skip of await page.getByTestId('skip').all()) await skip.click();
   await page.getByTestId('put-0').click();
   await page.waitForTimeout(VISIT_MS);
@@ -128,7 +126,7 @@ async function visits(address) {
 }
 
 async function measureVisits(browser) {
-  // The first call lets the server compress its files, which a static host has done beforehand.
+  // Warm up the server's compression cache. A static host compresses ahead of time.
   const warm = await browser.newPage();
   for (const address of ADDRESSES) await warm.goto(address, { waitUntil: 'networkidle', timeout: 120_000 });
   await warm.close();
@@ -139,7 +137,7 @@ async function measureVisits(browser) {
   ]);
 }
 
-/** Measures each build so many times, in turns, and returns the results by build. */
+/** Measures each build `runs` times, alternating between them, and returns the results by build. */
 async function inTurns(runs, measure) {
   const results = ADDRESSES.map(() => []);
   for (let run = 0; run < runs; run += 1) {
@@ -153,7 +151,7 @@ function byMedian(what, build, times, budget) {
   return { what, build, median, worst: Math.max(...times), judged: median, by: 'median', budget };
 }
 
-/** The usual case. Each run counts with its mean frame, so that the frames with an event count too. */
+/** Measures the typical case. Uses each run's mean frame time, so that frames with an event count too. */
 async function measureSixNodes(browser) {
   const mean = (values) => values.reduce((sum, value) => sum + value) / values.length;
   const watch = async (address) => {
@@ -184,7 +182,7 @@ async function traced(browser, page, categories = []) {
   return JSON.parse(await browser.stopTracing()).traceEvents;
 }
 
-/** How many messages are in flight, as the page says. */
+/** Returns the page's count of messages in flight. */
 const inFlight = async (page) => Number(await page.getByTestId('flights').getAttribute('data-in-flight'));
 
 async function measureFrames(browser) {
@@ -219,7 +217,7 @@ async function framesIn(browser, run) {
   };
 }
 
-/** A run of 100,000 events: a step back from its end, and what panning its timeline takes. */
+/** Times a step back and a timeline pan in a run of 100,000 events. */
 async function measureLongRun(browser) {
   const page = await browser.newPage({ viewport: VIEWPORTS.desk });
   await unfold(page);
@@ -241,7 +239,7 @@ async function measureLongRun(browser) {
   for (let zoom = 0; zoom < 4; zoom += 1) await page.getByTestId('zoom-in').click();
   const axis = await page.locator('.axis').boundingBox();
   const at = (share) => [axis.x + axis.width * share, axis.y + axis.height / 2];
-  // Frames are known by their callbacks, and while nothing plays there are none.
+  // Frames are detected by their callbacks, and a paused page requests none.
   await page.evaluate(() => {
     const frame = () => requestAnimationFrame(frame);
     frame();

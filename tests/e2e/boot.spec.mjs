@@ -1,4 +1,4 @@
-// A page whose program does not start says so in words, instead of staying blank.
+// If the program fails to start, the page shows an error instead of staying blank.
 
 import { chromium, expect, test } from '@playwright/test';
 import { launchOptions, pageAddress } from './browser.mjs';
@@ -69,7 +69,7 @@ test('draws nothing before its styles are there', async ({ page }) => {
     await route.continue();
   });
   await page.goto(`#${stateOf('two-leaders').fragment}`, { waitUntil: 'commit' });
-  // Long enough for the program to come and to draw, if it did not wait.
+  // Allow enough time for the program to draw if it weren't waiting for the styles.
   await page.waitForResponse('**/*.wasm').then((response) => response.finished());
   await page.waitForTimeout(1_000);
   expect(await page.evaluate(() => document.querySelectorAll('.page').length)).toBe(0);
@@ -77,7 +77,7 @@ test('draws nothing before its styles are there', async ({ page }) => {
   await started(page);
 });
 
-/** What the browser does with the program's code during a visit, until it does what is named. */
+/** Collects the browser's code cache events during a visit, until `awaited` occurs. */
 async function codeEvents(context, awaited) {
   const page = await context.newPage();
   const protocol = await context.newCDPSession(page);
@@ -96,8 +96,8 @@ async function codeEvents(context, awaited) {
   return seen;
 }
 
-test('a second visit takes the code that the browser kept of the first', async ({}, testInfo) => {
-  // Chromium keeps code once enough of it is hot; here any is enough, and it does not wait for more.
+test('a second visit uses the code cached by the first', async ({}, testInfo) => {
+  // Make Chromium cache the code as soon as any of it is hot.
   const soon = '--js-flags=--wasm-caching-threshold=1 --wasm-caching-timeout-ms=0';
   const options = { ...launchOptions(), args: [...launchOptions().args, soon] };
   const profile = testInfo.outputPath('profile');

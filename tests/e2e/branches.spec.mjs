@@ -17,7 +17,7 @@ test.afterEach(() => {
 const undoes = (page) => page.getByTestId('undo');
 const branchNames = (page) => page.locator('.branch-name');
 
-/** A put, and then one of its replicas is killed. */
+/** Runs a put, then kills one of its replicas. */
 async function killOne(page) {
   await press(page, 'put-0');
   await finish(page);
@@ -44,7 +44,7 @@ test('a kill is undone by its button, done again, and both courses are kept', as
   await nodeIs(page, second, 'down');
   await expect(page.getByTestId('redo')).toBeDisabled();
   await isLabeled(page.getByTestId('redo'), 'branches: nothing to redo');
-  // What is done after an undo is a future of its own.
+  // Acting after an undo starts a new branch.
   await page.getByTestId('undo').click();
   await press(page, 'put-1');
   await finish(page);

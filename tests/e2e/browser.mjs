@@ -1,13 +1,13 @@
-// The browser that `cargo xtask` found, and how to start it quietly without a network.
+// Settings for launching the browser that `cargo xtask` found, without background network traffic.
 
-/** The sizes that the page is made for: a desk, a small projector, a phone. */
+/** The main screen sizes that the page supports. */
 export const VIEWPORTS = {
   desk: { width: 1440, height: 900 },
   projector: { width: 1024, height: 618 },
   phone: { width: 390, height: 844 },
 };
 
-/** These, a phone held sideways, and the two projectors of the presenter view. */
+/** Adds a phone in landscape and the two projectors of the presenter view. */
 export const SCREENS = {
   ...VIEWPORTS,
   sideways: { width: 844, height: 390 },
@@ -17,7 +17,6 @@ export const SCREENS = {
 
 export const ROOMS = ['hall', 'classroom'];
 
-/** The color schemes of the system that the page follows. */
 export const THEMES = ['light', 'dark'];
 
 const required = (name) => {
@@ -28,13 +27,13 @@ const required = (name) => {
   return value;
 };
 
-/** The address of the built page at the root of a host. */
+/** Returns the URL of the built page, served at the root. */
 export const pageAddress = () => required('QUORUMSCOPE_URL');
 
-/** The address of the same page in a folder of a host. */
+/** Returns the URL of the same page, served under a subpath. */
 export const subPathAddress = () => required('QUORUMSCOPE_SUB_PATH_URL');
 
-/** What Playwright needs to start the browser of this machine. */
+/** Returns Playwright's launch options for the local browser. */
 export const launchOptions = () => ({
   executablePath: required('CHROMIUM_PATH'),
   args: [
@@ -47,10 +46,10 @@ export const launchOptions = () => ({
   ],
 });
 
-/** How many times slower the processor of the page seems to be: what `cargo xtask e2e --slowdown` says. */
+/** The CPU throttling factor, set by `cargo xtask e2e --slowdown`. */
 export const SLOWDOWN = Number(process.env.QUORUMSCOPE_SLOWDOWN ?? 1);
 
-/** Has the processor of the page seem so many times slower. */
+/** Throttles the page's CPU by a factor of `rate`. */
 export async function slowDown(page, rate = SLOWDOWN) {
   if (rate === 1) return;
   const protocol = await page.context().newCDPSession(page);

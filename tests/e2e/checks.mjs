@@ -4,10 +4,10 @@ import { expect } from '@playwright/test';
 
 /** Selects the Play button while the run is paused. */
 export const PAUSED = '[data-testid=play]:has([data-icon=play])';
-/** Selects the key's replicas in walk order. `data-holder` is the node's number. */
+/** Selects the key's replicas in preference order. `data-holder` is the node's number. */
 export const PRIMARIES = '.replica-row:not([data-stands-in-for])';
 
-/** Values of the options for a link's rule and for the law of delays. */
+/** Option values for link rules and latency distributions. */
 export const LINK_CHANGE = { drop: '1', delay: '2' };
 export const LAW = { fixed: '0' };
 

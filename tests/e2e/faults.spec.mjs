@@ -1,5 +1,4 @@
-// Faults by hand: a disk that is wiped, a clock that is off, partitions by a form; by pointer, by
-// keyboard alone, and by touch.
+// Injecting faults (wiped disks, clock skew, partitions) by pointer, keyboard and touch.
 
 import { expect, test } from '@playwright/test';
 import { captionText, logLines } from './checks.mjs';
@@ -30,7 +29,7 @@ async function menuOf(page, node) {
   return page.getByTestId('node-menu');
 }
 
-/** Tabs on until this control has the focus. */
+/** Presses Tab until the control has focus. */
 async function tabTo(page, control, most = 80) {
   for (let count = 0; count < most; count += 1) {
     if (await control.evaluate((element) => element === document.activeElement)) return;
@@ -43,7 +42,7 @@ for (const viewport of ['projector', 'phone']) {
   test.describe(`on a ${viewport}`, () => {
     test.use(viewport === 'phone' ? { hasTouch: true, isMobile: true } : {});
 
-    test('a disk is wiped from the menu, and the account says so', async ({ page }) => {
+    test('wiping a disk from the menu is logged', async ({ page }) => {
       await open(page, { viewport });
       await press(page, 'put-0');
       await finish(page);
@@ -124,7 +123,7 @@ for (const viewport of ['projector', 'phone']) {
       await expect(page.getByTestId('partition-tag')).toHaveCount(0);
     });
 
-    test('what is pressed is large enough', async ({ page }) => {
+    test('targets are large enough', async ({ page }) => {
       await open(page, { viewport, fragment: opened(IN_THREE, 1_106_000) });
       await showPartition(page);
       await targets(page, viewport === 'phone' ? 44 : 24);
@@ -134,7 +133,7 @@ for (const viewport of ['projector', 'phone']) {
   });
 }
 
-test('all of it by keyboard alone', async ({ page }) => {
+test('faults can be injected by keyboard', async ({ page }) => {
   await open(page, { viewport: 'projector' });
   await tabTo(page, page.getByTestId('node-2'), 120);
   await page.keyboard.press('Enter');

@@ -1,4 +1,4 @@
-// What a first-time visitor sees, and who skips it.
+// The introduction for first-time visitors, and when it is skipped.
 
 import { expect, test } from '@playwright/test';
 import { axe, errorsOf, open, ownClock, reload, targets } from './helpers.mjs';

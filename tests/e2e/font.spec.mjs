@@ -1,5 +1,4 @@
-// The font that the page ships: it draws every text, whatever this machine has installed, and its texts
-// are as wide as the layout takes them to be.
+// The bundled font renders all text, whichever fonts are installed, at the widths that the layout assumes.
 
 import { readFileSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
@@ -9,7 +8,7 @@ import { stateOf } from './states.mjs';
 
 const WIDTHS = JSON.parse(readFileSync(new URL('./widths.json', import.meta.url), 'utf8'));
 
-/** The texts that another font draws, in part or whole, each with that font. */
+/** Returns the texts that use a fallback font, each with that font. */
 async function inOtherFonts(page) {
   const protocol = await page.context().newCDPSession(page);
   await protocol.send('DOM.enable');
@@ -38,7 +37,7 @@ for (const name of ['siblings', 'in-three-card', 'branches', 'fast-clock', 'syst
   });
 }
 
-test('texts are as wide as the layout takes them to be', async ({ page }) => {
+test('text widths match the widths that the layout assumes', async ({ page }) => {
   await open(page);
   const measured = await page.locator('.stage-picture').evaluate((picture, rows) => {
     const text = picture.appendChild(document.createElementNS('http://www.w3.org/2000/svg', 'text'));
@@ -62,9 +61,9 @@ test('the program waits for the font, so that no text moves when it comes', asyn
   expect(await page.evaluate(() => document.fonts.check('1em "Inter Subset"'))).toBe(true);
 });
 
-test('a font that never comes keeps nobody waiting', async ({ page }) => {
+test('the program starts even if the font never loads', async ({ page }) => {
   await page.route(/\.woff2$/, () => {});
-  // The page waits for it, and the program doesn't.
+  // The load event waits for the font, but the program doesn't.
   await page.goto(`${pageAddress()}#workbench`, { waitUntil: 'commit' });
   await expect(page.getByTestId('put-0')).toBeVisible();
 });

@@ -1,7 +1,7 @@
-// Reads from a trace of Chromium how long script ran in each animation frame.
+// Extracts the script time per animation frame from a Chromium trace.
 
-// Everything on the main thread that runs script, or runs because of it. They nest, so their
-// times are joined and not added.
+// Main-thread events that run script or are caused by it. They nest, so their intervals are merged instead of
+// summed.
 const SCRIPT = new Set([
   'EvaluateScript',
   'EventDispatch',
@@ -19,8 +19,8 @@ const SCRIPT = new Set([
 export const TASKS = new Set(['ThreadControllerImpl::RunTask', 'RunTask']);
 
 /**
- * Milliseconds of script, or of other events, in each frame: from the first animation callback of a frame to that of
- * the next, so that what the frame sets off between frames counts too.
+ * Returns the milliseconds spent on `counted` events per frame. A frame runs from its first animation
+ * callback to the next frame's, so deferred work counts too.
  */
 export function framesOf(events, counted = SCRIPT) {
   const callbacks = events.filter((event) => event.name === 'FireAnimationFrame');
@@ -42,7 +42,7 @@ export function framesOf(events, counted = SCRIPT) {
   return begins.slice(0, -1).map((begin, index) => overlap(busy, begin, begins[index + 1]) / 1e3);
 }
 
-/** The value that `percent` of the values are at most, by the nearest rank. */
+/** Returns the nearest-rank percentile. */
 export function percentile(values, percent) {
   const sorted = [...values].sort((left, right) => left - right);
   return sorted[Math.max(0, Math.ceil((percent / 100) * sorted.length) - 1)];
@@ -58,7 +58,7 @@ function busiestThread(events) {
   return [...counts].sort((left, right) => right[1] - left[1])[0]?.[0];
 }
 
-/** The stretches of time that at least one of the events covers, in order. */
+/** Merges the events into sorted, disjoint intervals. */
 function join(events) {
   const stretches = [];
   for (const event of [...events].sort((left, right) => left.ts - right.ts)) {

@@ -1,21 +1,21 @@
-// One story, three ways to live it: with a pointer, by the keyboard alone, and by touch on a phone.
-// Controls are found by test id; labels.spec.mjs checks their roles and names.
+// Runs the same test by pointer, by keyboard, or by touch on a phone. Controls are found by test id;
+// labels.spec.mjs checks their roles and names.
 
 import { expect, test } from '@playwright/test';
 import { errorsOf, open as openPage } from './helpers.mjs';
 import { reveal } from './places.mjs';
 
-/** How a browser has to be for each way, and the size of the page that goes with it. */
+/** Browser options and viewport for each input method. */
 export const WAYS = {
   pointer: { title: 'with a pointer', use: {}, viewport: 'desk' },
   keys: { title: 'by keyboard alone', use: {}, viewport: 'desk' },
   touch: { title: 'by touch on a phone', use: { hasTouch: true, isMobile: true }, viewport: 'phone' },
 };
 
-/** A test id in each part of the page that `show` knows by another name. */
+/** Maps a part name that `show` accepts to a test id inside that part. */
 const INSIDE = { inspect: 'replicas' };
 
-/** Tests a story by pointer. Use it where another story covers the same kinds of control in every way. */
+/** Tests a story by pointer only. Use it if another story covers the same controls by keyboard and touch. */
 export const story = (title, live) => storyBy(['pointer'], title, live);
 
 /** Tests a story by pointer, keyboard and touch, because its controls or its layout differ between them. */
@@ -35,19 +35,19 @@ function storyBy(ways, title, live) {
   }
 }
 
-/** More stops than the page has between any two controls. */
+/** An upper bound on the tab stops between any two controls. */
 const MOST_STOPS = 250;
 
-/** The hand of somebody who uses the page in this way: 'pointer', 'keys' or 'touch'. */
+/** Returns a driver for an input method: 'pointer', 'keys' or 'touch'. */
 export function handOf(page, way) {
   /** Returns a locator as it is, or the first visible control with this test id. */
   const find = (target, within = page) =>
     typeof target === 'string' ? within.getByTestId(target).filter({ visible: true }).first() : target;
 
-  /** Brings the focus to a control by Tab, and by arrows where it is one of a group. */
+  /** Focuses a control with Tab, or with the arrow keys inside a radio group. */
   const reach = async (control) => {
     await expect(control).toBeVisible();
-    // Found once: to look for it by its name again at every stop takes long.
+    // Resolve the locator once. Doing so at every tab stop is slow.
     const element = await control.elementHandle();
     const tab = (await element.evaluate(isAhead)) ? 'Tab' : 'Shift+Tab';
     for (let stops = 0; stops < MOST_STOPS; stops += 1) {
@@ -60,7 +60,7 @@ export function handOf(page, way) {
 
   const touch = async (control) => {
     if (way === 'keys') return reach(control);
-    // Of a choice that has a label around it the label is seen, and pressed.
+    // If a label wraps the radio button or checkbox, the user sees and presses the label.
     const isChoice = await control.evaluate((element) => element.matches('label :is([type=radio], [type=checkbox])'));
     const seen = isChoice ? control.locator('xpath=ancestor::label') : control;
     return way === 'touch' ? seen.tap() : seen.click();
@@ -77,15 +77,15 @@ export function handOf(page, way) {
     find,
     reach,
 
-    /** Opens the page at the size that goes with this way. */
+    /** Opens the page in this input method's viewport. */
     open: (options = {}) => openPage(page, { viewport: WAYS[way].viewport, ...options }),
 
-    /** Presses a button, a link, a tab, a box to tick; or a locator. */
+    /** Presses a button, link, tab or checkbox, given as a test id or a locator. */
     async press(target, within) {
       const control = await bring(target, within);
       await touch(control);
       if (way !== 'keys') return;
-      // A box to tick acts on Space alone.
+      // Checkboxes respond only to Space.
       const isField = await control.evaluate((element) => element.matches('input'));
       await page.keyboard.press(isField ? 'Space' : 'Enter');
     },
@@ -99,7 +99,7 @@ export function handOf(page, way) {
       await page.keyboard.press('Enter');
     },
 
-    /** Chooses an option by its `value`, or by its `label` where that is data such as a node's name. */
+    /** Chooses an option by `value`, or by `label` if the label is data such as a node's name. */
     async choose(target, { value, label }) {
       const list = await bring(target);
       const option = label ?? (await list.locator(`option[value="${value}"]`).textContent());
@@ -107,13 +107,13 @@ export function handOf(page, way) {
         await reach(list);
         await page.keyboard.type(option);
       } else {
-        // The list that opens belongs to the system, and no test can press what is in it.
+        // Tests can't click inside a native dropdown.
         await list.selectOption({ label: option });
       }
       await expect(list.locator('option:checked')).toHaveText(option);
     },
 
-    /** Brings a part of the page into sight: client-0, client-1, system, network, inspect or account. */
+    /** Reveals a part of the page: client-0, client-1, system, network, inspect or account. */
     async show(part) {
       await reveal(page, INSIDE[part] ?? part, hand.press);
     },
@@ -131,7 +131,7 @@ export function handOf(page, way) {
       await hand.press(`${action}-${node}`, await hand.menuOf(node));
     },
 
-    /** Goes on until nothing is under way. */
+    /** Advances until the run is idle. */
     async finish() {
       const end = page.getByTestId('to-end');
       for (let count = 0; count < 8 && (await end.isEnabled()); count += 1) await hand.press(end);
@@ -141,14 +141,14 @@ export function handOf(page, way) {
   return hand;
 }
 
-/** Whether this element comes after what has the focus. It runs in the page. */
+/** Returns true if the element comes after the focused one. Runs in the page. */
 function isAhead(element) {
   return Boolean(document.activeElement.compareDocumentPosition(element) & Node.DOCUMENT_POSITION_FOLLOWING);
 }
 
 /**
- * The key that brings the focus nearer to this element; nothing when it is there. It runs in the page.
- * Tab reaches one radio button of a group, and arrows lead from there to the others.
+ * Returns the key that moves focus toward the element, or null if it has focus. Runs in the page. Tab
+ * reaches one radio button per group, and the arrow keys reach the rest.
  */
 function nextKey(element, tab) {
   const active = document.activeElement;

@@ -1,4 +1,4 @@
-// Messages in the hand, and the branches of a run.
+// Manipulating messages and branches.
 
 import { expect } from '@playwright/test';
 import { messageIs, nodeIs, outcomeIs, putsInFlight, silentReplicas, stores } from './checks.mjs';
@@ -10,7 +10,7 @@ const card = (page) => page.getByTestId('message-inspector');
 const end = (page) => page.getByTestId('message-end');
 const leastTarget = (hand) => (hand.way === 'touch' ? 44 : 24);
 
-/** Alice's put is under way, and the copy for the third replica is opened. */
+/** Starts Alice's put and opens the message to the third replica. */
 async function openCopy(hand, page) {
   await hand.open();
   await hand.press('put-0');
@@ -20,7 +20,7 @@ async function openCopy(hand, page) {
   await expect(card(page)).toContainText('C → F');
 }
 
-storyEveryWay('a message is held, let go on, delayed, doubled, and delivered at once', async (hand, page) => {
+storyEveryWay('a message is held, released, delayed, duplicated, and delivered at once', async (hand, page) => {
   await openCopy(hand, page);
   await stores(page, 5, []);
   await hand.press('hold');
@@ -48,7 +48,7 @@ story('a message is dropped, and its replica gets the put from a stand-in', asyn
   await stores(page, 5, ['milk']);
 });
 
-story('a message of the past never happened, and what did happen is kept', async (hand, page) => {
+story('dropping a past message keeps the original branch', async (hand, page) => {
   await hand.open();
   await hand.press('put-0');
   await hand.finish();
@@ -122,7 +122,7 @@ storyEveryWay('a kill is taken back and done again; branches are named, listed, 
   await nodeIs(page, 5, 'down');
 });
 
-story('who acts in the past is told where the future is, and finds it there', async (hand, page) => {
+story('acting in the past shows where to find the old branch', async (hand, page) => {
   await hand.open();
   await hand.press('put-0');
   await hand.finish();

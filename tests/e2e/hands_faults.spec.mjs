@@ -1,4 +1,4 @@
-// Faults, the network and the kind of cluster, changed by hand.
+// Changing faults, the network and the cluster type from the page.
 
 import { expect } from '@playwright/test';
 import { captionText, LAW, LINK_CHANGE, logLines, nodeIs, putsInFlight, silentReplicas, stores } from './checks.mjs';
@@ -11,7 +11,6 @@ const node = (page, number) => page.getByTestId(`node-${number}`);
 const standing = (page) => page.locator('.standing-group');
 const leastTarget = (hand) => (hand.way === 'touch' ? 44 : 24);
 
-/** Puts a node into a group. */
 async function group(hand, page, member, number) {
   const choice = page.getByTestId(`group-node-${member}-${number}`).getByRole('radio');
   await hand.press(choice);

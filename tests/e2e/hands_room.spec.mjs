@@ -1,4 +1,4 @@
-// In front of a room, and while the run plays.
+// Using the presenter view, and using controls during playback.
 
 import { expect } from '@playwright/test';
 import { isPaused, isPlaying } from './checks.mjs';
@@ -7,7 +7,7 @@ import { axe, targets } from './helpers.mjs';
 import { isLabeled } from './sentences.mjs';
 import { opened } from './states.mjs';
 
-/** A put that is under way for seconds. */
+/** A slow network, on which a put takes seconds. */
 const SLOW = {
   fragment: opened({ network: { latency: { fixed: '400ms' }, client_latency: { fixed: '400ms' } }, clients: ['Alice', 'Bob'] }, 0),
   plays: true,

@@ -7,7 +7,7 @@ import { says } from './sentences.mjs';
 import { OPERATIONS, opened } from './states.mjs';
 
 const SIXTY = { fragment: opened(OPERATIONS, 1_200_000), reducedMotion: 'reduce' };
-/** Two puts, and a long time in which nothing happens between them. */
+/** Two puts with a long idle gap between them. */
 const APART = {
   fragment: opened(
     {
@@ -22,7 +22,7 @@ const small = (page) => page.getByTestId('overview');
 const lanes = (page) => page.getByTestId('scrubber');
 const now = (page) => page.getByTestId('now');
 
-/** The first and the last time in sight, in seconds, as the run in small says them. */
+/** Returns the visible time range in seconds, read from the overview. */
 async function shown(page) {
   const text = await small(page).getAttribute('aria-valuetext');
   return text.match(/[\d.]+(?= s)/g).slice(0, 2).map(Number);
@@ -34,7 +34,7 @@ const length = async (page) => {
   return end - begin;
 };
 
-/** Fingers go down at these places, move by these distances, and leave. */
+/** Touches the screen at `places`, moves the fingers by `moves`, and releases. */
 async function fingers(page, places, moves) {
   const protocol = await page.context().newCDPSession(page);
   const touch = (type, points) =>
@@ -46,7 +46,7 @@ async function fingers(page, places, moves) {
   await touch('touchEnd', []);
 }
 
-/** Drags from a place in the page to the side. */
+/** Drags horizontally from a point. */
 async function drag(hand, page, [x, y], by) {
   if (hand.way === 'touch') return fingers(page, [[x, y]], [by]);
   await page.mouse.move(x, y);
@@ -95,7 +95,7 @@ storyEveryWay('the timeline zooms without a button, and the moment stays', async
   expect(await page.evaluate(() => window.visualViewport.scale), 'the page itself does not zoom').toBe(1);
 });
 
-storyEveryWay('the window in the small run is a handle that leads anywhere', async (hand, page) => {
+storyEveryWay('the window in the overview can be moved anywhere', async (hand, page) => {
   await hand.open({ ...SIXTY, lanes: true });
   const before = await from(page);
   const long = await length(page);
@@ -116,7 +116,7 @@ storyEveryWay('the window in the small run is a handle that leads anywhere', asy
   await expect(now(page), 'the moment stays').toHaveText('1.200 s');
 });
 
-storyEveryWay('what was before comes into sight by panning', async (hand, page) => {
+storyEveryWay('panning reveals earlier events', async (hand, page) => {
   await hand.open({ ...SIXTY, lanes: true });
   const before = await from(page);
   if (hand.way === 'touch') {

@@ -1,4 +1,4 @@
-// What the end-to-end tests share: opening the page, and judging it for accessibility.
+// Shared helpers for opening the page and checking its accessibility.
 
 import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
@@ -9,18 +9,16 @@ export { THEMES, VIEWPORTS } from './browser.mjs';
 
 const axeSource = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
 
-/** The pages that live by a clock that only the test moves. */
+/** Pages that use a fake clock. */
 const clocked = new WeakSet();
 
 /**
- * Opens the page and waits until the program has taken the place of the loading text.
- * `viewport` is a name of SCREENS, `theme` one of THEMES, `fragment` what follows the `#`. Without
- * one it opens the workbench; `bare` opens the address alone, which shows a newcomer the first minute.
+ * Opens the page and waits for the program to start.
+ * `viewport` is a key of SCREENS and `theme` one of THEMES. `fragment` defaults to the workbench; `bare`
+ * omits it, which shows a new visitor the first minute.
  * Replicas, log, messages and timeline are unfolded, because tests read them; `calm` leaves them folded.
- *
- * The run stands still between two actions, however slow this machine is: it moves by steps and
- * jumps. Where it is to play, the test moves the clock itself (`ownClock`), or waits for what must
- * come in the end (`plays`).
+ * Playback is frozen, so the run moves only by steps and jumps, however slow the machine is. To test
+ * playback, use a fake clock (`ownClock`) or real time (`plays`).
  */
 export async function open(page, options = {}) {
   const { theme = 'light', viewport = 'desk', reducedMotion = null, plays = false } = options;
@@ -35,11 +33,11 @@ export async function open(page, options = {}) {
   await started(page);
   // A first visit holds most input back until the program's second part has loaded.
   if (!options.early) await expect(page.locator('.loading-status')).toHaveCount(0);
-  // A lesson is read once the program has started, and no key leads on before it is there.
+  // The lesson loads after the program starts, and keys don't advance it until then.
   if (fragment.startsWith('lesson=')) await expect(page.getByTestId('lesson')).toBeAttached();
 }
 
-/** Starts like a tab in which the user has unfolded all cards, and perhaps the timeline's lanes. */
+/** Starts the tab with all cards unfolded, and the timeline too if `lanes` is set. */
 export async function unfold(page, lanes = true) {
   await page.addInitScript((folds) => {
     try {
@@ -50,23 +48,20 @@ export async function unfold(page, lanes = true) {
   }, `replicas messages log ${lanes ? 'timeline' : ''}`);
 }
 
-/** Waits until the program has taken the place of the loading text. */
+/** Waits for the program to replace the loading text. */
 export async function started(page) {
   await expect(page.locator('[data-boot]'), 'the program should replace the loading text').toHaveCount(0);
   // The stage's size decides where the clients' buttons are, and the page learns it in its first frame.
   await page.evaluate(() => new Promise((done) => new ResizeObserver(() => done()).observe(document.body)));
 }
 
-/** Loads the page anew, and waits until the program has started. */
+/** Reloads the page and waits for the program to start. */
 export async function reload(page) {
   await page.reload();
   await started(page);
 }
 
-/**
- * Has the run play and not move: frames come as ever, but no time passes between them, and the beats
- * of reduced motion do not come.
- */
+/** Freezes playback. Frames still fire but no time passes, and reduced-motion ticks never fire. */
 async function holdTime(page) {
   await page.addInitScript(() => {
     const ask = window.requestAnimationFrame.bind(window);
@@ -75,12 +70,12 @@ async function holdTime(page) {
   });
 }
 
-/** Has the page live by a clock that only the test moves. To be called before the page is opened. */
+/** Installs a fake clock that the test advances. Call it before opening the page. */
 export async function ownClock(page) {
   clocked.add(page);
   await page.clock.install({ time: 0 });
   await page.clock.pauseAt(1_000);
-  // The numbers that this clock gives to timers are beyond the 32 bits that a browser's keep within.
+  // The fake clock's timer ids don't fit in 32 bits, unlike a browser's.
   await page.addInitScript(() => {
     for (const [set, clear] of [
       ['setTimeout', 'clearTimeout'],
@@ -103,19 +98,19 @@ export function errorsOf(page) {
     if (message.type() === 'error') errors.push(`console: ${message.text()}`);
   });
   page.on('requestfailed', (request) => {
-    // Who leaves a page gives up what was on its way.
+    // Navigating away aborts pending requests.
     if (request.failure()?.errorText === 'net::ERR_ABORTED') return;
     errors.push(`request: ${request.url()} ${request.failure()?.errorText}`);
   });
   return errors;
 }
 
-/** Asserts that axe finds nothing against WCAG 2.2 AA and its own best practices, or against these `rules`. */
+/** Asserts that axe finds no violations of WCAG 2.2 AA or its best practices. `rules` limits the check. */
 export async function axe(page, rules) {
   if (await page.evaluate(() => !window.axe)) await page.evaluate(axeSource);
   const violations = await page.evaluate(async (only) => {
     const tags = ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa', 'best-practice'];
-    // A color on its way to another is neither of the two.
+    // Disable transitions so that axe doesn't measure an intermediate color.
     const still = new CSSStyleSheet();
     still.replaceSync('*, *::before, *::after { transition: none !important }');
     document.adoptedStyleSheets.push(still);
@@ -134,9 +129,9 @@ export async function axe(page, rules) {
 }
 
 /**
- * Asserts that everything that can be operated is at least `minimum` CSS pixels wide and high.
- * axe does not measure elements of SVG, so this measures every box itself. A link in a line of
- * text is exempt, as WCAG 2.5.8 has it, and a control counts together with its label.
+ * Asserts that every control is at least `minimum` CSS pixels wide and high. Measures the boxes directly,
+ * because axe skips SVG elements. Inline links are exempt under WCAG 2.5.8, and a control's size includes
+ * its label.
  */
 export async function targets(page, minimum = 24) {
   const small = await page.evaluate((least) => {
@@ -148,7 +143,7 @@ export async function targets(page, minimum = 24) {
       const around = element.parentElement?.closest('p, li, dd, td, label');
       return element.matches('a') && around && around.textContent.trim() !== element.textContent.trim();
     };
-    // What lies around a control, and is part of it, can be pressed as well.
+    // A `::before` element can extend the control's hit area.
     const pressed = (element) => {
       const { x, y, width, height } = element.getBoundingClientRect();
       const around = getComputedStyle(element, '::before');
@@ -165,7 +160,7 @@ export async function targets(page, minimum = 24) {
       if (parts.length === 0) continue;
       const width = Math.max(...parts.map((box) => box.right)) - Math.min(...parts.map((box) => box.left));
       const height = Math.max(...parts.map((box) => box.bottom)) - Math.min(...parts.map((box) => box.top));
-      // Layout is in fractions of a pixel; a hundredth is no smaller target.
+      // Allow 0.01 px for subpixel rounding.
       if (width < least - 0.01 || height < least - 0.01) {
         const name = element.getAttribute('aria-label') ?? element.textContent.trim().slice(0, 40);
         found.push(`${element.tagName.toLowerCase()} "${name}": ${width.toFixed(1)} x ${height.toFixed(1)}`);

@@ -1,4 +1,4 @@
-// The whole run by keyboard alone, and a keyboard that does not get in the way of typing.
+// Everything works by keyboard, and shortcuts don't interfere with typing.
 
 import { expect, test } from '@playwright/test';
 import { hasLiveVersions, hintedCopies, nodeIs, outcomeIs } from './checks.mjs';
@@ -31,7 +31,7 @@ test('the whole run is made without a mouse', async ({ page }) => {
   await page.keyboard.press('Enter');
   await finish(page);
   await outcomeIs(page, 'ok');
-  // Kill the second replica through the menu of its node, which gives the focus back.
+  // Kill the second replica from its menu, which returns focus to the node.
   await tabTo(page, `node-${second}`);
   await page.keyboard.press('Enter');
   await expect(page.getByTestId('node-menu').getByTestId(`kill-${second}`)).toBeFocused();
@@ -43,7 +43,7 @@ test('the whole run is made without a mouse', async ({ page }) => {
   await page.keyboard.press('u');
   await finish(page);
   await expect(hintedCopies(page)).toHaveCount(1);
-  // Restart it by its number and X.
+  // Restart it by pressing its number, then X.
   await page.keyboard.press(String(second + 1));
   await page.keyboard.press('x');
   await finish(page);
@@ -72,7 +72,7 @@ test('the whole run is made without a mouse', async ({ page }) => {
 test('every control that is seen is reached with Tab, in an order, and shows its focus', async ({ page }) => {
   await open(page);
   const wanted = await page.evaluate(() => {
-    // Of a group of radio buttons the chosen one is reached with Tab, the others from there by arrows.
+    // Tab reaches only the checked radio button of a group.
     const field = 'input:not([tabindex="-1"], [type=radio]:not(:checked))';
     const operable = `button:not(:disabled), ${field}, select, [tabindex="0"]`;
     const shown = (element) =>
@@ -96,7 +96,7 @@ test('every control that is seen is reached with Tab, in an order, and shows its
   expect(seen.size).toBeGreaterThanOrEqual(wanted);
 });
 
-test('keys that write a letter do nothing else in a text field', async ({ page }) => {
+test('letter shortcuts are off in text fields', async ({ page }) => {
   await open(page);
   const key = await reveal(page, 'key-0');
   await key.click();
@@ -167,7 +167,7 @@ test('the comma and the full stop step only where that was chosen', async ({ pag
   await expect(page.getByTestId('now')).not.toHaveText(now);
   await page.keyboard.press(',');
   await expect(page.getByTestId('now')).toHaveText(now);
-  // The screen still goes black, by the other key.
+  // The other shortcut still blanks the screen.
   await page.keyboard.press('b');
   await expect(page.getByTestId('blank')).toBeVisible();
 });
@@ -176,7 +176,7 @@ test('keys act again as soon as the help has closed', async ({ page }) => {
   await open(page);
   await page.keyboard.press('?');
   await expect(page.getByTestId('help-dialog')).toBeVisible();
-  // What had the focus in the dialog keeps it until the browser draws again, so both happen in one go.
+  // Focus stays in the closed dialog until the next frame, so close it and press the key in one task.
   await page.evaluate(() => {
     document.querySelector('[data-testid="help-dialog"]').close();
     const key = new KeyboardEvent('keydown', { key: '+', bubbles: true, cancelable: true });
@@ -191,7 +191,7 @@ test('the help names every key that acts, and each of them acts', async ({ page 
   const rows = await page.getByTestId('shortcuts').locator('.shortcut-row').count();
   expect(rows).toBeGreaterThan(15);
   await page.keyboard.press('Escape');
-  // The browser closes a dialog in its own time, and until then keys belong to the dialog.
+  // The dialog closes asynchronously and captures keys until then.
   await expect(page.getByTestId('help-dialog')).toBeHidden();
   await page.keyboard.press('+');
   await expect(page.getByTestId('speed')).toHaveValue('4');
@@ -209,7 +209,7 @@ test('the help names every key that acts, and each of them acts', async ({ page 
   await expect(page.locator('.cut-line')).toHaveCount(0);
   await page.keyboard.press('Escape');
   await expect(page.getByTestId('node-inspector')).toHaveCount(0);
-  // Undo is a step back, as people know it.
+  // The usual undo shortcut steps back.
   const lines = () => page.locator('.account-text').count();
   const before = await lines();
   await page.keyboard.press('Control+z');

@@ -1,18 +1,17 @@
-// A lecture given by hand, without the ready-made scenes: each scene begins within three actions of the one before, and is shown
-// within so many. An action is a click, a key, a choice from a list, a field that is filled in, or a request
-// dragged onto a node. The run plays on while the lecturer acts and speaks, by a clock that runs at the pace
-// of a person, whatever that of the machine is.
+// Gives a lecture without the prepared scenes, and limits the actions needed to start and show each scene. An
+// action is a click, key press, list choice, field entry or dragged request. Playback continues between
+// actions, on a fake clock that runs at a human pace.
 
 import { expect, test } from '@playwright/test';
 import { errorsOf, open, ownClock } from './helpers.mjs';
 import { reveal } from './places.mjs';
 import { finish, primaries } from './runs.mjs';
 
-/** To begin a scene. */
+/** The most actions allowed to start a scene. */
 const BEGIN_MOST = 3;
 /** How long a person takes for an action. */
 const PACE_MS = 1_500;
-/** How long a room waits for what must come. */
+/** The longest wait for an expected result. */
 const WAIT_MOST_MS = 60_000;
 
 let errors;
@@ -27,9 +26,8 @@ const card = (page, client) => page.getByTestId(`client-${client}`);
 const saved = (page) => card(page, 0).locator('[data-activity=ok]');
 const failed = (page) => card(page, 0).locator('[data-activity=unavailable], [data-activity=unknown]');
 
-/** The hands of the lecturer, which count what they do. */
+/** Drives the page and counts the actions. */
 class Lecturer {
-  /** Opens the page before the lecture. */
   static async enter(page) {
     await ownClock(page);
     await open(page, { viewport: 'projector' });
@@ -41,7 +39,7 @@ class Lecturer {
     this.done = 0;
   }
 
-  /** An action, and the time that a person takes until the next. */
+  /** Performs an action, then advances the clock by `PACE_MS`. */
   async act(action) {
     this.done += 1;
     await action;
@@ -72,7 +70,7 @@ class Lecturer {
     await this.act(field.press('Enter'));
   }
 
-  /** A request is dragged from its client's card onto the node that is to be asked. */
+  /** Drags a request from its client's card onto a node. */
   async through(name, node) {
     await this.act(this.page.getByTestId(name).dragTo(this.page.getByTestId(`node-${node}`)));
   }
@@ -81,7 +79,7 @@ class Lecturer {
     await this.act(this.page.keyboard.press(key));
   }
 
-  /** Waiting is no action. */
+  /** Waits for a control to show `text`. Doesn't count as an action. */
   async see(control, text = '') {
     const isSeen = async () => (await control.filter({ hasText: text }).count()) > 0;
     for (let waited = 0; waited < WAIT_MOST_MS && !(await isSeen()); waited += PACE_MS) {
@@ -90,7 +88,7 @@ class Lecturer {
     await expect(control).toContainText(text);
   }
 
-  /** How many actions since this was asked last. */
+  /** Returns the action count and resets it. */
   taken() {
     const { done } = this;
     this.done = 0;
@@ -98,7 +96,7 @@ class Lecturer {
   }
 }
 
-/** A scene: how it begins, how it goes on, and the most actions for that. */
+/** Runs a scene and checks the action limits for `begin` and `show`. */
 async function scene(lecturer, { begin, show, most = 8 }) {
   lecturer.taken();
   await begin();
@@ -137,7 +135,7 @@ test('quorums: two of three, one of three and a stale read, three of three with 
       await lecturer.click('put-0');
       await lecturer.see(saved(page));
       await lecturer.key('x');
-      // The hint may be home before the reader has been sent there: back to when the node came up.
+      // The hint may have been delivered already, so go back to the node's restart.
       await lecturer.goTo('restart');
       await lecturer.through('get-1', replica);
       await lecturer.key('Space');

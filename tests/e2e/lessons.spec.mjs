@@ -1,4 +1,4 @@
-// Lessons as learners and speakers go through them: by a clicker, by keyboard, by touch, by links.
+// Navigating lessons by clicker, keyboard, touch and link.
 
 import { readdirSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
@@ -8,7 +8,7 @@ import { axe, errorsOf, open, targets } from './helpers.mjs';
 import { reveal } from './places.mjs';
 
 const LESSONS = readdirSync(new URL('../../lessons', import.meta.url)).flatMap((file) => file.match(/^(.*)\.json$/)?.[1] ?? []);
-/** No lesson is longer. */
+/** Enough presses to finish any lesson. */
 const PRESSES_MAX = 80;
 
 let errors;
@@ -27,7 +27,7 @@ const was = (page) => page.getByTestId('lesson-was').locator('dd');
 
 const isRight = (page) => expect(page.getByTestId('lesson-reveal')).toHaveClass(/is-same/);
 
-/** Measures the page in one call. `hidden` is how many pixels of the words would have to be scrolled into sight. */
+/** Measures the page in one call. `hidden` is the lesson text's overflow in pixels. */
 const measured = (page) =>
   card(page).evaluate((words) => {
     const box = (selector) => document.querySelector(selector).getBoundingClientRect().toJSON();
@@ -36,17 +36,17 @@ const measured = (page) =>
     return { ...words.dataset, stage: box('.stage'), onward: box('.lesson-onward'), hidden, hasAnswer, hasHalo };
   });
 
-/** To what has come of a question that nobody has answered. */
+/** Skips to a question's result without answering. */
 async function seeAtOnce(page) {
-  // Who has not answered is asked to, once; then it plays, and is skipped.
+  // The three presses prompt for an answer, start playback and skip to its end.
   for (let press = 0; press < 3; press += 1) await page.keyboard.press('PageDown');
   await expect(page.getByTestId('lesson-reveal')).toHaveClass(/is-over/);
 }
 
-/** The first way to answer a question, whatever its form. */
+/** Finds the first answer button of any kind of question. */
 const firstAnswer = (page) => card(page).locator('.answers button:enabled').first();
 
-/** How a learner gets one press further. */
+/** Advances the lesson by one press, for each input method. */
 const WAYS = {
   clicker: (page) => page.keyboard.press('PageDown'),
   async keyboard(page, asks) {
@@ -86,7 +86,7 @@ for (const [viewport, way] of [['projector', 'keyboard'], ['hall', 'clicker'], [
           expect.soft(now.hidden, here).toBeLessThanOrEqual(0);
           if (now.step === before.step) expect.soft(now.stage, here).toEqual(before.stage);
           if (now.hasAnswer) expect.soft(now.hasHalo, here).toBe(true);
-          // axe is slow: it judges each kind of step once a screen, and by keyboard once a lesson.
+          // axe is slow, so check each kind of step once per screen size (once per lesson for the keyboard).
           const kind = [now.part, now.hasAnswer, way === 'keyboard' && lesson].join();
           if (!judged.has(kind)) await axe(page);
           judged.add(kind);
@@ -117,7 +117,7 @@ test('the slider rewinds, the timeline unfolds, and a message opens without resi
   await axe(page);
 });
 
-/** What can be open on the page when a lesson begins: on which screen, and what opens it. */
+/** Panels and menus that may be open when a lesson starts, as viewport and opening button. */
 const PARTS = [
   ['desk', 'open-rules'],
   ['desk', 'open-network'],
@@ -164,7 +164,7 @@ test('every step of every lesson opens by its link', async ({ page }) => {
   }
 });
 
-test('a choice is made by keyboard alone, and what was said stands beside what came', async ({ page }) => {
+test('a choice works by keyboard, and the prediction is shown next to the result', async ({ page }) => {
   await open(page, { fragment: 'lesson=siblings&step=2' });
   await seeAtOnce(page);
   const right = await was(page).innerText();
@@ -176,7 +176,7 @@ test('a choice is made by keyboard alone, and what was said stands beside what c
   for (let tabs = await answers.count(); tabs > place; tabs -= 1) await page.keyboard.press('Shift+Tab');
   await expect(answers.nth(place)).toBeFocused();
   await page.keyboard.press('Space');
-  // The clicker's key goes on from there.
+  // The clicker continues from there.
   await page.keyboard.press('PageDown');
   await isRight(page);
   await expect(was(page)).toHaveText(right);
@@ -235,10 +235,10 @@ test('a puzzle is solved by hand, and its receipt shows the answers and replays 
   await expect(card(page)).toHaveAttribute('data-part', 'reviews');
   await expect(page.locator('.review-row.is-right')).toHaveCount(1);
   await axe(page);
-  // The puzzle stands beside the answers, with both writes.
+  // The puzzle is shown next to the answers, with both writes.
   await page.keyboard.press('End');
   await expect(page.getByTestId('versions').locator('.is-live')).toHaveCount(2);
-  // From there the lesson goes on with these answers.
+  // The lesson continues with these answers.
   await page.keyboard.press('PageDown');
   await page.keyboard.press('PageDown');
   await expect(page.getByTestId('counter-0')).toHaveValue('1');

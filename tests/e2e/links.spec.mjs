@@ -1,5 +1,4 @@
-// A link holds a run and a moment: it opens the same ones, paused, or says in one notice what is
-// wrong with it.
+// A link opens the same run, paused at the same moment. A broken link shows one notice.
 
 import { readFileSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
@@ -34,7 +33,7 @@ test('a shared link opens the same run at the same moment, paused', async ({ pag
   await other.waitForTimeout(400);
   await expect(other.getByTestId('now')).toHaveText(paused);
   expect(await moment(other)).toEqual(here);
-  // The same future follows: to the end, both tell the same story to the last message.
+  // Both runs stay identical to the end.
   await finish(page);
   await finish(other);
   expect(await moment(other)).toEqual(await moment(page));
@@ -74,7 +73,7 @@ test('what is done after a link was opened is not lost by a reload', async ({ pa
   await finish(page);
   const lines = await page.locator('.account-text').count();
   expect(lines).toBeGreaterThan(0);
-  // The run is written once it has been left alone for a moment, and then takes the place of the link.
+  // After a short idle time the run is stored and the link is cleared from the URL.
   await expect(page).not.toHaveURL(/#/);
   await reload(page);
   await page.keyboard.press('End');
@@ -87,7 +86,7 @@ test('a link that is followed right after a put opens, though the page stores th
   await press(page, 'put-0');
   await page.evaluate((fragment) => {
     window.location.replace(`#${fragment}`);
-    // The run is stored now, and its address cleared, before the browser tells of the link.
+    // Store the run and clear the URL before `hashchange` fires.
     window.dispatchEvent(new Event('pagehide'));
   }, `run=${encodeURIComponent(JSON.stringify({ version: 1, clients: ['Carol'] }))}`);
   await expect(page.getByTestId('client-0')).toContainText('Carol');
@@ -162,13 +161,13 @@ test('a saved run is a file that opens to the same run', async ({ page }) => {
   expect((await moment(page)).account).toEqual(before.account);
 });
 
-test('who shares at once keeps the link in the address', async ({ page }) => {
+test('sharing immediately keeps the link in the URL', async ({ page }) => {
   await ownClock(page);
   await open(page);
   await press(page, 'put-0');
   await page.getByTestId('share').click();
   expect(await page.evaluate(() => location.hash)).toContain('at=');
-  // By now the run is remembered, too.
+  // Wait until the run has been stored too.
   await page.clock.runFor(2_000);
   expect(await page.evaluate(() => location.hash)).toContain('at=');
 });

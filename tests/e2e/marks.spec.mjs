@@ -1,5 +1,4 @@
-// What can be read on the stage, and what a press on it does: everything that looks as if it could be
-// pressed leads to the card that says more.
+// Marks on the stage are readable, and everything that looks clickable opens its detail card.
 
 import { expect, test } from '@playwright/test';
 import { LINK_CHANGE, requestIs } from './checks.mjs';

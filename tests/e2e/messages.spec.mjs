@@ -1,5 +1,4 @@
-// Every message in the hand: one by one, as the network, and those of the past. By pointer, by keyboard
-// alone, and by touch.
+// Acting on single messages, past messages and manual delivery, by pointer, keyboard and touch.
 
 import { expect, test } from '@playwright/test';
 import { hasInFlight, isPaused, messageIs, outcomeIs } from './checks.mjs';
@@ -19,14 +18,14 @@ const card = (page) => page.getByTestId('message-inspector');
 const end = (page) => page.getByTestId('message-end');
 const waiting = (page) => page.getByTestId('waiting').locator('.waiting-row');
 
-/** A put under way, and the first of its messages that is no client's in the card. */
+/** Starts a put and selects its first message between nodes. */
 async function selectOne(page) {
   await midPut(page);
   await page.getByTestId('flights').locator('.flight-row').first().click();
   await expect(card(page)).toBeVisible();
 }
 
-test('a message is held, let go on, delayed, doubled and delivered', async ({ page }) => {
+test('a message can be held, released, delayed, duplicated and delivered', async ({ page }) => {
   await open(page);
   await selectOne(page);
   await expect(end(page)).toHaveText(/^\d+\.\d{3} s$/);
@@ -56,15 +55,15 @@ test('a message is held, let go on, delayed, doubled and delivered', async ({ pa
   await expect(card(page)).toBeFocused();
 });
 
-test('the cause of a message is a press away, and one of the past never happened', async ({ page }) => {
+test('a message links to its cause, and a past message can be dropped', async ({ page }) => {
   await open(page);
   await selectOne(page);
-  // From cause to cause one comes to the request itself.
+  // Following the causes leads back to the request.
   for (let press = 0; press < 4; press += 1) await page.getByTestId('message-cause').click();
   await expect(card(page)).toContainText('Alice \u2192');
   await says(page.getByTestId('message-cause'), 'messages: the cause of a request', 'Alice');
   await finish(page);
-  // A line of the account leads to the message from which it followed.
+  // A log line opens the message that caused it.
   await page.locator('.account-line').nth(1).click();
   await expect(page.getByTestId('never-happened')).toBeVisible();
   await page.getByTestId('never-happened').click();
@@ -84,7 +83,7 @@ test('you are the network: nothing arrives before you deliver it', async ({ page
   await page.getByTestId('close-panel').click();
   await press(page, 'put-0');
   await expect(waiting(page)).not.toHaveCount(0, { timeout: 20_000 });
-  // The run stands still by itself: the next step is the user's.
+  // The run pauses and waits for the user.
   await isPaused(page);
   await axe(page);
   const count = await waiting(page).count();
@@ -97,7 +96,7 @@ test('you are the network: nothing arrives before you deliver it', async ({ page
   await outcomeIs(page, 'ok');
 });
 
-test('the keyboard alone is the network', async ({ page }) => {
+test('manual delivery works by keyboard', async ({ page }) => {
   await open(page, { plays: true });
   await page.keyboard.press('n');
   await expect(page.getByTestId('deliver-next')).toBeVisible();
@@ -110,7 +109,7 @@ test('the keyboard alone is the network', async ({ page }) => {
     await isPaused(page, { timeout: 20_000 });
   }
   await outcomeIs(page, 'ok');
-  // It is a thing that was done, and can be undone as any other.
+  // Toggling manual delivery can be undone like any other action.
   await page.keyboard.press('n');
   await isLabeled(page.getByTestId('undo'), 'branches: undo giving back the network');
   await page.keyboard.press('Control+z');
@@ -136,7 +135,7 @@ test('on a phone the messages that wait are a list in reach', async ({ browser }
   await context.close();
 });
 
-test('of a crowd each message is a dot, and a press on one opens it', async ({ page }) => {
+test('crowded messages are drawn as dots that open on a click', async ({ page }) => {
   const clients = Array.from({ length: 12 }, (_, place) => `Client ${place + 1}`);
   const run = {
     version: 1,

@@ -1,10 +1,9 @@
-// A reader without a plan: clicks, types, drags, presses keys and goes back, drawn from a seed. Each
-// action is drawn from what the page shows, and time passes only between actions, so that a seed
-// always does the same.
+// A monkey tester that clicks, types, drags, presses keys and navigates at random. It picks from the visible
+// controls, and time passes only between actions, so a seed always gives the same sequence.
 
 import { VIEWPORTS } from './browser.mjs';
 
-/** Numbers from 0 up to 1 that a seed names (mulberry32). */
+/** Returns a seeded generator of numbers in [0, 1) (mulberry32). */
 function chanceOf(seed) {
   let state = seed >>> 0;
   return () => {
@@ -24,15 +23,14 @@ const TEXTS = [
   '', ' ', '0', '-1', '5 s', '250 ms', '100 %', '1e9', '99999999999999999999 s', 'cart:7', 'milk', 'A, B, C',
   'A, A', 'Sx, Sy, Sz, Su, Sv, Sw, Sx2', 'next year', '<b>&amp;', 'مرحبا', '🧀🧀', 'long '.repeat(60),
 ];
-/** For how long nothing is done after an action. */
+/** Possible waits after an action. */
 const WAITS_MS = [0, 0, 16, 100, 400, 1_500, 6_000];
 
-/** Somebody who does this and that. */
 export class Monkey {
   constructor(page, seed) {
     this.page = page;
     this.chance = chanceOf(seed);
-    /** What was done, in words. */
+    /** Descriptions of the actions so far. */
     this.done = [];
   }
 
@@ -40,7 +38,7 @@ export class Monkey {
     return list[Math.floor(this.chance() * list.length)];
   }
 
-  /** Does something, and lets some time pass. */
+  /** Performs a random action, then advances the clock. */
   async act() {
     const { page } = this;
     const acts = [
@@ -64,7 +62,7 @@ export class Monkey {
     this.done.push(text);
   }
 
-  /** What can be pressed or filled in now, in the order of the document, where its middle is seen. */
+  /** Returns the usable controls whose center is visible, in document order. */
   async find(selector) {
     return this.page.evaluate((wanted) => {
       const found = [];
@@ -82,7 +80,7 @@ export class Monkey {
   }
 
   async click() {
-    // What leads to other pages leads away from what is tried here.
+    // Skip links that leave the page.
     const target = this.draw(await this.find('button, summary, input:not([type=text]), label, [role=button], [tabindex="0"], a[href^="#"]'));
     if (!target) return;
     this.note(`click ${target.name} at ${target.x}, ${target.y}`);
@@ -153,7 +151,7 @@ export class Monkey {
     await this.page.setViewportSize(VIEWPORTS[name]);
   }
 
-  /** Back, or forward again, within the addresses that this page had. */
+  /** Navigates back or forward within this page's history. */
   async goBack() {
     const by = this.draw([-1, 1]);
     this.note(by < 0 ? 'the page before' : 'the page after');

@@ -1,5 +1,5 @@
-// Somebody does this and that to the page, as a seed has it: nothing breaks, and nothing piles up.
-// `cargo xtask monkey --minutes 10 --seed 7` does it for longer.
+// Seeded random input causes no errors and no leaks.
+// For a longer run, use `cargo xtask monkey --minutes 10 --seed 7`.
 
 import { expect, test } from '@playwright/test';
 import { pageAddress } from './browser.mjs';
@@ -9,7 +9,7 @@ import { STATES } from './states.mjs';
 
 const MINUTES = Number(process.env.QUORUMSCOPE_MONKEY_MINUTES ?? 1);
 const SEED = Number(process.env.QUORUMSCOPE_MONKEY_SEED ?? 1);
-/** After so many actions another run is opened, and what is left of the one before is counted. */
+/** Actions per round. After each round the test opens another run and checks for leaks. */
 const ROUND = 150;
 const SAID = 25;
 
@@ -37,7 +37,7 @@ test(`for ${MINUTES} min, seed ${SEED}: no error, and nothing piles up`, async (
   console.table(rounds);
 });
 
-/** Opens a run and does this and that to it. */
+/** Opens a run and performs random actions on it. */
 async function round(page, monkey, errors, until) {
   const { fragment = 'example=two-carts' } = monkey.draw(STATES.filter((state) => !state.fails));
   monkey.note(`open #${fragment}`);
@@ -49,7 +49,7 @@ async function round(page, monkey, errors, until) {
   }
 }
 
-/** What the page holds once everything that nobody needs is gone. */
+/** Measures DOM nodes, listeners and memory after garbage collection. */
 async function counts(page, protocol) {
   await protocol.send('HeapProfiler.collectGarbage');
   const { nodes, jsEventListeners } = await protocol.send('Memory.getDOMCounters');
@@ -63,7 +63,7 @@ async function counts(page, protocol) {
   return { detached: nodes - attached, attached, listeners: jsEventListeners, memory };
 }
 
-/** How to see it again. */
+/** Describes how to reproduce a failure. */
 async function story(page, monkey) {
   const last = monkey.done.slice(-SAID).map((line) => `  ${line}`);
   const run = await page.evaluate(() => window.lastRun).catch(() => undefined);

@@ -1,5 +1,4 @@
-// The network by hand: its weather, how long messages take, how many are lost, and single links; by
-// pointer, by keyboard alone, and by touch.
+// Changing network presets, latency, loss and single links, by pointer, keyboard and touch.
 
 import { expect, test } from '@playwright/test';
 import { LAW, LINK_CHANGE, logLines, outcomeIs } from './checks.mjs';
@@ -23,7 +22,7 @@ const lost = (page) => page.getByTestId('chance-loss');
 
 for (const viewport of ['projector', 'phone']) {
   test.describe(`at the size of a ${viewport}`, () => {
-    test('a storm is one press, is told, and is taken back with its step', async ({ page }) => {
+    test('a storm takes one click, is logged, and can be undone', async ({ page }) => {
       await open(page, { viewport });
       await showNetwork(page);
       await expect(weather(page, 'calm')).toHaveAttribute('aria-pressed', 'true');
@@ -39,7 +38,7 @@ for (const viewport of ['projector', 'phone']) {
   });
 }
 
-test('the law of the delays and its bounds are set, and what is no delay is answered', async ({ page }) => {
+test('the latency distribution and its bounds can be set, and invalid input is reported', async ({ page }) => {
   await open(page);
   await showNetwork(page);
   await law(page).selectOption(LAW.fixed);

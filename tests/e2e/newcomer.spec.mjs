@@ -1,4 +1,4 @@
-// Where people who tried the page stumbled, and no other file lives it through: each must not happen again.
+// Regression tests for usability problems that no other spec covers.
 
 import { expect, test } from '@playwright/test';
 import { logLines, routes } from './checks.mjs';
@@ -114,7 +114,7 @@ test('a request is dragged onto the node that is to be asked, or sent from its m
   await finish(page);
   await expect(logLines(page).filter({ hasText: asks })).toHaveCount(1);
   await expect(page.locator('.version')).toHaveCount(1);
-  // It was asked this once.
+  // The choice of node applied to that request only.
   await expect(page.getByTestId('coordinator-0')).toHaveValue('');
   await page.getByTestId('node-4').click();
   await page.getByTestId('node-menu').getByTestId('get-1-through-4').click();
@@ -137,14 +137,14 @@ test('R, W and what is asked of primaries are set in words, and shown in them', 
   await page.reload();
   await expect(page.getByTestId('open-rules')).toContainText('N 4 · R quorum · W all');
   await reveal(page, 'counts');
-  // Shown without a press, since they say more than numbers.
+  // These fields appear without a click, because plain numbers can't express their values.
   await expect(page.getByTestId('count-PW')).toBeVisible();
 });
 
 test.describe('on a phone', () => {
   test.use({ hasTouch: true, isMobile: true });
 
-  test('siblings are seen without scrolling, and the tab tells of them', async ({ page }) => {
+  test('siblings are visible without scrolling, and the tab indicates them', async ({ page }) => {
     await open(page, { viewport: 'phone' });
     await siblings(page);
     await says(page.getByTestId('panel-client-0').locator('.tag'), 'clients: siblings on a tab', '2');

@@ -1,4 +1,4 @@
-// A failover with one leader, made by hand.
+// Manual failover in a single-leader cluster.
 
 import { expect, test } from '@playwright/test';
 import { stores } from './checks.mjs';

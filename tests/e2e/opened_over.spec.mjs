@@ -1,5 +1,4 @@
-// A run that is opened over another leaves nothing of it on the page: the page says what it says when
-// the run is opened in a fresh one.
+// Opening a run over another gives the same page as opening it in a fresh tab.
 
 import { expect, test } from '@playwright/test';
 import { errorsOf, open, VIEWPORTS } from './helpers.mjs';
@@ -19,13 +18,13 @@ const SECOND = {
 };
 const link = (run) => `at=0&run=${encodeURIComponent(JSON.stringify(run))}`;
 
-/** Every text of the page, whatever panel it stands in: what is read, said, shown as a tip, or held by a field. */
+/** Returns all text in every panel, including labels, tooltips and field values. */
 async function texts(page) {
   return page.evaluate(() => {
     const found = [];
-    // What was said last was said of the run before, and is not said again.
+    // The live region keeps the previous run's last announcement, but doesn't repeat it.
     const isSpoken = (element) => element.closest('[data-testid=announcer]');
-    // Undo leads back to the run before.
+    // Undo returns to the previous run.
     const isWayBack = (element) => element.closest('[data-testid=undo]');
     const elements = [...document.querySelectorAll('.page, .page *')].filter(
       (element) => !isSpoken(element) && !isWayBack(element),
@@ -40,7 +39,7 @@ async function texts(page) {
   });
 }
 
-/** The first run, with something to see in every panel, and a coordinator chosen. */
+/** Fills every panel of the first run and chooses a coordinator. */
 async function fill(page) {
   await press(page, 'put-0');
   await press(page, 'put-1');

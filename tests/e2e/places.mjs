@@ -1,4 +1,4 @@
-// Where the workbench keeps the controls that aren't always in sight.
+// Finds controls that are hidden in the workbench's panels and menus.
 
 const RULES = /^(sloppy|unfold-promises|add-node|stepper-|preset-|choose-|count|reset-knobs|node-names|client-names|build-cluster|tokens$|seed$|system$|quorum$)/;
 const NETWORK = /^(weather-|group-|partition-apply|one-way|link-(from|to|change|amount|apply)|wait-|hold-all-here|network$)/;
@@ -16,7 +16,7 @@ function openers(name) {
   return MORE.test(name) ? ['more'] : [];
 }
 
-/** Opens the panel, menu or fold that holds a control, unless it's in sight. Returns the control. */
+/** Opens the panel, menu or fold that holds a control, unless it's visible. Returns the control. */
 export async function reveal(page, name, press = (button) => button.click()) {
   const control = page.getByTestId(name);
   const ways = name === 'sloppy' ? ['unfold-promises'] : openers(name);

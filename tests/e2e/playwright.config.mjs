@@ -12,7 +12,7 @@ export default defineConfig({
   testMatch: '*.spec.mjs',
   outputDir: '../../test-results',
   fullyParallel: true,
-  // A test that fails once has failed: tried again, it would hide a race in the page.
+  // Retries would hide races in the page.
   retries: 0,
   workers: 2,
   timeout: 60_000 * SLOWDOWN,

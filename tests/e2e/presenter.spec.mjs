@@ -1,4 +1,4 @@
-// A lecturer in front of a room: the link as a code that everybody's phone reads off the wall.
+// Presenting: the QR code, the blank screen, the presenter view and clickers.
 
 import { expect, test } from '@playwright/test';
 import decodeQR from 'qr/decode.js';
@@ -8,7 +8,7 @@ import { finish, press } from './runs.mjs';
 import { says } from './sentences.mjs';
 import { opened } from './states.mjs';
 
-/** What a phone reads in a picture of this part of the page. */
+/** Decodes the QR code in a screenshot of `part`. */
 async function readCode(page, part) {
   const picture = (await part.screenshot()).toString('base64');
   const { width, height, letters } = await page.evaluate(async (base64) => {
@@ -67,7 +67,7 @@ test('Share leads to the code, and Escape gives the focus back', async ({ page }
   // The button was clicked, so Space plays, and does not share again.
   await page.keyboard.press('Space');
   await expect(page.getByTestId('share-menu')).toBeHidden();
-  // A clicker's Next puts the code away as well, and does not step.
+  // A clicker's Next also closes the QR code, without stepping.
   await page.keyboard.press('q');
   await expect(code(page)).toBeVisible();
   await page.keyboard.press('PageDown');
@@ -105,7 +105,7 @@ test('a blank screen hides everything, and any key or press brings back the same
 
 test('a run that is too long for a code is offered as a link and as a file', async ({ page, context }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
-  // Numbers that follow no pattern, which no packing makes much shorter.
+  // Pseudorandom numbers, which compress poorly.
   let state = 1;
   const item = () => String((state = (state * 48_271) % 2_147_483_647));
   const script = Array.from({ length: 200 }, () => ({ put: { client: 'Alice', key: 'cart:42', value: [item(), item()] } }));
@@ -164,7 +164,7 @@ test('the presenter view leaves the ring and time, large, and a reload stays in 
   await expect(page.getByTestId('lesson-asks')).toBeVisible();
 });
 
-// What the buttons of two common clickers send: back, on, the show's beginning and end, the black screen.
+// The keys that two common clickers send for back, next, start/stop and blank screen.
 const CLICKERS = {
   'Logitech R400': { back: 'PageUp', on: 'PageDown', show: ['F5', 'Escape'], black: '.' },
   'Kensington K33374': { back: 'PageUp', on: 'PageDown', show: ['F5', 'Escape'], black: 'b' },
@@ -187,7 +187,7 @@ for (const [clicker, keys] of Object.entries(CLICKERS)) {
     await page.keyboard.press(keys.black);
     await expect(page.getByTestId('blank')).toBeHidden();
     await expect(now, 'the key that ends it does nothing else').toHaveText(before);
-    // The button that begins and ends a slide show: F5 loads the page anew.
+    // The start/stop button sends F5, which reloads the page.
     for (const key of keys.show) {
       await page.keyboard.press(key);
       if (key === 'F5') await page.reload();

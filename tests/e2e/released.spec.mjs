@@ -1,5 +1,5 @@
-// What the first released version stored in browsers is all there in this one. `tests/released` reads
-// the same files without a browser.
+// Browser storage from the first release still loads. `tests/released` checks the same files without a
+// browser.
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
@@ -8,7 +8,7 @@ import { press } from './runs.mjs';
 
 const FOLDER = new URL('../released/storage/', import.meta.url);
 
-/** What was done in a run: the names of its steps. */
+/** Returns the action names in a run's script. */
 function deeds(run) {
   const names = run.script.flatMap((step) => Object.keys(step));
   return names.filter((name) => !['at', 'after', 'run_until'].includes(name));
@@ -20,7 +20,7 @@ async function savedRun(page) {
   return JSON.parse(readFileSync(await download.path(), 'utf8'));
 }
 
-/** Takes back all that was done, and returns how much that was. */
+/** Undoes every action and returns the count. */
 async function takeBackAll(page) {
   const isAll = async () => (await page.getByTestId('undo').getAttribute('aria-disabled')) === 'true';
   let count = 0;
@@ -29,7 +29,7 @@ async function takeBackAll(page) {
 }
 
 for (const file of readdirSync(FOLDER)) {
-  test(`what was stored is all there: ${file}`, async ({ page }) => {
+  test(`stored state is restored: ${file}`, async ({ page }) => {
     const { local, session, shows } = JSON.parse(readFileSync(new URL(file, FOLDER), 'utf8'));
     const errors = errorsOf(page);
     await page.addInitScript(
@@ -40,7 +40,7 @@ for (const file of readdirSync(FOLDER)) {
       [local, session],
     );
     await open(page, { bare: true });
-    // What a tab keeps is for when its page is loaded again.
+    // Session storage takes effect on a reload.
     await reload(page);
 
     const root = page.locator('html');

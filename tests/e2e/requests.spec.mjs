@@ -1,5 +1,5 @@
-// What is shown of a request and of its messages: the hands it went through, who waits for whom and
-// until when, what counted, and what never arrives. And that no half of a picture can be seen.
+// How requests and their messages are shown: routes, waits, quorum counts and lost messages. Also checks that
+// the stage is never half drawn.
 
 import { expect, test } from '@playwright/test';
 import { hasInFlight, messageIs, outcomeIs, routes } from './checks.mjs';
@@ -22,20 +22,20 @@ test.afterEach(() => {
   expect(errors, 'the browser should report no error').toEqual([]);
 });
 
-/** A node that is no replica of the key. */
+/** Returns a node that isn't a replica of the key. */
 async function outsider(page) {
   const replicas = await primaries(page);
   return [0, 1, 2, 3, 4, 5].find((node) => !replicas.includes(node));
 }
 
-/** Does something to a node through its menu. */
+/** Chooses an action from a node's menu. */
 async function toNode(page, node, what) {
   await page.getByTestId(`node-${node}`).click();
   await page.getByTestId('node-menu').getByTestId(`${what}-${node}`).click();
   await page.keyboard.press('Escape');
 }
 
-test('a request that is handed on shows whose hands it went through', async ({ page }) => {
+test('a forwarded request shows its route', async ({ page }) => {
   await open(page);
   const [first] = await primaries(page);
   const node = await outsider(page);
@@ -71,7 +71,7 @@ for (const [place, which] of ['first', 'second', 'third'].entries()) {
       } else if (place > 0) {
         expect(seen).toEqual([`Alice > ${other}`]);
       } else {
-        // Each tries the dead one once; who takes its place then coordinates itself.
+        // Each node tries the dead replica once. Its stand-in then coordinates without forwarding.
         expect(seen[0]).toBe(`${asked} > ${letter(dead)}:no-connection`);
         await says(path(page).locator('.is-lost .way-word'), 'requests: no connection');
         if (seen[1] !== other) standIns.push(`${letter(node)}*`);
@@ -178,7 +178,7 @@ const SLOPPY = {
   ],
 };
 
-test('what counted counts still when the policy is another', async ({ page }) => {
+test('counted answers still count after a policy change', async ({ page }) => {
   await open(page, { fragment: `at=0&run=${encodeURIComponent(JSON.stringify(SLOPPY))}` });
   await page.keyboard.press('End');
   const filled = page.getByTestId('request').locator('.meter-part.is-filled');
@@ -192,7 +192,7 @@ test('what counted counts still when the policy is another', async ({ page }) =>
   await says(page.locator('.request-meaning'), 'requests: a get with too few answers');
 });
 
-test('what was given up shows the answers that were missing, whatever is needed now', async ({ page }) => {
+test('a timed-out request shows its missing answers after the quorum changes', async ({ page }) => {
   await open(page, { fragment: `at=0&run=${encodeURIComponent(JSON.stringify(SLOPPY))}` });
   await page.keyboard.press('End');
   const bars = async () => {
@@ -223,7 +223,7 @@ test('a replica keeps the place that it had when it was asked', async ({ page })
   expect(await places()).toEqual(before);
 });
 
-test('a message stands in its place from the moment that it can be seen', async ({ page }) => {
+test('a message is positioned correctly as soon as it is visible', async ({ page }) => {
   await page.addInitScript(() => {
     window.misplaced = [];
     const insert = Node.prototype.insertBefore;
@@ -245,11 +245,11 @@ test('a message stands in its place from the moment that it can be seen', async 
   expect(await page.evaluate(() => window.misplaced)).toEqual([]);
 });
 
-test('what is pressed is drawn to its end before anything can look', async ({ page }) => {
+test('a key press is fully rendered within its task', async ({ page }) => {
   await open(page);
   await press(page, 'put-0');
   await step(page, 2);
-  // In one task, as no test from outside can: the keys are pressed and the page is read.
+  // Press the keys and read the page in one task, which is only possible inside the page.
   const wrong = await page.evaluate(() => {
     const stage = () => document.querySelector('.stage-picture').innerHTML;
     const pressKey = (key) => document.body.dispatchEvent(new KeyboardEvent('keydown', { key, bubbles: true }));

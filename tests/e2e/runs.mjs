@@ -1,5 +1,5 @@
-// Runs that several tests and pictures begin from, made by hand as a user would make them. Every
-// run of the sandbox is the same to the bit, so each of these always ends in the same picture.
+// Setup steps shared by tests and screenshots. They use the page's controls, and runs are deterministic, so
+// each always ends in the same state.
 
 import { expect } from '@playwright/test';
 import { PRIMARIES } from './checks.mjs';
@@ -15,23 +15,23 @@ export async function choose(page, name, value) {
   await (await reveal(page, name)).selectOption(value);
 }
 
-/** Steps forward so many events. */
+/** Steps forward by `times` events. */
 export async function step(page, times) {
   for (let count = 0; count < times; count += 1) {
     await page.keyboard.press('ArrowRight');
   }
 }
 
-/** Goes to the live edge, and on until nothing is under way. */
+/** Advances until the run is idle. */
 export async function finish(page) {
-  // The first press leads to the live edge, the second on from there.
+  // The first press jumps to the live edge, and the second continues from there.
   await expect(async () => {
     await page.keyboard.press('End');
     await expect(page.getByTestId('to-end')).toBeDisabled({ timeout: 500 });
   }).toPass();
 }
 
-/** Opens a file over a run that has begun, and waits until it has been read: it stands at its start. */
+/** Opens a file over a started run, and waits for the time to reset to zero. */
 export async function openFile(page, file) {
   await finish(page);
   await expect(page.getByTestId('now')).not.toHaveText('0.000 s');
@@ -39,13 +39,13 @@ export async function openFile(page, file) {
   await expect(page.getByTestId('now')).toHaveText('0.000 s');
 }
 
-/** A put of Alice whose coordinator has asked its replicas. */
+/** Starts Alice's put and steps until the coordinator has contacted the replicas. */
 export async function midPut(page) {
   await press(page, 'put-0');
   await step(page, 3);
 }
 
-/** The names of the nodes that keep the key, in walk order, as the page lists them. */
+/** Returns the node numbers of the key's replicas, in preference order. */
 export async function primaries(page) {
   return page.locator(PRIMARIES).evaluateAll((rows) => rows.map((row) => Number(row.dataset.holder)));
 }
@@ -56,7 +56,7 @@ export async function kill(page, node) {
   await page.getByTestId('node-menu').getByTestId(`kill-${node}`).click();
 }
 
-/** The key's second replica is down; the first coordinates, and a stand-in keeps a hint. */
+/** Kills the second replica and puts through the first, so that a stand-in stores a hint. */
 export async function hintForDown(page) {
   const [first, second] = await primaries(page);
   await choose(page, 'coordinator-0', String(first));
@@ -66,7 +66,7 @@ export async function hintForDown(page) {
   await finish(page);
 }
 
-/** Both clients put without having read, and Alice reads both carts. */
+/** Creates siblings with two blind puts, then reads them as Alice. */
 export async function siblings(page) {
   await press(page, 'put-0');
   await press(page, 'put-1');
@@ -75,7 +75,7 @@ export async function siblings(page) {
   await finish(page);
 }
 
-/** Kills the key's second and third replica; the first coordinates, and no stand-in counts. */
+/** Turns off sloppy quorums, kills the second and third replicas, and makes the first the coordinator. */
 export async function strictWithOneLeft(page) {
   const [first, second, third] = await primaries(page);
   await press(page, 'sloppy');
@@ -86,30 +86,30 @@ export async function strictWithOneLeft(page) {
   await page.keyboard.press('Escape');
 }
 
-/** Starts a node again through its menu. */
+/** Restarts a node through its menu. */
 export async function restart(page, node) {
   await page.getByTestId(`node-${node}`).click();
   await page.getByTestId('node-menu').getByTestId(`restart-${node}`).click();
 }
 
-/** Everything that the page says of a run and a moment of it, to compare two moments. */
+/** Captures the page's text and pictures, for comparing two moments. */
 export async function moment(page) {
   const said = {};
   for (const name of ['account', 'now', 'caption', 'request', 'versions', 'replicas', 'open-rules', 'flights']) {
     said[name] = await page.getByTestId(name).allInnerTexts();
   }
-  // The picture is hidden from what reads text, and it must be the same to the tenth of a pixel.
+  // Compare the pictures as markup, which is accurate to a tenth of a pixel.
   said.stage = await page.locator('.stage-picture').innerHTML();
   said.lanes = await page.locator('.timeline-picture').first().innerHTML();
   return said;
 }
 
-/** The lines of the account, one text each. */
+/** Returns the text of each log line. */
 export async function account(page) {
   return page.locator('.account-text').allInnerTexts();
 }
 
-/** A node's menu is open on the stage. */
+/** Opens a node's menu during a put. */
 export async function openNodeMenu(page) {
   await midPut(page);
   const [, second] = await primaries(page);
@@ -117,21 +117,20 @@ export async function openNodeMenu(page) {
   await expect(page.getByTestId('node-menu')).toBeVisible();
 }
 
-/** A menu of the top bar is open, by the name of its button. */
+/** Opens a top bar menu by its button's test id. */
 export async function openMenu(page, name) {
   await page.getByTestId(name).click();
   await expect(page.getByTestId(`${name}-menu`)).toBeVisible();
 }
 
-/** The help is open. */
 export async function openHelp(page) {
   await press(page, 'help');
   await expect(page.getByTestId('help-dialog')).toBeVisible();
 }
 
 /**
- * The program panics at what is done next: the browser refuses to draw, as it does where an
- * extension has rewritten the page. Nothing in the page is made for this.
+ * Makes the next action panic by breaking DOM insertion, as a browser extension might. Needs no test hook in
+ * the page.
  */
 export async function refuseToDraw(page) {
   await page.evaluate(() => {
@@ -143,17 +142,17 @@ export async function refuseToDraw(page) {
   });
 }
 
-/** The program traps at what is done next, without a word of its own: its memory is overwritten. */
+/** Overwrites the program's memory, so that the next action traps without a panic message. */
 export async function overwriteMemory(page) {
   await page.evaluate(async () => {
     const program = await import(document.getElementById('program-glue').href);
-    // A program that has started gives what it exports.
+    // Once the program has started, `initSync` just returns its exports.
     const { memory } = program.initSync();
     new Uint32Array(memory.buffer).fill(0xfffffff0, 1_024);
   });
 }
 
-/** The program has panicked in a run with siblings. */
+/** Triggers a panic in a run with siblings. */
 export async function panic(page) {
   await siblings(page);
   await refuseToDraw(page);
@@ -161,7 +160,7 @@ export async function panic(page) {
   await expect(page.getByTestId('crash')).toBeVisible();
 }
 
-/** An old moment of a run with two branches. */
+/** Creates a second branch by acting in the past. */
 export async function branches(page) {
   await siblings(page);
   for (let count = 0; count < 8; count += 1) await page.keyboard.press('ArrowLeft');
@@ -171,7 +170,7 @@ export async function branches(page) {
   for (let count = 0; count < 4; count += 1) await page.keyboard.press('ArrowLeft');
 }
 
-/** Steps forward until the page shows this. */
+/** Steps forward until `selector` matches. */
 export async function stepUntil(page, selector) {
   for (let count = 0; count < 60 && (await page.locator(selector).count()) === 0; count += 1) {
     await step(page, 1);
@@ -179,7 +178,7 @@ export async function stepUntil(page, selector) {
   await expect(page.locator(selector).first()).toBeVisible();
 }
 
-/** A read has found a stand-in that holds nothing yet, and a repair is on its way to it. */
+/** Reads from an empty stand-in and stops with the read repair in flight. */
 export async function repair(page) {
   await press(page, 'put-0');
   await finish(page);
@@ -191,7 +190,7 @@ export async function repair(page) {
   await stepUntil(page, '.flight.role-repair');
 }
 
-/** The key was written, read, and deleted: a tombstone stands on its replicas. */
+/** Writes, reads and deletes the key, leaving tombstones on its replicas. */
 export async function deleted(page) {
   await press(page, 'put-0');
   await finish(page);
@@ -201,7 +200,7 @@ export async function deleted(page) {
   await finish(page);
 }
 
-/** A node is cut off from all others, and a put that needs it is under way. */
+/** Isolates a replica and starts a put that needs it. */
 export async function partition(page) {
   const [, second] = await primaries(page);
   await page.getByTestId(`node-${second}`).click();
@@ -211,7 +210,7 @@ export async function partition(page) {
   await step(page, 3);
 }
 
-/** Alice puts through one node, Bob through another and Alice through a third, one after the other. */
+/** Runs puts by Alice, Bob and Alice in turn, through the given nodes. */
 export async function threePuts(page, [first, second, third]) {
   for (const [client, node] of [[0, first], [1, second], [0, third]]) {
     await choose(page, `coordinator-${client}`, String(node));
@@ -223,20 +222,20 @@ export async function threePuts(page, [first, second, third]) {
 export const showSystem = (page) => reveal(page, 'system');
 export const showNetwork = (page) => reveal(page, 'network');
 
-/** Cassandra, of which one rule was changed. */
+/** Selects Cassandra and changes one rule. */
 export async function openSystem(page) {
   await showSystem(page);
   await page.getByTestId('preset-cassandra').click();
   await page.getByTestId('choose-read_repair').selectOption({ label: 'none' });
 }
 
-/** What heals a partition is in sight, as the tag on the stage shows it. */
+/** Opens the controls for healing a partition from its tag on the stage. */
 export async function showPartition(page) {
   await page.getByTestId('partition-tag').click();
   await expect(page.getByTestId('partition-heal-all')).toBeFocused();
 }
 
-/** The partition is made by the form, with so many nodes in the groups one after the other. */
+/** Creates a partition with the form. `counts` gives the group sizes, in node order. */
 export async function part(page, counts) {
   await showNetwork(page);
   let node = 0;
@@ -248,7 +247,7 @@ export async function part(page, counts) {
   await press(page, 'partition-apply');
 }
 
-/** The network in a storm, with requests under way. */
+/** Starts a put and selects the storm preset. */
 export async function openNetwork(page) {
   await press(page, 'put-0');
   await showNetwork(page);

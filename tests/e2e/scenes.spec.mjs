@@ -1,4 +1,4 @@
-// The ready-made lecture, click by click, and the presenter view that shows it to a room.
+// The prepared lecture scenes and the presenter view.
 
 import { expect, test } from '@playwright/test';
 import { clientIs, hasLiveVersions, nodeIs } from './checks.mjs';
@@ -10,7 +10,7 @@ import { crowd, MOMENTS, opened } from './states.mjs';
 const clocks = (page) => page.locator('.version-row').evaluateAll((rows) => rows.map((row) => row.dataset.clock));
 const node = (page, number) => page.locator('.nodes .node').nth(number);
 
-/** What the room sees after each cue of each scene. */
+/** Assertions to run after each cue of each scene. */
 const POINTS = {
   quorum: [
     async (page) => {

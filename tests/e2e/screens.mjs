@@ -1,5 +1,4 @@
-// Takes pictures of the page: every state, size and theme, into the folder given as argument.
-// Run it with `cargo xtask screens DIR`.
+// Saves a screenshot of every state, size and theme. Run it with `cargo xtask screens DIR`.
 
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';

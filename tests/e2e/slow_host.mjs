@@ -1,4 +1,4 @@
-// A host in front of the built page that holds a part of the program back, in any browser.
+// A proxy that delays one part of the program, for use with any browser.
 
 import { once } from 'node:events';
 import { createServer, get } from 'node:http';
@@ -7,7 +7,7 @@ import { pageAddress } from './browser.mjs';
 
 const DELAY_MS = 5_000;
 
-/** Starts the host. The named file comes after five seconds, and never before `release` is called. */
+/** Starts the proxy. It serves `file` after five seconds, and never before `release` is called. */
 export async function slowHost(file = 'second-part') {
   let release;
   const released = new Promise((resolve) => {

@@ -1,4 +1,4 @@
-// The page opens, wherever it is served from and however it is looked at.
+// The page opens at every size, in both themes, and under a subpath.
 
 import { expect, test } from '@playwright/test';
 import { subPathAddress } from './browser.mjs';

@@ -23,7 +23,7 @@ for (const { window, stage, lesson, presents } of STAGES) {
   test(`a window of ${width} x ${height}${presents ? ' in the presenter view' : ''} has the stages that are tested`, async ({ page }) => {
     const hasSize = async (size) => {
       const box = await page.getByTestId('stage').boundingBox();
-      // A sentence of two lines above the stage takes a little of it.
+      // A two-line headline makes the stage slightly smaller.
       const off = Math.max(Math.abs(box.width - size[0]), Math.abs(box.height - size[1]));
       expect.soft(off, `${box.width} x ${box.height} is not ${size}`).toBeLessThanOrEqual(24);
     };

@@ -1,13 +1,13 @@
-// The states in which the page is judged and its picture taken: how each is reached.
+// The page states used for checks and screenshots, and how to reach each.
 
 import * as runs from './runs.mjs';
 
-/** The link that opens a run at a moment, in microseconds. */
+/** Returns the URL fragment that opens a run at `at` microseconds. */
 export const opened = (run, at) => `at=${at}&run=${encodeURIComponent(JSON.stringify({ version: 1, ...run }))}`;
 const clients = ['Alice', 'Bob'];
 const put = (client, key, value) => ({ put: { client, key, value, via: 'A' } });
 
-/** A node joins, keys are streamed to it, and gossip has not told everybody yet. */
+/** A joining node receives keys before gossip has reached every node. */
 const JOINING = {
   cluster: { preset: 'cassandra', nodes: 5 },
   clients,
@@ -17,7 +17,7 @@ const JOINING = {
   ],
 };
 
-/** A second leader was promoted while the first was away, and nothing fenced the first. */
+/** A second leader is promoted while the first is unavailable, without fencing. */
 const TWO_LEADERS = {
   cluster: { preset: 'mysql', nodes: 5, leader: 'A' },
   clients,
@@ -30,7 +30,7 @@ const TWO_LEADERS = {
   ],
 };
 
-/** A row of cells, of which two clients wrote one each. */
+/** Two clients each write one cell of a row. */
 const ROW = {
   cluster: { preset: 'cassandra', nodes: 5 },
   clients,
@@ -41,7 +41,7 @@ const ROW = {
   ],
 };
 
-/** A read of a replica whose copy is still on its way: R = W = 1, and one link is slow. */
+/** A stale read: R = W = 1, and one link is slow. */
 export const STALE = {
   cluster: {
     nodes: ['A', 'B', 'C'], preference: { '*': ['A', 'B', 'C'] }, quorum: { n: 3, r: 1, w: 1 }, read_repair: 'none',
@@ -57,7 +57,7 @@ export const STALE = {
   ],
 };
 
-/** A client whose clock is five seconds ahead writes first; what is written after that is lost. */
+/** A client whose clock is five seconds fast writes first, so the later write is lost. */
 export const FAST_CLOCK = {
   cluster: { preset: 'cassandra', nodes: ['A', 'B', 'C', 'D'] },
   clients,
@@ -82,7 +82,7 @@ export const IN_THREE = {
   ],
 };
 
-/** One group does not reach the other, which reaches it. */
+/** A one-way partition between two groups. */
 export const ONE_WAY = {
   cluster: { nodes: 6 },
   clients,
@@ -103,7 +103,7 @@ export const SHARED_CLOCK = {
   ],
 };
 
-/** What the operation with this number is: Alice writes, Bob reads; once he writes blindly, and she merges. */
+/** Returns operation `number`. Alice writes and Bob reads, except for one blind write by Bob that Alice merges. */
 const operation = (number) => {
   const key = 'cart:42';
   if (number === 41) return { put: { client: 'Bob', key, value: ['jam'] } };
@@ -112,16 +112,16 @@ const operation = (number) => {
   return number % 2 === 0 ? { put: { client: 'Alice', key, value: ['milk', `${number}`] } } : { get: { client: 'Bob', key } };
 };
 
-/** So many operations, one after the other. */
+/** Returns a run of `count` operations, 40 ms apart. */
 export const operations = (count) => ({
   clients,
   script: Array.from({ length: count }, (_, number) => ({ at: `${number * 40}ms`, ...operation(number) })),
 });
 
-/** Sixty operations, and among them the birth of siblings. */
+/** Sixty operations, one of which creates siblings. */
 export const OPERATIONS = operations(60);
 
-/** So many nodes, one of them down, and a put. */
+/** Returns a run with `nodes` nodes, one crash and a put. */
 export const crowd = (nodes) => ({
   seed: 42,
   cluster: { nodes, virtual_nodes: 4 },
@@ -129,7 +129,7 @@ export const crowd = (nodes) => ({
   script: [{ crash: ['D'] }, put('Alice', 'cart:42', ['milk', 'eggs']), { run_until: 'idle' }],
 });
 
-/** The default cluster, on which B, C and F keep the cart. */
+/** Returns a run on the default cluster, where B, C and F are the cart's replicas. */
 const onSix = (script, cluster = {}, network = {}) => ({
   seed: 42,
   cluster: { nodes: 6, virtual_nodes: 4, ...cluster },
@@ -143,7 +143,7 @@ const MILK = write('0ms', 'Alice', ['milk']);
 const EGGS = write('1s', 'Alice', ['milk', 'eggs']);
 const CRASH = { at: '900ms', crash: ['B'] };
 
-/** The moments that the stage must explain by itself, as links. */
+/** Links to moments that must be understandable from the stage alone. */
 export const MOMENTS = {
   put: opened(onSix([MILK, EGGS]), 1_015_000),
   refusal: opened(onSix([MILK, CRASH, { suspect: { node: 'C', peer: 'B' } }, EGGS], { quorum: { n: 3, r: 1, w: 3 }, quorum_mode: 'strict' }), 1_100_000),
@@ -166,7 +166,7 @@ export const MOMENTS = {
   'sixty-four': opened(crowd(64), 2_000_000),
 };
 
-/** One row a state: its name, the link that opens it, and what to do there. */
+/** Each state has a name, setup steps and an optional link. */
 export const STATES = [
   { name: 'idle', steps: async () => {} },
   { name: 'mid-put', steps: runs.midPut },
@@ -197,5 +197,4 @@ export const STATES = [
   { name: 'panic', steps: runs.panic, fails: true },
 ];
 
-/** The state of this name. */
 export const stateOf = (name) => STATES.find((state) => state.name === name);

@@ -1,5 +1,5 @@
-// What one has in hand stays: the text that is being typed, the button under the pointer, the place of the
-// keyboard; and time passes only where somebody lets it.
+// Updates preserve typed text, focus and the button under the pointer. Time passes only when the user allows
+// it.
 
 import { expect, test } from '@playwright/test';
 import { slowDown } from './browser.mjs';
@@ -56,7 +56,7 @@ test('Undo stays under the pointer while branches come about', async ({ page }) 
   expect(await isUndo()).toBe(true);
 });
 
-test('what could not be opened last is the only thing said of that', async ({ page }) => {
+test('only the latest failure to open is shown', async ({ page }) => {
   await open(page);
   for (const buffer of ['{}}', '{"version": 1, "x": 1}', 'nothing'].map((text) => Buffer.from(text))) {
     await page.getByTestId('open-field').setInputFiles({ name: 'run.json', mimeType: 'application/json', buffer });
@@ -78,7 +78,7 @@ test('a run that was opened at its beginning asks to be played', async ({ page }
   await says(captionText(page), 'stage: the prompt of an opened run');
 });
 
-story('an hour passes at a press, and what is done then is done then', async (hand, page) => {
+story('one press skips an hour, and the next action happens at the new time', async (hand, page) => {
   await hand.open();
   await hand.show('network');
   await hand.press('wait-3600s');
@@ -100,7 +100,7 @@ story('seven nodes of one token each are built, with chance from another seed', 
   await expect(page.getByTestId('seed')).toHaveValue('7');
 });
 
-test('where a button is gone after its press the keyboard goes on beside it', async ({ page }) => {
+test('focus moves to a neighbor when a pressed button disappears', async ({ page }) => {
   await open(page);
   await showNetwork(page);
   await page.getByTestId('group-node-0-2').click();
@@ -111,11 +111,11 @@ test('where a button is gone after its press the keyboard goes on beside it', as
     .toBe(true);
 });
 
-test('on a slow machine, too, a lesson that was chosen has the keyboard', async ({ page }) => {
+test('a chosen lesson gets focus, even on a slow machine', async ({ page }) => {
   await open(page);
   await page.getByTestId('tab-lessons').click();
   await slowDown(page, 20);
   await page.getByTestId('lesson-row').locator('a[href="#lesson=siblings"]').click();
-  // What is asked is where the focus goes, not how soon so slow a machine has read the lesson.
+  // The time-out is generous because this tests focus, not loading speed.
   await expect(page.getByTestId('lesson-onward')).toBeFocused({ timeout: 50_000 });
 });

@@ -1,5 +1,4 @@
-// The stories that the page exists for, each lived through as a user does: by pointer, in a browser,
-// against the page as it is shipped.
+// The core user flows, run by pointer against the production build.
 
 import { expect, test } from '@playwright/test';
 import {
@@ -23,7 +22,7 @@ test.afterEach(() => {
   expect(errors, 'the browser should report no error').toEqual([]);
 });
 
-/** Steps to the end of the run and collects what `read` gives, leaving repetitions out. */
+/** Steps to the end of the run and collects the results of `read`, skipping repeats. */
 async function stepped(page, read) {
   const seen = [];
   for (let count = 0; count < 60 && (await page.getByTestId('to-end').isEnabled()); count += 1) {
@@ -53,7 +52,7 @@ test('a put fills its quorum, answer by answer', async ({ page }) => {
   await says(page.getByTestId('activity-0'), 'clients: a put is ok');
 });
 
-test('a stand-in keeps the copy of a dead replica and brings it home', async ({ page }) => {
+test('a stand-in stores a hint for a dead replica and hands it off', async ({ page }) => {
   const [, second] = await primaries(page);
   const letter = 'ABCDEF'[second];
   await hintForDown(page);
@@ -82,7 +81,7 @@ test('a strict quorum with two of three replicas down fails, and says what that 
   await clientIs(page, 0, 'unknown');
   await says(page.getByTestId('activity-0'), 'clients: a put is unknown');
   await expect(page.getByTestId('replicas')).toContainText('milk');
-  // Now the coordinator believes both down, and knows before it sends anything.
+  // The coordinator now suspects both replicas, so it refuses without sending anything.
   await press(page, 'put-0');
   await finish(page);
   await outcomeIs(page, 'unavailable');
@@ -164,7 +163,7 @@ test('acting in the past makes a branch, says so, and keeps the other future', a
   expect(await account(page)).toEqual(before);
 });
 
-test('the scrubber leads to any moment, and a line of the account to its own', async ({ page }) => {
+test('the scrubber and log lines jump to their moments', async ({ page }) => {
   await siblings(page);
   const scrubber = page.getByTestId('seek');
   const box = await scrubber.boundingBox();
@@ -181,7 +180,7 @@ test('the scrubber leads to any moment, and a line of the account to its own', a
   await expect(page.getByTestId('caption')).toContainText(text);
 });
 
-test('a message can be lost by hand, and the account says so', async ({ page }) => {
+test('dropping a message is logged', async ({ page }) => {
   await press(page, 'put-0');
   await step(page, 3);
   await page.keyboard.press('m');

@@ -1,4 +1,4 @@
-// The kind of cluster: presets, rules, names, and the way back to a clean start.
+// Cluster settings: presets, rules, names and starting over.
 
 import { expect, test } from '@playwright/test';
 import { clientIs, logLines, logOutcomes } from './checks.mjs';
@@ -41,7 +41,7 @@ test('a preset is one press, and its name stands beside the results', async ({ p
     await systemIs(page, title, quorum);
     await expect(page.getByTestId(`preset-${name}`)).toHaveAttribute('aria-pressed', 'true');
     await page.getByTestId('close-panel').click();
-    // Where one node leads, the others refuse.
+    // With a single leader, the other nodes refuse writes.
     await (await reveal(page, 'coordinator-0')).selectOption({ value: name === 'mysql' ? '0' : '' });
     await press(page, 'put-0');
     await finish(page);
@@ -95,7 +95,7 @@ test('nodes and clients take the names of the paper', async ({ page }) => {
   await finish(page);
   await clientIs(page, 2, 'ok');
   await expect(logOutcomes(page).last()).toContainText('Cy');
-  // Names that do not go together change nothing, and say what is wrong.
+  // Duplicate names show an error and change nothing.
   await showSystem(page);
   await page.getByTestId('node-names').fill('Sx, Sx');
   await page.getByTestId('build-cluster').click();
@@ -202,7 +202,7 @@ test('an example brings its title, and is found again', async ({ page }) => {
   await page.keyboard.press('Space');
   await expect(now(page)).not.toHaveText('0.000 s');
   await press(page, 'get-0');
-  // The page keeps a run once it has been left alone for a moment.
+  // The page stores the run after a short idle time.
   await expect
     .poll(() => page.evaluate(() => Object.values(localStorage).join().includes('Two carts, one key')))
     .toBe(true);

@@ -1,5 +1,4 @@
-// Time on screen: steady at the reader's speed, without a jump after a pause of the browser, and in
-// steps where motion is not wanted.
+// Playback keeps the chosen speed, doesn't jump after a hidden tab returns, and steps with reduced motion.
 
 import { expect, test } from '@playwright/test';
 import { hasInFlight, isPaused, outcomeIs } from './checks.mjs';
@@ -33,7 +32,7 @@ test('a tab in the background does not make the clock jump', async ({ page }) =>
   await press(page, 'put-0');
   await page.clock.runFor(500);
   const before = await now(page);
-  // A browser draws no frame of a hidden tab; the next one comes when the tab is seen again.
+  // Browsers draw no frames while a tab is hidden.
   await page.clock.fastForward(60_000);
   await page.clock.runFor(50);
   expect((await now(page)) - before).toBeLessThanOrEqual(0.003);
@@ -49,7 +48,7 @@ test('nothing asks for frames while nothing moves', async ({ page }) => {
     };
   });
   await open(page, { plays: true });
-  // Until the page has been drawn to its end it may ask.
+  // The page may request frames until its first render is complete.
   await expect(async () => {
     const before = await page.evaluate(() => window.frames_asked);
     await page.waitForTimeout(500);

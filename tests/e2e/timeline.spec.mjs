@@ -1,5 +1,5 @@
-// The timeline of long runs: its window by pointer, by keyboard alone and by touch, its messages in the
-// hand, and one moment found among sixty operations.
+// The timeline of long runs: zooming and panning by pointer, keyboard and touch, selecting messages, and
+// finding one event among sixty operations.
 
 import { expect, test } from '@playwright/test';
 import { captionText, hasLiveVersions } from './checks.mjs';
@@ -21,13 +21,13 @@ const overview = (page) => page.getByTestId('overview');
 const lanes = (page) => page.getByTestId('scrubber');
 const sixty = (options) => ({ fragment: opened(OPERATIONS, 1_200_000), ...options });
 
-/** The first and the last time in sight, in seconds. */
+/** Returns the visible time range in seconds. */
 async function shown(page) {
   const text = await overview(page).getAttribute('aria-valuetext');
   return text.match(/[\d.]+(?= s)/g).slice(0, 2).map(Number);
 }
 
-/** How long the stretch in sight is, in seconds. */
+/** Returns the length of the visible range in seconds. */
 const length = async (page) => {
   const [from, to] = await shown(page);
   return to - from;
@@ -189,7 +189,7 @@ for (const viewport of ['desk', 'projector']) {
   });
 }
 
-/** Pairs of texts and marks of the timeline that lie over each other. */
+/** Returns the pairs of timeline labels and marks that overlap. */
 const overlaps = (page) =>
   page.evaluate(() => {
     const seen = [...document.querySelectorAll('.tick, .idle, .landmark-face, .lane-name, .timeline-tool')];
@@ -202,7 +202,7 @@ const overlaps = (page) =>
   });
 
 for (const viewport of ['desk', 'projector', 'phone']) {
-  test(`no name, time or landmark lies over another on a ${viewport}`, async ({ page }) => {
+  test(`names, times and landmarks never overlap on a ${viewport}`, async ({ page }) => {
     await open(page, sixty({ lanes: true, viewport }));
     expect(await overlaps(page)).toEqual([]);
     await page.keyboard.press('f');

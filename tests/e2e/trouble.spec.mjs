@@ -1,5 +1,4 @@
-// What can go wrong around the page, and what it says then: storage that is full or forbidden, a
-// frame without rights, and a fault in the program itself. The page is never blank, and the run can
+// Failures: full or blocked storage, sandboxed frames and crashes. The page is never blank, and the run can
 // always be saved.
 
 import { createServer } from 'node:http';
@@ -19,12 +18,12 @@ async function isUsable(page) {
   await outcomeIs(page, 'ok');
 }
 
-/** Waits until the browser keeps the run with this step: it is written once it was left alone for a moment. */
+/** Waits until the stored run contains `step`. The page stores it after a short idle time. */
 async function isKept(page, step) {
   await expect.poll(() => page.evaluate(() => localStorage.getItem('quorumscope.run'))).toContain(step);
 }
 
-test('a full storage is said once, and the run can be saved', async ({ page }) => {
+test('full storage is reported once, and the run can be saved', async ({ page }) => {
   const errors = errorsOf(page);
   await page.addInitScript(() => {
     window.refused = 0;
@@ -47,7 +46,7 @@ test('a full storage is said once, and the run can be saved', async ({ page }) =
   expect(errors, 'the browser should report no error').toEqual([]);
 });
 
-test('a forbidden storage is no hindrance', async ({ page }) => {
+test('the page works with storage blocked', async ({ page }) => {
   const errors = errorsOf(page);
   await page.addInitScript(() => {
     Object.defineProperty(window, 'localStorage', {
@@ -75,7 +74,7 @@ test('a run that is remembered is there again after a reload', async ({ page }) 
   await expect(page.locator('.account-text')).toHaveCount(lines);
 });
 
-test('what is remembered may be nonsense', async ({ page }) => {
+test('the page survives corrupt storage', async ({ page }) => {
   await page.addInitScript(() => {
     localStorage.setItem('quorumscope.run', 'at=1&run={"version":1,"nodes"');
     localStorage.setItem('quorumscope.theme', 'plaid');
@@ -86,7 +85,7 @@ test('what is remembered may be nonsense', async ({ page }) => {
   await isUsable(page);
 });
 
-/** Opens the page in a frame of another host that has no right but to run scripts. */
+/** Opens the page in a cross-origin frame that may only run scripts. */
 async function sandboxed(page, use) {
   const frame = `<!doctype html><title>frame</title><iframe sandbox="allow-scripts" src="${pageAddress()}#workbench"
     width="1300" height="800"></iframe>`;
@@ -104,7 +103,7 @@ async function sandboxed(page, use) {
 }
 
 test('a frame that may only run scripts shows the page, where its host allows that', async ({ page }) => {
-  // Such a frame counts as another host, so the page's own must allow others to read its parts.
+  // A sandboxed frame has an opaque origin, so the page's host must send CORS headers.
   await page.route(`${pageAddress()}**`, async (route) => {
     const response = await route.fetch();
     await route.fulfill({ response, headers: { ...response.headers(), 'access-control-allow-origin': '*' } });
@@ -148,7 +147,7 @@ for (const [what, fail] of [
       banner.getByRole('link').click(),
     ]);
     const saved = readFileSync(await download.path());
-    // The page that has stopped stands there until the new one comes.
+    // The crashed page stays visible until the reload completes.
     await Promise.all([page.waitForEvent('load'), banner.getByRole('button').click()]);
     await started(page);
     await page.keyboard.press('End');
@@ -161,7 +160,7 @@ for (const [what, fail] of [
   });
 }
 
-test('a fault while the page starts is said too', async ({ page }) => {
+test('a crash during startup is reported', async ({ page }) => {
   await page.addInitScript(() => {
     Node.prototype.insertBefore = () => {
       throw new DOMException('refused', 'NotFoundError');

@@ -1,4 +1,4 @@
-// The twenty problems that newcomers once had with the page: each story is what they did, and must end well.
+// Regression tests for twenty usability problems on a first visit.
 
 import { expect, test } from '@playwright/test';
 import {
@@ -14,26 +14,26 @@ const [ALICE, BOB] = [0, 1];
 const request = (page) => page.getByTestId('request');
 const now = (page) => page.getByTestId('now');
 
-/** A client asks for this; the answer is still to come. */
+/** Sends a client's request without waiting for the answer. */
 async function begin(hand, page, client, what) {
   await hand.show(`client-${client}`);
   await hand.press(`${what}-${client}`);
 }
 
-/** A client asks for this, and has its answer. */
+/** Sends a client's request and runs it to completion. */
 async function ask(hand, page, client, what) {
   await begin(hand, page, client, what);
   await hand.finish();
 }
 
-/** The letter of the node that keeps the key first, and of one that does not keep it. */
+/** Returns the letters of the key's first replica and of a node that isn't a replica. */
 async function letters(page) {
   const replicas = await primaries(page);
   const outsider = [0, 1, 2, 3].find((node) => !replicas.includes(node));
   return [replicas[0], outsider].map((node) => 'ABCDEF'[node]);
 }
 
-story('a cart that was replaced is no sibling', async (hand, page) => {
+story('a replaced cart is not a sibling', async (hand, page) => {
   await hand.open();
   await ask(hand, page, ALICE, 'put');
   await ask(hand, page, BOB, 'put');
@@ -44,7 +44,7 @@ story('a cart that was replaced is no sibling', async (hand, page) => {
   await expect(page.locator('.version-button[data-live=false]:visible')).toHaveCount(1);
 });
 
-story('of two puts at once the clocks say that neither had seen the other', async (hand, page) => {
+story('two simultaneous puts have concurrent clocks', async (hand, page) => {
   await hand.open();
   await ask(hand, page, ALICE, 'put');
   await begin(hand, page, ALICE, 'put');
@@ -118,7 +118,7 @@ storyEveryWay('the notice of a file that does not open covers no story, and goes
   await expect(notice).toHaveCount(0);
 });
 
-story('who drops a message or kills a node stays paused', async (hand, page) => {
+story('dropping a message or killing a node keeps the run paused', async (hand, page) => {
   await hand.open();
   await begin(hand, page, ALICE, 'put');
   for (let steps = 0; steps < 3; steps += 1) await hand.press('step-forward');
@@ -134,7 +134,7 @@ story('who drops a message or kills a node stays paused', async (hand, page) => 
   await expect(now(page)).toHaveText(time);
 });
 
-story('a request that is handed on names all whose hands it went through', async (hand, page) => {
+story('a forwarded request names every node on its route', async (hand, page) => {
   await hand.open();
   const [first, outsider] = await letters(page);
   await hand.choose('coordinator-0', { label: outsider });
@@ -215,7 +215,7 @@ for (const way of ['pointer', 'keys']) {
   });
 }
 
-story('who waits for a paused node says for whom, and until when', async (hand, page) => {
+story('a wait for a paused node shows the node and the deadline', async (hand, page) => {
   await hand.open();
   const [first] = await letters(page);
   await hand.toNode('ABCDEF'.indexOf(first), 'pause');
@@ -242,7 +242,7 @@ const PRESS_AGAIN = {
   keys: (page) => page.keyboard.press('Enter'),
 };
 for (const [way, pressAgain] of Object.entries(PRESS_AGAIN)) {
-  test(`who presses Bob's Get again hits it, though Alice's card has grown, ${WAYS[way].title}`, async ({ page }) => {
+  test(`a second press hits the same Get button after the card above grows, ${WAYS[way].title}`, async ({ page }) => {
     const hand = handOf(page, way);
     await hand.open({ viewport: 'projector' });
     await begin(hand, page, ALICE, 'put');
@@ -257,7 +257,7 @@ for (const [way, pressAgain] of Object.entries(PRESS_AGAIN)) {
   });
 }
 
-storyEveryWay('a put is made and told where the page is at twice its size, or a phone is narrow', async (hand, page) => {
+storyEveryWay('a put works and is reported at double zoom or on a narrow phone', async (hand, page) => {
   await hand.open();
   await page.setViewportSize(hand.way === 'touch' ? { width: 320, height: 640 } : { width: 512, height: 309 });
   await hand.press('put-0');
@@ -288,12 +288,12 @@ storyEveryWay('the card of a node that was chosen comes into sight', async (hand
   await expect(head.getByRole('button')).toBeInViewport({ ratio: 1 });
 });
 
-/** Pairs of texts of the picture that lie on each other. */
+/** Returns the pairs of stage labels that overlap. */
 const overlaps = (page) =>
   page.locator('.stage-picture').evaluate((picture) => {
     const texts = [...picture.querySelectorAll('text')].filter((text) => text.textContent && text.checkVisibility());
     const boxes = texts.map((text) => [text.textContent, text.getBoundingClientRect()]);
-    // Boxes of lines reach above and below their letters.
+    // Line boxes extend above and below the glyphs.
     const meet = ([, one], [, other]) =>
       one.left < other.right - 1 && other.left < one.right - 1 && one.top < other.bottom - 4 && other.top < one.bottom - 4;
     return boxes.flatMap((one, place) =>
@@ -301,7 +301,7 @@ const overlaps = (page) =>
     );
   });
 
-// The picture is the same for every hand; what counts is its size.
+// The stage depends on the viewport, not the input method.
 for (const viewport of ['projector', 'phone']) {
   test(`no text lies on another where a node is down and one keeps its hint, on a ${viewport}`, async ({ page }) => {
     await open(page, { viewport });

@@ -1,4 +1,4 @@
-// What the page says of versions, clocks, time-stamps, contexts and stale reads.
+// How the page shows versions, clocks, timestamps, contexts and stale reads.
 
 import { readFileSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
@@ -17,14 +17,14 @@ test.afterEach(() => {
   expect(errors, 'the browser should report no error').toEqual([]);
 });
 
-/** Returns a listed version's own event, if that stands apart, and the events its writer had seen. */
+/** Parses a listed version into its dot, if shown separately, and its context. */
 function clockOf({ clock, event }) {
   expect(clock + event).not.toBe('');
   const entries = (text) => [...text.matchAll(/(\w+):(\d+)/g)].map(([, actor, count]) => [actor, Number(count)]);
   return { dot: entries(event)[0], seen: Object.fromEntries(entries(clock)) };
 }
 
-/** Whether a plain reading of the clock as shown says that one knows all that the other knows. */
+/** Returns true if `one` descends from `other`, judging only by the displayed clocks. */
 function descends(one, other) {
   const knows = (actor, count) => (one.seen[actor] ?? 0) >= count;
   if (other.dot) return knows(...other.dot);
@@ -50,7 +50,7 @@ for (const places of [[0, 1, 2], [1, 0, 1], [3, 4, 3]]) {
   });
 }
 
-/** Bob has seen C's first event and not B's, and B gives his put its second. */
+/** Bob has seen C:1 but not B:1, and his put gets the dot B:2. */
 const APART = {
   cluster: { preset: 'dynamo', nodes: ['A', 'B', 'C'], preference: { '*': ['A', 'B', 'C'] } },
   clients: ['Alice', 'Bob'],
@@ -68,7 +68,7 @@ const listed = (page) =>
     all.map(({ dataset: { clock, event, live } }) => ({ clock, event, live: live === 'true' })),
   );
 
-test('an event that does not follow on what its writer had seen stands apart from it', async ({ page }) => {
+test('a dot that is not contiguous with its context is shown separately', async ({ page }) => {
   await open(page, { fragment: opened(APART, 0) });
   await finish(page);
   await hasLiveVersions(page, 2);
@@ -85,7 +85,7 @@ test('an event that does not follow on what its writer had seen stands apart fro
   await expect(page.locator('.version-edge')).toHaveCount(1);
 });
 
-test('siblings without events of their own share one clock, shown once', async ({ page }) => {
+test('siblings without dots share one clock, shown once', async ({ page }) => {
   await open(page, { fragment: opened(SHARED_CLOCK, 0) });
   await finish(page);
   const card = page.getByTestId('versions');
@@ -129,7 +129,7 @@ for (const name of ['siblings', 'row', 'stale', 'fast-clock', 'shared-clock', 't
           for (const other of boxes.slice(at + 1)) {
             const wide = Math.min(one.box.right, other.box.right) - Math.max(one.box.left, other.box.left);
             const high = Math.min(one.box.bottom, other.box.bottom) - Math.max(one.box.top, other.box.top);
-            // Boxes of lines reach above and below their letters.
+            // Line boxes extend above and below the glyphs.
             if (wide > 1 && high > 4) found.push(`"${one.said}" and "${other.said}" overlap`);
           }
           if (!one.of) continue;

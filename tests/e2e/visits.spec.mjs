@@ -1,4 +1,4 @@
-// What a visit begins with: a reload, a second tab, and the browser's Back.
+// The page's state after a reload, in a second tab, and after the browser's Back button.
 
 import { expect, test } from '@playwright/test';
 import { nodeIs } from './checks.mjs';
@@ -64,7 +64,7 @@ test('Back leads from a lesson to the list and on to the workbench, and Forward 
   await page.goForward();
   await page.goForward();
   await expect(page.getByTestId('lesson')).toBeVisible();
-  // Who leaves by the page itself needs Back no more.
+  // Leaving with the page's own controls also clears the lesson from the URL.
   await page.getByTestId('tab-sandbox').click();
   await expect(page.getByTestId('lesson')).toBeHidden();
   await expect(page).toHaveURL(/^[^#]*(#workbench)?$/);

@@ -1,11 +1,11 @@
-// What a screen reader hears by itself: the account's outcomes, one at a time, never in a flood.
+// Screen readers announce the log's outcomes one at a time, at a limited rate.
 
 import { expect, test } from '@playwright/test';
 import { open, ownClock, started } from './helpers.mjs';
 import { account, finish, kill, press, primaries, siblings } from './runs.mjs';
 import { hold } from './sentences.mjs';
 
-/** Notes every text that the live region takes, and when, by the page's clock. */
+/** Records each text of the live region with its time on the page's clock. */
 async function listen(page) {
   await page.evaluate(() => {
     const region = document.querySelector('[data-testid=announcer]');

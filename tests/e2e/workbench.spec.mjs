@@ -1,4 +1,4 @@
-// The workbench shows only what has something to say, stands still, and keeps everything in reach.
+// The workbench hides empty cards, keeps its layout stable, and keeps every control reachable.
 
 import { expect, test } from '@playwright/test';
 import { axe, open, ownClock, reload } from './helpers.mjs';

@@ -1,10 +1,10 @@
-//! Changes to a scenario: to its text, as a slip of the hand or a broken link would make them, and
-//! to its tree, which reach further before something is found wrong.
+//! Scenario mutations. Text mutations mimic typos and broken links. JSON tree mutations get further before
+//! validation rejects them.
 
 use proptest::prelude::*;
 use serde_json::{Map, Value, json};
 
-/// Texts to be put anywhere.
+/// Fragments to insert at random positions.
 const SCRAPS: [&str; 20] = [
     "\\ud800",
     "\\ud83d\\ude00",
@@ -28,7 +28,7 @@ const SCRAPS: [&str; 20] = [
     "18446744073709551616",
 ];
 
-/// A change; what the numbers mean depends on its kind, and each is taken modulo what there is.
+/// One mutation. The meaning of the numbers depends on `kind`, and each wraps around to a valid choice.
 #[derive(Clone, Copy, Debug)]
 pub struct Change {
     kind: Kind,
@@ -38,31 +38,31 @@ pub struct Change {
 
 #[derive(Clone, Copy, Debug)]
 enum Kind {
-    /// Letters are left out.
+    /// Deletes characters.
     Cut,
-    /// Letters stand twice.
+    /// Duplicates characters.
     Double,
-    /// A scrap is put in.
+    /// Inserts one of `SCRAPS`.
     Insert,
-    /// The text ends early.
+    /// Truncates the text.
     End,
-    /// A value is left out.
+    /// Removes a value.
     Remove,
-    /// A value becomes another.
+    /// Replaces a value.
     Replace,
-    /// A field gets another name.
+    /// Renames a field.
     Rename,
-    /// A value becomes one of another file.
+    /// Replaces a value with one from another file.
     Graft,
-    /// A step or an item stands twice.
+    /// Duplicates a step or item.
     Repeat,
-    /// Two steps or items change places.
+    /// Swaps two steps or items.
     Swap,
-    /// A number is made larger or smaller.
+    /// Increases or decreases a number.
     Tweak,
 }
 
-/// Any change; those to the tree come more often, because their files get further.
+/// Generates a mutation. Tree mutations are more likely, because they exercise more code.
 pub fn any() -> impl Strategy<Value = Change> {
     use Kind::*;
     let kinds = prop::sample::select(vec![
@@ -73,21 +73,21 @@ pub fn any() -> impl Strategy<Value = Change> {
 }
 
 impl Change {
-    /// The text after all of these changes: first those to the tree, then those to the text.
+    /// Applies the tree mutations, then the text mutations, and returns the text.
     pub fn all(changes: &[Self], file: &Value, files: &[Value]) -> String {
         let mut tree = file.clone();
         for change in changes {
             change.to_tree(&mut tree, files);
         }
         let mut text = tree.to_string();
-        // One in three files stays whole as a text.
+        // One file in three gets no text mutations.
         if changes.first().is_some_and(|first| !first.with.is_multiple_of(3)) {
             changes.iter().for_each(|change| change.to_text(&mut text));
         }
         text
     }
 
-    /// True in one of sixteen.
+    /// Returns true for one mutation in sixteen.
     pub fn asks_for_report(self) -> bool {
         self.place.is_multiple_of(16)
     }
@@ -121,7 +121,7 @@ impl Change {
         }
     }
 
-    /// Changes the parts of a list or of an object.
+    /// Mutates the entries of an array or object.
     fn to_parts(self, value: &mut Value) {
         let with = self.with as usize;
         match (self.kind, value) {
@@ -149,7 +149,7 @@ impl Change {
     }
 }
 
-/// Names that some object of a scenario has.
+/// Field names to use in mutations.
 const NAMES: [&str; 16] = [
     "put", "get", "key", "value", "via", "at", "crash", "deliver", "op", "to", "from", "expect",
     "quorum", "n", "context", "",
@@ -167,7 +167,7 @@ fn boundary(text: &str, mut at: usize) -> usize {
     at
 }
 
-/// How many values a tree has, itself included.
+/// Counts the values in a tree, including the root.
 fn size(tree: &Value) -> usize {
     1 + match tree {
         Value::Array(items) => items.iter().map(size).sum(),
@@ -200,7 +200,7 @@ fn nth<'a>(tree: &'a mut Value, place: &mut usize) -> Option<&'a mut Value> {
     }
 }
 
-/// A value where nobody expects it.
+/// Returns an unexpected value.
 fn odd(with: u32) -> Value {
     let pick = with / 32;
     match with % 24 {

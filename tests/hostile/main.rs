@@ -1,8 +1,6 @@
-//! Scenarios that nobody meant to write: every file of the tests and the lessons, changed at random
-//! in its text and in its fields. Each is refused with an error that says what is wrong, or runs to
-//! an end; none panics, none runs for ever, and none takes more memory than a phone has to spare.
-//! The proptests of a hundred thousand files end within the tests because the limits of a run
-//! (`limits.rs`) end every run.
+//! Fuzzes scenarios by mutating the text and fields of every test and lesson file. Each result must either be
+//! rejected with an error message or run to completion. None may panic, hang, or use more memory than a phone
+//! can spare. The bounds in `limits.rs` end every run, which makes 100,000 cases practical.
 
 mod change;
 #[path = "../shared/scenarios.rs"]
@@ -20,20 +18,17 @@ use std::sync::RwLock;
 #[global_allocator]
 static ALLOCATOR: PeakAlloc = PeakAlloc;
 
-/// Files in all.
 const CASES: u32 = 100_000;
-/// Bytes that one file may take, from its reading to its report.
+/// Peak memory allowed per file, from parsing to report.
 const BYTES_MAX: usize = 64 << 20;
-/// Steps of the run of one file: a quiet one would go on for days, and say nothing new here.
+/// Step limit per file. An idle run could otherwise continue for days without testing anything new.
 const STEPS_MAX: u64 = 100_000;
-/// Bytes are counted for all threads together: held for reading by those that run beside others,
-/// and for writing by one that runs alone.
+/// Memory is counted across all threads. Parallel runs take the read lock, and a run that needs an exact
+/// measurement takes the write lock.
 static ALONE: RwLock<()> = RwLock::new(());
-/// Changes to one file.
 const CHANGES_MAX: usize = 6;
 
-/// Reads a text as `replay` does, runs it if it is a scenario, and writes the report where asked to.
-/// Returns whether it is one.
+/// Parses and runs a text like `replay`, with a report if `reports` is set. Returns whether it was valid.
 fn try_out(text: &str, reports: bool) -> Result<bool, String> {
     let among_others = ALONE.read();
     let (accepted, peak) = run(text, reports)?;
@@ -41,7 +36,7 @@ fn try_out(text: &str, reports: bool) -> Result<bool, String> {
     if peak <= BYTES_MAX {
         return Ok(accepted);
     }
-    // What other threads held was counted too: alone it counts for itself.
+    // The peak included other threads, so measure again in isolation.
     let _alone = ALONE.write();
     let (_, peak) = run(text, reports)?;
     match peak {
@@ -50,7 +45,7 @@ fn try_out(text: &str, reports: bool) -> Result<bool, String> {
     }
 }
 
-/// Also returns how many bytes were held at most meanwhile.
+/// Returns whether the text was valid, and the peak memory in bytes.
 fn run(text: &str, reports: bool) -> Result<(bool, usize), String> {
     ALLOCATOR.reset_peak_usage();
     let accepted = match scenario::parse(text) {
@@ -74,7 +69,7 @@ fn run(text: &str, reports: bool) -> Result<(bool, usize), String> {
 fn run_share(share: u32, shares: u32, files: &[Value]) -> Result<u32, String> {
     let config = Config {
         cases: CASES.div_ceil(shares),
-        // The same files every time: what fails once fails again.
+        // A fixed seed makes failures reproducible.
         rng_seed: RngSeed::Fixed(u64::from(share)),
         failure_persistence: None,
         max_shrink_iters: 4_096,
@@ -84,7 +79,7 @@ fn run_share(share: u32, shares: u32, files: &[Value]) -> Result<u32, String> {
     let accepted = std::cell::Cell::new(0);
     let outcome = TestRunner::new(config).run(&drawn, |(file, changes)| {
         let text = Change::all(&changes, &files[file], files);
-        // Reports are slow to make, and one in sixteen of them shows as much.
+        // Reports are slow, and one in sixteen is enough.
         match try_out(&text, changes[0].asks_for_report()) {
             Ok(was_accepted) => {
                 accepted.set(accepted.get() + u32::from(was_accepted));
@@ -114,7 +109,7 @@ fn a_hundred_thousand_changed_files_are_refused_or_run() {
     });
     let accepted: Result<Vec<u32>, String> = outcomes.into_iter().collect();
     let accepted: u32 = accepted.unwrap_or_else(|fault| panic!("{fault}")).iter().sum();
-    // Changes that only ever break the text would say nothing of runs.
+    // Enough mutated files must stay valid to exercise the simulator.
     assert!(accepted > CASES / 20, "only {accepted} of {CASES} were scenarios");
     assert!(accepted < CASES / 2, "{accepted} of {CASES} were scenarios");
 }

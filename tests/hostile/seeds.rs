@@ -1,10 +1,10 @@
-//! What is changed: every scenario of the repository; and files that are at the limits by design.
+//! The fuzzing corpus: every scenario in the repository, plus files built to hit the limits.
 
 use crate::scenarios;
 use serde_json::Value;
 use std::path::PathBuf;
 
-/// All scenarios, in the order of their names.
+/// Returns all scenarios, sorted by path.
 pub fn files() -> Vec<Value> {
     let mut paths: Vec<PathBuf> =
         scenarios::files().chain(scenarios::files_of("tests/shared")).collect();
@@ -13,7 +13,7 @@ pub fn files() -> Vec<Value> {
     paths.iter().map(read).collect()
 }
 
-/// A file, and what is large about it.
+/// A description of the extreme, and the file's text.
 type Extreme = (&'static str, String);
 
 fn scenario(head: &str, steps: impl IntoIterator<Item = String>) -> String {
@@ -25,7 +25,7 @@ fn numbered(count: u32, item: impl FnMut(u32) -> String) -> String {
     (0..count).map(item).collect::<Vec<_>>().join(",")
 }
 
-/// A write with these fields beside its value.
+/// Returns a put step with extra `fields`.
 fn put(fields: &str) -> String {
     format!("{{\"put\": {{\"value\": \"v\", {fields}}}}}")
 }
@@ -37,7 +37,7 @@ fn repeated(count: usize, step: &str) -> impl Iterator<Item = String> + use<> {
 const SMALL: &str = r#""cluster": {"nodes": 3}"#;
 const BLIND: &str = r#""context": "none""#;
 
-/// Files of which everything is as large as the text allows.
+/// Returns files that push each size to its limit.
 pub fn extremes() -> Vec<Extreme> {
     [of_the_text(), of_the_cluster(), of_the_run()].concat()
 }

@@ -1,5 +1,4 @@
-//! Lessons as the page tells them: from step to step, with right answers and with wrong ones, by the one
-//! button that leads on, and by links.
+//! Lessons in the app model: navigation, right and wrong answers, and links.
 
 use crate::clusters;
 use crate::scenarios::{files_of, read};
@@ -11,14 +10,14 @@ use quorumscope::scene::{AnswerForm, LessonCard, LessonList, LessonPart, PuzzleC
 use quorumscope::{lesson, link};
 use std::rc::Rc;
 
-/// Frames that a lesson may take at most, of a tenth of a second each.
+/// The frame limit for a lesson, at 100 ms per frame.
 const FRAMES_MAX: u32 = 50_000;
 
 fn name_of(path: &std::path::Path) -> String {
     path.file_stem().expect("a name").to_string_lossy().into_owned()
 }
 
-/// Opens a link, with the files beside the page at hand.
+/// Opens a link and serves any lesson files that it fetches.
 pub fn open(model: &mut Model, link: &str) {
     let requests = update(model, FileMsg::OpenText(link.to_owned()));
     for request in requests {
@@ -39,7 +38,7 @@ pub fn card(model: &Model) -> Rc<LessonCard> {
     Rc::clone(&model.lesson().expect("a lesson on the stage").card)
 }
 
-/// Lets time pass until nothing moves any more.
+/// Advances time until playback stops.
 pub fn watch(model: &mut Model) {
     for _ in 0..FRAMES_MAX {
         if !model.is_moving() {
@@ -47,7 +46,7 @@ pub fn watch(model: &mut Model) {
         }
         update(model, TimeMsg::Frame(100_000));
     }
-    panic!("{} does not come to its end at step {}", model.title(), card(model).step);
+    panic!("{} never finishes step {}", model.title(), card(model).step);
 }
 
 pub fn onward(model: &mut Model) {
@@ -55,7 +54,7 @@ pub fn onward(model: &mut Model) {
     watch(model);
 }
 
-/// Fills in an answer other than the one that is meant by `avoid`, or just that one.
+/// Enters `was` if `is_right`, and a different answer otherwise.
 fn answer(model: &mut Model, was: &str, is_right: bool) {
     let LessonPart::Asks(form) = card(model).part.clone() else { panic!("a question") };
     match form {
@@ -95,7 +94,7 @@ pub fn reveal(model: &Model) -> Reveal {
     }
 }
 
-/// Goes through a lesson from its beginning to its end, and answers each question so.
+/// Plays a whole lesson, answering every question correctly or every question incorrectly.
 fn go_through(name: &str, is_right: bool) {
     let mut model = Model::new();
     open(&mut model, &format!("lesson={name}"));
@@ -107,7 +106,7 @@ fn go_through(name: &str, is_right: bool) {
                 return;
             }
             LessonPart::Asks(_) => {
-                // What comes is known once it was seen; the step begins again then.
+                // Play the step once to learn the result, then restart it.
                 update(&mut model, LessonMsg::Onward);
                 assert!(
                     card(&model).is_nudged,
@@ -144,8 +143,7 @@ fn every_lesson_is_gone_through_with_right_answers_and_with_wrong_ones() {
     }
 }
 
-/// A question for the clock of a second put: what the file begins with, the fields that there are for the
-/// answer, and the answer.
+/// Questions about a second put's clock: the start of the file, the answer's fields, and the answer.
 const CLOCKS: [(&str, &[&str], &str); 5] = [
     (r#""script": []"#, &["A", "B", "C"], "A:2"),
     (
@@ -174,7 +172,7 @@ const CLOCKS: [(&str, &[&str], &str); 5] = [
 ];
 
 #[test]
-fn a_clock_has_a_field_for_everybody_who_may_count() {
+fn a_clock_answer_has_a_field_per_actor() {
     for (head, names, clock) in CLOCKS {
         let cluster = r#""cluster": {"nodes": 3, "preference": {"*": ["A", "B", "C"]}},"#;
         let cluster = if head.contains("cluster") { "" } else { cluster };
@@ -222,7 +220,7 @@ fn every_step_opens_by_its_link_paused_and_leads_back() {
 }
 
 #[test]
-fn who_leaves_a_lesson_finds_the_sandbox_as_it_was_and_the_lesson_too() {
+fn leaving_a_lesson_preserves_the_sandbox_and_the_lesson() {
     let mut model = Model::new();
     update(&mut model, ClusterMsg::Crash(2));
     let sandbox = model.saved_run();
@@ -233,7 +231,7 @@ fn who_leaves_a_lesson_finds_the_sandbox_as_it_was_and_the_lesson_too() {
     assert_eq!(model.saved_run(), sandbox);
     update(&mut model, LessonMsg::ShowTab(Tab::Lessons));
     assert_eq!((model.saved_run(), card(&model)), (lesson.clone(), step.clone()));
-    // With a copy of the run the sandbox goes its own way.
+    // The sandbox continues with an independent copy of the run.
     let requests = update(&mut model, LessonMsg::GoFreely);
     assert!(requests.iter().any(|request| matches!(request, Request::Remember(_))));
     assert_eq!(model.tab(), Tab::Sandbox);
@@ -244,7 +242,7 @@ fn who_leaves_a_lesson_finds_the_sandbox_as_it_was_and_the_lesson_too() {
 }
 
 #[test]
-fn what_does_not_come_is_said_and_can_be_fetched_again() {
+fn a_failed_fetch_is_reported_and_can_be_retried() {
     let mut model = Model::new();
     let asked = update(&mut model, FileMsg::OpenText("lesson=siblings".to_owned()));
     let file = LessonFile::Lesson("siblings".to_owned());
@@ -258,8 +256,7 @@ fn what_does_not_come_is_said_and_can_be_fetched_again() {
     assert!(!elsewhere.iter().any(|one| matches!(one, Request::Fetch(LessonFile::Lesson(_)))));
 }
 
-/// The list is fetched before any lesson is: it says the same as they do, and each comes after those
-/// that it needs.
+/// The list is fetched separately, so it must match the lessons. It must also put prerequisites first.
 #[test]
 fn the_list_says_what_the_lessons_say() {
     let listed: Vec<Listed> =
@@ -319,7 +316,7 @@ fn a_lesson_made_of_a_run_is_sound_opens_by_its_link_and_plays() {
         Request::ShowAddress(address) => Some(address.clone()),
         _ => None,
     });
-    // Who has tried it goes on where they were with making it.
+    // After a preview, the editor resumes where it left off.
     update(&mut model, LessonMsg::ShowTab(Tab::Lessons));
     assert!(matches!(model.lesson_list(), Some(LessonList::Recording(_))));
     let mut other = Model::new();
@@ -330,7 +327,7 @@ fn a_lesson_made_of_a_run_is_sound_opens_by_its_link_and_plays() {
     answer(&mut other, "nothing", true);
     onward(&mut other);
     assert!(!reveal(&other).is_same);
-    // Its step is part of the link, and so is a receipt of it.
+    // Links carry the lesson's step and its receipt.
     let requests = update(&mut other, FileMsg::Share);
     let [Request::CopyLink(link)] = &*requests else { panic!("a link, not {requests:?}") };
     let mut third = Model::new();
@@ -343,7 +340,7 @@ fn a_lesson_made_of_a_run_is_sound_opens_by_its_link_and_plays() {
 }
 
 #[test]
-fn a_lesson_that_comes_late_takes_nobody_out_of_the_sandbox() {
+fn a_late_lesson_does_not_close_the_sandbox() {
     let mut model = Model::new();
     update(&mut model, FileMsg::OpenText("lesson=siblings".to_owned()));
     update(&mut model, LessonMsg::ShowTab(Tab::Sandbox));
@@ -389,7 +386,7 @@ fn a_puzzle_keeps_its_board_and_is_solved_on_a_fresh_one_where_that_is_shown() {
     watch(&mut model);
     assert!(puzzle(&model).moves == 1 && !puzzle(&model).is_solved);
     assert_eq!(puzzle(&model).still.len(), 1, "{:?}", puzzle(&model).still);
-    // Who asks to be shown how is asked to try first.
+    // The first request for the solution prompts the learner to try first.
     update(&mut model, LessonMsg::Onward);
     onward(&mut model);
     assert!(puzzle(&model).is_shown && !puzzle(&model).is_solved);
@@ -397,11 +394,11 @@ fn a_puzzle_keeps_its_board_and_is_solved_on_a_fresh_one_where_that_is_shown() {
     let [Request::CopyLink(receipt)] = &*requests else { panic!("a link, not {requests:?}") };
     let code = receipt.strip_prefix("receipt=").expect("a receipt");
     let text = link::unpack(code).expect("a receipt");
-    assert!(!text.contains("solution"), "what was shown is nobody's solution: {text}");
+    assert!(!text.contains("solution"), "a shown solution doesn't count: {text}");
 }
 
 #[test]
-fn who_does_something_else_than_was_asked_for_is_told() {
+fn an_unexpected_action_gets_feedback() {
     let is_missed = |model: &Model| match &card(model).part {
         LessonPart::Acts(task) => task.is_missed,
         _ => false,

@@ -1,4 +1,4 @@
-//! Runs come in as text and go out as text; what cannot be opened leaves the run on screen alone.
+//! Opening and sharing runs as text. A failed open leaves the current run unchanged.
 
 use crate::playing::play;
 use crate::sentences;
@@ -34,7 +34,7 @@ fn a_link_opens_the_same_picture_paused_at_its_moment() {
 }
 
 #[test]
-fn what_is_no_run_leaves_a_notice_that_names_the_place() {
+fn an_invalid_run_shows_a_notice_with_the_location() {
     let cases = [
         ("nothing", "", &[][..]),
         ("a link without a run", "at=5", &[]),
@@ -60,7 +60,7 @@ fn what_is_no_run_leaves_a_notice_that_names_the_place() {
 }
 
 #[test]
-fn parts_of_a_link_that_say_nothing_are_named_at_once_and_the_run_opens_at_its_beginning() {
+fn invalid_link_parameters_are_reported_and_the_run_opens_at_its_start() {
     let mut model = Model::new();
     let link = format!("at=soon&speed=9&run={}", model.saved_run());
     update(&mut model, FileMsg::OpenText(link));
@@ -104,7 +104,7 @@ fn acting_in_the_past_makes_a_branch_and_says_so() {
 }
 
 #[test]
-fn what_cannot_be_done_is_not_done() {
+fn impossible_actions_are_refused() {
     let mut model = Model::new();
     for msg in [
         Msg::Cluster(ClusterMsg::Restart(0)),
@@ -136,7 +136,7 @@ fn what_cannot_be_done_is_not_done() {
 }
 
 #[test]
-fn waiting_for_nothing_that_flies_is_short() {
+fn playback_speeds_up_when_nothing_is_in_flight() {
     let mut model = Model::new();
     update(&mut model, Msg::Client(0, ClientMsg::ChooseCoordinator(Some(3))));
     update(&mut model, ClusterMsg::PauseNode(3));
@@ -146,7 +146,7 @@ fn waiting_for_nothing_that_flies_is_short() {
         update(&mut model, TimeMsg::Frame(16_667));
         frames += 1;
     }
-    // A client waits a second of simulated time: 100 s on screen at the common gear, 5 s here.
+    // A client waits one simulated second. That takes 100 s at the default speed, but 5 s here.
     assert!((200..600).contains(&frames), "{frames}");
     assert!(model.position().now >= SimTime(1_000_000));
 }
@@ -181,7 +181,7 @@ fn a_long_run_is_shared_packed_and_is_the_same_run() {
     update(&mut other, FileMsg::OpenText(link.clone()));
     assert!(other.notices().is_empty(), "{:?}", other.notices());
     assert_eq!(shared(&mut other), link);
-    // What the browser keeps for itself is not packed: it is written at every action.
+    // The stored run isn't compressed, because it is written after every action.
     let [Request::Remember(kept)] = &update(&mut model, Msg::Client(1, ClientMsg::Put))[..] else {
         panic!("kept")
     };
@@ -213,7 +213,7 @@ fn a_link_made_by_another_version_says_so_once_and_opens() {
 }
 
 #[test]
-fn a_link_opens_an_example_at_a_moment_and_has_the_page_look_so() {
+fn a_link_sets_the_example_the_moment_and_the_appearance() {
     let mut model = Model::new();
     let link = "theme=dark&at=12000&example=two-carts";
     let requests = update(&mut model, FileMsg::OpenText(link.to_owned()));
@@ -226,10 +226,10 @@ fn a_link_opens_an_example_at_a_moment_and_has_the_page_look_so() {
     sentences::hold("notices: opening an unknown example", &notice(&model).1, &["nothing"]);
 }
 
-/// The fingerprint is that of what the link opens, also where the run on screen stands between two
-/// events of one moment, or was brought about by hand in a way that is not saved.
+/// The fingerprint must match the run that the link opens, even if the cursor is between two simultaneous
+/// events or the run has manual actions that aren't saved.
 #[test]
-fn a_shared_link_is_of_this_version_wherever_the_run_stands() {
+fn a_shared_fingerprint_matches_at_any_cursor_position() {
     let manual = r#"{"version": 1, "network": "manual", "clients": ["Alice"], "script": [
         {"put": {"id": "p", "client": "Alice", "value": "v"}}, {"timeout": {"op": "p"}}]}"#;
     let at_once = r#"{"version": 1, "clients": ["Alice", "Bob"],

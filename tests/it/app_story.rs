@@ -1,6 +1,6 @@
-//! One long story through the application, as its user lives it: a replica dies, a stand-in keeps
-//! its copy, the replica comes back and gets it, two clients disagree, one of them merges. What
-//! the page would show of it is pinned in `story.txt`; its sentences are in the snapshot.
+//! One long user flow through the app: a replica crashes, a stand-in stores a hint and hands it off, two
+//! clients conflict, and one merges. The page state is pinned in `story.txt`; its sentences are in the
+//! snapshot.
 
 use crate::playing::{play, walk_both_ways};
 use crate::{pinned, sentences};

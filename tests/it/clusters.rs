@@ -2,7 +2,7 @@
 
 use quorumscope::app::{ClusterDraft, FileMsg};
 
-/// A new run of so many nodes; all else stays.
+/// Returns the message that starts a new run with `count` nodes and otherwise the same settings.
 pub fn of_nodes(count: u16) -> FileMsg {
     FileMsg::BuildCluster(ClusterDraft { nodes: count.to_string(), ..ClusterDraft::default() })
 }

@@ -1,11 +1,11 @@
-//! Crowds: with more messages than can be read, each is a dot, and ways and words give room.
+//! When there are too many messages to read, the stage draws them as dots without routes or labels.
 
 use quorumscope::projection::{SceneCache, Selection, View};
 use quorumscope::scenario;
 use quorumscope::scene::{FlightShape, FlightStatus, Stage};
 use quorumscope::sim::history::Cursor;
 
-/// Puts that are all handed to eleven others at once; a part of the messages is lost.
+/// Puts that each fan out to eleven nodes, on a lossy network.
 const BUSY: &str = r#"{
   "version": 1,
   "cluster": {"preset": "dynamo", "nodes": 12, "quorum": {"n": 12, "r": 6, "w": 6}},
@@ -26,7 +26,7 @@ const BUSY: &str = r#"{
   ]
 }"#;
 
-/// So many messages still have words.
+/// The most messages that are drawn with labels.
 const WITH_WORDS: usize = 80;
 
 fn is_right(stage: &Stage, selected: Option<u64>) {

@@ -1,5 +1,4 @@
-//! Cassandra's reads on a network that delivers: one copy, digests beside it, and what follows when
-//! they differ. Counted are the messages of each kind.
+//! Message counts for Cassandra's digest reads with automatic delivery, with and without a digest mismatch.
 
 use quorumscope::scenario;
 use std::collections::BTreeMap;
@@ -7,7 +6,7 @@ use std::collections::BTreeMap;
 const SEEDS: &str = r#"{"seed": {"key": "x", "value": "old", "timestamp": 1}},"#;
 const GET: &str = r#"{"get": {"id": "g", "key": "x", "via": "A"}}, {"run_until": {"op": "g"}}"#;
 
-/// What is read, the script, and how many messages of each kind it takes.
+/// Description, script, and expected message counts by kind.
 type Case = (&'static str, &'static str, &'static [(&'static str, u64)]);
 
 const CASES: &[Case] = &[
@@ -77,7 +76,7 @@ const CASES: &[Case] = &[
     ),
 ];
 
-/// The read comes before what is expected of it, and after all else.
+/// Builds a script with the read just before the first expectation.
 fn script(steps: &str) -> String {
     let (before, expected) = match steps.find(r#"{"expect""#) {
         Some(at) => steps.split_at(at),

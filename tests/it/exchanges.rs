@@ -1,10 +1,10 @@
-//! What an exchange of anti-entropy costs, in messages: the counts that `replay` prints.
+//! The cost of an anti-entropy exchange, in the message counts that `replay` prints.
 
 use crate::playing::named;
 use quorumscope::scenario;
 use serde_json::Value;
 
-/// The counts of some kinds of message in a run of a scenario of the tests, in order.
+/// Runs a test scenario and returns the message count for each of `kinds`.
 fn counts<const N: usize>(name: &str, kinds: [&str; N]) -> [u64; N] {
     let played = scenario::play(&scenario::parse(&named(name)).expect("a well-formed scenario"));
     let report = serde_json::to_value(scenario::report(&played)).expect("a report");
@@ -16,8 +16,8 @@ const ANSWERS: [&str; 3] = ["tree-hash-done", "tree-keys-done", "anti-entropy-do
 
 #[test]
 fn a_descent_costs_by_the_height_and_not_by_the_keys() {
-    // The root and twice the four children of a node on the way, one leaf, one copy; and the root
-    // of the second exchange, which finds the replicas equal.
+    // The first exchange takes the root, four children on each of two levels, one leaf and one copy. The
+    // second takes only the root, because the replicas now match.
     let expected = [1 + 4 + 4 + 1, 1, 1];
     for name in ["one-difference-among-few", "one-difference-among-many"] {
         assert_eq!(counts(name, QUESTIONS), expected, "{name}");

@@ -1,10 +1,10 @@
-//! Expectations that fail: what each says that it found, as a person would write it.
+//! The messages that failed expectations report.
 
 use crate::sentences;
 use crate::wording::hold_values;
 use quorumscope::scenario;
 
-/// What came of each expectation of a script on a small cluster, where everything takes 4 ms.
+/// Runs a script on a small cluster with 4 ms latency. Returns each expectation's result and message.
 fn found(cluster: &str, steps: &str) -> Vec<(bool, String)> {
     let text = format!(
         r#"{{"version": 1, "cluster": {{"nodes": ["A", "B", "C", "D"],
@@ -18,7 +18,7 @@ fn found(cluster: &str, steps: &str) -> Vec<(bool, String)> {
     checked.map(|checked| (checked.finding.held, checked.finding.found)).collect()
 }
 
-/// The same, where all of them fail.
+/// Like `found`, but asserts that every expectation fails.
 fn failures(cluster: &str, steps: &str) -> Vec<String> {
     let found = found(cluster, steps);
     let held: Vec<&String> = found.iter().filter(|(held, _)| *held).map(|(_, text)| text).collect();
@@ -27,7 +27,7 @@ fn failures(cluster: &str, steps: &str) -> Vec<String> {
 }
 
 #[test]
-fn a_count_out_of_its_bounds_is_told_with_them() {
+fn a_count_out_of_range_reports_its_bounds() {
     let told = failures(
         "",
         r#"{"seed": {"value": "tea"}}, {"get": {"client": "Bob"}}, {"run_until": "idle"},
@@ -51,7 +51,7 @@ fn a_count_out_of_its_bounds_is_told_with_them() {
 }
 
 #[test]
-fn forms_of_forms_tell_which_of_them_failed() {
+fn nested_expectations_report_which_part_failed() {
     let told = failures(
         "",
         r#"{"put": {"id": "w", "client": "Bob", "value": "tea"}}, {"run_until": "idle"},
@@ -68,7 +68,7 @@ fn forms_of_forms_tell_which_of_them_failed() {
 }
 
 #[test]
-fn operations_without_names_are_told_by_who_asked_and_when() {
+fn unnamed_operations_are_identified_by_client_and_time() {
     let told = failures(
         "",
         r#"{"put": {"client": "Alice", "value": "tea", "via": "A"}}, {"run_until": "idle"},
@@ -98,7 +98,7 @@ fn operations_without_names_are_told_by_who_asked_and_when() {
 }
 
 #[test]
-fn what_came_of_a_write_is_told_of_its_own_version() {
+fn a_write_is_reported_with_its_own_version() {
     let told = failures(
         "",
         r#"{"put": {"id": "tea", "client": "Alice", "value": "tea", "via": "A"}}, {"run_until": "idle"},
@@ -118,7 +118,7 @@ fn what_came_of_a_write_is_told_of_its_own_version() {
     );
 }
 
-/// Many ways to choose are tried, and no more than may be.
+/// The search over matching operations is bounded.
 #[test]
 fn a_choice_among_very_many_operations_is_given_up() {
     let put = r#"{"put": {"client": "Bob", "value": "v", "context": "none"}},"#.repeat(60);
@@ -131,7 +131,7 @@ fn a_choice_among_very_many_operations_is_given_up() {
 }
 
 #[test]
-fn what_is_not_so_of_the_cluster_is_told() {
+fn failed_cluster_expectations_are_reported() {
     let told = failures(
         r#", "quorum": {"n": 3, "r": "one", "w": "quorum"}, "suspicion": "10s""#,
         r#"{"crash": ["B"]}, {"put": {"client": "Alice", "value": "tea", "via": "A"}}, {"run_until": "idle"},
@@ -158,7 +158,7 @@ fn what_is_not_so_of_the_cluster_is_told() {
 }
 
 #[test]
-fn what_broke_a_session_is_told_by_who_asked_and_when() {
+fn session_violations_are_reported_with_client_and_time() {
     let told = failures(
         r#", "quorum": {"n": 3, "r": 1, "w": 1}, "read_repair": "none""#,
         r#"{"put": {"client": "Alice", "value": "old", "via": "A"}}, {"run_until": "idle"},
@@ -184,7 +184,7 @@ fn what_broke_a_session_is_told_by_who_asked_and_when() {
 }
 
 #[test]
-fn what_is_not_so_at_some_moment_is_told_with_its_time() {
+fn failed_temporal_expectations_report_the_time() {
     let told = failures(
         r#", "suspicion": "100ms""#,
         r#"{"put": {"id": "w", "client": "Alice", "value": "tea", "via": "A"}}, {"run_until": "idle"},
@@ -204,8 +204,8 @@ fn what_is_not_so_at_some_moment_is_told_with_its_time() {
     );
 }
 
-/// The checkers take longer than a step of the run: they are asked after every event only of so many
-/// operations, and what they were not asked is not said to hold.
+/// Checkers are slow, so they run after every event only up to a limited number of operations. An expectation
+/// that wasn't checked must not pass.
 #[test]
 fn a_verdict_after_every_event_of_very_many_operations_is_given_up() {
     let get = r#"{"get": {"client": "Bob"}}, {"run_until": "idle"},"#.repeat(260);
@@ -222,7 +222,7 @@ fn a_verdict_after_every_event_of_very_many_operations_is_given_up() {
 }
 
 #[test]
-fn what_fails_in_a_trial_is_told_by_its_step_or_its_form() {
+fn a_failed_trial_reports_its_step_or_expectation() {
     let told = failures(
         "",
         r#"{"put": {"id": "w", "client": "Alice", "value": "tea", "via": "A"}}, {"run_until": "idle"},
@@ -241,7 +241,7 @@ fn what_fails_in_a_trial_is_told_by_its_step_or_its_form() {
 }
 
 #[test]
-fn shares_are_told_as_numbers() {
+fn shares_are_reported_as_numbers() {
     let text = r#"{"version": 1, "seed": 42, "cluster": {"nodes": 4, "virtual_nodes": 4, "placement": "equal-partitions"}, "script": [
         {"expect": {"ring": {"node": "A", "share": 0.3}}},
         {"expect": {"ring": {"node": "A", "share": {"at_least": 0.250001}}}},
@@ -267,9 +267,9 @@ fn shares_are_told_as_numbers() {
     );
 }
 
-/// Where a walk is given by hand, its first node is the first replica of all keys.
+/// With an explicit preference list, its first node is the first replica of every key.
 #[test]
-fn a_walk_by_hand_gives_all_keys_to_its_first_node() {
+fn an_explicit_preference_list_gives_all_keys_to_its_first_node() {
     let told = failures("", r#"{"expect": {"ring": {"node": "A", "share": 0.25}}}"#);
     hold_values("expectations: a walk by hand", &told, &["1 0.25"]);
     let all = found("", r#"{"expect": {"ring": {"greatest_over_mean": 4}}}"#);
@@ -277,7 +277,7 @@ fn a_walk_by_hand_gives_all_keys_to_its_first_node() {
     hold_values("expectations: a share that holds", &[&all[0].1], &["greatest_over_mean 4"]);
 }
 
-/// What has not been decided is not said to fail either, so that the opposite would hold.
+/// An undecided expectation doesn't count as false, or its negation would pass.
 #[test]
 fn too_many_choices_decide_nothing_within_not() {
     let put = r#"{"put": {"client": "Bob", "value": "v", "context": "none"}},"#.repeat(60);
@@ -289,7 +289,7 @@ fn too_many_choices_decide_nothing_within_not() {
     hold_values("expectations: too many choices", &failures("", &steps), &["100000"]);
 }
 
-/// As long as nobody has used a key, nothing was lost of it.
+/// A key has no lost writes before its first use.
 #[test]
 fn a_key_that_is_used_late_has_lost_nothing_before() {
     let steps = r#"{"get": {"client": "Bob", "key": "early"}}, {"run_until": "idle"},
@@ -301,9 +301,9 @@ fn a_key_that_is_used_late_has_lost_nothing_before() {
     hold_values("expectations: always so far", &[&all[0].1], &values);
 }
 
-/// What cannot be found out does not hold, and neither does its opposite.
+/// Neither an undecided expectation nor its negation passes.
 #[test]
-fn the_opposite_of_what_could_not_be_found_out_does_not_hold() {
+fn negating_an_undecided_expectation_fails() {
     let told = failures(
         r#", "gossip": {"every": "10ms"}"#,
         r#"{"put": {"id": "w", "client": "Bob", "value": "tea"}}, {"advance": "1s"},
@@ -315,9 +315,9 @@ fn the_opposite_of_what_could_not_be_found_out_does_not_hold() {
     hold_values("expectations: a trial that is too long", &told, &["50000"; 3]);
 }
 
-/// What is decided for itself needs nothing that could not be found out.
+/// An undecided operand doesn't matter if another one decides the result.
 #[test]
-fn one_of_these_holds_though_another_could_not_be_found_out() {
+fn any_passes_despite_an_undecided_operand() {
     let told = found(
         r#", "gossip": {"every": "10ms"}"#,
         r#"{"put": {"id": "w", "client": "Bob", "value": "tea"}}, {"advance": "1s"},
@@ -329,9 +329,9 @@ fn one_of_these_holds_though_another_could_not_be_found_out() {
     assert!(told.iter().all(|(held, _)| *held), "{told:?}");
 }
 
-/// A belief that time alone has ended is seen, though no event told of it.
+/// Expectations see a suspicion expire, even though no event marks it.
 #[test]
-fn what_time_alone_has_changed_counts_once_and_always() {
+fn once_and_always_see_changes_without_events() {
     let told = found(
         "",
         r#"{"suspect": {"node": "A", "peer": "B"}}, {"advance": "10s"},

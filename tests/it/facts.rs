@@ -3,7 +3,7 @@
 use std::path::Path;
 
 #[test]
-fn what_shows_a_fact_exists() {
+fn files_cited_by_facts_exist() {
     let page = include_str!("../../docs/facts.md");
     let parts: Vec<&str> = page.split('`').collect();
     let mut count = 0;

@@ -1,4 +1,4 @@
-//! What is broken by hand on the page: disks, clocks and partitions; and how it is healed in part.
+//! Injecting disk, clock and partition faults from the page, and partly healing partitions.
 
 use crate::playing::{opened, play, walk_both_ways};
 use crate::sentences;
@@ -14,7 +14,6 @@ fn partition(groups: &[&[u16]], clients: &[u16], one_way: bool) -> Msg {
     Msg::Cluster(ClusterMsg::Partition { groups, one_way })
 }
 
-/// Who is in which group, and whom each cannot reach.
 /// Lists each group with its members and the directions that are cut.
 fn standing(panel: &PartitionPanel) -> Vec<String> {
     let group = |group: &quorumscope::scene::StandingGroup| {
@@ -81,7 +80,7 @@ fn a_clock_is_set_by_buttons_and_by_text() {
 }
 
 #[test]
-fn the_clock_of_a_client_stands_on_its_card_where_time_stamps_decide() {
+fn a_client_card_shows_its_clock_if_timestamps_decide() {
     for (preset, decides) in [("cassandra", true), ("riak", false), ("dynamo", false)] {
         let text =
             format!(r#"{{"version": 1, "clients": ["Ann"], "cluster": {{"preset": "{preset}"}}}}"#);
@@ -120,7 +119,7 @@ fn a_partition_in_three_stands_until_it_is_healed_in_part_and_whole() {
 }
 
 #[test]
-fn what_is_cut_one_way_is_said_and_has_arrows() {
+fn a_one_way_partition_has_a_description_and_arrows() {
     let mut model = Model::new();
     update(&mut model, partition(&[&[0, 1, 2], &[3, 4, 5]], &[0, 1], true));
     let scene = model.scene();

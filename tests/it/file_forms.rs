@@ -1,5 +1,5 @@
-//! Files as people, editors and chats save them: each form of a file is the same run, and a mistake in it is
-//! told where it stands in the text that they see. `docs/file-forms.md` lists the forms.
+//! Variants of a file that people, editors and chat tools produce. Each gives the same run, and errors point
+//! to the right place in the original text. `docs/file-forms.md` lists the variants.
 
 use crate::file_tokens::{self as tokens, Token};
 use crate::schema::Checked;
@@ -17,7 +17,7 @@ const FILES: [(&str, &str); 5] = [
     ("siblings", include_str!("../../lessons/siblings.json")),
 ];
 
-/// A form: what it is, and what it makes of the tokens of a file.
+/// A variant's name and the function that writes it from tokens.
 type Form = (&'static str, fn(&[Token]) -> String);
 
 const FORMS: &[Form] = &[
@@ -56,7 +56,7 @@ const FORMS: &[Form] = &[
     }),
 ];
 
-/// A text in an encoding.
+/// An encoding's name and its encoder.
 type Encoding = (&'static str, fn(&str) -> Vec<u8>);
 
 const ENCODINGS: &[Encoding] = &[
@@ -72,13 +72,13 @@ fn units(text: &str, bytes: fn(u16) -> [u8; 2]) -> Vec<u8> {
     text.encode_utf16().flat_map(bytes).collect()
 }
 
-/// All that a run comes to.
+/// Runs a scenario and returns its report.
 fn report(text: &str) -> Value {
     let scenario = scenario::parse(text).unwrap_or_else(|problem| panic!("{problem}\n{text}"));
     serde_json::to_value(scenario::report(&scenario::play(&scenario))).expect("JSON")
 }
 
-/// Holds a text to what the file in its usual form comes to; and what links carry of it, too.
+/// Asserts that both the text and its normalized JSON, which links carry, give the expected report.
 fn is_the_same(what: &str, text: &str, expected: &Value, schema: &Checked) {
     assert_eq!(report(text), *expected, "{what}");
     let json = scenario::as_json(text).expect("JSON");
@@ -126,9 +126,9 @@ fn every_encoding_is_the_same_text() {
 }
 
 #[test]
-fn a_mistake_is_told_where_it_stands_in_every_form() {
+fn errors_are_located_correctly_in_every_form() {
     for (file, text) in FILES {
-        // A field that no scenario has, behind letters that take several bytes.
+        // Put an unknown field after multibyte characters.
         let mistaken = text.replacen("\"title\": \"", "\"title\": \"Zoë 👩 ", 1);
         let all = tokens::of(&mistaken.replacen("\"clients\"", "\"clientele\"", 1));
         for (form, write) in FORMS {
@@ -147,7 +147,7 @@ fn a_mistake_is_told_where_it_stands_in_every_form() {
 }
 
 #[test]
-fn a_name_is_the_same_with_its_accent_apart() {
+fn names_match_with_decomposed_accents() {
     composed::assert_composed();
     for (file, text) in FILES {
         let tree: Value = serde_json::from_str(text).expect("JSON");
@@ -159,7 +159,7 @@ fn a_name_is_the_same_with_its_accent_apart() {
             0 => part.to_owned(),
             _ => format!("\"Zoe\u{308}\"{part}"),
         });
-        // Every second one: the others stay as they are.
+        // Change only every other occurrence.
         let mut mixed = parts.next().expect("a part");
         for (at, part) in parts.enumerate() {
             mixed += if at % 2 == 0 { "" } else { "\"Zoë\"" };
@@ -173,7 +173,7 @@ fn a_name_is_the_same_with_its_accent_apart() {
     assert_eq!(scenario::parse(titled).expect("a scenario").title(), "Zoë");
 }
 
-/// What could mean two things, or nothing: the file, the line and the column, and the cause.
+/// Ambiguous or invalid input: file, line, column and cause.
 const REFUSED: &[(&[u8], usize, usize, &str)] = &[
     (b"{\"version\": 1,\n \"title\": \"Caf\xE9\"}", 2, 15, "Latin-1"),
     (b"{\"version\": 1, \"cluster\": {\"nodes\": 6.5}}", 1, 37, "a fraction"),
@@ -198,7 +198,7 @@ const REFUSED: &[(&[u8], usize, usize, &str)] = &[
 ];
 
 #[test]
-fn what_could_mean_two_things_is_refused_with_its_cause() {
+fn ambiguous_input_is_rejected_with_a_reason() {
     for (bytes, line, column, cause) in REFUSED {
         let read = scenario::text_of(bytes).and_then(|text| scenario::parse(&text).map(drop));
         let problem = read.expect_err(cause);
@@ -208,7 +208,7 @@ fn what_could_mean_two_things_is_refused_with_its_cause() {
 }
 
 #[test]
-fn a_file_that_is_no_scenario_is_told_what_it_is() {
+fn other_file_types_are_identified() {
     for (bytes, what) in [
         (&b"Dear all,\nhere are the notes."[..], "a letter"),
         (b"\x89PNG\r\n", "a picture"),

@@ -1,16 +1,15 @@
-//! The parts of a JSON text, and how people write them otherwise.
+//! Tokenizes JSON and rewrites the tokens in nonstandard ways.
 
-/// A part of a text: a text in quotes, a number, a word, a bracket, a comma, a colon, or blanks.
+/// A string, number, word, bracket, comma, colon or run of whitespace.
 #[derive(Clone, Debug)]
 pub struct Token {
     pub text: String,
-    /// Whether it is the name of a field.
     is_name: bool,
-    /// The field whose value it is, or stands in.
+    /// The field whose value contains this token.
     field: String,
 }
 
-/// Fields that take a word of a fixed list.
+/// Fields that take a keyword.
 const OF_WORDS: [&str; 17] = [
     "preset",
     "hash",
@@ -31,7 +30,7 @@ const OF_WORDS: [&str; 17] = [
     "play",
 ];
 
-/// The parts of a text, which is JSON.
+/// Splits valid JSON into tokens.
 pub fn of(text: &str) -> Vec<Token> {
     let (mut rest, mut tokens, mut field) = (text, Vec::<Token>::new(), String::new());
     while let Some(first) = rest.chars().next() {
@@ -65,17 +64,17 @@ pub fn of(text: &str) -> Vec<Token> {
     tokens
 }
 
-/// The text of these parts, each written in some way.
+/// Formats each token with `write` and joins the results.
 pub fn joined(tokens: &[Token], write: impl Fn(&Token) -> String) -> String {
     tokens.iter().map(write).collect()
 }
 
-/// The text as it was.
+/// Returns the original text.
 pub fn plain(tokens: &[Token]) -> String {
     joined(tokens, |token| token.text.clone())
 }
 
-/// With a comma behind the last item of each list and the last field of each object.
+/// Adds a trailing comma to every nonempty array and object.
 pub fn with_commas(tokens: &[Token]) -> String {
     let mut text = String::new();
     for token in tokens {
@@ -86,7 +85,7 @@ pub fn with_commas(tokens: &[Token]) -> String {
     text
 }
 
-/// Without the commas that can only stand there: between fields, and between objects of a list.
+/// Drops the commas that can be inferred: between fields, and between objects in an array.
 pub fn without_commas(tokens: &[Token]) -> String {
     let is_blank = |token: &&Token| token.text.trim().is_empty();
     let mut text = String::new();
@@ -99,7 +98,7 @@ pub fn without_commas(tokens: &[Token]) -> String {
     text
 }
 
-/// The line and the column of a name in a text, with its quotes.
+/// Returns the line and column where `name` starts, including its opening quote.
 pub fn place_of(text: &str, name: &str) -> (usize, usize) {
     let at = text.find(name).expect("the name");
     let before = text[..at].trim_end_matches(['"', '\'', '\u{201c}', '\u{201e}']);
@@ -109,18 +108,18 @@ pub fn place_of(text: &str, name: &str) -> (usize, usize) {
 }
 
 impl Token {
-    /// What a text in quotes holds, where it is a plain word.
+    /// Returns the contents of a nonempty string token.
     fn content(&self) -> Option<&str> {
         let word = self.text.strip_prefix('"')?.strip_suffix('"')?;
         (!word.is_empty()).then_some(word)
     }
 
-    /// Another text in place of this one.
+    /// Returns `other` if this token is `text`, and the token's text otherwise.
     pub fn behind(&self, text: &str, other: &str) -> String {
         if self.text == text { other.to_owned() } else { self.text.clone() }
     }
 
-    /// In other quotes, where the text itself has none of them.
+    /// Changes a string's quotes, unless it contains quotes or escapes.
     pub fn quoted(&self, opening: char, closing: char) -> String {
         let quotes = ['\'', '\\', '\u{2019}', '\u{201c}', '\u{201d}'];
         match self.content().filter(|text| !text.contains(quotes)) {
@@ -129,7 +128,7 @@ impl Token {
         }
     }
 
-    /// Without quotes: a name of a field, or a word as a value.
+    /// Removes the quotes from a field name or a one-word value.
     pub fn bare(&self, is_name: bool) -> String {
         let is_word = |text: &&str| {
             text.starts_with(|first: char| first.is_ascii_alphabetic())
@@ -143,13 +142,13 @@ impl Token {
         }
     }
 
-    /// A whole number, written otherwise.
+    /// Rewrites an integer with `write`.
     pub fn number(&self, write: impl Fn(&str) -> String) -> String {
         let is_number = self.text.bytes().all(|byte| byte.is_ascii_digit());
         if is_number { write(&self.text) } else { self.text.clone() }
     }
 
-    /// A duration with something before its unit.
+    /// Inserts `between` before a duration's unit.
     pub fn duration(&self, between: &str) -> String {
         let Some(text) = self.content() else { return self.text.clone() };
         let digits = text.trim_end_matches(|letter: char| letter.is_ascii_lowercase());
@@ -162,13 +161,13 @@ impl Token {
         }
     }
 
-    /// The same with its unit in capitals.
+    /// Uppercases a duration's unit.
     pub fn loud_duration(&self) -> String {
         let is_duration = self.duration(" ") != self.text;
         if is_duration { self.text.to_uppercase() } else { self.text.clone() }
     }
 
-    /// A word of a fixed list, written otherwise.
+    /// Rewrites a keyword with `write`.
     pub fn word(&self, write: impl Fn(&str) -> String) -> String {
         match self.content() {
             Some(word) if !self.is_name && OF_WORDS.contains(&&*self.field) => {
@@ -178,7 +177,7 @@ impl Token {
         }
     }
 
-    /// The name of a field as other files have it: `quorumMode`.
+    /// Converts a field name to camel case, such as `quorumMode`.
     pub fn camel_case(&self) -> String {
         if !self.is_name {
             return self.text.clone();
@@ -191,7 +190,7 @@ impl Token {
         })
     }
 
-    /// A comma or a colon as keyboards for Chinese type them.
+    /// Converts a comma or colon to the full-width form that Chinese keyboards type.
     pub fn full_width(&self) -> String {
         match &*self.text {
             "," => "\u{ff0c}".to_owned(),

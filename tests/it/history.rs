@@ -1,4 +1,4 @@
-//! Walking a run: back and forth is the same world, and acting in the past keeps the old future.
+//! Moving back and forth in a run gives the same world, and acting in the past keeps the old branch.
 
 use proptest::prelude::*;
 use quorumscope::dynamo::ids::{ClientId, Endpoint, NodeId};
@@ -29,7 +29,7 @@ fn put(client: u16, key: &str, item: &str) -> Command {
     Command::Invoke(Invocation { client, key, via: None, operation, needed: Needed::default() })
 }
 
-/// A run of some length with a crash in it, at its live edge.
+/// Returns a run with `commands` puts and some crashes, at its live edge.
 fn busy(commands: u64) -> History {
     let mut history = History::new(&setup());
     for number in 0..commands {
@@ -49,7 +49,7 @@ fn busy(commands: u64) -> History {
 }
 
 #[test]
-fn every_moment_is_reached_the_same_from_before_and_from_behind() {
+fn seeking_forward_and_backward_gives_the_same_world() {
     let mut history = busy(40);
     let edge = history.edge().0;
     assert!(edge > 400, "the run is long enough for several checkpoints: {edge}");
@@ -82,7 +82,7 @@ fn acting_in_the_past_leaves_the_old_future_standing() {
     assert!(!history.switch(BranchId(9)));
 }
 
-/// The delays on each link, in the order of sending.
+/// Returns the delays on each link, in send order.
 fn delays(commands: &[Command]) -> BTreeMap<(Endpoint, Endpoint), Vec<u64>> {
     let mut history = History::new(&setup());
     for command in commands {
@@ -104,7 +104,7 @@ fn delays(commands: &[Command]) -> BTreeMap<(Endpoint, Endpoint), Vec<u64>> {
 fn one_put_more_does_not_reshuffle_the_delays_of_a_link() {
     let alone = delays(&[put(0, "k", "milk")]);
     let beside = delays(&[put(1, "other", "bread"), put(0, "k", "milk")]);
-    assert!(beside.len() > alone.len(), "the second put uses links of its own");
+    assert!(beside.len() > alone.len(), "the second put uses other links");
     for (link, one) in &alone {
         let two = &beside[link];
         let common = one.len().min(two.len());

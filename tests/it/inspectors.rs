@@ -1,11 +1,11 @@
-//! What the inspectors of nodes and messages show is what the engine holds.
+//! The node and message inspectors match the engine's state.
 
 use crate::playing::{opened, play};
 use quorumscope::app::{ClientMsg, ClusterMsg, MessageMsg, Model, Msg, TimeMsg, ViewMsg, update};
 use quorumscope::scene::{FlightLabel, MemberStatus, MessageEnd};
 use quorumscope::sim::flight::Loss;
 
-/// A silent node, judged by the others' heartbeats.
+/// A node crashes, and the others notice its missing heartbeats.
 const SILENCE: &str = r#"{
   "version": 1,
   "cluster": {"preset": "cassandra", "nodes": ["A", "B", "C"], "quorum": {"n": 3, "r": 2, "w": 2}},
@@ -15,7 +15,7 @@ const SILENCE: &str = r#"{
 }"#;
 
 #[test]
-fn who_is_silent_is_suspected_with_the_number_that_its_threshold_counts() {
+fn a_silent_node_is_suspected_and_shows_its_phi() {
     let mut model = opened(SILENCE);
     update(&mut model, TimeMsg::JumpToEnd);
     update(&mut model, ViewMsg::SelectNode(Some(0)));

@@ -1,5 +1,5 @@
-//! Every rule of a cluster can be set in a file, and what can change while it runs can be changed by
-//! a step; a saved run does it too.
+//! Every cluster rule can be set in a file. Rules that can change at run time can also be set by a step,
+//! which survives saving.
 
 use crate::{scenarios, sentences};
 use quorumscope::check::judge::has_converged;
@@ -9,8 +9,8 @@ use serde_json::{Value, json};
 use std::collections::BTreeSet;
 use std::path::Path;
 
-/// The rules of a cluster: the name, what differs from the paper's store, how a trace tells it, and
-/// whether it can change while the cluster runs.
+/// Lists each rule's name, a value other than Dynamo's, its text in a trace, and whether it can change at run
+/// time.
 fn rules() -> Vec<(&'static str, Value, &'static str, bool)> {
     vec![
         ("hash", json!("murmur3"), "hash=murmur3", false),
@@ -50,7 +50,7 @@ fn rules() -> Vec<(&'static str, Value, &'static str, bool)> {
     ]
 }
 
-/// What is no rule by itself: names, and what says more about another field.
+/// Cluster fields that aren't rules: names, and parameters of other fields.
 const NO_RULES: [&str; 5] = ["preset", "nodes", "preference", "leader", "partitions"];
 
 fn read(file: &Value) -> Scenario {
@@ -73,10 +73,10 @@ fn every_rule_of_a_cluster_is_a_field_of_its_file() {
     }
 }
 
-/// The trace names a field of the policy only where it differs, so that a field which no file can
-/// set would be missing from all of them.
+/// A trace lists the policy fields that differ from the default. Files must be able to set each one that a
+/// preset changes.
 #[test]
-fn the_presets_differ_in_nothing_that_a_file_cannot_say() {
+fn files_can_set_every_rule_that_a_preset_changes() {
     let told: BTreeSet<&str> = rules().iter().map(|(name, ..)| *name).collect();
     for preset in ["riak", "cassandra", "dynamodb", "mysql"] {
         let policy = policy_of(&json!({"preset": preset}));
@@ -100,7 +100,7 @@ fn the_nodes_claim_as_many_partitions_as_a_file_says() {
     }
 }
 
-/// A rule that changes while the cluster works, between two writes and after a crash.
+/// Returns a scenario that changes a rule between two writes, after a crash.
 fn changing(name: &str, value: &Value) -> Scenario {
     let put = |value: &str| json!({"put": {"key": "k", "value": [value]}});
     let script = json!([
@@ -139,7 +139,7 @@ fn cassandra_built_by_hand_is_the_preset() {
     assert_eq!(Some(built), Policy::named("cassandra"));
 }
 
-/// A cluster of a preset with these rules, of which this is asked.
+/// Builds a three-node scenario from a preset, a policy and a script.
 fn led(preset: &str, policy: &Policy, script: &Value) -> Scenario {
     let cluster = json!({"preset": preset, "nodes": ["A", "B", "C"]});
     let usual = read(&json!({"version": 1, "clients": ["Ann"], "cluster": cluster}));
@@ -151,7 +151,7 @@ fn led(preset: &str, policy: &Policy, script: &Value) -> Scenario {
     read(&file)
 }
 
-/// What a follower missed is in its leader's log, whatever the rules say of hints.
+/// A follower catches up from its leader's log, regardless of the hint settings.
 #[test]
 fn a_follower_that_was_away_gets_all_that_its_leader_wrote_under_every_rule() {
     let script = json!([

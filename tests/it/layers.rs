@@ -1,9 +1,9 @@
-//! The layers of the program, held to the table of ARCHITECTURE.md: what a module imports, in its code
-//! or in full in a line of it, stands above it there.
+//! Enforces the layer table in ARCHITECTURE.md. A module may use only the layers above it, whether by import
+//! or by full path.
 
 use std::path::{Path, PathBuf};
 
-/// Each module with those that it may use besides itself; what no layer of `src` is named as.
+/// Each top-level module, with the other modules that it may use.
 const LAYERS: [(&str, &[&str]); 16] = [
     ("time", &[]),
     ("limits", &[]),
@@ -36,11 +36,11 @@ const LAYERS: [(&str, &[&str]); 16] = [
         ],
     ),
     ("ui", &["time", "scene", "text", "export", "app"]),
-    // The programs, and what only they have.
+    // The binary's entry point.
     ("main", &["cli", "scenario", "ui"]),
 ];
 
-/// The crates and parts of the language that a layer never names, as ARCHITECTURE.md says.
+/// The crates and types that ARCHITECTURE.md forbids in each layer.
 const NEVER: [(&str, &[&str]); 5] = [
     ("dynamo", &["f32", "f64", "HashMap", "HashSet", "Instant", "SystemTime"]),
     ("sim", &["f32", "f64", "HashMap", "HashSet", "Instant", "SystemTime"]),
@@ -49,7 +49,7 @@ const NEVER: [(&str, &[&str]); 5] = [
     ("app", &["yew", "web_sys"]),
 ];
 
-/// The one line that may go against the layers: it keeps the released path `sim::pbs` working.
+/// The only exempt line. It keeps the released path `sim::pbs` working.
 const RELEASED_PATH: &str = "pub use crate::lab::pbs;";
 
 fn rust_files(folder: &Path) -> Vec<PathBuf> {
@@ -65,8 +65,7 @@ fn rust_files(folder: &Path) -> Vec<PathBuf> {
     files
 }
 
-/// The words of the code of a file, without comments and without its own tests: names, and in one
-/// word `crate::` with the module behind it.
+/// Splits source code into identifiers and paths, skipping comments and the test module.
 fn words(text: &str) -> Vec<&str> {
     let code = text.split("#[cfg(test)]\nmod tests {").next().unwrap_or_default();
     let lines = code.lines().filter(|line| !line.trim_start().starts_with("//"));
@@ -74,7 +73,7 @@ fn words(text: &str) -> Vec<&str> {
     lines.flat_map(|line| line.split(is_between)).collect()
 }
 
-/// The layers that these words import.
+/// Returns the layers that these paths refer to.
 fn used<'a>(words: &[&'a str]) -> Vec<&'a str> {
     let behind = |word: &&'a str| {
         let (_, path) = word.split_once("crate::").or_else(|| word.split_once("quorumscope::"))?;
@@ -136,7 +135,7 @@ fn an_import_against_the_layers_is_seen() {
 }
 
 #[test]
-fn what_the_model_holds_does_not_know_the_model() {
+fn parts_of_the_model_do_not_depend_on_the_model() {
     let app = Path::new(env!("CARGO_MANIFEST_DIR")).join("src/app");
     let others = [
         "drafts",

@@ -1,4 +1,4 @@
-//! The editor's menus: every entry makes a sound lesson.
+//! Every entry in the editor's menus produces a valid lesson.
 
 use crate::app_lessons::{record, watch};
 use quorumscope::app::{

@@ -1,4 +1,4 @@
-//! The pace of lessons: idle time is skipped in two seconds at most, and the page says how much passes.
+//! Lessons skip idle time within two seconds, and the page says how much they skipped.
 
 use crate::app_lessons::{card, open};
 use crate::scenarios::files_of;
@@ -6,9 +6,9 @@ use quorumscope::app::{LessonMsg, Model, TimeMsg, update};
 use quorumscope::scene::LessonPart;
 
 const FRAME_US: u64 = 20_000;
-/// Real time in which nothing new is seen, at most.
+/// The longest real time allowed without a visible change.
 const IDLE_US_MOST: u64 = 2_000_000;
-/// Real time that a step plays, at most.
+/// The longest real time that a step may play.
 const STEP_US_MOST: u64 = 30_000_000;
 
 /// A lesson in which an hour passes, a link takes 40 seconds, and a node never answers.
@@ -23,18 +23,18 @@ const WAITS: &str = r#"{
     ]}
 }"#;
 
-/// What was seen while a step played, in microseconds of real time.
+/// Measurements of one step, in microseconds of real time.
 #[derive(Debug, Default)]
 struct Seen {
     #[expect(dead_code, reason = "a failure shows it")]
     place: String,
     whole: u64,
     longest_idle: u64,
-    /// What the page said of the time that it skipped.
+    /// The page's messages about skipped time.
     told: Vec<String>,
 }
 
-/// Plays a step and looks at every frame.
+/// Plays a step and measures it frame by frame.
 fn watch(model: &mut Model) -> Seen {
     let place = format!("{}, step {}", card(model).title, card(model).step);
     let mut seen = Seen { place, ..Seen::default() };
@@ -57,7 +57,7 @@ fn watch(model: &mut Model) -> Seen {
     seen
 }
 
-/// Goes through a lesson and watches every step that plays.
+/// Plays a lesson and measures every animated step.
 fn go_through(link: &str) -> Vec<Seen> {
     let mut model = Model::new();
     open(&mut model, link);
@@ -82,7 +82,7 @@ fn no_step_of_a_lesson_stands_still() {
 }
 
 #[test]
-fn waits_slow_links_and_time_outs_are_skipped_and_told() {
+fn waits_slow_links_and_time_outs_are_skipped_with_a_message() {
     let steps = go_through(WAITS);
     let played: Vec<&Seen> = steps.iter().filter(|step| step.whole > 0).collect();
     assert_eq!(played.len(), 2, "{steps:#?}");

@@ -34,7 +34,7 @@ struct Recipe {
     parts: BTreeMap<String, [i32; 3]>,
 }
 
-/// Plays a step. Returns the model, and who sent a request to whom.
+/// Plays a step. Returns the model and the sender and receiver of each request.
 fn play(lesson: &str, recipe: &Recipe) -> (Model, BTreeSet<(String, String)>) {
     let mut model = Model::new();
     open(&mut model, &format!("lesson={lesson}&step={}", recipe.step));

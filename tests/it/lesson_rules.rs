@@ -1,5 +1,5 @@
-//! What a learner can count on in every lesson: it opens on the clients, says at once whether a puzzle is
-//! solved, waits after a task, and sums itself up in a receipt.
+//! Behavior common to all lessons: they open on the clients, grade puzzles promptly, wait after a task, and
+//! end with a receipt.
 
 use crate::app_lessons::{card, onward, open, puzzle};
 use crate::scenarios::files_of;
@@ -10,7 +10,7 @@ use quorumscope::scene::{
     Activity, AnswerForm, LessonList, LessonPart, LessonProgress, LessonReview,
 };
 
-/// Everything else that can be open on the page.
+/// Returns the messages that open each of the other panels.
 fn elsewhere() -> Vec<Vec<ViewMsg>> {
     let panels = [Panel::Rules, Panel::Network, Panel::Cards, Panel::Client(1)];
     let panels = panels.map(|panel| vec![ViewMsg::OpenPanel(panel)]);
@@ -45,8 +45,8 @@ fn a_lesson_opens_on_its_clients_whatever_was_open() {
     }
 }
 
-/// Plays on, and looks at what the card says of the puzzle in each frame: one thing, and never first that
-/// it is not solved and then, without another move, that it is.
+/// Plays on and checks the puzzle card in every frame. It must show one status at a time, and never change
+/// from unsolved to solved without a move.
 fn watch_puzzle(model: &mut Model) {
     let mut was_missed = false;
     loop {
@@ -64,7 +64,7 @@ fn watch_puzzle(model: &mut Model) {
     }
 }
 
-/// Lets time pass until the client has its answer.
+/// Advances time until the client has its answer.
 fn until_answered(model: &mut Model, client: usize) {
     while matches!(model.scene().clients[client].activity, Activity::Waiting(_))
         && model.is_moving()
@@ -107,7 +107,7 @@ fn write_first_clock(model: &mut Model) {
 }
 
 #[test]
-fn what_is_under_way_and_changes_nothing_is_not_waited_for() {
+fn a_puzzle_does_not_wait_for_irrelevant_messages() {
     let mut model = Model::new();
     open(&mut model, "lesson=vector-clocks&step=9");
     write_first_clock(&mut model);
@@ -172,7 +172,7 @@ fn a_task_that_is_done_is_praised_and_waits() {
     assert!(task(&model).is_done && !task(&model).is_shown);
     update(&mut model, LessonMsg::Onward);
     assert_eq!(card(&model).step, 4);
-    // Who is shown how has not done it.
+    // Viewing the solution doesn't count as doing the task.
     open(&mut model, "lesson=tour&step=3");
     update(&mut model, LessonMsg::Onward);
     onward(&mut model);
@@ -251,7 +251,7 @@ fn a_receipt_sums_up_and_replays_the_puzzle() {
         update(&mut other, TimeMsg::Frame(100_000));
     }
     assert_eq!(other.saved_run(), solved);
-    // From there on the lesson is gone through with these answers, and Back returns to them.
+    // The lesson then replays with these answers, and Back returns to the summary.
     update(&mut other, LessonMsg::Onward);
     assert_eq!(card(&other).step, 1);
     assert!(!matches!(card(&other).part, LessonPart::Reviews(_)));

@@ -5,9 +5,9 @@ use crate::scenarios::{files_of, read};
 use quorumscope::lesson::{self, Act, Lesson, Look};
 use std::path::Path;
 
-/// Characters of a question, a task or a goal, which are set in large type.
+/// Character limit for questions, tasks and goals, which are set in large type.
 const HEADLINE_MAX: usize = 110;
-/// Characters of an explanation: `because` and `after` together.
+/// Character limit for an explanation: `because` and `after` together.
 const EXPLANATION_MAX: usize = 220;
 
 fn lessons() -> impl Iterator<Item = (String, Lesson)> {

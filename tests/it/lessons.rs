@@ -1,5 +1,5 @@
-//! What must hold of every lesson, under many seeds: each file is played from its beginning to its end,
-//! and its puzzle solved and missed, by the same check that an author has.
+//! Runs the authors' lesson check on every lesson under many seeds. It plays each file to the end, including
+//! successful and failed attempts at its puzzle.
 
 use crate::scenarios::{files_of, read};
 use quorumscope::lesson::{self, Act, Lesson, Stand};
@@ -8,7 +8,7 @@ use quorumscope::sim::history::History;
 use quorumscope::time::SimTime;
 use std::path::{Path, PathBuf};
 
-/// Seeds under which a lesson holds, besides its own.
+/// The number of seeds to try in addition to the lesson's own.
 const SEEDS: u64 = 50;
 
 fn lessons() -> Vec<(PathBuf, String)> {
@@ -36,7 +36,7 @@ fn every_lesson_holds_under_many_seeds() {
     assert!(faults.is_empty(), "{}", faults.join("\n"));
 }
 
-/// The example of the page for authors is a lesson in which nothing is wrong.
+/// The example in `docs/lessons.md` passes the lesson check.
 #[test]
 fn the_example_for_authors_is_sound() {
     let page = include_str!("../../docs/lessons.md");
@@ -49,10 +49,9 @@ fn the_example_for_authors_is_sound() {
     }
 }
 
-/// The run so far: what a link to a step opens, and what somebody sees who comes there by way of all
-/// steps before it, are one.
+/// A link to a step opens the same run as playing all the steps before it.
 #[test]
-fn a_link_to_a_step_opens_the_run_that_one_comes_to() {
+fn a_link_to_a_step_matches_playing_up_to_it() {
     for (path, text) in lessons() {
         let lesson = parsed(&path, &text);
         let mut stand = lesson.begin(0);
@@ -75,7 +74,7 @@ fn a_link_to_a_step_opens_the_run_that_one_comes_to() {
     }
 }
 
-/// Steps as a page takes them: frame by frame, a millisecond each.
+/// Plays a script as the page does, in frames of one millisecond.
 fn shown(
     lesson: &Lesson,
     script: &quorumscope::scenario::Script,

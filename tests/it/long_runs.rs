@@ -1,5 +1,5 @@
-//! Runs that last hours and days in which hardly anything happens: what changes nothing is thinned
-//! out of their history, and nothing else is another for it.
+//! Mostly idle runs that last hours or days. Events with no effect are thinned out of the history, and
+//! nothing else changes as a result.
 
 use crate::scenarios::{files_of, read};
 use crate::sentences;
@@ -22,7 +22,7 @@ use quorumscope::time::SimTime;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-/// Where the runs are that last too long to be looked at step by step.
+/// Scenarios that are too long to check step by step.
 const FOLDER: &str = "tests/long";
 const CASSANDRA: &str = r#"{"version": 1, "seed": 3, "clients": ["Ann"],
     "cluster": {"preset": "cassandra", "nodes": ["A", "B", "C", "D", "E"],
@@ -33,7 +33,7 @@ const RIAK: &str = r#"{"version": 1, "seed": 3, "clients": ["Ann"],
 const DYNAMO: &str = r#"{"version": 1, "seed": 3, "clients": ["Ann"],
     "cluster": {"preset": "dynamo", "nodes": ["A", "B", "C", "D", "E"],
         "preference": {"*": ["C", "A", "B", "D", "E"]}}}"#;
-/// So few bytes that copies of the world have to become fewer.
+/// A memory budget small enough to force the history to drop snapshots.
 const BYTES_FEW: u64 = 16 << 20;
 
 fn parsed(text: &str) -> Scenario {
@@ -52,7 +52,7 @@ fn put(item: &str) -> Command {
     Command::Invoke(Invocation { client, key, via: None, operation, needed: Needed::default() })
 }
 
-/// A node is down for most of the time, a write is made every few minutes, and the rest is quiet.
+/// Returns a write every five minutes, with one node down for most of the run.
 fn commands(until_s: u64) -> Vec<(SimTime, Command)> {
     let writes = (0..until_s / 300).map(|number| (at_s(number * 300), put(&format!("{number}"))));
     let mut commands: Vec<_> = writes.collect();
@@ -66,8 +66,8 @@ fn run_to(history: &mut History, until: SimTime) {
     while history.next_at().is_some_and(|next| next <= until) && history.step() {}
 }
 
-/// The run in a history, and again as a world with a trace of its own, with all worlds that are so many
-/// steps apart.
+/// Plays a run in a `History` and in a bare `World`. Returns the history, the full trace, and a snapshot
+/// every `apart` steps.
 fn twice(text: &str, until_s: u64, apart: u64) -> (History, Trace, Vec<World>) {
     let scenario = parsed(text);
     let mut history = History::new(scenario.setup()).within(BYTES_FEW);
@@ -111,7 +111,7 @@ fn runs_of_hours_and_days_hold_what_they_claim() {
 }
 
 #[test]
-fn what_is_thinned_out_stays_in_the_fingerprint_and_in_the_counts() {
+fn thinned_events_stay_in_the_fingerprint_and_the_counts() {
     for text in [CASSANDRA, RIAK, DYNAMO] {
         let (history, trace, _) = twice(text, 4_000, 10_000);
         let (kept, all) = (history.whole_trace().len(), trace.events().len());
@@ -124,13 +124,13 @@ fn what_is_thinned_out_stays_in_the_fingerprint_and_in_the_counts() {
             }
         }
         assert_eq!(history.summary().sent(), &sent, "{text}");
-        // What clients asked and were told is all there, under the same numbers.
+        // All client requests and replies remain, with the same numbers.
         let (kept, all) = (Ledger::of(history.whole_trace()), Ledger::of(trace.events()));
         assert!(kept.iter().eq(all.iter()) && kept.iter().count() > 10, "{text}");
         for event in history.whole_trace() {
             assert_eq!(Some(event), find(trace.events(), event.number), "{text}");
-            // What stays has its causes, up to the timer that began it. Of the newest events nobody
-            // has looked yet which stay, and what they followed from may have gone.
+            // Retained events keep their causes, back to the initial timer. The newest events haven't been
+            // thinned yet, so their causes may be gone.
             let begins = matches!(
                 event.kind,
                 TraceKind::Fired(_, Timer::Gossip | Timer::AntiEntropy | Timer::Handoff)
@@ -150,7 +150,7 @@ fn a_quiet_run_grows_no_larger() {
         for (at, command) in commands(1_200).into_iter().take(3) {
             history.act(at, command);
         }
-        // A window of heartbeats is full after a thousand.
+        // The heartbeat window is full after 1,000 samples.
         run_to(&mut history, at_s(2_000));
         let (kept, bytes) = (history.whole_trace().len(), history.bytes());
         let mut most = (kept, bytes);
@@ -171,7 +171,7 @@ fn every_moment_of_a_thinned_stretch_is_found_again() {
     for world in worlds.iter().chain(worlds.iter().rev()) {
         history.seek(Cursor(world.steps()));
         assert_eq!(**history.world(), *world);
-        // Back by one, which is no copy, and on again.
+        // Step back to a point that has no snapshot, then forward again.
         history.seek(Cursor(world.steps().saturating_sub(1)));
         assert_eq!(
             history.next_at().is_some(),
@@ -195,7 +195,7 @@ fn every_moment_of_a_thinned_stretch_is_found_again() {
 }
 
 #[test]
-fn acting_in_a_thinned_stretch_is_the_run_that_was_always_so() {
+fn acting_in_a_thinned_stretch_matches_a_fresh_run() {
     let (mut history, ..) = twice(CASSANDRA, 4_000, 10_000);
     let before = history.fingerprint();
     let at = SimTime(at_s(1_234).0 + 567);
@@ -217,7 +217,7 @@ fn acting_in_a_thinned_stretch_is_the_run_that_was_always_so() {
     let saved = parsed(&scenario::save(&scenario, &history));
     assert_eq!(scenario::play(&saved).history.fingerprint(), history.fingerprint());
     history.switch(quorumscope::sim::history::BranchId(0));
-    assert_eq!(history.fingerprint(), before, "the other course is as it was");
+    assert_eq!(history.fingerprint(), before, "the other branch is unchanged");
 }
 
 #[test]
@@ -244,12 +244,12 @@ fn the_picture_beside_a_thinned_stretch_is_the_same_whenever_it_was_begun() {
     let ask = log::RequestSubject { client: "*", kind: RequestKind::Put, key: "k" };
     let tally = log::Tally { filled: 2, needed: 2, mends: false, reads_first: false };
     let acknowledged = log::ended(ask, RequestOutcome::Ok, tally);
-    assert_eq!(count_lines(&account, &acknowledged), 6, "every write is told");
+    assert_eq!(count_lines(&account, &acknowledged), 6, "every write is reported");
     assert_eq!(count_lines(&account, &log::restarted(&["*"])), 1, "{account:#?}");
     let whole = Selection { window: TimeWindow::Whole, ..selection.clone() };
     let whole = scene(&View { history: &history, time: history.world().now(), selection: &whole });
     assert_eq!(whole.timeline.lanes.iter().map(|lane| lane.outages.len()).sum::<usize>(), 1);
-    // In the midst of it what is on its way is still drawn, and told of.
+    // Inside a thinned stretch, messages in flight are still drawn and described.
     for number in 0..40 {
         history.seek_time(SimTime(at_s(400).0 + number * 100_000));
         let shown = look(&history);
@@ -336,7 +336,7 @@ fn a_long_run_is_opened_between_frames() {
         panic!("a link")
     };
     assert!(link.contains(&format!("{:016x}", whole.history.fingerprint())), "{link}");
-    // Who goes on with what is on screen keeps it.
+    // Acting on the current run cancels the pending open.
     let mut other = Model::new();
     update(&mut other, Msg::File(FileMsg::OpenText(text)));
     update(&mut other, Msg::Client(0, ClientMsg::Put));

@@ -1,10 +1,10 @@
-//! Malformed scenarios: each is refused with the place of its fault.
+//! Malformed scenarios are rejected with the location of the error.
 
 use crate::wording::place;
 use crate::{pinned, sentences};
 use quorumscope::scenario;
 
-/// What is wrong, and the file. `malformed.txt` pins the places of the errors.
+/// Description and file. `malformed.txt` pins the error locations.
 const CASES: &[(&str, &str)] = &[
     ("not JSON", "{"),
     ("more than one object", r#"{"version": 1} {}"#),

@@ -1,4 +1,4 @@
-//! What is seen of members that come and go: the ring as it is drawn, and how each node stands.
+//! How membership changes appear in the ring and in each node's status.
 
 use crate::clusters;
 use crate::playing::{opened, play, walk_both_ways};
@@ -18,7 +18,7 @@ fn standings(scene: &Scene) -> Vec<MemberStatus> {
 }
 
 #[test]
-fn who_joins_gets_arcs_and_who_leaves_loses_them() {
+fn joining_nodes_gain_arcs_and_leaving_nodes_lose_them() {
     let mut model = Model::new();
     update(&mut model, Msg::Client(0, ClientMsg::Put));
     play(&mut model);
@@ -58,7 +58,7 @@ fn branches_on_which_different_nodes_leave_have_each_their_own_band() {
 }
 
 #[test]
-fn changes_that_cannot_be_are_refused_with_a_notice() {
+fn impossible_changes_are_refused_with_a_notice() {
     let mut model = Model::new();
     update(&mut model, clusters::of_nodes(3));
     assert_eq!(update(&mut model, ClusterMsg::Leave(0)), []);
@@ -68,7 +68,7 @@ fn changes_that_cannot_be_are_refused_with_a_notice() {
 }
 
 #[test]
-fn gossip_is_seen_only_where_every_message_is() {
+fn gossip_is_shown_only_with_all_messages() {
     let text = r#"{"version": 1, "title": "", "cluster": {"preset": "cassandra"},
         "network": {"latency": {"fixed": "10ms"}}, "clients": ["Alice"],
         "script": [{"advance": "20s"}, {"join": ["X"]}, {"advance": "3s"}]}"#;
@@ -93,7 +93,7 @@ fn gossip_is_seen_only_where_every_message_is() {
     walk_both_ways(&mut model);
 }
 
-/// The one that joins tells all others of the ring at once.
+/// The joining node sends the new ring to all other nodes at once.
 const JOIN: &str = r#"{
   "version": 1,
   "cluster": {"preset": "cassandra", "nodes": 5},

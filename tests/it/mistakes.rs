@@ -1,5 +1,5 @@
-//! Files with mistakes that people make. `mistakes.txt` pins each problem's place and severity.
-//! A sentence says where the fault is and what to write instead, in the words of the file.
+//! Common mistakes in files. `mistakes.txt` pins each problem's location and severity. Each message says
+//! where the mistake is and how to fix it, in the file's terms.
 
 use crate::mistakes_of_expectations::OF_EXPECTATIONS;
 use crate::mistakes_of_habit::{OF_OTHER_FILES, OF_OTHER_SCRIPTS, OF_OTHER_SYSTEMS};
@@ -8,7 +8,7 @@ use crate::schema::Checked;
 use crate::wording::{hold_problems, place};
 use quorumscope::scenario::{self, Problem};
 
-/// Files that are broken before they are a scenario, or in one word of it.
+/// Mistakes in encoding, syntax or a single token.
 const OF_THE_TEXT: &[(&str, &[u8])] = &[
     ("an empty file", b""),
     ("nothing but blanks", b" \n\n"),
@@ -45,7 +45,7 @@ const OF_THE_TEXT: &[(&str, &[u8])] = &[
     ("a list", b"[]"),
 ];
 
-/// Files with one fault, or with several of one part.
+/// Files whose mistakes are all in one section.
 const OF_THE_PARTS: &[(&str, &str)] = &[
     ("no version", r#"{"seed": 1}"#),
     ("a version as a text", r#"{"version": "1"}"#),
@@ -124,7 +124,7 @@ const OF_THE_PARTS: &[(&str, &str)] = &[
     ("a comment of a list", r#"{"version": 1, "comment": ["one", "two"]}"#),
 ];
 
-/// Files of which parts cannot be read: what depends on them is not held against them, all else is.
+/// Files with unreadable sections. Checks that depend on those are skipped, and the rest still run.
 const OF_SEVERAL_PARTS: &[(&str, &str)] = &[
     (
         "a cluster that cannot be read",
@@ -154,7 +154,7 @@ const OF_SEVERAL_PARTS: &[(&str, &str)] = &[
     ),
 ];
 
-/// Scripts with mistakes: of a cluster of five with two clients, on a network that delivers.
+/// Scripts with mistakes, for five nodes, two clients and automatic delivery.
 const OF_THE_SCRIPT: &[(&str, &str)] = &[
     ("an action misspelt", r#"{"crsh": ["A"]}"#),
     ("no action", r#"{"at": "1ms"}"#),
@@ -366,7 +366,7 @@ fn each_mistake_gets_its_place_and_its_sentence() {
     pinned::hold(&places, include_str!("mistakes.txt"), "it/mistakes.txt");
 }
 
-/// Words that a program written in Rust uses of itself.
+/// Rust terms that must not appear in error messages.
 const OF_THE_PROGRAM: &[&str] = &[
     "u8",
     "u16",
@@ -400,12 +400,12 @@ const OF_THE_PROGRAM: &[&str] = &[
 ];
 
 #[test]
-fn each_mistake_is_told_with_its_line_and_in_words_of_the_file() {
+fn each_mistake_is_reported_with_its_line_and_without_rust_terms() {
     let schema = Checked::new();
     for (what, _, bytes) in cases() {
         let problems = problems(&bytes);
         if problems.is_empty() {
-            // It can only mean one thing, which is a scenario.
+            // The mistake is unambiguous, so the file is accepted.
             let text = scenario::text_of(&bytes).expect("a text");
             let json = scenario::as_json(&text).expect("JSON");
             assert_eq!(schema.fault(&json), None, "{what}");
@@ -416,14 +416,13 @@ fn each_mistake_is_told_with_its_line_and_in_words_of_the_file() {
     }
 }
 
-/// What is not as it should be of a problem: that it has no place, or has a word of the program in
-/// its sentence.
+/// Returns a complaint if the problem has no location or its message uses a Rust term.
 pub fn unplain(problem: &Problem) -> Option<String> {
     if problem.line() == 0 || problem.column() == 0 {
         return Some(format!("without a line: {problem}"));
     }
     let sentence = problem.sentence();
-    // What the file says is quoted as it is.
+    // Skip text quoted from the file.
     let outside: String = sentence.split('"').step_by(2).collect();
     let words: Vec<&str> = outside.split(|letter: char| !letter.is_alphanumeric()).collect();
     let is_there =

@@ -1,5 +1,5 @@
-//! A mistake of every kind at every place that a file has: whatever the schema refuses is refused,
-//! and each is told with its line and in the words of the file.
+//! Tries every kind of mistake at every position in a file. Accepted files must match the schema once
+//! normalized, and errors must give a line and use the file's terms.
 
 use crate::mistakes::unplain;
 use crate::schema::{Checked, files};
@@ -8,7 +8,7 @@ use quorumscope::scenario::{self, ProblemKind};
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
 
-/// What may stand there by mistake.
+/// Returns wrong values to substitute.
 fn wrong() -> Vec<Value> {
     vec![
         Value::Null,
@@ -30,7 +30,7 @@ fn wrong() -> Vec<Value> {
     ]
 }
 
-/// The same with an item or a field too many, and with one too few.
+/// Returns variants of `value` with an extra or a missing entry.
 fn misshapen(value: &Value) -> Vec<Value> {
     let mut found = Vec::new();
     match value {
@@ -56,7 +56,7 @@ fn misshapen(value: &Value) -> Vec<Value> {
     found
 }
 
-/// The places of all values below one, as JSON pointers.
+/// Collects the JSON pointers of `value` and its descendants.
 fn places(value: &Value, place: &str, all: &mut Vec<String>) {
     all.push(place.to_owned());
     match value {
@@ -74,14 +74,14 @@ fn places(value: &Value, place: &str, all: &mut Vec<String>) {
     }
 }
 
-/// The same for all items of a list.
+/// Replaces the array indexes in a pointer with `*`.
 fn shape(place: &str) -> String {
     let parts = place.split('/');
     let parts = parts.map(|part| if part.parse::<usize>().is_ok() { "*" } else { part });
     parts.collect::<Vec<_>>().join("/")
 }
 
-/// What is not as it should be where something wrong stands at a place.
+/// Tries each wrong value at `place` and returns the cases that were handled badly.
 fn faults(file: &Value, place: &str, schema: &Checked) -> Vec<String> {
     let mut faults = Vec::new();
     let here = file.pointer(place).into_iter().flat_map(misshapen);
@@ -97,7 +97,7 @@ fn faults(file: &Value, place: &str, schema: &Checked) -> Vec<String> {
         let told = problems.iter().filter_map(unplain);
         faults.extend(told.map(|fault| format!("{place}: {fault}")));
         let is_refused = problems.iter().any(|problem| problem.kind() == ProblemKind::Error);
-        // Whatever is read can be written as the schema has it.
+        // Any accepted file must normalize to JSON that matches the schema.
         if !is_refused
             && let Some(fault) = scenario::as_json(&text).ok().and_then(|json| schema.fault(&json))
         {
@@ -108,7 +108,7 @@ fn faults(file: &Value, place: &str, schema: &Checked) -> Vec<String> {
 }
 
 #[test]
-fn every_wrong_value_at_every_place_is_told_in_plain_words() {
+fn every_wrong_value_gets_a_plain_error() {
     let schema = Checked::new();
     let (mut seen, mut faults) = (BTreeSet::new(), Vec::new());
     for (_, text) in files() {
@@ -134,7 +134,7 @@ const SAMPLE: &str = r#"{
 }"#;
 
 #[test]
-fn every_letter_too_many_or_too_few_is_told_in_plain_words() {
+fn every_extra_or_missing_character_gets_a_plain_error() {
     let mut broken = 0;
     for at in 0..SAMPLE.len() {
         let (before, rest) = SAMPLE.split_at(at);

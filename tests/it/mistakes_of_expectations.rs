@@ -1,6 +1,6 @@
-//! Mistakes in what a script expects: rows of the table in `mistakes.txt`.
+//! Mistakes in expectations. The results are pinned in `mistakes.txt`.
 
-/// Scripts with mistakes, as those of `mistakes.rs`.
+/// Scripts in the same format as in `mistakes.rs`.
 pub const OF_EXPECTATIONS: &[(&str, &str)] = &[
     (
         "a count of nothing",
@@ -168,7 +168,7 @@ pub const OF_EXPECTATIONS: &[(&str, &str)] = &[
     ),
 ];
 
-/// Each `all` gains a list when it is read, so only then is this deeper than JSON may be.
+/// Parsing wraps the operand of each `all` in a list, so only the expanded form exceeds the depth limit.
 #[test]
 fn short_forms_that_nest_too_deep_get_the_same_error_as_deep_text() {
     let refusal = |depth: usize| {

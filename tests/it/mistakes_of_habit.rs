@@ -1,7 +1,6 @@
-//! Mistakes of people who know other systems, or other kinds of files: rows of the table in
-//! `mistakes.txt`.
+//! Mistakes carried over from other systems and file formats. The results are pinned in `mistakes.txt`.
 
-/// Texts that are another kind of file, or have letters of one.
+/// Files in another format, or with leftovers of one.
 pub const OF_OTHER_FILES: &[(&str, &str)] = &[
     ("a block of Markdown", "```json\n{\"version\": 1}\n```\n"),
     ("the end of a block of Markdown", "{\"version\": 1}\n```\n"),
@@ -18,7 +17,7 @@ pub const OF_OTHER_FILES: &[(&str, &str)] = &[
     ("a number to the base of 16", "{\"version\": 1, \"seed\": 0x2A}"),
 ];
 
-/// Files with words of other systems, or with fields in another part.
+/// Files that use other systems' terms, or put fields in the wrong section.
 pub const OF_OTHER_SYSTEMS: &[(&str, &str)] = &[
     ("names in one text", r#"{"version": 1, "cluster": {"nodes": "A, B, C"}}"#),
     ("clients in one text", r#"{"version": 1, "clients": "Alice, Bob"}"#),
@@ -49,7 +48,7 @@ pub const OF_OTHER_SYSTEMS: &[(&str, &str)] = &[
     ),
 ];
 
-/// Scripts, as those of `mistakes.rs`.
+/// Scripts in the same format as in `mistakes.rs`.
 pub const OF_OTHER_SCRIPTS: &[(&str, &str)] = &[
     (
         "steps of other systems",

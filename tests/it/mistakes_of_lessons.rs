@@ -1,5 +1,4 @@
-//! Lessons that are none: each is the example for authors with something changed, and is refused by the
-//! name of what is wrong.
+//! Invalid lessons, made by editing the example for authors. Each error must name the mistake.
 
 use crate::pinned;
 use crate::wording::hold_problems;
@@ -16,13 +15,13 @@ const OTHERS: &str = r#"[
            "because": "That would happen if all three had to store it."},
           {"answer": "unavailable", "because": "Nobody refuses it: A cannot know yet that C is down."}
         ]"#;
-// What takes their places.
+// Their replacements.
 const GET: &str = r#"{"get": {"id": "g", "client": "Alice", "via": "A"}}, {"#;
 const CLOCK: &str = r#"{"op": "p2", "of": "clock"}"#;
 const SHARE: &str = r#"{"ring": {"node": "A"}}"#;
 const PUZZLE: &str = r#"[{"some": {"kind": "put", "outcome": "unavailable"}}]"#;
 
-/// What is changed into what, and the mistake's name. `mistakes_of_lessons.txt` pins the places.
+/// The replacements and the mistake's name. `mistakes_of_lessons.txt` pins the locations.
 const MISTAKES: &[(&[(&str, &str)], &str)] = &[
     (
         &[(r#""w": 3"#, r#""w": 2"#), (r#""answer": "unavailable""#, r#""answer": "ok""#)],
@@ -149,7 +148,7 @@ const MISTAKES: &[(&[(&str, &str)], &str)] = &[
 ];
 
 #[test]
-fn what_makes_no_lesson_is_refused_by_name() {
+fn invalid_lessons_are_rejected_with_a_specific_error() {
     let page = include_str!("../../docs/lessons.md");
     let (_, example) = page.split_once("```json\n").expect("an example");
     let (example, _) = example.split_once("```").expect("its end");

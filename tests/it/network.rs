@@ -1,4 +1,4 @@
-//! The network as the page shows and changes it: its weather, delays, losses, and what is refused.
+//! The network panel: presets, latency, loss and invalid input.
 
 use crate::sentences;
 use quorumscope::app::{ClientMsg, ClusterMsg, FileMsg, LinkDraft, Model, Msg, TimeMsg, update};
@@ -27,7 +27,7 @@ fn last_notice(model: &Model) -> String {
     model.notices().last().map(|notice| notice.text.to_string()).unwrap_or_default()
 }
 
-/// The run that is saved is the one on screen.
+/// Asserts that the saved run matches the current one.
 fn plays_again(model: &Model) {
     let saved = scenario::parse(&model.saved_run()).expect("a saved run is a scenario");
     let again = scenario::play(&saved).history;
@@ -48,7 +48,7 @@ fn network_of(model: &Model) -> quorumscope::sim::setup::Network {
 }
 
 #[test]
-fn every_weather_is_in_force_from_the_moment_it_is_chosen() {
+fn a_network_preset_takes_effect_immediately() {
     for weather in Weather::ALL {
         let mut model = Model::new();
         assert_eq!(panel(&model).weather, Some(Weather::Calm));
@@ -63,7 +63,7 @@ fn every_weather_is_in_force_from_the_moment_it_is_chosen() {
 }
 
 #[test]
-fn another_law_keeps_the_least_delay_and_the_mean() {
+fn changing_the_distribution_keeps_the_minimum_and_the_mean() {
     let mut model = Model::new();
     for (law, expected) in [
         (LatencyLaw::Exponential, vec![5_000, 10_000]),
@@ -79,7 +79,7 @@ fn another_law_keeps_the_least_delay_and_the_mean() {
 }
 
 #[test]
-fn what_is_typed_is_taken_or_answered_with_a_sentence() {
+fn typed_input_is_applied_or_rejected_with_a_message() {
     let mut model = Model::new();
     type_latency(&mut model, 1, "0.4 s");
     assert_eq!(bounds(&model), [5_000, 400_000]);
@@ -122,7 +122,7 @@ fn a_change_of_the_network_is_taken_back_with_its_step() {
 }
 
 #[test]
-fn where_a_script_delivers_there_is_nothing_to_set() {
+fn a_manual_network_has_no_settings() {
     let mut model = Model::new();
     let run = r#"run={"version": 1, "network": "manual", "script": []}"#;
     update(&mut model, FileMsg::OpenText(run.to_owned()));
@@ -133,7 +133,7 @@ fn where_a_script_delivers_there_is_nothing_to_set() {
 }
 
 #[test]
-fn a_table_of_delays_can_be_left_for_a_plain_law() {
+fn a_latency_table_can_be_replaced_by_a_simple_distribution() {
     let mut model = Model::new();
     let run = r#"run={"version": 1, "network": {"latency": {"table": [["10ms", 3], ["30ms", 1]]}}, "script": []}"#;
     update(&mut model, FileMsg::OpenText(run.to_owned()));
@@ -179,7 +179,7 @@ fn one_link_is_made_slow_lossy_or_silent_and_cleared() {
         hold_link(&model, change, amount);
         let before = model.saved_run();
         change_link(&mut model, change, text);
-        assert_eq!(model.saved_run(), before, "it is so already");
+        assert_eq!(model.saved_run(), before, "nothing to change");
         update(&mut model, Msg::Client(0, ClientMsg::Put));
         update(&mut model, TimeMsg::JumpToEnd);
         plays_again(&model);
@@ -188,9 +188,9 @@ fn one_link_is_made_slow_lossy_or_silent_and_cleared() {
     }
 }
 
-/// Of rules that stand together not all would count: what is chosen last is what happens.
+/// Some link rules would mask others, so the latest choice must win.
 #[test]
-fn what_is_chosen_last_for_a_link_is_in_force() {
+fn the_latest_link_rule_wins() {
     let mut model = Model::new();
     for (change, text) in [
         (LinkChange::Latency, "10 ms"),
@@ -207,7 +207,7 @@ fn what_is_chosen_last_for_a_link_is_in_force() {
 }
 
 #[test]
-fn what_a_link_cannot_be_made_is_refused_in_words() {
+fn invalid_link_rules_are_rejected_with_a_message() {
     let mut model = Model::new();
     change_link(&mut model, LinkChange::Delay, "a while");
     assert_eq!(last_notice(&model), log::no_delay("a while"));
@@ -219,8 +219,8 @@ fn what_a_link_cannot_be_made_is_refused_in_words() {
     let (alice, bob) = (place(End::Client(0)), place(End::Client(1)));
     let form = LinkDraft::default();
     assert!(form.msg(&ends).is_some(), "from the first node to the second");
-    assert_eq!(form.from(alice).to(bob).msg(&ends), None, "clients do not speak with each other");
-    assert_eq!(form.to(0).msg(&ends), None, "nobody speaks with itself");
+    assert_eq!(form.from(alice).to(bob).msg(&ends), None, "clients don't talk to each other");
+    assert_eq!(form.to(0).msg(&ends), None, "a link needs two different ends");
     let saved = model.saved_run();
     let (from, to, text) = (End::Client(0), End::Client(1), String::new());
     update(&mut model, ClusterMsg::ChangeLink { from, to, change: LinkChange::Drop, text });

@@ -1,5 +1,4 @@
-//! What the program says in two places it says once: what a merge writes, and whether the replicas of
-//! a key agree.
+//! Different parts of the program agree on what a merge writes and on whether replicas have converged.
 
 use crate::playing::{opened, play};
 use quorumscope::app::{ClientMsg, MergeChoice, Msg, TimeMsg, update};
@@ -37,9 +36,9 @@ fn replicas_that_are_all_down_agree_in_the_picture_as_in_a_script() {
     assert_eq!(model.scene().replicas.agreement, Agreement::Converged);
 }
 
-/// Two copies of one event and one value, of which one has heard of more.
+/// Two copies have the same dot and value, but one has a larger clock.
 #[test]
-fn a_verdict_says_of_agreement_what_an_expectation_says() {
+fn verdicts_and_expectations_agree_on_convergence() {
     let text = r#"{"version": 1, "clients": ["Ann"],
         "cluster": {"preset": "riak", "nodes": ["A", "B", "C"], "anti_entropy": null},
         "script": [

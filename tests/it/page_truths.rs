@@ -1,4 +1,4 @@
-//! What the page says of a run is true of it, and starting anew starts anew.
+//! The page describes runs accurately, and starting over leaves no old state behind.
 
 use crate::sentences;
 use quorumscope::app::{
@@ -11,7 +11,7 @@ use quorumscope::scenario;
 use quorumscope::scene::{Agreement, End, Importance, MemberStatus, NodeState};
 use quorumscope::time::SimDuration;
 
-/// A run of this file, at its end.
+/// Opens a file and jumps to its end.
 fn opened(text: &str) -> Model {
     let mut model = Model::new();
     update(&mut model, FileMsg::OpenText(text.to_owned()));
@@ -24,7 +24,7 @@ fn put(model: &mut Model, client: u16) {
     update(model, TimeMsg::JumpToEnd);
 }
 
-/// The nodes that hold something of the key on the stage, and those that do not.
+/// Returns the nodes that do and don't show a copy of the key.
 fn holders(model: &Model) -> (Vec<u16>, Vec<u16>) {
     let nodes = model.scene().stage.nodes.clone();
     let (holds, lacks): (Vec<_>, Vec<_>) = nodes.iter().partition(|node| !node.holds.is_empty());
@@ -104,8 +104,8 @@ fn another_system_starts_with_new_carts_and_its_own_ring() {
         put(&mut model, 0);
         update(&mut model, FileMsg::ChoosePreset(preset));
         assert_eq!(model.drafts(), carts, "{preset}");
-        assert!(!model.notices().is_empty(), "{preset}: it is said");
-        // What the page has set otherwise than the preset stands in the file.
+        assert!(!model.notices().is_empty(), "{preset}: it is reported");
+        // Any override of the preset would appear in the saved file.
         let file = scenario::parse(&model.saved_run()).expect("a saved run");
         let (policy, named) = (&file.setup().policy, Policy::named(preset).expect("a preset"));
         assert_eq!(policy.placement, named.placement, "{preset}");
@@ -116,7 +116,7 @@ fn another_system_starts_with_new_carts_and_its_own_ring() {
 }
 
 #[test]
-fn the_form_of_a_partition_shows_the_groups_of_now() {
+fn the_partition_form_shows_the_current_groups() {
     let mut model = Model::new();
     let draft = PartitionDraft::default().with(End::Node(4), 2).with(End::Client(1), 2);
     let msg = draft.msg(&model.scene().partition);
@@ -129,9 +129,9 @@ fn the_form_of_a_partition_shows_the_groups_of_now() {
     assert_eq!(standing, PartitionDraft::default());
 }
 
-/// MySQL as the page makes it: two carts, more servers, the leader dies, and any follower is promoted.
+/// With the MySQL preset: writes two carts, adds servers, crashes the leader and promotes any follower.
 #[test]
-fn whoever_is_promoted_every_acknowledged_cart_is_still_there() {
+fn acknowledged_carts_survive_any_promotion() {
     let prepared = || {
         let mut model = Model::new();
         update(&mut model, FileMsg::ChoosePreset("mysql"));

@@ -1,11 +1,11 @@
-//! The path of a request: whom its client asks, who hands it on to whom, and that one dead node is
-//! no reason for anything to fail.
+//! Request routing: which node the client contacts and how requests are forwarded. One dead node must not
+//! make a request fail.
 
 use quorumscope::scenario;
 use quorumscope::sim::trace::TraceKind;
 use serde_json::{Value, json};
 
-/// The presets without an operator who has to say who leads.
+/// The presets that need no manual failover.
 const PRESETS: [&str; 4] = ["dynamo", "riak", "cassandra", "dynamodb"];
 const SIX: [&str; 6] = ["A", "B", "C", "D", "E", "F"];
 
@@ -29,7 +29,7 @@ fn operations(report: &Value) -> &[Value] {
     report["ops"].as_array().map_or(&[], Vec::as_slice)
 }
 
-/// How many nodes hold this value of a key, hinted copies aside.
+/// Counts the nodes that store this value for `key`, excluding hints.
 fn holders(report: &Value, key: &str, value: &str) -> usize {
     let nodes = report["nodes"].as_object().expect("nodes by name");
     let holds = |node: &&Value| {
@@ -95,7 +95,7 @@ fn a_replica_is_killed_and_every_other_node_takes_puts_at_once() {
 }
 
 #[test]
-fn the_report_says_whom_a_client_asked_who_handed_on_and_who_coordinated() {
+fn the_report_names_the_contacted_forwarding_and_coordinating_nodes() {
     let cluster = json!({
         "preset": "riak",
         "nodes": ["A", "B", "C", "D"],
@@ -161,13 +161,13 @@ fn a_client_asks_each_node_once_and_keeps_its_time_stamp() {
     }
 }
 
-/// How many requests left a client or a node, of all that were tried.
+/// Counts the requests that clients and nodes actually sent.
 fn requests(played: &scenario::Played) -> u64 {
     reported(played)["messages"]["request"].as_u64().unwrap_or(0)
 }
 
 #[test]
-fn nothing_is_sent_where_no_connection_comes_about() {
+fn nothing_is_sent_if_the_connection_fails() {
     let cluster = json!({"nodes": 3, "client_retry": "silent", "connect_timeout": "10ms"});
     let put = |via: Option<&str>| match via {
         Some(via) => json!({"put": {"client": "Ann", "key": "k", "value": "v", "via": via}}),

@@ -1,5 +1,5 @@
-//! The picture tells what the engine has, at every step of every file: who has a request, how far it
-//! is by its coordinator's own count, who is asked, who waits until when, and which messages come.
+//! The scene matches the engine at every step of every file: coordinators, quorum progress, contacted
+//! replicas, deadlines and messages.
 
 use crate::scenarios::files;
 use crate::wording::count_lines;
@@ -25,7 +25,7 @@ use std::path::{Path, PathBuf};
 use std::rc::Rc;
 
 #[test]
-fn the_picture_is_the_engines_at_every_step_of_every_file() {
+fn the_scene_matches_the_engine_at_every_step_of_every_file() {
     let paths: Vec<PathBuf> = files().collect();
     let differs = |path: &&PathBuf| std::panic::catch_unwind(|| compare_all(path)).is_err();
     let differing: Vec<&PathBuf> = paths.iter().filter(differs).collect();
@@ -63,7 +63,7 @@ fn compare_all(path: &Path) {
     compare_account(&history, &picture(&mut cache, &history, &selection), path);
 }
 
-/// The account says that something may be done twice no more often than somebody begins it anew.
+/// Checks that the log warns of a possible duplicate no more often than a request is restarted.
 fn compare_account(history: &History, scene: &Scene, path: &Path) {
     let mut begun: BTreeMap<(OpId, bool), usize> = BTreeMap::new();
     let mut asked_again = 0;
@@ -88,7 +88,7 @@ fn compare_account(history: &History, scene: &Scene, path: &Path) {
     let templates: BTreeSet<&String> = templates.iter().flatten().collect();
     let told: usize = templates.iter().map(|one| count_lines(&scene.account, one)).sum();
     assert!(told <= anew + asked_again, "{}: {told} of {anew} and {asked_again}", path.display());
-    // Who needs no answer has no quorum to speak of.
+    // A request that needs no answers shouldn't mention a quorum.
     let is_empty = |line: &&LogLine| line.text.contains("of 0 ");
     assert_eq!(scene.account.iter().find(is_empty), None, "{}", path.display());
 }
@@ -97,7 +97,7 @@ fn picture(cache: &mut SceneCache, history: &History, selection: &Selection) -> 
     cache.scene(&View { history, time: history.world().now(), selection })
 }
 
-/// The requests that somebody waits for or works on.
+/// Returns the requests that are pending at a client or a node.
 fn live(world: &World) -> BTreeSet<OpId> {
     let pending = world.clients().iter().flat_map(|client| client.pending.keys().copied());
     let works = world.hosts().iter().flat_map(|host| host.node.work().keys().copied());
@@ -135,7 +135,7 @@ fn compare_request(history: &History, ledger: &Ledger, request: &RequestPanel, p
         compare_wait_of(world, host, request, &place);
     }
     if let Some(coordinator) = record.coordinator {
-        // Of several the one that had a quorum, else the last.
+        // With several coordinators, use the one that reached a quorum, or else the last.
         let name = world.names().node(coordinator);
         let all = &request.coordinations;
         let met =
@@ -165,12 +165,12 @@ fn compare_request(history: &History, ledger: &Ledger, request: &RequestPanel, p
     }
 }
 
-/// One node's work beside what is shown of it.
+/// Compares a coordinator's state with its panel.
 fn compare_work(world: &World, work: &RequestInFlight, shown: &CoordinationPanel, place: &str) {
     assert_eq!((shown.needed, shown.filled), work.progress(), "{place}");
     assert!(!shown.forgotten, "{place}");
     assert_eq!(work.part, shown.part, "{place}");
-    // Nobody waits for what a delete reads back: it has no outcome before it is done.
+    // No client waits for a delete's read-back, so it has no outcome until it finishes.
     if work.part != Part::ReadsBack {
         assert_eq!(work.replied, shown.outcome != RequestOutcome::Pending, "{place}");
     }
@@ -222,7 +222,7 @@ fn shown_outcome(outcome: message::Outcome) -> RequestOutcome {
     }
 }
 
-/// A coordinator that owes an answer is said to wait, for those whose answers are out.
+/// Checks that a coordinator that hasn't replied is shown waiting for the missing answers.
 fn compare_wait_of(world: &World, host: &Host, request: &RequestPanel, place: &str) {
     let name = world.names().node(host.node.id());
     let op = OpId(request.op);
@@ -230,12 +230,12 @@ fn compare_wait_of(world: &World, host: &Host, request: &RequestPanel, place: &s
     let forwarded_under = host.node.forwarded_under().find(|(other, _)| *other == op);
     let mut waits = request.waits.iter().filter(|wait| wait.who == *name);
     if let Some((_, forwarded)) = forwarded_under {
-        let wait = waits.next().expect("who hands on waits for a sign");
+        let wait = waits.next().expect("a forwarding node waits");
         assert_eq!(wait.whom[0].0, *world.names().node(forwarded.to()), "{place}: {name}");
         assert!(wait.until.is_some_and(|until| until <= forwarded.until()), "{place}: {name}");
     }
     if let Some((seat, waiting)) = host.node.seats().waiting(op) {
-        let wait = waits.next().expect("who is to lead waits for the others");
+        let wait = waits.next().expect("a candidate waits for the others");
         let group = host.node.group(seat.key, world.cluster().policy.quorum.n);
         let silent = group.iter().filter(|node| !seat.have_spoken().contains(node));
         let silent: Vec<_> = silent.map(|node| Rc::clone(world.names().node(*node))).collect();
@@ -266,7 +266,7 @@ fn compare_wait_of(world: &World, host: &Host, request: &RequestPanel, place: &s
     assert!(wait.until.is_none_or(|until| until <= work.deadline), "{place}: {name}");
 }
 
-/// The way of a request begins with its client and goes where its messages went.
+/// Checks that a request's route starts at its client and follows its messages.
 fn compare_path(history: &History, request: &RequestPanel, place: &str) {
     let world = history.world();
     let mut sent = BTreeSet::new();
@@ -314,7 +314,7 @@ fn compare_gauges(world: &World, scene: &Scene, request: &RequestPanel, place: &
     }
 }
 
-/// Every message that is on its way, waits or is held is shown as what it is.
+/// Checks the displayed status of every in-flight, stalled and held message.
 fn compare_messages(world: &World, scene: &Scene, place: &str) {
     let under_way = world.flights().chain(world.held()).chain(world.stalled());
     let told = under_way.filter(|flight| !flight.envelope.message.kind().is_background());
@@ -331,7 +331,7 @@ fn fates(scene: &Scene) -> BTreeMap<u64, FlightStatus> {
     scene.stage.flights.iter().map(|flight| (flight.id, flight.status)).collect()
 }
 
-/// A message that was said to come came, and one that was said not to did not.
+/// Checks that messages arrive or get lost as the scene predicted.
 fn compare_fates(before: &BTreeMap<u64, FlightStatus>, happened: &[TraceEvent], place: &str) {
     if happened.iter().any(|event| matches!(event.kind, TraceKind::Commanded(_))) {
         return;

@@ -1,23 +1,23 @@
-//! How the tests of the application play a run, and walk back through it.
+//! Helpers for playing and rewinding runs in the app model.
 
 use crate::scenarios;
 use quorumscope::app::{FileMsg, Model, TimeMsg, update};
 use std::path::Path;
 
-/// The text of the scenario of the tests by that name.
+/// Reads a scenario from `tests/scenarios`.
 pub fn named(name: &str) -> String {
     let path = format!("{}/tests/scenarios/{name}.json", env!("CARGO_MANIFEST_DIR"));
     scenarios::read(Path::new(&path))
 }
 
-/// The application, once somebody has opened this scenario in it.
+/// Returns a model with this scenario open.
 pub fn opened(text: &str) -> Model {
     let mut model = Model::new();
     update(&mut model, FileMsg::OpenText(text.to_owned()));
     model
 }
 
-/// Plays on until nothing is under way, as frames of a sixtieth of a second would.
+/// Plays at 60 frames per second until the run is idle.
 pub fn play(model: &mut Model) {
     for _ in 0..200_000 {
         if !model.is_moving() {
@@ -25,10 +25,10 @@ pub fn play(model: &mut Model) {
         }
         update(model, TimeMsg::Frame(16_667));
     }
-    panic!("the run does not come to rest");
+    panic!("the run never becomes idle");
 }
 
-/// Backwards, step by step, every picture is the one that is seen again on the way there.
+/// Steps back to the start and forward again, asserting the same scenes in both directions.
 pub fn walk_both_ways(model: &mut Model) {
     let mut seen = vec![model.scene()];
     while !model.position().at_start {

@@ -1,5 +1,5 @@
-//! Each puzzle played by hand on the page, with its solution and with moves that miss it. What the card
-//! says is watched in every frame.
+//! Plays each puzzle through the page's controls, with right and wrong moves, and checks the card in every
+//! frame.
 
 use crate::app_lessons::{card, open, puzzle};
 use crate::scenarios::{files_of, read};
@@ -10,7 +10,7 @@ use serde_json::{Value, json};
 
 const FRAME_US: u64 = 20_000;
 
-/// What the card says of the puzzle.
+/// The status that the puzzle card shows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Verdict {
     Fresh,
@@ -19,7 +19,7 @@ enum Verdict {
     Solved,
 }
 
-/// Reads the card, which says one thing at a time, and "Not yet" only with a reason.
+/// Reads the card's status. Asserts that there is only one, and that "Not yet" has a reason.
 fn verdict(card: &PuzzleCard) -> Verdict {
     assert!(card.still.iter().all(|still| !still.trim().is_empty()), "{card:?}");
     assert!(!card.is_shown, "{card:?}");
@@ -32,10 +32,9 @@ fn verdict(card: &PuzzleCard) -> Verdict {
     }
 }
 
-/// A learner at a puzzle.
 struct Learner {
     model: Model,
-    /// What the card has said since the last move.
+    /// The statuses shown since the last move.
     said: Vec<Verdict>,
     place: String,
 }
@@ -59,7 +58,7 @@ impl Learner {
         client.unwrap_or_else(|| panic!("{}: no client {name}", self.place)).id
     }
 
-    /// Looks at the card. Without another move a verdict stays as it is.
+    /// Records the card's status. A verdict must not change without another move.
     fn look(&mut self) {
         let now = verdict(&puzzle(&self.model));
         let last = self.said.last().copied();
@@ -84,7 +83,7 @@ impl Learner {
         self.look();
     }
 
-    /// Plays on while this holds and something moves.
+    /// Plays while `goes_on` is true and the run is moving.
     fn play(&mut self, goes_on: impl Fn(&Model) -> bool) {
         while self.model.is_moving() && goes_on(&self.model) {
             update(&mut self.model, TimeMsg::Frame(FRAME_US));
@@ -92,7 +91,7 @@ impl Learner {
         }
     }
 
-    /// Writes the cart that the step has.
+    /// Edits the client's cart to match `cart`.
     fn put(&mut self, client: u16, cart: &Value) {
         let has = self.model.drafts()[usize::from(client)].items.clone();
         for item in has
@@ -109,7 +108,7 @@ impl Learner {
         }
     }
 
-    /// Does a step of a script as a learner would.
+    /// Performs a script step through the page's controls.
     fn take(&mut self, step: &Value) {
         let (word, what) = step.as_object().and_then(|step| step.iter().next()).expect("a step");
         let request = |learner: &mut Self, msg: ClientMsg| {
@@ -177,7 +176,7 @@ impl Learner {
         }
     }
 
-    /// Does all these steps, waits to the end, and returns whether the puzzle is solved.
+    /// Performs the steps, plays to the end, and returns whether the puzzle is solved.
     fn solves_by(mut self, steps: &Value) -> bool {
         self.look();
         for step in steps.as_array().expect("steps") {

@@ -6,7 +6,7 @@ use quorumscope::link;
 use quorumscope::scene::{AnswerForm, LessonPart, LessonReview};
 use serde_json::{Value, json};
 
-/// A question answered by a choice, by nodes, by a number and by a clock, and a step that only tells.
+/// A lesson with one question of each kind (choice, nodes, number, clock) and a text-only step.
 const LESSON: &str = r#"{
     "version": 1, "title": "Changed", "clients": ["Alice"],
     "cluster": {"nodes": ["A", "B", "C"], "preference": {"*": ["A", "B", "C"]}},
@@ -26,20 +26,20 @@ const LESSON: &str = r#"{
 }"#;
 const STEPS: usize = 5;
 
-/// Opens a receipt with these answers, by the numbers of their steps.
+/// Opens a receipt with these answers, keyed by step number.
 fn opened(answers: &Value) -> (Model, String) {
     let receipt = json!({"lesson": "", "text": LESSON, "answers": answers, "later": {"x": 1}});
     let link = link::to_receipt(&receipt.to_string());
     let mut model = Model::new();
     open(&mut model, &link);
     assert!(model.notices().is_empty(), "{:?}", model.notices());
-    // First comes the summary, and then the lesson.
+    // The summary comes before the lesson.
     assert!(matches!(card(&model).part, LessonPart::Reviews(_)));
     update(&mut model, LessonMsg::Onward);
     (model, link)
 }
 
-/// Leads on to the next step, and looks at what happens in this one.
+/// Plays the current step and advances to the next.
 fn next(model: &mut Model) {
     let step = card(model).step;
     while card(model).step == step {
@@ -109,7 +109,7 @@ fn answers_that_no_longer_fit_are_shown_and_not_judged() {
 }
 
 #[test]
-fn a_part_that_cannot_be_read_does_not_take_the_others_along() {
+fn an_unreadable_answer_does_not_affect_the_others() {
     let (mut model, _) = opened(&json!({
         "1": {"shape": "round"}, "2": {"nodes": ["A", "B", "C"]}, "3": 5, "x": {"number": 1},
     }));

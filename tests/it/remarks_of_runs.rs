@@ -1,11 +1,11 @@
-//! What is told only once a script is played: of expectations that fail what was found, and of steps that
-//! could not be done as they are written.
+//! Run-time diagnostics: the actual values behind failed expectations, and warnings about steps that couldn't
+//! run as written.
 
 use crate::mistakes::script;
 use crate::wording::hold_values;
 use quorumscope::scenario::{self, Problem};
 
-/// What each expectation that failed says, and the warnings.
+/// Returns the messages of the failed expectations, and the warnings.
 fn told(steps: &str) -> (Vec<String>, Vec<Problem>) {
     let scenario = scenario::parse(&script(steps)).expect("a well-formed file");
     let played = scenario::play(&scenario);
@@ -22,7 +22,7 @@ fn hold_warnings(id: &str, warnings: &[Problem], expected: &[(&str, &str)]) {
 }
 
 #[test]
-fn what_was_found_is_written_as_a_file_would_and_says_what_differs() {
+fn actual_values_use_file_syntax_and_show_the_difference() {
     let (found, _) = told(
         r#"{"put": {"id": "w", "client": "Bob", "value": ["milk", "eggs"]}}, {"run_until": "idle"},
            {"expect": {"op": "w", "outcome": "unknown", "values": [["eggs", "milk"]]}},
@@ -36,7 +36,7 @@ fn what_was_found_is_written_as_a_file_would_and_says_what_differs() {
 }
 
 #[test]
-fn what_does_nothing_and_what_comes_too_late_is_warned_of() {
+fn ineffective_and_late_steps_get_warnings() {
     let (_, warnings) = told(
         r#"{"handoff": {"from": "D", "to": "A"}}, {"advance": "1s"}, {"at": "500ms", "heal": true}"#,
     );
@@ -48,7 +48,7 @@ fn what_does_nothing_and_what_comes_too_late_is_warned_of() {
 }
 
 #[test]
-fn who_waits_for_nothing_or_not_at_all_is_told() {
+fn useless_and_missing_waits_get_warnings() {
     let (_, warnings) = told(
         r#"{"get": {"id": "g", "client": "Bob"}}, {"put": {"client": "Bob", "value": "v", "context": "g"}},
            {"run_until": {"op": "g"}}, {"delete": {"client": "Bob", "context": "g"}},
@@ -61,10 +61,9 @@ fn who_waits_for_nothing_or_not_at_all_is_told() {
     );
 }
 
-/// What a write makes is known once its coordinator has stored it, and where the last write wins nobody
-/// needs to know it.
+/// A write's context is available once its coordinator has stored it. Last-write-wins doesn't need it.
 #[test]
-fn a_context_is_missed_only_where_it_is_not_there_yet_and_decides() {
+fn a_missing_context_gets_a_warning_only_if_it_matters() {
     for (preset, after, is_replaced) in [
         ("riak", "8ms", true),
         ("riak", "1ms", false),
@@ -85,8 +84,8 @@ fn a_context_is_missed_only_where_it_is_not_there_yet_and_decides() {
 }
 
 #[test]
-fn a_handoff_to_whom_a_copy_belongs_by_now_is_no_handoff_of_nothing() {
-    // C is no replica under the new N: what D kept for it goes to A and B.
+fn a_handoff_to_new_owners_does_not_count_as_empty() {
+    // C isn't a replica under the new N, so D's hint for it goes to A and B.
     let file = r#"{"version": 1, "network": "manual", "clients": ["Ann"],
         "cluster": {"preset": "dynamo", "nodes": ["A", "B", "C", "D"], "preference": {"*": ["A", "B", "C", "D"]}},
         "script": [{"suspect": {"node": "A", "peer": "C"}},
@@ -100,7 +99,7 @@ fn a_handoff_to_whom_a_copy_belongs_by_now_is_no_handoff_of_nothing() {
 }
 
 #[test]
-fn a_message_that_is_not_on_its_way_is_told_of() {
+fn a_message_that_is_not_in_flight_gets_a_warning() {
     let (found, warnings) = told(
         r#"{"hold": {"message": 0}}, {"put": {"client": "Bob", "value": "v", "via": "A"}},
            {"drop": {"message": 7}}, {"pause": ["A"]}, {"advance": "20ms"}, {"delay": {"message": 0, "until": "1s"}},
@@ -125,7 +124,7 @@ fn a_message_that_is_not_on_its_way_is_told_of() {
 }
 
 #[test]
-fn a_disk_that_cannot_be_set_back_is_told_of() {
+fn an_impossible_disk_restore_gets_a_warning() {
     let (found, warnings) = told(
         r#"{"advance": "1s"}, {"join": ["F"]}, {"advance": "1s"}, {"pause": ["B"]}, {"crash": ["C", "F"]},
            {"restore": {"nodes": ["A", "B", "C", "F"], "as_of": "500ms"}},

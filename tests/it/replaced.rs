@@ -1,4 +1,4 @@
-//! Nodes that are gone for good, and disks that are set back, as the page does it.
+//! Replacing dead nodes and restoring old disks from the page.
 
 use crate::sentences;
 use quorumscope::app::{ClientMsg, ClusterMsg, FileMsg, Model, Msg, TimeMsg, update};
@@ -10,7 +10,7 @@ fn finish(model: &mut Model) {
     update(model, TimeMsg::JumpToEnd);
 }
 
-/// A cluster that holds a cart, with a replica of it down.
+/// Returns a cluster that stores a cart, and the replica that is down.
 fn with_dead_replica() -> (Model, u16) {
     let mut model = Model::new();
     update(&mut model, Msg::Client(0, ClientMsg::Put));
@@ -31,7 +31,7 @@ fn last_notice(model: &Model) -> String {
     model.notices().last().map(|notice| notice.text.to_string()).unwrap_or_default()
 }
 
-/// A saved run is the same run.
+/// Asserts that saving and reopening gives the same run.
 fn opens_again(model: &Model) {
     let scenario = scenario::parse(&model.saved_run()).expect("a saved run is a scenario");
     let played = scenario::play(&scenario);
@@ -56,7 +56,7 @@ fn a_disk_that_is_set_back_to_before_the_write_holds_nothing() {
 }
 
 #[test]
-fn a_time_that_is_none_of_the_run_is_answered() {
+fn an_invalid_restore_time_is_reported() {
     let (mut model, node) = with_dead_replica();
     for text in ["10 d", "-1 s", "yesterday", "5"] {
         let before = model.saved_run();
@@ -91,7 +91,7 @@ fn a_node_that_is_gone_for_good_is_replaced_under_its_name() {
 }
 
 #[test]
-fn a_node_has_no_backup_from_before_it_was_one() {
+fn a_node_has_no_backup_from_before_it_joined() {
     let mut model = Model::new();
     update(&mut model, Msg::Client(0, ClientMsg::Put));
     finish(&mut model);
@@ -105,7 +105,7 @@ fn a_node_has_no_backup_from_before_it_was_one() {
     assert_eq!(model.saved_run(), before);
 }
 
-/// Two that ask for the same change at once get it once, and the run can be opened again.
+/// A change that is requested twice happens once, and the saved run still opens.
 #[test]
 fn a_change_of_members_that_waits_is_not_asked_for_twice() {
     let (mut model, node) = with_dead_replica();

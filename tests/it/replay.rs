@@ -1,12 +1,11 @@
-//! Scenario files that must run and hold: what comes with the program, the scripts of lessons, and others'
-//! schedules.
+//! The bundled runs, lesson scripts and test schedules all run and meet their expectations.
 
 use crate::pinned;
 use crate::scenarios::{FOLDERS, SCHEDULES, files, files_of, read};
 use quorumscope::scenario;
 use std::path::Path;
 
-/// Runs a scenario file and says what did not hold.
+/// Runs a scenario file and returns its failures.
 fn check(path: &Path) -> Vec<String> {
     let text = read(path);
     let scenario = match scenario::parse(&text) {
@@ -33,7 +32,7 @@ fn every_file_holds_what_it_claims() {
     FOLDERS.into_iter().for_each(check_folder);
 }
 
-/// What the files did when it was last looked at: their names, events and fingerprints.
+/// Each file's pinned name, event count and fingerprint.
 const RUNS: &str = include_str!("runs.txt");
 
 fn line(path: &Path) -> String {
@@ -44,8 +43,7 @@ fn line(path: &Path) -> String {
     format!("{name} {events} {:016x}\n", played.history.fingerprint())
 }
 
-/// A run that was shared shows in the next build what it showed in the last. A file that came since
-/// is not in the list until that is written anew.
+/// Shared runs must replay identically across builds. New files are skipped until the list is regenerated.
 #[test]
 fn files_are_the_same_runs_as_before() {
     let name = |line: &str| line.split(' ').next().map(str::to_owned);
@@ -55,8 +53,8 @@ fn files_are_the_same_runs_as_before() {
     pinned::hold(&listed.collect::<String>(), RUNS, "it/runs.txt");
 }
 
-/// What a run did can be written as a file, and that file is the same run. Saved operations have no ids,
-/// and so a coordinator that gives up or finishes by hand is what a saved run cannot say yet.
+/// Saving a run and replaying it gives the same run. Saved operations have no ids, so manual `timeout` and
+/// `finish` steps can't be saved yet.
 #[test]
 fn every_example_of_the_tests_is_saved_without_loss() {
     let mut faults = Vec::new();

@@ -1,4 +1,4 @@
-//! Rows of cells: what is shown of a row that nobody wrote, and runs with them saved.
+//! Displaying and saving rows whose cells come from different writes.
 
 use crate::playing::{named, opened};
 use crate::sentences;
@@ -32,7 +32,7 @@ fn a_row_that_nobody_wrote_is_shown_as_one() {
         assert_eq!(held[0].1.as_ref(), nobody);
     }
     assert_eq!(count_lines(&scene.account, &log::row_mixed("*", "*", "*", "*")), 1);
-    // A disc has a line a cell.
+    // A node shows one line per cell.
     for node in scene.stage.nodes.iter() {
         let holds: Vec<&str> = node.holds.iter().map(|value| &*value.text).collect();
         assert_eq!(holds, ["c1=2", "c2=9"], "{}", node.name);

@@ -1,4 +1,4 @@
-//! The picture as values, and the exported stage of a known moment to the byte.
+//! Scene values, and a byte-exact snapshot of the exported stage.
 
 use crate::pinned;
 use crate::{clusters, sentences};

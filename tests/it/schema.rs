@@ -1,5 +1,5 @@
-//! The schema that is shipped for editors says what the reader does: it takes every file that is
-//! here, knows every field and every step, and refuses what the reader refuses.
+//! The JSON schema for editors agrees with the parser. It accepts every file in the repository, covers every
+//! field and step, and rejects the same invalid files.
 
 use crate::scenarios;
 use boon::{Compiler, SchemaIndex, Schemas};
@@ -7,7 +7,7 @@ use quorumscope::scenario::{parse, schema};
 use serde_json::Value;
 use std::path::PathBuf;
 
-/// Holds files against the schema.
+/// A compiled schema for validating files.
 pub struct Checked {
     schemas: Schemas,
     file: SchemaIndex,
@@ -31,7 +31,7 @@ impl Checked {
     }
 }
 
-/// The texts of all scenario files here, with their paths.
+/// Returns the path and text of every scenario file.
 pub fn files() -> Vec<(PathBuf, String)> {
     let paths = scenarios::files().chain(scenarios::files_of("tests/shared"));
     paths.map(|path| (path.clone(), scenarios::read(&path))).collect()
@@ -64,7 +64,7 @@ fn every_field_says_what_it_is_for() {
     assert_eq!(silent(&schema["properties"]["script"]["items"], "script"), Vec::<String>::new());
 }
 
-/// What neither the reader nor the schema takes.
+/// Files that both the parser and the schema reject.
 const REFUSED: &[&str] = &[
     "{}",
     r#"{"version": 2}"#,
@@ -104,10 +104,10 @@ const REFUSED: &[&str] = &[
 ];
 
 #[test]
-fn what_the_reader_refuses_the_schema_refuses() {
+fn the_schema_rejects_what_the_parser_rejects() {
     let checked = Checked::new();
     for text in REFUSED {
-        assert!(checked.fault(text).is_some(), "the schema takes {text}");
-        assert!(parse(text).is_err(), "the reader takes {text}");
+        assert!(checked.fault(text).is_some(), "the schema accepts {text}");
+        assert!(parse(text).is_err(), "the parser accepts {text}");
     }
 }

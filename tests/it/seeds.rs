@@ -1,9 +1,9 @@
-//! What is there from the start is older than every write, whatever rule tells which stands.
+//! Seeded values are older than every write, under any versioning rule.
 
 use quorumscope::scenario;
 use serde_json::{Value, json};
 
-/// The seed's context, where writes name what they replace.
+/// Returns a put, with the seed as its context if the preset uses contexts.
 fn put(preset: &str, timestamp: Option<i64>) -> Value {
     let mut put = json!({"id": "w", "client": "Ann", "key": "x", "value": "a", "via": "A"});
     match (preset, timestamp) {
@@ -18,7 +18,7 @@ fn put(preset: &str, timestamp: Option<i64>) -> Value {
 fn every_write_is_newer_than_a_seed() {
     for preset in ["dynamo", "riak", "cassandra", "dynamodb", "mysql"] {
         for timestamp in [None, Some(0), Some(-1), Some(i64::MIN + 1)] {
-            // The greater value wins a tie by time-stamps, so a tie would be lost.
+            // The greater value wins a timestamp tie, so the write would lose one.
             let mut scenario = json!({
                 "version": 1, "title": "A seed", "seed": 1, "clients": ["Ann"],
                 "cluster": {"preset": preset, "nodes": ["A", "B", "C"]},

@@ -1,5 +1,5 @@
-//! Siblings are true: with dots nothing stands beside what supersedes it, on no node and in no
-//! answer, whatever happened before.
+//! With dots, siblings are always concurrent. No copy or reply contains both a version and one that
+//! supersedes it.
 
 use crate::scenarios::files;
 use quorumscope::dynamo::clock::Relation;
@@ -10,7 +10,7 @@ use quorumscope::sim::trace::{Trace, TraceKind, fingerprint};
 use quorumscope::sim::world::World;
 use std::rc::Rc;
 
-/// What is wrong with a record, if something is.
+/// Describes the record's first violation, if any.
 fn fault(record: &Record) -> Option<String> {
     for (at, one) in record.siblings.iter().enumerate() {
         for other in &record.siblings[at + 1..] {
@@ -23,7 +23,7 @@ fn fault(record: &Record) -> Option<String> {
     None
 }
 
-/// Every copy that a node holds, its own or for another.
+/// Returns every stored copy, including hints.
 fn copies(world: &World) -> impl Iterator<Item = &Rc<Record>> {
     world.hosts().iter().flat_map(|host| {
         let store = host.node.store();
@@ -33,8 +33,7 @@ fn copies(world: &World) -> impl Iterator<Item = &Rc<Record>> {
     })
 }
 
-/// Goes through a run again, and looks at all copies after each of its steps and at all answers.
-/// Returns how many siblings it saw stand side by side.
+/// Replays a run, checking every reply and all copies after each step. Returns the number of siblings seen.
 fn watch(name: &str, played: &Played) -> usize {
     let mut world = World::clone(played.history.beginning());
     let (mut trace, mut siblings) = (Trace::new(), 0);
@@ -71,7 +70,7 @@ fn watch(name: &str, played: &Played) -> usize {
 }
 
 #[test]
-fn nothing_stands_beside_what_supersedes_it() {
+fn no_sibling_supersedes_another() {
     let mut siblings = 0;
     for path in files() {
         let text = std::fs::read_to_string(&path).expect("a readable file");
@@ -81,7 +80,7 @@ fn nothing_stands_beside_what_supersedes_it() {
     assert!(siblings > 100, "there are siblings to look at: {siblings}");
 }
 
-/// Alice, Bob and Alice again put one key, each through a coordinator of its own.
+/// Returns a scenario in which Alice, Bob and Alice put one key through the coordinators in `via`.
 fn three_puts(nodes: usize, via: [usize; 3]) -> String {
     let names = &["A", "B", "C", "D", "E", "F"][..nodes];
     let put = |id: &str, client: &str, via: usize, item: &str| {

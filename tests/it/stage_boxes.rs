@@ -1,5 +1,5 @@
-//! Nothing on the stage covers anything else, and no text leaves its box: at every step of every scenario
-//! file and of every lesson, on each of the stages that the page has.
+//! Nothing on the stage overlaps, and no text overflows its box. Checks every step of every scenario and
+//! lesson at every stage size.
 
 use crate::scenarios::{files, files_of, read};
 use quorumscope::app::{ClusterMsg, FileMsg, LessonMsg, Model, TimeMsg, ViewMsg, update};
@@ -15,8 +15,8 @@ use std::rc::Rc;
 use std::sync::LazyLock;
 use std::sync::atomic::{AtomicUsize, Ordering};
 
-/// The stages as `stage_sizes.spec.mjs` measures them in a browser, in CSS pixels: of a desktop, a small
-/// projector, a phone, a phone held sideways, and the presenter view.
+/// The stage sizes that `stage_sizes.spec.mjs` measures in a browser: desktop, small projector, phone in both
+/// orientations, and presenter view.
 pub static STAGES: LazyLock<Vec<(Size, bool, StageNeeds)>> =
     LazyLock::new(|| stages(|row| vec![row.stage]));
 
@@ -48,7 +48,7 @@ struct Part<'a> {
     kind: &'static str,
     name: &'a str,
     area: Area,
-    /// Discs touch later than the boxes around them.
+    /// Whether to test overlap against a circle instead of the bounding box.
     is_disc: bool,
 }
 
@@ -85,7 +85,7 @@ fn boxes(marks: &[Mark]) -> impl Iterator<Item = Area> {
     })
 }
 
-/// What is wrong inside a card.
+/// Returns the layout errors inside a card.
 fn faults_of_card(name: &str, area: Area, marks: &[Mark]) -> Vec<String> {
     let texts: Vec<&Label> = texts(marks).collect();
     let leaves = |part: Area, what: &str| {
@@ -102,7 +102,7 @@ fn faults_of_card(name: &str, area: Area, marks: &[Mark]) -> Vec<String> {
     faults
 }
 
-/// Lines of text may come as close as the tails of their letters: what is between is air.
+/// Returns true if two lines of text overlap, ignoring the padding above and below the glyphs.
 fn is_covered(one: Area, other: Area) -> bool {
     let inner = |area: Area| Area {
         top: area.top + area.height / 8,
@@ -112,7 +112,7 @@ fn is_covered(one: Area, other: Area) -> bool {
     inner(one).meets(inner(other))
 }
 
-/// The labels that stand free: of the ring, of links, and of messages on their way.
+/// Returns the labels outside cards: on the ring, on links and on messages.
 fn labels(stage: &Stage) -> impl Iterator<Item = Part<'_>> {
     let of_text = |label: &'static str| {
         move |text| {
@@ -139,7 +139,7 @@ fn labels(stage: &Stage) -> impl Iterator<Item = Part<'_>> {
     numbers.chain(key).chain(tag).chain(links).chain(pills)
 }
 
-/// What is wrong on a stage.
+/// Returns the layout errors on a stage.
 pub fn faults(stage: &Stage) -> Vec<String> {
     let whole = Area { left: 0, top: 0, width: stage.size.width, height: stage.size.height };
     let mut faults = Vec::new();
@@ -148,7 +148,7 @@ pub fn faults(stage: &Stage) -> Vec<String> {
     let mut parts: Vec<Part> = Vec::new();
     for (name, area, marks) in nodes.chain(clients) {
         faults.extend(faults_of_card(name, area, marks));
-        // A dot is as wide as high.
+        // A square area means that the card is drawn as a dot.
         parts.push(Part {
             is_disc: area.width == area.height,
             ..Part::new("the card of", name, area)
@@ -165,7 +165,7 @@ pub fn faults(stage: &Stage) -> Vec<String> {
     faults
 }
 
-/// What is wrong in a run: each fault with the first step at which it shows.
+/// Returns a run's layout errors, each with the first step that shows it.
 fn faults_of_run(history: &mut History, place: &str) -> BTreeMap<String, String> {
     let key = history.edge_world().names().keys().next().map(|(name, _)| Rc::clone(name));
     let stages = STAGES.iter().map(|&(stage, is_large, needs)| {
@@ -190,7 +190,7 @@ fn faults_of_run(history: &mut History, place: &str) -> BTreeMap<String, String>
     found
 }
 
-/// Asserts that nothing is wrong in any of these runs, on as many threads as there are processors.
+/// Asserts that these runs have no layout errors, using one thread per CPU.
 fn assert_clear(paths: &[PathBuf], play: fn(&str) -> History) {
     let next = AtomicUsize::new(0);
     let work = || {

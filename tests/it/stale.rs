@@ -1,4 +1,4 @@
-//! Every stale read of every scenario is told when it ends, as the verdict has it when all is over.
+//! The reads marked stale on completion are exactly those in the final verdict, in every scenario.
 
 use crate::scenarios::files;
 use quorumscope::check::judge;

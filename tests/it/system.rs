@@ -1,4 +1,4 @@
-//! The kind of cluster, as the page shows and changes it: presets, rules, names, and starting over.
+//! Cluster settings on the page: presets, rules, names and starting over.
 
 use crate::sentences;
 use quorumscope::app::{
@@ -14,7 +14,7 @@ fn played(model: &Model) -> u64 {
     scenario::play(&scenario).history.fingerprint()
 }
 
-/// A put, to the end of all that follows.
+/// Runs a put until the cluster is idle.
 fn put(model: &mut Model) {
     update(model, Msg::Client(0, ClientMsg::Put));
     update(model, TimeMsg::JumpToEnd);
@@ -74,12 +74,12 @@ fn every_rule_that_is_set_by_hand_is_saved_and_opens_as_the_same_run() {
     }
 }
 
-/// What the run on screen came to, as the link to it says.
+/// Returns the fingerprint of the current run as saved.
 fn fingerprint_of(model: &Model) -> u64 {
     let mut shown = Model::new();
     update(&mut shown, FileMsg::OpenText(format!("run={}", model.saved_run())));
     assert_eq!(notices(&shown), [""; 0]);
-    // Opened again it is told the same, line by line.
+    // The reopened run has the same log.
     let lines = |model: &Model| -> Vec<String> {
         model.scene().account.iter().map(|line| line.text.to_string()).collect()
     };
@@ -133,7 +133,7 @@ fn nodes_and_clients_take_the_names_that_are_typed() {
         let before = model.saved_run();
         let names = named(nodes, clients);
         assert_eq!(update(&mut model, names), []);
-        assert_eq!(model.saved_run(), before, "what runs stays: {nodes:?} {clients:?}");
+        assert_eq!(model.saved_run(), before, "the run is unchanged: {nodes:?} {clients:?}");
         let id = format!("notices: a cluster of nodes {nodes:?} and clients {clients:?}");
         sentences::hold(&id, notices(&model).last().expect("a notice"), &[]);
         assert_eq!(model.notices().last().map(|notice| notice.tone), Some(Tone::Error));
@@ -152,7 +152,7 @@ fn tokens_and_the_seed_are_what_is_typed_and_an_empty_field_changes_nothing() {
     let system = model.system();
     assert_eq!((system.virtual_nodes, system.seed), (1, 7));
     assert_eq!(system.nodes, names);
-    assert_eq!(model.scene().stage.band.arcs.len(), names.len(), "one token a node");
+    assert_eq!(model.scene().stage.band.arcs.len(), names.len(), "one token per node");
     for (tokens, seed) in [("many", "7"), ("1", "-7"), ("0", "7"), ("70000", "7")] {
         assert_eq!(update(&mut model, numbers(tokens, seed)), []);
         let id = format!("notices: a cluster with {tokens} tokens and seed {seed}");
@@ -217,7 +217,7 @@ fn an_example_is_replayed_as_it_was_opened() {
 }
 
 #[test]
-fn acting_at_the_start_does_nothing_again_that_was_done_there() {
+fn acting_at_the_start_does_not_repeat_earlier_actions() {
     let mut model = Model::new();
     put(&mut model);
     update(&mut model, TimeMsg::JumpToStart);

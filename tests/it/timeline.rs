@@ -1,4 +1,4 @@
-//! The timeline: what it draws of a run, whichever stretch of it is shown, and how its window moves.
+//! What the timeline draws for any time range, and how its window moves.
 
 use crate::playing::opened;
 use quorumscope::app::{TimeMsg, ViewMsg, WindowMove, update};
@@ -9,8 +9,8 @@ use quorumscope::sim::history::History;
 use quorumscope::time::SimTime;
 use std::rc::Rc;
 
-/// Alice writes and Bob reads, one after the other, every so many milliseconds. The 41st operation is
-/// Bob's, who writes without having read what Alice wrote last; Alice merges both.
+/// Returns a run in which Alice writes and Bob reads in turn, `every_ms` apart. Operation 41 is a conflicting
+/// write by Bob, which Alice merges.
 fn operations(count: u64, every_ms: u64) -> String {
     let step = |number: u64| {
         let what = match number {
@@ -59,18 +59,18 @@ fn a_window_shows_exactly_the_messages_of_its_time() {
 }
 
 #[test]
-fn what_is_idle_is_folded_and_says_how_long_it_is() {
+fn idle_time_is_folded_and_labeled_with_its_length() {
     let history = played(&operations(60, 2_000));
     let part = timeline(&history, TimeWindow::From(SimTime(3_990_000), Zoom::COMMON));
     let gap = part.gaps.iter().find(|gap| gap.has_label).expect("there is room to say it");
     assert!((1_900_000..2_000_000).contains(&gap.length.as_us()), "{gap:?}");
-    // Nothing is written over anything else.
+    // Labels don't overlap.
     let ticks = part.ticks.iter().map(|tick| tick.x);
     let labels = part.gaps.iter().filter(|gap| gap.has_label).map(|gap| gap.x);
     let mut places: Vec<i32> = ticks.chain(labels).collect();
     places.sort_unstable();
     assert!(places.windows(2).all(|pair| pair[1] - pair[0] >= 700), "{places:?}");
-    // So several operations stand side by side that are seconds apart.
+    // Folding fits operations that are seconds apart into one window.
     let (from, to) = part.shown;
     assert!(to.since(from).as_us() > 6_000_000, "{from} to {to}");
 }
@@ -124,7 +124,7 @@ fn playing_turns_a_page_only_where_the_playhead_leaves_it() {
         last = timeline.shown.0;
     }
     assert!((5..20).contains(&pages), "{pages} pages");
-    // Who looks elsewhere meanwhile is left there.
+    // The window doesn't follow playback after the user moves it away.
     update(&mut model, ViewMsg::MoveWindow(WindowMove::Begin(SimTime::ZERO)));
     (0..50).for_each(|_| drop(update(&mut model, TimeMsg::Frame(16_000))));
     assert_eq!(model.scene().timeline.shown.0, SimTime::ZERO);
@@ -133,7 +133,7 @@ fn playing_turns_a_page_only_where_the_playhead_leaves_it() {
 }
 
 #[test]
-fn of_thousands_of_operations_only_what_is_looked_at_is_drawn() {
+fn only_the_visible_operations_are_drawn() {
     let history = played(&operations(3_000, 40));
     let mut cache = SceneCache::default();
     let mut look = |window| {
@@ -153,10 +153,10 @@ fn of_thousands_of_operations_only_what_is_looked_at_is_drawn() {
     assert!(told < 240 && whole.landmarks.iter().map(|one| one.count).sum::<usize>() >= 3_000);
 }
 
-/// The playhead stands by the scale, and messages by themselves: both must say the same of a moment, also
-/// at the end of a run, where time goes on and takes no room.
+/// The playhead and the messages are positioned separately. They must agree even at the end of a run, where
+/// idle time takes no space.
 #[test]
-fn messages_and_the_playhead_stand_by_one_scale() {
+fn messages_and_the_playhead_use_the_same_scale() {
     for count in [1, 2, 9, 60] {
         let history = played(&operations(count, 40));
         for window in [TimeWindow::Whole, TimeWindow::Page(Zoom::COMMON)] {

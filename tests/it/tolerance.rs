@@ -1,4 +1,4 @@
-//! The page's numbers of servers that can fail, against what the engine does when they fail.
+//! Compares the fault tolerance that the page claims with the engine's behavior.
 
 use quorumscope::app::{ClientMsg, ClusterMsg, FileMsg, Model, Msg, TimeMsg, update};
 use quorumscope::scene::RequestOutcome;

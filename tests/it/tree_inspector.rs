@@ -1,4 +1,4 @@
-//! The Merkle tree in the inspector, as a user of the page comes to see it.
+//! The Merkle tree inspector.
 
 use crate::playing::opened;
 use crate::sentences;
@@ -8,7 +8,7 @@ use quorumscope::dynamo::node::Progress;
 use quorumscope::scene::{TreeCell, TreeFound, TreePanel};
 use quorumscope::text::{log, page};
 
-/// One key missed a write on C, one is nowhere but on A, and one is the same everywhere.
+/// One key is stale on C, one exists only on A, and one is the same everywhere.
 const RUN: &str = r#"{
   "version": 1,
   "cluster": {"nodes": ["A", "B", "C"], "quorum": {"n": 3, "r": 2, "w": 2}},
@@ -66,7 +66,7 @@ fn a_comparison_is_seen_from_both_of_its_ends() {
     assert_eq!(panel(&model), Some(done));
     update(&mut model, ViewMsg::SelectNode(Some(1)));
     assert_eq!(panel(&model), None);
-    // What was mended is told, and what is equal now needs one question.
+    // The repair is reported, and comparing the now equal trees takes one request.
     update(&mut model, ViewMsg::SelectNode(Some(2)));
     update(&mut model, ClusterMsg::Compare { node: 2, peer: 0 });
     play(&mut model);
@@ -86,7 +86,7 @@ fn a_comparison_is_seen_from_both_of_its_ends() {
 }
 
 #[test]
-fn who_is_down_or_alone_compares_nothing() {
+fn a_node_that_is_down_or_alone_compares_nothing() {
     let mut model = opened(RUN);
     play(&mut model);
     let before = model.saved_run();

@@ -1,5 +1,5 @@
-//! What the page shows of versions, clocks, time-stamps, contexts, offsets, stale reads and lost
-//! writes is what the engine holds: over all scenarios, after every step.
+//! The displayed versions, clocks, timestamps, contexts, offsets, stale reads and lost writes match the
+//! engine after every step of every scenario.
 
 mod graph;
 
@@ -28,24 +28,24 @@ use quorumscope::sim::world::{Health, World};
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
-/// The versions of each write: more than one where several nodes coordinated it.
+/// The versions of each write. There are several if more than one node coordinated it.
 type Known = BTreeMap<OpId, Vec<Rc<Version>>>;
 
-/// A picture of one key at one step, and the engine behind it.
+/// The scene and the engine state for one key at one step.
 struct Moment<'a> {
     world: &'a World,
     ledger: &'a Ledger,
     initial: Option<Value>,
     key: Key,
     versions: &'a Known,
-    /// What stands: what the nodes that are up would make of all their copies.
+    /// The result of reconciling the copies on all nodes that are up.
     whole: Option<Rc<Record>>,
     scene: Scene,
     what: String,
 }
 
 #[test]
-fn the_picture_of_versions_is_the_engines() {
+fn displayed_versions_match_the_engine() {
     let mut seen = BTreeSet::new();
     for path in files() {
         let text = std::fs::read_to_string(&path).expect("a readable file");
@@ -53,7 +53,7 @@ fn the_picture_of_versions_is_the_engines() {
         let file = path.file_stem().unwrap_or_default().to_string_lossy().into_owned();
         watch(&file, &mut history, &mut seen);
     }
-    // The scenarios show each of these somewhere, so that nothing above holds of nothing.
+    // Each case must occur in some scenario, or the checks above would be vacuous.
     let all = ["apart", "list", "shared", "time", "offset", "stale", "lost", "lost to", "siblings"];
     let missing: Vec<_> = all.into_iter().filter(|one| !seen.contains(one)).collect();
     assert!(missing.is_empty(), "no scenario shows {missing:?}");
@@ -74,7 +74,7 @@ fn watch(file: &str, history: &mut History, seen: &mut BTreeSet<&'static str>) {
                 remark(note, &mut versions);
             }
         }
-        // Nobody remarks on what a scenario put there.
+        // Seeded values produce no notes.
         for host in history.world().hosts() {
             host.node.store().own().for_each(|(_, record)| collect(record, &mut versions));
         }
@@ -101,7 +101,7 @@ fn watch(file: &str, history: &mut History, seen: &mut BTreeSet<&'static str>) {
     }
 }
 
-/// What each write made, as its coordinators and its replicas remark.
+/// Collects the versions from a coordinator's or replica's note.
 fn remark(note: &Note, versions: &mut Known) {
     if let Note::Coordinates { writes: Some(record), .. } | Note::Stored { record, .. } = note {
         collect(record, versions);
@@ -148,17 +148,17 @@ impl Moment<'_> {
             has_stamp && shows(self.world.names(), &glyph.clock, version)
         };
         let Some(op) = glyph.op else {
-            // What was there from the start was written by no request.
+            // Seeded values have no request.
             return self.versions.values().flatten().find(is_shown);
         };
         let all = self.versions.get(&OpId(op)).filter(|_| !glyph.mixed)?;
-        // A row that stands may keep the tombstone of what it replaced.
+        // A live row may keep the tombstone of the row it replaced.
         let stands = self.whole.iter().filter(|_| glyph.live).flat_map(|whole| &whole.siblings);
         let mut rows = stands.filter(|version| version.row.is_some());
         if let Some(row) = rows.find(|version| Some(version.origin.0) == glyph.op) {
             return Some(row);
         }
-        // A request that was coordinated twice wrote two: clock and time-stamp tell which is shown.
+        // A request coordinated twice has two versions. The clock and timestamp identify the one shown.
         match all.as_slice() {
             [only] => Some(only),
             all => {
@@ -169,7 +169,7 @@ impl Moment<'_> {
         }
     }
 
-    /// What the nodes that are up hold, stand-ins' copies included.
+    /// Returns the versions on all nodes that are up, including stand-ins.
     fn held(&self) -> Vec<&Rc<Version>> {
         self.copies().into_iter().flat_map(|record| &record.siblings).collect()
     }
@@ -246,7 +246,7 @@ impl Moment<'_> {
         let Moment { what, world, key, scene, .. } = self;
         let panel = &scene.replicas;
         let holds_nothing = panel.rows.iter().all(|row| row.siblings.is_empty());
-        // A stand-in may hold what no primary has.
+        // A stand-in may have a version that no primary has.
         let mut primaries = panel.rows.iter().filter(|row| row.stands_in_for.is_none());
         let primary = primaries.find(|row| row.state != NodeState::Down);
         let has_all = primary.is_none_or(|row| {
@@ -285,7 +285,7 @@ fn entries(names: &Names, clock: &VectorClock) -> Vec<ClockEntry> {
     shown.collect()
 }
 
-/// Whether this clock can be that version's.
+/// Returns true if the displayed clock matches `version`.
 fn shows(names: &Names, shown: &VersionClock, version: &Version) -> bool {
     let Some(dot) = version.dot else { return *shown == VersionClock::default() };
     match &shown.event {
@@ -294,7 +294,7 @@ fn shows(names: &Names, shown: &VersionClock, version: &Version) -> bool {
     }
 }
 
-/// What is shown says exactly what the writer had seen, and its own event.
+/// Asserts that the displayed clock is exactly the version's context plus its dot.
 fn assert_clock(
     names: &Names,
     shown: &VersionClock,

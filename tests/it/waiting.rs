@@ -1,4 +1,4 @@
-//! Time that passes on the page while nobody does anything.
+//! Letting idle time pass on the page.
 
 use crate::wording::count_lines;
 use quorumscope::app::{ClientMsg, ClusterMsg, FileMsg, Model, Msg, Playback, TimeMsg, update};
@@ -8,7 +8,7 @@ use quorumscope::time::{SimDuration, SimTime};
 const MINUTE: SimDuration = SimDuration::from_s(60);
 const HOUR: SimDuration = SimDuration::from_s(3_600);
 
-/// Frames until the wait is over.
+/// Starts a wait and plays frames until it ends.
 fn wait(model: &mut Model, length: SimDuration) {
     update(model, TimeMsg::LetPass(length));
     while model.is_moving() {
@@ -17,7 +17,7 @@ fn wait(model: &mut Model, length: SimDuration) {
 }
 
 #[test]
-fn an_hour_passes_where_nothing_happens_and_what_is_done_then_is_done_then() {
+fn an_action_after_an_idle_hour_happens_at_the_new_time() {
     let mut model = Model::new();
     wait(&mut model, HOUR);
     assert_eq!(model.position().now, SimTime::ZERO + HOUR);
@@ -48,7 +48,7 @@ fn the_hint_window_can_be_waited_for() {
 }
 
 #[test]
-fn a_wait_stops_where_one_says_so() {
+fn a_wait_can_be_interrupted() {
     let mut model = Model::new();
     update(&mut model, FileMsg::ChoosePreset("cassandra"));
     update(&mut model, TimeMsg::LetPass(HOUR));

@@ -1,18 +1,18 @@
-//! Names whose accents are stored apart, and what they are in Unicode's composed form. Browsers compose them
-//! in the page, and a library does natively: the two must agree.
+//! Names in decomposed and composed Unicode form. The page normalizes them with the browser and native builds
+//! with a library, and the two must agree.
 
 use quorumscope::sim::names::composed;
 
 const NAMES: [(&str, &str); 5] = [
     ("Zoe\u{308}", "Zo\u{eb}"),
     ("\u{212b}ngstro\u{308}m", "\u{c5}ngstr\u{f6}m"),
-    // Two marks, in the other order.
+    // Two combining marks in noncanonical order.
     ("a\u{302}\u{323}", "\u{1ead}"),
     ("\u{1112}\u{1161}\u{11ab}", "\u{d55c}"),
     ("👩 \u{5d0}\u{5b7}", "👩 \u{5d0}\u{5b7}"),
 ];
 
-/// Asserts that each name has one form here.
+/// Asserts that both forms of each name normalize to the composed one.
 pub fn assert_composed() {
     for (apart, expected) in NAMES {
         assert_eq!(composed(apart), expected, "{apart}");

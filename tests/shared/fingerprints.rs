@@ -1,5 +1,5 @@
-//! One busy scenario under many seeds, and the fingerprint that each gives. The same file is
-//! compared natively and in a browser: the two must agree to the bit.
+//! Fingerprints of one busy scenario under many seeds. Native and browser tests compare them with the same
+//! file.
 
 use quorumscope::scenario;
 
@@ -9,10 +9,9 @@ const BUSY: &str = include_str!("busy.json");
 /// The fingerprints of all seeds, as they were computed natively.
 pub const EXPECTED: &str = include_str!("fingerprints.txt");
 
-/// How many seeds are compared.
 pub const SEEDS: u64 = 32;
 
-/// The lines of [`EXPECTED`] as this program computes them.
+/// Computes the fingerprints in the format of [`EXPECTED`].
 pub fn computed() -> String {
     (0..SEEDS).map(line).collect()
 }

@@ -1,19 +1,19 @@
-//! The scenario files of the repository, as the tests read them.
+//! Finds and reads the repository's scenario files.
 
 use std::path::{Path, PathBuf};
 
-/// The folder with the schedules of the tests.
+/// The folder of test scenarios.
 pub const SCHEDULES: &str = "tests/scenarios";
 
-/// The folders with scenarios that must run and hold.
+/// The folders whose scenarios must meet their expectations.
 pub const FOLDERS: [&str; 3] = ["runs", "lessons", SCHEDULES];
 
-/// All scenario files, folder by folder, in the order of their names.
+/// Returns all scenario files, sorted by name within each folder.
 pub fn files() -> impl Iterator<Item = PathBuf> {
     FOLDERS.into_iter().flat_map(files_of)
 }
 
-/// The scenario files of a folder, in the order of their names.
+/// Returns a folder's scenario files, sorted by name.
 pub fn files_of(folder: &str) -> Vec<PathBuf> {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join(folder);
     let entries = std::fs::read_dir(&folder).expect("the folder is part of the repository");
@@ -26,7 +26,6 @@ pub fn files_of(folder: &str) -> Vec<PathBuf> {
     files
 }
 
-/// The text of a file.
 pub fn read(path: &Path) -> String {
     std::fs::read_to_string(path).expect("a readable file")
 }

@@ -1,4 +1,4 @@
-//! Walks every order of a small run, depth first.
+//! Explores every interleaving of a small run, depth first.
 
 use quorumscope::check::judge;
 use quorumscope::dynamo::clock::VectorClock;
@@ -21,12 +21,10 @@ use std::fmt::Debug;
 use std::hash::{DefaultHasher, Hasher};
 use std::rc::Rc;
 
-/// What is explored.
+/// The parameters of an exploration.
 #[derive(Clone, Copy, Debug)]
 pub struct Scope {
-    /// How versions are told apart.
     pub versioning: &'static str,
-    /// What the second client's write sends.
     pub then: Sends,
 }
 
@@ -35,35 +33,34 @@ pub struct Scope {
 pub enum Sends {
     /// None: both writes are blind.
     Nothing,
-    /// What the reader was shown: the read comes before the second write.
+    /// The context of a read that precedes the second write.
     WhatItRead,
 }
 
-/// How far an exploration came.
+/// The state counts of an exploration.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Explored {
-    /// Different states.
+    /// Distinct states.
     pub states: u64,
-    /// Those of them in which no message is left.
+    /// States with no messages left.
     pub endings: u64,
 }
 
-/// A state, with what led to it as far as the promises depend on it.
+/// A world, plus the parts of its history that the invariants depend on.
 #[derive(Clone)]
 struct State {
     world: World,
     observer: Observer,
     /// How many operations of each client have begun.
     begun: [usize; 2],
-    /// Whether a node has crashed.
     has_crashed: bool,
     /// Which writes were acknowledged when the read began.
     owed: Vec<OpId>,
     /// The commands so far.
     path: Option<Rc<Path>>,
-    /// The fingerprints of nodes and clients, which few steps change.
+    /// Cached fingerprints of nodes and clients. Most steps leave them unchanged.
     parts: Vec<(Part, u64)>,
-    /// The fingerprints of the messages under way.
+    /// The fingerprints of the messages in flight.
     messages: BTreeMap<FlightId, u64>,
 }
 
@@ -99,10 +96,10 @@ impl Part {
     }
 }
 
-/// Tries every order.
+/// Tries every interleaving.
 ///
 /// # Errors
-/// A promise was broken; the text tells which, and by what commands.
+/// Returns the violated invariant and the commands that led to it.
 pub fn explore(scope: &Scope) -> Result<Explored, String> {
     let mut explored = Explored::default();
     let mut seen = BTreeSet::new();
@@ -150,9 +147,8 @@ impl State {
         }
     }
 
-    /// A late acknowledgement of a write whose client has its answer, if one is under way. It
-    /// changes a tally that nobody reads any more, before or after anything else, so no order is
-    /// missed if it arrives at once.
+    /// Finds an in-flight acknowledgment for a write that has already completed. It only changes a tally that
+    /// is never read again, so delivering it immediately misses no behavior.
     fn late_acknowledgement(&self) -> Option<Command> {
         let is_late = |flight: &&Rc<Flight>| match flight.envelope.message {
             Message::ReplicaPutDone { op: Some(op), .. } => {
@@ -164,13 +160,13 @@ impl State {
         self.world.held().find(is_late).map(|flight| Command::Deliver(flight.id))
     }
 
-    /// Each message that is under way may be the next to arrive.
+    /// Returns a delivery command for each held message.
     fn deliveries(&self) -> Vec<Command> {
         self.world.held().map(|flight| Command::Deliver(flight.id)).collect()
     }
 
-    /// Each client that waits for nothing may go on. Alice writes through A; Bob writes through B
-    /// and reads through C.
+    /// Returns the next operation of each idle client. Alice writes through A; Bob writes through B and reads
+    /// through C.
     fn operations(&self, scope: &Scope) -> Vec<Command> {
         let write = |client, via, item, context| {
             let value = Value::cart([item]);
@@ -189,7 +185,7 @@ impl State {
         next.filter_map(|((all, begun), idle)| all.get(begun).filter(|_| idle).cloned()).collect()
     }
 
-    /// Any node may crash, once.
+    /// Returns a crash command for each node, unless one has already crashed.
     fn crashes(&self) -> Vec<Command> {
         let hosts = self.world.hosts().iter().filter(|_| !self.has_crashed);
         hosts.map(|host| Command::Crash(vec![host.node.id()])).collect()
@@ -230,8 +226,8 @@ impl State {
         text
     }
 
-    /// Nothing is left to arrive: what has no quorum is given up, all nodes are up, and a read of
-    /// all replicas mends what is stale. Then all must be there, everywhere.
+    /// Checks a final state. Restarts all nodes, times out pending requests and repairs with a read of all
+    /// replicas. Every replica must then have all the data.
     fn end(&self) -> Result<(), String> {
         let mut last = self.clone();
         for host in self.world.hosts() {
@@ -260,14 +256,13 @@ impl State {
         last.observer.check_whole(key.id, copy.map(Rc::as_ref)).map_err(|fault| last.tell(fault))
     }
 
-    /// The writes whose clients know that they are stored.
+    /// Returns the acknowledged operations.
     fn acknowledged(&self) -> Vec<OpId> {
         let ended = self.world.clients().iter().filter_map(|client| client.ended);
         ended.filter(|ended| ended.outcome == Outcome::Ok).map(|ended| ended.op).collect()
     }
 
-    /// The state without the history that led to it: no numbers of messages and events, and the
-    /// messages under way in no order.
+    /// Hashes the state, ignoring message and event numbers and the order of messages in flight.
     fn fingerprint(&mut self) -> u64 {
         let hosts = self.world.hosts().iter();
         let nodes = hosts.map(|host| Part::Node(host.health, Rc::clone(&host.node)));
@@ -303,7 +298,7 @@ fn operation(client: u16, via: u16, operation: ClientOp) -> Command {
     })
 }
 
-/// The hash of a value's text. Hashes are compared within one exploration only.
+/// Hashes a value's `Debug` output. Hashes are only compared within one exploration.
 pub fn hash(value: &impl Debug) -> u64 {
     let mut hasher = DefaultHasher::new();
     hasher.write(format!("{value:?}").as_bytes());

@@ -1,12 +1,12 @@
-//! A write that comes in through a node without a copy, exhaustively: a client puts through D, whose
-//! key belongs to A, B and C. Every order is tried in which messages arrive and, between them,
-//! time-outs end: messages take an hour unless they are picked.
+//! Explores a forwarded write exhaustively. A client puts through D, but the key's replicas are A, B and C.
+//! The search tries every order of deliveries and time-outs; messages take an hour unless it picks them.
 //!
-//! Where some time-outs may end at any moment nobody fails: a message that is late is not told from one
-//! that is lost. Then only safety is promised: a put that is refused is stored nowhere, one that is
-//! acknowledged is stored W times, and its client is never left without an answer. Where messages are
-//! quicker than all time-outs, one of the three may crash, or stall and go on, at any moment. Then the
-//! put is acknowledged, unless the node that took it up is the one that failed.
+//! With early time-outs no node fails, because a late message looks the same as a lost one. Only safety is
+//! checked: a refused put is stored nowhere, an acknowledged put is stored W times, and the client always
+//! gets an answer.
+//!
+//! If messages beat all time-outs, one replica may crash, or pause and resume, at any point. The put must
+//! then be acknowledged, unless the node that accepted it is the one that failed.
 
 use crate::explore::hash;
 use quorumscope::dynamo::ids::{ClientId, NodeId};
@@ -22,49 +22,48 @@ use quorumscope::time::SimTime;
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
-/// Later than any time-out, and before any message that is not picked.
+/// Later than every time-out, but before any unpicked message arrives.
 const TIMEOUTS_END: SimTime = SimTime(1_800_000_000);
 const W: usize = 2;
 
-/// When time-outs may end.
+/// When time-outs may fire.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Pace {
-    /// So many of them at any moment, the others when no message is under way. Nobody fails.
+    /// This many may fire at any point, the rest only with no message in flight. No node fails.
     Early(u8),
-    /// When no message is under way.
+    /// Only with no message in flight.
     Prompt,
 }
 
-/// What was found.
+/// The state counts of an exploration.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Found {
-    /// Different states.
+    /// Distinct states.
     pub states: u64,
-    /// Endings with an acknowledged put.
+    /// Final states in which the put was acknowledged.
     pub ok: u64,
-    /// Endings with an unknown one.
+    /// Final states in which its outcome is unknown.
     pub unknown: u64,
-    /// Endings with a refused one.
+    /// Final states in which it was refused.
     pub unavailable: u64,
-    /// Endings in which two nodes have coordinated it.
+    /// Final states in which more than one node coordinated it.
     pub twice: u64,
 }
 
 #[derive(Clone)]
 struct State {
     world: World,
-    /// Who has failed.
     failed: Option<NodeId>,
     coordinators: BTreeSet<NodeId>,
-    /// How many time-outs have ended while a message was under way.
+    /// The number of time-outs that fired with a message in flight.
     early: u8,
     path: Vec<String>,
 }
 
-/// Tries every order.
+/// Tries every interleaving.
 ///
 /// # Errors
-/// A promise was broken; the text tells which, and by what acts.
+/// Returns the violated invariant and the actions that led to it.
 pub fn explore(pace: Pace) -> Result<Found, String> {
     let mut found = Found::default();
     let (mut seen, mut open) = (BTreeSet::new(), vec![State::new()]);
@@ -103,7 +102,7 @@ impl State {
         }))
     }
 
-    /// All that can happen next.
+    /// Returns all successor states.
     fn next(&self, pace: Pace) -> Vec<Self> {
         let mut next: Vec<Self> =
             self.world.flights().map(|flight| self.after(Command::Deliver(flight.id))).collect();
@@ -139,7 +138,7 @@ impl State {
         let mut trace = Trace::new();
         after.path.push(format!("{command:?}"));
         after.world.apply(self.world.now(), &Rc::new(command), &mut trace);
-        // What waited for a node that stalled comes in as it goes on.
+        // A resumed node receives its queued messages immediately.
         while after.world.next_event_at() == Some(after.world.now()) {
             after.world.step(&mut trace);
         }
@@ -164,7 +163,7 @@ impl State {
         }
     }
 
-    /// How many nodes hold what was put.
+    /// Counts the nodes that store the value.
     fn holders(&self) -> usize {
         self.world.hosts().iter().filter(|host| host.node.store().own().next().is_some()).count()
     }
@@ -196,7 +195,7 @@ impl State {
         }
     }
 
-    /// The state without the history that led to it.
+    /// Hashes the state, ignoring how it was reached.
     fn fingerprint(&self) -> u64 {
         let world = &self.world;
         let nodes: Vec<u64> =

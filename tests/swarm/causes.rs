@@ -36,7 +36,7 @@ fn causes<'a>(trace: &'a [TraceEvent], event: &TraceEvent) -> Vec<&'a TraceEvent
     numbers.map(|number| find(trace, number).expect("an event of the trace")).collect()
 }
 
-/// Checks how the further causes of the first event with this text begin.
+/// Finds the first event containing `text`, and matches its further causes against the `expected` prefixes.
 #[track_caller]
 fn assert_causes(trace: &[TraceEvent], text: &str, expected: &[&str]) {
     let event = trace.iter().find(|event| event.kind.to_string().contains(text)).expect(text);

@@ -1,4 +1,4 @@
-//! Swarm tests that run with the rest; `cargo xtask swarm` runs as many seeds as one has time for.
+//! The swarm seeds in the regular test suite. Use `cargo xtask swarm` to run more.
 
 mod causes;
 mod one_leader;
@@ -10,21 +10,22 @@ use quorumscope::sim::trace::fingerprint;
 use std::ops::Range;
 use std::sync::atomic::{AtomicU64, Ordering};
 
-/// How many seeds run with the tests; `SWARM_SEEDS` in the environment says otherwise.
+/// The default number of seeds. The environment variable `SWARM_SEEDS` overrides it.
 const SEEDS: u64 = 2_000;
-/// How many more run with further trouble, from there on: where none is drawn the run is a new one too.
+/// The number of seeds with extra faults. They follow the first range, so a run is new even if it draws no
+/// extra fault.
 const FURTHER_SEEDS: u64 = 2_000;
 
-/// Seeds that broke a promise once, by turns that a million seeds take a few times.
+/// Regression seeds for cases that occur a few times per million seeds.
 #[rustfmt::skip]
 const ONCE_BROKEN: [u64; 14] = [
-    // A delete asked twice makes two versions, and the later is seen nowhere.
+    // A retried delete creates two versions, and the later one is never visible.
     343_343, 364_132, 546_456,
-    // A delete waits in vain while it reads, or its write is refused after its read.
+    // A delete times out during its read, or its write is refused after the read.
     523_665, 652_686, 673_447, 699_976,
-    // A delete finds nothing, and is asked again and finds something.
+    // A delete finds nothing, but its retry finds a value.
     675_377, 716_802, 692_212, 711_347, 946_650,
-    // A node joins and leaves before anybody hears of it.
+    // A node joins and leaves before any other node learns of it.
     747_156, 997_103,
 ];
 

@@ -1,4 +1,4 @@
-//! Rules of one leader that need longer waits, more writes or more servers than the seeds draw.
+//! Single-leader rules that need longer waits, more writes or more servers than the swarm generates.
 
 use quorumscope::scenario;
 use serde_json::{Value, json};

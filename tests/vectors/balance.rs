@@ -1,7 +1,7 @@
-//! How evenly the three strategies of section 6.2 of the Dynamo paper spread the keys (figure 8).
+//! Load balance of the three strategies in section 6.2 of the Dynamo paper (figure 8).
 //!
-//! Keys are uniform, so a node's load is exactly the length of the arcs that it keeps a copy of,
-//! and efficiency is the mean load over the largest. Rings are the engine's own, from seeds.
+//! Keys are uniform, so a node's load is the total length of the arcs it replicates. Efficiency is mean load
+//! divided by maximum load. The engine builds the rings from seeds.
 
 use quorumscope::dynamo::ids::{Key, KeyId, Position};
 use quorumscope::dynamo::policy::{Placement, Policy};
@@ -11,15 +11,15 @@ use quorumscope::sim::random::{Stream, StreamPurpose};
 use crate::data::{Case, each, number};
 use serde_json::Value;
 
-/// The cluster of the figure, where a case does not say another: 30 nodes, three copies.
+/// The figure's cluster, unless a case overrides it: 30 nodes and three replicas.
 const NODES: u16 = 30;
 const COPIES: u8 = 3;
-/// Rings of a point: so many, and more where one ring alone is uneven by chance.
+/// Rings sampled per data point. Rings with few tokens vary more and need more samples.
 const RINGS_MIN: u64 = 16;
 const RINGS_MAX: u64 = 256;
 const TOLERANCE: f64 = 0.025;
 
-/// A cluster whose rings are weighed.
+/// A cluster configuration to measure.
 #[derive(Clone, Copy)]
 struct Figure {
     placement: Placement,
@@ -49,7 +49,7 @@ impl Figure {
         placement::ring(&policy, self.nodes, || stream.next_u128())
     }
 
-    /// The mean load of a node by the largest.
+    /// Returns the mean load divided by the maximum load.
     fn efficiency(self, ring: &Ring) -> f64 {
         let tokens = ring.tokens();
         let mut loads = vec![0_u128; usize::from(self.nodes)];
@@ -69,7 +69,7 @@ impl Figure {
         mean / *loads.iter().max().unwrap() as f64
     }
 
-    /// The mean efficiency of rings with this much to remember: x tokens in all.
+    /// Returns the mean efficiency of rings with `x` tokens in total.
     fn mean_efficiency(self, x: u64, make: impl Fn(u16, &mut Stream) -> Ring) -> f64 {
         let rings = (30_720 / x).clamp(RINGS_MIN, RINGS_MAX);
         let each = u16::try_from(x / u64::from(self.nodes)).unwrap();
@@ -83,7 +83,7 @@ fn check(x: u64, found: f64, expected: f64) {
     assert!((found - expected).abs() <= TOLERANCE, "{found} instead of {expected} at {x}");
 }
 
-/// What was read off the figure, and what a model of it came to, where the case says so.
+/// Compares with the values read off the figure, and with a model's values if the case has them.
 #[test]
 fn fig8() {
     each("fig8", |case: &Case| {
@@ -107,8 +107,8 @@ fn fig8() {
     });
 }
 
-/// The vectors leave strategy 2 out, because the paper does not say how many partitions it had.
-/// With 1024 throughout, as the engine has them up to as many tokens, its curve comes out as well.
+/// The vectors omit strategy 2, because the paper doesn't give its partition count. A fixed 1024, which the
+/// engine uses for up to 1024 tokens, reproduces the curve.
 #[test]
 fn fig8_of_strategy_2() {
     let curve = [0.53, 0.61, 0.70, 0.76, 0.82, 0.85, 0.88, 0.87, 0.85, 0.84];

@@ -1,4 +1,4 @@
-//! Clocks that tell updates from conflicts.
+//! Vector clocks and dotted version vectors.
 
 use std::collections::BTreeMap;
 
@@ -19,7 +19,7 @@ fn event_clock(changes: &Value) -> EventClock {
     clock
 }
 
-/// The same changes as the engine's clock counts them.
+/// Builds the engine's clock from a list of increments.
 fn engine_clock(changes: &Value) -> VectorClock {
     let mut clock = VectorClock::new();
     for node in list(changes) {
@@ -42,7 +42,7 @@ fn event_vclock() {
                 assert_eq!(name, case.text("expect"), "{case:?}");
                 let [a, b] = ["a", "b"].map(|field| engine_clock(case.get(field)));
                 let name = match a.relation(&b) {
-                    // Voldemort calls equal clocks so too.
+                    // Voldemort also reports equal clocks as BEFORE.
                     Relation::Before | Relation::Equal => "BEFORE",
                     Relation::After => "AFTER",
                     Relation::Concurrent => "CONCURRENTLY",
@@ -128,7 +128,7 @@ fn dvv() {
 
 type Set = DottedSet<String, Datum>;
 
-/// A value of the dotted sets: some cases have texts, some numbers.
+/// A value in a dotted set. Cases use either strings or numbers.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 enum Datum {
     Number(u64),
@@ -164,7 +164,7 @@ fn dotted_set(clock: &Value) -> Set {
     DottedSet::from_parts(entries, data(&clock["anon"])).unwrap()
 }
 
-/// A clock that has only entries.
+/// Builds a set with no anonymous values.
 fn entries_only(entries: &Value) -> Set {
     dotted_set(&json!({"entries": entries, "anon": []}))
 }
@@ -174,7 +174,7 @@ fn vector(entries: &Value) -> BTreeMap<String, u64> {
     entries.map(|entry| (text(&entry[0]).to_owned(), number(&entry[1]))).collect()
 }
 
-/// The set that the function of the case makes, where it makes one.
+/// Applies the case's function, if it is one that returns a set.
 fn resulting_set(case: &Case) -> Option<Set> {
     let mut clock = match case.get("clock") {
         Value::Null => DottedSet::default(),

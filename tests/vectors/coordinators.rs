@@ -1,7 +1,6 @@
-//! The coordinators of the engine against the accumulators that the published vectors judge: for
-//! every N up to 4, every quorum, every setting and every order of answers, both must say the same
-//! after every answer. What the vectors show of `riak_kv_get_core` and `riak_kv_put_core` then holds
-//! of the engine too.
+//! Compares the engine's coordinators with the `riak_kv_get_core` and `riak_kv_put_core` oracles, which the
+//! published vectors validate. They must agree after every answer, for every N up to 4 and every quorum,
+//! setting and order of answers.
 
 use crate::oracles::riak_get_core::{GetAnswer, GetCore, GetDecision, GetFailure, GetTally};
 use crate::oracles::riak_put_core::{PutAnswer, PutCore, PutDecision, PutFailure, PutNeeds};
@@ -21,7 +20,7 @@ use std::rc::Rc;
 const N_MAX: u8 = 4;
 const KINDS: usize = 3;
 
-/// Every list of `length` digits below `KINDS`.
+/// Returns every sequence of `length` digits in base `KINDS`.
 fn every(length: u8) -> impl Iterator<Item = Vec<usize>> {
     let count = KINDS.pow(u32::from(length));
     (0..count).map(move |number| {
@@ -30,7 +29,7 @@ fn every(length: u8) -> impl Iterator<Item = Vec<usize>> {
     })
 }
 
-/// Replicas of which the last `stand_ins` serve for others.
+/// Returns `n` replicas. The last `stand_ins` of them are stand-ins.
 fn replicas(n: u8, stand_ins: u8) -> Vec<Replica> {
     let replica = |place: u8| {
         let primary = NodeId(u16::from(place));
@@ -185,7 +184,7 @@ fn every_write_is_decided_as_riak_decides_it() {
     assert!(compared > 1_000, "only {compared} answers were compared");
 }
 
-/// Those whose stand-ins count and those who ask for primaries besides, under every W, DW and PW.
+/// Covers sloppy quorums with and without required primaries, for every W, DW and PW.
 #[test]
 fn every_write_that_asks_for_primaries_is_decided_as_riak_decides_it() {
     let mut compared = 0_u32;
@@ -203,7 +202,7 @@ fn every_write_that_asks_for_primaries_is_decided_as_riak_decides_it() {
                 let plan = replicas(n, stand_ins);
                 let mut ours = PutQuorum::new(n, required.answers, true, &plan, SimTime::ZERO)
                     .with_primaries(required.primaries);
-                // Here a replica that answers has stored: a receipt is as much as that.
+                // The engine's replicas store before they answer, so DW is effectively at least W.
                 let dw = w.max(dw).into();
                 let needs =
                     PutNeeds { n: n.into(), w: w.into(), dw, pw: pw.into(), node_confirms: 0 };

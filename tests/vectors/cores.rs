@@ -1,4 +1,4 @@
-//! When a Riak coordinator has heard enough.
+//! When a Riak coordinator has enough answers to reply.
 
 use crate::oracles::riak_get_core::{ExpectedVersion, GetDecision, GetFailure, GetTally};
 use crate::oracles::riak_put_core::{
@@ -9,7 +9,7 @@ use serde_json::{Value, json};
 
 use crate::data::{Case, each, has_only, small_or_zero, text};
 
-/// A number of a core's state that may be absent.
+/// Reads an optional number from a core's state.
 fn limit(state: &Value, field: &str) -> Option<u16> {
     state[field].as_u64().map(|_| small_or_zero(&state[field]))
 }
@@ -33,7 +33,7 @@ const PUT_STATE: [&str; 14] = [
 
 fn put_tally(state: &Value) -> PutTally {
     has_only(state, &PUT_STATE);
-    // A body would come with the reply, which says nothing of when it comes.
+    // `returnbody` affects the reply's content, not its timing.
     assert_ne!(state["returnbody"], true, "{state}");
     let number = |field: &str| small_or_zero(&state[field]);
     PutTally {
@@ -129,7 +129,7 @@ const GET_STATE: [&str; 15] = [
     "ur",
 ];
 
-/// Whether siblings are kept (`allow_mult`) says what a reply holds, and nothing of when it comes.
+/// Parses a get's state. Ignores `allow_mult`, which affects the reply's content but not its timing.
 fn get_tally(state: &Value) -> GetTally {
     has_only(state, &GET_STATE);
     let number = |field: &str| small_or_zero(&state[field]);

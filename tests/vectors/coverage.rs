@@ -1,8 +1,8 @@
-//! No suite of the file is passed over.
+//! Every suite in `vectors.json` has a test.
 
 use crate::data::{list, suites, text};
 
-/// The files with the tests of single kinds.
+/// The source files that contain those tests.
 const TESTS: [&str; 9] = [
     include_str!("balance.rs"),
     include_str!("clocks.rs"),

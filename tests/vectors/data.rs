@@ -5,13 +5,12 @@ use std::cell::RefCell;
 use std::collections::BTreeSet;
 use std::fmt;
 
-/// The suites of the file.
 pub fn suites() -> Vec<Value> {
     let file: Value = serde_json::from_str(include_str!("vectors.json")).unwrap();
     list(&file["suites"]).to_vec()
 }
 
-/// Every case of every suite of `kind`; fails if there is none.
+/// Returns all cases of `kind`. Panics if there are none.
 pub fn cases(kind: &str) -> Vec<Case> {
     let suites = suites().into_iter().filter(|suite| suite["kind"] == kind);
     let cases: Vec<Case> = suites
@@ -21,8 +20,7 @@ pub fn cases(kind: &str) -> Vec<Case> {
     cases
 }
 
-/// Runs `check` on every case of every suite of `kind`, and fails if there is none, or if a check
-/// has passed over a parameter of its case.
+/// Runs `check` on all cases of `kind`. Panics if there are none, or if `check` ignores a parameter.
 pub fn each(kind: &str, mut check: impl FnMut(&Case)) {
     for case in cases(kind) {
         check(&case);
@@ -30,8 +28,7 @@ pub fn each(kind: &str, mut check: impl FnMut(&Case)) {
     }
 }
 
-/// Fields that say where a case is from, and nothing of what it claims. Names that end in `_` are
-/// such too.
+/// Metadata fields that tests needn't read. Names that end in `_` are metadata too.
 const REMARKS: [&str; 7] =
     ["group", "id", "printed_in_paper", "published_in", "source", "src", "test"];
 
@@ -52,14 +49,14 @@ impl Case {
         Self { fields, read: RefCell::default() }
     }
 
-    /// The field, or JSON null.
+    /// Returns a field, or JSON null, and marks it as read.
     pub fn get(&self, field: &str) -> &Value {
         self.read.borrow_mut().insert(field.to_owned());
         &self.fields[field]
     }
 
-    /// Fails if nobody has asked for one of the fields: a parameter that a test takes for granted
-    /// would make it judge another case than the one that is written.
+    /// Panics if a field was never read. A test that ignores a parameter checks a different case from the
+    /// published one.
     pub fn was_read(&self) {
         let read = self.read.borrow();
         let is_remark = |field: &str| field.ends_with('_') || REMARKS.contains(&field);
@@ -77,7 +74,7 @@ impl Case {
         number(self.get(field))
     }
 
-    /// The field as a small number; 0 if there is none.
+    /// Returns a numeric field, or 0 if it is missing.
     pub fn small_or_zero(&self, field: &str) -> u16 {
         small_or_zero(self.get(field))
     }
@@ -100,7 +97,7 @@ impl Case {
     }
 }
 
-/// Fails if an object within a case has other fields than these.
+/// Panics if the object has a field that isn't in `known`.
 pub fn has_only(object: &Value, known: &[&str]) {
     let strange = object.as_object().unwrap().keys().find(|field| !known.contains(&field.as_str()));
     assert!(strange.is_none(), "the test ignores {strange:?} of {object}");

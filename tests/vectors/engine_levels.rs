@@ -1,5 +1,5 @@
-//! The published cases of consistency levels and of Riak's puts against the engine itself, wherever it has
-//! what they speak of: one data center, and no count of distinct machines.
+//! Runs the published cases for consistency levels and Riak puts against the engine. Skips those that need
+//! separate data centers or a count of distinct machines.
 
 use crate::data::{Case, cases, small_or_zero, smalls, text};
 use quorumscope::dynamo::ids::NodeId;
@@ -11,13 +11,12 @@ use quorumscope::time::SimTime;
 use serde_json::Value;
 use std::cell::Cell;
 
-/// The level of Cassandra's name; none for those that know of data centers or transactions.
+/// Parses a Cassandra level. Returns `None` for levels that involve data centers or transactions.
 fn level(name: &str) -> Option<Level> {
     Level::named(&name.to_lowercase())
 }
 
-/// What all replicas of one data center are; a level that counts replicas wherever they are takes
-/// those of several together.
+/// Returns the total number of replicas, treating all data centers as one.
 fn replicas(case: &Case) -> u8 {
     let all: u16 = smalls(case.get("rf")).iter().sum();
     u8::try_from(all).expect("a few replicas")
@@ -53,7 +52,8 @@ fn the_engine_has_the_published_consistency_levels() {
     assert!(judged.get() >= 20, "only {} cases judged the engine", judged.get());
 }
 
-/// A put in this state: those stored, primaries first, then those that failed, and the rest is asked.
+/// Builds a put in this state. Replicas that stored come first (primaries before stand-ins), then failed
+/// ones, then pending ones.
 fn put(state: &Value) -> PutQuorum {
     let number = |field: &str| small_or_zero(&state[field]);
     let small = |field: &str| u8::try_from(number(field)).expect("a small number");
@@ -61,10 +61,10 @@ fn put(state: &Value) -> PutQuorum {
     let n = small("n");
     let needed = Needed { answers: count("w"), primaries: count("pw"), stored: count("dw") };
     let required = Required::of_write(needed, &policy(n));
-    // A receipt is an answer where nothing more is asked for: a replica here stores first.
+    // The engine's replicas store before they answer, so receipts count as answers only without DW and PW.
     let only_receipts = number("dw") == 0 && number("pw") == 0;
     let stored = number(if only_receipts { "num_w" } else { "num_dw" });
-    // Those who stored as stand-ins come last of them.
+    // Stand-ins come last among the replicas that stored.
     let is_stand_in = |place: u16| !only_receipts && (number("num_pw")..stored).contains(&place);
     let plan: Vec<Replica> = (0..u16::from(n))
         .map(|place| {
@@ -86,7 +86,7 @@ fn put(state: &Value) -> PutQuorum {
 fn the_engine_decides_the_published_puts() {
     let judged = Cell::new(0);
     cases("riak_put_core").iter().for_each(|case| {
-        // Which machines have stored is nothing that a put here asks for.
+        // The engine doesn't count distinct machines.
         if case.text("fn") == "diverse" || small_or_zero(&case.get("state")["node_confirms"]) > 0 {
             return;
         }

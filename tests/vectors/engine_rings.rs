@@ -1,5 +1,4 @@
-//! The rings of published cases as rings of the engine, so that what the cases say of a store is asked
-//! of the engine too.
+//! Converts the rings in published cases to engine rings, so that the cases test the engine too.
 
 use quorumscope::dynamo::ids::{Key, KeyId, NodeId, Position};
 use quorumscope::dynamo::policy::{Boundary, Repeats};
@@ -8,7 +7,7 @@ use quorumscope::dynamo::ring::{Ring, Token};
 
 use crate::oracles::position_160::Position160;
 
-/// Riak's ring of equal partitions, each owned by the node of that number.
+/// Builds a Riak ring of equal partitions from their owners.
 pub fn of_partitions(owners: &[u16]) -> Ring {
     let bits = owners.len().ilog2();
     let tokens = (0..).zip(owners).map(|(partition, owner)| Token {
@@ -18,18 +17,18 @@ pub fn of_partitions(owners: &[u16]) -> Ring {
     Ring::new(tokens.collect()).with_boundary(Boundary::Next)
 }
 
-/// Cassandra's ring of these tokens, each with the node that owns it.
+/// Builds a Cassandra ring from tokens and their owners.
 pub fn of_tokens(tokens: impl Iterator<Item = (i128, u16)>) -> Ring {
     let token = |(token, owner)| Token { position: of_signed(token), owner: NodeId(owner) };
     Ring::new(tokens.map(token).collect()).with_boundary(Boundary::Own)
 }
 
-/// The partition whose owner comes first in the preference list of a key.
+/// Returns the first partition in a key's preference list.
 pub fn first_partition(ring: &Ring, position: Position160) -> u32 {
     ring.first_token(Position(position.top_128()))
 }
 
-/// Whom the engine asks for a key of Riak's, each with the primary that it serves.
+/// Returns the nodes that the engine contacts for a Riak key, each with the primary it represents.
 pub fn asked(
     ring: &Ring,
     position: Position160,
@@ -39,7 +38,7 @@ pub fn asked(
     plan(ring, key(Position(position.top_128())), copies, Some(Repeats::Kept), is_up)
 }
 
-/// The replicas of a token of Cassandra's.
+/// Returns the replicas of a Cassandra token.
 pub fn primaries(ring: &Ring, token: i128, copies: u8) -> Vec<NodeId> {
     ring.primaries(key(of_signed(token)), copies)
 }
@@ -48,7 +47,7 @@ fn key(position: Position) -> Key {
     Key { id: KeyId(0), position }
 }
 
-/// Numbers with a sign in their order.
+/// Maps a signed number to a ring position, preserving order.
 fn of_signed(number: i128) -> Position {
     Position(number.cast_unsigned() ^ (1 << 127))
 }

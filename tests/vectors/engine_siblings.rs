@@ -1,8 +1,8 @@
-//! Dotted version vector sets as records of the engine: its siblings know their own events, and the
-//! record's clock is what it has heard of.
+//! Runs the dotted version vector set cases against engine records, which have a dot per sibling and one
+//! overall clock.
 //!
-//! What such a set has besides is left to the oracle: values without an event, and a copy that is
-//! not set aside whole where the other's clock dominates it, as Riak and the engine do.
+//! Only the oracle covers values without a dot, and merging a copy whose clock is dominated. Riak and the
+//! engine discard such a copy entirely.
 
 use quorumscope::dynamo::clock::{Actor, Dot, Entry, VectorClock};
 use quorumscope::dynamo::ids::OpId;
@@ -33,7 +33,7 @@ fn vector(entries: &Value) -> VectorClock {
     VectorClock::from_entries(list(entries).iter().map(entry))
 }
 
-/// The record of a set; `None` of one with values that have no event.
+/// Converts a set to a record. Returns `None` if it has values without a dot.
 fn record(set: &Value) -> Option<Record> {
     if !list(&set["anon"]).is_empty() {
         return None;
@@ -61,7 +61,7 @@ fn version(dot: Dot, value: &str) -> Version {
     }
 }
 
-/// The counters of a record, and its values with their events.
+/// A record's counters, and its values with their dots.
 type Known = (Vec<(Actor, u64)>, BTreeSet<(Option<Dot>, String)>);
 
 fn known(record: &Record) -> Known {
@@ -109,5 +109,5 @@ fn the_engine_updates_and_joins_siblings_as_the_published_sets_do() {
         assert_eq!(known(&found), known(&expected), "{case:?}");
         judged[kind] += 1;
     }
-    assert_eq!(judged, [4, 3], "updates and syncs that the engine can be asked");
+    assert_eq!(judged, [4, 3], "updates and syncs that apply to the engine");
 }

@@ -9,7 +9,7 @@ use serde_json::Value;
 
 use crate::data::{Case, each, number, text};
 
-/// Equal values under equal numbers.
+/// Interns values as ids.
 #[derive(Default)]
 struct Values(Vec<Value>);
 

@@ -1,8 +1,7 @@
-//! Published facts about Dynamo-style stores, checked one kind of fact at a time.
+//! Published test vectors for Dynamo-style stores.
 //!
-//! `vectors.json` holds cases taken from the test suites and papers of the systems themselves; each
-//! suite names its source. Every case of a kind is checked, and a case whose `fn` is not known
-//! fails, so that a new case cannot be passed over in silence.
+//! `vectors.json` has cases from the systems' own test suites and papers, and each suite names its source. A
+//! case with an unknown `fn` fails, so new cases can't be skipped silently.
 
 mod balance;
 mod clocks;

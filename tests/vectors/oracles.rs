@@ -1,6 +1,6 @@
-//! What the published cases judge where the engine has no such thing, or has it in another form: each
-//! module is a rule of a named system, as that system writes it. Where the engine has the rule too, a
-//! test holds the two together.
+//! Reference implementations of rules that the engine lacks or represents differently. Each module follows
+//! one real system and is checked by the published cases. If the engine has the same rule, a test compares
+//! the two.
 
 pub mod clock_pruning;
 pub mod consistency_level;

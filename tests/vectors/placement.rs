@@ -23,8 +23,7 @@ fn murmur3_token() {
     });
 }
 
-/// Where the case says which key it is, its bytes are those of the key. Of other types than these
-/// the case is taken at its word.
+/// Checks that `bytes` encodes the case's key, if it has one. Skips unsupported key types.
 fn check_encoding(case: &Case, bytes: &[u8]) {
     let encoded = |key: &Value, name: &str| {
         let number = || match key {
@@ -53,8 +52,8 @@ fn check_encoding(case: &Case, bytes: &[u8]) {
     assert!(key.is_none_or(|key| key == bytes), "{case:?}");
 }
 
-/// The serialized form of a partition key of several columns: for each component its length in two
-/// bytes, its bytes, and a zero byte (Cassandra `CompositeType`).
+/// Serializes a composite partition key (Cassandra `CompositeType`). Each component is a two-byte length, its
+/// bytes and a zero byte.
 ///
 /// Returns `None` if a component is longer than 65,535 bytes.
 fn composite(components: &[&[u8]]) -> Option<Vec<u8>> {
@@ -68,13 +67,13 @@ fn composite(components: &[&[u8]]) -> Option<Vec<u8>> {
     Some(key)
 }
 
-/// The bytes of hexadecimal text.
+/// Decodes a hex string.
 fn bytes(hex: &str) -> Vec<u8> {
     let digits: Vec<u8> = hex.chars().map(|c| c.to_digit(16).unwrap() as u8).collect();
     digits.chunks(2).map(|pair| pair[0] * 16 + pair[1]).collect()
 }
 
-/// A ring without owners worth naming.
+/// Builds a ring for cases in which the owners don't matter.
 fn bare_ring(case: &Case) -> RiakRing<u16> {
     RiakRing::round_robin(case.small("q"), &[0]).unwrap()
 }
@@ -158,7 +157,7 @@ fn riak_apl() {
     });
 }
 
-/// Whom the engine asks on the same ring: the start of the partition served, and the node.
+/// Returns the partition start and node of each replica that the engine contacts on the same ring.
 fn asked_of_the_engine<'a>(case: &Case, ring: &RiakRing<&'a str>) -> Vec<(String, &'a str)> {
     let number_of = numbered(ring.owners().iter().copied());
     let owners: Vec<u16> = ring.owners().iter().map(|owner| number_of[owner]).collect();
@@ -176,7 +175,6 @@ fn asked_of_the_engine<'a>(case: &Case, ring: &RiakRing<&'a str>) -> Vec<(String
     named.map(|(primary, holder)| (partition_of(primary), holder)).collect()
 }
 
-/// The numbers of as many nodes.
 fn numbers(count: u16) -> Vec<u16> {
     (0..count).collect()
 }
@@ -188,7 +186,7 @@ fn role_name(role: Role) -> &'static str {
     }
 }
 
-/// A token, which is text where it is too large for JSON.
+/// Parses a token. Tokens too large for a JSON number are strings.
 fn token(value: &Value) -> i128 {
     match value {
         Value::String(digits) => digits.parse().unwrap(),
@@ -219,7 +217,7 @@ fn placement() {
     });
 }
 
-/// Where the engine places a key by the simple strategy.
+/// Returns the engine's replicas for a `SimpleStrategy` case.
 fn placed_by_the_engine(case: &Case) -> Vec<&str> {
     let tokens = case.list("ring").iter();
     let tokens: Vec<(i128, &str)> = tokens.map(|pair| (token(&pair[0]), text(&pair[1]))).collect();
@@ -258,7 +256,7 @@ fn network_topology<'a>(
     ring.network_topology(key, &locations, &copies)
 }
 
-/// A number for each name.
+/// Numbers the distinct names in sorted order.
 fn numbered<'a>(names: impl Iterator<Item = &'a str>) -> BTreeMap<&'a str, u16> {
     let names: BTreeSet<&str> = names.collect();
     names.into_iter().zip(0..).collect()

@@ -1,5 +1,5 @@
-//! The same races run by the whole engine: clients, a coordinator, replicas and messages under way,
-//! where the model of `staleness` only compares delays.
+//! Runs the races from `staleness` through the full engine, with clients, a coordinator and replicas. The
+//! model in `staleness` only compares delays.
 
 use quorumscope::dynamo::ids::{ClientId, NodeId, OpId};
 use quorumscope::dynamo::policy::{Policy, Quorum, ReadContacts, ReadRepair, Versioning};
@@ -18,13 +18,13 @@ use std::rc::Rc;
 use crate::data::cases;
 use crate::staleness::Laws;
 
-/// Enough that chance alone moves the share of fresh reads by less than half a percent.
+/// Enough races to keep the sampling error in the share of fresh reads below half a percent.
 const RACES: u32 = 2_000;
 
 const WRITER: ClientId = ClientId(0);
 const READER: ClientId = ClientId(1);
 
-/// Cassandra that asks all replicas, mends nothing, and never loses its patience.
+/// Returns a Cassandra policy that reads all replicas, never repairs and never times out.
 fn policy(quorum: Quorum) -> Policy {
     let cassandra = Policy::named("cassandra").unwrap();
     assert_eq!(cassandra.versioning, Versioning::LastWriteWins);
@@ -58,8 +58,8 @@ fn world(quorum: Quorum, fit: LatencyFit) -> World {
     })
 }
 
-/// A client acts through a node that keeps no copy, so that every copy is a message away, and all
-/// goes on until it has its answer.
+/// Runs an operation until the client has its answer. The coordinator isn't a replica, so every copy is one
+/// hop away.
 fn ask(world: &mut World, client: ClientId, operation: ClientOp, trace: &mut Trace) -> OpId {
     let op = world.next_op();
     let key = Rc::from("x");
@@ -72,7 +72,7 @@ fn ask(world: &mut World, client: ClientId, operation: ClientOp, trace: &mut Tra
     op
 }
 
-/// The share of reads that return the write if they start so long after it is committed.
+/// Returns the fraction of reads that see a write when they start `after` its commit.
 fn consistent(quorum: Quorum, fit: LatencyFit, after: SimDuration) -> f64 {
     let (mut world, mut trace) = (world(quorum, fit), Trace::muted());
     let key = world.names().as_ref().clone().add_key("x");
@@ -101,8 +101,8 @@ fn consistent(quorum: Quorum, fit: LatencyFit, after: SimDuration) -> f64 {
     f64::from(fresh) / f64::from(RACES)
 }
 
-/// The links of the engine have one law for both directions, and for every kind of message: what
-/// the vectors say of such laws is held against it.
+/// The engine uses one latency distribution for both directions and all message kinds, so only cases with a
+/// single distribution apply.
 #[test]
 fn the_engine_itself_is_as_stale_as_the_model_says() {
     let mut checked = 0;

@@ -1,4 +1,4 @@
-//! Riak's vector clocks, and what becomes of siblings with and without dots.
+//! Riak's vector clocks, and sibling growth with and without dots.
 
 use std::collections::BTreeSet;
 
@@ -14,12 +14,12 @@ use serde_json::{Value, json};
 
 use crate::data::{Case, each, has_only, list, number, text};
 
-/// The actors of the vectors are one or two letters, whose order is that of the numbers given here.
+/// Maps a name of one or two letters to an actor, preserving order.
 fn actor(name: &Value) -> Actor {
     Actor::Named(match text(name).as_bytes() {
         [letter] => u16::from_be_bytes([*letter, 0]),
         [first, second] => u16::from_be_bytes([*first, *second]),
-        _ => panic!("no name of an actor: {name}"),
+        _ => panic!("invalid actor name: {name}"),
     })
 }
 
@@ -61,7 +61,7 @@ fn prune(case: &Case) {
     let dropped = clock_pruning::prune(&mut pruned, time(case.get("now")), rule);
     assert_eq!(pruned, clock(case.get("expect")), "{case:?}");
     let left = pruned.entries().len();
-    // Where no entry was too young or too old, only their number decides: the engine's rule.
+    // If age played no part, the result must match the engine's truncation by size.
     if left == before.min(usize::from(rule.big)) {
         let mut truncated = clock(case.get("clock"));
         assert_eq!(truncated.truncate_sparing(rule.big, |_| false), dropped, "{case:?}");
@@ -131,7 +131,7 @@ fn vclock() {
     });
 }
 
-/// The numbers in the carts of a record.
+/// Returns the numbers in all of a record's carts.
 fn union(record: &Record) -> BTreeSet<u64> {
     let carts = record.values().map(|value| match value {
         Stored::Cart(items) => items.iter(),
@@ -140,9 +140,9 @@ fn union(record: &Record) -> BTreeSet<u64> {
     carts.flatten().map(|item| item.parse().unwrap()).collect()
 }
 
-/// Two clients write in turns, each with the context of its own last reply and never reading. The
-/// first write of each stores the set it was born with (0, 1); every later one adds its number to
-/// all that its last reply held (riak_test `sibling_explosion.erl`).
+/// Two clients take turns writing without reading, each using the context of its last reply. They start with
+/// the sets {0} and {1}, and each later write adds its number to the values in that reply (riak_test
+/// `sibling_explosion.erl`).
 #[test]
 fn sibling_explosion() {
     each("sibling_explosion", |case| {

@@ -1,5 +1,4 @@
-//! What holds on every ring of the engine, whatever the seed, and on those of the presets against
-//! the models of the stores that they are named after.
+//! Properties of the engine's rings under any seed, and comparisons of the presets with their oracles.
 
 use std::collections::BTreeMap;
 
@@ -32,7 +31,7 @@ fn walk(ring: &Ring, position: u128) -> Vec<NodeId> {
     ring.walk(at(position)).collect()
 }
 
-/// Any policy, as far as the ring asks for one.
+/// Generates policies that vary the ring settings.
 fn policies() -> impl Strategy<Value = Policy> {
     let placements = prop_oneof![
         Just(Placement::RandomTokens),
@@ -70,14 +69,14 @@ proptest! {
     }
 
     #[test]
-    fn whoever_stands_in_is_on_the_rest_of_the_ring(
+    fn stand_ins_come_from_the_rest_of_the_ring(
         policy in policies(), nodes in 1_u16..20, seed: u64, position: u128, n in 1_u8..6,
     ) {
         let ring = ring(&policy, nodes, seed);
         let mut stand_ins: Vec<NodeId> = ring.stand_ins(at(position), n, policy.repeats).collect();
         let rest: Vec<NodeId> = walk(&ring, position).into_iter().skip(usize::from(n)).collect();
         if policy.repeats == Repeats::Kept {
-            // The first time that each is met, primaries aside, is in the order of the walk.
+            // Apart from primaries, stand-ins first appear in ring order.
             let primaries = ring.primaries(at(position), n);
             let mut met = Vec::new();
             stand_ins.retain(|node| {
@@ -90,7 +89,7 @@ proptest! {
     }
 
     #[test]
-    fn a_node_more_takes_keys_and_moves_no_other(
+    fn adding_a_node_moves_keys_only_to_that_node(
         by_partition: bool, nodes in 1_u16..30, seed: u64, position: u128,
     ) {
         let placement = if by_partition {
@@ -115,7 +114,7 @@ proptest! {
     }
 
     #[test]
-    fn a_key_on_a_token_is_the_next_ones_or_its_own(
+    fn a_key_on_a_token_follows_the_boundary_rule(
         policy in policies(), nodes in 2_u16..20, seed: u64, at_token: prop::sample::Index,
     ) {
         let ring = ring(&policy, nodes, seed);
@@ -131,7 +130,7 @@ proptest! {
         let found = ring.first_token(position) as usize;
         prop_assert_eq!(found, expected);
         prop_assert_eq!(walk(&ring, position.0)[0], tokens[found].owner);
-        // Just after the token nobody doubts whose a key is.
+        // Just past the token, both boundary rules agree.
         prop_assert_eq!(ring.first_token(Position(position.0.wrapping_add(1))) as usize, past);
     }
 
@@ -140,7 +139,7 @@ proptest! {
         let placement = Placement::RandomTokensEqualPartitions;
         let policy = Policy { placement, virtual_nodes: 16, ..Policy::default() };
         let ring = ring(&policy, 9, seed);
-        // Of 1024 partitions the number is in the upper ten bits.
+        // With 1024 partitions, the index is the top ten bits.
         let inside = u128::MAX >> 10;
         let in_the_same = (position & !inside) | (other & inside);
         prop_assert_eq!(walk(&ring, position), walk(&ring, in_the_same));
@@ -151,7 +150,7 @@ proptest! {
     }
 
     #[test]
-    fn the_preset_riak_asks_whom_riak_asks(
+    fn the_riak_preset_contacts_the_same_nodes_as_riak(
         name in "[a-z]{1,12}", nodes in 4_u16..10, down in 0_u16..1024, n in 1_u8..5,
     ) {
         let policy = preset("riak");
@@ -225,7 +224,7 @@ fn a_token_of_cassandra_is_the_owner_of_the_key_on_it() {
 }
 
 #[test]
-fn a_walk_fixed_by_hand_comes_before_the_ring() {
+fn an_explicit_preference_list_overrides_the_ring() {
     let key = at(1);
     for repeats in [Repeats::Skipped, Repeats::Kept] {
         let policy = Policy { repeats, ..Policy::default() };

@@ -1,9 +1,8 @@
-//! How stale a read of a partial quorum may be.
+//! Staleness of reads with partial quorums.
 //!
-//! The races of the WARS model run over the product's own ring and network: the replicas are the
-//! primaries of a key, and each leg is drawn from the law of the network on the stream of the
-//! directed link that the message takes. The paper's fits become tables of whole microseconds
-//! ([`LatencyFit::table`]). All cases of the same laws are judged by the same draws.
+//! The WARS model runs on the engine's ring and network. The replicas are a key's primaries, and each leg's
+//! latency comes from its directed link's random stream. The paper's fits are converted to tables of whole
+//! microseconds ([`LatencyFit::table`]). Cases with the same distributions share samples.
 
 use quorumscope::dynamo::ids::NodeId;
 use quorumscope::dynamo::policy::Policy;
@@ -28,18 +27,17 @@ fn pbs_k() {
     });
 }
 
-/// Races of each law.
+/// Races per set of distributions.
 const RACES: u32 = 300_000;
 const SEED: u64 = 2012;
 
-/// What the printed values may be off by. The authors drew their own samples, and read theirs off
-/// at a resolution that they do not give.
+/// Tolerances for the published values. The authors drew their own samples and don't state their resolution.
 const LATENCY_TOLERANCE: f64 = 0.07;
 const PROBABILITY_TOLERANCE: f64 = 0.02;
 const TIME_TOLERANCE: f64 = 0.25;
 
-/// The laws of the four legs of a request, what a message to another data center takes longer, and
-/// how many replicas there are: all that the draws of a case depend on.
+/// The parameters that determine a case's samples: latency distributions for the four legs, extra delay
+/// between data centers, and replica count.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Laws {
     pub write: LatencyFit,
@@ -67,7 +65,7 @@ impl Laws {
     }
 }
 
-/// The fits of the product are those that the suite prints.
+/// The engine's latency fits match the published ones.
 #[test]
 fn the_fits_are_the_printed_ones() {
     let fits = [
@@ -97,7 +95,7 @@ struct Link {
     back: Stream,
 }
 
-/// The links from a coordinator that holds no copy to the replicas of a key, on a ring of the engine.
+/// Returns the links to a key's replicas from a coordinator that isn't one of them.
 fn links(n: u8) -> Vec<Link> {
     let nodes: Vec<Rc<str>> = (0..n.max(4) + 1).map(|node| format!("n{node}").into()).collect();
     let setup = Setup {
@@ -126,7 +124,7 @@ fn ns(delay: SimDuration) -> u64 {
     delay.as_us() * 1_000
 }
 
-/// One write and one read. Each begins near one of the replicas, which the others are remote from.
+/// Samples one write and one read. Each starts near one replica, and the others are remote.
 fn run(
     [write_law, other]: &[Latency; 2],
     abroad: SimDuration,
@@ -148,7 +146,7 @@ fn run(
     Runners::new(legs.collect())
 }
 
-/// What the races of one case came to, in nanoseconds.
+/// The samples for one case, in nanoseconds.
 #[derive(Default)]
 struct Found {
     reads: Vec<u64>,
@@ -157,21 +155,21 @@ struct Found {
 }
 
 impl Found {
-    /// The share of reads that return the write if they start this long after it is committed.
+    /// Returns the fraction of reads that see a write when they start `after_ns` after its commit.
     fn consistent(&self, after_ns: u64) -> f64 {
         let fresh = self.stale_for.iter().filter(|stale_for| **stale_for <= after_ns).count();
         fresh as f64 / self.stale_for.len() as f64
     }
 }
 
-/// The 99.9th percentile, in milliseconds.
+/// Returns the 99.9th percentile in milliseconds.
 fn percentile_999(mut all: Vec<u64>) -> f64 {
     let place = all.len() - 1 - all.len() / 1_000;
     let (_, found, _) = all.select_nth_unstable(place);
     *found as f64 / 1e6
 }
 
-/// Runs all races of these laws, and judges every case of them.
+/// Samples these distributions and checks every case that uses them.
 fn judge(laws: &Laws) {
     let cases: Vec<Case> =
         cases("pbs_wars").into_iter().filter(|case| Laws::of(case) == *laws).collect();

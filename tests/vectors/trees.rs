@@ -12,8 +12,8 @@ use crate::oracles::xor_tree::{TokenRange, XorTree};
 /// Riak's shape: 1024 * 1024 leaves in three levels of hashes.
 const RIAK: Shape = Shape::new(1024, 3).unwrap();
 
-/// The tree of an object of keys and texts that stand for their object hashes. A key's number is
-/// its place among the names of both replicas.
+/// Builds a tree from a JSON map of keys to placeholder hashes. A key's id is its index in `names`, which
+/// covers both replicas.
 fn tree(keys: &Value, names: &[&String]) -> MerkleTree {
     let keys = keys.as_object().unwrap();
     let objects = (0..).zip(names).filter_map(|(id, name)| {

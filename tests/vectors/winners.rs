@@ -1,4 +1,4 @@
-//! Which of two versions survives, when failures are noticed, and how many must answer.
+//! Conflict resolution, failure detection and consistency levels.
 
 use crate::oracles::consistency_level::{ConsistencyLevel, overlaps};
 use crate::oracles::most_recent::{ConcurrentContent, most_recent};
@@ -12,7 +12,7 @@ use std::rc::Rc;
 
 use crate::data::{each, has_only, number, smalls, text};
 
-/// The cell that the engine stores; the time of a plain write takes no part in the published rule.
+/// Converts a case to an engine cell. The published rule ignores a live cell's local write time.
 fn cell(value: &Value) -> Cell {
     has_only(value, &["kind", "ldt", "ts", "value"]);
     let stored = || Stored::Text(Rc::from(text(&value["value"])));

@@ -3,7 +3,6 @@
 import puppeteer from 'puppeteer-core';
 import { program } from './programs.mjs';
 
-/** Starts Firefox. */
 export async function start() {
   const browser = await puppeteer.launch({
     browser: 'firefox',
@@ -21,7 +20,7 @@ export async function start() {
   };
 }
 
-/** A page of a reader who was never here before. */
+/** A page in a fresh browser context. */
 class Visit {
   constructor(context, page) {
     this.context = context;

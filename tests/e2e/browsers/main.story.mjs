@@ -1,4 +1,4 @@
-// The main stories of the page, each written once and lived through in every browser.
+// The main user flows, run in every browser.
 
 import { expect } from '@playwright/test';
 import { PAUSED } from '../checks.mjs';
@@ -7,7 +7,7 @@ import { named, test } from './reader.mjs';
 const ok = `${named('request-outcome')}[data-outcome=ok]`;
 const converged = `${named('agreement')}[data-agreement=converged]`;
 const liveVersions = (count) => `${named('versions')}[data-live="${count}"]`;
-/** Who holds the key: its three replicas, and whoever stands in for one. */
+/** Selects the key's three replicas and any stand-ins. */
 const holders = '.replica-rows > li';
 
 test('a put plays by itself until its quorum has stored it', async ({ reader }) => {
@@ -50,7 +50,7 @@ test('two clients conflict, and one merges both carts', async ({ reader }) => {
   await reader.sees(liveVersions(1));
 });
 
-/** What the page shows of a moment, to the tenth of a pixel. */
+/** Captures the page's text and stage, accurate to a tenth of a pixel. */
 async function moment(reader) {
   const shown = await reader.texts(['account', 'now', 'request', 'versions', 'replicas'].map(named).join());
   const drawn = await reader.visit.read(() => document.querySelector('.stage-picture').innerHTML);

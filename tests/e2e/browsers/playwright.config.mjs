@@ -1,6 +1,5 @@
-// The main stories in browsers that Playwright does not drive as Debian ships them: `cargo xtask
-// browsers`. Playwright runs the tests and waits; what a browser does goes through firefox.mjs and
-// webkit.mjs.
+// Configures `cargo xtask browsers`, which tests the Debian browsers that Playwright can't drive. Playwright
+// is only the test runner; firefox.mjs and webkit.mjs control the browsers.
 
 import { defineConfig } from '@playwright/test';
 
@@ -9,7 +8,7 @@ export default defineConfig({
   testMatch: '*.story.mjs',
   outputDir: '../../../test-results/browsers',
   retries: 0,
-  // One worker a browser: each drives one at a time.
+  // One worker per browser.
   workers: 2,
   timeout: 120_000,
   expect: { timeout: 30_000 },

@@ -1,4 +1,4 @@
-// What the stories are written in: a reader with a pointer, a keyboard and eyes, in whatever browser.
+// A simulated user, with the same API in every browser.
 
 import { expect, test as base } from '@playwright/test';
 import { pageAddress, VIEWPORTS } from '../browser.mjs';
@@ -8,7 +8,7 @@ import * as webkit from './webkit.mjs';
 
 const ENGINES = { firefox, webkit };
 
-/** The selector of what bears this name. */
+/** Returns the selector for a test id. */
 export const named = (name) => `[data-testid="${name}"]`;
 
 class Reader {
@@ -16,7 +16,7 @@ class Reader {
     this.visit = visit;
   }
 
-  /** Opens the page, at what follows the `#`, and waits until the program draws. */
+  /** Opens the page with a URL fragment and waits for it to render. */
   async open(fragment = '') {
     await this.visit.goTo(`${pageAddress()}#${fragment || 'workbench'}`);
     await this.sees(named('play'));
@@ -41,7 +41,7 @@ class Reader {
     });
   }
 
-  /** What the browser has complained of since the page was opened. */
+  /** Returns the browser errors since the page was opened. */
   faults() {
     return this.visit.read(() => window.faults);
   }
@@ -50,7 +50,7 @@ class Reader {
     return this.clickOn(named(name));
   }
 
-  /** Clicks once the element takes clicks: what has just opened under a pointer waits a moment. */
+  /** Clicks once the element accepts clicks. Newly opened elements ignore them briefly. */
   async clickOn(selector) {
     const takesClicks = (found) => {
       const element = document.querySelector(found);
@@ -68,7 +68,7 @@ class Reader {
     return this.visit.choose(named(name), value);
   }
 
-  /** The texts of all that the selector finds, as they are read. */
+  /** Returns the rendered text of every match. */
   texts(selector) {
     return this.visit.read(
       (found) => [...document.querySelectorAll(found)].map((element) => element.innerText ?? element.textContent),
@@ -76,19 +76,19 @@ class Reader {
     );
   }
 
-  /** Waits until there is such an element, with this text in it. */
+  /** Waits for a matching element that contains `text`. */
   async sees(selector, text = '') {
     const read = async () => (await this.texts(selector)).join('\n');
     if (text) await expect.poll(read, `${selector} should say it`).toContain(text);
     else await this.counts(selector, 1);
   }
 
-  /** Waits until there are so many. */
+  /** Waits for exactly `number` matches. */
   async counts(selector, number) {
     await expect.poll(async () => (await this.texts(selector)).length, `how many ${selector}`).toBe(number);
   }
 
-  /** Goes on until nothing is under way. */
+  /** Advances until the run is idle. */
   async finish() {
     const isDisabled = (selector) => document.querySelector(selector).disabled;
     await expect(async () => {
@@ -97,13 +97,13 @@ class Reader {
     }).toPass();
   }
 
-  /** The nodes that keep the key, in walk order, as the page lists them. */
+  /** Returns the key's replicas in preference order, as the page lists them. */
   replicas() {
     const holders = (rows) => [...document.querySelectorAll(rows)].map((row) => Number(row.dataset.holder));
     return this.visit.read(holders, PRIMARIES);
   }
 
-  /** Does something to a node through its menu. */
+  /** Chooses an action from a node's menu. */
   async toNode(node, what) {
     await this.click(`node-${node}`);
     await this.clickOn(`${named('node-menu')} ${named(`${what}-${node}`)}`);

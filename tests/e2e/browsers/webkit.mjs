@@ -1,4 +1,4 @@
-// WebKit, as Debian's MiniBrowser, over WebDriver, on a screen that nobody sees.
+// Drives WebKit (Debian's MiniBrowser) over WebDriver on a virtual display.
 
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -27,7 +27,7 @@ export async function start() {
   };
 }
 
-/** Starts the screen and the driver; each visit is a browser of its own. */
+/** Starts the display and the driver. Each visit gets a separate browser. */
 async function startDriver() {
   const screen = await startScreen();
   const port = await findFreePort();
@@ -53,7 +53,7 @@ async function startDriver() {
   };
 }
 
-/** A screen in memory, under the first number that is free. */
+/** Starts Xvfb on the first free display number. */
 async function startScreen() {
   const words = ['-displayfd', '3', '-screen', '0', '1600x1000x24', '-nolisten', 'tcp'];
   const process = spawn(program('XVFB_PATH'), words, { stdio: ['ignore', 'ignore', 'ignore', 'pipe'] });
@@ -61,7 +61,7 @@ async function startScreen() {
   return { process, display: `:${String(number).trim()}` };
 }
 
-/** A page of a reader who was never here before. */
+/** A page in a fresh browser. */
 class Visit {
   constructor(driver) {
     this.driver = driver;

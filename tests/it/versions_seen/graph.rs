@@ -1,4 +1,4 @@
-//! The graph of a key's versions: what stands, what takes whose place, and what is lost.
+//! The version graph of a key: live, superseded and lost versions.
 
 use super::{Moment, assert_clock, shows};
 use quorumscope::check::judge;
@@ -10,8 +10,8 @@ use std::collections::BTreeSet;
 use std::rc::Rc;
 
 impl Moment<'_> {
-    /// True of a version whose replacement has forgotten it, its clock being truncated: that it is
-    /// replaced is known by the clock of a copy alone.
+    /// Returns true if truncation dropped `version` from its successor's clock, so that only a copy's clock
+    /// shows that it was superseded.
     fn is_forgotten(&self, version: &Version) -> bool {
         let knows = |record: &&Rc<Record>| {
             let holds = record.siblings.iter().any(|other| other.dot == version.dot);
@@ -29,14 +29,14 @@ impl Moment<'_> {
             let is_it = |version: &&&Rc<Version>| {
                 let has_stamp = glyph.stamp_us.is_none_or(|stamp| stamp == version.timestamp_us);
                 let wrote = |op| version.writers().contains(&OpId(op));
-                // What was there from the start was written by no request.
+                // Seeded values have no request.
                 (glyph.mixed || has_stamp) && glyph.op.is_none_or(wrote)
             };
             assert!(
                 held.iter().any(|version| is_it(&version)),
                 "{what}: {glyph:?} is held nowhere"
             );
-            assert!(!glyph.lost, "{what}: {glyph:?} stands and is lost");
+            assert!(!glyph.lost, "{what}: {glyph:?} is both live and lost");
         }
         if panel.left_out == 0 {
             assert_eq!(panel.live as usize, live.len(), "{what}");
@@ -50,7 +50,7 @@ impl Moment<'_> {
                 let replaced = |glyph: &&VersionGlyph| {
                     self.version(glyph).is_some_and(|live| live.supersedes(version))
                 };
-                // Of a number that was counted twice nobody can tell which event is meant.
+                // A reused counter doesn't identify one event.
                 let is_twice = held
                     .iter()
                     .any(|other| other.dot == version.dot && other.origin != version.origin);
@@ -79,7 +79,7 @@ impl Moment<'_> {
                 "{what}: an arrow leads back, from {from:?} to {to:?}"
             );
             if matches!(panel.order, Order::Events | Order::Clocks) {
-                assert!(!from.live || !to.live, "{what}: an arrow between two that stand");
+                assert!(!from.live || !to.live, "{what}: an arrow between live versions");
             }
             if let (Some(from), Some(to)) = (self.version(from), self.version(to))
                 && panel.order != Order::Arrival
@@ -94,7 +94,7 @@ impl Moment<'_> {
                 };
                 let claims = !(panel.order == Order::Clocks && one.live && other.live);
                 if claims && replaces(versioning, version, older) {
-                    assert!(leads(panel, other.id, one.id), "{what}: no way from {older:?}");
+                    assert!(leads(panel, other.id, one.id), "{what}: no path from {older:?}");
                 }
             }
         }
@@ -123,7 +123,7 @@ impl Moment<'_> {
         }
     }
 
-    /// Two lists of counters as the paper compares them say what the engine says.
+    /// Checks that comparing displayed clocks by the paper's rule agrees with the engine.
     fn check_lists(&self, panel: &VersionsPanel) {
         let lists = panel.versions.iter().filter(|one| one.clock.event.is_none());
         let with_event = |one| self.version(one).filter(|version| version.dot.is_some());
@@ -166,7 +166,7 @@ impl Moment<'_> {
     }
 }
 
-/// Whether arrows lead from one version to another.
+/// Returns true if the graph has a path between two versions.
 fn leads(panel: &VersionsPanel, from: u32, to: u32) -> bool {
     let next = panel.edges.iter().filter(|(start, _, _)| *start == from);
     next.into_iter().any(|(_, end, _)| *end == to || leads(panel, *end, to))

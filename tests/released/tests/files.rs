@@ -1,4 +1,4 @@
-//! Scenario files: each is taken as it is, and holds what it expects.
+//! Released scenario files still load unchanged and meet their expectations.
 
 use crate::program::quorumscope;
 use crate::{files_of, read, read_json};
@@ -17,7 +17,7 @@ fn every_file_has_no_fault_and_holds_what_it_expects() {
     }
 }
 
-/// What a single leader does was partly wrong, so nothing of it is held.
+/// Single-leader behavior was partly wrong in the release, so its results aren't pinned.
 #[test]
 fn files_with_a_single_leader_are_played() {
     for name in files_of("single-leader") {

@@ -1,11 +1,11 @@
-//! Compares what was recorded with what comes now: each recorded field and value is still there.
+//! Checks that current output still contains every recorded field and value.
 
 use serde_json::Value;
 
-/// Fields whose value may change: sentences, and numbers that tell one version of the engine from another.
+/// Fields whose values may change: sentences, and numbers that depend on the engine version.
 const ONLY_THERE: [&str; 5] = ["events", "fingerprint", "found", "sentence", "warnings"];
 
-/// Asserts that nothing that was recorded is missing or different now. `what` names it in the message.
+/// Asserts that `now` contains everything in `recorded`. `what` labels the failure message.
 pub fn hold(what: &str, recorded: &Value, now: &Value) {
     let mut faults = Vec::new();
     compare("", recorded, now, &mut faults);

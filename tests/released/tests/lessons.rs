@@ -1,4 +1,4 @@
-//! Lessons that teachers wrote: they have no fault, and the same answers are right.
+//! Lessons written for the release are still valid and have the same right answers.
 
 use crate::held::hold;
 use crate::{files_of, read, read_json};

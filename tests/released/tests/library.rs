@@ -1,4 +1,4 @@
-//! Code as a program that uses the library has it: it compiles while each name is still where it was.
+//! Client code for the library. It stops compiling if a name it uses moves or disappears.
 
 use crate::held::hold;
 use crate::{read, read_json};
@@ -15,7 +15,7 @@ use std::error::Error;
 const CARTS: &str = "scenarios/two-carts-at-a-fixed-pace.json";
 
 fn parsed(text: &str) -> Result<Scenario, Box<dyn Error>> {
-    // A problem is an error like others.
+    // `Problem` implements `Error`.
     Ok(scenario::parse(text)?)
 }
 
@@ -33,14 +33,14 @@ fn a_file_is_parsed_played_and_reported() -> Result<(), Box<dyn Error>> {
     let report = serde_json::to_value(scenario::report(&played))?;
     hold(CARTS, &read_json("results/two-carts-at-a-fixed-pace.json"), &report);
 
-    // A run is decided by its seed, and ends where it is told to.
+    // The seed determines the run, and `play_until` stops it at the given time.
     let again = scenario::play(&parsed(&read(CARTS))?.with_seed(42));
     assert_eq!(again.history.fingerprint(), played.history.fingerprint());
     let half = scenario::play_until(&carts, SimTime::ZERO + SimDuration::from_ms(100));
     assert_eq!(half.ended_at.as_us(), 100_000);
     assert!(half.history.edge() < played.history.edge());
 
-    // What was played is saved as a file that plays to the same run.
+    // A saved run replays identically.
     let saved = scenario::save(&carts, &played.history);
     let reopened = scenario::play(&parsed(&saved)?);
     assert_eq!(reopened.history.fingerprint(), played.history.fingerprint());
@@ -71,7 +71,7 @@ fn a_run_is_stepped_branched_and_walked_back() -> Result<(), Box<dyn Error>> {
     assert!(history.switch(first));
     assert_eq!((history.edge(), history.commands().len()), (edge, commands));
 
-    // A run also begins without a script.
+    // A run can also start without a script.
     let mut fresh = History::new(carts.setup());
     assert!(fresh.act(SimTime(0), Command::Crash(vec![NodeId(0)])));
     assert!(fresh.act(SimTime(5_000), Command::Restart(vec![NodeId(0)])));

@@ -1,4 +1,4 @@
-//! Links: each opens what it opened, in the page and in the program.
+//! Released links still open the same content, in the page and in the CLI.
 
 use crate::held::hold;
 use crate::program::quorumscope;
@@ -12,7 +12,7 @@ use quorumscope::time::SimTime;
 use serde_json::{Value, json};
 use std::rc::Rc;
 
-/// Opens a link or a stored run, with the files of this version's page at hand.
+/// Opens a link or a stored run, and serves the current lesson files.
 pub fn open(model: &mut Model, text: &str) -> Vec<Request> {
     let mut requests = update(model, FileMsg::OpenText(text.to_owned()));
     for request in requests.clone() {
@@ -46,10 +46,10 @@ fn card(model: &Model) -> Rc<LessonCard> {
     Rc::clone(&model.lesson().expect("a lesson").card)
 }
 
-/// Goes through a lesson as its receipt does, and returns what became of each question and of the puzzle.
+/// Replays a lesson from its receipt and returns the results of the questions and the puzzle.
 fn gone_through(model: &mut Model) -> Value {
     let mut told = Vec::new();
-    // Who has given no answer is asked for one first.
+    // An unanswered question takes an extra press, because it prompts first.
     for _ in 0..100 {
         let here = card(model);
         match &here.part {
@@ -58,7 +58,7 @@ fn gone_through(model: &mut Model) -> Value {
                 told.push(json!({"step": here.step, "said": has_said, "same": reveal.is_same}));
             }
             LessonPart::Puzzles(_) => {
-                // What the learner did is ahead.
+                // The learner's moves are ahead of the cursor.
                 update(model, TimeMsg::JumpToEnd);
                 let LessonPart::Puzzles(puzzle) = &card(model).part else { panic!("a puzzle") };
                 told.push(json!({"moves": puzzle.moves, "solved": puzzle.is_solved}));
@@ -78,7 +78,7 @@ fn gone_through(model: &mut Model) -> Value {
 fn a_link_opens_what_it_opened() {
     for recorded in read_json("links.json").as_array().expect("a list") {
         let link = recorded["link"].as_str().expect("a link");
-        // What a browser gives the page.
+        // The page receives the link percent-decoded.
         let plain = percent_decode_str(link).decode_utf8().expect("a text");
         let mut model = Model::new();
         let requests = open(&mut model, &plain);
@@ -117,7 +117,7 @@ fn a_printed_link_holds_the_file_and_the_moment() {
         assert_eq!(serde_json::from_str::<Value>(&run).expect("JSON"), file, "{words:?}");
         assert_eq!(link.at, at, "{words:?}");
         assert!(link.fingerprint.is_some(), "{words:?}");
-        // The program takes its own links wherever it takes a file.
+        // The CLI accepts a link wherever it accepts a file.
         let ended = quorumscope(&["run", "--json", printed], "");
         assert_eq!((ended.code, &*ended.complaints), (0, ""), "{words:?}");
         let result = read("results/two-carts-at-a-fixed-pace.json");

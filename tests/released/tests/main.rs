@@ -1,10 +1,10 @@
-//! Holds this version to what worked in the first released one, commit 6fadd13: its scenario files,
-//! lessons, links, receipts and stored runs, its program, and code written against its library.
+//! Tests compatibility with the first release, commit 6fadd13: its scenario files, lessons, links, receipts,
+//! stored runs, CLI and library API.
 //!
-//! The files beside `tests` were written by that commit, or for it, and stay as they are. A later version
-//! may add fields and reword sentences, but each recorded field and value has to be there (`held.rs`).
+//! The fixtures in this package were written by or for that commit and must not change. Later versions may
+//! add fields and reword sentences, but must keep every recorded field and value (`held.rs`).
 //!
-//! `cargo test --workspace --test released` runs them. To run them against that commit itself:
+//! Run the tests with `cargo test --workspace --test released`. To run them against the release itself:
 //!
 //! ```text
 //! git worktree add ../first 6fadd13
@@ -25,23 +25,21 @@ mod storage;
 use serde_json::Value;
 use std::path::{Path, PathBuf};
 
-/// Returns the path of a file or folder beside `tests`.
+/// Resolves a path relative to this package.
 fn path(name: &str) -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join(name)
 }
 
-/// Reads a file beside `tests`.
 fn read(name: &str) -> String {
     let path = path(name);
     std::fs::read_to_string(&path).unwrap_or_else(|error| panic!("{}: {error}", path.display()))
 }
 
-/// Reads a JSON file beside `tests`.
 fn read_json(name: &str) -> Value {
     serde_json::from_str(&read(name)).unwrap_or_else(|error| panic!("{name}: {error}"))
 }
 
-/// Returns the files of a folder beside `tests`, as `folder/name.json`, in the order of their names.
+/// Returns a fixture folder's files as sorted `folder/name.json` paths.
 fn files_of(folder: &str) -> Vec<String> {
     let entries = std::fs::read_dir(path(folder)).expect("a folder");
     let name = |entry: std::io::Result<std::fs::DirEntry>| entry.expect("a file").file_name();

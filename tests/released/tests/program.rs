@@ -1,4 +1,4 @@
-//! The program and the example, as scripts call them: each line of `commands.json`.
+//! Runs the commands in `commands.json`, and the example, as a script would.
 
 use crate::held::hold;
 use crate::{path, read, read_json};
@@ -6,7 +6,6 @@ use serde_json::Value;
 use std::io::Write;
 use std::process::{Command, Stdio};
 
-/// How a program ended, and what it printed.
 pub struct Ended {
     pub code: i32,
     pub output: String,
@@ -14,14 +13,13 @@ pub struct Ended {
 }
 
 impl Ended {
-    /// The output as JSON.
     pub fn json(&self) -> Value {
         serde_json::from_str(&self.output)
             .unwrap_or_else(|error| panic!("{error}: {}{}", self.output, self.complaints))
     }
 }
 
-/// Runs `quorumscope` beside `tests`, with a text on standard input.
+/// Runs `quorumscope` in this package's folder with `input` on standard input.
 pub fn quorumscope(words: &[&str], input: &str) -> Ended {
     ended(env!("CARGO_BIN_EXE_released-quorumscope"), words, input)
 }
@@ -35,7 +33,7 @@ fn ended(program: &str, words: &[&str], input: &str) -> Ended {
         .stderr(Stdio::piped())
         .spawn()
         .expect("the program starts");
-    // A program that reads no input may have ended by now.
+    // The program may already have exited if it reads no input.
     let _ = program.stdin.take().expect("a pipe").write_all(input.as_bytes());
     let ended = program.wait_with_output().expect("the program ends");
     Ended {
@@ -45,7 +43,7 @@ fn ended(program: &str, words: &[&str], input: &str) -> Ended {
     }
 }
 
-/// Returns a recorded value, which may stand in a file of its own.
+/// Returns a recorded value. A string names the file that contains it.
 fn recorded(value: &Value) -> Value {
     value.as_str().map_or_else(|| value.clone(), read_json)
 }

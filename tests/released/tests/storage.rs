@@ -1,5 +1,4 @@
-//! What the page stored in browsers, read as the page reads it: `tests/e2e/released.spec.mjs` does the
-//! same in a browser.
+//! Browser storage from the release still loads. `tests/e2e/released.spec.mjs` checks the same in a browser.
 
 use crate::held::hold;
 use crate::links::{open, shown};
@@ -8,7 +7,7 @@ use quorumscope::app::{BranchMsg, FileMsg, KeyChoice, LessonMsg, Model, SHORTCUT
 use quorumscope::scene::{LessonList, LessonProgress};
 use serde_json::{Value, json};
 
-/// Takes back all that was done, and returns how much that was.
+/// Undoes every action and returns the count.
 fn undone(model: &mut Model) -> usize {
     let mut count = 0;
     while model.branches().undo.is_some() {
@@ -18,7 +17,7 @@ fn undone(model: &mut Model) -> usize {
     count
 }
 
-/// Returns how far the learner has come in each lesson: the step, or 0 for the end.
+/// Returns the learner's current step in each lesson, or 0 if it is finished.
 fn progress(model: &mut Model) -> Value {
     open(model, "lessons");
     let Some(LessonList::There { rows, .. }) = model.lesson_list() else { panic!("a list") };
@@ -32,7 +31,7 @@ fn progress(model: &mut Model) -> Value {
     Value::Object(known.collect())
 }
 
-/// Opens what was stored as the page does, and returns what is there then.
+/// Loads stored data as the page does, and returns the resulting state.
 fn restored(recorded: &Value) -> Value {
     let stored = |place: &str, key: &str| recorded[place][key].as_str().unwrap_or_default();
     let mut model = Model::new();
@@ -42,7 +41,7 @@ fn restored(recorded: &Value) -> Value {
     let (_, place) = stored("session", "quorumscope.place").rsplit_once('\n').expect("a place");
     update(&mut model, FileMsg::ReturnTo(place.to_owned()));
     let mut now = shown(&model);
-    // A step about a message that is not there any more is warned of.
+    // A step that refers to a missing message produces a warning.
     now["missed"] = now["run"]["warnings"].as_array().map(Vec::len).into();
     now["drafts"] = model.drafts().iter().map(|draft| json!([draft.key, draft.items])).collect();
     let theme = stored("local", "quorumscope.theme");

@@ -1,5 +1,5 @@
-//! When Riak forgets the oldest entries of a clock (riak_core `vclock:prune`): by their number and by
-//! their age. The engine forgets by number alone, as the Dynamo paper does.
+//! Riak's clock pruning by size and age (riak_core `vclock:prune`). The engine prunes by size only, like the
+//! Dynamo paper.
 
 use quorumscope::dynamo::clock::VectorClock;
 use quorumscope::time::{SimDuration, SimTime};
@@ -8,18 +8,18 @@ use quorumscope::time::{SimDuration, SimTime};
 /// `old_vclock` of Riak).
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct PruneRule {
-    /// A clock of no more entries is left alone.
+    /// Clocks with at most this many entries are never pruned.
     pub small: u16,
-    /// A clock of more entries loses its oldest.
+    /// Clocks with more entries than this lose the oldest.
     pub big: u16,
-    /// An oldest entry that was incremented less long ago stays.
+    /// Entries younger than this are kept.
     pub young: SimDuration,
-    /// An oldest entry that was incremented longer ago goes.
+    /// Entries older than this are dropped.
     pub old: SimDuration,
 }
 
 impl PruneRule {
-    /// What Riak does unless told otherwise.
+    /// Riak's defaults.
     pub const RIAK: Self = Self {
         small: 50,
         big: 50,
@@ -28,8 +28,7 @@ impl PruneRule {
     };
 }
 
-/// Drops the oldest entries, one after the other, and returns how many those were. Of two entries of
-/// one time that of the smaller actor is the older.
+/// Drops the oldest entries and returns their count. On a tie, the smaller actor counts as older.
 pub fn prune(clock: &mut VectorClock, now: SimTime, rule: PruneRule) -> u32 {
     let mut entries = clock.entries().to_vec();
     let mut dropped = 0;

@@ -1,29 +1,23 @@
-//! Cassandra's consistency levels: how many replicas must answer before the client is told
+//! Cassandra's consistency levels: how many replicas must answer before the client gets a reply
 //! (`ConsistencyLevel.blockFor`, cassandra-dtest `consistency_test.py`).
 //!
-//! A write goes to every replica that is up whatever the level; the level says only how many
-//! acknowledgements to wait for. If the coordinator knows beforehand that too few replicas are up,
-//! it refuses and sends nothing. Without that check a request bound to fail would leave its value
-//! on some replicas.
+//! A write goes to every live replica; the level only sets how many acknowledgments to wait for. If the
+//! coordinator already knows that too few replicas are up, it refuses without sending anything. Otherwise a
+//! request that is bound to fail would leave its value on some replicas.
 //!
-//! The engine has the levels of one data center (`dynamo/quorum/level.rs`), and the same cases judge it in
-//! `engine_levels.rs`; this oracle stands for those that know of data centers and transactions.
+//! The engine implements the levels for one data center (`dynamo/quorum/level.rs`, tested in
+//! `engine_levels.rs`). This oracle adds those for multiple data centers and transactions.
 
-/// The consistency level of one request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum ConsistencyLevel {
     /// Writes only: any replica, or a hint on the coordinator when no replica is up. A value held
     /// only by a hint cannot be read.
     Any,
-    /// One replica.
     One,
-    /// Two replicas.
     Two,
-    /// Three replicas.
     Three,
-    /// More than half of all replicas of all data centers together.
+    /// A majority of the replicas across all data centers.
     Quorum,
-    /// Every replica.
     All,
     /// One replica in the coordinator's data center.
     LocalOne,
@@ -37,7 +31,6 @@ pub enum ConsistencyLevel {
     LocalSerial,
 }
 
-/// More than half of `replicas`.
 const fn majority(replicas: u16) -> u16 {
     replicas / 2 + 1
 }
@@ -52,7 +45,6 @@ fn at(numbers: &[u16], data_center: u16) -> u16 {
 }
 
 impl ConsistencyLevel {
-    /// Every level, for a menu or a table.
     pub const EVERY: [Self; 11] = [
         Self::Any,
         Self::One,
@@ -67,7 +59,7 @@ impl ConsistencyLevel {
         Self::LocalSerial,
     ];
 
-    /// The name as Cassandra writes it, for example `LOCAL_QUORUM`.
+    /// Returns Cassandra's name for the level, such as `LOCAL_QUORUM`.
     #[must_use]
     pub const fn name(self) -> &'static str {
         match self {
@@ -85,17 +77,16 @@ impl ConsistencyLevel {
         }
     }
 
-    /// The level of that name, in capitals as [`ConsistencyLevel::name`] gives it.
+    /// Parses an uppercase name, as returned by [`ConsistencyLevel::name`].
     #[must_use]
     pub fn named(name: &str) -> Option<Self> {
         Self::EVERY.into_iter().find(|level| level.name() == name)
     }
 
-    /// How many acknowledgements to wait for. `replication[d]` is the number of copies kept in data
-    /// center `d`; `local` is the coordinator's data center.
+    /// Returns the number of acknowledgments to wait for. `replication[d]` is the replication factor of data
+    /// center `d`, and `local` is the coordinator's data center.
     ///
-    /// For `EachQuorum` it is the number for the coordinator's data center alone; each of the
-    /// others has its own (see [`ConsistencyLevel::required_in`]).
+    /// For `EachQuorum` this covers only the local data center; see [`ConsistencyLevel::required_in`].
     #[must_use]
     pub fn required(self, replication: &[u16], local: u16) -> u16 {
         match self {
@@ -110,8 +101,7 @@ impl ConsistencyLevel {
         }
     }
 
-    /// How many of the acknowledgements must come from data center `data_center`; 0 if it does not
-    /// matter where they come from.
+    /// Returns how many acknowledgments must come from `data_center`, or 0 if their origin doesn't matter.
     #[must_use]
     pub fn required_in(self, data_center: u16, replication: &[u16], local: u16) -> u16 {
         let matters = match self {
@@ -122,10 +112,10 @@ impl ConsistencyLevel {
         if matters { self.required(replication, data_center) } else { 0 }
     }
 
-    /// Whether a coordinator starts the request, when `alive[d]` of the replicas in data center `d`
-    /// are up in its own view. If not, it answers `Unavailable` at once, and nothing is sent.
+    /// Returns true if the coordinator starts the request when it sees `alive[d]` live replicas in data
+    /// center `d`. Otherwise it answers `Unavailable` without sending anything.
     ///
-    /// `Any` is always started: the coordinator's own hint is enough.
+    /// `Any` always starts, because a hint on the coordinator is enough.
     #[must_use]
     pub fn is_available(self, replication: &[u16], alive: &[u16], local: u16) -> bool {
         match self {
@@ -140,7 +130,7 @@ impl ConsistencyLevel {
         }
     }
 
-    /// The acknowledgements in all data centers together.
+    /// Returns the acknowledgments required across all data centers.
     fn required_in_total(self, replication: &[u16], local: u16) -> u32 {
         match self {
             Self::EachQuorum => {
@@ -154,13 +144,11 @@ impl ConsistencyLevel {
     }
 }
 
-/// Whether the two counts alone force every read to meet every completed write: their sum exceeds
-/// the number of replicas.
+/// Returns true if the read and write counts add up to more than the number of replicas.
 ///
-/// This is cassandra-dtest's count. It means *overlap*, not linearizability: it says nothing about
-/// writes in flight or failed ones. It also counts replicas without their places, so
-/// `EACH_QUORUM` with `LOCAL_QUORUM`, which do meet, are not counted as overlapping. A write at
-/// `ANY` never overlaps, since a hint may be all that was written.
+/// This is cassandra-dtest's rule. It means *overlap*, not linearizability, and says nothing about pending or
+/// failed writes. It ignores placement, so it misses that `EACH_QUORUM` and `LOCAL_QUORUM` overlap. A write
+/// at `ANY` never overlaps, since it may exist only as a hint.
 #[must_use]
 pub fn overlaps(
     write: ConsistencyLevel,

@@ -1,15 +1,14 @@
-//! Dotted version vectors: siblings that cannot multiply (Preguiça, Baquero, Almeida, Fonte and
-//! Gonçalves, arXiv:1011.5808; ricardobcl/Dotted-Version-Vectors `dvv.erl` and `dvvset.erl`).
+//! Dotted version vectors, which prevent sibling explosion (Preguiça, Baquero, Almeida, Fonte and Gonçalves,
+//! arXiv:1011.5808; ricardobcl/Dotted-Version-Vectors `dvv.erl` and `dvvset.erl`).
 //!
-//! A vector clock in the Dynamo paper (section 4.4) names the coordinating node, so two clients
-//! that write through one node at the same time get clocks that look like one after the other, and
-//! the store must either lose a value or merge the clocks and keep every sibling it has met. Riak
-//! did the latter: 99 writes by two clients that race can leave 99 siblings. A *dot* names the one
-//! write that made a value, apart from the causal past of that write. A value is obsolete exactly
-//! if its dot lies in the past of another, so siblings are never more than the concurrent writes.
+//! Dynamo's vector clocks (section 4.4) count per coordinator, so concurrent writes through one node look
+//! sequential. The store must either lose a value, or merge the clocks and keep every sibling. Riak did the
+//! latter: 99 writes by two racing clients can leave 99 siblings. A *dot* identifies the write that created a
+//! value, separately from its causal past. A value is obsolete exactly when its dot is in another value's
+//! past, so there are never more siblings than concurrent writes.
 //!
-//! Two forms: [`DottedClock`] belongs to one value; [`DottedSet`] holds all siblings of a key with
-//! one compact clock for them, in which the dots need not be written out.
+//! [`DottedClock`] belongs to one value. [`DottedSet`] stores all siblings of a key under one compact clock
+//! with implicit dots.
 
 mod set;
 
@@ -17,20 +16,19 @@ pub use set::DottedSet;
 
 use std::collections::BTreeMap;
 
-/// How often a node has written, and when it last did. Ordered by the counter, then by the time.
+/// A node's write counter and the time of its last write. Ordered by counter, then time.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Stamp {
-    /// The number of the write among those of its node, from 1.
+    /// The write's sequence number on its node, starting at 1.
     pub counter: u64,
-    /// The node's time at the write, in seconds. Only clocks with one and the same dot and past
-    /// are told apart by it.
+    /// The node's time at the write, in seconds. Only breaks ties between clocks with the same dot and past.
     pub timestamp_s: u64,
 }
 
-/// A causal past: for each node, its last write that was seen.
+/// A causal past: the latest write seen from each node.
 pub type Past<A> = BTreeMap<A, Stamp>;
 
-/// The clock of one value: the write that made it, and what that write had seen.
+/// The clock of one value: its dot and its causal past.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct DottedClock<A> {
     past: Past<A>,
@@ -39,26 +37,25 @@ pub struct DottedClock<A> {
 }
 
 impl<A: Ord + Clone> DottedClock<A> {
-    /// The clock of the write `stamp` of `actor`, made by someone who had seen `past`.
+    /// Creates a clock with the dot `(actor, stamp)`.
     #[must_use]
     pub fn new(past: Past<A>, actor: A, stamp: Stamp) -> Self {
         Self { past, actor, stamp }
     }
 
-    /// What the write had seen.
     #[must_use]
     pub fn past(&self) -> &Past<A> {
         &self.past
     }
 
-    /// The write itself: the node that coordinated it and the number it gave it.
+    /// Returns the write's coordinator and stamp.
     #[must_use]
     pub fn dot(&self) -> (&A, Stamp) {
         (&self.actor, self.stamp)
     }
 
-    /// Whether the value of `self` makes the value of `other` obsolete: the dot of `other` lies in
-    /// the past of `self`. Of two clocks that differ only in the time of the dot, the later.
+    /// Returns true if `other`'s dot is in this clock's past. If the clocks differ only in the dot's time,
+    /// the later one wins.
     #[must_use]
     pub fn strictly_descends(&self, other: &Self) -> bool {
         if self == other {
@@ -74,15 +71,14 @@ impl<A: Ord + Clone> DottedClock<A> {
         seen.is_some_and(|seen| seen.counter >= other.stamp.counter)
     }
 
-    /// Whether `self` is `other` or makes it obsolete.
+    /// Returns true if `self` equals or supersedes `other`.
     #[must_use]
     pub fn descends(&self, other: &Self) -> bool {
         self == other || self.strictly_descends(other)
     }
 }
 
-/// All that these clocks have seen, their own writes included: the context a client gets with the
-/// siblings it reads.
+/// Merges the clocks' pasts and dots into the context that a read returns.
 #[must_use]
 pub fn context<A: Ord + Clone>(clocks: &[DottedClock<A>]) -> Past<A> {
     let mut seen = Past::new();
@@ -96,12 +92,11 @@ pub fn context<A: Ord + Clone>(clocks: &[DottedClock<A>]) -> Past<A> {
     seen
 }
 
-/// The clock of a new write that `actor` coordinates at `timestamp_s`: `client` are the clocks the
-/// client had read, `server` those the coordinator holds.
+/// Returns the clock of a new write that `actor` coordinates. `client` has the clocks that the client read,
+/// and `server` those that the coordinator stores.
 ///
-/// The dot is the coordinator's next number by *its own* clocks alone, as upstream. A coordinator
-/// that has lost its data therefore gives out a number again (basho/riak_kv issue 679); epochs in
-/// the actor's name prevent that.
+/// As upstream, the new dot depends only on the coordinator's clocks. A coordinator that has lost its data
+/// therefore reuses a counter (basho/riak_kv issue 679). Actor epochs prevent that.
 #[must_use]
 pub fn update<A: Ord + Clone>(
     client: &[DottedClock<A>],
@@ -114,8 +109,7 @@ pub fn update<A: Ord + Clone>(
     DottedClock::new(context(client), actor, stamp)
 }
 
-/// The siblings that remain when two replicas meet: every clock of either that is not obsolete, and
-/// equal ones once. The order of the result means nothing.
+/// Merges two replicas' siblings, dropping obsolete and duplicate clocks. The order is unspecified.
 #[must_use]
 pub fn sync<A: Ord + Clone>(
     here: &[DottedClock<A>],
@@ -135,8 +129,8 @@ mod tests {
 
     type Siblings = Vec<DottedClock<u8>>;
 
-    /// Replicas that clients write to and that meet at times, as in a real run: clocks made up
-    /// freely could claim to have seen writes that nobody made.
+    /// Generates replicas by simulating writes and syncs. Arbitrary clocks could refer to writes that never
+    /// happened.
     fn replicas() -> impl Strategy<Value = [Siblings; 3]> {
         let act = (0u8..3, 0u8..3, 0u8..3);
         prop::collection::vec(act, 0..24).prop_map(|acts| {
@@ -163,7 +157,7 @@ mod tests {
     }
 
     #[test]
-    fn of_two_writes_at_once_the_later_does_not_make_the_other_obsolete() {
+    fn concurrent_writes_do_not_supersede_each_other() {
         let first = DottedClock::new(Past::new(), 'a', Stamp { counter: 1, timestamp_s: 1 });
         let second = DottedClock::new(Past::new(), 'b', Stamp { counter: 1, timestamp_s: 2 });
         assert!(!second.strictly_descends(&first) && !first.strictly_descends(&second));

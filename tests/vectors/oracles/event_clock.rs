@@ -1,51 +1,45 @@
 //! Voldemort's vector clock (`voldemort.versioning.VectorClock`; Dynamo section 4.4).
 //!
-//! Every version of a value carries a counter for each node that coordinated a write. A version
-//! whose counters are all at least those of another has seen it; otherwise the two are concurrent,
-//! and both must be kept. Without the clock a store cannot tell an update from a conflict.
+//! Each version has a counter per coordinator. It descends from another version if all its counters are at
+//! least as large. If neither descends from the other, they are concurrent and both must be kept.
 //!
-//! Voldemort differs from Riak in one answer: comparing *equal* clocks gives `Before`, on purpose.
-//! A put whose clock equals the stored one is thereby refused as obsolete, so a retried write is
-//! not applied twice. (Its C++ client answers `EQUAL`.)
+//! Unlike Riak, Voldemort deliberately compares *equal* clocks as `Before`. A put with the stored clock is
+//! then rejected as obsolete, so a retry isn't applied twice. (Its C++ client returns `EQUAL`.)
 
 use std::collections::BTreeMap;
 
-/// How one clock stands to another, as Voldemort's Java server has it.
+/// The result of comparing two clocks in Voldemort's Java server.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Occurred {
-    /// The first has seen nothing that the second has not. Equal clocks too.
+    /// The second clock dominates or equals the first.
     Before,
-    /// The first has seen all that the second has, and more.
+    /// The first clock strictly dominates the second.
     After,
-    /// Each has seen something that the other has not.
+    /// Neither clock dominates.
     Concurrently,
 }
 
-/// A counter for each node that made a change. A node without an entry has made none.
+/// A counter per node. Missing entries count as zero.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct EventClock {
     counters: BTreeMap<u16, u64>,
 }
 
 impl EventClock {
-    /// The clock of something that was never changed.
     #[must_use]
     pub fn new() -> Self {
         Self::default()
     }
 
-    /// Counts one more change by `node`.
     pub fn increment(&mut self, node: u16) {
         *self.counters.entry(node).or_insert(0) += 1;
     }
 
-    /// The changes made by `node`.
     #[must_use]
     pub fn counter(&self, node: u16) -> u64 {
         self.counters.get(&node).copied().unwrap_or(0)
     }
 
-    /// How `self` stands to `other`.
     #[must_use]
     pub fn compare(&self, other: &Self) -> Occurred {
         match (other.descends(self), self.descends(other)) {
@@ -55,7 +49,7 @@ impl EventClock {
         }
     }
 
-    /// The clock that has seen what both have seen: the larger counter of each node.
+    /// Returns the pointwise maximum of the two clocks.
     #[must_use]
     pub fn merge(&self, other: &Self) -> Self {
         let mut merged = self.clone();
@@ -66,16 +60,15 @@ impl EventClock {
         merged
     }
 
-    /// Voldemort's bytes: the number of entries (two bytes), the width of a counter (one byte),
-    /// the entries by ascending node (node in two bytes, counter in that width), and the time of
-    /// the write in milliseconds (eight bytes). All big-endian; the width is the smallest, from 1
-    /// to 8, that holds the largest counter.
+    /// Serializes in Voldemort's big-endian format: entry count (2 bytes), counter width (1 byte), the
+    /// entries sorted by node (2 bytes, then the counter), and the timestamp in milliseconds (8 bytes). The
+    /// width is the smallest from 1 to 8 that fits the largest counter.
     #[must_use]
     pub fn to_bytes(&self, timestamp_ms: u64) -> Vec<u8> {
         let largest = self.counters.values().copied().max().unwrap_or(0);
-        // One byte even for zero, and one more for every eight significant bits beyond.
+        // Round up to whole bytes. Zero still takes one.
         let width = (64 - (largest | 1).leading_zeros()).div_ceil(8) as u8;
-        // A node is named by 16 bits, so more entries than that cannot be told apart either.
+        // Node ids have 16 bits, which bounds the entry count.
         let entries = self.counters.len() as u16;
         let mut bytes = entries.to_be_bytes().to_vec();
         bytes.push(width);

@@ -1,10 +1,9 @@
-//! Riak's choice between concurrent contents when siblings are not allowed
-//! (`allow_mult=false, last_write_wins=false`; riak_kv `riak_object:most_recent_content`).
+//! Riak's choice between concurrent contents when siblings are disabled (`allow_mult=false,
+//! last_write_wins=false`; riak_kv `riak_object:most_recent_content`).
 //!
-//! Vector clocks decide first; only contents that are concurrent come here. The client is promised
-//! one value, so one must be chosen, and every node must choose the same. The rule for equal times
-//! is the opposite of Cassandra's: the content that is *not* deleted wins, then the *smaller*
-//! value. Whoever assumes one rule for both systems predicts the wrong survivor.
+//! Vector clocks decide first. If the contents are concurrent, every node must pick the same one. Riak breaks
+//! timestamp ties the opposite way from Cassandra: a live value beats a tombstone, and then the *smaller*
+//! value wins.
 
 use std::cmp::Reverse;
 
@@ -15,13 +14,11 @@ pub struct ConcurrentContent<V> {
     pub last_modified_us: i64,
     /// Whether it is a tombstone.
     pub deleted: bool,
-    /// The value; a tombstone of Riak has one too.
+    /// In Riak, tombstones have a value too.
     pub value: V,
 }
 
-/// The content that survives; `None` if there is none to choose from.
-///
-/// The later one; at equal times one that is not deleted; then the one with the smaller value.
+/// Returns the latest content, if any. Ties go to a live value, then to the smaller value.
 #[must_use]
 pub fn most_recent<V: Ord>(contents: &[ConcurrentContent<V>]) -> Option<&ConcurrentContent<V>> {
     contents

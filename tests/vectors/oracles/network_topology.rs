@@ -1,11 +1,10 @@
-//! Which nodes keep a key in Cassandra: `SimpleStrategy` and `NetworkTopologyStrategy`.
+//! Cassandra's replica placement: `SimpleStrategy` and `NetworkTopologyStrategy`.
 //!
-//! The Dynamo paper asks for a preference list whose nodes are distinct machines, spread over data
-//! centers (sections 4.3 and 4.6). Cassandra's two strategies are two answers. Without the first
-//! rule, one machine with many tokens holds all the copies; without the second, one rack does.
+//! The Dynamo paper requires a preference list of distinct machines, spread over data centers (sections 4.3
+//! and 4.6). The first strategy stops a machine with many tokens from holding every copy, and the second does
+//! the same for a rack.
 //!
-//! Unlike in the paper and in Riak, a token equal to a node's token belongs to *that* node: the
-//! range of a token is `(previous, token]`.
+//! Unlike in the paper and in Riak, a node owns its own token: the range is `(previous, token]`.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -18,18 +17,17 @@ pub struct TokenRing<T, H> {
     tokens: Vec<(T, H)>,
 }
 
-/// Where a host stands: equal numbers mean the same data center, and within it the same rack.
+/// A host's data center and rack.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Location {
-    /// The data center.
     pub data_center: u16,
     /// The rack in that data center; another data center may use the same number.
     pub rack: u16,
 }
 
 impl<T: Copy + Ord, H: Copy + Ord> TokenRing<T, H> {
-    /// The ring of these tokens, given in any order. Of two hosts that claim one token, the
-    /// smaller host keeps it, so that the ring does not depend on the order given.
+    /// Builds a ring from tokens in any order. If two hosts claim a token, the smaller host gets it, so the
+    /// input order doesn't matter.
     #[must_use]
     pub fn new(tokens: impl IntoIterator<Item = (T, H)>) -> Self {
         let mut tokens: Vec<(T, H)> = tokens.into_iter().collect();
@@ -38,16 +36,14 @@ impl<T: Copy + Ord, H: Copy + Ord> TokenRing<T, H> {
         Self { tokens }
     }
 
-    /// The hosts in the order they are met on walking clockwise from `token`, once round the ring.
-    /// The first is the owner. A host comes as often as it has tokens.
+    /// Walks the ring once, clockwise from the owner of `token`. A host appears once per token.
     pub fn walk(&self, token: T) -> impl Iterator<Item = H> {
         let owner = self.tokens.partition_point(|(start, _)| *start < token);
         let (before, from) = self.tokens.split_at(owner);
         from.iter().chain(before).map(|(_, host)| *host)
     }
 
-    /// The replicas of `token` under `SimpleStrategy`: the first `copies` distinct hosts clockwise,
-    /// owner first; fewer if there are fewer hosts.
+    /// Returns the `SimpleStrategy` replicas: up to `copies` distinct hosts, clockwise from the owner.
     #[must_use]
     pub fn simple(&self, token: T, copies: u16) -> Vec<H> {
         let mut replicas = Vec::new();
@@ -62,12 +58,11 @@ impl<T: Copy + Ord, H: Copy + Ord> TokenRing<T, H> {
         replicas
     }
 
-    /// The replicas of `token` under `NetworkTopologyStrategy`, in the order met clockwise.
+    /// Returns the `NetworkTopologyStrategy` replicas in clockwise order.
     ///
-    /// `copies` gives the number of copies for each data center; a host without a location, or in a
-    /// data center without a number, is passed over. In each data center the racks are used evenly:
-    /// a rack repeats only if there are fewer racks than copies, and then the hosts met first take
-    /// the repeats.
+    /// `copies` is the replication factor per data center. Hosts with no location or in an unlisted data
+    /// center are skipped. A rack repeats only if its data center has fewer racks than copies, and then the
+    /// earliest hosts take the repeats.
     #[must_use]
     pub fn network_topology(
         &self,

@@ -1,11 +1,10 @@
-//! A position on Riak's ring as Riak writes it: a whole number of 160 bits, in up to 49 decimal digits
-//! (riak_core `chash.erl`). The ring of the engine keeps the upper 128 bits.
+//! A position on Riak's ring: a 160-bit integer of up to 49 decimal digits (riak_core `chash.erl`). The
+//! engine's ring keeps the upper 128 bits.
 
 use std::fmt;
 use std::str::FromStr;
 
-/// A position on the ring: an unsigned integer of 160 bits, most significant 32 bits first, so that
-/// the derived order is the order of the numbers.
+/// An unsigned 160-bit integer. The most significant limb comes first, so the derived order is numeric.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Position160 {
     limbs: [u32; 5],
@@ -24,12 +23,11 @@ impl fmt::Display for NotAPosition {
 impl std::error::Error for NotAPosition {}
 
 impl Position160 {
-    /// The position 0.
     pub const ZERO: Self = Self { limbs: [0; 5] };
     /// The last position, 2^160 - 1.
     pub const MAX: Self = Self { limbs: [u32::MAX; 5] };
 
-    /// The number whose big-endian bytes these are.
+    /// Reads a big-endian number.
     #[must_use]
     pub fn from_bytes(bytes: [u8; 20]) -> Self {
         let mut limbs = [0; 5];
@@ -39,9 +37,7 @@ impl Position160 {
         Self { limbs }
     }
 
-    /// The number whose highest bits are the lowest `bits` bits of `value`, with zeros below them.
-    ///
-    /// `bits` is at most 32; with 0 bits the result is zero.
+    /// Shifts the lowest `bits` bits of `value` to the top. `bits` is at most 32, and 0 gives zero.
     #[must_use]
     pub const fn from_top_bits(value: u32, bits: u32) -> Self {
         let top = match bits {
@@ -52,7 +48,7 @@ impl Position160 {
         Self { limbs: [top, 0, 0, 0, 0] }
     }
 
-    /// The highest `bits` bits as a number; `bits` is at most 32.
+    /// Returns the highest `bits` bits. `bits` is at most 32.
     #[must_use]
     pub const fn top_bits(self, bits: u32) -> u32 {
         match bits {
@@ -62,15 +58,13 @@ impl Position160 {
         }
     }
 
-    /// The place on the engine's ring of 2^128.
+    /// Returns the position on the engine's 128-bit ring.
     pub fn top_128(self) -> u128 {
         let [high @ .., _] = self.limbs;
         high.iter().fold(0, |number, limb| (number << 32) | u128::from(*limb))
     }
 
-    /// 2^160 divided by `divisor`: quotient and remainder.
-    ///
-    /// Returns `None` for the divisors 0 and 1, whose quotient is not below 2^160.
+    /// Divides 2^160 by `divisor` and returns the quotient and remainder, or `None` if `divisor` is below 2.
     #[must_use]
     pub fn whole_ring_divided_by(divisor: u32) -> Option<(Self, u32)> {
         if divisor < 2 {
@@ -81,7 +75,7 @@ impl Position160 {
     }
 }
 
-/// Schoolbook division of the number `(carry, limbs)` by `divisor`, which is above `carry`.
+/// Divides `(carry, limbs)` by `divisor`, which must exceed `carry`.
 fn long_division(limbs: [u32; 5], carry: u32, divisor: u32) -> ([u32; 5], u32) {
     let mut quotient = [0; 5];
     let mut remainder = u64::from(carry);

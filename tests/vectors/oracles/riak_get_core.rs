@@ -1,34 +1,31 @@
-//! When a Riak get has heard enough to answer its client (riak_kv `riak_kv_get_core.erl`).
+//! Decides when a Riak get can reply to its client (riak_kv `riak_kv_get_core.erl`).
 //!
-//! The request goes to all N replicas; the client is answered after R have, of which PR must be
-//! primaries. As with a put, the coordinator also stops when the failures make that hopeless,
-//! instead of waiting for a timeout.
+//! The request goes to all N replicas and succeeds after R answers, including PR from primaries. As with a
+//! put, the coordinator fails early once that becomes impossible.
 //!
-//! The rule that surprises people: with `notfound_ok`, which is the default, a replica that has
-//! *nothing* counts as a full answer, toward PR as well. Two empty fallbacks satisfy R = 2, and the
-//! client is told that an object does not exist which a third replica holds.
+//! With `notfound_ok`, the default, an *empty* replica counts as a full answer, toward PR as well. Two empty
+//! fallbacks therefore satisfy R = 2, and the client gets "not found" even though a third replica has the
+//! object.
 //!
-//! [`GetTally`] holds the numbers and decides; [`GetCore`] counts the answers into it.
+//! [`GetTally`] decides from the counts, and [`GetCore`] updates them.
 
 use std::collections::BTreeSet;
 
 use super::riak_ring::Role;
 
-/// Whether the client named a version it expects to find, which ends the get as soon as one
-/// replica has it.
+/// The status of the version that the client expects. The get ends as soon as one replica returns it.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum ExpectedVersion {
-    /// It named none.
+    /// The client didn't specify one.
     #[default]
     NotNamed,
-    /// No replica has shown it yet.
+    /// No replica has returned it yet.
     Awaited,
-    /// Some replica has shown it, or a version that descends from it.
+    /// A replica returned it or a descendant.
     Found,
 }
 
-/// What a get asks for and what has been heard so far. Each number is a number of replicas, except
-/// where it says machines.
+/// A get's requirements and its answer counts so far.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct GetTally {
     /// N: replicas the get was sent to.
@@ -37,19 +34,19 @@ pub struct GetTally {
     pub r: u16,
     /// PR: primaries that must answer.
     pub pr: u16,
-    /// Full objects still to be fetched after the replicas were asked for their heads only.
+    /// Full objects to fetch after head-only requests.
     pub fetches: u16,
     /// Distinct machines that must answer.
     pub node_confirms: u16,
-    /// Failures, or objects not found if those are no answers, from which R or PR is hopeless.
+    /// The number of failures (including `not_found`) that makes R or PR unreachable.
     pub fail_threshold: u16,
     /// Replicas that have answered.
     pub answered: u16,
     /// Primaries that have answered.
     pub answered_by_primaries: u16,
-    /// Replicas that have nothing, where that does not count as an answer.
+    /// Empty replicas, if they don't count as answers.
     pub not_found: u16,
-    /// Those of the replicas that have answered whose object is a tombstone.
+    /// Answers that were tombstones.
     pub deleted: u16,
     /// Replicas that have failed.
     pub failed: u16,
@@ -61,26 +58,23 @@ pub struct GetTally {
     pub expected: ExpectedVersion,
 }
 
-/// The need of which there were too few, with the numbers the client is told.
+/// The unmet requirement, with the counts reported to the client.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum GetFailure {
     /// `r_val_unsatisfied`
     Answered {
-        /// R.
         required: u16,
         /// Replicas that answered.
         got: u16,
     },
     /// `pr_val_unsatisfied`
     Primaries {
-        /// PR.
         required: u16,
         /// Primaries that answered.
         got: u16,
     },
     /// `insufficient_nodes`
     Nodes {
-        /// `node_confirms`.
         required: u16,
         /// Distinct machines that answered.
         got: u16,
@@ -92,17 +86,17 @@ pub enum GetFailure {
 pub enum GetDecision {
     /// Wait for more answers, or for the timeout.
     Wait,
-    /// Merge the answers and give the client the result, which may be that there is no object.
+    /// Merge the answers and return the result, which may be "not found".
     Met,
-    /// Tell the client that there is no object, although too few replicas have said so.
+    /// Return "not found" without a full quorum.
     NotFound,
     /// Answer the client with this error.
     Failed(GetFailure),
 }
 
 impl GetTally {
-    /// Nothing heard yet. With `basic_quorum`, a majority of failures is always enough to give up
-    /// (`riak_kv_get_fsm`): min(N / 2 + 1, N - max(R, PR) + 1) instead of the latter.
+    /// Creates an empty tally. The failure threshold is N - max(R, PR) + 1, and `basic_quorum` caps it at N /
+    /// 2 + 1 (`riak_kv_get_fsm`).
     #[must_use]
     pub fn new(n: u16, r: u16, pr: u16, node_confirms: u16, basic_quorum: bool) -> Self {
         let hopeless = (n + 1).saturating_sub(r.max(pr));
@@ -111,7 +105,7 @@ impl GetTally {
         Self { n, r, pr, node_confirms, fail_threshold, ..Self::default() }
     }
 
-    /// Whether there is a decision (`riak_kv_get_core:enough`).
+    /// Returns true once the get is decided (`riak_kv_get_core:enough`).
     #[must_use]
     pub fn enough(&self) -> bool {
         let fetched = self.fetched >= self.fetches;
@@ -121,7 +115,7 @@ impl GetTally {
             || (self.all_heard() && self.fetches == 0)
     }
 
-    /// What to do now (`riak_kv_get_core:enough`, then `response`).
+    /// Decides the get (`riak_kv_get_core:enough`, then `response`).
     #[must_use]
     pub fn decision(&self) -> GetDecision {
         if !self.enough() {
@@ -150,7 +144,7 @@ impl GetTally {
         }
     }
 
-    /// Whether all N have been heard: the time for read repair (`has_all_results`).
+    /// Returns true once all N replicas have responded, so read repair can start (`has_all_results`).
     #[must_use]
     pub fn all_heard(&self) -> bool {
         self.answered + self.not_found + self.failed >= self.n
@@ -165,19 +159,16 @@ impl GetTally {
     }
 }
 
-/// What a replica says about a get.
+/// A replica's response to a get.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum GetAnswer {
-    /// It has the object.
     Found {
         /// The object is a tombstone.
         deleted: bool,
         /// The object's clock descends from the one the client expects.
         as_expected: bool,
     },
-    /// It has nothing.
     NotFound,
-    /// It could not read.
     Failed,
 }
 
@@ -192,15 +183,14 @@ pub struct GetCore<P, N> {
 }
 
 impl<P: Copy + Ord, N: Copy + Ord> GetCore<P, N> {
-    /// A get that was sent to these partitions. With `not_found_ok`, a replica that has nothing
-    /// counts as an answer.
+    /// Starts a get on these partitions. With `not_found_ok`, an empty replica counts as an answer.
     #[must_use]
     pub fn new(tally: GetTally, not_found_ok: bool, replicas: Vec<(P, Role, N)>) -> Self {
         Self { tally, not_found_ok, replicas, heard: BTreeSet::new(), nodes: BTreeSet::new() }
     }
 
-    /// Counts one answer of the replica of `partition`; a second one of the same partition is
-    /// ignored. A partition that was not asked counts as a primary, as upstream.
+    /// Counts a partition's answer, ignoring duplicates. As upstream, a partition that wasn't asked counts as
+    /// a primary.
     pub fn add(&mut self, partition: P, answer: GetAnswer) {
         if !self.heard.insert(partition) {
             return;
@@ -232,13 +222,11 @@ impl<P: Copy + Ord, N: Copy + Ord> GetCore<P, N> {
         }
     }
 
-    /// The numbers so far.
     #[must_use]
     pub fn tally(&self) -> &GetTally {
         &self.tally
     }
 
-    /// What to do now.
     #[must_use]
     pub fn decision(&self) -> GetDecision {
         self.tally.decision()
@@ -249,8 +237,8 @@ impl<P: Copy + Ord, N: Copy + Ord> GetCore<P, N> {
 mod tests {
     use super::*;
 
-    /// The clauses of `riak_kv_get_core:response/1`, the first that holds, where no version and no
-    /// machines are asked for.
+    /// Applies the first matching clause of `riak_kv_get_core:response/1`, assuming no expected version and
+    /// no `node_confirms`.
     fn response(tally: &GetTally) -> GetDecision {
         let GetTally { r, pr, answered, deleted, not_found, failed, .. } = *tally;
         let primaries = tally.answered_by_primaries;
@@ -310,7 +298,7 @@ mod tests {
     }
 
     #[test]
-    fn absence_that_is_no_answer_is_reported_when_it_makes_the_quorum_hopeless() {
+    fn not_found_is_reported_once_the_quorum_is_unreachable() {
         let empty = [(2, GetAnswer::NotFound), (3, GetAnswer::NotFound)];
         let (decision, _) = decided(GetTally::new(3, 2, 0, 0, false), false, &empty);
         assert_eq!(decision, GetDecision::NotFound);

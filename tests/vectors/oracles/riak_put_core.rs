@@ -1,26 +1,25 @@
-//! When a Riak put has heard enough to answer its client (riak_kv `riak_kv_put_core.erl`).
+//! Decides when a Riak put can reply to its client (riak_kv `riak_kv_put_core.erl`).
 //!
-//! A coordinator waits for four things at once: W replicas that have received the object, DW that
-//! have stored it, PW *primaries* that have stored it, and `node_confirms` distinct machines that
-//! have. It stops waiting when all are met or when one can no longer be met. The second half is
-//! what naive quorum code leaves out: without it every failed put takes a full timeout.
+//! The coordinator waits until W replicas have received the object, and DW replicas, PW *primaries* and
+//! `node_confirms` distinct machines have stored it. It fails early once a requirement becomes unreachable.
+//! Otherwise every failed put would take a full time-out.
 //!
-//! There is no such limit for W: a replica that reports a failure may have reported receipt before
-//! ("you can never fail W directly"), so too few receipts end in a timeout.
+//! W has no early failure, because a replica can report receipt and then fail ("you can never fail W
+//! directly"). Too few receipts end in a time-out.
 //!
-//! Whatever the decision, nothing is undone. A failed put may still be on some replicas.
+//! Nothing is rolled back, so a failed put may remain on some replicas.
 //!
-//! The engine's put (`dynamo/quorum/put.rs`) is judged by the same cases in `engine_levels.rs`, and held to
-//! this one after every answer in `coordinators.rs`; this oracle stands for receipts apart from stores
-//! and for distinct machines, which the engine does not have.
+//! `engine_levels.rs` runs the same cases against the engine (`dynamo/quorum/put.rs`), and `coordinators.rs`
+//! compares the two after every answer. Only this oracle separates receiving from storing and counts distinct
+//! machines.
 //!
-//! [`PutTally`] holds the numbers and decides; [`PutCore`] counts the answers into it.
+//! [`PutTally`] decides from the counts, and [`PutCore`] updates them.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::riak_ring::Role;
 
-/// What a put asks for. Each number is a number of replicas, except where it says machines.
+/// A put's quorum requirements.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct PutNeeds {
     /// N: replicas the put was sent to.
@@ -35,17 +34,15 @@ pub struct PutNeeds {
     pub node_confirms: u16,
 }
 
-/// What has been heard so far, and how many failures make a need hopeless.
+/// A put's answer counts and failure thresholds.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct PutTally {
-    /// What is asked for.
     pub needs: PutNeeds,
-    /// Failures from which DW is hopeless, N - DW + 1; `None` never fires.
+    /// Failures that make DW unreachable: N - DW + 1. `None` disables the check.
     pub dw_fail_threshold: Option<u16>,
-    /// Failures from which PW is hopeless, N - PW + 1; `None` never fires.
+    /// Failures that make PW unreachable: N - PW + 1. `None` disables the check.
     pub pw_fail_threshold: Option<u16>,
-    /// Failures from which `node_confirms` is hopeless, N - `node_confirms` + 1; `None` never
-    /// fires.
+    /// The same threshold for `node_confirms`.
     pub node_confirms_fail_threshold: Option<u16>,
     /// Replicas that have received the object.
     pub received: u16,
@@ -59,26 +56,23 @@ pub struct PutTally {
     pub failed: u16,
 }
 
-/// The need of which there were too few, with the numbers the client is told.
+/// The unmet requirement, with the counts reported to the client.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum PutFailure {
     /// `dw_val_unsatisfied`
     Stored {
-        /// DW.
         required: u16,
         /// Replicas that stored it.
         got: u16,
     },
     /// `pw_val_unsatisfied`
     Primaries {
-        /// PW.
         required: u16,
         /// Primaries that stored it.
         got: u16,
     },
     /// `node_confirms_val_unsatisfied`
     Nodes {
-        /// `node_confirms`.
         required: u16,
         /// Distinct machines that stored it.
         got: u16,
@@ -90,14 +84,14 @@ pub enum PutFailure {
 pub enum PutDecision {
     /// Wait for more answers, or for the timeout.
     Wait,
-    /// Answer the client: everything asked for is met.
+    /// Report success to the client.
     Met,
-    /// Answer the client with this error. The object may be on some replicas all the same.
+    /// Report this error. Some replicas may still have the object.
     Failed(PutFailure),
 }
 
 impl PutTally {
-    /// Nothing heard yet, and the limits N - Q + 1 that follow from the needs.
+    /// Creates an empty tally with a failure threshold of N - Q + 1 for each requirement Q.
     #[must_use]
     pub fn new(needs: PutNeeds) -> Self {
         let threshold = |need: u16| Some((needs.n + 1).saturating_sub(need));
@@ -110,7 +104,7 @@ impl PutTally {
         }
     }
 
-    /// Whether there is a decision (`riak_kv_put_core:enough`).
+    /// Returns true once the put is decided (`riak_kv_put_core:enough`).
     #[must_use]
     pub fn enough(&self) -> bool {
         let reached = |limit: Option<u16>| limit.is_some_and(|limit| self.failed >= limit);
@@ -122,10 +116,10 @@ impl PutTally {
             || (all_heard && (self.primaries_missing() || self.nodes_missing()))
     }
 
-    /// What to do now (`riak_kv_put_core:enough`, then `response`).
+    /// Decides the put (`riak_kv_put_core:enough`, then `response`).
     ///
-    /// If several needs are unmet, the client is told of one: PW before `node_confirms` before DW,
-    /// but DW if it is the larger number.
+    /// Only one unmet requirement is reported: PW, then `node_confirms`, then DW. DW takes precedence if it
+    /// is the larger number.
     #[must_use]
     pub fn decision(&self) -> PutDecision {
         if !self.enough() {
@@ -144,8 +138,8 @@ impl PutTally {
             || (hopeless(needs.pw) && needs.pw >= needs.dw);
         let blame_nodes = (otherwise_met && self.nodes_missing())
             || (hopeless(needs.node_confirms) && needs.node_confirms >= needs.dw);
-        // The last two have no clause upstream: all have answered, but a receipt is missing. There
-        // messages arrive in order, so a receipt always comes before the answer.
+        // The last two arms cover a missing receipt after all replicas have answered. Upstream has no such
+        // clause, because its messages arrive in order.
         PutDecision::Failed(match (blame_primaries, blame_nodes, hopeless(needs.dw)) {
             (true, _, _) => primaries,
             (false, true, _) => nodes,
@@ -170,7 +164,7 @@ impl PutTally {
     }
 }
 
-/// What a replica says about a put, in the order in which it says it.
+/// A replica's response to a put. `Received` precedes the other two.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum PutAnswer {
     /// It has the message (`w`); the object is not stored yet.
@@ -191,7 +185,7 @@ pub struct PutCore<P, N> {
 }
 
 impl<P: Copy + Ord, N: Copy + Ord> PutCore<P, N> {
-    /// A put that was sent to these partitions, each served by a machine in some role.
+    /// Starts a put on these partitions, each given with its role and machine.
     #[must_use]
     pub fn new(needs: PutNeeds, replicas: impl IntoIterator<Item = (P, Role, N)>) -> Self {
         let replicas = replicas.into_iter();
@@ -203,11 +197,11 @@ impl<P: Copy + Ord, N: Copy + Ord> PutCore<P, N> {
         }
     }
 
-    /// Counts one answer of the replica of `partition`. A second receipt or a second final answer
-    /// of the same partition is ignored: Erlang's messages are never doubled, a network's may be.
+    /// Counts a partition's answer. Ignores duplicate receipts and final answers, which a network can produce
+    /// even though Erlang doesn't.
     ///
-    /// A partition that was not asked counts as a primary, as upstream: only a primary forwards,
-    /// while the ring is being resized.
+    /// As upstream, a partition that wasn't asked counts as a primary, because only primaries forward during
+    /// a ring resize.
     pub fn add(&mut self, partition: P, answer: PutAnswer) {
         let is_final = answer != PutAnswer::Received;
         if !self.heard.insert((partition, is_final)) {
@@ -230,13 +224,11 @@ impl<P: Copy + Ord, N: Copy + Ord> PutCore<P, N> {
         }
     }
 
-    /// The numbers so far.
     #[must_use]
     pub fn tally(&self) -> &PutTally {
         &self.tally
     }
 
-    /// What to do now.
     #[must_use]
     pub fn decision(&self) -> PutDecision {
         self.tally.decision()
@@ -299,7 +291,7 @@ mod tests {
         assert_eq!(decided(needs, &with_failure), PutDecision::Failed(failure));
     }
 
-    /// The clauses of `riak_kv_put_core:response/1`, the first that holds.
+    /// Applies the first matching clause of `riak_kv_put_core:response/1`.
     fn response(tally: &PutTally) -> Option<PutDecision> {
         let PutTally { needs, received, stored, stored_by_primaries: primaries, .. } = *tally;
         let PutNeeds { n, w, dw, pw, node_confirms: nodes } = needs;

@@ -1,19 +1,18 @@
-//! Riak's ring: Q equal partitions, each owned by one node (Dynamo section 6.2, strategy 3;
-//! riak_core `chash.erl`, `riak_core_ring.erl`, `riak_core_apl.erl`).
+//! Riak's ring: Q equal partitions, each owned by one node (Dynamo section 6.2, strategy 3; riak_core
+//! `chash.erl`, `riak_core_ring.erl`, `riak_core_apl.erl`).
 //!
-//! A key's preference list is the next N *partitions* after its position. It does not skip a node
-//! it has met before, unlike the paper (section 4.3): distinct machines are the task of the claim
-//! algorithm that assigned the partitions. Where the claim fails, two of the N copies lie on one
-//! machine and die with it; `crowded_partitions` of the engine names those places.
+//! A key's preference list is the next N *partitions* after its position. Unlike the paper (section 4.3),
+//! Riak doesn't skip repeated nodes, and relies on the claim algorithm to keep them apart. If that fails, two
+//! copies share a machine. The engine's `crowded_partitions` finds those cases.
 //!
-//! When primaries are down, the nodes further along stand in for them. Each stands in for one
-//! partition, named by the *primary's* index, and is not de-duplicated either. A model that skips
-//! duplicates here shows a safer cluster than Riak is.
+//! If primaries are down, the next nodes on the ring stand in. Each serves one partition under the
+//! *primary's* index, and stand-ins aren't deduplicated either. Skipping duplicates would make the model
+//! safer than Riak.
 
 use super::position_160::Position160;
 use quorumscope::dynamo::ring::claim::LARGEST_RING;
 
-/// Whether a replica keeps a partition for good or only stands in for a node that is down.
+/// Whether a replica owns its partition or is a stand-in.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Role {
     /// The owner of the partition.
@@ -25,7 +24,7 @@ pub enum Role {
 /// One entry of an active preference list.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct ActiveReplica<N> {
-    /// The partition served, 0 to Q - 1: for a fallback, that of the node it stands in for.
+    /// The partition served, 0 to Q - 1. A fallback uses its primary's.
     pub partition: u16,
     /// The node that serves it.
     pub node: N,
@@ -33,7 +32,6 @@ pub struct ActiveReplica<N> {
     pub role: Role,
 }
 
-/// Why a ring cannot be built.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum RingError {
     /// Q is not one of 2, 4, 8 ... 1024.
@@ -52,10 +50,10 @@ pub struct RiakRing<N> {
 }
 
 impl<N: Copy + Eq> RiakRing<N> {
-    /// The ring whose partition `i` is owned by `owners[i]`; Q is the number of owners given.
+    /// Builds a ring in which `owners[i]` owns partition `i`.
     ///
     /// # Errors
-    /// [`RingError::Size`] if that number is not a power of two from 2 to 1024.
+    /// [`RingError::Size`] if the length isn't a power of two from 2 to 1024.
     pub fn new(owners: Vec<N>) -> Result<Self, RingError> {
         let sizes = usize::from(SMALLEST_RING)..=usize::from(LARGEST_RING);
         if !owners.len().is_power_of_two() || !sizes.contains(&owners.len()) {
@@ -64,10 +62,10 @@ impl<N: Copy + Eq> RiakRing<N> {
         Ok(Self { owners })
     }
 
-    /// The ring on which the nodes take turns: `nodes[0]`, `nodes[1]`, and again from the first.
+    /// Builds a ring by assigning partitions to `nodes` in turn.
     ///
     /// # Errors
-    /// [`RingError::NoNodes`] without nodes, [`RingError::Size`] as for [`RiakRing::new`].
+    /// [`RingError::NoNodes`] if `nodes` is empty, or [`RingError::Size`] as for [`RiakRing::new`].
     pub fn round_robin(partitions: u16, nodes: &[N]) -> Result<Self, RingError> {
         if nodes.is_empty() {
             return Err(RingError::NoNodes);
@@ -76,56 +74,52 @@ impl<N: Copy + Eq> RiakRing<N> {
         Self::new(turns.take(usize::from(partitions)).collect())
     }
 
-    /// Q, the number of partitions.
+    /// Returns Q, the number of partitions.
     #[must_use]
     pub fn partitions(&self) -> u16 {
         self.owners.len() as u16
     }
 
-    /// The owner of each partition, by index.
     #[must_use]
     pub fn owners(&self) -> &[N] {
         &self.owners
     }
 
-    /// The partition whose owner comes first in the preference list of a key at `position`.
+    /// Returns the first partition in the preference list of a key at `position`.
     ///
-    /// It is the first partition whose start is strictly *larger*: a key exactly on the start of
-    /// partition `i` belongs to `i + 1` (`chash:successors`). Cassandra gives it to `i`.
+    /// That is the first partition with a strictly *larger* start: a key exactly at the start of partition
+    /// `i` belongs to `i + 1` (`chash:successors`). Cassandra gives it to `i`.
     ///
-    /// Riak computes `(hash div inc) + 1` modulo Q with `inc = 2^160 div Q`. For `Q = 2^k` this
-    /// `inc` is exactly `2^(160 - k)`, so the quotient is the top `k` bits of the hash, and no
-    /// 160-bit division is needed.
+    /// Riak computes `(hash div inc) + 1` modulo Q with `inc = 2^160 div Q`. For `Q = 2^k` the quotient is
+    /// the top `k` bits of the hash, so no 160-bit division is needed.
     #[must_use]
     pub fn first_partition(&self, position: Position160) -> u16 {
         let quotient = position.top_bits(self.index_bits());
         ((quotient + 1) % u32::from(self.partitions())) as u16
     }
 
-    /// The position at which a partition starts, which Riak prints as the partition's name.
+    /// Returns a partition's start position, which Riak uses as its name.
     #[must_use]
     pub fn partition_start(&self, partition: u16) -> Position160 {
         Position160::from_top_bits(u32::from(partition), self.index_bits())
     }
 
-    /// How many copies are really made if `copies` are asked for: never more than partitions
-    /// (`chash:max_n`).
+    /// Caps `copies` at the number of partitions (`chash:max_n`).
     #[must_use]
     pub fn copies_limit(&self, copies: u16) -> u16 {
         copies.min(self.partitions())
     }
 
-    /// The preference list of a key at `position`: `copies` partitions with their owners, nearest
-    /// first, nodes not de-duplicated (`riak_core_ring:preflist`).
+    /// Returns the next `copies` partitions and their owners, which may repeat (`riak_core_ring:preflist`).
     #[must_use]
     pub fn preference_list(&self, position: Position160, copies: u16) -> Vec<(u16, N)> {
         let copies = usize::from(self.copies_limit(copies));
         self.walk(self.first_partition(position)).take(copies).collect()
     }
 
-    /// The preference list as it is used now: the primaries that are up, then, for each primary
-    /// that is down, in order, the next node up met on walking past all the primaries
-    /// (`riak_core_apl:get_apl_ann`). Shorter than `copies` if the ring runs out of such nodes.
+    /// Returns the live primaries, then a fallback for each primary that is down
+    /// (`riak_core_apl:get_apl_ann`). Fallbacks are the next live nodes after the primaries. The list is
+    /// shorter than `copies` if they run out.
     #[must_use]
     pub fn active_preference_list(
         &self,
@@ -147,7 +141,7 @@ impl<N: Copy + Eq> RiakRing<N> {
         active
     }
 
-    /// Once round the ring, beginning at `first`.
+    /// Walks the ring once, starting at `first`.
     fn walk(&self, first: u16) -> impl Iterator<Item = (u16, N)> {
         let count = self.partitions();
         (0..count).map(move |step| {
@@ -156,27 +150,25 @@ impl<N: Copy + Eq> RiakRing<N> {
         })
     }
 
-    /// k, where Q is 2^k.
+    /// Returns log2(Q).
     fn index_bits(&self) -> u32 {
         self.owners.len().ilog2()
     }
 }
 
-/// The size of one partition of a ring of `partitions`: 2^160 div Q (`chash:ring_increment`).
+/// Returns the partition size, 2^160 div Q (`chash:ring_increment`), or `None` for Q below 2.
 ///
-/// Upstream writes the top of the ring as `trunc(math:pow(2,160)-1)`. The float cannot hold
-/// 2^160 - 1 and rounds up to 2^160, and only therefore is the increment a round power of two for
-/// Q a power of two. Returns `None` for Q below 2.
+/// Upstream defines the top of the ring as `trunc(math:pow(2,160)-1)`. The float rounds up to 2^160, which is
+/// why the increment is a power of two whenever Q is.
 #[must_use]
 pub fn ring_increment(partitions: u32) -> Option<Position160> {
     Position160::whole_ring_divided_by(partitions).map(|(increment, _)| increment)
 }
 
-/// How many partitions `chash:fresh(Q, Node)` really makes.
+/// Returns how many partitions `chash:fresh(Q, Node)` creates, or `None` for Q below 2.
 ///
-/// It counts from 0 to 2^160 - 1 in steps of the increment. If Q does not divide 2^160, the
-/// remainder leaves room for one more: `fresh(5)` has 6 entries. Riak accepts only powers of two
-/// and never meets this. Returns `None` for Q below 2.
+/// It counts from 0 to 2^160 - 1 by the increment. If Q doesn't divide 2^160, there is room for one more, so
+/// `fresh(5)` has 6 entries. Riak avoids this by accepting only powers of two.
 #[must_use]
 pub fn fresh_length(partitions: u32) -> Option<u32> {
     let (_, remainder) = Position160::whole_ring_divided_by(partitions)?;

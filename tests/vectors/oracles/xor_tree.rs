@@ -1,29 +1,25 @@
-//! Cassandra's tree: leaves are ranges of tokens, and hashes are combined by exclusive or
+//! Cassandra's Merkle tree, whose leaves are token ranges and whose hashes are combined with XOR
 //! (`org.apache.cassandra.utils.MerkleTree`).
 //!
-//! The tree is built for one repair, over a range of tokens, and split where there is data, down to
-//! a limited depth. Leaves that differ are named by their ranges, and all the data of such a range
-//! is streamed in both directions, equal keys too. Exclusive or makes the order of the rows
-//! irrelevant, but it is blind to pairs: two equal hashes in one range cancel, and a replica that
-//! has both rows looks like one that has neither.
+//! Each repair builds a tree over a token range and splits it where there is data, up to a depth limit. If a
+//! leaf differs, its whole range is streamed in both directions, including matching keys. XOR makes row order
+//! irrelevant, but two equal hashes in one range cancel out: a replica with both rows looks like one with
+//! neither.
 
 /// The tokens in `(left, right]`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct TokenRange {
-    /// Below the first token.
     pub left: u64,
-    /// The last token.
     pub right: u64,
 }
 
 impl TokenRange {
-    /// Whether `token` is in the range.
     #[must_use]
     pub const fn contains(self, token: u64) -> bool {
         self.left < token && token <= self.right
     }
 
-    /// The two halves. Of a range of one token the first is empty.
+    /// Splits the range in half. For a single token, the first half is empty.
     const fn halves(self) -> [Self; 2] {
         let middle = self.left + (self.right - self.left) / 2;
         let (left, right) = (self.left, self.right);
@@ -59,10 +55,7 @@ pub struct XorTree {
 }
 
 impl XorTree {
-    /// A tree of one leaf, which may be split into at most `leaves_max` leaves, none deeper than
-    /// `depth_max`.
-    ///
-    /// Returns `None` if the range is empty.
+    /// Creates a tree with one leaf and these limits on splitting. Returns `None` if the range is empty.
     #[must_use]
     pub const fn new(range: TokenRange, depth_max: u8, leaves_max: u32) -> Option<Self> {
         if range.left >= range.right {
@@ -71,17 +64,17 @@ impl XorTree {
         Some(Self { range, depth_max, leaves_max, leaves: 1, root: Node::Leaf(0) })
     }
 
-    /// The number of leaves.
+    /// Returns the number of leaves.
     #[must_use]
     pub const fn size(&self) -> u32 {
         self.leaves
     }
 
-    /// Halves the leaf that holds `token`. Its hash stays with the half that holds `token`, so
-    /// splitting is meant for trees without hashes, as upstream does it.
+    /// Splits the leaf that contains `token`. The half with `token` keeps the hash, so split before adding
+    /// hashes, as upstream does.
     ///
-    /// Returns `false`, and changes nothing, if the tree has as many leaves as it may, or the leaf
-    /// is as deep as it may be or has only one token, or `token` is outside the tree's range.
+    /// Returns `false` and changes nothing if the leaf or depth limit is reached, the leaf has only one
+    /// token, or `token` is out of range.
     pub fn split(&mut self, token: u64) -> bool {
         if self.leaves >= self.leaves_max || !self.range.contains(token) {
             return false;
@@ -104,8 +97,8 @@ impl XorTree {
         split
     }
 
-    /// Adds the hash of the row (or partition) at `token` to its leaf. Adding it again takes it out
-    /// again. Returns `false`, and changes nothing, if `token` is outside the tree's range.
+    /// XORs a row's or partition's hash into its leaf, so adding it twice removes it. Returns `false` and
+    /// changes nothing if `token` is out of range.
     pub fn add(&mut self, token: u64, hash: u64) -> bool {
         if !self.range.contains(token) {
             return false;
@@ -116,13 +109,12 @@ impl XorTree {
         true
     }
 
-    /// The hash of the whole tree.
     #[must_use]
     pub fn root(&self) -> u64 {
         self.root.hash()
     }
 
-    /// The ranges of the leaves in ascending order, with their hashes.
+    /// Returns the leaves' ranges and hashes in ascending order.
     #[must_use]
     pub fn leaf_ranges(&self) -> Vec<(TokenRange, u64)> {
         let mut leaves = Vec::new();
@@ -130,10 +122,10 @@ impl XorTree {
         leaves
     }
 
-    /// The ranges in which the trees differ, ascending; neighbors are joined. Where one tree is
-    /// split further than the other, the coarser leaf decides. All of these ranges is streamed.
+    /// Returns the differing ranges to stream, in ascending order with adjacent ones merged. If one tree is
+    /// split further, the coarser leaf is compared.
     ///
-    /// Returns `None` if the trees are not over the same range, since they cannot be compared then.
+    /// Returns `None` if the trees cover different ranges.
     #[must_use]
     pub fn difference(&self, other: &Self) -> Option<Vec<TokenRange>> {
         if self.range != other.range {
@@ -232,7 +224,7 @@ mod tests {
         let mut tree = XorTree::new(TokenRange { left: 0, right: 2 }, 9, 2).unwrap();
         assert!(!tree.split(3), "outside");
         assert!(tree.split(1), "two tokens have halves");
-        assert!(!tree.split(2), "it has as many leaves as it may");
+        assert!(!tree.split(2), "the leaf limit is reached");
         assert_eq!(tree.size(), 2);
     }
 

@@ -9,18 +9,17 @@ use std::collections::BTreeMap;
 #[derive(Clone, Debug, PartialEq, Eq)]
 struct Entry<V> {
     counter: u64,
-    /// Newest first; never more values than `counter`, which numbers them.
+    /// Newest first. There are at most `counter` values.
     values: Vec<V>,
 }
 
 impl<V> Entry<V> {
-    /// The number of writes that are known to be obsolete.
+    /// Returns the number of writes known to be obsolete.
     fn obsolete(&self) -> u64 {
         self.counter.saturating_sub(self.values.len() as u64)
     }
 
-    /// What is left of two replicas' knowledge of one node's writes: those that neither has
-    /// replaced, up to the newest that either has seen.
+    /// Merges two entries for one node, keeping the writes that neither side has superseded.
     fn sync(self, other: Self) -> Self {
         let (newer, older) =
             if self.counter >= other.counter { (self, other) } else { (other, self) };
@@ -48,10 +47,9 @@ impl<A, V> Default for DottedSet<A, V> {
 }
 
 impl<A: Ord + Clone, V: Ord + Clone> DottedSet<A, V> {
-    /// A set of these entries, each `(node, counter, values newest first)`, and values without a
-    /// dot.
+    /// Builds a set from `(node, counter, values newest first)` entries and values without a dot.
     ///
-    /// Returns `None` if an entry has more values than its counter can number.
+    /// Returns `None` if an entry has more values than its counter.
     #[must_use]
     pub fn from_parts(
         entries: impl IntoIterator<Item = (A, u64, Vec<V>)>,
@@ -67,32 +65,32 @@ impl<A: Ord + Clone, V: Ord + Clone> DottedSet<A, V> {
         Some(set)
     }
 
-    /// The entries `(node, counter, values newest first)`, by ascending node.
+    /// Returns the `(node, counter, values newest first)` entries, sorted by node.
     pub fn entries(&self) -> impl Iterator<Item = (&A, u64, &[V])> {
         let entries = self.entries.iter();
         entries.map(|(actor, entry)| (actor, entry.counter, entry.values.as_slice()))
     }
 
-    /// Every sibling: those without a dot first, then by node, newest first.
+    /// Returns all siblings: those without a dot first, then by node, newest first.
     pub fn values(&self) -> impl Iterator<Item = &V> {
         let dotted = self.entries.values().flat_map(|entry| &entry.values);
         self.anonymous.iter().chain(dotted)
     }
 
-    /// The number of siblings.
+    /// Returns the number of siblings.
     #[must_use]
     pub fn size(&self) -> u32 {
         self.values().count() as u32
     }
 
-    /// The version vector of all that is known here: the context a client gets.
+    /// Returns the set's version vector, which clients use as their context.
     #[must_use]
     pub fn join(&self) -> BTreeMap<A, u64> {
         let entries = self.entries.iter();
         entries.map(|(actor, entry)| (actor.clone(), entry.counter)).collect()
     }
 
-    /// The set that remains when two replicas meet.
+    /// Merges two replicas' sets.
     #[must_use]
     pub fn sync(&self, other: &Self) -> Self {
         let anonymous = if self.is_before(other) {
@@ -116,8 +114,8 @@ impl<A: Ord + Clone, V: Ord + Clone> DottedSet<A, V> {
         Self { entries, anonymous }
     }
 
-    /// Stores `value`, coordinated by `actor`, for a client whose context is `context`: the values
-    /// the client has seen go, those it has not seen stay as siblings.
+    /// Stores a write that `actor` coordinates. Values covered by `context` are dropped, and the rest remain
+    /// as siblings.
     pub fn update(&mut self, context: &BTreeMap<A, u64>, actor: A, value: V) {
         let seen = context.iter().map(|(actor, counter)| {
             let entry = Entry { counter: *counter, values: Vec::new() };
@@ -128,20 +126,19 @@ impl<A: Ord + Clone, V: Ord + Clone> DottedSet<A, V> {
         self.event(actor, value);
     }
 
-    /// Adds a write by `actor`, as a sibling of everything that is there.
+    /// Adds a write by `actor` as a sibling of all existing values.
     pub fn event(&mut self, actor: A, value: V) {
         let entry = self.entries.entry(actor).or_insert(Entry { counter: 0, values: Vec::new() });
         entry.counter += 1;
         entry.values.insert(0, value);
     }
 
-    /// The last value in the order of `key`, of those without a dot and the newest of each node;
-    /// `None` if there is no value.
+    /// Returns the greatest value by `key`, among each node's newest and those without a dot.
     pub fn last<K: Ord>(&self, key: impl Fn(&V) -> K) -> Option<&V> {
         self.newest().map(|(_, value)| value).max_by_key(|v| key(v))
     }
 
-    /// Keeps only that last value. It keeps its dot; the clock of everything else stays known.
+    /// Drops all values except [`Self::last`], which keeps its dot. The counters don't change.
     pub fn keep_last<K: Ord>(&mut self, key: impl Fn(&V) -> K) {
         let chosen = self.newest().max_by_key(|(_, value)| key(value));
         let Some((actor, value)) = chosen.map(|(actor, value)| (actor.cloned(), value.clone()))
@@ -155,8 +152,8 @@ impl<A: Ord + Clone, V: Ord + Clone> DottedSet<A, V> {
         }
     }
 
-    /// Replaces all siblings by one value that the application made of them, which has no dot yet.
-    /// Does nothing if there are no siblings.
+    /// Replaces all siblings with the result of `resolve`, which has no dot yet. Does nothing if there are no
+    /// siblings.
     pub fn reconcile(&mut self, resolve: impl FnOnce(&[&V]) -> V) {
         let siblings: Vec<&V> = self.values().collect();
         if siblings.is_empty() {
@@ -167,7 +164,7 @@ impl<A: Ord + Clone, V: Ord + Clone> DottedSet<A, V> {
         self.anonymous.push(value);
     }
 
-    /// The same clock with each value replaced.
+    /// Maps the values and keeps the clock.
     #[must_use]
     pub fn map<W>(&self, mut change: impl FnMut(&V) -> W) -> DottedSet<A, W> {
         let anonymous = self.anonymous.iter().map(&mut change).collect();
@@ -179,7 +176,7 @@ impl<A: Ord + Clone, V: Ord + Clone> DottedSet<A, V> {
         DottedSet { entries: entries.collect(), anonymous }
     }
 
-    /// Whether `other` knows everything known here, and more. Values are not compared.
+    /// Returns true if `other`'s clock strictly dominates this one. Ignores the values.
     #[must_use]
     pub fn is_before(&self, other: &Self) -> bool {
         let counter = |entry: Option<&Entry<V>>| entry.map(|entry| entry.counter);
@@ -188,8 +185,7 @@ impl<A: Ord + Clone, V: Ord + Clone> DottedSet<A, V> {
             && self.join() != other.join()
     }
 
-    /// Whether the clocks are equal: the same counters with the same numbers of values. The values
-    /// themselves, and those without a dot, are not compared.
+    /// Returns true if the entries have the same counters and value counts. Ignores values without a dot.
     #[must_use]
     pub fn same_clock(&self, other: &Self) -> bool {
         let shape = |set: &Self| -> Vec<(A, u64, usize)> {
@@ -199,8 +195,7 @@ impl<A: Ord + Clone, V: Ord + Clone> DottedSet<A, V> {
         shape(self) == shape(other)
     }
 
-    /// The candidates for last write wins: the newest value of each node, since the others are
-    /// older by their numbers, and every value without a dot.
+    /// Returns the candidates for last-write-wins: each node's newest value, and every value without a dot.
     fn newest(&self) -> impl Iterator<Item = (Option<&A>, &V)> {
         let dotted = self.entries.iter().filter_map(|(actor, entry)| {
             let newest = entry.values.first()?;
