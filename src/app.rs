@@ -1,8 +1,8 @@
-//! The application model: what the page knows besides the run itself, and the one closed list of
-//! things a user can do to it. It has no browser: every test of it runs natively.
+//! The application model: the page's state and the messages that change it. It doesn't depend on a browser,
+//! so all its tests run natively.
 //!
-//! `update` is the only way in. What the browser must do (copy, save, remember) comes out as
-//! `Request` values, so that this layer decides and the page only obeys.
+//! Every change goes through `update`, which returns side effects (copy, save, store) as `Request` values for
+//! the page to perform.
 
 pub use crate::link::{Theme, WORKBENCH};
 use std::rc::Rc;
@@ -43,52 +43,45 @@ pub use state::panel::Panel;
 pub use state::snapshot::Snapshot;
 pub use update::{update, update_lazily};
 
-/// What the browser is asked to do.
+/// A side effect for the browser to perform.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Request {
-    /// Put this fragment behind the page's address and copy the whole link.
+    /// Sets the URL fragment and copies the full link.
     CopyLink(String),
-    /// Show the ring and time alone, as for a room.
+    /// Opens the presenter view.
     Present,
-    /// Show the whole link with this fragment as a code that fills the screen.
+    /// Shows the link with this fragment as a full-screen QR code.
     ShowCode(String),
-    /// Offer this text as a file of this name.
     SaveFile {
-        /// The file's name.
         name: String,
-        /// Its text.
         text: String,
     },
-    /// Look like this, for as long as the page is open.
+    /// Applies a theme without saving it.
     ShowTheme(Theme),
-    /// Keep this text, so that a reload finds the run again.
+    /// Stores the serialized run so that it survives a reload.
     Remember(String),
-    /// Fetch this file, and say what has come.
+    /// Fetches a file and replies with `LessonMsg::Fetched`.
     Fetch(LessonFile),
-    /// Put this fragment behind the page's address, or nothing.
+    /// Sets the URL fragment. An empty string clears it.
     ShowAddress(String),
-    /// Keep how far the learner has come.
+    /// Stores the learner's progress.
     KeepProgress(String),
 }
 
-/// Something the user should read once.
+/// A dismissible message for the user.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Notice {
-    /// Its number.
     pub id: u32,
-    /// How grave it is.
     pub tone: Tone,
-    /// The sentence.
     pub text: Rc<str>,
 }
 
-/// How grave a notice is.
+/// The severity of a notice.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Tone {
-    /// Good to know.
     Information,
-    /// Something was done otherwise than asked.
+    /// The action didn't go quite as requested.
     Warning,
-    /// Something asked for was not done.
+    /// The action failed.
     Error,
 }

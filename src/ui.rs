@@ -1,8 +1,8 @@
-//! The page: Yew components that show the parts of a `Scene` and send a `Msg`. They decide nothing
-//! about the run. Colors and sizes are in the style sheets under `www/`, sentences in `text`.
+//! Yew components that render a `Scene` and send `Msg` values. They contain no simulation logic. Colors and
+//! sizes live in the style sheets under `www/`, and strings in `text`.
 //!
-//! One struct component, `app::App`, owns the `Model`. Everything below it is a function component
-//! whose props are what it draws, so that a frame in which only messages move touches only these.
+//! The struct component `app::App` owns the `Model`. Its descendants are function components that receive
+//! only what they draw, so a frame re-renders only the parts that changed.
 
 mod app;
 mod attributes;
@@ -20,7 +20,7 @@ mod shown;
 mod stage;
 mod timeline;
 
-/// Puts the page in the place of everything inside `#app`.
+/// Mounts the page, replacing the contents of `#app`.
 pub fn mount() {
     crash::install();
     if let Some(root) = browser::element("app") {

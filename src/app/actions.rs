@@ -1,4 +1,4 @@
-//! What a user does to clients, nodes, messages, the network and the rules.
+//! User actions on clients, nodes, messages, the network and the policy.
 
 mod commands;
 mod drafts;

@@ -1,15 +1,14 @@
-//! What a client is about to write: the fields of its panel, before Put is pressed.
+//! Client input that hasn't been submitted yet.
 
 use serde::{Deserialize, Serialize};
 use std::rc::Rc;
 
-/// A client's fields.
+/// The contents of one client's form.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Draft {
-    /// The key as it stands in the field.
     pub key: Rc<str>,
-    /// The cart, in the order in which items came.
+    /// The cart's items, in insertion order.
     pub items: Vec<Rc<str>>,
-    /// The node the client talks to; `None`: it picks one.
+    /// `None` lets the client pick a node.
     pub coordinator: Option<u16>,
 }

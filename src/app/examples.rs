@@ -1,29 +1,27 @@
-//! The runs that come with the program, each a scenario.
+//! Built-in example scenarios.
 
 use crate::text::page::lecture::{self as words, SceneWords};
 
-/// A run that comes with the program.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Example {
-    /// The name that a link uses.
+    /// The name used in links.
     pub name: &'static str,
-    /// What a person reads.
     pub title: &'static str,
-    /// The scenario.
+    /// The scenario's JSON.
     pub text: &'static str,
 }
 
-/// The universe that the program opens with, in which nothing has happened.
+/// The empty scenario that the page starts with.
 pub const SANDBOX: &str = include_str!("../../runs/sandbox.json");
 
-/// The examples besides the scenes of the lecture.
+/// The examples that aren't lecture scenes.
 pub const EXAMPLES: [Example; 1] = [Example {
     name: "two-carts",
     title: "Two carts, one key",
     text: include_str!("../../runs/two-carts.json"),
 }];
 
-/// The example of this name.
+/// Looks up an example or lecture scene by name.
 #[must_use]
 pub fn example(name: &str) -> Option<&'static Example> {
     EXAMPLES
@@ -32,17 +30,16 @@ pub fn example(name: &str) -> Option<&'static Example> {
         .find(|example| example.name == name)
 }
 
-/// An example with the moments at which it waits for the lecturer.
+/// An example with cues at which playback waits for the lecturer.
 #[derive(Clone, Copy, Debug)]
 pub struct LectureScene {
-    /// The file, and the name in its link.
     pub example: Example,
     pub(super) labels: &'static [&'static str],
     /// The `at` of the step that each cue starts with.
     pub(super) cues_ms: &'static [u64],
 }
 
-/// The scenes in the order of the lecture.
+/// The scenes in lecture order.
 pub static SCENES: [LectureScene; 6] = [
     scene("quorum", include_str!("../../runs/quorum.json"), words::QUORUM, &[100]),
     scene("stale-read", include_str!("../../runs/stale-read.json"), words::STALE_READ, &[100]),

@@ -1,5 +1,5 @@
-//! Lessons on the page: their list, the one that is open, and the sandbox beside it. Each has a run of
-//! its own; the one that is not on the stage waits on a shelf, as it was left.
+//! Switches between the lesson list, the open lesson and the sandbox. The lesson and the sandbox have
+//! separate runs; the inactive one is shelved unchanged.
 
 mod answer;
 mod board;
@@ -36,13 +36,12 @@ use state::{Awaited, LessonFile, Tab};
 use std::rc::Rc;
 
 impl Model {
-    /// What the page shows.
     #[must_use]
     pub fn tab(&self) -> Tab {
         self.lessons.tab
     }
 
-    /// The list of lessons, where that is shown.
+    /// Returns the lesson list if it is visible.
     #[must_use]
     pub fn lesson_list(&self) -> Option<LessonList> {
         let lessons = &self.lessons;
@@ -56,13 +55,13 @@ impl Model {
         })
     }
 
-    /// Whether the list of lessons has the page, and no run is on the stage.
+    /// Returns true if the page shows the lesson list instead of a run.
     #[must_use]
     pub fn shows_list(&self) -> bool {
         self.lessons.tab == Tab::Lessons && !self.is_in_lesson()
     }
 
-    /// The lesson on the stage, if there is one.
+    /// Returns the active lesson's scene, if any.
     #[must_use]
     pub fn lesson(&self) -> Option<Rc<LessonScene>> {
         let open = self.lessons.open.as_ref().filter(|_| self.is_in_lesson())?;
@@ -70,13 +69,11 @@ impl Model {
         Some(Rc::clone(drawn.get_or_insert_with(|| Rc::new(self.lesson_scene(open)))))
     }
 
-    /// Whether the run on the stage is that of a lesson.
     #[must_use]
     pub fn is_in_lesson(&self) -> bool {
         self.lessons.tab == Tab::Lessons && self.lessons.open.is_some()
     }
 
-    /// What a user does about lessons.
     pub(super) fn learn(&mut self, msg: LessonMsg) {
         match msg {
             LessonMsg::ShowTab(Tab::Sandbox) => self.show_sandbox(),
@@ -88,18 +85,18 @@ impl Model {
                 self.lessons.catalog = Catalog::read(text.as_deref());
             }
             LessonMsg::Fetched(LessonFile::Lesson(name), text) => self.fetched(&name, text),
-            LessonMsg::GoFreely => self.go_freely(),
+            LessonMsg::GoFreely => self.continue_in_sandbox(),
             LessonMsg::Record(msg) => self.record(msg),
-            other => self.take_part(other),
+            other => self.update_step(other),
         }
     }
 
-    /// What the browser is to be asked since the last time.
+    /// Drains the queued browser requests.
     pub(super) fn take_requests(&mut self) -> Vec<Request> {
         std::mem::take(&mut self.lessons.requests)
     }
 
-    /// The picture of the lesson is no longer that of now.
+    /// Invalidates the cached lesson scene.
     pub(super) fn lesson_changed(&mut self) {
         *self.lessons.drawn.get_mut() = None;
     }
@@ -109,7 +106,7 @@ impl Model {
         self.lessons.requests.push(Request::ShowAddress(String::new()));
     }
 
-    /// To the lesson that was left, or, from that, to the list.
+    /// Returns from the sandbox to the open lesson. Otherwise shows the list.
     pub(super) fn show_lessons(&mut self) {
         if self.lessons.tab == Tab::Sandbox && self.lessons.open.is_some() {
             self.return_to_lesson();
@@ -118,14 +115,14 @@ impl Model {
         }
     }
 
-    /// To the list. The lesson that was open is closed; how far the learner came is kept.
+    /// Closes the open lesson and shows the list. Progress is kept.
     pub(super) fn show_list(&mut self) {
         self.close_lesson();
         self.lessons.requests.push(Request::ShowAddress(link::LESSONS.to_owned()));
         self.fetch_list();
     }
 
-    /// The sandbox is on the stage, and no lesson beside it.
+    /// Discards the open lesson and restores the sandbox's run.
     fn close_lesson(&mut self) {
         self.leave_lesson();
         (self.lessons.open, self.lessons.shelf) = (None, None);
@@ -158,7 +155,7 @@ impl Model {
         }
     }
 
-    /// Asks for a lesson, which is opened at this step once it has come.
+    /// Opens a lesson at this step, fetching it first if necessary.
     pub(super) fn open_lesson(&mut self, name: &str, step: u32) {
         if self.lessons.open.as_ref().is_some_and(|open| *open.name == *name) {
             if !self.is_in_lesson() {
@@ -167,7 +164,7 @@ impl Model {
             return self.begin_at(step);
         }
         self.close_lesson();
-        // A name is that of a file, never a way to another folder.
+        // Accept only plain file names, to prevent path traversal.
         let is_name = name.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'-');
         let awaited = Awaited { name: name.to_owned(), step, receipt: None, has_failed: !is_name };
         self.lessons.awaited = Some(awaited);
@@ -177,7 +174,7 @@ impl Model {
         self.fetch_list();
     }
 
-    /// A lesson has come, or has not. One that nobody waits for any more is left alone.
+    /// Handles the result of fetching a lesson. Ignores stale responses.
     fn fetched(&mut self, name: &str, text: Option<String>) {
         let awaited = self.lessons.awaited.as_mut().filter(|awaited| awaited.name == name);
         let Some(awaited) = awaited else { return };
@@ -197,7 +194,7 @@ impl Model {
         }
     }
 
-    /// Opens the lesson of this text, which a file or a link has brought, and no list has.
+    /// Opens a custom lesson from a file or link.
     pub(super) fn open_own_lesson(&mut self, text: &str, step: u32, receipt: Option<Receipt>) {
         match OpenLesson::read("", text) {
             Ok((mut open, run)) => {
@@ -223,8 +220,8 @@ impl Model {
         }
     }
 
-    /// A copy of the run goes into the sandbox, and the user with it. The lesson stays as it is.
-    fn go_freely(&mut self) {
+    /// Copies the lesson's run into the sandbox and switches to it. The lesson is unchanged.
+    fn continue_in_sandbox(&mut self) {
         let Some(open) = self.lessons.open.as_ref().filter(|_| self.is_in_lesson()) else { return };
         let lesson = open.run(self.history.aside(), self.time).map(Box::new);
         let sandbox = std::mem::replace(&mut self.lessons.shelf, lesson);
@@ -235,7 +232,7 @@ impl Model {
         self.remember();
     }
 
-    /// The sandbox is on the stage, and the lesson that was there waits beside it.
+    /// Shelves the lesson and switches to the sandbox.
     pub(super) fn leave_lesson(&mut self) {
         if self.is_in_lesson() {
             self.exchange_shelf();

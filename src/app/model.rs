@@ -1,5 +1,4 @@
-//! The state of the application: a run, the playhead in it, what the user looks at and is about to
-//! write. The page reads it here and changes it nowhere but in `update`.
+//! Application state: the run, playhead, selection and drafts. The page changes it only through `update`.
 
 use super::{Draft, Notice, Playback, Snapshot, Speed, Tone};
 use crate::app::lessons::state::Lessons;
@@ -19,39 +18,38 @@ use crate::time::SimTime;
 use std::cell::RefCell;
 use std::rc::Rc;
 
-/// The application.
 #[derive(Debug)]
 pub struct Model {
     pub(super) header: Rc<Header>,
     pub(super) history: History,
-    /// The playhead: not before the world at the cursor, and before what comes next.
+    /// The playhead. Always between the world's time at the cursor and the next event.
     pub(super) time: SimTime,
     pub(super) playback: Playback,
     pub(super) speed: Speed,
-    /// Simulated time that has passed but makes no whole microsecond yet, in millionths of one.
+    /// Simulated time left over from the last frame, in millionths of a microsecond.
     pub(super) carry: u64,
     pub(super) page_view: PageView,
     pub(super) selection: Selection,
     pub(super) panel: Panel,
     pub(super) lecture: Option<Lecture>,
     pub(super) drafts: Vec<Rc<Draft>>,
-    /// The node that the request which is being made goes to, whatever the client's field says.
-    pub(super) asks_once: Option<NodeId>,
-    /// Reads whose reply becomes the draft, unless the draft was changed meanwhile.
+    /// Overrides the draft's coordinator for the current request.
+    pub(super) coordinator_override: Option<NodeId>,
+    /// Each client's pending read. Its reply replaces the draft unless the user edits it first.
     pub(super) readings: Vec<Option<PendingRead>>,
     pub(super) notices: Vec<Notice>,
     pub(super) next_notice: u32,
-    /// What was said last of the branches.
+    /// The ID of the latest notice about branches.
     pub(super) branch_notice: Option<u32>,
-    /// The run that was here before this one, if anything was done in it.
+    /// The previous run, kept for undo if it had any commands.
     pub(super) replaced: Option<ReplacedRun>,
-    /// What was taken back, the last at the end.
+    /// The redo stack.
     pub(super) undone: Vec<Undone>,
-    /// Whether time passes though all that is under way waits for the user, who is the network.
+    /// Whether time advances even though all messages are waiting for manual delivery.
     pub(super) lets_pass: bool,
-    /// Until when time passes by itself.
+    /// The end of the current fast-forward.
     pub(super) waits_until: Option<SimTime>,
-    /// The run that will take the place of this one.
+    /// A run that is still loading and will replace this one.
     pub(super) opening: Option<Box<Opening>>,
     /// The run that this update asks the browser to store.
     pub(super) to_store: Option<Snapshot>,
@@ -62,27 +60,22 @@ pub struct Model {
     drawn: RefCell<Option<Rc<Scene>>>,
 }
 
-/// Where the playhead stands and how it moves.
+/// The playhead's position and playback state.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Playhead {
-    /// The playhead.
     pub now: SimTime,
-    /// How it moves.
     pub playback: Playback,
-    /// How fast.
     pub speed: Speed,
-    /// True at the beginning of the run.
     pub at_start: bool,
-    /// True where what comes next has not happened yet.
+    /// True at the live edge, the latest point simulated so far.
     pub at_edge: bool,
-    /// True if nothing is under way here that could still change something by itself.
+    /// True if the run is idle.
     pub quiet: bool,
     /// True if acting here makes a new branch.
     pub in_past: bool,
 }
 
-/// What the middle of the page shows. A further view is a variant here and an arm in
-/// `ui::app::view`, which does not compile without it.
+/// The view in the middle of the page. Each variant needs a match arm in `ui::app::view`.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum PageView {
     /// The ring with its nodes, clients and messages.
@@ -90,11 +83,11 @@ pub enum PageView {
     Ring,
 }
 
-/// Notices that stand at once.
+/// The maximum number of notices shown at once.
 const NOTICES_MAX: usize = 5;
 
 impl Model {
-    /// The sandbox: six nodes, two clients, and nothing has happened.
+    /// Creates an empty sandbox with six nodes and two clients.
     #[must_use]
     pub fn new() -> Self {
         let header = Rc::new(Header::of_default_cluster());
@@ -111,7 +104,7 @@ impl Model {
             panel: Panel::default(),
             lecture: None,
             drafts: Vec::new(),
-            asks_once: None,
+            coordinator_override: None,
             readings: Vec::new(),
             notices: Vec::new(),
             next_notice: 0,
@@ -133,7 +126,7 @@ impl Model {
         model
     }
 
-    /// The picture of this moment, made at most once an update.
+    /// Returns the current scene, computed at most once per update.
     #[must_use]
     pub fn scene(&self) -> Rc<Scene> {
         let mut drawn = self.drawn.borrow_mut();
@@ -144,13 +137,11 @@ impl Model {
         }))
     }
 
-    /// What each client is about to write.
     #[must_use]
     pub fn drafts(&self) -> &[Rc<Draft>] {
         &self.drafts
     }
 
-    /// Where the playhead stands.
     #[must_use]
     pub fn position(&self) -> Playhead {
         let at_edge = self.history.is_at_edge();
@@ -165,37 +156,35 @@ impl Model {
         }
     }
 
-    /// What the middle of the page shows.
     #[must_use]
     pub fn page_view(&self) -> PageView {
         self.page_view
     }
 
-    /// What the user should read, oldest first.
+    /// Returns the notices, oldest first.
     #[must_use]
     pub fn notices(&self) -> &[Notice] {
         &self.notices
     }
 
-    /// True while frames move the playhead, or open a run.
+    /// Returns true while the model needs animation frames, for playback or loading.
     #[must_use]
     pub fn is_moving(&self) -> bool {
         self.playback != Playback::Paused || self.is_opening()
     }
 
-    /// True while a long run is being played before it is shown.
+    /// Returns true while a long run is loading.
     #[must_use]
     pub fn is_opening(&self) -> bool {
         self.opening.is_some()
     }
 
-    /// The run of this branch as the text of a scenario.
+    /// Serializes the current branch as a scenario.
     #[must_use]
     pub fn saved_run(&self) -> String {
         scenario::save(self.header.scenario(), &self.history)
     }
 
-    /// The title of the run.
     #[must_use]
     pub fn title(&self) -> &str {
         match self.header.title.as_str() {
@@ -204,16 +193,16 @@ impl Model {
         }
     }
 
-    /// The picture of before is no longer that of now.
+    /// Invalidates the cached scene.
     pub(super) fn changed(&mut self) {
         *self.drawn.get_mut() = None;
     }
 
-    /// Another run takes the place of this one, at its beginning. Undo brings this one back.
+    /// Switches to the start of another run. Undo restores the current one.
     pub(super) fn replace(&mut self, scenario: Scenario, history: History) {
         self.leave_lesson();
         self.opening = None;
-        // What could not be opened before is of no concern any more.
+        // Errors from earlier attempts to open a run no longer apply.
         self.notices.retain(|notice| notice.tone != Tone::Error);
         let mut before = Box::new(Shelved::new(scenario, history, SimTime::ZERO));
         self.exchange(&mut before);
@@ -221,8 +210,8 @@ impl Model {
         self.keep_replaced(before, self.history.commands().len());
     }
 
-    /// Another run is on the stage: what was made for that of before is of no use.
-    pub(super) fn forget_pictures(&mut self) {
+    /// Clears the caches after switching runs.
+    pub(super) fn clear_caches(&mut self) {
         *self.cache.get_mut() = SceneCache::default();
         *self.system.get_mut() = None;
         self.changed();
@@ -232,7 +221,7 @@ impl Model {
         let id = self.next_notice;
         self.next_notice = id.wrapping_add(1);
         let text = text.into();
-        // Said again it is news again, and stands there once.
+        // Replace an identical notice instead of showing it twice.
         self.notices.retain(|notice| notice.text != text);
         self.notices.push(Notice { id, tone, text });
         let most = self.notices.len().saturating_sub(NOTICES_MAX);

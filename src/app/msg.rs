@@ -1,6 +1,5 @@
-//! The closed list of things that a user, a frame or the browser can do to the application, by area.
-//! Each area is matched to its end by one function of `update`: a message that nobody handles does
-//! not compile.
+//! Every message the application handles, grouped by area. `update` matches each group exhaustively, so an
+//! unhandled message is a compile error.
 
 mod view;
 
@@ -15,389 +14,322 @@ use crate::sim::weather::Weather;
 use crate::time::{SimDuration, SimTime};
 use std::rc::Rc;
 
-/// Everything that can be done to the application.
+/// An input from the user, the frame loop or the browser.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Msg {
-    /// How the run is played, and where the playhead stands.
     Time(TimeMsg),
-    /// What the client with this number does and is about to write.
+    /// An action by the client with this ID.
     Client(u16, ClientMsg),
-    /// What is done to the nodes, to the network and to the policy.
     Cluster(ClusterMsg),
-    /// What is done to the message with this number.
+    /// An action on the network message with this ID.
     Message(u64, MessageMsg),
-    /// What is taken back and done again, and the branches that come of it.
     Branch(BranchMsg),
-    /// What is looked at, and how much room there is for it.
     View(ViewMsg),
-    /// Runs that come and go, and what the browser could not do.
     File(FileMsg),
-    /// What is done about lessons.
     Lesson(LessonMsg),
-    /// What a visitor does in the first minute.
     FirstMinute(FirstMinuteMsg),
 }
 
-/// How the run is played, and where the playhead stands.
+/// A playback or seek action.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum TimeMsg {
-    /// This much real time has passed since the frame before, in microseconds.
+    /// Real time since the previous frame, in microseconds.
     Frame(u64),
-    /// The clock of reduced motion has ticked: playback stands at the next event at once, without the
-    /// way in between, and goes on playing.
+    /// Advances playback to the next event without animation. Replaces `Frame` under reduced motion.
     Tick,
-    /// Play where the run stands still, and stand still where it plays.
     TogglePlay,
-    /// Play from here; at the end of the past this follows the live edge.
+    /// Plays from the playhead, then follows the live edge.
     Play,
-    /// Play the next cue of a lecture's scene, or skip to the end of the one that is playing.
+    /// Plays a lecture scene's next cue, or skips to the end of the current one.
     Cue,
-    /// Stand still.
     Pause,
-    /// To the next event.
     StepForward,
-    /// To the event before.
     StepBack,
-    /// To the beginning of the run.
     JumpToStart,
-    /// So much time passes while nobody does anything.
+    /// Fast-forwards by this duration.
     LetPass(SimDuration),
-    /// To the live edge; once there, on until nothing is under way.
+    /// Jumps to the live edge. If already there, runs until idle.
     JumpToEnd,
-    /// To this time of the run (the scrubber).
     SeekTo(SimTime),
-    /// To just after this trace event (a landmark).
+    /// Seeks to just after this trace event.
     SeekToEvent(u32),
-    /// The same, and the message of which it tells or from which it followed goes into the inspector (a
-    /// line of the account, the cause of a message).
+    /// Seeks like `SeekToEvent`, then selects the event's message or the message that caused it.
     InspectEvent(u32),
-    /// One gear up.
     Faster,
-    /// One gear down.
     Slower,
-    /// To this gear.
     SetSpeed(super::Speed),
 }
 
-/// What is taken back and done again, and the branches that come of it.
+/// An undo, redo or branch action.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum BranchMsg {
-    /// Take back the last thing that was done before the playhead.
+    /// Undoes the last command before the playhead.
     Undo,
-    /// Do again what was taken back last.
     Redo,
-    /// Show this branch at its live edge.
+    /// Shows this branch at its live edge.
     Switch(u32),
-    /// The field for the name of this branch holds this text.
     Rename(u32, String),
-    /// Forget this branch, and with it its future.
     Delete(u32),
 }
 
-/// What is done to one message.
+/// An action on one network message.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum MessageMsg {
-    /// It arrives now.
     Deliver,
-    /// It is lost.
     Drop,
-    /// It waits until it is released or delivered.
+    /// Holds the message until it is released or delivered.
     Hold,
-    /// It goes on.
     Release,
-    /// A second copy of it is under way.
     Duplicate,
-    /// The field for its arrival holds this text: a moment of the run, or after a plus how much later.
+    /// Sets the arrival time from user input: an absolute time, or an extra delay prefixed with `+`.
     TypeArrival(String),
-    /// It is one of the past, and there is to be a branch on which it was lost as soon as it was sent.
+    /// Creates a branch in which this past message is dropped as soon as it is sent.
     NeverHappened,
 }
 
-/// What a client does and is about to write.
+/// A client request or an edit to a client's draft.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ClientMsg {
-    /// Read the key.
     Get,
-    /// Write the cart.
     Put,
-    /// Write a tombstone.
     Delete,
-    /// Write the merge of the siblings that it holds, with their merged context.
+    /// Writes the merged siblings with their combined context.
     Merge(MergeChoice),
-    /// The key field now holds this text.
     TypeKey(String),
-    /// One item more in the cart.
     AddItem(String),
-    /// One item less.
     RemoveItem(String),
-    /// Talk to this node; `None`: the client picks one.
+    /// `None` lets the client pick a node.
     ChooseCoordinator(Option<u16>),
-    /// Do this through that node, this once.
+    /// Sends one request through this node without changing the draft's coordinator.
     AskOnce(u16, Box<ClientMsg>),
-    /// Forget the context, so that the next put is blind.
+    /// Drops the context so that the next put is a blind write.
     ForgetContext,
 }
 
-/// What is done to the nodes, to the network and to the policy. Nodes go by their numbers.
+/// A change to the nodes, network or policy. Nodes are identified by ID.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ClusterMsg {
-    /// The node loses its memory and timers and keeps what it stored.
+    /// Crashes the node: memory and timers are lost, stored data stays.
     Crash(u16),
-    /// A crashed node comes back.
     Restart(u16),
-    /// The node stalls.
     PauseNode(u16),
-    /// A stalled node goes on.
     ResumeNode(u16),
-    /// The node loses all that it stored.
+    /// Erases the node's stored data.
     Wipe(u16),
-    /// The node is gone for good: an empty one takes its name and its tokens.
+    /// Replaces the node with an empty one that has the same name and tokens.
     Replace(u16),
-    /// A node that is down gets back the disk that it had at a time of the run.
+    /// Restores a crashed node's disk to an earlier state.
     Restore {
-        /// Whose.
         node: u16,
-        /// When: a length of time since the run began.
+        /// The time to restore, as a duration since the start of the run.
         text: String,
     },
-    /// A fresh node joins.
     AddNode,
-    /// The node leaves for good.
+    /// Removes the node permanently.
     Leave(u16),
-    /// The node leads from now on.
+    /// Makes the node the leader.
     Promote {
-        /// Who leads.
         node: u16,
         /// Whether the old leader steps down.
         fence: bool,
     },
-    /// The node forgets what it holds and takes what the leader does.
+    /// Discards the node's data and copies the leader's.
     Follow(u16),
-    /// These nodes can no longer reach the others, nor any client.
+    /// Isolates these nodes from all other nodes and all clients.
     CutOff(Vec<u16>),
-    /// A node compares all it holds with a peer, and they mend what differs.
+    /// Runs anti-entropy between a node and a peer.
     Compare {
-        /// Who begins.
         node: u16,
-        /// With whom.
         peer: u16,
     },
-    /// These groups can no longer reach each other; one way, the first cannot reach the second.
     Partition {
-        /// Who is in which.
         groups: Vec<Vec<End>>,
-        /// Whether the second still reaches the first.
+        /// Whether to cut only traffic from the first group to the second.
         one_way: bool,
     },
-    /// All partitions end.
     HealPartitions,
-    /// For these all partitions end; what else is cut stays so.
+    /// Reconnects these endpoints and leaves other partitions in place.
     HealEnds(Vec<End>),
-    /// The network is as rough as this.
+    /// Applies a network preset.
     ChooseWeather(Weather),
-    /// Messages take as long as this kind of law says, with the least delay and the mean of now.
+    /// Switches the latency distribution, keeping its minimum and mean.
     ChooseLaw(Route, LatencyLaw),
-    /// A field of a delay holds this text.
+    /// Sets one latency parameter from user input.
     TypeLatency {
-        /// Between whom.
         route: Route,
-        /// Which of its bounds.
+        /// The index into the distribution's bounds.
         place: usize,
-        /// A length of time with its unit.
+        /// A duration with its unit.
         text: String,
     },
-    /// From now on the messages of one link travel otherwise.
+    /// Sets the rule for one link.
     ChangeLink {
-        /// From whom.
         from: End,
-        /// To whom.
         to: End,
-        /// What becomes of them.
         change: LinkChange,
-        /// What is needed besides: a length of time or a share.
+        /// A duration or a percentage, if `change` needs one.
         text: String,
     },
-    /// The messages of this link travel again as all others do.
+    /// Removes a link's rules.
     ClearLink {
-        /// From whom.
         from: End,
-        /// To whom.
         to: End,
     },
-    /// The field of a chance holds this text: a share in percent.
+    /// Sets the loss or duplication rate from a typed percentage.
     TypeShare(Chance, String),
-    /// The wall clock is off by this many microseconds from now on.
+    /// Sets a wall clock's offset.
     SetClock {
-        /// Whose.
         of: End,
-        /// By how much: ahead where it is positive.
+        /// Positive if the clock is ahead.
         offset_us: i64,
     },
-    /// The field of the clock's offset holds this text.
+    /// Sets a wall clock's offset from user input.
     TypeClock {
-        /// Whose.
         of: End,
-        /// A length of time with its unit.
+        /// A duration with its unit.
         text: String,
     },
-    /// Every message between nodes waits for the user from now on, or none does any more.
+    /// Turns manual delivery of messages between nodes on or off.
     HoldAll(bool),
-    /// The message that has waited longest arrives now.
+    /// Delivers the oldest held message.
     DeliverNext,
-    /// N, R and W from now on.
     SetQuorum {
-        /// Replicas of a key.
+        /// Replicas per key.
         n: u8,
         /// Replies a get waits for.
         r: u8,
-        /// Acknowledgements a put waits for.
+        /// Acknowledgments a put waits for.
         w: u8,
     },
-    /// A count of the quorum asks for this from now on; `None`: for nothing of the kind.
+    /// Sets one quorum count. `None` removes the requirement.
     SetCount(QuorumCount, Option<Level>),
-    /// Whether stand-ins count.
+    /// Sets whether stand-ins count toward a quorum.
     SetSloppy(bool),
-    /// A rule says this from now on. One that a running cluster cannot change begins a new run.
+    /// Sets a policy knob, starting a new run if it can't change at run time.
     SetKnob(Knob, KnobValue),
-    /// Every rule is the preset's again, N, R and W too.
+    /// Resets the knobs, including N, R and W, to the preset's values.
     ResetKnobs,
 }
 
-/// Runs that come and go, and what the browser could not do.
+/// An action that opens, saves or shares a run, or the browser's reply to one.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum FileMsg {
-    /// A link's fragment or a saved run's text: replaces the run, or leaves a notice.
+    /// Opens a URL fragment or a saved run. Shows a notice on failure.
     OpenText(String),
     /// Opens the bytes of a file that was chosen or dropped.
     OpenFile(Vec<u8>),
-    /// A fresh run under this preset, with the same nodes, clients and network.
+    /// Starts a new run with this preset and the same nodes, clients and network.
     ChoosePreset(&'static str),
-    /// A fresh run of this cluster.
+    /// Starts a new run with this cluster.
     BuildCluster(ClusterDraft),
-    /// An empty run under the rules of now.
+    /// Starts an empty run with the current policy.
     StartOver,
-    /// The run as it was opened.
+    /// Resets the run to how it was when opened.
     Replay,
-    /// Back to where somebody was in this run, by the text of `Model::place`.
+    /// Restores the playhead and drafts saved by `Model::place`.
     ReturnTo(String),
-    /// The link to this run and moment, to be copied.
+    /// Copies a link to this run and moment.
     Share,
-    /// The link to this run and moment, to be read off the screen by phones.
+    /// Shows a link to this run and moment as a QR code.
     ShowCode,
-    /// The run as a file.
+    /// Downloads the run as a file.
     Save,
-    /// The link is on the clipboard.
     LinkCopied,
-    /// The browser could not do what was asked of it.
     BrowserFailed(BrowserFailure),
 }
 
-/// What is done about lessons.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum LessonMsg {
-    /// The sandbox, or the lessons: the one that was left, and from that the list of all.
+    /// Switches tabs. `Tab::Lessons` returns to the open lesson, or from there to the list.
     ShowTab(Tab),
-    /// The list shows these.
+    /// Filters the lesson list.
     ChoosePath(LessonPath),
-    /// Fetch once more what did not come.
+    /// Retries a failed fetch.
     TryAgain,
-    /// A file has come, or has not.
+    /// The result of a fetch, or `None` if it failed.
     Fetched(LessonFile, Option<String>),
-    /// What an earlier visit has left of how far the learner had come.
+    /// Loads the progress stored by an earlier visit.
     RecallProgress(String),
-    /// What the button says that leads on.
+    /// Presses the lesson's main button.
     Onward,
-    /// To the step before.
     Back,
-    /// The step from its beginning.
+    /// Restarts the current step.
     Again,
-    /// Into the sandbox, with a copy of the run.
+    /// Continues in the sandbox with a copy of the run.
     GoFreely,
-    /// Whether notes are shown, and hands counted.
+    /// Turns speaker mode (notes and audience votes) on or off.
     Speak(bool),
-    /// The answer is the one with this number.
+    /// Selects the option with this index.
     Choose(u8),
-    /// A node is part of the answer, or no longer.
+    /// Adds a node to the answer or removes it.
     ToggleNode(u16),
-    /// The answer's clock has this counter.
+    /// Sets one counter in a vector clock answer.
     SetCounter {
-        /// Whose, by name.
         actor: Rc<str>,
-        /// Nought is no entry.
+        /// Zero means no entry.
         counter: u64,
     },
-    /// The field for a number holds this text.
     TypeNumber(String),
-    /// A hand more or less for an answer.
+    /// Adds or removes an audience vote.
     CountHand {
-        /// Which answer.
         option: u8,
-        /// Or one less.
         is_more: bool,
     },
-    /// Light the events that led to what came, or no longer.
+    /// Toggles highlighting of the events that led to the result.
     Why,
-    /// A hint, or one more.
+    /// Shows the next hint.
     Hint,
     /// Opens a panel for the rest of this step.
     OpenPanel(LessonPanel),
-    /// Unfolds the timeline, or folds it.
+    /// Expands or collapses the timeline.
     ShowDiagram(bool),
-    /// The link to what was answered and done, to be copied.
     CopyReceipt,
-    /// A lesson is made of the run in the sandbox.
     Record(RecordMsg),
 }
 
-/// What is done to the lesson that is made of a run.
+/// An action in the lesson editor.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum RecordMsg {
-    /// Make steps of all that was done.
+    /// Turns the sandbox run into lesson steps.
     Begin,
-    /// Leave it.
     Close,
-    /// A field holds this text.
     Type(RecordField, String),
     /// Turns the question of this step on or off.
     SetAsking(usize, bool),
-    /// Offer it as a file, once nothing is wrong with it.
+    /// Downloads the lesson if it is valid.
     Save,
-    /// Open it as a learner does, once nothing is wrong with it.
+    /// Previews the lesson if it is valid.
     Try,
 }
 
-/// A field of the lesson that is made.
+/// A text field in the lesson editor. The `usize` is a step index.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum RecordField {
-    /// What it is called.
     Title,
-    /// What it answers.
+    /// The question the whole lesson answers.
     Question,
-    /// What is told at the step with this number.
     Say(usize),
-    /// What is asked there.
     Ask(usize),
-    /// A wrong answer to that.
+    /// The wrong answer to offer.
     Wrong(usize),
-    /// What is told to whoever gave it.
+    /// The explanation shown for the wrong answer.
     Because(usize),
 }
 
-/// How siblings become one.
+/// A way to resolve siblings.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum MergeChoice {
-    /// All items of all siblings.
+    /// Keeps the items of all siblings.
     Union,
-    /// The sibling with this number, as its reader sees it.
+    /// Keeps only the sibling with this ID.
     Keep(u32),
 }
 
-/// What the browser could not do.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum BrowserFailure {
-    /// Storage is full or forbidden: the run can still be saved as a file.
+    /// Storage is full or blocked. The run can still be saved as a file.
     Storage,
-    /// The clipboard is forbidden: the link stands in the address bar.
+    /// Clipboard access is blocked. The link is still in the address bar.
     Clipboard,
     /// The file could not be read.
     File,
@@ -445,16 +377,16 @@ impl From<FirstMinuteMsg> for Msg {
     }
 }
 
-/// What a visitor does in the first minute.
+/// A visitor's action during the first minute.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum FirstMinuteMsg {
     /// Starts the story for a new visitor, who keeps its run afterwards.
     Begin,
-    /// Starts it again. Afterwards the workbench is as it was.
+    /// Replays the story, then restores the workbench.
     Replay,
     /// Kills this node, if it has a copy.
     Kill(u16),
-    /// Presses the one button.
+    /// Presses the main button.
     Onward,
     /// Opens the workbench.
     Skip,

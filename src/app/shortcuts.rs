@@ -1,31 +1,27 @@
-//! The keyboard as one table: which key does what. The page dispatches it, and the help lists it.
+//! The table of keyboard shortcuts, used both for dispatch and for the help dialog.
 //!
-//! A key goes by the name that browsers give it, letters in lower case; with `Shift ` before it where
-//! only the two together mean something, and with `Ctrl ` where that (or Command) is held down.
+//! Keys use their browser names, with letters in lower case. The prefix `Shift ` means Shift is required, and
+//! `Ctrl ` means Ctrl or Command.
 
 use crate::text::page::help::ShortcutAction;
 use std::collections::BTreeSet;
 
-/// A shortcut: what it does, and every key that does it.
+/// An action and the keys bound to it.
 pub struct Shortcut {
-    /// What it does.
     pub act: ShortcutAction,
-    /// Every key that does it.
     pub keys: &'static [Key],
 }
 
-/// A key of a shortcut.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Key {
-    /// What people call it.
+    /// The label in the help dialog.
     pub shown: &'static str,
-    /// The names by which browsers know it.
+    /// The matching browser key names.
     names: &'static [&'static str],
-    /// Whether it acts only where the comma and the full stop step, or only where they do not.
+    /// If set, the binding applies only when `KeyChoice::dots_step` has this value.
     if_dots_step: Option<bool>,
 }
 
-/// Every shortcut.
 pub const SHORTCUTS: &[Shortcut] = &[
     row(ShortcutAction::TogglePlay, &[key("Space", &[" "]), key("K", &["k"])]),
     row(
@@ -91,7 +87,7 @@ impl Key {
         Self { if_dots_step: Some(they_do), ..self }
     }
 
-    /// Whether it also writes a letter: a person who dictates presses it by accident.
+    /// Returns true for character keys, which speech input can trigger by accident.
     #[must_use]
     pub fn is_single(&self) -> bool {
         let writes = |name: &&str| {
@@ -102,47 +98,46 @@ impl Key {
     }
 }
 
-/// What the reader has made of the table.
+/// The user's shortcut preferences.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct KeyChoice {
-    /// Single keys that do nothing, by what people call them.
+    /// The labels of disabled character keys.
     off: BTreeSet<&'static str>,
-    /// Whether no single key does anything.
+    /// Whether all character keys are disabled.
     pub all_off: bool,
-    /// Whether the comma and the full stop step, as in players of videos. Clickers send the full stop
-    /// to darken the screen.
+    /// Whether comma and period step, as in video players. Optional because clickers send a period to blank
+    /// the screen.
     pub dots_step: bool,
 }
 
-/// How the choice is kept: one word each for what holds for all keys.
+/// The stored names of the two flags.
 const ALL_OFF: &str = "all-off";
 const DOTS_STEP: &str = "dots-step";
 
 impl KeyChoice {
-    /// The keys of a shortcut as they are now.
+    /// Returns the keys currently bound to a shortcut.
     pub fn keys_of<'a>(&'a self, shortcut: &'a Shortcut) -> impl Iterator<Item = &'a Key> {
         shortcut.keys.iter().filter(|key| self.has(key))
     }
 
-    /// Whether there is such a key while the comma and the full stop step, or while they do not.
+    /// Returns true if the binding applies under the current `dots_step` setting.
     fn has(&self, key: &Key) -> bool {
         key.if_dots_step.is_none_or(|if_so| if_so == self.dots_step)
     }
 
-    /// Whether this key does something.
     #[must_use]
     pub fn is_on(&self, key: &Key) -> bool {
         !key.is_single() || !(self.all_off || self.off.contains(key.shown))
     }
 
-    /// Switches a single key off, or on again.
+    /// Enables or disables one character key.
     pub fn switch(&mut self, shown: &'static str) {
         if !self.off.remove(shown) {
             self.off.insert(shown);
         }
     }
 
-    /// What a key does, by its name, with Shift or without.
+    /// Returns the action bound to a key, unless the key is disabled.
     #[must_use]
     pub fn act_of(&self, name: &str, with_shift: bool) -> Option<ShortcutAction> {
         let shifted = with_shift.then(|| format!("Shift {name}"));
@@ -160,7 +155,7 @@ impl KeyChoice {
         SHORTCUTS.iter().find_map(of_row)
     }
 
-    /// The choice as a text to keep: empty where nothing was chosen.
+    /// Serializes the preferences. The defaults produce an empty string.
     #[must_use]
     pub fn to_text(&self) -> String {
         let flags = [(self.all_off, ALL_OFF), (self.dots_step, DOTS_STEP)];
@@ -168,7 +163,7 @@ impl KeyChoice {
         flags.chain(self.off.iter().copied()).collect::<Vec<_>>().join("\n")
     }
 
-    /// What was kept. Keys that there are no longer are forgotten.
+    /// Parses stored preferences, ignoring unknown keys.
     #[must_use]
     pub fn from_text(text: &str) -> Self {
         let keys = SHORTCUTS.iter().flat_map(|shortcut| shortcut.keys);
@@ -205,7 +200,7 @@ mod tests {
     }
 
     #[test]
-    fn each_thing_to_do_has_one_row_and_a_sentence_of_its_own() {
+    fn each_action_has_one_row_and_a_unique_description() {
         let mut sentences = BTreeSet::new();
         for act in ShortcutAction::VARIANTS {
             let rows = SHORTCUTS.iter().filter(|shortcut| shortcut.act == *act);
@@ -215,7 +210,7 @@ mod tests {
     }
 
     #[test]
-    fn letters_mean_the_same_in_upper_case_unless_shift_means_more() {
+    fn shift_is_ignored_unless_it_has_a_binding() {
         let choice = KeyChoice::default();
         assert_eq!(choice.act_of("k", true), Some(ShortcutAction::TogglePlay));
         assert_eq!(choice.act_of("u", false), Some(ShortcutAction::PutFirst));
@@ -224,7 +219,7 @@ mod tests {
     }
 
     #[test]
-    fn single_keys_are_switched_off_each_by_itself_and_all_at_once() {
+    fn character_keys_can_be_disabled_individually_or_together() {
         let mut choice = KeyChoice::default();
         choice.switch("B");
         assert_eq!(choice.act_of("b", false), None);

@@ -1,4 +1,4 @@
-//! The values that the model holds. Nothing here knows the model.
+//! Data types stored in the model. None of them depends on `Model`.
 
 pub(super) mod first_minute;
 pub(super) mod header;

@@ -1,5 +1,5 @@
-//! Any sequence of messages is taken without a panic, and the picture depends on the run, the
-//! playhead and what is looked at alone: not on the way there, nor on what was shared on that way.
+//! Property tests: no message sequence panics, and the scene depends only on the run, playhead and selection,
+//! not on navigation history or caching.
 
 mod branches;
 mod messages;
@@ -90,7 +90,7 @@ fn offset() -> impl Strategy<Value = String> {
     ]
 }
 
-fn faults_by_hand() -> impl Strategy<Value = ClusterMsg> {
+fn fault_messages() -> impl Strategy<Value = ClusterMsg> {
     let groups = prop::collection::vec(ends(), 0..4);
     prop_oneof![
         2 => node().prop_map(ClusterMsg::Wipe),
@@ -133,7 +133,7 @@ fn network_messages() -> impl Strategy<Value = ClusterMsg> {
 
 fn cluster_messages() -> impl Strategy<Value = ClusterMsg> {
     prop_oneof![
-        7 => faults_by_hand(),
+        7 => fault_messages(),
         2 => network_messages(),
         2 => node().prop_map(ClusterMsg::Crash),
         2 => node().prop_map(ClusterMsg::Restart),
@@ -177,7 +177,7 @@ fn window_moves() -> impl Strategy<Value = WindowMove> {
     ]
 }
 
-fn messages_by_hand() -> impl Strategy<Value = Msg> {
+fn delivery_messages() -> impl Strategy<Value = Msg> {
     let arrival =
         prop_oneof![Just("+20 ms"), Just("0.3 s"), Just("0 s"), Just("later"), Just("+-1")];
     let msg = prop_oneof![
@@ -205,7 +205,7 @@ pub(super) fn acting() -> impl Strategy<Value = Msg> {
     prop_oneof![
         20 => client_messages(),
         14 => cluster_messages().prop_map(Msg::Cluster),
-        6 => messages_by_hand(),
+        6 => delivery_messages(),
     ]
 }
 
@@ -230,7 +230,7 @@ proptest! {
     #![proptest_config(ProptestConfig { cases: 160, ..ProptestConfig::default() })]
 
     #[test]
-    fn no_message_panics_and_pictures_do_not_depend_on_the_way(all in messages()) {
+    fn no_message_panics_and_cached_scenes_match_fresh_ones(all in messages()) {
         let mut model = Model::new();
         for msg in all {
             update(&mut model, msg);

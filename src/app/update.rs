@@ -1,5 +1,4 @@
-//! The only way in: one message after the other changes the model, and what the browser must do
-//! comes out.
+//! The single entry point for changing the model.
 
 use super::model::Model;
 use super::{
@@ -11,21 +10,21 @@ use crate::sim::command::Command;
 use crate::sim::world::Health;
 use crate::text::log;
 
-/// Takes one message.
+/// Applies a message and returns the side effects for the browser to perform.
 pub fn update(model: &mut Model, msg: impl Into<Msg>) -> Vec<Request> {
     let (requests, snapshot) = update_lazily(model, msg.into());
     snapshot.map(|run| Request::Remember(run.text())).into_iter().chain(requests).collect()
 }
 
-/// Takes one message like [`update`], but returns a snapshot in place of `Request::Remember`. The page
-/// stores only the last of several quick actions, so it serializes only that one.
+/// Works like [`update`], but returns a snapshot instead of `Request::Remember`. This lets the page serialize
+/// only the last of several quick actions.
 pub fn update_lazily(model: &mut Model, msg: Msg) -> (Vec<Request>, Option<Snapshot>) {
     let requests = take(model, msg);
     (requests, model.to_store.take())
 }
 
 fn take(model: &mut Model, msg: Msg) -> Vec<Request> {
-    // Frames come often, and most of a paused page's change nothing.
+    // Fast path: frames are frequent and usually change nothing while paused.
     if let Msg::Time(TimeMsg::Frame(passed_us)) = msg {
         let before = model.time;
         if model.frame(passed_us) {
@@ -38,7 +37,7 @@ fn take(model: &mut Model, msg: Msg) -> Vec<Request> {
         return model.take_requests();
     }
     let before = (model.time, model.playback);
-    // What is done by hand is done where the playhead stands, and is looked at there.
+    // Actions happen at the playhead, so the timeline should show it afterward.
     let acts = matches!(msg, Msg::Client(..) | Msg::Cluster(_));
     let mut requests = Vec::new();
     match msg {
@@ -57,13 +56,13 @@ fn take(model: &mut Model, msg: Msg) -> Vec<Request> {
             model.learn(msg);
         }
     }
-    model.let_go_of_lost();
+    model.deselect_undone_message();
     model.follow_lecture();
     model.follow_first_minute();
     model.follow_lesson();
     if acts || before != (model.time, model.playback) {
         model.turn_page(None);
-        model.calm_down();
+        model.reset_pace();
     }
     model.lesson_changed();
     model.changed();
@@ -71,7 +70,7 @@ fn take(model: &mut Model, msg: Msg) -> Vec<Request> {
     requests
 }
 
-/// Asks the browser to keep the run, if it has changed. That of a lesson is kept by its address.
+/// Runs `act` and stores the run if it changed. Lessons are restored from their URL instead.
 fn remember_if(model: &mut Model, act: impl FnOnce(&mut Model) -> bool) {
     if act(model) && !model.is_in_lesson() {
         model.remember();
@@ -83,7 +82,7 @@ fn move_playhead(model: &mut Model, msg: TimeMsg) {
         TimeMsg::Frame(passed_us) => {
             model.frame(passed_us);
         }
-        // Event by event, the first minute would take three.
+        // Stepping event by event would take about three minutes.
         TimeMsg::Tick if model.is_in_first_minute() => model.jump_to_end(),
         TimeMsg::Tick => model.tick(),
         TimeMsg::TogglePlay if model.playback == Playback::Paused => model.play(),
@@ -104,7 +103,7 @@ fn move_playhead(model: &mut Model, msg: TimeMsg) {
     }
 }
 
-/// True if the run has changed.
+/// Returns true if the run changed.
 fn act_as_client(model: &mut Model, client: u16, msg: ClientMsg) -> bool {
     match msg {
         ClientMsg::Get => return model.get(client),
@@ -116,9 +115,9 @@ fn act_as_client(model: &mut Model, client: u16, msg: ClientMsg) -> bool {
         ClientMsg::RemoveItem(text) => model.remove_item(client, &text),
         ClientMsg::ChooseCoordinator(node) => model.choose_coordinator(client, node),
         ClientMsg::AskOnce(node, msg) => {
-            model.asks_once = Some(NodeId(node));
+            model.coordinator_override = Some(NodeId(node));
             let has_changed = act_as_client(model, client, *msg);
-            model.asks_once = None;
+            model.coordinator_override = None;
             return has_changed;
         }
         ClientMsg::ForgetContext => model.forget_context(client),
@@ -126,7 +125,7 @@ fn act_as_client(model: &mut Model, client: u16, msg: ClientMsg) -> bool {
     false
 }
 
-/// True if the run has changed.
+/// Returns true if the run changed.
 fn change_cluster(model: &mut Model, msg: ClusterMsg) -> bool {
     match msg {
         ClusterMsg::Crash(node) => model.set_health(node, Command::Crash, |is| is != Health::Down),
@@ -173,7 +172,7 @@ fn change_cluster(model: &mut Model, msg: ClusterMsg) -> bool {
     }
 }
 
-/// True if the run that is shown has changed, or is another.
+/// Returns true if the current run changed or was replaced.
 fn change_branches(model: &mut Model, msg: &BranchMsg) -> bool {
     match msg {
         BranchMsg::Undo => model.undo(),
@@ -190,7 +189,7 @@ fn look(model: &mut Model, msg: ViewMsg) {
         ViewMsg::SelectMessage(message) => {
             model.selection.message = message;
             if message.is_some() {
-                // Who takes one in the hand has time to do something to it.
+                // Pause so that the user has time to act on the message.
                 model.pause();
             }
         }
@@ -212,7 +211,7 @@ fn look(model: &mut Model, msg: ViewMsg) {
 
 fn open_or_save(model: &mut Model, msg: FileMsg) -> Vec<Request> {
     if matches!(msg, FileMsg::OpenText(_) | FileMsg::OpenFile(_)) {
-        // What is opened takes the place of the story's run, so that isn't remembered.
+        // Don't store the story's run, since it is about to be replaced.
         model.leave_first_minute();
         model.to_store = None;
     }
@@ -231,7 +230,7 @@ fn open_or_save(model: &mut Model, msg: FileMsg) -> Vec<Request> {
         FileMsg::ReturnTo(place) => model.return_to(&place),
         FileMsg::Share => return vec![Request::CopyLink(model.link())],
         FileMsg::ShowCode => {
-            // Nobody sees the run go on behind it.
+            // The QR code covers the stage.
             model.pause();
             return vec![Request::ShowCode(model.shortest_link())];
         }

@@ -1,5 +1,5 @@
-//! The application as a component, the only one that owns the model. Messages come in, the model
-//! changes, the browser is asked for what only it can do, and what is shown goes down as props.
+//! The root component. It owns the model, applies messages, performs browser requests and passes the scene
+//! down as props.
 
 use super::components::announcer::{self, Announcer};
 use super::components::{Blank, DELIVER_NEXT, DIALOG, MESSAGE_CARD, ONWARD, SHARE_BUTTON};
@@ -31,59 +31,50 @@ mod show;
 mod view;
 mod workbench;
 
-/// The name under which the run is remembered.
+/// The storage key for the run.
 const RUN: &str = "quorumscope.run";
 
-/// What reaches the component.
 pub(crate) enum PageMsg {
-    /// Somebody did something to the application.
     App(Msg),
-    /// Something is put into an inspector, which a small screen shows from then on.
+    /// Applies a selection message and opens the cards panel.
     Inspect(Msg),
-    /// A shortcut was pressed, by this key.
+    /// A shortcut's action and the key that triggered it.
     Act(ShortcutAction, String),
-    /// The workbench shows another panel.
     Panel(Panel),
-    /// A fold opens or closes.
     Toggle(Fold),
-    /// The help opens or closes.
     Help(bool),
-    /// The menu of a node opens, or the open one closes.
+    /// Opens a node's menu. `None` closes it.
     Menu(Option<u16>),
-    /// What has a card was pressed in the picture.
+    /// Shows the card for something clicked on the stage.
     Show(Shown),
-    /// Something is chosen in the form for one link.
     LinkDraft(LinkDraft),
-    /// Somebody is put into a group in the form of partitions.
     PartitionDraft(PartitionDraft),
-    /// The ring and time have the page for themselves, or share it again.
+    /// Turns the presenter view on or off.
     Present(bool),
-    /// The code that fills the screen is put away.
+    /// Closes the QR code.
     CloseCode,
-    /// The account tells every message, or only steps.
+    /// Sets whether the log lists every message.
     Details(bool),
     Settings(Settings),
-    /// Keys are switched on or off.
     Keys(KeyChoice),
-    /// The screen goes black or white, or shows the picture again.
+    /// Blanks the screen. `None` restores it.
     Blank(Option<Blank>),
     FileChosen(File),
-    /// A file was read, unless it could not be.
+    /// A file's contents, or `None` if reading failed.
     FileRead(Option<Vec<u8>>),
-    /// The clipboard has taken a link, or refused it.
+    /// Whether copying the link succeeded.
     Copied(bool),
-    /// The run has been left alone long enough to be remembered.
+    /// The debounce timer for storing the run fired.
     Remember,
-    /// The page goes away.
+    /// The page is being hidden or unloaded.
     Leave,
-    /// A screen reader has had time for the last sentence.
+    /// The pause after a screen-reader announcement is over.
     Said,
-    /// A link to this page was followed, to this address.
+    /// The fragment changed. Holds the new URL.
     LinkFollowed(String),
 }
 
-/// The callbacks that go down with the props. They are made once, so that what they go to is not
-/// drawn anew for them.
+/// Callbacks passed down as props. They are created once to avoid needless re-renders.
 struct Callbacks {
     link: AppLink,
     on_panel: Callback<Panel>,
@@ -127,7 +118,6 @@ impl Callbacks {
     }
 }
 
-/// The application.
 pub(crate) struct App {
     model: Model,
     callbacks: Callbacks,
@@ -135,18 +125,17 @@ pub(crate) struct App {
     keyboard: Rc<Keyboard>,
     menu: Option<u16>,
     unfolded: Unfolded,
-    /// What stands in forms whose cards may be hidden.
+    /// Form input lives here so that it survives hiding the card.
     link_draft: LinkDraft,
     partition_draft: PartitionDraft,
-    /// The groups that the form was made for.
-    standing_groups: Vec<StandingGroup>,
-    /// The ring and time have the page for themselves.
+    /// The partition that the form was last filled from.
+    current_groups: Vec<StandingGroup>,
+    /// Whether the presenter view is on.
     presents: bool,
-    /// Somebody has asked for the help.
+    /// Whether the help dialog has been opened at least once.
     wants_help: bool,
-    /// The link that fills the screen as a code.
+    /// The link currently shown as a QR code.
     code: Option<String>,
-    /// The screen shows nothing.
     blank: Option<Blank>,
     has_details: bool,
     announcer: Announcer,
@@ -154,7 +143,7 @@ pub(crate) struct App {
     speech: Option<Timeout>,
     unsaved: Option<(Rc<Snapshot>, Timeout)>,
     storage_failed: bool,
-    /// The browser goes back to the entry before the lessons, because the reader has left them.
+    /// Set while navigating back after leaving the lessons, so that the resulting `hashchange` is ignored.
     goes_back: bool,
     _listeners: Vec<EventListener>,
 }
@@ -174,7 +163,7 @@ impl Component for App {
             unfolded: Unfolded::stored(),
             link_draft: LinkDraft::default(),
             partition_draft: PartitionDraft::default(),
-            standing_groups: Vec::new(),
+            current_groups: Vec::new(),
             presents: false,
             wants_help: false,
             code: None,
@@ -196,7 +185,7 @@ impl Component for App {
         }
         app.begin(context);
         if present::was_on_before_reload() {
-            app.show_room();
+            app.show_presenter_view();
         }
         app
     }
@@ -219,7 +208,7 @@ impl Component for App {
             PageMsg::Present(presents) => self.present(presents),
             PageMsg::CloseCode => {
                 self.code = None;
-                // The menu that it was chosen from is closed by now.
+                // The menu that had focus is closed by now.
                 Timeout::new(0, || browser::focus_if_lost(SHARE_BUTTON)).forget();
             }
             PageMsg::Details(has_details) => {
@@ -273,7 +262,7 @@ impl Component for App {
     }
 }
 
-/// Listens to the keyboard, to the address and to the end of the visit, as long as the component lives.
+/// Registers the keyboard, URL and page lifecycle listeners.
 fn listeners(context: &Context<App>, keyboard: &Rc<Keyboard>) -> Vec<EventListener> {
     let Some(window) = browser::window() else {
         return Vec::new();
@@ -283,17 +272,17 @@ fn listeners(context: &Context<App>, keyboard: &Rc<Keyboard>) -> Vec<EventListen
     let mut listeners = keyboard.listen(&window, on_act);
     let scope = context.link().clone();
     listeners.push(EventListener::new(&window, "hashchange", move |event| {
-        // The page may have changed its address again since the link was followed.
+        // Use the event's URL, since the page may have changed the location again.
         if let Some(event) = event.dyn_ref::<HashChangeEvent>() {
             scope.send_message(PageMsg::LinkFollowed(event.new_url()));
         }
     }));
-    // Who leaves or reloads at once finds what was done last all the same.
+    // Store the last action even if the user leaves or reloads right away.
     let scope = context.link().clone();
     listeners.push(EventListener::new(&window, "pagehide", move |_| {
         scope.send_message(PageMsg::Leave);
     }));
-    // A phone may end a page that is hidden without another word.
+    // Mobile browsers may kill a hidden page without firing `pagehide`.
     if let Some(document) = browser::document() {
         let scope = context.link().clone();
         listeners.push(EventListener::new(&document, "visibilitychange", move |_| {
@@ -306,12 +295,12 @@ fn listeners(context: &Context<App>, keyboard: &Rc<Keyboard>) -> Vec<EventListen
 }
 
 impl App {
-    /// Changes the model and does what it asks for.
+    /// Updates the model and performs its requests.
     fn apply(&mut self, msg: impl Into<Msg>, context: &Context<Self>) {
         let msg = msg.into();
         let opens = matches!(msg, Msg::File(FileMsg::OpenText(_) | FileMsg::OpenFile(_)));
         if matches!(msg, Msg::File(_) | Msg::Lesson(_) | Msg::FirstMinute(_)) {
-            // Another run has other nodes.
+            // The run may change, and its nodes with it.
             self.menu = None;
         }
         let (was_in_first_minute, had_onward) =
@@ -340,25 +329,25 @@ impl App {
             first_minute::note_visit();
         }
         if self.has_onward() && goes_on {
-            // The link that opened the lesson is gone, or the form of an answer, and the focus with it.
+            // The focused lesson link or answer form may have been removed.
             Timeout::new(0, || browser::focus_if_lost(ONWARD)).forget();
         }
         if let Some(id) = message {
             let is_selected = self.model.scene().message.as_ref().is_some_and(|one| one.id == id);
             let near = if is_selected { MESSAGE_CARD } else { DELIVER_NEXT };
-            // The button that has ended a message may be gone with it.
+            // The focused button may disappear along with its message.
             Timeout::new(0, move || browser::focus_if_lost(near)).forget();
         }
         self.keyboard.rest(self.model.shows_list());
         self.announce(context);
     }
 
-    /// Returns true if the page has a button that leads through a story.
+    /// Returns true if the page shows the main button of a lesson or the first minute.
     fn has_onward(&self) -> bool {
         self.model.is_in_lesson() || self.model.is_in_first_minute()
     }
 
-    /// Tells screen readers what is new.
+    /// Announces changes to screen readers.
     fn announce(&mut self, context: &Context<Self>) {
         match self.model.first_minute() {
             Some(scene) => self.announcer.tell([scene.headline, scene.detail].join(" ").into()),
@@ -372,17 +361,16 @@ impl App {
         }
     }
 
-    /// Has the form of a partition show the groups of now, whoever made them.
+    /// Syncs the partition form with the current partition.
     fn follow_partition(&mut self) {
         let panel = &self.model.scene().partition;
-        if panel.groups != self.standing_groups {
+        if panel.groups != self.current_groups {
             self.partition_draft = PartitionDraft::standing(panel);
-            self.standing_groups.clone_from(&panel.groups);
+            self.current_groups.clone_from(&panel.groups);
         }
     }
 
-    /// A link says what to show; without one, the page goes on where it was left. Beside a lesson the
-    /// sandbox is as it was left, too.
+    /// Opens the link in the URL, or else the stored run. Lesson links also restore the stored sandbox.
     fn begin(&mut self, context: &Context<Self>) {
         let fragment = browser::fragment();
         if fragment.is_none()
@@ -403,13 +391,13 @@ impl App {
         }
     }
 
-    /// Opens a run, which stands still until the reader presses Play.
+    /// Opens a run, paused.
     fn open(&mut self, text: String, context: &Context<Self>) {
         self.apply(FileMsg::OpenText(text), context);
         self.apply(TimeMsg::Pause, context);
     }
 
-    /// Says the next sentence and waits before the one after it.
+    /// Announces the next sentence and schedules the one after it.
     fn speak(&mut self, context: &Context<Self>) {
         if let Some(text) = self.announcer.next() {
             self.announcement = announcer::audible(text, &self.announcement);
@@ -419,13 +407,12 @@ impl App {
         }
     }
 
-    /// Opens the help, or closes it.
     fn show_help(&mut self, is_open: bool) {
         self.wants_help |= is_open;
         browser::show_dialog(DIALOG, is_open);
     }
 
-    /// Takes and remembers how the page looks.
+    /// Applies and stores the display settings.
     fn set_settings(&mut self, settings: Settings) {
         settings.store_changes(self.settings);
         self.show_settings(settings);

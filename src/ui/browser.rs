@@ -1,5 +1,5 @@
-//! What the page asks of the browser beside drawing: storage, clipboard, files, the address.
-//! All of it can fail: in a sandboxed frame storage throws, and the clipboard may be forbidden.
+//! Wrappers for browser APIs: storage, clipboard, files, URL and focus. Any of them can fail. For example,
+//! storage throws in a sandboxed frame and the clipboard may be blocked.
 
 use crate::scene::Point;
 use gloo_timers::callback::Timeout;
@@ -13,105 +13,97 @@ use web_sys::{
 };
 use yew::NodeRef;
 
-/// How long a lost focus waits for somebody who knows where it belongs.
+/// How long `keep_focus` waits for other code to restore focus first.
 const FOCUS_LOST_MS: u32 = 50;
 
-/// Within this time a browser has taken a file that is saved.
+/// How long a download's blob URL stays valid.
 const FILE_TAKEN_MS: u32 = 10_000;
 
-/// Marks an entry of the browser's history that leads back to the sandbox.
+/// Marks a history entry whose predecessor is the sandbox.
 const FROM_SANDBOX: &str = "from-sandbox";
 
-/// What has the focus only because it was around an element that is gone: it gives it to whoever knows
-/// better, however late.
+/// Marks a container that holds focus only as a fallback. `focus_if_lost` may take focus from it at any time.
 const KEEPS_FOCUS: &str = "data-keeps-focus";
 
-/// The window.
 pub(crate) fn window() -> Option<Window> {
     web_sys::window()
 }
 
-/// The document.
 pub(crate) fn document() -> Option<Document> {
     window()?.document()
 }
 
-/// Whether the page comes from this computer itself, or from a file.
-pub(crate) fn is_served_here() -> bool {
+/// Returns true if the page was loaded from localhost or a file.
+pub(crate) fn is_localhost() -> bool {
     let host = window().and_then(|window| window.location().hostname().ok()).unwrap_or_default();
     matches!(host.as_str(), "" | "localhost" | "127.0.0.1" | "[::1]")
 }
 
-/// The element with this id.
 pub(crate) fn element(id: &str) -> Option<Element> {
     document()?.get_element_by_id(id)
 }
 
-/// The same as an element that can be focused and pressed. Every element with an id of ours is one.
+/// Looks up an element by ID. The cast is unchecked, so pass only IDs of HTML elements.
 fn html_element(id: &str) -> Option<HtmlElement> {
     element(id).map(JsCast::unchecked_into)
 }
 
-/// The page's storage, where there is one.
 fn storage() -> Option<Storage> {
     window()?.local_storage().ok().flatten()
 }
 
-/// What is stored under this name.
+/// Reads from `localStorage`.
 pub(crate) fn stored(name: &str) -> Option<String> {
     storage()?.get_item(name).ok().flatten()
 }
 
-/// Returns true if anything is stored under a name that starts like this.
+/// Returns true if any `localStorage` key starts with `prefix`.
 pub(crate) fn has_stored(prefix: &str) -> bool {
     storage().is_some_and(|storage| {
         (0..).map_while(|at| storage.key(at).ok().flatten()).any(|name| name.starts_with(prefix))
     })
 }
 
-/// Stores a text; false where storage is full or forbidden.
+/// Writes to `localStorage`. Returns false if it is full or blocked.
 pub(crate) fn store(name: &str, text: &str) -> bool {
     storage().is_some_and(|storage| storage.set_item(name, text).is_ok())
 }
 
-/// The storage of this tab, where there is one.
 fn tab_storage() -> Option<Storage> {
     window()?.session_storage().ok().flatten()
 }
 
-/// What this tab keeps under this name.
+/// Reads from `sessionStorage`.
 pub(crate) fn kept_in_tab(name: &str) -> Option<String> {
     tab_storage()?.get_item(name).ok().flatten()
 }
 
-/// Keeps a text until the tab is closed. Where storage is full or forbidden it is not kept.
+/// Writes to `sessionStorage`, ignoring failures.
 pub(crate) fn keep_in_tab(name: &str, text: &str) {
     if let Some(storage) = tab_storage() {
         let _ = storage.set_item(name, text);
     }
 }
 
-/// Whether the page was loaded again, and not opened.
 pub(crate) fn was_reloaded() -> bool {
     let navigation = window().and_then(|window| window.performance()).map(|one| one.navigation());
     navigation.is_some_and(|navigation| navigation.type_() == PerformanceNavigation::TYPE_RELOAD)
 }
 
-/// The fragment of the address that the page has now.
 pub(crate) fn fragment() -> Option<String> {
     fragment_of(&window()?.location().href().ok()?)
 }
 
-/// The fragment of an address, without its `#`; nothing where it is empty. What is not a proper encoding
-/// is given as it is, so that the reader is told.
+/// Returns a URL's decoded fragment without the `#`, or `None` if it is empty. Malformed encodings are passed
+/// through so that the parser can report them.
 pub(crate) fn fragment_of(address: &str) -> Option<String> {
     let (_, text) = address.split_once('#')?;
     let plain = js_sys::decode_uri_component(text).map_or_else(|_| text.into(), String::from);
     (!plain.is_empty()).then_some(plain)
 }
 
-/// The whole link with this fragment. Everything that a chat or a mail might take for the end of a link
-/// is encoded.
+/// Returns the page's URL with this fragment, percent-encoded so that chat and mail clients don't cut it
+/// short.
 pub(crate) fn whole_link(fragment: &str) -> Option<String> {
     let mut link = plain_address()?;
     link.push('#');
@@ -119,16 +111,14 @@ pub(crate) fn whole_link(fragment: &str) -> Option<String> {
     Some(link)
 }
 
-/// Puts a fragment behind the address without a new entry in the history, and gives the whole
-/// link.
+/// Sets the fragment without adding a history entry, and returns the full URL.
 pub(crate) fn set_fragment(fragment: &str) -> Option<String> {
     let link = whole_link(fragment)?;
-    // A frame without an address of its own refuses; the link is still worth copying.
+    // This fails in a frame that has no URL, but the link can still be copied.
     show_address(&link);
     Some(link)
 }
 
-/// Takes the fragment off the address.
 pub(crate) fn forget_fragment() {
     if fragment().is_some()
         && let Some(address) = plain_address()
@@ -137,17 +127,17 @@ pub(crate) fn forget_fragment() {
     }
 }
 
-/// The address without its fragment.
+/// Returns the page's URL without its fragment.
 fn plain_address() -> Option<String> {
     let mut address = window()?.location().href().ok()?;
     address.truncate(address.find('#').unwrap_or(address.len()));
     Some(address)
 }
 
-/// Has the browser show this address, without a new entry in its history.
+/// Replaces the URL without adding a history entry.
 fn show_address(address: &str) {
     if let Some(history) = history() {
-        // Where this is refused, the address stays as it was.
+        // On failure the URL just stays the same.
         let state = history.state().unwrap_or(JsValue::NULL);
         let _ = history.replace_state_with_url(&state, "", Some(address));
     }
@@ -157,15 +147,15 @@ fn history() -> Option<History> {
     window()?.history().ok()
 }
 
-/// Puts a fragment behind the address as a new entry: the browser's Back leads to where the reader was.
+/// Pushes a history entry with this fragment, so that Back returns to the sandbox.
 pub(crate) fn enter_place(fragment: &str) {
     if let (Some(history), Some(link)) = (history(), whole_link(fragment)) {
         let _ = history.push_state_with_url(&JsValue::from(FROM_SANDBOX), "", Some(&link));
     }
 }
 
-/// Leaves such an entry as Back would, or takes the fragment off the address. True if the browser will say
-/// that the address is another.
+/// Goes back if `enter_place` pushed the current entry, and otherwise clears the fragment. Returns true if a
+/// `hashchange` event will follow.
 pub(crate) fn leave_place() -> bool {
     let entered = |history: &History| {
         history.state().is_ok_and(|state| state.as_string().as_deref() == Some(FROM_SANDBOX))
@@ -177,18 +167,17 @@ pub(crate) fn leave_place() -> bool {
     goes_back
 }
 
-/// Whether nobody sees the page.
 pub(crate) fn is_hidden() -> bool {
     document().is_some_and(|document| document.hidden())
 }
 
-/// Whether other tabs had this page open when it was loaded, as `www/boot.js` found out.
+/// Returns true if `www/boot.js` found the page open in other tabs at load time.
 pub(crate) fn has_other_tabs() -> bool {
     let root = document().and_then(|document| document.document_element());
     root.is_some_and(|root| root.has_attribute("data-other-tabs"))
 }
 
-/// The text of a file beside the page, unless it does not come.
+/// Fetches a text file relative to the page. Returns `None` on any failure.
 pub(crate) async fn fetch(path: &str) -> Option<String> {
     let response = JsFuture::from(window()?.fetch_with_str(path)).await.ok()?;
     let response: Response = response.unchecked_into();
@@ -196,25 +185,24 @@ pub(crate) async fn fetch(path: &str) -> Option<String> {
     JsFuture::from(text).await.ok()?.as_string()
 }
 
-/// A media query.
 pub(crate) fn media(query: &str) -> Option<MediaQueryList> {
     window()?.match_media(query).ok().flatten()
 }
 
-/// Begins to copy a text; nothing where the browser has no clipboard for this page.
+/// Starts copying text. Returns `None` if the clipboard is unavailable.
 pub(crate) fn copy(text: &str) -> Option<Promise> {
     let clipboard = window()?.navigator().clipboard();
-    // Outside of a secure context the property is undefined, whatever its type says.
+    // Despite its type, the property is undefined outside secure contexts.
     (!clipboard.is_undefined()).then(|| clipboard.write_text(text).unchecked_into())
 }
 
-/// The address of a text as a file, until the page goes.
+/// Creates a blob URL for the text.
 fn text_address(text: &str) -> Option<String> {
     let blob = Blob::new_with_str_sequence(&Array::of1(&JsValue::from_str(text))).ok()?;
     Url::create_object_url_with_blob(&blob).ok()
 }
 
-/// Offers a text as a file.
+/// Downloads text as a file. Returns true on success.
 pub(crate) fn save_file(name: &str, text: &str) -> bool {
     let attempt = || -> Option<()> {
         let address = text_address(text)?;
@@ -229,7 +217,7 @@ pub(crate) fn save_file(name: &str, text: &str) -> bool {
     attempt().is_some()
 }
 
-/// The file that was chosen in a field. Choosing the same one again is a change again.
+/// Returns the chosen file and resets the input, so that choosing it again fires another `change` event.
 pub(crate) fn chosen_file(event: &Event) -> Option<File> {
     let field: HtmlInputElement = event.target()?.unchecked_into();
     let file = field.files()?.get(0);
@@ -237,16 +225,14 @@ pub(crate) fn chosen_file(event: &Event) -> Option<File> {
     file
 }
 
-/// Moves the focus to the element with this id.
 pub(crate) fn focus(id: &str) {
     if let Some(element) = html_element(id) {
-        // An element that cannot take the focus leaves it where it was.
+        // On failure, focus stays where it is.
         let _ = element.focus();
     }
 }
 
-/// Moves the focus to the element with this id, unless another element has it that can be seen and
-/// does not merely keep it.
+/// Focuses an element if the current focus is missing, hidden or on a `KEEPS_FOCUS` container.
 pub(crate) fn focus_if_lost(id: &str) {
     let is_lost = |element: Element| {
         element.get_bounding_client_rect().width() == 0.0 || element.has_attribute(KEEPS_FOCUS)
@@ -256,8 +242,8 @@ pub(crate) fn focus_if_lost(id: &str) {
     }
 }
 
-/// What has the focus may go with what is about to happen. Then the innermost of what it was in and is
-/// still there has it, so that Tab goes on from there, and keys mean what they mean everywhere.
+/// Guards against the next render removing the focused element. Focus then moves to its nearest visible
+/// ancestor, so that Tab continues from there and shortcuts keep working.
 pub(crate) fn keep_focus() {
     let parent = |element: &Element| element.parent_element();
     let places: Vec<Element> = std::iter::successors(focused(), parent).skip(1).collect();
@@ -267,7 +253,7 @@ pub(crate) fn keep_focus() {
         if let (None, Some(place)) =
             (focused(), place.and_then(|place| place.dyn_ref::<HtmlElement>()))
         {
-            // An element of a page takes all three.
+            // These calls can't fail on an HTML element.
             if !place.has_attribute("tabindex") {
                 let _ = place.set_attribute("tabindex", "-1");
             }
@@ -278,12 +264,11 @@ pub(crate) fn keep_focus() {
     Timeout::new(FOCUS_LOST_MS, go_near).forget();
 }
 
-/// The element that has the focus.
 fn focused() -> Option<Element> {
     document()?.active_element().filter(|element| element.tag_name() != "BODY")
 }
 
-/// The controls in this element that are seen and can be used, in their order.
+/// Returns the visible, usable controls inside an element, in document order.
 pub(crate) fn controls_in(element: &Element) -> Vec<HtmlElement> {
     let found = element.query_selector_all("button:not(:disabled), input, select").ok();
     let all = found.iter().flat_map(|list| (0..list.length()).filter_map(|at| list.get(at)));
@@ -291,16 +276,15 @@ pub(crate) fn controls_in(element: &Element) -> Vec<HtmlElement> {
     all.filter(|control| control.offset_width() > 0).collect()
 }
 
-/// Moves the focus to the first button in this element.
+/// Focuses the first button inside an element.
 pub(crate) fn focus_first(element: &Element) {
     if let Some(first) = element.query_selector("button").ok().flatten() {
-        // A button can always take the focus.
+        // Focusing a button can't fail.
         let _ = first.unchecked_into::<HtmlElement>().focus();
     }
 }
 
-/// Scrolls the column of the card in which the element with this id stands, so that its beginning is
-/// seen. A column that does not scroll stays as it is, and the page with it.
+/// Scrolls the card containing this element into view. Only its column scrolls, never the page.
 pub(crate) fn reveal(id: &str) {
     let found = element(id).and_then(|element| {
         let card = element.closest(".card").ok().flatten().unwrap_or(element);
@@ -316,18 +300,17 @@ pub(crate) fn reveal(id: &str) {
     }
 }
 
-/// What stays free above a card that a column has scrolled to, in CSS pixels.
+/// The margin above a card that was scrolled into view, in CSS pixels.
 const CLEARANCE: f64 = 8.0;
 
-/// Scrolls to the element with this id and gives it the focus.
-pub(crate) fn lead_to(id: &str) {
+/// Scrolls to an element and focuses it.
+pub(crate) fn reveal_and_focus(id: &str) {
     reveal(id);
     focus(id);
 }
 
-/// Has the page fill the screen, or no longer. Browsers allow that to a press of a key or button alone,
-/// and some never.
-pub(crate) fn fill_screen(is_whole: bool) {
+/// Enters or exits full screen. Entering requires a user gesture, and some browsers don't support it.
+pub(crate) fn set_fullscreen(is_whole: bool) {
     let Some(document) = document() else { return };
     match document.document_element() {
         Some(page) if is_whole => drop(page.request_fullscreen()),
@@ -342,30 +325,29 @@ pub(crate) fn show_dialog(id: &str, open: bool) {
         return;
     };
     match (open, dialog.open()) {
-        // A dialog that is already shown cannot be shown again; this one is not.
+        // `show_modal` throws if the dialog is already open, which it isn't here.
         (true, false) => drop(dialog.show_modal()),
         (false, true) => dialog.close(),
         _ => {}
     }
 }
 
-/// The value of the field that an event comes from; a list of choices has one as a field has.
+/// Returns the value of the event's `input` or `select` element.
 pub(crate) fn value_of(event: &Event) -> String {
     let value = event.target().map(|target| target.unchecked_into::<HtmlInputElement>().value());
     value.unwrap_or_default()
 }
 
-/// Whether the box that an event comes from is ticked.
 pub(crate) fn is_checked(event: &Event) -> bool {
     event.target().is_some_and(|target| target.unchecked_into::<HtmlInputElement>().checked())
 }
 
-/// The text in this field, while it is part of the page.
+/// Returns an input's value if it is mounted.
 pub(crate) fn text_in(field: &NodeRef) -> Option<String> {
     field.cast::<HtmlInputElement>().map(|field| field.value())
 }
 
-/// What was written into the only field of a form, which is empty afterwards.
+/// Clears the form's only input and returns its trimmed text, if any.
 pub(crate) fn taken_from_form(event: &Event) -> Option<String> {
     let form: Element = event.target()?.unchecked_into();
     let field: HtmlInputElement = form.query_selector("input").ok()??.unchecked_into();
@@ -374,7 +356,7 @@ pub(crate) fn taken_from_form(event: &Event) -> Option<String> {
     (!text.is_empty()).then_some(text)
 }
 
-/// An attribute of the event's element or of the nearest one around it that has it.
+/// Returns an attribute of the event's target or of the closest ancestor that has it.
 pub(crate) fn nearest_attribute(event: &Event, name: &str) -> Option<String> {
     let target: Element = event.target()?.unchecked_into();
     let mut selector = String::from("[");
@@ -383,49 +365,49 @@ pub(crate) fn nearest_attribute(event: &Event, name: &str) -> Option<String> {
     target.closest(&selector).ok()??.get_attribute(name)
 }
 
-/// Whether the target of an event is an element or something in it.
+/// Returns true if `target` is `element` or one of its descendants.
 pub(crate) fn is_inside(target: Option<&EventTarget>, element: &Element) -> bool {
     let target = target.and_then(|target| target.dyn_ref::<Node>());
     target.is_some() && element.contains(target)
 }
 
-/// Where in an element the pointer is, in tenths of a pixel from its upper left corner. Beyond an edge
-/// it is held there.
+/// Returns the pointer's offset from an element's top left corner, in tenths of a pixel. Negative offsets are
+/// clamped to zero.
 pub(crate) fn place_in(event: &MouseEvent, room: &Element) -> Point {
     let bounds = room.get_bounding_client_rect();
     let x = tenths(f64::from(event.client_x()) - bounds.left());
     Point { x, y: tenths(f64::from(event.client_y()) - bounds.top()) }
 }
 
-/// The node whose button is at this place of the window.
+/// Returns the node whose button is at these viewport coordinates.
 pub(crate) fn node_at((x, y): (i32, i32)) -> Option<u16> {
-    // Whole numbers of this size are exact in either kind.
+    // Viewport coordinates fit exactly in an `f32`.
     #[allow(clippy::cast_precision_loss)]
     let found = document()?.element_from_point(x as f32, y as f32)?;
     found.closest("[data-node]").ok()??.get_attribute("data-node")?.parse().ok()
 }
 
-/// How far an element is below the beginning of what its column scrolls, in CSS pixels; nothing for one
-/// that is part of it no more.
+/// Returns an element's offset from the top of the column's content in CSS pixels, or `None` if it is no
+/// longer in the column.
 pub(crate) fn offset_in(element: &Element, column: &Element) -> Option<f64> {
     let top = element.get_bounding_client_rect().top() - column.get_bounding_client_rect().top();
     column.contains(Some(element)).then(|| top + f64::from(column.scroll_top()))
 }
 
-/// Whether an event comes from something that has a use of its own for a press.
+/// Returns true if the event's target is inside a control or a node menu.
 pub(crate) fn is_on_control(event: &Event) -> bool {
     let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
     let control = target.map(|target| target.closest("button, input, select, label, .node-menu"));
     control.is_some_and(|found| found.is_ok_and(|found| found.is_some()))
 }
 
-/// CSS pixels as tenths, within what a scene can hold.
-#[allow(clippy::cast_possible_truncation)] // The value is held between 0 and a million first.
+/// Converts CSS pixels to tenths, clamped to the range a scene supports.
+#[allow(clippy::cast_possible_truncation)] // The value is clamped first.
 pub(crate) fn tenths(pixels: f64) -> i32 {
     (pixels * 10.0 + 0.5).clamp(0.0, 1_000_000.0) as i32
 }
 
-/// Marks the moment at which the page can be used.
+/// Records a performance mark when the page becomes interactive.
 pub(crate) fn mark_ready() {
     let performance = window().and_then(|window| window.performance());
     if let Some(performance) = performance {

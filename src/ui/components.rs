@@ -1,7 +1,6 @@
-//! The components around the stage and the timeline: cards, bars, inspectors. Each has what it draws
-//! as its props and sends what the user did through the link.
+//! The cards, bars and inspectors around the stage and timeline. Each receives its data as props and sends
+//! user actions through `AppLink`.
 
-mod account;
 pub(crate) mod announcer;
 mod blank;
 mod branches;
@@ -13,14 +12,15 @@ mod clock_offset;
 mod cluster_form;
 mod data;
 mod disk_restore;
+mod event_log;
 mod flight_list;
-mod hand;
 mod help;
 pub(crate) mod icons;
 mod inspector;
 mod lesson;
 mod link_code;
 mod link_rules;
+mod manual_delivery;
 mod message;
 mod more_menu;
 mod network;
@@ -43,17 +43,17 @@ mod version_list;
 mod versions;
 mod wait;
 
-pub(crate) use account::Account;
 pub(crate) use announcer::LiveRegion;
 pub(crate) use blank::{Blank, BlankScreen};
 pub(crate) use caption::Caption;
 pub(crate) use client::{ClientCard, ClientControls};
+pub(crate) use event_log::EventLog;
 pub(crate) use flight_list::FlightList;
-pub(crate) use hand::{DELIVER_NEXT, HandBar, WaitingList};
 pub(crate) use help::{DIALOG, Help};
 pub(crate) use inspector::NodeInspector;
 pub(crate) use lesson::{LessonCard, LessonNav, Lessons, ONWARD, part_name};
 pub(crate) use link_code::LinkCode;
+pub(crate) use manual_delivery::{DELIVER_NEXT, DeliveryBar, WaitingList};
 pub(crate) use message::{MESSAGE_CARD, MessageInspector};
 pub(crate) use network::NetworkCard;
 pub(crate) use node_actions::{NODE_ACTIONS, Target, node_actions};

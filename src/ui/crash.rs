@@ -1,5 +1,4 @@
-//! What the program leaves behind in case it fails: its last run, and its last words. They lie with
-//! the window, where `www/boot.js` finds them when nothing of the program can be trusted any more.
+//! Saves the latest run and the panic message on `window`, where `www/boot.js` can read them after a crash.
 
 use super::browser;
 use crate::app::Snapshot;
@@ -11,21 +10,21 @@ use wasm_bindgen::JsValue;
 use web_sys::console;
 
 thread_local! {
-    /// The latest run, which the window may not have yet. The model is out of a panic hook's reach.
+    /// The latest run, kept here because the panic hook can't access the model.
     static LATEST: Cell<Option<Rc<Snapshot>>> = const { Cell::new(None) };
 }
 
-/// Notes the run that a panic will leave with the window.
+/// Records the run to save in case of a panic.
 pub(crate) fn note_run(run: Rc<Snapshot>) {
     LATEST.set(Some(run));
 }
 
-/// Keeps the text of the run outside of the program's own memory, for a trap that runs no hook.
+/// Copies the run out of Wasm memory, in case a trap bypasses the panic hook.
 pub(crate) fn keep_run(text: &str) {
     leave("lastRun", text);
 }
 
-/// Has a panic say where it was; the trap that follows it brings up the banner.
+/// Installs a panic hook that saves the message and the run. The trap that follows triggers the crash banner.
 pub(crate) fn install() {
     yew::set_custom_panic_hook(Box::new(|information| {
         let technical = information.to_string();
@@ -37,10 +36,10 @@ pub(crate) fn install() {
     }));
 }
 
-/// Leaves a text with the window.
+/// Sets a property on `window`.
 fn leave(name: &str, text: &str) {
     if let Some(window) = browser::window() {
-        // Only a frozen window refuses, and then the banner shows without it.
+        // This fails only if `window` is frozen, and the banner works without it.
         let _ = Reflect::set(&window, &JsValue::from_str(name), &JsValue::from_str(text));
     }
 }

@@ -1,4 +1,4 @@
-//! The parts of the workbench that stay folded until somebody asks. A tab remembers which are open.
+//! The workbench's collapsible sections. Their state is stored per browser tab.
 
 use super::browser;
 
@@ -20,7 +20,7 @@ impl Fold {
     }
 }
 
-/// The folds that are open.
+/// The set of expanded sections.
 #[derive(Clone, Copy, Default, PartialEq, Eq)]
 pub(crate) struct Unfolded([bool; 4]);
 

@@ -1,5 +1,5 @@
-//! Hooks for what Yew has none for: the size of an element, animation frames, media queries, the end
-//! of a drag, a column that stands still, and zoom by wheel.
+//! Custom hooks for element size, animation frames, media queries, canceling drags, scroll anchoring and
+//! wheel zoom.
 
 mod brief;
 mod escape;
@@ -14,5 +14,5 @@ pub(crate) use escape::use_escape;
 pub(crate) use frame::use_frame;
 pub(crate) use media::use_media;
 pub(crate) use size::use_size;
-pub(crate) use steady::use_steady;
+pub(crate) use steady::use_scroll_anchor;
 pub(crate) use wheel::use_wheel_zoom;

@@ -1,5 +1,4 @@
-//! The keyboard: what is pressed is looked up in the table of shortcuts (`app::shortcuts`), unless what has
-//! the focus has a use of its own for it.
+//! Dispatches key presses through `app::shortcuts`, unless the focused element handles the key.
 
 use crate::app::KeyChoice;
 use crate::text::page::help::ShortcutAction;
@@ -10,39 +9,34 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, Event, HtmlElement, KeyboardEvent, Window};
 use yew::Callback;
 
-/// What is known of the keyboard and of the pointer beside it.
 pub(crate) struct Keyboard {
-    /// What the reader has made of the table.
     choice: RefCell<KeyChoice>,
-    /// The control that was pressed last by pointer, until the focus moves on by keyboard. The
-    /// browser cannot be asked later: `:focus-visible` holds as soon as any key goes down.
+    /// The last clicked control, cleared on Tab. `:focus-visible` can't replace this, because it matches as
+    /// soon as any key is pressed.
     pressed: RefCell<Option<Element>>,
-    /// Nothing is on the stage that a shortcut could act on.
+    /// Whether shortcuts are suspended because no run is visible.
     rests: Cell<bool>,
 }
 
 impl Keyboard {
-    /// A keyboard of which nothing is known yet.
     pub(crate) fn new(choice: KeyChoice) -> Self {
         Self { choice: RefCell::new(choice), pressed: RefCell::default(), rests: Cell::default() }
     }
 
-    /// What the reader has made of the table.
     pub(crate) fn choice(&self) -> KeyChoice {
         self.choice.borrow().clone()
     }
 
-    /// Changes what the reader has made of the table.
     pub(crate) fn choose(&self, choice: KeyChoice) {
         self.choice.replace(choice);
     }
 
-    /// From now on only the help can be called, or every shortcut acts again.
+    /// Suspends or resumes all shortcuts except help.
     pub(crate) fn rest(&self, rests: bool) {
         self.rests.set(rests);
     }
 
-    /// Listens to the window, and calls back with each shortcut and the key that it was pressed by.
+    /// Registers window listeners that call `on_act` with each shortcut and its key.
     pub(crate) fn listen(
         self: &Rc<Self>,
         window: &Window,
@@ -55,7 +49,7 @@ impl Keyboard {
             let Some(act) = keyboard.act_for(event) else {
                 return;
             };
-            // Escape keeps what it does in the browser: it closes menus.
+            // Keep Escape's default action, which closes menus.
             if act != ShortcutAction::Escape {
                 event.prevent_default();
             }
@@ -69,31 +63,30 @@ impl Keyboard {
         vec![key_down, pointer_down, change]
     }
 
-    /// The pointer went down.
     fn pointer_down(&self, event: &Event) {
         self.pressed.replace(control_of(event));
     }
 
-    /// A field has a new value: a list that was chosen from by pointer gives the keys back.
+    /// Blurs a `select` after a pointer selection so that shortcuts work again.
     fn changed(&self, event: &Event) {
         if let Some(control) = control_of(event)
             && self.is_pressed(&control)
             && control.tag_name() == "SELECT"
         {
-            // An element can always give up the focus.
+            // `blur` can't fail.
             let _ = control.unchecked_into::<HtmlElement>().blur();
         }
     }
 
-    /// Whether this control was clicked, and not reached by keyboard; or a menu or a dialog was, which has
-    /// closed and given the focus back to it.
+    /// Returns true if the control got focus from a click, either directly or from a clicked menu or dialog
+    /// that has since closed.
     fn is_pressed(&self, control: &Element) -> bool {
         let pressed = self.pressed.borrow();
         let is_gone = |pressed: &Element| pressed.get_bounding_client_rect().width() == 0.0;
         pressed.as_ref().is_some_and(|pressed| pressed == control || is_gone(pressed))
     }
 
-    /// What a key press means to the page, if anything.
+    /// Returns the shortcut action for a key press, if any.
     fn act_for(&self, event: &KeyboardEvent) -> Option<ShortcutAction> {
         let key = event.key();
         if key == "Tab" {
@@ -121,9 +114,8 @@ impl Keyboard {
         (!is_kept).then_some(act)
     }
 
-    /// Whether this element has a use of its own for the key: a button that was reached with the
-    /// keyboard acts on Space, a scrolled list on its arrows. A button that was clicked does not
-    /// keep Space: after a click on Put, Space plays and does not put again.
+    /// Returns true if the element handles this key itself. A button handles Space only if it was focused by
+    /// keyboard, so Space after clicking Put toggles playback instead of writing again.
     fn keeps_key(&self, element: &Element, key: &str) -> bool {
         match key {
             " " => {
@@ -132,7 +124,7 @@ impl Keyboard {
                 };
                 let clicked = self.is_pressed(&control);
                 if clicked {
-                    // Without the focus the button does not see the key go up.
+                    // Blur the button so that `keyup` doesn't activate it.
                     let _ = control.unchecked_into::<HtmlElement>().blur();
                 }
                 !clicked
@@ -151,7 +143,7 @@ fn has_open_layer() -> bool {
     matches!(open, Some(Ok(Some(_))))
 }
 
-/// The name by which the table knows a key, whatever the state of Caps Lock.
+/// Returns the key's name in the shortcut table, ignoring Caps Lock.
 fn name_of(event: &KeyboardEvent) -> String {
     let key = event.key();
     let key = if key.chars().count() == 1 { key.to_lowercase() } else { key };
@@ -162,26 +154,24 @@ fn name_of(event: &KeyboardEvent) -> String {
     }
 }
 
-/// What moves by its own keys. A box to tick does not, so after a click on one, keys move the run.
+/// Elements that handle arrow keys. Checkboxes don't, so arrows still step after clicking one.
 const WITH_KEYS: &str = "input:not([type=checkbox])";
-/// What moves by whole pages. Fields and options do not, so that a clicker goes on from them.
+/// Elements that handle paging keys. Inputs are excluded so that clickers keep working.
 const WITH_PAGES: &str = ".account-lines";
 
-/// The control that an event is about.
 fn control_of(event: &Event) -> Option<Element> {
     let target: Element = event.target()?.dyn_into().ok()?;
     control_around(&target)
 }
 
-/// The control that a press on this element means.
 fn control_around(element: &Element) -> Option<Element> {
     element.closest("button, a, summary, input, label, select").ok().flatten()
 }
 
-/// Whether what is typed belongs to this element. A dialog that has closed has no use for keys, though what
-/// had the focus in it keeps it until the browser draws again.
+/// Returns true if the element should receive this key as input. Closed dialogs don't count, although they
+/// keep focus until the next paint.
 fn takes_text(element: &Element, key: &str) -> bool {
-    // A field has one line, and no use for a page.
+    // Single-line inputs don't use PageUp or PageDown.
     let fields = match key {
         "PageUp" | "PageDown" => "textarea, select, [contenteditable], dialog[open]",
         _ => {

@@ -1,17 +1,16 @@
-//! Arrow keys in menus: they go from one control to the next and around, Home and End to the first and
-//! the last.
+//! Keyboard navigation in menus. Arrow keys cycle through the controls; Home and End jump to the first and
+//! last.
 
 use super::browser;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, KeyboardEvent};
 
-/// Moves the focus in the menu around it, if the key does that there. A field keeps the keys that move
-/// in its text.
+/// Moves focus within the enclosing menu. Text fields keep their cursor keys.
 pub(crate) fn on_key(event: &KeyboardEvent) {
     let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
     let Some(target) = target else { return };
     let Some(menu) = target.closest(".menu, .node-menu").ok().flatten() else { return };
-    // A node's panel stays open, so Home and End go on moving through the run.
+    // A node's panel stays open, so leave Home and End for seeking.
     let has_ends = target.tag_name() != "INPUT" && !matches!(menu.matches(".right *"), Ok(true));
     let controls = browser::controls_in(&menu);
     let Some(last) = controls.len().checked_sub(1) else { return };
@@ -25,6 +24,6 @@ pub(crate) fn on_key(event: &KeyboardEvent) {
     };
     event.prevent_default();
     event.stop_propagation();
-    // A control that is seen can take the focus.
+    // Focusing a visible control can't fail.
     let _ = controls[next].focus();
 }

@@ -1,6 +1,5 @@
-//! What makes time pass: animation frames while something moves, and under reduced motion a beat
-//! about once a second instead. A frame's length is capped, so that a tab that was in the
-//! background goes on where it stood.
+//! Drives playback with animation frames, or with one tick per second under reduced motion. Frame durations
+//! are capped so that a background tab resumes where it left off.
 
 use super::hooks::{use_frame, use_media};
 use super::link::use_link;
@@ -8,7 +7,6 @@ use crate::app::TimeMsg;
 use gloo_timers::callback::Interval;
 use yew::prelude::*;
 
-/// No frame is longer than this.
 const FRAME_LONGEST_MS: f64 = 100.0;
 /// The time between two events under reduced motion.
 const BEAT_MS: u32 = 1_000;
@@ -18,7 +16,7 @@ pub(crate) struct MotionProps {
     pub is_moving: bool,
 }
 
-/// Has time pass in the application while something moves. It draws nothing.
+/// Sends frames or ticks while `is_moving`. Renders nothing.
 #[component]
 pub(crate) fn Motion(props: &MotionProps) -> Html {
     let link = use_link();
@@ -30,7 +28,7 @@ pub(crate) fn Motion(props: &MotionProps) -> Html {
         forgotten.replace(None);
     });
     let on_frame = use_callback(link.clone(), move |time: f64, link| {
-        // The first frame of a movement has no length.
+        // The first frame has no previous timestamp.
         if let Some(last) = last.replace(Some(time)) {
             link.send(TimeMsg::Frame(microseconds(time - last)));
         }
@@ -44,8 +42,8 @@ pub(crate) fn Motion(props: &MotionProps) -> Html {
     html! {}
 }
 
-/// The length of a frame, held between nothing and the longest.
-#[allow(clippy::cast_possible_truncation, clippy::cast_sign_loss)] // Held within bounds first.
+/// Clamps a frame's duration and converts it to microseconds.
+#[allow(clippy::cast_possible_truncation, clippy::cast_sign_loss)] // Clamped first.
 fn microseconds(milliseconds: f64) -> u64 {
     (milliseconds.clamp(0.0, FRAME_LONGEST_MS) * 1_000.0) as u64
 }

@@ -1,5 +1,5 @@
-//! How the page looks to this reader, theme and size, and which keys act, remembered beside the run. The document
-//! element carries both as `data-` attributes; the style sheets do the rest.
+//! Stored user preferences: theme, size and shortcuts. The style sheets read theme and size from `data-`
+//! attributes on the root element.
 
 use super::browser;
 use crate::app::{KeyChoice, Theme};
@@ -10,7 +10,6 @@ const SIZE: &str = "quorumscope.size";
 const KEYS: &str = "quorumscope.keys";
 const PROJECTOR: &str = "projector";
 
-/// What the reader has chosen.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Settings {
     pub theme: Theme,
@@ -18,17 +17,15 @@ pub(crate) struct Settings {
     pub is_projected: bool,
 }
 
-/// What was chosen of the keys on an earlier visit.
 pub(crate) fn stored_keys() -> KeyChoice {
     KeyChoice::from_text(&browser::stored(KEYS).unwrap_or_default())
 }
 
-/// Remembers what was chosen of the keys. Where storage is forbidden it lasts as long as the page.
+/// Stores the shortcut preferences, ignoring failures.
 pub(crate) fn store_keys(choice: &KeyChoice) {
     browser::store(KEYS, &choice.to_text());
 }
 
-/// What a person reads.
 pub(crate) fn theme_title(theme: Theme) -> &'static str {
     match theme {
         Theme::System => labels::THEME_SYSTEM,
@@ -38,7 +35,6 @@ pub(crate) fn theme_title(theme: Theme) -> &'static str {
 }
 
 impl Settings {
-    /// What was chosen on an earlier visit.
     pub(crate) fn stored() -> Self {
         let theme = browser::stored(THEME).unwrap_or_default();
         let theme = Theme::ALL.into_iter().find(|known| known.name() == theme);
@@ -48,8 +44,8 @@ impl Settings {
         }
     }
 
-    /// Remembers what differs from `before`: a theme that a link asked for is not what the reader
-    /// chose. Where storage is forbidden it lasts as long as the page.
+    /// Stores only the values that differ from `before`, so that a theme set by a link isn't saved. Ignores
+    /// failures.
     pub(crate) fn store_changes(self, before: Self) {
         if self.theme != before.theme {
             browser::store(THEME, self.theme.name());
@@ -59,7 +55,7 @@ impl Settings {
         }
     }
 
-    /// Has the document look so.
+    /// Sets the root element's attributes.
     pub(crate) fn apply(self) {
         let root = browser::document().and_then(|document| document.document_element());
         if let Some(root) = root {

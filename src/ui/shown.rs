@@ -1,15 +1,11 @@
-//! What can be pressed in the picture and has a card of its own, besides nodes, messages and requests:
-//! those go into an inspector.
+//! Click targets on the stage that open a card. Nodes, messages and requests use inspectors instead.
 
-/// What a press leads to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Shown {
-    /// The card of the client with this number.
     Client(u16),
-    /// Who holds the key.
+    /// Opens the Replicas card.
     Key,
-    /// The partitions that stand.
     Partition,
-    /// The links that have rules of their own.
+    /// Opens the per-link rules.
     Links,
 }

@@ -1,8 +1,7 @@
-//! The stage: the ring, the key and its walk, nodes, clients, and messages on their way.
+//! The stage: the ring, key, nodes, clients and messages in flight.
 //!
-//! The drawing is one SVG, hidden from screen readers; over it lies a list of real buttons, one a
-//! node in ring order, which say in words what the marks say. Layers compare what they draw, so a
-//! frame in which only messages move redraws only those.
+//! The drawing is one SVG, hidden from screen readers. It is overlaid with one labeled button per node, in
+//! ring order. Each layer is a component, so a frame re-renders only the layers that changed.
 
 use super::attributes::view_box;
 use super::browser;
@@ -53,7 +52,7 @@ use trails::TrailLayer;
 
 type Clients = (Vec<Rc<ClientPanel>>, Vec<Rc<Draft>>);
 
-/// Where the clients' buttons can be on the stage. Fingers and small screens get them in a panel.
+/// Matches screens that fit the clients' buttons on the stage. Touch and small screens use a panel instead.
 const DESK: &str = "(not (pointer: coarse)) and (height >= 30rem) and ((width >= 60rem) or ((width >= 45rem) and (orientation: landscape)))";
 /// An element as high as the presenter view's smallest text.
 const LEAST_LETTERS: &str = "least-letters";
@@ -64,23 +63,21 @@ pub(crate) struct StageProps {
     /// The clients and their carts, in the workbench.
     pub clients: Option<Clients>,
     pub presents: bool,
-    /// The node in the inspector, which knows whom it can be compared with.
+    /// The selected node's panel, which lists its anti-entropy peers.
     pub inspected: Option<Rc<NodePanel>>,
     /// The node whose menu is open.
     pub menu: Option<u16>,
     /// Opens the menu of a node, or closes the open one.
     pub on_menu: Callback<Option<u16>>,
-    /// Something that has a card was pressed.
     pub on_show: Callback<Shown>,
-    /// What a lesson looks at.
+    /// The lesson's highlights.
     pub light: Spotlight,
-    /// The nodes that are part of an answer, while one is given by pressing them.
+    /// The selected nodes, while a question asks the learner to pick nodes.
     pub chosen: Option<Rc<[u16]>>,
-    /// How much time passes, while a lesson runs fast.
+    /// The caption shown while a lesson fast-forwards.
     pub passing: Option<Rc<str>>,
 }
 
-/// The stage.
 #[component]
 pub(crate) fn Stage(props: &StageProps) -> Html {
     let link = use_link();
@@ -115,11 +112,11 @@ pub(crate) fn Stage(props: &StageProps) -> Html {
 pub(crate) struct PlainStageProps {
     pub stage: scene::Stage,
     pub light: Spotlight,
-    /// Takes the node that was pressed. Without it, the stage is only a picture.
+    /// Called with the clicked node. If `None`, the stage isn't interactive.
     pub on_node: Option<Callback<u16>>,
 }
 
-/// The stage without menus, inspectors or cuts.
+/// Renders the stage without menus, inspectors or partition drawing.
 #[component]
 pub(crate) fn PlainStage(props: &PlainStageProps) -> Html {
     let room = use_room(false, false);
@@ -201,15 +198,14 @@ fn list(props: &StageProps) -> Option<Html> {
         .then(|| html! { <NodeList nodes={nodes.clone()} on_menu={&props.on_menu} /> })
 }
 
-/// The button over the tag of the partitions, unless an open menu might cover a part of it.
+/// Renders the partition tag's button, unless an open menu could overlap it.
 fn partition_button(props: &StageProps) -> Option<Html> {
     let has_menu = props.menu.is_some() && props.clients.is_none();
     let tag = props.stage.partition_tag.clone().filter(|_| !has_menu)?;
     Some(html! { <PartitionButton {tag} on_show={props.on_show.clone()} /> })
 }
 
-/// The open menu, under the key of its node, so that the menu of another node is another menu and
-/// takes the focus.
+/// Renders the open menu, keyed by node so that switching nodes remounts it.
 fn open_menu(props: &StageProps) -> Option<Html> {
     let stage = &props.stage;
     let glyph = stage.nodes.iter().find(|glyph| Some(glyph.id) == props.menu)?;
@@ -221,7 +217,7 @@ fn open_menu(props: &StageProps) -> Option<Html> {
     })
 }
 
-/// Patterns and arrowheads that the layers refer to.
+/// Defines the patterns and arrowheads that the layers use.
 #[component]
 fn Definitions() -> Html {
     html! {

@@ -1,5 +1,5 @@
-//! The run as lanes over time, and below it all of it in small. The lanes are the scrubber too: click, or use
-//! the keys of a slider.
+//! The timeline: one lane per node and client, with an overview of the whole run below. The lanes also act as
+//! a slider for seeking.
 
 use super::attributes::view_box;
 use super::hooks::{use_size, use_wheel_zoom};
@@ -32,13 +32,11 @@ use tools::Tools;
 #[derive(Properties, PartialEq)]
 pub(crate) struct TimelineProps {
     pub picture: Rc<scene::Timeline>,
-    /// The time that the stage shows.
     pub now: SimTime,
-    /// The message in the inspector.
+    /// The selected message.
     pub message: Option<u64>,
 }
 
-/// The timeline.
 #[component]
 pub(crate) fn Timeline(props: &TimelineProps) -> Html {
     let link = use_link();

@@ -11,7 +11,7 @@ function isBrowserKey({ key }, control) {
   return ['Tab', 'Shift', 'Control', 'Alt', 'Meta'].includes(key) || (control && ['Enter', ' '].includes(key));
 }
 
-/** Starts holding input back. Returns a function that stops it and delivers what has waited, in order. */
+/** Starts holding input back. Returns a function that stops holding and replays the queued events in order. */
 function holdInput(onWait) {
   const queue = [];
   const intercept = (event) => {
@@ -22,7 +22,7 @@ function holdInput(onWait) {
     event.stopImmediatePropagation();
     if (!DEFERRED.includes(type) || isBrowserKey(event, control) || event.repeat) return;
     if (type === 'click' && !control) return;
-    // A replayed click has its default action. A replayed key doesn't, so a key keeps it now.
+    // Replayed clicks trigger their default action but replayed keys don't, so only cancel clicks.
     if (type === 'click') event.preventDefault();
     queue.push([control ?? target, event]);
     onWait();
@@ -35,7 +35,7 @@ function holdInput(onWait) {
   return async () => {
     for (const type of types) removeEventListener(type, intercept, true);
     for (const [target, event] of queue) {
-      // A click is void once its button is gone. A shortcut belongs to the whole page.
+      // Drop clicks on removed buttons. Shortcuts are global, so send those to the body.
       const isGone = target.isConnected === false;
       if (isGone && event.type === 'click') continue;
       (isGone ? document.body : target).dispatchEvent(new event.constructor(event.type, event));

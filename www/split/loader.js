@@ -13,7 +13,7 @@ async function compileSecondPart() {
   return WebAssembly.compile(await response.arrayBuffer());
 }
 
-/** The last resort, for a call that no rehearsal made. A running call can't wait for a promise. */
+/** Loads synchronously, as a fallback for calls the rehearsal missed. A Wasm call cannot await a promise. */
 function compileSecondPartBlocking() {
   const request = new XMLHttpRequest();
   request.open('GET', secondAddress, false);
@@ -84,7 +84,7 @@ async function startEarly(loading, status, isFirstVisit) {
   // The address or the storage may have changed while the first part loaded.
   if (!isFirstVisit()) return startWhole(loading);
   const releaseInput = holdInput(onWait);
-  // Requested now, it loads while the program draws.
+  // Request it now so that it downloads during the first render.
   const second = untilLoaded(() => {
     status.textContent = "Couldn't load the rest of the page. Check your connection, or reload.";
   });

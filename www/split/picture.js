@@ -8,7 +8,7 @@ function nearestPicture() {
   return document.createRange().createContextualFragment(nearest.text).firstElementChild;
 }
 
-/** The drawing scales to the window by itself. This keeps the nodes' buttons on their cards. */
+/** Aligns the node buttons with their cards after the SVG has scaled to the window. */
 function placeButtons(picture) {
   const { a: scale, e: left, f: top } = picture.querySelector('.stage-picture > g').getCTM();
   for (const button of picture.querySelectorAll('[data-area]')) {

@@ -1,5 +1,5 @@
-//! What the user does to the universe. Acting in the past makes a branch; after every act playback
-//! follows the live edge, so that the user sees what comes of it.
+//! Turns user actions into simulator commands. Acting in the past creates a branch. Playback then follows the
+//! live edge so that the user sees the result.
 
 use crate::app::model::Model;
 use crate::app::{MergeChoice, Playback, Tone};
@@ -16,23 +16,23 @@ use crate::text::log;
 use std::rc::Rc;
 
 impl Model {
-    /// Does something to the universe at the playhead. In the past that makes a branch, which is named
-    /// after it. False if there was no room for it.
+    /// Applies a command at the playhead. In the past, this creates a branch named after the command. Returns
+    /// false if a puzzle forbids the command or a limit was reached.
     pub(in crate::app) fn act(&mut self, command: Command) -> bool {
         if !self.allows(&command) {
             return false;
         }
         let (before, parent) = (self.history.current(), Rc::clone(self.history.branch_name()));
         let next_message = self.history.world().next_flight().0;
-        if !self.do_here(command) {
+        if !self.apply_at_playhead(command) {
             return false;
         }
         if self.history.current() != before {
-            // From here on the same numbers are other messages.
+            // The new branch reuses later message IDs.
             let selected = &mut self.selection.message;
             *selected = selected.filter(|message| *message < next_message);
-            self.name_branch(&log::branch_with(&self.last_deed()));
-            // A branch that held nothing of its own is gone: all of it stands in others.
+            self.name_branch(&log::branch_with(&self.last_command_name()));
+            // The parent is removed if other branches already contain all of it.
             let stays = self.history.branches().any(|branch| branch.name == parent);
             let parent = stays.then_some(&*parent);
             self.notify_of_branch(log::branched(self.history.branch_name(), parent));
@@ -40,16 +40,15 @@ impl Model {
         true
     }
 
-    /// Does something to the universe at the playhead, after which there is nothing to be done again.
-    /// False if there was no room for it.
-    pub(in crate::app) fn do_here(&mut self, command: Command) -> bool {
-        // Who goes on with the run on screen wants that one.
+    /// Applies a command at the playhead and clears the redo stack. Returns false if a limit was reached.
+    pub(in crate::app) fn apply_at_playhead(&mut self, command: Command) -> bool {
+        // Acting on the current run cancels loading another.
         if self.opening.take().is_some() {
             self.notify(Tone::Information, log::not_opened_after_all());
         }
-        // Who has stopped the run in the middle of something goes on when they say so; what stands
-        // still because they are the network goes on with what they do.
-        let is_quiet = self.history.world().is_quiet() || self.is_in_hand();
+        // Stay paused if the user paused mid-request. Resume if the run was idle or waiting for manual
+        // delivery.
+        let is_quiet = self.history.world().is_quiet() || self.awaits_delivery();
         let stays = self.playback == Playback::Paused && !is_quiet;
         let has_room = self.history.is_at_edge() || !self.history.has_all_branches();
         if !self.history.act(self.time, command) {
@@ -66,7 +65,7 @@ impl Model {
         true
     }
 
-    /// A client acts on the key in its field. False if it could not.
+    /// Starts an operation on the key in the client's draft. Returns true on success.
     pub(in crate::app) fn invoke(&mut self, client: u16, operation: ClientOp) -> bool {
         let Some(draft) = self.drafts.get(usize::from(client)) else { return false };
         let key = Rc::clone(&draft.key);
@@ -79,7 +78,7 @@ impl Model {
         let via = self.via(client);
         let invocation =
             Invocation { client: ClientId(client), key, via, operation, needed: Needed::default() };
-        // The inspector follows what the user does.
+        // Make the inspector show the new request.
         self.selection.request = None;
         self.selection.blind_clients.retain(|blind| *blind != client);
         self.act(Command::Invoke(invocation))
@@ -88,7 +87,7 @@ impl Model {
     pub(in crate::app) fn get(&mut self, client: u16) -> bool {
         let done = self.invoke(client, ClientOp::Get { contact: None, cells: None });
         if done {
-            self.await_reading(client);
+            self.await_read(client);
         }
         done
     }
@@ -110,7 +109,7 @@ impl Model {
         self.invoke(client, ClientOp::Put { value, context, timestamp_us: None, ttl: None })
     }
 
-    /// Writes one version over the siblings that the client holds.
+    /// Writes a version that replaces the siblings the client has read.
     pub(in crate::app) fn merge(&mut self, client: u16, rule: &MergeChoice) -> bool {
         let Some(value) = self.merged(client, rule) else {
             let name = self.history.world().names().client(ClientId(client));
@@ -119,7 +118,7 @@ impl Model {
         };
         let operation = match rule {
             MergeChoice::Union => ClientOp::Merge(command::MergeRule::Union),
-            // To keep a tombstone is to delete with the context of all siblings.
+            // Keeping a tombstone means deleting with the context of all siblings.
             MergeChoice::Keep(_) if value.is_tombstone() => ClientOp::Put {
                 value: value.clone(),
                 context: WriteContext::Last,
@@ -137,7 +136,7 @@ impl Model {
         done
     }
 
-    /// What a merge of what the client holds would write.
+    /// Returns the value that merging the client's siblings would write.
     fn merged(&self, client: u16, rule: &MergeChoice) -> Option<Value> {
         let world = self.history.world();
         let draft = self.drafts.get(usize::from(client))?;
@@ -164,7 +163,7 @@ impl Model {
         }
     }
 
-    /// Does something to one node, if it is in this state.
+    /// Applies `command` to a node if `applies` accepts its current health.
     pub(in crate::app) fn set_health(
         &mut self,
         node: u16,
@@ -184,7 +183,7 @@ impl Model {
         self.act(command)
     }
 
-    /// The key on the stage, if others hold it and this node keeps nothing of it.
+    /// Returns the selected key if other nodes have a copy of it but this node doesn't.
     fn lacks_shown_key(&self, node: NodeId) -> Option<Rc<str>> {
         let (world, name) = (self.history.world(), &self.selection.key);
         let key = world.names().find_key(name)?.id;
@@ -197,13 +196,13 @@ impl Model {
         (is_held && lacks).then(|| Rc::clone(name))
     }
 
-    /// The node follows the last promoted of the others that lead. False if none does.
+    /// Makes the node follow the most recently promoted other leader. Returns false if there isn't one.
     pub(in crate::app) fn follow(&mut self, node: u16) -> bool {
         let leader = self.history.world().leader_besides(NodeId(node));
         leader.is_some_and(|leader| self.act(Command::Follow(NodeId(node), leader)))
     }
 
-    /// A node joins under the first letter that is free. False if there is no room for it.
+    /// Adds a node named after the first unused letter. Returns false if the cluster is full.
     pub(in crate::app) fn add_node(&mut self) -> bool {
         let world = self.history.world();
         if world.hosts().len() >= usize::from(NODES_MAX) {
@@ -216,11 +215,11 @@ impl Model {
         name.is_some_and(|name| self.act(Command::Join(vec![name])))
     }
 
-    /// A member leaves. False if it is none, or if too few would stay.
+    /// Removes a node from the ring. Returns false if it isn't a member or too few would remain.
     pub(in crate::app) fn leave(&mut self, node: u16) -> bool {
         let (id, world) = (NodeId(node), self.history.world());
         let (members, n) = (&world.cluster().view.members, world.cluster().policy.members_min());
-        if members.binary_search(&id).is_err() || self.waits_to_change(id) {
+        if members.binary_search(&id).is_err() || self.is_removal_queued(id) {
             return false;
         }
         if members.len() <= usize::from(n) {
@@ -246,7 +245,7 @@ impl Model {
         self.act(Command::Partition(vec![inside, outside]))
     }
 
-    /// A node that runs compares what it holds with another.
+    /// Starts anti-entropy between a running node and a peer.
     pub(in crate::app) fn compare(&mut self, node: u16, peer: u16) -> bool {
         let hosts = self.history.world().hosts();
         let runs = hosts.get(usize::from(node)).is_some_and(|host| host.health == Health::Up);
@@ -258,13 +257,13 @@ impl Model {
         let nodes = u8::try_from(self.history.world().hosts().len()).unwrap_or(u8::MAX);
         let now = &self.history.world().cluster().policy;
         let n = match now.topology {
-            // Every node keeps every key.
+            // Every node stores every key.
             Topology::SingleLeader => now.quorum.n,
             _ => n.clamp(1, nodes.clamp(1, REPLICAS_MAX)),
         };
         self.set_policy(|policy| {
             let now = policy.quorum;
-            // What was not changed keeps its word, which means another number of another N.
+            // Keep a named level such as "quorum" unless the user changed it, so that it scales with N.
             let level = |level: Level, number: u8| match level.word().is_some()
                 && level.of(n) <= n
                 && level.of(now.n).min(n) == number
@@ -272,7 +271,7 @@ impl Model {
                 true => level,
                 false => Level::Count(number.clamp(1, n.min(REPLICAS_MAX))),
             };
-            // Of fewer copies no more can be asked for.
+            // No count may exceed the new N.
             let among = |level: Option<Level>| {
                 level.map(|level| match level {
                     Level::Count(count) => Level::Count(count.min(n)),

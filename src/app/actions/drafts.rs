@@ -11,12 +11,12 @@ use crate::sim::command::{ClientOp, Command, Invocation};
 use crate::text::log;
 use std::rc::Rc;
 
-/// What the fields hold before anybody types: a key, and one item for each client in turn.
+/// The default key. Clients take their default items from `FIRST_ITEMS` in turn.
 const FIRST_KEY: &str = "cart:42";
 const FIRST_ITEMS: [&str; 4] = ["milk", "bread", "eggs", "jam"];
 
 impl Model {
-    /// Fresh fields for the clients of this run, on the key that it uses first.
+    /// Resets every client's draft, using the run's first key.
     pub(in crate::app) fn begin_drafts(&mut self) {
         let world = self.history.edge_world();
         let key = world
@@ -37,8 +37,7 @@ impl Model {
         self.selection.key = key;
     }
 
-    /// What was typed before stays, for as many clients as there are. A node that is none any more is
-    /// not talked to.
+    /// Restores earlier drafts, skipping clients and coordinators that no longer exist.
     pub(in crate::app) fn keep_drafts(&mut self, typed: &[Rc<Draft>]) {
         let nodes = self.history.world().hosts().len();
         for (client, before) in typed.iter().enumerate().take(self.drafts.len()) {
@@ -72,7 +71,7 @@ impl Model {
         self.look_at(key);
     }
 
-    /// The ring and the inspectors show this key from now on.
+    /// Selects the key that the ring and the inspectors show.
     pub(in crate::app) fn look_at(&mut self, key: Rc<str>) {
         self.selection.key = key;
     }
@@ -104,16 +103,16 @@ impl Model {
         }
     }
 
-    /// The node that a client is to ask, unless that has left meanwhile: the one meant this once, else
-    /// the one that its field names.
+    /// Returns the client's coordinator: the one-off override, or else the one in its draft. Returns `None`
+    /// if that node has left.
     pub(in crate::app) fn via(&self, client: u16) -> Option<NodeId> {
         let chosen = self.drafts.get(usize::from(client))?.coordinator.map(NodeId);
-        let node = self.asks_once.or(chosen)?;
+        let node = self.coordinator_override.or(chosen)?;
         self.history.world().cluster().view.members.binary_search(&node).is_ok().then_some(node)
     }
 
-    /// Remembers that a read is under way whose reply becomes the draft.
-    pub(in crate::app) fn await_reading(&mut self, client: u16) {
+    /// Records a pending read whose reply will replace the draft.
+    pub(in crate::app) fn await_read(&mut self, client: u16) {
         let last = self.history.world().next_op().0.checked_sub(1);
         let draft = self.drafts.get(usize::from(client)).cloned();
         if let (Some(op), Some(draft), Some(reading)) =
@@ -123,9 +122,9 @@ impl Model {
         }
     }
 
-    /// A client that has read one cart goes on from that cart: what it puts next adds to what it
-    /// saw. Siblings are for it to merge, and an edit made meanwhile is kept.
-    pub(in crate::app) fn adopt_readings(&mut self) {
+    /// Copies completed reads into the drafts, so that a client's next put builds on the cart it read. Skips
+    /// reads that returned siblings and drafts that were edited in the meantime.
+    pub(in crate::app) fn apply_completed_reads(&mut self) {
         if self.playback == Playback::Playing {
             return;
         }
@@ -156,8 +155,7 @@ impl Model {
         }
     }
 
-    /// Somebody else acts for the clients: each one's fields hold the key that it uses, and the cart that
-    /// it has read or writes.
+    /// Syncs each draft with the key and cart its client is using while a script drives the clients.
     pub(in crate::app) fn follow_clients(&mut self) {
         let world = Rc::clone(self.history.world());
         for (place, client) in world.clients().iter().enumerate().take(self.drafts.len()) {
@@ -184,7 +182,7 @@ impl Model {
     }
 }
 
-/// The items of the one cart that a client holds of a key, if that is what it holds.
+/// Returns the cart's items if the client holds exactly one version of the key and it is a cart.
 fn one_cart(client: &crate::sim::client::Client, key: KeyId) -> Option<Vec<Rc<str>>> {
     let held = client.held.get(&key)?;
     match held.siblings.as_slice() {

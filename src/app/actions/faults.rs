@@ -1,4 +1,4 @@
-//! What the user breaks by hand: disks, clocks, and the network between groups; and how it is mended.
+//! Injects and repairs faults: lost disks, clock skew and partitions.
 
 use crate::app::Tone;
 use crate::app::model::Model;
@@ -13,16 +13,15 @@ use crate::time::SimTime;
 use std::rc::Rc;
 
 impl Model {
-    /// A node loses its disk.
     pub(in crate::app) fn wipe(&mut self, node: u16) -> bool {
         self.exists(End::Node(node)) && self.act(Command::Wipe(vec![NodeId(node)], None))
     }
 
-    /// An empty node takes the place of one that is down. False if it is up or no member.
+    /// Replaces a crashed node with an empty one. Returns false unless the node is a member and down.
     pub(in crate::app) fn replace_node(&mut self, node: u16) -> bool {
         let (id, world) = (NodeId(node), self.history.world());
         let is_member = world.cluster().view.members.binary_search(&id).is_ok();
-        if !is_member || !self.is_down(node) || self.waits_to_change(id) {
+        if !is_member || !self.is_down(node) || self.is_removal_queued(id) {
             return false;
         }
         if world.hosts().len() >= usize::from(NODES_MAX) {
@@ -33,8 +32,8 @@ impl Model {
         self.act(Command::Replace(id, name))
     }
 
-    /// A node that is down gets back the disk of a time that a person wrote. False if it is up, or if
-    /// that time is none of the run so far.
+    /// Restores a crashed node's disk to its state at the time in `text`. Returns false if the node isn't
+    /// down, or the time is invalid or in the future.
     pub(in crate::app) fn restore(&mut self, node: u16, text: &str) -> bool {
         if !self.is_down(node) {
             return false;
@@ -54,9 +53,9 @@ impl Model {
         self.act(Command::Restore(restoration))
     }
 
-    /// True if a change of members that waits for another takes this node away.
-    pub(in crate::app) fn waits_to_change(&self, node: NodeId) -> bool {
-        // Who has died since it was told to leave can be told once more that it is gone.
+    /// Returns true if a queued membership change removes this node.
+    pub(in crate::app) fn is_removal_queued(&self, node: NodeId) -> bool {
+        // A node that crashed after being told to leave can still be declared dead.
         let is_down = self.is_down(node.0);
         self.history.world().waiting().iter().any(|change| {
             let told = if is_down { &change.dead } else { &change.leaves };
@@ -69,7 +68,7 @@ impl Model {
         host.is_some_and(|host| host.health == Health::Down)
     }
 
-    /// A wall clock is off. False if it is so already.
+    /// Sets a wall clock's offset. Returns false if it is unchanged.
     pub(in crate::app) fn set_clock(&mut self, of: End, offset_us: i64) -> bool {
         let most = i64::try_from(RUN_US_MAX).unwrap_or(i64::MAX);
         let offset_us = offset_us.clamp(-most, most);
@@ -77,7 +76,7 @@ impl Model {
         is_off.is_some_and(|is| is != offset_us) && self.act(Command::Skew(endpoint(of), offset_us))
     }
 
-    /// A wall clock is off by what a person wrote. False if that is no length of time.
+    /// Parses and sets a wall clock's offset. Returns false if `text` isn't a duration.
     pub(in crate::app) fn type_clock(&mut self, of: End, text: &str) -> bool {
         match scenario::read_signed_us(text) {
             Some(offset_us) => self.set_clock(of, offset_us),
@@ -88,8 +87,8 @@ impl Model {
         }
     }
 
-    /// Groups are cut off from each other. False if fewer than two are left without those that do not
-    /// exist, or one way if there are more.
+    /// Partitions the network, ignoring unknown endpoints. Returns false if fewer than two groups remain, or
+    /// if a one-way partition has more than two.
     pub(in crate::app) fn partition(&mut self, groups: &[Vec<End>], one_way: bool) -> bool {
         let mut seen: Vec<End> = Vec::new();
         let mut take = |end: &End| {
@@ -116,7 +115,7 @@ impl Model {
         is_cut && self.act(Command::Heal)
     }
 
-    /// Some reach everyone again. False if no partition holds any of them.
+    /// Reconnects these endpoints. Returns false if none of them is partitioned.
     pub(in crate::app) fn heal_ends(&mut self, ends: &[End]) -> bool {
         let ends = ends.iter().filter(|end| self.exists(**end));
         let ends: Vec<Endpoint> = ends.map(|end| endpoint(*end)).collect();
@@ -130,7 +129,7 @@ impl Model {
         self.offset_us(end).is_some()
     }
 
-    /// How far a clock is off, if it exists.
+    /// Returns the clock offset, or `None` for an unknown endpoint.
     fn offset_us(&self, of: End) -> Option<i64> {
         let world = self.history.world();
         match of {

@@ -1,4 +1,4 @@
-//! What the user does to single messages, and as the network.
+//! Actions on individual messages, including manual delivery.
 
 use crate::app::model::Model;
 use crate::app::{MessageMsg, Tone};
@@ -12,7 +12,7 @@ use crate::time::SimTime;
 use std::rc::Rc;
 
 impl Model {
-    /// Does something to a message. False if there is none of this number that it can be done to.
+    /// Applies an action to a message. Returns false if the ID is unknown or the action doesn't apply.
     pub(in crate::app) fn change_message(&mut self, id: u64, msg: &MessageMsg) -> bool {
         let id = FlightId(id);
         let command = match msg {
@@ -32,7 +32,7 @@ impl Model {
         arrives && self.act(command)
     }
 
-    /// The moment that a person wrote for a message to arrive at, or how much later than now.
+    /// Parses an arrival time: either absolute, or an extra delay prefixed with `+`.
     fn arrival(&mut self, id: FlightId, text: &str) -> Option<SimTime> {
         let due = self.history.world().in_hand(id)?.ends_at.unwrap_or(self.time);
         let at = match text.trim().strip_prefix('+') {
@@ -50,8 +50,8 @@ impl Model {
         Some(at)
     }
 
-    /// A branch on which a message of the past is lost as soon as it is sent. False if it was never
-    /// on its way.
+    /// Creates a branch in which a past message is dropped as soon as it is sent. Returns false if the
+    /// message was never in flight.
     fn never_happened(&mut self, id: FlightId) -> bool {
         let sent = self.history.trace().iter().rev().find_map(|event| match &event.kind {
             TraceKind::Sent(flight) if flight.id == id => Some((event.number, Rc::clone(flight))),
@@ -66,13 +66,13 @@ impl Model {
         self.history.seek_event(event);
         self.time = self.history.world().now();
         let drop = Command::Drop(id);
-        if !self.allows(&drop) || !self.do_here(drop) {
+        if !self.allows(&drop) || !self.apply_at_playhead(drop) {
             self.history.seek(cursor);
             self.time = time;
             return false;
         }
         self.pause();
-        // What is still on its way at the end is lost here, and there is no other future.
+        // Dropping a message at the live edge doesn't create a branch.
         if self.history.current() == branch {
             return true;
         }
@@ -83,8 +83,7 @@ impl Model {
         true
     }
 
-    /// Goes to an event, and puts the message into the inspector of which it tells or from which it
-    /// followed.
+    /// Seeks to an event and selects its message, or the message that caused it.
     pub(in crate::app) fn inspect_event(&mut self, event: u32) {
         self.seek_to_event(event);
         let trace = self.history.whole_trace();
@@ -96,21 +95,20 @@ impl Model {
         }
     }
 
-    /// A message that was taken back with its cause is in nobody's hand any more: the next one of its
-    /// number is another.
-    pub(in crate::app) fn let_go_of_lost(&mut self) {
+    /// Deselects a message that no longer exists after an undo, because its ID will be reused.
+    pub(in crate::app) fn deselect_undone_message(&mut self) {
         let next = self.history.edge_world().next_flight().0;
         self.selection.message = self.selection.message.filter(|message| *message < next);
     }
 
-    /// Every message between nodes waits for the user from now on, or none does any more.
+    /// Turns manual delivery of messages between nodes on or off.
     pub(in crate::app) fn hold_all(&mut self, holds: bool) -> bool {
         let world = self.history.world();
         let is_so = world.faults().holds_all == holds || world.is_by_hand();
         !is_so && self.act(if holds { Command::HoldAll } else { Command::ReleaseAll })
     }
 
-    /// Delivers the message that has waited longest, of those that are shown.
+    /// Delivers the oldest visible held message.
     pub(in crate::app) fn deliver_next(&mut self) -> bool {
         let world = self.history.world();
         let next =
@@ -124,13 +122,13 @@ impl Model {
         }
     }
 
-    /// True of a message that is drawn: gossip is only where the user wants to see it.
+    /// Returns true if the message is drawn. Background traffic is hidden by default.
     pub(in crate::app) fn shows(&self, flight: &Flight) -> bool {
         self.selection.show_background || !flight.envelope.message.kind().is_background()
     }
 
-    /// True where the user is the network, and nothing moves before they deliver something.
-    pub(in crate::app) fn is_in_hand(&self) -> bool {
+    /// Returns true if nothing will move until the user delivers a message.
+    pub(in crate::app) fn awaits_delivery(&self) -> bool {
         let world = self.history.world();
         world.faults().holds_all
             && self.history.is_at_edge()

@@ -1,4 +1,4 @@
-//! What the user changes of the network: its weather, how long messages take, how many are lost.
+//! Changes network conditions: presets, latency, loss and per-link rules.
 
 use crate::app::Tone;
 use crate::app::actions::faults::endpoint;
@@ -30,7 +30,7 @@ impl Model {
         })
     }
 
-    /// One of the lengths of time that describe a delay, as a person wrote it.
+    /// Parses and sets one parameter of a latency distribution.
     pub(in crate::app) fn type_latency(&mut self, route: Route, place: usize, text: &str) -> bool {
         let Some(delay) = self.read_delay(text) else { return false };
         let mut is_crossed = false;
@@ -47,7 +47,7 @@ impl Model {
         has_changed
     }
 
-    /// To how many messages something happens, as a person wrote it.
+    /// Parses and sets the loss or duplication rate.
     pub(in crate::app) fn type_share(&mut self, chance: Chance, text: &str) -> bool {
         let Some(share) = self.read_share(text) else { return false };
         self.set_network(|network| match chance {
@@ -56,8 +56,7 @@ impl Model {
         })
     }
 
-    /// From now on the messages of a link travel otherwise. False if there is no such link, or what was
-    /// written says nothing.
+    /// Sets the rule for one link. Returns false if the link doesn't exist or `text` is invalid.
     pub(in crate::app) fn change_link(
         &mut self,
         from: End,
@@ -92,14 +91,14 @@ impl Model {
         if first == Some(&rule) && second.is_none() {
             return false;
         }
-        // What is chosen takes the place of what was: of rules that stand together not all would count.
+        // Clear the existing rules first, since they could mask the new one.
         if first.is_some() {
             self.act(Command::ClearLink(rule.from, rule.to));
         }
         self.act(Command::Link(rule))
     }
 
-    /// A link has no rules any more. False if it had none.
+    /// Removes a link's rules. Returns false if it had none.
     pub(in crate::app) fn clear_link(&mut self, from: End, to: End) -> bool {
         let (from, to) = (endpoint(from), endpoint(to));
         let rules = &self.history.world().faults().rules;
@@ -124,7 +123,7 @@ impl Model {
         share
     }
 
-    /// False if nothing changes, or if a script delivers the messages.
+    /// Edits the network. Returns false if nothing changed or a script controls delivery.
     fn set_network(&mut self, change: impl FnOnce(&mut Network)) -> bool {
         let Some(now) = self.history.world().network() else { return false };
         let mut next = now.clone();

@@ -1,4 +1,4 @@
-//! Which panel the workbench shows beside the stage.
+//! Tracks the panel that is open beside the stage.
 
 use crate::app::Panel;
 use crate::app::model::Model;

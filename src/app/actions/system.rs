@@ -1,5 +1,5 @@
-//! What kind of cluster runs. What a running cluster can change is a command, and can be taken back
-//! like any other; the rest begins a new run, and says so.
+//! Changes the preset, policy and cluster. Changes that a running cluster supports are ordinary commands. The
+//! others start a new run and notify the user.
 
 use crate::app::Tone;
 use crate::app::forms::cluster::{ClusterDraft, number_in};
@@ -14,7 +14,7 @@ use crate::text::{log, page};
 use std::rc::Rc;
 
 impl Model {
-    /// The kind of cluster that runs, made anew only where its rules have changed.
+    /// Returns the System panel, cached until the policy changes.
     #[must_use]
     pub fn system(&self) -> Rc<SystemPanel> {
         let policy = &self.history.world().cluster().policy;
@@ -31,7 +31,8 @@ impl Model {
         }
     }
 
-    /// A rule says this from now on. False if it did before.
+    /// Sets a policy knob, starting a new run if it can't change at run time. Returns true if the run
+    /// changed.
     pub(in crate::app) fn set_knob(&mut self, knob: Knob, value: KnobValue) -> bool {
         if !knob.is_fixed() {
             return self.set_policy(|policy| knob.set(policy, value));
@@ -42,10 +43,10 @@ impl Model {
             policy = policy.watchable();
         }
         let changes = Changes { policy: Some(&policy), ..Changes::default() };
-        self.begin_anew(changes, log::begun_anew())
+        self.start_new_run(changes, log::begun_anew())
     }
 
-    /// Every rule that can change while running is the preset's again.
+    /// Resets every knob that can change at run time to the preset's value.
     pub(in crate::app) fn reset_knobs(&mut self) -> bool {
         let usual = Policy::of_new_cluster(self.header.preset);
         let nodes = u8::try_from(self.history.world().hosts().len()).unwrap_or(u8::MAX);
@@ -59,20 +60,20 @@ impl Model {
         })
     }
 
-    /// A fresh run under this preset.
+    /// Starts a new run with this preset.
     pub(in crate::app) fn choose_preset(&mut self, preset: &str) -> bool {
         let policy = Policy::of_new_cluster(preset);
         let changes = Changes { preset: Some(preset), policy: Some(&policy), ..Changes::default() };
-        let has_begun = self.begin_anew(changes, log::new_system());
+        let has_begun = self.start_new_run(changes, log::new_system());
         if has_begun {
-            // What was in the carts belongs to the other system.
+            // Don't carry carts over from the previous system.
             self.drafts.clear();
             self.begin_drafts();
         }
         has_begun
     }
 
-    /// A fresh run of the cluster in the form, under the rules of now.
+    /// Starts a new run with the form's cluster and the current policy.
     pub(in crate::app) fn build_cluster(&mut self, draft: &ClusterDraft) -> bool {
         let (Ok(nodes), Ok(tokens), Ok(seed)) =
             (draft.nodes(), number_in(&draft.tokens), number_in(&draft.seed))
@@ -85,28 +86,28 @@ impl Model {
             policy: Some(&policy),
             nodes,
             clients: draft.clients(),
-            // A ring whose partitions a file has counted stays so where nobody changes that.
+            // Keep the file's partition count unless the user changed the number of tokens.
             virtual_nodes: tokens.filter(|tokens| *tokens != policy.virtual_nodes),
             seed,
             ..Changes::default()
         };
-        self.begin_anew(changes, log::begun_anew())
+        self.start_new_run(changes, log::begun_anew())
     }
 
-    /// Begins an empty run under the rules of now.
+    /// Starts an empty run with the current policy.
     pub(in crate::app) fn start_over(&mut self) -> bool {
         let policy = self.history.world().cluster().policy.clone();
         let changes = Changes { policy: Some(&policy), ..Changes::default() };
-        self.begin_anew(changes, log::emptied())
+        self.start_new_run(changes, log::emptied())
     }
 
-    /// Whether the run on the stage was opened with something done in it.
+    /// Returns true if the current run was opened with a script and isn't a lesson.
     #[must_use]
     pub fn can_replay(&self) -> bool {
         self.header.has_script && !self.is_in_lesson()
     }
 
-    /// Shows the run as it was opened.
+    /// Resets the run to how it was when opened.
     pub(in crate::app) fn replay(&mut self) -> bool {
         if !self.can_replay() {
             return false;
@@ -117,8 +118,8 @@ impl Model {
         true
     }
 
-    /// A fresh run; the old one stays where the changes do not go together, and why is said.
-    fn begin_anew(&mut self, changes: Changes<'_>, notice: &'static str) -> bool {
+    /// Starts a new run. If the changes are invalid, keeps the old run and shows the error.
+    fn start_new_run(&mut self, changes: Changes<'_>, notice: &'static str) -> bool {
         if self.keeps_cluster() {
             return false;
         }
@@ -134,7 +135,7 @@ impl Model {
         }
     }
 
-    /// True in a lesson, which needs the cluster that it has. That is said.
+    /// Warns and returns true if a lesson is open, since lessons can't switch clusters.
     pub(in crate::app) fn keeps_cluster(&mut self) -> bool {
         let keeps = self.is_in_lesson();
         if keeps {
@@ -143,7 +144,7 @@ impl Model {
         keeps
     }
 
-    /// An empty run of a scenario. The fields of clients that stay keep what was typed.
+    /// Starts an empty run of a scenario, keeping the remaining clients' drafts.
     fn begin(&mut self, scenario: Scenario, notice: &'static str) {
         let history = History::new(scenario.setup());
         let typed = self.drafts.clone();

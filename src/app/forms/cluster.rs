@@ -1,27 +1,26 @@
-//! The form for a new cluster: what was typed there, before it is a scenario.
+//! The form for creating a cluster.
 
 use crate::scenario::format::Nodes;
 use std::num::ParseIntError;
 use std::str::FromStr;
 
-/// What the form holds. An empty field leaves what is.
+/// The form's raw input. An empty field keeps the current value.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct ClusterDraft {
-    /// The nodes' names, parted by commas, or how many nodes there are.
+    /// Comma-separated node names, or a node count.
     pub nodes: String,
     /// The clients' names.
     pub clients: String,
-    /// Tokens a node.
+    /// Tokens per node.
     pub tokens: String,
-    /// The seed of all chance.
     pub seed: String,
 }
 
 impl ClusterDraft {
-    /// The nodes: a number alone says how many.
+    /// Parses the nodes field as a count or a list of names.
     ///
     /// # Errors
-    /// There is no such number of nodes.
+    /// Fails if the count is out of range.
     pub(in crate::app) fn nodes(&self) -> Result<Option<Nodes>, ParseIntError> {
         if self.nodes.trim().parse::<i128>().is_ok() {
             return Ok(number_in(&self.nodes)?.map(Nodes::Count));
@@ -34,10 +33,10 @@ impl ClusterDraft {
     }
 }
 
-/// The number in a field; none where the field is empty.
+/// Parses a number, returning `None` for an empty field.
 ///
 /// # Errors
-/// The text is no such number.
+/// Fails if the text isn't a valid `T`.
 pub(in crate::app) fn number_in<T: FromStr>(field: &str) -> Result<Option<T>, T::Err> {
     match field.trim() {
         "" => Ok(None),
@@ -45,7 +44,7 @@ pub(in crate::app) fn number_in<T: FromStr>(field: &str) -> Result<Option<T>, T:
     }
 }
 
-/// Names parted by commas or by space; none where there is no text.
+/// Splits on commas, semicolons and whitespace. Returns `None` if there are no names.
 fn names(text: &str) -> Option<Vec<String>> {
     let parts = text.split([',', ';', '\n']).flat_map(str::split_whitespace);
     let names: Vec<String> = parts.map(str::to_owned).collect();

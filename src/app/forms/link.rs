@@ -1,18 +1,15 @@
-//! The form for one link: who sends to whom, and what becomes of it.
+//! The form for setting a rule on one link.
 
 use crate::app::ClusterMsg;
 use crate::scene::{LinkChange, NamedEnd};
 
-/// What the form holds. Ends go by their places in the list.
+/// The form's input. `from` and `to` index the list of endpoints.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LinkDraft {
-    /// Who sends.
     pub from: usize,
-    /// Who receives.
     pub to: usize,
-    /// What becomes of the messages.
     pub change: LinkChange,
-    /// A length of time or a share, where one is needed.
+    /// A duration or a percentage, if `change` needs one.
     pub text: String,
 }
 
@@ -23,19 +20,18 @@ impl Default for LinkDraft {
 }
 
 impl LinkDraft {
-    /// The same from another.
     #[must_use]
     pub fn from(&self, from: usize) -> Self {
         Self { from, ..self.clone() }
     }
 
-    /// The same to another.
     #[must_use]
     pub fn to(&self, to: usize) -> Self {
         Self { to, ..self.clone() }
     }
 
-    /// The same with something else done to the messages; what is needed for that is an example of it.
+    /// Returns a copy with this change. Resets the text to the change's example if that differs from the
+    /// previous one.
     #[must_use]
     pub fn change(&self, change: LinkChange) -> Self {
         let example = change.example().unwrap_or_default();
@@ -46,13 +42,12 @@ impl LinkDraft {
         Self { change, text, ..self.clone() }
     }
 
-    /// The same with this written.
     #[must_use]
     pub fn text(&self, text: String) -> Self {
         Self { text, ..self.clone() }
     }
 
-    /// What makes it so; `None` where these two do not send to each other.
+    /// Returns the message that applies the form, or `None` if these endpoints have no link.
     #[must_use]
     pub fn msg(&self, ends: &[NamedEnd]) -> Option<ClusterMsg> {
         let (from, to) = (ends.get(self.from)?.end, ends.get(self.to)?.end);

@@ -1,22 +1,21 @@
-//! The form of a partition: who goes into which group, and whether that can be done.
+//! The partition form: group assignments and their validation.
 
 use crate::app::ClusterMsg;
 use crate::scene::{End, PartitionPanel, PartitionProblem, StandingGroup};
 use std::collections::BTreeMap;
 
-/// What the form holds. Who was not put anywhere is in the first group.
+/// The form's input. Unassigned endpoints belong to the first group.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct PartitionDraft {
     chosen: BTreeMap<End, u8>,
-    /// Whether the first group alone is cut off from the second.
+    /// Whether to cut only traffic from the first group to the second.
     pub is_one_way: bool,
 }
 
 impl PartitionDraft {
-    /// The groups of the form, by their numbers.
     pub const GROUPS: [u8; 3] = [1, 2, 3];
 
-    /// The form as it would make these groups, as far as it can.
+    /// Fills the form from the first three groups.
     #[must_use]
     pub fn of(groups: &[Vec<End>], is_one_way: bool) -> Self {
         let numbered = Self::GROUPS.into_iter().zip(groups);
@@ -24,7 +23,7 @@ impl PartitionDraft {
         Self { chosen: chosen.collect(), is_one_way }
     }
 
-    /// The form as things stand; empty where everybody reaches everybody.
+    /// Fills the form from the current partition, if any.
     #[must_use]
     pub fn standing(panel: &PartitionPanel) -> Self {
         let members = |group: &StandingGroup| group.members.iter().map(|one| one.end).collect();
@@ -38,13 +37,12 @@ impl PartitionDraft {
         Self::of(&groups, is_one_way)
     }
 
-    /// The group in which somebody is.
     #[must_use]
     pub fn group_of(&self, end: End) -> u8 {
         self.chosen.get(&end).copied().unwrap_or(1)
     }
 
-    /// The same with somebody in this group.
+    /// Returns a copy with `end` moved to `group`.
     #[must_use]
     pub fn with(&self, end: End, group: u8) -> Self {
         let mut next = self.clone();
@@ -52,20 +50,19 @@ impl PartitionDraft {
         next
     }
 
-    /// The same, one way or both.
     #[must_use]
     pub fn one_way(&self, is_one_way: bool) -> Self {
         Self { is_one_way, ..self.clone() }
     }
 
-    /// The numbers of the groups that somebody is in.
+    /// Returns the numbers of the non-empty groups.
     #[must_use]
     pub fn used(&self, panel: &PartitionPanel) -> Vec<u8> {
         let is_used = |group: &u8| panel.ends.iter().any(|one| self.group_of(one.end) == *group);
         Self::GROUPS.into_iter().filter(is_used).collect()
     }
 
-    /// The groups that somebody is in.
+    /// Returns the members of each non-empty group.
     #[must_use]
     pub fn groups(&self, panel: &PartitionPanel) -> Vec<Vec<End>> {
         let of_group = |group: u8| {
@@ -75,7 +72,7 @@ impl PartitionDraft {
         self.used(panel).into_iter().map(of_group).collect()
     }
 
-    /// Why this cannot be done, if it cannot.
+    /// Returns the reason the form can't be applied, if any.
     #[must_use]
     pub fn problem(&self, panel: &PartitionPanel) -> Option<PartitionProblem> {
         let groups = self.groups(panel);
@@ -100,14 +97,14 @@ impl PartitionDraft {
         }
     }
 
-    /// What makes it so.
+    /// Returns the message that applies the form.
     #[must_use]
     pub fn msg(&self, panel: &PartitionPanel) -> ClusterMsg {
         ClusterMsg::Partition { groups: self.groups(panel), one_way: self.is_one_way }
     }
 }
 
-/// Whether somebody cannot reach another, as things stand.
+/// Returns true if `from` currently can't reach `to`.
 fn is_apart(panel: &PartitionPanel, from: End, to: End) -> bool {
     let group_of = |end: End| -> Option<&StandingGroup> {
         panel.groups.iter().find(|group| group.members.iter().any(|member| member.end == end))
@@ -134,7 +131,7 @@ mod tests {
     }
 
     #[test]
-    fn what_cannot_be_done_has_a_reason() {
+    fn invalid_partitions_report_a_reason() {
         let (panel, draft) = (panel(), PartitionDraft::default());
         assert_eq!(draft.problem(&panel), Some(PartitionProblem::OneGroup));
         let two = draft.with(End::Node(3), 3);
@@ -146,7 +143,7 @@ mod tests {
     }
 
     #[test]
-    fn groups_that_are_apart_are_not_parted_again() {
+    fn an_existing_partition_is_rejected() {
         let mut panel = panel();
         let draft = PartitionDraft::default().with(End::Node(3), 2);
         let [first, second] = draft.groups(&panel).try_into().expect("two groups");
@@ -165,7 +162,7 @@ mod tests {
     }
 
     #[test]
-    fn what_was_drawn_stands_in_the_form() {
+    fn the_form_is_filled_from_groups() {
         let groups = [vec![End::Client(0), End::Node(1)], vec![End::Node(0)], vec![End::Node(2)]];
         let draft = PartitionDraft::of(&groups, true);
         assert!(draft.is_one_way);

@@ -1,4 +1,4 @@
-//! An answer while it is being given.
+//! The form for answering a question.
 
 use super::clock_fields::clock_fields;
 use super::spoken::spoken;
@@ -10,19 +10,19 @@ use crate::sim::world::World;
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
-/// What stands in the fields of an answer.
+/// An answer that hasn't been submitted yet.
 #[derive(Clone, Debug, Default)]
 pub(super) struct AnswerDraft {
-    /// The answer that was chosen of those offered.
+    /// The selected multiple-choice option.
     pub chosen: Option<Answer>,
     pub nodes: BTreeSet<u16>,
-    /// Counters by the names of actors; nothing while none was touched.
+    /// Counters by actor name. `None` until one is edited.
     pub clock: Option<Clock>,
     pub number: String,
 }
 
 impl AnswerDraft {
-    /// Returns the fields filled in with this answer, or `None` if the question can't be answered so.
+    /// Fills the form with an answer. Returns `None` if it doesn't fit the question.
     pub(super) fn of(answer: &Answer, prediction: &Prediction, world: &World) -> Option<Self> {
         let mut draft = Self::default();
         match (prediction.form, answer) {
@@ -50,14 +50,13 @@ impl AnswerDraft {
         Some(draft)
     }
 
-    /// A node is part of the answer, or no longer.
     pub(super) fn toggle_node(&mut self, node: u16) {
         if !self.nodes.remove(&node) {
             self.nodes.insert(node);
         }
     }
 
-    /// Whether there is an answer in the fields.
+    /// Returns true if the form holds a complete answer.
     pub(super) fn is_given(&self, prediction: Option<&Prediction>) -> bool {
         prediction.is_some_and(|prediction| match prediction.form {
             Form::Choice => self.chosen.is_some(),
@@ -71,7 +70,6 @@ impl AnswerDraft {
         self.number.trim().parse().ok()
     }
 
-    /// The answer, once it is one.
     pub(super) fn answer(&self, form: Form, world: &World) -> Option<Answer> {
         let name = |node: u16| world.names().node(crate::dynamo::ids::NodeId(node)).to_string();
         match form {
@@ -89,7 +87,7 @@ impl AnswerDraft {
         }
     }
 
-    /// The fields as they are shown. Hands are counted where the speaker asks the room.
+    /// Builds the form for display. `hands` holds the audience's votes in speaker mode.
     pub(super) fn form(
         &self,
         prediction: &Prediction,

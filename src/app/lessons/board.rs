@@ -1,25 +1,22 @@
-//! The moves made in a puzzle, and how they were judged.
+//! The state of a puzzle attempt.
 
 use crate::lesson::Judgment;
 use crate::sim::history::BranchId;
 
-/// The board of a puzzle.
 #[derive(Debug)]
 pub(super) struct Board {
-    /// Commands that were there before the first move.
+    /// The number of commands before the first move.
     pub before: usize,
-    /// What the judge says of the moves; nothing before the first one.
+    /// `None` before the first move.
     pub verdict: Option<Verdict>,
-    /// What will come of the moves if no other follows, and after which moves that was found.
+    /// The predicted result if no more moves are made, cached by branch and command count.
     pub foreseen: Option<((BranchId, usize), Judgment)>,
 }
 
-/// What the judge says of the moves.
 #[derive(Debug)]
 pub(super) enum Verdict {
-    /// What is under way can still change the answer.
+    /// Pending events could still change the result.
     Checking,
-    /// This is the answer.
     Known(Judgment),
 }
 

@@ -1,7 +1,7 @@
-//! The picture of a lesson: its card, and what is lit on the page for it.
+//! Builds a lesson's scene: its card and highlights.
 
 use super::board::Verdict;
-use super::open::{Answered, Course, OpenLesson, Part};
+use super::open::{Answered, OpenLesson, Part, ScriptState};
 use super::spoken::spoken;
 use crate::app::Model;
 use crate::lesson::{Act, Missing, Step, Text};
@@ -14,7 +14,6 @@ use crate::text::page::lesson as words;
 use std::rc::Rc;
 
 impl Model {
-    /// The picture of the lesson that is open.
     pub(super) fn lesson_scene(&self, open: &OpenLesson) -> LessonScene {
         let moment = open.lesson.moment(&self.history, self.time, &open.operations);
         let fill = |text: &Text| Rc::from(text.fill(&moment));
@@ -54,7 +53,7 @@ impl Model {
             is_ready: open.is_ready(),
             is_nudged: open.is_nudged && !open.is_ready(),
         };
-        // A receipt is read, not played with.
+        // Reviewing a receipt is read-only.
         let is_useful =
             |panel: &LessonPanel| open.review.is_none() || *panel == LessonPanel::Versions;
         let uses: Vec<LessonPanel> = open.panels.iter().copied().filter(is_useful).collect();
@@ -89,7 +88,8 @@ impl Model {
                         after: after.map(|after| after.fill(moment).into()),
                         is_done: open.is_over(),
                         is_shown: open.is_shown,
-                        is_missed: open.has_missed && matches!(open.course, Course::Ready),
+                        is_missed: open.has_missed
+                            && matches!(open.script_state, ScriptState::Ready),
                     })
                 }
             },
@@ -117,14 +117,14 @@ impl Model {
         }
     }
 
-    /// The fields of an answer, or, once it was given, what came.
+    /// Returns the answer form, or the result once the learner has answered.
     fn question_part(&self, open: &OpenLesson, step: &Step, moment: &Moment<'_>) -> LessonPart {
         let Some(prediction) = &open.prediction else {
             return LessonPart::Tells { after: None, is_over: false };
         };
         let hands = open.is_speaking.then_some(&open.hands[..]);
         let world = self.history.world();
-        if matches!(open.course, Course::Ready) {
+        if matches!(open.script_state, ScriptState::Ready) {
             return LessonPart::Asks(open.draft.form(prediction, hands, world));
         }
         let given = open.draft.answer(prediction.form, world);
@@ -172,7 +172,7 @@ impl Model {
     }
 }
 
-/// What a screen reader hears: what is told and asked, or, once an answer was given, what has come.
+/// Returns the screen-reader text: the step and its question, or the result after answering.
 fn heard(texts: &[&Option<Rc<str>>], part: &LessonPart) -> Rc<str> {
     let join = |texts: &[&Option<Rc<str>>]| {
         let texts = texts.iter().filter_map(|text| text.as_deref());
@@ -192,7 +192,7 @@ fn heard(texts: &[&Option<Rc<str>>], part: &LessonPart) -> Rc<str> {
     }
 }
 
-/// What keeps a puzzle from being solved: as its author says it, or else as the checkers do.
+/// Describes an unmet puzzle goal, preferring the author's text to the checker's.
 fn missing(missing: &Missing) -> Rc<str> {
     missing.told.as_ref().unwrap_or(&missing.found).as_str().into()
 }

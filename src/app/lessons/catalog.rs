@@ -1,4 +1,4 @@
-//! The list of lessons as it is fetched, and how far this learner has come in each.
+//! The lesson catalog and the learner's progress.
 
 use crate::scenario::json;
 use crate::scene::{LessonList, LessonPath, LessonProgress, LessonRow};
@@ -7,23 +7,21 @@ use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-/// A line of `www/lessons.json`, in which the lessons stand in the order in which they are taken.
+/// An entry in `www/lessons.json`, which lists the lessons in course order.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Listed {
-    /// The name of its file, without `.json`.
+    /// The file name without `.json`.
     pub name: Rc<str>,
-    /// Its title.
     pub title: Rc<str>,
-    /// The question that it answers.
+    /// The question the lesson answers.
     pub question: Rc<str>,
-    /// How long it takes.
     pub minutes: u32,
-    /// The names of those that it builds upon.
+    /// The names of prerequisite lessons.
     #[serde(default)]
     pub needs: Vec<Rc<str>>,
 }
 
-/// The lessons of the path for a lecture; the tour is the path of five minutes.
+/// The lessons on the one-lecture path.
 const LECTURE: [&str; 8] = [
     "one-leader",
     "ring",
@@ -36,39 +34,35 @@ const LECTURE: [&str; 8] = [
 ];
 const TOUR: &str = "tour";
 
-/// The list, as far as it has come.
+/// The catalog and its loading state.
 #[derive(Clone, Debug, Default)]
 pub(super) enum Catalog {
-    /// Nobody has asked for it.
     #[default]
     Unasked,
-    /// It is being fetched.
     Coming,
-    /// It could not be fetched.
     Failed,
     There(Vec<Listed>),
 }
 
-/// How far a learner has come, by the names of the lessons: the furthest step, or 0 for the end.
+/// The furthest step reached in each lesson, by lesson name. 0 means finished.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
 pub(super) struct Progress(BTreeMap<String, u32>);
 
 const TO_THE_END: u32 = 0;
 
 impl Catalog {
-    /// Reads what was fetched, if anything was.
+    /// Parses the fetched catalog. `None` means the fetch failed.
     pub(super) fn read(text: Option<&str>) -> Self {
         text.and_then(|text| serde_json::from_str(text).ok()).map_or(Self::Failed, Self::There)
     }
 
-    /// The lesson after this one.
     pub(super) fn after(&self, name: &str) -> Option<&Listed> {
         let Self::There(listed) = self else { return None };
         let place = listed.iter().position(|one| *one.name == *name)?;
         listed.get(place + 1)
     }
 
-    /// The list as it is shown.
+    /// Builds the list for display.
     pub(super) fn list(&self, path: LessonPath, progress: &Progress) -> LessonList {
         let listed = match self {
             Self::Unasked | Self::Coming => return LessonList::Coming,
@@ -104,12 +98,11 @@ fn is_on(path: LessonPath, name: &str) -> bool {
 }
 
 impl Progress {
-    /// Reads what an earlier visit has left; what cannot be read is no progress.
+    /// Parses stored progress, treating invalid text as no progress.
     pub(super) fn read(text: &str) -> Self {
         serde_json::from_str(text).unwrap_or_default()
     }
 
-    /// The same as text.
     pub(super) fn write(&self) -> String {
         json::or_panic(json::compact(self))
     }
@@ -129,7 +122,7 @@ impl Progress {
         path[furthest..].iter().chain(path).copied().find(|name| !is_done(name))
     }
 
-    /// The learner has come to this step, from 1. True if they had not been as far.
+    /// Records reaching a step (1-based). Returns true if it is the furthest so far.
     pub(super) fn reach(&mut self, name: &str, step: u32) -> bool {
         let furthest = self.0.get(name).copied();
         let is_further = furthest.is_none_or(|before| before != TO_THE_END && step > before);
@@ -139,7 +132,6 @@ impl Progress {
         is_further
     }
 
-    /// The learner has come to the end.
     pub(super) fn finish(&mut self, name: &str) {
         self.0.insert(name.to_owned(), TO_THE_END);
     }
@@ -157,7 +149,7 @@ mod tests {
     }
 
     #[test]
-    fn a_path_shows_its_lessons_with_titles_of_those_before() {
+    fn a_path_lists_its_lessons_with_prerequisite_titles() {
         let progress = Progress::default();
         let LessonList::There { rows, .. } = catalog().list(LessonPath::OneLecture, &progress)
         else {

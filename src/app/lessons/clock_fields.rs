@@ -1,4 +1,4 @@
-//! Whose counters a learner can set who fills in a clock.
+//! Chooses the input fields for a vector clock answer.
 
 use crate::dynamo::clock::Actor;
 use crate::dynamo::ids::{ClientId, NodeId};
@@ -10,8 +10,8 @@ use crate::sim::world::World;
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
-/// A field for every member. Of clients, of what was there from the start and the like there are all or
-/// none, as an answer needs one of them or not: a field alone would give the answer away.
+/// Returns one field per member. If an answer needs another kind of actor, such as a client, adds all actors
+/// of that kind: a single extra field would give the answer away.
 pub(super) fn clock_fields(prediction: &Prediction, set: &Clock, world: &World) -> Vec<ClockEntry> {
     let names = world.names();
     let needed = needed(prediction);
@@ -27,7 +27,7 @@ pub(super) fn clock_fields(prediction: &Prediction, set: &Clock, world: &World) 
     let fields = actors.into_iter();
     let fields = fields.map(|actor| clock_entry(names, actor, counter(&names.actor(actor))));
     let mut fields: Vec<ClockEntry> = fields.collect();
-    // Whoever comes only once the answer is given has no number yet.
+    // Actors that only appear after the question have no ID yet.
     for name in needed {
         if fields.iter().all(|field| *field.actor != *name) {
             fields.push(ClockEntry { actor: name.into(), color: None, counter: counter(name) });
@@ -36,7 +36,7 @@ pub(super) fn clock_fields(prediction: &Prediction, set: &Clock, world: &World) 
     fields
 }
 
-/// The actors of all answers about which there is something to say.
+/// Returns the actors named in any of the question's choices.
 fn needed(prediction: &Prediction) -> BTreeSet<&str> {
     let clocks = prediction.choices.iter().filter_map(|choice| match &choice.answer {
         Answer::Clock(clock) => Some(clock),
@@ -45,8 +45,8 @@ fn needed(prediction: &Prediction) -> BTreeSet<&str> {
     clocks.flat_map(|clock| clock.keys().map(String::as_str)).collect()
 }
 
-/// Actors besides the members, kind by kind: nodes that are none any more, clients, those of clocks that
-/// the file has written, and members that count anew.
+/// Returns the other actors, grouped by kind: former members, clients, actors named in the file, and members
+/// in later epochs.
 fn others(needed: &BTreeSet<&str>, world: &World) -> Vec<Vec<Actor>> {
     let (names, members) = (world.names(), &world.cluster().view.members);
     let numbers = |names: &[Rc<str>]| 0..u16::try_from(names.len()).unwrap_or(u16::MAX);
@@ -56,7 +56,7 @@ fn others(needed: &BTreeSet<&str>, world: &World) -> Vec<Vec<Actor>> {
         numbers(&names.clients).map(|client| Actor::Client(ClientId(client))).collect(),
         numbers(&names.actors).map(Actor::Named).collect(),
     ];
-    // "A#2" is the second epoch of A, which has the number 1.
+    // "A#2" is A's second epoch, with index 1.
     let epochs = needed.iter().filter_map(|name| name.rsplit_once('#')?.1.parse::<u16>().ok());
     let epochs: BTreeSet<u16> = epochs.filter_map(|epoch| epoch.checked_sub(1)).collect();
     let anew = |epoch: u16| members.iter().map(|node| Actor::Node(*node, epoch)).collect();

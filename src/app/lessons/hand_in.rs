@@ -1,4 +1,4 @@
-//! Writes the receipt of the open lesson, and opens one.
+//! Creates and opens lesson receipts.
 
 use super::answer::AnswerDraft;
 use super::open::Part;
@@ -27,8 +27,8 @@ impl OpenLesson {
         }
     }
 
-    /// Fills in the answer that the receipt has for this part. What doesn't fit is kept beside it; at the
-    /// end, so is what was answered at steps that the lesson no longer has.
+    /// Fills in the receipt's answer for this part, or marks it outdated if it doesn't fit. The final part
+    /// also lists answers to steps that were removed.
     pub(super) fn fill_in_received(&mut self, world: &World) {
         let Some(receipt) = &self.receipt else { return };
         let number = self.at + 1;
@@ -48,7 +48,7 @@ impl OpenLesson {
 }
 
 impl Model {
-    /// Asks the browser to copy the link to what was answered and done.
+    /// Asks the browser to copy the receipt's link.
     pub(super) fn copy_receipt(&mut self) {
         let receipt = self.lessons.open.as_ref().map(|open| open.as_receipt());
         if let Some(link) = receipt.and_then(|receipt| receipt.link()) {
@@ -56,7 +56,7 @@ impl Model {
         }
     }
 
-    /// Opens the lesson of a receipt, with its answers.
+    /// Opens a receipt's lesson with its answers filled in.
     pub(in crate::app) fn open_receipt(&mut self, code: &str) {
         let Some(receipt) = Receipt::read(code) else {
             return self.notify(Tone::Error, words::NO_RECEIPT);
@@ -64,7 +64,7 @@ impl Model {
         if let Some(text) = receipt.text.clone() {
             return self.open_own_lesson(&text, 1, Some(receipt));
         }
-        // What is open was gone through with other answers.
+        // The open lesson may hold different answers.
         self.close_lesson();
         self.open_lesson(&receipt.lesson.clone(), 1);
         if let Some(Awaited { receipt: awaited, .. }) = &mut self.lessons.awaited {
@@ -72,9 +72,8 @@ impl Model {
         }
     }
 
-    /// The run in which somebody solved the puzzle takes the place of its board. It stands before the
-    /// first move, and is played like any other.
-    pub(super) fn lay_out_solution(&mut self, first_move: usize) {
+    /// Loads the receipt's puzzle solution and rewinds it to just before the first move.
+    pub(super) fn load_solution(&mut self, first_move: usize) {
         let Some(open) = &self.lessons.open else { return };
         let solution = open.receipt.as_ref().and_then(|receipt| receipt.solution.as_deref());
         let Some(Ok(run)) = solution.map(scenario::parse) else { return };
@@ -82,6 +81,6 @@ impl Model {
         let operations = open.operations.clone();
         let Some(first) = history.commands().get(first_move).cloned() else { return };
         history.seek(first.after);
-        self.take_stand(Stand { history, at: first.at, operations });
+        self.load_run(Stand { history, at: first.at, operations });
     }
 }

@@ -1,4 +1,4 @@
-//! What a step highlights: first what it tells the learner to look at, then what its answer talks about.
+//! Chooses a step's highlights: first its `look` targets, then whatever its answer mentions.
 
 use super::open::{OpenLesson, Part};
 use super::panels::panel;
@@ -14,7 +14,7 @@ impl Model {
         }
         let mut light = Spotlight::default();
         let Part::Step(step) = open.part() else {
-            // A lesson about the ring keeps it explained for its puzzle.
+            // Keep the key highlighted during the puzzle if most steps were about the ring.
             let steps = open.lesson.steps();
             let about_ring = steps.iter().filter(|step| step.look.contains(&Look::Key)).count();
             light.panels.extend((2 * about_ring > steps.len()).then_some(LessonPanel::Key));

@@ -1,4 +1,4 @@
-//! The lesson that is open: where it is, and what the learner has said.
+//! The open lesson's position and the learner's answers.
 
 use super::answer::AnswerDraft;
 use super::board::Board;
@@ -14,77 +14,73 @@ use crate::time::SimTime;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-/// The lesson that is open.
 #[derive(Debug)]
 pub(super) struct OpenLesson {
-    /// By which the list knows it; empty where a file or a link has brought it.
+    /// The name in the catalog. Empty for a custom lesson from a file or link.
     pub name: Rc<str>,
     pub text: Rc<str>,
     pub lesson: Rc<Lesson>,
-    /// The part that is shown, from 0: a step, behind the last one the puzzle, and then the end.
+    /// The index of the current part. The steps come first, then the puzzle, then the ending.
     pub at: usize,
-    /// The part that a link has opened.
+    /// The part at which the lesson was opened.
     pub came_by_link: usize,
-    /// The run as it was when each part began, where that has been seen.
+    /// A snapshot of the run at the start of each visited part.
     pub begun: BTreeMap<usize, Stand>,
-    /// What the names of the file mean in the run.
+    /// Maps the file's named operations to their IDs in the run.
     pub operations: Vec<OpId>,
-    pub course: Course,
+    pub script_state: ScriptState,
     pub draft: AnswerDraft,
     pub prediction: Option<Prediction>,
-    /// What was said at each question, and whether it came so.
+    /// The answered questions, by step index.
     pub answers: BTreeMap<usize, Answered>,
     pub board: Option<Board>,
-    /// The run in which the learner has solved the puzzle.
+    /// The saved run in which the learner solved the puzzle.
     pub solution: Option<String>,
-    /// What somebody else has answered and done, where that is looked at.
+    /// The receipt under review, if any.
     pub receipt: Option<Receipt>,
-    /// Answers of the receipt that don't fit this part. They are shown, but not judged.
+    /// Receipt answers that don't fit this part. They are shown but not graded.
     pub outdated: Vec<Answer>,
-    /// The summary of that receipt, while it is shown.
+    /// The receipt's summary, while it is shown.
     pub review: Option<LessonReview>,
-    /// Whether the page has done what the learner was to do here.
+    /// Whether the learner asked to see the solution.
     pub is_shown: bool,
     pub is_speaking: bool,
-    /// The panels of this part, and the one that is open.
+    /// The panels available in this part.
     pub panels: Vec<LessonPanel>,
     pub panel: Option<LessonPanel>,
-    /// Whether the timeline is unfolded.
+    /// Whether the timeline is expanded.
     pub has_diagram: bool,
-    /// Hands that were raised for each option.
+    /// Audience votes per option.
     pub hands: Vec<u32>,
     /// Whether the learner was asked to try first.
     pub is_nudged: bool,
-    /// Whether the learner has acted, and what was asked for did not come of it.
+    /// Whether the learner acted without completing the task.
     pub has_missed: bool,
-    /// Hints that were asked for here.
+    /// The number of hints requested in this part.
     pub hints: usize,
-    /// Whether the events are lit that led to the answer.
+    /// Whether the events that led to the answer are highlighted.
     pub is_asking_why: bool,
-    /// Where the run stood, and whether it was quiet, when it was last held against what is asked.
+    /// The run's position at the last evaluation, and whether it was idle.
     pub judged: Option<((BranchId, Cursor), bool)>,
 }
 
-/// How far what a step shows has come.
+/// The playback state of a step's script.
 #[derive(Debug, Default)]
-pub(super) enum Course {
-    /// It has not begun, or there is nothing to show.
+pub(super) enum ScriptState {
+    /// Not started, or the step has no script.
     #[default]
     Ready,
-    /// It is being played on this branch.
     Plays(Box<Performance>, BranchId),
-    /// It has been played.
     Over,
 }
 
-/// What a learner has said, and what came.
+/// The learner's prediction and the actual result.
 #[derive(Clone, Debug)]
 pub(super) struct Answered {
     pub said: Option<Answer>,
     pub was: Answer,
 }
 
-/// What a lesson is at.
 #[derive(Clone, Copy, Debug)]
 pub(super) enum Part<'a> {
     Step(&'a Step),
@@ -93,7 +89,7 @@ pub(super) enum Part<'a> {
 }
 
 impl OpenLesson {
-    /// Reads a lesson, and gives the run that belongs to it.
+    /// Parses a lesson and creates its initial run.
     pub(super) fn read(name: &str, text: &str) -> Result<(Self, Shelved), Problem> {
         let lesson = Rc::new(lesson::parse(text)?);
         let Stand { history, at, operations } = lesson.begin(0);
@@ -107,7 +103,7 @@ impl OpenLesson {
             begun: BTreeMap::new(),
             has_missed: false,
             operations,
-            course: Course::Ready,
+            script_state: ScriptState::Ready,
             draft: AnswerDraft::default(),
             prediction: None,
             answers: BTreeMap::new(),
@@ -130,7 +126,7 @@ impl OpenLesson {
         Ok((open, run))
     }
 
-    /// A run of this lesson as one of its own.
+    /// Wraps a history of this lesson as a standalone run.
     pub(super) fn run(&self, history: History, at: SimTime) -> Option<Shelved> {
         scenario::parse(&self.text).ok().map(|scenario| Shelved::new(scenario, history, at))
     }
@@ -144,31 +140,30 @@ impl OpenLesson {
         }
     }
 
-    /// How many parts there are, the end left aside.
+    /// Returns the number of parts, excluding the ending.
     pub(super) fn parts(&self) -> usize {
         self.lesson.steps().len() + usize::from(self.lesson.puzzle().is_some())
     }
 
-    /// Whether the learner has come to the end by themselves and solved the puzzle, if there is one.
+    /// Returns true if the learner solved the puzzle, if any, and didn't just follow a link to the end.
     pub(super) fn has_finished(&self) -> bool {
         let has_solved = self.lesson.puzzle().is_none() || self.solution.is_some();
         self.came_by_link < self.parts() && has_solved
     }
 
-    /// Whether all that the part shows has been seen.
     pub(super) fn is_over(&self) -> bool {
-        matches!(self.course, Course::Over)
+        matches!(self.script_state, ScriptState::Over)
     }
 
-    /// What the button that leads on does.
+    /// Returns the action of the lesson's main button.
     pub(super) fn onward(&self) -> Onward {
         let is_solved = self.board.as_ref().is_some_and(Board::is_solved);
-        match (&self.course, self.part()) {
+        match (&self.script_state, self.part()) {
             _ if self.review.is_some() => Onward::Next,
             (_, Part::End) => Onward::ToList,
-            (Course::Plays(..), _) => Onward::SkipAhead,
-            (Course::Ready, Part::Puzzle(_)) if !is_solved => Onward::ShowMe,
-            (Course::Ready, Part::Step(step)) => match step.act {
+            (ScriptState::Plays(..), _) => Onward::SkipAhead,
+            (ScriptState::Ready, Part::Puzzle(_)) if !is_solved => Onward::ShowMe,
+            (ScriptState::Ready, Part::Step(step)) => match step.act {
                 Act::Tell => Onward::Next,
                 Act::Do(_) => Onward::Play,
                 Act::Ask(_) => Onward::Reveal,
@@ -178,7 +173,7 @@ impl OpenLesson {
         }
     }
 
-    /// Whether the learner has done what is asked here. A speaker asks the room.
+    /// Returns true if the learner has done what this part asks. Speakers don't have to answer.
     pub(super) fn is_ready(&self) -> bool {
         match self.onward() {
             Onward::Reveal => self.is_speaking || self.draft.is_given(self.prediction.as_ref()),
@@ -187,7 +182,6 @@ impl OpenLesson {
         }
     }
 
-    /// The steps that belong to the part.
     pub(super) fn script(&self) -> Option<Script> {
         match self.part() {
             Part::Step(Step { act: Act::You(task), .. }) => Some(task.show.clone()),
@@ -197,7 +191,7 @@ impl OpenLesson {
         }
     }
 
-    /// Takes down what the learner says, or asks for.
+    /// Records the learner's input for the current part.
     pub(super) fn note(&mut self, msg: LessonMsg) {
         let choices = self.prediction.as_ref().map_or(&[][..], |prediction| &prediction.choices);
         match msg {
@@ -230,9 +224,9 @@ impl OpenLesson {
         }
     }
 
-    /// What was said and asked for belongs to the part before.
+    /// Resets all per-part state.
     pub(super) fn forget_part(&mut self) {
-        self.course = Course::Ready;
+        self.script_state = ScriptState::Ready;
         self.draft = AnswerDraft::default();
         self.prediction = None;
         self.board = None;

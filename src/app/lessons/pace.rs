@@ -1,7 +1,7 @@
-//! How fast a lesson or the first minute plays. Messages move slowly enough to follow. Where nothing new can be seen for a
-//! while, time runs fast, and the page says how much passes.
+//! Controls playback speed in lessons and the first minute. Messages move slowly enough to follow. Idle
+//! stretches are fast-forwarded, with a caption saying how much time passes.
 
-use super::open::{Course, Part};
+use super::open::{Part, ScriptState};
 use super::state::Stretch;
 use crate::app::Model;
 use crate::lesson::Act;
@@ -11,18 +11,17 @@ use crate::text::page::lesson as words;
 use crate::time::{SimDuration, SimTime};
 use std::rc::Rc;
 
-/// What is idle takes this long on the screen at most.
-const IDLE_US_MOST: u64 = 1_200_000;
-/// A message that is alone on its way takes as long as one of this latency.
+/// The longest real time an idle stretch may take.
+const IDLE_US_MAX: u64 = 1_200_000;
+/// A lone slow message is sped up to look as if it had this latency.
 const HOP: SimDuration = SimDuration::from_ms(15);
-/// From this length on the page says that time passes.
-const TOLD: SimDuration = SimDuration::from_ms(100);
-/// What repeats itself for long plays twice as fast after every so many stretches, once it has been seen
-/// this often.
+/// The shortest stretch that gets a "time passes" caption.
+const CAPTION_MIN: SimDuration = SimDuration::from_ms(100);
+/// After `SPEED_UP_AFTER` stretches, the speed doubles each time this many more have played.
 const TWICE_AS_FAST_EVERY: u32 = 5;
-const SEEN_CALMLY: u32 = 12;
-/// Steps that are looked ahead at most.
-const STEPS_MOST: u32 = 50_000;
+const SPEED_UP_AFTER: u32 = 12;
+/// The look-ahead limit, in simulation steps.
+const LOOK_AHEAD_MAX: u32 = 50_000;
 
 impl Stretch {
     fn length(&self) -> SimDuration {
@@ -31,7 +30,7 @@ impl Stretch {
 }
 
 impl Model {
-    /// Returns how many times as fast as usual a lesson plays here, at least this.
+    /// Returns the speed multiplier at the playhead. Outside lessons and the first minute, this is `usual`.
     pub(in crate::app) fn lesson_pace(&mut self, usual: u64) -> u64 {
         if !self.is_in_lesson() && !self.is_in_first_minute() {
             return usual;
@@ -44,7 +43,7 @@ impl Model {
         let stretch = known.unwrap_or_else(|| {
             let until = self.next_seen();
             self.lessons.stretches += 1;
-            let repeated = self.lessons.stretches.saturating_sub(SEEN_CALMLY);
+            let repeated = self.lessons.stretches.saturating_sub(SPEED_UP_AFTER);
             let hurry = 1 << (repeated / TWICE_AS_FAST_EVERY).min(20);
             let pace = self.pace_until(until, usual) * hurry;
             Stretch { branch: here.0, done: here.1, from: self.time, until, pace }
@@ -56,43 +55,45 @@ impl Model {
         stretch.pace
     }
 
-    /// Begins anew with the usual pace, because somebody did something.
-    pub(in crate::app) fn calm_down(&mut self) {
+    /// Resets the speed-up after a user action.
+    pub(in crate::app) fn reset_pace(&mut self) {
         self.lessons.stretches = 0;
     }
 
-    /// Returns what is said of the time that runs fast now.
+    /// Returns the caption for the stretch being fast-forwarded.
     pub(super) fn passing(&self) -> Option<Rc<str>> {
         let stretch = self.lessons.stretch.filter(|_| self.is_moving())?;
         let is_here = (stretch.from..stretch.until).contains(&self.time);
-        (is_here && stretch.pace > 1 && stretch.length() >= TOLD)
+        (is_here && stretch.pace > 1 && stretch.length() >= CAPTION_MIN)
             .then(|| words::passes(stretch.length()).into())
     }
 
-    /// Returns how fast time runs up to the next thing that can be seen.
+    /// Returns the speed multiplier up to the next visible event.
     fn pace_until(&self, until: SimTime, usual: u64) -> u64 {
         let length = until.since(self.time).as_us();
         if !self.is_waiting() {
-            // A learner who can still act needs the time that a message takes.
+            // Don't speed up while the learner can still act on a message.
             let pace = if self.is_learners_turn() { 1 } else { length / HOP.as_us() };
             return pace.max(usual);
         }
-        let idle = (self.speed.us_a_second() * IDLE_US_MOST / 1_000_000).max(1);
-        if length >= TOLD.as_us() { length.div_ceil(idle) } else { usual }
+        let idle = (self.speed.us_a_second() * IDLE_US_MAX / 1_000_000).max(1);
+        if length >= CAPTION_MIN.as_us() { length.div_ceil(idle) } else { usual }
     }
 
-    /// Whether the learner may act while messages are under way.
+    /// Returns true if the learner may act while messages are in flight.
     fn is_learners_turn(&self) -> bool {
         let Some(open) = &self.lessons.open else { return false };
-        match (&open.course, open.part()) {
+        match (&open.script_state, open.part()) {
             _ if open.review.is_some() => false,
-            (Course::Ready, Part::Puzzle(puzzle)) => self.moves_made() < usize::from(puzzle.moves),
-            (Course::Ready, Part::Step(step)) => matches!(step.act, Act::You(_)),
+            (ScriptState::Ready, Part::Puzzle(puzzle)) => {
+                self.moves_made() < usize::from(puzzle.moves)
+            }
+            (ScriptState::Ready, Part::Step(step)) => matches!(step.act, Act::You(_)),
             _ => false,
         }
     }
 
-    /// Returns when something new can be seen next: read from the run, or, at its end, found in a copy.
+    /// Returns the time of the next visible event. At the live edge, simulates a copy of the run to find it.
     fn next_seen(&self) -> SimTime {
         let crossed = |event: &TraceEvent| match event.kind {
             TraceKind::Lost(..) => Some(event.at + CROSS).filter(|until| *until > self.time),
@@ -110,12 +111,15 @@ impl Model {
             return next.map_or(self.history.edge_world().now(), |event| event.at);
         }
         let mut history = self.history.aside();
-        let mut performance = self.lessons.open.as_ref().and_then(|open| match &open.course {
-            Course::Plays(performance, _) if self.is_performing() => Some(performance.clone()),
-            _ => None,
-        });
+        let mut performance =
+            self.lessons.open.as_ref().and_then(|open| match &open.script_state {
+                ScriptState::Plays(performance, _) if self.is_performing() => {
+                    Some(performance.clone())
+                }
+                _ => None,
+            });
         let mut until = self.time;
-        for _ in 0..STEPS_MOST {
+        for _ in 0..LOOK_AHEAD_MAX {
             let known = history.world().trace_length();
             let next = match &performance {
                 Some(performance) => performance.next_at(&history),
@@ -136,7 +140,7 @@ impl Model {
         until
     }
 
-    /// Whether this can be seen on the stage.
+    /// Returns true if the event is visible on the stage.
     fn is_seen(&self, event: &TraceEvent) -> bool {
         match &event.kind {
             TraceKind::Sent(flight) | TraceKind::Delivered(flight) | TraceKind::Lost(flight, _) => {

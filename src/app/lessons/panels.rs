@@ -1,4 +1,4 @@
-//! Which panels a step of a lesson needs. Most need none, and only one is open at a time.
+//! Chooses the panels for a lesson step. Most steps need none, and only one is open at a time.
 
 use super::open::{OpenLesson, Part};
 use crate::dynamo::policy::Policy;
@@ -9,7 +9,7 @@ use crate::sim::command::Command;
 use crate::sim::world::World;
 
 impl OpenLesson {
-    /// Finds the panels of the part that begins in this run, and opens the first.
+    /// Finds the panels the current part needs and opens one. `trial` is a disposable copy of the run.
     pub(super) fn choose_panels(&mut self, mut trial: Stand) {
         let world = std::rc::Rc::clone(trial.history.world());
         let looks = |step: &Step| -> Vec<LessonPanel> {
@@ -38,10 +38,10 @@ impl OpenLesson {
         self.panels = needed.chain(allowed).chain(looked_at).collect();
         self.has_diagram = self.panels.contains(&LessonPanel::Diagram);
         self.panels.retain(|panel| panel.is_card());
-        // A learner who has requests to make starts at a client.
+        // Prefer a client panel if the learner has to send requests.
         let client = self.panels.iter().find(|panel| matches!(panel, LessonPanel::Client(_)));
         self.panel = client.or(self.panels.first()).copied();
-        // Other authors' puzzles may count on the rules, and on letting time pass, for these moves.
+        // Custom puzzles may also need the Rules panel and the wait buttons for these moves.
         let has_skew =
             matches!(self.part(), Part::Puzzle(puzzle) if puzzle.allow.contains(&MoveWord::Skew));
         if self.name.is_empty() && (has_skew || self.panels.contains(&LessonPanel::Network)) {

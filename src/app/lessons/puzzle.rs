@@ -1,4 +1,4 @@
-//! A puzzle on the stage: moves are counted, judged and taken back.
+//! Counts, restricts and evaluates puzzle moves.
 
 use super::board::{Board, Verdict};
 use super::open::Part;
@@ -7,23 +7,22 @@ use crate::sim::command::Command;
 use crate::text::page::lesson as words;
 
 impl Model {
-    /// The moves of a puzzle are counted from here.
+    /// Starts counting moves from the current position.
     pub(super) fn begin_moves(&mut self) {
         let before = self.history.done().len();
         if let Some(open) = &mut self.lessons.open {
             open.board = Some(Board { before, verdict: None, foreseen: None });
         }
-        self.lay_out_solution(before);
+        self.load_solution(before);
     }
 
-    /// How many moves were made.
     pub(super) fn moves_made(&self) -> usize {
         let board = self.lessons.open.as_ref().and_then(|open| open.board.as_ref());
         board.map_or(0, |board| self.history.done().len().saturating_sub(board.before))
     }
 
-    /// Whether this may be done here. In a puzzle only some things may, and only so often: who tries
-    /// another is told so.
+    /// Returns true if the command is allowed, and otherwise tells the user why not. Puzzles limit the kind
+    /// and number of moves.
     pub(in crate::app) fn allows(&mut self, command: &Command) -> bool {
         let open = self.lessons.open.as_ref().filter(|_| self.is_in_lesson());
         let Some(Part::Puzzle(puzzle)) = open.map(|open| open.part()) else { return true };
@@ -41,13 +40,13 @@ impl Model {
         false
     }
 
-    /// Whether the last thing that was done may be taken back: the board of a puzzle stays.
+    /// Returns false if undo would remove part of a puzzle's setup.
     pub(in crate::app) fn may_undo(&self) -> bool {
         let open = self.lessons.open.as_ref().filter(|_| self.is_in_lesson());
         open.is_none_or(|open| open.board.is_none()) || self.moves_made() > 0
     }
 
-    /// Judges the moves. While something is under way the answer counts only if that can't change it.
+    /// Evaluates the moves. The verdict is final only if pending events can't change it.
     pub(super) fn judge_moves(&mut self, is_quiet: bool) {
         let moves = self.moves_made();
         let after = (self.history.current(), self.history.done().len());
@@ -55,7 +54,7 @@ impl Model {
         let (Some(open), Some(moment)) = (&self.lessons.open, self.moment()) else { return };
         let (Part::Puzzle(puzzle), Some(board)) = (open.part(), &open.board) else { return };
         let foreseen = board.foreseen.as_ref().filter(|(moves, _)| *moves == after);
-        // Who looks back at what they did changes nothing about it.
+        // Rewinding doesn't change the verdict.
         let is_settled = board.is_known() && (!is_at_edge || foreseen.is_some() && !is_quiet);
         if open.is_shown || is_settled && moves > 0 {
             return;

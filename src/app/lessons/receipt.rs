@@ -1,5 +1,5 @@
-//! A receipt: what a learner has answered in a lesson, and how they solved its puzzle, as a short code.
-//! Who opens it goes through the same lesson with these answers.
+//! A receipt encodes a learner's answers and puzzle solution as a short code. Opening it replays the lesson
+//! with those answers.
 
 use super::revisions;
 use crate::lesson::Answer;
@@ -9,16 +9,15 @@ use serde::de::DeserializeOwned;
 use serde_json::{Map, Value};
 use std::collections::BTreeMap;
 
-/// What a learner has answered and done.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 pub(in crate::app) struct Receipt {
     pub lesson: String,
     /// The edition of the lesson that the step numbers refer to.
     pub edition: usize,
-    /// The lesson itself, where no list has it.
+    /// The source of a custom lesson.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub text: Option<String>,
-    /// By the numbers of the steps, from 1.
+    /// Keyed by step number, starting at 1.
     pub answers: BTreeMap<usize, Answer>,
     /// The run in which the puzzle was solved, as a scenario.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -35,7 +34,7 @@ pub(in crate::app) struct Receipt {
 }
 
 impl Receipt {
-    /// Reads a code. Another version may have written it: parts that this one doesn't know are left out.
+    /// Decodes a receipt, ignoring unknown fields written by other versions.
     pub(super) fn read(code: &str) -> Option<Self> {
         let written: Map<String, Value> = serde_json::from_str(&link::unpack(code).ok()?).ok()?;
         let text: Option<String> = part(written.get("text"));
@@ -51,7 +50,7 @@ impl Receipt {
             code: Some(code.to_owned()),
             ..Self::default()
         };
-        // A lesson that travels inside its receipt can't have changed.
+        // A lesson embedded in its receipt can't have changed.
         if receipt.text.is_none() {
             receipt.migrate();
         }
@@ -73,7 +72,8 @@ impl Receipt {
         self.edition = revisions::edition(&self.lesson);
     }
 
-    /// The link to it. One that was read keeps its own, with all that this version left out.
+    /// Returns the receipt's link. A decoded receipt reuses its original code, which preserves unknown
+    /// fields.
     pub(super) fn link(&self) -> Option<String> {
         match &self.code {
             Some(code) => Some(format!("receipt={code}")),
@@ -82,7 +82,7 @@ impl Receipt {
     }
 }
 
-/// Reads a part of a receipt, if it is there and what it should be.
+/// Deserializes a field, returning `None` if it is missing or invalid.
 fn part<T: DeserializeOwned>(written: Option<&Value>) -> Option<T> {
     serde_json::from_value(written?.clone()).ok()
 }

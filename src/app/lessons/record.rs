@@ -1,5 +1,5 @@
-//! A lesson that is made of the run in the sandbox: what was done becomes its steps, and a teacher adds what
-//! is told and asked. What comes of it is a file like those of all lessons.
+//! Turns the sandbox run into a lesson file. The run's commands become steps, and the teacher adds text and
+//! questions.
 
 mod edit;
 mod menu;
@@ -19,28 +19,28 @@ use menu::Menu;
 use serde_json::{Value, json};
 use std::rc::Rc;
 
-/// A run has no more steps for a lesson than this.
+/// The maximum number of steps in a recorded lesson.
 const STEPS_MAX: usize = 24;
 
-/// A lesson in the making.
+/// A lesson being edited.
 #[derive(Debug)]
 pub(super) struct Recording {
-    /// The file without what happens in it.
+    /// The scenario without its script.
     file: File,
     title: String,
     question: String,
     beats: Vec<Beat>,
     faults: Vec<Rc<str>>,
-    /// Steps that there was no room for.
+    /// The number of steps dropped because of `STEPS_MAX`.
     left_out: usize,
 }
 
-/// What was done while something was under way, and what is said of it.
+/// One lesson step: the commands between two idle periods, and the teacher's text.
 #[derive(Debug, Default)]
 struct Beat {
     deed: String,
     script: Vec<Step>,
-    /// The operation that can be asked about.
+    /// The question this step can ask, and the ID of its operation.
     asks: Option<(RecordedQuestion, String)>,
     menu: Menu,
     is_asking: bool,
@@ -51,16 +51,16 @@ struct Beat {
 }
 
 impl Recording {
-    /// Makes steps of the current branch up to its edge. `None` where nothing was done in it.
+    /// Splits the current branch into steps. Returns `None` if it has no commands.
     fn of(scenario: &Scenario, history: &History) -> Option<Self> {
         let mut file = scenario::saved(scenario, history);
         let script = file.script.replace(Vec::new()).unwrap_or_default();
-        let mut course = history.aside();
-        let commands = course.commands().to_vec();
+        let mut replay = history.aside();
+        let commands = replay.commands().to_vec();
         let (mut beats, mut last): (Vec<Beat>, SimTime) = (Vec::new(), SimTime::ZERO);
         for (number, (logged, mut step)) in commands.iter().zip(script).enumerate() {
-            course.seek(logged.after);
-            let is_new = course.world().is_quiet() || beats.is_empty();
+            replay.seek(logged.after);
+            let is_new = replay.world().is_quiet() || beats.is_empty();
             if is_new {
                 beats.push(Beat::default());
             }
@@ -89,7 +89,7 @@ impl Recording {
         (!recording.beats.is_empty()).then_some(recording)
     }
 
-    /// Finds the answers by playing a draft in which every step asks.
+    /// Finds the answers by playing a draft with a question at every step.
     fn fill_menus(&mut self) {
         let draft = self.text(words::HEADING, self.beats.iter().map(Beat::draft_step).collect());
         let Ok(draft) = lesson::parse(&draft) else { return };
@@ -128,7 +128,7 @@ impl Recording {
         })
     }
 
-    /// The lesson as a file.
+    /// Serializes the lesson.
     fn text(&self, title: &str, steps: Vec<LessonStep>) -> String {
         let minutes = u8::try_from(self.beats.len().div_ceil(2)).unwrap_or(u8::MAX);
         let lesson =
@@ -138,7 +138,7 @@ impl Recording {
         scenario::written_for_people(&file)
     }
 
-    /// The file, or nothing where something is wrong with it, which is told then.
+    /// Validates and serializes the lesson. On failure, fills `faults` and returns `None`.
     fn checked(&mut self) -> Option<String> {
         let missing =
             |(beat, number): (&Beat, usize)| Some(words::at_step(number, beat.missing()?).into());
@@ -153,7 +153,6 @@ impl Recording {
         self.faults.is_empty().then_some(text)
     }
 
-    /// As it is shown.
     pub(super) fn panel(&self) -> RecordingPanel {
         let step = |beat: &Beat| RecordedStep {
             deed: beat.deed.as_str().into(),
@@ -224,7 +223,7 @@ impl Beat {
     }
 }
 
-/// What can be asked about a request, which is named for it.
+/// Returns the question to ask about a request, assigning the request an ID if it has none.
 fn asked(action: &mut Action, number: usize) -> Option<(RecordedQuestion, String)> {
     let (id, question) = match action {
         Action::Put(put) | Action::Delete(put) => (&mut put.id, RecordedQuestion::Outcome),

@@ -1,4 +1,4 @@
-//! What a receipt shows first: each question with its answer, and the puzzle as somebody solved it.
+//! Builds a receipt's summary: each question with its answer, and the puzzle solution.
 
 use super::answer::AnswerDraft;
 use super::open::OpenLesson;
@@ -13,7 +13,7 @@ use crate::text::page::lesson_list as words;
 use std::rc::Rc;
 
 impl Model {
-    /// Shows what the receipt holds, and replays the puzzle beside it.
+    /// Shows the receipt's summary and replays the puzzle solution beside it.
     pub(super) fn show_review(&mut self) {
         let Some(open) = &self.lessons.open else { return };
         let Some(receipt) = &open.receipt else { return };
@@ -26,7 +26,7 @@ impl Model {
         let retired_puzzle = receipt.has_retired_solution.then(|| retired_puzzle(at));
         if open.lesson.puzzle().is_none() {
             let stand = open.lesson.begin(at);
-            self.take_stand(stand);
+            self.load_run(stand);
         }
         self.enter(at);
         let Some(open) = &mut self.lessons.open else { return };
@@ -49,7 +49,7 @@ impl Model {
     }
 }
 
-/// Each question of the lesson with its answer in the receipt.
+/// Returns one row per question, with the receipt's answer.
 fn rows(open: &OpenLesson, receipt: &Receipt) -> Vec<ReviewRow> {
     let steps = open.lesson.steps().iter().enumerate();
     let row = |(at, step): (usize, &Step)| match &step.act {
@@ -87,7 +87,8 @@ fn retired_puzzle(at: usize) -> ReviewRow {
     }
 }
 
-/// Whether the moves in the receipt solve the puzzle. `None` where the lesson has none, or a new one.
+/// Checks whether the receipt's moves solve the puzzle. Returns `None` if there is no puzzle or it has
+/// changed.
 fn is_solved(lesson: &Lesson, receipt: &Receipt) -> Option<bool> {
     let puzzle = lesson.puzzle().filter(|_| !receipt.has_retired_solution)?;
     let Some(Ok(run)) = receipt.solution.as_deref().map(scenario::parse) else {

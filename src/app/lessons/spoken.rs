@@ -1,4 +1,4 @@
-//! Answers as people say them. Files and reports spell them in words of their own.
+//! Formats answers for learners. Files and reports use a different notation.
 
 use crate::dynamo::message::Outcome;
 use crate::dynamo::value::Value as Stored;
@@ -8,7 +8,6 @@ use crate::sim::world::World;
 use crate::text::page::lesson as words;
 use std::rc::Rc;
 
-/// Says an answer to this question.
 pub(super) fn spoken(answer: &Answer, prediction: &Prediction, world: &World) -> Rc<str> {
     let (outcome, (kind, client)) = match (answer, prediction.about) {
         (Answer::Outcome(outcome), Some(about)) => (outcome, about),

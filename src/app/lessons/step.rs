@@ -1,6 +1,6 @@
-//! From step to step: what one shows is played in the run on the stage, at the pace of the page.
+//! Navigates between lesson steps and plays their scripts on the stage.
 
-use super::open::{Answered, Course, Part};
+use super::open::{Answered, Part, ScriptState};
 use crate::app::{LessonMsg, Model, Playback, Request};
 use crate::lesson::{Act, Stand, Step};
 use crate::link;
@@ -10,8 +10,8 @@ use crate::time::SimTime;
 use std::rc::Rc;
 
 impl Model {
-    /// What a learner does at a step.
-    pub(super) fn take_part(&mut self, msg: LessonMsg) {
+    /// Handles a message for the current step.
+    pub(super) fn update_step(&mut self, msg: LessonMsg) {
         if !self.is_in_lesson() {
             return;
         }
@@ -28,18 +28,18 @@ impl Model {
         }
     }
 
-    /// Begins with a step, from 1, as a link does: all before it has happened as the file has it.
+    /// Jumps to a step (1-based), running all earlier steps as scripted.
     pub(super) fn begin_at(&mut self, step: u32) {
         let Some(open) = &mut self.lessons.open else { return };
         let at = usize::try_from(step.saturating_sub(1)).unwrap_or(usize::MAX).min(open.parts());
         open.begun.clear();
         open.came_by_link = at;
         let stand = open.lesson.begin(at);
-        self.take_stand(stand);
+        self.load_run(stand);
         self.enter(at);
     }
 
-    /// The link to the step that is on the stage.
+    /// Returns the link to the current step.
     pub(in crate::app) fn lesson_link(&self) -> Option<String> {
         let open = self.lessons.open.as_ref().filter(|_| self.is_in_lesson())?;
         if let Some(receipt) = &open.receipt {
@@ -52,19 +52,19 @@ impl Model {
         })
     }
 
-    /// Tells the browser where the learner is.
+    /// Updates the URL and the stored progress.
     pub(super) fn show_step(&mut self) {
         let Some(link) = self.lesson_link() else { return };
         let lessons = &mut self.lessons;
         let Some(open) = &lessons.open else { return };
         let step = u32::try_from(open.at + 1).unwrap_or(u32::MAX);
         lessons.requests.push(Request::ShowAddress(link));
-        // Who looks at what somebody else has done has not come further.
+        // Custom lessons and receipt reviews don't count as progress.
         if open.name.is_empty() || open.receipt.is_some() {
             return;
         }
         let is_further = match open.part() {
-            // A link to the end, or a solution that was shown, finishes nothing.
+            // Linking to the end or viewing the solution doesn't complete a lesson.
             Part::End if open.has_finished() => {
                 lessons.progress.finish(&open.name);
                 true
@@ -77,7 +77,7 @@ impl Model {
         }
     }
 
-    /// Does what the button that leads on says. Who has not tried is asked to, once.
+    /// Performs the main button's action. If the learner hasn't tried yet, the first press only prompts them.
     fn onward(&mut self) {
         let Some(open) = &mut self.lessons.open else { return };
         if !open.is_ready() && !open.is_nudged {
@@ -93,14 +93,13 @@ impl Model {
         }
     }
 
-    /// What the learner was to do is done before their eyes: in a puzzle on a fresh board, for their own
-    /// moves may have led elsewhere.
+    /// Plays the solution. Puzzles are reset first, since the learner's moves could break it.
     fn show_how(&mut self) {
         if let Some(open) = &self.lessons.open
             && let Part::Puzzle(puzzle) = open.part()
         {
             let board = open.lesson.board(puzzle);
-            self.take_stand(board);
+            self.load_run(board);
         }
         if let Some(open) = &mut self.lessons.open {
             open.is_shown = true;
@@ -108,7 +107,7 @@ impl Model {
         self.perform();
     }
 
-    /// To the step before, as it was when it began.
+    /// Returns to the start of the previous step.
     fn back(&mut self) {
         let Some(open) = &self.lessons.open else { return };
         match open.at.checked_sub(1).filter(|_| open.review.is_none()) {
@@ -117,7 +116,7 @@ impl Model {
         }
     }
 
-    /// The step from its beginning.
+    /// Restarts the current step.
     pub(super) fn again(&mut self) {
         let Some(open) = &self.lessons.open else { return };
         if open.review.is_some() {
@@ -125,13 +124,13 @@ impl Model {
         }
         let at = open.at;
         self.begin_part(at);
-        self.play_by_itself();
+        self.autoplay();
     }
 
     fn begin_part(&mut self, at: usize) {
         let Some(open) = &mut self.lessons.open else { return };
         let stand = open.begun.remove(&at).unwrap_or_else(|| open.lesson.begin(at));
-        self.take_stand(stand);
+        self.load_run(stand);
         self.enter(at);
     }
 
@@ -148,21 +147,21 @@ impl Model {
             }
             let mut stand = Stand { history: self.history.aside(), at: self.time, operations };
             stand.play(&lesson, setup);
-            self.take_stand(stand);
+            self.load_run(stand);
         }
         self.enter(at + 1);
-        self.play_by_itself();
+        self.autoplay();
     }
 
-    /// What asks for nothing begins at once.
-    fn play_by_itself(&mut self) {
+    /// Starts the step's script if it needs no input.
+    fn autoplay(&mut self) {
         if self.lessons.open.as_ref().is_some_and(|open| open.onward() == Onward::Play) {
             self.perform();
         }
     }
 
-    /// The run on the stage is this one from now on.
-    pub(super) fn take_stand(&mut self, stand: Stand) {
+    /// Replaces the current run and pauses.
+    pub(super) fn load_run(&mut self, stand: Stand) {
         let Stand { history, at, operations } = stand;
         (self.history, self.time) = (history, at);
         self.pause();
@@ -172,13 +171,13 @@ impl Model {
         self.name_first_branch();
         self.selection.message = None;
         self.selection.request = None;
-        self.forget_pictures();
+        self.clear_caches();
         if let Some(open) = &mut self.lessons.open {
             open.operations = operations;
         }
     }
 
-    /// A part begins in the run as it stands; a puzzle in one of its own.
+    /// Starts a part. Steps continue the current run; a puzzle gets a new one.
     pub(super) fn enter(&mut self, at: usize) {
         self.close_panels();
         let Some(open) = &mut self.lessons.open else { return };
@@ -190,7 +189,7 @@ impl Model {
             Part::Step(_) | Part::End => None,
         };
         if let Some(board) = board {
-            self.take_stand(board);
+            self.load_run(board);
             self.begin_moves();
         }
         self.follow_clients();
@@ -211,13 +210,13 @@ impl Model {
         self.show_step();
     }
 
-    /// The run as it stands, with what the names of the file mean in it.
+    /// Returns the current moment, with the lesson's operation names resolved.
     pub(super) fn moment(&self) -> Option<Moment<'_>> {
         let open = self.lessons.open.as_ref()?;
         Some(open.lesson.moment(&self.history, self.time, &open.operations))
     }
 
-    /// Finds the answers to a question as the run stands.
+    /// Computes the question's answers from the current state of the run.
     fn predict(&mut self) {
         let Some(open) = &self.lessons.open else { return };
         let Part::Step(Step { act: Act::Ask(question), .. }) = open.part() else { return };
@@ -227,7 +226,7 @@ impl Model {
         }
     }
 
-    /// Begins to play what the part shows, at the end of all that has happened.
+    /// Starts the part's script at the live edge.
     fn perform(&mut self) {
         self.pause();
         if !self.history.is_at_edge() {
@@ -238,33 +237,35 @@ impl Model {
         let Some(script) = open.script() else { return };
         let (history, operations) = (&mut self.history, &open.operations);
         let performance = open.lesson.perform(&script, history, self.time, operations);
-        open.course = Course::Plays(Box::new(performance), history.current());
+        open.script_state = ScriptState::Plays(Box::new(performance), history.current());
         self.selection.request = None;
         self.playback = Playback::Following;
         self.perform_until(Some(self.time));
     }
 
-    /// Whether what comes next on the stage is a part's to say.
+    /// Returns true if a lesson script is driving the run.
     pub(in crate::app) fn is_performing(&self) -> bool {
         let open = self.lessons.open.as_ref().filter(|_| self.is_in_lesson());
         let plays = |branch| branch == self.history.current() && self.history.is_at_edge();
-        open.is_some_and(|open| matches!(open.course, Course::Plays(_, branch) if plays(branch)))
+        open.is_some_and(
+            |open| matches!(open.script_state, ScriptState::Plays(_, branch) if plays(branch)),
+        )
     }
 
-    /// When the next thing happens that is part of what is played.
+    /// Returns the time of the playing script's next event.
     pub(in crate::app) fn next_performed(&self) -> Option<SimTime> {
-        match &self.lessons.open.as_ref()?.course {
-            Course::Plays(performance, _) => performance.next_at(&self.history),
+        match &self.lessons.open.as_ref()?.script_state {
+            ScriptState::Plays(performance, _) => performance.next_at(&self.history),
             _ => None,
         }
     }
 
-    /// All happens that is due up to this time, or up to the end.
+    /// Advances the script to `until`, or to its end if `None`.
     pub(in crate::app) fn perform_until(&mut self, until: Option<SimTime>) {
         let Some(open) = &mut self.lessons.open else { return };
-        let Course::Plays(performance, _) = &mut open.course else { return };
+        let ScriptState::Plays(performance, _) = &mut open.script_state else { return };
         let is_over = performance.go_on(&mut self.history, until.unwrap_or(SimTime(u64::MAX)))
-            // What nothing will bring about any more is not waited for.
+            // Stop waiting if no events are left.
             || performance.next_at(&self.history).is_none();
         let now = self.history.world().now().max(performance.now());
         let reached = until.filter(|_| !is_over).unwrap_or(now);
@@ -285,11 +286,11 @@ impl Model {
         }
     }
 
-    /// What was played is over: an answer is held against it.
+    /// Pauses, then records the learner's answer and the actual result.
     fn end_performance(&mut self) {
         self.playback = Playback::Paused;
         let Some(open) = &mut self.lessons.open else { return };
-        open.course = Course::Over;
+        open.script_state = ScriptState::Over;
         let world = self.history.world();
         if let Part::Step(Step { act: Act::Ask(question), .. }) = open.part()
             && let Some(prediction) = &open.prediction
@@ -302,20 +303,21 @@ impl Model {
         self.lesson_changed();
     }
 
-    /// Looks after the lesson when something may have happened: whether the learner has done what was
-    /// asked, and whether a question has another answer now.
+    /// Re-evaluates the current question, task or puzzle if the run has changed.
     pub(in crate::app) fn follow_lesson(&mut self) {
-        // Frames come often, and most of them in the sandbox.
+        // This runs on every frame, so return early in the sandbox.
         if !self.is_in_lesson() {
             return;
         }
         let now = (self.history.current(), self.history.cursor());
         let is_quiet = self.is_quiet();
         let Some(open) = &mut self.lessons.open else { return };
-        match open.course {
-            // Who acts in the past goes another way than what was being played.
-            Course::Plays(_, branch) if branch != now.0 => open.course = Course::Ready,
-            Course::Plays(..) | Course::Over => return,
+        match open.script_state {
+            // Branching abandons the script.
+            ScriptState::Plays(_, branch) if branch != now.0 => {
+                open.script_state = ScriptState::Ready
+            }
+            ScriptState::Plays(..) | ScriptState::Over => return,
             _ if open.judged == Some((now, is_quiet)) => return,
             _ => {}
         }
@@ -329,7 +331,7 @@ impl Model {
         self.lesson_changed();
     }
 
-    /// Looks whether the learner has done what was asked. The lesson says so, and waits.
+    /// Checks whether the learner has completed the task. Doesn't advance to the next step.
     fn judge_task(&mut self) {
         let (Some(open), Some(moment)) = (&self.lessons.open, self.moment()) else { return };
         let Part::Step(Step { act: Act::You(task), .. }) = open.part() else { return };
@@ -345,7 +347,7 @@ impl Model {
             return;
         }
         if let Some(open) = &mut self.lessons.open {
-            open.course = Course::Over;
+            open.script_state = ScriptState::Over;
         }
     }
 }

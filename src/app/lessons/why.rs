@@ -1,4 +1,4 @@
-//! Why an answer came, as it is lit: the messages that led to it, and who took part.
+//! Highlights the messages, nodes and clients that led to an answer.
 
 use super::open::{OpenLesson, Part};
 use crate::app::Model;
@@ -9,7 +9,6 @@ use crate::scene::{End, Spotlight, StoryMessage};
 use crate::sim::trace::{TraceEvent, TraceKind};
 
 impl Model {
-    /// Lights what led to the answer of this step.
     pub(super) fn story(&self, open: &OpenLesson) -> Spotlight {
         let (Part::Step(Step { act: Act::Ask(question), .. }), Some(prediction), Some(moment)) =
             (open.part(), &open.prediction, self.moment())
@@ -44,6 +43,6 @@ fn message(event: &TraceEvent) -> Option<StoryMessage> {
     };
     let envelope = &flight.envelope;
     let (from, to) = (end(envelope.from), end(envelope.to));
-    // What a node tells itself does not travel.
+    // A node's messages to itself aren't drawn.
     (from != to).then(|| StoryMessage { from, to, role: role(&envelope.message) })
 }

@@ -1,61 +1,50 @@
-//! Messages that change what the page shows, and leave the run as it is.
+//! Messages that change the view without affecting the run.
 
 use crate::app::Panel;
 use crate::scene::{FlightRole, Size, StageNeeds};
 use crate::time::SimTime;
 
-/// What is looked at, and how much room there is for it.
+/// A change to the selection or layout.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ViewMsg {
-    /// Put this node into the inspector, or none.
     SelectNode(Option<u16>),
-    /// Put this message into the inspector, or none.
     SelectMessage(Option<u64>),
-    /// Put this request into the inspector; `None` follows the newest.
+    /// `None` follows the newest request.
     SelectRequest(Option<u32>),
-    /// Whether every message is shown and told of, gossip too.
+    /// Shows or hides background traffic such as gossip.
     ShowBackground(bool),
-    /// The stage and the timeline leave out this kind of message.
+    /// Hides this kind of message on the stage and the timeline.
     Hide(Option<FlightRole>),
-    /// The stage has this size, and its layout has to meet these needs.
+    /// Sets the stage's size and layout constraints.
     FitStage(Size, StageNeeds),
-    /// The workbench shows this panel.
     OpenPanel(Panel),
-    /// Texts on the stage are larger than usual, as for a room, or no longer.
+    /// Turns large stage text for projectors on or off.
     Enlarge(bool),
-    /// The stage has this size.
     ResizeStage(Size),
-    /// The timeline has this size.
     ResizeTimeline(Size),
-    /// The graph of versions has this size.
     ResizeVersions(Size),
-    /// The timeline shows another stretch of the run.
+    /// Pans or zooms the timeline.
     MoveWindow(WindowMove),
-    /// The notice with this number was read.
     DismissNotice(u32),
 }
 
-/// How the stretch changes that the timeline shows. Places and widths are tenths of a pixel.
+/// A change to the timeline's visible range. Positions and widths are in tenths of a pixel.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum WindowMove {
-    /// What stands at this place stays there, and what was so wide is as wide as that.
+    /// Zooms around `x` by a factor of `after / before`.
     Zoom {
-        /// The place, from the left edge.
+        /// Measured from the left edge.
         x: i32,
-        /// How wide it was.
         before: u32,
-        /// How wide it is from now on.
         after: u32,
     },
-    /// The playhead stays where it is, or the middle if it is out of sight, and all else comes closer or
-    /// goes away.
+    /// Zooms in (true) or out around the playhead, or around the center if the playhead is off screen.
     Closer(bool),
-    /// So much further on; less than nothing goes back.
+    /// Pans by this distance. Negative values go back in time.
     Pan(i32),
-    /// It begins at this time.
+    /// Pans so that the range starts at this time.
     Begin(SimTime),
-    /// It begins and ends at these times.
     Span(SimTime, SimTime),
-    /// It shows the selected request; where it does so already, the whole run.
+    /// Fits the selected request, or the whole run if the request is already fitted.
     Fit,
 }

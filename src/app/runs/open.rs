@@ -1,4 +1,4 @@
-//! Runs come in as text, from a link, a file or the browser's memory, and go out as text.
+//! Loads runs from links, files and browser storage, and creates links to them.
 
 use crate::app::examples::example;
 use crate::app::model::Model;
@@ -12,10 +12,10 @@ use crate::sim::history::History;
 use crate::text::log;
 use std::rc::Rc;
 
-/// Steps of a run that may be played while nobody can do anything.
+/// The maximum number of steps to simulate while blocking the page.
 const STEPS_AT_ONCE: u64 = 100_000;
 
-/// Whether the run in the sandbox stays what it is beside what a link opens.
+/// Returns true if opening this link leaves the sandbox run unchanged.
 #[must_use]
 pub fn keeps_sandbox(text: &str) -> bool {
     opens_lessons(text) || link::read(text).is_ok_and(|link| link.opens == Opens::Nothing)
@@ -32,7 +32,7 @@ pub fn opens_lessons(text: &str) -> bool {
 }
 
 impl Model {
-    /// Opens a link or the text of a run, paused. The run on screen is kept where the text is none.
+    /// Opens a link or a saved run, paused. Keeps the current run if the text is invalid.
     pub(in crate::app) fn open_text(&mut self, text: &str) -> Vec<Request> {
         let link = link::read(text);
         if !link.as_ref().is_ok_and(|link| link.opens == Opens::Nothing) {
@@ -61,7 +61,7 @@ impl Model {
         Vec::new()
     }
 
-    /// Removes the errors of what was opened before.
+    /// Dismisses errors from earlier attempts to open a run.
     fn forget_errors(&mut self) {
         self.notices.retain(|notice| notice.tone != Tone::Error);
     }
@@ -89,16 +89,19 @@ impl Model {
             Ok(scenario) => {
                 let player = Player::new(&scenario, (RUN_BYTES_MAX, RUN_STEPS_MAX), None);
                 let opening = Box::new(Opening { scenario, player, link: link.clone() });
-                if !self.go_on_opening(opening, STEPS_AT_ONCE) {
+                if !self.continue_opening(opening, STEPS_AT_ONCE) {
                     self.notify(Tone::Information, log::opening());
                 }
             }
         }
     }
 
-    /// Plays the run that is being opened on for so many steps, and shows it once it is at its end.
-    /// False if it is not.
-    pub(in crate::app) fn go_on_opening(&mut self, mut opening: Box<Opening>, steps: u64) -> bool {
+    /// Advances the loading run by up to `steps`. If it finishes, shows it and returns true.
+    pub(in crate::app) fn continue_opening(
+        &mut self,
+        mut opening: Box<Opening>,
+        steps: u64,
+    ) -> bool {
         if !opening.player.go_on(&opening.scenario, steps) {
             self.opening = Some(opening);
             return false;
@@ -125,14 +128,14 @@ impl Model {
         true
     }
 
-    /// The run and the moment, to be shared. The fingerprint is that of the run that the link opens:
-    /// what is due at the very moment of its end has happened in it, though perhaps not yet here.
+    /// Returns a link to the run and playhead. The fingerprint describes the run as the link will open it,
+    /// including events due at its final instant that may not have run here yet.
     pub(in crate::app) fn link(&self) -> String {
         if let Some(link) = self.lesson_link() {
             return link;
         }
         let run = self.saved_run();
-        // A long run is not played again: it is the one that is here.
+        // Replaying a long run is too slow, so use the existing history.
         let fingerprint = match self.history.edge().0 > STEPS_AT_ONCE {
             true => Some(self.history.fingerprint_when_over()),
             false => scenario::parse(&run).ok().map(|scenario| played(&scenario).fingerprint()),
@@ -140,7 +143,8 @@ impl Model {
         link::write(&run, Some(self.time), fingerprint)
     }
 
-    /// The same in as few letters as can be: whoever reads it now has this version of the program.
+    /// Returns the shortest link, for QR codes. It needs no fingerprint, since the audience runs the same
+    /// version.
     pub(in crate::app) fn shortest_link(&self) -> String {
         let of_lesson = self.lesson_link();
         of_lesson.unwrap_or_else(|| link::write_shortest(&self.saved_run(), self.time))
@@ -158,7 +162,7 @@ impl Model {
     }
 }
 
-/// A scenario played to its end, or as far as a run in the page may go.
+/// Plays a scenario to its end or to the page's memory limit.
 pub(in crate::app) fn played(scenario: &Scenario) -> History {
     scenario::play_within(scenario, RUN_BYTES_MAX).history
 }

@@ -1,4 +1,4 @@
-//! Where somebody was in a run: the moment, and what was typed and not yet put. A reload brings it back.
+//! Preserves the playhead and drafts across a reload.
 
 use crate::app::Draft;
 use crate::app::model::Model;
@@ -15,21 +15,21 @@ struct Place {
 }
 
 impl Model {
-    /// Where somebody is, as text for the browser to keep.
+    /// Serializes the playhead and drafts.
     #[must_use]
     pub fn place(&self) -> String {
         let place = Place { at_us: self.time.as_us(), drafts: self.drafts.clone() };
         json::or_panic(json::compact(&place))
     }
 
-    /// Goes back to where somebody was in this run. What is no such text changes nothing.
+    /// Restores the playhead and drafts. Ignores invalid text.
     pub(in crate::app) fn return_to(&mut self, text: &str) {
         let Ok(place) = serde_json::from_str::<Place>(text) else { return };
         if place.drafts.len() == self.drafts.len() {
             self.keep_drafts(&place.drafts);
         }
         let at = SimTime(place.at_us);
-        // What the browser keeps of the run ends with the last thing that was done.
+        // The stored run ends at its last command, so simulate forward to the playhead.
         self.history.seek(self.history.edge());
         for _ in 0..JUMP_MAX {
             if self.history.next_at().is_none_or(|next| next > at) || !self.history.step() {

@@ -1,6 +1,5 @@
-//! A run that is not on the stage, as it was left: that of a lesson or of the sandbox beside it, and the one
-//! that another has taken the place of. Whoever starts over, chooses another system or opens a file can take
-//! that back.
+//! Swaps the current run with a shelved one. This is used to switch between a lesson and the sandbox, and to
+//! undo starting over, changing the preset or opening a file.
 
 use crate::app::model::Model;
 use crate::app::state::run::{ReplacedRun, Shelved};
@@ -9,7 +8,7 @@ use crate::text::log;
 use std::mem::swap;
 
 impl Model {
-    /// The run on the shelf comes onto the stage, paused, and that on the stage onto the shelf.
+    /// Swaps the current run with `shelf` and pauses.
     pub(in crate::app) fn exchange(&mut self, shelf: &mut Shelved) {
         swap(&mut self.opening, &mut shelf.opening);
         swap(&mut self.header, &mut shelf.header);
@@ -20,7 +19,7 @@ impl Model {
         swap(&mut self.selection, &mut shelf.selection);
         swap(&mut self.undone, &mut shelf.undone);
         swap(&mut self.lecture, &mut shelf.lecture);
-        // The room is the page's, whatever is shown in it.
+        // Layout and display options belong to the page, not the run.
         let left = &shelf.selection;
         (self.selection.stage, self.selection.timeline) = (left.stage, left.timeline);
         (self.selection.versions, self.selection.is_large) = (left.versions, left.is_large);
@@ -31,24 +30,24 @@ impl Model {
         self.lets_pass = false;
         self.waits_until = None;
         self.name_first_branch();
-        self.forget_pictures();
+        self.clear_caches();
         if self.drafts.is_empty() {
             self.begin_drafts();
         }
     }
 
-    /// Keeps a run that this one has taken the place of, if anything was done in it. This one began with so
-    /// many commands.
+    /// Keeps a replaced run for undo if the user acted in it. `begun_with` is the new run's initial command
+    /// count.
     pub(in crate::app) fn keep_replaced(&mut self, run: Box<Shelved>, begun_with: usize) {
-        if run.has_deeds() {
+        if run.has_commands() {
             self.replaced = Some(ReplacedRun { run, begun_with });
         } else if let Some(earlier) = &mut self.replaced {
             earlier.begun_with = begun_with;
         }
     }
 
-    /// Whether undo brings back the run that was here before: nothing was done in this one yet, or all of
-    /// it is ahead of the playhead.
+    /// Returns true if undo would restore the previous run: the current run is untouched, or all its commands
+    /// are ahead of the playhead.
     pub(in crate::app) fn has_replaced_run(&self) -> bool {
         let is_untouched = |replaced: &ReplacedRun| {
             self.history.branches().count() == 1
@@ -59,11 +58,11 @@ impl Model {
         replaced.is_some_and(|replaced| is_at_start || is_untouched(replaced))
     }
 
-    /// Brings back the run that was here before, and keeps this one in its place. False if there is none.
-    pub(in crate::app) fn bring_back_run(&mut self) -> bool {
+    /// Swaps the current run with the one it replaced. Returns false if there isn't one.
+    pub(in crate::app) fn restore_replaced_run(&mut self) -> bool {
         let Some(ReplacedRun { mut run, .. }) = self.replaced.take() else { return false };
         self.exchange(&mut run);
-        // What is undone next is of the run that has come back.
+        // Make the next undo apply to the restored run instead of swapping back.
         self.keep_replaced(run, usize::MAX);
         self.notify(Tone::Information, log::run_brought_back());
         true

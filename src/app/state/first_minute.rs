@@ -1,14 +1,13 @@
-//! How far the first minute has come.
+//! The state of the first-minute story.
 
 use crate::app::state::run::Shelved;
 use crate::dynamo::ids::NodeId;
 use crate::scene::Beat;
 
-/// The story while it runs.
 #[derive(Debug)]
 pub(in crate::app) struct FirstMinute {
     pub beat: Beat,
-    /// The nodes that keep the cart.
+    /// The cart's replicas.
     pub replicas: Vec<NodeId>,
     /// The node that the visitor pressed last.
     pub pressed: Option<NodeId>,

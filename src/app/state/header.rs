@@ -1,5 +1,5 @@
-//! What the page shows of a run's scenario. The default cluster has a header without its file being
-//! read, so the first picture needs neither the reader nor the writer of files.
+//! Scenario metadata for display. The default cluster's header is built in code, so the first render doesn't
+//! need the scenario parser or writer.
 
 use crate::app::examples::SANDBOX;
 use crate::dynamo::policy::Policy;

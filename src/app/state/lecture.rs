@@ -1,17 +1,16 @@
-//! How far a scene of the lecture has been played.
+//! The playback state of a lecture scene.
 
 use crate::time::SimTime;
 use std::rc::Rc;
 
-/// The scene on the stage.
 #[derive(Debug)]
 pub(in crate::app) struct Lecture {
     pub number: usize,
     pub watch: Rc<str>,
-    /// The commands of the file. More mean that the lecturer has acted.
+    /// The number of commands in the file. Any beyond that are the lecturer's.
     pub commands: usize,
     /// Where playback stops: right before each cue, and at the end.
     pub stops: Vec<SimTime>,
-    /// Where the cue that is playing ends.
+    /// The end of the current cue.
     pub until: Option<SimTime>,
 }

@@ -1,4 +1,4 @@
-//! A run that isn't on the stage, and the parts that every run has.
+//! Per-run state, including shelved runs.
 
 use crate::app::drafts::Draft;
 use crate::app::state::header::Header;
@@ -11,7 +11,7 @@ use crate::sim::history::{History, TakenBack};
 use crate::time::SimTime;
 use std::rc::Rc;
 
-/// A run with all that a user had before them.
+/// An inactive run with its UI state.
 #[derive(Debug)]
 pub(in crate::app) struct Shelved {
     pub header: Rc<Header>,
@@ -22,20 +22,19 @@ pub(in crate::app) struct Shelved {
     pub selection: Selection,
     pub undone: Vec<Undone>,
     pub lecture: Option<Lecture>,
-    /// The run that will take the place of this one.
+    /// A run that is still loading and will replace this one.
     pub opening: Option<Box<Opening>>,
 }
 
-/// A run that another has taken the place of.
+/// A replaced run that undo can restore.
 #[derive(Debug)]
 pub(in crate::app) struct ReplacedRun {
     pub run: Box<Shelved>,
-    /// How many commands there were when the other one came.
+    /// The initial command count of the run that replaced it.
     pub begun_with: usize,
 }
 
 impl Shelved {
-    /// A run that nobody has looked at yet.
     pub(in crate::app) fn new(scenario: Scenario, history: History, time: SimTime) -> Self {
         Self::with_header(Header::of(scenario), history, time)
     }
@@ -53,25 +52,25 @@ impl Shelved {
         Self { header, history, time, drafts, readings, selection, undone, opening, lecture: None }
     }
 
-    /// Whether anything was done in it.
-    pub(in crate::app) fn has_deeds(&self) -> bool {
+    /// Returns true if the run has commands or branches worth keeping.
+    pub(in crate::app) fn has_commands(&self) -> bool {
         // A scene can be opened again, so it must not push the user's own run off the shelf.
         let scripted = self.lecture.as_ref().map_or(0, |lecture| lecture.commands);
         self.history.branches().count() > 1 || self.history.commands().len() > scripted
     }
 }
 
-/// Something that was taken back.
+/// An entry on the redo stack.
 #[derive(Clone, Debug)]
 pub(in crate::app) struct Undone {
     pub taken: TakenBack,
-    /// Where the playhead stood then.
+    /// The playhead before the undo.
     pub time: SimTime,
-    /// What it was.
+    /// The command's display name.
     pub deed: Rc<str>,
 }
 
-/// A run that takes so long to play that it is played between frames, before it is shown.
+/// A long run that is simulated over several frames before it is shown.
 #[derive(Debug)]
 pub(in crate::app) struct Opening {
     pub scenario: Scenario,
@@ -79,7 +78,7 @@ pub(in crate::app) struct Opening {
     pub link: PageLink,
 }
 
-/// A read under way, and the draft as it was when it began.
+/// A read in progress, with the draft as it was when the read started.
 #[derive(Clone, Debug)]
 pub(in crate::app) struct PendingRead {
     pub op: OpId,

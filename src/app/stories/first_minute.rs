@@ -74,7 +74,7 @@ impl Model {
         }
     }
 
-    /// Goes on to the next beat once this one has played.
+    /// Advances to the next beat once the current one has finished.
     pub(in crate::app) fn follow_first_minute(&mut self) {
         if self.playback == Playback::Paused
             && self.beat().is_some_and(|beat| !beat.waits())
@@ -129,7 +129,7 @@ impl Model {
         }
     }
 
-    /// Moves on by one beat, and does what happens in it.
+    /// Advances one beat and performs its actions.
     fn next_beat(&mut self) {
         let Some(mut story) = self.first_minute.take() else { return };
         let victim = Vec::from_iter(story.pressed);
@@ -175,7 +175,7 @@ impl Model {
             Beat::Merging | Beat::Merged => Beat::Merged,
         };
         self.first_minute = Some(story);
-        self.calm_down();
+        self.reset_pace();
     }
 
     /// Sends a request straight to a replica, which saves a hop. The first survivor coordinates while the
@@ -183,12 +183,12 @@ impl Model {
     fn ask_replica(&mut self, story: &FirstMinute, client: u16, ask: fn(&mut Self, u16) -> bool) {
         let mut survivors =
             story.replicas.iter().copied().filter(|node| Some(*node) != story.pressed);
-        self.asks_once = match (story.beat, client) {
+        self.coordinator_override = match (story.beat, client) {
             (Beat::Invite, _) => survivors.next(),
             (_, ALICE) => story.pressed,
             _ => survivors.next_back(),
         };
         ask(self, client);
-        self.asks_once = None;
+        self.coordinator_override = None;
     }
 }

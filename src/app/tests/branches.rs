@@ -1,4 +1,4 @@
-//! What is undone can be done again, and no future is lost but by deleting its branch.
+//! Checks that redo reverses undo and that only deleting a branch loses history.
 
 use crate::app::tests::{acting, branch_messages, time_messages};
 use crate::app::{BranchMsg, ClientMsg, ClusterMsg, FileMsg, Model, Msg, TimeMsg, update};
@@ -10,30 +10,30 @@ use crate::time::SimTime;
 use proptest::prelude::*;
 use std::rc::Rc;
 
-/// Returns the name that Undo gives to the command at this place.
+/// Returns the undo label of the command at this index.
 fn command_name(model: &Model, place: usize) -> String {
     log::deed(model.history.world().names(), &model.history.commands()[place].command, None)
 }
 
-/// Where a run stands, and all that happened in it.
-fn stand(model: &Model) -> (BranchId, u64, Cursor, SimTime) {
+/// Returns the run's branch, fingerprint and position.
+fn position(model: &Model) -> (BranchId, u64, Cursor, SimTime) {
     let history = &model.history;
     (history.current(), history.fingerprint(), history.cursor(), model.time)
 }
 
-/// The course of a branch: what was done in it, and how long it is. All else follows from that.
+/// A branch's commands and length, which fully determine it.
 #[derive(Debug)]
-struct Course {
+struct BranchLog {
     commands: Vec<Logged>,
     steps: Cursor,
 }
 
-impl Course {
+impl BranchLog {
     fn of(model: &Model) -> Self {
         Self { commands: model.history.commands().to_vec(), steps: model.history.edge() }
     }
 
-    /// True if this one is all in another.
+    /// Returns true if `self` is a prefix of `other`.
     fn is_in(&self, other: &Self) -> bool {
         let is_same = |(one, two): (&Logged, &Logged)| Rc::ptr_eq(&one.command, &two.command);
         self.steps <= other.steps
@@ -42,13 +42,13 @@ impl Course {
     }
 }
 
-fn courses(model: &mut Model) -> Vec<Course> {
+fn branch_logs(model: &mut Model) -> Vec<BranchLog> {
     let all: Vec<BranchId> = model.history.branches().map(|branch| branch.id).collect();
-    let course = |branch: BranchId| {
+    let branch_log = |branch: BranchId| {
         model.history.switch(branch);
-        Course::of(model)
+        BranchLog::of(model)
     };
-    all.into_iter().map(course).collect()
+    all.into_iter().map(branch_log).collect()
 }
 
 fn acts() -> impl Strategy<Value = Vec<Msg>> {
@@ -64,33 +64,33 @@ proptest! {
     #![proptest_config(ProptestConfig { cases: 120, ..ProptestConfig::default() })]
 
     #[test]
-    fn what_is_undone_and_done_again_is_as_it_was(all in acts(), times in 1_usize..7) {
+    fn redo_reverses_undo(all in acts(), times in 1_usize..7) {
         let mut model = Model::new();
         for msg in all {
             update(&mut model, msg);
         }
         update(&mut model, TimeMsg::Pause);
-        let (before, count) = (stand(&model), model.history.branches().count());
-        let mut stands = Vec::new();
+        let (before, count) = (position(&model), model.history.branches().count());
+        let mut positions = Vec::new();
         for _ in 0..times {
-            let here = stand(&model);
+            let here = position(&model);
             if update(&mut model, BranchMsg::Undo).is_empty() {
-                prop_assert_eq!(stand(&model), here);
+                prop_assert_eq!(position(&model), here);
                 break;
             }
-            prop_assert!(model.time <= here.3, "undo does not go on in time");
-            stands.push(here);
+            prop_assert!(model.time <= here.3, "undo never moves forward in time");
+            positions.push(here);
         }
-        let most = count + usize::from(!stands.is_empty());
-        prop_assert!(model.history.branches().count() <= most, "one branch more, however often");
-        while let Some(there) = stands.pop() {
+        let most = count + usize::from(!positions.is_empty());
+        prop_assert!(model.history.branches().count() <= most, "repeated undos add at most one branch");
+        while let Some(there) = positions.pop() {
             prop_assert!(!update(&mut model, BranchMsg::Redo).is_empty());
             prop_assert_eq!((there.1, there.2, there.3), {
-                let here = stand(&model);
+                let here = position(&model);
                 (here.1, here.2, here.3)
             });
         }
-        let now = stand(&model);
+        let now = position(&model);
         prop_assert_eq!((now.1, now.2, now.3), (before.1, before.2, before.3));
     }
 
@@ -100,11 +100,11 @@ proptest! {
         let mut seen = Vec::new();
         for msg in all {
             update(&mut model, msg);
-            seen.push(Course::of(&model));
+            seen.push(BranchLog::of(&model));
         }
-        let kept = courses(&mut model);
-        for course in &seen {
-            prop_assert!(kept.iter().any(|one| course.is_in(one)), "{course:?} is in no branch");
+        let kept = branch_logs(&mut model);
+        for branch_log in &seen {
+            prop_assert!(kept.iter().any(|one| branch_log.is_in(one)), "{branch_log:?} is in no branch");
         }
     }
 }
@@ -117,7 +117,7 @@ fn state_of(model: &Model, node: usize) -> NodeState {
     model.scene().stage.nodes[node].state
 }
 
-/// A put, a kill, and all that comes of them.
+/// Returns a model after a put, a crash and a second put.
 fn killed() -> Model {
     let mut model = Model::new();
     update(&mut model, Msg::Client(0, ClientMsg::Put));
@@ -129,7 +129,7 @@ fn killed() -> Model {
 }
 
 #[test]
-fn a_node_whose_kill_is_undone_runs_at_that_moment_and_the_run_goes_on_without_it() {
+fn undoing_a_crash_keeps_the_node_up_on_a_new_branch() {
     let mut model = killed();
     let edge = model.time;
     let (kill, put) = (command_name(&model, 1), command_name(&model, 2));
@@ -145,13 +145,13 @@ fn a_node_whose_kill_is_undone_runs_at_that_moment_and_the_run_goes_on_without_i
     update(&mut model, Msg::Client(1, ClientMsg::Put));
     update(&mut model, TimeMsg::JumpToEnd);
     assert_eq!(state_of(&model, 2), NodeState::Up);
-    assert_eq!(model.branches().redo, None, "what is done now is another future");
+    assert_eq!(model.branches().redo, None, "a new command clears the redo stack");
     update(&mut model, BranchMsg::Switch(0));
     assert_eq!((state_of(&model, 2), model.time), (NodeState::Down, edge));
 }
 
 #[test]
-fn in_the_past_the_last_thing_before_that_moment_is_undone() {
+fn undo_removes_the_last_command_before_the_playhead() {
     let mut model = killed();
     let kill = model.history.commands()[1].clone();
     assert!(matches!(*kill.command, Command::Crash(_)));
@@ -162,7 +162,7 @@ fn in_the_past_the_last_thing_before_that_moment_is_undone() {
     }
     update(&mut model, BranchMsg::Undo);
     assert_eq!(state_of(&model, 2), NodeState::Up);
-    assert_eq!(model.history.commands().len(), 1, "what was done after it stays where it was");
+    assert_eq!(model.history.commands().len(), 1, "later commands stay on the old branch");
     update(&mut model, BranchMsg::Redo);
     assert_eq!(model.history.commands().len(), 3);
 }
@@ -186,9 +186,8 @@ fn a_branch_is_named_shown_and_deleted() {
     assert!(update(&mut model, BranchMsg::Delete(0)).is_empty(), "the last one stays");
 }
 
-/// Whoever starts over, chooses another system or opens another run can take that back.
 #[test]
-fn undo_brings_back_the_run_that_another_has_replaced() {
+fn undo_restores_a_replaced_run() {
     let anew: [(&str, Msg); 3] = [
         ("started over", FileMsg::StartOver.into()),
         ("another system", FileMsg::ChoosePreset("cassandra").into()),
@@ -198,17 +197,17 @@ fn undo_brings_back_the_run_that_another_has_replaced() {
         let mut model = Model::new();
         update(&mut model, Msg::Client(0, ClientMsg::Put));
         update(&mut model, TimeMsg::JumpToEnd);
-        let before = (stand(&model), model.saved_run(), model.branches());
+        let before = (position(&model), model.saved_run(), model.branches());
         update(&mut model, msg);
         assert!(model.history.commands().is_empty(), "{what}: a new run");
         assert_eq!(model.branches().undo.as_deref(), Some(log::new_run()), "{what}");
         assert!(!update(&mut model, BranchMsg::Undo).is_empty(), "{what}: it is remembered");
-        assert_eq!((stand(&model), model.saved_run(), model.branches()), before, "{what}");
+        assert_eq!((position(&model), model.saved_run(), model.branches()), before, "{what}");
     }
 }
 
 #[test]
-fn what_was_done_in_the_new_run_is_undone_first_and_nothing_is_lost() {
+fn undo_removes_new_commands_before_restoring_the_old_run() {
     let mut model = Model::new();
     let put = || Msg::Client(0, ClientMsg::Put);
     let undo = |model: &Model| model.branches().undo.unwrap_or_default();
@@ -222,15 +221,15 @@ fn what_was_done_in_the_new_run_is_undone_first_and_nothing_is_lost() {
     let put_name = command_name(&model, 0);
     assert_eq!(&*undo(&model), put_name);
     update(&mut model, BranchMsg::Undo);
-    assert!(model.history.last_done().is_none(), "the put is taken back");
+    assert!(model.history.last_done().is_none(), "the put is undone");
     assert_eq!(&*undo(&model), log::new_run());
     update(&mut model, BranchMsg::Redo);
     assert_eq!(model.saved_run(), second);
     update(&mut model, TimeMsg::JumpToStart);
     update(&mut model, BranchMsg::Undo);
     assert_eq!(model.saved_run(), first);
-    assert_eq!(&*undo(&model), put_name, "of the run that has come back");
-    // The one that it has taken the place of waits in turn.
+    assert_eq!(&*undo(&model), put_name, "undo applies to the restored run");
+    // The second run can be restored in the same way.
     update(&mut model, TimeMsg::JumpToStart);
     update(&mut model, BranchMsg::Undo);
     update(&mut model, TimeMsg::JumpToEnd);
@@ -238,7 +237,7 @@ fn what_was_done_in_the_new_run_is_undone_first_and_nothing_is_lost() {
 }
 
 #[test]
-fn a_run_that_comes_with_deeds_of_its_own_is_undone_as_one() {
+fn opening_a_scripted_run_is_undone_in_one_step() {
     let mut model = Model::new();
     update(&mut model, Msg::Client(0, ClientMsg::Put));
     update(&mut model, TimeMsg::JumpToEnd);

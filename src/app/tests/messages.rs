@@ -1,4 +1,4 @@
-//! The user as the network: messages are held back, delivered one by one, and unsent.
+//! Tests manual delivery: holding, delivering and retroactively dropping messages.
 
 use crate::app::{
     BranchMsg, ClientMsg, ClusterMsg, FileMsg, MessageMsg, Model, Msg, TimeMsg, update,
@@ -14,7 +14,7 @@ fn frames(model: &mut Model) {
         }
         update(model, TimeMsg::Frame(50_000));
     }
-    panic!("the run never stands still");
+    panic!("playback never stopped");
 }
 
 fn waiting(model: &Model) -> Vec<u64> {
@@ -23,7 +23,7 @@ fn waiting(model: &Model) -> Vec<u64> {
     held.map(|flight| flight.id).collect()
 }
 
-/// The user is the network, and Alice's put waits for them.
+/// Returns a model in which Alice's put is waiting for manual delivery.
 fn in_hand() -> Model {
     let mut model = Model::new();
     update(&mut model, ClusterMsg::HoldAll(true));
@@ -40,7 +40,7 @@ fn time_stands_still_until_the_next_message_is_delivered() {
     update(&mut model, ClusterMsg::DeliverNext);
     frames(&mut model);
     assert!(!waiting(&model).contains(&first[0]), "the one that has waited longest goes first");
-    assert!(model.time < SimTime(100_000), "nobody has given up meanwhile");
+    assert!(model.time < SimTime(100_000), "nothing has timed out");
     for _ in 0..9 {
         update(&mut model, ClusterMsg::DeliverNext);
         frames(&mut model);
@@ -50,7 +50,7 @@ fn time_stands_still_until_the_next_message_is_delivered() {
 }
 
 #[test]
-fn whoever_presses_play_lets_time_pass_all_the_same() {
+fn play_advances_time_during_manual_delivery() {
     let mut model = in_hand();
     let now = model.time;
     update(&mut model, TimeMsg::Play);
@@ -59,13 +59,13 @@ fn whoever_presses_play_lets_time_pass_all_the_same() {
 }
 
 #[test]
-fn the_network_is_given_back_and_what_waited_goes_on_its_way() {
+fn ending_manual_delivery_releases_held_messages() {
     let mut model = in_hand();
     let saved = model.saved_run();
     assert!(saved.contains(r#""hold": "all""#) || saved.contains(r#""hold":"all""#), "{saved}");
     update(&mut model, ClusterMsg::HoldAll(false));
     assert_eq!(waiting(&model), [0_u64; 0]);
-    assert!(model.scene().in_flight > 0, "it is on its way, and has not arrived at once");
+    assert!(model.scene().in_flight > 0, "released messages still take time to arrive");
     frames(&mut model);
     assert_eq!(model.scene().request.clone().expect("a put").outcome, RequestOutcome::Ok);
     let mut other = Model::new();
@@ -75,7 +75,7 @@ fn the_network_is_given_back_and_what_waited_goes_on_its_way() {
 }
 
 #[test]
-fn a_message_of_the_past_never_happened_on_a_branch_of_its_own() {
+fn dropping_a_past_message_creates_a_branch() {
     let mut model = Model::new();
     update(&mut model, Msg::Client(0, ClientMsg::Put));
     frames(&mut model);
@@ -84,7 +84,7 @@ fn a_message_of_the_past_never_happened_on_a_branch_of_its_own() {
     update(&mut model, super::ViewMsg::SelectMessage(Some(sent)));
     assert!(model.scene().message.as_ref().is_some_and(|message| message.has_happened));
     update(&mut model, Msg::Message(sent, MessageMsg::NeverHappened));
-    let message = model.scene().message.clone().expect("it is selected still");
+    let message = model.scene().message.clone().expect("the message is still selected");
     assert!(matches!(message.end, MessageEnd::Lost(_)), "{message:?}");
     assert!(model.time < end && message.sent <= model.time);
     let branches = model.branches().branches;
@@ -96,7 +96,7 @@ fn a_message_of_the_past_never_happened_on_a_branch_of_its_own() {
 }
 
 #[test]
-fn a_message_of_another_branch_is_not_taken_for_the_one_with_its_number() {
+fn changing_branches_deselects_a_reused_message_id() {
     let mut model = Model::new();
     update(&mut model, Msg::Client(0, ClientMsg::Put));
     frames(&mut model);
@@ -115,14 +115,16 @@ fn a_message_of_another_branch_is_not_taken_for_the_one_with_its_number() {
 }
 
 #[test]
-fn a_message_arrives_later_by_a_length_or_at_a_moment() {
+fn arrival_times_can_be_relative_or_absolute() {
     let mut model = Model::new();
     update(&mut model, Msg::Client(0, ClientMsg::Put));
     update(&mut model, TimeMsg::StepForward);
     let id = model.scene().stage.flights[0].id;
     update(&mut model, super::ViewMsg::SelectMessage(Some(id)));
     let end = |model: &Model| model.scene().message.as_ref().map(|message| message.end);
-    let Some(MessageEnd::Arrives(before)) = end(&model) else { panic!("it is on its way") };
+    let Some(MessageEnd::Arrives(before)) = end(&model) else {
+        panic!("expected a message in flight")
+    };
     let mut type_arrival = |text: &str| {
         update(&mut model, Msg::Message(id, MessageMsg::TypeArrival(text.to_owned())));
         let said = model.notices().last().map(|notice| notice.text.to_string());

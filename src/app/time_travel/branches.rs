@@ -1,5 +1,4 @@
-//! What was done is taken back and done again, and the branches that come of that are named, shown
-//! and deleted.
+//! Undo, redo and branch management.
 
 use crate::app::Tone;
 use crate::app::model::Model;
@@ -13,7 +12,7 @@ use crate::text::{log, page};
 use std::rc::Rc;
 
 impl Model {
-    /// Every branch, and what can be undone and done again.
+    /// Returns the branch list and the undo and redo labels.
     #[must_use]
     pub fn branches(&self) -> BranchPanel {
         let shown = self.history.current();
@@ -36,11 +35,10 @@ impl Model {
         }
     }
 
-    /// Takes back the last thing that was done up to the playhead. The run stands still there. False
-    /// if there is none.
+    /// Undoes the last command before the playhead and pauses there. Returns true on success.
     pub(in crate::app) fn undo(&mut self) -> bool {
         if self.has_replaced_run() {
-            return self.bring_back_run();
+            return self.restore_replaced_run();
         }
         let Some(last) = self.history.last_done().filter(|_| self.may_undo()) else {
             self.notify(Tone::Information, log::nothing_to_undo());
@@ -63,7 +61,7 @@ impl Model {
         true
     }
 
-    /// Does again what was taken back last. False if nothing was.
+    /// Redoes the last undone command. Returns true on success.
     pub(in crate::app) fn redo(&mut self) -> bool {
         let Some(undone) = self.undone.pop() else {
             self.notify(Tone::Information, log::nothing_to_redo());
@@ -84,17 +82,17 @@ impl Model {
         true
     }
 
-    /// Shows a branch at its end. False if there is none of this number.
+    /// Switches to the end of a branch. Returns false if it doesn't exist.
     pub(in crate::app) fn switch_branch(&mut self, branch: u32) -> bool {
         if !self.history.switch(BranchId(branch)) {
             return false;
         }
-        self.stand_at_end();
+        self.pause_at_end();
         self.notify_of_branch(log::switched(self.history.branch_name()));
         true
     }
 
-    /// Gives a branch another name. False if there is none of this number, or if that is no name.
+    /// Renames a branch. Returns false if it doesn't exist, or the name is invalid or unchanged.
     pub(in crate::app) fn rename_branch(&mut self, branch: u32, name: &str) -> bool {
         let name = name.trim();
         if name.len() > NAME_BYTES_MAX as usize {
@@ -111,7 +109,7 @@ impl Model {
         self.history.rename(branch, name)
     }
 
-    /// Forgets a branch with its future. False if there is none of this number, or no other.
+    /// Deletes a branch. Returns false if it doesn't exist or is the only one.
     pub(in crate::app) fn delete_branch(&mut self, branch: u32) -> bool {
         let branch = BranchId(branch);
         let Some(name) = self.history.name_of(branch) else { return false };
@@ -121,33 +119,33 @@ impl Model {
         }
         self.undone.retain(|undone| self.history.name_of(undone.taken.branch()).is_some());
         if is_shown {
-            self.stand_at_end();
+            self.pause_at_end();
         }
         self.notify_of_branch(log::branch_deleted(&name, self.history.branch_name()));
         true
     }
 
-    fn stand_at_end(&mut self) {
+    fn pause_at_end(&mut self) {
         self.pause();
         self.selection.message = None;
         self.time = self.history.world().now();
         self.undone.clear();
     }
 
-    /// Names the only branch of a run that is new.
+    /// Gives a new run's branch its default name.
     pub(in crate::app) fn name_first_branch(&mut self) {
         if self.history.branch_name().is_empty() {
             self.name_branch(log::first_branch());
         }
     }
 
-    /// Names the branch that has just come about.
+    /// Gives the current branch a unique name based on `name`.
     pub(in crate::app) fn name_branch(&mut self, name: &str) {
         let name = self.unused_name(name);
         self.history.name_branch(name);
     }
 
-    /// This name, with a number where another branch has it.
+    /// Returns `name`, with a number appended if it is taken.
     fn unused_name(&self, name: &str) -> Rc<str> {
         let is_used = |name: &str| self.history.branches().any(|branch| *branch.name == *name);
         let numbered = (2..).map(|number| log::branch_again(name, number));
@@ -155,7 +153,7 @@ impl Model {
         names.find(|name| !is_used(name)).unwrap_or_default().into()
     }
 
-    /// Says what has become of the branches, in place of what was said of them before.
+    /// Shows a notice about branches, replacing the previous one.
     pub(in crate::app) fn notify_of_branch(&mut self, text: String) {
         let before = self.branch_notice.take();
         self.notices.retain(|notice| Some(notice.id) != before);
@@ -163,19 +161,19 @@ impl Model {
         self.notify(Tone::Information, text);
     }
 
-    /// The last thing that was done, as a noun.
-    pub(in crate::app) fn last_deed(&self) -> String {
+    /// Describes the last command as a noun phrase.
+    pub(in crate::app) fn last_command_name(&self) -> String {
         self.history.last_done().map(|last| deed(&self.history, last)).unwrap_or_default()
     }
 }
 
-/// What was done, as a noun.
+/// Describes a command as a noun phrase.
 pub(in crate::app) fn deed(history: &History, logged: &Logged) -> String {
     let flight = message_of(history, logged);
     log::deed(history.edge_world().names(), &logged.command, flight)
 }
 
-/// The message that something was done to: what happened next was that.
+/// Returns the message a command acted on, taken from the next trace event.
 fn message_of<'a>(history: &'a History, logged: &Logged) -> Option<&'a Flight> {
     let trace = history.whole_trace();
     let from = trace.partition_point(|event| event.at < logged.at);

@@ -1,5 +1,4 @@
-//! Playback: how the playhead moves through what has happened, and how the world goes on with it
-//! at the live edge.
+//! Moves the playhead through recorded history and advances the simulation at the live edge.
 
 use crate::app::model::Model;
 use crate::app::{Playback, Speed, Tone};
@@ -9,27 +8,27 @@ use crate::sim::world::{Health, Host};
 use crate::text::log;
 use crate::time::{SimDuration, SimTime};
 
-/// A gap between two frames counts at most so much: a page in the background does not jump.
+/// Caps the time between frames so that playback doesn't jump after the tab was in the background.
 const GAP_US_MAX: u64 = 100_000;
-/// Where nothing flies the playhead moves so much faster.
+/// The speed multiplier while no messages are in flight.
 const WAITING: u64 = 20;
-/// Twice the common speed, so that the whole story fits in a minute.
+/// Twice the default speed, so that the whole story fits in a minute.
 const FIRST_MINUTE: Speed = Speed(Speed::COMMON.0 + 1);
-/// Steps in one frame.
+/// The maximum number of steps per frame.
 const STEPS_MAX: u32 = 2_000;
-/// Steps of a run that is being opened, in one frame, and in one beat of the slower clock.
+/// Steps to simulate while loading a run: per frame, and per reduced-motion tick.
 const OPENED_IN_A_FRAME: u64 = 10_000;
 const OPENED_IN_A_BEAT: u64 = 100_000;
-/// Steps of one jump to the end.
+/// The maximum number of steps per jump to the end.
 pub(in crate::app) const JUMP_MAX: u32 = 20_000;
-/// For how long a loss is shown, and therefore played.
+/// How long a lost message stays visible. Playback continues for that long.
 const CROSS: SimDuration = crate::projection::CROSS;
 
 impl Model {
-    /// Real time has passed. True if the picture changed.
+    /// Advances playback by one frame. Returns true if the scene changed.
     pub(in crate::app) fn frame(&mut self, passed_us: u64) -> bool {
         if let Some(opening) = self.opening.take() {
-            self.go_on_opening(opening, OPENED_IN_A_FRAME);
+            self.continue_opening(opening, OPENED_IN_A_FRAME);
             return true;
         }
         if self.playback == Playback::Paused {
@@ -44,7 +43,7 @@ impl Model {
         let mut left = self.carry / 1_000_000;
         self.carry %= 1_000_000;
         for _ in 0..STEPS_MAX {
-            if self.is_over() || self.stands_in_hand() {
+            if self.is_over() || self.pauses_for_delivery() {
                 self.playback = Playback::Paused;
                 break;
             }
@@ -64,14 +63,14 @@ impl Model {
                 }
             }
         }
-        self.adopt_readings();
+        self.apply_completed_reads();
         true
     }
 
-    /// A beat of the reduced-motion clock: the next event at once.
+    /// Jumps to the next event. Replaces `frame` under reduced motion.
     pub(in crate::app) fn tick(&mut self) {
         if let Some(opening) = self.opening.take() {
-            self.go_on_opening(opening, OPENED_IN_A_BEAT);
+            self.continue_opening(opening, OPENED_IN_A_BEAT);
             return;
         }
         if self.playback == Playback::Paused {
@@ -81,27 +80,27 @@ impl Model {
             self.wait_on(until, OPENED_IN_A_BEAT);
             return;
         }
-        if self.is_quiet() || self.stands_in_hand() {
+        if self.is_quiet() || self.pauses_for_delivery() {
             self.playback = Playback::Paused;
         } else if !self.step_on() {
             self.stop();
         }
-        self.adopt_readings();
+        self.apply_completed_reads();
     }
 
-    /// True where the user is the network, and has not said that time is to pass all the same.
-    fn stands_in_hand(&mut self) -> bool {
-        let is_in_hand = self.is_in_hand();
-        self.lets_pass &= is_in_hand;
-        is_in_hand && !self.lets_pass
+    /// Returns true if playback should wait for manual delivery. Pressing Play overrides this.
+    fn pauses_for_delivery(&mut self) -> bool {
+        let awaits_delivery = self.awaits_delivery();
+        self.lets_pass &= awaits_delivery;
+        awaits_delivery && !self.lets_pass
     }
 
-    /// When the next thing happens, by itself or because a lesson does it.
+    /// Returns the time of the next simulated or scripted event.
     pub(in crate::app) fn next_at(&self) -> Option<SimTime> {
         if self.is_performing() { self.next_performed() } else { self.history.next_at() }
     }
 
-    /// To the next event. False if there is none.
+    /// Advances to the next event. Returns false if no events are left.
     pub(in crate::app) fn step_on(&mut self) -> bool {
         if self.is_performing() {
             let next = self.next_performed();
@@ -118,7 +117,7 @@ impl Model {
         stepped
     }
 
-    /// Nothing comes any more. Where that is because the run is as large as it may be, it is said.
+    /// Pauses, with a warning if the run has reached its size limit.
     pub(in crate::app) fn stop(&mut self) {
         self.pause();
         if self.history.is_full() {
@@ -130,19 +129,19 @@ impl Model {
         if self.history.is_at_edge() { Playback::Following } else { Playback::Playing }
     }
 
-    /// True where playing on would show nothing new.
+    /// Returns true if further playback would show nothing new.
     fn is_over(&self) -> bool {
         self.is_quiet() && !self.shows_loss()
     }
 
-    /// True where nothing is under way, gossip that nothing waits for left aside.
+    /// Returns true if the run is idle, ignoring routine gossip.
     pub(in crate::app) fn is_quiet(&self) -> bool {
         let world = self.history.world();
         let is_idle = world.is_quiet() && !self.is_spreading() && !self.is_performing();
         self.history.is_at_edge() && is_idle
     }
 
-    /// True while gossip has a change of members to bring round.
+    /// Returns true while gossip is spreading a membership change.
     fn is_spreading(&self) -> bool {
         let world = self.history.world();
         let newest = &world.cluster().view;
@@ -155,7 +154,7 @@ impl Model {
             && (!newest.is_settled() || world.hosts().iter().any(is_behind))
     }
 
-    /// True where nothing moves on the stage until the next event.
+    /// Returns true if nothing moves on the stage until the next event.
     pub(in crate::app) fn is_waiting(&self) -> bool {
         let moves = self.history.world().flights().any(|flight| self.shows(flight));
         !moves && !self.shows_loss()
@@ -171,7 +170,7 @@ impl Model {
     pub(in crate::app) fn play(&mut self) {
         self.waits_until = None;
         self.playback = self.following();
-        self.lets_pass = self.is_in_hand();
+        self.lets_pass = self.awaits_delivery();
         if self.is_over() {
             self.playback = Playback::Paused;
             self.notify(Tone::Information, log::nothing_to_play());
@@ -186,7 +185,7 @@ impl Model {
     pub(in crate::app) fn step_forward(&mut self) {
         self.pause();
         self.step_on();
-        self.adopt_readings();
+        self.apply_completed_reads();
     }
 
     pub(in crate::app) fn step_back(&mut self) {
@@ -214,14 +213,14 @@ impl Model {
             self.time = self.history.world().now();
             return;
         }
-        // A lesson's step ends where its explanation is true, even with messages under way.
+        // Stop when a lesson's script ends, even with messages in flight, so that the stage matches its text.
         let was_performing = self.is_performing();
         for _ in 0..JUMP_MAX {
             if self.is_quiet() || was_performing != self.is_performing() || !self.step_on() {
                 break;
             }
         }
-        self.adopt_readings();
+        self.apply_completed_reads();
     }
 
     pub(in crate::app) fn seek_to(&mut self, time: SimTime) {
@@ -238,7 +237,7 @@ impl Model {
         self.time = self.history.world().now();
     }
 
-    /// Brings the playhead to this gear; beyond the last gear is the last gear.
+    /// Sets the speed, clamped to the maximum.
     pub(in crate::app) fn set_speed(&mut self, speed: Speed) {
         let last = Speed::GEARS_HUNDREDTHS.len() - 1;
         self.speed = Speed(speed.0.min(u8::try_from(last).unwrap_or(u8::MAX)));

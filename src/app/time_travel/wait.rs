@@ -1,17 +1,17 @@
-//! Time that passes while nobody does anything: hints end, graces run out, replicas compare.
+//! Fast-forwards time so that hints and grace periods expire and anti-entropy runs.
 
 use crate::app::Playback;
 use crate::app::model::Model;
 use crate::time::{SimDuration, SimTime};
 
 impl Model {
-    /// So much time passes from the playhead on, over the next frames.
+    /// Starts fast-forwarding by `length` over the next frames.
     pub(in crate::app) fn let_pass(&mut self, length: SimDuration) {
         self.playback = Playback::Playing;
         self.waits_until = Some(self.time + length);
     }
 
-    /// On towards the end of the wait, by at most so many steps.
+    /// Advances toward `until` by at most `steps_max` steps.
     pub(in crate::app) fn wait_on(&mut self, until: SimTime, steps_max: u64) {
         for _ in 0..steps_max {
             if self.next_at().is_none_or(|next| next > until) {
@@ -24,6 +24,6 @@ impl Model {
                 break;
             }
         }
-        self.adopt_readings();
+        self.apply_completed_reads();
     }
 }

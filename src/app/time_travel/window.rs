@@ -1,17 +1,16 @@
-//! Which stretch of the run the timeline shows: what a user does to it, and how it follows the playhead.
+//! Pans and zooms the timeline, and keeps the playhead in view.
 
 use crate::app::WindowMove;
 use crate::app::model::Model;
 use crate::projection::{Stretch, TimeWindow, View};
 use crate::time::SimTime;
 
-/// One press of a button makes what was two wide three wide, or the other way round.
+/// The zoom ratio per button press.
 const STEP: (u32, u32) = (2, 3);
-/// Beside a request there is so much of its length on either side.
+/// The margin on each side of a fitted request, in percent of its length.
 const MARGIN: u64 = 12;
 
 impl Model {
-    /// The timeline shows another stretch.
     pub(in crate::app) fn move_window(&mut self, change: WindowMove) {
         let width = self.selection.timeline.width.max(1);
         let edge = self.history.edge_world().now();
@@ -48,7 +47,7 @@ impl Model {
             WindowMove::Zoom { .. } | WindowMove::Closer(_) if next.length <= shown.length => {
                 window
             }
-            // All of it is in sight, and there is nothing beside it.
+            // The whole run is already visible.
             WindowMove::Zoom { .. } | WindowMove::Closer(_) if shown.length >= whole => return,
             WindowMove::Fit if window == self.selection.window => TimeWindow::Whole,
             _ if next.length >= whole => TimeWindow::Whole,
@@ -56,14 +55,14 @@ impl Model {
         };
     }
 
-    /// When the selected request was made, and when its last event was.
+    /// Returns the times of the selected request's first and last events.
     fn selected_times(&mut self) -> Option<(SimTime, SimTime)> {
         let request = self.scene().request.as_ref()?.op;
         self.cache.get_mut().times_of(&self.history, request)
     }
 
-    /// Where the playhead has left what was zoomed to, the timeline goes on page by page. `moved_from`:
-    /// it has moved by itself, and is followed only if it was in sight there.
+    /// Switches the timeline to paging when the playhead leaves the zoomed range. During playback,
+    /// `moved_from` is the previous position, and the timeline follows only if that was visible.
     pub(in crate::app) fn turn_page(&mut self, moved_from: Option<SimTime>) {
         if !matches!(self.selection.window, TimeWindow::From(..)) {
             return;

@@ -14,7 +14,7 @@ pub(super) fn is_first_visit() -> bool {
     !browser::has_stored("quorumscope.")
 }
 
-/// Marks the visitor as known. Where storage is forbidden, every visit is a first one.
+/// Records the visit. If storage is blocked, every visit counts as the first.
 pub(super) fn note_visit() {
     browser::store("quorumscope.visited", "yes");
 }

@@ -1,5 +1,5 @@
-//! The page of a lesson: words on the left, the stage on the right, a thin timeline below, and one panel
-//! if the step needs it.
+//! The lesson page: text on the left, the stage on the right, a thin timeline below, and one panel if the
+//! step needs it.
 
 use super::App;
 use crate::app::LessonMsg;
@@ -7,7 +7,7 @@ use crate::scene::{LessonPanel, LessonPart, LessonScene, Scene};
 use crate::text::page::{labels, lesson as words};
 use crate::ui::attributes::aria_bool;
 use crate::ui::components::{
-    ClientCard, HandBar, LessonCard, LessonNav, MessageInspector, Notices, QuorumCard,
+    ClientCard, DeliveryBar, LessonCard, LessonNav, MessageInspector, Notices, QuorumCard,
     ReplicasCard, RequestCard, ThinTransport, VersionsCard, WaitingList, part_name,
 };
 use std::rc::Rc;
@@ -32,7 +32,7 @@ impl App {
                     <div class="lesson-strip">
                         <p key="quorum" class="lesson-quorum" data-testid="lesson-quorum">{ words::quorum(self.model.system().quorum) }</p>
                         { for scene.stage.partition_tag.as_ref().filter(|_| !is_question).map(|_| self.heal_all()) }
-                        <HandBar key="hand" flights={scene.stage.flights.clone()} is_yours={scene.network.is_yours} />
+                        <DeliveryBar key="hand" flights={scene.stage.flights.clone()} is_yours={scene.network.is_yours} />
                         { for self.presents.then(|| self.presenter_buttons()) }
                     </div>
                     { self.page_view(scene, Some(lesson)) }

@@ -1,4 +1,4 @@
-//! What the model asks of the browser, and what the browser answers.
+//! Performs the model's browser requests and reports the results.
 
 use super::{App, PageMsg, RUN};
 use crate::app::{self, BrowserFailure, FileMsg, LessonFile, LessonMsg, Request, Snapshot, Tab};
@@ -10,37 +10,36 @@ use wasm_bindgen_futures::JsFuture;
 use web_sys::File;
 use yew::prelude::*;
 
-/// A run is written to storage once it has been left alone for so long.
+/// The debounce delay before storing a run.
 const REMEMBER_AFTER_MS: u32 = 400;
-/// A saved run is text of some kilobytes; a file beyond this is not one.
+/// Saved runs are typically a few kilobytes, so larger files are rejected unread.
 const FILE_LARGEST_BYTES: u64 = 8 * 1024 * 1024;
 
-/// Where this reader was in the run, with the fragment of the address that it belongs to.
+/// The storage key for the playhead and drafts, and the URL fragment they belong to.
 const PLACE: &str = "quorumscope.place";
 
-/// Keeps where the reader is, for as long as the tab is open.
+/// Stores the playhead and drafts for this tab.
 pub(super) fn keep_place(place: &str) {
     browser::keep_in_tab(PLACE, &format!("{}\n{place}", browser::fragment().unwrap_or_default()));
 }
 
-/// Where the reader was before the page was loaded again; nothing on a visit through a link.
+/// Returns the stored playhead and drafts, but only after a reload of the same URL.
 pub(super) fn place_before_reload() -> Option<String> {
     let kept = browser::kept_in_tab(PLACE).filter(|_| browser::was_reloaded())?;
     let (fragment, place) = kept.rsplit_once('\n')?;
     (fragment == browser::fragment().unwrap_or_default()).then(|| place.to_owned())
 }
 
-/// The run with which a visit goes on: that of this tab, or else the last one, unless another tab is open
-/// that may have it.
+/// Returns this tab's stored run. Falls back to the most recent run if no other tab is open.
 pub(super) fn remembered_run() -> Option<String> {
     let of_tab = browser::kept_in_tab(RUN);
     of_tab.or_else(|| browser::stored(RUN).filter(|_| !browser::has_other_tabs()))
 }
 
-/// The name under which it is remembered how far a learner has come.
+/// The storage key for lesson progress.
 pub(super) const PROGRESS: &str = "quorumscope.lessons";
 
-/// Fetches a file of the lessons, which lie beside the page.
+/// Fetches a lesson file relative to the page.
 fn fetch(file: LessonFile, context: &Context<App>) {
     let path = match &file {
         LessonFile::List => "lessons.json".to_owned(),
@@ -53,18 +52,17 @@ fn fetch(file: LessonFile, context: &Context<App>) {
 }
 
 impl App {
-    /// Does what only the browser can.
     pub(super) fn perform(&mut self, request: Request, context: &Context<Self>) {
         match request {
             Request::CopyLink(fragment) => self.copy_link(&fragment, context),
-            Request::Present => self.show_room(),
+            Request::Present => self.show_presenter_view(),
             Request::ShowCode(fragment) => self.code = browser::whole_link(&fragment),
             Request::SaveFile { name, text } => {
                 if !browser::save_file(&name, &text) {
                     self.apply(FileMsg::BrowserFailed(BrowserFailure::File), context);
                 }
             }
-            // What a link asks for lasts as long as the page: the reader has not chosen it.
+            // Don't store a theme that came from a link, since the user didn't choose it.
             Request::ShowTheme(theme) => self.show_settings(Settings { theme, ..self.settings }),
             Request::Remember(text) => self.store(&text, context),
             Request::Fetch(file) => fetch(file, context),
@@ -79,14 +77,14 @@ impl App {
                     false => browser::enter_place(&fragment),
                 }
             }
-            // Where storage is forbidden progress lasts as long as the page.
+            // If storage is blocked, progress lasts only until the page closes.
             Request::KeepProgress(text) => drop(browser::store(PROGRESS, &text)),
         }
     }
 
-    /// Puts a link into the address and onto the clipboard.
+    /// Puts a link in the address bar and on the clipboard.
     fn copy_link(&mut self, fragment: &str, context: &Context<Self>) {
-        // What is remembered later would take the link out of the address again.
+        // Store now, because storing later would clear the fragment.
         self.remember(context);
         match browser::set_fragment(fragment).and_then(|link| browser::copy(&link)) {
             Some(promise) => context
@@ -96,13 +94,12 @@ impl App {
         }
     }
 
-    /// The clipboard has taken a link, or refused it.
+    /// Tells the user whether the link was copied.
     pub(super) fn copied(&mut self, is_copied: bool, context: &Context<Self>) {
         let failed = FileMsg::BrowserFailed(BrowserFailure::Clipboard);
         self.apply(if is_copied { FileMsg::LinkCopied } else { failed }, context);
     }
 
-    /// Reads a chosen file.
     pub(super) fn read(&mut self, file: File, context: &Context<Self>) {
         let file = gloo_file::File::from(file);
         if file.size() > FILE_LARGEST_BYTES {
@@ -113,7 +110,7 @@ impl App {
         });
     }
 
-    /// A file was read, unless it could not be.
+    /// Opens a file's contents, or reports a read error for `None`.
     pub(super) fn opened(&mut self, bytes: Option<Vec<u8>>, context: &Context<Self>) {
         let failed = FileMsg::BrowserFailed(BrowserFailure::File);
         self.apply(bytes.map_or(failed, FileMsg::OpenFile), context);
@@ -128,7 +125,7 @@ impl App {
         self.unsaved = Some((run, wait));
     }
 
-    /// Stores the run that waits, if there is one.
+    /// Stores the pending run, if any.
     pub(super) fn remember(&mut self, context: &Context<Self>) {
         if let Some((run, _)) = self.unsaved.take() {
             self.store(&run.text(), context);
@@ -140,7 +137,7 @@ impl App {
         crash::keep_run(text);
         browser::keep_in_tab(RUN, text);
         if browser::store(RUN, text) {
-            // A link's run is no longer the one on screen, and a reload must not bring it back.
+            // The run has changed since the link was opened, so a reload must not reopen the link.
             if self.model.tab() == Tab::Sandbox
                 && browser::fragment().as_deref() != Some(app::WORKBENCH)
             {

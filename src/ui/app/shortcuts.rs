@@ -1,4 +1,4 @@
-//! What a shortcut does now: the same messages that the buttons send.
+//! Maps shortcuts to the same messages that the buttons send.
 
 use super::App;
 use crate::app::examples::SCENES;
@@ -12,7 +12,7 @@ use crate::ui::components::{Blank, open_scene};
 use yew::Context;
 
 impl App {
-    /// Does what a shortcut stands for; nothing where there is nothing to do it to.
+    /// Runs a shortcut's action. Does nothing if the action has no target.
     pub(super) fn act(&mut self, act: ShortcutAction, key: &str, context: &Context<Self>) {
         let get = |client| Msg::Client(client, ClientMsg::Get);
         let put = |client| Msg::Client(client, ClientMsg::Put);
@@ -30,7 +30,7 @@ impl App {
             {
                 Some(FirstMinuteMsg::Onward.into())
             }
-            // Any other change to the run would make the story untrue.
+            // Any other change to the run would contradict the story.
             _ if self.model.is_in_first_minute() && !is_about_screen => None,
             ShortcutAction::StepForward if key == "PageDown" => Some(self.onward()),
             ShortcutAction::StepBack if is_in_lesson && key == "PageUp" => {
@@ -87,7 +87,7 @@ impl App {
         }
     }
 
-    /// Returns what a clicker's Next does: it gives the lesson or the lecture, or else steps.
+    /// Returns the message for a clicker's Next button: advance the lesson or lecture, or else step forward.
     fn onward(&self) -> Msg {
         match self.model.lecture() {
             _ if self.model.is_in_lesson() => LessonMsg::Onward.into(),
@@ -99,26 +99,24 @@ impl App {
         }
     }
 
-    /// The screen shows nothing, and nobody sees the run go on behind it.
+    /// Blanks the screen and returns the message that pauses the run.
     fn go_blank(&mut self, blank: Blank) -> Option<Msg> {
         self.blank = Some(blank);
-        // The first minute has no Play button, and waits by itself.
+        // The first minute has no Play button and pauses automatically.
         (!self.model.is_in_first_minute()).then_some(TimeMsg::Pause.into())
     }
 
-    /// The client at this place.
     fn client(&self, place: usize) -> Option<u16> {
         self.model.scene().clients.get(place).map(|client| client.id)
     }
 
-    /// The node that a digit key names, from 1.
+    /// Returns the node for a digit key, counting from 1.
     fn numbered_node(&self, key: &str) -> Option<u16> {
         let number: usize = key.parse().ok()?;
         let scene = self.model.scene();
         scene.stage.nodes.get(number.checked_sub(1)?).map(|node| node.id)
     }
 
-    /// The node in the inspector.
     fn selected_node(&self) -> Option<(u16, NodeState)> {
         let scene = self.model.scene();
         scene.node.as_ref().map(|node| (node.id, node.state))
@@ -141,7 +139,7 @@ impl App {
         }
     }
 
-    /// The message after the selected one, around again from the last.
+    /// Selects the next message, wrapping around.
     fn next_message(&self) -> Option<Msg> {
         let scene = self.model.scene();
         let flights = &scene.stage.flights;

@@ -1,5 +1,4 @@
-//! What is pressed in the picture leads to the card that says more of it: the card's tab or panel opens,
-//! and its column scrolls to it.
+//! Opens and scrolls to the card for whatever was clicked on the stage.
 
 use super::App;
 use crate::app::{LessonMsg, Panel, ViewMsg};
@@ -13,7 +12,7 @@ use gloo_timers::callback::Timeout;
 use yew::Context;
 
 impl App {
-    /// Opens the tab and the panel of a card, and leads to it once it is drawn.
+    /// Opens a card's panel and focuses the card after it renders.
     pub(super) fn show(&mut self, shown: Shown, context: &Context<Self>) {
         if self.model.is_in_lesson() {
             let panel = match shown {
@@ -40,10 +39,10 @@ impl App {
             Shown::Partition => HEAL_ALL.to_owned(),
             Shown::Links => "links-title".to_owned(),
         };
-        Timeout::new(0, move || browser::lead_to(&title)).forget();
+        Timeout::new(0, move || browser::reveal_and_focus(&title)).forget();
     }
 
-    /// Shows a panel in place of the inspectors. A panel of the header takes the focus.
+    /// Replaces the inspectors with a panel and moves focus to it.
     pub(super) fn open_panel(&mut self, panel: Panel, context: &Context<Self>) {
         let title = match (panel, self.model.panel()) {
             (Panel::Rules, _) => "system-title".to_owned(),
@@ -61,7 +60,7 @@ impl App {
         self.apply(ViewMsg::OpenPanel(panel), context);
         Timeout::new(0, move || match panel {
             Panel::Home | Panel::Cards => browser::focus_if_lost(&title),
-            _ => browser::lead_to(&title),
+            _ => browser::reveal_and_focus(&title),
         })
         .forget();
     }
@@ -88,7 +87,7 @@ impl App {
         if node.is_some() || !is_in_lesson {
             self.apply(ViewMsg::SelectNode(node), context);
         }
-        // The page is drawn after this update, and an element that goes takes the focus along.
+        // Wait for the render, which may remove the focused element.
         Timeout::new(0, move || match (browser::element(NODE_ACTIONS), closed) {
             (Some(actions), _) if node.is_some() => browser::focus_first(&actions),
             (None, Some(closed)) => browser::focus_if_lost(&button_id(closed)),
@@ -98,7 +97,7 @@ impl App {
     }
 }
 
-/// Has the right column scroll to what was put into an inspector, once it is drawn.
+/// Scrolls to the new selection's inspector after it renders.
 pub(super) fn reveal(msg: &ViewMsg) {
     let card = match msg {
         ViewMsg::SelectNode(Some(_)) => "inspected-node",

@@ -16,7 +16,7 @@ use crate::ui::timeline::Timeline;
 use yew::prelude::*;
 
 impl App {
-    /// Draws the page that the model is on, and what all pages share.
+    /// Renders the current page and the shared overlays.
     pub(super) fn layout(&self) -> Html {
         let page = if let Some(scene) = self.model.first_minute() {
             self.first_minute_page(scene)
@@ -93,7 +93,7 @@ impl App {
         }
     }
 
-    /// While a partition stands, the way out of it.
+    /// Renders the button that heals all partitions.
     pub(super) fn heal_all(&self) -> Html {
         let onclick = self.callbacks.link.sends(ClusterMsg::HealPartitions);
         html! {
@@ -104,7 +104,7 @@ impl App {
         }
     }
 
-    /// What a lecturer needs of the bar that is hidden, and the way back to it.
+    /// Renders the presenter's buttons: QR code, blank screen and exit.
     pub(super) fn presenter_buttons(&self) -> Html {
         let on_code = self.callbacks.link.sends(FileMsg::ShowCode);
         let on_blank = self.callbacks.on_blank.reform(|_: MouseEvent| Some(Blank::Black));
@@ -140,12 +140,11 @@ impl App {
         }
     }
 
-    /// Nothing, filling the screen.
     fn blank(&self, blank: Blank) -> Html {
         html! { <BlankScreen {blank} on_blank={&self.callbacks.on_blank} /> }
     }
 
-    /// The link to the run and moment, filling the screen.
+    /// Renders the link as a full-screen QR code.
     fn code(&self, link: &str) -> Html {
         html! {
             <LinkCode title={link_code::THIS_MOMENT} link={link.to_owned()} has_file=true

@@ -1,15 +1,15 @@
-//! The workbench: a headline, the stage, one column beside it, and time below. The column keeps its room
-//! while it's empty, so the stage stands still when a card appears.
+//! The workbench: headline, stage, side column and timeline. The column keeps its width when empty so that
+//! the stage doesn't shift when a card appears.
 
 use super::App;
 use crate::app::{Draft, Panel};
 use crate::scene::{ClientPanel, Scene};
 use crate::text::page::{self, labels};
 use crate::ui::components::{
-    Account, Caption, ClientCard, ClientName, ClusterCard, FoldButtons, HandBar, MessageInspector,
-    NodeInspector, Notices, PanelSwitch, QuorumCard, ReplicasCard, RequestCard, SceneCard,
-    SceneMenu, Side, SystemCard, Transport, VersionList, VersionsCard, WaitingList, WorkbenchBar,
-    panel_button,
+    Caption, ClientCard, ClientName, ClusterCard, DeliveryBar, EventLog, FoldButtons,
+    MessageInspector, NodeInspector, Notices, PanelSwitch, QuorumCard, ReplicasCard, RequestCard,
+    SceneCard, SceneMenu, Side, SystemCard, Transport, VersionList, VersionsCard, WaitingList,
+    WorkbenchBar, panel_button,
 };
 use crate::ui::folds::Fold;
 use std::rc::Rc;
@@ -35,11 +35,11 @@ impl App {
                     <div class="caption-row">
                         <Caption key="caption" headline={scene.headline.clone()} {watch} {in_past} />
                         { for scene.stage.partition_tag.as_ref().map(|_| self.heal_all()) }
-                        <HandBar key="hand" flights={scene.stage.flights.clone()} is_yours={scene.network.is_yours} />
+                        <DeliveryBar key="hand" flights={scene.stage.flights.clone()} is_yours={scene.network.is_yours} />
                     </div>
                     { self.page_view(scene, None) }
                 </main>
-                // Time comes before the column, so that nobody tabs through the log to get there.
+                // The playback controls come first so that keyboard users don't have to tab through the log.
                 <section class="time" aria-label={labels::TIME}>
                     <Transport {position} picture={scene.timeline.clone()} waits={(scene.in_flight == 0).then(|| scene.waits.clone())}
                         branches={Rc::new(self.model.branches())} hidden={self.model.hidden_messages()}
@@ -141,7 +141,7 @@ impl App {
         }
     }
 
-    /// Draws the cards that have something to say, and those that were unfolded.
+    /// Renders the cards that have content or that the user expanded.
     fn cards(&self, scene: &Scene) -> Html {
         let has_versions = !scene.versions.versions.is_empty();
         let waiting = html! { <WaitingList flights={scene.stage.flights.clone()} is_yours={scene.network.is_yours} /> };
@@ -152,7 +152,7 @@ impl App {
             };
         }
         let is_open = |fold| self.unfolded.has(fold);
-        // A scene is for an audience, and about its versions.
+        // Lecture scenes lead with the version list, which an audience can read from a distance.
         let is_scene = self.model.lecture().is_some();
         let cards = [
             list.filter(|_| is_scene),
@@ -161,7 +161,7 @@ impl App {
             (has_versions && !is_scene).then(|| html! { <VersionsCard panel={scene.versions.clone()} is_projected={self.settings.is_projected} /> }),
             is_open(Fold::Replicas).then(|| html! { <ReplicasCard panel={scene.replicas.clone()} /> }),
             is_open(Fold::Log).then(|| html! {
-                <Account lines={scene.account.clone()} has_details={self.has_details} on_details={&self.callbacks.on_details} />
+                <EventLog lines={scene.account.clone()} has_details={self.has_details} on_details={&self.callbacks.on_details} />
             }),
             // Last, because its height changes with every message.
             is_open(Fold::Messages).then(|| Self::flight_list(scene)),

@@ -1,13 +1,13 @@
-//! What a screen reader hears by itself: outcomes and faults, at most one in a second and a half,
-//! so that speech is never cut off by the next sentence.
+//! Announces outcomes and faults to screen readers, at most one every 1.5 seconds so that they don't
+//! interrupt each other.
 
 use crate::scene::{Importance, LogLine};
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// The least time between two announcements.
+/// The minimum time between announcements.
 pub(crate) const BETWEEN_MS: u32 = 1_500;
-/// Older sentences than these are dropped: speech must not lag behind the picture for long.
+/// The queue limit. Older announcements are dropped so that speech keeps up with the stage.
 const WAITING_MAX: usize = 3;
 
 #[derive(Properties, PartialEq)]
@@ -15,7 +15,6 @@ pub(crate) struct LiveRegionProps {
     pub text: Rc<str>,
 }
 
-/// The live region.
 #[component]
 pub(crate) fn LiveRegion(props: &LiveRegionProps) -> Html {
     html! {
@@ -25,24 +24,23 @@ pub(crate) fn LiveRegion(props: &LiveRegionProps) -> Html {
     }
 }
 
-/// The sentence, so that it is heard even where it is the same as the one before: a region whose
-/// text does not change says nothing.
+/// Appends a no-break space to repeated text, because live regions only announce changes.
 pub(crate) fn audible(text: Rc<str>, before: &str) -> Rc<str> {
     if *text != *before { text } else { Rc::from([&*text, "\u{a0}"].concat()) }
 }
 
-/// Decides what is said, and in which order.
+/// A queue of announcements.
 #[derive(Default)]
 pub(crate) struct Announcer {
     known: usize,
     heard: Option<u32>,
     waiting: Vec<Rc<str>>,
-    /// What a lesson said last.
+    /// The last text passed to `tell`.
     told: Option<Rc<str>>,
 }
 
 impl Announcer {
-    /// Says this next, before all that was to be said: it is what the page is about now.
+    /// Replaces the queue with this text, unless it repeats the previous call.
     pub(crate) fn tell(&mut self, text: Rc<str>) {
         if self.told.as_ref() != Some(&text) {
             self.waiting.clear();
@@ -51,11 +49,11 @@ impl Announcer {
         }
     }
 
-    /// The account has these lines now.
+    /// Queues new outcomes from the log.
     pub(crate) fn listen(&mut self, lines: &[LogLine]) {
         let outcomes = || lines.iter().rev().filter(|line| line.importance == Importance::Outcome);
         let latest = outcomes().next().map(|line| line.event);
-        // Going back in time is not news; what is heard is only what comes after.
+        // Don't announce anything when rewinding.
         if lines.len() > self.known && latest != self.heard {
             let heard = self.heard;
             let fresh = outcomes()
@@ -71,7 +69,6 @@ impl Announcer {
         self.heard = latest;
     }
 
-    /// The sentence that is said next.
     pub(crate) fn next(&mut self) -> Option<Rc<str>> {
         (!self.waiting.is_empty()).then(|| self.waiting.remove(0))
     }

@@ -1,14 +1,12 @@
-//! A screen that shows nothing, so that the room looks at the lecturer. Any key and any press bring the
-//! picture back, and do nothing else.
+//! Blanks the screen so that the audience looks at the lecturer. Any key or click restores it and has no
+//! other effect.
 
 use crate::text::page::labels;
 use crate::ui::browser;
 use yew::prelude::*;
 
-/// The id of the dialog.
 const DIALOG: &str = "blank";
 
-/// What a blank screen looks like.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Blank {
     Black,
@@ -21,7 +19,7 @@ pub(crate) struct BlankScreenProps {
     pub on_blank: Callback<Option<Blank>>,
 }
 
-/// The blank screen, as long as it is there. It is one button, so that a screen reader says how to get back.
+/// Renders the blank screen as one large button, so that screen readers announce how to leave it.
 #[component]
 pub(crate) fn BlankScreen(props: &BlankScreenProps) -> Html {
     use_effect_with((), |()| browser::show_dialog(DIALOG, true));
@@ -37,7 +35,7 @@ pub(crate) fn BlankScreen(props: &BlankScreenProps) -> Html {
     }
 }
 
-/// A key that only changes others is none by itself.
+/// Restores the screen on any key except modifiers and F5.
 fn onkeydown(event: KeyboardEvent) {
     if !matches!(event.key().as_str(), "Shift" | "Control" | "Alt" | "AltGraph" | "Meta" | "F5") {
         event.prevent_default();
@@ -45,7 +43,7 @@ fn onkeydown(event: KeyboardEvent) {
     }
 }
 
-/// Closes the dialog, which gives the focus back and tells the page.
+/// Closes the dialog, which restores focus and fires `onclose`.
 fn end() {
     browser::show_dialog(DIALOG, false);
 }

@@ -1,5 +1,4 @@
-//! The branches of the run: the one that is shown, and the list in which they are named, shown and
-//! deleted.
+//! The menu for switching, renaming and deleting branches.
 
 use super::icons::{Icon, icon};
 use crate::app::BranchMsg;
@@ -11,7 +10,6 @@ use crate::ui::link::use_link;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// The id of the list, for the button that opens it.
 const BRANCHES_MENU: &str = "branches-menu";
 
 #[derive(Properties, PartialEq)]
@@ -19,7 +17,7 @@ pub(crate) struct BranchesProps {
     pub panel: Rc<BranchPanel>,
 }
 
-/// The button with the branch that is shown, and the list. A run of one branch needs neither.
+/// Renders the branch button and menu. Both are hidden if there is only one branch.
 #[component]
 pub(crate) fn Branches(props: &BranchesProps) -> Html {
     let panel = &props.panel;
@@ -38,17 +36,17 @@ pub(crate) fn Branches(props: &BranchesProps) -> Html {
     }
 }
 
-/// The list. The browser closes it on Escape and on a press outside.
+/// Renders the menu as a popover, which closes on Escape or an outside click.
 #[component]
 fn BranchMenu(props: &BranchesProps) -> Html {
     let doomed = use_state(|| None::<u32>);
-    let on_doom = use_callback(doomed.setter(), |branch: Option<u32>, doomed| {
+    let on_confirm = use_callback(doomed.setter(), |branch: Option<u32>, doomed| {
         browser::keep_focus();
         doomed.set(branch);
     });
     let row = |branch: &BranchRow| {
-        let is_doomed = *doomed == Some(branch.id);
-        html! { <Branch key={branch.id} branch={branch.clone()} {is_doomed} on_doom={on_doom.clone()} /> }
+        let is_confirming = *doomed == Some(branch.id);
+        html! { <Branch key={branch.id} branch={branch.clone()} {is_confirming} on_confirm={on_confirm.clone()} /> }
     };
     let shown = |shown: &BranchRow| {
         html! { <BranchName key={shown.id} id={shown.id} name={shown.name.clone()} /> }
@@ -66,19 +64,19 @@ fn BranchMenu(props: &BranchesProps) -> Html {
 #[derive(Properties, PartialEq)]
 struct BranchProps {
     branch: BranchRow,
-    /// Whether it was asked to be deleted.
-    is_doomed: bool,
-    on_doom: Callback<Option<u32>>,
+    /// Whether the row is asking to confirm deletion.
+    is_confirming: bool,
+    on_confirm: Callback<Option<u32>>,
 }
 
-/// A branch of the list, or the question whether it is to be deleted.
+/// Renders a branch's row or its delete confirmation.
 #[component]
 fn Branch(props: &BranchProps) -> Html {
     let link = use_link();
     let BranchRow { id, name, forked_at, last_at, is_shown } = &props.branch;
     let id = *id;
     let delete = link.sends(BranchMsg::Delete(id));
-    let keeps = props.on_doom.reform(|_: MouseEvent| None);
+    let keeps = props.on_confirm.reform(|_: MouseEvent| None);
     let deletes = {
         let keeps = keeps.clone();
         Callback::from(move |event: MouseEvent| {
@@ -86,7 +84,7 @@ fn Branch(props: &BranchProps) -> Html {
             delete.emit(event);
         })
     };
-    if props.is_doomed {
+    if props.is_confirming {
         return html! {
             <li>
                 <div class="branch-row is-doomed" role="group" aria-label={page::delete_branch(name)}>
@@ -99,7 +97,7 @@ fn Branch(props: &BranchProps) -> Html {
             </li>
         };
     }
-    let doom = props.on_doom.reform(move |_: MouseEvent| Some(id));
+    let doom = props.on_confirm.reform(move |_: MouseEvent| Some(id));
     html! {
         <li class="branch-row">
             <button class="branch-choice" aria-current={aria_bool(*is_shown)} popovertarget={BRANCHES_MENU}
@@ -122,8 +120,7 @@ struct BranchNameProps {
     name: Rc<str>,
 }
 
-/// The name of the branch that is shown. It is drawn anew only when that changes, so that nothing is
-/// lost which somebody is typing.
+/// Renders the name field. It is a separate component so that unrelated renders don't discard typing.
 #[component]
 fn BranchName(props: &BranchNameProps) -> Html {
     let link = use_link();

@@ -5,7 +5,7 @@ use crate::text::page::{labels, workbench};
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// A first sentence with more bytes than this gets smaller letters, so that it fits without a cut.
+/// A first sentence longer than this many bytes gets a smaller font so that it fits.
 const LONG: usize = 58;
 
 #[derive(Properties, PartialEq)]

@@ -1,12 +1,11 @@
-//! A choice from a list.
+//! A controlled `select` element.
 
 use crate::ui::browser;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
-/// What can be chosen: its value, and what a person reads.
 #[derive(Clone, PartialEq)]
-pub(crate) struct Choosable {
+pub(crate) struct SelectOption {
     pub value: AttrValue,
     pub text: AttrValue,
 }
@@ -14,17 +13,15 @@ pub(crate) struct Choosable {
 #[derive(Properties, PartialEq)]
 pub(crate) struct ChoiceProps {
     pub label: &'static str,
-    /// A test's handle.
+    /// The test ID.
     pub name: AttrValue,
-    /// The value that is chosen.
     pub chosen: AttrValue,
-    pub options: Vec<Choosable>,
-    /// Takes the value that was chosen.
+    pub options: Vec<SelectOption>,
     pub on_choose: Callback<String>,
 }
 
-/// A list. Once its options are there it shows the one that is chosen, whatever it showed before: the
-/// browser keeps to what a person chose, and does not ask whether that was taken.
+/// Resets the element to `chosen` after every render. Otherwise the browser would keep showing a selection
+/// that the model rejected.
 #[component]
 pub(crate) fn Choice(props: &ChoiceProps) -> Html {
     let list = use_node_ref();
@@ -35,7 +32,7 @@ pub(crate) fn Choice(props: &ChoiceProps) -> Html {
         }
     });
     let onchange = props.on_choose.reform(|event: Event| browser::value_of(&event));
-    let option = |option: &Choosable| {
+    let option = |option: &SelectOption| {
         html! {
             <option key={&*option.value} value={&option.value}>{ &option.text }</option>
         }

@@ -1,4 +1,4 @@
-//! A client's card: the cart it is about to write, what it talks to, and what its last reply held.
+//! A client's card: its draft cart, coordinator and last reply.
 
 use super::clock::clock;
 use super::clock_offset::ClockOffset;
@@ -24,14 +24,12 @@ use target::CoordinatorChoice;
 pub(crate) struct ClientCardProps {
     pub panel: Rc<ClientPanel>,
     pub draft: Rc<Draft>,
-    /// The nodes that it can talk to.
     pub coordinators: Rc<[NodeName]>,
     pub is_shown: bool,
     /// Whether its buttons are on the stage, so that this card leaves them out.
     pub is_on_stage: bool,
 }
 
-/// A client's card.
 #[component]
 pub(crate) fn ClientCard(props: &ClientCardProps) -> Html {
     let link = use_link();
@@ -57,7 +55,7 @@ pub(crate) fn ClientCard(props: &ClientCardProps) -> Html {
     }
 }
 
-/// A test's handle on a control of one client.
+/// Returns the test ID of a client's control.
 fn handle(name: &str, client: u16) -> String {
     format!("{name}-{client}")
 }
@@ -84,7 +82,6 @@ fn head(panel: &ClientPanel, heading: String) -> Html {
     }
 }
 
-/// The tag's class: only an outcome has a color.
 fn activity_class(activity: Activity) -> &'static str {
     match activity {
         Activity::Idle => "tag-idle",
@@ -117,7 +114,7 @@ fn put_and_get(client: u16) -> Html {
     }
 }
 
-/// How far its clock is off, where its time-stamps decide or it is off already.
+/// Renders the clock offset if the client's timestamps resolve conflicts or its clock is already skewed.
 fn clock_offset(panel: &ClientPanel) -> Option<Html> {
     let matters = panel.clock_decides || panel.offset_us != 0;
     matters.then(|| {
@@ -128,7 +125,7 @@ fn clock_offset(panel: &ClientPanel) -> Option<Html> {
     })
 }
 
-/// The context that the next put sends.
+/// Renders the context that the next put will send.
 fn context(panel: &ClientPanel, link: &AppLink) -> Html {
     let held = if panel.context.is_empty() {
         html! { <span class="muted">{ labels::CONTEXT_EMPTY }</span> }

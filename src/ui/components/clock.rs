@@ -1,4 +1,4 @@
-//! A clock as a row of entries, and a cart as a row of items: the two things that every card shows.
+//! Markup shared by the cards: clocks, versions, node badges and headers.
 
 use super::icons::{Icon, icon};
 use crate::app::ViewMsg;
@@ -9,7 +9,6 @@ use crate::ui::link::AppLink;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// A clock, one entry an actor.
 pub(crate) fn clock(entries: &[ClockEntry]) -> Html {
     let entry = |entry: &ClockEntry| {
         html! {
@@ -21,7 +20,7 @@ pub(crate) fn clock(entries: &[ClockEntry]) -> Html {
     html! { <span class="clock" title={labels::CLOCK_TIP}>{ for entries.iter().map(entry) }</span> }
 }
 
-/// A version's clock: the paper's list, or its event apart from what its writer had seen.
+/// Renders a version's clock: a plain vector clock, or a dot followed by its context.
 pub(crate) fn version_clock(shown: &VersionClock) -> Html {
     let Some(event) = &shown.event else { return clock(&shown.entries) };
     let has_entries = !shown.entries.is_empty();
@@ -38,7 +37,6 @@ pub(crate) fn version_clock(shown: &VersionClock) -> Html {
     }
 }
 
-/// An event or an entry of a clock.
 fn chip(class: &'static str, entry: &ClockEntry) -> Html {
     html! {
         <span key={entry.actor.clone()} class={classes!(class, entry.color.map(color_class))}>
@@ -47,12 +45,11 @@ fn chip(class: &'static str, entry: &ClockEntry) -> Html {
     }
 }
 
-/// A word between the parts of a clock.
 fn word(text: String) -> Html {
     html! { <span class="clock-word" hidden={text.is_empty()}>{ text }</span> }
 }
 
-/// A version's time-stamp, where that decides what stands.
+/// Renders a version's timestamp if timestamps resolve conflicts.
 pub(crate) fn time_stamp(sibling: &Sibling) -> Html {
     let text = sibling.stamp_us.map(page::time_stamp).unwrap_or_default();
     html! {
@@ -63,7 +60,7 @@ pub(crate) fn time_stamp(sibling: &Sibling) -> Html {
     }
 }
 
-/// The clock that siblings share.
+/// Renders the clock that all siblings share.
 pub(crate) fn shared_clock(entries: &[ClockEntry]) -> Html {
     html! {
         <span class="shared-clock" hidden={entries.is_empty()}>
@@ -73,7 +70,7 @@ pub(crate) fn shared_clock(entries: &[ClockEntry]) -> Html {
     }
 }
 
-/// What a version holds, in one line.
+/// Formats a version's value on one line.
 pub(crate) fn sibling_text(sibling: &Sibling) -> Rc<str> {
     if sibling.tombstone {
         Rc::from(labels::TOMBSTONE)
@@ -84,7 +81,7 @@ pub(crate) fn sibling_text(sibling: &Sibling) -> Rc<str> {
     }
 }
 
-/// Versions as one line each, with their clocks.
+/// Renders one line per version, with its clock.
 pub(crate) fn sibling_lines(siblings: &[Sibling]) -> Html {
     html! {
         <span class="sibling-lines">{ for siblings.iter().enumerate().map(sibling_line) }</span>
@@ -102,12 +99,12 @@ fn sibling_line((place, sibling): (usize, &Sibling)) -> Html {
     }
 }
 
-/// A node's colored disc with its name, as cards show it.
+/// Renders a node's name in a colored badge.
 pub(crate) fn pip(name: &Rc<str>, color: NodeColor) -> Html {
     html! { <span class={classes!("pip", color_class(color))}>{ name.clone() }</span> }
 }
 
-/// The same as a button that puts the node into the inspector.
+/// Renders a node's badge as a button that opens its inspector.
 pub(crate) fn pip_button(node: u16, name: &Rc<str>, color: NodeColor, link: &AppLink) -> Html {
     let onclick = link.inspects(ViewMsg::SelectNode(Some(node)));
     html! {
@@ -118,7 +115,7 @@ pub(crate) fn pip_button(node: u16, name: &Rc<str>, color: NodeColor, link: &App
     }
 }
 
-/// The head of a card: its title with an id, the key it is about, and a tag that says how it stands.
+/// Renders a card's header: title, key and status tag.
 pub(crate) fn card_head(id: &'static str, title: &'static str, key: &Rc<str>, tag: Html) -> Html {
     html! {
         <div class="card-head">

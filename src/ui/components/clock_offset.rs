@@ -1,4 +1,4 @@
-//! How far a wall clock is off: a field with its unit between a button back and a button forward.
+//! The control for a wall clock's offset: a duration field with step buttons.
 
 use super::icons::{Icon, icon};
 use crate::app::ClusterMsg;
@@ -9,7 +9,6 @@ use crate::ui::link::use_link;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// What a button adds or takes away.
 const STEP_US: i64 = 1_000_000;
 
 #[derive(Properties, PartialEq)]
@@ -19,7 +18,7 @@ pub(crate) struct ClockOffsetProps {
     pub offset_us: i64,
 }
 
-/// A test's handle on something of an end.
+/// Returns the test ID of a node's or client's control.
 pub(crate) fn end_handle(name: &str, end: End) -> String {
     match end {
         End::Node(node) => format!("{name}-node-{node}"),
@@ -27,8 +26,7 @@ pub(crate) fn end_handle(name: &str, end: End) -> String {
     }
 }
 
-/// The offset of one clock. It is drawn anew only when that changes, so that nothing is lost which
-/// somebody is typing. What is pressed in it does not close the menu around it.
+/// Re-renders only when its props change, which preserves typing. Clicks don't close the enclosing menu.
 #[component]
 pub(crate) fn ClockOffset(props: &ClockOffsetProps) -> Html {
     let link = use_link();

@@ -1,4 +1,4 @@
-//! The form for a new cluster: who is in it, how the ring is shared out, and the seed of all chance.
+//! The form for a new cluster: nodes, clients, tokens and random seed.
 
 use crate::app::{ClusterDraft, FileMsg};
 use crate::text::page::labels;
@@ -8,16 +8,15 @@ use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
 pub(super) struct ClusterFormProps {
-    /// Names with commas between them.
+    /// Comma-separated names.
     pub nodes: String,
-    /// The same.
+    /// Comma-separated names.
     pub clients: String,
-    /// Tokens a node.
+    /// Tokens per node.
     pub tokens: u16,
     pub seed: u64,
 }
 
-/// The form, filled with the cluster that runs.
 #[component]
 pub(super) fn ClusterForm(props: &ClusterFormProps) -> Html {
     let link = use_link();

@@ -1,4 +1,4 @@
-//! A backup of a node that is down: the field for its time, and the button that restores it.
+//! The form that restores a crashed node's disk to an earlier time.
 
 use super::icons::{Icon, icon};
 use crate::app::ClusterMsg;
@@ -12,7 +12,7 @@ pub(crate) struct DiskRestoreProps {
     pub node: u16,
 }
 
-/// The form. What is pressed in it does not close the menu around it.
+/// Renders the form. Clicks in it don't close the enclosing menu.
 #[component]
 pub(crate) fn DiskRestore(props: &DiskRestoreProps) -> Html {
     let link = use_link();

@@ -1,8 +1,7 @@
-//! The messages in flight as a list: the way to each of them for a keyboard and a screen reader,
-//! and a count of what is still to come for everybody.
+//! Lists and counts the messages in flight, making them accessible by keyboard and screen reader.
 
 use super::data::variant;
-use super::hand::NetworkSwitch;
+use super::manual_delivery::NetworkSwitch;
 use crate::app::ViewMsg;
 use crate::scene::{FlightGlyph, FlightStatus};
 use crate::text::page::{self, labels};
@@ -11,23 +10,22 @@ use crate::ui::link::{AppLink, use_link};
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// The list names at most so many messages; the stage shows the others.
+/// The maximum number of rows. The remaining messages appear only on the stage.
 const LISTED_MAX: usize = 12;
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct FlightListProps {
     pub flights: Rc<[FlightGlyph]>,
-    /// How many of them will arrive, or are held back.
+    /// The number of messages that will arrive or are held.
     pub in_flight: usize,
-    /// Whether the user is the network; `None` where a script is.
+    /// Whether manual delivery is on. `None` if a script controls delivery.
     pub is_yours: Option<bool>,
 }
 
-/// The messages in flight.
 #[component]
 pub(crate) fn FlightList(props: &FlightListProps) -> Html {
     let link = use_link();
-    // What was lost is shown where it was lost, and is no more to be had.
+    // Lost messages are still drawn on the stage, but are no longer in flight.
     let listed = || props.flights.iter().filter(|flight| flight.status != FlightStatus::Lost);
     let rows = listed().take(LISTED_MAX).map(|flight| row(flight, &link));
     html! {
@@ -45,7 +43,6 @@ pub(crate) fn FlightList(props: &FlightListProps) -> Html {
     }
 }
 
-/// One message.
 fn row(flight: &FlightGlyph, link: &AppLink) -> Html {
     let onclick = link.sends(ViewMsg::SelectMessage(Some(flight.id)));
     let class = classes!("flight-label", role_class(flight.role));

@@ -1,5 +1,5 @@
-//! The help: what the marks mean, and every shortcut from the table that dispatches them. The
-//! browser keeps the focus inside the dialog and closes it on Escape.
+//! The help dialog: legend, glossary and shortcuts. The browser traps focus inside it and closes it on
+//! Escape.
 
 use super::icons::{Icon, icon};
 use crate::app::FirstMinuteMsg;
@@ -13,20 +13,17 @@ use yew::prelude::*;
 
 mod marks;
 
-/// The id of the dialog.
 pub(crate) const DIALOG: &str = "help";
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct HelpProps {
-    /// Whether anybody has asked for it so far: until then its text is not drawn.
+    /// Whether the dialog has ever been opened. Its content is rendered lazily.
     pub is_wanted: bool,
-    /// What the reader has made of the keys.
     pub choice: KeyChoice,
     pub on_choice: Callback<KeyChoice>,
     pub on_close: Callback<()>,
 }
 
-/// The help dialog, closed until it is asked for.
 #[component]
 pub(crate) fn Help(props: &HelpProps) -> Html {
     let onclick = props.on_close.reform(|_| ());
@@ -59,7 +56,7 @@ fn columns(props: &HelpProps) -> Html {
     }
 }
 
-/// What the marks mean.
+/// Renders the legend.
 fn mark_meanings() -> Html {
     let row = |(mark, meaning): &(PictureMark, &'static str)| {
         html! {
@@ -77,7 +74,7 @@ fn mark_meanings() -> Html {
     }
 }
 
-/// The words that cards and messages use.
+/// Renders the glossary.
 fn words() -> Html {
     let row = |(word, meaning): &(&'static str, &'static str)| {
         html! {
@@ -92,7 +89,7 @@ fn words() -> Html {
     }
 }
 
-/// What a scenario file can say and this page cannot.
+/// Lists the features that are available only in scenario files.
 fn only_in_files() -> Html {
     let item = |text: &&'static str| html! { <li key={*text}>{ *text }</li> };
     html! {
@@ -103,7 +100,6 @@ fn only_in_files() -> Html {
     }
 }
 
-/// Every shortcut, and what the reader makes of them.
 fn shortcuts(props: &HelpProps) -> Html {
     let row = |shortcut: &Shortcut| one_shortcut(shortcut, props);
     html! {
@@ -118,7 +114,7 @@ fn shortcuts(props: &HelpProps) -> Html {
     }
 }
 
-/// Something that holds for all keys or does not.
+/// Renders a checkbox for a keyboard preference.
 fn flag(
     props: &HelpProps,
     name: &'static str,
@@ -152,7 +148,7 @@ fn one_shortcut(shortcut: &Shortcut, props: &HelpProps) -> Html {
     }
 }
 
-/// A key. One that a person may press by accident can be switched off here.
+/// Renders a key. Character keys are toggle buttons, so that users can disable them.
 fn one_key(key: Key, meaning: &'static str, props: &HelpProps) -> Html {
     let shown = key.shown;
     if !key.is_single() {

@@ -1,9 +1,8 @@
-//! The few icons of the page, drawn on a grid of 24 and colored by the text around them.
+//! Icons on a 24x24 grid. They inherit the text color.
 
 use super::data::variant;
 use yew::prelude::*;
 
-/// An icon by name.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Icon {
     Start,
@@ -43,7 +42,6 @@ pub(crate) enum Icon {
 }
 
 impl Icon {
-    /// The outline.
     fn path(self) -> &'static str {
         match self {
             Self::Start => "M4 6v12M13 7l-5 5 5 5M20 7l-5 5 5 5",
@@ -61,12 +59,12 @@ impl Icon {
             Self::Ring => {
                 "M12 4.500a7.500 7.500 0 1 0 0 15 7.500 7.500 0 0 0 0-15M12 3v3M18.500 15l-2.500-1.500M5.500 15L8 13.500"
             }
-            // A speaker's desk.
+            // A lectern.
             Self::Speak => "M5 9h14l-2 5H7zM12 14v5M8 19.500h8M12 9V5.500",
             Self::More => "M5 11.500v1h1v-1zM11.500 11.500v1h1v-1zM18 11.500v1h1v-1z",
             // A screen, crossed out.
             Self::Blank => "M4 6h16v10H4zM9 19.500h6M5 19.500L19 3.500",
-            // Squares of a code.
+            // A QR code.
             Self::Code => "M5 5h5v5H5zM14 5h5v5h-5zM5 14h5v5H5zM14 14v2M18 14h1M16 18h3M14 19v.100",
             Self::Close | Self::Cross => "M6 6l12 12M18 6L6 18",
             Self::Delete => "M5 7h14M10 7V4.500h4V7M7 7l1 13h8l1-13",
@@ -75,7 +73,7 @@ impl Icon {
             Self::Kill => "M12 4v8M7.500 6.800a7 7 0 1 0 9 0",
             Self::Restart => "M18.500 12a6.500 6.500 0 1 1-2-4.700M17 3.500v4h-4",
             Self::CutOff => "M4 12h5M15 12h5M12 4v3M12 17v3M10 9.500l4 5",
-            // Two ends that have come together.
+            // Two joined connectors.
             Self::Heal => "M3 12h5M16 12h5M11 7.500a4 4.500 0 1 0 0 9zM13 7.500a4 4.500 0 1 1 0 9z",
             Self::Check => "M5 12.500l4.500 4.500L19 7.500",
             Self::Hint => "M7 20V5h10l-3 3.500 3 3.500H7",
@@ -95,7 +93,7 @@ impl Icon {
     }
 }
 
-/// Draws an icon; what it means is said by the button around it.
+/// Draws a decorative icon. The enclosing button provides the accessible name.
 pub(crate) fn icon(icon: Icon) -> Html {
     html! {
         <svg class="icon" viewBox="0 0 24 24" aria-hidden="true" data-icon={variant(icon)}>

@@ -1,4 +1,4 @@
-//! The selected node, with what it stores and believes. It takes no room while none is selected.
+//! Shows the selected node's data and its view of the cluster. Takes no space if no node is selected.
 
 use super::clock::pip;
 use super::icons::{Icon, icon};
@@ -15,13 +15,11 @@ use yew::prelude::*;
 #[derive(Properties, PartialEq)]
 pub(crate) struct NodeInspectorProps {
     pub panel: Option<Rc<NodePanel>>,
-    /// Whether the network is.
     pub is_partitioned: bool,
     /// Closes the panel.
     pub on_menu: Callback<Option<u16>>,
 }
 
-/// The selected node.
 #[component]
 pub(crate) fn NodeInspector(props: &NodeInspectorProps) -> Html {
     let link = use_link();
@@ -29,7 +27,6 @@ pub(crate) fn NodeInspector(props: &NodeInspectorProps) -> Html {
     html! { <div class="inspector-slot">{ for props.panel.iter().map(card) }</div> }
 }
 
-/// The end of a card's head: a button that closes the card.
 pub(super) fn close_button(link: &AppLink, msg: ViewMsg) -> Html {
     html! {
         <>
@@ -41,7 +38,7 @@ pub(super) fn close_button(link: &AppLink, msg: ViewMsg) -> Html {
     }
 }
 
-/// A fact: its name, and what it is.
+/// Renders one entry of a description list.
 pub(super) fn fact(name: &'static str, value: Html) -> Html {
     html! { <><dt>{ name }</dt><dd>{ value }</dd></> }
 }
@@ -50,7 +47,7 @@ pub(super) fn text(text: impl Into<AttrValue>) -> Html {
     html! { <span>{ text.into() }</span> }
 }
 
-/// Texts with commas between them, or what stands for none.
+/// Renders a comma-separated list, or `none` if it is empty.
 fn listed(texts: impl Iterator<Item = String>, none: &'static str) -> Html {
     let texts: Vec<String> = texts.collect();
     if texts.is_empty() {
@@ -86,7 +83,7 @@ fn node_card(node: &NodePanel, props: &NodeInspectorProps, link: &AppLink) -> Ht
     }
 }
 
-/// What every node has: its share, its ring, its keys, hints and suspicions.
+/// Renders the rows every node has: ring share, ring version, keys, hints and suspects.
 fn node_facts(node: &NodePanel) -> Html {
     let keys = node.keys.iter().map(|(key, siblings)| page::stored_key(key, *siblings));
     let hints = node.hints.iter().map(|(primary, key)| page::kept_hint(primary, key));
@@ -102,7 +99,7 @@ fn node_facts(node: &NodePanel) -> Html {
     }
 }
 
-/// What only some nodes have: a clock that is off, peers that it hears gossip of, a leader.
+/// Renders the optional rows: clock skew, phi values and leader.
 fn rare_node_facts(node: &NodePanel) -> Vec<Html> {
     let mut facts = Vec::new();
     if node.offset_us != 0 {

@@ -1,5 +1,4 @@
-//! The words of a lesson: where the learner is, what is told or asked, and what they can do. Below them is
-//! the button that leads on, which never moves.
+//! A lesson's card (progress, text and inputs) and the fixed navigation below it.
 
 mod answer;
 mod ending;
@@ -25,13 +24,13 @@ use std::rc::Rc;
 use web_sys::Element;
 use yew::prelude::*;
 
-/// The button that leads on: it keeps the focus from step to step.
+/// The ID of the main button, which keeps focus between steps.
 pub(crate) const ONWARD: &str = "lesson-onward";
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct LessonCardProps {
     pub card: Rc<Card>,
-    /// The lines of the log that led to the answer, while the learner asks why.
+    /// The log lines that explain the answer. Empty unless the learner asked why.
     #[prop_or_default]
     pub causes: Vec<Rc<str>>,
 }
@@ -42,7 +41,7 @@ pub(crate) fn LessonCard(props: &LessonCardProps) -> Html {
     let card = &props.card;
     let element = use_node_ref();
     use_effect_with((element.clone(), card.step, part_name(&card.part)), |(element, ..)| {
-        // New words start at their top. On a phone it's the parent that scrolls.
+        // Scroll new text to the top. On phones the parent is the scroll container.
         let scrolled = std::iter::successors(element.cast::<Element>(), |one| one.parent_element());
         scrolled.take(2).for_each(|one| one.set_scroll_top(0));
     });
@@ -65,7 +64,6 @@ pub(crate) fn LessonCard(props: &LessonCardProps) -> Html {
     }
 }
 
-/// The buttons that lead through a lesson.
 #[component]
 pub(crate) fn LessonNav(props: &LessonCardProps) -> Html {
     let link = use_link();
@@ -99,7 +97,7 @@ pub(crate) fn LessonNav(props: &LessonCardProps) -> Html {
     }
 }
 
-/// The name by which style sheet and tests know what can be done at a step.
+/// Returns the part's name for CSS and tests.
 pub(crate) fn part_name(part: &LessonPart) -> &'static str {
     match part {
         LessonPart::Tells { .. } => "tells",
@@ -128,7 +126,7 @@ fn progress(card: &Card) -> Html {
     }
 }
 
-/// What can be done here.
+/// Renders the interactive part of a step.
 fn part(card: &Card, link: &AppLink) -> Html {
     match &card.part {
         LessonPart::Tells { after, is_over } => html! {
@@ -146,7 +144,7 @@ fn part(card: &Card, link: &AppLink) -> Html {
     }
 }
 
-/// What helps a learner who is to act.
+/// Renders a task's hint and feedback.
 fn task(card: &TaskCard, link: &AppLink) -> Html {
     html! {
         <>

@@ -1,5 +1,5 @@
-//! A link as a QR code that fills the screen, with the link beside it: everybody in the room opens it on
-//! a phone. The browser keeps the focus inside the dialog and closes it on Escape.
+//! Shows a link as a full-screen QR code for an audience to scan. The browser traps focus in the dialog and
+//! closes it on Escape.
 
 use super::icons::{Icon, icon};
 use crate::app::FileMsg;
@@ -11,25 +11,22 @@ use gloo_timers::callback::Timeout;
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 use yew::prelude::*;
 
-/// The id of the dialog.
 const DIALOG: &str = "link-code";
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct LinkCodeProps {
-    /// What the link opens.
     pub title: AttrValue,
-    /// The whole link.
     pub link: AttrValue,
-    /// Whether it opens the run on screen, which a file can hold as well.
+    /// Whether to also offer saving the run as a file.
     #[prop_or_default]
     pub has_file: bool,
     pub on_close: Callback<()>,
 }
 
-/// The dialog, open as long as it is there.
+/// Renders the dialog and opens it on mount.
 #[component]
 pub(crate) fn LinkCode(props: &LinkCodeProps) -> Html {
-    // Once a menu that it was chosen from has closed: the focus goes back there in the end.
+    // Wait for the menu to close, so that focus later returns to the menu's button.
     use_effect_with((), |()| {
         let opening = Timeout::new(0, || browser::show_dialog(DIALOG, true));
         move || drop(opening)
@@ -42,7 +39,7 @@ pub(crate) fn LinkCode(props: &LinkCodeProps) -> Html {
             <div class="link-code-words">
                 <h2 id="link-code-title" class="link-code-title">{ &props.title }</h2>
                 <p>{ if picture.is_some() { link_code::SCAN } else { link_code::TOO_LONG } }</p>
-                <p hidden={!browser::is_served_here()}>{ link_code::ONLY_HERE }</p>
+                <p hidden={!browser::is_localhost()}>{ link_code::ONLY_HERE }</p>
                 <a class="link-code-link" href={props.link.clone()} target="_blank" rel="noopener"
                     data-testid="link-code-link">{ &props.link }</a>
                 <Actions link={props.link.clone()} has_file={props.has_file} />
@@ -51,7 +48,7 @@ pub(crate) fn LinkCode(props: &LinkCodeProps) -> Html {
     }
 }
 
-/// The code: dark on white, whatever the theme is.
+/// Draws the code dark on white in every theme.
 fn drawing(picture: &QrPicture) -> Html {
     let side = picture.side.to_string();
     html! {
@@ -62,7 +59,7 @@ fn drawing(picture: &QrPicture) -> Html {
     }
 }
 
-/// The key that shows the code puts it away, and so do those of a clicker: whoever holds one goes on.
+/// Closes the dialog on Q or a clicker key.
 fn on_key(event: KeyboardEvent) {
     if matches!(event.key().as_str(), "q" | "Q" | "PageUp" | "PageDown") {
         event.prevent_default();
@@ -70,7 +67,7 @@ fn on_key(event: KeyboardEvent) {
     }
 }
 
-/// Closes the dialog, which gives the focus back and tells the page.
+/// Closes the dialog, which restores focus and fires `onclose`.
 fn close() {
     browser::show_dialog(DIALOG, false);
 }
@@ -81,7 +78,6 @@ struct ActionsProps {
     has_file: bool,
 }
 
-/// Copies the link, saves the run, or puts the code away.
 #[component]
 fn Actions(props: &ActionsProps) -> Html {
     let link = use_link();
@@ -110,7 +106,7 @@ fn Actions(props: &ActionsProps) -> Html {
     }
 }
 
-/// Copies a link, and says whether the browser allowed it.
+/// Copies a link and shows whether that worked.
 fn copy(link: &str, copied: UseStateSetter<&'static str>) {
     let Some(promise) = browser::copy(link) else {
         return copied.set(link_code::NOT_COPIED);

@@ -1,7 +1,6 @@
-//! The part of the network's card for one link: what becomes of its messages, and the links that have
-//! rules of their own, each with a button that clears it.
+//! The form for per-link rules, and the list of active rules.
 
-use super::choice::{Choice, Choosable};
+use super::choice::{Choice, SelectOption};
 use crate::app::{ClusterMsg, LinkDraft};
 use crate::scene::{LinkChange, LinkRow, NamedEnd, NetworkPanel};
 use crate::text::page::{self, labels};
@@ -13,12 +12,10 @@ use yew::prelude::*;
 #[derive(Properties, PartialEq)]
 pub(crate) struct LinkRulesProps {
     pub panel: Rc<NetworkPanel>,
-    /// What is chosen, until it is set.
     pub draft: LinkDraft,
     pub on_draft: Callback<LinkDraft>,
 }
 
-/// The form and the list.
 #[component]
 pub(crate) fn LinkRules(props: &LinkRulesProps) -> Html {
     let link = use_link();
@@ -55,14 +52,14 @@ pub(crate) fn LinkRules(props: &LinkRulesProps) -> Html {
     }
 }
 
-/// The choice of one end of the link.
+/// Renders the selector for the sender or receiver.
 fn end(
     (label, name): (&'static str, &'static str),
     chosen: usize,
     with: fn(&LinkDraft, usize) -> LinkDraft,
     props: &LinkRulesProps,
 ) -> Html {
-    let option = |(place, end): (usize, &NamedEnd)| Choosable {
+    let option = |(place, end): (usize, &NamedEnd)| SelectOption {
         value: place.to_string().into(),
         text: end.name.clone().into(),
     };
@@ -81,9 +78,9 @@ fn end(
     }
 }
 
-/// The choice of what becomes of the messages.
+/// Renders the selector for the rule's effect.
 fn change(draft: &LinkDraft, on_draft: &Callback<LinkDraft>) -> Html {
-    let option = |(place, change): (usize, LinkChange)| Choosable {
+    let option = |(place, change): (usize, LinkChange)| SelectOption {
         value: place.to_string().into(),
         text: page::link_change(change).into(),
     };
@@ -102,7 +99,7 @@ fn change(draft: &LinkDraft, on_draft: &Callback<LinkDraft>) -> Html {
     }
 }
 
-/// The field for what is needed besides.
+/// Renders the duration or percentage field, if the effect needs one.
 fn amount(draft: &LinkDraft, on_draft: &Callback<LinkDraft>) -> Option<Html> {
     draft.change.example()?;
     let value = draft.text.clone();

@@ -1,5 +1,5 @@
-//! The selected message: what it carries, why it was sent, what becomes of it, and all that can be done
-//! to it. It takes no room while nothing is selected.
+//! Shows the selected message's payload, cause, outcome and actions. Takes no space if no message is
+//! selected.
 
 use super::clock::{shared_clock, sibling_lines};
 use super::data::variant;
@@ -13,7 +13,7 @@ use crate::ui::link::{AppLink, use_link};
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// The id of the card, which takes the focus when the button that had it is gone.
+/// The card's ID. It receives focus when the focused button disappears.
 pub(crate) const MESSAGE_CARD: &str = "message-card";
 
 #[derive(Properties, PartialEq)]
@@ -21,7 +21,6 @@ pub(crate) struct MessageInspectorProps {
     pub panel: Option<Rc<MessagePanel>>,
 }
 
-/// The selected message.
 #[component]
 pub(crate) fn MessageInspector(props: &MessageInspectorProps) -> Html {
     let link = use_link();
@@ -82,7 +81,7 @@ fn facts(message: &MessagePanel, link: &AppLink) -> Html {
     }
 }
 
-/// What a message was sent for: a press leads there.
+/// Renders a button that seeks to the message's cause.
 fn cause(cause: &MessageCause, link: &AppLink) -> Html {
     html! {
         <button class="text-button message-cause" data-testid="message-cause"
@@ -92,7 +91,7 @@ fn cause(cause: &MessageCause, link: &AppLink) -> Html {
     }
 }
 
-/// What can be done to a message that has not ended.
+/// Renders the actions for a message that is still in flight or held.
 fn hand(message: &MessagePanel, link: &AppLink) -> Html {
     let id = message.id;
     let (name, title, picture, msg) = if message.is_held_by_itself {
@@ -133,8 +132,7 @@ struct DelayFormProps {
     id: u64,
 }
 
-/// Has a message arrive later. It is drawn anew for another message alone, so that nothing is lost which
-/// somebody is typing.
+/// Renders the delay form. It re-renders only for a different message, which preserves typing.
 #[component]
 fn DelayForm(props: &DelayFormProps) -> Html {
     let link = use_link();

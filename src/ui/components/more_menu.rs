@@ -1,4 +1,4 @@
-//! The header's menu of everything else: files, the presenter view, help, theme and size.
+//! The header's overflow menu: files, presenter view, help, theme and size.
 
 use super::icons::{Icon, icon};
 use crate::app::Theme;
@@ -22,7 +22,7 @@ pub(super) struct MoreMenuProps {
     pub children: Html,
 }
 
-/// The browser closes it on Escape and on a press outside.
+/// Renders the menu as a popover, which closes on Escape or an outside click.
 #[component]
 pub(super) fn MoreMenu(props: &MoreMenuProps) -> Html {
     let settings = props.settings;
@@ -41,7 +41,7 @@ pub(super) fn MoreMenu(props: &MoreMenuProps) -> Html {
             on_file.emit(file);
         }
     });
-    // A dialog gives the focus back to where it was, and the item is gone by then.
+    // The dialog restores focus when it closes, but the menu item will be hidden by then.
     let on_help = props.on_help.reform(|_| browser::focus(BUTTON));
     html! {
         <>

@@ -1,9 +1,9 @@
-//! The card of the network: its weather, how long messages take, and what happens to some of them.
+//! Network settings: presets, latency, loss and duplication.
 
-use super::choice::{Choice, Choosable};
+use super::choice::{Choice, SelectOption};
 use super::data::variant;
-use super::hand::NetworkSwitch;
 use super::link_rules::LinkRules;
+use super::manual_delivery::NetworkSwitch;
 use crate::app::{ClusterMsg, LinkDraft};
 use crate::scene::{NetworkPanel, RouteRow};
 use crate::text::page::{self, labels};
@@ -16,14 +16,12 @@ use yew::prelude::*;
 #[derive(Properties, PartialEq)]
 pub(crate) struct NetworkCardProps {
     pub panel: Rc<NetworkPanel>,
-    /// What is chosen in the form for one link.
     pub draft: LinkDraft,
     pub on_draft: Callback<LinkDraft>,
-    /// The card that comes between the weather and the fine print.
+    /// Rendered between the presets and the detailed settings.
     pub children: Html,
 }
 
-/// The card of the network.
 #[component]
 pub(crate) fn NetworkCard(props: &NetworkCardProps) -> Html {
     let link = use_link();
@@ -90,13 +88,13 @@ struct DelayProps {
     row: RouteRow,
 }
 
-/// How long messages take on one route.
+/// Renders the latency settings for one route.
 #[component]
 fn Delay(props: &DelayProps) -> Html {
     let link = use_link();
     let RouteRow { route, law, laws, bounds } = &props.row;
     let (route, law) = (*route, *law);
-    let options = laws.iter().enumerate().map(|(place, law)| Choosable {
+    let options = laws.iter().enumerate().map(|(place, law)| SelectOption {
         value: place.to_string().into(),
         text: page::law(*law).into(),
     });

@@ -1,4 +1,4 @@
-//! What can be done to a node: the buttons of its panel in the workbench, and of its menu in a lesson.
+//! A node's action buttons, shared by the workbench panel and the lesson menu.
 
 use super::clock_offset::ClockOffset;
 use super::disk_restore::DiskRestore;
@@ -14,7 +14,7 @@ use yew::prelude::*;
 /// The id of the element around the buttons.
 pub(crate) const NODE_ACTIONS: &str = "node-menu";
 
-/// The node that something is done to.
+/// The node that the actions apply to.
 pub(crate) struct Target<'a> {
     pub id: u16,
     pub name: &'a Rc<str>,
@@ -22,15 +22,14 @@ pub(crate) struct Target<'a> {
     pub state: NodeState,
     pub member_status: MemberStatus,
     pub role: LeaderRole,
-    /// The clients that can ask it.
+    /// The clients that can use it as a coordinator.
     pub clients: &'a [(u16, Rc<str>)],
-    /// The nodes that it can be compared with.
+    /// The peers it can run anti-entropy with.
     pub fellows: &'a [(u16, Rc<str>)],
 }
 
-/// What can be done by a button.
 struct NodeAction {
-    /// A test's handle.
+    /// The test ID.
     name: &'static str,
     title: Cow<'static, str>,
     tip: &'static str,
@@ -38,7 +37,6 @@ struct NodeAction {
     msg: ClusterMsg,
 }
 
-/// The buttons for a node.
 pub(crate) fn node_actions(target: &Target<'_>, is_partitioned: bool, link: &AppLink) -> Html {
     let is_down = target.state == NodeState::Down;
     let is_gone = is_down && target.member_status.may_leave();
@@ -63,7 +61,7 @@ pub(crate) fn node_actions(target: &Target<'_>, is_partitioned: bool, link: &App
 
 fn button(id: u16, action: NodeAction, link: &AppLink) -> Html {
     let NodeAction { name, title, tip, picture, msg } = action;
-    // An action and its opposite are one button, which keeps the focus.
+    // An action and its opposite share a key so that the button keeps focus.
     let key = match name {
         "restart" => "kill",
         "resume" => "pause",
@@ -78,7 +76,7 @@ fn button(id: u16, action: NodeAction, link: &AppLink) -> Html {
     }
 }
 
-/// Whether it runs.
+/// Returns whichever of kill, restart, pause and resume apply.
 fn run_actions(target: &Target<'_>) -> Vec<NodeAction> {
     let id = target.id;
     let restart = || NodeAction {
@@ -146,7 +144,6 @@ fn leave(id: u16) -> NodeAction {
     }
 }
 
-/// Who leads.
 fn leader_actions(target: &Target<'_>) -> impl Iterator<Item = NodeAction> {
     let (id, role) = (target.id, target.role);
     let promote = role.may_lead.then_some(NodeAction {
@@ -173,7 +170,6 @@ fn leader_actions(target: &Target<'_>) -> impl Iterator<Item = NodeAction> {
     promote.into_iter().chain(promote_unfenced).chain(follow)
 }
 
-/// Whom it can reach.
 fn network_action(id: u16, is_partitioned: bool) -> NodeAction {
     if is_partitioned {
         return NodeAction {
@@ -193,7 +189,7 @@ fn network_action(id: u16, is_partitioned: bool) -> NodeAction {
     }
 }
 
-/// The clients that can ask it, each with a put and a get.
+/// Renders a Put and a Get button per client, with this node as coordinator.
 fn asked_by(target: &Target<'_>, link: &AppLink) -> Html {
     let node = target.id;
     let ask = |client: u16, name: &str, title: &'static str, handle: &str, msg: ClientMsg| {
@@ -220,7 +216,7 @@ fn asked_by(target: &Target<'_>, link: &AppLink) -> Html {
     }
 }
 
-/// The nodes that it can compare all it holds with.
+/// Renders an anti-entropy button per peer.
 fn comparisons(target: &Target<'_>, link: &AppLink) -> Html {
     let id = target.id;
     let peer = |(peer, name): &(u16, Rc<str>)| {

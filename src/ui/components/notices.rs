@@ -1,4 +1,4 @@
-//! Notices: what the reader should know once, each with a button that puts it away.
+//! Dismissible notices.
 
 use super::icons::{Icon, icon};
 use crate::app::{Notice, Tone, ViewMsg};
@@ -7,7 +7,7 @@ use crate::ui::link::use_link;
 use gloo_timers::callback::Timeout;
 use yew::prelude::*;
 
-/// For how long a notice stands.
+/// How long a notice stays visible.
 const STAYS_MS: u32 = 6_000;
 
 #[derive(Properties, PartialEq)]
@@ -16,8 +16,8 @@ pub(crate) struct NoticesProps {
     pub notices: Vec<Notice>,
 }
 
-/// Shows the newest notice. Earlier warnings and errors wait their turn; earlier news is dropped. The
-/// region exists before its content, or a screen reader wouldn't hear it.
+/// Shows the newest notice. Older warnings and errors are queued, and older informational notices are
+/// dropped. The live region is always mounted so that screen readers announce its changes.
 #[component]
 pub(crate) fn Notices(props: &NoticesProps) -> Html {
     let link = use_link();
@@ -38,7 +38,7 @@ struct OneNoticeProps {
     notice: Notice,
 }
 
-/// A notice. It leaves by itself once it could be read; an error stays until it is put away.
+/// Renders a notice. Errors stay until dismissed; other notices time out.
 #[component]
 fn OneNotice(props: &OneNoticeProps) -> Html {
     let link = use_link();

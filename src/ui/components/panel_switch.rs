@@ -1,4 +1,4 @@
-//! The tabs of the workbench's panels, where the stage has no room for the clients' buttons.
+//! Panel tabs, used when the clients' buttons don't fit on the stage.
 
 use crate::app::Panel;
 use crate::text::page::{self, labels, workbench};
@@ -7,14 +7,14 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 impl Panel {
-    /// The panels that are there whoever the clients are, and what their tabs say.
+    /// The non-client panels and their labels.
     const FIXED: [(Self, &'static str); 3] = [
         (Self::Cards, workbench::DETAILS),
         (Self::Rules, labels::RULES),
         (Self::Network, labels::NETWORK_TAB),
     ];
 
-    /// The name by which the style sheet knows it.
+    /// Returns the name used in CSS.
     pub(crate) fn name(self) -> &'static str {
         match self {
             Self::Client(_) => "client",
@@ -24,7 +24,7 @@ impl Panel {
         }
     }
 
-    /// The name by which a test knows it: no two panels have the same.
+    /// Returns a unique test ID.
     fn id(self) -> String {
         match self {
             Self::Client(client) => format!("panel-client-{client}"),
@@ -33,14 +33,14 @@ impl Panel {
     }
 }
 
-/// A client by number and name.
+/// The data shown on a client's tab.
 #[derive(Clone, PartialEq)]
 pub(crate) struct ClientName {
     pub id: u16,
     pub name: Rc<str>,
-    /// How many siblings its last reply held.
+    /// The number of siblings in its last reply.
     pub siblings: usize,
-    /// Whether that missed something.
+    /// Whether its last read was stale.
     pub is_stale: bool,
 }
 
@@ -51,7 +51,6 @@ pub(crate) struct PanelSwitchProps {
     pub on_choose: Callback<Panel>,
 }
 
-/// The switch between panels.
 #[component]
 pub(crate) fn PanelSwitch(props: &PanelSwitchProps) -> Html {
     let clients = props.clients.iter();
@@ -66,7 +65,7 @@ pub(crate) fn PanelSwitch(props: &PanelSwitchProps) -> Html {
     }
 }
 
-/// A tab, with what is new on its panel.
+/// Renders a tab with an optional badge.
 fn tab(props: &PanelSwitchProps, panel: Panel, title: impl Into<AttrValue>, news: String) -> Html {
     let id = panel.id();
     let class = format!("panel-tab panel-tab-{}", panel.name());

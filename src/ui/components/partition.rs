@@ -1,5 +1,5 @@
-//! The card of partitions: a form that puts nodes and clients into groups which cannot reach each
-//! other, and the groups that stand, each with a button that heals it.
+//! The partition card: a form that splits nodes and clients into groups, and the current groups with buttons
+//! to heal them.
 
 use super::clock_offset::end_handle;
 use super::data::variant;
@@ -12,18 +12,16 @@ use crate::ui::link::{AppLink, use_link};
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// The button that heals all, to which the tag of a partition on the stage leads.
+/// The ID of the button that heals all partitions. Clicking the stage's partition tag focuses it.
 pub(crate) const HEAL_ALL: &str = "partition-heal-all";
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct PartitionCardProps {
     pub panel: Rc<PartitionPanel>,
-    /// Who is put where, until it is applied.
     pub draft: PartitionDraft,
     pub on_draft: Callback<PartitionDraft>,
 }
 
-/// The card of partitions.
 #[component]
 pub(crate) fn PartitionCard(props: &PartitionCardProps) -> Html {
     let link = use_link();
@@ -40,7 +38,7 @@ pub(crate) fn PartitionCard(props: &PartitionCardProps) -> Html {
                 </span>
             </div>
             <div class="standing-slot">
-                { for (standing > 0).then(|| standing_groups(&panel.groups, &link)) }
+                { for (standing > 0).then(|| current_groups(&panel.groups, &link)) }
             </div>
             <p class="partition-how">{ labels::PARTITION_HOW }</p>
             <div class="partition-ends">{ for panel.ends.iter().map(row) }</div>
@@ -50,7 +48,7 @@ pub(crate) fn PartitionCard(props: &PartitionCardProps) -> Html {
     }
 }
 
-/// The groups that one node or client can be put into.
+/// Renders the group selector for one node or client.
 fn choice(end: &NamedEnd, draft: &PartitionDraft, on_draft: &Callback<PartitionDraft>) -> Html {
     let (id, chosen) = (end_handle("group", end.end), draft.group_of(end.end));
     let part = |group: u8| {
@@ -72,7 +70,6 @@ fn choice(end: &NamedEnd, draft: &PartitionDraft, on_draft: &Callback<PartitionD
     }
 }
 
-/// The switch for one way.
 fn one_way(draft: &PartitionDraft, on_draft: &Callback<PartitionDraft>) -> Html {
     let is_one_way = draft.is_one_way;
     let draft = draft.clone();
@@ -89,7 +86,7 @@ fn one_way(draft: &PartitionDraft, on_draft: &Callback<PartitionDraft>) -> Html 
     }
 }
 
-/// The button that makes the partition, and what it does or why it cannot.
+/// Renders the submit button with a summary or a validation error.
 fn apply(draft: &PartitionDraft, panel: &PartitionPanel, link: &AppLink) -> Html {
     let problem = draft.problem(panel);
     let said = match problem {
@@ -109,8 +106,7 @@ fn apply(draft: &PartitionDraft, panel: &PartitionPanel, link: &AppLink) -> Html
     }
 }
 
-/// The groups that stand.
-fn standing_groups(groups: &[StandingGroup], link: &AppLink) -> Html {
+fn current_groups(groups: &[StandingGroup], link: &AppLink) -> Html {
     html! {
         <div class="standing" role="group" aria-labelledby="standing-title">
             <div class="row">
@@ -121,12 +117,12 @@ fn standing_groups(groups: &[StandingGroup], link: &AppLink) -> Html {
                     { icon(Icon::Heal) }{ labels::HEAL_ALL }
                 </button>
             </div>
-            <ul>{ for groups.iter().map(|group| standing_group(group, link)) }</ul>
+            <ul>{ for groups.iter().map(|group| current_group(group, link)) }</ul>
         </div>
     }
 }
 
-fn standing_group(group: &StandingGroup, link: &AppLink) -> Html {
+fn current_group(group: &StandingGroup, link: &AppLink) -> Html {
     let members = group.members.iter().map(|member| member.end).collect();
     html! {
         <li key={group.number} class="standing-group" data-testid={format!("standing-{}", group.number)}>

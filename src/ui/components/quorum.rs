@@ -1,6 +1,6 @@
-//! N, R and W: three steppers, the picture of how reads and writes overlap, and what that promises.
+//! The quorum card: steppers for N, R and W, the overlap diagram and the resulting guarantee.
 
-use super::choice::{Choice, Choosable};
+use super::choice::{Choice, SelectOption};
 use super::icons::{Icon, icon};
 use crate::app::ClusterMsg;
 use crate::scene::{CountRow, QuorumPanel, QuorumVerdict};
@@ -14,11 +14,10 @@ use yew::prelude::*;
 #[derive(Properties, PartialEq)]
 pub(crate) struct QuorumCardProps {
     pub panel: Rc<QuorumPanel>,
-    /// Whether the switch and the text about R + W are folded away. A lesson shows them as it needs.
+    /// Whether the sloppy quorum switch and the R + W explanation are collapsible. False in lessons.
     pub folds: bool,
 }
 
-/// The quorum card.
 #[component]
 pub(crate) fn QuorumCard(props: &QuorumCardProps) -> Html {
     let link = use_link();
@@ -73,7 +72,7 @@ fn steppers(panel: &QuorumPanel, link: &AppLink) -> Html {
     let (n, r, w) = (panel.n, panel.r, panel.w);
     let (writes, reads) = panel.words();
     let (writes, reads) = (writes.unwrap_or(labels::W_MEANING), reads.unwrap_or(labels::R_MEANING));
-    // No quorum is larger than the number of copies.
+    // R and W can't exceed the number of replicas.
     let most = panel.answers_most;
     let copies = |n: u8| ClusterMsg::SetQuorum { n, r: r.min(n), w: w.min(n) };
     html! {
@@ -90,7 +89,7 @@ fn steppers(panel: &QuorumPanel, link: &AppLink) -> Html {
     }
 }
 
-/// One number that follows from others.
+/// Renders a read-only number in place of a stepper.
 fn fixed(letter: &'static str, meaning: &'static str, value: u8) -> Html {
     html! {
         <div class="stepper" role="group" aria-label={letter} data-testid={format!("fixed-{letter}")}>
@@ -102,7 +101,6 @@ fn fixed(letter: &'static str, meaning: &'static str, value: u8) -> Html {
     }
 }
 
-/// One number with a button on each side.
 fn stepper(
     letter: &'static str,
     meaning: &'static str,
@@ -133,7 +131,7 @@ fn stepper(
     }
 }
 
-/// W and R in words, and the primaries among those who answer: shown where one of them says something.
+/// Renders the named levels and primary counts, expanded if any are in use.
 fn counts(panel: &QuorumPanel, link: &AppLink) -> Html {
     let is_open = panel.counts.iter().any(CountRow::is_special);
     html! {
@@ -146,7 +144,7 @@ fn counts(panel: &QuorumPanel, link: &AppLink) -> Html {
 
 fn count(row: &CountRow, link: &AppLink) -> Html {
     let (letters, meaning) = page::quorum_count_name(row.count);
-    let options = row.choices.iter().enumerate().map(|(place, choice)| Choosable {
+    let options = row.choices.iter().enumerate().map(|(place, choice)| SelectOption {
         value: place.to_string().into(),
         text: page::count_choice(*choice).into_owned().into(),
     });
@@ -185,8 +183,7 @@ const CELL: i32 = 100;
 /// Height of a replica's box in the same units.
 const CELL_HEIGHT: i32 = 56;
 
-/// The N replicas as boxes: a put waits for W of them, counted from the left, and a get for R,
-/// counted from the right. What both frames hold is the overlap.
+/// Draws the N replicas as boxes, framing W from the left and R from the right to show their overlap.
 fn overlap(n: u8, r: u8, w: u8) -> Html {
     let (r, w) = (r.min(n), w.min(n));
     let cells = i32::from(n.max(1));
@@ -202,7 +199,6 @@ fn overlap(n: u8, r: u8, w: u8) -> Html {
     }
 }
 
-/// One replica's box.
 fn cell(index: i32, is_written: bool, is_read: bool) -> Html {
     let (class, text) = match (is_written, is_read) {
         (true, true) => ("cell is-both", labels::BOTH),
@@ -221,7 +217,7 @@ fn cell(index: i32, is_written: bool, is_read: bool) -> Html {
     }
 }
 
-/// A frame around so many boxes.
+/// Draws a frame around `count` boxes.
 fn frame(class: &'static str, from: i32, count: i32, outset: i32) -> Html {
     html! {
         <rect key={class} {class} x={number(from * CELL + 3 - outset)} y={number(3 - outset)}
@@ -230,7 +226,7 @@ fn frame(class: &'static str, from: i32, count: i32, outset: i32) -> Html {
     }
 }
 
-/// The promise, and what is not promised.
+/// Renders the quorum's guarantee and its limits.
 fn verdict(verdict: QuorumVerdict) -> Html {
     let (formula, promise, limit) = page::verdict(verdict);
     let class = match verdict {

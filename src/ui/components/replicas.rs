@@ -1,4 +1,4 @@
-//! Which replica holds what of the selected key.
+//! Shows each replica's copy of the selected key.
 
 use super::clock::{card_head, pip_button, shared_clock, sibling_lines};
 use super::data::variant;
@@ -13,7 +13,6 @@ pub(crate) struct ReplicasCardProps {
     pub panel: Rc<ReplicasPanel>,
 }
 
-/// The replicas card.
 #[component]
 pub(crate) fn ReplicasCard(props: &ReplicasCardProps) -> Html {
     let link = use_link();
@@ -36,7 +35,6 @@ pub(crate) fn ReplicasCard(props: &ReplicasCardProps) -> Html {
     }
 }
 
-/// One replica.
 fn row(row: &ReplicaRow, link: &AppLink) -> Html {
     let is_away = row.state != NodeState::Up;
     let away = if is_away { page::node_state_since(row.state, row.since) } else { String::new() };

@@ -1,5 +1,4 @@
-//! The request in the inspector: the hands it went through, who was asked, who answered, and who
-//! waits for whom.
+//! Shows the selected request: its route, the replicas' replies and any pending waits.
 
 use super::clock::pip_button;
 use super::data::variant;
@@ -15,11 +14,10 @@ use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct RequestCardProps {
-    /// Nothing before the first request.
+    /// `None` before the first request.
     pub panel: Option<Rc<RequestPanel>>,
 }
 
-/// The request card.
 #[component]
 pub(crate) fn RequestCard(props: &RequestCardProps) -> Html {
     let link = use_link();
@@ -30,7 +28,6 @@ pub(crate) fn RequestCard(props: &RequestCardProps) -> Html {
     }
 }
 
-/// What stands here before the first request.
 fn nothing_yet() -> Html {
     html! {
         <div key="empty">
@@ -40,7 +37,6 @@ fn nothing_yet() -> Html {
     }
 }
 
-/// A request.
 fn request(panel: &RequestPanel, link: &AppLink) -> Html {
     let meaning = page::outcome_meaning(panel.outcome, panel.ending, panel.kind);
     let times = page::request_times(panel.invoked, panel.completed, panel.outcome);
@@ -64,7 +60,6 @@ fn request(panel: &RequestPanel, link: &AppLink) -> Html {
     }
 }
 
-/// What was asked, and what came of it.
 fn head(panel: &RequestPanel) -> Html {
     let outcome = if panel.stale.is_some() { "stale".to_owned() } else { variant(panel.outcome) };
     let class = match panel.outcome {
@@ -91,7 +86,7 @@ fn wait((number, wait): (usize, &Wait)) -> Html {
     html! { <li key={number}>{ page::wait(wait) }</li> }
 }
 
-/// One way of a request from hand to hand.
+/// Renders one forwarding path.
 fn path(number: usize, way: &Way, link: &AppLink) -> Html {
     html! {
         <li key={number} class="way" data-coordinates={way.coordinates.then_some("")}>
@@ -102,7 +97,7 @@ fn path(number: usize, way: &Way, link: &AppLink) -> Html {
     }
 }
 
-/// A node on the way, behind the arrow that leads there.
+/// Renders one hop of a path.
 fn stop(number: usize, hop: &Hop, link: &AppLink) -> Html {
     let class = match hop.end {
         HopEnd::Arrived => "way-hop",
@@ -119,7 +114,7 @@ fn stop(number: usize, hop: &Hop, link: &AppLink) -> Html {
     }
 }
 
-/// What one node has come to that coordinates. Where it is the only one its name is known.
+/// Renders one coordinator's progress. `is_one` means it is the request's only coordinator.
 fn coordination(number: usize, one: &CoordinationPanel, is_one: bool, link: &AppLink) -> Html {
     let segment = |index: u8| {
         let class = classes!("meter-part", (index < one.filled).then_some("is-filled"));
@@ -136,7 +131,7 @@ fn coordination(number: usize, one: &CoordinationPanel, is_one: bool, link: &App
     }
 }
 
-/// One of those asked.
+/// Renders one contacted replica and its reply.
 fn asked(number: usize, replica: &ReplicaProgress, link: &AppLink) -> Html {
     let (place, is_former) = match replica.part {
         AskedPart::Replica { place, still } => (Some(place.to_string()), !still),

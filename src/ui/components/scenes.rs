@@ -1,4 +1,4 @@
-//! The menu of the lecture's scenes, and the card of the one on the stage.
+//! The lecture scene menu and the current scene's card.
 
 use super::icons::{Icon, icon};
 use crate::app::examples::SCENES;
@@ -51,7 +51,7 @@ pub(crate) struct SceneCardProps {
     pub card: LectureCard,
 }
 
-/// Both buttons keep their places; the one to press next is blue.
+/// Renders both buttons at fixed positions and highlights the one to press next.
 #[component]
 pub(crate) fn SceneCard(props: &SceneCardProps) -> Html {
     let link = use_link();

@@ -6,12 +6,12 @@ use crate::scene::{ClientPanel, RequestPanel, VersionsPanel};
 use crate::text::page::{labels, workbench};
 use crate::ui::attributes::aria_bool;
 use crate::ui::folds::{Fold, Unfolded};
-use crate::ui::hooks::use_steady;
+use crate::ui::hooks::use_scroll_anchor;
 use std::rc::Rc;
 use web_sys::Element;
 use yew::prelude::*;
 
-/// What makes cards grow and shrink by themselves.
+/// The data that can change card heights during playback.
 type Step = (Option<Rc<RequestPanel>>, Rc<VersionsPanel>, Vec<Rc<ClientPanel>>);
 
 #[derive(Properties, PartialEq)]
@@ -28,7 +28,7 @@ pub(crate) struct SideProps {
 #[component]
 pub(crate) fn Side(props: &SideProps) -> Html {
     let column = use_node_ref();
-    use_steady(&column, props.step.clone());
+    use_scroll_anchor(&column, props.step.clone());
     use_effect_with((props.panel, column.clone()), |(_, column)| {
         if let Some(column) =
             column.cast::<Element>().filter(|column| column.has_attribute("tabindex"))

@@ -1,5 +1,4 @@
-//! Links from a stale read to the write that it missed and to the nodes that answered. The headline
-//! tells the rest.
+//! Links a stale read to the write it missed and the nodes that answered.
 
 use super::clock::pip_button;
 use crate::app::ViewMsg;
@@ -8,7 +7,6 @@ use crate::text::page::{self, labels};
 use crate::ui::link::AppLink;
 use yew::prelude::*;
 
-/// The note on a card.
 pub(crate) fn stale_note(stale: &StaleReadPanel, link: &AppLink) -> Html {
     let show = link.inspects(ViewMsg::SelectRequest(Some(stale.missed)));
     html! {

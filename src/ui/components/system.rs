@@ -1,6 +1,6 @@
-//! The kind of cluster that runs: its preset, each of its rules, and its names.
+//! The cards for the preset, the cluster and the policy.
 
-use super::choice::{Choice, Choosable};
+use super::choice::{Choice, SelectOption};
 use super::cluster_form::ClusterForm;
 use super::quorum::add_node;
 use crate::app::{ClusterMsg, FileMsg};
@@ -16,7 +16,6 @@ pub(crate) struct SystemCardProps {
     pub panel: Rc<SystemPanel>,
 }
 
-/// The card of the system.
 #[component]
 pub(crate) fn SystemCard(props: &SystemCardProps) -> Html {
     let link = use_link();
@@ -29,12 +28,15 @@ pub(crate) fn SystemCard(props: &SystemCardProps) -> Html {
             <div class="row" role="group" aria-label={labels::PRESETS}>
                 { for panel.presets.iter().map(|name| preset(name, panel, &link)) }
             </div>
-            <div class="row system-nodes">{ add_node(&link) }</div>
+            <div class="row system-nodes">
+                { add_node(&link) }
+                <a class="text-button systems-link" href="systems.html" target="_blank" rel="noopener"
+                    data-testid="systems-link">{ labels::SYSTEMS_LINK }</a>
+            </div>
         </section>
     }
 }
 
-/// The form for a new cluster.
 #[component]
 pub(crate) fn ClusterCard(props: &SystemCardProps) -> Html {
     let panel = &props.panel;
@@ -49,7 +51,7 @@ pub(crate) fn ClusterCard(props: &SystemCardProps) -> Html {
     }
 }
 
-/// Every rule besides N, R and W.
+/// Renders every policy knob except N, R and W.
 #[component]
 pub(crate) fn RulesCard(props: &SystemCardProps) -> Html {
     let link = use_link();
@@ -98,12 +100,11 @@ struct KnobLineProps {
     preset: &'static str,
 }
 
-/// One rule: what it is called, what it says, and what it changes.
 #[component]
 fn KnobLine(props: &KnobLineProps) -> Html {
     let row = &props.row;
     let (title, about) = page::knob(row.knob);
-    let options = row.choices.iter().enumerate().map(|(place, value)| Choosable {
+    let options = row.choices.iter().enumerate().map(|(place, value)| SelectOption {
         value: place.to_string().into(),
         text: page::knob_value(row.knob, *value).into_owned().into(),
     });

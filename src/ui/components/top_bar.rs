@@ -1,4 +1,4 @@
-//! The bar at the top: the name, the tabs, and what concerns the run as a whole.
+//! The top bar: logo, tabs and actions on the whole run.
 
 use super::icons::{Icon, icon};
 use super::more_menu::{MoreMenu, menu_item};
@@ -14,7 +14,6 @@ use std::rc::Rc;
 use web_sys::File;
 use yew::prelude::*;
 
-/// What the bar shows of the workbench.
 #[derive(PartialEq)]
 pub(crate) struct WorkbenchBar {
     pub system: Rc<SystemPanel>,
@@ -22,24 +21,22 @@ pub(crate) struct WorkbenchBar {
     pub is_partitioned: bool,
     pub branches: Rc<BranchPanel>,
     pub panel: Panel,
-    /// The scene of the lecture that is on the stage.
+    /// The index of the current lecture scene.
     pub scene: Option<usize>,
     pub is_blank: bool,
-    /// Whether the run was opened with something done in it.
+    /// Whether the run was opened with a script.
     pub can_replay: bool,
 }
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct TopBarProps {
-    /// `None` among the lessons.
+    /// `None` on the Lessons tab.
     pub workbench: Option<WorkbenchBar>,
     /// Whether a run is on the stage.
     pub has_run: bool,
-    /// The title of the run.
     pub title: AttrValue,
     pub settings: Settings,
     pub on_settings: Callback<Settings>,
-    /// Takes a file that was chosen to be opened.
     pub on_file: Callback<File>,
     pub on_help: Callback<()>,
     pub on_panel: Callback<Panel>,
@@ -67,7 +64,7 @@ pub(crate) fn TopBar(props: &TopBarProps) -> Html {
     }
 }
 
-/// Undo and Save appear in free room, once there is something to undo or save.
+/// Renders the scene menu, plus Undo and Save once there is something to undo or save.
 fn run_buttons(bar: &WorkbenchBar, link: &AppLink) -> Html {
     html! {
         <>
@@ -129,7 +126,6 @@ fn share(link: &AppLink) -> Html {
     }
 }
 
-/// The run that a user has for themselves, and the lessons.
 fn tabs(shown: Tab, link: &AppLink) -> Html {
     let tab = |tab: Tab, name: &'static str, picture, title: &'static str| {
         html! {
@@ -147,7 +143,7 @@ fn tabs(shown: Tab, link: &AppLink) -> Html {
     }
 }
 
-/// The title of the run, where that says more than the tab.
+/// Renders the run's title unless it is redundant.
 fn title(props: &TopBarProps) -> Html {
     let is_scene = props.workbench.as_ref().is_some_and(|bar| bar.scene.is_some());
     let is_said =
@@ -163,7 +159,7 @@ fn title(props: &TopBarProps) -> Html {
 struct BarButtonProps {
     title: &'static str,
     tip: &'static str,
-    /// A test's handle.
+    /// The test ID.
     name: &'static str,
     picture: Icon,
     /// The id of the menu that it opens.
@@ -172,7 +168,7 @@ struct BarButtonProps {
     on_press: Callback<MouseEvent>,
 }
 
-/// A button of the bar: icon and word. The word goes where there is no room for it.
+/// Renders an icon button whose label is hidden on narrow screens.
 #[component]
 fn BarButton(props: &BarButtonProps) -> Html {
     html! {
@@ -189,7 +185,7 @@ pub(crate) fn brand() -> Html {
     html! { <h1 class="brand">{ logo() }<span class="brand-name">{ labels::PRODUCT }</span></h1> }
 }
 
-/// The mark: a ring with three nodes.
+/// Draws a ring with three nodes.
 fn logo() -> Html {
     html! {
         <svg class="logo" viewBox="0 0 24 24" aria-hidden="true">
@@ -201,11 +197,10 @@ fn logo() -> Html {
     }
 }
 
-/// The id of the button that shares, to which the focus goes back.
+/// The ID of the Share button, which receives focus when the QR code closes.
 pub(crate) const SHARE_BUTTON: &str = "bar-share";
 const SHARE_MENU: &str = "share-menu";
 
-/// What else can be done with the link, once it is copied.
 fn share_menu(link: &AppLink) -> Html {
     html! {
         <div id={SHARE_MENU} popover="auto" class="menu menu-share" data-testid="share-menu">

@@ -1,8 +1,8 @@
-//! Time in the hand: play, step, speed, and the branches of the run. The time itself is a component
-//! of its own, so that a frame draws nothing else anew.
+//! Playback controls: play, step, seek, speed and branches. They are split into small components to limit
+//! re-rendering per frame.
 
 use super::branches::Branches;
-use super::choice::{Choice, Choosable};
+use super::choice::{Choice, SelectOption};
 use super::icons::{Icon, icon};
 use crate::app::{LessonMsg, Playback, Playhead, Speed, TimeMsg, ViewMsg};
 use crate::scene::{BranchPanel, FlightRole, Timeline, Wait};
@@ -19,7 +19,7 @@ use yew::prelude::*;
 pub(crate) struct TransportProps {
     pub position: Playhead,
     pub picture: Rc<Timeline>,
-    /// Who waits for a time-out, while no message is in flight.
+    /// Pending time-outs, shown while no message is in flight.
     pub waits: Option<Rc<Vec<Wait>>>,
     pub branches: Rc<BranchPanel>,
     pub hidden: Option<FlightRole>,
@@ -27,7 +27,6 @@ pub(crate) struct TransportProps {
     pub on_fold: Callback<Fold>,
 }
 
-/// The transport of the workbench.
 #[component]
 pub(crate) fn Transport(props: &TransportProps) -> Html {
     let position = props.position;
@@ -56,10 +55,10 @@ pub(crate) struct ThinTransportProps {
     pub is_unfolded: bool,
 }
 
-/// Positions of the slider.
+/// The number of slider positions.
 const STOPS: i32 = 100;
 
-/// The transport of a lesson: the buttons, and the whole run as one slider.
+/// Renders the reduced playback controls for lessons.
 #[component]
 pub(crate) fn ThinTransport(props: &ThinTransportProps) -> Html {
     let link = use_link();
@@ -83,7 +82,7 @@ fn unfold(is_unfolded: bool, onclick: Callback<MouseEvent>) -> Html {
 }
 
 fn seek(now: SimTime, picture: &Rc<Timeline>) -> Html {
-    // Past the last event the slider stays at its end, and isn't drawn again.
+    // Clamp to the last event so that the slider stops re-rendering there.
     html! { <Seek now={now.min(picture.edge)} picture={picture.clone()} /> }
 }
 
@@ -93,7 +92,7 @@ struct SeekProps {
     picture: Rc<Timeline>,
 }
 
-/// The whole run as one slider.
+/// Renders a slider over the whole run.
 #[component]
 fn Seek(props: &SeekProps) -> Html {
     let link = use_link();
@@ -123,14 +122,13 @@ fn buttons(position: Playhead) -> Html {
 #[derive(Properties, PartialEq)]
 struct ButtonsProps {
     is_playing: bool,
-    /// Whether nothing is under way.
+    /// Whether the run is idle.
     is_quiet: bool,
     is_start: bool,
-    /// Whether nothing comes any more by itself.
+    /// Whether there is nothing left to play.
     is_over: bool,
 }
 
-/// What moves the playhead.
 #[component]
 fn Buttons(props: &ButtonsProps) -> Html {
     let link = use_link();
@@ -164,7 +162,6 @@ fn button(
     }
 }
 
-/// Plays or pauses.
 fn play(props: &ButtonsProps, link: &AppLink) -> Html {
     let (word, picture) =
         if props.is_playing { (labels::PAUSE, Icon::Pause) } else { (labels::PLAY, Icon::Play) };
@@ -182,7 +179,6 @@ struct SpeedChoiceProps {
     speed: Speed,
 }
 
-/// The list of gears.
 #[component]
 fn SpeedChoice(props: &SpeedChoiceProps) -> Html {
     let link = use_link();
@@ -192,7 +188,7 @@ fn SpeedChoice(props: &SpeedChoiceProps) -> Html {
         }
     });
     let gears = Speed::GEARS_HUNDREDTHS.iter().enumerate();
-    let options: Vec<Choosable> =
+    let options: Vec<SelectOption> =
         gears.map(|(gear, hundredths)| choosable(gear, page::gear(*hundredths))).collect();
     html! {
         <label class="speed">
@@ -203,8 +199,8 @@ fn SpeedChoice(props: &SpeedChoiceProps) -> Html {
     }
 }
 
-fn choosable(value: impl ToString, text: String) -> Choosable {
-    Choosable { value: value.to_string().into(), text: text.into() }
+fn choosable(value: impl ToString, text: String) -> SelectOption {
+    SelectOption { value: value.to_string().into(), text: text.into() }
 }
 
 #[derive(Properties, PartialEq)]

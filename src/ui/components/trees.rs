@@ -1,10 +1,10 @@
-//! The Merkle tree of the selected node, as far as its exchange with a peer has compared it.
+//! Shows the selected node's Merkle tree and the progress of its comparison with a peer.
 
 use crate::scene::{TreeCell, TreeFound, TreePanel};
 use crate::text::page;
 use yew::prelude::*;
 
-/// The tree, level by level, and the keys in which it differs from the peer's.
+/// Renders the tree by level, followed by the keys that differ.
 pub(crate) fn tree(panel: &TreePanel) -> Html {
     let TreePanel { node, peer, .. } = panel;
     let keys = panel.keys.iter().map(|(key, difference)| {

@@ -1,4 +1,4 @@
-//! Undo and redo. The tooltip says what will be taken back.
+//! The Undo and Redo buttons. Their tooltips name the affected command.
 
 use super::icons::{Icon, icon};
 use crate::app::BranchMsg;
@@ -13,8 +13,8 @@ pub(crate) struct UndoProps {
     pub panel: Rc<BranchPanel>,
 }
 
-/// The two buttons. They are never disabled, so that the focus stays on them; what they say then is
-/// why nothing happens.
+/// Uses `aria-disabled` instead of `disabled`, so that the buttons keep focus and can explain why nothing
+/// happens.
 #[component]
 pub(crate) fn Undo(props: &UndoProps) -> Html {
     let link = use_link();

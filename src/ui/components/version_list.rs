@@ -1,4 +1,4 @@
-//! The versions with their clocks as a list. At the size that a room needs, their graph doesn't fit.
+//! Lists versions with their clocks. Replaces the graph, which doesn't fit at presentation size.
 
 use super::clock::{shared_clock, version_clock};
 use super::data::counters;
@@ -10,9 +10,9 @@ use crate::ui::link::use_link;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// Replaced versions make way once the list is longer than this.
+/// Older superseded versions are hidden once the list exceeds this length.
 const ROWS: usize = 5;
-/// The panel has only the versions that its graph has room for.
+/// A generous nominal size, because the panel includes only versions that fit its graph.
 const GRAPH: Size = Size { width: 12_000, height: 1_500 };
 
 #[derive(Properties, PartialEq)]

@@ -1,4 +1,4 @@
-//! The versions of the selected key as a graph: an arrow leads to the version that replaces one.
+//! The selected key's version graph. Arrows point from a version to those that supersede it.
 
 use super::clock::{card_head, shared_clock};
 use super::data::{counters, variant};
@@ -12,22 +12,20 @@ use crate::ui::link::{AppLink, use_link};
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// Room that a letter takes in a version's box, in tenths of a pixel.
+/// The width of a character in a version's box, in tenths of a pixel.
 const LETTER: i32 = 66;
-/// Room that both its borders take, in tenths of a pixel.
+/// The box's total horizontal padding, in tenths of a pixel.
 const BORDER: i32 = 120;
-/// A projector's letters are so much larger, in percent. The graph of versions is drawn as for a
-/// room that is smaller by that, and its letters and boxes grow together.
+/// The scale in projector mode. The graph is laid out narrower and then scaled up, so text and boxes grow
+/// together.
 const PROJECTOR_PERCENT: i32 = 125;
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct VersionsCardProps {
     pub panel: Rc<VersionsPanel>,
-    /// Whether the page is shown by a projector.
     pub is_projected: bool,
 }
 
-/// The versions card.
 #[component]
 pub(crate) fn VersionsCard(props: &VersionsCardProps) -> Html {
     let link = use_link();
@@ -60,7 +58,7 @@ pub(crate) fn VersionsCard(props: &VersionsCardProps) -> Html {
     }
 }
 
-/// How many versions stand beside each other.
+/// Renders the number of live versions.
 fn live_tag(live: u32) -> Html {
     let class = match live {
         0 => "tag tag-idle",
@@ -70,7 +68,7 @@ fn live_tag(live: u32) -> Html {
     html! { <span {class} data-testid="live-versions">{ page::live_versions(live) }</span> }
 }
 
-/// What the graph means, and what it leaves out.
+/// Renders the graph's caption, including the number of omitted versions.
 fn meaning(panel: &VersionsPanel) -> Html {
     let shown = u32::try_from(panel.versions.len()).unwrap_or(u32::MAX);
     let known = shown.saturating_add(panel.left_out);
@@ -84,7 +82,6 @@ fn meaning(panel: &VersionsPanel) -> Html {
     }
 }
 
-/// The drawing.
 fn graph(panel: &VersionsPanel) -> Html {
     let edges = panel.edges.iter().map(|(from, to, path)| {
         let key = u64::from(*from) << 32 | u64::from(*to);
@@ -104,7 +101,7 @@ fn graph(panel: &VersionsPanel) -> Html {
     }
 }
 
-/// An acknowledged write that is gone.
+/// Renders an acknowledged write that was lost.
 fn lost(lost: &LostWrite) -> Html {
     html! {
         <li key={lost.op} class="lost-write">
@@ -114,7 +111,7 @@ fn lost(lost: &LostWrite) -> Html {
     }
 }
 
-/// A version in words, as a button over its box that leads to the request which wrote it.
+/// Renders an accessible button over a version's box that selects the request that wrote it.
 fn in_words(version: &VersionGlyph, drawing: Size, link: &AppLink) -> Html {
     let words = page::version(version);
     let Some(op) = version.op else {
@@ -135,11 +132,10 @@ fn in_words(version: &VersionGlyph, drawing: Size, link: &AppLink) -> Html {
     }
 }
 
-/// From a box's upper edge to the first line of its title, and from there to each line more.
+/// The first line's offset from the top of a box, and the line height.
 const TITLE: i32 = 165;
 const LINE: i32 = 140;
 
-/// One version.
 fn version(version: &VersionGlyph) -> Html {
     let (place, size) = (version.place, version.size);
     let class = classes!(
@@ -166,7 +162,7 @@ fn version(version: &VersionGlyph) -> Html {
     }
 }
 
-/// The letter of a version that stands beside others, in the corner of its box.
+/// Draws a sibling's letter in the corner of its box.
 fn letter_tag(letter: VersionLetter, Point { x, y }: Point) -> Html {
     html! {
         <g key="letter" class={classes!("version-letter", version_class(letter))}>

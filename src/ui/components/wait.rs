@@ -1,4 +1,4 @@
-//! The card on which time passes: what ends by itself, ends.
+//! Buttons that fast-forward time.
 
 use crate::app::TimeMsg;
 use crate::text::page::{self, labels};
@@ -6,7 +6,6 @@ use crate::time::SimDuration;
 use crate::ui::link::use_link;
 use yew::prelude::*;
 
-/// The card of waiting.
 #[component]
 pub(crate) fn WaitCard() -> Html {
     let link = use_link();

@@ -1,4 +1,4 @@
-//! A fold that opens for a moment when what it explains changes.
+//! Briefly expands a `details` element when the value it explains changes.
 
 use gloo_timers::callback::Interval;
 use web_sys::Element;

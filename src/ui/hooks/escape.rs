@@ -1,4 +1,4 @@
-//! Escape, for as long as something is being dragged.
+//! Cancels a drag with Escape.
 
 use crate::ui::browser;
 use gloo_events::{EventListener, EventListenerOptions};
@@ -6,7 +6,7 @@ use wasm_bindgen::JsCast;
 use web_sys::KeyboardEvent;
 use yew::prelude::*;
 
-/// While `is_active`, Escape calls back and does nothing else.
+/// Intercepts Escape and calls `on_escape` while `is_active`.
 #[hook]
 pub(crate) fn use_escape(is_active: bool, on_escape: Callback<()>) {
     use_effect_with(is_active, move |is_active| {

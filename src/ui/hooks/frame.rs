@@ -5,7 +5,7 @@ use std::cell::RefCell;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// Calls back in every animation frame, with its time in milliseconds, as long as `is_active`.
+/// Calls `on_frame` with each animation frame's timestamp in milliseconds while `is_active`.
 #[hook]
 pub(crate) fn use_frame(is_active: bool, on_frame: Callback<f64>) {
     use_effect_with((is_active, on_frame), |(is_active, on_frame)| {
@@ -14,7 +14,7 @@ pub(crate) fn use_frame(is_active: bool, on_frame: Callback<f64>) {
     });
 }
 
-/// The frame that is awaited, until this is dropped.
+/// An animation frame loop that stops when dropped.
 struct Frames(Rc<RefCell<Option<AnimationFrame>>>);
 
 impl Frames {
@@ -31,12 +31,12 @@ impl Drop for Frames {
     }
 }
 
-/// Has one frame call back, and those after it.
+/// Requests a frame whose callback requests the next one.
 fn await_frame(awaited: &Rc<RefCell<Option<AnimationFrame>>>, on_frame: Callback<f64>) {
     let weak = Rc::downgrade(awaited);
     let frame = request_animation_frame(move |time| {
         if let Some(awaited) = weak.upgrade() {
-            // Before the callback, which may end it all.
+            // Schedule first, because the callback may cancel the loop.
             await_frame(&awaited, on_frame.clone());
             on_frame.emit(time);
         }

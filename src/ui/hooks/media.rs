@@ -4,7 +4,7 @@ use crate::ui::browser;
 use gloo_events::EventListener;
 use yew::prelude::*;
 
-/// Whether a media query holds, now and whenever that changes.
+/// Returns whether a media query matches, and re-renders when that changes.
 #[hook]
 pub(crate) fn use_media(query: &'static str) -> bool {
     let holds = use_state(|| browser::media(query).is_some_and(|list| list.matches()));

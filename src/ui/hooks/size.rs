@@ -6,8 +6,7 @@ use wasm_bindgen::prelude::*;
 use web_sys::{Element, ResizeObserver};
 use yew::prelude::*;
 
-/// Calls back with the size of an element, at first and after each change. A hidden element has no
-/// size, and nothing is said of it.
+/// Calls `on_size` on mount and after each resize, except while the element is hidden.
 #[hook]
 pub(crate) fn use_size(element: &NodeRef, on_size: Callback<Size>) {
     use_effect_with((element.clone(), on_size), |(element, on_size)| {
@@ -17,14 +16,14 @@ pub(crate) fn use_size(element: &NodeRef, on_size: Callback<Size>) {
     });
 }
 
-/// An element whose size is observed, until this is dropped.
+/// A `ResizeObserver` that disconnects when dropped.
 struct ObservedElement {
     observer: ResizeObserver,
     _callback: Closure<dyn Fn()>,
 }
 
 impl ObservedElement {
-    /// Nothing in a browser without observers: it shows drawings at the size that they have at first.
+    /// Returns `None` if `ResizeObserver` is unsupported. Drawings then keep their initial size.
     fn new(element: Element, on_size: Callback<Size>) -> Option<Self> {
         let target = element.clone();
         let callback = Closure::<dyn Fn()>::new(move || {

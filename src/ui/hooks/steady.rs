@@ -1,5 +1,5 @@
-//! Nothing moves away from under the pointer: where something above it grows or shrinks, its column
-//! scrolls by as much. A finger is on nothing once it has pressed.
+//! Scroll anchoring for the hovered element. When content above it changes height, the column scrolls to
+//! compensate. Disabled on devices without hover.
 
 use crate::ui::browser;
 use gloo_events::EventListener;
@@ -7,12 +7,12 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, Event};
 use yew::prelude::*;
 
-/// What the pointer is on, and how far below the beginning of the column's content.
+/// The hovered element and its offset from the top of the column's content.
 type Anchor = Option<(Element, f64)>;
 
-/// Keeps what the pointer is on in its place in this column whenever `content` changes.
+/// Keeps the hovered element in place whenever `content` changes.
 #[hook]
-pub(crate) fn use_steady<T: PartialEq + 'static>(column: &NodeRef, content: T) {
+pub(crate) fn use_scroll_anchor<T: PartialEq + 'static>(column: &NodeRef, content: T) {
     let anchor = use_mut_ref(|| Anchor::None);
     let (held, column_ref) = (anchor.clone(), column.clone());
     use_effect_with(column.clone(), move |column| {

@@ -12,7 +12,6 @@ pub(crate) struct BandLayerProps {
     pub band: Rc<Band>,
 }
 
-/// The ring.
 #[component]
 pub(crate) fn BandLayer(props: &BandLayerProps) -> Html {
     let band = &props.band;
@@ -25,7 +24,7 @@ pub(crate) fn BandLayer(props: &BandLayerProps) -> Html {
     }
 }
 
-/// One virtual node's range.
+/// Draws one virtual node's range.
 fn arc((arc, owner): (&Arc, &Option<Label>)) -> Html {
     let part = match arc.part {
         ArcPart::Outside => "part-outside",

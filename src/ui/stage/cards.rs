@@ -13,7 +13,6 @@ pub(crate) struct NodeLayerProps {
     pub nodes: Rc<[Rc<NodeGlyph>]>,
 }
 
-/// The nodes.
 #[component]
 pub(crate) fn NodeLayer(props: &NodeLayerProps) -> Html {
     let card = |glyph: &Rc<NodeGlyph>| html! { <NodeCard key={glyph.id} glyph={glyph.clone()} /> };
@@ -25,7 +24,7 @@ struct NodeCardProps {
     glyph: Rc<NodeGlyph>,
 }
 
-/// A node's card, which is drawn anew when its node changes.
+/// Draws a node's card. Re-renders only when that node changes.
 #[component]
 fn NodeCard(props: &NodeCardProps) -> Html {
     let glyph = &props.glyph;
@@ -46,7 +45,6 @@ pub(crate) struct ClientLayerProps {
     pub clients: Rc<[Rc<ClientGlyph>]>,
 }
 
-/// The clients.
 #[component]
 pub(crate) fn ClientLayer(props: &ClientLayerProps) -> Html {
     html! { <g class="clients">{ for props.clients.iter().map(|glyph| client(glyph)) }</g> }

@@ -1,5 +1,4 @@
-//! A partition drawn by hand: a line that is dragged over the stage parts those on its two sides. The form
-//! of the partition's card is the other way.
+//! Creates a partition by dragging a line across the stage, as an alternative to the partition form.
 
 use crate::app::ClusterMsg;
 use crate::scene::{self, Area, End, NodeGlyph, Point, px};
@@ -11,20 +10,20 @@ use crate::ui::link::use_link;
 use web_sys::Element;
 use yew::prelude::*;
 
-/// A pointer that has moved less far has pressed, and drawn nothing. In tenths of a pixel.
+/// The drag threshold, in tenths of a pixel.
 const LEAST: i32 = 200;
-/// The drawn line goes on beyond the stage on both sides.
+/// How far the preview extends past each end, in multiples of the drag's length.
 const BEYOND: i32 = 20;
 
 /// A line that is being drawn.
 #[derive(Clone, Copy, PartialEq)]
 struct Drawn {
     from: Point,
-    /// Where the pointer is, once it has moved far enough.
+    /// The pointer's position, once it has passed the threshold.
     to: Option<Point>,
 }
 
-/// What the stage listens with, and what it shows meanwhile.
+/// The stage's pointer handlers and the drag preview.
 pub(super) struct CutDrawing {
     pub on_down: Callback<PointerEvent>,
     pub on_move: Callback<PointerEvent>,
@@ -33,7 +32,7 @@ pub(super) struct CutDrawing {
     pub preview: Option<Html>,
 }
 
-/// Has lines drawn in this room part the cluster.
+/// Partitions the cluster along lines dragged inside `room`.
 #[hook]
 pub(super) fn use_cut_drawing(room: &NodeRef, stage: &scene::Stage) -> CutDrawing {
     let link = use_link();
@@ -59,7 +58,7 @@ pub(super) fn use_cut_drawing(room: &NodeRef, stage: &scene::Stage) -> CutDrawin
             let to = browser::place_in(&event, &room);
             let is_far = distance(before.from, to) >= LEAST;
             if is_far && before.to.is_none() {
-                // A pointer that is down can be captured: what it does comes here until it goes up.
+                // Capturing can't fail while the pointer is down.
                 let _ = room.set_pointer_capture(event.pointer_id());
             }
             if is_far || before.to.is_some() {
@@ -90,7 +89,7 @@ fn distance(one: Point, other: Point) -> i32 {
     (one.x - other.x).abs().max((one.y - other.y).abs())
 }
 
-/// The line, who is on which side of it, and the same in words.
+/// Draws the line, outlines the nodes on each side and adds a caption.
 fn preview(stage: &scene::Stage, (from, to): (Point, Point), sides: &[Vec<End>; 2]) -> Html {
     let (x, y) = ((to.x - from.x) * BEYOND, (to.y - from.y) * BEYOND);
     let mut path = String::new();

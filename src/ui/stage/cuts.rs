@@ -12,7 +12,7 @@ pub(crate) struct GroupLayerProps {
     pub cuts: Rc<Vec<CutLine>>,
 }
 
-/// The areas of the groups and the lines between them, under everything else.
+/// Draws the groups and their dividing lines as the bottom layer.
 #[component]
 pub(crate) fn GroupLayer(props: &GroupLayerProps) -> Html {
     html! {
@@ -28,7 +28,7 @@ pub(super) fn group_class(number: u16) -> &'static str {
     ["in-group group-3", "in-group group-1", "in-group group-2"][usize::from(number % 3)]
 }
 
-/// The outline lies under the area, whose boxes overlap: so no line crosses it.
+/// Draws the outline under the fill, which hides the inner edges of overlapping boxes.
 fn area(area: &GroupArea) -> Html {
     let outline = match area.number % 3 {
         1 => "group-outline pattern-1",
@@ -57,7 +57,6 @@ pub(crate) struct TagLayerProps {
     pub tag: Option<Rc<PartitionTag>>,
 }
 
-/// The tag.
 #[component]
 pub(crate) fn TagLayer(props: &TagLayerProps) -> Html {
     html! { <g class="partition-tag">{ for props.tag.iter().map(|tag| marks(&tag.marks)) }</g> }

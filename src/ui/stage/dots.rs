@@ -1,5 +1,5 @@
-//! The messages of a crowd. Each is a dot at the end of its way, and all dots of one kind are one path:
-//! a thousand elements that move in every frame would be too many.
+//! Draws messages as dots on a crowded stage. All dots of one role share a path, because moving a thousand
+//! elements per frame is too slow.
 
 use crate::app::ViewMsg;
 use crate::scene::{FlightGlyph, FlightRole, FlightShape, Point};
@@ -13,11 +13,11 @@ use yew::prelude::*;
 #[derive(Properties, PartialEq)]
 pub(crate) struct DotLayerProps {
     pub flights: Rc<[FlightGlyph]>,
-    /// Where each of them is.
+    /// One position per flight.
     pub places: Rc<[Point]>,
 }
 
-/// The dots. One that is pressed goes into the inspector.
+/// Draws the dots. A click selects the nearest message.
 #[component]
 pub(crate) fn DotLayer(props: &DotLayerProps) -> Html {
     let link = use_link();
@@ -35,7 +35,6 @@ pub(crate) fn DotLayer(props: &DotLayerProps) -> Html {
     html! { <g {onclick}>{ for ROLES.iter().map(dots) }</g> }
 }
 
-/// The dots of one role.
 fn path(props: &DotLayerProps, role: FlightRole) -> String {
     let mut path = String::new();
     for (_, place) in dots(&props.flights, &props.places).filter(|(flight, _)| flight.role == role)
@@ -52,14 +51,13 @@ fn dots<'a>(
     flights.iter().zip(places).filter(|(flight, _)| flight.shape == FlightShape::Dot)
 }
 
-/// Where on the stage the pointer is.
+/// Returns the pointer's position on the stage.
 fn place_of(event: &MouseEvent) -> Option<Point> {
     let pressed: Element = event.target_dyn_into()?;
     let stage = pressed.closest(".stage").ok()??;
     Some(browser::place_in(event, &stage))
 }
 
-/// The message whose dot is nearest.
 fn nearest(flights: &[FlightGlyph], places: &[Point], place: Point) -> Option<u64> {
     let away = |at: &Point| (at.x - place.x).abs().max((at.y - place.y).abs());
     dots(flights, places).min_by_key(|(_, at)| away(at)).map(|(flight, _)| flight.id)

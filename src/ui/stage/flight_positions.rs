@@ -1,21 +1,19 @@
-//! Where the messages are. In most frames nothing but the places changes, so they are written
-//! straight into the drawing: comparing hundreds of elements to find what is known already would
-//! cost more than everything else in a frame.
+//! Writes message positions directly to the DOM. Most frames change nothing else, and diffing hundreds of
+//! elements would dominate the frame time.
 
 use super::flights::is_apart;
 use crate::scene::{FlightGlyph, Point};
 use crate::ui::attributes::translate;
 use web_sys::Element;
 
-/// The elements of the messages, and where they stand.
+/// A cache of each message's ID, last position and element.
 #[derive(Default)]
 pub(super) struct FlightPositions {
     known: Vec<(u64, Option<Point>, Element)>,
 }
 
 impl FlightPositions {
-    /// Moves every message to its place. The layer must have been drawn for these messages, and holds
-    /// one element for each that is no dot, in their order.
+    /// Moves the messages. `layer` must already contain one child per message, in order, excluding dots.
     pub(super) fn write(&mut self, layer: &Element, flights: &[FlightGlyph], places: &[Point]) {
         let apart = || flights.iter().zip(places).filter(is_apart);
         if self.known.len() != apart().count() || self.known.iter().zip(apart()).any(is_another) {
@@ -30,7 +28,7 @@ impl FlightPositions {
         }
     }
 
-    /// Looks for the elements anew.
+    /// Rebuilds the cache from the layer's children.
     fn find<'a>(
         &mut self,
         layer: &Element,
@@ -48,7 +46,7 @@ impl FlightPositions {
     }
 }
 
-/// Whether an element is that of another message.
+/// Returns true if the cached element belongs to a different message.
 fn is_another(
     ((id, _, _), (flight, _)): (&(u64, Option<Point>, Element), (&FlightGlyph, &Point)),
 ) -> bool {

@@ -1,5 +1,4 @@
-//! Messages and the wires that they move along. Both are drawn anew only when a message is sent or
-//! ends.
+//! Draws messages and their wires. Both re-render only when a message is sent or ends.
 
 use super::flight_positions::FlightPositions;
 use crate::app::ViewMsg;
@@ -17,7 +16,7 @@ pub(crate) struct WireLayerProps {
     pub flight_paths: Rc<[FlightPath]>,
 }
 
-/// The way of each message. Wires stand still while messages move along them.
+/// Draws the static lines that messages move along.
 #[component]
 pub(crate) fn WireLayer(props: &WireLayerProps) -> Html {
     html! { <g class="wires">{ for props.flight_paths.iter().map(flight_path) }</g> }
@@ -29,15 +28,14 @@ fn flight_path(flight_path: &FlightPath) -> Html {
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct FlightLayerProps {
-    /// The size of the letters, in tenths of a CSS pixel.
+    /// The font size, in tenths of a CSS pixel.
     pub letters: i32,
     pub flights: Rc<[FlightGlyph]>,
-    /// Where each of them is.
+    /// One position per flight.
     pub places: Rc<[Point]>,
 }
 
-/// The messages in their places. They are drawn where they are when one is sent or ends; from there
-/// on they are moved.
+/// Renders the messages when the list changes, and moves them with `FlightPositions` in between.
 #[component]
 pub(crate) fn FlightLayer(props: &FlightLayerProps) -> Html {
     let layer = use_node_ref();
@@ -58,11 +56,11 @@ struct FlightsProps {
     layer: NodeRef,
     letters: i32,
     flights: Rc<[FlightGlyph]>,
-    /// Where each of them was when this list was made.
+    /// The positions when `flights` last changed.
     places: Rc<[Point]>,
 }
 
-/// The drawing of the messages. One listener serves them all.
+/// Draws the messages with a single delegated click listener.
 #[component]
 fn Flights(props: &FlightsProps) -> Html {
     let link = use_link();
@@ -76,12 +74,12 @@ fn Flights(props: &FlightsProps) -> Html {
     html! { <g ref={&props.layer} class="flights" font-size={px(props.letters)} {onclick}>{ for flights }</g> }
 }
 
-/// True of a message that is an element of its own: dots are drawn together.
+/// Returns true if the message has its own element. Dots share a path.
 pub(super) fn is_apart((flight, _): &(&FlightGlyph, &Point)) -> bool {
     flight.shape != FlightShape::Dot
 }
 
-/// One message: its pill, or a dot where there is no room for one; a lost one is a cross.
+/// Draws a message as a pill, as a disc if space is tight, or as a cross if it was lost.
 fn flight((flight, place): (&FlightGlyph, &Point)) -> Html {
     let text = page::pill(&flight.label, flight.status);
     let cross = if flight.status == FlightStatus::Lost { "M-7 -7L7 7M7 -7L-7 7" } else { "" };

@@ -1,4 +1,4 @@
-//! The key on the ring, the clockwise walk to those who keep it, and their places.
+//! Draws the key on the ring, the clockwise walk to its replicas, and their order.
 
 use super::marks::label;
 use super::press::{TO_KEY, to_node};
@@ -11,11 +11,10 @@ use yew::prelude::*;
 pub(crate) struct KeyLayerProps {
     pub mark: Option<Rc<KeyMark>>,
     pub band: Rc<Band>,
-    /// What the middle of the ring says.
+    /// The labels in the center of the ring.
     pub middle: Rc<Vec<Label>>,
 }
 
-/// The key and its walk.
 #[component]
 pub(crate) fn KeyLayer(props: &KeyLayerProps) -> Html {
     let mark = props.mark.as_deref();
@@ -29,12 +28,12 @@ pub(crate) fn KeyLayer(props: &KeyLayerProps) -> Html {
     }
 }
 
-/// The arrow along the band.
+/// Draws the arrow along the ring.
 fn walk(mark: &KeyMark) -> Html {
     html! { <path key="walk" class="walk" d={mark.walk.clone()} marker-end="url(#walk-arrow)" /> }
 }
 
-/// The place of a node on the arc that makes it keep the key.
+/// Draws a replica's position in the preference list on its arc.
 fn number(number: &ArcNumber, band: &Band) -> Html {
     let is_down = band.arcs.iter().any(|arc| arc.node == number.node && arc.is_broken);
     let (at, radius) = (number.area.middle(), px(number.area.width / 2));
@@ -47,7 +46,7 @@ fn number(number: &ArcNumber, band: &Band) -> Html {
     }
 }
 
-/// The key at its hash.
+/// Draws the key at its hash position.
 fn key_mark(mark: &KeyMark, thickness: i32) -> Html {
     let radius = px((thickness * 6 / 10).max(45));
     html! {

@@ -1,4 +1,4 @@
-//! Links that have rules of their own: an arrow in a pattern for each fate, and the word for it.
+//! Draws each link that has a rule as a labeled arrow, with one line style per effect.
 
 use super::marks::marks;
 use super::press::TO_LINKS;
@@ -11,10 +11,9 @@ pub(crate) struct LinkLayerProps {
     pub links: Rc<Vec<LinkMark>>,
 }
 
-/// The links.
 #[component]
 pub(crate) fn LinkLayer(props: &LinkLayerProps) -> Html {
-    // The words come last, so that no arrow crosses one.
+    // Draw the labels last so that no arrow covers them.
     let word = |mark: &LinkMark| html! { <g key={mark.id}>{ marks(&mark.word) }</g> };
     html! {
         <g class="links-drawn" data-leads-to={TO_LINKS}>

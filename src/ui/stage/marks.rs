@@ -1,4 +1,4 @@
-//! Draws what the scene has computed: boxes, lines and texts in their places.
+//! Renders the scene's boxes, paths and labels as SVG.
 
 use crate::scene::{Label, Mark, px};
 use yew::prelude::*;
@@ -19,7 +19,6 @@ fn mark(mark: &Mark) -> Html {
     }
 }
 
-/// Draws a text.
 pub(super) fn label(label: &Label) -> Html {
     html! {
         <text class={label.role} x={px(label.place.x)} y={px(label.place.y)} text-anchor={label.anchor.word()}

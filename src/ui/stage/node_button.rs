@@ -1,5 +1,5 @@
-//! Real buttons over the cards of the picture. A click, a tap, a right-click, a long press and Enter all
-//! open the same menu; while a lesson asks for nodes, they choose one.
+//! HTML buttons over the node cards. Click, tap, right-click, long press and Enter all open the node's menu.
+//! While a lesson asks for nodes, the buttons select them instead.
 
 use crate::app::LessonMsg;
 use crate::scene::{Area, NodeGlyph, px};
@@ -14,12 +14,11 @@ pub(crate) struct NodeButtonsProps {
     pub nodes: Rc<[Rc<NodeGlyph>]>,
     /// The node whose menu is open.
     pub menu: Option<u16>,
-    /// The nodes that are chosen, while nodes are chosen.
+    /// The selected nodes, while a question asks the learner to pick nodes.
     pub chosen: Option<Rc<[u16]>>,
     pub on_menu: Callback<Option<u16>>,
 }
 
-/// The list of node buttons.
 #[component]
 pub(crate) fn NodeButtons(props: &NodeButtonsProps) -> Html {
     let item = |glyph: &Rc<NodeGlyph>| {
@@ -50,12 +49,11 @@ pub(super) fn plain_buttons(nodes: &[Rc<NodeGlyph>], on_press: &Callback<u16>) -
     html! { <ul class="node-buttons" aria-label={labels::NODES}>{ for nodes.iter().map(item) }</ul> }
 }
 
-/// The id of a node's button, to which the focus returns.
 pub(crate) fn button_id(id: u16) -> String {
     format!("node-button-{id}")
 }
 
-/// Where a card is, for the style sheet.
+/// Returns the CSS variables that position an element over `area`.
 pub(super) fn over(area: Area) -> String {
     let (x, y, width, height) = (px(area.left), px(area.top), px(area.width), px(area.height));
     format!("--x:{x}px;--y:{y}px;--width:{width}px;--height:{height}px")
@@ -66,12 +64,12 @@ struct NodeButtonProps {
     glyph: Rc<NodeGlyph>,
     /// Whether its menu is open.
     is_open: bool,
-    /// Whether it is chosen, while nodes are chosen.
+    /// `None` unless a question asks the learner to pick nodes.
     is_chosen: Option<bool>,
     on_menu: Callback<Option<u16>>,
 }
 
-/// A node's button: invisible but for its focus, it lies over the card.
+/// Renders a button that is invisible except for its focus ring.
 #[component]
 fn NodeButton(props: &NodeButtonProps) -> Html {
     let glyph = &props.glyph;

@@ -2,7 +2,7 @@
 
 use crate::scene::NodeGlyph;
 use crate::text::page::{self, labels};
-use crate::ui::components::choice::{Choice, Choosable};
+use crate::ui::components::choice::{Choice, SelectOption};
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -25,12 +25,12 @@ pub(super) struct NodeListProps {
 pub(super) fn NodeList(props: &NodeListProps) -> Html {
     let mut nodes = props.nodes.to_vec();
     nodes.sort_by_key(|node| (node.replica.unwrap_or(u8::MAX), node.status.is_none()));
-    let title = Choosable { value: "".into(), text: page::node_list(&nodes).into() };
-    let rows = nodes.iter().map(|node| Choosable {
+    let title = SelectOption { value: "".into(), text: page::node_list(&nodes).into() };
+    let rows = nodes.iter().map(|node| SelectOption {
         value: node.id.to_string().into(),
         text: page::node_row(node).into(),
     });
-    let options: Vec<Choosable> = std::iter::once(title).chain(rows).collect();
+    let options: Vec<SelectOption> = std::iter::once(title).chain(rows).collect();
     html! {
         <Choice label={labels::NODE_NAMES} name="node-list" chosen="" {options}
             on_choose={props.on_menu.reform(|id: String| id.parse().ok())} />

@@ -1,5 +1,4 @@
-//! The menu beside a node in a lesson. It takes the focus, and closes when the focus leaves it, on Escape, and when
-//! something was chosen.
+//! A node's pop-up menu in lessons. It takes focus, and closes on blur, on Escape or after an action.
 
 use super::node_button::over;
 use crate::scene::{NodeGlyph, NodePanel};
@@ -12,21 +11,18 @@ use std::rc::Rc;
 use web_sys::Element;
 use yew::prelude::*;
 
-/// Room that the menu takes beside its node, in tenths of a pixel.
+/// The width needed beside the node, in tenths of a pixel.
 const MENU_ROOM: i32 = 2_700;
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct NodeMenuProps {
     pub glyph: Rc<NodeGlyph>,
-    /// What the inspector says of the node.
     pub panel: Option<Rc<NodePanel>>,
     pub stage_width: i32,
-    /// Whether the network is.
     pub is_partitioned: bool,
     pub on_menu: Callback<Option<u16>>,
 }
 
-/// The menu.
 #[component]
 pub(crate) fn NodeMenu(props: &NodeMenuProps) -> Html {
     let link = use_link();
@@ -51,7 +47,7 @@ pub(crate) fn NodeMenu(props: &NodeMenuProps) -> Html {
     }
 }
 
-/// Escape closes the menu, and does nothing else; arrows move in it.
+/// Handles Escape and the arrow keys.
 fn on_key(on_menu: &Callback<Option<u16>>) -> Callback<KeyboardEvent> {
     let on_menu = on_menu.clone();
     Callback::from(move |event: KeyboardEvent| {
@@ -65,7 +61,7 @@ fn on_key(on_menu: &Callback<Option<u16>>) -> Callback<KeyboardEvent> {
     })
 }
 
-/// The menu closes when the focus goes to something outside of it.
+/// Closes the menu when focus leaves it.
 fn on_focus_out(menu: NodeRef, on_menu: &Callback<Option<u16>>) -> Callback<FocusEvent> {
     let on_menu = on_menu.clone();
     Callback::from(move |event: FocusEvent| {

@@ -1,4 +1,4 @@
-//! A real button over the tag of a partition, which leads to where partitions are healed.
+//! An invisible button over the partition tag that opens the controls for healing it.
 
 use super::node_button::over;
 use crate::scene::PartitionTag;
@@ -13,7 +13,6 @@ pub(crate) struct PartitionButtonProps {
     pub on_show: Callback<Shown>,
 }
 
-/// The button: invisible but for its focus.
 #[component]
 pub(crate) fn PartitionButton(props: &PartitionButtonProps) -> Html {
     html! {

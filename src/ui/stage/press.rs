@@ -1,5 +1,5 @@
-//! What a press on a mark of the picture shows: an arc or a number its node, the key its replicas, a client
-//! its panel. By keyboard the same panels are reached through their tabs and the nodes' buttons.
+//! Routes clicks on the stage: an arc or number opens its node, the key opens its replicas, and a client
+//! opens its panel. Keyboard users reach the same panels through the tabs and node buttons.
 
 use crate::app::ViewMsg;
 use crate::ui::browser;
@@ -8,25 +8,21 @@ use crate::ui::shown::Shown;
 use web_sys::MouseEvent;
 use yew::Callback;
 
-/// The attribute by which a mark says what it leads to.
+/// The attribute that names an element's click target. The items below provide its values.
 const LEADS_TO: &str = "data-leads-to";
 
-/// A mark that leads to a node.
 pub(super) fn to_node(node: u16) -> String {
     format!("node-{node}")
 }
 
-/// A mark that leads to a client.
 pub(super) fn to_client(client: u16) -> String {
     format!("client-{client}")
 }
 
-/// A mark that leads to those who hold the key.
 pub(super) const TO_KEY: &str = "key";
-/// A mark that leads to the rules of links.
 pub(super) const TO_LINKS: &str = "links";
 
-/// Follows a press on a mark; other places of the picture lead nowhere.
+/// Opens the clicked element's target, if it has one.
 pub(super) fn follow(event: &MouseEvent, link: &AppLink, on_show: &Callback<Shown>) {
     let Some(mark) = browser::nearest_attribute(event, LEADS_TO) else { return };
     match (mark.as_str(), mark.split_once('-')) {

@@ -1,17 +1,17 @@
-//! The messages that led to an answer, as numbered arrows between those who took part.
+//! Draws the messages that led to an answer as numbered arrows.
 
 use crate::scene::{Area, ClientGlyph, End, NodeGlyph, Point, StoryMessage};
 use crate::ui::attributes::{line, role_class, translate};
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// How far an arrow lies to the right of the straight way, so that one there and one back are two; and
-/// how far it keeps from both ends, in tenths of a pixel.
+/// An arrow's sideways offset, which separates opposite directions, and its gap at each end. Both are in
+/// tenths of a pixel.
 const ASIDE: i32 = 70;
 const FROM_END: i32 = 60;
-/// The disc of an arrow's number, in CSS pixels.
+/// The radius of an arrow's number badge, in CSS pixels.
 const NUMBER: &str = "10.5";
-/// Where the number of an arrow stands, in hundredths of the way.
+/// The badge's position along the arrow, in percent.
 const NUMBER_AT: i32 = 38;
 
 #[derive(Properties, PartialEq)]
@@ -21,7 +21,6 @@ pub(crate) struct StoryLayerProps {
     pub clients: Rc<[Rc<ClientGlyph>]>,
 }
 
-/// The arrows.
 #[component]
 pub(crate) fn StoryLayer(props: &StoryLayerProps) -> Html {
     let arrow = |(number, message): (u8, &StoryMessage)| {
@@ -31,7 +30,7 @@ pub(crate) fn StoryLayer(props: &StoryLayerProps) -> Html {
     html! { <g class="story">{ for (1..).zip(&props.story).filter_map(arrow) }</g> }
 }
 
-/// The card of an end.
+/// Returns the bounds of an endpoint's card.
 fn end(props: &StoryLayerProps, end: End) -> Option<Area> {
     match end {
         End::Node(id) => props.nodes.iter().find(|node| node.id == id).map(|node| node.area),

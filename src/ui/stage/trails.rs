@@ -1,5 +1,5 @@
-//! The way that the messages have come already, which shows where they go. It lies under the nodes,
-//! and is drawn anew with every frame; so all ways of one kind are one path.
+//! Draws a trail behind each message to show its direction. Trails change every frame, so all trails of one
+//! kind share a path.
 
 use crate::scene::{FlightGlyph, FlightPath, FlightRole, FlightStatus, Point};
 use crate::ui::attributes::{ROLES, line, role_class};
@@ -9,12 +9,11 @@ use yew::prelude::*;
 #[derive(Properties, PartialEq)]
 pub(crate) struct TrailLayerProps {
     pub flights: Rc<[FlightGlyph]>,
-    /// Where each of them is.
+    /// One position per flight.
     pub places: Rc<[Point]>,
     pub flight_paths: Rc<[FlightPath]>,
 }
 
-/// The ways behind the messages.
 #[component]
 pub(crate) fn TrailLayer(props: &TrailLayerProps) -> Html {
     let kinds = ROLES.into_iter().flat_map(|role| [(role, false), (role, true)]);
@@ -26,7 +25,7 @@ pub(crate) fn TrailLayer(props: &TrailLayerProps) -> Html {
     html! { <g class="trails">{ for trails }</g> }
 }
 
-/// The ways of all messages of one role, either of the lost ones or of the others.
+/// Builds the SVG path for all messages with this role and loss status.
 fn ways(props: &TrailLayerProps, role: FlightRole, is_lost: bool) -> String {
     let mut path = String::new();
     for (number, (flight, place)) in props.flights.iter().zip(&*props.places).enumerate() {
@@ -40,8 +39,7 @@ fn ways(props: &TrailLayerProps, role: FlightRole, is_lost: bool) -> String {
     path
 }
 
-/// The wire of a flight. Both lists are in the order in which messages were sent, so the place in
-/// one is nearly always the place in the other.
+/// Finds a message's wire. Both lists are in send order, so the index `near` almost always matches.
 fn wire_of(flight_paths: &[FlightPath], id: u64, near: usize) -> Option<&FlightPath> {
     let guess = flight_paths.get(near).filter(|flight_path| flight_path.id == id);
     guess.or_else(|| flight_paths.iter().find(|flight_path| flight_path.id == id))

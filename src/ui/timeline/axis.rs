@@ -1,4 +1,4 @@
-//! The times below the lanes, and how long nothing happens in a gap. It can be dragged.
+//! The time axis, with ticks and the lengths of idle gaps. Dragging it pans the timeline.
 
 use super::pointers::{Gesture, Pointers};
 use crate::app::{ViewMsg, WindowMove};
@@ -15,7 +15,6 @@ pub(crate) struct AxisProps {
     pub gaps: Rc<[IdleGap]>,
 }
 
-/// The axis.
 #[component]
 pub(crate) fn Axis(props: &AxisProps) -> Html {
     let link = use_link();

@@ -1,4 +1,4 @@
-//! What has not happened yet, to the right of the live edge, and the time that the stage shows.
+//! Draws the playhead and shades the area beyond the live edge.
 
 use crate::scene::{Point, Size, px};
 use crate::ui::attributes::line;
@@ -7,13 +7,12 @@ use yew::prelude::*;
 #[derive(Properties, PartialEq)]
 pub(crate) struct HeadProps {
     pub size: Size,
-    /// Where the live edge stands, in tenths of a pixel from the left edge.
+    /// The live edge's x coordinate, in tenths of a pixel.
     pub edge: i32,
-    /// Where the playhead stands, if it is in sight.
+    /// The playhead's x coordinate, if it is visible.
     pub now: Option<i32>,
 }
 
-/// The live edge and the playhead.
 #[component]
 pub(crate) fn Head(props: &HeadProps) -> Html {
     let Size { width, height } = props.size;
@@ -27,7 +26,7 @@ pub(crate) fn Head(props: &HeadProps) -> Html {
     }
 }
 
-/// A line from top to bottom.
+/// Returns the SVG path of a vertical line.
 fn upright(x: i32, height: i32) -> String {
     let mut path = String::new();
     line(&mut path, Point { x, y: 0 }, Point { x, y: height });

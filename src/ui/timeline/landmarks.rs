@@ -13,7 +13,6 @@ pub(crate) struct LandmarksProps {
     pub landmarks: Rc<[Landmark]>,
 }
 
-/// The row of landmarks.
 #[component]
 pub(crate) fn Landmarks(props: &LandmarksProps) -> Html {
     let link = use_link();
@@ -24,7 +23,7 @@ pub(crate) fn Landmarks(props: &LandmarksProps) -> Html {
     }
 }
 
-/// The button of one landmark, or of several that have no room of their own.
+/// Renders a button for one landmark, or for several that are too close to separate.
 fn button(landmark: &Landmark, link: &AppLink) -> Html {
     let (class, picture) = mark(landmark.kind);
     let text = AttrValue::from(timeline::landmark_tip(landmark));
@@ -43,7 +42,7 @@ fn button(landmark: &Landmark, link: &AppLink) -> Html {
     }
 }
 
-/// A landmark's color and shape.
+/// Returns a landmark's color class and icon.
 pub(super) fn mark(kind: LandmarkKind) -> (&'static str, Icon) {
     match kind {
         LandmarkKind::QuorumMet => ("is-good", Icon::Check),

@@ -1,14 +1,13 @@
-//! Lanes, and messages as strokes between them. They change when something happens, not with time.
+//! Draws the lanes and the messages between them. They re-render on new events, not on every frame.
 
 use crate::scene::{FlightRole, IdleGap, Lane, NodeState, Point, Stroke, push_point, px};
 use crate::ui::attributes::{ROLES, color_class, line, role_class};
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// No name is smaller than this, in tenths of a pixel; where lanes are closer together, some of
-/// them go without.
+/// The minimum label height, in tenths of a pixel. Some labels are skipped if lanes are closer than this.
 const NAME_MIN: i32 = 90;
-/// The height of a tooth of a torn line.
+/// The height of one zigzag segment in a gap marker.
 const TEAR: i32 = 60;
 
 #[derive(Properties, PartialEq)]
@@ -16,7 +15,7 @@ pub(crate) struct LaneNamesProps {
     pub lanes: Rc<[Lane]>,
 }
 
-/// The names in front of the lanes, each at the height of its lane and no higher than it.
+/// Renders the lane labels, sized to fit their lanes.
 #[component]
 pub(crate) fn LaneNames(props: &LaneNamesProps) -> Html {
     let apart = apart(&props.lanes);
@@ -40,7 +39,6 @@ pub(crate) struct LanesProps {
     pub width: i32,
 }
 
-/// The lanes with their outages.
 #[component]
 pub(crate) fn Lanes(props: &LanesProps) -> Html {
     let room = apart(&props.lanes).min(400);
@@ -49,7 +47,6 @@ pub(crate) fn Lanes(props: &LanesProps) -> Html {
     }
 }
 
-/// One lane.
 fn one_lane(lane: &Lane, width: i32, room: i32) -> Html {
     let outages = lane.outages.iter().enumerate();
     let outages = outages.map(|(place, outage)| one_outage(place, *outage, lane.y));
@@ -62,7 +59,7 @@ fn one_lane(lane: &Lane, width: i32, room: i32) -> Html {
     }
 }
 
-/// How far the lanes are apart.
+/// Returns the lane spacing.
 fn apart(lanes: &[Lane]) -> i32 {
     match lanes {
         [first, second, ..] => (second.y - first.y).max(1),
@@ -70,7 +67,7 @@ fn apart(lanes: &[Lane]) -> i32 {
     }
 }
 
-/// How much a lane sent and received: the higher, the more.
+/// Builds the SVG path of a lane's traffic histogram.
 fn bars(lane: &Lane, room: i32) -> String {
     let mut path = String::new();
     for bar in &lane.bars {
@@ -87,7 +84,7 @@ pub(crate) struct GapsProps {
     pub height: i32,
 }
 
-/// A torn line where nothing happens for longer than it looks.
+/// Draws a zigzag wherever idle time is compressed.
 #[component]
 pub(crate) fn Gaps(props: &GapsProps) -> Html {
     let mut path = String::new();
@@ -104,7 +101,7 @@ pub(crate) fn Gaps(props: &GapsProps) -> Html {
     html! { <path class="gaps" d={path} /> }
 }
 
-/// A time at which a node was down or paused.
+/// Draws a period in which a node was down or paused.
 fn one_outage(place: usize, (left, right, state): (i32, i32, NodeState), y: i32) -> Html {
     let is_paused = state == NodeState::Paused;
     let gap = AttrValue::from(across(left, right, y));
@@ -119,7 +116,7 @@ fn one_outage(place: usize, (left, right, state): (i32, i32, NodeState), y: i32)
     }
 }
 
-/// A horizontal line.
+/// Returns the SVG path of a horizontal line.
 fn across(from: i32, to: i32, y: i32) -> String {
     let mut path = String::new();
     line(&mut path, Point { x: from, y }, Point { x: to, y });
@@ -131,8 +128,7 @@ pub(crate) struct StrokesProps {
     pub strokes: Rc<[Stroke]>,
 }
 
-/// The messages. All strokes of one role are one path: a long run has thousands, and a path is
-/// drawn in one go.
+/// Draws the messages, batched into paths by role because a long run has thousands.
 #[component]
 pub(crate) fn Strokes(props: &StrokesProps) -> Html {
     let strokes = &props.strokes;
@@ -144,7 +140,7 @@ pub(crate) fn Strokes(props: &StrokesProps) -> Html {
     }
 }
 
-/// The strokes of one role, with a dot at each end: a line of no length with round caps.
+/// Draws the messages of one role, with dots at their ends.
 fn of_role(strokes: &[Stroke], role: FlightRole) -> Html {
     let (mut arrived, mut lost, mut ends) = (String::new(), String::new(), String::new());
     let dot = |ends: &mut String, place: Point| {
@@ -171,7 +167,7 @@ fn of_role(strokes: &[Stroke], role: FlightRole) -> Html {
     }
 }
 
-/// A cross where a message was lost.
+/// Builds an SVG path with a cross for each lost message.
 fn crosses(strokes: &[Stroke]) -> String {
     let mut path = String::new();
     for stroke in strokes.iter().filter(|stroke| stroke.lost) {

@@ -1,6 +1,5 @@
-//! The message that is pointed at, by pointer or by keyboard, and the one in the inspector: each is drawn
-//! over the others, and the first says what it is. By keyboard the messages in sight are a list, of which
-//! one entry is drawn.
+//! Highlights the hovered and selected messages, with a tooltip on the hovered one. For keyboard users, the
+//! visible messages form a listbox that renders only its active option.
 
 use super::scrubber::open;
 use crate::scene::{Stroke, StrokePart, Timeline, px};
@@ -11,10 +10,10 @@ use crate::ui::link::use_link;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// The id of the entry, for whoever reads the list.
+/// The active option's ID, for `aria-activedescendant`.
 const ENTRY: &str = "pointed-message";
 
-/// What is pointed at.
+/// The message under the pointer or keyboard cursor.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Pointed {
     pub message: u64,
@@ -27,11 +26,9 @@ pub(crate) struct MessagesProps {
     pub now: SimTime,
     pub pointed: Option<Pointed>,
     pub on_point: Callback<Option<Pointed>>,
-    /// The message in the inspector.
     pub selected: Option<u64>,
 }
 
-/// The list.
 #[component]
 pub(crate) fn Messages(props: &MessagesProps) -> Html {
     let link = use_link();
@@ -39,7 +36,7 @@ pub(crate) fn Messages(props: &MessagesProps) -> Html {
     let strokes = &picture.strokes;
     let place_of = |id: u64| strokes.iter().position(|stroke| stroke.id == id);
     let place = pointed.and_then(|pointed| place_of(pointed.message));
-    // Who comes by keyboard begins where the playhead stands.
+    // Keyboard navigation starts at the playhead.
     let near = || strokes.iter().position(|stroke| *now <= stroke.times.1);
     let first = place.or_else(near).unwrap_or(strokes.len().saturating_sub(1));
     let point = {
@@ -90,7 +87,7 @@ pub(crate) fn Messages(props: &MessagesProps) -> Html {
     }
 }
 
-/// What the message is, beside it where it is pointed at.
+/// Renders the active option, which doubles as the tooltip.
 fn entry(
     picture: &Timeline,
     stroke: &Stroke,
@@ -120,7 +117,7 @@ fn entry(
     }
 }
 
-/// A message drawn over the others, or the end of it that is meant.
+/// Highlights a message and one or both of its ends.
 fn mark(stroke: &Stroke, part: StrokePart, class: &'static str) -> Html {
     let mut path = String::new();
     line(&mut path, stroke.from, stroke.to);

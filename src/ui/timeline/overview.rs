@@ -1,5 +1,5 @@
-//! The whole run in small, with the stretch in sight as a handle: it is dragged, made longer or shorter at its
-//! ends, and does the same by keyboard. A press leads to that moment.
+//! A minimap of the whole run. A handle marks the visible range and can be moved or resized by pointer or
+//! keyboard. Clicking seeks to that time.
 
 use super::landmarks::mark;
 use super::pointers::{Gesture, Pointers};
@@ -15,10 +15,9 @@ use std::rc::Rc;
 use web_sys::Element;
 use yew::prelude::*;
 
-/// The height in which bars are drawn, whatever is made of it.
+/// The height of the view box, which is stretched to fit.
 const HEIGHT: i32 = 1_000;
-/// So close to an end of the handle, in tenths of a pixel, the end is meant; and so close to a landmark
-/// that one.
+/// The hit radii of the handle's ends and of landmarks, in tenths of a pixel.
 const GRIP: i32 = 90;
 const LANDMARK: i32 = 80;
 
@@ -28,17 +27,17 @@ pub(crate) struct OverviewProps {
     pub now: SimTime,
 }
 
-/// What of the handle is dragged.
+/// The part of the handle being dragged.
 #[derive(Clone, Copy, Debug, Default)]
 enum Grip {
-    /// All of it: its left edge is so far from the pointer.
+    /// Holds the pointer's offset from the handle's left edge.
     Whole(i32),
     #[default]
     Begin,
     End,
 }
 
-/// The whole run. A frame only moves its playhead.
+/// Renders the overview. Only the playhead updates on every frame.
 #[component]
 pub(crate) fn Overview(props: &OverviewProps) -> Html {
     let x = px(props.picture.overview.scale.x_of(props.now));
@@ -98,7 +97,7 @@ struct CourseProps {
     width: i32,
 }
 
-/// How much happened when, and the graver landmarks. It changes when something happens, not with time.
+/// Draws the activity histogram and the major landmarks.
 #[component]
 fn Course(props: &CourseProps) -> Html {
     let mut bars = String::new();
@@ -135,7 +134,7 @@ fn press(
     }
     let x = browser::place_in(event, room).x;
     let (left, right) = picture.window;
-    // What is too short to have ends that can be told apart is dragged as a whole.
+    // A very narrow handle can be moved but not resized.
     let has_ends = right - left > 3 * GRIP;
     *grip = if has_ends && (x - left).abs() < GRIP {
         Grip::Begin
@@ -176,7 +175,7 @@ fn cancel(
     pointers.release(event);
 }
 
-/// A press leads to the moment, or to the landmark that is meant.
+/// Seeks to the clicked time, snapping to a nearby landmark.
 fn release(
     (pointers, _): &mut (Pointers, Grip),
     event: &PointerEvent,
@@ -196,7 +195,7 @@ fn release(
     });
 }
 
-/// What a key does to the stretch in sight.
+/// Maps a key to a pan or zoom.
 fn change_of(event: &KeyboardEvent, width: i32) -> Option<WindowMove> {
     Some(match event.key().as_str() {
         "ArrowLeft" | "ArrowDown" => WindowMove::Pan(-width / 10),

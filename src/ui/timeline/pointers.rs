@@ -1,14 +1,13 @@
-//! The pointers that are down on a part of the timeline: one drags or presses, two pinch.
+//! Recognizes clicks, drags and pinches on the timeline.
 
 use crate::app::WindowMove;
 use crate::ui::browser;
 use web_sys::Element;
 use yew::prelude::*;
 
-/// A pointer that has moved less than this, in tenths of a pixel, has pressed and not dragged.
+/// The drag threshold, in tenths of a pixel.
 const STILL: u32 = 40;
 
-/// A pointer that is down.
 #[derive(Clone, Copy, Debug)]
 struct Pointer {
     id: i32,
@@ -19,30 +18,29 @@ struct Pointer {
 #[derive(Debug, Default)]
 pub(crate) struct Pointers {
     down: Vec<Pointer>,
-    /// Where the first went down.
+    /// The first pointer's starting x coordinate.
     began: i32,
-    /// Whether something was dragged or pinched since.
+    /// Whether the gesture has become a drag or pinch.
     has_moved: bool,
     has_pinched: bool,
 }
 
-/// What the pointers do.
 #[derive(Clone, Copy, Debug)]
 pub(crate) enum Gesture {
-    /// The only one is dragged so far to the right.
+    /// The horizontal distance moved, positive to the right.
     Drag(i32),
-    /// Two of them pinch.
+    /// A zoom followed by a pan.
     Pinch(WindowMove, WindowMove),
 }
 
 impl Pointers {
-    /// A pointer goes down. Whatever it does until it goes up comes here: else a drag would end where it
-    /// leaves the element. True if it is the first.
+    /// Tracks and captures a pointer, so that a drag can continue outside the element. Returns true if it is
+    /// the first pointer.
     pub(crate) fn press(&mut self, event: &PointerEvent, room: &Element) -> bool {
         if event.button() != 0 {
             return false;
         }
-        // A pointer that is down can be captured.
+        // Capturing can't fail while the pointer is down.
         let _ = room.set_pointer_capture(event.pointer_id());
         let (id, x) = (event.pointer_id(), browser::place_in(event, room).x);
         self.down.retain(|pointer| pointer.id != id);
@@ -56,7 +54,7 @@ impl Pointers {
         is_first
     }
 
-    /// A pointer moves.
+    /// Updates a pointer's position and returns the resulting gesture.
     pub(crate) fn drag(&mut self, event: &PointerEvent, room: &Element) -> Option<Gesture> {
         let x = browser::place_in(event, room).x;
         let place = self.down.iter().position(|pointer| pointer.id == event.pointer_id())?;
@@ -72,13 +70,13 @@ impl Pointers {
         Some(Gesture::Drag(x - before))
     }
 
-    /// Returns where the only pointer went down and where it is now, once it has been dragged.
+    /// Returns the start and current x coordinates of a single-pointer drag.
     pub(crate) fn span(&self) -> Option<(i32, i32)> {
         let [only] = self.down[..] else { return None };
         (self.has_moved && !self.has_pinched).then_some((self.began, only.x))
     }
 
-    /// A pointer goes up. True if it was pressed and never dragged.
+    /// Stops tracking a pointer. Returns true if the gesture was a click.
     pub(crate) fn release(&mut self, event: &PointerEvent) -> bool {
         let count = self.down.len();
         self.down.retain(|pointer| pointer.id != event.pointer_id());
@@ -86,7 +84,7 @@ impl Pointers {
     }
 }
 
-/// What was under two fingers stays under them.
+/// Returns the zoom and pan that keep the content under both fingers.
 fn pinch(before: (i32, i32), after: (i32, i32)) -> Gesture {
     let middle = |(one, other): (i32, i32)| one.midpoint(other);
     let apart = |(one, other): (i32, i32)| one.abs_diff(other).max(100);

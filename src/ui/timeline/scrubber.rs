@@ -1,5 +1,5 @@
-//! The slider that lies over the lanes. A press on a message selects it, one on its end leads there, and
-//! any other moves the playhead. A drag zooms in on what it covers; two fingers zoom too.
+//! The slider over the lanes. Clicking a message selects it, clicking one of its ends seeks to that event,
+//! and clicking elsewhere moves the playhead. Dragging or pinching zooms.
 
 use super::messages::{Messages, Pointed};
 use super::pointers::{Gesture, Pointers};
@@ -13,10 +13,10 @@ use std::rc::Rc;
 use web_sys::Element;
 use yew::prelude::*;
 
-/// So close to a message, in tenths of a pixel, it is meant: a finger is less exact.
+/// A message's hit radius for mouse and for touch, in tenths of a pixel.
 const REACH: i32 = 60;
 const REACH_OF_FINGER: i32 = 140;
-/// A shorter drag is a press by an unsteady hand.
+/// Shorter drags count as clicks.
 const SPAN_LEAST: i32 = 120;
 
 #[derive(Properties, PartialEq)]
@@ -26,7 +26,6 @@ pub(crate) struct ScrubberProps {
     pub message: Option<u64>,
 }
 
-/// The slider, and the messages under it.
 #[component]
 pub(crate) fn Scrubber(props: &ScrubberProps) -> Html {
     let link = use_link();
@@ -80,7 +79,7 @@ pub(crate) fn Scrubber(props: &ScrubberProps) -> Html {
     }
 }
 
-/// What the pointers act on.
+/// State shared by the pointer handlers.
 #[derive(Clone)]
 struct Surface {
     room: NodeRef,
@@ -144,8 +143,7 @@ impl Surface {
     }
 }
 
-/// Leads to the event at an end of a message, or selects the message: one that is not sent yet is gone to
-/// first.
+/// Selects a message. Seeks first if one of its ends was clicked or it hasn't been sent yet.
 pub(super) fn open(picture: &Timeline, pointed: Pointed, now: SimTime, link: &AppLink) {
     let Some(stroke) = picture.strokes.iter().find(|stroke| stroke.id == pointed.message) else {
         return;

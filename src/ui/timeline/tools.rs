@@ -1,4 +1,4 @@
-//! Buttons for all that wheel, fingers and keys do to the stretch in sight.
+//! Buttons for zooming and panning the timeline.
 
 use crate::app::{ViewMsg, WindowMove};
 use crate::text::page::timeline;
@@ -12,7 +12,6 @@ pub(crate) struct ToolsProps {
     pub width: i32,
 }
 
-/// The buttons.
 #[component]
 pub(crate) fn Tools(props: &ToolsProps) -> Html {
     let link = use_link();

@@ -1,11 +1,10 @@
-//! Takes the editor's messages.
+//! Handles the lesson editor's messages.
 
 use super::Recording;
 use crate::app::{Model, RecordMsg, Request, Tone};
 use crate::text::page::recording as words;
 
 impl Model {
-    /// What a teacher does to the lesson that is made of the run in the sandbox.
     pub(in crate::app) fn record(&mut self, msg: RecordMsg) {
         match msg {
             RecordMsg::Begin => {

@@ -17,10 +17,10 @@ const OUTCOMES: [OutcomeWord; 4] =
 /// The answers to one question.
 #[derive(Debug, Default)]
 pub(super) struct Menu {
-    /// A wording to start from.
+    /// The suggested question text.
     pub ask: String,
     pub right: Rc<str>,
-    /// Each wrong answer as the menu shows it, and as a file writes it.
+    /// Each wrong answer's menu entry and JSON value.
     pub wrong: Vec<(RecordedAnswer, serde_json::Value)>,
 }
 

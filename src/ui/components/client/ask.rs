@@ -1,5 +1,5 @@
-//! The buttons with which a client asks. Pressed, it asks the node of its list, or any; dragged onto a
-//! node of the stage, it asks that one, this once. Without dragging, a node's menu has the same.
+//! A client's request buttons. A click uses the client's usual coordinator. Dragging a button onto a node
+//! sends that one request through the node, as the node's menu does.
 
 use super::handle;
 use crate::app::{ClientMsg, Msg};
@@ -11,28 +11,27 @@ use gloo_timers::callback::Timeout;
 use web_sys::Element;
 use yew::prelude::*;
 
-/// A pointer that has moved less far, in CSS pixels, has pressed and dragged nothing.
+/// The drag threshold, in CSS pixels.
 const LEAST: i32 = 12;
 
 #[derive(Properties, PartialEq)]
 pub(super) struct AskButtonProps {
     pub client: u16,
     pub msg: ClientMsg,
-    /// A test's handle.
+    /// The test ID.
     pub name: &'static str,
     pub title: &'static str,
     pub tip: &'static str,
     pub class: &'static str,
 }
 
-/// Where the pointer went down, and where it is since it moved.
+/// A drag's start and current position.
 #[derive(Clone, Copy, Default, PartialEq)]
 struct Drag {
     from: Option<(i32, i32)>,
     to: Option<(i32, i32)>,
 }
 
-/// One of the buttons.
 #[component]
 pub(super) fn AskButton(props: &AskButtonProps) -> Html {
     let link = use_link();
@@ -55,11 +54,11 @@ pub(super) fn AskButton(props: &AskButtonProps) -> Html {
     });
     let onpointerdown = {
         let drag = drag.clone();
-        // A finger scrolls the column.
+        // Ignore touch, which scrolls the column.
         Callback::from(move |event: PointerEvent| {
             let is_meant = event.button() == 0 && event.pointer_type() != "touch";
             if let (true, Some(button)) = (is_meant, event.target_dyn_into::<Element>()) {
-                // However fast it goes, it is this button's. A pointer that is down can be captured.
+                // Capture the pointer so that fast drags aren't lost. This can't fail while it is down.
                 let _ = button.set_pointer_capture(event.pointer_id());
             }
             drag.set(Drag { from: is_meant.then(|| place(&event)), to: None });
@@ -80,7 +79,7 @@ pub(super) fn AskButton(props: &AskButtonProps) -> Html {
         let (drag, was_dragged, ask) = (drag.clone(), was_dragged.clone(), ask.clone());
         Callback::from(move |event: PointerEvent| {
             if drag.to.is_some() {
-                // The browser takes the end of a drag for a click, at once.
+                // Suppress the click that the browser fires right after a drag.
                 was_dragged.replace(true);
                 let was_dragged = was_dragged.clone();
                 Timeout::new(0, move || *was_dragged.borrow_mut() = false).forget();

@@ -10,7 +10,7 @@ use std::rc::Rc;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-/// The cart as chips, with a field for one item more.
+/// Renders the cart as chips, with a field for adding an item.
 pub(super) fn cart(client: u16, items: &[Rc<str>], has_field: bool, link: &AppLink) -> Html {
     html! {
         <div class="cart" role="group" aria-label={labels::CART}>
@@ -20,7 +20,8 @@ pub(super) fn cart(client: u16, items: &[Rc<str>], has_field: bool, link: &AppLi
     }
 }
 
-/// Adds what was typed on Enter, or when the field is left: a click on Put must not lose it.
+/// Renders the field for a new item. It submits on Enter and on blur, so clicking Put includes the typed
+/// item.
 pub(super) fn item_field(client: u16, link: &AppLink) -> Html {
     let add = move |text: String| Msg::Client(client, ClientMsg::AddItem(text));
     let onsubmit = link.reads(move |event: SubmitEvent| {
@@ -42,7 +43,6 @@ pub(super) fn item_field(client: u16, link: &AppLink) -> Html {
     }
 }
 
-/// An item, with a button that takes it out.
 pub(super) fn chip(client: u16, item: &Rc<str>, link: &AppLink) -> Html {
     let onclick = link.sends(Msg::Client(client, ClientMsg::RemoveItem(item.to_string())));
     html! {

@@ -1,4 +1,4 @@
-//! A client's cart and buttons, laid over its card on the stage. Each has a fixed place.
+//! A client's cart and buttons, at fixed positions over its card on the stage.
 
 use super::{cart, handle, put_and_get, siblings};
 use crate::app::{ClientMsg, Draft, Msg};
@@ -10,7 +10,7 @@ use crate::ui::shown::Shown;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// The width of the cart's row, and what a chip takes besides its text, in average letters.
+/// The width of the cart row and the padding per chip, in average characters.
 const ROW: usize = 29;
 const CHIP: usize = 5;
 
@@ -18,7 +18,7 @@ const CHIP: usize = 5;
 pub(crate) struct ClientControlsProps {
     pub panel: Rc<ClientPanel>,
     pub draft: Rc<Draft>,
-    /// The card's place and letter size, for the style sheet.
+    /// Inline CSS for the card's position and font size.
     pub style: String,
     /// Whether the nodes still have siblings. Another client may have merged them.
     pub has_conflict: bool,
@@ -43,7 +43,7 @@ pub(crate) fn ClientControls(props: &ClientControlsProps) -> Html {
                 <button class="chip" hidden={left_out == 0} aria-label={workbench::more_items(left_out)} onclick={&show}>{ format!("+{left_out}") }</button>
                 { for items[left_out..].iter().map(|item| cart::chip(client, item, &link)) }
             </div>
-            // A request's card takes the place of a node's panel.
+            // Close the node's panel to make room for the request's card.
             <div class="controls-ask" onclick={props.on_menu.as_ref().map(|on_menu| on_menu.reform(|_| None))}>
                 { cart::item_field(client, &link) }
                 { put_and_get(client) }

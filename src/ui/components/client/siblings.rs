@@ -1,4 +1,4 @@
-//! The siblings of a client's last reply side by side: to be merged, or one of them kept.
+//! Shows the siblings in a client's last reply, with buttons to merge them or keep one.
 
 use super::handle;
 use crate::app::{ClientMsg, MergeChoice, Msg};
@@ -9,7 +9,6 @@ use crate::ui::components::icons::{Icon, icon};
 use crate::ui::link::AppLink;
 use yew::prelude::*;
 
-/// All siblings, and the button that merges them.
 pub(super) fn siblings(panel: &ClientPanel, has_merge: bool, link: &AppLink) -> Html {
     let client = panel.id;
     let carts = panel.siblings.iter().enumerate();
@@ -32,7 +31,6 @@ pub(super) fn merge(client: u16, title: &'static str, link: &AppLink) -> Html {
     }
 }
 
-/// One of the siblings as a small cart.
 fn sibling_cart(client: u16, place: usize, sibling: &Sibling, link: &AppLink) -> Html {
     let text = sibling_text(sibling);
     let keep = page::keep_sibling(&sibling.author, &text);

@@ -1,16 +1,15 @@
-//! What a client reads and writes, and the node that it talks to.
+//! A client's key field and coordinator selector.
 
 use super::handle;
 use crate::app::{ClientMsg, Msg};
 use crate::scene::NodeName;
 use crate::text::page::labels;
 use crate::ui::browser;
-use crate::ui::components::choice::{Choice, Choosable};
+use crate::ui::components::choice::{Choice, SelectOption};
 use crate::ui::link::{AppLink, use_link};
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// The key that the client reads and writes.
 pub(super) fn key_field(client: u16, key: &Rc<str>, link: &AppLink) -> Html {
     let oninput = link.reads(move |event: InputEvent| {
         Some(Msg::Client(client, ClientMsg::TypeKey(browser::value_of(&event))))
@@ -25,13 +24,12 @@ pub(super) fn key_field(client: u16, key: &Rc<str>, link: &AppLink) -> Html {
 #[derive(Properties, PartialEq)]
 pub(super) struct CoordinatorChoiceProps {
     pub client: u16,
-    /// Nothing where the client picks one itself.
+    /// `None` lets the client pick a node.
     pub chosen: Option<u16>,
     pub coordinators: Rc<[NodeName]>,
 }
 
-/// The list of the nodes that the client can talk to. One that has left is not chosen any more, and
-/// is again at a time at which it has not left yet.
+/// Renders the coordinator selector. A node that has left appears unselected, but rewinding selects it again.
 #[component]
 pub(super) fn CoordinatorChoice(props: &CoordinatorChoiceProps) -> Html {
     let link = use_link();
@@ -41,12 +39,12 @@ pub(super) fn CoordinatorChoice(props: &CoordinatorChoiceProps) -> Html {
     });
     let stays = |chosen: &u16| props.coordinators.iter().any(|node| node.id == *chosen);
     let chosen = props.chosen.filter(stays).map(|chosen| chosen.to_string()).unwrap_or_default();
-    let any = Choosable { value: "".into(), text: labels::COORDINATOR_AUTO.into() };
-    let nodes = props.coordinators.iter().map(|node| Choosable {
+    let any = SelectOption { value: "".into(), text: labels::COORDINATOR_AUTO.into() };
+    let nodes = props.coordinators.iter().map(|node| SelectOption {
         value: node.id.to_string().into(),
         text: node.name.clone().into(),
     });
-    let options: Vec<Choosable> = [any].into_iter().chain(nodes).collect();
+    let options: Vec<SelectOption> = [any].into_iter().chain(nodes).collect();
     html! {
         <label class="via">
             <span class="via-word">{ labels::VIA }</span>

@@ -1,9 +1,8 @@
-//! The marks as the stage and the timeline draw them.
+//! Legend symbols that match the stage and the timeline.
 
 use crate::text::page::help::PictureMark;
 use yew::prelude::*;
 
-/// A mark.
 pub(super) fn picture(mark: PictureMark) -> Html {
     html! {
         <svg class="mark-picture" viewBox="0 0 40 40" aria-hidden="true">{ drawing(mark) }</svg>
@@ -43,7 +42,7 @@ fn arc(class: &'static str) -> Html {
     html! { <path {class} stroke-width="9" d="M4 20h32" /> }
 }
 
-/// A node's card with what is beside its name.
+/// Draws a miniature node card.
 fn card(class: &'static str, beside: Html) -> Html {
     html! {
         <g {class}>
@@ -54,7 +53,7 @@ fn card(class: &'static str, beside: Html) -> Html {
     }
 }
 
-/// One message of each role.
+/// Draws one line per message role.
 fn messages() -> Html {
     let stroke = |role: &'static str, way: &'static str| {
         html! { <g class={role}><path class="stroke" d={way} /></g> }

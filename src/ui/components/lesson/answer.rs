@@ -1,5 +1,4 @@
-//! The forms in which a learner says what will happen: one of some answers, some of the nodes, a clock,
-//! or a number.
+//! Answer forms: multiple choice, a set of nodes, a vector clock or a number.
 
 use super::super::icons::{Icon, icon};
 use crate::app::LessonMsg;
@@ -14,15 +13,13 @@ use yew::prelude::*;
 #[derive(Properties, PartialEq)]
 pub(crate) struct AnswerFieldsProps {
     pub form: AnswerForm,
-    /// The step that asks.
     pub step: u32,
 }
 
-/// The fields of an answer.
 #[component]
 pub(crate) fn AnswerFields(props: &AnswerFieldsProps) -> Html {
     let link = use_link();
-    // Another question has other fields: the browser must not keep what was chosen in these.
+    // Key by step so that input state doesn't carry over to the next question.
     let key = props.step;
     match &props.form {
         AnswerForm::Choice(options) => html! {
@@ -47,7 +44,7 @@ pub(crate) fn AnswerFields(props: &AnswerFieldsProps) -> Html {
     }
 }
 
-/// An answer that one press gives, and beside it the hands that were raised for it.
+/// Renders an option that submits on click, with its audience votes.
 fn option(place: u8, option: &AnswerOption, link: &AppLink) -> Html {
     let sender = link.clone();
     let onclick = move |_| {
@@ -84,7 +81,6 @@ fn count_of_hands(place: u8, text: &str, hands: u32, link: &AppLink) -> Html {
     }
 }
 
-/// A node that is part of the answer or not.
 fn node(choice: &NodeChoice, link: &AppLink) -> Html {
     let id = choice.node.id;
     html! {
@@ -97,7 +93,7 @@ fn node(choice: &NodeChoice, link: &AppLink) -> Html {
     }
 }
 
-/// The counter of an actor, in a field with a button on each side.
+/// Renders a stepper for one vector clock entry.
 fn counter(place: usize, field: &ClockEntry, link: &AppLink) -> Html {
     let ClockEntry { ref actor, color, counter } = *field;
     let set = |counter| LessonMsg::SetCounter { actor: actor.clone(), counter };

@@ -1,4 +1,4 @@
-//! The end of a lesson: what was predicted, what comes next, and a receipt.
+//! The end of a lesson: the score, the next lesson and the receipt button.
 
 use crate::app::LessonMsg;
 use crate::scene::LessonEnd;
@@ -6,7 +6,6 @@ use crate::text::page::lesson as words;
 use crate::ui::link::AppLink;
 use yew::prelude::*;
 
-/// What a learner is left with.
 pub(super) fn ending(end: &LessonEnd, link: &AppLink) -> Html {
     let next = |(name, title): &(std::rc::Rc<str>, std::rc::Rc<str>)| {
         html! {

@@ -19,7 +19,6 @@ pub(crate) struct LessonsProps {
     pub list: LessonList,
 }
 
-/// The page of lessons.
 #[component]
 pub(crate) fn Lessons(props: &LessonsProps) -> Html {
     let link = use_link();
@@ -71,7 +70,7 @@ fn paths(shown: LessonPath, link: &AppLink) -> Html {
     }
 }
 
-/// Draws the button to the next lesson, and how many are done.
+/// Renders the link to the next lesson and the number completed.
 fn progress(rows: &[LessonRow]) -> Html {
     let done = rows.iter().filter(|row| row.progress == LessonProgress::Done).count();
     let next = rows.iter().zip(1..).find(|(row, _)| row.is_next);
@@ -131,7 +130,7 @@ fn own_lesson(link: &AppLink) -> Html {
     }
 }
 
-/// Draws a stop's mark, and the line on to the next stop.
+/// Draws a stop's marker and the line to the next stop.
 fn line(mark: Html) -> Html {
     html! { <div class="path-line" aria-hidden="true"><span class="path-number">{ mark }</span></div> }
 }

@@ -1,4 +1,4 @@
-//! A puzzle: what is still missing, how many moves are left, and what helps.
+//! Shows a puzzle's move count, unmet goals and hints.
 
 use crate::app::{BranchMsg, LessonMsg};
 use crate::scene::PuzzleCard;
@@ -7,7 +7,6 @@ use crate::ui::link::AppLink;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// The state of a puzzle.
 pub(super) fn puzzle(card: &PuzzleCard, link: &AppLink) -> Html {
     let line = |(key, text): (usize, &Rc<str>)| html! { <li {key}>{ text.clone() }</li> };
     let is_fresh = card.moves == 0;

@@ -1,10 +1,10 @@
-//! A lesson in the making: one part for each step of the run, with fields for what is told and asked.
+//! The lesson editor, with text and question fields for each step.
 
 use crate::app::{LessonMsg, RecordField, RecordMsg};
 use crate::scene::{RecordedAnswer, RecordedQuestion, RecordedStep, RecordingPanel};
 use crate::text::page::recording as words;
 use crate::ui::browser;
-use crate::ui::components::choice::{Choice, Choosable};
+use crate::ui::components::choice::{Choice, SelectOption};
 use crate::ui::link::AppLink;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -13,7 +13,6 @@ use yew::prelude::*;
 const ASKS: &str = "asks";
 const TELLS: &str = "tells";
 
-/// The page on which a lesson is made.
 pub(super) fn recording(panel: &RecordingPanel, link: &AppLink) -> Html {
     let button = |class: &'static str, name: &'static str, title: &'static str, msg: RecordMsg| {
         html! {
@@ -59,13 +58,13 @@ fn question(place: usize, step: &RecordedStep, asks: RecordedQuestion, link: &Ap
         RecordedQuestion::Values => (words::ASK_VALUES, words::WRONG_VALUES),
     };
     let kinds = [(TELLS, words::ASK_NOTHING), (ASKS, ask)]
-        .map(|(value, text)| Choosable { value: value.into(), text: text.into() });
+        .map(|(value, text)| SelectOption { value: value.into(), text: text.into() });
     let on_kind = link.reads(move |value: String| {
         Some(LessonMsg::Record(RecordMsg::SetAsking(place, value == ASKS)).into())
     });
     let entry =
-        |RecordedAnswer { value, text }| Choosable { value: value.into(), text: text.into() };
-    let answers: Vec<Choosable> = step.wrong_answers.iter().cloned().map(entry).collect();
+        |RecordedAnswer { value, text }| SelectOption { value: value.into(), text: text.into() };
+    let answers: Vec<SelectOption> = step.wrong_answers.iter().cloned().map(entry).collect();
     let on_answer = link.reads(move |value: String| {
         Some(LessonMsg::Record(RecordMsg::Type(RecordField::Wrong(place), value)).into())
     });

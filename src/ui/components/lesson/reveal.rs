@@ -1,4 +1,4 @@
-//! What the learner said, beside what has happened.
+//! Compares the learner's prediction with the actual result.
 
 use crate::app::LessonMsg;
 use crate::scene::{HandsRow, Reveal};
@@ -8,7 +8,6 @@ use crate::ui::link::AppLink;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// Both answers, why the learner's is a good guess or right, and what is to be kept in mind.
 pub(super) fn reveal(told: &Reveal, link: &AppLink) -> Html {
     let is_over = told.was.is_some();
     let verdict = if told.is_same { words::GUESSED } else { words::WAS };
@@ -40,7 +39,7 @@ fn row(name: &'static str, title: &'static str, text: Rc<str>) -> Html {
     }
 }
 
-/// The hands for an option as a bar.
+/// Renders an option's audience votes as a bar.
 fn hands(row: &HandsRow) -> Html {
     let share = row.hands * 100 / row.of.max(1);
     html! {

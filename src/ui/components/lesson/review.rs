@@ -1,10 +1,9 @@
-//! A receipt: what somebody has answered in a lesson, and whether they solved its puzzle.
+//! Shows a receipt's score and answers.
 
 use crate::scene::{LessonReview, ReviewRow};
 use crate::text::page::lesson as words;
 use yew::prelude::*;
 
-/// The numbers, and each question with its answer.
 pub(super) fn review(told: &LessonReview) -> Html {
     let row = |row: &ReviewRow| {
         let class = match row.is_right {

@@ -1,5 +1,4 @@
-//! What the user has in hand who is the network: the switch, the next message on the stage, and the list
-//! of all that wait.
+//! Controls for manual delivery: the switch, the bar above the stage and the list of held messages.
 
 use super::data::variant;
 use super::icons::{Icon, icon};
@@ -11,19 +10,18 @@ use crate::ui::link::{AppLink, use_link};
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// The id of the button that delivers the next message, which takes the focus from a row that is gone.
+/// The ID of the button that delivers the next message. It receives focus when the focused row disappears.
 pub(crate) const DELIVER_NEXT: &str = "deliver-next";
-/// The list names at most so many messages.
 const LISTED_MAX: usize = 24;
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct NetworkSwitchProps {
     pub is_yours: bool,
-    /// A test's handle.
+    /// The test ID.
     pub name: &'static str,
 }
 
-/// The switch by which the user becomes the network, and no longer is.
+/// Renders the switch for manual delivery.
 #[component]
 pub(crate) fn NetworkSwitch(props: &NetworkSwitchProps) -> Html {
     let link = use_link();
@@ -41,7 +39,7 @@ pub(crate) fn NetworkSwitch(props: &NetworkSwitchProps) -> Html {
 }
 
 #[derive(Properties, PartialEq)]
-pub(crate) struct HandProps {
+pub(crate) struct DeliveryProps {
     pub flights: Rc<[FlightGlyph]>,
     pub is_yours: bool,
 }
@@ -54,9 +52,9 @@ fn in_words(flight: &FlightGlyph) -> String {
     page::message_on_way(&page::flight(&flight.label), &page::way(&flight.from, &flight.to))
 }
 
-/// On the stage, while the user is the network: the next message, and the way out.
+/// Renders the buttons that deliver the next message and end manual delivery.
 #[component]
-pub(crate) fn HandBar(props: &HandProps) -> Html {
+pub(crate) fn DeliveryBar(props: &DeliveryProps) -> Html {
     let link = use_link();
     let next = waiting(&props.flights).next().map(in_words);
     let count = waiting(&props.flights).count();
@@ -76,9 +74,9 @@ pub(crate) fn HandBar(props: &HandProps) -> Html {
     }
 }
 
-/// The messages that are held back, each with what ends its wait.
+/// Lists the held messages with buttons to deliver or drop each one.
 #[component]
-pub(crate) fn WaitingList(props: &HandProps) -> Html {
+pub(crate) fn WaitingList(props: &DeliveryProps) -> Html {
     let link = use_link();
     let count = waiting(&props.flights).count();
     let rows = waiting(&props.flights).take(LISTED_MAX).map(|flight| row(flight, &link));

@@ -1,4 +1,4 @@
-//! The running account: what happened, in sentences, newest last. Each line leads back to its moment.
+//! The event log, newest line last. Clicking a line seeks to its event.
 
 use crate::app::TimeMsg;
 use crate::scene::{Importance, LogLine};
@@ -8,20 +8,19 @@ use crate::ui::link::use_link;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// Older lines than these stay in the saved run, and the timeline leads to them.
+/// The maximum number of lines shown. Older events are still reachable on the timeline.
 const SHOWN_MAX: usize = 200;
 
 #[derive(Properties, PartialEq)]
-pub(crate) struct AccountProps {
+pub(crate) struct EventLogProps {
     pub lines: Rc<Vec<LogLine>>,
-    /// Whether every message is told, and not only steps.
+    /// Whether to list every message as well as the main steps.
     pub has_details: bool,
     pub on_details: Callback<bool>,
 }
 
-/// The running account, which follows its newest line.
 #[component]
-pub(crate) fn Account(props: &AccountProps) -> Html {
+pub(crate) fn EventLog(props: &EventLogProps) -> Html {
     let link = use_link();
     let on_seek = use_callback(link, |event, link| link.send(TimeMsg::InspectEvent(event)));
     let least = if props.has_details { Importance::Detail } else { Importance::Step };
@@ -31,7 +30,7 @@ pub(crate) fn Account(props: &AccountProps) -> Html {
         <section class="card account" aria-labelledby="account-title" data-testid="account">
             { head(props) }
             <p class="empty" hidden={wanted().next().is_some()}>{ labels::ACCOUNT_EMPTY }</p>
-            // It begins at its end, where the newest line is: the style sheet sees to that.
+            // The style sheet keeps this scrolled to the newest line.
             <div class="account-lines" tabindex="0" role="group" aria-labelledby="account-title">
                 <ol>{ for rows(wanted().skip(older), &on_seek) }</ol>
             </div>
@@ -39,7 +38,7 @@ pub(crate) fn Account(props: &AccountProps) -> Html {
     }
 }
 
-fn head(props: &AccountProps) -> Html {
+fn head(props: &EventLogProps) -> Html {
     let onchange = props.on_details.reform(|event: Event| browser::is_checked(&event));
     html! {
         <div class="account-head">
@@ -53,28 +52,27 @@ fn head(props: &AccountProps) -> Html {
     }
 }
 
-/// The lines. An event that several lines tell of has a key for each.
+/// Renders the lines, with distinct keys for lines that share an event.
 fn rows<'a>(lines: impl Iterator<Item = &'a LogLine>, on_seek: &Callback<u32>) -> Vec<Html> {
     let (mut event, mut place) = (None, 0);
     let row = |line: &LogLine| {
         place = if event == Some(line.event) { place + 1 } else { 0 };
         event = Some(line.event);
         let key = u64::from(line.event) << 8 | place;
-        html! { <AccountRow {key} line={line.clone()} on_seek={on_seek.clone()} /> }
+        html! { <LogLineItem {key} line={line.clone()} on_seek={on_seek.clone()} /> }
     };
     lines.map(row).collect()
 }
 
 #[derive(Properties, PartialEq)]
-struct AccountRowProps {
+struct LogLineItemProps {
     line: LogLine,
-    /// Takes the number of the event that the line tells.
+    /// Called with the line's event number.
     on_seek: Callback<u32>,
 }
 
-/// One line.
 #[component]
-fn AccountRow(props: &AccountRowProps) -> Html {
+fn LogLineItem(props: &LogLineItemProps) -> Html {
     let line = &props.line;
     let class = match line.importance {
         Importance::Detail => "account-line is-detail",
