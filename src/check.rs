@@ -1,9 +1,8 @@
-//! What is to be said of a run: the consistency checkers.
+//! The consistency checkers.
 //!
-//! They judge, key by key, what clients asked for and were told ([`KeyHistory`]), and what the
-//! replicas hold when all is over ([`Ending`]). A simulator that only reports "R + W > N" tells a
-//! learner what the parameters promise; these tell what the cluster did, and name the operations
-//! that prove it. Each module opens with the definition it checks and its source.
+//! For each key, they examine the clients' requests and replies ([`KeyHistory`]) and the replicas' final
+//! state ([`Ending`]). "R + W > N" only says what the settings promise. The checkers report what the cluster
+//! actually did, and name the operations that prove it. Each module starts with its definition and source.
 
 use std::collections::BTreeSet;
 
@@ -34,19 +33,19 @@ pub use session::{
 };
 pub use staleness::{StaleRead, stale_reads};
 
-/// What there is of a key when its history ends, and the rule it was kept by.
+/// A key's state at the end of its history, and the rule for replacing its versions.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Ending {
     /// The writes that some replica or hint holds, tombstones included;
     /// [`OperationId::INITIAL`] if one holds the initial value.
     pub surviving: BTreeSet<OperationId>,
-    /// Whether all replicas of the key hold the same.
+    /// Whether all replicas hold equal copies.
     pub has_converged: bool,
     /// When a write may replace another.
     pub order: VersionOrder,
 }
 
-/// Everything the checkers say of one key.
+/// The results of all checkers for one key.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Verdict {
     /// Whether all operations fit one order.
@@ -55,17 +54,16 @@ pub struct Verdict {
     pub regularity: Regularity,
     /// The reads that missed an acknowledged write.
     pub stale_reads: Vec<StaleRead>,
-    /// What single clients can have noticed.
+    /// Violations of the per-client session guarantees.
     pub sessions: SessionGuarantees,
-    /// The acknowledged writes that nothing keeps.
     pub lost_acknowledged_writes: Vec<OperationId>,
     /// The deleted values that reads returned.
     pub resurrected_deletes: Vec<ResurrectedDelete>,
-    /// Whether all replicas hold the same.
+    /// Whether all replicas hold equal copies.
     pub converged: bool,
 }
 
-/// Judges one key by all checkers.
+/// Runs all checkers on one key.
 #[must_use]
 pub fn verdict(history: &KeyHistory, ending: &Ending) -> Verdict {
     Verdict {
@@ -83,7 +81,7 @@ pub fn verdict(history: &KeyHistory, ending: &Ending) -> Verdict {
     }
 }
 
-/// Whether all copies of a key are the same, by what tells two copies apart; of none there are no two.
+/// Returns true if all copies are equal according to `same`, or if there are none.
 pub fn converged<T: Copy>(
     copies: impl IntoIterator<Item = T>,
     same: impl Fn(T, T) -> bool,
@@ -93,29 +91,20 @@ pub fn converged<T: Copy>(
     copies.all(|copy| same(first, copy))
 }
 
-/// How many findings of each kind a verdict holds.
+/// The number of violations of each kind in a verdict.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Counts {
-    /// Reads that fit no regular register.
     pub irregular_reads: u32,
-    /// Reads that missed an acknowledged write.
     pub stale_reads: u32,
-    /// Reads without an own write.
     pub read_your_writes: u32,
-    /// Reads that went back.
     pub monotonic_reads: u32,
-    /// Writes shown without an own earlier write.
     pub monotonic_writes: u32,
-    /// Writes shown without what was read before them.
     pub writes_follow_reads: u32,
-    /// Acknowledged writes that nothing keeps.
     pub lost_acknowledged_writes: u32,
-    /// Deleted values that reads returned.
     pub resurrected_deletes: u32,
 }
 
 impl Verdict {
-    /// The lengths of its lists.
     #[must_use]
     pub fn counts(&self) -> Counts {
         Counts {

@@ -1,7 +1,7 @@
-//! Experiments over many runs: random clusters with the promises they must keep, and the
-//! probability of a stale read. Tests and programs share them.
+//! Experiments over many runs: randomized invariant testing and stale-read probabilities. Shared by the tests
+//! and examples.
 
 pub mod pbs;
-// The page runs no swarm, so its build leaves this out.
+// The page doesn't run swarm tests.
 #[cfg(not(target_arch = "wasm32"))]
 pub mod swarm;

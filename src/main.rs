@@ -1,4 +1,4 @@
-//! In a browser the page; elsewhere the program for a terminal.
+//! The entry point: mounts the page in a browser, or runs the CLI natively.
 
 #[cfg(target_arch = "wasm32")]
 fn main() {

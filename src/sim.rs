@@ -1,6 +1,5 @@
-//! The universe in which nodes live: time, the network and its faults, chance, and the record of
-//! what happened. All time and chance come in through here, so that a seed and a list of commands
-//! decide a run to the last bit.
+//! The discrete-event simulator: time, network, faults, randomness and the trace. It is the only source of
+//! time and randomness, so a seed and a list of commands fully determine a run.
 
 mod causes;
 pub mod client;

@@ -1,5 +1,4 @@
-//! Time is whole microseconds of simulated time, in two newtypes: a point and a length.
-//! Nothing in the engine reads a clock of the machine it runs on.
+//! Simulated instants and durations, in whole microseconds. The engine never reads the real clock.
 
 use std::fmt;
 use std::ops::{Add, AddAssign, Sub};
@@ -13,16 +12,14 @@ pub struct SimTime(pub u64);
 pub struct SimDuration(pub u64);
 
 impl SimTime {
-    /// The beginning of every run.
     pub const ZERO: Self = Self(0);
 
-    /// Microseconds since the run began.
     #[must_use]
     pub const fn as_us(self) -> u64 {
         self.0
     }
 
-    /// The time that has passed since `earlier`; zero if `earlier` is later.
+    /// Returns the time elapsed since `earlier`, saturating at zero.
     #[must_use]
     pub const fn since(self, earlier: Self) -> SimDuration {
         SimDuration(self.0.saturating_sub(earlier.0))
@@ -30,28 +27,23 @@ impl SimTime {
 }
 
 impl SimDuration {
-    /// No time at all.
     pub const ZERO: Self = Self(0);
 
-    /// A length given in microseconds.
     #[must_use]
     pub const fn from_us(us: u64) -> Self {
         Self(us)
     }
 
-    /// A length given in milliseconds.
     #[must_use]
     pub const fn from_ms(ms: u64) -> Self {
         Self(ms * 1_000)
     }
 
-    /// A length given in seconds.
     #[must_use]
     pub const fn from_s(s: u64) -> Self {
         Self(s * 1_000_000)
     }
 
-    /// The length in microseconds.
     #[must_use]
     pub const fn as_us(self) -> u64 {
         self.0

@@ -1,11 +1,9 @@
-//! Acknowledged writes that are gone, at any moment of a run.
+//! Finds lost acknowledged writes, fast enough to run after every step.
 //!
-//! The definition is that of the verdict [`super::lost_acknowledged_writes`]: a write is kept
-//! while some copy or hint holds it, or holds one that was entitled to replace it, through however
-//! many writes; a delete is kept too while nothing that it replaced is held. The verdict builds the
-//! whole relation between all writes. Here it is walked, once down from what is held and once up,
-//! so that it can be asked after every step: of all contexts on the way down only their union
-//! matters, of all events on the way up only the least number of each actor.
+//! The definition matches [`super::lost_acknowledged_writes`]. A write is kept while a copy or hint holds it
+//! or a write that transitively replaces it. A delete is also kept while nothing it replaced is held. Instead
+//! of building the full relation, this module makes two passes over the writes. The backward pass tracks the
+//! union of their contexts, and the forward pass each actor's lowest counter.
 
 use super::judge::held;
 use crate::dynamo::clock::{Actor, Dot, VectorClock};
@@ -16,8 +14,8 @@ use crate::sim::world::World;
 use crate::time::SimTime;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// The acknowledged writes of a key that nothing keeps at this time, in the order in which they left.
-/// The ledger may know what the world has yet to see.
+/// Returns a key's acknowledged writes that are lost as of `at`, in send order. The ledger may extend past
+/// `world`.
 #[must_use]
 pub fn lost_writes(ledger: &Ledger, world: &World, at: SimTime, key: Key) -> Vec<OpId> {
     let until = world.trace_length();
@@ -45,19 +43,19 @@ pub fn lost_writes(ledger: &Ledger, world: &World, at: SimTime, key: Key) -> Vec
     lost.into_iter().map(|write| write.op.op).collect()
 }
 
-/// A write of which something may have come: it has left its client, or ended, and was not refused.
+/// A write that may have taken effect: it was sent or has ended, and wasn't refused.
 struct PossibleWrite<'a> {
     op: &'a OpRecord,
-    /// The event with which it left its client.
+    /// The trace event at which the client sent it.
     began: u32,
-    /// Its place in the order in which writes were made.
+    /// Its position in creation order.
     place: u32,
-    /// The event of its acknowledgement.
+    /// The trace event of its acknowledgment.
     acknowledged: Option<u32>,
 }
 
 impl<'a> PossibleWrite<'a> {
-    /// The write as it stood after so many events.
+    /// Returns the write's state after the first `until` events.
     fn of(op: &'a OpRecord, until: u32) -> Option<Self> {
         let ended = op.completed_event.filter(|end| *end < until);
         let sent = op.sent.map(|(_, event)| event).filter(|event| *event < until);
@@ -74,20 +72,20 @@ impl<'a> PossibleWrite<'a> {
 }
 
 struct Survivors<'a> {
-    /// In the order in which they were made: none replaces a later one.
+    /// In creation order, so no write replaces a later one.
     writes: Vec<PossibleWrite<'a>>,
     held: BTreeSet<OpId>,
     holds_initial: bool,
-    /// The events of what was there before and is held.
+    /// The dots of the surviving seeded versions.
     seeds: Vec<Dot>,
-    /// Whether a write also replaces all that was acknowledged before it was asked for.
+    /// Whether a write also replaces everything acknowledged before it was invoked.
     by_time: bool,
-    /// What happened from this event on is not known yet.
+    /// Events from this number on are ignored.
     until: u32,
 }
 
 impl Survivors<'_> {
-    /// What is kept: what is held, deletes that took effect, and all that these replace.
+    /// Returns the kept writes: those held, the effective deletes, and everything they replace.
     fn reached(&self) -> BTreeSet<OpId> {
         let over_held = self.over_held();
         let mut covered = VectorClock::new();
@@ -95,7 +93,7 @@ impl Survivors<'_> {
         let mut latest: Option<u32> = None;
         let mut reached = BTreeSet::new();
         for PossibleWrite { op, began, acknowledged, .. } in self.writes.iter().rev() {
-            // A value that has expired has deleted itself, and what it replaced is not to come back.
+            // An expired value acts as a delete of everything it replaced.
             let has_expired = op.expired.is_some_and(|(_, event)| event < self.until);
             let is_effective = (has_expired || op.is_delete()) && !over_held.contains(&op.op);
             let is_older = || {
@@ -114,7 +112,7 @@ impl Survivors<'_> {
         reached
     }
 
-    /// The writes that replace one that is held.
+    /// Returns the writes that replace a write still held.
     fn over_held(&self) -> BTreeSet<OpId> {
         let (mut over, mut of_held) = (BTreeSet::new(), BTreeSet::new());
         let mut least: BTreeMap<Actor, u64> = BTreeMap::new();

@@ -1,13 +1,11 @@
-//! What the checkers judge: the operations on one key, as the clients saw them.
+//! The checkers' input: the operations on one key, as the clients saw them.
 //!
-//! A history holds no replica's state, and of what the cluster knew no more than which writes each
-//! write was put over. It says who asked for what, when the request left the client and when the
-//! reply arrived (Herlihy & Wing, "Linearizability: a correctness condition for concurrent objects",
-//! TOPLAS 1990, section 2). Everything the checkers say follows from that, so a verdict cannot be
-//! talked round by what the cluster believes about itself.
+//! A history records each request, when it left the client and when the reply arrived (Herlihy & Wing,
+//! "Linearizability: a correctness condition for concurrent objects", TOPLAS 1990, section 2). Apart from
+//! each write's context it contains no cluster state, so verdicts don't depend on what the cluster believes.
 //!
-//! Without one checked way in, a recorder's slip (a reply before its request, an operation listed
-//! twice) would come out as a finding about the cluster. [`KeyHistory::new`] refuses such input.
+//! [`KeyHistory::new`] validates its input. Otherwise a recording bug, such as a reply before its request,
+//! would be reported as a consistency violation.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::error::Error;
@@ -15,13 +13,13 @@ use std::fmt;
 
 use crate::time::SimTime;
 
-/// An operation's name, unique within its history.
+/// An operation's ID, unique within its history.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct OperationId(pub u32);
 
 impl OperationId {
-    /// Stands for the value that was there before the first operation, wherever the writes that
-    /// a context covers or that replicas still hold are listed. No operation may bear this name.
+    /// Represents the initial value in contexts and in sets of surviving writes. No operation may use this
+    /// ID.
     pub const INITIAL: Self = Self(u32::MAX);
 }
 
@@ -29,33 +27,29 @@ impl OperationId {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct ValueId(pub u32);
 
-/// A point in the run. The sequence number alone decides what came first, because on a manual
-/// network many events share one time; the time is for people. Of two moments with equal
-/// sequence numbers a request counts as earlier than a reply: the operations overlap.
+/// A point in the run. Only the sequence number determines order, because many events share a time under
+/// manual delivery. On a tie, a request comes before a reply, so the operations overlap.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Moment {
-    /// When it was, for display.
+    /// The simulated time, for display.
     pub at: SimTime,
-    /// Its place in the run; less than [`Moment::SEQUENCE_LIMIT`].
+    /// Must be less than [`Moment::SEQUENCE_LIMIT`].
     pub sequence: u64,
 }
 
 impl Moment {
-    /// Sequence numbers stay below this, so that "before everything" and "never" have room.
+    /// Sequence numbers stay below this, leaving room for the sentinels "before everything" and "never".
     pub const SEQUENCE_LIMIT: u64 = u64::MAX - 1;
 }
 
-/// What an operation did.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum OperationKind {
-    /// Replaces the value. A delete is a write of nothing.
     Write {
-        /// What was written; `None` for a delete.
+        /// `None` for a delete.
         value: Option<ValueId>,
     },
-    /// Asks for the value.
     Read {
-        /// What the reply held: empty if nothing was there, more than one for siblings.
+        /// The values returned: none if the key wasn't found, several if it has siblings.
         values: BTreeSet<ValueId>,
     },
 }
@@ -63,66 +57,58 @@ pub enum OperationKind {
 /// How an operation ended, as far as its client knows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum OperationOutcome {
-    /// Acknowledged, or answered.
     Ok,
-    /// Refused before anything was sent: it never happened.
+    /// Refused before anything was sent, so it had no effect.
     Unavailable,
-    /// Given up. A write may take effect at any later time, or never.
+    /// Timed out. A write may take effect at any later time, or never.
     Unknown,
-    /// Still running when the history ends; judged as `Unknown` is.
+    /// Still running when the history ends. Treated like `Unknown`.
     Pending,
-    /// Nobody asked for it, and nobody hears how it ends: a value has expired. Judged as `Unknown` is,
-    /// but it takes the place of that value alone, whatever was acknowledged before it came.
+    /// An implicit delete caused by a value expiring. Treated like `Unknown`, except that it replaces only
+    /// that value.
     ByItself,
 }
 
-/// One operation of one client.
+/// One client operation.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Operation {
-    /// Its name.
     pub id: OperationId,
-    /// Whose session it belongs to.
     pub client: u32,
-    /// What it did.
     pub kind: OperationKind,
     /// When the request left the client.
     pub invoked: Moment,
     /// When the reply arrived, or the client gave up.
     pub completed: Option<Moment>,
-    /// How it ended.
     pub outcome: OperationOutcome,
-    /// When it was decided what a write replaces: where it was coordinated, or sooner. A coordinator
-    /// may know more than the client did that asked: it reads before a delete, and a leader puts each
-    /// write after all that it has taken. Nothing that is made later can be replaced.
+    /// When the write's context became final, at the latest when it was coordinated. The coordinator may know
+    /// more than the client: it reads before a delete, and a leader orders each write after all those it has
+    /// accepted. A write can't replace one created later.
     pub made: Moment,
-    /// For a write: the writes made before it that its writer had seen, be it the client or who read
-    /// for it, or that its leader had taken. Those which these cover in turn may be left out. What
-    /// the store's clock says afterwards does not count: a store that uses a dot twice believes that
-    /// it covered what it lost.
+    /// For a write, the earlier writes that its client or coordinator had read, or that its leader had
+    /// accepted. Indirectly covered writes may be omitted. This isn't taken from the store's later clock,
+    /// because a store that reuses a dot appears to cover the write it lost.
     pub context: Vec<OperationId>,
 }
 
-/// Why a list of operations is no history.
+/// Why a list of operations isn't a valid history.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum HistoryError {
-    /// Two operations have this name, or it is [`OperationId::INITIAL`].
+    /// The ID is used twice, or is [`OperationId::INITIAL`].
     NameTaken(OperationId),
     /// This operation was invoked before the one listed ahead of it.
     OutOfOrder(OperationId),
-    /// This operation's completion lies before its invocation, in sequence or in time.
+    /// This operation completes before it is invoked, by sequence number or by time.
     CompletedBeforeInvoked(OperationId),
     /// This operation is `Ok` without a completion, or `Pending` with one.
     OutcomeContradictsCompletion(OperationId),
     /// A sequence number of this operation reaches [`Moment::SEQUENCE_LIMIT`].
     SequenceTooLarge(OperationId),
-    /// This operation was made before it was invoked, or after it was acknowledged.
+    /// This operation's `made` is before its invocation or after its acknowledgment.
     MadeOutOfTime(OperationId),
-    /// The operation's context names something other than a write made before it that was not
-    /// refused.
+    /// A context entry isn't an earlier write, or is a write that was refused.
     NotAnEarlierWrite {
-        /// Whose context it is.
         operation: OperationId,
-        /// What the context names.
+        /// The invalid entry.
         named: OperationId,
     },
 }
@@ -144,11 +130,11 @@ impl fmt::Display for HistoryError {
                 write!(formatter, "operation {}: sequence number too large", id.0)
             }
             Self::MadeOutOfTime(id) => {
-                write!(formatter, "operation {}: made when it did not run", id.0)
+                write!(formatter, "operation {}: version created outside its interval", id.0)
             }
             Self::NotAnEarlierWrite { operation, named } => write!(
                 formatter,
-                "operation {}: its context names {}, which is no earlier write",
+                "operation {}: its context names {}, which isn't an earlier write",
                 operation.0, named.0
             ),
         }
@@ -157,7 +143,7 @@ impl fmt::Display for HistoryError {
 
 impl Error for HistoryError {}
 
-/// The operations on one key, in invocation order, and what was there before them.
+/// A key's initial value and its operations, in invocation order.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct KeyHistory {
     initial: Option<ValueId>,
@@ -165,10 +151,10 @@ pub struct KeyHistory {
 }
 
 impl KeyHistory {
-    /// Checks and keeps `operations`, listed by the sequence numbers of their invocations.
+    /// Validates `operations`, which must be sorted by invocation sequence number.
     ///
     /// # Errors
-    /// Returns the first operation that contradicts itself or those ahead of it.
+    /// Reports the first operation that contradicts itself or an earlier one.
     pub fn new(initial: Option<ValueId>, operations: Vec<Operation>) -> Result<Self, HistoryError> {
         let mut made: BTreeMap<OperationId, Option<(u64, usize)>> =
             BTreeMap::from([(OperationId::INITIAL, Some((0, 0)))]);
@@ -198,13 +184,12 @@ impl KeyHistory {
         Ok(Self { initial, operations })
     }
 
-    /// What was there before the first operation; `None` for nothing.
     #[must_use]
     pub const fn initial(&self) -> Option<ValueId> {
         self.initial
     }
 
-    /// The operations, in invocation order.
+    /// Returns the operations in invocation order.
     #[must_use]
     pub fn operations(&self) -> &[Operation] {
         &self.operations

@@ -1,5 +1,5 @@
-//! From a run to a verdict: the ledger's operations on one key become the history that the
-//! checkers judge, and what all nodes hold at the end becomes its ending.
+//! Connects a run to the checkers: builds a key's history from the ledger, and its final state from the
+//! world.
 
 use crate::check::{
     self, Ending, HistoryError, KeyHistory, Moment, Operation, OperationId, OperationKind, ValueId,
@@ -20,8 +20,8 @@ use crate::time::SimTime;
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
-/// Judges what happened to a key up to this time. `initial` is what it held before the first
-/// operation. `None` if the ledger contradicts itself, which no run of this simulator does.
+/// Checks a key's history up to time `at`. `initial` is its value before the first operation. Returns `None`
+/// if the ledger is inconsistent, which would be a simulator bug.
 #[must_use]
 pub fn judge(
     ledger: &Ledger,
@@ -69,8 +69,8 @@ pub fn try_judge(
     Ok(check::verdict(&history, &Ending { surviving: held.writes, has_converged, order }))
 }
 
-/// What a key held before the first operation on it: the newest of what a script put there before
-/// that. What it puts there later is a copy that was lost and found again.
+/// Returns a key's initial value: the newest seed before its first operation. Later seeds count as restored
+/// copies.
 #[must_use]
 pub fn initial(commands: &[Logged], key: &str) -> Option<Value> {
     let is_of_key = |command: &Command| match command {
@@ -88,7 +88,7 @@ pub fn initial(commands: &[Logged], key: &str) -> Option<Value> {
     newest.map(|seed| seed.value.clone())
 }
 
-/// Values by number: equal ones have equal numbers.
+/// Interns values as IDs.
 #[derive(Default)]
 struct Values(BTreeMap<Value, ValueId>);
 
@@ -132,14 +132,14 @@ fn operation(
     }
 }
 
-/// A value that expires is deleted by nobody, on each replica by that one's own clock: a delete that
-/// begins where the first does so, and of which no client knows when it has taken effect.
+/// Models a value's expiry as a delete that starts when the first replica expires it. The delete never
+/// completes, because each replica uses its own clock and no client is notified.
 fn expiry(op: &OpRecord) -> Option<Operation> {
-    const BY_ITSELF: u32 = 1 << 31;
+    const EXPIRY_BIT: u32 = 1 << 31;
     let began = moment(op.expired.filter(|_| !was_refused(op))?);
     Some(Operation {
-        id: OperationId(BY_ITSELF | op.op.0),
-        client: BY_ITSELF | op.op.0,
+        id: OperationId(EXPIRY_BIT | op.op.0),
+        client: EXPIRY_BIT | op.op.0,
         kind: OperationKind::Write { value: None },
         invoked: began,
         made: began,
@@ -149,13 +149,13 @@ fn expiry(op: &OpRecord) -> Option<Operation> {
     })
 }
 
-/// A write that was refused. A network that brings requests twice may have one carried out after
-/// that, and seen by others; its client was told that it was not.
+/// Returns true if the client was told the request was refused. A duplicate of the request may still take
+/// effect later.
 pub(super) fn was_refused(op: &OpRecord) -> bool {
     matches!(op.outcome, Some(Outcome::Unavailable | Outcome::NotLeader))
 }
 
-/// A write of which nothing has left yet is none so far.
+/// Returns false for a pending write that hasn't been sent yet.
 fn may_count(op: &OpRecord) -> bool {
     !op.is_write() || op.sent.is_some() || op.outcome.is_some()
 }
@@ -164,11 +164,11 @@ fn moment((at, event): (SimTime, u32)) -> Moment {
     Moment { at, sequence: u64::from(event) }
 }
 
-/// What some copy or hint still holds, on a node that is up or may come back.
+/// The writes that survive in a copy or hint, on nodes that are up or may restart.
 pub(super) struct Held {
-    /// The writes; a version that no operation wrote was there before.
+    /// Seeded versions appear as [`OperationId::INITIAL`].
     pub writes: BTreeSet<OperationId>,
-    /// The events of the versions that no operation wrote.
+    /// The dots of the surviving seeded versions.
     pub seeds: Vec<Dot>,
 }
 
@@ -188,14 +188,14 @@ pub(super) fn held(world: &World, at: SimTime, key: Key, ops: &[&OpRecord]) -> H
         let store = host.node.store();
         let own = store.own().filter(|(of, _)| *of == key.id).map(|(_, record)| record);
         let hinted = store.hinted().filter(|(_, of, _)| *of == key.id).map(|(_, _, record)| record);
-        // A hint is no copy, but it will be one where its target is, unless its end comes before.
+        // An unexpired hint counts, since it can still be delivered.
         let hints = world.valid_hints(&host.node, at).filter(|hint| hint.key.id == key.id);
         for record in own.chain(hinted).chain(hints.map(|hint| &hint.record)) {
             for version in &record.siblings {
                 held.writes.extend(version.standing().into_iter().map(name));
                 let is_seed = !written.contains(&version.origin);
                 held.seeds.extend(version.dot.filter(|_| is_seed));
-                // Of several who wrote the same a store remembers one.
+                // The store records only one origin for identical writes, so credit them all.
                 let wrote = |op: &&&OpRecord| {
                     op.written.as_ref().is_some_and(|written| version.holds_of(written))
                 };
@@ -206,8 +206,8 @@ pub(super) fn held(world: &World, at: SimTime, key: Key, ops: &[&OpRecord]) -> H
     held
 }
 
-/// True of a node that has left for good: nobody waits for what it holds. One that still runs
-/// passes it on; one that is a member and down may come back.
+/// Returns true if the node is down and has left or is leaving, so its data is unrecoverable. A running node
+/// can still hand data over, and a crashed member may restart.
 fn is_gone(world: &World, host: &Host) -> bool {
     let (view, node) = (&world.cluster().view, host.node.id());
     let is_leaving = view.change.as_ref().is_some_and(|change| change.leaves.contains(&node));
@@ -215,7 +215,7 @@ fn is_gone(world: &World, host: &Host) -> bool {
     host.health == Health::Down && !is_member
 }
 
-/// True if all primaries of a key that are up hold the same.
+/// Returns true if the key's primaries hold equal copies, ignoring those that are down.
 #[must_use]
 pub fn has_converged(world: &World, key: Key) -> bool {
     let n = world.cluster().policy.quorum.n;
@@ -230,8 +230,7 @@ pub fn has_converged(world: &World, key: Key) -> bool {
     })
 }
 
-/// What the nodes that are up hold of a key together, as a reader of all of them would make of it:
-/// versions that are siblings of each other.
+/// Reconciles the key's copies on all nodes that aren't down, as a read from all of them would.
 #[must_use]
 pub fn whole(world: &World, key: Key) -> Option<Rc<Record>> {
     let up = world.hosts().iter().filter(|host| host.health != Health::Down);
@@ -241,7 +240,7 @@ pub fn whole(world: &World, key: Key) -> Option<Rc<Record>> {
         let kept = store.hinted().filter(|(_, id, _)| *id == key.id).map(|(_, _, record)| record);
         own.chain(kept)
     });
-    // Of copies that no store can tell apart the first is shown.
+    // Keep only the first of any equal copies.
     let mut different: Vec<&Rc<Record>> = Vec::new();
     for copy in copies {
         if !different.iter().any(|other| other.same_as(copy)) {

@@ -1,64 +1,58 @@
-//! Linearizability of one register: is there one order of all operations that respects real time
-//! and in which every read returns what the write before it wrote?
+//! Checks linearizability of one register: is there a total order of operations that respects real time, in
+//! which every read returns the latest write (Herlihy & Wing, 1990)?
 //!
-//! Herlihy & Wing (1990) define it. Deciding it is NP-complete in general, and near-linear once it
-//! is known which write each read got its value from (Gibbons & Korach, "Testing shared memories",
-//! 1997). So there are two ways in here. If every read has one write only that regularity allows
-//! it, the `zones` module decides; distinct values are the common case of that. Otherwise the
-//! `search` module tries orders, as Wing & Gong (1993) and Lowe ("Testing for linearizability",
-//! 2017) do, and gives up after a number of steps rather than hang the page.
+//! The problem is NP-complete in general, but near-linear if each read's write is known (Gibbons & Korach,
+//! "Testing shared memories", 1997). If regularity leaves each read only one possible write, as with distinct
+//! values, the `zones` module decides. Otherwise the `search` module tries orders, following Wing & Gong
+//! (1993) and Lowe ("Testing for linearizability", 2017). A step limit keeps it from hanging the page.
 //!
-//! Linearizability is prefix-closed: what breaks it is one reply, and what came before still has
-//! an order. Both ways report that reply and that order, which is what a learner can look at.
-//! Without this verdict "R + W > N" is easily taken for "strong".
+//! Linearizability is prefix-closed, so there is always a first reply that breaks it. Both algorithms report
+//! that reply and a valid order up to it. This shows learners that R + W > N doesn't imply strong
+//! consistency.
 
 use super::history::{KeyHistory, OperationId};
 use super::search::{Search, Searched};
 use super::table::{Read, Table};
 use super::zones;
 
-/// How many placements of an operation in a candidate order are tried before giving up. It bounds
-/// the memory too: one placement takes eight bytes.
+/// The number of placements the search tries before giving up. This also bounds its memory, since each
+/// placement stores one link.
 pub const STEP_LIMIT: u32 = 500_000;
 
-/// What is known of a history.
+/// The outcome of the linearizability check.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Judgement {
-    /// There is an order of all operations.
     Holds,
-    /// There is none.
     Violated,
-    /// The search gave up: too many operations overlap that cannot be told apart.
+    /// The search gave up because too many indistinguishable operations overlap.
     Undecided,
 }
 
 /// Whether a history is linearizable, with a witness.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Linearizability {
-    /// The answer.
     pub judgement: Judgement,
-    /// An order of the longest beginning of the history that has one: every operation answered in
-    /// it, and of those still running some that fit, among them the writes that a read had seen.
+    /// An order for the longest linearizable prefix. It contains every operation completed in that prefix and
+    /// some still running, including any write that a read returned.
     pub order: Vec<OperationId>,
-    /// The operation whose reply ends that beginning, if one does.
+    /// The first operation whose reply fits no order, if any.
     pub cannot_fit: Option<OperationId>,
 }
 
 impl Linearizability {
-    /// Whether there is an order of all operations.
     #[must_use]
     pub fn holds(&self) -> bool {
         self.judgement == Judgement::Holds
     }
 }
 
-/// Judges a history within [`STEP_LIMIT`] steps.
+/// Checks a history, giving up after [`STEP_LIMIT`] steps.
 #[must_use]
 pub fn linearizable(history: &KeyHistory) -> Linearizability {
     linearizable_within(history, STEP_LIMIT)
 }
 
-/// Judges a history within a number of steps of the caller's choice.
+/// Checks a history, giving up after `step_limit` steps.
 #[must_use]
 pub fn linearizable_within(history: &KeyHistory, step_limit: u32) -> Linearizability {
     let table = Table::new(history);
@@ -85,30 +79,28 @@ pub fn linearizable_within(history: &KeyHistory, step_limit: u32) -> Linearizabi
     }
 }
 
-/// An operation by its place in the table.
+/// An index into the table's writes or reads.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Access {
     Write(usize),
     Read(usize),
 }
 
-/// Which write a read got its value from, as far as regularity tells.
+/// The write that a read got its value from, as far as regularity determines it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Attribution {
-    /// None that a register allows: no order has a place for this read.
+    /// No write is possible, so the read fits no order.
     Impossible,
-    /// This one and no other.
     To(usize),
-    /// One of several.
     Ambiguous,
 }
 
-/// The replies in the order of their arrival, and where the reads among them got their values.
+/// The replies in arrival order, and the source of each read's value.
 #[derive(Debug)]
 pub(super) struct Replies {
     pub in_order: Vec<Access>,
     pub attribution: Vec<Attribution>,
-    /// How many replies come before the first that no order has a place for.
+    /// The number of replies before the first impossible read.
     pub possible: usize,
 }
 
@@ -138,7 +130,7 @@ impl Replies {
         Self { in_order, attribution, possible }
     }
 
-    /// Whether it is known of every read that matters which write it got its value from.
+    /// Returns true if every read before the first impossible one has exactly one source.
     fn are_attributed(&self) -> bool {
         self.in_order[..self.possible].iter().all(|event| match *event {
             Access::Read(read) => self.attribution[read] != Attribution::Ambiguous,

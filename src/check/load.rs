@@ -1,32 +1,30 @@
-//! Who has how much of a ring, and how much of it changes hands: over all places where a key can
-//! be, not over some keys. With it one can see why a node takes many places (section 4.2), and what
-//! a member that comes or goes costs the others (section 6.2, figure 8).
+//! Computes each node's share of the ring and how much moves between two rings, over the whole key space
+//! instead of a sample. This shows why virtual nodes help (Dynamo section 4.2) and what a membership change
+//! costs (section 6.2, figure 8).
 //!
-//! Lengths are whole numbers of 2^-96 of the ring; what is left of an arc below that is left out.
+//! Arc lengths are in units of 2^-96 of the ring, rounded down.
 
 use crate::dynamo::ids::{Key, KeyId, NodeId, Position};
 use crate::dynamo::ring::Ring;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// A part of a whole, in the same unit.
+/// The fraction `of / whole`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Part {
-    /// So much of it.
     pub of: u128,
-    /// The whole.
     pub whole: u128,
 }
 
-/// Bits of a place that a length does not count.
+/// The low bits of a position that arc lengths ignore.
 const BITS_LEFT_OUT: u32 = 32;
 
-/// The nodes that have places on a ring.
+/// Returns the nodes that own tokens.
 #[must_use]
 pub fn members(ring: &Ring) -> BTreeSet<NodeId> {
     ring.tokens().iter().map(|token| token.owner).collect()
 }
 
-/// The share of each member among the first `copies` replicas of all keys.
+/// Returns each member's share of the first `copies` replicas of all keys.
 #[must_use]
 pub fn shares(ring: &Ring, copies: u8) -> BTreeMap<NodeId, Part> {
     let mut lengths: BTreeMap<NodeId, u128> =
@@ -41,7 +39,7 @@ pub fn shares(ring: &Ring, copies: u8) -> BTreeMap<NodeId, Part> {
     lengths.into_iter().map(|(node, of)| (node, Part { of, whole })).collect()
 }
 
-/// How much of all keys, or of the first `copies` of each, is at a node that did not have it before.
+/// Returns the fraction of copies that move to a new node, counting the first `copies` replicas per key.
 #[must_use]
 pub fn moved(before: &Ring, after: &Ring, copies: u8) -> Part {
     let (mut of, mut whole) = (0, 0);
@@ -57,21 +55,21 @@ pub fn moved(before: &Ring, after: &Ring, copies: u8) -> Part {
     Part { of, whole }
 }
 
-/// The places between two neighboring tokens.
+/// The positions between two neighboring tokens.
 struct Arc {
     after: u128,
     length: u128,
 }
 
 impl Arc {
-    /// A key of it, which has no walk of its own. The first place behind a token belongs to the arc
-    /// that begins there whatever the ring says of a key on a token.
+    /// Returns a sample key with no explicit preference list. It sits just after the starting token, so it is
+    /// in this arc however the ring treats keys exactly on a token.
     fn key(&self) -> Key {
         Key { id: KeyId(u32::MAX), position: Position(self.after.wrapping_add(1)) }
     }
 }
 
-/// All arcs into which the tokens of some rings cut the circle.
+/// Splits the circle at the tokens of all the rings.
 fn arcs<const N: usize>(rings: [&Ring; N]) -> Vec<Arc> {
     let tokens = rings.into_iter().flat_map(Ring::tokens);
     let places: BTreeSet<u128> = tokens.map(|token| token.position.0).collect();
@@ -80,7 +78,7 @@ fn arcs<const N: usize>(rings: [&Ring; N]) -> Vec<Arc> {
     let mut arcs = Vec::with_capacity(places.len());
     for place in &places {
         let length = match place.wrapping_sub(after) {
-            // One token has it all.
+            // A single token owns the whole ring.
             0 => 1 << (u128::BITS - BITS_LEFT_OUT),
             length => length >> BITS_LEFT_OUT,
         };
@@ -95,7 +93,7 @@ mod tests {
     use super::*;
     use crate::dynamo::ring::Token;
 
-    /// Tokens at these quarters of the circle.
+    /// Builds a ring from (quarter of the circle, owner) pairs.
     fn ring(quarters: &[(u8, u16)]) -> Ring {
         let token = |(quarter, owner): &(u8, u16)| Token {
             position: Position(u128::from(*quarter) << 126),
@@ -110,27 +108,27 @@ mod tests {
     }
 
     #[test]
-    fn a_token_has_the_arc_that_it_ends() {
+    fn a_token_owns_the_arc_before_it() {
         let shares = shares(&ring(&[(0, 0), (1, 1), (3, 2)]), 1);
         let found: Vec<u128> = shares.into_values().map(quarters).collect();
         assert_eq!(found, [1, 1, 2]);
     }
 
     #[test]
-    fn one_token_has_it_all() {
+    fn a_single_token_owns_the_whole_ring() {
         let shares = shares(&ring(&[(2, 0)]), 1);
         assert_eq!(quarters(shares[&NodeId(0)]), 4);
     }
 
     #[test]
-    fn of_all_copies_each_counts_once() {
+    fn each_copy_counts_once() {
         let shares = shares(&ring(&[(0, 0), (1, 1), (2, 0), (3, 1)]), 2);
         assert_eq!(shares[&NodeId(0)], shares[&NodeId(1)]);
         assert_eq!(quarters(shares[&NodeId(0)]), 2);
     }
 
     #[test]
-    fn what_a_new_token_cuts_off_has_moved() {
+    fn only_the_new_tokens_arc_moves() {
         let before = ring(&[(0, 0), (2, 1)]);
         let after = ring(&[(0, 0), (1, 2), (2, 1)]);
         assert_eq!(quarters(moved(&before, &after, 1)), 1);

@@ -1,10 +1,9 @@
-//! Durability: acknowledged writes that are gone, and deleted values that are back.
+//! Finds lost acknowledged writes and resurrected deletes.
 //!
-//! "Acknowledged" is a promise to keep a write until a later one replaces it. Sloppy quorums,
-//! hints, skewed clocks, reused dots and expired tombstones all break it in ways that no reply
-//! shows at the time (Dynamo sections 4.6 and 4.7; Kingsbury, "Jepsen: Riak" and "The trouble with
-//! timestamps", 2013). Without this check a cluster that dropped data but agrees with itself
-//! looks healthy.
+//! An acknowledgment promises to keep a write until a later one replaces it. Sloppy quorums, hints, skewed
+//! clocks, reused dots and expired tombstones can all break that promise silently (Dynamo sections 4.6 and
+//! 4.7; Kingsbury, "Jepsen: Riak" and "The trouble with timestamps", 2013). Without this check, a cluster
+//! that lost data but converged would look healthy.
 
 use std::collections::BTreeSet;
 
@@ -19,20 +18,17 @@ pub struct ResurrectedDelete {
     pub delete: OperationId,
     /// The read that began after the delete was acknowledged and returned the value.
     pub read: OperationId,
-    /// The value.
     pub value: ValueId,
-    /// An earlier read that found nothing after the delete: with it, the value came back;
-    /// without it, nobody had seen it gone.
+    /// An earlier read that found nothing after the delete. `None` if no client saw the value disappear.
     pub seen_gone_by: Option<OperationId>,
 }
 
-/// Lists the acknowledged writes that nothing keeps, given the writes that some replica or hint
-/// holds at the end ([`OperationId::INITIAL`] for the initial value; unknown names are ignored).
+/// Lists the acknowledged writes that were lost. `surviving` contains the writes that a replica or hint holds
+/// at the end ([`OperationId::INITIAL`] for the initial value; unknown IDs are ignored).
 ///
-/// A write is kept if it is among those or if a kept write replaces it. A delete needs no
-/// tombstone: it is also kept as long as nothing that it replaced is held. So a value whose
-/// delete took effect is not lost, nor is a delete whose tombstone has been collected; and a
-/// write replaced by one that was itself lost is lost too, because the key went back behind both.
+/// A write is kept if it survives or a kept write replaces it. A delete is also kept if nothing it replaced
+/// survives, so purging its tombstone isn't a loss. A write replaced only by a lost write is lost too,
+/// because the key has reverted to a state before both.
 #[must_use]
 pub fn lost_acknowledged_writes(
     history: &KeyHistory,
@@ -60,8 +56,8 @@ pub fn lost_acknowledged_writes(
         .collect()
 }
 
-/// Lists the values that reads returned although an acknowledged delete had replaced every write
-/// of them that the read can have seen.
+/// Lists the values that a read returned after an acknowledged delete had replaced every write they could
+/// have come from.
 #[must_use]
 pub fn resurrected_deletes(history: &KeyHistory, order: VersionOrder) -> Vec<ResurrectedDelete> {
     let table = Table::new(history);
@@ -89,7 +85,7 @@ pub fn resurrected_deletes(history: &KeyHistory, order: VersionOrder) -> Vec<Res
     found
 }
 
-/// Whether the write replaced all that the read can have got this content from.
+/// Returns true if `write` replaced every write that could have given the read this content.
 pub(super) fn replaces_every_source(
     table: &Table<'_>,
     relation: &Supersession,
@@ -97,7 +93,7 @@ pub(super) fn replaces_every_source(
     read: &Read<'_>,
     content: RegisterContent,
 ) -> bool {
-    // The latest first, because a write that came after this one settles it.
+    // Check the newest first, since any later write ends the search early.
     let mut sources = table.sources(read, content).rev().peekable();
     sources.peek().is_some() && sources.all(|source| relation.replaces(write, source))
 }

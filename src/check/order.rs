@@ -1,29 +1,29 @@
-//! Which write replaces which. Every finding about lost, forgotten or returning data rests on
-//! this: that a value is gone is a fault only if nothing was entitled to replace it.
+//! Decides which writes may replace which. The checks for lost and resurrected data depend on this: a missing
+//! value is an error only if no write was allowed to replace it.
 //!
-//! A store that keeps siblings lets a write replace exactly what its context covers; two writes
-//! that do not know of each other must both stay. A store in which the last write wins replaces
-//! whatever is there, so a write also replaces all that was acknowledged before it was invoked.
-//! What such a store does with writes that overlap is up to its clocks, which no client sees; of
-//! these neither replaces the other here, unless one leader has taken both: it puts them into one
-//! order, which is their context. Without the distinction, ordinary overwriting in Cassandra would
-//! be reported as loss, or real loss in Riak as ordinary overwriting.
+//! In a store with siblings, a write replaces exactly what its context covers, and concurrent writes must
+//! both survive. With last write wins, a write also replaces everything acknowledged before it was invoked.
+//! Such a store orders overlapping writes by clocks that clients can't see, so here neither replaces the
+//! other. The exception is when one leader accepted both: its order then serves as their context.
+//!
+//! Without this distinction, a normal overwrite in Cassandra would look like data loss, or real loss in Riak
+//! like a normal overwrite.
 
 use super::history::{KeyHistory, Operation, OperationId, OperationKind, OperationOutcome};
 use super::table::{Table, TableWrite};
 use std::collections::BTreeMap;
 
-/// When a write is entitled to replace another. Both relations are transitive.
+/// The rule for when one write may replace another. Both relations are transitive.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum VersionOrder {
-    /// If its context covers the other, itself or through the writes it covers.
+    /// A write replaces the writes its context covers, directly or indirectly.
     Causal,
-    /// Also if the other was acknowledged before it was invoked: last write wins, blind overwrite
-    /// and a single leader.
+    /// A write also replaces those acknowledged before it was invoked. Applies to last write wins, blind
+    /// overwrites and a single leader.
     LastWriteWins,
 }
 
-/// The relation over all writes of a history, as a triangle of bits.
+/// The "replaces" relation over a history's writes, as a bit matrix.
 #[derive(Debug)]
 pub(super) struct Supersession {
     words: usize,
@@ -44,15 +44,15 @@ impl Supersession {
             Some((*number, operation))
         });
         let mut contexts: Vec<(usize, &Operation)> = contexts.collect();
-        // As they were made, so that the rows of what a write replaces are complete: what was
-        // acknowledged before it was invoked was made by then.
+        // Go in creation order, so that the rows of replaced writes are already complete. A write is always
+        // created before it is acknowledged.
         contexts.sort_by_key(|(number, _)| writes[*number].made);
         for (number, operation) in contexts {
             let mut row = vec![0; words];
             for covered in operation.context.iter().filter_map(|id| numbers.get(id)) {
                 relation.add_with_replaced(&mut row, *covered);
             }
-            // A value that expires has the time-stamp with which it was written, and replaces no more.
+            // An expired value keeps its original timestamp, so expiry replaces no other writes.
             let is_asked = operation.outcome != OperationOutcome::ByItself;
             if order == VersionOrder::LastWriteWins && is_asked {
                 union(&mut row, of_time.before(writes[number].invoked, &relation));
@@ -62,17 +62,15 @@ impl Supersession {
         relation
     }
 
-    /// Whether the first write replaces the second.
     pub(super) fn replaces(&self, write: usize, other: usize) -> bool {
         self.row(write)[other / 64] >> (other % 64) & 1 == 1
     }
 
-    /// Whether the first write is the second or replaces it.
     pub(super) fn is_or_replaces(&self, write: usize, other: usize) -> bool {
         write == other || self.replaces(write, other)
     }
 
-    /// What these writes and all that they replace are, as a test.
+    /// Returns a predicate that matches these writes and everything they replace.
     pub(super) fn reach_of(&self, writes: impl Iterator<Item = usize>) -> impl Fn(usize) -> bool {
         let mut reach = vec![0; self.words];
         for write in writes {
@@ -91,7 +89,7 @@ impl Supersession {
     }
 }
 
-/// The acknowledged writes by their completion, and what the first so many of them are and replace.
+/// The acknowledged writes in completion order. `reaches[n]` holds the first `n` and everything they replace.
 struct ByTime {
     acknowledged: Vec<(u64, usize)>,
     reaches: Vec<Vec<u64>>,
@@ -102,7 +100,7 @@ impl ByTime {
         Self { acknowledged: by_completion(writes), reaches: vec![vec![0; words]] }
     }
 
-    /// All that was acknowledged before this position, with what it replaces.
+    /// Returns the writes acknowledged before `position`, plus everything they replace.
     fn before(&mut self, position: u64, relation: &Supersession) -> &[u64] {
         let count = self.acknowledged.partition_point(|&(completed, _)| completed < position);
         while self.reaches.len() <= count {
@@ -121,7 +119,7 @@ fn union(set: &mut [u64], other: &[u64]) {
     }
 }
 
-/// The acknowledged writes as they were acknowledged.
+/// Returns the acknowledged writes in completion order.
 fn by_completion(writes: &[TableWrite]) -> Vec<(u64, usize)> {
     let mut acknowledged: Vec<(u64, usize)> = writes
         .iter()

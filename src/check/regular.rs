@@ -1,60 +1,57 @@
-//! Regularity.
+//! Checks whether a key behaves like a regular register.
 //!
-//! Lamport ("On interprocess communication", 1986) calls a register regular if a read returns the
-//! last value written before it began, or one being written while it runs. That is what R + W > N
-//! gives at best, and less than linearizable: two reads during one write may see the new value
-//! and then the old one. Lamport has one writer. For several, this is the weakest of the
-//! conditions of Shao, Welch, Pierce and Lee ("Multiwriter consistency conditions for shared
-//! memory registers", 2011): each read on its own must fit into some order of all the writes that
-//! keeps their real-time order; two reads need not agree on that order. So a read may return
-//! what a write wrote if that write began before the reply arrived, and no acknowledged write
-//! began after its end and ended before the read's beginning.
+//! A register is regular if each read returns the last value written before it began, or the value of a
+//! concurrent write (Lamport, "On interprocess communication", 1986). This is the most that R + W > N
+//! guarantees. It is weaker than linearizability: two reads during one write may see the new value and then
+//! the old one.
 //!
-//! Without this middle verdict a teacher could only say "not linearizable" both of a quorum that
-//! overlaps and of one that does not.
+//! Lamport assumes one writer. For several, we use the weakest condition of Shao, Welch, Pierce and Lee
+//! ("Multiwriter consistency conditions for shared memory registers", 2011): each read must fit some order of
+//! the writes that respects real time, but reads needn't agree on the order. A read may therefore return any
+//! write that began before the reply arrived, unless another acknowledged write ran entirely between the two.
+//!
+//! This verdict distinguishes overlapping quorums from non-overlapping ones, since neither is linearizable.
 
 use super::history::{KeyHistory, OperationId};
 use super::table::{Read, Table};
 
-/// Why a read fits no regular register.
+/// Why a read violates regularity.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Irregularity {
     /// It returned several values; a register holds one.
     Siblings,
-    /// Nothing that had begun before the reply arrived wrote what it returned.
+    /// No write of the returned value began before the reply arrived.
     NeverWritten,
-    /// What it returned had been overwritten before it began.
+    /// The returned value was overwritten before the read began.
     Overwritten {
         /// The newest write that was complete by then.
         by: OperationId,
     },
 }
 
-/// A read that fits no regular register.
+/// A read that violates regularity.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct IrregularRead {
-    /// Which read.
     pub read: OperationId,
-    /// What is wrong with it.
     pub why: Irregularity,
 }
 
-/// Whether a history is one of a regular register.
+/// The result of the regularity check.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Regularity {
-    /// The reads that fit no regular register, in invocation order.
+    /// In invocation order.
     pub irregular_reads: Vec<IrregularRead>,
 }
 
 impl Regularity {
-    /// Whether every answered read is regular.
+    /// Returns true if every answered read is regular.
     #[must_use]
     pub fn holds(&self) -> bool {
         self.irregular_reads.is_empty()
     }
 }
 
-/// Judges every answered read by itself.
+/// Checks each answered read independently.
 #[must_use]
 pub fn regular(history: &KeyHistory) -> Regularity {
     let table = Table::new(history);

@@ -1,41 +1,38 @@
-//! The search for an order, for histories in which it is unclear which write a read got its value
-//! from.
+//! Searches for a linearization when a read's value could have come from several writes.
 //!
-//! It follows Lowe's just-in-time variant ("Testing for linearizability", 2017) of the algorithm
-//! of Wing & Gong ("Testing and verifying concurrent objects", 1993). Replies are taken as they
-//! arrived. Kept are all *configurations* that the history up to a reply allows: what the register
-//! holds, and which of the operations now running have been placed. At a reply, a configuration
-//! in which that operation is placed stays; from the others, running writes are placed, one after
-//! the other, until it is. Equal configurations are kept once, which is the memory that makes the
-//! difference between exponential in the history and exponential in the overlap.
+//! This is Lowe's just-in-time variant ("Testing for linearizability", 2017) of the algorithm by Wing & Gong
+//! ("Testing and verifying concurrent objects", 1993). It processes replies in arrival order and keeps every
+//! *configuration* the history allows so far: the register's value, and which running operations are already
+//! placed in the order. At each reply, it extends each configuration with running writes until that reply's
+//! operation is placed. Deduplicating configurations makes the cost exponential in the number of concurrent
+//! operations instead of the history's length.
 //!
-//! A register allows three short cuts, none of which loses an order:
-//! - a read changes nothing, so it is placed as soon as the register holds its value;
-//! - a write that nobody reads any more may as well be overwritten at once, so it is placed right
-//!   before the next write;
-//! - of writes of the same value the one that must end first is placed first.
+//! A register allows three safe shortcuts:
+//! - A read changes nothing, so it is placed as soon as the register holds its value.
+//! - A write that no later read returns is placed just before the next write.
+//! - Among writes of the same value, the one that completes first is placed first.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::linearizable::{Access, Replies};
 use super::table::{INITIAL, NEVER, RegisterContent, Table};
 
-/// Words of 64 operations in a configuration. More than this many operations running at once are
-/// beyond any search.
+/// The size of a configuration's bit set, at 64 concurrent operations per word. The search gives up beyond
+/// that.
 const WORDS: usize = 4;
 
 /// What the search found.
 #[derive(Debug)]
 pub(super) enum Searched {
-    /// An order of everything.
+    /// A linearization of the whole history.
     Ordered(Vec<Access>),
-    /// No order has a place for the reply after the first `answered`; an order of these.
+    /// `order` covers the first `answered` replies, and no order fits the next one.
     Stuck { order: Vec<Access>, answered: usize },
-    /// Too many steps, or too many operations at once; an order of what was reached.
+    /// The search hit its step or concurrency limit. `order` is the partial result.
     GaveUp { order: Vec<Access> },
 }
 
-/// The operations that a configuration has placed, of those now running.
+/// A bit set of the running operations that a configuration has placed.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 struct PlacedOperations([u64; WORDS]);
 
@@ -53,10 +50,10 @@ impl PlacedOperations {
     }
 }
 
-/// What the register holds: a content by its number, or one that no reply will show any more.
+/// The register's content number, or `None` if no later read returns that content.
 type Holding = Option<u32>;
 
-/// A state that the history so far allows, and the last link of an order that leads to it.
+/// A state the history allows so far, with the last link of an order that reaches it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 struct Configuration {
     holding: Holding,
@@ -76,21 +73,20 @@ struct Running {
 /// The search gave up.
 struct OutOfSteps;
 
-/// One search. Orders are kept as links from their last operation backwards, so that
-/// configurations share their beginnings.
+/// The search state. Orders are backward linked lists, so configurations share prefixes.
 pub(super) struct Search<'table> {
     table: &'table Table<'table>,
     replies: &'table Replies,
     step_limit: u32,
-    /// Contents by number.
+    /// Assigns a number to each distinct content.
     numbers: BTreeMap<RegisterContent, u32>,
-    /// By content number: how many replies there are up to the last read that shows it.
+    /// For each content, the number of replies up to and including its last read.
     shown_until: Vec<usize>,
-    /// Operations by invocation, the last first: those still to begin.
+    /// Operations that haven't started, in reverse invocation order.
     to_begin: Vec<(u64, Access)>,
     running: Vec<Running>,
     free_slots: Vec<usize>,
-    /// Each placement: the one before it, and the operation. The first stands for no operation.
+    /// Placements as (previous link, operation). Entry 0 is a sentinel.
     links: Vec<(u32, Access)>,
     configurations: Vec<Configuration>,
 }
@@ -141,7 +137,7 @@ impl<'table> Search<'table> {
         }
     }
 
-    /// Takes the replies one after the other, until one has no place.
+    /// Processes replies in order until one doesn't fit.
     pub(super) fn run(mut self) -> Searched {
         for answered in 0..self.replies.in_order.len() {
             if answered == self.replies.possible {
@@ -160,7 +156,7 @@ impl<'table> Search<'table> {
         Searched::Ordered(self.order())
     }
 
-    /// The configurations in which the operation of this reply is placed, once each.
+    /// Returns the distinct configurations in which this reply's operation is placed.
     fn take_reply(&mut self, answered: usize) -> Result<Vec<Configuration>, OutOfSteps> {
         let replied = self.replies.in_order[answered];
         let completed = match replied {
@@ -188,7 +184,7 @@ impl<'table> Search<'table> {
         self.shown_until[content as usize] > answered
     }
 
-    /// Forgets what no later reply can depend on: contents, and writes without an end.
+    /// Drops the contents and never-completing writes that no later reply depends on.
     fn retire(&mut self, answered: usize) {
         let shown_until = &self.shown_until;
         let is_shown = |content: u32| shown_until[content as usize] > answered;
@@ -208,7 +204,7 @@ impl<'table> Search<'table> {
         }
     }
 
-    /// Begins the operations invoked up to a position; at one position requests come first.
+    /// Starts the operations invoked up to `position`. On a tie, requests come before replies.
     fn begin_until(&mut self, position: u64, answered: usize) -> Result<(), OutOfSteps> {
         while let Some((_, event)) = self.to_begin.pop_if(|(invoked, _)| *invoked <= position) {
             let (number, completed) = match event {
@@ -221,7 +217,7 @@ impl<'table> Search<'table> {
                     self.table.reads[read].completed,
                 ),
             };
-            // What shows siblings or a value never written is met again when its reply is taken.
+            // A read of siblings or of an unwritten value fails later, when its reply is processed.
             let Some(content) = number else { continue };
             if completed == NEVER && !self.is_shown_from(content, answered) {
                 continue;
@@ -238,7 +234,7 @@ impl<'table> Search<'table> {
                 }
             }
         }
-        // The write that must end first stands first, so that it is found first.
+        // Try the write that completes earliest first.
         self.running.sort_by_key(|running| (running.completed, running.event));
         Ok(())
     }
@@ -281,7 +277,7 @@ impl<'table> Search<'table> {
         Ok(next)
     }
 
-    /// Places one write: before it those that nobody reads, after it the reads that waited for it.
+    /// Places any unread writes, then `write`, then the reads waiting for its value.
     fn overwrite(
         &mut self,
         mut configuration: Configuration,
@@ -309,7 +305,7 @@ impl<'table> Search<'table> {
         Ok(configuration)
     }
 
-    /// Adds one operation to the order behind a configuration. This is the step that is counted.
+    /// Appends an operation to a configuration's order. Each call counts toward the step limit.
     fn append(
         &mut self,
         configuration: &mut Configuration,
@@ -326,7 +322,7 @@ impl<'table> Search<'table> {
         Ok(())
     }
 
-    /// The order behind the first configuration.
+    /// Returns the order that leads to the first configuration.
     fn order(&self) -> Vec<Access> {
         let mut order = Vec::new();
         let mut link = self.configurations.first().map_or(0, |configuration| configuration.link);
@@ -340,7 +336,7 @@ impl<'table> Search<'table> {
     }
 }
 
-/// The number of the content that a read shows, if it shows one and somebody wrote it.
+/// Returns the content number of a read's result, or `None` for siblings or an unwritten value.
 fn shown_number(
     table: &Table<'_>,
     numbers: &BTreeMap<RegisterContent, u32>,

@@ -1,31 +1,26 @@
-//! The four session guarantees of Terry et al., "Session guarantees for weakly consistent
-//! replicated data" (PDIS 1994): what one client may rely on while others do as they like.
-//! Without them a verdict on the whole cluster would hide what a single user notices first, such
-//! as his own comment missing from the page.
+//! Checks the four session guarantees of Terry et al., "Session guarantees for weakly consistent replicated
+//! data" (PDIS 1994). They cover what a single user notices first, such as their own comment missing from a
+//! page.
 //!
-//! Terry defines the guarantees over the writes that a server holds. A client sees replies only,
-//! so here a read is said to *reflect* a write if its reply can come from a replica that had it:
-//! - In [`VersionOrder::Causal`] replicas keep siblings, so the reply must show the write or one
-//!   that replaces it; as a tombstone beside a sibling is invisible, a delete that replaces the
-//!   write and that the read reflects will do.
-//! - In [`VersionOrder::LastWriteWins`] one write shows, so the reply must show some write that
-//!   the write in question does not replace.
-//! - A delete is reflected unless the reply shows a value all of whose writes it replaces.
+//! Terry defines the guarantees over a server's writes, but a client sees only replies. Here a read
+//! *reflects* a write if its reply could have come from a replica that had the write:
+//! - With [`VersionOrder::Causal`], replicas keep siblings, so the reply must show the write or one that
+//!   replaces it. Tombstone siblings are invisible, so reflecting a delete that replaces the write also
+//!   counts.
+//! - With [`VersionOrder::LastWriteWins`], only one write is visible, and it must not be one that the write
+//!   in question replaces.
+//! - A delete is reflected unless it replaces every write of some returned value.
 //!
-//! If several writes wrote the value shown, the one that clears the reply is believed. An
-//! operation comes before another in a session if its reply arrived before the other's request
-//! left. Then:
-//! - *Read your writes*: a read reflects the acknowledged writes before it in its session.
-//! - *Monotonic reads*: a read reflects the writes shown by the reads before it in its session.
-//! - *Monotonic writes*: what shows a write reflects the acknowledged writes before it in its
-//!   session.
-//! - *Writes follow reads*: what shows a write reflects the writes shown by the reads before it
-//!   in its session.
+//! If several writes have the returned value, the checker assumes one that avoids a violation. An operation
+//! precedes another in a session if its reply arrived before the other was sent. The guarantees are:
+//! - *Read your writes*: a read reflects its session's earlier acknowledged writes.
+//! - *Monotonic reads*: a read reflects the writes that its session read earlier.
+//! - *Monotonic writes*: a read that shows a write reflects the writer's earlier acknowledged writes.
+//! - *Writes follow reads*: a read that shows a write reflects what the writer read earlier.
 //!
-//! Of what a session knows, a write replaced by a later one it knows is no longer asked for.
-//! The last two guarantees cannot be seen to break under `LastWriteWins`: a reply that shows the
-//! later write does not say what the replica thinks of the earlier one, and an order turned round
-//! by skewed clocks comes out as a stale read or a lost write instead.
+//! Once a session knows a write's replacement, only the replacement is required. Violations of the last two
+//! guarantees aren't observable under `LastWriteWins`, because a reply with the later write says nothing
+//! about the earlier one. Reordering by clock skew appears as a stale read or lost write instead.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -34,50 +29,42 @@ use super::lost::replaces_every_source;
 use super::order::{Supersession, VersionOrder};
 use super::table::{INITIAL, Read, RegisterContent, Table};
 
-/// A read that does not reflect an acknowledged write before it in its session.
+/// A read that misses an earlier acknowledged write from its own session.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct ForgottenWrite {
-    /// The session's own write.
     pub write: OperationId,
-    /// The read without it.
     pub read: OperationId,
 }
 
-/// A read that does not reflect what an earlier read of its session showed.
+/// A read that misses something an earlier read in its session returned.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct BackwardRead {
-    /// The read that showed more.
     pub earlier: OperationId,
-    /// The read that showed less.
     pub later: OperationId,
 }
 
-/// A reply that shows a write without what its session knew when it wrote.
+/// A read that shows a write but misses something the writer had already written or read.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct DetachedWrite {
     /// The earlier write, or the read that showed it.
     pub before: OperationId,
     /// The later write of the same session.
     pub write: OperationId,
-    /// The read, of any client, that shows the later without the earlier.
+    /// The offending read, which may be from any client.
     pub read: OperationId,
 }
 
-/// The violations of each guarantee: at most one a read for the first two, one a write for the
-/// others. An empty list means that the guarantee was not seen to break.
+/// The observed violations of each guarantee: at most one per read for the first two, and one per write for
+/// the others.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct SessionGuarantees {
-    /// Violations of read your writes.
     pub read_your_writes: Vec<ForgottenWrite>,
-    /// Violations of monotonic reads.
     pub monotonic_reads: Vec<BackwardRead>,
-    /// Violations of monotonic writes.
     pub monotonic_writes: Vec<DetachedWrite>,
-    /// Violations of writes follow reads.
     pub writes_follow_reads: Vec<DetachedWrite>,
 }
 
-/// Judges every client's session.
+/// Checks every client's session.
 #[must_use]
 pub fn session_guarantees(history: &KeyHistory, order: VersionOrder) -> SessionGuarantees {
     let table = Table::new(history);
@@ -110,7 +97,7 @@ struct Judge<'table> {
     relation: &'table Supersession,
     order: VersionOrder,
     deletes: Vec<usize>,
-    /// By write: the reads that show it and cannot have got what they show from another.
+    /// For each write, the reads with a value that could only have come from it.
     shown_by: BTreeMap<usize, Vec<usize>>,
 }
 
@@ -196,7 +183,7 @@ impl<'table> Judge<'table> {
         found.writes_follow_reads.extend(detached_from(seen));
     }
 
-    /// The latest thing known that the read does not reflect.
+    /// Returns the latest entry of `known` that the read doesn't reflect.
     fn first_not_reflected<'known>(
         &self,
         read: &Read<'_>,
@@ -238,8 +225,8 @@ impl<'table> Judge<'table> {
         })
     }
 
-    /// What a session knows from a reply: for each content shown, one of the writes of it. What
-    /// may have been there from the start, or was never written, obliges nobody.
+    /// Returns what a session learns from a read: the possible sources of each value. Values that may be
+    /// initial or were never written add no constraint.
     fn shown(&self, read: &Read<'_>) -> Vec<Known> {
         let oblige = |content: RegisterContent| {
             let any_of: Vec<usize> = self.table.sources(read, content).collect();
@@ -249,7 +236,7 @@ impl<'table> Judge<'table> {
         read.shown().into_iter().filter_map(oblige).collect()
     }
 
-    /// Adds to what is known, unless that follows from it, and drops what now follows.
+    /// Adds `new` unless it is already implied, and removes the entries it implies.
     fn learn(&self, known: &mut Vec<Known>, new: Known) {
         if known.iter().any(|old| self.implies(old, &new)) {
             return;
@@ -258,14 +245,14 @@ impl<'table> Judge<'table> {
         known.push(new);
     }
 
-    /// Whether a reply that reflects the one reflects the other, whichever writes these were.
+    /// Returns true if any reply that reflects `one` also reflects `other`.
     fn implies(&self, one: &Known, other: &Known) -> bool {
         one.any_of.iter().all(|&write| {
             other.any_of.iter().any(|&replaced| self.relation.is_or_replaces(write, replaced))
         })
     }
 
-    /// A client's operations with a reply, as the replies arrived.
+    /// Returns a client's successful operations in completion order.
     fn answered_steps(&self, client: u32) -> Vec<(u64, SessionStep)> {
         let mut steps: Vec<(u64, SessionStep)> = self
             .writes_of(client)
@@ -280,7 +267,7 @@ impl<'table> Judge<'table> {
         steps
     }
 
-    /// A client's operations, as they were invoked.
+    /// Returns a client's operations in invocation order.
     fn invoked_steps(&self, client: u32) -> Vec<(u64, SessionStep)> {
         let mut steps: Vec<(u64, SessionStep)> = self
             .writes_of(client)

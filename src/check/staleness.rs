@@ -48,21 +48,19 @@ fn missed_write<Id: Copy + Ord>(
     has_source.then_some(replacement.unwrap_or(newest).id)
 }
 
-/// A read that returned only what acknowledged writes had replaced before the read began: it had
-/// ended before one of them was asked for, or one of them names it in its context, though the two
-/// overlap. A register that may put overlapping writes into either order allows the latter.
+/// A read that returned only values already replaced by acknowledged writes when it began. A write replaces
+/// another if it started after the other ended, or has it in its context. The second case is stricter than a
+/// register, which may order overlapping writes either way.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct StaleRead {
-    /// Which read.
     pub read: OperationId,
-    /// The newest write that was complete when the read began; where that alone does not make the
-    /// read stale, the newest that names in its context what the read returned.
+    /// The newest write completed before the read began. If that alone doesn't make the read stale, the
+    /// newest write whose context covers the returned value.
     pub missed: OperationId,
 }
 
-/// Lists the reads that missed a write which was acknowledged before they began. Siblings count
-/// as stale only if all of them are: a reply that shows the newest write beside an older one did
-/// not miss it.
+/// Lists the reads that missed a write acknowledged before they began. A read with siblings is stale only if
+/// all of them are.
 #[must_use]
 pub fn stale_reads(history: &KeyHistory) -> Vec<StaleRead> {
     let table = Table::new(history);
@@ -73,7 +71,7 @@ pub fn stale_reads(history: &KeyHistory) -> Vec<StaleRead> {
         id,
     };
     let judge = |read: &Read<'_>| {
-        // One overwritten source says as much as all of them, so the index skips the rest.
+        // Checking one overwritten source is enough, so skip the rest.
         let sources = read.shown().into_iter().flat_map(|content| {
             table.current_sources(read, content).chain(table.sources(read, content).next())
         });
@@ -104,14 +102,13 @@ fn named_by(history: &KeyHistory, table: &Table<'_>) -> Vec<Vec<usize>> {
 /// An acknowledged write that a read missed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Missed {
-    /// The write.
     pub write: OpId,
-    /// How long before the read was asked its client had the acknowledgement.
+    /// The time from the write's acknowledgment to the start of the read.
     pub before: SimDuration,
 }
 
-/// The acknowledged write that a read missed, if it missed one. `initial` is what the key held
-/// before the first operation.
+/// Returns the acknowledged write that a read missed, if any. `initial` is the key's value before the first
+/// operation.
 #[must_use]
 pub fn missed_by(ledger: &Ledger, read: OpId, initial: Option<&Value>) -> Option<Missed> {
     let read = ledger.get(read)?;
@@ -140,7 +137,7 @@ pub fn missed_by(ledger: &Ledger, read: OpId, initial: Option<&Value>) -> Option
     Some(Missed { write, before: read.invoked_at.since(ledger.get(write)?.completed_at?) })
 }
 
-/// What an answer shows: each value, or that there is none.
+/// Returns the read's values, or a single `None` if it found nothing.
 fn shown(read: &OpRecord) -> Vec<Option<&Value>> {
     let values = read.record.iter().flat_map(|record| record.values());
     let mut shown: Vec<_> = values.map(Some).collect();

@@ -1,11 +1,10 @@
-//! A history made ready for judging: writes and reads apart, each with its interval on one line
-//! of positions, and the two questions that every checker asks answered quickly. Which writes can
-//! a read have got its value from? What is the newest write that was complete when it began?
+//! An index over a history. It separates writes from reads, gives each an interval, and answers the two
+//! queries every checker needs: which writes could a read have returned, and what was the newest completed
+//! write when it began?
 //!
-//! The initial value is write number 0, complete before everything, so no checker needs a case
-//! of its own for it. Writes whose outcome is unknown never complete here: they overlap all that
-//! follows, which is what "may take effect at any later time" means. What was refused, and reads
-//! without a reply, are left out.
+//! The initial value is write 0 and completes before everything else, so it needs no special case. Writes
+//! with an unknown outcome never complete, because they may take effect at any later time. Refused operations
+//! and unanswered reads are omitted.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -13,10 +12,10 @@ use super::history::{
     KeyHistory, Operation, OperationId, OperationKind, OperationOutcome, ValueId,
 };
 
-/// The completion of what never completes.
+/// The completion position of a write that never completes.
 pub(super) const NEVER: u64 = u64::MAX;
 
-/// The initial value's place among the writes.
+/// The initial value's index in the list of writes.
 pub(super) const INITIAL: usize = 0;
 
 /// What a register holds: one value or nothing.
@@ -25,11 +24,11 @@ pub(super) type RegisterContent = Option<ValueId>;
 #[derive(Clone, Debug)]
 pub(super) struct TableWrite {
     pub id: OperationId,
-    /// The client's number; the initial value has none.
+    /// `None` for the initial value.
     pub client: Option<u32>,
     pub content: RegisterContent,
     pub invoked: u64,
-    /// Where it stands in the order in which writes were made, before which none replaces another.
+    /// When the version was created. A write can only replace writes created earlier.
     pub made: u64,
     /// [`NEVER`] unless acknowledged.
     pub completed: u64,
@@ -51,7 +50,7 @@ pub(super) struct Read<'history> {
 }
 
 impl Read<'_> {
-    /// What a register must hold for this reply; `None` for siblings, which no register holds.
+    /// Returns the register content that this reply implies, or `None` if it has siblings.
     pub(super) fn content(&self) -> Option<RegisterContent> {
         match self.values.len() {
             0 => Some(None),
@@ -60,7 +59,7 @@ impl Read<'_> {
         }
     }
 
-    /// The contents the reply shows: each value, or nothing.
+    /// Returns the reply's values, or a single `None` if it found nothing.
     pub(super) fn shown(&self) -> Vec<RegisterContent> {
         if self.values.is_empty() {
             vec![None]
@@ -70,7 +69,7 @@ impl Read<'_> {
     }
 }
 
-/// A write among those of equal content, and the latest completion of these up to it.
+/// An entry in a list of writes with equal content, with the running maximum of their completions.
 #[derive(Clone, Copy, Debug)]
 struct ReadSource {
     write: usize,
@@ -84,7 +83,7 @@ pub(super) struct Table<'history> {
     /// In invocation order.
     pub reads: Vec<Read<'history>>,
     by_content: BTreeMap<RegisterContent, Vec<ReadSource>>,
-    /// Acknowledged writes by completion: (completed, the latest invoked of these up to here).
+    /// Acknowledged writes in completion order, as (completion, latest-invoked write so far).
     newest_by_completion: Vec<(u64, usize)>,
 }
 
@@ -110,15 +109,14 @@ impl<'history> Table<'history> {
         Self { writes, reads, by_content, newest_by_completion }
     }
 
-    /// The acknowledged write that was invoked last of those complete before `position`.
+    /// Returns the latest-invoked write acknowledged before `position`.
     pub(super) fn newest_complete_before(&self, position: u64) -> usize {
         let complete =
             self.newest_by_completion.partition_point(|&(completed, _)| completed < position);
         self.newest_by_completion[..complete].last().map_or(INITIAL, |&(_, newest)| newest)
     }
 
-    /// Every write of `content` that the read can have got it from, in invocation order: those
-    /// invoked before the reply arrived.
+    /// Returns the writes of `content` invoked before the read's reply arrived, in invocation order.
     pub(super) fn sources(
         &self,
         read: &Read<'_>,
@@ -127,8 +125,7 @@ impl<'history> Table<'history> {
         self.sources_until(read.completed, content).iter().map(|source| source.write)
     }
 
-    /// The sources that no acknowledged write had overwritten before the read began, the latest
-    /// invoked first.
+    /// Returns the sources that no acknowledged write had overwritten when the read began, newest first.
     pub(super) fn current_sources(
         &self,
         read: &Read<'_>,
@@ -151,7 +148,7 @@ impl<'history> Table<'history> {
     }
 }
 
-/// Zero is the initial value's position, so that of an event is one more than its sequence number.
+/// Converts a sequence number to a position. Position 0 is reserved for the initial value.
 pub(super) const fn position(sequence: u64) -> u64 {
     sequence + 1
 }

@@ -1,21 +1,20 @@
-//! The near-linear way to decide linearizability when each read's write is known, after Gibbons &
-//! Korach, "Testing shared memories" (SIAM Journal on Computing, 1997).
+//! Decides linearizability in near-linear time when each read's write is known, following Gibbons & Korach,
+//! "Testing shared memories" (SIAM Journal on Computing, 1997). This keeps histories of ten thousand
+//! operations out of the exponential search.
 //!
-//! A write and the reads that got its value are a cluster, and a register passes through whole
-//! clusters, one after the other. A cluster must come before another if one of its operations
-//! ended before one of the other began: if its earliest end lies before the other's latest
-//! beginning. Between these two points lies the cluster's zone. If the end comes first the zone
-//! runs forward, and the register must hold this value throughout it; otherwise the zone runs
-//! backward, and there is some point in it where the whole cluster fits. So an order exists
-//! unless two forward zones overlap or a backward zone lies within a forward one, and the
-//! clusters by the lower ends of their zones are such an order.
+//! A *cluster* is a write plus the reads that returned its value. Clusters can't interleave, and one must
+//! precede another if its earliest end is before the other's latest start. A cluster's *zone* is the interval
+//! between its own earliest end and latest start. If the end comes first, it is a forward zone, and the
+//! register must hold the value throughout. Otherwise it is a backward zone, and the whole cluster can take
+//! effect at one point inside it.
 //!
-//! Without this, a history of ten thousand operations would be at the mercy of the search.
+//! An order exists unless two forward zones overlap or a forward zone contains a backward one. Sorting the
+//! clusters by the lower ends of their zones gives that order.
 
 use super::linearizable::{Access, Attribution, Replies};
 use super::table::{INITIAL, NEVER, Table};
 
-/// A write with the reads that got its value, as far as the history is looked at.
+/// A write and the reads that returned its value, within the prefix being checked.
 struct ZoneCluster {
     write: usize,
     reads: Vec<usize>,
@@ -41,14 +40,13 @@ impl ZoneCluster {
     }
 }
 
-/// The longest beginning of the history that has an order: the order, and the number of replies
-/// in that beginning.
+/// Returns an order for the longest linearizable prefix, and the number of replies in it.
 pub(super) fn longest_order(table: &Table<'_>, replies: &Replies) -> (Vec<Access>, usize) {
     let clusters_until = |answered: usize| clusters(table, replies, answered);
     let mut answered = replies.possible;
     let mut ordered = clusters_until(answered);
     if !fit(&ordered) {
-        // A beginning of what has an order has one too, so the longest can be found by halving.
+        // Linearizability is prefix-closed, so binary search finds the longest prefix.
         let mut too_long = answered;
         answered = 0;
         while too_long - answered > 1 {
@@ -64,7 +62,7 @@ pub(super) fn longest_order(table: &Table<'_>, replies: &Replies) -> (Vec<Access
     (ordered.iter().flat_map(events).collect(), answered)
 }
 
-/// The clusters that the first replies make up, by the lower ends of their zones.
+/// Builds the clusters for the first `answered` replies, sorted by the lower ends of their zones.
 fn clusters(table: &Table<'_>, replies: &Replies, answered: usize) -> Vec<ZoneCluster> {
     let mut of_write: Vec<ZoneCluster> = table
         .writes
@@ -95,13 +93,13 @@ fn clusters(table: &Table<'_>, replies: &Replies, answered: usize) -> Vec<ZoneCl
     // A write still running that no read has seen need not have taken effect.
     let mut clusters: Vec<ZoneCluster> =
         of_write.into_iter().filter(|cluster| cluster.earliest_end != NEVER).collect();
-    // At one point a request comes before a reply, so a backward zone that begins where a forward
-    // one begins is outside it: it goes first.
+    // On a tie, requests come before replies. A backward zone that starts together with a forward zone is
+    // therefore outside it and goes first.
     clusters.sort_by_key(|cluster| (cluster.lower_end(), cluster.runs_forward()));
     clusters
 }
 
-/// Whether no forward zone overlaps another or contains a backward one.
+/// Returns true if no forward zone overlaps another or contains a backward one.
 fn fit(by_lower_end: &[ZoneCluster]) -> bool {
     let mut reached = 0;
     for cluster in by_lower_end {
@@ -117,7 +115,7 @@ fn fit(by_lower_end: &[ZoneCluster]) -> bool {
     true
 }
 
-/// A cluster's operations: the write, unless it is the initial value, then the reads as they began.
+/// Returns a cluster's write (unless it is the initial value), then its reads in invocation order.
 fn events(cluster: &ZoneCluster) -> Vec<Access> {
     let mut reads = cluster.reads.clone();
     reads.sort_unstable();

@@ -1,16 +1,13 @@
-//! Probabilistically bounded staleness: how stale a read of a partial quorum may be (Bailis,
-//! Venkataraman, Franklin, Hellerstein and Stoica, VLDB 2012).
+//! Probabilistically bounded staleness: how stale a partial-quorum read can be (Bailis, Venkataraman,
+//! Franklin, Hellerstein and Stoica, VLDB 2012).
 //!
-//! With R + W at most N a read may miss the last write. How often it does is what an operator who
-//! chooses R = W = 1 needs to know, and what "eventually" does not say. This file has the closed
-//! form, in which a quorum is any set of its size with equal probability and grows no further after
-//! the write. Its result is a bound: a real write goes on to all N replicas. How soon those have it
-//! is a question of latencies: [`Race`] answers it for one write and one read (the paper's WARS
-//! model), and [`LatencyFit`] draws latencies from the distributions that the paper measured, or
-//! makes a table of them for the network.
+//! With R + W <= N, a read may miss the last write, and an operator needs to know how often. This file has
+//! the closed form, which assumes that quorums are uniformly random and a write reaches only W replicas. That
+//! gives a bound, because real writes go on to all N. How fast they do depends on latency: [`Race`] models
+//! one write and one read (the paper's WARS model), and [`LatencyFit`] provides the paper's measured
+//! distributions.
 //!
-//! There are no floats here: probabilities are whole numbers of [`ONE`] parts, latencies whole
-//! nanoseconds.
+//! All arithmetic uses integers. Probabilities are scaled by [`ONE`], and latencies are in nanoseconds.
 
 mod latency;
 mod wars;
@@ -18,13 +15,13 @@ mod wars;
 pub use latency::LatencyFit;
 pub use wars::{Legs, Race, Runners};
 
-/// The probability 1: probabilities are counted in parts of 10^18.
+/// Probability 1 in fixed point.
 pub const ONE: u64 = 1_000_000_000_000_000_000;
 
-/// The probability that a read of `r` of `n` replicas returns one of the last `k` versions, each of
-/// which was written to `w` replicas: `1 - (C(n - w, r) / C(n, r))^k`, in parts of [`ONE`].
+/// Returns the probability that reading `r` of `n` replicas finds one of the last `k` versions, each written
+/// to `w` replicas: `1 - (C(n - w, r) / C(n, r))^k`, scaled by [`ONE`].
 ///
-/// The error of rounding is below `n + k` parts. Returns `None` if `r` or `w` is above `n`.
+/// The rounding error is below `n + k` units. Returns `None` if `r` or `w` exceeds `n`.
 #[must_use]
 pub fn within_versions(n: u16, r: u16, w: u16, k: u16) -> Option<u64> {
     if r > n || w > n {
@@ -35,21 +32,21 @@ pub fn within_versions(n: u16, r: u16, w: u16, k: u16) -> Option<u64> {
     Some(ONE - power)
 }
 
-/// `C(n - w, r) / C(n, r)`: no replica of the read was in the write. As a product of ratios, which
-/// stays small where the binomials do not.
+/// Returns `C(n - w, r) / C(n, r)`, the probability that the quorums don't overlap. Multiplies ratios,
+/// because the binomials would overflow.
 fn missed_one(n: u16, r: u16, w: u16) -> u64 {
     if r > n - w {
         return 0;
     }
     (0..r).fold(ONE, |missed, place| {
         let scaled = u128::from(missed) * u128::from(n - w - place);
-        // A ratio of at most one, so it fits again.
+        // The ratio is at most one, so the result fits in a `u64`.
         (scaled / u128::from(n - place)) as u64
     })
 }
 
 fn product(a: u64, b: u64) -> u64 {
-    // Both at most one, so the product is too.
+    // Both factors are at most one, so the product fits.
     (u128::from(a) * u128::from(b) / u128::from(ONE)) as u64
 }
 

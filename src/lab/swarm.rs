@@ -1,10 +1,11 @@
-//! Swarm tests: a seed draws a cluster, a network, faults and a workload, and a run of them must
-//! keep every promise. After TigerBeetle's simulator a run has two phases. In the first, anything
-//! may break, and safety must hold: nothing stored is lost, nothing acknowledged is missed by an
-//! overlapping quorum, no clock goes back, no message gets lost track of. In the second, all is
-//! mended, and the cluster must come to rest, bring every hint home and agree, in bounded time.
+//! Swarm testing: a seed generates a cluster, a network, faults and a workload, and the run must satisfy
+//! every invariant. As in TigerBeetle's simulator, a run has two phases.
 //!
-//! A seed that fails is a run that can be repeated, opened in the page, and kept as a scenario.
+//! The safety phase injects faults. Stored data must survive, overlapping quorums must see acknowledged
+//! writes, vector clocks must not go backward, and every message must be accounted for. The liveness phase
+//! heals all faults. The cluster must then go idle, deliver its hints and converge in bounded time.
+//!
+//! A failing seed can be replayed, opened in the page and saved as a scenario.
 
 mod acknowledged;
 mod acts;
@@ -26,7 +27,7 @@ pub mod stale;
 mod trees;
 
 pub use failure::Failure;
-pub use observer::{Kept, Observer, Violation};
+pub use observer::{CheckResult, Observer, Violation};
 
 use crate::dynamo::ids::NodeId;
 use crate::scenario::{self, Scenario};
@@ -36,7 +37,7 @@ use crate::sim::trace::{Trace, fingerprint};
 use crate::sim::world::{Health, World};
 use crate::time::{SimDuration, SimTime};
 use acknowledged::Acknowledgements;
-use acts::Mood;
+use acts::Workload;
 use dice::Dice;
 use further::Further;
 use kept_writes::ToldToFollow;
@@ -45,98 +46,96 @@ use reached::Reached;
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
-/// How often the messages of a run are counted.
+/// How often to check that every message is accounted for.
 const STEPS_BETWEEN_COUNTS: u64 = 16;
 
-/// A run while it is watched.
-struct Universe {
+/// A run together with its invariant checkers.
+struct Harness {
     world: World,
     trace: Trace,
     observer: Observer,
     reached: Reached,
     one_rule: OneRule,
-    /// What acknowledgements mean, where that is looked at.
+    /// Set only in runs with extra faults.
     acknowledged: Option<Acknowledgements>,
     commands: Vec<(SimTime, Command)>,
-    /// How messages travel once all is mended.
+    /// The original network conditions, restored for the liveness phase.
     network: Option<Network>,
-    /// The world at some earlier times, for disks that are set back.
+    /// Snapshots to restore disks from.
     earlier: Vec<(SimTime, World)>,
-    /// Nodes that are gone for good: those that were down when they were replaced under their own name.
-    /// Others come back, and find that they are no members any more.
-    buried: BTreeSet<NodeId>,
-    /// Nodes with a disk of an earlier time that nothing but an operator brings up to date: leaders of
-    /// all keys, and replicas where each key has a leader and nobody compares copies.
-    set_back: BTreeSet<NodeId>,
-    /// Who may give up writes, where one node leads all keys.
+    /// Nodes that never restart, because they were replaced under the same name while down. Other replaced
+    /// nodes restart and discover that they are no longer members.
+    retired: BTreeSet<NodeId>,
+    /// Restored nodes that need an operator to catch up: single leaders, and replicas in leader-per-partition
+    /// clusters without anti-entropy.
+    restored_nodes: BTreeSet<NodeId>,
     told_to_follow: ToldToFollow,
 }
 
-/// Runs a seed and returns how many steps it took.
+/// Runs a seed and returns the number of steps.
 ///
 /// # Errors
-/// A promise was broken.
+/// Fails if an invariant is violated.
 pub fn run(seed: u64) -> Result<u64, Box<Failure>> {
     run_with(seed, None)
 }
 
-/// Runs a seed with further trouble, in half of the universes, and holds it to what an acknowledgement
-/// means.
+/// Runs a seed like [`run`], but half of the seeds also get extra faults and acknowledgment checks.
 ///
 /// # Errors
-/// A promise was broken.
+/// Fails if an invariant is violated.
 pub fn run_further(seed: u64) -> Result<u64, Box<Failure>> {
     run_with(seed, Further::draw(seed))
 }
 
-/// What a seed's run did, in one number: a change of the engine that changes no run leaves it.
+/// Returns the fingerprint of a seed's run. A pure refactoring of the engine doesn't change it.
 pub fn fingerprint_of(seed: u64, further: bool) -> u64 {
     fingerprint(trace_of(seed, further).events())
 }
 
-/// Runs a seed and returns its trace, up to the first broken promise.
+/// Runs a seed and returns its trace, up to the first violation.
 pub fn trace_of(seed: u64, further: bool) -> Trace {
     let further = if further { Further::draw(seed) } else { None };
     play(seed, further.as_ref()).1.trace
 }
 
 fn run_with(seed: u64, further: Option<Further>) -> Result<u64, Box<Failure>> {
-    let (scenario, universe, outcome) = play(seed, further.as_ref());
-    outcome.map(|()| universe.world.steps()).map_err(|violation| {
-        let events = universe.trace.events();
-        let mut failure = Failure::new(seed, violation, &scenario, &universe.commands, events);
+    let (scenario, harness, outcome) = play(seed, further.as_ref());
+    outcome.map(|()| harness.world.steps()).map_err(|violation| {
+        let events = harness.trace.events();
+        let mut failure = Failure::new(seed, violation, &scenario, &harness.commands, events);
         failure.is_further = further.is_some();
         Box::new(failure)
     })
 }
 
-fn play(seed: u64, further: Option<&Further>) -> (Scenario, Universe, Kept) {
+fn play(seed: u64, further: Option<&Further>) -> (Scenario, Harness, CheckResult) {
     let mut dice = Dice::new(seed);
     let drawn = cluster::draw(seed, further, &mut dice);
     let scenario = scenario::parse(&drawn.scenario).unwrap_or_else(|error| {
-        panic!("seed {seed} draws a bad scenario: {error}\n{}", drawn.scenario)
+        panic!("seed {seed} generated an invalid scenario: {error}\n{}", drawn.scenario)
     });
-    let mut universe = Universe::new(&scenario);
-    universe.acknowledged = further.map(|_| Acknowledgements::default());
-    let mood = Mood::draw(&drawn, &mut dice);
+    let mut harness = Harness::new(&scenario);
+    harness.acknowledged = further.map(|_| Acknowledgements::default());
+    let workload = Workload::draw(&drawn, &mut dice);
     let checks_silence = dice.percent(25);
-    let mut outcome = universe.be_troubled(&mood, further, &mut dice);
-    if outcome.is_ok() && !drawn.loses_for_ever {
-        outcome = universe.recover().and_then(|()| universe.check_deletes());
+    let mut outcome = harness.run_safety_phase(&workload, further, &mut dice);
+    if outcome.is_ok() && !drawn.is_lossy {
+        outcome = harness.recover().and_then(|()| harness.check_deletes());
         if outcome.is_ok() && checks_silence {
-            outcome = universe.check_silence();
+            outcome = harness.check_silence();
         }
     }
     if outcome.is_ok() && drawn.reads_leader {
-        outcome = universe.check_linearizable().and_then(|()| universe.check_shown());
+        outcome = harness.check_linearizable().and_then(|()| harness.check_shown());
     }
     if outcome.is_ok() {
-        outcome = universe.check_staleness();
+        outcome = harness.check_staleness();
     }
-    (scenario, universe, outcome)
+    (scenario, harness, outcome)
 }
 
-impl Universe {
+impl Harness {
     fn new(scenario: &Scenario) -> Self {
         let network = scenario.setup().network.as_ref();
         let duplicates = network.is_some_and(|network| network.duplicate.of > 0);
@@ -150,14 +149,19 @@ impl Universe {
             commands: Vec::new(),
             network: network.cloned(),
             earlier: Vec::new(),
-            buried: BTreeSet::new(),
-            set_back: BTreeSet::new(),
+            retired: BTreeSet::new(),
+            restored_nodes: BTreeSet::new(),
             told_to_follow: ToldToFollow::default(),
         }
     }
 
-    /// The first phase: anything may happen.
-    fn be_troubled(&mut self, mood: &Mood, further: Option<&Further>, dice: &mut Dice) -> Kept {
+    /// Runs random operations and faults.
+    fn run_safety_phase(
+        &mut self,
+        workload: &Workload,
+        further: Option<&Further>,
+        dice: &mut Dice,
+    ) -> CheckResult {
         let acts = dice.between(5, 110);
         let pace = *dice.pick(&[2_000, 20_000, 80_000]);
         let mut at = SimTime::ZERO;
@@ -170,45 +174,50 @@ impl Universe {
                 self.earlier.push((as_of, self.world.clone()));
             }
             self.run_to(at)?;
-            for command in self.next_act(mood, further, dice) {
+            for command in self.next_act(workload, further, dice) {
                 self.act(at, command)?;
             }
         }
         self.observer.check_messages(&self.world)
     }
 
-    fn next_act(&self, mood: &Mood, further: Option<&Further>, dice: &mut Dice) -> Vec<Command> {
+    fn next_act(
+        &self,
+        workload: &Workload,
+        further: Option<&Further>,
+        dice: &mut Dice,
+    ) -> Vec<Command> {
         let Some(further) = further else {
-            return acts::act(mood, &self.world, self.trace.events(), dice);
+            return acts::act(workload, &self.world, self.trace.events(), dice);
         };
-        if let Some(commands) = further.act(mood, &self.world, &self.earlier, dice) {
+        if let Some(commands) = further.act(workload, &self.world, &self.earlier, dice) {
             return commands;
         }
-        let mut commands = acts::act(mood, &self.world, self.trace.events(), dice);
+        let mut commands = acts::act(workload, &self.world, self.trace.events(), dice);
         for command in &mut commands {
             if let Command::Invoke(invocation) = command {
-                further.vary(invocation, mood, &self.world, dice);
+                further.vary(invocation, workload, &self.world, dice);
             }
         }
         commands
     }
 
-    /// Does something, after what is due before it. Who is gone for good is not switched on again.
-    fn act(&mut self, at: SimTime, mut command: Command) -> Kept {
+    /// Applies a command after all events due by `at`. Never restarts a retired node.
+    fn act(&mut self, at: SimTime, mut command: Command) -> CheckResult {
         if let Command::Restart(nodes) = &mut command {
-            nodes.retain(|node| !self.buried.contains(node));
+            nodes.retain(|node| !self.retired.contains(node));
         }
         if let Command::Replace(old, name) = &command {
             let is_down = self.world.hosts()[usize::from(old.0)].health == Health::Down;
             if is_down && self.world.names().node(*old) == name {
-                self.buried.insert(*old);
+                self.retired.insert(*old);
             }
         }
         self.run_to(at)?;
         if let Command::Restore(disks) = &command {
             let mut nodes = disks.nodes();
             nodes.retain(|node| self.stays_behind(*node));
-            self.set_back.extend(nodes);
+            self.restored_nodes.extend(nodes);
         }
         let at = at.max(self.world.now());
         self.commands.push((at, command.clone()));
@@ -218,36 +227,36 @@ impl Universe {
         self.observe(before)
     }
 
-    /// Lets happen what is due up to a time.
-    fn run_to(&mut self, time: SimTime) -> Kept {
+    /// Processes all events due by `time`.
+    fn run_to(&mut self, time: SimTime) -> CheckResult {
         while self.world.next_event_at().is_some_and(|next| next <= time) {
             self.step()?;
         }
         Ok(())
     }
 
-    fn step(&mut self) -> Kept {
+    fn step(&mut self) -> CheckResult {
         let (before, world) = (self.trace.events().len(), self.to_compare());
         self.world.step(&mut self.trace);
         self.check_kept_writes(world.as_ref(), before)?;
         self.observe(before)
     }
 
-    /// Reads are stale as they end if and only if the verdict says so when all is over.
-    fn check_staleness(&self) -> Kept {
+    /// Checks that live stale-read detection agrees with the final verdict.
+    fn check_staleness(&self) -> CheckResult {
         let compared = stale::compare(self.trace.events(), &self.world, |_| None);
         compared.map(|_| ()).map_err(|detail| Violation::new("stale", detail))
     }
 
-    /// Checks what happened after so many events.
-    fn observe(&mut self, before: usize) -> Kept {
+    /// Checks the trace events from index `before` on.
+    fn observe(&mut self, before: usize) -> CheckResult {
         self.observer.observe(&self.trace.events()[before..], &self.world)?;
         self.reached.observe(&self.trace.events()[before..], &self.world)?;
         self.one_rule.observe(&self.trace.events()[before..], &self.world)?;
         if let Some(acknowledged) = &mut self.acknowledged {
             acknowledged.observe(&self.trace.events()[before..], &self.world)?;
         }
-        self.check_ends(before)?;
+        self.check_hint_expiry(before)?;
         if self.world.steps().is_multiple_of(STEPS_BETWEEN_COUNTS) {
             self.observer.check_messages(&self.world)?;
         }
@@ -260,11 +269,11 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_a_failure_prints_is_the_run_that_failed() {
+    fn a_failure_report_reproduces_the_run() {
         for seed in 0..64 {
-            let (scenario, universe, _) = play(seed, None);
-            let (commands, events) = (&universe.commands, universe.trace.events());
-            let violation = Violation::new("none", "as if");
+            let (scenario, harness, _) = play(seed, None);
+            let (commands, events) = (&harness.commands, harness.trace.events());
+            let violation = Violation::new("none", "placeholder");
             let failure = Failure::new(seed, violation, &scenario, commands, events);
             let saved = scenario::parse(&failure.scenario).expect("a saved run is well formed");
             let again = scenario::play(&saved).history;

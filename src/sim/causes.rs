@@ -67,7 +67,7 @@ impl TraceEvent {
         }
     }
 
-    /// Returns the silence behind this suspicion.
+    /// Returns the time-out or last gossip message that led to this suspicion.
     fn silence<'a>(&self, past: &'a [Self], node: NodeId, peer: NodeId) -> Option<&'a Self> {
         let trigger = find(past, self.cause?)?;
         if trigger.kind == TraceKind::Fired(node, Timer::Gossip) {

@@ -1,6 +1,5 @@
-//! A client: it asks one node at a time, keeps what the last reply for a key held, and sends that
-//! back as the context of its next write. It sees nothing of the cluster but replies, and learns
-//! of a dead coordinator only by waiting in vain.
+//! A simulated client. It contacts one node at a time, remembers the last reply per key, and uses that as the
+//! context of its next write. It sees only replies, so it detects a dead coordinator by timing out.
 
 use super::random::Stream;
 use crate::dynamo::clock::VectorClock;
@@ -13,90 +12,76 @@ use crate::time::SimTime;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-/// What a client asked for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum OpKind {
-    /// A read.
     Get,
-    /// A write.
     Put,
     /// A write of a tombstone.
     Delete,
 }
 
-/// A request that the client waits for.
+/// A request awaiting a reply.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Pending {
-    /// What it asked for.
     pub kind: OpKind,
-    /// Of which key.
     pub key: KeyId,
-    /// The node it asked last.
+    /// The node handling the current attempt.
     pub asked: NodeId,
-    /// When it asked first.
+    /// When the first attempt started.
     pub invoked_at: SimTime,
-    /// What it asks.
     pub request: Rc<ClientRequest>,
-    /// The nodes it asked before, in vain.
+    /// The nodes already tried without success.
     pub tried: Vec<NodeId>,
-    /// Whether it was told whom to ask: then it asks nobody else.
+    /// Whether the command named the coordinator. If so, the client tries no other node.
     pub is_named: bool,
-    /// Whether anything was sent: what was sent may happen, whatever the client hears.
+    /// Whether any attempt was sent. A sent request may take effect even without a reply.
     pub has_sent: bool,
 }
 
 impl Pending {
-    /// How it ends if no answer comes.
     #[must_use]
     pub fn outcome_without_answer(&self) -> Outcome {
         if self.has_sent { Outcome::Unknown } else { Outcome::Unavailable }
     }
 }
 
-/// How the last request ended.
+/// The result of a finished request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Ended {
-    /// The operation.
     pub op: OpId,
-    /// What it asked for.
     pub kind: OpKind,
-    /// Of which key.
     pub key: KeyId,
-    /// How it ended.
     pub outcome: Outcome,
 }
 
-/// A client's state.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Client {
-    /// Its number.
     pub id: ClientId,
-    /// What it waits for.
     pub pending: BTreeMap<OpId, Pending>,
-    /// What the last reply for a key held; an empty record where there was nothing.
+    /// The last reply per key. The record is empty if the key wasn't found.
     pub held: BTreeMap<KeyId, Rc<Record>>,
     /// How its last request ended.
     pub ended: Option<Ended>,
-    /// The nodes that left it waiting in vain.
+    /// Tracks the nodes that timed out.
     pub failure_detector: Beliefs,
-    /// Who takes writes, as far as a refusal told it.
+    /// The leader named in the last `NotLeader` reply.
     pub leader: Option<NodeId>,
-    /// How far its wall clock is off, in microseconds. One that is off stamps its own writes, as
-    /// Cassandra's drivers do; else the coordinator stamps them.
+    /// The wall clock's offset in microseconds. A skewed client timestamps its own writes, as Cassandra's
+    /// drivers do. Otherwise the coordinator does.
     pub skew_us: i64,
-    /// Chance for picking coordinators.
+    /// The random stream for picking coordinators.
     pub stream: Stream,
 }
 
 impl Client {
-    /// The context of a key: what the last reply knew.
+    /// Returns the clock from the last reply for this key.
     #[must_use]
     pub fn context(&self, key: KeyId) -> VectorClock {
         self.held.get(&key).map(|record| record.clock.clone()).unwrap_or_default()
     }
 
-    /// What a merge of the siblings that it holds would write: a cart of all their items (section
-    /// 4.4: an "add to cart" is never lost, and a deleted item can resurface).
+    /// Merges the key's siblings into one cart with all their items (Dynamo section 4.4: an "add to cart" is
+    /// never lost, but a deleted item can resurface).
     #[must_use]
     pub fn union(&self, key: KeyId) -> Value {
         let mut items: Vec<&str> = Vec::new();
@@ -111,20 +96,19 @@ impl Client {
         Value::cart(items)
     }
 
-    /// What its wall clock shows, in microseconds.
     #[must_use]
     pub fn wall_clock_us(&self, now: SimTime) -> i64 {
         i64::try_from(now.as_us()).unwrap_or(i64::MAX).saturating_add(self.skew_us)
     }
 
-    /// The timestamp that it gives its writes itself.
+    /// Returns a client-side timestamp if the client's clock is skewed.
     #[must_use]
     pub fn stamp_us(&self, now: SimTime) -> Option<i64> {
         (self.skew_us != 0).then(|| self.wall_clock_us(now))
     }
 
-    /// Takes a reply. False if it was not waited for any more: what another node than the one asked
-    /// last has to say is of use only if the request was done.
+    /// Handles a reply. Returns false if it is ignored because the request has ended or it reports the
+    /// failure of an earlier attempt.
     pub fn take(&mut self, reply: &ClientReply) -> bool {
         let Some(pending) = self.pending.get(&reply.op) else { return false };
         let is_of_last = pending.request.attempt == reply.attempt;
@@ -146,8 +130,8 @@ impl Client {
         true
     }
 
-    /// The leader for a write, if this client knows it; else one of those it may ask that did not
-    /// leave it waiting, by chance; any of them if all did.
+    /// Picks a coordinator: the known leader for a write, or else a random allowed node. Avoids suspects
+    /// unless all nodes are suspected.
     pub fn pick(
         &mut self,
         kind: OpKind,

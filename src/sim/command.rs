@@ -1,4 +1,4 @@
-//! What a user, a script or a link does to the universe. A run is its setup and a list of these.
+//! Commands from a user, a script or a shared link. A run is a setup plus a list of commands.
 
 mod restoration;
 mod text;
@@ -24,90 +24,79 @@ use std::rc::Rc;
 /// Which context a write sends.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum WriteContext {
-    /// What the client's last reply for the key held.
+    /// The clock from the client's last reply for the key.
     Last,
-    /// This clock; an empty one is a blind write.
+    /// An explicit clock. An empty clock makes a blind write.
     Given(VectorClock),
 }
 
-/// How a client makes one value of siblings.
+/// How a client merges siblings into one value.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum MergeRule {
     /// All items of all siblings.
     Union,
-    /// This value.
     Keep(Value),
 }
 
-/// What a client is told to do.
+/// An operation for a client to perform.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ClientOp {
-    /// Read.
     Get {
-        /// Only from these nodes, where given.
+        /// If set, read only from these nodes.
         contact: Option<Vec<NodeId>>,
-        /// Only these cells, where given.
+        /// If set, read only these cells.
         cells: Option<CellNames>,
     },
-    /// Write; a tombstone deletes.
+    /// A write, or a delete if the value is a tombstone.
     Put {
-        /// What.
         value: Value,
-        /// Superseding what.
         context: WriteContext,
-        /// By this wall clock, where given.
+        /// An explicit wall-clock timestamp.
         timestamp_us: Option<i64>,
-        /// For so long from there, where it is not for ever.
+        /// Time to live. `None` means the value never expires.
         ttl: Option<SimDuration>,
     },
-    /// Write the merge of the siblings it holds, with their merged context.
+    /// Merges the client's siblings and writes the result with their combined context.
     Merge(MergeRule),
 }
 
-/// A client's act.
+/// One client operation on one key.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Invocation {
-    /// Who.
     pub client: ClientId,
-    /// On which key.
     pub key: Rc<str>,
-    /// Through which coordinator; the client picks one where none is given.
+    /// The coordinator. If `None`, the client picks one.
     pub via: Option<NodeId>,
-    /// What.
     pub operation: ClientOp,
-    /// Answers needed, where this request differs from the cluster's R or W.
+    /// Per-request overrides of the cluster's R or W.
     pub needed: Needed,
 }
 
-/// A version that is there from the start.
+/// A version stored directly on nodes, as initial data.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Seed {
-    /// The key.
     pub key: Rc<str>,
-    /// What it holds.
     pub value: Value,
-    /// Where; on all primaries where not given.
+    /// The nodes to store it on. Defaults to all primaries.
     pub on: Option<Vec<NodeId>>,
-    /// Its clock.
     pub clock: VectorClock,
-    /// The last event of that clock.
+    /// The latest event in `clock`.
     pub dot: Option<Dot>,
-    /// Its timestamp in microseconds.
     pub timestamp_us: i64,
 }
 
 impl Seed {
-    /// The timestamp of one that brings none: older than that of any write.
+    /// The default timestamp, older than any write's.
     pub const OLDEST_US: i64 = i64::MIN;
 
-    /// True if of two that are there before the first operation this is what their key held.
+    /// Returns true if this seed wins over `other` as the key's initial value.
     #[must_use]
     pub fn is_newer_than(&self, other: &Self) -> bool {
         let order = (self.timestamp_us, self.clock.dominates(&other.clock));
         order > (other.timestamp_us, false)
     }
 
-    /// The version that is there: its context is its clock without its own event.
+    /// Builds the version to store. Its context is the seed's clock minus its dot.
     #[must_use]
     pub fn version(&self, versioning: Versioning, origin: OpId, now: SimTime) -> Version {
         if versioning == Versioning::LastWriteWins {
@@ -132,75 +121,71 @@ impl Seed {
     }
 }
 
-/// What is done to the universe.
+/// An external action on the simulation.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Command {
-    /// A client acts.
     Invoke(Invocation),
-    /// Data is there.
+    /// Stores initial data.
     Seed(Seed),
-    /// Nodes lose memory and timers and keep what is stored.
+    /// Crashes the nodes: memory and timers are lost, stored data stays.
     Crash(Vec<NodeId>),
-    /// Crashed nodes come back.
     Restart(Vec<NodeId>),
-    /// Stored data is lost: of one key, or all.
+    /// Erases the nodes' stored data, for one key or for all keys.
     Wipe(Vec<NodeId>, Option<Rc<str>>),
-    /// The disks of nodes that are down are as they were.
+    /// Restores the disks of crashed nodes to an earlier state.
     Restore(Restoration),
-    /// Nodes stall.
     Pause(Vec<NodeId>),
-    /// Stalled nodes go on.
     Resume(Vec<NodeId>),
-    /// These groups cannot reach each other.
+    /// Cuts the groups off from each other.
     Partition(Vec<Vec<Endpoint>>),
-    /// The first cannot reach the second.
+    /// Blocks messages from the first group to the second (a one-way partition).
     Cut(Vec<Endpoint>, Vec<Endpoint>),
-    /// All partitions end.
+    /// Heals all partitions.
     Heal,
-    /// These ends reach everyone again and are reached by all; what else is cut stays so.
+    /// Reconnects these endpoints in both directions. Other cuts remain.
     HealEnds(Vec<Endpoint>),
-    /// A link gets a rule.
+    /// Adds a link rule.
     Link(LinkRule),
-    /// A link loses its rules.
+    /// Removes all rules from a link.
     ClearLink(Endpoint, Endpoint),
-    /// Every message between nodes is held back from now on.
+    /// Starts holding every message between nodes.
     HoldAll,
-    /// That ends, and what waits for it goes on.
+    /// Ends `HoldAll` and releases the messages it held.
     ReleaseAll,
-    /// Messages travel so from now on, those that are sent.
+    /// Changes the network conditions for messages sent from now on.
     Network(Box<Network>),
-    /// A node believes a peer to be down.
+    /// Makes the first node suspect the second.
     Suspect(NodeId, NodeId),
-    /// A node believes a peer to be up.
+    /// Makes the first node stop suspecting the second.
     Trust(NodeId, NodeId),
-    /// A wall clock is off by this many microseconds.
+    /// Sets a wall clock's offset, in microseconds.
     Skew(Endpoint, i64),
-    /// New nodes of these names join.
+    /// Adds nodes with these names.
     Join(Vec<Rc<str>>),
-    /// Nodes leave for good.
+    /// Removes the nodes permanently.
     Leave(Vec<NodeId>),
-    /// An empty node of this name, which may be its own, takes a node's place for good.
+    /// Replaces a node with an empty one, which may reuse its name.
     Replace(NodeId, Rc<str>),
-    /// The cluster works so from now on.
+    /// Replaces the cluster's policy.
     Set(Box<Policy>),
-    /// A message that is on its way or held arrives now.
+    /// Delivers an in-flight or held message now.
     Deliver(FlightId),
-    /// A message that is on its way or held never arrives.
+    /// Drops an in-flight or held message.
     Drop(FlightId),
-    /// Something is done to a message that is on its way or held.
+    /// Holds, releases, duplicates or delays a message.
     Handle(FlightId, Handling),
-    /// The coordinator gives up now.
+    /// Times the request out now.
     TimeOut(OpId),
-    /// The coordinator stops waiting for stragglers and does what follows a read.
+    /// Makes the coordinator stop waiting for late replies and run follow-up work such as read repair.
     Finish(OpId),
-    /// The first brings the second's hinted data home.
+    /// Runs hinted handoff from the first node to the second.
     HandOff(NodeId, NodeId),
-    /// A node becomes the leader; if true, the old one steps down even where it cannot hear of it.
+    /// Makes a node the leader. The flag fences the old leader: it steps down even if unreachable.
     Promote(NodeId, bool),
-    /// The first drops what it holds and takes what the second does, which leads.
+    /// Makes the first node discard its data and resync from the second, its leader.
     Follow(NodeId, NodeId),
-    /// The first compares all it holds with the second, and they mend what differs.
+    /// Makes the first node start an anti-entropy exchange with the second.
     AntiEntropy(NodeId, NodeId),
-    /// Nodes forget the tombstones whose grace is over.
+    /// Purges tombstones whose grace period has expired.
     Compact(Vec<NodeId>),
 }

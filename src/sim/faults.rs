@@ -1,4 +1,4 @@
-//! What is broken in the network: partitions, and rules for single links.
+//! Network faults: partitions and per-link rules.
 
 use crate::dynamo::ids::Endpoint;
 use crate::dynamo::message::MessageKind;
@@ -7,51 +7,42 @@ use crate::sim::setup::{Network, Probability};
 use crate::time::SimDuration;
 use std::collections::BTreeSet;
 
-/// Messages from any of the first to any of the second are lost.
+/// A one-way partition that blocks all messages from `from` to `to`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Cut {
-    /// From these.
     pub from: Vec<Endpoint>,
-    /// To these.
     pub to: Vec<Endpoint>,
 }
 
-/// What a rule does to the messages that it fits.
+/// What a rule does to matching messages.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum LinkEffect {
-    /// They take this much longer.
+    /// Adds this much latency.
     Delay(SimDuration),
-    /// They are lost.
     Drop,
-    /// They are held back until released.
+    /// Holds messages until they are released.
     Hold,
-    /// They travel otherwise than on the network's other links.
+    /// Overrides the network conditions.
     Travel(LinkConditions),
-    /// They travel as on the network's other links again.
+    /// Restores the network's defaults.
     Usual,
 }
 
-/// How messages travel on one link; what is not given is as on the whole network.
+/// Overrides for one link. Unset fields use the network's values.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct LinkConditions {
-    /// Their delay.
     pub latency: Option<Latency>,
-    /// How many are lost.
     pub loss: Option<Probability>,
-    /// How many arrive twice.
     pub duplicate: Option<Probability>,
 }
 
 /// A rule for one directed link.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LinkRule {
-    /// From this end.
     pub from: Endpoint,
-    /// To this end.
     pub to: Endpoint,
-    /// Only messages of this kind, where given.
+    /// If set, the rule matches only this kind of message.
     pub kind: Option<MessageKind>,
-    /// What happens to them.
     pub effect: LinkEffect,
 }
 
@@ -64,16 +55,15 @@ impl LinkRule {
         self.from == other.from && self.to == other.to
     }
 
-    /// True if it is about all messages that another rule is about.
+    /// Returns true if this rule matches every message that `other` matches.
     fn covers(&self, other: &Self) -> bool {
         self.is_on_link_of(other) && (self.kind.is_none() || self.kind == other.kind)
     }
 }
 
 impl LinkEffect {
-    /// Returns what is left of this effect once a later one is about the same messages; `None`: nothing.
-    /// The later one takes the place of what it contradicts. A delay comes on top of how messages travel, so
-    /// the two stand beside each other.
+    /// Returns what remains of this effect after `later` overrides the conflicting parts. A delay adds to the
+    /// link's conditions, so those two don't conflict.
     fn before(&self, later: &Self) -> Option<Self> {
         match (self, later) {
             (_, Self::Usual) => None,
@@ -89,7 +79,7 @@ impl LinkEffect {
 }
 
 impl LinkConditions {
-    /// Returns what is left of them where later ones say something else.
+    /// Returns the fields that `later` doesn't override, or `None` if none remain.
     fn without(&self, later: &Self) -> Option<Self> {
         let left = Self {
             latency: self.latency.clone().filter(|_| later.latency.is_none()),
@@ -100,30 +90,27 @@ impl LinkConditions {
     }
 }
 
-/// How one message travels.
+/// The network conditions that apply to one message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Travel<'a> {
-    /// Its delay.
     pub latency: &'a Latency,
-    /// Whether it is lost.
     pub loss: Probability,
-    /// Whether it arrives twice.
     pub duplicate: Probability,
 }
 
-/// All that is broken now.
+/// The active network faults.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Faults {
     /// Partitions.
     pub cuts: Vec<Cut>,
-    /// Rules, the oldest first. Of two for the same message the later takes the place of the earlier.
+    /// Oldest first. If two rules match a message, the later one wins.
     pub rules: Vec<LinkRule>,
-    /// Whether every message between nodes is held back: somebody is the network.
+    /// Whether every message between nodes is held for manual delivery.
     pub holds_all: bool,
 }
 
 impl Faults {
-    /// True if a message is held back until somebody delivers it.
+    /// Returns true if such a message should be held.
     #[must_use]
     pub fn holds(&self, from: Endpoint, to: Endpoint, kind: MessageKind) -> bool {
         let is_between_nodes = matches!((from, to), (Endpoint::Node(_), Endpoint::Node(_)));
@@ -131,13 +118,13 @@ impl Faults {
             || self.effect(from, to, kind) == Some(&LinkEffect::Hold)
     }
 
-    /// True if no message gets from one end to the other.
+    /// Returns true if a partition blocks messages in this direction.
     #[must_use]
     pub fn blocks(&self, from: Endpoint, to: Endpoint) -> bool {
         from != to && self.cuts.iter().any(|cut| cut.from.contains(&from) && cut.to.contains(&to))
     }
 
-    /// Adds a rule, and forgets what it takes the place of.
+    /// Adds a rule and removes whatever it overrides.
     pub fn add_rule(&mut self, rule: LinkRule) {
         self.rules.retain_mut(|earlier| {
             if !rule.covers(earlier) {
@@ -148,7 +135,7 @@ impl Faults {
         });
         let rules = std::mem::take(&mut self.rules);
         for rule in rules.into_iter().chain([rule]) {
-            // What is usual has to be said only where a rule for all kinds of messages says otherwise.
+            // A `Usual` rule is needed only as an exception to a rule for all message kinds.
             let mut earlier = self.rules.iter().filter(|earlier| earlier.is_on_link_of(&rule));
             if rule.effect != LinkEffect::Usual || earlier.any(|earlier| earlier.kind.is_none()) {
                 self.rules.push(rule);
@@ -156,19 +143,19 @@ impl Faults {
         }
     }
 
-    /// Returns whether a rule delays, drops or holds a message, if one does.
+    /// Returns the effect that delays, drops or holds such a message, if any.
     #[must_use]
     pub fn effect(&self, from: Endpoint, to: Endpoint, kind: MessageKind) -> Option<&LinkEffect> {
         let rules = self.rules.iter().filter(|rule| rule.fits(from, to, kind));
         rules.fold(None, |earlier, rule| match &rule.effect {
             LinkEffect::Usual => None,
-            // Of what is lost or held back nothing travels.
+            // New conditions cancel an earlier drop or hold.
             LinkEffect::Travel(_) => earlier.filter(|it| matches!(it, LinkEffect::Delay(_))),
             effect => Some(effect),
         })
     }
 
-    /// How a message travels: as on this network, but for what the rules of its link say.
+    /// Returns the network's conditions with the link's overrides applied.
     pub fn conditions<'a>(
         &'a self,
         from: Endpoint,
@@ -193,7 +180,7 @@ impl Faults {
         })
     }
 
-    /// No partition holds these ends any more. A cut without an end on one side is none.
+    /// Removes these endpoints from all cuts, and drops cuts that have an empty side.
     pub fn reunite(&mut self, ends: &[Endpoint]) {
         for cut in &mut self.cuts {
             cut.from.retain(|end| !ends.contains(end));
@@ -202,7 +189,7 @@ impl Faults {
         self.cuts.retain(|cut| !cut.from.is_empty() && !cut.to.is_empty());
     }
 
-    /// Groups that cannot reach each other. Who stands in two of them is a bridge, and reaches both.
+    /// Partitions the groups from each other. An endpoint in two groups is a bridge and reaches both.
     pub fn separate(&mut self, groups: &[Vec<Endpoint>]) {
         let bridges = bridges(groups);
         let alone = groups.iter().map(|group| {
@@ -219,7 +206,7 @@ impl Faults {
         self.cuts.retain(|cut| !cut.from.is_empty() && !cut.to.is_empty());
     }
 
-    /// A machine takes the place of another, behind the same cuts and links.
+    /// Applies the cuts and link rules of `old` to `new` as well.
     pub fn take_place(&mut self, old: Endpoint, new: Endpoint) {
         for ends in self.cuts.iter_mut().flat_map(|cut| [&mut cut.from, &mut cut.to]) {
             if ends.contains(&old) {
@@ -238,7 +225,7 @@ impl Faults {
     }
 }
 
-/// Who stands in more than one of these groups.
+/// Returns the endpoints that belong to more than one group.
 #[must_use]
 pub fn bridges(groups: &[Vec<Endpoint>]) -> BTreeSet<Endpoint> {
     let count = |end: &Endpoint| groups.iter().filter(|group| group.contains(end)).count();
@@ -267,8 +254,7 @@ mod tests {
         LinkEffect::Travel(LinkConditions { loss, ..LinkConditions::default() })
     }
 
-    /// What becomes of messages of this kind: the rule that delays, drops or holds them, whether the link is
-    /// slow, and whether it is lossy.
+    /// Returns the effect on this kind of message, whether the link is slow, and whether it is lossy.
     fn fate(faults: &Faults, kind: MessageKind) -> (Option<LinkEffect>, bool, bool) {
         let network = Weather::Calm.network();
         let travel = faults.conditions(FROM, TO, kind, &network);
@@ -276,7 +262,7 @@ mod tests {
         (faults.effect(FROM, TO, kind).cloned(), is_slow, is_lossy)
     }
 
-    /// Rules in their order, what becomes of writes and of reads under them, and how many are left.
+    /// The rules to add, the expected results for writes and reads, and the number of rules left.
     type Case = (
         Vec<(Option<MessageKind>, LinkEffect)>,
         (Option<LinkEffect>, bool, bool),
@@ -285,7 +271,7 @@ mod tests {
     );
 
     #[test]
-    fn the_later_of_two_rules_for_a_message_takes_the_place_of_the_earlier() {
+    fn later_rules_override_earlier_ones() {
         let usual = || (None, false, false);
         let only = |effect| (Some(effect), false, false);
         let cases: Vec<Case> = vec![
@@ -295,7 +281,7 @@ mod tests {
             (vec![(None, Hold), (PUT, LONGER)], only(LONGER), only(Hold), 2),
             (vec![(PUT, Drop), (None, LONGER)], only(LONGER), only(LONGER), 1),
             (vec![(PUT, Drop), (PUT, Hold)], only(Hold), usual(), 1),
-            // How a link travels says nothing of a delay on top of it, but ends what stops all.
+            // New conditions keep an earlier delay but cancel a drop or hold.
             (vec![(None, Drop), (None, slow())], (None, true, false), (None, true, false), 1),
             (vec![(None, Hold), (PUT, lossy())], (None, false, true), only(Hold), 2),
             (

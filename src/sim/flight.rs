@@ -1,24 +1,22 @@
-//! A flight is a message in the network: it knows when it was sent and when it arrives, so its
-//! place on screen is arithmetic.
+//! A flight is a message in the network. Its send and arrival times determine its position on screen.
 
 use crate::dynamo::message::Envelope;
 use crate::time::SimTime;
 use std::fmt;
 
-/// A message in the network, numbered in the order of sending.
+/// Identifies a message. IDs increase in send order.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct FlightId(pub u64);
 
 /// Why a message never arrived.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Loss {
-    /// The network lost it.
+    /// Random packet loss.
     Chance,
-    /// A partition stood between its ends.
     Partition,
-    /// The node it was for was down, or one of its ends crashed.
+    /// The receiver was down, or either endpoint crashed.
     Down,
-    /// It was dropped on purpose.
+    /// A command or link rule dropped it.
     Dropped,
 }
 
@@ -33,16 +31,16 @@ impl fmt::Display for Loss {
     }
 }
 
-/// What is done to one message that has not ended.
+/// A manual action on one outstanding message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Handling {
-    /// It waits until it is released or delivered, whatever becomes of the rules of its link.
+    /// Holds it until it is released or delivered, even if link rules change.
     Hold,
-    /// It goes on: it arrives when it would have, or at once if that has passed.
+    /// Lets it arrive at its original time, or immediately if that has passed.
     Release,
-    /// A second copy of it is where it is.
+    /// Adds a second copy at the same position.
     Duplicate,
-    /// It arrives at this time and not before.
+    /// Moves its arrival to this time.
     Delay(SimTime),
 }
 
@@ -60,45 +58,41 @@ impl fmt::Display for Handling {
 /// A message in the network.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Flight {
-    /// Its number.
     pub id: FlightId,
-    /// What it is, from whom, to whom.
     pub envelope: Envelope,
-    /// When it was sent.
     pub sent_at: SimTime,
-    /// When it arrives, or is lost; `None` while it is held back.
+    /// When it arrives or is lost. `None` while it is held.
     pub ends_at: Option<SimTime>,
-    /// When it would have arrived, or been lost, had it not been held back by hand.
+    /// The original `ends_at` of an individually held message.
     pub due_at: Option<SimTime>,
-    /// Since when it goes on, or waits, after something was done to it by hand, and how much of its
-    /// way it had gone by then, in thousandths.
+    /// When it was last held, released or delayed, and its progress at that time in thousandths.
     pub resumed: Option<(SimTime, u16)>,
-    /// Why it will be lost on its way, where that is decided already.
+    /// Why it will be lost, if that is already decided.
     pub drop_reason: Option<Loss>,
-    /// The trace event of its sending.
+    /// The number of its `Sent` event.
     pub event: u32,
 }
 
 impl Flight {
-    /// True if it takes time, so that it can be lost on its way.
+    /// Returns true unless delivery is instant. An instant message can't be lost in transit.
     #[must_use]
     pub fn takes_time(&self) -> bool {
         self.ends_at.is_none_or(|ends| ends > self.sent_at)
     }
 
-    /// The whole way of a message, and that of one that is lost on it, in thousandths.
+    /// The full distance from sender to receiver, in thousandths.
     pub const WHOLE_WAY: u16 = 1_000;
     const HALF_WAY: u16 = 500;
-    /// How far one has gone that was held back as it set out: where it can be seen.
+    /// Where to draw a message that was held on sending, so that it is visible.
     const HELD: u16 = 420;
 
-    /// How much of its way it goes before it ends, in thousandths.
+    /// Returns how far it travels before it arrives or is lost, in thousandths.
     #[must_use]
     pub fn way(&self) -> u16 {
         if self.drop_reason.is_some() { Self::HALF_WAY } else { Self::WHOLE_WAY }
     }
 
-    /// How much of its way it has gone at this time, in thousandths.
+    /// Returns its progress at time `at`, in thousandths.
     #[must_use]
     pub fn gone_at(&self, at: SimTime) -> u16 {
         let Some(ends) = self.ends_at else {

@@ -1,8 +1,6 @@
-//! A run that can be walked in both directions: its commands, and a copy of the world every few
-//! steps. Going back is the nearest copy and a short replay. Acting in the past leaves the old
-//! future standing as a branch of its own. What is long past and changed nothing is thinned out of
-//! the trace ([`super::thin`]), and copies of the world become fewer with it: a run may last as long
-//! as something comes of it now and then.
+//! Time travel. A history stores a run's commands and periodic checkpoints, and seeks by replaying from the
+//! nearest one. A command issued in the past creates a branch and preserves the old future. Old background
+//! events ([`super::thin`]) and old checkpoints are thinned out, so idle time costs little memory.
 
 mod aside;
 mod branch;
@@ -23,52 +21,49 @@ use crate::time::SimTime;
 use branch::Branch;
 use std::rc::Rc;
 
-/// A moment of a branch: so many steps after its beginning.
+/// A position on a branch, in steps from the start of the run.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Cursor(pub u64);
 
-/// A branch of a run; the first is 0.
+/// Identifies a branch. The first branch is 0.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub struct BranchId(pub u32);
 
-/// A command with its moment.
+/// A command and when it was applied.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Logged {
     /// How many steps came before it.
     pub after: Cursor,
-    /// When.
     pub at: SimTime,
-    /// What was done.
     pub command: Rc<Command>,
 }
 
-/// What ends a run.
+/// A limit that stops a run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Limit {
-    /// It has as many steps as it may.
+    /// Too many steps or trace events.
     Steps,
-    /// What happened in it takes as much memory as it may.
+    /// Too much memory.
     Bytes,
 }
 
-/// A run with all its branches, and the place in it that is looked at.
+/// A run with all its branches and a cursor.
 #[derive(Debug)]
 pub struct History {
-    /// In the order of their numbers, of which none is given twice.
+    /// Sorted by ID. IDs are never reused.
     branches: Vec<Branch>,
     next_branch: u32,
-    /// The place of the current one among them.
+    /// The index of the current branch.
     place: usize,
     cursor: Cursor,
     here: Rc<World>,
-    /// About so many bytes the traces and the checkpoints take.
+    /// Estimated size of all traces and checkpoints.
     bytes: u64,
-    bytes_most: u64,
-    steps_most: u64,
+    max_bytes: u64,
+    max_steps: u64,
 }
 
 impl History {
-    /// A run that begins like this.
     #[must_use]
     pub fn new(setup: &Setup) -> Self {
         let world = Rc::new(World::new(setup));
@@ -80,42 +75,42 @@ impl History {
             cursor: Cursor(0),
             here: world,
             bytes: 0,
-            bytes_most: RUN_BYTES_MAX,
-            steps_most: RUN_STEPS_MAX,
+            max_bytes: RUN_BYTES_MAX,
+            max_steps: RUN_STEPS_MAX,
         }
     }
 
-    /// The same run, of which all courses together may take about so many bytes.
+    /// Sets the approximate memory limit for all branches together.
     #[must_use]
-    pub fn within(self, bytes_most: u64) -> Self {
-        Self { bytes_most, ..self }
+    pub fn within(self, max_bytes: u64) -> Self {
+        Self { max_bytes, ..self }
     }
 
-    /// The same run, of which no course may have more steps than so many.
+    /// Sets the step limit per branch.
     #[must_use]
-    pub fn at_most(self, steps_most: u64) -> Self {
-        Self { steps_most: steps_most.min(RUN_STEPS_MAX), ..self }
+    pub fn at_most(self, max_steps: u64) -> Self {
+        Self { max_steps: max_steps.min(RUN_STEPS_MAX), ..self }
     }
 
-    /// The world at the cursor.
+    /// Returns the world at the cursor.
     #[must_use]
     pub fn world(&self) -> &Rc<World> {
         &self.here
     }
 
-    /// The world at the live edge of the current branch.
+    /// Returns the world at the current branch's live edge.
     #[must_use]
     pub fn edge_world(&self) -> &Rc<World> {
         self.branch().edge.as_ref().unwrap_or(&self.here)
     }
 
-    /// The world before anything was done to it.
+    /// Returns the initial world.
     #[must_use]
     pub fn beginning(&self) -> &Rc<World> {
         self.branch().checkpoints.first()
     }
 
-    /// The world at the last moment of the current branch that is not after this time.
+    /// Returns the current branch's world as of `time`.
     #[must_use]
     pub fn world_as_of(&self, time: SimTime) -> Rc<World> {
         if time >= self.here.now() && self.is_at_edge() {
@@ -124,31 +119,28 @@ impl History {
         self.branch().world_at_time(time, &self.here)
     }
 
-    /// Where the cursor stands.
     #[must_use]
     pub fn cursor(&self) -> Cursor {
         self.cursor
     }
 
-    /// The live edge of the current branch.
+    /// Returns the live edge: the last step simulated on the current branch.
     #[must_use]
     pub fn edge(&self) -> Cursor {
         Cursor(self.branch().steps)
     }
 
-    /// True if what comes next has not happened yet.
     #[must_use]
     pub fn is_at_edge(&self) -> bool {
         self.cursor == self.edge()
     }
 
-    /// The branch that is looked at.
     #[must_use]
     pub fn current(&self) -> BranchId {
         self.branch().id
     }
 
-    /// The same once all has happened that is due at the time of the edge.
+    /// Returns the fingerprint the branch will have once all events due at the edge's time have run.
     #[must_use]
     pub fn fingerprint_when_over(&self) -> u64 {
         let mut world = World::clone(self.edge_world());
@@ -159,46 +151,45 @@ impl History {
         self.summary().and_then(rest.events()).fingerprint()
     }
 
-    /// What happened up to the cursor, less what was thinned out.
+    /// Returns the events up to the cursor, except thinned ones.
     #[must_use]
     pub fn trace(&self) -> &[TraceEvent] {
         let events = self.branch().trace.events();
         &events[..place(events, self.here.trace_length())]
     }
 
-    /// All that happened on the current branch, the future of the cursor included, less what was
-    /// thinned out.
+    /// Returns the current branch's events up to its edge, except thinned ones.
     #[must_use]
     pub fn whole_trace(&self) -> &[TraceEvent] {
         self.branch().trace.events()
     }
 
-    /// From this event of the current branch on nothing was thinned out.
+    /// Returns the event number at which the unthinned part of the trace starts.
     #[must_use]
     pub fn whole_from(&self) -> u32 {
         self.branch().trace.whole_from()
     }
 
-    /// What is remembered of all that happened on the current branch, also of what was thinned out.
+    /// Returns the summary of the whole branch, including thinned events.
     #[must_use]
     pub fn summary(&self) -> Summary {
         let trace = &self.branch().trace;
         trace.summary.and_then(trace.events())
     }
 
-    /// The fingerprint of the current branch, up to its edge.
+    /// Returns the current branch's fingerprint, up to its edge.
     #[must_use]
     pub fn fingerprint(&self) -> u64 {
         self.summary().fingerprint()
     }
 
-    /// The commands of the current branch, up to its edge.
+    /// Returns the current branch's commands, up to its edge.
     #[must_use]
     pub fn commands(&self) -> &[Logged] {
         &self.branch().commands
     }
 
-    /// When the next thing happens after the cursor: known in the past, foreseen at the edge.
+    /// Returns the time of the next step after the cursor, whether recorded or still queued.
     #[must_use]
     pub fn next_at(&self) -> Option<SimTime> {
         if self.is_at_edge() {
@@ -208,45 +199,45 @@ impl History {
         }
     }
 
-    /// True if the current branch is as long, or the run as large, as it may be.
+    /// Returns true if the run has reached its step or memory limit.
     #[must_use]
     pub fn is_full(&self) -> bool {
         self.limit().is_some()
     }
 
-    /// What keeps the current branch from going on, if anything does.
+    /// Returns the limit that stops the current branch, if any.
     #[must_use]
     pub fn limit(&self) -> Option<Limit> {
         let events = self.edge_world().trace_length();
-        if self.edge().0 >= self.steps_most || events >= RUN_EVENTS_MAX {
+        if self.edge().0 >= self.max_steps || events >= RUN_EVENTS_MAX {
             Some(Limit::Steps)
-        } else if self.bytes >= self.bytes_most {
+        } else if self.bytes >= self.max_bytes {
             Some(Limit::Bytes)
         } else {
             None
         }
     }
 
-    /// About so many bytes the run takes.
+    /// Returns the run's estimated memory use.
     #[must_use]
     pub fn bytes(&self) -> u64 {
         self.bytes
     }
 
-    /// About so many bytes of these the copies of the world on the current branch take.
+    /// Returns the estimated size of the current branch's checkpoints.
     #[must_use]
     pub fn bytes_of_copies(&self) -> u64 {
         self.branch().checkpoints.bytes()
     }
 
-    /// How many copies of the world the current branch keeps.
+    /// Returns the number of checkpoints on the current branch.
     #[must_use]
     pub fn copies(&self) -> usize {
         self.branch().checkpoints.len()
     }
 
-    /// One step on: into the known future, or, at the edge, into a new one. False if there is
-    /// nothing to come or the run is as long as it may be.
+    /// Advances one step, replaying in the past or simulating at the edge. Returns false if no event is
+    /// queued or the run is full.
     pub fn step(&mut self) -> bool {
         if !self.is_at_edge() {
             self.seek(Cursor(self.cursor.0 + 1));
@@ -264,9 +255,8 @@ impl History {
         true
     }
 
-    /// Does something at this time. What is due up to then happens first; in the past this makes
-    /// a branch, and what was done from here on stays in the old one. False if there is no room for
-    /// another branch or step.
+    /// Applies a command at time `at`, after all events due by then. In the past this creates a branch, and
+    /// later commands stay on the old one. Returns false if a limit prevents it.
     pub fn act(&mut self, at: SimTime, command: Command) -> bool {
         while self.next_at().is_some_and(|next| next <= at) {
             let has_gone_on = if self.is_command_next() { self.fork() } else { self.step() };
@@ -288,14 +278,14 @@ impl History {
         true
     }
 
-    /// True where the next step is something that was done, at this very place of the branch.
+    /// Returns true if the next recorded step is a command.
     fn is_command_next(&self) -> bool {
         let commands = &self.branch().commands;
         !self.is_at_edge()
             && commands.binary_search_by_key(&self.cursor, |logged| logged.after).is_ok()
     }
 
-    /// To any moment of the current branch; beyond its edge is its edge.
+    /// Moves the cursor to `to`, clamped to the branch's edge.
     pub fn seek(&mut self, to: Cursor) {
         let to = to.min(self.edge());
         if to == self.cursor {
@@ -305,54 +295,53 @@ impl History {
             self.go_to_edge();
         } else {
             self.leave_edge();
-            self.stand_in(self.branch().world_at(to, &self.here));
+            self.move_to(self.branch().world_at(to, &self.here));
         }
     }
 
-    /// To the last moment that is not after this time.
+    /// Moves the cursor to the last step at or before time `to`.
     pub fn seek_time(&mut self, to: SimTime) {
         if to >= self.branch().last_at {
             self.go_to_edge();
         } else {
             self.leave_edge();
-            self.stand_in(self.branch().world_at_time(to, &self.here));
+            self.move_to(self.branch().world_at_time(to, &self.here));
         }
     }
 
-    /// To just after a trace event.
+    /// Moves the cursor to just after a trace event.
     pub fn seek_event(&mut self, event: u32) {
         if event >= self.edge_world().trace_length() {
             self.go_to_edge();
         } else {
             self.leave_edge();
-            self.stand_in(self.branch().world_after(event, &self.here));
+            self.move_to(self.branch().world_after(event, &self.here));
         }
     }
 
-    /// Back to where the current branch goes on.
     fn go_to_edge(&mut self) {
         if let Some(edge) = self.branch().edge.clone() {
-            self.stand_in(edge);
+            self.move_to(edge);
         }
     }
 
-    /// Puts the cursor where this world of the current branch is.
-    fn stand_in(&mut self, world: Rc<World>) {
+    /// Moves the cursor to `world`, which must belong to the current branch.
+    fn move_to(&mut self, world: Rc<World>) {
         self.cursor = Cursor(world.steps());
         self.here = world;
     }
 
-    /// Keeps the world at the edge, where the cursor stands there and is about to go elsewhere.
+    /// Saves the world at the edge before the cursor moves away from it.
     fn leave_edge(&mut self) {
         if self.is_at_edge() {
             self.branches[self.place].edge = Some(Rc::clone(&self.here));
         }
     }
 
-    /// A new branch that begins as the current one did, up to the cursor.
+    /// Forks at the cursor and switches to the new branch. Returns false at the branch limit.
     fn fork(&mut self) -> bool {
         let parent = self.place;
-        if self.has_all_branches() && !self.branches[parent].is_bare() {
+        if self.has_all_branches() && !self.branches[parent].is_redundant() {
             return false;
         }
         let (branch, bytes) = self.branch().fork(BranchId(self.next_branch), &self.here);
@@ -360,18 +349,18 @@ impl History {
         self.bytes += bytes;
         self.place = self.branches.len();
         self.branches.push(branch);
-        self.forget_if_bare(parent);
+        self.remove_if_redundant(parent);
         true
     }
 
-    /// Notes that the world at the cursor has gone one step beyond the edge.
+    /// Extends the branch by the step just simulated, and thins it if that is due.
     fn advanced(&mut self) {
         self.cursor = Cursor(self.here.steps());
-        let copies_most = self.bytes_most / CHECKPOINTS_SHARE;
+        let checkpoint_budget = self.max_bytes / CHECKPOINTS_SHARE;
         let branch = &mut self.branches[self.place];
         self.bytes += branch.advanced(&self.here);
-        if branch.is_due(copies_most) {
-            let (freed, taken) = branch.grow_old(copies_most);
+        if branch.is_due(checkpoint_budget) {
+            let (freed, taken) = branch.age(checkpoint_budget);
             self.bytes = (self.bytes + taken).saturating_sub(freed);
         }
     }

@@ -1,48 +1,41 @@
-//! How long a message takes. All arithmetic is on integers: `ln` gives other bits in a browser
-//! than natively, so the exponential law uses a logarithm of its own.
+//! Message latency distributions. All arithmetic uses integers, including the logarithm, because
+//! floating-point `ln` gives different bits in browsers and native builds.
 
 use super::random::Stream;
 use crate::time::SimDuration;
 use std::fmt::{self, Display};
 
-/// The law of a delay.
+/// A distribution of message delays.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Latency {
-    /// Always the same.
     Fixed(SimDuration),
-    /// Any from the first to the second, both included.
+    /// Uniform between two inclusive bounds.
     Uniform(SimDuration, SimDuration),
     /// At least `min`, and on average `mean`.
     Exponential {
-        /// The least delay.
         min: SimDuration,
-        /// The mean delay, `min` included.
+        /// The mean delay, including `min`.
         mean: SimDuration,
     },
-    /// One of these, in proportion to its weight.
+    /// A weighted choice from a table.
     Table(DelayTable),
 }
 
-/// A kind of law.
+/// A kind of distribution, without its parameters.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum LatencyLaw {
-    /// One delay.
     Fixed,
-    /// Two bounds.
     Uniform,
-    /// The least and the mean.
     Exponential,
-    /// A list of delays.
     Table,
 }
 
 impl LatencyLaw {
-    /// The laws that one or two lengths of time describe.
+    /// The distributions defined by one or two durations.
     pub const PLAIN: [Self; 3] = [Self::Fixed, Self::Uniform, Self::Exponential];
 }
 
 impl Latency {
-    /// What kind of law this is.
     #[must_use]
     pub fn law(&self) -> LatencyLaw {
         match self {
@@ -53,7 +46,8 @@ impl Latency {
         }
     }
 
-    /// The same least delay and the same mean under another law; a table is made of more than that.
+    /// Converts to another distribution with the same mean and, if possible, the same minimum. Converting to
+    /// `Table` changes nothing.
     #[must_use]
     pub fn under(&self, law: LatencyLaw) -> Self {
         let (least, mean) = (self.least(), self.mean());
@@ -65,7 +59,7 @@ impl Latency {
         }
     }
 
-    /// The lengths of time that describe it: one, or the smaller and the larger.
+    /// Returns the distribution's parameters, smallest first. A table has none.
     #[must_use]
     pub fn bounds(&self) -> Vec<SimDuration> {
         match self {
@@ -76,7 +70,7 @@ impl Latency {
         }
     }
 
-    /// The same with another of its bounds, if that may be: the first is no larger than the second.
+    /// Returns a copy with one parameter replaced, or `None` if it doesn't exist or would be out of order.
     #[must_use]
     pub fn with_bound(&self, place: usize, bound: SimDuration) -> Option<Self> {
         let mut bounds = self.bounds();
@@ -91,7 +85,7 @@ impl Latency {
         }
     }
 
-    /// The shortest delay that can be.
+    /// Returns the minimum delay.
     #[must_use]
     pub fn least(&self) -> SimDuration {
         match self {
@@ -102,7 +96,7 @@ impl Latency {
         }
     }
 
-    /// The delay on average, rounded down to a microsecond.
+    /// Returns the mean delay, rounded down to a microsecond.
     #[must_use]
     pub fn mean(&self) -> SimDuration {
         match self {
@@ -113,7 +107,6 @@ impl Latency {
         }
     }
 
-    /// Draws a delay.
     pub fn draw(&self, stream: &mut Stream) -> SimDuration {
         match self {
             Self::Fixed(delay) => *delay,
@@ -145,8 +138,8 @@ impl Display for Latency {
     }
 }
 
-/// Delays with their weights. A measured law has hundreds of rows, so each row knows the weight of
-/// all up to it, and a draw finds its row by halving.
+/// Weighted delays. Measured distributions have hundreds of rows, so the weights are cumulative and sampling
+/// uses binary search.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct DelayTable {
     rows: Vec<(SimDuration, u64)>,
@@ -164,13 +157,13 @@ impl FromIterator<(SimDuration, u32)> for DelayTable {
 }
 
 impl DelayTable {
-    /// The longest delay in it, whatever its weight.
+    /// Returns the longest delay, regardless of weight.
     #[must_use]
     pub fn longest(&self) -> SimDuration {
         self.rows.iter().map(|(delay, _)| *delay).max().unwrap_or_default()
     }
 
-    /// The delays, each with its weight.
+    /// Returns each delay with its weight.
     pub fn rows(&self) -> impl Iterator<Item = (SimDuration, u64)> + '_ {
         let before = std::iter::once(0).chain(self.rows.iter().map(|(_, total)| *total));
         self.rows.iter().zip(before).map(|((delay, total), before)| (*delay, total - before))
@@ -195,8 +188,8 @@ impl DelayTable {
 /// The natural logarithm of 2 in units of 2^-32.
 const LN_2: u64 = 2_977_044_472;
 
-/// -ln((draw + 1/2) / 2^32) in units of 2^-32, by the squaring method for binary logarithms
-/// (Knuth, volume 1, section 1.2.2, exercise 25): 24 bits of fraction are enough for microseconds.
+/// Computes -ln((draw + 1/2) / 2^32) in units of 2^-32, using the squaring method for binary logarithms
+/// (Knuth, volume 1, section 1.2.2, exercise 25). 24 fractional bits are enough for microseconds.
 fn negative_ln(draw: u32) -> u64 {
     let value = (u64::from(draw) << 1) | 1;
     let whole = 63 - u64::from(value.leading_zeros());
@@ -229,7 +222,7 @@ mod tests {
     }
 
     #[test]
-    fn laws_keep_their_bounds_and_means() {
+    fn samples_match_bounds_and_means() {
         let ms = SimDuration::from_ms;
         let laws = [
             (Latency::Fixed(ms(7)), 7_000, 7_000, 7_000),

@@ -1,5 +1,5 @@
-//! The ledger: one record an operation, folded from the trace. Exports, expectations and the
-//! checkers read it, so that all of them judge the same history.
+//! The ledger: one record per operation, built from the trace. Exports, expectations and checkers all read
+//! it, so they see the same history.
 
 use super::client::OpKind;
 use super::command::Command;
@@ -15,101 +15,88 @@ use crate::time::SimTime;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-/// What is known of an operation.
+/// Everything the trace records about one operation.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct OpRecord {
-    /// Its number.
     pub op: OpId,
-    /// Whose.
     pub client: ClientId,
-    /// What kind.
     pub kind: OpKind,
-    /// Of which key.
     pub key: KeyId,
-    /// What a write writes.
+    /// The value to write. `None` for a read.
     pub value: Option<Value>,
-    /// True for a read of some cells only, which says nothing of the row as a whole.
+    /// True for a read of selected cells, which says nothing about the whole row.
     pub is_partial: bool,
     /// The context that a write sent.
     pub context: VectorClock,
-    /// The event that a write became at its coordinator.
+    /// The dot that the coordinator assigned to the write.
     pub dot: Option<Dot>,
-    /// What a write wrote, once a coordinator began to write it.
+    /// The write's version, once a coordinator has created it.
     pub written: Option<Rc<Version>>,
-    /// When a coordinator made a version of it, and the trace event of that: what it replaces was
-    /// decided there. Where several did, the first, unless leaders order the writes: then the last of
-    /// those before a quorum or another write stood on it.
+    /// The time and trace event at which a coordinator created the version, which fixes what it replaces. If
+    /// several coordinators did, the first counts. If leaders order the writes, it is the last one before the
+    /// write reached a quorum or another write built on it.
     pub made: Option<(SimTime, u32)>,
-    /// The writes that its leader had taken before it, where leaders order writes without clocks.
+    /// The writes its leader accepted earlier. Used when leaders order writes without clocks.
     pub follows: Vec<OpId>,
     /// True for a delete that read first and found nothing to delete: it wrote nothing.
     pub found_nothing: bool,
-    /// The nodes that its client asked, in order: another where no connection with the one before
-    /// came about, or where that one was silent.
+    /// The nodes the client tried, in order.
     pub asked: Vec<NodeId>,
-    /// Who handed it on, and to whom, in order, connections that did not come about included.
+    /// The forwarding hops as (from, to), in order, including failed connections.
     pub path: Vec<(NodeId, NodeId)>,
-    /// The node that coordinates it, once one does; where several do, the first that had a quorum,
-    /// else the last to begin.
+    /// The coordinator. If there are several, the first to reach a quorum, or else the last to start.
     pub coordinator: Option<NodeId>,
-    /// When it was asked for.
     pub invoked_at: SimTime,
-    /// The trace event of asking.
     pub invoked_event: u32,
-    /// When the first replica saw something of it expire, and the trace event of that.
+    /// The time and trace event at which a replica first saw any part of the write expire.
     pub expired: Option<(SimTime, u32)>,
-    /// When its first request left, and the trace event of that: before, nothing can have come of it.
-    /// None while its client could connect with nobody.
+    /// The time and trace event of the first request message. The operation can't take effect earlier. `None`
+    /// until the client connects to a node.
     pub sent: Option<(SimTime, u32)>,
-    /// When the client knew how it ended.
+    /// When the client got its reply or gave up.
     pub completed_at: Option<SimTime>,
-    /// The trace event of that.
     pub completed_event: Option<u32>,
-    /// How it ended.
     pub outcome: Option<Outcome>,
-    /// A get's answer; for a put the coordinator's copy after it.
+    /// The result of a get, or the coordinator's copy after a put.
     pub record: Option<Rc<Record>>,
-    /// Those whose answers the coordinator has, in the order of the answers.
+    /// The replicas that answered the coordinator, in order of arrival.
     pub answered: Vec<Replica>,
-    /// Of these, those that had answered when the coordinator told its client: what it told is made
-    /// of their answers alone.
+    /// The replicas that had answered when the coordinator replied. The reply is based only on these.
     pub told_by: Vec<Replica>,
-    /// Whose answers each of those has who coordinate it.
+    /// The answers at every coordinator, as (coordinator, replica).
     heard: Vec<(NodeId, Replica)>,
-    /// Whether one of them had a quorum.
+    /// Whether any coordinator reached a quorum.
     is_met: bool,
-    /// Whether a leader has taken another write after it.
+    /// Whether a leader has accepted another write after this one.
     is_followed: bool,
-    /// Those for whom the coordinator keeps a hint.
+    /// The nodes for which the coordinator stored a hint.
     pub hinted: Vec<NodeId>,
 }
 
 impl OpRecord {
-    /// True for a delete.
     #[must_use]
     pub fn is_delete(&self) -> bool {
         self.kind == OpKind::Delete
     }
 
-    /// True for a put and for a delete, unless it ended with nothing to delete: that is no more than
-    /// a read of nothing. Until its client has an answer it may be asked anew, and find some.
+    /// Returns true for a put or delete. A delete that found nothing counts as an empty read, but only once
+    /// it completes, since a retry could still find a value.
     #[must_use]
     pub fn is_write(&self) -> bool {
         let has_ended = self.completed_event.is_some();
         self.kind != OpKind::Get && !(self.found_nothing && has_ended)
     }
 
-    /// The trace event from which on something can have come of it: of a write that with which it
-    /// left its client.
+    /// Returns the earliest time and trace event at which the operation could take effect. For a write, that
+    /// is when the client sent it.
     #[must_use]
     pub fn began(&self) -> (SimTime, u32) {
         let sent = self.sent.filter(|_| self.is_write());
         sent.unwrap_or((self.invoked_at, self.invoked_event))
     }
 
-    /// Its place in the order in which writes were made. A delete that found nothing and was
-    /// acknowledged so may be made afterwards, where a network brought its request twice: to its
-    /// client it was made by its acknowledgement.
+    /// Returns the write's position in creation order, capped at its acknowledgment. The cap matters when a
+    /// delete finds nothing and is acknowledged, and a duplicate of the request later writes a tombstone.
     #[must_use]
     pub fn place(&self) -> (SimTime, u32) {
         let made = self.made.filter(|_| self.is_write()).unwrap_or_else(|| self.began());
@@ -117,8 +104,8 @@ impl OpRecord {
         acknowledged.filter(|_| self.outcome == Some(Outcome::Ok)).map_or(made, |end| made.min(end))
     }
 
-    /// True if it takes the place of another write: its writer had seen the version of that, be it
-    /// its client or a coordinator that read for it, or its leader had taken that one before.
+    /// Returns true if this write supersedes `other`: its client or coordinator had read `other`, or its
+    /// leader accepted `other` first.
     #[must_use]
     pub fn covers(&self, other: &Self) -> bool {
         self.place().1 > other.place().1
@@ -128,7 +115,7 @@ impl OpRecord {
             }
     }
 
-    /// A coordinator makes this copy of it. Returns the writes that stand before it by that.
+    /// Records that a coordinator created `copy`. Returns the writes ordered before this one.
     fn make(&mut self, at: SimTime, event: u32, copy: &Record) -> Vec<OpId> {
         self.writes(copy);
         let taken = copy.taken.as_deref().map_or(&[][..], Vec::as_slice);
@@ -150,7 +137,7 @@ impl OpRecord {
         }
     }
 
-    /// This node is the one that coordinates it.
+    /// Sets the coordinator and switches `answered` to the answers it received.
     fn coordinate(&mut self, node: NodeId) {
         if self.coordinator != Some(node) {
             self.coordinator = Some(node);
@@ -159,7 +146,7 @@ impl OpRecord {
         }
     }
 
-    /// The primaries for which a stand-in took this write, or the coordinator keeps it.
+    /// Returns the primaries that have a hint for this write, on a stand-in or on the coordinator.
     pub fn hinted(&self) -> impl Iterator<Item = NodeId> + '_ {
         let stand_ins = self.answered.iter().filter(|replica| replica.is_stand_in());
         stand_ins.map(|replica| replica.primary).chain(self.hinted.iter().copied())
@@ -170,13 +157,12 @@ impl OpRecord {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Ledger {
     ops: BTreeMap<OpId, OpRecord>,
-    /// The keys into which scripts have put something, with its event.
+    /// The key and dot of each seeded version.
     seeds: Vec<(Rc<str>, Dot)>,
     read: u32,
 }
 
 impl Ledger {
-    /// The ledger of these events.
     #[must_use]
     pub fn of(events: &[TraceEvent]) -> Self {
         let mut ledger = Self::default();
@@ -184,7 +170,7 @@ impl Ledger {
         ledger
     }
 
-    /// Reads the events that came since it was last read up to date.
+    /// Processes the events added since the last call.
     pub fn catch_up(&mut self, events: &[TraceEvent]) {
         for event in &events[place(events, self.read)..] {
             self.read_event(event.number, event);
@@ -192,18 +178,17 @@ impl Ledger {
         }
     }
 
-    /// An operation.
     #[must_use]
     pub fn get(&self, op: OpId) -> Option<&OpRecord> {
         self.ops.get(&op)
     }
 
-    /// All operations, in the order in which they were asked for.
+    /// Returns all operations in invocation order.
     pub fn iter(&self) -> impl DoubleEndedIterator<Item = &OpRecord> {
         self.ops.values()
     }
 
-    /// The events of what scripts put into a key.
+    /// Returns the dots of a key's seeded versions.
     pub fn seeds<'a>(&'a self, key: &'a str) -> impl Iterator<Item = Dot> + 'a {
         self.seeds.iter().filter(move |(name, _)| name.as_ref() == key).map(|(_, dot)| *dot)
     }
@@ -286,7 +271,7 @@ impl Ledger {
                     record.path.push((node, *to));
                 }
             }
-            // The reads of a delete are no answers to it.
+            // Answers to a delete's internal reads don't count toward the delete.
             Note::Answered { part, .. } if part.is_read_of_delete() => {}
             Note::Answered { op, replica, .. } | Note::HeardDigest { op, replica, .. } => {
                 if let Some(record) = self.ops.get_mut(op) {
@@ -317,7 +302,7 @@ impl Ledger {
             }
             Note::Stored { op: Some(op), record: stored, .. } => {
                 if let Some(record) = self.ops.get_mut(op) {
-                    // What a delete has mended that found nothing is not its own.
+                    // If a delete found nothing, any copy stored under its ID is a read repair.
                     let own = record.is_write() && record.coordinator == Some(node);
                     if own && record.record.is_none() {
                         record.record = Some(Rc::clone(stored));

@@ -1,4 +1,4 @@
-//! Names that people read, beside the numbers that the engine uses.
+//! Maps the engine's numeric IDs to display names.
 
 use crate::dynamo::clock::{Actor, VectorClock};
 use crate::dynamo::ids::{ClientId, Endpoint, Key, KeyId, NodeId, Position};
@@ -21,7 +21,7 @@ pub fn composed(name: &str) -> Cow<'_, str> {
     to_nfc(name)
 }
 
-/// Every browser has the tables, so the page doesn't load them again.
+/// Uses the browser's Unicode tables, so the page doesn't have to ship them.
 #[cfg(target_arch = "wasm32")]
 fn to_nfc(name: &str) -> Cow<'_, str> {
     Cow::Owned(js_sys::JsString::from(name).normalize("NFC").into())
@@ -32,37 +32,35 @@ fn to_nfc(name: &str) -> Cow<'_, str> {
     icu_normalizer::ComposingNormalizerBorrowed::new_nfc().normalize(name)
 }
 
-/// All names of a run. Keys are added as they come into use.
+/// All names in a run. Keys are added on first use.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Names {
-    /// Nodes by number.
+    /// Indexed by node ID.
     pub nodes: Vec<Rc<str>>,
-    /// Clients by number.
+    /// Indexed by client ID.
     pub clients: Vec<Rc<str>>,
-    /// Actors that are neither, by number.
+    /// Vector clock actors that are neither nodes nor clients.
     pub actors: Vec<Rc<str>>,
-    /// The hash that gives keys their places.
+    /// The hash that places keys on the ring.
     pub hash: KeyHash,
-    /// The name of what has none.
+    /// The placeholder for unknown IDs.
     unknown: Rc<str>,
     keys: Vec<(Rc<str>, Key)>,
     key_by_name: BTreeMap<Rc<str>, Key>,
 }
 
 impl Names {
-    /// These nodes and clients, and no key yet.
     #[must_use]
     pub fn new(nodes: Vec<Rc<str>>, clients: Vec<Rc<str>>) -> Self {
         Self { nodes, clients, unknown: Rc::from("?"), ..Self::default() }
     }
 
-    /// A node's name.
     #[must_use]
     pub fn node(&self, node: NodeId) -> &Rc<str> {
         self.nodes.get(usize::from(node.0)).unwrap_or(&self.unknown)
     }
 
-    /// A node of this name is there from now on. `None` where the name is taken or there is no room.
+    /// Adds a node. Returns `None` if the name is taken or the node limit is reached.
     pub fn add_node(&mut self, name: &Rc<str>) -> Option<NodeId> {
         let is_taken = self.nodes.contains(name) || self.nodes.len() >= usize::from(NODES_MAX);
         let node = NodeId(u16::try_from(self.nodes.len()).ok().filter(|_| !is_taken)?);
@@ -70,8 +68,8 @@ impl Names {
         Some(node)
     }
 
-    /// A node of this name is there in place of another, whose name it may take: that one is called
-    /// the old one then, and so is what it counted in clocks.
+    /// Adds a replacement for `old`. If it reuses the name, the old node is shown as "old NAME", including in
+    /// clocks.
     pub fn replace_node(&mut self, old: NodeId, name: &Rc<str>) -> Option<NodeId> {
         let place = usize::from(old.0);
         let has_room = self.nodes.len() < usize::from(NODES_MAX);
@@ -81,8 +79,7 @@ impl Names {
         self.add_node(name)
     }
 
-    /// The names after this command, for whoever follows a run without its world. True if it changed
-    /// any.
+    /// Applies a command's name changes, for callers that have no world. Returns true if anything changed.
     pub fn follow(&mut self, command: &Command) -> bool {
         match command {
             Command::Join(names) => names.iter().filter_map(|name| self.add_node(name)).count() > 0,
@@ -98,13 +95,11 @@ impl Names {
         first.chain(more).find(is_free).unwrap_or_else(|| Rc::clone(&self.unknown))
     }
 
-    /// A client's name.
     #[must_use]
     pub fn client(&self, client: ClientId) -> &Rc<str> {
         self.clients.get(usize::from(client.0)).unwrap_or(&self.unknown)
     }
 
-    /// The name of either end of a message.
     #[must_use]
     pub fn endpoint(&self, endpoint: Endpoint) -> &Rc<str> {
         match endpoint {
@@ -113,7 +108,7 @@ impl Names {
         }
     }
 
-    /// The name under which an actor stands in a clock: a node's later epochs are numbered.
+    /// Returns an actor's name as shown in clocks. A node's later epochs get a suffix such as `#2`.
     #[must_use]
     pub fn actor(&self, actor: Actor) -> Rc<str> {
         match actor {
@@ -126,25 +121,24 @@ impl Names {
         }
     }
 
-    /// A clock with names, in the order of the actors.
+    /// Returns a clock's entries as (name, counter), in actor order.
     #[must_use]
     pub fn clock(&self, clock: &VectorClock) -> Vec<(Rc<str>, u64)> {
         clock.entries().iter().map(|entry| (self.actor(entry.actor), entry.counter)).collect()
     }
 
-    /// The key of this name, if it is in use.
     #[must_use]
     pub fn find_key(&self, name: &str) -> Option<Key> {
         self.key_by_name.get(&*composed(name)).copied()
     }
 
-    /// Where a key of this name stands on the ring, in use or not.
+    /// Returns a key's ring position, even if the key isn't in use.
     #[must_use]
     pub fn position_of(&self, name: &str) -> Position {
         position_of(self.hash, &composed(name))
     }
 
-    /// The key of this name, which is in use from now on.
+    /// Returns the key with this name, adding it if necessary.
     pub fn add_key(&mut self, name: &str) -> Key {
         self.find_key(name).unwrap_or_else(|| {
             let id = KeyId(u32::try_from(self.keys.len()).unwrap_or(u32::MAX));
@@ -156,13 +150,12 @@ impl Names {
         })
     }
 
-    /// A key's name.
     #[must_use]
     pub fn key(&self, key: KeyId) -> &Rc<str> {
         self.keys.get(key.0 as usize).map_or(&self.unknown, |(name, _)| name)
     }
 
-    /// All keys in use, in the order in which they came into use.
+    /// Returns all keys in order of first use.
     pub fn keys(&self) -> impl Iterator<Item = (&Rc<str>, Key)> {
         self.keys.iter().map(|(name, key)| (name, *key))
     }

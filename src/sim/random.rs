@@ -1,6 +1,6 @@
-//! Chance. The generator is PCG 32 (XSH RR 64/32; O'Neill 2014), which is specified to the bit and
-//! has independent streams: one for each directed link and one for each other purpose, so that one
-//! message more on one link does not reshuffle the delays on another.
+//! Deterministic randomness. PCG 32 (XSH RR 64/32; O'Neill 2014) is specified bit for bit and has independent
+//! streams. Each directed link and each other purpose gets its own stream, so an extra message on one link
+//! doesn't change the delays on another.
 
 use rand_core::RngCore;
 use rand_pcg::Pcg32;
@@ -8,19 +8,19 @@ use rand_pcg::Pcg32;
 /// What a stream is for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum StreamPurpose {
-    /// Where tokens stand on the ring.
+    /// Initial token positions on the ring.
     Tokens,
     /// Which coordinator a client picks.
     Coordinators(u16),
-    /// Where the tokens of a node stand that joins.
+    /// Token positions for a joining node.
     Joins(u16),
-    /// Who gets the tokens of a node that leaves.
+    /// New owners for a leaving node's tokens.
     Leaves(u16),
-    /// Whom a node gossips with.
+    /// A node's choice of gossip peers.
     Gossip(u16),
-    /// In which order the answers to a question are offered, by its number.
+    /// The order of a question's answer options.
     Options(u16),
-    /// Delays, losses and duplicates from one end to another, each numbered by `code`.
+    /// Latency, loss and duplication on the link between two numbered endpoints.
     Link(u32, u32),
 }
 
@@ -38,29 +38,26 @@ impl StreamPurpose {
     }
 }
 
-/// One stream of chance.
+/// One stream of random numbers.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Stream(Pcg32);
 
 impl Stream {
-    /// The stream of a run for one purpose.
     #[must_use]
     pub fn new(seed: u64, purpose: StreamPurpose) -> Self {
         Self(Pcg32::new(seed, purpose.stream()))
     }
 
-    /// Any 32 bits.
     pub fn next_u32(&mut self) -> u32 {
         self.0.next_u32()
     }
 
-    /// Any 128 bits.
     pub fn next_u128(&mut self) -> u128 {
         (0..4).fold(0, |sum, _| (sum << 32) | u128::from(self.next_u32()))
     }
 
-    /// A number below `bound` (by the widening multiplication of Lemire 2019, whose bias of
-    /// bound / 2^64 is far below anything a run could show); zero if `bound` is zero.
+    /// Returns a number below `bound`, or zero if `bound` is zero. Uses widening multiplication (Lemire
+    /// 2019), whose bias of bound / 2^64 is negligible here.
     pub fn below(&mut self, bound: u64) -> u64 {
         let draw = (u64::from(self.next_u32()) << 32) | u64::from(self.next_u32());
         u64::try_from((u128::from(draw) * u128::from(bound)) >> 64).unwrap_or(0)

@@ -1,12 +1,11 @@
-//! What is remembered of a whole trace, also of what was thinned out of it: its fingerprint and how
-//! many messages there were.
+//! A trace's fingerprint and message counts, which survive thinning.
 
 use super::trace::{TraceEvent, TraceKind, place};
 use crate::dynamo::message::MessageKind;
 use std::collections::BTreeMap;
 use std::fmt::{self, Write};
 
-/// The fingerprint of a run: FNV-1a of Fowler, Noll and Vo, 64 bits, over the text of its trace.
+/// Returns a run's fingerprint: the 64-bit FNV-1a hash of its trace's text.
 #[must_use]
 pub fn fingerprint(events: &[TraceEvent]) -> u64 {
     let mut hash = Fnv::default();
@@ -14,7 +13,7 @@ pub fn fingerprint(events: &[TraceEvent]) -> u64 {
     hash.0
 }
 
-/// A fingerprint that grows with the trace.
+/// An incremental FNV-1a hash.
 #[derive(Clone, Copy, Debug)]
 struct Fnv(u64);
 
@@ -40,17 +39,17 @@ impl Write for Fnv {
     }
 }
 
-/// What is remembered of all events up to one, also of those that were thinned out since.
+/// Totals for a prefix of the trace, including events that were later thinned out.
 #[derive(Clone, Debug, Default)]
 pub struct Summary {
-    /// How many events there were.
+    /// The number of events covered.
     pub until: u32,
     fingerprint: Fnv,
     sent: BTreeMap<MessageKind, u64>,
 }
 
 impl Summary {
-    /// One event more, the next.
+    /// Adds the next event.
     pub fn take(&mut self, event: &TraceEvent) {
         self.until = event.number + 1;
         self.fingerprint.take(event);
@@ -59,7 +58,7 @@ impl Summary {
         }
     }
 
-    /// The same of all events up to the end of a trace.
+    /// Returns a copy extended to the end of `events`.
     #[must_use]
     pub fn and_then(&self, events: &[TraceEvent]) -> Self {
         let mut summary = self.clone();
@@ -67,13 +66,12 @@ impl Summary {
         summary
     }
 
-    /// The fingerprint of the run so far.
     #[must_use]
     pub fn fingerprint(&self) -> u64 {
         self.fingerprint.0
     }
 
-    /// How many messages of each kind were sent.
+    /// Returns the number of messages sent, by kind.
     #[must_use]
     pub fn sent(&self) -> &BTreeMap<MessageKind, u64> {
         &self.sent

@@ -1,11 +1,11 @@
-//! Thinning: a cluster that is left alone gossips, compares what it holds and tries to bring hints
-//! home to one that is down, for as long as it is watched, and nothing comes of it. Without thinning
-//! a run of some hours would be made of that alone, and end where its memory does.
+//! Thins background traffic out of the trace. An idle cluster keeps gossiping, running anti-entropy and
+//! retrying hinted handoff to nodes that are down. Without thinning, those events would use up a run's memory
+//! within hours.
 //!
-//! An errand is what a timer of that kind begins, with all that follows from it. It is quiet where
-//! its messages said nothing new or were lost, and nobody has stored, learned, believed or answered
-//! anything. After a while a quiet errand goes, all of it; any other stays, all of it, so that what
-//! stays still has its causes. What went is counted in the [`Summary`](super::summary::Summary).
+//! A *round* is one background timer plus every event it causes. A round is *quiet* if its messages were lost
+//! or carried nothing new, and no node stored, learned, suspected or answered anything. Old quiet rounds are
+//! removed whole and other rounds are kept whole, so the remaining events keep their causes. The
+//! [`Summary`](super::summary::Summary) still counts removed events.
 
 use super::flight::Loss;
 use super::trace::{Trace, TraceEvent, TraceKind, find, place};
@@ -13,26 +13,24 @@ use crate::dynamo::message::{ExchangeStep, GossipMessage, Message};
 use crate::dynamo::node::Timer;
 use crate::dynamo::note::Note;
 
-/// So many of the newest events stay whatever they are about, so that what has just happened can be
-/// looked at.
+/// The number of recent events exempt from thinning, so that the user can inspect them.
 pub(super) const RECENT_EVENTS: u32 = 2_048;
 
 impl Trace {
-    /// From this event on nothing was thinned out.
+    /// Returns the event number at which the unthinned part of the trace starts.
     #[must_use]
     pub fn whole_from(&self) -> u32 {
         self.summary.until
     }
 
-    /// Takes the events up to this one into the summary.
+    /// Adds the events before `until` to the summary.
     pub(super) fn sum_up(&mut self, until: u32) {
         let Self { events, summary, .. } = self;
         let news = place(events, summary.until)..place(events, until);
         events[news].iter().for_each(|event| summary.take(event));
     }
 
-    /// Thins out what is in the summary by now, of the events from this one on. Returns how many
-    /// bytes that freed.
+    /// Thins the summarized events, starting at number `from`. Returns the bytes freed.
     pub(super) fn thin(&mut self, from: u32) -> u64 {
         let first = place(&self.events, from);
         let stays = stays(&self.events[..first], &self.events[first..], from);
@@ -49,52 +47,52 @@ impl Trace {
     }
 }
 
-/// Of each event whether it stays. The events before were thinned already; these are all there
-/// were from that number on.
+/// Decides which of `events` to keep. They start at number `from` and have no gaps; `before` has already been
+/// thinned.
 fn stays(before: &[TraceEvent], events: &[TraceEvent], from: u32) -> Vec<bool> {
     let place_of = |number: u32| number.checked_sub(from).map(|place| place as usize);
-    // Of each event the first of its errand, and of each first whether the errand stays.
+    // `firsts` maps each event to the first event of its round, which indexes `keep_round`.
     let mut firsts: Vec<usize> = Vec::with_capacity(events.len());
-    let mut errand_stays = vec![false; events.len()];
+    let mut keep_round = vec![false; events.len()];
     let mut is_open = vec![false; events.len()];
     for (place, event) in events.iter().enumerate() {
-        let cause = event.cause.filter(|_| !begins_errand(event));
+        let cause = event.cause.filter(|_| !starts_round(event));
         let first = match cause.map(|cause| (cause, place_of(cause))) {
             Some((_, Some(cause))) => firsts[cause],
-            // Its errand began before these, and stayed or went.
+            // The round started before `from`, so follow the earlier decision.
             Some((cause, None)) => {
-                errand_stays[place] = find(before, cause).is_some();
+                keep_round[place] = find(before, cause).is_some();
                 place
             }
             None => place,
         };
         firsts.push(first);
-        errand_stays[first] |= !is_quiet(event);
+        keep_round[first] |= !is_quiet(event);
         match (&event.kind, event.cause.and_then(place_of)) {
             (TraceKind::Sent(_), _) => is_open[place] = true,
             (TraceKind::Delivered(_) | TraceKind::Lost(..), Some(sent)) => is_open[sent] = false,
             _ => {}
         }
     }
-    // What is under way may still turn out to say something.
+    // A message in flight may still change something.
     for (place, _) in is_open.iter().enumerate().filter(|(_, is_open)| **is_open) {
-        errand_stays[firsts[place]] = true;
+        keep_round[firsts[place]] = true;
     }
-    firsts.into_iter().map(|first| errand_stays[first]).collect()
+    firsts.into_iter().map(|first| keep_round[first]).collect()
 }
 
-/// True for the timers that come round by themselves.
-fn begins_errand(event: &TraceEvent) -> bool {
+/// Returns true if the event is a periodic background timer.
+fn starts_round(event: &TraceEvent) -> bool {
     let TraceKind::Fired(_, timer) = &event.kind else { return false };
     matches!(timer, Timer::Gossip | Timer::AntiEntropy | Timer::Handoff)
 }
 
-/// True for what leaves everything as it was.
+/// Returns true if the event changes no state.
 fn is_quiet(event: &TraceEvent) -> bool {
     match &event.kind {
         TraceKind::Fired(_, Timer::Exchange(_)) => true,
-        TraceKind::Fired(..) => begins_errand(event),
-        // What a message does shows where it arrives.
+        TraceKind::Fired(..) => starts_round(event),
+        // A message is judged on delivery.
         TraceKind::Sent(_) => event.cause.is_some(),
         TraceKind::Lost(_, loss) => *loss != Loss::Dropped,
         TraceKind::Delivered(flight) => says_nothing_new(&flight.envelope.message),
@@ -108,8 +106,7 @@ fn is_quiet(event: &TraceEvent) -> bool {
     }
 }
 
-/// True for the rhythm of heartbeats, and for hashes that are compared: where two differ, a note
-/// says so.
+/// Returns true for plain heartbeats and hash comparisons. A hash mismatch gets a separate note.
 fn says_nothing_new(message: &Message) -> bool {
     match message {
         Message::Gossip(news) => match news.as_ref() {

@@ -1,6 +1,5 @@
-//! The trace: what happened, for people, in order, each event with its cause. Provenance, the
-//! space-time diagram, exports and the account in words all read this one list. Its text is what
-//! the fingerprint of a run is taken of.
+//! The trace: a run's events in order, each with its cause. Provenance, the space-time diagram, exports and
+//! the log all read it. A run's fingerprint is a hash of the trace's text.
 
 use super::command::{Command, List};
 use super::flight::{Flight, Handling, Loss};
@@ -15,73 +14,61 @@ use crate::time::SimTime;
 use std::fmt;
 use std::rc::Rc;
 
-/// A connection that does not come about: its ends, what was to be sent, and when that is noticed.
+/// A connection attempt that fails.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Connection {
-    /// Who connects.
     pub from: Endpoint,
-    /// With whom.
     pub to: NodeId,
-    /// The operation that was to be sent.
+    /// The operation that needed the connection.
     pub op: OpId,
-    /// When it is noticed that it does not come about.
+    /// When the attempt times out.
     pub until: SimTime,
 }
 
-/// What happened.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum TraceKind {
-    /// Something was done to the universe.
     Commanded(Rc<Command>),
-    /// A client asked a node.
+    /// A client started a request through this node.
     Invoked(Rc<ClientRequest>, NodeId),
-    /// A message left.
     Sent(Rc<Flight>),
-    /// A message arrived.
     Delivered(Rc<Flight>),
-    /// A message will never arrive.
     Lost(Rc<Flight>, Loss),
-    /// Something was done to a message by hand; this is how it is now.
+    /// A command held, released, duplicated or delayed a message. Carries the updated message.
     Handled(Rc<Flight>, Handling),
-    /// A timer fired.
     Fired(NodeId, Timer),
-    /// A node remarked on what it did.
+    /// A node reported an action or a decision.
     Noted(NodeId, Note),
-    /// A client has its answer; false if it had stopped waiting.
+    /// A client received a reply. The flag is false if it had stopped waiting.
     Answered(ClientId, Rc<ClientReply>, bool),
-    /// A client asks another node for the same, since the one before was silent or could not be
-    /// connected.
+    /// A client retried on another node after a time-out or a failed connection.
     AsksAnother(Rc<ClientRequest>, NodeId),
-    /// A client or a node tries to connect, and the other end does not answer.
+    /// A client or node started a connection attempt that will fail.
     Connects(Connection),
-    /// It is noticed that no connection came about: nothing was sent.
+    /// A connection attempt timed out. Nothing was sent.
     NoConnection(Connection),
-    /// A client stopped waiting. The outcome is unknown, or unavailable where nothing was sent.
+    /// A client stopped waiting. The outcome is unknown, or unavailable if nothing was sent.
     GaveUp(ClientId, OpId, Outcome),
 }
 
-/// An event of the trace.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct TraceEvent {
-    /// How many events there were before it. Where nothing was thinned out it is its place.
+    /// The sequence number, starting at 0. It equals the event's index until the trace is thinned.
     pub number: u32,
-    /// When.
     pub at: SimTime,
     /// The event that triggered it. [`Self::further_causes`] names the others.
     pub cause: Option<u32>,
-    /// What.
     pub kind: TraceKind,
 }
 
-/// Bytes of an event with the message, the request or the note that it points to.
+/// Estimated size of an event, including its message, request or note.
 const EVENT_BYTES: u64 = 256;
-/// Bytes of a version among siblings, and of an entry of a clock.
+/// Estimated size of one sibling or clock entry.
 const PART_BYTES: u64 = 64;
-/// A copy on a disk that is set back is as long as so many of these.
+/// Estimated size of one copy on a restored disk, in units of `PART_BYTES`.
 const COPY_PARTS: usize = 16;
 
 impl TraceEvent {
-    /// The message that it is about, if it is about one.
+    /// Returns the event's message, if it has one.
     #[must_use]
     pub fn flight(&self) -> Option<&Rc<Flight>> {
         match &self.kind {
@@ -93,7 +80,7 @@ impl TraceEvent {
         }
     }
 
-    /// About so many bytes came with this event.
+    /// Estimates the memory this event adds to the run.
     #[must_use]
     pub fn bytes(&self) -> u64 {
         let record = match &self.kind {
@@ -108,7 +95,7 @@ impl TraceEvent {
             },
             _ => 0,
         };
-        // Sixteen names of writes are as long as one of these.
+        // Sixteen write IDs count as one part.
         let parts = record.map_or(0, |record| {
             let taken = record.taken_count().div_ceil(16);
             record.siblings.len() + record.clock.entries().len() + taken
@@ -120,15 +107,13 @@ impl TraceEvent {
             },
             _ => 0,
         };
-        // Four heartbeats are as long as one of these.
+        // Four heartbeats count as one part.
         let parts = parts + beats / 4 + copies * COPY_PARTS;
         EVENT_BYTES + parts as u64 * PART_BYTES
     }
 }
 
-/// The list of what happened, from which what changed nothing is thinned out after a while
-/// ([`super::thin`]). A muted trace only counts: a run that is replayed to an earlier moment writes
-/// nothing twice.
+/// A run's event list. Old events that changed nothing are thinned out ([`super::thin`]).
 #[derive(Debug, Default)]
 pub struct Trace {
     pub(super) events: Vec<TraceEvent>,
@@ -138,26 +123,24 @@ pub struct Trace {
 }
 
 impl Trace {
-    /// An empty trace.
     #[must_use]
     pub fn new() -> Self {
         Self::default()
     }
 
-    /// A trace that keeps nothing.
+    /// Creates a trace that discards its events, so that a replay doesn't record them twice.
     #[must_use]
     pub fn muted() -> Self {
         Self { muted: true, ..Self::default() }
     }
 
-    /// A trace that begins with these events, all of them where the summary ends, and before that
-    /// what was left of them.
+    /// Creates a trace from existing events. Only the part covered by `summary` may have gaps.
     #[must_use]
     pub fn from_events(events: Vec<TraceEvent>, summary: Summary) -> Self {
         Self { events, summary, ..Self::default() }
     }
 
-    /// The events so far, less those that were thinned out.
+    /// Returns the events that haven't been thinned out.
     #[must_use]
     pub fn events(&self) -> &[TraceEvent] {
         &self.events
@@ -170,7 +153,7 @@ impl Trace {
     }
 }
 
-/// The event of this number, unless it was thinned out.
+/// Returns the event with this number, unless it was thinned out.
 #[must_use]
 pub fn find(events: &[TraceEvent], number: u32) -> Option<&TraceEvent> {
     match events.get(number as usize) {
@@ -182,7 +165,7 @@ pub fn find(events: &[TraceEvent], number: u32) -> Option<&TraceEvent> {
     }
 }
 
-/// The place of the first event that has this number or a larger one.
+/// Returns the index of the first event numbered `number` or higher.
 #[must_use]
 pub fn place(events: &[TraceEvent], number: u32) -> usize {
     match events.get(number as usize) {
@@ -342,7 +325,7 @@ fn write_hint(formatter: &mut fmt::Formatter<'_>, node: NodeId, note: &Note) -> 
     }
 }
 
-/// What a node does that takes up this part of a request.
+/// Returns the trace's verb for this part of a request.
 const fn coordinates(part: Part) -> &'static str {
     match part {
         Part::Request | Part::Writes => "coordinates",
@@ -351,7 +334,7 @@ const fn coordinates(part: Part) -> &'static str {
     }
 }
 
-/// What a quorum lacked, besides answers.
+/// Writes why a quorum failed, unless it simply had too few answers.
 fn write_shortfall(formatter: &mut fmt::Formatter<'_>, shortfall: Shortfall) -> fmt::Result {
     match shortfall {
         Shortfall::Answers | Shortfall::Majority => Ok(()),
@@ -362,7 +345,6 @@ fn write_shortfall(formatter: &mut fmt::Formatter<'_>, shortfall: Shortfall) -> 
     }
 }
 
-/// Something is deleted, and forgotten.
 fn write_delete(formatter: &mut fmt::Formatter<'_>, node: NodeId, note: &Note) -> fmt::Result {
     match note {
         Note::HasRead { op, record } => {
@@ -384,7 +366,6 @@ fn write_delete(formatter: &mut fmt::Formatter<'_>, node: NodeId, note: &Note) -
     }
 }
 
-/// The members change.
 fn write_members(formatter: &mut fmt::Formatter<'_>, node: NodeId, note: &Note) -> fmt::Result {
     match note {
         Note::Moved { key, to } => write!(formatter, "{node} moved {key} to {to}"),
@@ -399,7 +380,6 @@ fn write_members(formatter: &mut fmt::Formatter<'_>, node: NodeId, note: &Note) 
     }
 }
 
-/// What came of asking replicas.
 fn write_answer(formatter: &mut fmt::Formatter<'_>, node: NodeId, note: &Note) -> fmt::Result {
     match note {
         Note::Answered { op, replica, .. } => {
@@ -435,7 +415,6 @@ fn write_answer(formatter: &mut fmt::Formatter<'_>, node: NodeId, note: &Note) -
     }
 }
 
-/// Two nodes compare what they hold.
 fn write_exchange(formatter: &mut fmt::Formatter<'_>, node: NodeId, note: &Note) -> fmt::Result {
     match note {
         Note::Compares(peer) => write!(formatter, "{node} compares with {peer}"),
@@ -453,7 +432,6 @@ fn write_exchange(formatter: &mut fmt::Formatter<'_>, node: NodeId, note: &Note)
     }
 }
 
-/// Who leads, and who follows.
 fn write_leadership(formatter: &mut fmt::Formatter<'_>, node: NodeId, note: &Note) -> fmt::Result {
     match note {
         Note::Leads { term } => write!(formatter, "{node} leads in term {term}"),
@@ -481,7 +459,7 @@ fn write_leadership(formatter: &mut fmt::Formatter<'_>, node: NodeId, note: &Not
     }
 }
 
-/// The name of an outcome in scenarios and exports.
+/// Returns the outcome's name in scenarios and exports.
 #[must_use]
 pub const fn name(outcome: Outcome) -> &'static str {
     crate::dynamo::message::RequestOutcome::of(outcome).name()

@@ -1,4 +1,4 @@
-//! Networks that people know by their weather, from calm to storm.
+//! Network presets named after weather, from calm to storm.
 
 use super::latency::Latency;
 use super::setup::{Network, Probability};
@@ -7,13 +7,13 @@ use crate::time::SimDuration;
 /// How rough a network is.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Weather {
-    /// Short delays that differ little, and nothing is lost.
+    /// Low, steady latency and no loss.
     Calm,
     /// Some delays are long.
     Breeze,
-    /// Longer ones, and now and then a message is lost or comes twice.
+    /// Higher latency, with occasional loss and duplication.
     Rain,
-    /// Many are late, and many are lost.
+    /// High latency and heavy loss.
     Storm,
 }
 
@@ -21,7 +21,6 @@ impl Weather {
     /// From the calmest to the roughest.
     pub const ALL: [Self; 4] = [Self::Calm, Self::Breeze, Self::Rain, Self::Storm];
 
-    /// The network that is so.
     #[must_use]
     pub fn network(self) -> Network {
         let ms = SimDuration::from_ms;
@@ -40,7 +39,7 @@ impl Weather {
         }
     }
 
-    /// The weather of a network, if it is one of these.
+    /// Returns the preset that matches `network`, if any.
     #[must_use]
     pub fn of(network: &Network) -> Option<Self> {
         Self::ALL.into_iter().find(|weather| weather.network() == *network)
@@ -52,7 +51,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn each_weather_is_known_by_its_network_and_no_calmer_than_the_one_before() {
+    fn presets_round_trip_and_get_rougher() {
         let share = |share: Probability| u64::from(share.of) * 1_000 / u64::from(share.out_of);
         let roughness = |weather: &Weather| {
             let network = weather.network();

@@ -1,7 +1,5 @@
-//! The world: all nodes and clients, every message under way, every fault, at one moment. It is
-//! the only place where the effects that nodes ask for are carried out. Cloning it is cheap, since
-//! nodes and clients are shared until one of them changes, and that is what makes time travel a
-//! matter of keeping copies.
+//! The world: all nodes, clients, messages and faults at one moment. Only the world executes the effects that
+//! nodes request. Nodes and clients are copy-on-write, so snapshots for time travel are cheap.
 
 mod ahead;
 mod apply;
@@ -35,53 +33,47 @@ use queue::{Due, Queue};
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-/// How a node is.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Health {
-    /// It runs.
     Up,
-    /// It crashed.
     Down,
-    /// It stalls.
     Paused,
 }
 
-/// A node in its place: the machine it runs on and the links that leave it.
+/// A simulated machine: a node, its health and its outgoing links.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Host {
-    /// The node.
     pub node: Rc<Node>,
-    /// How it is.
     pub health: Health,
-    /// Since when.
+    /// When `health` last changed.
     pub since: SimTime,
-    /// How often it was started: timers of an earlier life are void.
+    /// Incremented on each crash, which cancels all earlier timers.
     incarnation: u32,
-    /// What waits for a stalled node.
+    /// Events that came due while the node was paused.
     backlog: Rc<Vec<Event>>,
     links: Rc<Links>,
-    /// Chance for whom it gossips with.
-    chance: Stream,
+    /// The random stream for gossip.
+    gossip_stream: Stream,
 }
 
-/// Chance for the links that leave one place, by the number of the other end.
+/// One random stream per outgoing link, keyed by the destination's number.
 type Links = BTreeMap<u32, Stream>;
 
-/// What the queue holds.
+/// An entry in the event queue.
 #[derive(Clone, Debug, PartialEq, Eq)]
 enum Event {
-    /// A message arrives, or is lost on its way.
+    /// A message arrives or is lost.
     Flight(Rc<Flight>),
     /// A node's timer fires.
     Timer { node: NodeId, incarnation: u32, timer: Timer, event: Option<u32> },
-    /// A client has waited long enough for the node that it asked.
+    /// A client's attempt times out.
     ClientTimeout { client: ClientId, op: OpId, attempt: u8, event: u32 },
-    /// It is noticed that no connection came about, unless a client's attempt, or a node's life, is
-    /// another by then.
+    /// A connection attempt times out. Ignored if `count` no longer matches the client's attempt or the
+    /// node's incarnation.
     Unconnected { connection: Rc<Connection>, count: u32, event: u32 },
 }
 
-/// A world.
+/// The complete simulation state at one moment.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct World {
     now: SimTime,
@@ -99,14 +91,13 @@ pub struct World {
     client_links: Vec<Rc<Links>>,
     queue: Queue,
     held: BTreeMap<FlightId, Rc<Flight>>,
-    /// The last change of the members that was begun.
+    /// The most recently started membership change.
     begun: ChangeRequest,
-    /// Changes of the members that wait for the one under way.
+    /// Membership changes queued behind the current one.
     waiting: Vec<ChangeRequest>,
 }
 
 impl World {
-    /// The world at the beginning.
     #[must_use]
     pub fn new(setup: &Setup) -> Self {
         let (ring, names) = setup.ring();
@@ -138,78 +129,74 @@ impl World {
             begun: ChangeRequest::default(),
             waiting: Vec::new(),
         };
-        world.begin_rounds(None);
+        world.schedule_anti_entropy(None);
         world.begin_gossip(None);
         world
     }
 
-    /// The time of the last event or command.
+    /// Returns the time of the last event or command.
     #[must_use]
     pub fn now(&self) -> SimTime {
         self.now
     }
 
-    /// How many events and commands there were.
+    /// Returns the number of events and commands processed.
     #[must_use]
     pub fn steps(&self) -> u64 {
         self.steps
     }
 
-    /// How many trace events there were.
+    /// Returns the number of trace events so far, including thinned ones.
     #[must_use]
     pub fn trace_length(&self) -> u32 {
         self.next_event
     }
 
-    /// The number that the next operation gets.
+    /// Returns the ID that the next operation will get.
     #[must_use]
     pub fn next_op(&self) -> OpId {
         OpId(self.next_op)
     }
 
-    /// What all nodes share.
     #[must_use]
     pub fn cluster(&self) -> &Rc<Cluster> {
         &self.cluster
     }
 
-    /// The names of everything.
     #[must_use]
     pub fn names(&self) -> &Rc<Names> {
         &self.names
     }
 
-    /// What is broken in the network.
     #[must_use]
     pub fn faults(&self) -> &Rc<Faults> {
         &self.faults
     }
 
-    /// How messages travel; `None`: a script decides what arrives.
+    /// Returns the network conditions, or `None` with manual delivery.
     #[must_use]
     pub fn network(&self) -> Option<&Network> {
         self.network.as_deref()
     }
 
-    /// True where a script decides what arrives.
+    /// Returns true if the run uses manual delivery.
     #[must_use]
     pub fn is_by_hand(&self) -> bool {
         self.network.is_none()
     }
 
-    /// The nodes in their places, by number.
+    /// Returns the hosts, indexed by node ID.
     #[must_use]
     pub fn hosts(&self) -> &[Host] {
         &self.hosts
     }
 
-    /// A node, if there is one of this number.
     #[must_use]
     pub fn node(&self, node: NodeId) -> Option<&Rc<Node>> {
         self.hosts.get(usize::from(node.0)).map(|host| &host.node)
     }
 
-    /// The last promoted of the nodes that believe that they lead all keys, this one left aside.
+    /// Returns the most recently promoted node, other than `node`, that believes it leads all keys.
     #[must_use]
     pub fn leader_besides(&self, node: NodeId) -> Option<NodeId> {
         self.last_promoted(|other| other.id() != node)
@@ -221,13 +208,13 @@ impl World {
         leaders.max_by_key(|leader| leader.leadership().term()).map(|leader| leader.id())
     }
 
-    /// The clients, by number.
+    /// Returns the clients, indexed by ID.
     #[must_use]
     pub fn clients(&self) -> &[Rc<Client>] {
         &self.clients
     }
 
-    /// The messages on their way, in the order of their arrival.
+    /// Returns the messages in flight, in order of arrival.
     pub fn flights(&self) -> impl Iterator<Item = &Rc<Flight>> {
         self.queue.iter().filter_map(|due| match &due.event {
             Event::Flight(flight) => Some(flight),
@@ -235,36 +222,35 @@ impl World {
         })
     }
 
-    /// The messages that are held back, in the order of their sending.
+    /// Returns the held messages in the order they were sent.
     pub fn held(&self) -> impl Iterator<Item = &Rc<Flight>> {
         self.held.values()
     }
 
-    /// All messages that have not ended: on their way, held back, or unread at a node that stalls.
+    /// Returns all outstanding messages: in flight, held, or unread at a paused node.
     pub fn messages(&self) -> impl Iterator<Item = &Rc<Flight>> {
         self.flights().chain(self.held()).chain(self.stalled())
     }
 
-    /// The changes of members that wait for another's end.
+    /// Returns the queued membership changes.
     #[must_use]
     pub fn waiting(&self) -> &[ChangeRequest] {
         &self.waiting
     }
 
-    /// When the next event is due, events that have become void left aside.
+    /// Returns when the next event is due, skipping canceled events.
     #[must_use]
     pub fn next_event_at(&self) -> Option<SimTime> {
-        self.queue.iter().find(|due| !self.is_void(&due.event)).map(|due| due.at)
+        self.queue.iter().find(|due| !self.is_canceled(&due.event)).map(|due| due.at)
     }
 
-    /// True if nothing is under way that could still change something by itself: no message but
-    /// gossip, no request, no exchange, no hint whose way home is open, and no key on its way to a
-    /// new member. A round of anti-entropy that is due later is not under way.
+    /// Returns true if the cluster is idle: no messages except gossip, and no requests, exchanges,
+    /// deliverable hints or key transfers. Future anti-entropy rounds don't count.
     #[must_use]
     pub fn is_quiet(&self) -> bool {
         let asked = self.clients.iter().any(|client| !client.pending.is_empty());
-        let is_talk = |flight: &Rc<Flight>| flight.envelope.message.kind().is_background();
-        if asked || self.flights().any(|flight| !is_talk(flight)) {
+        let is_gossip = |flight: &Rc<Flight>| flight.envelope.message.kind().is_background();
+        if asked || self.flights().any(|flight| !is_gossip(flight)) {
             return false;
         }
         self.hosts.iter().filter(|host| host.health == Health::Up).all(|host| {
@@ -273,12 +259,12 @@ impl World {
             let waits = node.forwarded_under().next().is_some() || node.seats().have_waiting();
             let works = !node.work().is_empty() || waits;
             let busy = (compares || works) && !self.is_by_hand();
-            !busy && !self.can_hand_off(&host.node) && !self.can_move_on(&host.node)
+            !busy && !self.can_hand_off(&host.node) && !self.can_transfer(&host.node)
         })
     }
 
-    /// True if a node has something to send that will be taken: a hint, a leader's word, a request to
-    /// follow one, or what it kept for others and has left.
+    /// Returns true if the node has something to send that a reachable peer would accept: a hint, a
+    /// leadership announcement, a request to follow, or hints to pass on after leaving.
     fn can_hand_off(&self, node: &Node) -> bool {
         let id = node.id();
         let leadership = node.leadership();
@@ -295,17 +281,17 @@ impl World {
                 && theirs.leader().is_some()
         };
         let stays = |peer: &Node| !peer.has_left();
-        let entrusts = node.has_left() && !self.cluster.policy.has_leaders();
+        let passes_hints_on = node.has_left() && !self.cluster.policy.has_leaders();
         !self.is_by_hand()
             && (node.store().kept_for().any(|to| self.reaches(id, to, takes_hints))
                 || leadership.unconfirmed().iter().any(|to| self.reaches(id, *to, |_| true))
                 || leadership.leader().is_some_and(|to| self.reaches(id, to, has_copies))
-                || (entrusts
+                || (passes_hints_on
                     && node.store().has_hints()
                     && node.view().members.iter().any(|to| self.reaches(id, *to, stays))))
     }
 
-    /// What a node keeps as messages for others that is still worth something at this time.
+    /// Returns the node's hints that haven't expired by `at`.
     pub fn valid_hints<'a>(
         &self,
         node: &'a Node,
@@ -315,17 +301,17 @@ impl World {
         node.store().hints().iter().filter(move |hint| hint.life.lasts(at, grace))
     }
 
-    /// True if two nodes can talk to each other, and the second is as asked for.
+    /// Returns true if `from` can reach `to` and `to` satisfies `fits`.
     fn reaches(&self, from: NodeId, to: NodeId, fits: impl Fn(&Node) -> bool) -> bool {
         self.node(to).is_some_and(|node| fits(node)) && self.can_reach(from, to)
     }
 
-    /// True if a node is down, or there is none of this number.
+    /// Returns true if the node is down or doesn't exist.
     fn is_down(&self, node: NodeId) -> bool {
         self.hosts.get(usize::from(node.0)).is_none_or(|host| host.health == Health::Down)
     }
 
-    /// True if a node is up and no partition stands between it and another.
+    /// Returns true if `to` is up and neither direction is partitioned.
     fn can_reach(&self, from: NodeId, to: NodeId) -> bool {
         let host = self.hosts.get(usize::from(to.0));
         let (from, to) = (Endpoint::Node(from), Endpoint::Node(to));
@@ -334,22 +320,22 @@ impl World {
             && !self.faults.blocks(to, from)
     }
 
-    /// Lets the next event happen. `None` if there is none.
+    /// Processes the next event and returns its time, or `None` if no events are left.
     pub fn step(&mut self, trace: &mut Trace) -> Option<SimTime> {
         loop {
             let Due { at, event } = self.queue.pop()?;
-            if self.is_void(&event) {
+            if self.is_canceled(&event) {
                 continue;
             }
             self.now = self.now.max(at);
             self.steps += 1;
-            self.happen(event, trace);
+            self.process(event, trace);
             return Some(self.now);
         }
     }
 
-    /// A timer that its node no longer waits for, or a client that has its answer.
-    fn is_void(&self, event: &Event) -> bool {
+    /// Returns true for a timer or time-out that its owner no longer waits for.
+    fn is_canceled(&self, event: &Event) -> bool {
         match event {
             Event::Flight(_) => false,
             Event::Timer { node, incarnation, timer, .. } => {
@@ -372,13 +358,13 @@ impl World {
         }
     }
 
-    /// True while a client is at this attempt.
+    /// Returns true if the client is still on this attempt.
     fn is_trying(&self, client: ClientId, op: OpId, attempt: u32) -> bool {
         let pending = self.pending(client, op);
         pending.is_some_and(|pending| u32::from(pending.request.attempt) == attempt)
     }
 
-    fn happen(&mut self, event: Event, trace: &mut Trace) {
+    fn process(&mut self, event: Event, trace: &mut Trace) {
         match event {
             Event::Flight(flight) => self.arrive(&flight, trace),
             Event::Timer { node, event: cause, timer, .. } => {
@@ -390,13 +376,13 @@ impl World {
                 }
                 let fired = self.record(cause, TraceKind::Fired(node, timer), trace);
                 let input = match timer {
-                    Timer::Gossip => Input::Gossip(self.hosts[at].chance.next_u128()),
+                    Timer::Gossip => Input::Gossip(self.hosts[at].gossip_stream.next_u128()),
                     _ => Input::Fired(timer),
                 };
                 self.run_node(node, input, fired, trace);
             }
             Event::ClientTimeout { client, op, event: cause, .. } => {
-                self.patience_ends(client, op, cause, trace);
+                self.attempt_timed_out(client, op, cause, trace);
             }
             Event::Unconnected { connection, count, event } => {
                 if let Endpoint::Node(node) = connection.from
@@ -411,7 +397,7 @@ impl World {
         }
     }
 
-    /// Runs a node on one input and carries out what it asks for.
+    /// Runs a node on one input and executes its effects.
     fn run_node(&mut self, node: NodeId, input: Input<'_>, cause: u32, trace: &mut Trace) {
         let Some(host) = self.hosts.get_mut(usize::from(node.0)) else { return };
         let mut effects = std::mem::take(&mut trace.effects);
@@ -421,7 +407,7 @@ impl World {
             match effect {
                 Effect::Send(envelope) => self.send(envelope, cause, trace),
                 Effect::HandOn(request, to, patience) => {
-                    self.hand_on(node, request, to, patience, cause, trace);
+                    self.forward(node, request, to, patience, cause, trace);
                 }
                 Effect::SetTimer(timer, after) => {
                     let event = Event::Timer { node, incarnation, timer, event: Some(cause) };
@@ -434,21 +420,21 @@ impl World {
             }
         }
         trace.effects = effects;
-        // What others do about it may come back to this node: all that it did comes before that.
+        // Publishing can re-enter this node, so finish its other effects first.
         for view in &published {
             self.publish(view, cause, trace);
         }
         self.notice_view(node, cause, trace);
     }
 
-    /// Has the first round of every node come, after the period. The nodes begin one after the
-    /// other: if all began at once, each exchange would be made twice at the same time.
-    fn begin_rounds(&mut self, cause: Option<u32>) {
+    /// Schedules each node's first anti-entropy round, at least one period from now. The rounds are staggered
+    /// so that two nodes don't start the same exchange at once.
+    fn schedule_anti_entropy(&mut self, cause: Option<u32>) {
         let Some(every) = self.cluster.policy.anti_entropy else { return };
         let nodes = self.hosts.len() as u64;
         for (at, node) in (0..nodes).zip(0..) {
             let Host { incarnation, health, .. } = self.hosts[usize::from(node)];
-            // A node that is down begins when it comes back.
+            // A crashed node sets its timer on restart.
             if health == Health::Down {
                 continue;
             }

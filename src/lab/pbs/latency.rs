@@ -1,17 +1,16 @@
-//! Latencies of one leg of a request: mostly from a Pareto distribution, sometimes from an
-//! exponential one (the fits of production latencies in section 5 of the PBS paper).
+//! The latency of one leg of a request, as a mixture of a Pareto and an exponential distribution (the
+//! production fits from section 5 of the PBS paper).
 //!
-//! Both are drawn by inverting the distribution, in fixed-point numbers with 48 binary places, so
-//! that a draw is the same in every browser. Logarithm and exponential are computed by their
-//! series; their relative error is below one part in a million, far less than that of the fits.
+//! Sampling inverts the distribution in fixed point with 48 fractional bits, so every browser gets the same
+//! result. The series for the logarithm and exponential have a relative error below one in a million, far
+//! smaller than the error of the fits.
 
 use crate::sim::latency::DelayTable;
 use crate::time::SimDuration;
 
-/// Binary places of the fixed-point numbers.
+/// The number of fractional bits.
 const PLACES: u32 = 48;
 const UNIT: u64 = 1 << PLACES;
-/// ln 2.
 const LN_2: u64 = 195_103_586_505_167;
 
 const MILLION: u64 = 1_000_000;
@@ -37,8 +36,7 @@ impl LatencyFit {
         pareto_shape_milli: 10_000,
         exponential_mean_ns: 602_410,
     };
-    /// LinkedIn, spinning disks: the leg of the write request. The other legs are as with
-    /// solid-state disks.
+    /// LinkedIn, spinning disks: the write request. The other legs match solid-state disks.
     pub const LINKEDIN_DISK_WRITE: Self = Self {
         pareto_ppm: 380_000,
         pareto_scale_ns: 1_050_000,
@@ -60,7 +58,7 @@ impl LatencyFit {
         exponential_mean_ns: 46_082_949,
     };
 
-    /// Only an exponential distribution, with this mean in nanoseconds.
+    /// Creates a purely exponential distribution.
     #[must_use]
     pub const fn exponential(mean_ns: u64) -> Self {
         Self {
@@ -71,8 +69,8 @@ impl LatencyFit {
         }
     }
 
-    /// The latency in nanoseconds that belongs to two uniformly random numbers: one chooses the
-    /// distribution, the other the place in it. The smaller `place`, the larger the latency.
+    /// Maps two uniform random numbers to a latency in nanoseconds. `choice` selects the distribution and
+    /// `place` the quantile. A smaller `place` gives a higher latency.
     #[must_use]
     pub fn draw(&self, choice: u64, place: u64) -> u64 {
         let ppm = (u128::from(choice) * u128::from(MILLION)) >> 64;
@@ -87,12 +85,11 @@ impl LatencyFit {
         }
     }
 
-    /// The law as a table for the network, in whole microseconds.
+    /// Converts the distribution to a delay table in whole microseconds.
     ///
-    /// Each of the two distributions is cut where the share of longer latencies has halved, twelve
-    /// times, and each of these parts into 64 rows of like weight, so that the rows stand closer
-    /// the rarer they are: a percentile of 99.9 depends on latencies rarer than one in a thousand.
-    /// A microsecond is below half a percent of the smallest scale above (235 microseconds).
+    /// Each component is split into bands by halving the tail probability twelve times, and each band into 64
+    /// equally weighted rows. This resolves the tail finely enough for the 99.9th percentile. A microsecond
+    /// is under 0.5% of the smallest scale above (235 microseconds).
     #[must_use]
     pub fn table(&self) -> DelayTable {
         let pareto_ppm = self.pareto_ppm.min(PPM_WHOLE);
@@ -107,19 +104,19 @@ impl LatencyFit {
     }
 }
 
-/// How often the share of longer latencies is halved, and the rows of each part.
+/// How many times the tail probability is halved.
 const HALVINGS: u32 = 12;
-const ROWS_OF_A_PART: u64 = 64;
+const ROWS_PER_BAND: u64 = 64;
 const PPM_WHOLE: u32 = 1_000_000;
 const _: () = assert!((PPM_WHOLE as u64) << (HALVINGS - 1) <= u32::MAX as u64);
 
-/// The middles of the rows as numbers for [`LatencyFit::draw`], with their weights.
+/// Returns each row's midpoint, as an input for [`LatencyFit::draw`], and its weight.
 fn slices() -> impl Iterator<Item = (u64, u32)> {
     let halves = (1..=HALVINGS).map(|half| (1_u64 << (64 - half), 1_u32 << (HALVINGS - half)));
     let rarest = (0, 1);
     halves.chain([rarest]).flat_map(|(from, weight)| {
-        let width = if from == 0 { 1 << (64 - HALVINGS) } else { from } / ROWS_OF_A_PART;
-        (0..ROWS_OF_A_PART).map(move |row| (from + width * row + width / 2, weight))
+        let width = if from == 0 { 1 << (64 - HALVINGS) } else { from } / ROWS_PER_BAND;
+        (0..ROWS_PER_BAND).map(move |row| (from + width * row + width / 2, weight))
     })
 }
 
@@ -131,11 +128,11 @@ fn multiplied(a: u64, b: u64) -> u64 {
     ((u128::from(a) * u128::from(b)) >> PLACES) as u64
 }
 
-/// `-ln(u / 2^64)`, at most 44.4; 0 is taken for 1.
+/// Computes `-ln(u / 2^64)`, which is at most 44.4. Treats 0 as 1.
 fn minus_ln(u: u64) -> u64 {
     let u = u.max(1);
     let halvings = u64::from(u.leading_zeros()) + 1;
-    // u = y * 2^(64 - halvings) with y in [1, 2), here with 48 binary places.
+    // u = y * 2^(64 - halvings) with y in [1, 2), stored with 48 fractional bits.
     let y = (u << (halvings - 1)) >> (63 - PLACES);
     // ln y = 2 artanh s, with s at most 1/3: s + s^3/3 + s^5/5 ...
     let s = (((y - UNIT) as u128) << PLACES) / u128::from(y + UNIT);
@@ -145,7 +142,7 @@ fn minus_ln(u: u64) -> u64 {
     (halvings * LN_2).saturating_sub(2 * multiplied(s, series))
 }
 
-/// `scale * e^exponent`, at most the largest `u64`.
+/// Computes `scale * e^exponent`, saturating at `u64::MAX`.
 fn scaled_exp(scale: u64, exponent: u128) -> u64 {
     let doublings = exponent / u128::from(LN_2);
     let rest = (exponent % u128::from(LN_2)) as u64;
@@ -193,7 +190,7 @@ mod tests {
     }
 
     #[test]
-    fn a_table_has_the_mean_of_its_law() {
+    fn a_table_preserves_the_mean() {
         let mean = |fit: LatencyFit| {
             let (law, count) = (Latency::Table(fit.table()), 200_000);
             let mut stream = Stream::new(3, StreamPurpose::Link(0, 2));
@@ -215,7 +212,7 @@ mod tests {
     }
 
     #[test]
-    fn what_does_not_fit_is_the_largest_latency() {
+    fn overflow_saturates() {
         let endless = LatencyFit {
             pareto_ppm: 1_000_000,
             pareto_scale_ns: u64::MAX,

@@ -1,47 +1,39 @@
 //! One write and one read racing over the same replicas ("WARS" in the PBS paper).
 //!
-//! A request of the write reaches replica i after `W_i`, and its acknowledgement returns after
-//! `A_i`; a request of the read takes `R_i` and its response `S_i`. The write is committed when W
-//! acknowledgements are there. The read starts some time after that, takes the first R responses,
-//! and is stale only if each of those replicas was asked before the write reached it.
+//! The write takes `W_i` to reach replica i, and its acknowledgment takes `A_i`. The read request takes
+//! `R_i`, and its response `S_i`. The write commits after W acknowledgments. The read starts later and uses
+//! the first R responses. It is stale only if it reached all of those replicas before the write did.
 
 /// The four latencies between the coordinators and one replica, in nanoseconds.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Legs {
-    /// Write request, to the replica.
     pub write_ns: u64,
-    /// Acknowledgement, back.
     pub acknowledgement_ns: u64,
-    /// Read request, to the replica.
     pub read_ns: u64,
-    /// Response, back.
     pub response_ns: u64,
 }
 
-/// How the race went.
+/// The result of one race.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Race {
-    /// From the start of the write until its W-th acknowledgement, in nanoseconds.
+    /// The time from the start of the write to its W-th acknowledgment.
     pub write_latency_ns: u64,
-    /// From the start of the read until its R-th response, in nanoseconds.
+    /// The time from the start of the read to its R-th response.
     pub read_latency_ns: u64,
-    /// The read returns the written version exactly if it starts at least this long after the
-    /// write is committed, in nanoseconds; 0 if it does so at once.
+    /// How long after the commit a read must start to see the write. Zero if no read is stale.
     pub stale_for_ns: u64,
 }
 
-/// The replicas of one write and one read, in the order in which they come in: sorted once, for
-/// every choice of quorums.
+/// The replicas' latencies for one write and one read, sorted once and reused for any R and W.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Runners {
-    /// From the start of the write to each acknowledgement, ascending.
+    /// The write's round-trip times, ascending.
     acknowledged_ns: Vec<u64>,
-    /// The replicas by their responses to the read, the fastest first.
+    /// The replicas sorted by read round-trip time, fastest first.
     fastest: Vec<Legs>,
 }
 
 impl Runners {
-    /// Replicas with these latencies.
     #[must_use]
     pub fn new(mut replicas: Vec<Legs>) -> Self {
         let mut acknowledged_ns: Vec<u64> = replicas
@@ -53,9 +45,9 @@ impl Runners {
         Self { acknowledged_ns, fastest: replicas }
     }
 
-    /// The race for quorums of `r` and `w`.
+    /// Runs the race with quorums `r` and `w`.
     ///
-    /// Returns `None` if `r` or `w` is 0 or above the number of replicas.
+    /// Returns `None` if either is 0 or exceeds the number of replicas.
     #[must_use]
     pub fn race(&self, r: u16, w: u16) -> Option<Race> {
         let (r, w) = (usize::from(r), usize::from(w));
@@ -70,7 +62,6 @@ impl Runners {
 }
 
 impl Legs {
-    /// From the start of the read to this replica's response.
     fn read_round_trip_ns(&self) -> u64 {
         self.read_ns.saturating_add(self.response_ns)
     }

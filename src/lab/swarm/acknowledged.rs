@@ -1,15 +1,13 @@
-//! What an acknowledgement means, whatever tells versions apart:
+//! Invariants for acknowledged writes under any versioning scheme:
 //!
-//! - *acknowledged*: of a write that is acknowledged so many replicas have had a copy, or of what came
-//!   after it, as its client or its cluster had asked for, and so many primaries among them; a hint
-//!   alone is enough where that was asked for. Where its request came twice to one coordinator there are
-//!   two versions of one write, and a copy of either is one of the write: no more is promised, since
-//!   either has all that the client asked for, and a later time-stamp or count is not part of it;
-//! - *found by time*: where the last write wins and nobody leads, a read whose quorum overlaps that of a
-//!   write which was acknowledged before shows the write, or what came after it.
+//! - *acknowledged*: the required numbers of replicas and primaries have held the write or a successor. A
+//!   hint is enough if the consistency level allows it. A duplicated request can create two versions at one
+//!   coordinator. Either counts, since they differ only in timestamp or counter.
+//! - *found by time*: with last write wins and no leader, a read returns every earlier acknowledged write
+//!   whose quorum overlaps its own, or a successor.
 
-use super::observer::{Kept, Violation};
-use super::one_rule::goes_on_by;
+use super::observer::{CheckResult, Violation};
+use super::one_rule::quorum_after_ring_change;
 use crate::dynamo::ids::{KeyId, NodeId, OpId};
 use crate::dynamo::message::{ClientReply, ClientRequest, Outcome};
 use crate::dynamo::note::Note;
@@ -24,18 +22,18 @@ use crate::sim::world::{Health, World};
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
-/// A write as one of its coordinators began it.
+/// A write in progress at one coordinator.
 struct Written {
     request: Rc<ClientRequest>,
-    /// What the coordinator made of it, each time that its request came.
+    /// The records the coordinator created, one per delivery of the request.
     records: Vec<Rc<Record>>,
     required: Required,
     n: u8,
-    /// Who has had a copy of it, or of what came after it.
+    /// The replicas that have held this write or a successor.
     held_by: BTreeSet<Replica>,
 }
 
-/// A write whose client was told that it is stored.
+/// A write acknowledged to its client.
 struct Acknowledged {
     records: Vec<Rc<Record>>,
     answers: u8,
@@ -43,35 +41,34 @@ struct Acknowledged {
     event: u32,
 }
 
-/// A read that has begun.
+/// A read in progress.
 struct Read {
     invoked: u32,
     answers: u8,
     n: u8,
 }
 
-/// What was seen so far.
+/// The checker's state.
 #[derive(Default)]
 pub struct Acknowledgements {
     written: BTreeMap<(OpId, NodeId), Written>,
     reads: BTreeMap<OpId, Read>,
-    /// When each operation was asked for of which nobody has been told that it is done. What a second
-    /// request does after that promises nothing.
+    /// The invocation event of each operation that hasn't succeeded yet. Duplicates that arrive after success
+    /// aren't checked.
     invoked: BTreeMap<OpId, u32>,
     acknowledged: BTreeMap<KeyId, Vec<Acknowledged>>,
-    /// Copies were lost or set back, or are forgotten with their grace: a read may miss what they held.
+    /// Whether copies may have been wiped, restored or purged, so that reads can miss writes.
     has_lost: bool,
-    /// One that was down was replaced: what only it held is lost.
-    has_buried: bool,
-    /// The leader of all keys was set back, and gives later writes the numbers of those that it has
-    /// forgotten: its followers take them for these (so do replicas of MySQL), and answer that they
-    /// have them.
-    counts_anew: bool,
+    /// Whether a crashed node was replaced, losing any data that only it held.
+    replaced_crashed_node: bool,
+    /// Whether the single leader was restored and now reuses write numbers. Like MySQL replicas, its
+    /// followers mistake the new writes for old ones and acknowledge them.
+    reuses_numbers: bool,
 }
 
 impl Acknowledgements {
-    /// Reads what happened since the last call, and checks it.
-    pub fn observe(&mut self, news: &[TraceEvent], world: &World) -> Kept {
+    /// Checks the events since the last call.
+    pub fn observe(&mut self, news: &[TraceEvent], world: &World) -> CheckResult {
         let policy = &world.cluster().policy;
         self.has_lost |= policy.tombstones_expire && policy.tombstone_grace.is_some();
         for event in news {
@@ -96,16 +93,16 @@ impl Acknowledgements {
         };
         if let Command::Restore(disks) = command {
             let leads = |node: &NodeId| world.node(*node).is_some_and(|node| node.leads());
-            self.counts_anew |= disks.nodes().iter().any(leads);
+            self.reuses_numbers |= disks.nodes().iter().any(leads);
         }
         match command {
             Command::Wipe(..) | Command::Restore(_) | Command::Seed(_) => self.has_lost = true,
-            Command::Replace(node, _) => self.has_buried |= is_down(*node),
+            Command::Replace(node, _) => self.replaced_crashed_node |= is_down(*node),
             _ => {}
         }
     }
 
-    fn read_note(&mut self, node: NodeId, note: &Note, world: &World) -> Kept {
+    fn read_note(&mut self, node: NodeId, note: &Note, world: &World) -> CheckResult {
         let policy = &world.cluster().policy;
         match note {
             Note::Coordinates { request, .. } if !self.invoked.contains_key(&request.op) => {}
@@ -118,7 +115,8 @@ impl Acknowledgements {
             }
             Note::GoesOn { op, needed, .. } => {
                 if let Some(written) = self.written.get_mut(&(*op, node)) {
-                    written.ask(goes_on_by(written.request.counts_by(policy), policy));
+                    written
+                        .ask(quorum_after_ring_change(written.request.counts_by(policy), policy));
                 } else if let Some(read) = self.reads.get_mut(op) {
                     read.answers = read.answers.min(*needed);
                 }
@@ -139,7 +137,7 @@ impl Acknowledgements {
                     }
                 }
             }
-            // Of what was written under a larger N, so many copies may be left.
+            // A write made under a larger N may now have only N copies left.
             Note::Forgot { key, .. } => {
                 for written in self.acknowledged.get_mut(key).into_iter().flatten() {
                     written.answers = written.answers.min(policy.quorum.n);
@@ -147,7 +145,7 @@ impl Acknowledgements {
             }
             Note::QuorumMet { op, .. } => {
                 if let Some(written) = self.written.get(&(*op, node))
-                    && !self.counts_anew
+                    && !self.reuses_numbers
                 {
                     written.check(*op, policy)?;
                 }
@@ -157,7 +155,7 @@ impl Acknowledgements {
         Ok(())
     }
 
-    fn answered(&mut self, reply: &ClientReply, event: u32, policy: &Policy) -> Kept {
+    fn answered(&mut self, reply: &ClientReply, event: u32, policy: &Policy) -> CheckResult {
         let by_time = policy.versioning == Versioning::LastWriteWins && !policy.has_leaders();
         let (op, key) = (reply.op, reply.key.id);
         let of_op = (op, NodeId(0))..=(op, NodeId(u16::MAX));
@@ -180,8 +178,8 @@ impl Acknowledgements {
         }
     }
 
-    fn check_found(&self, reply: &ClientReply, read: &Read) -> Kept {
-        let fewest = if self.has_buried { 2 } else { 1 };
+    fn check_found(&self, reply: &ClientReply, read: &Read) -> CheckResult {
+        let fewest = if self.replaced_crashed_node { 2 } else { 1 };
         for write in self.acknowledged.get(&reply.key.id).into_iter().flatten() {
             let n = write.n.max(read.n);
             let overlaps = write.answers + read.answers > n && write.answers >= fewest;
@@ -191,7 +189,7 @@ impl Acknowledgements {
             };
             if overlaps && write.event < read.invoked && !write.records.iter().any(shows) {
                 let (op, missed) = (reply.op, &write.records[0]);
-                let detail = format!("{op} found {:?}, without {missed}", reply.record);
+                let detail = format!("{op} returned {:?} and missed {missed}", reply.record);
                 return Err(Violation::new("found by time", detail));
             }
         }
@@ -210,14 +208,14 @@ impl Written {
         }
     }
 
-    /// It asks for what this N and W say.
+    /// Updates the write's requirements from `quorum`.
     fn ask(&mut self, quorum: Quorum) {
         Rc::make_mut(&mut self.request).quorum = Some(quorum);
         self.required = Required::of_write(self.request.needed, quorum);
         self.n = self.n.max(quorum.n);
     }
 
-    fn check(&self, op: OpId, policy: &Policy) -> Kept {
+    fn check(&self, op: OpId, policy: &Policy) -> CheckResult {
         let Required { answers, primaries, hint_is_enough } = self.required;
         let all_count = policy.hints_count || policy.hint_holder == HintHolder::Coordinator;
         let own = self.held_by.iter().filter(|replica| !replica.is_stand_in()).count();
@@ -226,12 +224,12 @@ impl Written {
         if is_held || hint_is_enough {
             return Ok(());
         }
-        let detail = format!("{op} is held by {:?}, of {:?}", self.held_by, self.required);
+        let detail = format!("{op} is held by {:?} but needs {:?}", self.held_by, self.required);
         Err(Violation::new("acknowledged", detail))
     }
 }
 
-/// True if a copy has what was written, or what came after it.
+/// Returns true if `copy` contains the write or a successor.
 fn has(versioning: Versioning, copy: &Rc<Record>, written: &Rc<Record>) -> bool {
     reconcile::absorb(versioning, copy, written).same_as(copy)
 }

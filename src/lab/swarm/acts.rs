@@ -1,5 +1,5 @@
-//! Draws what clients do and what breaks, one act at a time, looking at the world as it is then:
-//! a node that is down is not crashed again, and a message is dropped while it is on its way.
+//! Generates client operations and faults one at a time, based on the current world. For example, it only
+//! crashes running nodes and only drops outstanding messages.
 
 use super::cluster::Drawn;
 use super::dice::Dice;
@@ -19,28 +19,26 @@ use crate::sim::world::{Health, Host, World};
 use crate::time::SimDuration;
 use std::rc::Rc;
 
-/// The keys of a swarm.
 const KEYS: [&str; 4] = ["cart", "wish", "note", "page"];
 
-/// How a run is to be troubled.
-pub struct Mood {
+/// One run's mix of operations and faults.
+pub struct Workload {
     /// How many of [`KEYS`] are used.
     pub keys: u64,
-    /// How many of a hundred acts break something or mend it.
+    /// The percentage of actions that inject or heal a fault.
     pub faults_percent: u64,
     /// Whether stored data may be wiped.
     pub wipes: bool,
-    /// Whether a copy may be restored as it was before.
+    /// Whether old copies may be restored.
     pub restores: bool,
     /// Whether reads ask the leader.
     pub reads_leader: bool,
-    /// Which kinds of fault this run knows: leaving some out lets others reach further (Groce and
-    /// others, "Swarm testing", 2012).
+    /// A bit mask of the enabled fault kinds. Omitting some lets the others reach deeper states (Groce et
+    /// al., "Swarm testing", 2012).
     pub kinds: u64,
 }
 
-impl Mood {
-    /// Draws a mood.
+impl Workload {
     pub fn draw(drawn: &Drawn, dice: &mut Dice) -> Self {
         Self {
             keys: dice.between(1, 4),
@@ -55,13 +53,18 @@ impl Mood {
 
 /// How many kinds of fault there are.
 const KINDS: u64 = 16;
-/// Nodes of a run, those that left included.
+/// The maximum number of nodes in a run, including those that left.
 pub const NODES_MAX: usize = 12;
 
-/// Draws what happens next; nothing where the fault that was drawn finds nothing to break.
-pub fn act(mood: &Mood, world: &World, past: &[TraceEvent], dice: &mut Dice) -> Vec<Command> {
-    let drawn = draw(mood, world, past, dice);
-    // A copy is restored where what was there is lost.
+/// Generates the next action. Returns no commands if the chosen fault doesn't apply.
+pub fn act(
+    workload: &Workload,
+    world: &World,
+    past: &[TraceEvent],
+    dice: &mut Dice,
+) -> Vec<Command> {
+    let drawn = draw(workload, world, past, dice);
+    // Wipe the current copy before restoring an old one.
     let lost = match &drawn {
         Some(Command::Seed(Seed { on: Some(on), key, .. })) => {
             Some(Command::Wipe(on.clone(), Some(Rc::clone(key))))
@@ -71,16 +74,21 @@ pub fn act(mood: &Mood, world: &World, past: &[TraceEvent], dice: &mut Dice) -> 
     lost.into_iter().chain(drawn).collect()
 }
 
-fn draw(mood: &Mood, world: &World, past: &[TraceEvent], dice: &mut Dice) -> Option<Command> {
-    if !dice.percent(mood.faults_percent) {
-        return Some(operation(mood, world, dice));
+fn draw(
+    workload: &Workload,
+    world: &World,
+    past: &[TraceEvent],
+    dice: &mut Dice,
+) -> Option<Command> {
+    if !dice.percent(workload.faults_percent) {
+        return Some(operation(workload, world, dice));
     }
     let kind = dice.below(KINDS);
-    if mood.kinds & (1 << kind) == 0 {
+    if workload.kinds & (1 << kind) == 0 {
         return None;
     }
     match kind {
-        0 if mood.reads_leader && dice.percent(50) => leader(world, dice).map(crash),
+        0 if workload.reads_leader && dice.percent(50) => leader(world, dice).map(crash),
         0 => with_health(world, Health::Up, dice).map(crash),
         1 => with_health(world, Health::Up, dice).map(|node| Command::Pause(vec![node])),
         2 => Some(partition(world, dice)),
@@ -89,25 +97,25 @@ fn draw(mood: &Mood, world: &World, past: &[TraceEvent], dice: &mut Dice) -> Opt
         5 => flight(world, dice).map(Command::Drop),
         6 => flight(world, dice).map(Command::Deliver),
         7 => Some(Command::Suspect(node(world, dice), node(world, dice))),
-        8 if mood.wipes => Some(wipe(mood, world, dice)),
-        8 if mood.restores => restore(world, past, dice),
+        8 if workload.wipes => Some(wipe(workload, world, dice)),
+        8 if workload.restores => restore(world, past, dice),
         8 => Some(skew(world, dice)),
         9 if !world.cluster().policy.compares_copies() => None,
         9 => exchange(world, dice),
         10 | 11 if !may_change_members(world) => None,
         10 => join(world, dice),
         11 => leave(world, dice),
-        12 if mood.reads_leader => None,
+        12 if workload.reads_leader => None,
         12 => lead(world, dice),
         13 => graces(world, dice),
         14 => switch_off(world, dice),
-        _ => mend(world, dice),
+        _ => heal_one(world, dice),
     }
 }
 
-/// Members change where there is no leader, and where leaders of partitions compare their copies:
-/// a copy that comes late to a node that has lost its range goes to one of those who gained it, and
-/// without a reader's repair only a comparison brings it to the others.
+/// Returns true if the swarm may change this cluster's membership. Partition leaders need anti-entropy for
+/// that: a copy that reaches a former owner late is forwarded to just one new owner, and there is no read
+/// repair to spread it.
 pub fn may_change_members(world: &World) -> bool {
     let policy = &world.cluster().policy;
     match policy.topology {
@@ -117,9 +125,9 @@ pub fn may_change_members(world: &World) -> bool {
     }
 }
 
-fn operation(mood: &Mood, world: &World, dice: &mut Dice) -> Command {
+fn operation(workload: &Workload, world: &World, dice: &mut Dice) -> Command {
     let client = ClientId(number(dice.place(world.clients().len())));
-    let key = Rc::from(KEYS[usize::try_from(dice.below(mood.keys)).unwrap_or(0)]);
+    let key = Rc::from(KEYS[usize::try_from(dice.below(workload.keys)).unwrap_or(0)]);
     let via = dice.percent(50).then(|| node(world, dice));
     let policy = &world.cluster().policy;
     let quorum = policy.quorum;
@@ -130,7 +138,7 @@ fn operation(mood: &Mood, world: &World, dice: &mut Dice) -> Command {
     let mut value = Value::cart([format!("i{}", world.next_op().0).as_str()]);
     let mut timestamp_us = None;
     if world.cluster().policy.versioning == Versioning::LastWriteWins && dice.percent(30) {
-        // A driver stamps a write, and perhaps sends it again with the same time-stamp.
+        // Model a driver that sets timestamps and may resend a write with the same one.
         timestamp_us = Some(i64::try_from(dice.below(3)).unwrap_or(0) * 100_000);
         if dice.percent(50) {
             value = Value::cart(["again"]);
@@ -142,14 +150,14 @@ fn operation(mood: &Mood, world: &World, dice: &mut Dice) -> Command {
         8 => ClientOp::Put { value: Value::Tombstone, context, timestamp_us, ttl: None },
         _ => ClientOp::Merge(MergeRule::Union),
     };
-    let asks_leader = mood.reads_leader && matches!(operation, ClientOp::Get { .. });
+    let asks_leader = workload.reads_leader && matches!(operation, ClientOp::Get { .. });
     let needed = if asks_leader { Some(Level::Leader) } else { needed };
     let may_hint = policy.keeps_hints() && !policy.has_leaders();
     let is_write = matches!(operation, ClientOp::Put { .. });
     let needed = if may_hint && is_write && dice.percent(5) { Some(Level::Any) } else { needed };
-    // What fewer than a majority acknowledged, the next leader of a partition need not know.
+    // A partition's next leader may miss writes that only a minority acknowledged.
     let by_majority =
-        mood.reads_leader && world.cluster().policy.topology == Topology::LeaderPerPartition;
+        workload.reads_leader && world.cluster().policy.topology == Topology::LeaderPerPartition;
     let needed = needed.filter(|_| asks_leader || !by_majority);
     // A merge takes the cluster's W.
     let needed = needed.filter(|_| !matches!(operation, ClientOp::Merge(_)));
@@ -162,7 +170,7 @@ fn node(world: &World, dice: &mut Dice) -> NodeId {
 }
 
 fn number(place: usize) -> u16 {
-    u16::try_from(place).expect("a cluster of a few nodes")
+    u16::try_from(place).expect("swarm clusters are small")
 }
 
 fn end(world: &World, dice: &mut Dice) -> Endpoint {
@@ -190,7 +198,7 @@ fn crash(node: NodeId) -> Command {
     Command::Crash(vec![node])
 }
 
-/// A node that leads and is up: what it has acknowledged is then for the next to know.
+/// Picks a running leader. Crashing it tests that its successor has all acknowledged writes.
 fn leader(world: &World, dice: &mut Dice) -> Option<NodeId> {
     let leads = |host: &&Host| {
         let mut keys = world.names().keys();
@@ -216,7 +224,7 @@ fn one_way(world: &World, dice: &mut Dice) -> Command {
     if dice.percent(50) {
         return Command::Cut(vec![from], vec![to]);
     }
-    // A node that can speak but not hear, or the other way round.
+    // A node that can send but not receive, or vice versa.
     let others = ends(world).into_iter().filter(|end| *end != from).collect();
     if dice.percent(50) {
         Command::Cut(vec![from], others)
@@ -247,8 +255,7 @@ fn join(world: &World, dice: &mut Dice) -> Option<Command> {
     (first + joins <= NODES_MAX).then(|| Command::Join(names.collect()))
 }
 
-/// A node that is up leaves: of one that is dead nobody can promise that what only it held is
-/// found.
+/// Removes a running node. Removing a crashed one could legitimately lose data.
 fn leave(world: &World, dice: &mut Dice) -> Option<Command> {
     let node = with_health(world, Health::Up, dice)?;
     let view = &world.cluster().view;
@@ -262,7 +269,7 @@ fn skew(world: &World, dice: &mut Dice) -> Command {
     Command::Skew(end(world, dice), offset)
 }
 
-/// An operator says who leads, or who follows.
+/// Promotes a random node or tells it to follow the leader.
 fn lead(world: &World, dice: &mut Dice) -> Option<Command> {
     if world.cluster().policy.topology != Topology::SingleLeader {
         return None;
@@ -276,18 +283,18 @@ fn lead(world: &World, dice: &mut Dice) -> Option<Command> {
     world.leader_besides(node).map(|leader| Command::Follow(node, leader))
 }
 
-/// Two nodes compare their copies, in the midst of all the trouble.
+/// Starts anti-entropy between two random nodes.
 fn exchange(world: &World, dice: &mut Dice) -> Option<Command> {
     let (from, to) = (node(world, dice), node(world, dice));
     (from != to).then_some(Command::AntiEntropy(from, to))
 }
 
-fn wipe(mood: &Mood, world: &World, dice: &mut Dice) -> Command {
-    let key = KEYS[usize::try_from(dice.below(mood.keys)).unwrap_or(0)];
+fn wipe(workload: &Workload, world: &World, dice: &mut Dice) -> Command {
+    let key = KEYS[usize::try_from(dice.below(workload.keys)).unwrap_or(0)];
     Command::Wipe(vec![node(world, dice)], dice.percent(70).then(|| Rc::from(key)))
 }
 
-/// An operator changes how long hints and tombstones are worth something.
+/// Changes the tombstone grace period or the hint window.
 fn graces(world: &World, dice: &mut Dice) -> Option<Command> {
     let policy = &world.cluster().policy;
     if !policy.keeps_hints() || policy.has_leaders() {
@@ -303,10 +310,10 @@ fn graces(world: &World, dice: &mut Dice) -> Option<Command> {
     Some(Command::Set(Box::new(policy)))
 }
 
-/// How long a hint may live, or its target may be away, in milliseconds.
+/// The choices for the grace period and hint window, in milliseconds.
 pub const SPANS: [Option<u64>; 6] = [None, None, Some(0), Some(50), Some(400), Some(3_000)];
 
-/// A node that has left for good is switched off.
+/// Shuts down a node that has left the cluster.
 fn switch_off(world: &World, dice: &mut Dice) -> Option<Command> {
     let has_left = |host: &&Host| host.node.has_left() && host.health == Health::Up;
     let left = world.hosts().iter().filter(has_left);
@@ -314,32 +321,32 @@ fn switch_off(world: &World, dice: &mut Dice) -> Option<Command> {
     (!left.is_empty()).then(|| Command::Crash(vec![*dice.pick(&left)]))
 }
 
-/// Something that is broken is mended.
-fn mend(world: &World, dice: &mut Dice) -> Option<Command> {
-    let mut mending: Vec<Command> = healing(world);
-    (!mending.is_empty()).then(|| mending.swap_remove(dice.place(mending.len())))
+/// Heals one random fault.
+fn heal_one(world: &World, dice: &mut Dice) -> Option<Command> {
+    let mut repairs: Vec<Command> = healing(world);
+    (!repairs.is_empty()).then(|| repairs.swap_remove(dice.place(repairs.len())))
 }
 
-/// Everything that mends the world as it is.
+/// Returns the commands that heal all current faults.
 pub fn healing(world: &World) -> Vec<Command> {
-    let mut mending = Vec::new();
+    let mut repairs = Vec::new();
     for host in world.hosts() {
         match host.health {
             Health::Up => {}
             Health::Down if is_off_for_good(world, host) => {}
-            Health::Down => mending.push(Command::Restart(vec![host.node.id()])),
-            Health::Paused => mending.push(Command::Resume(vec![host.node.id()])),
+            Health::Down => repairs.push(Command::Restart(vec![host.node.id()])),
+            Health::Paused => repairs.push(Command::Resume(vec![host.node.id()])),
         }
     }
     if !world.faults().cuts.is_empty() {
-        mending.push(Command::Heal);
+        repairs.push(Command::Heal);
     }
     let mut links: Vec<_> = world.faults().rules.iter().map(|rule| (rule.from, rule.to)).collect();
     links.sort_unstable();
     links.dedup();
-    mending.extend(links.into_iter().map(|(from, to)| Command::ClearLink(from, to)));
-    // What a rule holds back goes on with its rule.
+    repairs.extend(links.into_iter().map(|(from, to)| Command::ClearLink(from, to)));
+    // Clearing a rule releases its messages, so only individually held ones remain.
     let held = world.held().filter(|flight| flight.due_at.is_some());
-    mending.extend(held.map(|flight| Command::Handle(flight.id, Handling::Release)));
-    mending
+    repairs.extend(held.map(|flight| Command::Handle(flight.id, Handling::Release)));
+    repairs
 }

@@ -1,35 +1,32 @@
-//! Draws a cluster and a network, written as a scenario, so that whatever a seed finds can be
-//! opened in the page and kept as a test.
+//! Generates a random cluster and network as a scenario, so that any failure can be opened in the page and
+//! kept as a test.
 
 use super::acts::SPANS;
 use super::dice::Dice;
 use super::further::Further;
 use serde_json::{Value, json};
 
-/// What is drawn once for a run.
+/// The random configuration of one run.
 pub struct Drawn {
     /// The scenario without its script.
     pub scenario: String,
-    /// True if the network itself loses messages, for ever: then nothing can be promised about
-    /// the end of the run.
-    pub loses_for_ever: bool,
+    /// Whether the network is permanently lossy. Such runs skip the liveness phase.
+    pub is_lossy: bool,
     /// True if stored data is wiped in this run.
     pub wipes: bool,
-    /// True if copies are restored in this run as they were before, so that numbers are counted
-    /// twice.
+    /// Whether old copies are restored in this run, which makes nodes reuse clock counters.
     pub restores: bool,
-    /// True if reads ask the leader: one that never changes, or the leaders of partitions, where a
-    /// majority acknowledges every write.
+    /// Whether reads go to the leader: either a fixed single leader, or partition leaders with majority
+    /// writes.
     pub reads_leader: bool,
 }
 
-/// Draws a cluster.
 pub fn draw(seed: u64, further: Option<&Further>, dice: &mut Dice) -> Drawn {
-    let loses_for_ever = dice.percent(10);
+    let is_lossy = dice.percent(10);
     let family = *dice.pick(&Family::DRAWN);
     let wipes = family == Family::Clocks && dice.percent(5);
     let restores = family == Family::Clocks && !wipes && dice.percent(8);
-    let has_leaders = matches!(family, Family::OneLeader | Family::LeaderAPartition);
+    let has_leaders = matches!(family, Family::OneLeader | Family::LeaderPerPartition);
     let reads_leader = has_leaders && dice.percent(50);
     let clients = &["Alice", "Bob", "Carol", "Dave"][..dice.place(3) + 2];
     let mut cluster = match family {
@@ -45,27 +42,26 @@ pub fn draw(seed: u64, further: Option<&Further>, dice: &mut Dice) -> Drawn {
         "title": format!("Swarm seed {seed}"),
         "seed": seed,
         "cluster": cluster,
-        "network": network(loses_for_ever, dice),
+        "network": network(is_lossy, dice),
         "clients": clients,
     });
-    Drawn { scenario: scenario.to_string(), loses_for_ever, wipes, restores, reads_leader }
+    Drawn { scenario: scenario.to_string(), is_lossy, wipes, restores, reads_leader }
 }
 
-/// What tells the versions of a cluster apart.
+/// How a cluster orders versions.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Family {
-    /// Clocks, and no leader.
+    /// Vector clocks, with no leader.
     Clocks,
     /// Timestamps, with hints at the coordinator.
     Timestamps,
     /// One leader for all keys.
     OneLeader,
-    /// A leader a partition.
-    LeaderAPartition,
+    LeaderPerPartition,
 }
 
 impl Family {
-    /// All families, as often as they are drawn.
+    /// The families to pick from, repeated by weight.
     const DRAWN: [Self; 8] = [
         Self::Clocks,
         Self::Clocks,
@@ -74,33 +70,33 @@ impl Family {
         Self::Clocks,
         Self::Timestamps,
         Self::OneLeader,
-        Self::LeaderAPartition,
+        Self::LeaderPerPartition,
     ];
 }
 
-/// How connections and silences are taken, from dice of their own: all else that a seed draws stays.
-/// Where a leader gives writes their order, one that is retried and done once more is a later write.
+/// Picks the connection and retry settings, using a separate generator so that the seed's other choices don't
+/// change. Clusters with leaders get no retries, because a repeated write would count as a newer one.
 fn draw_connections(family: Family, cluster: &mut Value, seed: u64) {
     let mut dice = Dice::new(seed.rotate_left(32) ^ 0x636f_6e6e_6563_7473);
     if dice.percent(40) {
         cluster["connect_timeout"] = format!("{}ms", dice.pick(&[1, 20, 90, 200])).into();
     }
-    let is_led = matches!(family, Family::OneLeader | Family::LeaderAPartition);
+    let is_led = matches!(family, Family::OneLeader | Family::LeaderPerPartition);
     if dice.percent(25) && !is_led {
         cluster["client_retry"] = "silent".into();
     }
 }
 
-/// A cluster without clocks between its replicas, like Cassandra's, or with leaders.
+/// Generates a cluster that orders writes by timestamp, like Cassandra, or through leaders.
 fn timed_cluster(family: Family, reads_leader: bool, dice: &mut Dice) -> Value {
     let nodes = dice.between(3, 6);
     let n = dice.between(2, nodes.min(4));
     let (preset, read_repair) = match family {
         Family::OneLeader => ("mysql", "none"),
-        Family::LeaderAPartition => ("dynamodb", "none"),
+        Family::LeaderPerPartition => ("dynamodb", "none"),
         _ => ("cassandra", *dice.pick(&["blocking", "async"])),
     };
-    let by_majority = reads_leader && family == Family::LeaderAPartition;
+    let by_majority = reads_leader && family == Family::LeaderPerPartition;
     let fewest = if by_majority { n / 2 + 1 } else { 1 };
     let mut cluster = json!({
         "preset": preset,
@@ -120,14 +116,14 @@ fn timed_cluster(family: Family, reads_leader: bool, dice: &mut Dice) -> Value {
         let mut span = || dice.pick(&SPANS).map(|ms| format!("{ms}ms"));
         cluster["max_hint_window"] = span().into();
         cluster["tombstone_grace"] = span().into();
-        // The silence in which a node is convicted grows with the time between its heartbeats.
+        // A longer gossip period makes failure detection slower.
         let every = format!("{}ms", dice.pick(&[100, 300, 1_000]));
         cluster["gossip"] = json!({ "every": every });
     }
     cluster
 }
 
-/// Trees are compared in a third of the universes.
+/// Enables anti-entropy in a third of the runs.
 fn trees(dice: &mut Dice) -> Value {
     match *dice.pick(&["off", "off", "off", "off", "1s", "2s"]) {
         "off" => Value::Null,
@@ -145,11 +141,10 @@ fn cluster(wipes: bool, restores: bool, dice: &mut Dice) -> Value {
     };
     let riak = dice.percent(50);
     let read_repair = *dice.pick(&["async", "async", "blocking", "none"]);
-    // Cassandra, whose repair is the blocking one, knows no "not found": nothing is an answer.
+    // Blocking repair models Cassandra, where an empty reply counts as an answer.
     let notfound_ok = read_repair == "blocking" || dice.percent(60);
-    // Only epochs keep a node that forgot a key from counting as before (riak_kv issue 679), so
-    // the plain name of a node is drawn only where nothing is forgotten.
-    // Where copies are restored it is drawn on purpose, and what is promised then is less.
+    // Without epochs, a node that forgets a key reuses counters (riak_kv issue 679), so runs that can forget
+    // keys use epochs. Runs with restores allow reuse on purpose and check weaker invariants.
     let may_forget = (wipes || riak) && !restores;
     let mut cluster = json!({
         "preset": if riak { "riak" } else { "dynamo" },
@@ -178,15 +173,15 @@ fn cluster(wipes: bool, restores: bool, dice: &mut Dice) -> Value {
     }
     if riak {
         let grace = *dice.pick(&["0ms", "100ms", "3s", "10s"]);
-        // A node without epochs that forgets a tombstone counts from the start again.
+        // Without epochs, a node restarts its counter after purging a tombstone.
         cluster["tombstone_grace"] = if restores { Value::Null } else { grace.into() };
         cluster["delete_reads"] = dice.percent(70).into();
     }
     cluster
 }
 
-fn network(loses_for_ever: bool, dice: &mut Dice) -> Value {
-    let lost = if loses_for_ever { dice.between(1, 150) } else { 0 };
+fn network(is_lossy: bool, dice: &mut Dice) -> Value {
+    let lost = if is_lossy { dice.between(1, 150) } else { 0 };
     let twice = if dice.percent(40) { dice.between(1, 100) } else { 0 };
     json!({
         "latency": latency(dice),

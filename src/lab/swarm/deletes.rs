@@ -1,9 +1,8 @@
-//! What is deleted is gone, and then forgotten, without anybody reading it again: where all is well
-//! the delete itself reads whether its tombstone is everywhere. A delete by a client that never read
-//! deletes what is there.
+//! Checks that a healthy cluster reaps a deleted key with no further client reads, since the delete reads its
+//! own tombstone back. This must also work for a client that never read the key.
 
-use super::Universe;
-use super::observer::{Kept, Violation};
+use super::Harness;
+use super::observer::{CheckResult, Violation};
 use crate::dynamo::ids::{ClientId, Key, NodeId};
 use crate::dynamo::note::Note;
 use crate::dynamo::policy::ReadRepair;
@@ -18,18 +17,18 @@ use crate::time::SimDuration;
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
-/// Longer than any node keeps its suspicions.
+/// Long enough for every suspicion to expire.
 const SUSPICION: SimDuration = SimDuration::from_s(1);
-/// Deletes of a key until one went undisturbed: the slowest networks drawn are slower than some
-/// replicas are waited for, and some bring messages twice.
+/// The attempts allowed for an undisturbed delete. Some generated networks cause time-outs or duplicates even
+/// when healed.
 const DELETES_MAX: u32 = 3;
 
-impl Universe {
-    /// Deletes all keys, by clients that have read nothing if there are any.
-    pub(super) fn check_deletes(&mut self) -> Kept {
+impl Harness {
+    /// Deletes every key, preferably from a client that hasn't read it.
+    pub(super) fn check_deletes(&mut self) -> CheckResult {
         let policy = &self.world.cluster().policy;
         let forgets = policy.reaps_tombstones && policy.tombstone_grace.is_some();
-        // Where nothing mends what differs a delete may not have seen all that there is.
+        // Without read repair or anti-entropy, a delete may miss some versions.
         let agrees = policy.anti_entropy.is_some() || policy.read_repair != ReadRepair::None;
         if !(forgets && agrees) {
             return Ok(());
@@ -42,7 +41,7 @@ impl Universe {
         Ok(())
     }
 
-    fn check_delete(&mut self, name: &Rc<str>, key: Key) -> Kept {
+    fn check_delete(&mut self, name: &Rc<str>, key: Key) -> CheckResult {
         let cluster = self.world.cluster();
         let reads_first = cluster.policy.delete_reads;
         let primaries = cluster.view.ring.primaries(key, cluster.policy.quorum.n);
@@ -58,7 +57,7 @@ impl Universe {
         for attempt in 0..DELETES_MAX {
             let before = self.trace.events().len();
             if attempt > 0 {
-                // What was deleted is there again, or there would be nothing to delete.
+                // Write a new value, so that there is something to delete.
                 let (value, context) =
                     (Value::Text(Rc::from(attempt.to_string())), WriteContext::Last);
                 let put = ClientOp::Put { value, context, timestamp_us: None, ttl: None };
@@ -79,20 +78,20 @@ impl Universe {
         Ok(())
     }
 
-    /// Does something once nobody is suspected any more, and waits until nothing is under way.
-    fn do_and_rest(&mut self, command: Command) -> Kept {
+    /// Waits for suspicions to expire, applies the command, and runs until idle.
+    fn do_and_rest(&mut self, command: Command) -> CheckResult {
         self.act(self.world.now() + SUSPICION, command)?;
         self.rest()
     }
 
-    fn check_gone(&self, key: Key, primaries: &[NodeId], before: usize) -> Kept {
+    fn check_gone(&self, key: Key, primaries: &[NodeId], before: usize) -> CheckResult {
         let notes = self.trace.events()[before..].iter().filter_map(|event| match &event.kind {
             TraceKind::Noted(node, Note::Reaped { key: of, .. }) if *of == key.id => Some(*node),
             _ => None,
         });
         let forgot: BTreeSet<NodeId> = notes.collect();
         for node in primaries.iter().filter_map(|node| self.world.node(*node)) {
-            // An exchange that was under way may bring a tombstone back from who forgets it later.
+            // An exchange in progress may copy the tombstone back from a node that reaps it later.
             if forgot.contains(&node.id()) {
                 continue;
             }
@@ -106,7 +105,7 @@ impl Universe {
     }
 }
 
-/// True if something was deleted, nobody was silent, and no message came twice.
+/// Returns true if a tombstone was written with no time-outs or duplicate messages.
 fn is_undisturbed(happened: &[TraceEvent]) -> bool {
     let deletes = |version: &Rc<Version>| version.value.is_tombstone();
     let has_deleted = happened.iter().any(|event| match &event.kind {

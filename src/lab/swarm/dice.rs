@@ -1,12 +1,10 @@
-//! The chance of a swarm, apart from that of the runs it draws: SplitMix64 (Steele, Lea and Flood,
-//! "Fast splittable pseudorandom number generators", 2014), a few lines that give the same draws
-//! on every machine.
+//! The swarm's random generator, separate from the simulator's. SplitMix64 (Steele, Lea and Flood, "Fast
+//! splittable pseudorandom number generators", 2014) is short and gives the same numbers on every machine.
 
-/// A source of draws.
 pub struct Dice(u64);
 
 impl Dice {
-    /// The draws of a seed. Neighboring seeds have nothing in common.
+    /// Creates a generator. Adjacent seeds give unrelated sequences.
     pub const fn new(seed: u64) -> Self {
         Self(seed)
     }
@@ -19,29 +17,29 @@ impl Dice {
         mixed ^ (mixed >> 31)
     }
 
-    /// A number below `bound`; zero if `bound` is zero.
+    /// Returns a number below `bound`, or zero if `bound` is zero.
     pub fn below(&mut self, bound: u64) -> u64 {
         let wide = u128::from(self.next()) * u128::from(bound);
-        u64::try_from(wide >> 64).expect("a product shifted right by its other factor's width")
+        u64::try_from(wide >> 64).expect("the high half of a u128 fits in a u64")
     }
 
-    /// A number from `low` to `high`, both included.
+    /// Returns a number in `low..=high`.
     pub fn between(&mut self, low: u64, high: u64) -> u64 {
         low + self.below(high - low + 1)
     }
 
-    /// True in so many of a hundred draws.
+    /// Returns true with the given probability in percent.
     pub fn percent(&mut self, of_hundred: u64) -> bool {
         self.below(100) < of_hundred
     }
 
-    /// One of these; they must not be none.
+    /// Returns a random element. Panics if the slice is empty.
     pub fn pick<'a, T>(&mut self, from: &'a [T]) -> &'a T {
         &from[self.place(from.len())]
     }
 
-    /// A place in a list of this length.
+    /// Returns a random index below `length`.
     pub fn place(&mut self, length: usize) -> usize {
-        usize::try_from(self.below(length as u64)).expect("a place in a list")
+        usize::try_from(self.below(length as u64)).expect("the index is below a usize length")
     }
 }

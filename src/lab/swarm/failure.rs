@@ -1,4 +1,4 @@
-//! What is printed of a seed that failed: everything needed to see it again.
+//! The report for a failing seed, with everything needed to reproduce it.
 
 use super::observer::Violation;
 use crate::scenario::{self, Scenario};
@@ -8,25 +8,25 @@ use crate::sim::trace::TraceEvent;
 use crate::time::SimTime;
 use std::fmt::{self, Write};
 
-/// Where `cargo xtask serve` shows the page.
+/// The URL that `cargo xtask serve` uses.
 const PAGE: &str = "http://localhost:8080/#run=";
 
-/// A seed whose run broke a promise. Its text is enough to repeat the run; its alternate text
-/// (`{:#}`) begins with all that happened.
+/// A seed whose run violated an invariant. `Display` shows how to reproduce it, and `{:#}` adds the full
+/// trace.
 #[derive(Debug)]
 pub struct Failure {
     seed: u64,
     violation: Violation,
-    /// Whether it was drawn with further trouble.
+    /// Whether the run used extra faults (`--further`).
     pub(super) is_further: bool,
     /// The run as a scenario.
     pub(super) scenario: String,
-    /// What happened, a line an event.
+    /// One line per event.
     trace: String,
 }
 
 impl Failure {
-    /// Plays the commands again, up to where the promise was broken, so that the run can be saved.
+    /// Replays the commands up to the violation and saves them as a scenario.
     pub(super) fn new(
         seed: u64,
         violation: Violation,
@@ -54,19 +54,19 @@ impl fmt::Display for Failure {
         let Violation { property, detail } = &self.violation;
         writeln!(formatter, "seed {} breaks \"{property}\": {detail}", self.seed)?;
         let further = if self.is_further { " --further" } else { "" };
-        writeln!(formatter, "  again:   cargo xtask swarm --seed {}{further}", self.seed)?;
-        write!(formatter, "  to see:  {PAGE}{}", percent_encoded(&self.scenario))
+        writeln!(formatter, "  rerun: cargo xtask swarm --seed {}{further}", self.seed)?;
+        write!(formatter, "  view:  {PAGE}{}", percent_encoded(&self.scenario))
     }
 }
 
-/// A text as part of an address: all but the unreserved characters of RFC 3986 as `%XX`.
+/// Percent-encodes everything except the unreserved characters of RFC 3986.
 fn percent_encoded(text: &str) -> String {
     let mut encoded = String::with_capacity(text.len() * 2);
     for byte in text.bytes() {
         if byte.is_ascii_alphanumeric() || b"-._~".contains(&byte) {
             encoded.push(char::from(byte));
         } else {
-            // Writing to a text cannot fail.
+            // Writing to a `String` can't fail.
             let _ = write!(encoded, "%{byte:02X}");
         }
     }

@@ -1,10 +1,10 @@
-//! Trouble and requests that joined the others later, drawn in half of the universes, from dice of
-//! their own: the seeds of the other half stay the runs that they were. A network that gets worse and
-//! better, links with conditions of their own, single messages held, released, doubled and delayed,
-//! disks of an earlier time, nodes that are replaced, another N; and requests that ask in words, for
-//! primaries, or for a value that expires.
+//! Extra faults and request options, enabled for half of the seeds. A separate generator makes that choice,
+//! so the other half run unchanged.
+//!
+//! The faults are changing network and link conditions, manipulation of single messages, disk restores, node
+//! replacements and changes to N. Requests may use named consistency levels, primary quorums and TTLs.
 
-use super::acts::{Mood, NODES_MAX, may_change_members};
+use super::acts::{NODES_MAX, Workload, may_change_members};
 use super::dice::Dice;
 use crate::dynamo::ids::{Endpoint, NodeId};
 use crate::dynamo::policy::{Policy, Quorum, Topology, Versioning};
@@ -19,44 +19,44 @@ use crate::time::{SimDuration, SimTime};
 use serde_json::{Value, json};
 use std::rc::Rc;
 
-/// How many kinds there are.
+/// The number of extra fault kinds.
 const KINDS: u64 = 8;
 
-/// What a run knows besides.
+/// One run's settings for the extra faults.
 pub struct Further {
-    /// Which kinds of trouble.
+    /// A bit mask of the enabled fault kinds.
     kinds: u64,
-    /// How many of a hundred acts are of these kinds.
+    /// The percentage of actions that are extra faults.
     percent: u64,
-    /// How many of a hundred requests ask in words or for primaries.
-    words_percent: u64,
-    /// How many of a hundred values expire, where values can.
+    /// The percentage of requests that use named levels or primary quorums.
+    levels_percent: u64,
+    /// The percentage of writes with a TTL, in clusters that support it.
     expiring_percent: u64,
-    /// Whether the rules of a cluster with leaders say that hints lie with stand-ins: it has none, and a
-    /// leader keeps its log all the same.
+    /// Whether to configure stand-in hints on a cluster with leaders. It has no stand-ins, so the leader must
+    /// still keep its log.
     says_stand_in: bool,
 }
 
 impl Further {
-    /// Draws it; nothing in the other half of the universes.
+    /// Picks the settings. Returns `None` for half of the seeds.
     pub fn draw(seed: u64) -> Option<Self> {
         let mut dice = Dice::new(seed.rotate_left(16) ^ 0x6675_7274_6865_7200);
         dice.percent(50).then(|| Self {
             kinds: dice.below(1 << KINDS) | dice.below(1 << KINDS),
             percent: *dice.pick(&[3, 10, 25]),
-            words_percent: *dice.pick(&[0, 20, 60]),
+            levels_percent: *dice.pick(&[0, 20, 60]),
             expiring_percent: *dice.pick(&[0, 0, 30]),
             says_stand_in: dice.percent(50),
         })
     }
 
-    /// A cluster may ask in words, and for primaries.
+    /// Randomly adds named levels and primary quorums to the cluster's defaults.
     pub fn change_cluster(&self, cluster: &mut Value, dice: &mut Dice) {
         let has_leaders = cluster["preset"] == "mysql" || cluster["preset"] == "dynamodb";
         if has_leaders && self.says_stand_in {
             cluster["hint_holder"] = "stand-in".into();
         }
-        if self.words_percent == 0 {
+        if self.levels_percent == 0 {
             return;
         }
         let quorum = &mut cluster["quorum"];
@@ -73,10 +73,10 @@ impl Further {
         }
     }
 
-    /// Draws whether something of these kinds happens next, and what.
+    /// Picks an extra fault, or returns `None` to let a regular action run.
     pub fn act(
         &self,
-        mood: &Mood,
+        workload: &Workload,
         world: &World,
         earlier: &[(SimTime, World)],
         dice: &mut Dice,
@@ -92,15 +92,21 @@ impl Further {
             0 => Some(Command::Network(Box::new(network(dice)))),
             1 => Some(Command::Link(conditions(world, dice))),
             2 | 3 => handling(world, dice),
-            4 => return Some(disk(mood, world, earlier, dice)),
+            4 => return Some(disk(workload, world, earlier, dice)),
             5 | 6 => replace(world, dice),
             _ => quorum(world, dice),
         };
         Some(command.into_iter().collect())
     }
 
-    /// Has a request ask otherwise.
-    pub fn vary(&self, invocation: &mut Invocation, mood: &Mood, world: &World, dice: &mut Dice) {
+    /// Randomly changes a request's TTL and consistency levels.
+    pub fn vary(
+        &self,
+        invocation: &mut Invocation,
+        workload: &Workload,
+        world: &World,
+        dice: &mut Dice,
+    ) {
         let policy = &world.cluster().policy;
         if let ClientOp::Put { value, ttl, .. } = &mut invocation.operation
             && policy.versioning == Versioning::LastWriteWins
@@ -109,20 +115,25 @@ impl Further {
         {
             *ttl = Some(SimDuration::from_ms(dice.between(1, TTL_MS_MAX)));
         }
-        if dice.percent(self.words_percent) {
+        if dice.percent(self.levels_percent) {
             let reads = matches!(invocation.operation, ClientOp::Get { .. });
-            invocation.needed = needed(invocation.needed, reads, mood, policy, dice);
+            invocation.needed = needed(invocation.needed, reads, workload, policy, dice);
         }
     }
 }
 
-/// The longest that a value lives that expires.
 const TTL_MS_MAX: u64 = 1_500;
 
-fn needed(before: Needed, reads: bool, mood: &Mood, policy: &Policy, dice: &mut Dice) -> Needed {
+fn needed(
+    before: Needed,
+    reads: bool,
+    workload: &Workload,
+    policy: &Policy,
+    dice: &mut Dice,
+) -> Needed {
     let words = [Level::One, Level::Two, Level::Three, Level::Quorum, Level::All];
-    let by_majority = mood.reads_leader && policy.topology == Topology::LeaderPerPartition;
-    let answers = match (reads, mood.reads_leader) {
+    let by_majority = workload.reads_leader && policy.topology == Topology::LeaderPerPartition;
+    let answers = match (reads, workload.reads_leader) {
         (true, true) => before.answers,
         (false, _) if by_majority => Some(*dice.pick(&words[3..])),
         _ if dice.percent(70) => Some(*dice.pick(&words)),
@@ -162,7 +173,7 @@ fn network(dice: &mut Dice) -> Network {
     }
 }
 
-/// A link on which messages travel otherwise.
+/// Generates random conditions for a random link.
 fn conditions(world: &World, dice: &mut Dice) -> LinkRule {
     let nodes = world.hosts().len();
     let from = dice.place(nodes);
@@ -182,7 +193,7 @@ fn conditions(world: &World, dice: &mut Dice) -> LinkRule {
     LinkRule { from, to, kind: None, effect }
 }
 
-/// Something is done to one message.
+/// Holds, releases, duplicates or delays a random message.
 fn handling(world: &World, dice: &mut Dice) -> Option<Command> {
     let flights: Vec<FlightId> =
         world.flights().chain(world.held()).map(|flight| flight.id).collect();
@@ -196,16 +207,21 @@ fn handling(world: &World, dice: &mut Dice) -> Option<Command> {
     Some(Command::Handle(flight, handling))
 }
 
-/// A node crashes and gets back the disk that it had; or one that is down already. Where what leaders
-/// acknowledged is to be found again, only a follower of the one leader does.
-fn disk(mood: &Mood, world: &World, earlier: &[(SimTime, World)], dice: &mut Dice) -> Vec<Command> {
+/// Crashes a node and restores an earlier disk. If leader reads are being checked, only a single leader's
+/// followers are eligible.
+fn disk(
+    workload: &Workload,
+    world: &World,
+    earlier: &[(SimTime, World)],
+    dice: &mut Dice,
+) -> Vec<Command> {
     let is_led = world.cluster().policy.topology == Topology::SingleLeader;
-    if earlier.is_empty() || mood.reads_leader && !is_led {
+    if earlier.is_empty() || workload.reads_leader && !is_led {
         return Vec::new();
     }
     let may_lose = |node: &NodeId| {
         let leads = world.node(*node).is_some_and(|node| node.leads());
-        !(mood.reads_leader && leads)
+        !(workload.reads_leader && leads)
     };
     let hosts = world.hosts().iter().filter(|host| host.health != Health::Paused);
     let nodes: Vec<NodeId> = hosts.map(|host| host.node.id()).filter(may_lose).collect();
@@ -227,8 +243,7 @@ fn disk(mood: &Mood, world: &World, earlier: &[(SimTime, World)], dice: &mut Dic
     commands
 }
 
-/// An empty node takes the place of another, which is up, stalls, or is down; under that one's name
-/// or its own.
+/// Replaces a running, paused or crashed node, under the same name or a new one.
 fn replace(world: &World, dice: &mut Dice) -> Option<Command> {
     let view = &world.cluster().view;
     let is_free = may_change_members(world) && view.is_settled() && world.waiting().is_empty();
@@ -246,7 +261,7 @@ fn replace(world: &World, dice: &mut Dice) -> Option<Command> {
     Some(Command::Replace(old, name))
 }
 
-/// An operator changes N, and how many answers are enough.
+/// Changes N, R and W.
 fn quorum(world: &World, dice: &mut Dice) -> Option<Command> {
     let cluster = world.cluster();
     if cluster.policy.topology != Topology::Masterless {

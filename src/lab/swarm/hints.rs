@@ -1,12 +1,12 @@
-//! What is kept for others ends. Its promises:
-//! - *hints end*: no hint is stored at its target after the smaller of two graces, that when it was
-//!   made and that when it arrived, is over; and once all is mended nobody keeps anything for
-//!   another, whoever has left, except one that is off for good, whom nobody can ask.
-//! - *silence is found*: who goes silent is believed down by all, also by those who have never heard
-//!   of it, and trusted again once it speaks.
+//! Invariants for hints and failure detection:
+//! - *hints end*: a target never stores an expired hint, going by the shorter of the grace periods at
+//!   creation and at delivery. After healing, no node holds hints, except departed nodes that are permanently
+//!   off or stranded.
+//! - *silence is found*: every member suspects a silent node, even if it has never heard from it, and trusts
+//!   it again once it responds.
 
-use super::Universe;
-use super::observer::{Kept, Violation};
+use super::Harness;
+use super::observer::{CheckResult, Violation};
 use crate::dynamo::failure_detector::phi::{THRESHOLD, convict_after};
 use crate::dynamo::ids::NodeId;
 use crate::dynamo::message::{Message, Purpose};
@@ -18,11 +18,10 @@ use crate::sim::trace::TraceKind;
 use crate::sim::world::{Health, Host, World};
 use crate::time::SimDuration;
 
-/// Periods of gossip after which the last heartbeat of a node is known to all.
-const PERIODS_OF_NEWS: u64 = 20;
+/// The gossip periods allowed for a heartbeat to reach every node.
+const PROPAGATION_PERIODS: u64 = 20;
 
-/// True of a node that has left, is off, and stays off: it was emptied before, and its last word is
-/// known to all.
+/// Returns true if the node can stay down: it has left, it is empty, and all remaining nodes know it left.
 pub fn is_off_for_good(world: &World, host: &Host) -> bool {
     let (node, store) = (&host.node, host.node.store());
     let is_empty = store.own().count() == 0 && !store.has_hints();
@@ -31,8 +30,8 @@ pub fn is_off_for_good(world: &World, host: &Host) -> bool {
     host.health == Health::Down && node.has_left() && is_empty && others.all(knows)
 }
 
-/// True of a node that has left, and that knows only such as are off for good: nobody can tell it who is
-/// there now, and what it still keeps for others stays with it.
+/// Returns true if the node has left and all the members it knows are permanently off. It can't learn the
+/// current membership, so it can't deliver its hints.
 pub fn is_stranded(world: &World, node: &Node) -> bool {
     let is_off = |host: &Host| is_off_for_good(world, host);
     let known =
@@ -40,9 +39,9 @@ pub fn is_stranded(world: &World, node: &Node) -> bool {
     node.has_left() && known.into_iter().all(is_off)
 }
 
-impl Universe {
-    /// None of the events since this one stored a hint whose time was over.
-    pub(super) fn check_ends(&self, before: usize) -> Kept {
+impl Harness {
+    /// Checks that no event from index `before` on stored an expired hint.
+    pub(super) fn check_hint_expiry(&self, before: usize) -> CheckResult {
         let policy = &self.world.cluster().policy;
         let grace = policy.tombstone_grace.filter(|_| !policy.has_leaders());
         let events = self.trace.events();
@@ -59,16 +58,15 @@ impl Universe {
             };
             let age = event.at.since(incarnation.kept_at);
             if [incarnation.grace, grace].into_iter().flatten().any(|grace| age >= grace) {
-                let detail = format!("{node} stores a hint of {key} of {} us", age.as_us());
+                let detail = format!("{node} stored a {} us old hint for {key}", age.as_us());
                 return Err(Violation::new("hints end", detail));
             }
         }
         Ok(())
     }
 
-    /// Nobody keeps anything for another.
-    pub(super) fn check_no_hints(&self) -> Kept {
-        for host in self.lasting() {
+    pub(super) fn check_no_hints(&self) -> CheckResult {
+        for host in self.remaining_hosts() {
             let hints = host.node.store().hints().iter();
             let hints = hints.map(|hint| (hint.target, hint.key.id, &hint.record));
             if let Some((primary, key, record)) = host.node.store().hinted().chain(hints).next() {
@@ -80,9 +78,8 @@ impl Universe {
         Ok(())
     }
 
-    /// Where a short grace was drawn it is lifted, so that all tombstones are seen again: what
-    /// replicas then hold can be made equal by reading.
-    pub(super) fn keep_tombstones(&mut self) -> Kept {
+    /// Turns off tombstone expiry, so that reads see all tombstones and can repair every difference.
+    pub(super) fn keep_tombstones(&mut self) -> CheckResult {
         let policy = &self.world.cluster().policy;
         if !policy.tombstones_expire || policy.tombstone_grace.is_none() {
             return Ok(());
@@ -91,9 +88,9 @@ impl Universe {
         self.act(self.world.now(), Command::Set(Box::new(policy)))
     }
 
-    /// A member crashes that nobody has heard of in this life: all the others crash and restart at
-    /// the same moment. It is found dead, and found alive again.
-    pub(super) fn check_silence(&mut self) -> Kept {
+    /// Crashes all nodes and restarts all but one, so that none has a heartbeat from it. Checks that they
+    /// suspect it, and trust it again after it restarts.
+    pub(super) fn check_silence(&mut self) -> CheckResult {
         let policy = &self.world.cluster().policy;
         let Some(every) = policy.gossip.filter(|_| policy.detector == Detector::Phi) else {
             return Ok(());
@@ -104,7 +101,7 @@ impl Universe {
         self.act(self.world.now(), Command::Crash(up.clone()))?;
         let others: Vec<NodeId> = up.into_iter().filter(|node| *node != silent).collect();
         self.act(self.world.now(), Command::Restart(others))?;
-        let news = SimDuration::from_us(every.as_us() * PERIODS_OF_NEWS);
+        let news = SimDuration::from_us(every.as_us() * PROPAGATION_PERIODS);
         let patience = convict_after(every + every, THRESHOLD);
         self.run_to(self.world.now() + patience + news)?;
         self.check_belief(silent, false)?;
@@ -113,7 +110,7 @@ impl Universe {
         self.check_belief(silent, true)
     }
 
-    fn check_belief(&self, of: NodeId, is_up: bool) -> Kept {
+    fn check_belief(&self, of: NodeId, is_up: bool) -> CheckResult {
         let view = &self.world.cluster().view;
         let now = self.world.now();
         for host in self.world.hosts().iter().filter(|host| host.health == Health::Up) {
@@ -121,7 +118,7 @@ impl Universe {
             let is_member = view.members.binary_search(&node).is_ok();
             if node != of && is_member && host.node.failure_detector().trusts(of, now) != is_up {
                 let detail =
-                    format!("{node} does not find {of} {}", if is_up { "up" } else { "down" });
+                    format!("{node} doesn't see {of} as {}", if is_up { "up" } else { "down" });
                 return Err(Violation::new("silence is found", detail));
             }
         }

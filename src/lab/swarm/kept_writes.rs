@@ -1,8 +1,8 @@
-//! Where one node leads all keys, no server gives up a write by itself, whoever is promoted: only an
-//! operator who has it follow another, or who loses its disk, can do that.
+//! Checks that no node in a single-leader cluster discards a write, even after a promotion. Only a follow
+//! command, a wipe or a restore may remove writes.
 
-use super::Universe;
-use super::observer::{Kept, Violation};
+use super::Harness;
+use super::observer::{CheckResult, Violation};
 use crate::dynamo::ids::NodeId;
 use crate::dynamo::note::Note;
 use crate::dynamo::policy::Topology;
@@ -11,12 +11,12 @@ use crate::sim::trace::{TraceEvent, TraceKind};
 use crate::sim::world::World;
 use std::collections::BTreeSet;
 
-/// The servers that may give up writes.
+/// The nodes with a pending follow command, which may discard writes.
 #[derive(Default)]
 pub struct ToldToFollow(BTreeSet<NodeId>);
 
 impl ToldToFollow {
-    /// Takes note of who was told to follow, and who has done it. True if a disk was lost.
+    /// Records follow commands. Returns true if a disk was wiped or restored.
     fn look_at(&mut self, events: &[TraceEvent]) -> bool {
         let mut is_disk_lost = false;
         for event in events {
@@ -44,15 +44,19 @@ impl ToldToFollow {
     }
 }
 
-impl Universe {
-    /// The world as it is, where it is to be compared with what comes of it.
+impl Harness {
+    /// Returns a snapshot for `check_kept_writes`, if the cluster has a single leader.
     pub(super) fn to_compare(&self) -> Option<World> {
         let policy = &self.world.cluster().policy;
         (policy.topology == Topology::SingleLeader).then(|| self.world.clone())
     }
 
-    /// Every server holds what it held before.
-    pub(super) fn check_kept_writes(&mut self, before: Option<&World>, events: usize) -> Kept {
+    /// Checks that every node still has the writes it had in `before`.
+    pub(super) fn check_kept_writes(
+        &mut self,
+        before: Option<&World>,
+        events: usize,
+    ) -> CheckResult {
         let Some(before) = before else { return Ok(()) };
         let events = &self.trace.events()[events..];
         let is_disk_lost = self.told_to_follow.look_at(events);
@@ -60,7 +64,7 @@ impl Universe {
             let node = now.node.id();
             let lost = then.node.store().writes_beyond(now.node.store());
             if lost > 0 && !is_disk_lost && !self.told_to_follow.0.contains(&node) {
-                let detail = format!("{node} gave up {lost} writes, and nobody told it to");
+                let detail = format!("{node} discarded {lost} writes without a command");
                 return Err(Violation::new("servers keep writes", detail));
             }
         }

@@ -1,13 +1,13 @@
-//! Clusters whose writes are told apart by time or by a leader: no clock says what came before
-//! what, so other promises hold. With one leader that never changes, reads that ask it are
-//! linearizable (semantics 1.15), and none shows what is not acknowledged.
-//! Whatever the leaders did, once there is one again, or one a
-//! partition, what it holds is what every replica holds, and nobody keeps a hint. A disk that was set
-//! back is no fault that a leader knows of: a follower of one leader asks it for what it lacks, but where
-//! the leader itself was set back, or keys have leaders and nobody compares copies, an operator has to act.
+//! Invariants for clusters in which leaders order the writes.
+//!
+//! Reads from a fixed single leader are linearizable and never return unacknowledged writes. Once leadership
+//! is stable, every replica matches its leader and no hints remain.
+//!
+//! Leaders can't detect a restored disk. A single leader's follower fetches what it lacks, but an operator
+//! must step in if the leader itself was restored, or if partitions have leaders and anti-entropy is off.
 
-use super::Universe;
-use super::observer::{Kept, Violation};
+use super::Harness;
+use super::observer::{CheckResult, Violation};
 use crate::check::Judgement;
 use crate::check::judge;
 use crate::dynamo::ids::{Key, KeyId, NodeId, OpId};
@@ -22,10 +22,10 @@ use crate::sim::ledger::Ledger;
 use crate::sim::trace::TraceKind;
 use std::collections::{BTreeMap, BTreeSet};
 
-impl Universe {
-    /// Where one node is to lead all keys, whoever follows another than the last promoted, itself
-    /// perhaps, is told to follow that: nobody would take up who followed a leader that was.
-    pub(super) fn agree_on_a_leader(&mut self) -> Kept {
+impl Harness {
+    /// Tells every node in a single-leader cluster to follow the most recently promoted leader. Old leaders
+    /// and their followers wouldn't switch automatically.
+    pub(super) fn agree_on_a_leader(&mut self) -> CheckResult {
         if self.world.cluster().policy.topology != Topology::SingleLeader {
             return Ok(());
         }
@@ -34,24 +34,23 @@ impl Universe {
         let leaders: Vec<NodeId> = (0..nodes).map(NodeId).filter(leads).collect();
         let term = |node: &NodeId| self.world.node(*node).map(|node| node.leadership().term());
         let Some(last) = leaders.iter().copied().max_by_key(term) else {
-            return Err(Violation::new("leads", "nobody leads, and nobody stopped the leader"));
+            return Err(Violation::new("leads", "no leader is left after healing"));
         };
         let follows = |node: &NodeId| {
             *node == last || self.world.node(*node).is_some_and(|it| it.leadership().follows(last))
         };
-        // Followers of a leader that was set back hold what it has lost.
-        let was_set_back = self.set_back.contains(&last);
-        let is_other = |node: &NodeId| !follows(node) || (was_set_back && *node != last);
+        // A restored leader's followers hold writes that it has lost.
+        let was_restored = self.restored_nodes.contains(&last);
+        let is_other = |node: &NodeId| !follows(node) || (was_restored && *node != last);
         let others: Vec<NodeId> = (0..nodes).map(NodeId).filter(is_other).collect();
-        self.set_back.clear();
+        self.restored_nodes.clear();
         for node in others {
             self.act(self.world.now(), Command::Follow(node, last))?;
         }
         Ok(())
     }
 
-    /// True if a node that is given an older disk lacks for good what came since, unless it is written
-    /// again or an operator sees to it.
+    /// Returns true if the node wouldn't catch up automatically after a restore.
     pub(super) fn stays_behind(&self, node: NodeId) -> bool {
         let policy = &self.world.cluster().policy;
         match policy.topology {
@@ -61,12 +60,12 @@ impl Universe {
         }
     }
 
-    /// Where keys have leaders, an operator has replicas that were set back compare with all others, and
-    /// then once more: with its disk a leader has lost its log too, and others lack what was in it.
-    pub(super) fn compare_what_was_set_back(&mut self) -> Kept {
-        let nodes: Vec<NodeId> = self.lasting().map(|host| host.node.id()).collect();
-        let set_back = std::mem::take(&mut self.set_back);
-        for node in set_back.iter().chain(&set_back).copied() {
+    /// Runs anti-entropy between each restored replica and all other nodes. It takes two passes, because a
+    /// restored leader also lost log entries that other replicas still need.
+    pub(super) fn repair_restored_nodes(&mut self) -> CheckResult {
+        let nodes: Vec<NodeId> = self.remaining_hosts().map(|host| host.node.id()).collect();
+        let restored_nodes = std::mem::take(&mut self.restored_nodes);
+        for node in restored_nodes.iter().chain(&restored_nodes).copied() {
             for peer in nodes.iter().filter(|peer| **peer != node) {
                 self.act(self.world.now(), Command::AntiEntropy(node, *peer))?;
                 self.rest()?;
@@ -75,22 +74,21 @@ impl Universe {
         Ok(())
     }
 
-    /// Every replica holds the same, and nobody had to read for it.
-    pub(super) fn check_followers(&self) -> Kept {
+    /// Checks that all replicas converged without read repair.
+    pub(super) fn check_followers(&self) -> CheckResult {
         for (_, key) in self.world.names().keys() {
             if !judge::has_converged(&self.world, key) {
-                let detail = format!("the replicas of {} differ after all is mended", key.id);
+                let detail = format!("the replicas of {} differ after healing", key.id);
                 return Err(Violation::new("converges", detail));
             }
         }
         Ok(())
     }
 
-    /// Reads that asked the leader of their key saw one order of writes. A request that the network
-    /// brings a second time is a new one to the node that refused it: what was said not to be done may
-    /// then be done.
-    pub(super) fn check_linearizable(&self) -> Kept {
-        if self.reached.has_done_what_was_refused() {
+    /// Checks that leader reads are linearizable. Skips runs in which a duplicate of a refused request took
+    /// effect.
+    pub(super) fn check_linearizable(&self) -> CheckResult {
+        if self.reached.stored_refused_write() {
             return Ok(());
         }
         let ledger = Ledger::of(self.trace.events());
@@ -98,7 +96,7 @@ impl Universe {
         for key in keys {
             let verdict = judge::judge(&ledger, &self.world, self.world.now(), key, None);
             let judgement = verdict.map(|verdict| verdict.linearizability.judgement);
-            // Where too many overlap that cannot be told apart, the search gives up.
+            // The search gives up if too many indistinguishable operations overlap.
             if !matches!(judgement, Some(Judgement::Holds | Judgement::Undecided)) {
                 let detail = format!("{} at its leader is not linearizable", key.id);
                 return Err(Violation::new("linearizable", detail));
@@ -107,11 +105,10 @@ impl Universe {
         Ok(())
     }
 
-    /// A strongly consistent read misses nothing that was acknowledged before it was asked for, and
-    /// shows a write only once so many hold it, or what came after it, as its client had asked for. A
-    /// new leader shows what a majority holds. One that leads all keys and has crashed shows all that
-    /// stood in its log.
-    pub(super) fn check_shown(&self) -> Kept {
+    /// Checks that a strongly consistent read sees all earlier acknowledged writes, and returns a write only
+    /// once the required replicas hold it or a successor. A majority is enough for a new partition leader.
+    /// After a crash, a single leader may return anything in its log.
+    pub(super) fn check_shown(&self) -> CheckResult {
         let policy = &self.world.cluster().policy;
         let quorum = policy.quorum;
         let most = match policy.topology {
@@ -152,7 +149,7 @@ impl Universe {
     }
 }
 
-/// A version's place in the order of its key's leaders and their writes.
+/// A version's position in its key's write order: the term, then the counter or timestamp.
 type Place = (Term, i64);
 
 fn places(record: &Record) -> impl Iterator<Item = Place> {
@@ -162,7 +159,7 @@ fn places(record: &Record) -> impl Iterator<Item = Place> {
     })
 }
 
-/// What a node has held of a key.
+/// The versions of one key that a node has stored so far.
 #[derive(Default)]
 struct Held {
     newest: Place,
@@ -176,20 +173,20 @@ impl Held {
     }
 }
 
-/// What was seen of a run up to some event.
+/// The state of `check_shown` as it scans the trace.
 #[derive(Default)]
 struct Seen {
-    /// How many have to hold each write before it is shown.
+    /// The number of copies each write needs before a read may return it.
     needed: BTreeMap<OpId, u8>,
-    /// The reads of a leader, each with the newest that was acknowledged when it was asked for.
+    /// For each leader read, the newest version acknowledged when it started.
     reads: BTreeMap<OpId, Place>,
-    /// The newest of each key that was acknowledged.
+    /// The newest acknowledged version of each key.
     acknowledged: BTreeMap<KeyId, Place>,
     held: BTreeMap<(KeyId, NodeId), Held>,
 }
 
 impl Seen {
-    /// What these nodes have in their logs is committed when they come back.
+    /// Marks the writes in these nodes' logs as committed, as crash recovery does.
     fn recover(&mut self, nodes: &[NodeId]) {
         let logs = self.held.iter().filter(|((_, node), _)| nodes.contains(node));
         for write in logs.flat_map(|(_, held)| &held.written_by) {
@@ -206,7 +203,7 @@ impl Seen {
         }
     }
 
-    fn check(&self, reply: &ClientReply) -> Kept {
+    fn check(&self, reply: &ClientReply) -> CheckResult {
         let Some(acknowledged) = self.reads.get(&reply.op) else { return Ok(()) };
         if reply.outcome != Outcome::Ok {
             return Ok(());

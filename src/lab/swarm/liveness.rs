@@ -1,10 +1,10 @@
-//! The second phase: everything is mended, and the cluster must come to rest, bring its hints home
-//! and agree. Without this phase a cluster that stops doing anything would pass as safe.
+//! The liveness phase: once all faults are healed, the cluster must go idle, deliver its hints and converge.
+//! Without it, a cluster that did nothing would pass.
 
-use super::Universe;
+use super::Harness;
 use super::acts;
 use super::hints::{is_off_for_good, is_stranded};
-use super::observer::{Kept, Violation};
+use super::observer::{CheckResult, Violation};
 use crate::dynamo::ids::{ClientId, Key, NodeId};
 use crate::dynamo::note::Note;
 use crate::dynamo::policy::ReadRepair;
@@ -17,28 +17,28 @@ use crate::sim::world::Host;
 use crate::time::SimDuration;
 use std::rc::Rc;
 
-/// A mended cluster is at rest after this long.
+/// The time a healed cluster has to go idle.
 const REST: SimDuration = SimDuration::from_s(30);
-/// Rounds of gossip after which all know the ring.
+/// The gossip rounds allowed for all nodes to learn the ring.
 const ROUNDS_MAX: u64 = 200;
-/// Events until then.
+/// The steps a healed cluster has to go idle.
 const REST_STEPS: u64 = 20_000;
-/// Longer than any node keeps its suspicions.
+/// Long enough for every suspicion to expire.
 const SUSPICION: SimDuration = SimDuration::from_s(1);
-/// Reads of a key after which its primaries agree. A read mends what answers it in time, and in
-/// the slowest of the networks drawn several may be too late.
+/// The reads allowed for a key to converge. A read repairs only the replicas that answer in time, so slow
+/// networks need several.
 const READS_MAX: u32 = 64;
 
-impl Universe {
-    pub(super) fn recover(&mut self) -> Kept {
+impl Harness {
+    pub(super) fn recover(&mut self) -> CheckResult {
         self.heal()?;
         self.keep_tombstones()?;
         self.agree_on_a_leader()?;
         self.rest()?;
-        // The word of one that was promoted, and stopped leading, may have been on its way.
+        // An announcement from a former leader may still have been in flight.
         self.agree_on_a_leader()?;
         self.rest()?;
-        // And so may the word that one joined who left and went before anybody knew of it.
+        // So may the join of a node that left and shut down before the others heard of it.
         self.heal()?;
         self.settle()?;
         self.rest()?;
@@ -53,7 +53,7 @@ impl Universe {
                 self.check_agreement(key)?;
             }
         } else if self.world.cluster().policy.has_leaders() {
-            self.compare_what_was_set_back()?;
+            self.repair_restored_nodes()?;
             self.check_followers()?;
         } else if self.world.cluster().policy.read_repair != ReadRepair::None {
             for (name, key) in keys {
@@ -64,11 +64,11 @@ impl Universe {
         self.observer.check_messages(&self.world)?;
         match self.observer.open() {
             0 => Ok(()),
-            open => Err(Violation::new("messages", format!("{open} never ended"))),
+            open => Err(Violation::new("messages", format!("{open} are still outstanding"))),
         }
     }
 
-    fn heal(&mut self) -> Kept {
+    fn heal(&mut self) -> CheckResult {
         if let Some(network) = &self.network
             && self.world.network() != Some(network)
         {
@@ -81,32 +81,32 @@ impl Universe {
         Ok(())
     }
 
-    /// Runs on until every value that expires has done so, by the slowest clock too.
-    fn let_expire(&mut self) -> Kept {
+    /// Runs until every value with a TTL has expired, even on the slowest clock.
+    fn let_expire(&mut self) -> CheckResult {
         let until = self.world.now() + REST;
         let keeps = |host: &Host| host.node.store().expires_at().is_some();
-        while self.lasting().any(keeps) {
+        while self.remaining_hosts().any(keeps) {
             if self.world.next_event_at().is_none_or(|next| next > until) {
-                return Err(Violation::new("values expire", "some value does not"));
+                return Err(Violation::new("values expire", "a value outlived its TTL"));
             }
             self.step()?;
         }
         self.rest()
     }
 
-    /// The nodes that are there still, or will be again.
-    pub(super) fn lasting(&self) -> impl Iterator<Item = &Host> {
+    /// Returns the nodes that aren't permanently off or stranded.
+    pub(super) fn remaining_hosts(&self) -> impl Iterator<Item = &Host> {
         let is_off = |host: &&Host| {
-            self.buried.contains(&host.node.id())
+            self.retired.contains(&host.node.id())
                 || is_off_for_good(&self.world, host)
                 || is_stranded(&self.world, &host.node)
         };
         self.world.hosts().iter().filter(move |host| !is_off(host))
     }
 
-    /// Runs on until all nodes know one ring, and no change of it is under way. One that has left has
-    /// no need of it, unless it keeps something for another.
-    fn settle(&mut self) -> Kept {
+    /// Runs until all nodes agree on the ring and no change is in progress. A departed node needs the ring
+    /// only if it holds hints.
+    fn settle(&mut self) -> CheckResult {
         let period = self.world.cluster().policy.gossip.unwrap_or_default();
         let until = self.world.now() + REST + SimDuration::from_us(period.as_us() * ROUNDS_MAX);
         while !self.is_settled() {
@@ -125,11 +125,11 @@ impl Universe {
     }
 
     fn is_settled(&self) -> bool {
-        // One that joined, left and was never seen again may be the only one that knew of it.
-        let views = self.lasting().map(|host| host.node.view());
+        // Use the remaining nodes' newest view. A newer one may have been lost with a departed node.
+        let views = self.remaining_hosts().map(|host| host.node.view());
         views.max_by_key(|view| view.version).is_some_and(|newest| {
             newest.is_settled()
-                && self.lasting().all(|host| {
+                && self.remaining_hosts().all(|host| {
                     let (node, is_idle) = (&host.node, host.node.moves().progress().1 == 0);
                     let needs_none = node.has_left() && !node.store().has_hints();
                     is_idle && (needs_none || node.view().version == newest.version)
@@ -137,12 +137,11 @@ impl Universe {
         })
     }
 
-    /// Once members have changed, a node holds no more than is its own. What it got under a larger N it
-    /// may keep until they change again: no node looks through its copies because N has become smaller,
-    /// as in Cassandra, where an operator has them cleaned up.
-    fn check_places(&self) -> Kept {
+    /// Checks that nodes hold only their own keys after a membership change. Copies from a larger N may stay
+    /// until the next change, because lowering N triggers no cleanup (as in Cassandra).
+    fn check_places(&self) -> CheckResult {
         let newest = &self.world.cluster().view;
-        for host in self.lasting().filter(|host| host.node.view().version.0 > 0) {
+        for host in self.remaining_hosts().filter(|host| host.node.view().version.0 > 0) {
             let node = host.node.id();
             let n = self.largest_n_since_news(node);
             for (key, record) in host.node.store().placed() {
@@ -155,7 +154,7 @@ impl Universe {
         Ok(())
     }
 
-    /// The largest N since a node last heard of the ring.
+    /// Returns the largest N since the node last updated its ring.
     fn largest_n_since_news(&self, node: NodeId) -> u8 {
         let (mut n, mut largest) = (self.reached.first_n(), self.reached.first_n());
         for event in self.trace.events() {
@@ -177,26 +176,26 @@ impl Universe {
         largest
     }
 
-    /// Runs on until nothing is under way.
-    pub(super) fn rest(&mut self) -> Kept {
+    /// Runs until the cluster is idle.
+    pub(super) fn rest(&mut self) -> CheckResult {
         let (until, steps) = (self.world.now() + REST, self.world.steps() + REST_STEPS);
         while !self.world.is_quiet() || self.is_reaping() {
             let in_time = self.world.next_event_at().is_some_and(|next| next <= until);
             if !in_time || self.world.steps() > steps {
-                return Err(Violation::new("rests", self.bustle()));
+                return Err(Violation::new("rests", self.describe_pending()));
             }
             self.step()?;
         }
         Ok(())
     }
 
-    /// True while some node is about to forget a tombstone.
+    /// Returns true if any node is waiting to reap a tombstone.
     fn is_reaping(&self) -> bool {
         self.world.hosts().iter().any(|host| host.node.reaping().next().is_some())
     }
 
-    /// What is still under way.
-    fn bustle(&self) -> String {
+    /// Describes the outstanding messages and requests, for a failure report.
+    fn describe_pending(&self) -> String {
         let mut text = format!("at {} us", self.world.now().as_us());
         for flight in self.world.flights().chain(self.world.held()) {
             text.push_str(&format!("; {flight:?}"));
@@ -212,11 +211,11 @@ impl Universe {
         text
     }
 
-    /// Reads a key with read repair until all its primaries hold the same.
-    fn converge(&mut self, name: &Rc<str>, key: Key) -> Kept {
+    /// Reads a key until read repair has made its primaries agree.
+    fn converge(&mut self, name: &Rc<str>, key: Key) -> CheckResult {
         let n = self.world.cluster().policy.quorum.n;
         let primaries = self.world.cluster().view.ring.primaries(key, n);
-        // A ring of fewer members than N has fewer.
+        // The ring may have fewer than N members.
         let all = u8::try_from(primaries.len()).unwrap_or(n);
         for _ in 0..READS_MAX {
             if self.agree(key, &primaries) {
@@ -236,11 +235,11 @@ impl Universe {
         self.check_agreement(key)
     }
 
-    fn check_agreement(&self, key: Key) -> Kept {
+    fn check_agreement(&self, key: Key) -> CheckResult {
         let cluster = self.world.cluster();
         let primaries = cluster.view.ring.primaries(key, cluster.policy.quorum.n);
         if !self.agree(key, &primaries) {
-            let detail = format!("the primaries of {} differ after all is mended", key.id);
+            let detail = format!("the primaries of {} differ after healing", key.id);
             return Err(Violation::new("converges", detail));
         }
         self.observer.check_whole(key.id, self.copy(key, primaries[0]).as_deref())

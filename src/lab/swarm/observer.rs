@@ -1,18 +1,16 @@
-//! Watches a run from its trace and says when a promise is broken. It keeps what the engine does
-//! not: who was shown what, what became of every message, and what each node was last seen to
-//! hold.
+//! Checks safety invariants against a run's trace. It independently tracks what each client has read, the
+//! state of every message, and each node's last known copies.
 //!
-//! The promises of the safety phase:
-//! - *events*: no two writes are given one event, and a clock claims only what its record holds or
-//!   truly supersedes;
-//! - *kept*: a version that was stored anywhere is held somewhere, or truly superseded by one that
-//!   is, or was reaped as a tombstone (section 2.3 of the paper: an add to cart is never lost);
-//! - *found*: an acknowledged write of a strict quorum is in the answer of a later strict quorum
-//!   that overlaps it (section 4.5);
-//! - *siblings*: with dots, no copy and no answer holds a version together with one whose writer
-//!   had seen it (semantics of dotted version vectors);
-//! - *growing*: the clock of a copy never goes back, and no copy changes unremarked;
-//! - *messages*: each message is delivered, lost, held or under way, and only one of these.
+//! - *events*: no two writes share a dot, and a clock covers only versions that its record holds or really
+//!   supersedes.
+//! - *kept*: every stored version is still held, is superseded by one that is, or was reaped as a tombstone
+//!   (Dynamo section 2.3: an "add to cart" is never lost).
+//! - *found*: a strict quorum read returns every earlier acknowledged write whose strict quorum overlaps it
+//!   (section 4.5).
+//! - *siblings*: with dotted version vectors, no copy or reply holds two versions if one's writer had seen
+//!   the other.
+//! - *growing*: a copy's clock never goes backward, and every change to a copy appears in the trace.
+//! - *messages*: each message is exactly one of delivered, lost, held or in flight.
 
 use super::past::{Past, Versions};
 use crate::dynamo::ids::{ClientId, Endpoint, KeyId, NodeId, OpId};
@@ -28,45 +26,42 @@ use crate::sim::world::{Health, World};
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
-/// A broken promise.
+/// A violated invariant.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Violation {
-    /// Which promise.
+    /// The invariant's name.
     pub property: &'static str,
-    /// What broke it: the operation, the message, the copy.
+    /// Describes the offending operation, message or copy.
     pub detail: String,
 }
 
 impl Violation {
-    /// A broken promise.
     pub fn new(property: &'static str, detail: impl Into<String>) -> Self {
         Self { property, detail: detail.into() }
     }
 }
 
-/// Nothing, or the first broken promise.
-pub type Kept = Result<(), Violation>;
+/// Success, or the first violation found.
+pub type CheckResult = Result<(), Violation>;
 
-/// What is known of an operation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 struct Operation {
     key: KeyId,
-    /// What a writer had been shown.
+    /// The versions the writer had read.
     past: Versions,
     invoked: u32,
     needed: u8,
-    /// The most replicas among which it was asked for.
+    /// The largest N it ran under.
     n: u8,
-    /// Primaries among those who answer.
+    /// How many answers must come from primaries.
     primaries: u8,
     /// True if only primaries were asked.
     strict: bool,
-    /// Answers that counted when its quorum was met: the fewest, where its request came twice and
-    /// was answered twice.
+    /// The answers counted toward its quorum. For a duplicated request, the lowest count.
     filled: u8,
 }
 
-/// A write whose client was told that it is stored.
+/// A write acknowledged to its client.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 struct Acknowledged {
     op: OpId,
@@ -74,10 +69,10 @@ struct Acknowledged {
     completed: u32,
 }
 
-/// A copy: the node that holds it, the node whose copy it is, and the key.
+/// Identifies a copy as (holder, primary, key).
 type Place = (NodeId, NodeId, KeyId);
 
-/// What was seen so far.
+/// Checks safety invariants incrementally as a run advances.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Observer {
     read: u32,
@@ -86,29 +81,29 @@ pub struct Observer {
     stored: BTreeMap<KeyId, Versions>,
     reaped: BTreeMap<KeyId, Versions>,
     acknowledged: BTreeMap<KeyId, Vec<Acknowledged>>,
-    /// What the last reply showed a client.
+    /// The versions covered by each client's last reply, per key.
     shown: BTreeMap<(ClientId, KeyId), Versions>,
     copies: BTreeMap<Place, Rc<Record>>,
     open: BTreeMap<FlightId, Rc<Flight>>,
     changed: BTreeSet<KeyId>,
     wiped: bool,
-    /// Copies were restored: from then on numbers are counted twice, and an event is no name.
+    /// Whether copies were restored. If so, counters may repeat and dots are no longer unique.
     restored: bool,
-    /// What only one held may be out of reach: one that was down was replaced, or N has become smaller.
+    /// Whether sole copies may be unreachable, because a crashed node was replaced or N was lowered.
     thinned: bool,
     n: u8,
 }
 
 impl Observer {
-    /// Reads what happened since the last call, and checks it and the world it led to.
-    pub fn observe(&mut self, news: &[TraceEvent], world: &World) -> Kept {
+    /// Checks the events since the last call, and the resulting world.
+    pub fn observe(&mut self, news: &[TraceEvent], world: &World) -> CheckResult {
         let policy = &world.cluster().policy;
         let has_clocks = policy.has_clocks() && !policy.has_leaders();
         for event in news {
             if let TraceKind::Commanded(command) = &event.kind {
-                self.thinned |= policy.quorum.n < self.n || buries(command, world);
+                self.thinned |= policy.quorum.n < self.n || replaces_crashed_node(command, world);
                 self.n = policy.quorum.n;
-                if self.n == 1 && buries(command, world) {
+                if self.n == 1 && replaces_crashed_node(command, world) {
                     // A dead sole replica streams nothing, however many copies an earlier N made.
                     for key in self.pasts.keys().copied().collect::<Vec<_>>() {
                         self.leave_copies(key, 1);
@@ -126,13 +121,13 @@ impl Observer {
         Ok(())
     }
 
-    fn read_event(&mut self, event: &TraceEvent, policy: &Policy) -> Kept {
+    fn read_event(&mut self, event: &TraceEvent, policy: &Policy) -> CheckResult {
         match &event.kind {
             TraceKind::Commanded(command) => self.read_command(command),
             TraceKind::Invoked(request, _) => self.invoked(request),
             TraceKind::Sent(flight) => {
                 if self.open.insert(flight.id, Rc::clone(flight)).is_some() {
-                    return Err(Violation::new("messages", format!("{flight:?} left twice")));
+                    return Err(Violation::new("messages", format!("{flight:?} was sent twice")));
                 }
             }
             TraceKind::Delivered(flight) | TraceKind::Lost(flight, _) => {
@@ -165,7 +160,7 @@ impl Observer {
             self.copies.retain(|(holder, _, _), _| !nodes.contains(holder));
         }
         if let Command::Restore(disks) = command {
-            // What it counts next, others have counted.
+            // A restored node will reuse counters.
             (self.wiped, self.restored) = (true, true);
             let nodes = disks.nodes();
             self.copies.retain(|(holder, _, _), _| !nodes.contains(holder));
@@ -195,13 +190,13 @@ impl Observer {
         self.operations.insert(request.op, operation);
     }
 
-    fn read_note(&mut self, node: NodeId, note: &Note, policy: &Policy) -> Kept {
+    fn read_note(&mut self, node: NodeId, note: &Note, policy: &Policy) -> CheckResult {
         match note {
-            // What a delete reads once it is done promises nothing.
+            // A delete's read-back has no guarantees to check.
             Note::Coordinates { part: Part::ReadsBack, .. } => {}
             Note::Coordinates { request, part, plan, needed, .. } => {
                 if let Some(operation) = self.operations.get_mut(&request.op) {
-                    // While members change a write needs more answers, and promises no more.
+                    // During a membership change, a write needs extra answers for the same guarantee.
                     let (quorum, required) = (request.counts_by(policy), request.required(policy));
                     let usual = match part {
                         Part::ReadsFirst => quorum.reads(),
@@ -244,13 +239,13 @@ impl Observer {
                 self.changed.insert(*key);
             }
             Note::HasRead { op, record } => {
-                // What a delete replaces is what it has read itself.
+                // A delete replaces the versions from its initial read.
                 if let Some(operation) = self.operations.get_mut(op) {
                     let past = self.pasts.entry(operation.key).or_default();
                     let found = record.iter().map(|record| past.accounted(record));
                     operation.past = found.fold(operation.past, Versions::and);
                     if record.is_none() && !policy.notfound_ok {
-                        // It ended after a few "I have nothing", as a get does.
+                        // Like a get, the read may end on "not found" replies without a quorum.
                         operation.filled = 0;
                     }
                 }
@@ -261,8 +256,8 @@ impl Observer {
         Ok(())
     }
 
-    /// Copies were forgotten because others have the key now: of what was written under a larger N, so
-    /// many copies may be left.
+    /// Caps the key's quorum sizes at `n` after copies were dropped, since writes made under a larger N may
+    /// have only `n` copies left.
     fn leave_copies(&mut self, key: KeyId, n: u8) {
         for operation in self.operations.values_mut().filter(|operation| operation.key == key) {
             operation.needed = operation.needed.min(n);
@@ -276,7 +271,7 @@ impl Observer {
         before: Option<&Record>,
         record: &Rc<Record>,
         policy: &Policy,
-    ) -> Kept {
+    ) -> CheckResult {
         self.number(key, record)?;
         self.check_claims(key, record)?;
         check_siblings(key, record, policy)?;
@@ -287,7 +282,7 @@ impl Observer {
             (seen, before) => seen.is_none() == before.is_none(),
         };
         if !as_seen && !self.wiped {
-            let detail = format!("{node} held of {key} for {}: unremarked change", replica.primary);
+            let detail = format!("untraced change to {key} on {node} for {}", replica.primary);
             return Err(Violation::new("growing", detail));
         }
         if before.is_some_and(|before| !record.clock.descends(&before.clock)) {
@@ -301,8 +296,8 @@ impl Observer {
         Ok(())
     }
 
-    /// Numbers the versions of a record that are new.
-    fn number(&mut self, key: KeyId, record: &Record) -> Kept {
+    /// Assigns numbers to a record's new versions.
+    fn number(&mut self, key: KeyId, record: &Record) -> CheckResult {
         if self.restored {
             return Ok(());
         }
@@ -310,7 +305,7 @@ impl Observer {
         for version in &record.siblings {
             let Some(dot) = version.dot else { continue };
             let Some(operation) = self.operations.get(&version.origin) else {
-                return Err(Violation::new("events", format!("nobody asked for {record}")));
+                return Err(Violation::new("events", format!("no request wrote {record}")));
             };
             past.make(dot, version.origin, operation.past)
                 .map_err(|detail| Violation::new("events", format!("{key}: {detail}")))?;
@@ -318,7 +313,7 @@ impl Observer {
         Ok(())
     }
 
-    fn check_claims(&self, key: KeyId, record: &Record) -> Kept {
+    fn check_claims(&self, key: KeyId, record: &Record) -> CheckResult {
         let Some(past) = self.pasts.get(&key).filter(|_| !self.restored) else { return Ok(()) };
         let unaccounted = past.claimed(record).without(past.accounted(record));
         if unaccounted.is_empty() {
@@ -338,10 +333,10 @@ impl Observer {
         self.changed.insert(key);
     }
 
-    fn answered(&mut self, client: ClientId, reply: &ClientReply, policy: &Policy) -> Kept {
+    fn answered(&mut self, client: ClientId, reply: &ClientReply, policy: &Policy) -> CheckResult {
         let (op, key) = (reply.op, reply.key.id);
         let Some(operation) = self.operations.get(&op).copied() else {
-            return Err(Violation::new("messages", format!("{op} was answered but never asked")));
+            return Err(Violation::new("messages", format!("{op} was answered but never sent")));
         };
         let mut accounted = Versions::NONE;
         if let Some(record) = &reply.record {
@@ -359,15 +354,20 @@ impl Observer {
         self.check_found(op, operation, accounted, policy)
     }
 
-    /// An operation of an overlapping quorum was shown every write acknowledged before it began.
-    /// A write is checked as well: what its coordinator holds need not be what a quorum holds, so
-    /// only reads are.
-    fn check_found(&self, op: OpId, read: Operation, shown: Versions, policy: &Policy) -> Kept {
+    /// Checks that a read saw every earlier acknowledged write with an overlapping quorum. Skips writes,
+    /// whose replies contain only the coordinator's copy.
+    fn check_found(
+        &self,
+        op: OpId,
+        read: Operation,
+        shown: Versions,
+        policy: &Policy,
+    ) -> CheckResult {
         let key = read.key;
         let acknowledged = self.acknowledged.get(&key).map_or(&[][..], Vec::as_slice);
         let is_write = acknowledged.iter().any(|written| written.op == op);
-        // Without `notfound_ok` a read may give up after a few "I have nothing" (section 1.5 of
-        // `riak_kv_get_core`): that is no quorum.
+        // Without `notfound_ok`, a read may end on "not found" replies without reaching a quorum (see
+        // `riak_kv_get_core`).
         let by_quorum = read.filled >= read.needed;
         if self.wiped || is_write || !by_quorum {
             return Ok(());
@@ -388,7 +388,7 @@ impl Observer {
         Ok(())
     }
 
-    fn check_kept(&self, key: KeyId, world: &World) -> Kept {
+    fn check_kept(&self, key: KeyId, world: &World) -> CheckResult {
         let Some(past) = self.pasts.get(&key) else { return Ok(()) };
         if self.wiped || self.thinned {
             return Ok(());
@@ -404,8 +404,8 @@ impl Observer {
         Err(Violation::new("kept", detail))
     }
 
-    /// Every message that has not ended is in the network, or waits for a node that stalls.
-    pub fn check_messages(&self, world: &World) -> Kept {
+    /// Checks that every outstanding message is in the network or queued at a paused node.
+    pub fn check_messages(&self, world: &World) -> CheckResult {
         let mut there: BTreeSet<FlightId> = BTreeSet::new();
         for flight in world.flights().chain(world.held()) {
             let is_open = self.open.contains_key(&flight.id);
@@ -422,13 +422,13 @@ impl Observer {
         let waits =
             |flight: &Flight| matches!(flight.envelope.to, Endpoint::Node(to) if stalls(to));
         match self.open.values().find(|flight| !there.contains(&flight.id) && !waits(flight)) {
-            Some(flight) => Err(Violation::new("messages", format!("{flight:?} is nowhere"))),
+            Some(flight) => Err(Violation::new("messages", format!("{flight:?} is missing"))),
             None => Ok(()),
         }
     }
 
-    /// At the end: what was never reaped is accounted for by this one record.
-    pub fn check_whole(&self, key: KeyId, record: Option<&Record>) -> Kept {
+    /// Checks that the converged record accounts for every version that wasn't reaped.
+    pub fn check_whole(&self, key: KeyId, record: Option<&Record>) -> CheckResult {
         let Some(past) = self.pasts.get(&key) else { return Ok(()) };
         let here = record.map_or(Versions::NONE, |record| past.accounted(record));
         let of_key = |set: &BTreeMap<KeyId, Versions>| set.get(&key).copied().unwrap_or_default();
@@ -436,11 +436,11 @@ impl Observer {
         if self.wiped || self.thinned || missing.is_empty() {
             return Ok(());
         }
-        let detail = format!("{key}: all replicas agree, without {}", past.name(missing));
+        let detail = format!("{key}: the replicas converged but lost {}", past.name(missing));
         Err(Violation::new("kept", detail))
     }
 
-    /// Messages that have not ended, gossip left aside: that never ends.
+    /// Counts the outstanding messages, except gossip, which never stops.
     pub fn open(&self) -> usize {
         let ends = |flight: &&Rc<Flight>| !flight.envelope.message.kind().is_background();
         self.open.values().filter(ends).count()
@@ -448,8 +448,8 @@ impl Observer {
 }
 
 impl Operation {
-    /// True if those who acknowledged this write and those who answer a read have one in common: where
-    /// only primaries were asked, by R + W; by the primaries among them, whoever stood in for others.
+    /// Returns true if this write's quorum must overlap the read's: R + W > N with no stand-ins, or PR + PW >
+    /// N.
     fn meets(&self, read: &Self, policy: &Policy) -> bool {
         let n = u16::from(self.n.max(read.n));
         let sum = |one: u8, other: u8| u16::from(one) + u16::from(other);
@@ -458,36 +458,36 @@ impl Operation {
     }
 }
 
-/// True if a node that is down is replaced.
-fn buries(command: &Command, world: &World) -> bool {
+/// Returns true if the command replaces a crashed node.
+fn replaces_crashed_node(command: &Command, world: &World) -> bool {
     let Command::Replace(node, _) = command else { return false };
     world.hosts().get(usize::from(node.0)).is_some_and(|host| host.health == Health::Down)
 }
 
-/// With dots, what a writer had seen is nowhere beside what it wrote.
-fn check_siblings(key: KeyId, record: &Record, policy: &Policy) -> Kept {
+/// Checks that no sibling's context covers another sibling. Applies only to dotted version vectors.
+fn check_siblings(key: KeyId, record: &Record, policy: &Policy) -> CheckResult {
     if policy.versioning != Versioning::DottedVersionVector {
         return Ok(());
     }
     let has_seen =
         |one: &Version, other: &Version| other.dot.is_some_and(|dot| one.context.contains(dot));
     for older in &record.siblings {
-        // Of two that have both seen the other a number was counted twice.
+        // Two versions can cover each other only if a counter was reused.
         let is_over = |newer: &Version| has_seen(newer, older) && !has_seen(older, newer);
         if record.siblings.iter().any(|newer| is_over(newer)) {
-            let detail = format!("{key}: what {} wrote is over in {record}", older.origin);
+            let detail = format!("{key}: superseded write {} is still in {record}", older.origin);
             return Err(Violation::new("siblings", detail));
         }
     }
     Ok(())
 }
 
-/// Where no clocks tell versions apart, only what becomes of messages is watched as it happens.
+/// Returns true for message events, the only ones checked in clusters with leaders or without clocks.
 fn is_about_messages(event: &TraceEvent) -> bool {
     matches!(event.kind, TraceKind::Sent(_) | TraceKind::Delivered(_) | TraceKind::Lost(..))
 }
 
-/// Every copy of a key, in any role, on any node, whether it is up or not.
+/// Returns every copy of a key, including those on stand-ins and crashed nodes.
 fn held(world: &World, key: KeyId) -> impl Iterator<Item = &Rc<Record>> {
     world.hosts().iter().flat_map(move |host| {
         let store = host.node.store();

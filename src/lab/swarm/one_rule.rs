@@ -1,10 +1,10 @@
-//! A request counts by one rule: the N under which it asks, the R or W that it waits for, and the replicas
-//! that it asks are those of one N, R and W that was in force when a node took the request up from its
-//! client. Where it goes on under a newer ring and N is smaller by then, all three are those of that moment.
+//! Checks that a request uses one *rule* (a setting of N, R and W) for both the replicas it asks and the
+//! answers it needs. That is the rule in force when a node received it from the client. If the request moves
+//! to a newer ring and N has shrunk, it switches entirely to the current rule.
 //!
-//! Asked by a new N and counted by an old R, a read could miss what all replicas had acknowledged.
+//! A read that mixed a new N with an old R could miss a write that all replicas had acknowledged.
 
-use super::observer::{Kept, Violation};
+use super::observer::{CheckResult, Violation};
 use crate::dynamo::ids::{Endpoint, NodeId, OpId};
 use crate::dynamo::message::{ClientRequest, Message, Part, RequestBody};
 use crate::dynamo::note::Note;
@@ -16,36 +16,36 @@ use crate::sim::world::World;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-/// A part of a request at one of its coordinators.
+/// One phase of a request at one coordinator.
 struct Asking {
     request: Rc<ClientRequest>,
     part: Part,
-    /// The rules that explain all that was seen of it.
+    /// The rules consistent with its behavior so far.
     rules: Vec<Quorum>,
     /// The replicas of its key under its N.
     primaries: Rc<[NodeId]>,
-    /// While members change a write is brought to these, too.
+    /// The extra nodes that receive a write during a membership change.
     besides: Vec<NodeId>,
 }
 
-/// What was seen so far.
+/// The checker's state.
 #[derive(Default)]
 pub struct OneRule {
-    /// N, R and W each time that a node took a request up from its client.
+    /// The rule in force each time a node received the request from its client.
     begun: BTreeMap<OpId, Vec<Quorum>>,
     asking: BTreeMap<(OpId, NodeId), Asking>,
 }
 
-/// Returns the N, R and W by which a request goes on under a newer ring.
-pub fn goes_on_by(quorum: Quorum, policy: &Policy) -> Quorum {
+/// Returns the N, R and W that a request uses after moving to a newer ring.
+pub fn quorum_after_ring_change(quorum: Quorum, policy: &Policy) -> Quorum {
     if policy.quorum.n < quorum.n { policy.quorum } else { quorum }
 }
 
 impl OneRule {
-    /// Reads what happened since the last call, and checks it.
-    pub fn observe(&mut self, news: &[TraceEvent], world: &World) -> Kept {
+    /// Checks the events since the last call.
+    pub fn observe(&mut self, news: &[TraceEvent], world: &World) -> CheckResult {
         let policy = &world.cluster().policy;
-        // Elsewhere a leader is asked, whoever the replicas are, and N does not change.
+        // In other topologies, requests go to a leader and N doesn't change.
         if policy.topology != Topology::Masterless {
             return Ok(());
         }
@@ -65,22 +65,22 @@ impl OneRule {
         Ok(())
     }
 
-    /// The rules by which any node counts a request.
+    /// Returns the request's candidate rules at all its coordinators.
     fn rules_of(&self, op: OpId) -> impl Iterator<Item = Quorum> {
         let asking = self.asking.iter().filter(move |((asked, _), _)| *asked == op);
         asking.flat_map(|(_, asking)| asking.rules.iter().copied())
     }
 
-    fn read_note(&mut self, node: NodeId, note: &Note, world: &World) -> Kept {
+    fn read_note(&mut self, node: NodeId, note: &Note, world: &World) -> CheckResult {
         let policy = &world.cluster().policy;
         match note {
             Note::Coordinates { request, part, plan, primaries, needed, .. } => {
                 let begun = &self.begun[&request.op];
                 let is_later_part = !matches!(part, Part::Request | Part::ReadsFirst);
                 let rules = match self.asking.get(&(request.op, node)) {
-                    // The parts of a delete go by one rule, unless it came to this node twice.
+                    // All phases of a delete use the same rule, unless the request arrived twice.
                     Some(before) if is_later_part && begun.len() == 1 => before.rules.clone(),
-                    // Whoever had it before may have gone on with a smaller N.
+                    // An earlier coordinator may have switched to a smaller N.
                     _ => begun.iter().copied().chain(self.rules_of(request.op)).collect(),
                 };
                 let (request, primaries) = (Rc::clone(request), Rc::clone(primaries));
@@ -90,7 +90,10 @@ impl OneRule {
             }
             Note::GoesOn { op, asked, primaries, needed, .. } => {
                 let Some(mut asking) = self.asking.remove(&(*op, node)) else { return Ok(()) };
-                asking.rules.iter_mut().for_each(|rule| *rule = goes_on_by(*rule, policy));
+                asking
+                    .rules
+                    .iter_mut()
+                    .for_each(|rule| *rule = quorum_after_ring_change(*rule, policy));
                 asking.primaries = Rc::clone(primaries);
                 self.asks(node, asking, asked, *needed, world)
             }
@@ -103,7 +106,7 @@ impl OneRule {
                 if (asking.is_for(replica) || has_joined) && !(stands_in && is_replica) {
                     return Ok(());
                 }
-                Err(asking.broken(&format!("asks {replica:?} instead of another")))
+                Err(asking.broken(&format!("asks the wrong stand-in {replica:?}")))
             }
             Note::Repairs { op, replicas, is_extra: true, .. } => {
                 let Some(asking) = self.asking.get(&(*op, node)) else { return Ok(()) };
@@ -111,13 +114,13 @@ impl OneRule {
                 if replicas.iter().all(is_replica) {
                     return Ok(());
                 }
-                Err(asking.broken(&format!("mends {replicas:?} besides")))
+                Err(asking.broken(&format!("repairs a non-replica in {replicas:?}")))
             }
             _ => Ok(()),
         }
     }
 
-    /// A coordinator asks these, and waits for so many answers.
+    /// Checks that a single rule explains both `asked` and `needed`.
     fn asks(
         &mut self,
         node: NodeId,
@@ -125,14 +128,14 @@ impl OneRule {
         asked: &[Replica],
         needed: u8,
         world: &World,
-    ) -> Kept {
+    ) -> CheckResult {
         let Some(view) = world.node(node).map(|node| node.view()) else { return Ok(()) };
         let (op, key) = (asking.request.op, asking.request.key);
-        // A rule with those to whom its N brings a write besides, while members change.
+        // Pair each matching rule with its extra write targets during a membership change.
         let explained = asking.rules.iter().filter_map(|rule| {
             let besides = if asking.is_write() { view.besides(key, rule.n) } else { Vec::new() };
             let is_explained = *asking.primaries == *view.ring.primaries(key, rule.n)
-                // It waits for as many more.
+                // Each extra target adds one required answer.
                 && usize::from(needed) == usize::from(asking.required(*rule)) + besides.len();
             is_explained.then_some((*rule, besides))
         });
@@ -141,7 +144,7 @@ impl OneRule {
         if rules.is_empty() || !asked.iter().all(|replica| asking.is_for(replica)) {
             return Err(asking.broken(&format!("asks {asked:?} and waits for {needed}")));
         }
-        // Each rule once: otherwise the list doubles whenever the request comes again.
+        // Deduplicate, or the list would double each time the request is repeated.
         asking.rules.clear();
         for rule in rules {
             if !asking.rules.contains(&rule) {
@@ -154,7 +157,7 @@ impl OneRule {
 }
 
 impl Asking {
-    /// True if a copy is one that the key has, whoever holds it.
+    /// Returns true if the copy is meant for one of the key's replicas, even if a stand-in holds it.
     fn is_for(&self, copy: &Replica) -> bool {
         self.primaries.contains(&copy.primary) || self.besides.contains(&copy.primary)
     }
@@ -164,7 +167,7 @@ impl Asking {
         writes && !self.part.is_read_of_delete()
     }
 
-    /// How many answers a rule has it wait for.
+    /// Returns the number of answers this phase needs under `rule`.
     fn required(&self, rule: Quorum) -> u8 {
         match self.part {
             Part::ReadsFirst => Required::of_read(Needed::default(), rule).answers,
@@ -176,7 +179,7 @@ impl Asking {
 
     fn broken(&self, what: &str) -> Violation {
         let Self { request, rules, primaries, .. } = self;
-        let detail = format!("{} {what}, of {primaries:?} under {rules:?}", request.op);
+        let detail = format!("{} {what} (primaries {primaries:?}, rules {rules:?})", request.op);
         Violation::new("one rule", detail)
     }
 }

@@ -1,32 +1,28 @@
-//! What truly came before what. The engine knows causes only by its clocks; here the versions of a
-//! key are numbered as they are made, and the past of a version is the set of versions that its
-//! writer had been shown, and theirs. A clock that claims more than that hides a write that nothing
-//! superseded, and a checker that believed clocks would not notice.
+//! Ground truth for causality, independent of the engine's clocks. Versions are numbered as they are created,
+//! and a version's past is everything its writer had read, transitively. A clock that claims more hides a
+//! lost write, which a clock-based checker would miss.
 
 use crate::dynamo::clock::Dot;
 use crate::dynamo::ids::OpId;
 use crate::dynamo::version::Record;
 use std::collections::BTreeMap;
 
-/// A set of versions of one key, by number.
+/// A bit set of one key's versions.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Versions(u128);
 
 impl Versions {
-    /// No versions.
     pub const NONE: Self = Self(0);
 
-    /// The versions of either.
+    /// Returns the union.
     pub const fn and(self, other: Self) -> Self {
         Self(self.0 | other.0)
     }
 
-    /// Those that are not among the others.
     pub const fn without(self, others: Self) -> Self {
         Self(self.0 & !others.0)
     }
 
-    /// True if it is none.
     pub const fn is_empty(self) -> bool {
         self.0 == 0
     }
@@ -57,18 +53,17 @@ pub struct Past {
 }
 
 impl Past {
-    /// Numbers a version that its operation has made, if it is new. Where a request came twice, two
-    /// coordinators may make two versions that are one to a client, and the later is perhaps seen
-    /// nowhere: what its coordinator had found is superseded all the same, by the one that is left.
+    /// Registers a version, or extends its past if it is already known. A duplicated request can create a
+    /// second version that is never stored. The surviving version also supersedes what that one had read.
     ///
     /// # Errors
-    /// Its event was given to another operation, or there are more versions than a set can hold.
+    /// Fails if another operation has the same dot, or the key has more than 128 versions.
     pub fn make(&mut self, dot: Dot, by: OpId, past: Versions) -> Result<(), String> {
         if let Some(number) = self.numbers.get(&dot) {
             let made = &mut self.made[*number];
             if made.by != by {
                 let (event, first) = (format!("{}:{}", dot.actor, dot.counter), made.by);
-                return Err(format!("the event {event} of {first} was given to {by} too"));
+                return Err(format!("{first} and {by} share the dot {event}"));
             }
             made.past = made.past.and(past);
             return Ok(());
@@ -81,25 +76,23 @@ impl Past {
         Ok(())
     }
 
-    /// The version of an event.
+    /// Returns the version with this dot, as a set.
     pub fn version(&self, dot: Dot) -> Versions {
         self.numbers.get(&dot).map_or(Versions::NONE, |number| Versions(1 << number))
     }
 
-    /// The siblings of a record.
     pub fn siblings(&self, record: &Record) -> Versions {
         let dots = record.siblings.iter().filter_map(|version| version.dot);
         dots.fold(Versions::NONE, |sum, dot| sum.and(self.version(dot)))
     }
 
-    /// The pasts of these versions.
+    /// Returns the union of these versions' pasts.
     fn before(&self, versions: Versions) -> Versions {
         versions.iter().fold(Versions::NONE, |sum, number| sum.and(self.made[number].past))
     }
 
-    /// What a record accounts for: its siblings, and what they truly supersede. An operation whose
-    /// request came twice may have made two versions, which are one to a client: what the later
-    /// found and superseded is gone, whichever of the two is left.
+    /// Returns a record's siblings and everything they really supersede. Versions created by duplicates of
+    /// the same request count as one.
     pub fn accounted(&self, record: &Record) -> Versions {
         let siblings = self.siblings(record);
         let accounted = siblings.and(self.before(siblings));
@@ -113,14 +106,14 @@ impl Past {
         versions.map(|made| self.version(made.dot)).fold(Versions::NONE, Versions::and)
     }
 
-    /// What a record's clock claims to know.
+    /// Returns the versions that a record's clock covers.
     pub fn claimed(&self, record: &Record) -> Versions {
         let claimed = |made: &&Made| record.clock.contains(made.dot);
         let versions = self.made.iter().filter(claimed).map(|made| self.version(made.dot));
         versions.fold(Versions::NONE, Versions::and)
     }
 
-    /// Versions for people: the operations that made them, with their events.
+    /// Formats versions as their operations and dots.
     pub fn name(&self, versions: Versions) -> String {
         let name = |number: usize| {
             let Made { dot, by, .. } = self.made[number];

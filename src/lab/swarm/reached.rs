@@ -1,15 +1,14 @@
-//! Watches what clients are told, and holds it against what could be done:
+//! Availability invariants, which compare each outcome with what the cluster could have done:
 //!
-//! - *reached*: a put or a get is not unknown where the node that its client asked and those that
-//!   coordinate it stay up, none of its messages between those that stay up is lost or late, W (R) of
-//!   its plan stay up and can be reached, members do not change, and the client outwaits all
-//!   time-outs; where only a leader can do it, a majority stays up and can be reached besides, and
-//!   nobody begins a term but the one who leads it;
-//! - *refused*: of a request that is unavailable nothing was stored, and nothing will be;
-//! - *connected*: a client that chooses freely gives up unsent only where it has tried every node;
-//!   where one node leads all keys, every leader for a write.
+//! - *reached*: a request doesn't end as unknown under good conditions. That means its entry node and
+//!   coordinators stay up, W (or R) planned replicas stay reachable, no message between them is lost or late,
+//!   membership is stable, and the client waits out all time-outs. A request for a leader also needs a
+//!   reachable majority and no competing term.
+//! - *refused*: a request reported as unavailable is never stored.
+//! - *connected*: a client that picks its own coordinator tries every node before giving up with nothing
+//!   sent. For a write in a single-leader cluster, it tries every leader.
 
-use super::observer::{Kept, Violation};
+use super::observer::{CheckResult, Violation};
 use crate::dynamo::ids::{ClientId, Endpoint, NodeId, OpId};
 use crate::dynamo::message::{
     ClientRequest, Envelope, Message, MessageKind, Outcome, Part, RequestBody,
@@ -27,7 +26,7 @@ use crate::time::{SimDuration, SimTime};
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
-/// Whom one that coordinates asks, how many answers it needs, and whether it only reads so far.
+/// A coordinator's replicas, the answers it needs, and whether it is only reading so far.
 #[derive(Clone, Debug)]
 struct Plan {
     replicas: Vec<Replica>,
@@ -35,68 +34,66 @@ struct Plan {
     reads: bool,
 }
 
-/// A request that its client waits for.
+/// A request awaiting a reply.
 #[derive(Clone, Debug)]
 struct Open {
     request: Rc<ClientRequest>,
     asked: Vec<NodeId>,
-    /// Its client was told whom to ask.
+    /// Whether the command named the coordinator.
     is_named: bool,
-    /// One that believed too many down has refused it.
+    /// Whether a node refused it because it suspected too many replicas.
     is_refused: bool,
-    /// One that reads has waited for a replica in vain.
+    /// Whether a replica timed out during a read phase.
     has_read_slowly: bool,
-    /// Who coordinates it, whom each of them asks, and how many answers it needs.
+    /// Each coordinator's plan.
     plans: BTreeMap<NodeId, Plan>,
-    /// Who has said to another that it sees to it: it may wait there for a term.
+    /// The nodes that accepted the forwarded request. They may still be waiting for a term.
     takers: BTreeSet<NodeId>,
-    /// How often it was handed on.
-    forwarded_under: u64,
-    /// The nodes that were not up all the time.
+    /// How many times it was forwarded.
+    forwards: u64,
+    /// The nodes that were down or paused at any point during the request.
     failed: BTreeSet<NodeId>,
-    /// Pairs of ends that could not always reach each other, in either direction.
+    /// Endpoint pairs that were partitioned at any point, in either direction.
     cut: BTreeSet<(Endpoint, Endpoint)>,
-    /// Ends of its messages that were lost, held, or long on their way.
+    /// Endpoint pairs between which one of its messages was lost, held or slow.
     troubled: BTreeSet<(Endpoint, Endpoint)>,
-    /// How many terms of its key began meanwhile, and whether one ended.
+    /// The number of terms started for its key during the request.
     terms: u32,
     is_deposed: bool,
 }
 
-/// What was seen so far.
+/// The checker's state.
 #[derive(Clone, Debug, Default)]
 pub struct Reached {
     open: BTreeMap<OpId, Open>,
     refused: BTreeSet<OpId>,
     stored: BTreeSet<OpId>,
-    /// The last client that was told to ask was told whom.
+    /// Whether the latest invocation named its coordinator.
     is_named: bool,
-    /// Members have changed in this run.
+    /// Whether the membership or N has changed.
     changed: bool,
-    /// N as it was at first; with another the members of a key's group are others.
+    /// The initial N. Changing it changes each key's replicas.
     n: u8,
-    /// The network brings messages twice in this run: then one request has two answers.
+    /// Whether messages may be duplicated, so that one request can get two replies.
     duplicates: bool,
 }
 
 impl Reached {
-    /// One for a network that brings messages twice, or not.
     pub fn new(duplicates: bool, n: u8) -> Self {
         Self { duplicates, n, ..Self::default() }
     }
 
-    /// N as it was at first.
     pub const fn first_n(&self) -> u8 {
         self.n
     }
 
-    /// True where a network that brings requests twice had one carried out after it was refused.
-    pub fn has_done_what_was_refused(&self) -> bool {
+    /// Returns true if a duplicated request was both refused and stored.
+    pub fn stored_refused_write(&self) -> bool {
         self.duplicates && !self.refused.is_disjoint(&self.stored)
     }
 
-    /// Reads what happened since the last call, and checks it.
-    pub fn observe(&mut self, news: &[TraceEvent], world: &World) -> Kept {
+    /// Checks the events since the last call.
+    pub fn observe(&mut self, news: &[TraceEvent], world: &World) -> CheckResult {
         for event in news {
             match &event.kind {
                 TraceKind::Commanded(command) => {
@@ -112,7 +109,7 @@ impl Reached {
                 _ => {}
             }
         }
-        // How it is now is how it was since the last event, or became with it.
+        // Faults only change at a step, so sampling after each step catches them all.
         for open in self.open.values_mut() {
             open.look_at(world);
         }
@@ -122,7 +119,7 @@ impl Reached {
         Ok(())
     }
 
-    fn read_event(&mut self, event: &TraceEvent, world: &World) -> Kept {
+    fn read_event(&mut self, event: &TraceEvent, world: &World) -> CheckResult {
         match &event.kind {
             TraceKind::Commanded(command) => {
                 self.changed |= matches!(
@@ -160,7 +157,7 @@ impl Reached {
                 let view = &world.cluster().view;
                 let serving = world.hosts().iter().map(|host| host.node.as_ref());
                 let serving = serving.filter(|node| view.serves(node.id()));
-                // Writes go to who leads all keys, where somebody does.
+                // Writes go to the single leader, if there is one.
                 let (leaders, others): (Vec<_>, Vec<_>) = serving.partition(|node| node.leads());
                 let is_early = |open: &Open| {
                     let meant = match open.writes() && !leaders.is_empty() {
@@ -171,7 +168,7 @@ impl Reached {
                 };
                 let is_unsent = *outcome == Outcome::Unavailable && !self.changed;
                 if is_unsent && self.open.get(op).is_some_and(is_early) {
-                    let detail = format!("{op} was given up unsent before all were tried");
+                    let detail = format!("{op} gave up before trying every node");
                     return Err(Violation::new("connected", detail));
                 }
                 return self.ended(*client, *op, *outcome, event.at, world);
@@ -181,7 +178,8 @@ impl Reached {
         Ok(())
     }
 
-    /// A message was lost or late: one of a request, or of who leads its key.
+    /// Records a lost or late message against its request. Leadership messages count against all requests for
+    /// the key.
     fn trouble(&mut self, envelope: &Envelope) {
         let message = &envelope.message;
         let is_of_lead = matches!(
@@ -199,7 +197,7 @@ impl Reached {
         }
     }
 
-    fn read_note(&mut self, node: NodeId, note: &Note) -> Kept {
+    fn read_note(&mut self, node: NodeId, note: &Note) -> CheckResult {
         match note {
             Note::TakesOver { key, .. } | Note::Deposed { key, .. } | Note::BeginsAnew { key } => {
                 let began = matches!(note, Note::TakesOver { .. });
@@ -208,7 +206,7 @@ impl Reached {
                     open.is_deposed |= !began;
                 }
             }
-            // What a delete reads once it is done keeps no client waiting.
+            // The client doesn't wait for a delete's read-back.
             Note::Coordinates { part: Part::ReadsBack, .. } => {}
             Note::Coordinates { request, part, plan, needed, .. } => {
                 if let Some(open) = self.open.get_mut(&request.op) {
@@ -220,7 +218,7 @@ impl Reached {
             }
             Note::Forwards { op, .. } => {
                 if let Some(open) = self.open.get_mut(op) {
-                    open.forwarded_under += 1;
+                    open.forwards += 1;
                 }
             }
             Note::QuorumFailed { op, .. } | Note::NoTerm { op } => {
@@ -253,7 +251,7 @@ impl Reached {
         outcome: Outcome,
         at: SimTime,
         world: &World,
-    ) -> Kept {
+    ) -> CheckResult {
         let Some(open) = self.open.remove(&op) else { return Ok(()) };
         let policy = &world.cluster().policy;
         match outcome {
@@ -283,7 +281,7 @@ impl Open {
             has_read_slowly: false,
             plans: BTreeMap::new(),
             takers: BTreeSet::new(),
-            forwarded_under: 0,
+            forwards: 0,
             failed: BTreeSet::new(),
             cut: BTreeSet::new(),
             troubled: BTreeSet::new(),
@@ -296,11 +294,11 @@ impl Open {
         self.troubled.insert((from.min(to), from.max(to)));
     }
 
-    /// Someone does what was asked for. A delete that has read first, and was handed on to be written,
-    /// is not begun by that.
+    /// Returns true if a coordinator has started the operation. A delete that was forwarded after its initial
+    /// read hasn't started yet.
     fn is_begun(&self) -> bool {
         let only_reads = self.plans.values().all(|plan| plan.reads);
-        let is_between = self.writes() && self.forwarded_under > 0 && only_reads;
+        let is_between = self.writes() && self.forwards > 0 && only_reads;
         !self.plans.is_empty() && !is_between
     }
 
@@ -317,7 +315,7 @@ impl Open {
         }
     }
 
-    /// Two ends that were up all the time, and whose messages all came in time.
+    /// Returns true if both endpoints stayed up and connected, and their messages arrived on time.
     fn is_good(&self, one: Endpoint, other: Endpoint) -> bool {
         let is_up = |end: Endpoint| match end {
             Endpoint::Node(node) => !self.failed.contains(&node),
@@ -327,7 +325,7 @@ impl Open {
         is_up(one) && is_up(other) && !self.cut.contains(&pair) && !self.troubled.contains(&pair)
     }
 
-    /// Why the request could have been done, if it could.
+    /// Returns an explanation if the request should have succeeded.
     fn could_be_done(
         &self,
         client: ClientId,
@@ -335,46 +333,46 @@ impl Open {
         world: &World,
         policy: &Policy,
     ) -> Option<String> {
-        // One leader for all keys may be led by nobody, and what a follower takes is its own choice.
+        // Skip single-leader clusters: there may be no leader, and followers may ignore writes.
         let has_one_leader = policy.topology == Topology::SingleLeader;
         if has_one_leader || self.is_refused || self.asked.len() > 1 {
             return None;
         }
         let entry = self.asked[0];
         let (client, entry_end) = (Endpoint::Client(client), Endpoint::Node(entry));
-        if !self.is_good(client, entry_end) || !outwaits(policy, self.forwarded_under) {
+        if !self.is_good(client, entry_end) || !outwaits(policy, self.forwards) {
             return None;
         }
         let is_get = !self.writes();
-        // What a delete waits for in vain while it reads is not left for its write.
+        // A time-out in a delete's read phase uses up time that its write needs.
         let leaves_time = policy.request_timeout.as_us() >= 2 * policy.replica_timeout.as_us();
         if !is_get && self.has_read_slowly && !leaves_time {
             return None;
         }
         let n = policy.quorum.n;
         let required = self.request.required(policy);
-        // What a delete reads first is read as the cluster reads, whatever is asked of its write.
+        // A delete's initial read uses the cluster's R, regardless of the request's level.
         let reading = if is_get { required } else { Required::of_read(Needed::default(), policy) };
         let primaries = world.cluster().view.ring.primaries(self.request.key, n);
         let is_led =
             policy.topology == Topology::LeaderPerPartition && self.request.is_for_leader(policy);
-        // A majority that this node can reach, where the request needs a leader.
+        // If the request needs a leader, this node must reach a majority.
         let is_backed = |by: Endpoint| {
             let good = |node: &&NodeId| self.is_good(by, Endpoint::Node(**node));
             !is_led || primaries.iter().filter(good).count() > primaries.len() / 2
         };
-        // One that waits for its term does it, though it coordinates nothing yet.
+        // A node waiting for its term owns the request even before it coordinates.
         let is_lost = self.takers.iter().any(|taker| self.failed.contains(taker));
         if is_led && (is_lost || self.is_deposed || self.terms > 1) {
             return None;
         }
         let reads = is_get || self.plans.values().any(|plan| plan.reads);
         if reads && !policy.notfound_ok {
-            // "I have nothing" is no answer there.
+            // "Not found" doesn't count as an answer under this policy.
             return None;
         }
         if self.plans.is_empty() {
-            // Nobody took it up: enough of its primaries were there, and could be told.
+            // No node coordinated it. That is a violation if enough primaries were reachable.
             let good =
                 primaries.iter().filter(|node| self.is_good(entry_end, Endpoint::Node(**node)));
             let all_talk = primaries.iter().all(|one| {
@@ -387,7 +385,7 @@ impl Open {
             let least = required.answers.max(required.primaries).max(reading.primaries);
             let enough = good.count() >= usize::from(least) && is_backed(entry_end);
             return (enough && all_talk)
-                .then(|| format!("given up at {at:?}, though nobody took it up from {entry}"));
+                .then(|| format!("timed out at {at:?}: sent to {entry} but never coordinated"));
         }
         let blocks = is_get && policy.read_repair == ReadRepair::Blocking;
         let counts = |plan: &Plan, replica: &Replica| {
@@ -409,11 +407,11 @@ impl Open {
             let has_primaries = primaries.filter(is_good).count() >= usize::from(least_primaries);
             told && whole && has_primaries && good >= usize::from(plan.needed) && is_backed(by)
         });
-        all_could.then(|| format!("given up at {at:?}, though {:?} could do it", self.plans))
+        all_could.then(|| format!("timed out at {at:?} despite a viable plan: {:?}", self.plans))
     }
 }
 
-/// True if messages may arrive twice from now on.
+/// Returns true if the command can cause duplicate messages.
 fn doubles(command: &Command) -> bool {
     match command {
         Command::Network(network) => network.duplicate.of > 0,
@@ -425,16 +423,15 @@ fn doubles(command: &Command) -> bool {
     }
 }
 
-/// A message that arrives so soon is no reason to give up: a read asks, asks again for copies, and
-/// mends, there and back each time, and no replica is waited for longer than for one answer.
+/// Returns the highest latency that can't cause a time-out. A read may take three round trips (digests, full
+/// copies, repair), and each must fit in the replica time-out.
 fn quick(policy: &Policy) -> SimDuration {
     let request = policy.request_timeout.as_us() / 8;
     SimDuration::from_us(request.min(policy.replica_timeout.as_us() / 2))
 }
 
-/// A client waits for twice the time that a coordinator takes at most; what handing on takes has to
-/// fit in besides.
-fn outwaits(policy: &Policy, forwarded_under: u64) -> bool {
+/// Returns true if the forwarding hops fit in the client's wait, which is twice the request time-out.
+fn outwaits(policy: &Policy, forwards: u64) -> bool {
     let each = policy.connect_timeout().max(policy.replica_timeout).as_us();
-    forwarded_under * each <= policy.request_timeout.as_us() / 2
+    forwards * each <= policy.request_timeout.as_us() / 2
 }

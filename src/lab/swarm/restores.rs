@@ -1,5 +1,4 @@
-//! Copies that are restored from a backup: a node has one again that was stored before, and what it
-//! writes next is counted as other writes were.
+//! Restores old copies as if from a backup, which makes a node's next writes reuse clock counters.
 
 use super::dice::Dice;
 use crate::dynamo::clock::Actor;
@@ -10,8 +9,7 @@ use crate::sim::trace::{TraceEvent, TraceKind};
 use crate::sim::world::World;
 use std::rc::Rc;
 
-/// A node gets back a copy that it, or another, held before: its next writes are counted as others
-/// were.
+/// Builds a command that gives a node back a random version it stored earlier.
 pub fn restore(world: &World, past: &[TraceEvent], dice: &mut Dice) -> Option<Command> {
     let copies = past.iter().filter_map(|event| match &event.kind {
         TraceKind::Noted(node, Note::Stored { key, replica, record, .. })
@@ -24,20 +22,20 @@ pub fn restore(world: &World, past: &[TraceEvent], dice: &mut Dice) -> Option<Co
     let copies: Vec<_> = copies.collect();
     let (node, key, record) = *(!copies.is_empty()).then(|| dice.pick(&copies))?;
     let version = dice.pick(&record.siblings);
-    // Who has left, or no longer has the key, gets nothing back: nobody would take it from there.
+    // Skip nodes that no longer own the key, since nothing would move the copy off them.
     let key = Rc::clone(world.names().key(key));
     let place = world.names().find_key(&key)?;
     let (view, n) = (&world.cluster().view, world.cluster().policy.quorum.n);
     let has_place = view.is_settled() && view.ring.primaries(place, n).contains(&node);
-    let is_told = has_place && can_be_told(world, version);
+    let is_told = has_place && is_expressible(world, version);
     let (value, dot, timestamp_us) = (version.value.clone(), version.dot, version.timestamp_us);
     let (on, clock) = (Some(vec![node]), version.clock());
     is_told.then_some(Command::Seed(Seed { key, value, on, clock, dot, timestamp_us }))
 }
 
-/// True if a file can say it: there the event of a seed is that of the last actor by name, and an
-/// epoch has no name.
-fn can_be_told(world: &World, version: &Version) -> bool {
+/// Returns true if a scenario file can express this version. In files, a seed's dot belongs to the
+/// alphabetically last actor, and actors have no epochs.
+fn is_expressible(world: &World, version: &Version) -> bool {
     let clock = version.clock();
     let is_plain = |actor: Actor| matches!(actor, Actor::Node(_, 0));
     let last = world.names().clock(&clock).into_iter().map(|(name, _)| name).max();

@@ -1,5 +1,4 @@
-//! Whether stale reads are the same, told one by one as they end and judged when all is over; and
-//! lost writes, walked and judged.
+//! Checks that the live detectors for stale reads and lost writes agree with the final verdict.
 
 use crate::check::durability::lost_writes;
 use crate::check::judge;
@@ -11,8 +10,8 @@ use crate::sim::trace::{TraceEvent, TraceKind};
 use crate::sim::world::World;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// What is stale by each of the two, in words, where they differ; and how many stale reads there
-/// were. What was told as a read ended stands; told again at the end it is all that is judged.
+/// Returns the number of stale reads, or describes a mismatch. Every read flagged on completion must be in
+/// the verdict, and rechecking all reads at the end must match the verdict exactly.
 pub fn compare(
     events: &[TraceEvent],
     world: &World,
@@ -45,13 +44,13 @@ pub fn compare(
             verdict.lost_acknowledged_writes.iter().map(|lost| OpId(lost.0)).collect();
         let walked = lost_writes(&ledger, world, world.now(), key);
         if walked != lost {
-            return Err(format!("lost of {name}: {walked:?} as walked, {lost:?} as judged"));
+            return Err(format!("lost writes to {name}: live {walked:?}, verdict {lost:?}"));
         }
     }
-    // A delete that found nothing is a read of nothing, unless its request came again and found something.
+    // A delete that found nothing counts as an empty read, unless a duplicate later found a value.
     told.retain(|read, _| ledger.get(*read).is_some_and(|op| !op.is_write()));
-    // And one that was answered so and found something after that, by a request that came later, is
-    // a write for the time before it too: of what it may explain nothing could be known then.
+    // If that happened after the reply, the delete becomes a write retroactively. It may then explain reads
+    // that looked stale at the time.
     let keys_written_late: BTreeSet<_> =
         ledger.iter().filter(|op| is_late(op)).map(|op| op.key).collect();
     let is_certain =
@@ -61,11 +60,11 @@ pub fn compare(
     if stands && in_all == judged {
         Ok(judged.len())
     } else {
-        Err(format!("told {told:?}, in all {in_all:?}, judged {judged:?}"))
+        Err(format!("stale reads: live {told:?}, rechecked {in_all:?}, verdict {judged:?}"))
     }
 }
 
-/// True for a write that was made after its acknowledgement.
+/// Returns true if the write's version was created after its acknowledgment.
 fn is_late(op: &OpRecord) -> bool {
     let made = op.made.map(|(_, event)| event);
     op.is_write() && made.is_some_and(|made| op.completed_event.is_some_and(|end| end < made))

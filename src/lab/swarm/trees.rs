@@ -1,18 +1,18 @@
-//! Anti-entropy in a cluster that is mended: round by round every two nodes that hold a range
-//! together compare their trees, and then all trees are equal, and stay so. Nobody reads.
+//! Checks that anti-entropy alone, with no reads, makes a healed cluster's Merkle trees equal and keeps them
+//! equal.
 
-use super::Universe;
-use super::observer::{Kept, Violation};
+use super::Harness;
+use super::observer::{CheckResult, Violation};
 use crate::dynamo::ids::NodeId;
 use crate::time::SimDuration;
 
-/// Sweeps after which the trees are equal. In one sweep every node meets every other, which is
-/// enough where no exchange is given up, and none is passed over because a slow one is under way.
+/// The sweeps allowed for convergence. In a sweep, each node compares with every other. One is enough unless
+/// an exchange is abandoned, or skipped behind a slow one.
 const SWEEPS_MAX: u32 = 8;
 
-impl Universe {
-    /// Lets rounds pass until all trees are equal, and then a sweep more.
-    pub(super) fn compare_trees(&mut self, every: SimDuration) -> Kept {
+impl Harness {
+    /// Runs until all trees are equal, then for one more sweep.
+    pub(super) fn compare_trees(&mut self, every: SimDuration) -> CheckResult {
         let nodes = self.world.hosts().len() as u64;
         let sweep = SimDuration::from_us(every.as_us() * nodes);
         for _ in 0..SWEEPS_MAX {
@@ -27,16 +27,16 @@ impl Universe {
         match unequal.or_else(|| self.unequal_trees()) {
             None => Ok(()),
             Some((one, other)) => {
-                let detail = format!("those of {one} and {other} differ after {SWEEPS_MAX} sweeps");
+                let detail = format!("{one} and {other} still differ after {SWEEPS_MAX} sweeps");
                 Err(Violation::new("trees agree", detail))
             }
         }
     }
 
-    /// Two nodes whose trees over what both are primaries of have different roots.
+    /// Finds two nodes with different Merkle roots for the ranges they share.
     fn unequal_trees(&self) -> Option<(NodeId, NodeId)> {
         let (now, cluster) = (self.world.now(), self.world.cluster());
-        let nodes: Vec<_> = self.lasting().map(|host| &host.node).collect();
+        let nodes: Vec<_> = self.remaining_hosts().map(|host| &host.node).collect();
         let pairs = nodes.iter().enumerate();
         let pairs = pairs.flat_map(|(at, one)| {
             nodes[at + 1..].iter().map(move |other| (one.as_ref(), other.as_ref()))

@@ -1,4 +1,4 @@
-//! Disks that are set back to an earlier time of the run.
+//! Restores disks to an earlier time in the run.
 
 use crate::dynamo::ids::NodeId;
 use crate::dynamo::node::Backup;
@@ -6,21 +6,20 @@ use crate::sim::world::World;
 use crate::time::SimTime;
 use std::rc::Rc;
 
-/// Disks that are set back to an earlier time of the run. What was on them is part of the command,
-/// so that it can be done again at any moment; a file says only whose disk, and as of when, and the
-/// run up to that time says the rest.
+/// The arguments of a restore command. They include the disk contents, so the command can be replayed from
+/// any checkpoint. A scenario file stores only the nodes and the time, and playback supplies the contents.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Restoration {
-    /// Whose, each with what was on it; nothing of one that was no node then.
+    /// Each node with its backup, or `None` if the node didn't exist yet.
     pub disks: Vec<(NodeId, Option<Rc<Backup>>)>,
-    /// When that was.
+    /// The time of the backups.
     pub as_of: SimTime,
-    /// Of which key; all without.
+    /// The key to restore, or `None` for all keys.
     pub key: Option<Rc<str>>,
 }
 
 impl Restoration {
-    /// The disks of these nodes as they are in this world, which is that of the time `as_of`.
+    /// Backs up the nodes' disks from `world`, which must be the world at `as_of`.
     #[must_use]
     pub fn of(world: &World, nodes: &[NodeId], as_of: SimTime, key: Option<Rc<str>>) -> Self {
         let policy = &world.cluster().policy;
@@ -31,7 +30,7 @@ impl Restoration {
         Self { disks: nodes.iter().map(|node| (*node, backup(node))).collect(), as_of, key }
     }
 
-    /// How many copies are on the disks.
+    /// Returns the total number of copies in the backups.
     #[must_use]
     pub fn copies(&self) -> usize {
         self.disks
@@ -41,7 +40,6 @@ impl Restoration {
             .sum()
     }
 
-    /// Whose.
     #[must_use]
     pub fn nodes(&self) -> Vec<NodeId> {
         self.disks.iter().map(|(node, _)| *node).collect()

@@ -1,6 +1,5 @@
-//! A command as one line in the words of scenario files. The fingerprint of a run is taken of these
-//! lines, so they are written from numbers and words alone: a variant or a field that is renamed in
-//! the code moves no fingerprint.
+//! Formats a command as one line, using the terms of scenario files. These lines feed the run's fingerprint,
+//! so they are spelled out here: renaming a variant or field must not change them.
 
 use super::{ClientOp, Command, Invocation, MergeRule, Seed, WriteContext};
 use crate::dynamo::quorum::level::Needed;
@@ -163,7 +162,7 @@ impl Display for LinkConditions {
     }
 }
 
-/// Ends of messages, with commas.
+/// Displays a slice as a comma-separated list.
 pub(in crate::sim) struct List<'a, T>(pub &'a [T]);
 
 impl<T: Display> Display for List<'_, T> {

@@ -1,4 +1,4 @@
-//! Copies of a run that go their own way, and looks at what it was: neither changes the run.
+//! Independent copies of a run, and access to its past states.
 
 use super::{BranchId, History};
 use crate::sim::world::World;
@@ -6,7 +6,7 @@ use crate::time::SimTime;
 use std::rc::Rc;
 
 impl History {
-    /// A run of its own that is this one up to the cursor, and of which nobody will know here.
+    /// Returns an independent copy of the run up to the cursor.
     #[must_use]
     pub fn aside(&self) -> Self {
         let (mut branch, of_trace) = self.branch().fork(BranchId(0), &self.here);
@@ -19,18 +19,18 @@ impl History {
             cursor: self.cursor,
             here: self.here.clone(),
             bytes,
-            bytes_most: self.bytes_most,
-            steps_most: self.steps_most,
+            max_bytes: self.max_bytes,
+            max_steps: self.max_steps,
         }
     }
 
-    /// From here on something else will happen: what was done later is left to another branch. False if
-    /// there is no room for one.
+    /// Forks at the cursor if it is in the past, leaving later commands on the old branch. Returns false if
+    /// the branch limit prevents that.
     pub fn leave_future(&mut self) -> bool {
         self.is_at_edge() || self.fork()
     }
 
-    /// The world of the current branch at the last moment that is not after this time.
+    /// Returns the current branch's world as of time `at`.
     #[must_use]
     pub fn world_at_time(&self, at: SimTime) -> Rc<World> {
         if at >= self.branch().last_at {

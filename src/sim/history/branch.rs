@@ -1,4 +1,4 @@
-//! One course of events: its commands, its trace, and how any of its moments is found again.
+//! One branch of a run: its commands, its trace, and replay to any of its steps.
 
 use super::checkpoints::Checkpoints;
 use super::{BranchId, Cursor, Logged};
@@ -9,34 +9,30 @@ use crate::sim::world::World;
 use crate::time::SimTime;
 use std::rc::Rc;
 
-/// One course of events.
 #[derive(Debug)]
 pub(super) struct Branch {
     pub id: BranchId,
-    /// What people call it.
     pub name: Rc<str>,
-    /// Whether it stays though it has nothing of its own.
+    /// Whether to keep the branch even if it adds nothing to its parent.
     pub is_kept: bool,
-    /// The branch that it left, unless that is gone.
+    /// The branch it forked from, if that still exists.
     pub parent: Option<BranchId>,
     pub forked_at: SimTime,
-    /// How many steps and commands it has in common with its parent.
+    /// The fork point. The first `inherited` commands come before it.
     pub forked: Cursor,
     pub inherited: usize,
     pub commands: Vec<Logged>,
-    /// How many steps it has, and when the last of them was.
     pub steps: u64,
     pub last_at: SimTime,
     pub checkpoints: Checkpoints,
     pub trace: Trace,
     /// The world at the edge, kept while the cursor is elsewhere.
     pub edge: Option<Rc<World>>,
-    /// So many of the events of its trace are counted among the bytes.
+    /// The number of trace events already included in the memory estimate.
     counted: usize,
 }
 
 impl Branch {
-    /// A course that begins here.
     pub fn new(world: &Rc<World>) -> Self {
         Self {
             id: BranchId(0),
@@ -56,7 +52,7 @@ impl Branch {
         }
     }
 
-    /// A course of this number that is this one up to here, and bytes of its trace.
+    /// Forks at `here`. Returns the new branch and the size of its trace in bytes.
     pub fn fork(&self, id: BranchId, here: &World) -> (Self, u64) {
         let commands = self.commands.iter().take_while(|logged| logged.after.0 < here.steps());
         let commands: Vec<Logged> = commands.cloned().collect();
@@ -81,13 +77,13 @@ impl Branch {
         (fork, bytes)
     }
 
-    /// True if all of it is in its parent too.
-    pub fn is_bare(&self) -> bool {
+    /// Returns true if the branch adds nothing to its parent and can be removed.
+    pub fn is_redundant(&self) -> bool {
         self.parent.is_some() && !self.is_kept && self.steps == self.forked.0
     }
 
-    /// True if it left this parent here, and nothing was done on it since.
-    pub fn is_left_alone(&self, parent: BranchId, forked: Cursor) -> bool {
+    /// Returns true if the branch forked from `parent` at `forked` and has no commands since.
+    pub fn is_unchanged_fork(&self, parent: BranchId, forked: Cursor) -> bool {
         self.parent == Some(parent)
             && self.forked == forked
             && self.commands.len() == self.inherited
@@ -97,13 +93,13 @@ impl Branch {
         self.trace.events().iter().map(TraceEvent::bytes).sum()
     }
 
-    /// About so many bytes are free once it is gone.
-    pub fn bytes_alone(&self) -> u64 {
-        self.bytes_of_trace() + self.checkpoints.bytes_alone()
+    /// Estimates the bytes that deleting the branch would free.
+    pub fn unshared_bytes(&self) -> u64 {
+        self.bytes_of_trace() + self.checkpoints.unshared_bytes()
     }
 
-    /// The trace up to a moment. Where that has become old, what was thinned out since the last
-    /// checkpoint happens again: the fingerprint goes on from there.
+    /// Returns the trace up to `here`. If that part was thinned, replays from the last checkpoint, because
+    /// the fingerprint needs every event.
     fn trace_up_to(&self, here: &World) -> Trace {
         let up_to = |number: u32| {
             let events = self.trace.events();
@@ -120,7 +116,7 @@ impl Branch {
         trace
     }
 
-    /// Notes that the course has gone one step on, to here. Returns how many bytes that took.
+    /// Records that the branch advanced one step, to `here`. Returns the bytes added.
     pub fn advanced(&mut self, here: &Rc<World>) -> u64 {
         self.steps = here.steps();
         self.last_at = here.now();
@@ -133,19 +129,19 @@ impl Branch {
         bytes
     }
 
-    /// True where so much has come that the older part of it is to be thinned.
-    pub fn is_due(&self, copies_most: u64) -> bool {
+    /// Returns true if enough events or checkpoints have accumulated to thin the older ones.
+    pub fn is_due(&self, checkpoint_budget: u64) -> bool {
         if !self.steps.is_multiple_of(CHECKPOINT_STEPS) {
             return false;
         }
-        let events = self.checkpoints.events_of_recent().saturating_sub(self.trace.whole_from());
-        events >= 2 * RECENT_EVENTS || self.checkpoints.recent_bytes() > copies_most
+        let events = self.checkpoints.newest_trace_length().saturating_sub(self.trace.whole_from());
+        events >= 2 * RECENT_EVENTS || self.checkpoints.recent_bytes() > checkpoint_budget
     }
 
-    /// Has all but the newest part become old. Returns how many bytes that freed, and took.
-    pub fn grow_old(&mut self, copies_most: u64) -> (u64, u64) {
+    /// Thins all but the newest events and checkpoints. Returns the bytes freed and the bytes added.
+    pub fn age(&mut self, checkpoint_budget: u64) -> (u64, u64) {
         let from = self.trace.whole_from();
-        let is_large = self.checkpoints.recent_bytes() > copies_most;
+        let is_large = self.checkpoints.recent_bytes() > checkpoint_budget;
         let recent = self.checkpoints.recent();
         let newest = recent.last().map_or(0, |one| one.world.trace_length());
         let is_old = |events: u32| events + RECENT_EVENTS <= newest;
@@ -159,41 +155,41 @@ impl Branch {
         }
         let freed = self.trace.thin(from);
         self.counted = self.trace.events().len();
-        let (before, after) = self.checkpoints.grow_old(more, copies_most);
+        let (before, after) = self.checkpoints.age(more, checkpoint_budget);
         (before + freed, after)
     }
 
-    /// The world at a moment, from the nearest copy before it; `here` is one more copy.
+    /// Returns the world at `to`, replaying from the nearest earlier checkpoint or from `here`.
     pub fn world_at(&self, to: Cursor, here: &Rc<World>) -> Rc<World> {
         self.world_with(here, |world| world.steps() <= to.0, |world, _| world.steps() < to.0)
     }
 
-    /// The world at the last moment that is not after this time.
+    /// Returns the world as of time `to`.
     pub fn world_at_time(&self, to: SimTime, here: &Rc<World>) -> Rc<World> {
         self.world_with(here, |world| world.now() <= to, |_, next| next <= to)
     }
 
-    /// The world just after this event.
+    /// Returns the world just after `event`.
     pub fn world_after(&self, event: u32, here: &Rc<World>) -> Rc<World> {
         let comes = |world: &World| world.trace_length() <= event;
         self.world_with(here, comes, |world, _| comes(world))
     }
 
-    /// The world as far from the last copy with the first property as the second allows.
+    /// Starts at the last snapshot that satisfies `is_before` and replays while `keep_going` holds.
     fn world_with(
         &self,
         here: &Rc<World>,
         is_before: impl Fn(&World) -> bool,
-        goes_on: impl Fn(&World, SimTime) -> bool,
+        keep_going: impl Fn(&World, SimTime) -> bool,
     ) -> Rc<World> {
         let nearest = &self.checkpoints.last_with(&is_before).world;
         let is_nearer = is_before(here) && here.steps() >= nearest.steps();
         let mut world = Rc::clone(if is_nearer { here } else { nearest });
-        self.replay(&mut world, &mut Trace::muted(), goes_on);
+        self.replay(&mut world, &mut Trace::muted(), keep_going);
         world
     }
 
-    /// When the next thing happens after this moment, if that is not the last.
+    /// Returns the time of the step after `world`, or `None` at the edge.
     pub fn next_at(&self, world: &World) -> Option<SimTime> {
         let next = self.commands.partition_point(|logged| logged.after.0 < world.steps());
         self.next_of(world, self.commands.get(next))
@@ -209,17 +205,17 @@ impl Branch {
         }
     }
 
-    /// Brings a world of this course on while it may go on to the next moment.
+    /// Replays steps while `keep_going` accepts the world and the time of the next step.
     fn replay(
         &self,
         world: &mut Rc<World>,
         trace: &mut Trace,
-        goes_on: impl Fn(&World, SimTime) -> bool,
+        keep_going: impl Fn(&World, SimTime) -> bool,
     ) {
         let first = self.commands.partition_point(|logged| logged.after.0 < world.steps());
         let mut commands = self.commands[first..].iter().peekable();
         while let Some(next) = self.next_of(world, commands.peek().copied()) {
-            if !goes_on(world, next) {
+            if !keep_going(world, next) {
                 return;
             }
             let world = Rc::make_mut(world);

@@ -1,20 +1,19 @@
-//! What was done is taken back, and done again. The branch with it stays; one without it begins just
-//! before it. As long as nothing comes on that one it is a part of the other, so that whoever takes
-//! back ten things has one branch more and not ten.
+//! Undo and redo. Undo keeps the original branch and forks just before the last command. An unused fork is
+//! discarded on the next undo, so ten undos in a row add only one branch.
 
 use super::{BranchId, Cursor, History, Logged};
 
-/// Where something was taken back, to return there.
+/// The position before an undo, which redo returns to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct TakenBack {
     branch: BranchId,
     cursor: Cursor,
-    /// Where the run ended, if something else had been taken back before.
+    /// Where the branch ended, if this undo directly followed another.
     end: Option<Cursor>,
 }
 
 impl TakenBack {
-    /// The branch on which it has happened.
+    /// Returns the branch that contains the undone command.
     #[must_use]
     pub fn branch(self) -> BranchId {
         self.branch
@@ -22,24 +21,24 @@ impl TakenBack {
 }
 
 impl History {
-    /// All that was done up to the cursor.
+    /// Returns the commands before the cursor.
     #[must_use]
     pub fn done(&self) -> &[Logged] {
         let commands = &self.branch().commands;
         &commands[..commands.partition_point(|logged| logged.after < self.cursor)]
     }
 
-    /// The last thing that was done up to the cursor.
+    /// Returns the last command before the cursor.
     #[must_use]
     pub fn last_done(&self) -> Option<&Logged> {
         self.done().last()
     }
 
-    /// Takes back the last thing that was done: the run stands just before it, and goes on without
-    /// it. `None` if nothing was done, or if there is no room for another branch.
+    /// Undoes the last command by moving to a branch that forks just before it. Returns `None` if there is no
+    /// command or the branch limit is reached.
     pub fn take_back(&mut self) -> Option<TakenBack> {
         let after = self.last_done()?.after;
-        let parent = self.branch().parent.filter(|_| self.branch().is_bare());
+        let parent = self.branch().parent.filter(|_| self.branch().is_redundant());
         if parent.is_none() && self.has_all_branches() {
             return None;
         }
@@ -49,7 +48,7 @@ impl History {
         }
         let taken = TakenBack { branch: self.current(), cursor, end };
         self.seek(after);
-        let twin = self.branches.iter().find(|one| one.is_left_alone(taken.branch, after));
+        let twin = self.branches.iter().find(|one| one.is_unchanged_fork(taken.branch, after));
         match twin.map(|twin| twin.id) {
             Some(twin) => {
                 self.switch(twin);
@@ -62,9 +61,10 @@ impl History {
         Some(taken)
     }
 
-    /// Back to where something was taken back, which has happened there. False if that is gone.
+    /// Redoes an undone command. Returns false if its branch was deleted or the branch limit is reached.
     pub fn do_again(&mut self, taken: TakenBack) -> bool {
-        let has_room = taken.end.is_none() || self.branch().is_bare() || !self.has_all_branches();
+        let has_room =
+            taken.end.is_none() || self.branch().is_redundant() || !self.has_all_branches();
         if !has_room || !self.switch(taken.branch) {
             return false;
         }

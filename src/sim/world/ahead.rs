@@ -1,5 +1,5 @@
-//! What lies ahead as things stand: what becomes of a message, and until when somebody waits. A
-//! picture reads it here and guesses nothing.
+//! Looks ahead from the current state: which messages will be lost and when time-outs will fire. The
+//! projection reads this instead of guessing.
 
 use super::{Event, World};
 use crate::dynamo::ids::{ClientId, Endpoint, NodeId, OpId};
@@ -9,36 +9,35 @@ use crate::sim::trace::Connection;
 use crate::time::SimTime;
 use std::rc::Rc;
 
-/// Until when somebody waits: all that is due and still means something, messages left aside.
+/// The pending timers and time-outs.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Ahead {
-    /// The timers of nodes, in the order in which they fire.
+    /// Node timers, in firing order.
     pub timers: Vec<(SimTime, NodeId, Timer)>,
-    /// Until when clients wait for the node that they asked.
+    /// The deadlines of client requests.
     pub patience: Vec<(SimTime, ClientId, OpId)>,
-    /// The connections that are being tried and will not come about.
+    /// Connection attempts in progress that will fail.
     pub connecting: Vec<Connection>,
 }
 
 impl Ahead {
-    /// When a node's timer fires, if it waits for it.
+    /// Returns when a node's timer fires, if it is pending.
     #[must_use]
     pub fn fires_at(&self, node: NodeId, timer: Timer) -> Option<SimTime> {
-        let is_meant = |(_, of, other): &&(SimTime, NodeId, Timer)| (*of, *other) == (node, timer);
-        self.timers.iter().find(is_meant).map(|(at, ..)| *at)
+        let is_match = |(_, of, other): &&(SimTime, NodeId, Timer)| (*of, *other) == (node, timer);
+        self.timers.iter().find(is_match).map(|(at, ..)| *at)
     }
 
-    /// When a client stops waiting for the node that it asked: for its answer, or for a connection that
-    /// does not come about.
+    /// Returns when the client's current attempt times out, waiting for either a reply or a connection.
     #[must_use]
     pub fn gives_up_at(&self, client: ClientId, op: OpId) -> Option<SimTime> {
-        let is_meant = |(_, of, other): &&(SimTime, ClientId, OpId)| (*of, *other) == (client, op);
-        let answer = self.patience.iter().find(is_meant).map(|(at, ..)| *at);
+        let is_match = |(_, of, other): &&(SimTime, ClientId, OpId)| (*of, *other) == (client, op);
+        let answer = self.patience.iter().find(is_match).map(|(at, ..)| *at);
         let connection = self.connects(Endpoint::Client(client), op);
         answer.into_iter().chain(connection.map(|one| one.until)).min()
     }
 
-    /// The connection that this end is trying for this operation, and that will not come about.
+    /// Returns the endpoint's failing connection attempt for this operation, if any.
     #[must_use]
     pub fn connects(&self, from: Endpoint, op: OpId) -> Option<Connection> {
         self.connecting.iter().find(|one| one.from == from && one.op == op).copied()
@@ -46,15 +45,14 @@ impl Ahead {
 }
 
 impl World {
-    /// Until when somebody waits. One look through all that is due, of which messages are the most:
-    /// whoever asks for several waits asks once.
+    /// Collects the pending timers and time-outs. This scans the whole queue, so reuse the result.
     #[must_use]
     pub fn ahead(&self) -> Ahead {
         let mut ahead = Ahead::default();
         for due in self.queue.iter() {
             match &due.event {
                 Event::Flight(_) => {}
-                event if self.is_void(event) => {}
+                event if self.is_canceled(event) => {}
                 Event::Timer { node, timer, .. } => ahead.timers.push((due.at, *node, *timer)),
                 Event::ClientTimeout { client, op, .. } => {
                     ahead.patience.push((due.at, *client, *op))
@@ -65,7 +63,7 @@ impl World {
         ahead
     }
 
-    /// Whether a client that waits asks another node if this one stays silent, or cannot be reached.
+    /// Returns true if the client will try another node when its current attempt times out.
     #[must_use]
     pub fn asks_another_next(&self, ahead: &Ahead, client: ClientId, op: OpId) -> bool {
         match ahead.connects(Endpoint::Client(client), op) {
@@ -74,7 +72,7 @@ impl World {
         }
     }
 
-    /// Why a message that is on its way or held back will not arrive, if nothing is done about it.
+    /// Returns why an in-flight or held message will be lost if nothing changes.
     #[must_use]
     pub fn loss_ahead(&self, flight: &Flight) -> Option<Loss> {
         let (from, to) = (flight.envelope.from, flight.envelope.to);
@@ -88,7 +86,7 @@ impl World {
         is_down.then_some(Loss::Down)
     }
 
-    /// The messages that have come to a paused node, which reads them once it goes on.
+    /// Returns the unread messages at paused nodes.
     pub fn stalled(&self) -> impl Iterator<Item = &Rc<Flight>> {
         self.hosts.iter().flat_map(|host| host.backlog.iter()).filter_map(|event| match event {
             Event::Flight(flight) => Some(flight),

@@ -1,4 +1,4 @@
-//! What a user, a script or a link can do to the world.
+//! Applies commands to the world.
 
 use super::{Event, Health, Host, World};
 use crate::dynamo::ids::{Endpoint, Key, NodeId, OpId};
@@ -16,7 +16,7 @@ use crate::time::SimTime;
 use std::rc::Rc;
 
 impl World {
-    /// Does something to the world at this time, which must not lie before its last event.
+    /// Applies a command at time `at`, which must not be before the last event.
     pub fn apply(&mut self, at: SimTime, command: &Rc<Command>, trace: &mut Trace) {
         self.now = self.now.max(at);
         self.steps += 1;
@@ -32,20 +32,20 @@ impl World {
             Command::Restore(disks) => self.restore(disks),
             Command::Partition(groups) => {
                 Rc::make_mut(&mut self.faults).separate(groups);
-                self.believe_in_partitions(cause, trace);
+                self.sync_suspects(cause, trace);
             }
             Command::Cut(from, to) => {
                 let cut = crate::sim::faults::Cut { from: from.clone(), to: to.clone() };
                 Rc::make_mut(&mut self.faults).cuts.push(cut);
-                self.believe_in_partitions(cause, trace);
+                self.sync_suspects(cause, trace);
             }
             Command::Heal => {
                 Rc::make_mut(&mut self.faults).cuts.clear();
-                self.believe_in_partitions(cause, trace);
+                self.sync_suspects(cause, trace);
             }
             Command::HealEnds(ends) => {
                 Rc::make_mut(&mut self.faults).reunite(ends);
-                self.believe_in_partitions(cause, trace);
+                self.sync_suspects(cause, trace);
             }
             Command::Network(network) => {
                 if self.network.is_some() {
@@ -89,7 +89,7 @@ impl World {
         }
     }
 
-    /// Another policy. Where it compares at other times, the rounds begin anew.
+    /// Replaces the policy, and restarts the anti-entropy timers if their period changed.
     fn set(&mut self, policy: &Policy, cause: u32) {
         let by_heartbeats = self.cluster.policy.judges_by_heartbeats() && !self.is_by_hand();
         let before = self.cluster.policy.anti_entropy;
@@ -111,7 +111,7 @@ impl World {
         for host in &mut self.hosts {
             Rc::make_mut(&mut host.backlog).retain(is_none);
         }
-        self.begin_rounds(Some(cause));
+        self.schedule_anti_entropy(Some(cause));
     }
 
     fn for_each(
@@ -127,7 +127,7 @@ impl World {
         }
     }
 
-    /// The key of this name. The names are shared with copies of this world until one is added.
+    /// Looks up or adds a key. Only adding one clones the name table, which snapshots share.
     pub(super) fn key(&mut self, name: &str) -> Key {
         let known = self.names.find_key(name);
         known.unwrap_or_else(|| Rc::make_mut(&mut self.names).add_key(name))
@@ -150,7 +150,7 @@ impl World {
             if let Some(host) = self.hosts.get_mut(usize::from(node.0)) {
                 let store = Rc::make_mut(&mut host.node).store_mut();
                 let replica = Replica::own(node);
-                // What is there already stays beside it, unless one supersedes the other.
+                // Existing versions become siblings, unless one supersedes the other.
                 let (_, whole) = store.absorb(versioning, key, replica, &record);
                 if has_leaders && whole.siblings.len() > 1 {
                     store.put(key, replica, Rc::new(reconcile::one_version(&whole)));
@@ -173,10 +173,10 @@ impl World {
         host.incarnation += 1;
         let backlog = std::mem::take(&mut host.backlog);
         self.lose_flights_of(node, &backlog, trace);
-        self.everyone_believes(node, Input::Suspect(node), cause, trace);
+        self.notify_peers(node, Input::Suspect(node), cause, trace);
         let first = self.next_flight;
-        self.free_change(cause, trace);
-        self.settle_by_hand(first, trace);
+        self.unblock_change(cause, trace);
+        self.deliver_if_manual(first, trace);
     }
 
     fn restart(&mut self, node: NodeId, cause: u32, trace: &mut Trace) {
@@ -189,10 +189,10 @@ impl World {
         let first = self.next_flight;
         self.run_node(node, Input::Started, cause, trace);
         self.begin_gossip(Some(cause));
-        self.settle_by_hand(first, trace);
-        self.everyone_believes(node, Input::Trust(node), cause, trace);
+        self.deliver_if_manual(first, trace);
+        self.notify_peers(node, Input::Trust(node), cause, trace);
         self.introduce(node, cause, trace);
-        self.go_on_with_changes(cause, trace);
+        self.resume_changes(cause, trace);
     }
 
     fn pause(&mut self, node: NodeId, _cause: u32, _trace: &mut Trace) {
@@ -203,7 +203,7 @@ impl World {
         }
     }
 
-    /// What waited for a stalled node comes in now, in the order in which it waited.
+    /// Resumes a paused node and requeues its backlog in order.
     fn resume(&mut self, node: NodeId, cause: u32, trace: &mut Trace) {
         let host = &mut self.hosts[usize::from(node.0)];
         if host.health != Health::Paused {
@@ -218,10 +218,10 @@ impl World {
         if self.cluster.view.version != RingVersion::default() {
             self.run_node(node, Input::Resumed, cause, trace);
         }
-        self.go_on_with_changes(cause, trace);
+        self.resume_changes(cause, trace);
     }
 
-    /// A crash takes the messages that are on their way to the node and from it along.
+    /// Drops all messages to and from a crashed node.
     fn lose_flights_of(&mut self, node: NodeId, backlog: &[Event], trace: &mut Trace) {
         let end = Endpoint::Node(node);
         let touches = |flight: &Flight| flight.envelope.from == end || flight.envelope.to == end;
@@ -256,7 +256,7 @@ impl World {
         }
     }
 
-    /// The disk of a node that runs is in use: only that of one that is down is set back.
+    /// Restores the disks of crashed nodes. Skips other nodes, whose disks are in use.
     fn restore(&mut self, restoration: &Restoration) {
         let key = restoration.key.as_deref().map(|key| self.key(key).id);
         let policy = &self.cluster.policy;
@@ -294,8 +294,7 @@ impl World {
         self.release_link(from, to);
     }
 
-    /// What a rule held back goes on its way once the rule is gone, or another has taken its place; what
-    /// was held by hand waits on.
+    /// Releases the link's messages that no rule holds any longer. Individually held messages stay held.
     fn release_link(&mut self, from: Endpoint, to: Endpoint) {
         if self.is_by_hand() {
             return;
@@ -313,7 +312,7 @@ impl World {
         }
     }
 
-    /// True if a message like this one is held back now.
+    /// Returns true if the current faults would hold this message.
     fn is_held(&self, flight: &Flight) -> bool {
         let envelope = &flight.envelope;
         self.faults.holds(envelope.from, envelope.to, envelope.message.kind())
@@ -323,8 +322,8 @@ impl World {
         if let Some(flight) = self.held.remove(&id) {
             return Some(flight);
         }
-        let is_meant = |event: &Event| matches!(event, Event::Flight(flight) if flight.id == id);
-        match self.queue.take(is_meant) {
+        let is_match = |event: &Event| matches!(event, Event::Flight(flight) if flight.id == id);
+        match self.queue.take(is_match) {
             Some(Event::Flight(flight)) => Some(flight),
             _ => None,
         }
@@ -337,8 +336,8 @@ impl World {
         }
     }
 
-    /// The coordinator gives up. Where none is left that could say so, or what it said never
-    /// arrived, the client does.
+    /// Times the request out at its coordinator. If there is no coordinator, or its reply never arrived, the
+    /// client times out instead.
     fn time_out(&mut self, op: OpId, cause: u32, trace: &mut Trace) {
         let works = |host: &Host| host.node.work().get(&op).is_some_and(|work| !work.replied);
         let is_told = self.hosts.iter().any(works);
@@ -352,8 +351,8 @@ impl World {
         }
     }
 
-    /// What follows a read happens, and is delivered at once. What follows a delete may be a read,
-    /// and what follows that.
+    /// Runs a request's follow-up work and delivers its messages immediately. A delete may need a second pass
+    /// to finish its read-back.
     fn finish(&mut self, op: OpId, cause: u32, trace: &mut Trace) {
         let reads_back = |world: &Self| {
             let mut works = world.hosts.iter().filter_map(|host| host.node.work().get(&op));
@@ -376,8 +375,7 @@ impl World {
         self.deliver_held_from(first, trace);
     }
 
-    /// An operator makes a node the leader, by the next promotion of the cluster. With a fence the
-    /// old leader is stopped by other means than the network, even where it is down.
+    /// Makes a node the leader in a new term. Fencing stops the old leader out of band, even if it is down.
     fn promote(&mut self, node: NodeId, fence: bool, cause: u32, trace: &mut Trace) {
         let is_up = |host: &Host| host.node.id() == node && host.health == Health::Up;
         if self.cluster.policy.topology != Topology::SingleLeader || !self.hosts.iter().any(is_up) {
@@ -401,7 +399,7 @@ impl World {
         }
     }
 
-    /// An operator makes a node drop what it holds and take what that leader does.
+    /// Makes a node discard its data and resync from `leader`.
     fn follow(&mut self, node: NodeId, leader: NodeId, cause: u32, trace: &mut Trace) {
         let is_up = |host: &Host| host.node.id() == node && host.health == Health::Up;
         if self.cluster.policy.topology != Topology::SingleLeader || !self.hosts.iter().any(is_up) {
@@ -414,8 +412,8 @@ impl World {
         }
     }
 
-    /// Two nodes compare all they hold. By hand it is over at once: where an answer did not come
-    /// the exchange is given up.
+    /// Starts an anti-entropy exchange. With manual delivery it completes immediately, or is abandoned if a
+    /// reply is lost.
     fn exchange(&mut self, from: NodeId, to: NodeId, cause: u32, trace: &mut Trace) {
         let host = self.hosts.get(usize::from(from.0));
         if host.is_none_or(|host| host.health != Health::Up) {

@@ -1,4 +1,4 @@
-//! How a message ends: it arrives, waits for a stalled node, or is lost.
+//! Message arrival: a message is delivered, queued at a paused node, or lost.
 
 use super::{Event, Health, World};
 use crate::dynamo::ids::{ClientId, Endpoint, NodeId};

@@ -1,7 +1,6 @@
-//! How a client asks, and how a node hands on: they connect first. With a node that is down or cut
-//! off no connection comes about, which is noticed after a while; nothing was sent then, so that
-//! another can be asked and nothing happens twice. A node that stalls accepts and is silent. By hand
-//! connections always come about.
+//! Client requests and forwarding. The sender connects first. If the node is down or partitioned, the
+//! connection times out with nothing sent, so the sender can safely try another node. A paused node accepts
+//! connections but doesn't answer. With manual delivery, connections always succeed.
 
 use super::{Event, World};
 use crate::dynamo::ids::{ClientId, Endpoint, Key, NodeId, OpId};
@@ -24,7 +23,7 @@ impl World {
         let (kind, mut ask) = ask(operation, state, key, now);
         let retries = self.cluster.policy.client_retry == ClientRetry::Silent;
         if let (RequestBody::Put { timestamp_us, .. }, true, None) = (&mut ask, retries, via) {
-            // Two coordinators would else give one write two time-stamps.
+            // Otherwise two coordinators could give the same write different timestamps.
             *timestamp_us = timestamp_us.or_else(|| Some(state.wall_clock_us(now)));
         }
         let asked = via.or_else(|| self.pick(*client, kind, &[])).unwrap_or_default();
@@ -50,8 +49,8 @@ impl World {
         self.ask(client, op, cause, trace);
     }
 
-    /// Picks a node for a client to ask that it has not tried. Writes go to the leader of all keys,
-    /// where there is one: an operator who promotes another points the clients there, too.
+    /// Picks a node the client hasn't tried. Writes go to the single leader if there is one, since an
+    /// operator who promotes a node also redirects the clients.
     fn pick(&mut self, client: ClientId, kind: OpKind, tried: &[NodeId]) -> Option<NodeId> {
         let serves = |node: &Node| self.cluster.view.serves(node.id());
         if kind != OpKind::Get && self.last_promoted(serves).is_some() {
@@ -63,7 +62,7 @@ impl World {
         state.pick(kind, nodes, now, |node| view.serves(node) && !tried.contains(&node))
     }
 
-    /// A client asks the node that it has chosen.
+    /// Sends a client's pending request to its chosen node.
     fn ask(&mut self, client: ClientId, op: OpId, cause: u32, trace: &mut Trace) {
         let Some(state) = self.clients.get_mut(usize::from(client.0)) else { return };
         let Some(pending) = state.pending.get(&op) else { return };
@@ -80,29 +79,28 @@ impl World {
         {
             pending.has_sent = true;
         }
-        let patience = self.patience_of(client, op);
+        let patience = self.reply_timeout(client, op);
         self.schedule(patience, Event::ClientTimeout { client, op, attempt, event: cause });
     }
 
-    /// How long a client waits for the answer of the node that it asked: if it has nobody else to
-    /// ask, twice as long as a coordinator takes at most to say that it could not be done.
-    fn patience_of(&self, client: ClientId, op: OpId) -> SimDuration {
+    /// Returns how long the client waits for a reply. If it can't retry, it waits twice the request time-out
+    /// so that the coordinator has time to report a failure.
+    fn reply_timeout(&self, client: ClientId, op: OpId) -> SimDuration {
         let timeout = self.cluster.policy.request_timeout;
         if self.may_ask_another(client, op) { timeout } else { timeout + timeout }
     }
 
-    /// What a client waits for.
     pub(super) fn pending(&self, client: ClientId, op: OpId) -> Option<&Pending> {
         self.clients.get(usize::from(client.0))?.pending.get(&op)
     }
 
-    /// True if a client asks another node where the one that it asked is silent.
+    /// Returns true if the client will retry on another node when it gets no reply.
     pub(super) fn may_ask_another(&self, client: ClientId, op: OpId) -> bool {
         let retries = self.cluster.policy.client_retry == ClientRetry::Silent;
         retries && self.can_ask_another(client, op)
     }
 
-    /// True if there is another node that a client may ask.
+    /// Returns true if the client has another node to try.
     pub(super) fn can_ask_another(&self, client: ClientId, op: OpId) -> bool {
         let Some(pending) = self.pending(client, op) else { return false };
         let is_left = |node: NodeId| node != pending.asked && !pending.tried.contains(&node);
@@ -111,15 +109,15 @@ impl World {
         !pending.is_named && !self.is_by_hand() && serving.any(is_left)
     }
 
-    /// True if a connection comes about.
+    /// Returns true if a connection would succeed.
     fn connects(&self, from: Endpoint, to: NodeId) -> bool {
         let end = Endpoint::Node(to);
         let is_cut = self.faults.blocks(from, end) || self.faults.blocks(end, from);
         self.is_by_hand() || from == end || !(self.is_down(to) || is_cut)
     }
 
-    /// A connection does not come about, and in a while that is noticed. `count` is of a client's
-    /// attempts, or of a node's lives.
+    /// Records a failing connection attempt and schedules its time-out. `count` is the client's attempt
+    /// number or the node's incarnation.
     fn fail_to_connect(
         &mut self,
         from: Endpoint,
@@ -136,8 +134,8 @@ impl World {
         self.schedule(after, Event::Unconnected { connection, count, event });
     }
 
-    /// A node hands a request on.
-    pub(super) fn hand_on(
+    /// Forwards a request to another node.
+    pub(super) fn forward(
         &mut self,
         from: NodeId,
         request: Rc<ClientRequest>,
@@ -160,7 +158,7 @@ impl World {
         );
     }
 
-    /// It is noticed that no connection came about.
+    /// Handles a connection time-out.
     pub(super) fn not_connected(&mut self, connection: Connection, cause: u32, trace: &mut Trace) {
         let Connection { from, to, op, .. } = connection;
         let cause = self.record(Some(cause), TraceKind::NoConnection(connection), trace);
@@ -170,13 +168,12 @@ impl World {
             }
             Endpoint::Client(client) => {
                 let asks = self.can_ask_another(client, op);
-                self.go_on_or_give_up(asks, client, op, cause, trace);
+                self.retry_or_give_up(asks, client, op, cause, trace);
             }
         }
     }
 
-    /// A client has waited long enough for the node that it asked.
-    pub(super) fn patience_ends(
+    pub(super) fn attempt_timed_out(
         &mut self,
         client: ClientId,
         op: OpId,
@@ -184,11 +181,10 @@ impl World {
         trace: &mut Trace,
     ) {
         let asks = self.may_ask_another(client, op);
-        self.go_on_or_give_up(asks, client, op, cause, trace);
+        self.retry_or_give_up(asks, client, op, cause, trace);
     }
 
-    /// A client asks another node, where it may and there is one; else it stops waiting.
-    fn go_on_or_give_up(
+    fn retry_or_give_up(
         &mut self,
         asks: bool,
         client: ClientId,
@@ -201,7 +197,7 @@ impl World {
         }
     }
 
-    /// A client asks another node for the same. False if there is none that it has not tried.
+    /// Retries the request on another node. Returns false if none is left.
     fn ask_another(&mut self, client: ClientId, op: OpId, cause: u32, trace: &mut Trace) -> bool {
         let until = self.now + self.cluster.policy.request_timeout;
         let now = self.now;
@@ -224,7 +220,7 @@ impl World {
         true
     }
 
-    /// No reply came. The client does not know whether its write is stored, unless nothing was sent.
+    /// Ends a request that got no reply. The outcome is unknown unless nothing was sent.
     pub(super) fn client_timed_out(
         &mut self,
         client: ClientId,
@@ -244,7 +240,7 @@ impl World {
     }
 }
 
-/// What a client's act asks of the cluster.
+/// Builds the request body for a client operation.
 fn ask(operation: &ClientOp, client: &Client, key: Key, now: SimTime) -> (OpKind, RequestBody) {
     match operation {
         ClientOp::Get { contact, cells } => {

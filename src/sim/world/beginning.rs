@@ -1,4 +1,4 @@
-//! How a node and a client begin: up, with nothing stored and nothing asked.
+//! The initial state of nodes and clients.
 
 use super::{Health, Host};
 use crate::dynamo::failure_detector::Beliefs;
@@ -12,7 +12,7 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 
 impl Host {
-    /// A node that follows this leader, if there is one, since that promotion.
+    /// Creates a running, empty node. `leader` is the leader to follow and its promotion number.
     pub(super) fn new(
         id: NodeId,
         seed: u64,
@@ -30,12 +30,11 @@ impl Host {
             incarnation: 0,
             backlog: Rc::default(),
             links: Rc::default(),
-            chance: Stream::new(seed, StreamPurpose::Gossip(id.0)),
+            gossip_stream: Stream::new(seed, StreamPurpose::Gossip(id.0)),
         }
     }
 }
 
-/// A client that has asked nothing yet.
 pub(super) fn new_client(id: ClientId, seed: u64) -> Rc<Client> {
     Rc::new(Client {
         id,

@@ -1,5 +1,5 @@
-//! What differs where somebody is the network: nodes know at once who is up and whom they can reach, and what
-//! a change of members or of the network sets going arrives at once.
+//! Special cases for manual delivery. Nodes know immediately which peers they can reach, and messages
+//! triggered by membership or network changes arrive immediately.
 
 use super::{Health, Host, World};
 use crate::dynamo::ids::{Endpoint, NodeId};
@@ -7,14 +7,14 @@ use crate::dynamo::node::{Input, Timer};
 use crate::sim::trace::Trace;
 
 impl World {
-    /// By hand, what was sent since flight `first` arrives at once.
-    pub(super) fn settle_by_hand(&mut self, first: u64, trace: &mut Trace) {
+    /// Delivers the messages from number `first` on, if delivery is manual.
+    pub(super) fn deliver_if_manual(&mut self, first: u64, trace: &mut Trace) {
         if self.is_by_hand() {
             self.deliver_held_from(first, trace);
         }
     }
 
-    /// Delivers what was sent since flight `first`, and what that causes, one after the other.
+    /// Delivers the held messages from number `first` on, in order, including any they trigger.
     pub(super) fn deliver_held_from(&mut self, first: u64, trace: &mut Trace) {
         while let Some(flight) = self.held.keys().find(|id| id.0 >= first).copied() {
             if let Some(flight) = self.held.remove(&flight) {
@@ -23,8 +23,8 @@ impl World {
         }
     }
 
-    /// By hand, a crash and a restart are known to every node at once.
-    pub(super) fn everyone_believes(
+    /// Tells all other nodes about a crash or restart, if delivery is manual.
+    pub(super) fn notify_peers(
         &mut self,
         node: NodeId,
         input: Input<'_>,
@@ -42,8 +42,8 @@ impl World {
         }
     }
 
-    /// By hand, a partition and its end are known to every node at once.
-    pub(super) fn believe_in_partitions(&mut self, cause: u32, trace: &mut Trace) {
+    /// Updates every node's suspects to match the partitions, if delivery is manual.
+    pub(super) fn sync_suspects(&mut self, cause: u32, trace: &mut Trace) {
         if !self.is_by_hand() {
             return;
         }
@@ -57,11 +57,11 @@ impl World {
                 self.run_node(*node, input, cause, trace);
             }
         }
-        self.move_on_by_hand(cause, trace);
+        self.transfer_if_manual(cause, trace);
     }
 
-    /// By hand, a change of members goes on as soon as those whom it lacked can be reached.
-    pub(super) fn move_on_by_hand(&mut self, cause: u32, trace: &mut Trace) {
+    /// Retries pending range transfers, if delivery is manual.
+    pub(super) fn transfer_if_manual(&mut self, cause: u32, trace: &mut Trace) {
         if !self.is_by_hand() {
             return;
         }
@@ -81,7 +81,7 @@ impl World {
         self.is_down(other) || self.faults.blocks(from, to) || self.faults.blocks(to, from)
     }
 
-    /// By hand, one that is new or back and all others know at once who of them cannot reach whom.
+    /// Makes a new or restarted node and its unreachable peers suspect each other, if delivery is manual.
     pub(super) fn introduce(&mut self, node: NodeId, cause: u32, trace: &mut Trace) {
         if !self.is_by_hand() {
             return;

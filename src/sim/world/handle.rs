@@ -1,6 +1,5 @@
-//! What is done by hand to one message that is on its way: it is held back, goes on, is doubled, or
-//! arrives at another time. With that an order of arrivals can be shown that the network's chance
-//! would give once in a thousand runs.
+//! Holds, releases, duplicates or delays a single message. This lets a user force an arrival order that
+//! random latency would rarely produce.
 
 use super::{Event, World};
 use crate::sim::flight::{Flight, FlightId, Handling};
@@ -9,14 +8,14 @@ use crate::time::SimTime;
 use std::rc::Rc;
 
 impl World {
-    /// A message that has not ended, unless it waits to be read at a node that stalls.
+    /// Finds an in-flight or held message. Unread messages at paused nodes don't count.
     #[must_use]
     pub fn in_hand(&self, id: FlightId) -> Option<&Rc<Flight>> {
         let held = self.held.get(&id);
         held.or_else(|| self.flights().find(|flight| flight.id == id))
     }
 
-    /// The number that the next message gets.
+    /// Returns the ID that the next message will get.
     #[must_use]
     pub fn next_flight(&self) -> FlightId {
         FlightId(self.next_flight)
@@ -32,25 +31,25 @@ impl World {
         let now = self.now;
         let Some(flight) = self.in_hand(id).cloned() else { return };
         match handling {
-            Handling::Duplicate => self.double(&flight, cause, trace),
-            // What waits already waits on, and by hand from now on.
+            Handling::Duplicate => self.duplicate_flight(&flight, cause, trace),
+            // A message that is already held now needs an explicit release.
             Handling::Hold => {
                 let due_at = flight.due_at.or(flight.ends_at).or(Some(now));
-                self.lead(&flight, (None, due_at), handling, cause, trace);
+                self.reschedule(&flight, (None, due_at), handling, cause, trace);
             }
             Handling::Release => {
                 let due = flight.due_at.or(flight.ends_at).unwrap_or(now);
-                self.lead(&flight, (Some(due.max(now)), None), handling, cause, trace);
+                self.reschedule(&flight, (Some(due.max(now)), None), handling, cause, trace);
             }
             Handling::Delay(until) => {
                 let arriving = Rc::new(Flight { drop_reason: None, ..(*flight).clone() });
-                self.lead(&arriving, (Some(until.max(now)), None), handling, cause, trace);
+                self.reschedule(&arriving, (Some(until.max(now)), None), handling, cause, trace);
             }
         }
     }
 
-    /// The message ends at another time than it would have, or waits.
-    pub(super) fn lead(
+    /// Reschedules a message, or holds it if `ends_at` is `None`.
+    pub(super) fn reschedule(
         &mut self,
         flight: &Flight,
         (ends_at, due_at): (Option<SimTime>, Option<SimTime>),
@@ -65,7 +64,7 @@ impl World {
         self.put_back(flight);
     }
 
-    fn double(&mut self, flight: &Rc<Flight>, cause: u32, trace: &mut Trace) {
+    fn duplicate_flight(&mut self, flight: &Rc<Flight>, cause: u32, trace: &mut Trace) {
         let kind = TraceKind::Handled(Rc::clone(flight), Handling::Duplicate);
         let cause = self.record(Some(cause), kind, trace);
         let (id, event) = (FlightId(self.next_flight), self.next_event);

@@ -1,6 +1,5 @@
-//! Members that come and go, as an administrator decides it. Changes are made one after the other:
-//! one that is asked for while another is under way waits for its end. Only one that removes a dead node
-//! does not wait: the other begins anew together with it.
+//! Membership changes requested by the operator. Changes run one at a time, and later ones queue. Removing a
+//! dead node is the exception: the current change restarts with the removal merged in.
 
 use super::{Event, Health, Host, World};
 use crate::dynamo::ids::{Endpoint, NodeId, by_number};
@@ -14,7 +13,6 @@ use crate::time::SimDuration;
 use std::rc::Rc;
 
 impl World {
-    /// New nodes of these names join.
     pub(super) fn join(&mut self, names: &[Rc<str>], cause: u32, trace: &mut Trace) {
         let mut joins = Vec::new();
         for name in names {
@@ -25,13 +23,13 @@ impl World {
         self.change(ChangeRequest { joins, ..ChangeRequest::default() }, cause, trace);
     }
 
-    /// An empty node of this name takes the tokens of one that leaves for good. It is another node
-    /// whatever its name: what it counts in clocks is never what the other has counted.
+    /// Gives the tokens of `old` to a new, empty node. The new node gets a fresh ID even if it reuses the
+    /// name, so their vector clock entries never collide.
     pub(super) fn replace(&mut self, old: NodeId, name: &Rc<str>, cause: u32, trace: &mut Trace) {
         let is_renamed = self.names.node(old) != name;
         let Some(node) = Rc::make_mut(&mut self.names).replace_node(old, name) else { return };
         if !is_renamed {
-            // It has the address of the old one, too.
+            // The same name means the same address, so it inherits the network faults.
             let (old, new) = (Endpoint::Node(old), Endpoint::Node(node));
             Rc::make_mut(&mut self.faults).take_place(old, new);
         }
@@ -47,20 +45,19 @@ impl World {
 
     fn start_empty(&mut self, node: NodeId, cause: u32, trace: &mut Trace) {
         let mut host = Host::new(node, self.seed, &self.cluster.view, self.leader());
-        // It lacks all that was written before it came.
+        // The new node has missed all earlier writes.
         Rc::make_mut(&mut host.node).ask_for_what_is_missing(&self.cluster.policy);
         self.hosts.push(Host { since: self.now, ..host });
         self.run_node(node, Input::Started, cause, trace);
         self.introduce(node, cause, trace);
     }
 
-    /// The last promoted of all nodes that believe that they lead all keys, and since when.
+    /// Returns the most recently promoted leader of all keys, with its promotion number.
     fn leader(&self) -> Option<(NodeId, u32)> {
         let leader = self.last_promoted(|_| true)?;
         Some((leader, self.node(leader)?.leadership().since()))
     }
 
-    /// These nodes leave for good.
     pub(super) fn leave(&mut self, nodes: &[NodeId], cause: u32, trace: &mut Trace) {
         self.change(
             ChangeRequest { leaves: nodes.to_vec(), ..ChangeRequest::default() },
@@ -70,27 +67,27 @@ impl World {
     }
 
     fn change(&mut self, mut wanted: ChangeRequest, cause: u32, trace: &mut Trace) {
-        // Who dies later may come back: nobody has said that it is gone for good.
+        // Only nodes that are down now count as dead. A node that crashes later may come back.
         wanted.dead = wanted.leaves.iter().copied().filter(|node| self.is_down(*node)).collect();
         let (first, before) = (self.next_flight, self.cluster.view.version);
         self.waiting.push(wanted);
-        self.go_on_without_the_gone(cause, trace);
+        self.remove_dead_first(cause, trace);
         self.begin_next_change(cause, trace);
         if self.cluster.view.version == before && !self.waiting.is_empty() {
-            self.remark_on_change_that_waits(cause, trace);
+            self.note_blocked_change(cause, trace);
         }
-        // By hand a change, its transfers included, happens at once.
-        self.settle_by_hand(first, trace);
+        // With manual delivery, a change and its transfers complete immediately.
+        self.deliver_if_manual(first, trace);
     }
 
-    /// Begins the change that has waited longest, unless one is under way.
+    /// Starts the oldest queued change, unless one is in progress.
     pub(super) fn begin_next_change(&mut self, cause: u32, trace: &mut Trace) {
         while self.cluster.view.is_settled()
             && let Some(next) = self.waiting.first()
         {
             let view = Rc::clone(&self.cluster.view);
             if self.first_up(next.joins.iter().chain(view.members.iter())).is_none() {
-                // Nobody could be told.
+                // No node is up to start the change.
                 return;
             }
             let wanted = self.waiting.remove(0);
@@ -100,23 +97,22 @@ impl World {
         }
     }
 
-    /// Somebody is there again who can be told of what waits.
-    pub(super) fn go_on_with_changes(&mut self, cause: u32, trace: &mut Trace) {
+    /// Continues pending changes after a node restarts or resumes.
+    pub(super) fn resume_changes(&mut self, cause: u32, trace: &mut Trace) {
         let first = self.next_flight;
-        self.free_change(cause, trace);
+        self.unblock_change(cause, trace);
         self.begin_next_change(cause, trace);
-        self.settle_by_hand(first, trace);
-        self.move_on_by_hand(cause, trace);
+        self.deliver_if_manual(first, trace);
+        self.transfer_if_manual(cause, trace);
     }
 
-    /// Those who were down when they were told to leave, and still are: nobody waits for them any more.
+    /// Returns the nodes that were down when told to leave and still are. Changes don't wait for them.
     fn gone(&self) -> Vec<NodeId> {
         let dead = self.waiting.iter().flat_map(|change| &change.dead).copied();
         dead.filter(|node| self.is_down(*node)).collect()
     }
 
-    /// What takes away one that waits to join becomes part of what would have brought it in: whoever takes
-    /// its place takes over what it was to take over.
+    /// Merges a dead node's removal into its queued join, so that its replacement takes over its role.
     fn join_in_place_of(&mut self, gone: &[NodeId]) {
         for node in gone {
             let joins = self.waiting.iter().position(|change| change.joins.contains(node));
@@ -131,8 +127,8 @@ impl World {
         }
     }
 
-    /// What is wanted of those who are gone is not put off to the end of a change that may wait for them.
-    fn go_on_without_the_gone(&mut self, cause: u32, trace: &mut Trace) {
+    /// Removes dead nodes ahead of the queue, since the current change may be waiting for them.
+    fn remove_dead_first(&mut self, cause: u32, trace: &mut Trace) {
         let gone = self.gone();
         self.join_in_place_of(&gone);
         let view = &self.cluster.view;
@@ -145,12 +141,12 @@ impl World {
         };
         let wanted = self.waiting.extract_if(.., frees).reduce(ChangeRequest::and);
         if let Some(wanted) = wanted {
-            self.change_without_the_gone(wanted, cause, trace);
+            self.change_without_dead(wanted, cause, trace);
         }
     }
 
-    /// The same once the change under way comes to wait for one who is gone.
-    pub(super) fn free_change(&mut self, cause: u32, trace: &mut Trace) {
+    /// Removes dead nodes ahead of the queue if they block the current change.
+    pub(super) fn unblock_change(&mut self, cause: u32, trace: &mut Trace) {
         let Some(change) = &self.cluster.view.change else { return };
         let gone = self.gone();
         let waits = match change.stage {
@@ -158,14 +154,14 @@ impl World {
             ChangePhase::HandingOver => gone.iter().any(|node| change.awaited.contains(node)),
         };
         if waits {
-            self.go_on_without_the_gone(cause, trace);
+            self.remove_dead_first(cause, trace);
         }
     }
 
-    /// The change under way goes on without those who are gone for good. As long as the old ring is read
-    /// it begins anew, together with what is wanted now. Later all it waits for is that those who lose
-    /// something know it, and nobody asks who is gone.
-    fn change_without_the_gone(&mut self, wanted: ChangeRequest, cause: u32, trace: &mut Trace) {
+    /// Continues the current change without the dead nodes. While reads still use the old ring, the change
+    /// restarts, merged with `wanted`. After that it only awaits confirmations from nodes that lose ranges,
+    /// so it stops waiting for the dead ones.
+    fn change_without_dead(&mut self, wanted: ChangeRequest, cause: u32, trace: &mut Trace) {
         let n = self.cluster.policy.quorum.n;
         let view = if let Some(before) = self.cluster.view.before_change() {
             let is_member = |node: &NodeId| before.members.binary_search(node).is_ok();
@@ -175,7 +171,7 @@ impl World {
                 return self.begin_change(&before, &both, cause, trace);
             }
             if takes_members {
-                // Too few would stay, unless those who wait to join come at once.
+                // Too few members would remain, so try including the queued joins.
                 let joins = |change: &ChangeRequest| change.leaves.is_empty();
                 let joining = self.waiting.iter().filter(|change| joins(change)).cloned();
                 if let Some(all) = self.possible(&before, joining.fold(both, ChangeRequest::and)) {
@@ -184,7 +180,7 @@ impl World {
                 }
                 return self.waiting.insert(0, wanted);
             }
-            // Without the one that was to join nothing is left to do, or too few would stay.
+            // Cancel the change: without the joining node it is empty or leaves too few members.
             before
         } else {
             self.waiting.insert(0, wanted);
@@ -196,8 +192,8 @@ impl World {
         self.tell_first_member(&Rc::new(view), &[], cause, trace);
     }
 
-    /// What can be done of a change: who leaves must be a member, and enough must stay for every
-    /// key to have its replicas.
+    /// Returns the valid part of a change. Only members can leave, and enough must remain to hold every key's
+    /// replicas.
     fn possible(&self, view: &MembershipView, mut wanted: ChangeRequest) -> Option<ChangeRequest> {
         let leaves = wanted.leaves.iter().copied();
         wanted.leaves =
@@ -247,10 +243,11 @@ impl World {
         self.begin_gossip(Some(cause));
         let first = [wanted.joins.as_slice(), &wanted.leaves].concat();
         self.tell_first_member(&view, &first, cause, trace);
-        self.remark_on_change_that_waits(cause, trace);
+        self.note_blocked_change(cause, trace);
     }
 
-    /// The first of these that is up, or else of all members, is told and tells the others.
+    /// Gives the view to the first running node in `first`, or else to any running member, which then spreads
+    /// it.
     fn tell_first_member(
         &mut self,
         view: &Rc<MembershipView>,
@@ -268,8 +265,8 @@ impl World {
         nodes.find(is_up).copied()
     }
 
-    /// Tells for whom the change under way waits in vain.
-    fn remark_on_change_that_waits(&mut self, cause: u32, trace: &mut Trace) {
+    /// Records which crashed nodes are blocking the current change.
+    fn note_blocked_change(&mut self, cause: u32, trace: &mut Trace) {
         let view = &self.cluster.view;
         let mut down = view.needed(self.cluster.policy.quorum.n);
         down.retain(|node| self.is_down(*node));
@@ -278,8 +275,8 @@ impl World {
         }
     }
 
-    /// Has every node that runs gossip, where the policy says so: the first round comes within a
-    /// period, at another time for each.
+    /// Starts gossip on every node that isn't down, if the policy enables it. Each node's first round is at a
+    /// random time within one period.
     pub(super) fn begin_gossip(&mut self, cause: Option<u32>) {
         let Some(every) = self.cluster.policy.gossip.filter(|_| !self.is_by_hand()) else { return };
         for at in 0..self.hosts.len() {
@@ -288,14 +285,14 @@ impl World {
                 continue;
             }
             Rc::make_mut(&mut host.node).begin_gossip(now);
-            let after = SimDuration::from_us(host.chance.below(every.as_us().max(1)));
+            let after = SimDuration::from_us(host.gossip_stream.below(every.as_us().max(1)));
             let (node, incarnation) = (host.node.id(), host.incarnation);
             let event = Event::Timer { node, incarnation, timer: Timer::Gossip, event: cause };
             self.schedule(after, event);
         }
     }
 
-    /// Nobody gossips: every node knows of a change at once.
+    /// Gives a new view to every node immediately. Used when gossip is off.
     pub(super) fn publish(&mut self, view: &Rc<MembershipView>, cause: u32, trace: &mut Trace) {
         for at in 0..self.hosts.len() {
             let host = &mut self.hosts[at];
@@ -309,7 +306,7 @@ impl World {
         }
     }
 
-    /// Takes note of what a node knows of the members, if nobody knew it before.
+    /// Adopts the node's membership view as the cluster's if it is newer.
     pub(super) fn notice_view(&mut self, node: NodeId, cause: u32, trace: &mut Trace) {
         let seen = self.hosts[usize::from(node.0)].node.view();
         if Rc::ptr_eq(seen, &self.cluster.view) || !seen.is_newer_than(&self.cluster.view) {
@@ -319,12 +316,12 @@ impl World {
         let cluster = Rc::make_mut(&mut self.cluster);
         cluster.policy.count_replicas(seen.members.len());
         cluster.view = seen;
-        self.free_change(cause, trace);
+        self.unblock_change(cause, trace);
         self.begin_next_change(cause, trace);
     }
 
-    /// True if a node has something to pass on to one that can take it.
-    pub(super) fn can_move_on(&self, node: &crate::dynamo::node::Node) -> bool {
+    /// Returns true if the node has data to transfer to a reachable new owner.
+    pub(super) fn can_transfer(&self, node: &crate::dynamo::node::Node) -> bool {
         let from = node.id();
         !self.is_by_hand() && node.moves().heirs().any(|heir| self.can_reach(from, heir))
     }

@@ -1,26 +1,22 @@
-//! What is to come, in the order of its coming: by time, and at one time in the order in which it
-//! was put there. Most of what is put here comes next (a message) or last (a client's patience),
-//! so a sorted list that grows at both ends moves little, and is copied in one go.
+//! The event queue, ordered by time and then by insertion. Most events go near the front (messages) or the
+//! back (client time-outs), so a sorted deque moves few elements and is cheap to clone.
 
 use super::Event;
 use crate::time::SimTime;
 use std::collections::VecDeque;
 
-/// Something to come.
+/// A scheduled event.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Due {
-    /// When.
     pub at: SimTime,
-    /// What.
     pub event: Event,
 }
 
-/// All that is to come.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct Queue(VecDeque<Due>);
 
 impl Queue {
-    /// Puts an event behind all that come at the same time.
+    /// Inserts an event after all others due at the same time.
     pub fn insert(&mut self, at: SimTime, event: Event) {
         let comes_before = |other: &Due| other.at <= at;
         if self.0.back().is_none_or(comes_before) {
@@ -29,7 +25,7 @@ impl Queue {
         if !self.0.front().is_some_and(comes_before) {
             return self.0.push_front(Due { at, event });
         }
-        // A message comes before all but a few: the search begins in front, and doubles.
+        // Messages land near the front, so use an exponential search from there.
         let mut near = 1;
         while self.0.get(near - 1).is_some_and(comes_before) {
             near *= 2;
@@ -46,24 +42,21 @@ impl Queue {
         self.0.insert(low, Due { at, event });
     }
 
-    /// Takes the next event.
     pub fn pop(&mut self) -> Option<Due> {
         self.0.pop_front()
     }
 
-    /// All that is to come, in order.
     pub fn iter(&self) -> impl Iterator<Item = &Due> {
         self.0.iter()
     }
 
-    /// Forgets every event of which this is false.
     pub fn retain(&mut self, keep: impl Fn(&Event) -> bool) {
         self.0.retain(|due| keep(&due.event));
     }
 
-    /// Takes the first event of which this is true.
-    pub fn take(&mut self, is_meant: impl Fn(&Event) -> bool) -> Option<Event> {
-        let place = self.0.iter().position(|due| is_meant(&due.event))?;
+    /// Removes and returns the first matching event.
+    pub fn take(&mut self, is_match: impl Fn(&Event) -> bool) -> Option<Event> {
+        let place = self.0.iter().position(|due| is_match(&due.event))?;
         self.0.remove(place).map(|due| due.event)
     }
 }
@@ -75,7 +68,7 @@ mod tests {
     use crate::sim::random::{Stream, StreamPurpose};
 
     #[test]
-    fn events_come_by_time_and_then_in_the_order_of_their_coming_in() {
+    fn events_are_ordered_by_time_then_insertion() {
         let mut stream = Stream::new(1, StreamPurpose::Link(1, 2));
         let mut queue = Queue::default();
         let mut expected = Vec::new();

@@ -1,5 +1,5 @@
-//! How a message leaves: what the network does to it is decided here, from the stream of chance of
-//! its link, and from the faults of the moment.
+//! Sends messages. The link's random stream and the current faults decide each message's latency, loss and
+//! duplication.
 
 use super::{Event, World};
 use crate::dynamo::ids::Endpoint;
@@ -11,11 +11,10 @@ use crate::sim::trace::{Trace, TraceKind};
 use crate::time::SimDuration;
 use std::rc::Rc;
 
-/// What becomes of a message.
+/// What the network does with a message.
 enum Passage {
-    /// It arrives after this long, or is lost then; and once more after the second, if any.
+    /// The delay until it arrives or is lost, the reason for any loss, and the delay of any duplicate.
     Flies(SimDuration, Option<Loss>, Option<SimDuration>),
-    /// It is held back.
     Waits,
 }
 
@@ -61,8 +60,8 @@ impl World {
         }
     }
 
-    /// The network is nobody's again: what was held back for that sets out, as the network of now has
-    /// it travel. What was held by itself, or by the rule of a link, waits on.
+    /// Ends `HoldAll` and sends the held messages under the current network conditions. Messages held
+    /// individually or by a link rule stay held.
     pub(super) fn release_all(&mut self, cause: u32, trace: &mut Trace) {
         Rc::make_mut(&mut self.faults).holds_all = false;
         let waiting = self.held.values().filter(|flight| flight.due_at.is_none());
@@ -71,7 +70,7 @@ impl World {
             if let Passage::Flies(after, drop_reason, again) = self.passage(&flight.envelope) {
                 let flight = Flight { drop_reason, ..(*flight).clone() };
                 let ends_at = Some(self.now + after);
-                self.lead(&flight, (ends_at, None), Handling::Release, cause, trace);
+                self.reschedule(&flight, (ends_at, None), Handling::Release, cause, trace);
                 if let Some(after) = again {
                     self.launch(flight.envelope, Some(after), None, cause, trace);
                 }
@@ -115,14 +114,14 @@ impl World {
         } else {
             lost.then_some(Loss::Chance)
         };
-        // A message that is lost is lost half-way, so that it can be seen to go.
+        // A lost message disappears halfway, so the user can see it happen.
         let until =
             if drop_reason.is_some() { SimDuration::from_us(after.as_us() / 2) } else { after };
         Passage::Flies(until, drop_reason, again)
     }
 }
 
-/// The number of an endpoint among all: nodes are even, clients odd.
+/// Returns a unique number for an endpoint: even for nodes, odd for clients.
 fn number(endpoint: Endpoint) -> u32 {
     match endpoint {
         Endpoint::Node(node) => u32::from(node.0) * 2,

@@ -1,16 +1,15 @@
-//! How much memory a copy of the world takes: what it does not share with the copy before it. A run
-//! that keeps copies of itself would otherwise grow without a bound that anybody named.
+//! Estimates the memory a checkpoint adds to the previous one, so that a run can enforce its memory limit.
 
 use super::{Event, Host, World};
 use crate::dynamo::node::{Gossip, Node};
 use std::rc::Rc;
 
-/// Bytes of an entry of a map or a list: a number or two and a pointer. What stands behind the
-/// pointer is counted where it comes to be, in the trace.
+/// Estimated size of a map or list entry: a number or two and a pointer. The data it points to is counted in
+/// the trace.
 const ENTRY_BYTES: u64 = 64;
 
 impl World {
-    /// About so many bytes of this world are not shared with that one.
+    /// Estimates the bytes this world doesn't share with `other`.
     #[must_use]
     pub fn bytes_beside(&self, other: &Self) -> u64 {
         let mut entries = self.hosts.len() + self.held.len() + self.queue.iter().count();
@@ -40,13 +39,13 @@ impl World {
 fn entries_of(host: &Host, other: &Host) -> usize {
     let (node, store) = (&host.node, host.node.store());
     let waits = host.backlog.iter().filter(|event| matches!(event, Event::Flight(_)));
-    // A request under way has a list of those asked, and one of the copies that came.
+    // Each active request lists the replicas asked and the copies received.
     let work = node.work().len() * 8;
-    // Eight words are as long as an entry.
+    // Eight words count as one entry.
     let words = |gossip: &Gossip| gossip.words_beside(other.node.gossip());
     let heard = node.gossip().map_or(0, |gossip| gossip.peers() + words(gossip) / 8);
     let own = size_of::<Node>() / ENTRY_BYTES as usize;
-    // What a leader has open has a list of those who hold it.
+    // Each unacknowledged write lists the nodes that hold it.
     let led = store.unacknowledged().count() * 2 + store.promises() + node.seats().entries();
     let kept = store.own().count() + store.kept_for().count() + led;
     own + kept + waits.count() + work + heard + node.failure_detector().suspicions()
