@@ -1,10 +1,9 @@
-//! The linearizability checker beside that of stateright, on the same histories of one register:
-//! `cargo bench --bench checkers`.
+//! Compares our linearizability checker with stateright's on the same single-register histories: `cargo bench
+//! --bench checkers`.
 //!
-//! Both get the history ready-made, and both answer yes with an order. The histories are made
-//! from an order, by clients that each do one operation after the other. Stateright's tester
-//! tries interleavings without remembering which it has seen, so only histories with little
-//! overlap can be put before it; ours is measured on longer and more crowded ones besides.
+//! The histories are built in advance from a sequential order, so both checkers find a linearization.
+//! Stateright doesn't memoize interleavings and can only handle histories with little overlap. Ours is also
+//! measured on longer, more concurrent ones.
 
 use std::collections::BTreeSet;
 use std::hint::black_box;
@@ -20,14 +19,13 @@ use stateright::semantics::{ConsistencyTester, LinearizabilityTester};
 
 type Tester = LinearizabilityTester<u32, Register<Option<u32>>>;
 
-/// How a history is made.
 struct Plan {
     name: &'static str,
     operations: u32,
     clients: u32,
-    /// The longest that a client waits between operations; an operation takes up to ten.
+    /// A client's longest pause between operations. An operation takes up to 10 units.
     pause: u64,
-    /// How many values there are; without, every write has its own.
+    /// Number of distinct values. `None` makes every written value unique.
     values: Option<u32>,
 }
 
@@ -80,7 +78,7 @@ const ALONE: [Plan; 4] = [
     },
 ];
 
-/// A small generator of numbers; the histories must be the same on every run.
+/// A small deterministic generator, so every run gets the same histories.
 struct Numbers(u64);
 
 impl Numbers {
@@ -136,11 +134,11 @@ fn moment(sequence: u64) -> Moment {
     Moment { at: SimTime(sequence), sequence }
 }
 
-/// The same history told to stateright: at one point requests come before replies.
+/// Feeds the history to stateright. On a tie, requests come before replies.
 fn tester(operations: &[Operation]) -> Tester {
     let mut events: Vec<(u64, bool, &Operation)> = Vec::new();
     for operation in operations {
-        let completed = operation.completed.expect("all are answered");
+        let completed = operation.completed.expect("every operation completes");
         events.push((operation.invoked.sequence, false, operation));
         events.push((completed.sequence, true, operation));
     }
@@ -162,7 +160,7 @@ fn tester(operations: &[Operation]) -> Tester {
                 tester.on_return(operation.client, RegisterRet::ReadOk(value))
             }
         };
-        told.expect("a client does one operation after the other");
+        told.expect("each client's operations are sequential");
     }
     tester
 }
@@ -203,7 +201,7 @@ fn whole_verdict(criterion: &mut Criterion) {
             order,
         };
         let history = KeyHistory::new(None, operations.clone()).expect("a well-formed history");
-        let name = format!("the whole verdict on 10000 operations, {order:?}");
+        let name = format!("full verdict on 10000 operations, {order:?}");
         criterion.bench_function(&name, |bencher| {
             bencher.iter(|| verdict(black_box(&history), &ending));
         });

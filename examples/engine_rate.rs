@@ -1,18 +1,15 @@
-//! How many messages a second the engine delivers, here and in a page: `cargo xtask bench --rate`
-//! builds it for both, the second as the page is built, and runs them by turns. The work is that of
-//! `benches/engine`.
+//! Measures engine throughput on the `benches/engine` workload. `cargo xtask bench --rate` builds this
+//! natively and as wasm (with the page's settings), then runs the two alternately.
 
 #[path = "../benches/engine/puts.rs"]
 mod puts;
 
 use puts::{Engine, MESSAGES_PER_PUT};
 
-/// Nodes of the cluster.
 const NODES: u16 = 5;
-/// How long a message takes.
 const LATENCY_MS: u64 = 10;
 
-/// Puts so many times, and returns how many messages arrived.
+/// Makes `puts` writes and returns the number of messages delivered.
 #[cfg_attr(target_arch = "wasm32", wasm_bindgen::prelude::wasm_bindgen)]
 pub fn messages(puts: u32) -> u32 {
     let mut engine = Engine::new(NODES, LATENCY_MS);
@@ -22,11 +19,11 @@ pub fn messages(puts: u32) -> u32 {
     u32::try_from(delivered).unwrap_or(u32::MAX)
 }
 
-/// In a page its script calls [`messages`].
+/// Does nothing: on wasm, JavaScript calls [`messages`] directly.
 #[cfg(target_arch = "wasm32")]
 fn main() {}
 
-/// Prints the median of some rounds, in messages a second.
+/// Prints the median throughput in messages per second.
 #[cfg(not(target_arch = "wasm32"))]
 fn main() {
     let mut rates: Vec<f64> = (0..15)

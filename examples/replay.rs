@@ -1,7 +1,7 @@
-//! Runs a scenario file without a browser and prints one JSON object: `quorumscope run FILE --json`.
+//! Runs a scenario file and prints one JSON object, like `quorumscope run FILE --json`.
 //!
-//! Exits with 0 where every expectation held, 1 where one did not, and 2 where the file is
-//! malformed or cannot be read; the message on standard error names the place.
+//! Exits with 0 if every expectation holds, 1 if any fails, and 2 if the file is malformed or unreadable.
+//! Errors go to stderr with their location.
 
 use std::process::ExitCode;
 

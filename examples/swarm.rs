@@ -1,11 +1,12 @@
-//! Runs swarm tests by the thousand: `cargo xtask swarm`.
+//! Runs swarm tests over many seeds: `cargo xtask swarm`. Exits with 1 if a seed fails.
 //!
-//! `--seeds N` runs N seeds from `--from S` on, on `--threads T` threads; `--seed N` runs one. It
-//! stops at the first failure, unless told to `--keep-going`, and exits with 1 where a seed failed.
-//! With `--trace` a failure comes with all that happened. With `--further` half of the runs have trouble of
-//! more kinds (networks that change, backups, nodes replaced, words and primaries in requests), and what an
-//! acknowledgement means is checked. With `--fingerprints` it prints a line a seed, by which the runs of
-//! two versions of the engine can be compared.
+//! - `--seeds N`, `--from S`, `--threads T`: run N seeds starting at S, on T threads.
+//! - `--seed N`: run a single seed.
+//! - `--keep-going`: don't stop at the first failure.
+//! - `--trace`: print the full trace of each failure.
+//! - `--further`: add network changes, backups, node replacement and per-request quorum options to half of
+//!   the runs, and check the guarantees of each acknowledgement.
+//! - `--fingerprints`: print one line per seed, for comparing two versions of the engine.
 
 use quorumscope::lab::swarm;
 use std::cell::Cell;
@@ -13,19 +14,18 @@ use std::process::ExitCode;
 use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 use std::time::{Duration, Instant};
 
-/// Seeds that run where no number is given.
+/// Default number of seeds.
 const SEEDS: u64 = 100_000;
-/// How often the progress is shown.
+/// Interval between progress reports.
 const PROGRESS: Duration = Duration::from_secs(5);
 
 thread_local! {
-    /// The seed that this thread runs, for the message of a panic.
+    /// This thread's current seed, for panic messages.
     static SEED: Cell<u64> = const { Cell::new(0) };
 }
 
-/// What is to be run.
 #[derive(Clone, Copy, Default)]
-struct Order {
+struct Options {
     from: u64,
     seeds: u64,
     threads: u64,
@@ -36,8 +36,8 @@ struct Order {
 }
 
 fn main() -> ExitCode {
-    let order = match order() {
-        Ok(order) => order,
+    let options = match options() {
+        Ok(options) => options,
         Err(fault) => {
             eprintln!("error: {fault}");
             return ExitCode::from(2);
@@ -45,16 +45,16 @@ fn main() -> ExitCode {
     };
     let usual = std::panic::take_hook();
     std::panic::set_hook(Box::new(move |panic| {
-        let (seed, further) = (SEED.get(), if order.further { " --further" } else { "" });
-        eprintln!("seed {seed} panics; again: cargo xtask swarm --seed {seed}{further}");
+        let (seed, further) = (SEED.get(), if options.further { " --further" } else { "" });
+        eprintln!("seed {seed} panicked; reproduce with: cargo xtask swarm --seed {seed}{further}");
         usual(panic);
     }));
-    ExitCode::from(u8::from(run(order) > 0))
+    ExitCode::from(u8::from(run(options) > 0))
 }
 
-fn order() -> Result<Order, String> {
+fn options() -> Result<Options, String> {
     let threads = std::thread::available_parallelism().map_or(1, |threads| threads.get() as u64);
-    let mut order = Order { seeds: SEEDS, threads, ..Order::default() };
+    let mut options = Options { seeds: SEEDS, threads, ..Options::default() };
     let mut arguments = std::env::args().skip(1);
     while let Some(argument) = arguments.next() {
         let mut number = || {
@@ -62,77 +62,77 @@ fn order() -> Result<Order, String> {
             given.ok_or_else(|| format!("{argument} needs a number after it"))
         };
         match argument.as_str() {
-            "--seeds" => order.seeds = number()?,
-            "--from" => order.from = number()?,
-            "--threads" => order.threads = number()?.max(1),
-            "--seed" => (order.from, order.seeds) = (number()?, 1),
-            "--keep-going" => order.keep_going = true,
-            "--trace" => order.trace = true,
-            "--further" => order.further = true,
-            "--fingerprints" => order.fingerprints = true,
+            "--seeds" => options.seeds = number()?,
+            "--from" => options.from = number()?,
+            "--threads" => options.threads = number()?.max(1),
+            "--seed" => (options.from, options.seeds) = (number()?, 1),
+            "--keep-going" => options.keep_going = true,
+            "--trace" => options.trace = true,
+            "--further" => options.further = true,
+            "--fingerprints" => options.fingerprints = true,
             _ => return Err(format!("unknown argument {argument:?}")),
         }
     }
-    Ok(order)
+    Ok(options)
 }
 
 /// Runs the seeds and returns how many failed.
-fn run(order: Order) -> u64 {
-    let next = AtomicU64::new(order.from);
+fn run(options: Options) -> u64 {
+    let next = AtomicU64::new(options.from);
     let (done, steps, failed) = (AtomicU64::new(0), AtomicU64::new(0), AtomicU64::new(0));
     let stop = AtomicBool::new(false);
     let begin = Instant::now();
     let work = || {
         while !stop.load(Ordering::Relaxed) {
             let seed = next.fetch_add(1, Ordering::Relaxed);
-            if seed - order.from >= order.seeds {
+            if seed - options.from >= options.seeds {
                 break;
             }
             SEED.set(seed);
-            if order.fingerprints {
-                println!("{seed} {:016x}", swarm::fingerprint_of(seed, order.further));
+            if options.fingerprints {
+                println!("{seed} {:016x}", swarm::fingerprint_of(seed, options.further));
                 done.fetch_add(1, Ordering::Relaxed);
                 continue;
             }
-            let run = if order.further { swarm::run_further } else { swarm::run };
+            let run = if options.further { swarm::run_further } else { swarm::run };
             match run(seed) {
                 Ok(taken) => {
                     steps.fetch_add(taken, Ordering::Relaxed);
                 }
                 Err(failure) => {
-                    if order.trace {
+                    if options.trace {
                         println!("{failure:#}");
                     } else {
                         println!("{failure}");
                     }
                     failed.fetch_add(1, Ordering::Relaxed);
-                    stop.fetch_or(!order.keep_going, Ordering::Relaxed);
+                    stop.fetch_or(!options.keep_going, Ordering::Relaxed);
                 }
             }
             done.fetch_add(1, Ordering::Relaxed);
         }
     };
-    let tell = || {
+    let report = || {
         let (done, failed) = (done.load(Ordering::Relaxed), failed.load(Ordering::Relaxed));
         let (steps, spent) = (steps.load(Ordering::Relaxed), begin.elapsed());
         let milliseconds = u64::try_from(spent.as_millis()).unwrap_or(u64::MAX).max(1);
         let rate = done * 1_000 / milliseconds;
         eprintln!(
-            "{done} of {} seeds, {steps} steps, {failed} failed, {rate} a second",
-            order.seeds
+            "{done} of {} seeds, {steps} steps, {failed} failed, {rate} per second",
+            options.seeds
         );
     };
     std::thread::scope(|scope| {
-        let workers: Vec<_> = (0..order.threads).map(|_| scope.spawn(work)).collect();
-        let mut told = Instant::now();
+        let workers: Vec<_> = (0..options.threads).map(|_| scope.spawn(work)).collect();
+        let mut reported = Instant::now();
         while workers.iter().any(|worker| !worker.is_finished()) {
             std::thread::sleep(Duration::from_millis(20));
-            if told.elapsed() >= PROGRESS {
-                told = Instant::now();
-                tell();
+            if reported.elapsed() >= PROGRESS {
+                reported = Instant::now();
+                report();
             }
         }
     });
-    tell();
+    report();
     failed.load(Ordering::Relaxed)
 }

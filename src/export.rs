@@ -1,4 +1,4 @@
-//! A run or a moment of it in the formats of others: a file of this folder each.
+//! Exports to external formats, one module per format.
 
 mod qr;
 mod svg;

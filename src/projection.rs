@@ -1,8 +1,8 @@
-//! The picture of a moment: `scene(history, time, selection)` as plain values of `crate::scene`. What
-//! the engine counted is read here and never counted again.
+//! Turns a history, a time and a selection into the plain values of `crate::scene`. Counts come from the
+//! engine and are never recomputed here.
 //!
-//! `trace_index` reads the trace once, event by event; the rest projects the world at the cursor, the
-//! index and the selection. `cache` keeps what two moments have in common.
+//! `trace_index` reads each trace event once. The other modules combine that index with the selection and the
+//! world at the cursor. `cache` reuses unchanged parts between frames.
 
 mod cache;
 mod client_card;
@@ -26,6 +26,7 @@ mod path;
 mod pen;
 mod request;
 mod ring;
+mod route;
 mod stale;
 mod system;
 mod timeline;
@@ -36,7 +37,6 @@ mod typeset;
 mod version_graph;
 mod view;
 mod waits;
-mod way;
 
 pub use cache::{SceneCache, scene, whole_account};
 pub use clocks::clock_entry;

@@ -1,12 +1,9 @@
-//! A scene is a picture as plain values: what to draw, where, and with which role, but no color.
-//! `projection` computes it from a world, a time and a selection; two equal scenes draw the same
-//! picture.
+//! A scene describes what to draw as plain values: shapes, positions and roles, but no colors. `projection`
+//! computes it, and equal scenes render identically.
 //!
-//! Lengths and places are tenths of a CSS pixel, so that a scene is `Eq`: `projection` works in floats
-//! and rounds before anything leaves it. The stage is laid out
-//! for the size it is shown at, so a unit of text is the same size on a phone and on a projector.
-//! Only SVG paths are text already: they are written in CSS pixels with at most one decimal, ready
-//! to be drawn beside places that the page has divided by ten.
+//! Lengths and positions are integer tenths of a CSS pixel, so scenes are `Eq`. The stage is laid out at its
+//! displayed size rather than scaled to fit. SVG paths are the exception: they're ready-made strings in CSS
+//! pixels, with at most one decimal.
 
 mod branches;
 mod cards;
@@ -47,35 +44,28 @@ pub use tree::{TreeCell, TreeFound, TreePanel};
 use crate::time::SimTime;
 use std::rc::Rc;
 
-/// A place on the stage, in tenths of a CSS pixel from its upper left corner.
+/// A position in tenths of a CSS pixel from the stage's top-left corner.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Point {
-    /// Rightwards.
     pub x: i32,
-    /// Downwards.
     pub y: i32,
 }
 
 /// A size in tenths of a CSS pixel.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Size {
-    /// Width.
     pub width: i32,
-    /// Height.
     pub height: i32,
 }
 
-/// One of the eight node colors of the style sheet (`--node-0` to `--node-7`); the letter label
-/// tells apart what the color cannot.
+/// One of the style sheet's eight node colors (`--node-0` to `--node-7`). Colors repeat, so nodes are always
+/// labeled too.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct NodeColor(pub u8);
 
-/// A node by number and name.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct NodeName {
-    /// Its number.
     pub id: u16,
-    /// Its name.
     pub name: Rc<str>,
 }
 
@@ -86,34 +76,29 @@ pub struct Scene {
     pub now: SimTime,
     /// The ring, nodes, clients and messages.
     pub stage: Stage,
-    /// How many messages will arrive, or are held back.
+    /// The number of messages that will arrive or are held.
     pub in_flight: usize,
-    /// The nodes that a client can choose as its coordinator: those that have not left.
+    /// The nodes a client can pick as coordinator: all that haven't left.
     pub coordinators: Rc<[NodeName]>,
-    /// The clients that wait for an answer.
+    /// Clients waiting for a reply.
     pub waits: Rc<Vec<Wait>>,
-    /// One panel a client, in the order of the scenario.
+    /// One panel per client, in scenario order.
     pub clients: Vec<Rc<ClientPanel>>,
-    /// N, R and W, and what they promise.
     pub quorum: Rc<QuorumPanel>,
-    /// How messages travel.
     pub network: Rc<NetworkPanel>,
-    /// Who can be cut off from whom, and who is.
     pub partition: Rc<PartitionPanel>,
-    /// The request in the inspector, if any was made.
+    /// The inspected request. `None` before the first request.
     pub request: Option<Rc<RequestPanel>>,
     /// The versions of the selected key as a graph.
     pub versions: Rc<VersionsPanel>,
-    /// Which replica holds what for the selected key.
     pub replicas: Rc<ReplicasPanel>,
     /// The node in the inspector, if one is selected.
     pub node: Option<Rc<NodePanel>>,
     /// The message in the inspector, if one is selected and still known.
     pub message: Option<Rc<MessagePanel>>,
-    /// Lanes, strokes and landmarks of the whole run.
     pub timeline: Rc<Timeline>,
-    /// The words above the stage, once something has happened.
+    /// The text above the stage. `None` until something happens.
     pub headline: Option<Headline>,
-    /// The running account, newest last.
+    /// The log, newest line last.
     pub account: Rc<Vec<LogLine>>,
 }

@@ -1,6 +1,6 @@
-//! The same puts on turmoil: hosts that send each other datagrams. What a host does is the least
-//! that a quorum write needs: it numbers and stores the copy, asks the two others, and answers the
-//! client at the second of three acknowledgements, its own included.
+//! The same workload on turmoil, over UDP. Each host does the minimum for a quorum write: it versions and
+//! stores the value, sends it to the other two replicas, and replies after two acknowledgements, counting its
+//! own.
 
 use std::collections::BTreeMap;
 use std::net::{Ipv4Addr, SocketAddr};
@@ -14,7 +14,6 @@ use crate::puts::{Draws, REPLICAS, VALUE};
 const NODES: u32 = 5;
 const PORT: u16 = 7_000;
 const ACKNOWLEDGEMENTS_NEEDED: u32 = 2;
-/// The longest datagram.
 const BYTES_MAX: usize = 64;
 
 type Failure = Box<dyn std::error::Error>;
@@ -27,7 +26,7 @@ enum Kind {
     Reply,
 }
 
-/// A message, as it stands in a datagram: kind, operation, key and counter, and then the value.
+/// A datagram's header. The value follows it.
 #[derive(Clone, Copy)]
 struct Head {
     kind: Kind,
@@ -48,7 +47,7 @@ impl Head {
 
     fn read(datagram: &[u8]) -> (Self, &[u8]) {
         let word = |at: usize| {
-            let bytes = datagram[at * 4..at * 4 + 4].try_into().expect("a datagram has a head");
+            let bytes = datagram[at * 4..at * 4 + 4].try_into().expect("a datagram has a header");
             u32::from_be_bytes(bytes)
         };
         let kind = [Kind::Request, Kind::Copy, Kind::Stored, Kind::Reply][word(0) as usize];
@@ -57,15 +56,13 @@ impl Head {
     }
 }
 
-/// A put under way at its coordinator.
 struct RequestInFlight {
     client: SocketAddr,
     acknowledged: u32,
     replied: bool,
 }
 
-/// A simulation whose client puts so many times and then ends. It moves in steps of a millisecond,
-/// as turmoil does where nothing else is said.
+/// Builds a simulation whose client makes `puts` writes and exits. Uses turmoil's default 1 ms tick.
 pub fn simulation(puts: u32, latency_ms: u64) -> Sim<'static> {
     let latency = Duration::from_millis(latency_ms);
     let mut simulation = Builder::new()
@@ -86,7 +83,7 @@ fn name(node: u32) -> String {
     format!("n{node}")
 }
 
-/// The replicas of a key are neighbors; which nodes they are makes no difference to the work.
+/// Places a key's replicas on consecutive nodes. Placement doesn't affect the amount of work.
 fn replica(key: u32, index: u32) -> u32 {
     (key + index) % NODES
 }

@@ -1,12 +1,10 @@
-//! The engine beside turmoil, on clusters of growing size, and walking through a long run:
-//! `cargo bench --bench engine`.
+//! Benchmarks the engine against turmoil, across cluster sizes, and when seeking in a long run: `cargo bench
+//! --bench engine`.
 //!
-//! Both simulators do the same quorum writes (`puts`), with a trace of everything on ours and
-//! none on turmoil's, and both are measured in messages a second. Turmoil moves time in steps of a
-//! millisecond and runs every host in each, so its rate depends on how long messages take: ten
-//! milliseconds are the mean of the lessons' networks, and at one millisecond, its best case, no
-//! step is without a message. At the end both run in turn, several times over, and a line for each
-//! latency gives their medians and the ratio: a machine that is busy for a while slows both.
+//! Both simulators run the same quorum writes (`puts`), measured in messages per second. Ours records a full
+//! trace; turmoil records none. Turmoil runs every host on each 1 ms tick, so its rate depends on latency: 10
+//! ms is the mean in the lessons, and 1 ms is its best case, with a message on every tick. The final
+//! comparison alternates between the two, so machine load affects both equally.
 
 mod hosts;
 mod puts;
@@ -18,22 +16,21 @@ use criterion::{BatchSize, BenchmarkId, Criterion, Throughput, criterion_group};
 use puts::{Engine, MESSAGES_PER_PUT};
 use quorumscope::sim::history::{Cursor, History};
 
-/// Puts of one measured run.
+/// Puts per measured run.
 const PUTS: u32 = 2_000;
 const MESSAGES: u64 = PUTS as u64 * MESSAGES_PER_PUT;
-/// How long a message takes.
 const LATENCIES_MS: [u64; 2] = [10, 1];
-/// Sizes of clusters.
 const NODES: [u16; 3] = [5, 50, 1_000];
-/// Events of the run that is walked through.
+/// Length of the run in the seek benchmark.
 const EVENTS: u64 = 100_000;
-/// How often both simulators run for the comparison at the end.
+/// Rounds in the final comparison.
 const ROUNDS: u32 = 15;
 
 fn quorum_writes(criterion: &mut Criterion) {
     for latency in LATENCIES_MS {
         check_both(latency);
-        let mut group = criterion.benchmark_group(format!("quorum writes, {latency} ms a message"));
+        let mut group =
+            criterion.benchmark_group(format!("quorum writes, {latency} ms per message"));
         group.throughput(Throughput::Elements(MESSAGES));
         group.bench_function("engine", |bencher| {
             let make = || Engine::new(5, latency);
@@ -65,7 +62,7 @@ fn seek(criterion: &mut Criterion) {
     for nodes in NODES {
         let mut history = history(nodes, LATENCIES_MS[0]);
         let end = history.edge();
-        assert!(end >= Cursor(EVENTS), "a run of {nodes} nodes has no room for {EVENTS} events");
+        assert!(end >= Cursor(EVENTS), "a run of {nodes} nodes can't hold {EVENTS} events");
         for (name, to) in [("one event back", end.0 - 1), ("the middle", end.0 / 2)] {
             let id = BenchmarkId::new(name, nodes);
             group.bench_function(id, |bencher| {
@@ -76,8 +73,7 @@ fn seek(criterion: &mut Criterion) {
     group.finish();
 }
 
-/// A run of at least [`EVENTS`] events that can be walked in both directions, or of as many as a run
-/// of so many nodes has room for.
+/// Builds a history of at least [`EVENTS`] events, stopping early if it fills up.
 fn history(nodes: u16, latency_ms: u64) -> History {
     let mut history = History::new(&puts::setup(nodes, latency_ms));
     let mut requests = puts::Requests::new(history.world());
@@ -104,7 +100,7 @@ fn there_and_back(history: &mut History, to: Cursor, end: Cursor) {
     history.seek(end);
 }
 
-/// Sees to it that both do what is counted: six messages a put, in four latencies.
+/// Checks that both simulators do the expected work: six messages and four hops per put.
 fn check_both(latency_ms: u64) {
     let engine = run_engine(Engine::new(5, latency_ms));
     assert_eq!(engine.delivered(), MESSAGES);
@@ -113,7 +109,7 @@ fn check_both(latency_ms: u64) {
     assert!(simulation.elapsed().as_millis().abs_diff(expected) <= 4);
 }
 
-/// Runs both in turn, and prints the medians of their message rates, and of the ratio.
+/// Alternates between the simulators and prints their median rates and the median ratio.
 fn compare(latency_ms: u64) {
     let timed = |run: &mut dyn FnMut()| {
         let start = Instant::now();
@@ -129,7 +125,7 @@ fn compare(latency_ms: u64) {
         rows.push((rate(ours), rate(theirs), theirs.as_secs_f64() / ours.as_secs_f64()));
     }
     println!(
-        "quorum writes, {latency_ms} ms a message, medians of {ROUNDS}: \
+        "quorum writes, {latency_ms} ms per message, medians of {ROUNDS}: \
          engine {:.0} messages/s, turmoil {:.0} messages/s, ratio {:.1}",
         median(rows.iter().map(|row| row.0)),
         median(rows.iter().map(|row| row.1)),

@@ -1,6 +1,5 @@
-//! The work that is measured: quorum writes, one after the other, by one client. The client asks
-//! a random one of the key's three replicas, so that a put is always six messages: the request,
-//! two copies, two acknowledgements and the reply.
+//! The workload: sequential quorum writes from one client. The coordinator is a random replica of the key, so
+//! a put always takes six messages: the request, two copies, two acknowledgements and the reply.
 
 use std::rc::Rc;
 
@@ -18,16 +17,12 @@ use quorumscope::time::SimDuration;
 use rand_core::RngCore;
 use rand_pcg::Pcg32;
 
-/// Messages of one put.
 pub const MESSAGES_PER_PUT: u64 = 6;
-/// Keys that are written.
 pub const KEYS: u32 = 64;
-/// Replicas of a key.
 pub const REPLICAS: u32 = 3;
-/// What is written.
 pub const VALUE: &str = "sixteen letters.";
 
-/// The same draws for both simulators: a key, and which of its replicas coordinates.
+/// Random choices of key and coordinator, identical for both simulators.
 pub struct Draws(Pcg32);
 
 impl Draws {
@@ -44,13 +39,12 @@ impl Draws {
     }
 }
 
-/// A key with its replicas.
 struct Target {
     key: Rc<str>,
     replicas: Vec<NodeId>,
 }
 
-/// What the client will ask for.
+/// A generator of client requests.
 pub struct Requests {
     draws: Draws,
     targets: Vec<Target>,
@@ -87,7 +81,7 @@ impl Requests {
     }
 }
 
-/// A cluster of so many nodes and the policy of the paper, where every message takes so long.
+/// Returns a cluster with the Dynamo paper's policy and a fixed latency.
 pub fn setup(nodes: u16, latency_ms: u64) -> Setup {
     let name = |prefix: &str, number: u32| Rc::from(format!("{prefix}{number}"));
     let nodes = (0..u32::from(nodes)).map(|node| name("n", node)).collect();
@@ -107,7 +101,7 @@ pub fn setup(nodes: u16, latency_ms: u64) -> Setup {
     Setup { seed: 1, names, policy, leader: None, preference: Vec::new(), network: Some(network) }
 }
 
-/// A world that is driven directly, with a trace that keeps everything.
+/// A world driven directly, with a full trace.
 pub struct Engine {
     world: World,
     trace: Trace,
@@ -121,7 +115,7 @@ impl Engine {
         Self { world, trace: Trace::new(), requests }
     }
 
-    /// Puts so many times, each time when the reply to the last has come.
+    /// Makes `puts` writes, waiting for each reply before sending the next.
     pub fn run(&mut self, puts: u64) {
         for _ in 0..puts {
             let command = Rc::new(self.requests.next());
@@ -132,7 +126,7 @@ impl Engine {
         }
     }
 
-    /// Messages that have arrived.
+    /// Counts the delivered messages.
     pub fn delivered(&self) -> u64 {
         let events = self.trace.events().iter();
         events.filter(|event| matches!(event.kind, TraceKind::Delivered(_))).count() as u64

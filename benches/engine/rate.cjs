@@ -1,11 +1,11 @@
-// Prints how many messages a second the engine delivers as wasm: the median of some rounds. Its
-// argument is the module that wasm-bindgen wrote for `examples/engine_rate.rs`.
+// Prints the wasm engine's median throughput in messages per second. The argument is the wasm-bindgen module
+// for `examples/engine_rate.rs`.
 const { messages } = require(process.argv[2]);
 
 const PUTS = 2_000;
 const ROUNDS = 15;
 const rates = [];
-// The first rounds, in which the browser's compiler warms up, do not count.
+// Negative rounds warm up the JIT and aren't counted.
 for (let round = -ROUNDS; round < ROUNDS; round += 1) {
   const start = performance.now();
   const delivered = messages(PUTS);

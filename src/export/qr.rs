@@ -1,28 +1,28 @@
-//! A link as a QR code, which a phone reads off a wall.
+//! QR codes for sharing a link from a projector.
 
 use qrcodegen::{QrCode, QrCodeEcc, QrSegment, Version};
 use std::fmt::Write;
 
-/// The largest code that is made: with its margin 145 squares a side, which are four pixels each on the
-/// smallest projector. A phone in the back row reads no smaller ones.
+/// The largest version we generate: 145 modules per side including the margin, or four pixels each on the
+/// smallest projector. Phones in the back row can't scan anything finer.
 const VERSION_MAX: u8 = 30;
-/// Light squares that the standard asks for around a code.
+/// The quiet zone required by the standard, in modules.
 const MARGIN: i32 = 4;
 
-/// A QR code, to be drawn dark on light in units of its squares.
+/// A QR code, drawn dark on light. One unit is one module (square).
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct QrPicture {
-    /// How many squares it is wide and high, with its margin.
+    /// Width and height, including the margin.
     pub side: i32,
-    /// An SVG path around all dark squares.
+    /// An SVG path covering the dark modules.
     pub dark: String,
 }
 
-/// The code of a link; nothing where it would have more squares than can be read from afar.
+/// Encodes a link. Returns `None` if the code would be too dense to scan from a distance.
 #[must_use]
 pub fn qr(link: &str) -> Option<QrPicture> {
     let segments = QrSegment::make_segments(link);
-    // Where a code of this size has room for more correction than the least, it gets that.
+    // Raise the error correction level if that doesn't enlarge the code.
     let code = QrCode::encode_segments_advanced(
         &segments,
         QrCodeEcc::Low,
@@ -35,7 +35,7 @@ pub fn qr(link: &str) -> Option<QrPicture> {
     Some(QrPicture { side: code.size() + 2 * MARGIN, dark: dark_squares(&code) })
 }
 
-/// The dark squares as one path, each row of neighbors a rectangle.
+/// Builds a path with one rectangle per horizontal run of dark modules.
 fn dark_squares(code: &QrCode) -> String {
     let mut path = String::new();
     for y in 0..code.size() {
@@ -56,14 +56,14 @@ fn dark_squares(code: &QrCode) -> String {
 mod tests {
     use super::*;
 
-    /// How many squares a path makes dark.
+    /// Counts the dark modules.
     fn area(picture: &QrPicture) -> i32 {
         let widths = picture.dark.split('h').skip(1).step_by(2);
         widths.map(|rest| rest.split('v').next().unwrap_or("").parse::<i32>().unwrap_or(0)).sum()
     }
 
     #[test]
-    fn a_code_has_the_squares_that_the_encoder_made_dark() {
+    fn path_matches_the_encoded_modules() {
         let link = "https://example.org/#at=7&run={}";
         let picture = qr(link).expect("a short link fits");
         let code = QrCode::encode_text(link, QrCodeEcc::Low).expect("a short link fits");
@@ -74,7 +74,7 @@ mod tests {
     }
 
     #[test]
-    fn a_link_that_nobody_could_read_from_afar_has_no_code() {
+    fn rejects_links_too_long_to_scan() {
         assert_eq!(qr(&"a".repeat(1_732)).map(|picture| picture.side), Some(145));
         assert_eq!(qr(&"a".repeat(1_733)), None);
     }

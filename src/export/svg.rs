@@ -1,5 +1,4 @@
-//! The stage as SVG text that needs nothing else: for export, and for tests that compare pictures.
-//! The same scene is the same text, byte for byte.
+//! Standalone SVG of the stage, for export and snapshot tests. Equal scenes give identical bytes.
 
 use crate::scene::{
     Arc, ArcPart, FlightGlyph, FlightPath, FlightRole, FlightShape, FlightStatus, KeyMark, Label,
@@ -10,7 +9,7 @@ use std::fmt::Write;
 
 const STYLE: &str = include_str!("svg.css");
 
-/// The stage of a scene as a picture of its own.
+/// Renders the scene's stage as an SVG document.
 #[must_use]
 pub fn svg(scene: &Scene) -> String {
     let stage = &scene.stage;
@@ -208,7 +207,7 @@ const fn role(role: FlightRole) -> &'static str {
     }
 }
 
-/// Text as it may stand in XML.
+/// Escapes text for XML.
 fn escape(text: &str) -> String {
     let mut out = String::with_capacity(text.len());
     for letter in text.chars() {
@@ -217,7 +216,7 @@ fn escape(text: &str) -> String {
             '<' => out.push_str("&lt;"),
             '>' => out.push_str("&gt;"),
             '"' => out.push_str("&quot;"),
-            // Control characters have no place in XML.
+            // XML forbids most control characters.
             letter if letter.is_control() => out.push(' '),
             letter => out.push(letter),
         }

@@ -1,5 +1,5 @@
-//! Scenes one after the other: what did not change since the one before is shared with it. When
-//! only time has passed, only the messages on their way are placed anew.
+//! Builds scenes incrementally, sharing unchanged parts with the previous scene. If only the time changed,
+//! only in-flight messages are repositioned.
 
 use super::client_card::ClientCards;
 use super::flights::{Prepared, Preparing, covers_ring_words, is_crowd, make_room, pill_font};
@@ -28,10 +28,10 @@ use crate::sim::world::{Health, World};
 use crate::time::SimTime;
 use std::rc::Rc;
 
-/// Lines of the account in one scene.
+/// Maximum number of log lines in a scene.
 const LINES_MAX: usize = 300;
 
-/// Makes scenes of one run.
+/// Cached scene parts for one run.
 #[derive(Debug, Default)]
 pub struct SceneCache {
     index: Option<TraceIndex>,
@@ -39,7 +39,7 @@ pub struct SceneCache {
     ring: Option<(BandKey, RingDrawing)>,
     timeline: Option<(TimelineKey, Rc<Timeline>)>,
     step: Option<StepPicture>,
-    /// The messages of the scene before: they are its own as long as only their places change.
+    /// The previous scene's messages, reused while only their positions change.
     flights: Option<Rc<[FlightGlyph]>>,
 }
 
@@ -67,27 +67,27 @@ struct BandKey {
     down: Vec<NodeId>,
 }
 
-/// What stays as it is until the next step, or until the user looks at something else.
+/// The parts that stay valid until the next step or a change of selection.
 #[derive(Debug)]
 struct StepPicture {
     branch: BranchId,
     cursor: Cursor,
     edge: Cursor,
     selection: Selection,
-    /// When a belief changes though nothing happens.
+    /// When this expires without a new event, for example because a suspicion ends.
     until: Option<SimTime>,
     prepared: Vec<Prepared>,
     scene: Scene,
 }
 
-/// The scene of a view, made from nothing.
+/// Builds a scene from scratch.
 #[must_use]
 pub fn scene(view: &View<'_>) -> Scene {
     SceneCache::default().scene(view)
 }
 
 impl SceneCache {
-    /// The scene of a view of the run that this cache was made for.
+    /// Builds a scene. Every call must pass a view of the same run.
     pub fn scene(&mut self, view: &View<'_>) -> Scene {
         if !self.step.as_ref().is_some_and(|step| step.holds(view)) {
             let step = self.make_step(view);
@@ -125,7 +125,8 @@ impl SceneCache {
         scene
     }
 
-    /// Those lost a moment ago, each with the time of its loss: they fade with time alone.
+    /// Returns recently lost messages and when they were lost. They fade between steps, so they aren't
+    /// cached.
     fn lost(&self, view: &View<'_>) -> Vec<(Prepared, SimTime)> {
         let (Some(index), Some((_, layout))) = (&self.index, &self.layout) else {
             return Vec::new();
@@ -210,10 +211,10 @@ impl SceneCache {
         StepPicture::new(view, changes.into_iter().flatten().min(), prepared, scene)
     }
 
-    /// The index of all that has happened.
+    /// Takes the index out of the cache and brings it up to date.
     fn take_index(&mut self, history: &History) -> TraceIndex {
         let mut index = match self.index.take() {
-            Some(index) if !index.is_of_another(history) => index,
+            Some(index) if !index.is_for_other_branch(history) => index,
             _ => TraceIndex::new(history),
         };
         index.extend(history);
@@ -271,8 +272,7 @@ impl SceneCache {
         }
     }
 
-    /// The timeline depends on more than the step: on the page where the playhead stands, and on what
-    /// was zoomed to.
+    /// Returns the timeline. It's cached separately because it also depends on the playhead and the zoom.
     fn timeline(&mut self, index: &TraceIndex, view: &View<'_>) -> Rc<Timeline> {
         let drawing = TimelineDrawing::new(index, view);
         match &self.timeline {
@@ -285,20 +285,20 @@ impl SceneCache {
         }
     }
 
-    /// The time of the run as the timeline folds it.
+    /// Returns the run's time axis, with idle periods compressed.
     pub fn folded_time(&mut self, view: &View<'_>) -> FoldedTime<'_> {
         let index = self.take_index(view.history);
         let activity = self.index.insert(index).activity(view.selection.show_background);
         activity.folded_time(view.history.edge_world().now())
     }
 
-    /// When a request was made, and when the last happened that belongs to it.
+    /// Returns the times of a request's first and last events.
     pub fn times_of(&mut self, history: &History, request: u32) -> Option<(SimTime, SimTime)> {
         let index = self.take_index(history);
         times_of(self.index.insert(index), history, request)
     }
 
-    /// Takes over from the scene before what is equal, so that it compares by pointer.
+    /// Reuses equal parts of the previous scene, so they can be compared by pointer.
     fn share(&self, mut scene: Scene) -> Scene {
         let Some(before) = self.step.as_ref().map(|step| &step.scene) else { return scene };
         share_list(&mut scene.stage.nodes, &before.stage.nodes);
@@ -376,14 +376,13 @@ fn share_some<T: PartialEq>(new: &mut Option<Rc<T>>, old: &Option<Rc<T>>) {
     }
 }
 
-/// The request in the inspector, with what it missed.
 fn request(index: &TraceIndex, world: &World, request_view: &RequestView<'_>) -> Rc<RequestPanel> {
     let panel = request_view.panel(world);
     let stale = stale_read(index, world, OpId(panel.op));
     Rc::new(RequestPanel { stale, ..panel })
 }
 
-/// The key of this name; one that nobody has used has its place on the ring already.
+/// Looks up a key by name. An unused key still gets a ring position.
 pub(super) fn find_key(world: &World, name: &str) -> Key {
     let unused = || Key { id: KeyId(u32::MAX), position: world.names().position_of(name) };
     world.names().find_key(name).unwrap_or_else(unused)
@@ -393,7 +392,7 @@ fn next_trial(world: &World, time: SimTime) -> Option<SimTime> {
     world.hosts().iter().filter_map(|host| host.node.failure_detector().next_trial(time)).min()
 }
 
-/// All that happened in a run up to where it stands, in sentences.
+/// Returns the full log up to the cursor.
 #[must_use]
 pub fn whole_account(history: &History) -> Vec<LogLine> {
     let mut index = TraceIndex::new(history);
@@ -403,7 +402,7 @@ pub fn whole_account(history: &History) -> Vec<LogLine> {
     index.lines
 }
 
-/// The last lines that are wanted: single messages would else push out what they came from.
+/// Returns the latest log lines. Filters before truncating, so hidden details don't push out other lines.
 fn account(index: &TraceIndex, history: &History, has_details: bool) -> Vec<LogLine> {
     let happened = history.world().trace_length();
     let lines = if has_details { &index.lines } else { &index.steps };

@@ -1,5 +1,5 @@
-//! What is on a client's card: its name, the result of its last request with its cart, and why it ended
-//! so. It stays until the next request.
+//! The content of a client's card: its name and the result of its last request, with the cart or the reason
+//! for failure.
 
 mod drawing;
 
@@ -23,31 +23,30 @@ use crate::text::page::{self, ClientResult, Texts};
 use crate::time::{SimDuration, SimTime};
 use std::rc::Rc;
 
-/// What the clients' cards are made of.
 pub struct ClientCards<'a> {
     pub index: &'a TraceIndex,
     pub world: &'a World,
     pub layout: &'a Layout,
     pub now: SimTime,
-    /// The key on the ring, of whose versions there are letters.
+    /// The selected key. Only its versions have letters.
     pub key: KeyId,
     pub live: &'a LiveVersions,
     pub trace: &'a [TraceEvent],
-    /// The acknowledged writes of that key that no node has any more.
+    /// Acknowledged writes of that key that no node holds anymore.
     pub lost: &'a [LostWrite],
 }
 
-/// For so long a failure is shown even where the next request begins at once: 1.3 s at the common speed.
+/// Minimum time a failure stays visible, even if another request starts: 1.3 s at normal speed.
 const FAILURE: SimDuration = SimDuration::from_ms(13);
 
-/// Returns until when the failure of a client's last request is shown.
+/// Returns the end of a failed request's minimum display time.
 fn failure_until(index: &TraceIndex, ended: Ended) -> Option<SimTime> {
     let has_failed = ended.outcome != Outcome::Ok || index.stale.contains_key(&ended.op);
     let at = index.ledger.get(ended.op)?.completed_at.filter(|_| has_failed)?;
     Some(at + FAILURE)
 }
 
-/// Returns when the next of these failures makes room for the request that has begun since.
+/// Returns the next time a card switches from a failure to a pending request.
 #[must_use]
 pub fn next_change(index: &TraceIndex, world: &World, time: SimTime) -> Option<SimTime> {
     let waiting = world.clients().iter().filter(|client| !client.pending.is_empty());
@@ -55,24 +54,22 @@ pub fn next_change(index: &TraceIndex, world: &World, time: SimTime) -> Option<S
     until.filter(|until| *until > time).min()
 }
 
-/// What a card says.
-struct Said {
+struct CardText {
     result: Texts,
     why: Texts,
-    /// What it wrote or read. A reason takes its place.
+    /// The values written or read. Hidden if `why` is set.
     carts: Vec<HeldValue>,
     tone: CardTone,
 }
 
 impl ClientCards<'_> {
-    /// Returns what a client's card shows that it does.
     #[must_use]
     pub fn activity(&self, client: &Client) -> Activity {
         let ended = client.ended.filter(|_| self.shows_failure(client));
         ended.map_or_else(|| activity(self.index, client), |ended| activity_of(self.index, ended))
     }
 
-    /// Whether the last failure is still shown, though the next request has begun.
+    /// Returns true if the last request failed less than [`FAILURE`] ago.
     fn shows_failure(&self, client: &Client) -> bool {
         let until = client.ended.and_then(|ended| failure_until(self.index, ended));
         until.is_some_and(|until| self.now < until)
@@ -81,23 +78,23 @@ impl ClientCards<'_> {
     /// Returns the marks of a client's card, and its tone.
     #[must_use]
     pub fn draw(&self, client: &Client, activity: Activity, area: Area) -> (Vec<Mark>, CardTone) {
-        let said = self.said(client, activity);
+        let content = self.content(client, activity);
         let name = self.world.names().client(client.id);
         let can_merge = client.held.values().any(|held| held.siblings.len() > 1);
-        (drawing::marks(self.layout, area, name, &said, client.skew_us, can_merge), said.tone)
+        (drawing::marks(self.layout, area, name, &content, client.skew_us, can_merge), content.tone)
     }
 
-    fn said(&self, client: &Client, activity: Activity) -> Said {
+    fn content(&self, client: &Client, activity: Activity) -> CardText {
         if let Some((_, pending)) = client.pending.last_key_value()
             && !self.shows_failure(client)
         {
             let waiting = ClientResult::Waiting(request_kind(pending.kind));
             let result = page::client_result(&waiting, self.world.names().node(pending.asked));
             let carts = self.written(pending.request.op).into_iter().collect();
-            return Said { carts, ..Said::of(result, CardTone::Active) };
+            return CardText { carts, ..CardText::of(result, CardTone::Active) };
         }
         let Some(ended) = client.ended else {
-            return Said::of(page::client_result(&ClientResult::Idle, ""), CardTone::Idle);
+            return CardText::of(page::client_result(&ClientResult::Idle, ""), CardTone::Idle);
         };
         let (kind, outcome) = (request_kind(ended.kind), super::messages::outcome(ended.outcome));
         if activity == Activity::Stale {
@@ -119,7 +116,7 @@ impl ClientCards<'_> {
         };
         let what = cart.as_ref().map_or(self.world.names().key(ended.key), |cart| &cart.text);
         let result = page::client_result(&result, what);
-        Said {
+        CardText {
             result,
             why: self.why(ended, kind, outcome),
             carts: cart.into_iter().collect(),
@@ -134,18 +131,18 @@ impl ClientCards<'_> {
         client.held.get(&ended.key).map(|held| live.values(&held.siblings)).unwrap_or_default()
     }
 
-    fn found(&self, client: &Client, ended: Ended) -> Said {
+    fn found(&self, client: &Client, ended: Ended) -> CardText {
         let mut carts = self.read(client, ended);
         if carts.iter().all(|cart| cart.tombstone) {
             carts.clear();
         }
         let result = page::client_result(&ClientResult::Found(carts.len()), "");
         let tone = if carts.len() > 1 { CardTone::Warning } else { CardTone::Good };
-        Said { carts, ..Said::of(result, tone) }
+        CardText { carts, ..CardText::of(result, tone) }
     }
 
-    /// Says which items of whose write a stale read lacks.
-    fn stale(&self, client: &Client, ended: Ended) -> Said {
+    /// Describes a stale read: the items it missed and who wrote them.
+    fn stale(&self, client: &Client, ended: Ended) -> CardText {
         let read = self.read(client, ended);
         let why = self.index.stale.get(&ended.op).and_then(|stale| {
             let write = stale.missed.write;
@@ -163,7 +160,7 @@ impl ClientCards<'_> {
             ClientResult::Stale
         };
         let result = page::client_result(&result, &answered.join(", "));
-        Said { why: why.unwrap_or_default(), ..Said::of(result, CardTone::Warning) }
+        CardText { why: why.unwrap_or_default(), ..CardText::of(result, CardTone::Warning) }
     }
 
     /// Returns the cart that a put wrote.
@@ -174,7 +171,7 @@ impl ClientCards<'_> {
         Some(HeldValue { text, items: items(value), letter, tombstone: false })
     }
 
-    /// Why a request ended so.
+    /// Explains why a request failed.
     fn why(&self, ended: Ended, kind: RequestKind, outcome: RequestOutcome) -> Texts {
         let coordinator = Coordinator::of(self.index, self.trace, ended.op);
         let Some(Coordinator { node, gauge, .. }) = coordinator else {
@@ -200,7 +197,7 @@ impl ClientCards<'_> {
     }
 }
 
-impl Said {
+impl CardText {
     const fn of(result: Texts, tone: CardTone) -> Self {
         Self { result, why: Vec::new(), carts: Vec::new(), tone }
     }

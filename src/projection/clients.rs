@@ -1,4 +1,4 @@
-//! The clients' cards: each speaks of the key in its own client's field.
+//! Client panels. Each one shows the key entered for that client.
 
 use super::cache::find_key;
 use super::clocks::clock;
@@ -15,7 +15,6 @@ use crate::sim::world::World;
 use crate::text::log;
 use std::rc::Rc;
 
-/// One card a client.
 #[must_use]
 pub fn clients(index: &TraceIndex, world: &World, selection: &Selection) -> Vec<Rc<ClientPanel>> {
     let card = |client: &Rc<Client>| Rc::new(card(index, world, selection, client));
@@ -46,8 +45,8 @@ fn card(index: &TraceIndex, world: &World, selection: &Selection, client: &Clien
     }
 }
 
-/// What a put replaces whose client holds this. A put without a context is blind, whatever its
-/// client has seen.
+/// Determines what the client's next put would overwrite. A put without a context is blind, even after a
+/// read.
 fn replaces(world: &World, held: Option<&Record>, is_blind: bool) -> Replaces {
     let seen = || {
         let siblings = held.into_iter().flat_map(|held| &held.siblings);

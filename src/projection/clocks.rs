@@ -1,5 +1,4 @@
-//! Clocks and time-stamps as cards show them: what the engine knows of a version, with names and
-//! colors.
+//! Vector clocks and timestamps, with names and colors for display.
 
 use super::ring::color;
 use crate::dynamo::clock::{Actor, VectorClock};
@@ -9,13 +8,12 @@ use crate::scene::{ClockEntry, Order, VersionClock};
 use crate::sim::names::Names;
 use crate::sim::world::World;
 
-/// A clock with names and colors.
 #[must_use]
 pub fn clock(names: &Names, clock: &VectorClock) -> Vec<ClockEntry> {
     clock.entries().iter().map(|entry| clock_entry(names, entry.actor, entry.counter)).collect()
 }
 
-/// How versions are told apart now.
+/// Returns how the current policy orders versions.
 #[must_use]
 pub fn order(world: &World) -> Order {
     let policy = &world.cluster().policy;
@@ -28,8 +26,7 @@ pub fn order(world: &World) -> Order {
     }
 }
 
-/// What a version's writer had seen, and its own event: one list where that says exactly this, and
-/// else the event apart from the past.
+/// Returns a version's clock. The dot is listed separately unless it directly follows the context.
 #[must_use]
 pub fn version_clock(names: &Names, version: &Version) -> VersionClock {
     let Some(dot) = version.dot.filter(|_| !version.is_contiguous()) else {
@@ -43,13 +40,13 @@ pub fn version_clock(names: &Names, version: &Version) -> VersionClock {
     }
 }
 
-/// A version's time-stamp, where it decides what stands.
+/// Returns a version's timestamp if versions are ordered by time or arrival.
 #[must_use]
 pub fn time_stamp(world: &World, version: &Version) -> Option<i64> {
     matches!(order(world), Order::Time | Order::Arrival).then_some(version.timestamp_us)
 }
 
-/// An entry of a clock with its name and color.
+/// Returns a clock entry with its actor's name and color.
 #[must_use]
 pub fn clock_entry(names: &Names, actor: Actor, counter: u64) -> ClockEntry {
     let color = match actor {

@@ -1,13 +1,13 @@
-//! Messages on their way. What does not change while only time passes (ends, labels) is prepared
-//! once a step; a frame is then a little arithmetic a message.
+//! In-flight messages. Routes and labels are prepared once per step, so each frame only has to interpolate
+//! positions.
 
 use super::layout::Layout;
 use super::live_versions::LiveVersions;
 use super::messages::{label, role};
+use super::route::{Route, area};
 use super::trace_index::TraceIndex;
 use super::typeset::Font;
 use super::view::Selection;
-use super::way::{Way, area};
 use crate::dynamo::ids::Endpoint;
 use crate::dynamo::message::Message;
 use crate::scene::{
@@ -23,22 +23,22 @@ use crate::time::{SimDuration, SimTime};
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-/// For how long the place of a loss is shown.
+/// How long the cross for a lost message stays visible.
 pub const CROSS: SimDuration = SimDuration::from_ms(15);
-/// The letters of a pill, its height and the air at its ends, in CSS pixels at ordinary letters.
+/// A pill's font size, height and horizontal padding, in unscaled CSS pixels.
 const LETTERS: f64 = 12.0;
 const PILL_HEIGHT: f64 = 24.0;
-const PILL_AIR: f64 = 9.0;
-/// The versions that a pill names at most.
+const PILL_PADDING: f64 = 9.0;
+/// Maximum number of version letters on a pill.
 const VERSIONS_MAX: usize = 4;
-/// With more messages than these no pill could be read.
+/// Above this many messages, pills become unreadable.
 const PILLS_MAX: usize = 80;
-/// Messages that are held back on one link stand so far apart, in thousandths of the way.
+/// Spacing between held messages on a link, in thousandths of the route.
 const QUEUE: u16 = 130;
-/// Those behind so many others stand at one place.
+/// Messages beyond this queue position are stacked.
 const QUEUE_MAX: u16 = 3;
 
-/// A message, ready to be placed.
+/// A message with its route and label computed.
 #[derive(Clone, Debug)]
 pub struct Prepared {
     flight: Rc<sim::Flight>,
@@ -47,9 +47,9 @@ pub struct Prepared {
     label: FlightLabel,
     versions: Vec<VersionLetter>,
     role: FlightRole,
-    way: Way,
+    route: Route,
     cards: [Area; 2],
-    /// The longest part of its way on which its pill covers nothing.
+    /// The longest part of the route where the pill overlaps nothing.
     clear: Option<(f64, f64)>,
     status: FlightStatus,
     behind: u16,
@@ -57,18 +57,17 @@ pub struct Prepared {
     pill: (i32, i32),
 }
 
-/// What messages are prepared with.
 pub struct Preparing<'a> {
     pub index: &'a TraceIndex,
     pub names: &'a Names,
     pub layout: &'a Layout,
-    /// What no pill may cover.
+    /// Areas that pills must not cover.
     pub obstacles: &'a [Area],
     pub live: &'a LiveVersions,
 }
 
 impl Preparing<'_> {
-    /// The messages that are on their way or held back at the cursor.
+    /// Prepares the messages that are in flight, held or unread at the cursor.
     #[must_use]
     pub fn all(&self, history: &History, selection: &Selection) -> Vec<Prepared> {
         let world = history.world();
@@ -90,22 +89,21 @@ impl Preparing<'_> {
             )
             .collect();
         let mut queues: BTreeMap<(Endpoint, Endpoint), u16> = BTreeMap::new();
-        for this in prepared.iter_mut().filter(|one| one.stands()) {
+        for this in prepared.iter_mut().filter(|one| one.is_stopped()) {
             let ends = (this.flight.envelope.from, this.flight.envelope.to);
             let queue = queues.entry(ends).or_default();
             this.behind = *queue;
             *queue = (*queue + 1).min(QUEUE_MAX);
         }
-        // Of a crowd no pill could be read.
+        // Skip this if there are too many messages to draw pills.
         if prepared.len() <= PILLS_MAX {
             for this in &mut prepared {
-                this.clear = this.way.clear_part(this.pill, self.layout.stage(), self.obstacles);
+                this.clear = this.route.clear_part(this.pill, self.layout.stage(), self.obstacles);
             }
         }
         prepared
     }
 
-    /// A message.
     #[must_use]
     pub fn one(&self, flight: &Rc<sim::Flight>, status: FlightStatus) -> Prepared {
         let envelope = &flight.envelope;
@@ -124,7 +122,7 @@ impl Preparing<'_> {
             to: Rc::clone(self.names.endpoint(envelope.to)),
             label,
             role: role(&envelope.message),
-            way: Way::between(self.layout, envelope.from, envelope.to),
+            route: Route::between(self.layout, envelope.from, envelope.to),
             cards: [envelope.from, envelope.to].map(|end| area(self.layout, end)),
             status,
             behind: 0,
@@ -147,7 +145,7 @@ impl Preparing<'_> {
         letters
     }
 
-    /// Messages that were lost a moment before this time, each with the time of its loss.
+    /// Returns the messages lost shortly before `time`, and when each was lost.
     #[must_use]
     pub fn lost(
         &self,
@@ -178,13 +176,12 @@ fn is_shown(flight: &sim::Flight, selection: &Selection) -> bool {
 }
 
 impl Prepared {
-    /// Where the message is at this time.
     #[must_use]
     pub fn place(&self, time: SimTime) -> Point {
-        self.way.at(self.part(time)).point()
+        self.route.at(self.part(time)).point()
     }
 
-    /// How much of its way is behind it. What is held back waits where its pill can be read.
+    /// Returns the fraction of the route traveled. Held messages stop where their pill is readable.
     fn part(&self, time: SimTime) -> f64 {
         let gone = self.flight.gone_at(time).saturating_sub(self.behind * QUEUE);
         let part = f64::from(gone) / 1_000.0;
@@ -194,7 +191,6 @@ impl Prepared {
         }
     }
 
-    /// The message, wherever it is.
     #[must_use]
     pub fn flight(&self, selected: Option<u64>) -> FlightGlyph {
         FlightGlyph {
@@ -215,12 +211,12 @@ impl Prepared {
         Area::around(place, self.pill.0, self.pill.1)
     }
 
-    /// True while it stands still, and others may stand behind it.
-    fn stands(&self) -> bool {
+    /// Returns true if the message is stopped, so others may queue behind it.
+    fn is_stopped(&self) -> bool {
         self.flight.ends_at.is_none() || self.status == FlightStatus::Waiting
     }
 
-    /// Whether it will arrive, or can be made to.
+    /// Returns true if the message can still be delivered.
     #[must_use]
     pub fn is_in_flight(&self) -> bool {
         self.status.is_in_flight()
@@ -232,23 +228,22 @@ impl Prepared {
         self.flight.envelope.from == self.flight.envelope.to
     }
 
-    /// The line that it moves along.
+    /// Returns the line the message travels along.
     #[must_use]
     pub fn flight_path(&self) -> FlightPath {
-        let (from, to) = (self.way.from.point(), self.way.to.point());
+        let (from, to) = (self.route.from.point(), self.route.to.point());
         let ends = [self.cards[0].nearest(from), self.cards[1].nearest(to)];
         FlightPath { id: self.flight.id.0, from, to, ends, role: self.role }
     }
 }
 
-/// Whether there are too many messages for pills.
+/// Returns true if there are too many messages to draw pills.
 #[must_use]
 pub fn is_crowd(flights: &[FlightGlyph]) -> bool {
     flights.len() > PILLS_MAX
 }
 
-/// Gives each message a shape that leaves room for cards and for the others. The one in the inspector keeps
-/// its pill.
+/// Shrinks messages that would overlap a card or another pill. The selected message keeps its pill.
 pub fn make_room(
     flights: &mut [FlightGlyph],
     places: &[Point],
@@ -277,7 +272,7 @@ pub fn make_room(
     }
 }
 
-/// Returns true if a message is over the words in the ring. In a crowd, one nearly always is.
+/// Returns true if a message covers the ring's labels. Assumed to be true on a crowded stage.
 #[must_use]
 pub fn covers_ring_words(stage: &Stage) -> bool {
     stage.is_crowded
@@ -292,7 +287,6 @@ pub fn covers_ring_words(stage: &Stage) -> bool {
         })
 }
 
-/// The letters of the messages' pills.
 #[must_use]
 pub fn pill_font(layout: &Layout) -> Font {
     Font { size: LETTERS * layout.scale, weight: 600 }
@@ -301,11 +295,10 @@ pub fn pill_font(layout: &Layout) -> Font {
 /// Returns the width and height of a pill with this text, in tenths of a CSS pixel.
 #[must_use]
 pub fn pill_size(layout: &Layout, text: &str) -> (i32, i32) {
-    let width = pill_font(layout).width(text) + layout.units(2.0 * PILL_AIR);
+    let width = pill_font(layout).width(text) + layout.units(2.0 * PILL_PADDING);
     (width, layout.units(PILL_HEIGHT))
 }
 
-/// True of what nodes tell each other all the time.
 fn is_background(flight: &sim::Flight) -> bool {
     flight.envelope.message.kind().is_background()
 }

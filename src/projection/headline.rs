@@ -1,4 +1,4 @@
-//! Picks the headline: the line pinned since somebody acted, or else the newest step.
+//! Picks the headline: the currently pinned line, or the latest step.
 
 use super::messages::role;
 use super::node_status::reachable;
@@ -34,7 +34,7 @@ pub fn headline(index: &TraceIndex, history: &History, lost: &[LostWrite]) -> Op
     Some(Headline { text, tone: pin.tone })
 }
 
-/// Returns whose wall clock is furthest off, and by how many microseconds.
+/// Returns the node or client with the largest clock skew, and the skew in microseconds.
 fn worst_clock(world: &World) -> Option<(&str, i64)> {
     let names = world.names();
     let nodes =
@@ -43,7 +43,7 @@ fn worst_clock(world: &World) -> Option<(&str, i64)> {
     nodes.chain(clients).filter(|(_, us)| *us != 0).max_by_key(|(_, us)| us.unsigned_abs())
 }
 
-/// Explains a refusal by the number of servers that its coordinator sees up.
+/// Explains that a request was refused because its coordinator saw too few servers up.
 fn too_few_up(index: &TraceIndex, world: &World, op: OpId) -> Option<String> {
     let operation = index.operations.get(&op)?;
     let client = world.clients().get(usize::from(operation.request.client.0))?;
@@ -51,11 +51,11 @@ fn too_few_up(index: &TraceIndex, world: &World, op: OpId) -> Option<String> {
     let coordinator = world.hosts().get(usize::from(operation.coordinator?.0))?;
     let cluster = world.cluster();
     let primaries = cluster.view.ring.primaries(operation.request.key, cluster.policy.quorum.n);
-    let (needed, up) = (operation.told?.needed, reachable(world, coordinator, &primaries));
+    let (needed, up) = (operation.final_tally?.needed, reachable(world, coordinator, &primaries));
     (up < needed).then(|| log::too_few_up(operation.ask(world.names()), needed, up))
 }
 
-/// Names the fault behind a time-out that the client heard of at event `until`.
+/// Describes the fault behind the time-out that the client saw at event `until`.
 fn cause_of_time_out(
     index: &TraceIndex,
     history: &History,

@@ -1,4 +1,4 @@
-//! The labels in and around the hash ring, cleared of each other, and what no message's label may cover.
+//! Places the labels in and around the hash ring without overlaps.
 
 use super::layout::Layout;
 use super::partition::{self, Groups};
@@ -7,21 +7,19 @@ use crate::scene::{Area, KeyMark, Label, LinkMark, PartitionTag};
 use crate::sim::world::World;
 use std::rc::Rc;
 
-/// The labels of one step.
 pub struct Labels {
-    /// The key at its point; nothing where no key is shown.
     pub key: Option<Rc<KeyMark>>,
-    /// Who keeps the key, in the middle of the ring.
+    /// The list of replicas in the middle of the ring.
     pub middle: Rc<Vec<Label>>,
     pub partition: Option<PartitionTag>,
     pub links: Vec<LinkMark>,
-    /// What no message's label may cover.
+    /// Areas that message labels must not cover.
     pub obstacles: Vec<Area>,
 }
 
 impl Labels {
-    /// Arranges the labels of a step. A partition's tag takes the middle of the ring, and the key's own
-    /// labels give way to it.
+    /// Arranges the labels for one step. A partition tag takes the middle of the ring and hides any key
+    /// labels it overlaps.
     #[must_use]
     pub fn of(
         world: &World,
@@ -46,7 +44,7 @@ impl Labels {
         let words = texts.clone().count();
         let mut obstacles: Vec<Area> = texts.chain(cards).chain(numbers).chain(tag).collect();
         let links = links::marks(world, layout, &mut obstacles);
-        // The words in the ring give way to a passing message.
+        // The ring's labels aren't obstacles: they're hidden while a message passes.
         obstacles.drain(..words);
         Self { key, middle, partition, links, obstacles }
     }

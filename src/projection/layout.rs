@@ -1,7 +1,6 @@
-//! Where everything stands on a stage of this size: the hash ring in the middle, the nodes as cards around
-//! it, the clients in a strip beside them. The cards are the largest that have room for all nodes, each
-//! with two versions and a status, so that nothing moves later. Floats live here and are rounded before
-//! they leave.
+//! Stage layout: the hash ring in the middle, node cards around it, and clients in a strip beside them. Uses
+//! the largest cards that fit, reserving space for two versions and a status so nothing moves later. Floats
+//! are rounded before they reach the scene.
 
 mod clients;
 mod nodes;
@@ -11,26 +10,26 @@ use clients::Strip;
 use nodes::{CardSize, Placed};
 use std::f64::consts::TAU;
 
-/// A place in CSS pixels.
+/// A point in CSS pixels.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub struct PointF {
     pub x: f64,
     pub y: f64,
 }
 
-/// Where everything stands.
+/// The positions and sizes of everything on the stage.
 #[derive(Clone, Debug)]
 pub struct Layout {
     pub size: Size,
-    /// How large the letters of the cards are, beside ordinary ones.
+    /// Scale factor for cards and their text.
     pub scale: f64,
     /// The smallest text allowed, in CSS pixels.
     pub least_letters: f64,
     pub form: CardForm,
-    /// The nodes, by number.
+    /// Indexed by node ID.
     pub nodes: Vec<Area>,
     pub client_form: ClientForm,
-    /// The clients, by number.
+    /// Indexed by client ID.
     pub clients: Vec<Area>,
     /// Center of the ring.
     pub center: PointF,
@@ -39,22 +38,21 @@ pub struct Layout {
     pub thickness: f64,
 }
 
-/// Room between everything and the edge of the stage, in CSS pixels at ordinary letters.
+/// Margin around the stage, in unscaled CSS pixels.
 const MARGIN: f64 = 8.0;
-/// The smallest stage that is laid out.
+/// Minimum stage width and height, in tenths of a CSS pixel.
 const STAGE_MIN: i32 = 1_600;
-/// Letters grow with the stage. They have their ordinary size on a stage this large, in CSS pixels: for one
-/// reader, and for a room.
+/// Stage sizes at which the scale is 1, in CSS pixels. Text grows on larger stages.
 const ORDINARY: (f64, f64) = (740.0, 470.0);
 const ORDINARY_WITH_CONTROLS: (f64, f64) = (860.0, 470.0);
 const ORDINARY_IN_ROOM: (f64, f64) = (500.0, 340.0);
-/// How much they grow at most for one reader.
+/// Maximum scale, except when presenting.
 const SCALE_MAX: f64 = 1.6;
 /// The smallest text of a full card at scale 1, in tenths of a CSS pixel.
 const SMALLEST_LETTERS: f64 = 120.0;
 
 impl Layout {
-    /// Returns the layout of a stage for so many nodes and clients, with letters for a room or for one reader.
+    /// Lays out the stage. `is_large` selects large text for presenting.
     #[must_use]
     pub fn new(
         size: Size,
@@ -67,7 +65,7 @@ impl Layout {
         let plain =
             || Self::fit(size, (nodes, clients), is_large, StageNeeds { controls: false, ..needs });
         let mut layout = Self::fit(size, (nodes, clients), is_large, needs);
-        // A room has to read what the nodes store. The buttons can go into the side panel.
+        // The audience needs to see what the nodes store, so move the buttons to the side panel.
         if is_large && needs.controls && layout.form != CardForm::Card {
             layout = plain();
         }
@@ -88,7 +86,7 @@ impl Layout {
         };
         let grown = (f64::from(size.width) / width).min(f64::from(size.height) / height) / 10.0;
         let largest = grown.clamp(1.0, if is_large { f64::MAX } else { SCALE_MAX });
-        // A room needs large letters more than full cards.
+        // When presenting, large text matters more than full cards.
         let scale = match needs.least_letters {
             0 if is_large => largest,
             0 => 1.0,
@@ -156,31 +154,30 @@ impl Layout {
         }
     }
 
-    /// Returns the place at this turn of the ring (0 is the top, clockwise) and this distance.
+    /// Returns the point `distance` from the ring's center, `turn` turns clockwise from the top.
     #[must_use]
     pub fn at(&self, turn: f64, distance: f64) -> PointF {
         self.center.at_turn(turn, distance)
     }
 
-    /// Returns how far from the middle of the ring the key's walk runs.
+    /// Returns the radius of the arrow that shows the key's walk.
     #[must_use]
     pub fn walk_radius(&self) -> f64 {
         self.radius + self.thickness / 2.0 + 8.0 * self.scale.min(self.radius / 50.0)
     }
 
-    /// Returns the radius of the room inside the band.
+    /// Returns the band's inner radius.
     #[must_use]
-    pub fn well(&self) -> f64 {
+    pub fn inner_radius(&self) -> f64 {
         self.radius - self.thickness / 2.0
     }
 
-    /// Returns the stage as a box.
     #[must_use]
     pub const fn stage(&self) -> Area {
         Area { left: 0, top: 0, width: self.size.width, height: self.size.height }
     }
 
-    /// Returns a length of the cards in tenths of a CSS pixel; it is given in CSS pixels at ordinary letters.
+    /// Scales a length in CSS pixels and converts it to tenths.
     #[must_use]
     pub fn units(&self, length: f64) -> i32 {
         units(length, self.scale)
@@ -188,26 +185,25 @@ impl Layout {
 }
 
 impl PointF {
-    /// Returns the place, rounded to tenths of a pixel.
+    /// Rounds to tenths of a pixel.
     #[must_use]
     pub fn point(self) -> Point {
         Point { x: tenths(self.x), y: tenths(self.y) }
     }
 
-    /// Returns the place at this turn (0 is above, clockwise) and this distance from here.
+    /// Returns the point `distance` away, `turn` turns clockwise from straight up.
     #[must_use]
     pub fn at_turn(self, turn: f64, distance: f64) -> Self {
         let (sine, cosine) = sine_cosine(turn);
         Self { x: self.x + distance * sine, y: self.y - distance * cosine }
     }
 
-    /// Returns the place on the way to another.
+    /// Interpolates linearly toward `other`.
     #[must_use]
     pub fn towards(self, other: Self, part: f64) -> Self {
         Self { x: self.x + (other.x - self.x) * part, y: self.y + (other.y - self.y) * part }
     }
 
-    /// Returns how far it is to another.
     #[must_use]
     pub fn distance(self, other: Self) -> f64 {
         let (x, y) = (self.x - other.x, self.y - other.y);
@@ -221,18 +217,19 @@ impl From<Point> for PointF {
     }
 }
 
-/// Returns CSS pixels as tenths.
+/// Converts CSS pixels to tenths.
 #[must_use]
 pub fn tenths(length: f64) -> i32 {
     (length * 10.0).round() as i32
 }
 
-/// Returns CSS pixels at ordinary letters as tenths at letters of this scale.
+/// Scales a length in CSS pixels and converts it to tenths.
 fn units(length: f64, scale: f64) -> i32 {
     tenths(length * scale)
 }
 
-/// Returns sine and cosine of so many turns. The platform's own give other bits in a browser than natively.
+/// Returns the sine and cosine of an angle in turns. Uses `libm` to get identical results natively and in
+/// browsers.
 pub(super) fn sine_cosine(turn: f64) -> (f64, f64) {
     libm::sincos(turn * TAU)
 }

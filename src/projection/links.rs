@@ -1,9 +1,8 @@
-//! Links that have rules of their own, as arrows on the stage, each with a word for what becomes of its
-//! messages.
+//! Draws each link that has a fault rule as a labeled arrow.
 
 use super::flights::{pill_font, pill_size};
 use super::layout::Layout;
-use super::way::{Way, area};
+use super::route::{Route, area};
 use crate::dynamo::ids::Endpoint;
 use crate::scene::{Anchor, Area, LinkFate, LinkMark, Mark, point_attr};
 use crate::sim::faults::{LinkEffect, LinkRule};
@@ -11,18 +10,16 @@ use crate::sim::world::World;
 use crate::text::page;
 use std::rc::Rc;
 
-/// How far a link stands beside the straight line, so that the one back has room, in CSS pixels.
+/// Sideways offset that leaves room for the reverse link, in CSS pixels.
 const ASIDE: f64 = 6.0;
-/// Room between an arrow and what it joins, and the length of its head, in CSS pixels.
+/// Gap at each end of an arrow, and the length of its head, in CSS pixels.
 const GAP: f64 = 8.0;
 const HEAD: f64 = 9.0;
-/// Links that one picture has room for.
 const LINKS_MAX: usize = 40;
-/// Where along its arrow a word may stand, the best first.
+/// Candidate label positions along the arrow, best first.
 const PLACES: [f64; 11] = [0.5, 0.42, 0.58, 0.34, 0.66, 0.26, 0.74, 0.18, 0.82, 0.1, 0.9];
 
-/// Returns the links, in the order in which their first rules came. No word covers any of these boxes, and
-/// all words are added to them.
+/// Returns the link arrows in rule order. Labels avoid the areas in `taken` and are added to it.
 #[must_use]
 pub fn marks(world: &World, layout: &Layout, taken: &mut Vec<Area>) -> Vec<LinkMark> {
     let mut links: Vec<(Endpoint, Endpoint, LinkFate)> = Vec::new();
@@ -37,18 +34,18 @@ pub fn marks(world: &World, layout: &Layout, taken: &mut Vec<Area>) -> Vec<LinkM
         }
     }
     let mark = |((from, to, fate), id): ((Endpoint, Endpoint, LinkFate), u32)| {
-        let way = Way::direct(area(layout, from), area(layout, to)).aside(ASIDE, GAP);
-        let word = word(layout, fate, taken, way);
+        let route = Route::direct(area(layout, from), area(layout, to)).aside(ASIDE, GAP);
+        let word = word(layout, fate, taken, route);
         taken.extend(word.iter().filter_map(|mark| match mark {
             Mark::Box { area, .. } => Some(*area),
             _ => None,
         }));
-        LinkMark { id, fate, path: Rc::from(arrow(way)), word }
+        LinkMark { id, fate, path: Rc::from(arrow(route)), word }
     };
     links.into_iter().zip(0..).map(mark).collect()
 }
 
-/// Returns what becomes of the messages of a rule, where that is not the usual.
+/// Classifies a rule's effect. Returns `None` for normal delivery.
 fn fate(rule: &LinkRule) -> Option<LinkFate> {
     Some(match &rule.effect {
         LinkEffect::Usual => return None,
@@ -60,17 +57,17 @@ fn fate(rule: &LinkRule) -> Option<LinkFate> {
     })
 }
 
-/// The word in its box, at the first free place beside the arrow, where messages pass it; else on the arrow.
-fn word(layout: &Layout, fate: LinkFate, taken: &[Area], way: Way) -> Vec<Mark> {
+/// Places the label beside the arrow, clear of passing messages, or on the arrow if there's no room.
+fn word(layout: &Layout, fate: LinkFate, taken: &[Area], route: Route) -> Vec<Mark> {
     let (font, text) = (pill_font(layout), page::link_fate(fate));
     let (width, height) = (font.width(text) + layout.units(14.0), layout.units(21.0));
-    let (x, y) = way.direction();
+    let (x, y) = route.direction();
     let half = |size: i32| f64::from(size) / 20.0;
     let (pill_width, pill_height) = pill_size(layout, "put");
     let aside = (half(width + pill_width) * y).abs() + (half(height + pill_height) * x).abs();
     let places = [aside, -aside - 2.0 * ASIDE, 0.0]
         .into_iter()
-        .flat_map(|aside| PLACES.map(|part| way.beside(way.at(part), 0.0, aside).point()));
+        .flat_map(|aside| PLACES.map(|part| route.beside(route.at(part), 0.0, aside).point()));
     let mut boxes = places.map(|place| Area::around(place, width, height));
     let is_free = |area: &Area| {
         layout.stage().contains(*area) && !taken.iter().any(|other| other.meets(*area))
@@ -80,9 +77,9 @@ fn word(layout: &Layout, fate: LinkFate, taken: &[Area], way: Way) -> Vec<Mark> 
     vec![Mark::Box { area, corner: height / 2, role: "link-word" }, Mark::Text(label)]
 }
 
-/// A line with a head at its end.
-fn arrow(way: Way) -> String {
-    let wing = |side: f64| point_attr(way.beside(way.to, -HEAD, HEAD * 0.55 * side).point());
-    let (begin, tip) = (point_attr(way.from.point()), point_attr(way.to.point()));
+/// Returns the SVG path of an arrow.
+fn arrow(route: Route) -> String {
+    let wing = |side: f64| point_attr(route.beside(route.to, -HEAD, HEAD * 0.55 * side).point());
+    let (begin, tip) = (point_attr(route.from.point()), point_attr(route.to.point()));
     format!("M{begin}L{tip}M{}L{tip}L{}", wing(1.0), wing(-1.0))
 }

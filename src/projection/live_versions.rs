@@ -1,5 +1,4 @@
-//! The versions of a key that stand now. While there are several, each has a letter, which is the same
-//! wherever it is shown.
+//! The live versions of a key. Each sibling gets a letter that identifies it throughout the page.
 
 use super::trace_index::TraceIndex;
 use crate::check::judge::whole;
@@ -12,18 +11,16 @@ use crate::sim::world::World;
 use crate::text::log;
 use std::rc::Rc;
 
-/// The versions that stand.
 #[derive(Debug, Default)]
 pub struct LiveVersions {
     whole: Option<Rc<Record>>,
-    /// In the order in which they came to be known, where there are several.
+    /// Siblings in order of first appearance. Empty unless there are at least two.
     lettered: Vec<Rc<Version>>,
     /// The items that every stored copy has. A card with little room leaves these out first.
     common: Vec<Rc<str>>,
 }
 
 impl LiveVersions {
-    /// Returns those of a key.
     #[must_use]
     pub fn of(index: &TraceIndex, world: &World, key: Key) -> Self {
         let whole = whole(world, key);
@@ -43,20 +40,20 @@ impl LiveVersions {
         Self { whole, lettered, common }
     }
 
-    /// Returns all that stands, as one record.
+    /// Returns all live versions as one record.
     #[must_use]
     pub fn whole(&self) -> Option<&Rc<Record>> {
         self.whole.as_ref()
     }
 
-    /// Returns true if a copy lacks something of what stands.
+    /// Returns true if a copy is out of date.
     #[must_use]
     pub fn is_behind(&self, copy: Option<&Record>) -> bool {
         let is_level = |whole: &Rc<Record>| copy.is_some_and(|copy| copy.same_as(whole));
         self.whole.as_ref().is_some_and(|whole| !is_level(whole))
     }
 
-    /// Returns the letter of a version, while it stands beside others.
+    /// Returns a version's letter, if it's one of several live siblings.
     #[must_use]
     pub fn letter(&self, version: &Version) -> Option<VersionLetter> {
         let at = self.lettered.iter().position(|live| live.same_as(version))?;
@@ -77,7 +74,7 @@ impl LiveVersions {
         values
     }
 
-    /// Returns a version with the items first that tell it from the others.
+    /// Formats a version, listing its distinguishing items first.
     fn value(&self, version: &Version) -> HeldValue {
         let mut items = items(&version.value);
         let letter = self.letter(version);
@@ -90,8 +87,7 @@ impl LiveVersions {
         }
     }
 
-    /// Returns what a copy lacks of all that stands, as far as that can be named; `None` where it lacks
-    /// nothing.
+    /// Returns the items missing from a copy (possibly none), or `None` if the copy is up to date.
     #[must_use]
     pub fn missing(&self, copy: Option<&Record>) -> Option<Vec<Rc<str>>> {
         let whole = self.whole.as_ref().filter(|_| self.is_behind(copy))?;
@@ -107,7 +103,7 @@ impl LiveVersions {
     }
 }
 
-/// Returns the parts of a value that can be named.
+/// Splits a value into items for display.
 pub fn items(value: &Value) -> Vec<Rc<str>> {
     match value {
         Value::Tombstone => Vec::new(),

@@ -1,5 +1,4 @@
-//! The message inspected: what it carries, why it was sent, what becomes of it, and what can be done
-//! to it.
+//! The message inspector: payload, cause, delivery status and available actions.
 
 use super::messages::{label, why};
 use super::panels::{shared_clock, siblings};
@@ -13,7 +12,7 @@ use crate::sim::trace::{TraceEvent, TraceKind, find};
 use crate::text::log;
 use std::rc::Rc;
 
-/// What becomes of a message, or has, as it is at the cursor.
+/// Returns a message's delivery status at the cursor.
 fn message_end(
     index: &TraceIndex,
     history: &History,
@@ -46,7 +45,6 @@ fn message_end(
     }
 }
 
-/// Returns the panel of the message that is selected.
 #[must_use]
 pub fn selected(
     index: &TraceIndex,
@@ -56,13 +54,12 @@ pub fn selected(
     selection.message.and_then(|id| message(index, history, id)).map(Rc::new)
 }
 
-/// The message in the inspector.
 #[must_use]
 fn message(index: &TraceIndex, history: &History, id: u64) -> Option<MessagePanel> {
     let world = history.world();
     let track = index.track_of(id);
     let sent = track.and_then(|track| find(history.trace(), track.event));
-    // What was done to it since it was sent shows as long as it has not ended.
+    // Prefer the live message, which reflects any changes made since it was sent.
     let flight = match (world.messages().find(|flight| flight.id.0 == id), sent) {
         (Some(flight), _) | (None, Some(TraceEvent { kind: TraceKind::Sent(flight), .. })) => {
             flight
@@ -90,7 +87,7 @@ fn message(index: &TraceIndex, history: &History, id: u64) -> Option<MessagePane
     })
 }
 
-/// What a message was sent for, and where that happened.
+/// Describes the event that triggered a message.
 fn cause(trace: &[TraceEvent], names: &Names, sent: &TraceEvent) -> Option<MessageCause> {
     let event = find(trace, sent.cause?)?;
     let text = match &event.kind {

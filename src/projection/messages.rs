@@ -1,4 +1,4 @@
-//! What a message is, in a picture: its label, its role, and why it was sent.
+//! Labels, roles and explanations for messages.
 
 use super::trace_index::{RequestRecord, TraceIndex};
 use crate::dynamo::ids::{Endpoint, NodeId, OpId};
@@ -9,11 +9,11 @@ use crate::sim::names::Names;
 use crate::text::log;
 use std::rc::Rc;
 
-/// What a message is for.
+/// Returns the role that determines how a message is drawn.
 #[must_use]
 pub fn role(message: &Message) -> FlightRole {
     match message {
-        // A copy that a leaving node hands on counts as a transfer, but is drawn as a write.
+        // A copy sent by a leaving node counts as a transfer, but is drawn as a write.
         Message::ReplicaPut { purpose: Purpose::Write | Purpose::Entrust(_), replica, .. } => {
             if replica.is_stand_in() {
                 FlightRole::Hint
@@ -26,13 +26,11 @@ pub fn role(message: &Message) -> FlightRole {
     }
 }
 
-/// How the protocol's outcome is shown.
 #[must_use]
 pub const fn outcome(outcome: message::Outcome) -> RequestOutcome {
     RequestOutcome::of(outcome)
 }
 
-/// What a message's pill says.
 #[must_use]
 pub fn label(index: &TraceIndex, names: &Names, envelope: &Envelope) -> FlightLabel {
     let kind_of =
@@ -70,7 +68,7 @@ pub fn label(index: &TraceIndex, names: &Names, envelope: &Envelope) -> FlightLa
     }
 }
 
-/// What the pill of a step of an exchange says.
+/// Returns the label for an anti-entropy message.
 fn step_label(step: &ExchangeStep) -> String {
     match step {
         ExchangeStep::Ask(TreeQuestion::Hash { level, index }) => log::hash_asked(*level, *index),
@@ -82,16 +80,16 @@ fn step_label(step: &ExchangeStep) -> String {
     }
 }
 
-/// Whom the sender of a request asked before, in vain.
+/// Returns the node that the sender tried before this one.
 fn asked_before(operation: &RequestRecord, envelope: &Envelope) -> Option<NodeId> {
     let Endpoint::Node(to) = envelope.to else { return None };
     match envelope.from {
         Endpoint::Client(_) => operation.asked_before(to),
-        Endpoint::Node(from) => operation.handed_on_before(from, to),
+        Endpoint::Node(from) => operation.forwarded_before(from, to),
     }
 }
 
-/// Why a copy was sent that no request caused.
+/// Explains a replica write that isn't part of a client request.
 fn why_kept(purpose: Purpose, is_stand_in: bool, from: &str, to: &str) -> Option<String> {
     Some(match purpose {
         Purpose::Entrust(_) if is_stand_in => log::why_entrust(from, to),
@@ -102,7 +100,7 @@ fn why_kept(purpose: Purpose, is_stand_in: bool, from: &str, to: &str) -> Option
     })
 }
 
-/// Why a message was sent.
+/// Explains why a message was sent.
 #[must_use]
 pub fn why(index: &TraceIndex, names: &Names, envelope: &Envelope) -> Option<String> {
     let (from, to) = (names.endpoint(envelope.from), names.endpoint(envelope.to));

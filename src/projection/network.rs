@@ -1,4 +1,4 @@
-//! How messages travel now.
+//! The network settings panel.
 
 use super::partition::named;
 use crate::scene::{Chance, LinkRow, NamedEnd, NetworkPanel, Route, RouteRow};
@@ -8,7 +8,6 @@ use crate::sim::world::World;
 use crate::text::page;
 use std::rc::Rc;
 
-/// The card of the network.
 #[must_use]
 pub fn panel(world: &World, ends: Rc<[NamedEnd]>) -> NetworkPanel {
     let Some(network) = world.network() else { return NetworkPanel::default() };
@@ -26,7 +25,7 @@ pub fn panel(world: &World, ends: Rc<[NamedEnd]>) -> NetworkPanel {
     }
 }
 
-/// A table of delays comes from a file; it can be left for a plain law.
+/// Builds a latency row. Delay tables only come from files, so one is offered only while it's in use.
 fn row(route: Route, latency: &Latency) -> RouteRow {
     let law = latency.law();
     let mut laws = LatencyLaw::PLAIN.to_vec();
@@ -36,7 +35,7 @@ fn row(route: Route, latency: &Latency) -> RouteRow {
     RouteRow { route, law, laws, bounds: latency.bounds() }
 }
 
-/// The links that rules speak of, each once, in the order in which they came.
+/// Groups the fault rules by link, in order of first appearance.
 fn links(world: &World) -> Vec<LinkRow> {
     let mut rows: Vec<LinkRow> = Vec::new();
     for rule in &world.faults().rules {

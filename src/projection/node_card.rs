@@ -1,5 +1,5 @@
-//! What is on a node's card: its name, what it stores of the key, one line of status, and its place among
-//! those who keep the key. All of it is inside.
+//! Draws a node's card: its name, its copy of the key, a status line and its position in the preference list.
+//! Nothing extends outside the card.
 
 use super::layout::Layout;
 use super::pen::Pen;
@@ -10,23 +10,21 @@ use crate::scene::{
 use crate::text::page;
 use std::rc::Rc;
 
-/// What a card shows.
 pub struct CardContent<'a> {
     pub name: &'a str,
     pub holds: &'a [HeldValue],
-    /// How many versions are not named in `holds`.
+    /// Number of versions omitted from `holds`.
     pub more: u32,
     pub status: Option<&'a NodeStatus>,
-    /// Its place among those who keep the key, in a word.
+    /// Label for the node's position in the preference list.
     pub place: Option<String>,
     pub leads: bool,
 }
 
-/// The roles of versions while several stand, by letter.
+/// CSS classes for siblings, indexed by letter.
 const VERSION_ROLES: [&str; 4] =
     ["chip version-0", "chip version-1", "chip version-2", "chip version-3"];
 
-/// The role of a status by what it means.
 fn status_role(status: &NodeStatus) -> &'static str {
     match status {
         NodeStatus::Down => "status is-bad",
@@ -47,7 +45,6 @@ fn status_role(status: &NodeStatus) -> &'static str {
     }
 }
 
-/// Returns the marks of a card in this box.
 #[must_use]
 pub fn marks(layout: &Layout, area: Area, content: &CardContent<'_>) -> Vec<Mark> {
     let mut pen = Pen::new(layout, area);
@@ -61,19 +58,19 @@ pub fn marks(layout: &Layout, area: Area, content: &CardContent<'_>) -> Vec<Mark
 }
 
 impl Pen<'_> {
-    /// The name in a disc, or in a longer box. Returns where the room beside it begins.
+    /// Draws the name badge and returns the x coordinate where free space starts.
     fn name(&mut self, name: &str, y: i32, (size, letters): (f64, f64), leads: bool) -> i32 {
         let (font, height) = (self.font(letters, 700), self.units(size));
         let most = self.area.width * 38 / 100;
         let name = font.fitted_name(name, most - self.units(10.0));
         let width = (font.width(&name) + self.units(10.0)).max(height);
-        let air = self.units(if self.layout.form == CardForm::Card { 7.0 } else { 3.5 });
-        let left = self.area.left + air + self.units(1.0);
+        let padding = self.units(if self.layout.form == CardForm::Card { 7.0 } else { 3.5 });
+        let left = self.area.left + padding + self.units(1.0);
         let back = Area { left, top: y - height / 2, width, height };
         self.marks.push(Mark::Box { area: back, corner: height / 2, role: "name-back" });
         self.text(font, &name, back.middle(), Anchor::Middle, "name");
         if !leads {
-            return back.right() + air;
+            return back.right() + padding;
         }
         let crown = Area {
             left: back.right() + self.units(4.0),
@@ -85,42 +82,42 @@ impl Pen<'_> {
         crown.right() + self.units(6.0)
     }
 
-    /// A version in a chip, with its letter while it stands beside others.
+    /// Draws a version as a chip, with its letter if it has siblings.
     fn chip(&mut self, value: &HeldValue, more: u32, at: Area, letters: f64) {
         let font = self.font(letters, 600);
-        // Versions side by side need their room for what differs.
-        let air = self.units(if value.letter.is_some() { 3.0 } else { 6.0 });
+        // Use less padding for siblings, to show more of how they differ.
+        let padding = self.units(if value.letter.is_some() { 3.0 } else { 6.0 });
         let before = self.letter_room(font, value.letter);
         let rest = if more > 0 { page::and_more("", more) } else { String::new() };
-        let room = at.width - 2 * air - before - font.width(&rest);
+        let room = at.width - 2 * padding - before - font.width(&rest);
         let text = font.fitted_version(value, room) + &rest;
-        let width = (font.width(&text) + before + 2 * air).min(at.width);
+        let width = (font.width(&text) + before + 2 * padding).min(at.width);
         let role = value.letter.map_or("chip", |VersionLetter(at)| {
             VERSION_ROLES[usize::from(at) % VERSION_ROLES.len()]
         });
         let area = Area { width, ..at };
         self.marks.push(Mark::Box { area, corner: self.units(5.5), role });
         let y = at.middle().y;
-        self.letter(font, value.letter, Point { x: at.left + air, y });
-        self.text(font, &text, Point { x: at.left + air + before, y }, Anchor::Start, "value");
+        self.letter(font, value.letter, Point { x: at.left + padding, y });
+        self.text(font, &text, Point { x: at.left + padding + before, y }, Anchor::Start, "value");
     }
 
-    /// Draws a version that has the card to itself: in one line, or in two if it fits there.
+    /// Draws a card's only version, wrapping it onto two lines if that makes it fit.
     fn only_version(&mut self, value: &HeldValue, y: i32, room: Area) {
-        let (whole, air) = (page::held(value), self.units(6.0));
+        let (whole, padding) = (page::held(value), self.units(6.0));
         let (large, font) = (self.font(13.5, 600), self.font(12.0, 600));
-        let width = room.width - 2 * air - self.letter_room(large, value.letter);
+        let width = room.width - 2 * padding - self.letter_room(large, value.letter);
         let Some(lines) = font.wrapped(&whole, width).filter(|_| value.letter.is_none()) else {
             let height = self.units(24.0);
             let letters = if large.width(&whole) <= width { 13.5 } else { 12.0 };
             return self.chip(value, 0, Area { top: y - height / 2, height, ..room }, letters);
         };
-        let width = font.width(lines[0]).max(font.width(lines[1])) + 2 * air;
+        let width = font.width(lines[0]).max(font.width(lines[1])) + 2 * padding;
         let height = self.units(34.0);
         let area = Area { top: y - height / 2, height, width, ..room };
         self.marks.push(Mark::Box { area, corner: self.units(5.5), role: "chip" });
         for (line, offset) in lines.into_iter().zip([-7.5, 7.0]) {
-            let at = Point { x: room.left + air, y: y + self.units(offset) };
+            let at = Point { x: room.left + padding, y: y + self.units(offset) };
             self.text(font, line, at, Anchor::Start, "value");
         }
     }
@@ -160,7 +157,7 @@ impl Pen<'_> {
         }
         let y = area.top + self.units(52.5);
         let mut right = area.right() - self.units(5.0);
-        // The crown says who leads when the status needs the room.
+        // Drop the leader badge if the status needs the space. The crown is still shown.
         let is_busy = content.leads
             && content.status.is_some_and(|status| {
                 !matches!(
@@ -190,7 +187,7 @@ impl Pen<'_> {
         self.text(font, &text, at, Anchor::Start, status_role(status));
     }
 
-    /// Draws siblings by their letters alone: a small card can't show what tells them apart.
+    /// Draws only the siblings' letters, because their values don't fit on a small card.
     fn letters(&mut self, content: &CardContent<'_>, at: Area) {
         let (font, mut place) = (self.font(12.0, 600), Point { x: at.left, y: at.middle().y });
         for value in content.holds {
@@ -255,7 +252,7 @@ impl Pen<'_> {
     }
 }
 
-/// The mark of a leader.
+/// Returns the SVG path of the leader's crown.
 fn crown_path(area: Area) -> Rc<str> {
     let at = |x: i32, y: i32| {
         crate::scene::point_attr(Point {

@@ -1,4 +1,4 @@
-//! The one line that a node's card says of it: the first that applies, from the gravest on.
+//! Picks the status line for a node's card. The most severe status wins.
 
 use super::live_versions::LiveVersions;
 use super::nodes::{member_status, ring_is_old};
@@ -11,19 +11,16 @@ use crate::scene::{MemberStatus, NodeStatus, RequestOutcome};
 use crate::sim::world::{Health, Host, World};
 use std::rc::Rc;
 
-/// What the nodes' statuses are found in.
 pub struct StatusView<'a> {
     pub world: &'a World,
     pub key: Key,
     pub live: &'a LiveVersions,
-    /// The nodes that keep the key.
     pub primaries: &'a [NodeId],
-    /// Who believes whom to be down.
+    /// Pairs of (observer, suspected node).
     pub suspects: &'a [(NodeId, NodeId)],
 }
 
 impl StatusView<'_> {
-    /// Returns the status of a node.
     #[must_use]
     pub fn of(
         &self,
@@ -84,13 +81,13 @@ impl StatusView<'_> {
         by.map(|(by, _)| Rc::clone(self.world.names().node(*by))).collect()
     }
 
-    /// How many nodes the coordinator may ask and believes up, where these are too few.
+    /// Builds the status for a refusal, including the number of reachable nodes if it's too low.
     fn refused(&self, host: &Host, needed: u8) -> NodeStatus {
         let up = reachable(self.world, host, self.primaries);
         NodeStatus::Refused { needed, up: Some(up).filter(|up| *up < needed) }
     }
 
-    /// What a replica that runs lacks of all that stands, and whether a message brings it.
+    /// Reports what a replica is missing and whether an update is in flight.
     fn lacks(&self, host: &Host) -> Option<NodeStatus> {
         let id = host.node.id();
         if !self.primaries.contains(&id) {
@@ -109,7 +106,7 @@ impl StatusView<'_> {
     }
 }
 
-/// Returns how many nodes a coordinator believes up of those that it may ask for the key.
+/// Counts the nodes that the coordinator may use for the key and believes are up.
 #[must_use]
 pub fn reachable(world: &World, coordinator: &Host, primaries: &[NodeId]) -> u8 {
     let is_sloppy = world.cluster().policy.quorum_mode == QuorumMode::Sloppy;

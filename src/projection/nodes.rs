@@ -25,10 +25,9 @@ use crate::text::{log, page};
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
-/// Siblings that a card names.
+/// Maximum number of siblings listed on a card.
 const NAMED_MAX: usize = 2;
 
-/// How a node is.
 #[must_use]
 pub const fn state(health: Health) -> NodeState {
     match health {
@@ -38,7 +37,6 @@ pub const fn state(health: Health) -> NodeState {
     }
 }
 
-/// What a client asked for.
 #[must_use]
 pub const fn request_kind(kind: OpKind) -> RequestKind {
     match kind {
@@ -48,7 +46,7 @@ pub const fn request_kind(kind: OpKind) -> RequestKind {
     }
 }
 
-/// How a node stands among the members, by the newest view that anybody has.
+/// Returns a node's membership status in the cluster's newest view.
 #[must_use]
 pub fn member_status(world: &World, node: NodeId) -> MemberStatus {
     let view = &world.cluster().view;
@@ -73,7 +71,7 @@ pub fn member_status(world: &World, node: NodeId) -> MemberStatus {
     }
 }
 
-/// Whether another knows a newer ring than this member does.
+/// Returns true if this member's view of the ring is out of date.
 #[must_use]
 pub fn ring_is_old(world: &World, host: &Host) -> bool {
     let newest = &world.cluster().view;
@@ -81,7 +79,7 @@ pub fn ring_is_old(world: &World, host: &Host) -> bool {
     is_member && host.node.view().version < newest.version
 }
 
-/// A node's part where one node leads: all keys, or this one.
+/// Returns a node's leadership role for the key.
 #[must_use]
 pub fn leader_role(world: &World, host: &Host, key: Key) -> LeaderRole {
     let (node, cluster) = (&host.node, world.cluster());
@@ -107,7 +105,6 @@ pub fn leader_role(world: &World, host: &Host, key: Key) -> LeaderRole {
     }
 }
 
-/// What the nodes' cards are drawn from.
 pub struct NodesDrawing<'a> {
     pub world: &'a World,
     pub layout: &'a Layout,
@@ -115,12 +112,11 @@ pub struct NodesDrawing<'a> {
     pub live: &'a LiveVersions,
     pub now: crate::time::SimTime,
     pub selected: Option<u16>,
-    /// The coordinators at work. That of the request in the inspector stays after it has ended.
+    /// Active coordinators, plus those of the selected request even if it has finished.
     pub coordinators: Vec<Coordinator>,
 }
 
 impl NodesDrawing<'_> {
-    /// The nodes, by number.
     #[must_use]
     pub fn glyphs(&self, groups: &Groups) -> Rc<[Rc<NodeGlyph>]> {
         let n = self.world.cluster().policy.quorum.n;
@@ -137,7 +133,7 @@ impl NodesDrawing<'_> {
         hosts.iter().map(|host| Rc::new(self.glyph(host, &view, groups))).collect()
     }
 
-    /// Who believes whom to be down.
+    /// Returns pairs of (observer, suspected node).
     fn suspicions(&self) -> impl Iterator<Item = (NodeId, NodeId)> + '_ {
         let up = self.world.hosts().iter().filter(|host| host.health != Health::Down);
         up.flat_map(|host| {
@@ -199,7 +195,7 @@ impl NodesDrawing<'_> {
         }
     }
 
-    /// Gossip and other talk that never ends left aside, as on the stage.
+    /// Counts the messages waiting at a paused node, excluding background traffic.
     fn unread(&self, node: NodeId) -> usize {
         let is_meant = |flight: &&Rc<Flight>| {
             flight.envelope.to == Endpoint::Node(node)
@@ -208,7 +204,7 @@ impl NodesDrawing<'_> {
         self.world.stalled().filter(is_meant).count()
     }
 
-    /// Returns what a node stores of the key, for itself or as a stand-in, and how many siblings or cells are not named.
+    /// Returns the node's own or hinted copy of the key, and the number of siblings or cells omitted.
     fn holds(&self, host: &Host) -> (Vec<HeldValue>, u32) {
         let store = host.node.store();
         let hinted =
@@ -219,7 +215,7 @@ impl NodesDrawing<'_> {
         };
         let more =
             |count: usize| u32::try_from(count.saturating_sub(NAMED_MAX)).unwrap_or(u32::MAX);
-        // A row alone has room for its first cells.
+        // For a single row, show its first cells instead.
         if let [only] = record.siblings.as_slice()
             && let Value::Row(cells) = &only.value
         {
@@ -235,7 +231,6 @@ impl NodesDrawing<'_> {
     }
 }
 
-/// What a client is doing.
 #[must_use]
 pub fn activity(index: &TraceIndex, client: &crate::sim::client::Client) -> Activity {
     if let Some(pending) = client.pending.values().next_back() {
@@ -244,7 +239,6 @@ pub fn activity(index: &TraceIndex, client: &crate::sim::client::Client) -> Acti
     client.ended.map_or(Activity::Idle, |ended| activity_of(index, ended))
 }
 
-/// How a client's last request ended.
 #[must_use]
 pub fn activity_of(index: &TraceIndex, ended: Ended) -> Activity {
     match index.stale.contains_key(&ended.op) {
@@ -253,7 +247,7 @@ pub fn activity_of(index: &TraceIndex, ended: Ended) -> Activity {
     }
 }
 
-/// The nodes that a client can choose as its coordinator, by number: those that have not left.
+/// Returns the nodes a client can pick as coordinator: all that haven't left.
 #[must_use]
 pub fn coordinators(world: &World) -> Rc<[NodeName]> {
     let nodes = world.hosts().iter().map(|host| host.node.id());
@@ -261,7 +255,6 @@ pub fn coordinators(world: &World) -> Rc<[NodeName]> {
     stay.map(|node| NodeName { id: node.0, name: Rc::clone(world.names().node(node)) }).collect()
 }
 
-/// The clients, by number.
 #[must_use]
 pub fn clients(cards: &ClientCards<'_>, groups: &Groups) -> Rc<[Rc<ClientGlyph>]> {
     let glyphs = cards.world.clients().iter().zip(&cards.layout.clients).map(|(client, area)| {

@@ -1,4 +1,4 @@
-//! The panels beside the stage: clients, quorum, replicas, the node inspected.
+//! The quorum, replica and node panels beside the stage.
 
 use super::clocks::{clock, order, time_stamp, version_clock};
 use super::live_versions::LiveVersions;
@@ -20,10 +20,9 @@ use crate::sim::world::{Health, Host, World};
 use crate::text::log;
 use std::rc::Rc;
 
-/// Siblings in one list: where a conflict explodes, the newest of them.
+/// Maximum number of siblings listed. The newest are kept.
 const SIBLINGS_MAX: usize = 40;
 
-/// The versions of a record, as a reader sees them.
 #[must_use]
 pub fn siblings(index: &TraceIndex, world: &World, key: Key, record: &Record) -> Vec<Sibling> {
     let newest = record.siblings.len().saturating_sub(SIBLINGS_MAX);
@@ -32,13 +31,12 @@ pub fn siblings(index: &TraceIndex, world: &World, key: Key, record: &Record) ->
     shown.map(|version| sibling(index, world, key, version, shares)).collect()
 }
 
-/// True for siblings without events of their own: one clock says what they know together, and not
-/// which of them knows what.
+/// Returns true if the siblings have no dots and share a single vector clock.
 fn shares_clock(world: &World, record: &Record) -> bool {
     record.siblings.len() > 1 && order(world) == Order::Clocks
 }
 
-/// The clock that the siblings of a record share, where they share one.
+/// Returns the siblings' shared clock, or an empty list if they don't share one.
 #[must_use]
 pub fn shared_clock(world: &World, record: Option<&Record>) -> Vec<ClockEntry> {
     let record = record.filter(|record| shares_clock(world, record));
@@ -71,7 +69,6 @@ fn sibling(
     }
 }
 
-/// N, R and W.
 #[must_use]
 pub fn quorum(world: &World) -> QuorumPanel {
     let policy = &world.cluster().policy;
@@ -103,7 +100,7 @@ pub fn quorum(world: &World) -> QuorumPanel {
     }
 }
 
-/// Which replica holds what.
+/// Lists the copies held by the key's replicas and stand-ins.
 #[must_use]
 pub fn replicas(
     index: &TraceIndex,
@@ -130,8 +127,7 @@ pub fn replicas(
     ReplicasPanel { key: Rc::clone(name), agreement, behind, rows }
 }
 
-/// The primaries that run and lack something of what the nodes that run hold together: a stand-in may
-/// have what no primary has.
+/// Returns the running replicas that are out of date. Versions held only by a stand-in count too.
 fn behind(world: &World, (key, live): (Key, &LiveVersions), primaries: &[NodeId]) -> Vec<Rc<str>> {
     let lacks = |node: &&NodeId| {
         world.hosts().get(usize::from(node.0)).is_some_and(|host| {
@@ -158,7 +154,6 @@ fn row(index: &TraceIndex, world: &World, key: Key, replica: Replica) -> Option<
     })
 }
 
-/// The node in the inspector.
 #[must_use]
 pub fn node(world: &World, key: Key, node: u16) -> Option<NodePanel> {
     let host = world.hosts().get(usize::from(node))?;
@@ -208,7 +203,7 @@ pub fn node(world: &World, key: Key, node: u16) -> Option<NodePanel> {
     })
 }
 
-/// How strongly a node that gossips suspects each of its peers.
+/// Returns the node's suspicion level (phi) for each peer, in thousandths.
 fn phis(world: &World, host: &Host) -> Vec<(Rc<str>, u64)> {
     let Some(gossip) = host.node.gossip() else { return Vec::new() };
     let peers = host.node.view().members.iter().filter(|peer| **peer != host.node.id());
@@ -223,9 +218,9 @@ fn clients(world: &World, node: NodeId) -> Vec<(u16, Rc<str>)> {
     clients.map(|client| (client.id.0, Rc::clone(world.names().client(client.id)))).collect()
 }
 
-/// Clients and nodes that a menu has room for.
+/// Maximum numbers of clients and peers in a menu.
 const CLIENTS_MAX: usize = 4;
-const FELLOWS_MAX: usize = 12;
+const PEERS_MAX: usize = 12;
 
 fn fellows(world: &World, node: NodeId) -> Vec<(u16, Rc<str>)> {
     let cluster = world.cluster();
@@ -233,6 +228,6 @@ fn fellows(world: &World, node: NodeId) -> Vec<(u16, Rc<str>)> {
         return Vec::new();
     }
     let mut fellows = cluster.view.ring.fellows(node, cluster.policy.quorum.n);
-    fellows.truncate(FELLOWS_MAX);
+    fellows.truncate(PEERS_MAX);
     fellows.into_iter().map(|peer| (peer.0, Rc::clone(world.names().node(peer)))).collect()
 }

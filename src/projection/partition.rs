@@ -1,5 +1,4 @@
-//! Partitions: the groups that they make, as a card lists them, and as areas with lines between on
-//! the stage.
+//! Computes the groups that network partitions create, for the panel and the stage.
 
 mod areas;
 
@@ -13,8 +12,7 @@ use std::rc::Rc;
 
 pub use areas::{areas, cuts, tag};
 
-/// The groups of a world: ends that reach the same and are reached by the same. An end that no cut
-/// touches is in none.
+/// Groups of endpoints with identical connectivity. Endpoints unaffected by any cut have no group.
 #[derive(Debug, Default)]
 pub struct Groups {
     groups: Vec<Vec<Endpoint>>,
@@ -22,7 +20,7 @@ pub struct Groups {
 }
 
 impl Groups {
-    /// In the order in which the cuts name them.
+    /// Finds the groups, in the order the cuts mention them.
     #[must_use]
     pub fn of(world: &World) -> Self {
         let faults = world.faults();
@@ -53,7 +51,7 @@ impl Groups {
     }
 }
 
-/// Ends that every cut names on the same sides, in the order in which the cuts name them.
+/// Groups endpoints that are on the same side of every cut, in order of first mention.
 fn classes(world: &World) -> Vec<Vec<Endpoint>> {
     let (nodes, clients) = (world.hosts().len(), world.clients().len());
     let exists = |end: &Endpoint| match end {
@@ -81,7 +79,7 @@ fn classes(world: &World) -> Vec<Vec<Endpoint>> {
     let mut classes: Vec<Vec<Endpoint>> = Vec::new();
     for end in order {
         let of_end = &sides[&end];
-        // On both sides of one cut it is apart from those that are named as it is, too.
+        // An endpoint on both sides of a cut is also cut off from others like it.
         let is_alone = of_end.iter().any(|(at, side)| !side && of_end.contains(&(*at, true)));
         match places.get(of_end) {
             Some(place) if !is_alone => classes[*place].push(end),
@@ -94,7 +92,7 @@ fn classes(world: &World) -> Vec<Vec<Endpoint>> {
     classes
 }
 
-/// Whether two ends reach each other, reach the same, and are reached by the same.
+/// Returns true if two endpoints can reach each other and have the same connectivity to all others.
 fn are_alike(faults: &Faults, all: &[Endpoint], one: Endpoint, other: Endpoint) -> bool {
     !faults.blocks(one, other)
         && !faults.blocks(other, one)
@@ -104,7 +102,6 @@ fn are_alike(faults: &Faults, all: &[Endpoint], one: Endpoint, other: Endpoint) 
         })
 }
 
-/// The card of partitions.
 #[must_use]
 pub fn panel(world: &World, groups: &Groups, ends: Rc<[NamedEnd]>) -> PartitionPanel {
     let faults = world.faults();
@@ -124,7 +121,7 @@ pub fn panel(world: &World, groups: &Groups, ends: Rc<[NamedEnd]>) -> PartitionP
     PartitionPanel { ends, groups: standing.collect() }
 }
 
-/// The nodes that have not left, then the clients.
+/// Returns the nodes that haven't left, followed by the clients.
 #[must_use]
 pub fn ends(world: &World) -> Rc<[NamedEnd]> {
     let nodes = coordinators(world);
@@ -133,7 +130,6 @@ pub fn ends(world: &World) -> Rc<[NamedEnd]> {
     nodes.chain(clients).collect()
 }
 
-/// An end with its name.
 #[must_use]
 pub fn named(world: &World, end: Endpoint) -> NamedEnd {
     let name = Rc::clone(world.names().endpoint(end));

@@ -1,25 +1,25 @@
-//! The hands that a request went through: who sent it to whom, what came of it, and who began.
+//! Tracks a request's hops from the client to its coordinator, including retries.
 
 use super::ring::color;
 use crate::dynamo::ids::{Endpoint, NodeId};
 use crate::dynamo::message::Part;
 use crate::dynamo::note::Note;
-use crate::scene::{Hop, HopEnd, Way};
+use crate::scene::{Hop, HopChain, HopEnd};
 use crate::sim::flight::{Flight, FlightId};
 use crate::sim::trace::{Connection, TraceEvent, TraceKind};
 use crate::sim::world::World;
 use crate::time::SimTime;
 use std::rc::Rc;
 
-/// A request's way so far.
+/// A request's path so far.
 #[derive(Debug, Default)]
 pub struct RequestPath(Vec<PathStep>);
 
 #[derive(Debug)]
 enum PathStep {
-    /// It passes from one hand to the next.
+    /// The request is sent or forwarded.
     Passed(Passed),
-    /// A node begins to coordinate it.
+    /// A node starts coordinating it.
     Begun(NodeId),
 }
 
@@ -35,7 +35,6 @@ struct Passed {
 }
 
 impl RequestPath {
-    /// Takes one of the request's events.
     pub fn take(&mut self, event: &TraceEvent) {
         match &event.kind {
             TraceKind::AsksAnother(request, _) => {
@@ -75,7 +74,7 @@ impl RequestPath {
         }
     }
 
-    /// A node begins a part of it: with which it begins the whole, unless that had begun before.
+    /// Records that a node started coordinating, unless this is a later phase of its own request.
     fn begin(&mut self, node: NodeId, part: Part) {
         let had_begun =
             || self.0.iter().any(|step| matches!(step, PathStep::Begun(by) if *by == node));
@@ -114,7 +113,7 @@ impl RequestPath {
         }
     }
 
-    /// Who handed it on waits no longer for this one, or for the last to whom it was sent.
+    /// Records that `from` stopped waiting for `to`, or for its latest recipient if `to` is `None`.
     fn leave_out(&mut self, from: Endpoint, to: Option<NodeId>) {
         let mut sent = self.passed_mut().rev().filter(|one| one.from == from);
         let last = sent.find(|one| one.flight.is_some() && to.is_none_or(|to| to == one.to));
@@ -123,24 +122,25 @@ impl RequestPath {
         }
     }
 
-    /// The ways from hand to hand, as they are at the cursor. What the network made two of went one
-    /// way. Where somebody tries another, or takes a request that it had handed on, a new way begins.
+    /// Returns the chains of hops at the cursor, counting duplicated messages once. A new chain starts when a
+    /// sender retries elsewhere or coordinates a request it had forwarded.
     #[must_use]
-    pub fn ways(&self, world: &World) -> Vec<Way> {
+    pub fn chains(&self, world: &World) -> Vec<HopChain> {
         let names = world.names();
-        let mut ways: Vec<Way> = Vec::new();
+        let mut chains: Vec<HopChain> = Vec::new();
         for (at, step) in self.0.iter().enumerate() {
             match step {
                 PathStep::Begun(node) => {
-                    let has_handed_on = self.passed_before(at, Endpoint::Node(*node));
+                    let has_forwarded = self.passed_before(at, Endpoint::Node(*node));
                     let name = names.node(*node);
-                    let hops = ways.iter_mut().rev().flat_map(|way| way.hops.iter_mut().rev());
-                    match hops.filter(|_| !has_handed_on).find(|hop| hop.to == *name) {
+                    let hops =
+                        chains.iter_mut().rev().flat_map(|chain| chain.hops.iter_mut().rev());
+                    match hops.filter(|_| !has_forwarded).find(|hop| hop.to == *name) {
                         Some(hop) => hop.coordinates = true,
-                        None => ways.push(Way::of(Rc::clone(name), true)),
+                        None => chains.push(HopChain::of(Rc::clone(name), true)),
                     }
                 }
-                PathStep::Passed(passed) if !self.is_second(at, passed) => {
+                PathStep::Passed(passed) if !self.is_duplicate(at, passed) => {
                     let from = names.endpoint(passed.from);
                     let hop = Hop {
                         node: passed.to.0,
@@ -150,34 +150,34 @@ impl RequestPath {
                         coordinates: false,
                         left_out: passed.left_out,
                     };
-                    if ways.last().is_none_or(|way| way.end() != from) {
-                        ways.push(Way::of(Rc::clone(from), false));
+                    if chains.last().is_none_or(|chain| chain.end() != from) {
+                        chains.push(HopChain::of(Rc::clone(from), false));
                     }
-                    if let Some(way) = ways.last_mut() {
-                        way.hops.push(hop);
+                    if let Some(chain) = chains.last_mut() {
+                        chain.hops.push(hop);
                     }
                 }
                 PathStep::Passed(_) => {}
             }
         }
-        ways
+        chains
     }
 
-    /// Whether this end had handed the request on before this step.
+    /// Returns true if `end` sent the request before step `at`.
     fn passed_before(&self, at: usize, end: Endpoint) -> bool {
         let is_from =
             |step: &PathStep| matches!(step, PathStep::Passed(passed) if passed.from == end);
         self.0[..at].iter().any(is_from)
     }
 
-    /// Whether this is the second of two that the network made of one.
-    fn is_second(&self, at: usize, passed: &Passed) -> bool {
+    /// Returns true if this hop is a network duplicate of an earlier one.
+    fn is_duplicate(&self, at: usize, passed: &Passed) -> bool {
         let is_copy =
             |step: &PathStep| matches!(step, PathStep::Passed(other) if other.is_copy(passed));
         self.0[..at].iter().any(is_copy)
     }
 
-    /// What has come of a step. Where the network made two of a message, the luckier one tells.
+    /// Returns a hop's result. For a duplicated message, the best result wins.
     fn end_of(&self, world: &World, passed: &Passed) -> HopEnd {
         let copies = self.passed().filter(|other| other.is_copy(passed));
         let ends: Vec<HopEnd> = copies.map(|copy| copy.end_at_cursor(world)).collect();
@@ -205,12 +205,11 @@ impl Passed {
     }
 }
 
-impl Way {
+impl HopChain {
     fn of(from: Rc<str>, coordinates: bool) -> Self {
         Self { from, hops: Vec::new(), coordinates }
     }
 
-    /// Where it ends.
     fn end(&self) -> &Rc<str> {
         self.hops.last().map_or(&self.from, |hop| &hop.to)
     }

@@ -1,4 +1,4 @@
-//! Draws boxes and texts on a card. A text of which nothing has room is left out.
+//! Draws boxes and text on a card. Text that doesn't fit at all is skipped.
 
 use super::layout::Layout;
 use super::typeset::Font;
@@ -12,45 +12,43 @@ pub struct Pen<'a> {
 }
 
 impl<'a> Pen<'a> {
-    /// Returns an empty card.
     #[must_use]
     pub const fn new(layout: &'a Layout, area: Area) -> Self {
         Self { layout, area, marks: Vec::new() }
     }
 
-    /// Returns a length in tenths of a CSS pixel; it is given in CSS pixels at ordinary letters.
+    /// Scales a length in CSS pixels and converts it to tenths.
     #[must_use]
     pub fn units(&self, length: f64) -> i32 {
         self.layout.units(length)
     }
 
-    /// Returns letters of a size, which is given in the same unit, and of a weight.
+    /// Returns a scaled font, no smaller than the layout's minimum.
     #[must_use]
     pub fn font(&self, size: f64, weight: u16) -> Font {
         Font { size: (size * self.layout.scale).max(self.layout.least_letters), weight }
     }
 
-    /// Draws the card itself.
+    /// Draws the card's background.
     pub fn ground(&mut self, corner: f64) {
         let (area, corner) = (self.area, self.units(corner));
         self.marks.push(Mark::Box { area, corner, role: "card" });
     }
 
-    /// Draws a text.
     pub fn text(&mut self, font: Font, text: &str, at: Point, anchor: Anchor, role: &'static str) {
         if !text.is_empty() && text != "…" {
             self.marks.push(Mark::Text(font.label(text, at, anchor, role)));
         }
     }
 
-    /// Returns the room that a version's letter takes before its text.
+    /// Returns the width reserved for a version's letter.
     #[must_use]
     pub fn letter_room(&self, font: Font, letter: Option<VersionLetter>) -> i32 {
         let width = |letter: VersionLetter| font.width(&letter.letter().to_string());
         letter.map_or(0, |letter| width(letter) + self.units(8.0))
     }
 
-    /// Draws a version's letter on a badge, so that nobody reads "a milk".
+    /// Draws a version's letter on a badge, so it doesn't read as "a milk".
     pub fn letter(&mut self, font: Font, letter: Option<VersionLetter>, at: Point) {
         if let Some(letter) = letter {
             let text = letter.letter().to_string();

@@ -1,5 +1,5 @@
-//! The request in the inspector: the hands it went through, who was asked, who answered and whether
-//! it counted, as the trace tells it up to the cursor.
+//! The request inspector. Reconstructs a request's path, replica responses and quorum progress from the trace
+//! up to the cursor.
 
 use super::messages::outcome;
 use super::path::RequestPath;
@@ -19,17 +19,17 @@ use crate::sim::world::World;
 use crate::time::SimTime;
 use std::rc::Rc;
 
-/// One of those asked, as the story goes on.
+/// A replica that the coordinator contacted.
 struct AskedNode {
     replica: Replica,
-    /// Its place in the preference list under the ring by which the request goes, from 1.
+    /// One-based position in the preference list, on the ring that the request uses.
     place: Option<usize>,
     at: SimTime,
     answer: ReplicaAnswer,
     counts: bool,
 }
 
-/// A node's work on a request, as the story goes on. All numbers are those that the node told.
+/// One coordinator's progress on a request. All counts are as the node reported them.
 struct Coordinated {
     node: NodeId,
     part: Part,
@@ -37,22 +37,21 @@ struct Coordinated {
     needed: u8,
     filled: u8,
     counted: Counted,
-    /// What the coordinator knows of the end.
+    /// The outcome as the coordinator sees it.
     met: RequestOutcome,
     asked: Vec<AskedNode>,
 }
 
-/// A node that handles a request, or did.
+/// A request's current or past coordinator.
 #[derive(Clone, Debug)]
 pub struct Coordinator {
     pub node: NodeId,
     pub client: ClientId,
-    /// How far it is.
     pub gauge: Gauge,
 }
 
 impl Coordinator {
-    /// Returns the node that began this request last.
+    /// Returns the request's latest coordinator.
     #[must_use]
     pub fn of(index: &TraceIndex, trace: &[TraceEvent], op: OpId) -> Option<Self> {
         let request_view = RequestView::of(index, trace, Some(op.0))?;
@@ -61,14 +60,14 @@ impl Coordinator {
     }
 }
 
-/// A request's story up to the cursor.
+/// A request's state at the cursor.
 pub struct RequestView<'a> {
     operation: &'a RequestRecord,
     path: RequestPath,
     coordinations: Vec<Coordinated>,
-    /// Those whose copy was changed by it.
+    /// Replicas whose copy the request changed.
     stored: Vec<Replica>,
-    /// What the client knows of the end.
+    /// The outcome as the client sees it.
     ended: RequestOutcome,
     gave_up: bool,
     found_no_leader: bool,
@@ -76,7 +75,7 @@ pub struct RequestView<'a> {
 }
 
 impl<'a> RequestView<'a> {
-    /// The story of the chosen request, or of the newest one, up to the cursor.
+    /// Reconstructs the chosen request, falling back to the newest one.
     #[must_use]
     pub fn of(index: &'a TraceIndex, trace: &[TraceEvent], chosen: Option<u32>) -> Option<Self> {
         let happened = |operation: &&RequestRecord| find(trace, operation.event).is_some();
@@ -99,8 +98,8 @@ impl<'a> RequestView<'a> {
         Some(request_view)
     }
 
-    /// The coordinators: of each node that works, its newest request, and those of this story, which stay
-    /// after the end.
+    /// Returns the coordinators of `shown`, even if it has finished, and every other busy node with its
+    /// newest request.
     #[must_use]
     pub fn all_coordinators(
         index: &TraceIndex,
@@ -122,7 +121,7 @@ impl<'a> RequestView<'a> {
         found
     }
 
-    /// The coordinators of this request, the newest first.
+    /// Returns this request's coordinators, newest first.
     fn coordinators(&self) -> Vec<Coordinator> {
         let newest_first = self.coordinations.iter().rev();
         let coordinator = |one: &Coordinated| {
@@ -181,12 +180,12 @@ impl<'a> RequestView<'a> {
         }
     }
 
-    /// The work that this node began last.
+    /// Returns this node's latest attempt to coordinate the request.
     fn by(&mut self, node: NodeId) -> Option<&mut Coordinated> {
         self.coordinations.iter_mut().rev().find(|one| one.node == node)
     }
 
-    /// Those who stand in for primaries, where the request is about this key.
+    /// Returns the stand-ins used, if the request is for `key`.
     #[must_use]
     pub fn stand_ins(&self, key: Key) -> Vec<NodeId> {
         if self.operation.request.key.id != key.id {
@@ -197,7 +196,6 @@ impl<'a> RequestView<'a> {
         stand_ins.map(|asked| asked.replica.holder).collect()
     }
 
-    /// The panel.
     #[must_use]
     pub fn panel(&self, world: &World) -> RequestPanel {
         let names = world.names();
@@ -207,7 +205,7 @@ impl<'a> RequestView<'a> {
             kind: self.operation.kind(),
             client: Rc::clone(names.client(request.client)),
             key: Rc::clone(names.key(request.key.id)),
-            path: self.path.ways(world),
+            path: self.path.chains(world),
             coordinations: self
                 .coordinations
                 .iter()
@@ -254,7 +252,7 @@ impl Coordinated {
         }
     }
 
-    /// What this part of a request counts as.
+    /// Returns this phase's kind. The read phases of a delete count as gets.
     fn kind(&self, whole: RequestKind) -> RequestKind {
         if self.part.is_read_of_delete() { RequestKind::Get } else { whole }
     }
@@ -388,7 +386,7 @@ impl Coordinated {
     }
 }
 
-/// The place of a replica in a preference list, from 1.
+/// Returns a replica's one-based position in the preference list.
 fn place(primaries: &[NodeId], replica: Replica) -> Option<usize> {
     primaries.iter().position(|node| *node == replica.primary).map(|place| place + 1)
 }

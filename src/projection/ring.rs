@@ -1,5 +1,5 @@
-//! The band of virtual nodes, and the key's walk along it (section 4.3): clockwise from the key's
-//! hash, skipping nodes that were met already, until N are found.
+//! Draws the ring of virtual nodes and the key's walk (Dynamo paper, section 4.3): clockwise from the key's
+//! hash until N distinct nodes are found.
 
 use super::layout::{Layout, PointF, sine_cosine, tenths};
 use super::typeset::Font;
@@ -14,34 +14,31 @@ use std::f64::consts::TAU;
 use std::fmt::Write;
 use std::rc::Rc;
 
-/// Node colors in the style sheet.
+/// Number of node colors in the style sheet.
 const HUES: u16 = 8;
-/// Half of the gap between two arcs, as a part of the ring.
+/// Half the gap between two arcs, in turns.
 const GAP: f64 = 0.0016;
 /// The smallest ring with room for numbers, as a radius in CSS pixels.
 const NUMBERED: f64 = 34.0;
 
-/// The hash ring with its key.
 #[derive(Clone, Debug)]
 pub struct RingDrawing {
     pub band: Rc<Band>,
     pub mark: Rc<KeyMark>,
-    /// Who keeps the key, in the middle of the ring.
+    /// The list of replicas in the middle of the ring.
     pub kept_by: Rc<Vec<Label>>,
 }
 
-/// The radius of the disc of a number on the band.
 fn number_radius(layout: &Layout) -> f64 {
     (9.5 * layout.scale).min(layout.radius * 0.17).max(7.0)
 }
 
-/// A node's color.
 #[must_use]
 pub fn color(node: NodeId) -> NodeColor {
     NodeColor(u8::try_from(node.0 % HUES).unwrap_or(0))
 }
 
-/// What an arc is in a walk, and where its badge stands as a part of the ring.
+/// An arc visited by the walk, with its badge position in turns.
 #[derive(Clone, Copy, Debug)]
 struct Visited {
     token: usize,
@@ -49,16 +46,15 @@ struct Visited {
     badge: f64,
 }
 
-/// The walk of a key.
 #[derive(Clone, Debug, Default)]
 pub struct Walk {
     met: Vec<Visited>,
     begins: f64,
-    /// Where the walk has found all it looks for; none where it was fixed by hand.
+    /// Where the walk ends. `None` if the preference list is set explicitly.
     ends: Option<f64>,
 }
 
-/// The walk of this key for N replicas, and on to these stand-ins.
+/// Walks the ring until it has passed the key's `n` replicas and all of `stand_ins`.
 #[must_use]
 pub fn walk(ring: &Ring, layout: &Layout, key: Key, n: u8, stand_ins: &[NodeId]) -> Walk {
     let tokens = ring.tokens();
@@ -93,7 +89,7 @@ pub fn walk(ring: &Ring, layout: &Layout, key: Key, n: u8, stand_ins: &[NodeId])
         } else {
             ArcPart::Outside
         };
-        // Of the first arc only what lies behind the key belongs to the walk.
+        // On the first arc, the walk covers only the part after the key.
         let (from, to) = range(ring, token);
         let upto = begins + (to - begins).rem_euclid(1.0);
         let mut badge = (upto + begins.max(upto - (to - from))) / 2.0;
@@ -109,7 +105,7 @@ pub fn walk(ring: &Ring, layout: &Layout, key: Key, n: u8, stand_ins: &[NodeId])
     walk
 }
 
-/// The band, with the parts of this walk. The arcs of nodes that are down are broken.
+/// Draws the band, highlighting the walk. Nodes that are down get broken arcs.
 #[must_use]
 pub fn band(
     ring: &Ring,
@@ -134,7 +130,7 @@ pub fn band(
         }
     };
     let (radius, thickness) = (tenths(layout.radius), tenths(layout.thickness));
-    // Where the list was fixed by hand, the order on the ring says nothing.
+    // Ring order is meaningless if the preference list is set explicitly.
     let met = walk.filter(|walk| walk.ends.is_some()).map_or(&[][..], |walk| &walk.met);
     let numbers: Vec<ArcNumber> = met.iter().filter_map(|met| number(ring, layout, met)).collect();
     let key = walk.map(|walk| {
@@ -179,7 +175,7 @@ fn owner(
     labels.find(|label| !taken.iter().any(|other| other.meets(label.area)))
 }
 
-/// The number of a replica on the arc that makes it one.
+/// Returns the numbered badge for a replica's arc.
 fn number(ring: &Ring, layout: &Layout, met: &Visited) -> Option<ArcNumber> {
     let ArcPart::Replica(number) = met.part else { return None };
     let radius = number_radius(layout);
@@ -196,7 +192,6 @@ fn number(ring: &Ring, layout: &Layout, met: &Visited) -> Option<ArcNumber> {
     })
 }
 
-/// The key's mark on the band.
 #[must_use]
 pub fn key_mark(name: &Rc<str>, key: Key, layout: &Layout, walk: &Walk, band: &Band) -> KeyMark {
     let hash = format!("{:04x}", key.position.0 >> 112);
@@ -213,26 +208,26 @@ pub fn key_mark(name: &Rc<str>, key: Key, layout: &Layout, walk: &Walk, band: &B
     }
 }
 
-/// Air between the key's name and the band, in CSS pixels.
-const AIR: f64 = 5.0;
+/// Gap between the key's name and the band, in CSS pixels.
+const PADDING: f64 = 5.0;
 
-/// The key's name inside the band beside its place, and under it the hash where both have room. Numbers on
-/// the band push them back against the walk.
+/// Places the key's name inside the ring near its position, with the hash below if it fits. Shifts the labels
+/// counterclockwise to avoid replica numbers.
 fn key_labels(name: &str, hash: &str, turn: f64, layout: &Layout, band: &Band) -> Vec<Label> {
-    let well = layout.well() - AIR;
+    let inner_radius = layout.inner_radius() - PADDING;
     let fonts = [(13.0, 700), (11.0, 500)];
     let fonts = fonts.map(|(size, weight)| Font {
         size: (size * layout.scale.max(0.9)).max(layout.least_letters),
         weight,
     });
-    let short = fonts[0].fitted_name(name, tenths(well * 1.25));
+    let short = fonts[0].fitted_name(name, tenths(inner_radius * 1.25));
     let place = |lines: &[&str], turn: f64, part: f64| {
         let (line, widths) = (fonts[0].size * 1.25, lines.iter().zip(fonts));
         let width = widths.map(|(text, font)| font.width(text)).max().unwrap_or(0);
         let (half_width, half_height) = (f64::from(width) / 20.0, line * lines.len() as f64 / 2.0);
         let (sine, cosine) = sine_cosine(turn);
         let reach = (sine * half_width).abs() + (cosine * half_height).abs();
-        let middle = layout.at(turn, (well - reach) * part);
+        let middle = layout.at(turn, (inner_radius - reach) * part);
         let labels = lines.iter().zip(fonts).zip(["key-name", "key-hash"]).zip(0..);
         let labels = labels.map(|(((text, font), role), row)| {
             let y = middle.y - half_height + line * (f64::from(row) + 0.5);
@@ -242,7 +237,7 @@ fn key_labels(name: &str, hash: &str, turn: f64, layout: &Layout, band: &Band) -
     };
     let is_free = |labels: &Vec<Label>| {
         labels.iter().all(|label| {
-            is_in_well(layout, label.area)
+            is_inside_ring(layout, label.area)
                 && !band.numbers.iter().any(|one| one.area.meets(label.area))
         })
     };
@@ -255,19 +250,21 @@ fn key_labels(name: &str, hash: &str, turn: f64, layout: &Layout, band: &Band) -
     both.or_else(|| back(&[name])).or_else(|| back(&[&short])).unwrap_or_default()
 }
 
-/// Whether a box is inside the band.
-pub fn is_in_well(layout: &Layout, area: Area) -> bool {
+/// Returns true if `area` is entirely within the ring's inner radius.
+pub fn is_inside_ring(layout: &Layout, area: Area) -> bool {
     let corners = [
         (area.left, area.top),
         (area.right(), area.top),
         (area.left, area.bottom()),
         (area.right(), area.bottom()),
     ];
-    let well = layout.well();
-    corners.into_iter().all(|(x, y)| PointF::from(Point { x, y }).distance(layout.center) <= well)
+    let inner_radius = layout.inner_radius();
+    corners
+        .into_iter()
+        .all(|(x, y)| PointF::from(Point { x, y }).distance(layout.center) <= inner_radius)
 }
 
-/// Returns who keeps the key, for the middle of the ring. In a small ring the key's name moves there too.
+/// Lists the key's replicas in the middle of the ring. On a small ring, the key's name moves there too.
 #[must_use]
 pub fn kept_by(names: &Names, layout: &Layout, band: &Band, mark: &mut KeyMark) -> Vec<Label> {
     let keepers = band.arcs.iter().filter_map(|arc| match arc.part {
@@ -282,14 +279,15 @@ pub fn kept_by(names: &Names, layout: &Layout, band: &Band, mark: &mut KeyMark) 
         return Vec::new();
     }
     let scale = layout.scale.max(0.9);
-    let room = tenths(layout.well() * 1.5);
+    let room = tenths(layout.inner_radius() * 1.5);
     let line = |texts: &[String], (size, weight): (f64, u16), y: f64, role| {
         let font = Font { size: size * scale, weight };
         let at = PointF { x: layout.center.x, y: layout.center.y + y * scale };
         font.label(&font.fitted(texts, room), at.point(), Anchor::Middle, role)
     };
     let is_free = |label: &Label| {
-        is_in_well(layout, label.area) && !band.numbers.iter().any(|one| one.area.meets(label.area))
+        is_inside_ring(layout, label.area)
+            && !band.numbers.iter().any(|one| one.area.meets(label.area))
     };
     let [words, keepers] = page::kept_by(&mark.name, &keepers);
     let large =
@@ -313,13 +311,13 @@ pub fn kept_by(names: &Names, layout: &Layout, band: &Band, mark: &mut KeyMark) 
     small.into()
 }
 
-/// A place on the ring as a part of it, from 0 to 1.
+/// Converts a ring position to turns, from 0 to 1.
 fn turn(position: Position) -> f64 {
-    // The upper 53 bits are all that a float holds.
+    // An `f64` has only 53 bits of precision.
     (position.0 >> 75) as f64 / (1_u64 << 53) as f64
 }
 
-/// The range that ends at a token; it begins below zero where it crosses the top.
+/// Returns the range ending at a token, in turns. The start is negative if the range wraps around.
 fn range(ring: &Ring, token: usize) -> (f64, f64) {
     let tokens = ring.tokens();
     let to = turn(tokens[token].position);
@@ -328,11 +326,11 @@ fn range(ring: &Ring, token: usize) -> (f64, f64) {
     (if token == 0 { from - 1.0 } else { from }, to)
 }
 
-/// An SVG path along the ring.
+/// Returns an SVG path along the ring.
 fn arc(layout: &Layout, from: f64, to: f64, radius: f64) -> String {
     let r = px(tenths(radius));
     let mut path = format!("M{}", point_attr(layout.at(from, radius).point()));
-    // One command cannot draw a whole circle.
+    // A single SVG arc command can't draw a full circle.
     let pieces = if to - from > 0.9 { 2 } else { 1 };
     for piece in 1..=pieces {
         let upto = from + (to - from) * f64::from(piece) / f64::from(pieces);

@@ -1,4 +1,4 @@
-//! Stale reads as cards show them.
+//! The panel that explains a stale read.
 
 use super::ring::color;
 use super::trace_index::TraceIndex;
@@ -7,7 +7,7 @@ use crate::scene::StaleReadPanel;
 use crate::sim::world::World;
 use std::rc::Rc;
 
-/// What a read missed, if it has ended by now and missed something.
+/// Describes the write that a read missed. Returns `None` if the read is pending or wasn't stale.
 #[must_use]
 pub fn stale_read(index: &TraceIndex, world: &World, read: OpId) -> Option<Rc<StaleReadPanel>> {
     let stale = index.stale.get(&read).filter(|stale| stale.event < world.trace_length())?;

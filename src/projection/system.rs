@@ -1,11 +1,11 @@
-//! The kind of cluster that runs, beside the preset from which it comes.
+//! The system panel, which compares the current policy with its preset.
 
 use crate::dynamo::policy::{Knob, PRESETS, Policy};
 use crate::scene::{KnobRow, SystemPanel};
 use crate::sim::setup::Setup;
 
-/// What runs under this policy now; it began as the setup says, from the preset of this name. A rule is
-/// as usual where the preset has it so, or a cluster of it that is created in the page.
+/// Builds the system panel. A setting counts as unchanged if it matches the preset or the page's default for
+/// a new cluster of that preset.
 #[must_use]
 pub fn system(preset: &'static str, policy: &Policy, setup: &Setup) -> SystemPanel {
     let mut usual = Policy::named(preset).unwrap_or_default();

@@ -1,11 +1,11 @@
-//! The run as lanes over time: the space-time diagram that is also the scrubber. The lanes show a
-//! stretch of the branch, the overview all of it, the future of the cursor included. What is in sight is
-//! found by time, and where messages cannot be told apart they are counted: nothing walks over the run.
+//! The timeline: a space-time diagram that doubles as the scrubber. The lanes show part of the branch; the
+//! overview shows all of it, including events after the cursor. Visible items are found by binary search and
+//! dense messages become a histogram, so drawing never scans the whole run.
 
 mod folded_time;
 mod landmarks;
 mod lanes;
-mod sight;
+mod viewport;
 mod window;
 
 pub use folded_time::{Fold, FoldedTime};
@@ -18,16 +18,16 @@ use crate::scene::{FlightRole, Lane, Overview, Point, Size, Stroke, Timeline};
 use crate::sim::history::{BranchId, Cursor, History};
 use crate::sim::trace::find;
 use crate::time::SimTime;
-use sight::{BAR_WIDTH, Sight, bars};
 use std::rc::Rc;
+use viewport::{BAR_WIDTH, Viewport, bars};
 
-/// More messages than one in so many tenths of a pixel cannot be told apart.
+/// Minimum width per individually drawn message, in tenths of a pixel.
 const STROKE_ROOM: i32 = 10;
-/// In the overview a landmark takes so much room, and one less grave than this is not shown.
+/// Spacing and minimum severity of landmarks in the overview.
 const OVERVIEW_LANDMARK_ROOM: i32 = 150;
 const OVERVIEW_GRAVITY_MIN: usize = 2;
 
-/// What a timeline depends on: as long as it is the same, so is the picture.
+/// The timeline's cache key.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct TimelineKey {
     branch: BranchId,
@@ -36,11 +36,10 @@ pub struct TimelineKey {
     has_background: bool,
     hidden: Option<FlightRole>,
     whole: Stretch,
-    /// What the lanes show; the overview does not depend on it.
+    /// The range shown in the lanes. It doesn't affect the overview.
     shown: Stretch,
 }
 
-/// What a timeline is made from.
 pub struct TimelineDrawing<'a> {
     index: &'a TraceIndex,
     activity: &'a Activity,
@@ -51,7 +50,6 @@ pub struct TimelineDrawing<'a> {
 }
 
 impl<'a> TimelineDrawing<'a> {
-    /// The timeline of a view, of which nothing is drawn yet.
     #[must_use]
     pub fn new(index: &'a TraceIndex, view: &View<'a>) -> Self {
         let View { history, time: now, selection } = *view;
@@ -71,7 +69,7 @@ impl<'a> TimelineDrawing<'a> {
         Self { index, activity, history, time, size, key }
     }
 
-    /// The timeline. The one before lends its overview where that is the same.
+    /// Draws the timeline, reusing the previous overview if it's unchanged.
     #[must_use]
     pub fn draw(&self, before: Option<&(TimelineKey, Rc<Timeline>)>) -> Timeline {
         let is_same = |key: &TimelineKey| TimelineKey { shown: self.key.shown, ..*key } == self.key;
@@ -79,18 +77,18 @@ impl<'a> TimelineDrawing<'a> {
             Some((_, timeline)) => Rc::clone(&timeline.overview),
             None => Rc::new(self.overview()),
         };
-        let sight = self.sight(self.key.shown);
+        let viewport = self.viewport(self.key.shown);
         let edge = self.history.edge_world().now();
-        let shown = sight.edges();
-        let messages = self.messages(&sight);
+        let shown = viewport.edges();
+        let messages = self.messages(&viewport);
         let crowd = messages.as_ref().err().copied().unwrap_or(0);
-        let lanes = lanes::lanes(&sight, self.history.edge_world(), self.size, crowd > 0);
+        let lanes = lanes::lanes(&viewport, self.history.edge_world(), self.size, crowd > 0);
         let strokes = messages.unwrap_or_default();
-        let strokes = strokes.iter().filter_map(|track| self.stroke(&sight, &lanes, track));
-        let (gaps, ticks) = sight.axis(edge);
+        let strokes = strokes.iter().filter_map(|track| self.stroke(&viewport, &lanes, track));
+        let (gaps, ticks) = viewport.axis(edge);
         Timeline {
             size: self.size,
-            scale: sight.scale(),
+            scale: viewport.scale(),
             shown,
             edge,
             strokes: strokes.collect(),
@@ -98,30 +96,30 @@ impl<'a> TimelineDrawing<'a> {
             crowd,
             ticks: ticks.into(),
             gaps: gaps.into(),
-            landmarks: landmarks::landmarks(&sight, landmarks::BUTTON_ROOM).into(),
+            landmarks: landmarks::landmarks(&viewport, landmarks::BUTTON_ROOM).into(),
             window: (overview.scale.x_of(shown.0), overview.scale.x_of(shown.1)),
             overview,
         }
     }
 
-    fn sight(&self, stretch: Stretch) -> Sight<'a> {
+    fn viewport(&self, stretch: Stretch) -> Viewport<'a> {
         let Self { index, activity, time, .. } = *self;
-        Sight { index, activity, time, stretch, width: self.size.width.max(1) }
+        Viewport { index, activity, time, stretch, width: self.size.width.max(1) }
     }
 
     fn overview(&self) -> Overview {
-        let sight = self.sight(self.key.whole);
-        let counts = sight.counts(BAR_WIDTH, |time| self.activity.sent_before(time));
+        let viewport = self.viewport(self.key.whole);
+        let counts = viewport.counts(BAR_WIDTH, |time| self.activity.sent_before(time));
         let highest = counts.iter().map(|(_, count)| *count).max().unwrap_or(0);
-        let mut landmarks = landmarks::landmarks(&sight, OVERVIEW_LANDMARK_ROOM);
+        let mut landmarks = landmarks::landmarks(&viewport, OVERVIEW_LANDMARK_ROOM);
         landmarks.retain(|landmark| landmark.kind.gravity() >= OVERVIEW_GRAVITY_MIN);
-        Overview { scale: sight.scale(), bars: bars(&counts, highest), landmarks }
+        Overview { scale: viewport.scale(), bars: bars(&counts, highest), landmarks }
     }
 
-    /// The messages in sight, or how many there are if they cannot be told apart.
-    fn messages(&self, sight: &Sight<'_>) -> Result<Vec<&'a Track>, usize> {
-        let (from, to) = sight.edges();
-        let (noted, sent) = self.activity.under_way_between(from, to);
+    /// Returns the visible messages, or their count as `Err` if there are too many to draw.
+    fn messages(&self, viewport: &Viewport<'_>) -> Result<Vec<&'a Track>, usize> {
+        let (from, to) = viewport.edges();
+        let (noted, sent) = self.activity.in_flight_between(from, to);
         let most = usize::try_from(self.size.width / STROKE_ROOM).unwrap_or(0).max(100);
         if noted.len() + sent.len() > most {
             return Err(noted.len() + sent.len());
@@ -136,8 +134,8 @@ impl<'a> TimelineDrawing<'a> {
         Ok(tracks.filter(is_shown).collect())
     }
 
-    /// A message as a stroke; one that is held back has no end yet.
-    fn stroke(&self, sight: &Sight<'_>, lanes: &[Lane], track: &Track) -> Option<Stroke> {
+    /// Returns a message's stroke, or `None` if it's held and has no arrival time.
+    fn stroke(&self, viewport: &Viewport<'_>, lanes: &[Lane], track: &Track) -> Option<Stroke> {
         let ended = track.ended?;
         let clients = self.history.edge_world().clients().len();
         let places = (lane_of(clients, track.from), lane_of(clients, track.to));
@@ -145,8 +143,8 @@ impl<'a> TimelineDrawing<'a> {
         let y = from + (to - from) * i32::from(track.gone) / 1_000;
         Some(Stroke {
             id: track.id,
-            from: Point { x: sight.x_of(track.sent), y: from },
-            to: Point { x: sight.x_of(ended), y },
+            from: Point { x: viewport.x_of(track.sent), y: from },
+            to: Point { x: viewport.x_of(ended), y },
             role: track.role,
             kind: track.kind,
             lost: track.end == End::Lost,
@@ -157,7 +155,7 @@ impl<'a> TimelineDrawing<'a> {
     }
 }
 
-/// The place of an end among the lanes.
+/// Returns an endpoint's lane index.
 fn lane_of(clients: usize, end: Endpoint) -> usize {
     match end {
         Endpoint::Client(client) => usize::from(client.0),
@@ -165,7 +163,7 @@ fn lane_of(clients: usize, end: Endpoint) -> usize {
     }
 }
 
-/// When a request was made, and when the last happened that belongs to it.
+/// Returns the times of a request's first and last events.
 #[must_use]
 pub fn times_of(index: &TraceIndex, history: &History, op: u32) -> Option<(SimTime, SimTime)> {
     let operation = index.operations.get(&OpId(op))?;

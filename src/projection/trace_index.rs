@@ -1,5 +1,5 @@
-//! What the trace says, digested once: it grows as the trace of its branch grows, and is cut at
-//! the cursor when it is read. So a step costs what the step brought, never the whole run.
+//! An incremental index of a branch's trace. Readers truncate it at the cursor, so the cost of a step depends
+//! only on its new events, not on the length of the run.
 
 mod activity;
 mod answers;
@@ -36,7 +36,7 @@ use crate::time::SimTime;
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
-/// A moment worth jumping to, before it has a place on the timeline.
+/// A notable event, not yet positioned on the timeline.
 #[derive(Clone, Debug)]
 pub struct LandmarkEvent {
     pub event: u32,
@@ -45,7 +45,7 @@ pub struct LandmarkEvent {
     pub text: Rc<str>,
 }
 
-/// A time at which a node was down or stalled.
+/// A period when a node was down or paused.
 #[derive(Clone, Copy, Debug)]
 pub struct Outage {
     pub state: NodeState,
@@ -53,77 +53,74 @@ pub struct Outage {
     pub to: Option<SimTime>,
 }
 
-/// The digest of one branch, up to the event that was read last.
+/// The index of one branch, up to the last event read.
 #[derive(Debug)]
 pub struct TraceIndex {
     branch: BranchId,
-    /// Events so far, and from which on they were all kept when they were read.
+    /// The number of events read, and the start of the unthinned part of the trace at that time.
     read: u32,
     whole_from: u32,
     policy: Policy,
-    /// The nodes' names by now: a name may pass to another node.
+    /// Current node names. A name can be reused by another node.
     nodes: Vec<Rc<str>>,
-    /// The number that the next operation gets.
     next_op: OpId,
     pub operations: BTreeMap<OpId, RequestRecord>,
-    /// The same operations, as the checkers judge them.
+    /// The same operations, in the form the checkers use.
     pub ledger: Ledger,
     /// What each key held before its first operation.
     seeds: BTreeMap<KeyId, Seed>,
-    /// The stale reads.
     pub stale: BTreeMap<OpId, Stale>,
-    /// Messages, in the order of their numbers.
+    /// Messages, sorted by ID.
     pub tracks: Vec<Track>,
-    /// Whether somebody cannot reach somebody.
+    /// Whether a partition is in effect.
     is_cut: bool,
-    /// The events that told of a loss.
+    /// The event number and time of each message loss.
     pub losses: Vec<(u32, SimTime)>,
     pub lines: Vec<LogLine>,
-    /// Those of them that tell more than a single message.
+    /// `lines` without the per-message details.
     pub steps: Vec<LogLine>,
     pub pins: Vec<pins::Pin>,
-    /// What to say when the changes of members are complete. Once two overlap, neither is named.
+    /// Text to log when the pending membership changes finish. Overlapping changes get a generic line.
     changes: Vec<String>,
-    /// The sentence of the last key that moved in this change.
+    /// The log line for the last key moved in this change.
     last_move: Option<String>,
     pub moments: Vec<LandmarkEvent>,
-    /// The places of the landmarks in that list, by how grave they are.
+    /// Indexes into `moments`, grouped by severity.
     pub by_gravity: [Vec<usize>; LandmarkKind::GRAVITIES],
-    /// What moves when: without the talk of nodes that never ends, and with it.
+    /// Message activity without and with background traffic.
     activities: [Activity; 2],
     pub versions: BTreeMap<KeyId, Vec<WrittenVersion>>,
-    /// By node; only the last one of a node can be open.
+    /// Indexed by node. Only a node's last outage can be ongoing.
     pub outages: Vec<Vec<Outage>>,
     /// Acknowledged writes that no replica has kept.
     unkept: BTreeSet<OpId>,
-    /// What each write's coordinator made of it.
+    /// The version that the coordinator created for each write.
     made: BTreeMap<OpId, Rc<Version>>,
-    /// Where each version stands in the list of its key. A request that was coordinated twice has
-    /// written two, with an event each.
+    /// Each version's index in `versions`. A request coordinated twice writes two versions with different
+    /// dots.
     places: BTreeMap<(OpId, Option<Dot>), usize>,
-    /// The operations of which a version is known.
+    /// Operations that have produced a version.
     written: BTreeSet<OpId>,
-    /// Sets of siblings that were told of, so that one conflict is one landmark however many
-    /// replicas come to hold it. A set is known by its fingerprint.
+    /// Fingerprints of the sibling sets already logged, so each conflict gets one landmark rather than one
+    /// per replica.
     conflicts: BTreeSet<(KeyId, u64)>,
-    /// Writes that were told to supersede siblings.
+    /// Writes already logged as superseding siblings.
     mergers: BTreeSet<OpId>,
 }
 
-/// What an event is read with.
+/// The event being indexed and the trace around it.
 #[derive(Clone, Copy)]
 struct EventContext<'a> {
     names: &'a Names,
-    /// The events before the one that is read.
+    /// All earlier events.
     read: &'a [TraceEvent],
-    /// The events from the one that is read on, to the end of the trace.
+    /// The current event and all later ones.
     rest: &'a [TraceEvent],
     event: u32,
     at: SimTime,
 }
 
 impl TraceIndex {
-    /// The digest of nothing yet.
     #[must_use]
     pub fn new(history: &History) -> Self {
         let beginning = history.beginning();
@@ -160,13 +157,13 @@ impl TraceIndex {
         }
     }
 
-    /// True if this is the digest of another branch.
+    /// Returns true if the index was built for a different branch.
     #[must_use]
-    pub fn is_of_another(&self, history: &History) -> bool {
+    pub fn is_for_other_branch(&self, history: &History) -> bool {
         self.branch != history.current()
     }
 
-    /// Reads what was not read yet.
+    /// Indexes any new events.
     pub fn extend(&mut self, history: &History) {
         let trace = history.whole_trace();
         self.forget(trace, history.whole_from());
@@ -191,7 +188,7 @@ impl TraceIndex {
         }
     }
 
-    /// Forgets what has been thinned out of the trace since it was read.
+    /// Drops entries for events that have been thinned out of the trace.
     fn forget(&mut self, trace: &[TraceEvent], whole_from: u32) {
         if whole_from == self.whole_from {
             return;
@@ -210,7 +207,6 @@ impl TraceIndex {
         }
     }
 
-    /// What moves when, with the talk of nodes that never ends or without it.
     #[must_use]
     pub fn activity(&self, has_background: bool) -> &Activity {
         &self.activities[usize::from(has_background)]
@@ -225,7 +221,7 @@ impl TraceIndex {
         self.lines.push(line);
     }
 
-    /// Tells of what is a landmark too.
+    /// Adds a log line and a landmark for it.
     fn push_landmark(
         &mut self,
         context: &EventContext<'_>,
@@ -256,12 +252,11 @@ impl<'a> EventContext<'a> {
         &self.rest[0]
     }
 
-    /// The event that this one followed from.
     fn cause(&self) -> Option<&'a TraceEvent> {
         self.of().cause.and_then(|cause| find(self.read, cause))
     }
 
-    /// The events that came next without one between them that was thinned out.
+    /// Returns the following events, up to the first gap left by thinning.
     fn next(&self) -> impl Iterator<Item = &'a TraceEvent> + use<'a> {
         let numbers = self.event..;
         self.rest.iter().zip(numbers).skip(1).map_while(|(event, number)| {
@@ -270,7 +265,7 @@ impl<'a> EventContext<'a> {
         })
     }
 
-    /// The event just before.
+    /// Returns the previous event, unless it was thinned out.
     fn previous(&self) -> Option<&'a TraceEvent> {
         self.read.last().filter(|event| event.number + 1 == self.event)
     }

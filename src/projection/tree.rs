@@ -1,4 +1,4 @@
-//! What an exchange of anti-entropy has compared, as the tree in the inspector.
+//! Builds the inspector's Merkle tree from an anti-entropy exchange.
 
 use crate::dynamo::ids::NodeId;
 use crate::dynamo::merkle::{Exchange, TreeQuestion};
@@ -6,7 +6,7 @@ use crate::scene::{TreeCell, TreeFound, TreePanel};
 use crate::sim::world::World;
 use std::rc::Rc;
 
-/// The exchange that this node takes part in, or the last in which it did.
+/// Returns the node's current or most recent exchange.
 #[must_use]
 pub fn tree(world: &World, node: NodeId) -> Option<TreePanel> {
     let names = world.names();

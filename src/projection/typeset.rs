@@ -1,39 +1,38 @@
-//! Texts that fit where they stand, measured by the font that the page ships.
+//! Fits text into a given width, using the metrics of the bundled font.
 
 use crate::scene::{Anchor, Area, HeldValue, Label, Point};
 use crate::text::page;
 use crate::text::width::{Weight, shortened, width, without_middle};
 use std::rc::Rc;
 
-/// Letters of a size, in CSS pixels, and a weight.
+/// A font size in CSS pixels, and a weight.
 #[derive(Clone, Copy, Debug)]
 pub struct Font {
     pub size: f64,
     pub weight: u16,
 }
 
-/// How far letters reach above and below their baseline, in sizes of the font.
+/// Ascent and descent, in ems.
 const ABOVE: f64 = 0.78;
 const BELOW: f64 = 0.24;
-/// From the middle of a line of text down to its baseline: half of the height of a capital.
+/// Distance from a line's center to its baseline: half the cap height.
 const TO_BASELINE: f64 = 0.36;
 
 impl Font {
-    /// Returns the width of a text, in tenths of a pixel.
+    /// Measures text, in tenths of a pixel.
     #[must_use]
     pub fn width(self, text: &str) -> i32 {
         (width(text, self.size as f32, Weight(self.weight)) * 10.0).ceil() as i32
     }
 
-    /// Returns the text, or as much of it as has room, with an ellipsis.
+    /// Truncates text with an ellipsis if it doesn't fit.
     #[must_use]
     pub fn shortened(self, text: &str, room: i32) -> String {
         let room = (room as f32 / 10.0).max(0.0);
         shortened(text, self.size as f32, Weight(self.weight), room).into_owned()
     }
 
-    /// Returns the first of these texts that has room. They say the same, the longest first; the last is
-    /// shortened where it has no room either.
+    /// Returns the first alternative that fits, or truncates the last. List them longest first.
     #[must_use]
     pub fn fitted<T: AsRef<str>>(self, texts: &[T], room: i32) -> String {
         let texts = || texts.iter().map(AsRef::as_ref);
@@ -44,7 +43,7 @@ impl Font {
         )
     }
 
-    /// Splits a list into two lines after a comma. Returns `None` if it fits in one, or not even in two.
+    /// Splits a list into two lines at a comma. Returns `None` if it fits on one line or needs more than two.
     #[must_use]
     pub fn wrapped(self, text: &str, room: i32) -> Option<[&str; 2]> {
         let fits = |line: &&str| self.width(line) <= room;
@@ -55,8 +54,8 @@ impl Font {
         splits.find(|lines| lines.iter().all(fits))
     }
 
-    /// Returns a name without its middle where it is too long: names that begin alike differ at their ends.
-    /// Returns nothing where not even one letter has room.
+    /// Elides the middle of a long name, since similar names usually differ at the end. Returns an empty
+    /// string if nothing fits.
     #[must_use]
     pub fn fitted_name(self, name: &str, room: i32) -> String {
         let short = without_middle(name, self.size as f32, Weight(self.weight), room as f32 / 10.0);
@@ -64,7 +63,7 @@ impl Font {
         if self.width(&short) <= room + 1 { short.into_owned() } else { String::new() }
     }
 
-    /// Returns a whole version if it fits, or else the items that tell it from others.
+    /// Returns the whole value if it fits, and otherwise its distinguishing items.
     #[must_use]
     pub fn fitted_version(self, value: &HeldValue, room: i32) -> String {
         let items: Vec<&str> = value.items.iter().map(AsRef::as_ref).collect();
@@ -74,7 +73,7 @@ impl Font {
         }
     }
 
-    /// Returns all items, or as many of the first ones as have room and how many more there are.
+    /// Lists as many items as fit, followed by a count of the rest.
     #[must_use]
     pub fn fitted_items(self, items: &[&str], room: i32) -> String {
         let whole = items.join(", ");
@@ -97,7 +96,7 @@ impl Font {
         })
     }
 
-    /// Returns a text that is held at this place on the middle of its line.
+    /// Creates a label anchored at `at` and centered vertically on it.
     #[must_use]
     pub fn label(self, text: &str, at: Point, anchor: Anchor, role: &'static str) -> Label {
         let tenths = |ems: f64| (self.size * ems * 10.0).round() as i32;
@@ -127,7 +126,7 @@ mod tests {
     const FONT: Font = Font { size: 10.0, weight: 600 };
 
     #[test]
-    fn a_cart_names_as_many_items_as_have_room() {
+    fn a_cart_lists_as_many_items_as_fit() {
         let items = ["milk", "eggs", "bread"];
         let room = |text: &str| FONT.width(text);
         assert_eq!(FONT.fitted_items(&items, 1_000), "milk, eggs, bread");
@@ -141,7 +140,7 @@ mod tests {
     }
 
     #[test]
-    fn the_longest_text_that_has_room_is_taken() {
+    fn picks_the_longest_text_that_fits() {
         let texts = ["needs 3, only 2 up", "2 of 3 up"];
         assert_eq!(FONT.fitted(&texts, 2_000), texts[0]);
         assert_eq!(FONT.fitted(&texts, FONT.width(texts[0]) - 1), texts[1]);

@@ -1,6 +1,5 @@
-//! The versions of a key as a graph, from left to right: each version stands right of those that
-//! it takes the place of, siblings below each other. Which of two takes the place of the other is
-//! asked of the engine; so is what stands, and what is lost.
+//! A key's version graph. Each version appears to the right of those it supersedes, with siblings stacked.
+//! The engine decides which versions are superseded, live or lost.
 
 mod place;
 
@@ -20,25 +19,24 @@ use crate::text::log;
 use crate::text::page;
 use std::rc::Rc;
 
-/// Versions in one picture.
+/// Maximum number of versions drawn.
 const SHOWN_MAX: usize = 8;
 
-/// A version of a key with its place in the list of all.
+/// A version and its index among all versions of the key.
 type NumberedVersion<'a> = (usize, &'a WrittenVersion);
 
-/// What the graph of a key is made of.
+/// The inputs for a key's graph.
 struct Lineage<'a> {
     index: &'a TraceIndex,
     world: &'a World,
     key: Key,
-    /// What stands.
     live: &'a LiveVersions,
-    /// The versions up to the cursor, in the order in which they came to be known.
+    /// The versions up to the cursor, in order of first appearance.
     all: &'a [WrittenVersion],
     lost: Vec<OpId>,
 }
 
-/// The graph of a key's versions up to the cursor.
+/// Builds a key's version graph at the cursor.
 #[must_use]
 pub fn versions(
     index: &TraceIndex,
@@ -86,31 +84,32 @@ impl<'a> Lineage<'a> {
         self.live.whole().map_or(&[][..], |whole| &whole.siblings)
     }
 
-    /// The version as it stands, if it does: a row that was written twice may have the later stamp.
-    fn standing(&self, written: &WrittenVersion) -> Option<&Rc<Version>> {
+    /// Returns the matching live version, if any. A row written twice may have a later timestamp than the
+    /// indexed one.
+    fn live_version(&self, written: &WrittenVersion) -> Option<&Rc<Version>> {
         let Version { origin, dot, value, .. } = written.version.as_ref();
         let is_it = |live: &&Rc<Version>| {
             let is_same = live.value == *value || live.is_left_of(&written.version);
-            // What was merged by its timestamps has forgotten its event.
+            // Merging by timestamp drops the dot.
             live.origin == *origin && (live.dot.is_none() || live.dot == *dot) && is_same
         };
         self.siblings().iter().find(is_it)
     }
 
-    /// The version as it is drawn.
+    /// Returns the live version if there is one, and otherwise the original.
     fn drawn<'b>(&'b self, written: &'b WrittenVersion) -> &'b Version {
-        self.standing(written).unwrap_or(&written.version)
+        self.live_version(written).unwrap_or(&written.version)
     }
 
     fn is_live(&self, written: &WrittenVersion) -> bool {
-        self.standing(written).is_some()
+        self.live_version(written).is_some()
     }
 
     fn is_lost(&self, written: &WrittenVersion) -> bool {
         !written.mixed && self.lost.contains(&written.version.origin)
     }
 
-    /// Whether the versions that stand share one clock, so that none of them has one of its own.
+    /// Returns true if the live siblings share a single vector clock.
     fn shares_clock(&self) -> bool {
         order(self.world) == Order::Clocks && self.siblings().len() > 1
     }
@@ -119,8 +118,7 @@ impl<'a> Lineage<'a> {
         replaces(self.world.cluster().policy.versioning_of_copies(), one, other)
     }
 
-    /// The live versions, the lost ones and, as far as there is room, the newest others, in the
-    /// order in which they came to be known.
+    /// Picks the versions to draw, preferring live, then lost, then recent ones. Preserves their order.
     fn choose(&self) -> Vec<NumberedVersion<'a>> {
         let rank = |written: &WrittenVersion| match (self.is_live(written), self.is_lost(written)) {
             (true, _) => 0,
@@ -134,11 +132,10 @@ impl<'a> Lineage<'a> {
         chosen
     }
 
-    /// For each of these versions those of the others whose place it takes, by their places in
-    /// this list, without those whose place another of them takes.
+    /// Returns, for each version, the indexes in `shown` of those it directly supersedes.
     fn parents(&self, shown: &[NumberedVersion<'_>]) -> Vec<Vec<usize>> {
         let shares_clock = self.shares_clock();
-        let takes_place = |one: &NumberedVersion<'_>, other: &NumberedVersion<'_>| {
+        let supersedes = |one: &NumberedVersion<'_>, other: &NumberedVersion<'_>| {
             let (one, other) = (one.1, other.1);
             if std::ptr::eq(one, other)
                 || (shares_clock && self.is_live(one) && self.is_live(other))
@@ -148,7 +145,7 @@ impl<'a> Lineage<'a> {
             self.replaces(self.drawn(one), self.drawn(other)) || self.is_made_of(one, other)
         };
         let all = |one: &NumberedVersion<'_>| -> Vec<usize> {
-            (0..shown.len()).filter(|other| takes_place(one, &shown[*other])).collect()
+            (0..shown.len()).filter(|other| supersedes(one, &shown[*other])).collect()
         };
         let over: Vec<Vec<usize>> = shown.iter().map(all).collect();
         let direct = |over_one: &Vec<usize>| -> Vec<usize> {
@@ -159,19 +156,17 @@ impl<'a> Lineage<'a> {
         over.iter().map(direct).collect()
     }
 
-    /// What has no order of its own shows what was replaced where it came; a row that nobody wrote,
-    /// the writes that its cells come from.
+    /// Returns true if `one` is a mixed row with cells from `other`, or overwrote it under last-arrival-wins.
     fn is_made_of(&self, one: &WrittenVersion, other: &WrittenVersion) -> bool {
         let is_parent =
             |place: &usize| self.all.get(*place).is_some_and(|parent| std::ptr::eq(parent, other));
         let has_order = order(self.world) != Order::Arrival;
-        // Where a write of a whole row came to a replica late, it takes the place of the row that
-        // was mixed of some of its cells.
+        // A full-row write that arrives late supersedes a mixed row containing some of its cells.
         let is_over = self.replaces(self.drawn(other), self.drawn(one));
         (one.mixed || !has_order) && !is_over && one.parents.iter().any(is_parent)
     }
 
-    /// How many versions nothing that is up holds or has replaced.
+    /// Counts the versions that aren't live, superseded or lost.
     fn astray(&self) -> u32 {
         let is_over = |written: &WrittenVersion| {
             let replaced = |live: &Rc<Version>| {
@@ -211,7 +206,7 @@ impl<'a> Lineage<'a> {
         }
     }
 
-    /// A lost write with what stands in its place by the engine's own order.
+    /// Describes a lost write and the version that replaced it.
     fn lost_write(&self, op: OpId) -> Option<LostWrite> {
         let operation = self.index.operations.get(&op)?;
         let names = self.world.names();
@@ -236,14 +231,14 @@ impl<'a> Lineage<'a> {
     }
 }
 
-/// What a glyph's box says first.
+/// Returns a box's title, wrapped to `room` characters.
 fn title(glyph: &VersionGlyph, room: usize) -> Vec<Rc<str>> {
     let has_author = (glyph.live || glyph.lost) && !glyph.mixed;
     let author = has_author.then_some(glyph.author.as_ref());
     page::version_title(&glyph.text, author, room).into_iter().map(Rc::from).collect()
 }
 
-/// What a glyph's box says under its title.
+/// Returns the clock and timestamp lines below the title.
 fn lines(glyph: &VersionGlyph, room: usize) -> Vec<Rc<str>> {
     let clock = page::version_clock(&glyph.clock);
     let mut lines: Vec<Rc<str>> = page::wrapped(&clock, room).into_iter().map(Rc::from).collect();

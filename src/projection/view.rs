@@ -1,4 +1,4 @@
-//! What a scene is computed from: a run with a cursor in it, a time, and what the user looks at.
+//! The inputs to a scene.
 
 use super::timeline::{TimeWindow, Zoom};
 use crate::scene::{FlightRole, Size, StageNeeds};
@@ -6,52 +6,46 @@ use crate::sim::history::History;
 use crate::time::SimTime;
 use std::rc::Rc;
 
-/// What a scene is computed from.
+/// A run, a time and a selection.
 #[derive(Clone, Copy, Debug)]
 pub struct View<'a> {
-    /// The run; its cursor stands at the last step that is not after `time`.
+    /// The run. Its cursor must be at the last step at or before `time`.
     pub history: &'a History,
-    /// The playhead, which may lie between two steps: messages move with it.
+    /// The playhead. It can fall between steps, which is how messages are animated.
     pub time: SimTime,
-    /// What the user looks at.
     pub selection: &'a Selection,
 }
 
-/// What the user looks at, and at what size.
+/// The user's selection and display settings.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Selection {
     /// The key on the ring and in the inspectors.
     pub key: Rc<str>,
-    /// The node in the inspector.
     pub node: Option<u16>,
-    /// The message in the inspector.
     pub message: Option<u64>,
-    /// The request in the inspector; the newest where none is chosen.
+    /// The inspected request. Defaults to the newest.
     pub request: Option<u32>,
-    /// The key in each client's field; what its card speaks of.
+    /// The key entered for each client.
     pub client_keys: Vec<Rc<str>>,
-    /// The clients that have forgotten the context of their key: their next put is blind.
+    /// Clients that discarded their context, so their next put is blind.
     pub blind_clients: Vec<u16>,
     /// Whether background messages (gossip, comparisons) are drawn too.
     pub show_background: bool,
-    /// The size of the stage.
     pub stage: Size,
-    /// Whether its texts are larger than usual, as for a room.
+    /// Whether to use large text for presenting.
     pub is_large: bool,
-    /// What else its layout has to meet.
     pub needs: StageNeeds,
-    /// The kind of message that the stage and the timeline leave out.
+    /// A message role to hide on the stage and the timeline.
     pub hidden: Option<FlightRole>,
-    /// The size of the lanes of the timeline.
+    /// The size of the timeline's lanes.
     pub timeline: Size,
-    /// Which stretch of the run they show.
     pub window: TimeWindow,
-    /// The size of the versions graph; its height follows from what it shows.
+    /// The size of the version graph. The height is ignored and computed from the content.
     pub versions: Size,
 }
 
 impl Selection {
-    /// Whether all but the timeline looks the same under both.
+    /// Returns true if the selections are equal apart from `window`.
     #[must_use]
     pub fn differs_in_window_alone(&self, other: &Self) -> bool {
         let window = other.window;

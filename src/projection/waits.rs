@@ -1,4 +1,4 @@
-//! Who waits for whom, and until when, as the engine has it.
+//! Reads pending waits and their deadlines from the engine.
 
 use super::nodes::state;
 use crate::dynamo::ids::{Endpoint, NodeId, OpId};
@@ -9,7 +9,7 @@ use crate::sim::client::Client;
 use crate::sim::world::{Ahead, Host, World};
 use std::rc::Rc;
 
-/// The clients that wait for an answer, the one that has waited longest first.
+/// Returns the clients waiting for a reply, oldest request first.
 #[must_use]
 pub fn of_clients(world: &World) -> Vec<Wait> {
     let ahead = world.ahead();
@@ -22,8 +22,7 @@ pub fn of_clients(world: &World) -> Vec<Wait> {
     waits.into_iter().map(|(_, wait)| wait).collect()
 }
 
-/// All who wait because of this request: its client, those who handed it on, those who are to lead
-/// its key, its coordinators.
+/// Returns every wait for a request: by its client, forwarders, leader candidates and coordinators.
 #[must_use]
 pub fn of_request(world: &World, op: OpId) -> Vec<Wait> {
     let ahead = &world.ahead();
@@ -48,7 +47,7 @@ fn of_client(world: &World, ahead: &Ahead, client: &Client, op: OpId) -> Option<
     })
 }
 
-/// A node that handed a request on, until there is a sign that it was taken up.
+/// Returns the wait of a node whose forwarded request hasn't been acknowledged.
 fn of_forwarder(world: &World, ahead: &Ahead, host: &Host, op: OpId) -> Option<Wait> {
     let (_, forwarded) = host.node.forwarded_under().find(|(other, _)| *other == op)?;
     let id = host.node.id();
@@ -61,7 +60,7 @@ fn of_forwarder(world: &World, ahead: &Ahead, host: &Host, op: OpId) -> Option<W
     })
 }
 
-/// A node that does it once it leads the key.
+/// Returns the wait of a node that must become the key's leader first.
 fn of_seat(world: &World, host: &Host, op: OpId) -> Option<Wait> {
     let (seat, waiting) = host.node.seats().waiting(op)?;
     let whom = host.node.awaited_by(seat, world.cluster().policy.quorum.n).into_iter();
@@ -97,7 +96,7 @@ fn of_coordinator(world: &World, ahead: &Ahead, host: &Host, op: OpId) -> Option
     })
 }
 
-/// Whose answer is awaited.
+/// Returns the nodes that haven't responded yet.
 fn awaited(work: &RequestInFlight) -> Vec<NodeId> {
     if let Coordination::Get { repairing: Some(repairing), .. } = &work.coordination {
         return repairing.open.iter().map(|repair| repair.replica.holder).collect();

@@ -1,38 +1,33 @@
-//! The branches of a run, and what can be undone and done again.
+//! A run's branches and its undo and redo state.
 
 use crate::time::SimTime;
 use std::rc::Rc;
 
-/// The branches of a run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct BranchPanel {
-    /// Every branch, the oldest first.
+    /// Oldest first.
     pub branches: Vec<BranchRow>,
-    /// What undo takes back, if anything.
+    /// The action that undo would revert.
     pub undo: Option<Rc<str>>,
-    /// What redo does again, if anything.
+    /// The action that redo would repeat.
     pub redo: Option<Rc<str>>,
 }
 
 impl BranchPanel {
-    /// The branch that is shown.
+    /// Returns the current branch.
     #[must_use]
     pub fn shown(&self) -> Option<&BranchRow> {
         self.branches.iter().find(|branch| branch.is_shown)
     }
 }
 
-/// A branch.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct BranchRow {
-    /// Its number; the first is 0.
+    /// Zero-based.
     pub id: u32,
-    /// What people call it.
     pub name: Rc<str>,
-    /// When it left the branch that it began as.
+    /// When it forked from its parent.
     pub forked_at: SimTime,
-    /// Its last moment.
     pub last_at: SimTime,
-    /// Whether it is the one that is shown.
     pub is_shown: bool,
 }

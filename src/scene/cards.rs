@@ -1,198 +1,174 @@
-//! The cards of nodes and clients on the stage.
+//! Node and client cards on the stage.
 
 use super::{Area, Gauge, Mark, MemberStatus, NodeColor, NodeState, RequestKind, RequestOutcome};
 use std::rc::Rc;
 
-/// How much of a node or its card has room on the stage.
+/// A node card's level of detail.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum CardForm {
-    /// Its name, two versions, a line of status and its place.
+    /// Name, two versions, status and position in the preference list.
     Card,
-    /// Its name, a version and a short status.
+    /// Name, one version and a short status.
     Small,
-    /// Its name and how many versions it holds.
+    /// Name and version count.
     Count,
-    /// A dot, with its name where that has room.
+    /// A dot, labeled if the name fits.
     Dot,
 }
 
-/// How much of a client has room on the stage.
+/// A client card's level of detail.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ClientForm {
     /// A card with room for its cart and buttons.
     Controls,
-    /// Its name, the result of its last request, and a line about it.
+    /// Name, last result and a line of detail.
     Card,
-    /// The same in two lines.
+    /// The same content on two lines.
     Short,
-    /// Both in one line.
+    /// Name and result on one line.
     Row,
-    /// Its name.
     Name,
-    /// A dot.
     Dot,
 }
 
-/// What a node's card says of it: the first of these that applies. The node's panel has the rest.
+/// A node card's status line. Only the first that applies is shown; the node panel has the rest.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum NodeStatus {
-    /// It is down.
     Down,
-    /// It is paused, with so many messages unread.
+    /// Paused, with the number of unread messages.
     Paused(usize),
-    /// It joins, leaves, or has left.
+    /// Joining, leaving or gone.
     Changes(MemberStatus),
-    /// It refused the request in the inspector: it asks for so many, and so many can be reached.
+    /// Refused the inspected request.
     Refused {
-        /// Answers needed.
         needed: u8,
-        /// Nodes that it believes up and may ask; none where that was not the reason.
+        /// Eligible nodes believed up. `None` if the refusal had another cause.
         up: Option<u8>,
     },
-    /// It handles this client's request.
+    /// Coordinating this client's request.
     Handles(Rc<str>, Gauge),
-    /// It doesn't follow the new leader until an operator tells it to.
+    /// Waiting for an operator to tell it to follow the new leader.
     AwaitsFollow,
-    /// It keeps copies for these nodes.
+    /// Holding hints for these nodes.
     KeepsFor(Vec<Rc<str>>),
-    /// It lacks these items, which are on their way or not.
+    /// Its copy is out of date.
     Lacks {
-        /// What it lacks, where that can be named.
+        /// The missing items. May be empty.
         items: Vec<Rc<str>>,
-        /// Whether a message brings them.
+        /// Whether an update is in flight.
         is_coming: bool,
     },
-    /// It knows an older ring than others do.
+    /// Its view of the ring is out of date.
     OldRing,
-    /// These nodes believe it down.
+    /// Suspected by these nodes.
     Suspected(Vec<Rc<str>>),
-    /// Its wall clock is off by so many microseconds.
+    /// Clock skew in microseconds.
     ClockOff(i64),
-    /// It answered this client.
+    /// Replied to this client.
     Answered(Rc<str>),
 }
 
 /// A node on the stage.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct NodeGlyph {
-    /// The node's number.
     pub id: u16,
-    /// Its name.
     pub name: Rc<str>,
-    /// Its color.
     pub color: NodeColor,
-    /// Its card.
     pub area: Area,
-    /// What is on the card.
     pub marks: Vec<Mark>,
-    /// The number of its group while the network is partitioned.
+    /// Its group during a partition.
     pub group: Option<u16>,
-    /// Whether it runs.
     pub state: NodeState,
-    /// How it stands among the members.
     pub member_status: MemberStatus,
-    /// How far its wall clock is off, in microseconds.
+    /// Clock skew in microseconds.
     pub offset_us: i64,
-    /// Its number in the selected key's preference list, from 1.
+    /// One-based position in the selected key's preference list.
     pub replica: Option<u8>,
-    /// What it holds of the selected key: one value a sibling (at most two, then `more`).
+    /// Up to two stored siblings of the selected key.
     pub holds: Vec<HeldValue>,
-    /// How many siblings are not named in `holds`.
+    /// Number of siblings omitted from `holds`.
     pub more: u32,
-    /// Whether it is one of the coordinators at work, and how far the answers have come.
+    /// Quorum progress, if it's coordinating.
     pub gauge: Option<Gauge>,
-    /// What its card says of it.
     pub status: Option<NodeStatus>,
-    /// The nodes that believe it is down, whether or not its card says so.
+    /// The nodes that suspect it, even if `status` shows something else.
     pub suspected_by: Vec<Rc<str>>,
-    /// Messages that it hasn't read while it is paused.
+    /// Messages queued while it's paused.
     pub unread: usize,
-    /// Whether another node knows a newer ring.
     pub ring_is_old: bool,
-    /// The primaries it keeps hinted copies for.
+    /// The replicas it holds hints for.
     pub hints_for: Vec<Rc<str>>,
-    /// Its part where one node leads.
     pub role: LeaderRole,
-    /// True while it is the node in the inspector.
     pub selected: bool,
 }
 
-/// A value that a node holds, as its card shows it.
+/// A stored value, formatted for a card.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct HeldValue {
-    /// The whole value.
     pub text: Rc<str>,
-    /// Its parts, those that its siblings lack first.
+    /// Its items, with the distinguishing ones first.
     pub items: Vec<Rc<str>>,
-    /// Its letter while several versions stand beside each other.
+    /// Set only while there are several live siblings.
     pub letter: Option<VersionLetter>,
-    /// True for a tombstone.
     pub tombstone: bool,
 }
 
-/// One of the versions that stand beside each other: the same in nodes, clients and the graph of versions.
+/// A letter that identifies a sibling on nodes, on clients and in the version graph.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct VersionLetter(pub u8);
 
 impl VersionLetter {
-    /// Returns the letter: a for the first.
+    /// Returns the character, starting from `a`.
     #[must_use]
     pub fn letter(self) -> char {
         char::from(b'a' + self.0 % 26)
     }
 }
 
-/// A node's part where one node leads; all false where none does.
+/// A node's leadership state. All false in a masterless cluster.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct LeaderRole {
-    /// Whether it believes that it leads the selected key.
+    /// Whether it believes it's the selected key's leader.
     pub leads: bool,
     /// Whether it can be promoted.
     pub may_lead: bool,
-    /// Whether it can be made to follow another that leads.
+    /// Whether it can be told to follow another leader.
     pub may_follow: bool,
-    /// How many writes it would give up for that.
+    /// The number of writes it would discard by following.
     pub discards: u32,
 }
 
 /// A client on the stage.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ClientGlyph {
-    /// The client's number.
     pub id: u16,
-    /// Its name.
     pub name: Rc<str>,
-    /// Its card.
     pub area: Area,
-    /// What is on the card.
     pub marks: Vec<Mark>,
-    /// The number of its group while the network is partitioned.
+    /// Its group during a partition.
     pub group: Option<u16>,
-    /// How its last request went, which colors the card.
     pub tone: CardTone,
-    /// What it is doing.
     pub activity: Activity,
-    /// How far its wall clock is off, in microseconds.
+    /// Clock skew in microseconds.
     pub offset_us: i64,
 }
 
 /// How a client's last request went.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum CardTone {
-    /// It hasn't made one.
+    /// No request yet.
     Idle,
-    /// It's waiting for the answer.
+    /// Waiting for a reply.
     Active,
-    /// It succeeded.
     Good,
-    /// It timed out, or read an old cart or several.
+    /// A time-out, a stale read or a conflict.
     Warning,
-    /// It was refused, or its write was lost.
+    /// A refusal or a lost write.
     Bad,
 }
 
 impl CardTone {
-    /// Returns its class in the style sheets.
+    /// Returns the CSS class.
     #[must_use]
     pub const fn class(self) -> &'static str {
         match self {
@@ -205,24 +181,21 @@ impl CardTone {
     }
 }
 
-/// What a client is doing.
+/// The state of a client's latest request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Activity {
-    /// Nothing is on its way.
     Idle,
-    /// Its last read missed an acknowledged write.
+    /// The read missed an acknowledged write.
     Stale,
-    /// It waits for an answer to this kind of request.
     Waiting(RequestKind),
-    /// Its last request of this kind ended so.
     Ended(RequestKind, RequestOutcome),
 }
 
-/// What the page asks of the stage's layout, besides its size.
+/// Layout requirements other than the stage's size.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct StageNeeds {
-    /// Whether the clients' cards should hold their carts and buttons, if they fit.
+    /// Whether client cards should include carts and buttons when they fit.
     pub controls: bool,
-    /// The smallest text allowed, in tenths of a CSS pixel. With 0, text follows the stage's size.
+    /// Minimum font size in tenths of a CSS pixel, or 0 to scale with the stage.
     pub least_letters: i32,
 }

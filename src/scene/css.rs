@@ -1,9 +1,9 @@
-//! Lengths and places as SVG and CSS read them. A frame writes hundreds of them, so they are pushed into
-//! one text and not put together from texts of their own.
+//! Formats lengths and points for SVG and CSS. A frame needs hundreds, so they can be appended to a shared
+//! buffer.
 
 use super::Point;
 
-/// Tenths as CSS pixels, the unit of every path.
+/// Formats tenths as CSS pixels.
 #[must_use]
 pub fn px(tenths: i32) -> String {
     let mut text = String::new();
@@ -11,7 +11,7 @@ pub fn px(tenths: i32) -> String {
     text
 }
 
-/// A place as SVG writes it: two numbers with a space between them.
+/// Formats a point as `x y`.
 #[must_use]
 pub fn point_attr(point: Point) -> String {
     let mut text = String::new();
@@ -19,14 +19,13 @@ pub fn point_attr(point: Point) -> String {
     text
 }
 
-/// A place at the end of a text.
+/// Appends a point as `x y`.
 pub fn push_point(text: &mut String, point: Point) {
     push_px(text, point.x);
     text.push(' ');
     push_px(text, point.y);
 }
 
-/// Tenths as CSS pixels, at the end of a text.
 fn push_px(text: &mut String, tenths: i32) {
     let size = tenths.unsigned_abs();
     if tenths < 0 {

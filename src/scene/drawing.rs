@@ -1,48 +1,41 @@
-//! What the cards of the stage are drawn with: boxes, discs, lines and texts in their places. Each names
-//! its role, a class of the style sheets. Whoever draws them computes nothing.
+//! Drawing primitives for the stage. They're fully positioned, so renderers do no layout. Each has a `role`,
+//! which is its CSS class.
 
 use super::Point;
 use std::rc::Rc;
 
-/// A box with upright sides, in tenths of a CSS pixel.
+/// An axis-aligned rectangle, in tenths of a CSS pixel.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Area {
-    /// Its left side.
     pub left: i32,
-    /// Its upper side.
     pub top: i32,
-    /// Its width.
     pub width: i32,
-    /// Its height.
     pub height: i32,
 }
 
 impl Area {
-    /// Returns the box of this size around a place.
+    /// Returns a rectangle centered on `middle`.
     #[must_use]
     pub const fn around(middle: Point, width: i32, height: i32) -> Self {
         Self { left: middle.x - width / 2, top: middle.y - height / 2, width, height }
     }
 
-    /// Returns its right side.
     #[must_use]
     pub const fn right(self) -> i32 {
         self.left + self.width
     }
 
-    /// Returns its lower side.
     #[must_use]
     pub const fn bottom(self) -> i32 {
         self.top + self.height
     }
 
-    /// Returns its middle.
     #[must_use]
     pub const fn middle(self) -> Point {
         Point { x: self.left + self.width / 2, y: self.top + self.height / 2 }
     }
 
-    /// Returns the box that reaches so much further on all sides.
+    /// Expands the rectangle on all sides.
     #[must_use]
     pub const fn grown(self, by: i32) -> Self {
         Self {
@@ -53,7 +46,7 @@ impl Area {
         }
     }
 
-    /// Returns true if the two overlap. Boxes that share a side alone don't.
+    /// Returns true if the rectangles overlap. Touching edges don't count.
     #[must_use]
     pub const fn meets(self, other: Self) -> bool {
         self.left < other.right()
@@ -62,7 +55,6 @@ impl Area {
             && other.top < self.bottom()
     }
 
-    /// Returns true if all of the other is inside.
     #[must_use]
     pub const fn contains(self, other: Self) -> bool {
         self.left <= other.left
@@ -71,19 +63,19 @@ impl Area {
             && other.bottom() <= self.bottom()
     }
 
-    /// Returns the place in the box that is nearest to another.
+    /// Returns the point in the rectangle closest to `to`.
     #[must_use]
     pub fn nearest(self, to: Point) -> Point {
         Point { x: to.x.min(self.right()).max(self.left), y: to.y.min(self.bottom()).max(self.top) }
     }
 
-    /// Returns the place where a line from the middle to another place leaves the box.
+    /// Returns where the line from the center to `to` crosses the edge, or `to` if it's inside.
     #[must_use]
     pub fn edge_towards(self, to: Point) -> Point {
         let middle = self.middle();
         let (x, y) = (i64::from(to.x - middle.x), i64::from(to.y - middle.y));
         let (half_width, half_height) = (i64::from(self.width / 2), i64::from(self.height / 2));
-        // The side that the line meets first, as a part of the line.
+        // The fraction of the line at which it first hits an edge.
         let (part, whole) = if x.abs() * half_height > y.abs() * half_width {
             (half_width, x.abs())
         } else {
@@ -92,24 +84,21 @@ impl Area {
         if part >= whole {
             return to;
         }
-        let along = |way: i64| i32::try_from(way * part / whole).unwrap_or(0);
+        let along = |offset: i64| i32::try_from(offset * part / whole).unwrap_or(0);
         Point { x: middle.x + along(x), y: middle.y + along(y) }
     }
 }
 
-/// Where a text is held.
+/// Horizontal text alignment.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Anchor {
-    /// At its beginning.
     Start,
-    /// In its middle.
     Middle,
-    /// At its end.
     End,
 }
 
 impl Anchor {
-    /// Returns its word in SVG's `text-anchor`.
+    /// Returns the value for SVG's `text-anchor`.
     #[must_use]
     pub const fn word(self) -> &'static str {
         match self {
@@ -123,42 +112,34 @@ impl Anchor {
 /// A line of text.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Label {
-    /// What it says; it fits where it stands.
+    /// Already shortened to fit.
     pub text: Rc<str>,
-    /// Where it is held, on its baseline.
+    /// The anchor point, on the baseline.
     pub place: Point,
-    /// How it is held there.
     pub anchor: Anchor,
-    /// The size of its letters, in tenths of a CSS pixel.
+    /// Font size in tenths of a CSS pixel.
     pub size: i32,
-    /// The weight of its letters, as CSS counts it.
+    /// CSS font weight.
     pub weight: u16,
-    /// The room that it takes.
+    /// The bounding box.
     pub area: Area,
-    /// Its role.
     pub role: &'static str,
 }
 
-/// A part of a drawing.
+/// One element of a drawing.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Mark {
-    /// A box with round corners.
     Box {
-        /// Where.
         area: Area,
-        /// The radius of its corners.
+        /// Corner radius.
         corner: i32,
-        /// Its role.
         role: &'static str,
     },
-    /// A line or a shape.
     Path {
         /// An SVG path in CSS pixels.
         path: Rc<str>,
-        /// Its role.
         role: &'static str,
     },
-    /// A text.
     Text(Label),
 }
 
@@ -184,6 +165,6 @@ mod tests {
         assert_eq!(towards(900, 200), Point { x: 500, y: 200 });
         assert_eq!(towards(300, -800), Point { x: 300, y: 100 });
         assert_eq!(towards(700, 400), Point { x: 500, y: 300 });
-        assert_eq!(towards(310, 210), Point { x: 310, y: 210 }, "a place inside");
+        assert_eq!(towards(310, 210), Point { x: 310, y: 210 }, "a point inside the box");
     }
 }

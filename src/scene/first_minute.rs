@@ -3,7 +3,7 @@
 use super::Spotlight;
 use std::rc::Rc;
 
-/// A moment in the story of the first minute.
+/// A step in the first-minute story.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, strum::IntoStaticStr)]
 #[strum(serialize_all = "kebab-case")]
 pub enum Beat {
@@ -39,17 +39,14 @@ impl Beat {
     }
 }
 
-/// The words and highlights of a beat.
+/// A beat's text and highlights.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct FirstMinuteScene {
-    /// Where the story is.
     pub beat: Beat,
-    /// What is happening.
     pub headline: Rc<str>,
-    /// Why, or what to do.
+    /// An explanation or instruction.
     pub detail: Rc<str>,
-    /// The label of the one button. The first beat has none.
+    /// The button's label. The first beat has no button.
     pub onward: Option<Rc<str>>,
-    /// What the words are about.
     pub light: Spotlight,
 }

@@ -1,22 +1,19 @@
-//! Messages on their way, as the stage draws them.
+//! In-flight messages on the stage.
 
 use super::{Point, RequestKind, RequestOutcome, VersionLetter, push_point};
 use std::rc::Rc;
 
 pub use crate::dynamo::message::MessageRole as FlightRole;
 
-/// A line between two ends.
+/// The line a message travels along.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct FlightPath {
-    /// The message's number, stable while it flies.
+    /// The message ID.
     pub id: u64,
-    /// From here.
     pub from: Point,
-    /// To here.
     pub to: Point,
-    /// Where it touches the two cards. A line that goes around other cards starts and ends in front of its own.
+    /// Where the line touches the two cards. `from` and `to` can be farther out to avoid other cards.
     pub ends: [Point; 2],
-    /// The role that colors it.
     pub role: FlightRole,
 }
 
@@ -35,86 +32,75 @@ impl FlightPath {
     }
 }
 
-/// Which message it is: decides the short label on its pill.
+/// The label on a message's pill.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum FlightLabel {
     /// A client's request.
     Client(RequestKind),
-    /// The coordinator's answer to its client.
     ClientReply(RequestKind, RequestOutcome),
-    /// A request handed to a node of the preference list.
+    /// A request forwarded to a node in the preference list.
     Forward(RequestKind),
     /// A write to a replica.
     ReplicaPut,
-    /// A write to a stand-in, which keeps it for this primary.
+    /// A write to a stand-in for the named replica.
     HintedPut(Rc<str>),
-    /// A replica has stored.
+    /// A replica's acknowledgement.
     Stored,
-    /// A read of a replica.
     ReplicaGet,
-    /// A replica's copy: how many siblings, 0 for nothing.
+    /// A replica's read response, with its number of siblings (0 if not found).
     Copy(u32),
-    /// A hinted copy on its way home.
+    /// A hint being delivered to its replica.
     Handoff,
-    /// A read repair.
     Repair,
-    /// Any other protocol message, by its name.
+    /// Any other protocol message, by name.
     Other(Rc<str>),
 }
 
-/// A message on its way.
+/// A message on the stage.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct FlightGlyph {
-    /// The message's number, stable while it flies.
     pub id: u64,
     /// The name of the node or client that sent it.
     pub from: Rc<str>,
-    /// The name of the node or client it is for.
+    /// The recipient's name.
     pub to: Rc<str>,
-    /// What its pill says.
     pub label: FlightLabel,
-    /// The versions that it carries, while several are live.
+    /// The letters of the live siblings it carries.
     pub versions: Vec<VersionLetter>,
-    /// What it is for.
     pub role: FlightRole,
-    /// How it stands.
     pub status: FlightStatus,
-    /// True while it is the message in the inspector.
     pub selected: bool,
-    /// How it is drawn.
     pub shape: FlightShape,
     /// The width of its pill, in tenths of a CSS pixel.
     pub width: i32,
 }
 
-/// How a message is drawn.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum FlightShape {
-    /// With a pill that says what it is.
+    /// A labeled pill.
     Pill,
-    /// As a disc, where its pill would cover a card or another label.
+    /// Used when a pill would cover a card or another label.
     Disc,
-    /// As a dot, where there are so many that no pill could be read.
+    /// Used when there are too many messages for pills.
     Dot,
 }
 
-/// What becomes of a message.
+/// A message's delivery status.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum FlightStatus {
-    /// On its way.
     Flying,
-    /// On its way, and will not arrive as things stand.
+    /// Moving, but will be lost unless conditions change.
     Doomed,
-    /// Has come to a paused node, which has not read it.
+    /// Queued at a paused node.
     Waiting,
-    /// Was lost here a moment ago: drawn as a cross.
+    /// Recently lost, and drawn as a cross.
     Lost,
-    /// Is held back by the user.
+    /// Held by the user.
     Held,
 }
 
 impl FlightStatus {
-    /// Whether it is in flight: it will arrive, or can be made to.
+    /// Returns true if the message can still be delivered.
     #[must_use]
     pub const fn is_in_flight(self) -> bool {
         matches!(self, Self::Flying | Self::Held)

@@ -1,27 +1,27 @@
-//! The words around the workbench's stage: the headline, and the card of a lecture's scene.
+//! The headline and the lecture card around the workbench's stage.
 
 use super::CardTone;
 use std::rc::Rc;
 
-/// What just happened. A problem stays until somebody acts again.
+/// A summary of the latest event. Problems stay visible until the next command.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Headline {
-    /// The reason first; further sentences add detail.
+    /// The first sentence gives the reason, and the rest add detail.
     pub text: Rc<str>,
     /// `Idle` unless something went wrong.
     pub tone: CardTone,
 }
 
-/// Where the lecturer is among the ready-made scenes.
+/// The presenter's position in the prepared lecture.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LectureCard {
-    /// The scene's place in the lecture, from 0.
+    /// Zero-based scene index.
     pub number: usize,
-    /// What to watch, until the scene starts.
+    /// What to watch for. Shown until the scene starts.
     pub watch: Option<Rc<str>>,
-    /// The label of the one thing to press, unless the scene is over or the run was changed.
+    /// The cue button's label. `None` if the scene is over or the run was changed.
     pub cue: Option<&'static str>,
-    /// Whether it was played to its end, unchanged.
+    /// Whether the scene played to the end without changes.
     pub is_over: bool,
     /// Whether a cue is playing.
     pub is_playing: bool,

@@ -1,47 +1,43 @@
-//! Lessons: the list of them, and the card that asks, lets act and tells.
+//! The lesson list, the lesson card and the lesson editor.
 
 use super::{ClockEntry, End, FlightRole, NodeColor, NodeName};
 use std::rc::Rc;
 
-/// The list of lessons, as far as it has come.
+/// The state of the lesson list.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum LessonList {
-    /// It is being fetched.
+    /// Loading.
     Coming,
-    /// What was to be fetched did not come: this says so.
+    /// Loading failed with this message.
     Failed(Rc<str>),
-    /// It is there.
+    /// Loaded.
     There {
-        /// Which of the lessons are shown.
         path: LessonPath,
-        /// Those lessons, in the order in which they are taken.
+        /// The path's lessons, in order.
         rows: Rc<[LessonRow]>,
     },
-    /// One is being made.
+    /// The lesson editor is open.
     Recording(Rc<RecordingPanel>),
 }
 
-/// The lesson that is made of a run.
+/// A lesson being created from a run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct RecordingPanel {
-    /// What it is called.
     pub title: Rc<str>,
-    /// What it answers.
+    /// The question that the lesson answers.
     pub question: Rc<str>,
-    /// Its steps.
     pub steps: Vec<RecordedStep>,
-    /// What keeps it from being saved.
+    /// Errors that prevent saving.
     pub faults: Vec<Rc<str>>,
 }
 
-/// A step of it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct RecordedStep {
-    /// What was done in the run.
+    /// The recorded action.
     pub deed: Rc<str>,
-    /// What can be asked about it, if anything.
+    /// The kind of question this step supports, if any.
     pub asks: Option<RecordedQuestion>,
-    /// What is told.
+    /// The narration.
     pub say: Rc<str>,
     /// Whether the learner guesses before the step plays.
     pub is_asking: bool,
@@ -49,7 +45,6 @@ pub struct RecordedStep {
     pub ask: Rc<str>,
     /// The right answer, computed from the run.
     pub right: Rc<str>,
-    /// The wrong answers to choose from.
     pub wrong_answers: Vec<RecordedAnswer>,
     /// The `value` of the chosen wrong answer.
     pub wrong: Rc<str>,
@@ -60,140 +55,115 @@ pub struct RecordedStep {
 /// An entry in the editor's menu of wrong answers.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct RecordedAnswer {
-    /// Identifies the entry.
     pub value: Rc<str>,
-    /// What the learner will read.
     pub text: Rc<str>,
 }
 
-/// What can be asked about a step.
+/// A kind of question about a step.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum RecordedQuestion {
-    /// How a write ends.
+    /// Whether a write succeeds.
     Outcome,
     /// What a read returns.
     Values,
 }
 
-/// Lessons for an occasion.
+/// A selection of lessons for a given amount of time.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum LessonPath {
-    /// The tour.
     FiveMinutes,
-    /// What fills a lecture.
     OneLecture,
-    /// All of them.
     #[default]
     Everything,
 }
 
 impl LessonPath {
-    /// Every path, the shortest first.
+    /// Shortest first.
     pub const ALL: [Self; 3] = [Self::FiveMinutes, Self::OneLecture, Self::Everything];
 }
 
-/// A lesson in the list.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LessonRow {
-    /// The name by which links know it.
+    /// The name used in links.
     pub name: Rc<str>,
-    /// Its title.
     pub title: Rc<str>,
-    /// The question that it answers.
     pub question: Rc<str>,
-    /// How long it takes.
     pub minutes: u32,
-    /// The titles of those that come before it.
+    /// The titles of its prerequisites.
     pub needs: Vec<Rc<str>>,
-    /// How far this learner has come in it.
     pub progress: LessonProgress,
     /// Whether this is the lesson to take next on the path.
     pub is_next: bool,
 }
 
-/// How far a learner has come in a lesson.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum LessonProgress {
-    /// Not opened yet.
     #[default]
     New,
-    /// Up to this step, from 1.
+    /// Reached this step (one-based).
     Begun(u32),
-    /// To its end.
     Done,
 }
 
-/// A lesson on the stage.
+/// The lesson in progress.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LessonScene {
-    /// Its card.
     pub card: Rc<LessonCard>,
-    /// What is lit now.
     pub light: Spotlight,
-    /// How much time passes, while nothing new can be seen and time runs fast.
+    /// The time being skipped while fast-forwarding.
     pub passing: Option<Rc<str>>,
     /// The panels that this step needs.
     pub uses: Vec<LessonPanel>,
-    /// The one that is open.
+    /// The open panel.
     pub panel: Option<LessonPanel>,
-    /// Whether the timeline is unfolded.
+    /// Whether the timeline is expanded.
     pub has_diagram: bool,
 }
 
-/// What is highlighted. Everything else stays as readable as before.
+/// The highlighted elements. Nothing else is dimmed.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Spotlight {
-    /// Nodes, by number.
     pub nodes: Vec<u16>,
-    /// Clients, by number.
     pub clients: Vec<u16>,
-    /// Parts of the page.
     pub panels: Vec<LessonPanel>,
-    /// The messages that led to an answer, in their order, while that is asked.
+    /// The messages that led to an answer, in order. Set while the learner asks why.
     pub story: Vec<StoryMessage>,
-    /// The events of that story.
+    /// The trace events for `story`.
     pub events: Rc<[u32]>,
 }
 
 /// A message that led to an answer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct StoryMessage {
-    /// From whom.
     pub from: End,
-    /// To whom.
     pub to: End,
-    /// What it was for.
     pub role: FlightRole,
 }
 
 impl Spotlight {
-    /// Whether anything is lit.
+    /// Returns true if anything is highlighted.
     #[must_use]
     pub fn is_on(&self) -> bool {
         !(self.nodes.is_empty() && self.clients.is_empty() && self.panels.is_empty())
     }
 }
 
-/// A part of the page that a lesson can look at.
+/// A part of the page that a lesson can highlight.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum LessonPanel {
-    /// The cart and buttons of the client with this number.
+    /// This client's cart and buttons.
     Client(u16),
     /// The key on the ring.
     Key,
-    /// The messages on their way.
     Messages,
     /// N, R and W.
     Quorum,
-    /// The request.
     Request,
-    /// The versions of the key.
     Versions,
-    /// Who holds the key.
     Replicas,
-    /// The diagram of time.
+    /// The timeline.
     Diagram,
-    /// The rules of the cluster.
+    /// The cluster's settings.
     Rules,
     /// Partitions and links.
     Network,
@@ -207,39 +177,34 @@ impl LessonPanel {
     }
 }
 
-/// The card of a lesson.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LessonCard {
-    /// The title of the lesson.
     pub title: Rc<str>,
-    /// The step that it is at, from 1; behind the last one is the end.
+    /// The current step (one-based). The summary comes after the last step.
     pub step: u32,
-    /// How many there are.
     pub steps: u32,
-    /// What is told.
+    /// The narration.
     pub say: Option<Rc<str>>,
-    /// What is asked, or asked for.
+    /// The question or task.
     pub asks: Option<Rc<str>>,
-    /// What a receipt has answered here that no longer fits the lesson.
+    /// An answer from a receipt that no longer matches this step.
     pub outdated: Option<Rc<str>>,
-    /// Whether what is for the speaker alone is shown.
+    /// Whether speaker notes are shown.
     pub is_speaking: bool,
-    /// For the speaker alone.
+    /// The speaker note.
     pub note: Option<Rc<str>>,
-    /// What a screen reader hears of it, once.
+    /// Text announced once to screen readers.
     pub heard: Rc<str>,
-    /// What the learner can do here.
     pub part: LessonPart,
-    /// What the button that leads on does.
     pub onward: Onward,
-    /// Whether the learner has done what is asked, so that this button invites.
+    /// Whether the learner has completed the step, which highlights the main button.
     pub is_ready: bool,
-    /// Whether the learner is told to try first, and can go on all the same.
+    /// Whether the learner is prompted to try first. They can still skip.
     pub is_nudged: bool,
 }
 
 impl LessonCard {
-    /// The nodes that are part of the answer, while one is given by pressing nodes.
+    /// Returns the selected nodes, if the question is answered by picking nodes.
     #[must_use]
     pub fn chosen_nodes(&self) -> Option<Rc<[u16]>> {
         match &self.part {
@@ -252,189 +217,167 @@ impl LessonCard {
     }
 }
 
-/// What a learner can do at a step.
+/// The learner's activity in a step.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum LessonPart {
     /// Read and watch.
     Tells {
-        /// What is to be kept in mind. Its room is kept until it has happened.
+        /// The takeaway. Its space is reserved while the step plays.
         after: Option<Rc<str>>,
-        /// Whether it has.
+        /// Whether the step has finished playing.
         is_over: bool,
     },
-    /// Say what will happen.
+    /// Make a prediction.
     Asks(AnswerForm),
-    /// Compare that with what has happened.
+    /// Compare the prediction with the result.
     Reveals(Reveal),
-    /// Act with the ordinary controls.
+    /// Complete a task with the normal controls.
     Acts(TaskCard),
-    /// Find a way to a goal.
+    /// Solve a puzzle.
     Puzzles(PuzzleCard),
-    /// Look back.
+    /// Read the summary.
     Ends(LessonEnd),
     /// Read a receipt.
     Reviews(LessonReview),
 }
 
-/// What the button that leads on does.
+/// The action of the lesson's main button.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Onward {
-    /// To the next step.
     Next,
-    /// Plays what the step shows.
     Play,
-    /// To the end of what is being played.
+    /// Jumps to the end of the playback.
     SkipAhead,
-    /// Plays what was asked about.
+    /// Plays the step to reveal the answer.
     Reveal,
-    /// Does what the learner was to do.
+    /// Performs the task for the learner.
     ShowMe,
-    /// To the list of lessons.
+    /// Returns to the lesson list.
     ToList,
 }
 
-/// How an answer is given.
+/// The input for answering a question.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum AnswerForm {
-    /// One of these.
     Choice(Vec<AnswerOption>),
-    /// Some of the nodes.
     Nodes(Vec<NodeChoice>),
-    /// A counter for each of those that may count; 0 is no entry.
+    /// One counter per possible actor. Zero means no entry.
     Clock(Vec<ClockEntry>),
-    /// A number.
     Number(Rc<str>),
 }
 
-/// An answer that can be chosen.
+/// A multiple-choice option.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct AnswerOption {
-    /// What it says.
     pub text: Rc<str>,
-    /// Whether it is the one.
     pub is_chosen: bool,
-    /// How many hands were raised for it, where the speaker counts them.
+    /// Audience votes, if the speaker is counting hands.
     pub hands: Option<u32>,
 }
 
 /// A node that can be part of an answer.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct NodeChoice {
-    /// Which.
     pub node: NodeName,
-    /// Its color.
     pub color: NodeColor,
-    /// Whether it is part of the answer.
     pub is_chosen: bool,
 }
 
-/// What was said, beside what has happened.
+/// A prediction and the actual result.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Reveal {
-    /// What the learner said, if anything.
+    /// The learner's prediction, if any.
     pub said: Option<Rc<str>>,
-    /// What has happened; nothing while it is still being played.
+    /// The result. `None` while the step plays.
     pub was: Option<Rc<str>>,
-    /// Whether both are the same.
     pub is_same: bool,
-    /// What stands behind the answer that was chosen. Its room is kept while it is being played.
+    /// Feedback on the chosen answer. Its space is reserved while the step plays.
     pub because: Option<Rc<str>>,
-    /// What is to be kept in mind, likewise.
+    /// The takeaway. Its space is also reserved.
     pub after: Option<Rc<str>>,
-    /// Whether the events that led to it are lit.
+    /// Whether the events that led to the result are highlighted.
     pub is_asking_why: bool,
-    /// The hands that were raised, an option each; none where nobody counted.
+    /// Audience votes per option. Empty if none were counted.
     pub hands: Vec<HandsRow>,
 }
 
-/// The hands that were raised for an option.
+/// The audience's votes for one option.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct HandsRow {
-    /// What it said.
     pub text: Rc<str>,
-    /// How many.
     pub hands: u32,
-    /// Of so many in all.
+    /// Total votes across all options.
     pub of: u32,
-    /// Whether it was so.
+    /// Whether this option was correct.
     pub was_so: bool,
 }
 
-/// What the learner is to do.
+/// A task for the learner.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct TaskCard {
-    /// The hint, once it was asked for.
+    /// The hint, once requested.
     pub hint: Option<Rc<str>>,
-    /// Whether there is one to ask for.
     pub has_hint: bool,
-    /// What is to be kept in mind, once it is done.
+    /// The takeaway, shown when the task is done.
     pub after: Option<Rc<str>>,
-    /// Whether it is done.
     pub is_done: bool,
-    /// Whether the page did it, and not the learner.
+    /// Whether the page performed the task for the learner.
     pub is_shown: bool,
-    /// Whether the learner has acted, and it is not.
+    /// Whether the learner tried but didn't complete it.
     pub is_missed: bool,
 }
 
-/// A puzzle.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct PuzzleCard {
-    /// Moves that were made.
     pub moves: u32,
-    /// Moves that may be made.
+    /// The move limit.
     pub moves_most: u32,
-    /// What may be done.
+    /// A description of the allowed moves.
     pub allowed: Rc<str>,
-    /// Whether messages are under way that can still change the answer.
+    /// Whether in-flight messages could still change the result.
     pub is_checking: bool,
-    /// What still keeps the goal from being reached; nothing once it is, or while that is being checked.
+    /// Unmet goals. Empty when solved or while checking.
     pub still: Vec<Rc<str>>,
-    /// Whether the learner has reached the goal.
     pub is_solved: bool,
-    /// Whether the page has shown a solution on this board.
+    /// Whether the solution was shown in this attempt.
     pub is_shown: bool,
-    /// Hints that were asked for.
+    /// The hints requested so far.
     pub hints: Vec<Rc<str>>,
-    /// Whether there are further ones.
     pub has_more_hints: bool,
 }
 
-/// The end of a lesson.
+/// The summary at the end of a lesson.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct LessonEnd {
-    /// Questions that it asks.
     pub questions: u32,
-    /// Predictions that were made.
     pub predictions: u32,
-    /// Those that were as it came.
+    /// The number of correct predictions.
     pub as_predicted: u32,
-    /// Whether the learner has solved the puzzle, where there is one.
+    /// `None` if the lesson has no puzzle.
     pub is_solved: Option<bool>,
-    /// The lesson that comes after it: its name and its title.
+    /// The next lesson's name and title.
     pub next: Option<(Rc<str>, Rc<str>)>,
 }
 
-/// What a receipt holds.
+/// The contents of a receipt.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LessonReview {
-    /// All of it in numbers.
     pub total: LessonEnd,
-    /// Each question of the lesson.
+    /// One row per question.
     pub rows: Vec<ReviewRow>,
 }
 
-/// A question of a lesson with its answer in a receipt.
+/// A question and the answer recorded in a receipt.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ReviewRow {
-    /// The step that asks it, from 1.
+    /// One-based.
     pub step: u32,
     /// The question.
     pub asks: Rc<str>,
-    /// The answer, if there is one.
+    /// The learner's answer, if any.
     pub said: Option<Rc<str>>,
-    /// The right one.
+    /// The correct answer.
     pub was: Rc<str>,
-    /// Whether they are the same. `None` where the answer no longer fits the question, or is missing.
+    /// `None` if the answer is missing or no longer matches the question.
     pub is_right: Option<bool>,
 }

@@ -1,4 +1,4 @@
-//! How messages travel, as a card shows it.
+//! Network settings and link faults.
 
 use super::Mark;
 use super::partition::NamedEnd;
@@ -8,7 +8,7 @@ use crate::sim::weather::Weather;
 use crate::time::SimDuration;
 use std::rc::Rc;
 
-/// Between whom messages travel.
+/// A class of links that share a latency setting.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Route {
     /// From node to node.
@@ -17,39 +17,36 @@ pub enum Route {
     Clients,
 }
 
-/// What can happen to a message by chance.
+/// A random message fault.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Chance {
-    /// It is lost.
     Loss,
-    /// It comes twice.
     Duplicate,
 }
 
-/// What can be made of the messages on one link.
+/// A fault that can be applied to one link.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum LinkChange {
-    /// They are held back until the link is cleared.
+    /// Holds messages until the link is cleared.
     #[default]
     Hold,
-    /// They are lost.
+    /// Drops every message.
     Drop,
-    /// They take longer.
+    /// Adds a delay.
     Delay,
-    /// They take another time than on the network.
+    /// Overrides the network's latency.
     Latency,
-    /// Another share of them is lost.
+    /// Overrides the loss rate.
     Loss,
-    /// Another share of them comes twice.
+    /// Overrides the duplication rate.
     Duplicate,
 }
 
 impl LinkChange {
-    /// All of them.
     pub const ALL: [Self; 6] =
         [Self::Hold, Self::Drop, Self::Delay, Self::Latency, Self::Loss, Self::Duplicate];
 
-    /// What is needed besides: an example of it, or nothing.
+    /// Returns an example argument, if the change takes one.
     #[must_use]
     pub const fn example(self) -> Option<&'static str> {
         match self {
@@ -60,73 +57,67 @@ impl LinkChange {
     }
 }
 
-/// The card of the network. Where a script delivers the messages, nothing of it can be set.
+/// The network settings. Empty if a script delivers the messages.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct NetworkPanel {
-    /// What can be chosen, from the calmest on.
+    /// The available presets, calmest first.
     pub weathers: Vec<Weather>,
-    /// The one that is, if it has a name.
+    /// The preset that matches the current settings, if any.
     pub weather: Option<Weather>,
-    /// How long messages take.
+    /// Latency settings.
     pub routes: Vec<RouteRow>,
-    /// To how many of them what happens.
+    /// Loss and duplication rates.
     pub chances: Vec<(Chance, Probability)>,
-    /// The nodes that have not left, then the clients.
+    /// The nodes that haven't left, followed by the clients.
     pub ends: Rc<[NamedEnd]>,
-    /// The links on which messages travel otherwise.
+    /// Links with fault rules.
     pub links: Vec<LinkRow>,
-    /// Whether the user is the network, which then delivers nothing between nodes by itself.
+    /// Whether messages between nodes are delivered manually.
     pub is_yours: bool,
 }
 
-/// A link on which messages travel otherwise, one way.
+/// A directed link with fault rules.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LinkRow {
-    /// From whom.
     pub from: NamedEnd,
-    /// To whom.
     pub to: NamedEnd,
-    /// What its rules do.
+    /// A description of each rule.
     pub effects: Vec<Rc<str>>,
 }
 
-/// What becomes of the messages of a link that has rules of its own, from the mildest on.
+/// The effect of a link's rules, ordered by increasing severity.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum LinkFate {
-    /// Some come twice.
+    /// Some messages are duplicated.
     Twice,
-    /// They take another time than on other links.
+    /// The latency differs from other links.
     Slow,
-    /// Some are lost.
+    /// Some messages are lost.
     Lossy,
-    /// They are held back.
     Held,
-    /// All are lost.
+    /// All messages are lost.
     Silent,
 }
 
-/// Such a link on the stage.
+/// A faulty link on the stage.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LinkMark {
-    /// Stable identity.
     pub id: u32,
-    /// What becomes of its messages.
     pub fate: LinkFate,
-    /// An arrow from who sends to who receives, as an SVG path.
+    /// An SVG arrow from sender to receiver.
     pub path: Rc<str>,
-    /// The word for it, where that has room.
+    /// The label. Empty if it doesn't fit.
     pub word: Vec<Mark>,
 }
 
-/// How long messages take between some.
+/// The latency setting for one class of links.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct RouteRow {
-    /// Between whom.
     pub route: Route,
-    /// The law of their delay.
+    /// The latency distribution.
     pub law: LatencyLaw,
-    /// The laws that can be chosen.
+    /// The available distributions.
     pub laws: Vec<LatencyLaw>,
-    /// The lengths of time that describe the delay.
+    /// The distribution's parameters.
     pub bounds: Vec<SimDuration>,
 }

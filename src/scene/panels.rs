@@ -1,5 +1,4 @@
-//! The cards beside the stage: what clients hold, what a configuration promises, and what the
-//! inspectors say of a request, a key, a node and a message.
+//! The panels beside the stage: clients, quorum settings, and the request, key, node and message inspectors.
 
 mod messages;
 mod versions;
@@ -17,103 +16,96 @@ use std::rc::Rc;
 pub use messages::*;
 pub use versions::*;
 
-/// A client's panel.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ClientPanel {
-    /// The client's number.
     pub id: u16,
-    /// Its name.
     pub name: Rc<str>,
-    /// What it is doing.
     pub activity: Activity,
-    /// The key in its field, of which all that follows speaks.
+    /// The key entered for this client. The context and siblings refer to it.
     pub key: Rc<str>,
-    /// The context that its next put sends: what its last reply held.
+    /// The context from the last reply, which the next put sends.
     pub context: Vec<ClockEntry>,
-    /// What its last reply held: one entry a sibling.
+    /// The siblings in the last reply.
     pub siblings: Vec<Sibling>,
-    /// Whether it holds a reply at all (a get that found nothing is a reply).
+    /// Whether the client has had a reply, even an empty one.
     pub has_read: bool,
-    /// What its next put replaces.
     pub replaces: Replaces,
-    /// What its last read missed, if it read the key and missed something.
+    /// Set if its last read of the key was stale.
     pub stale: Option<Rc<StaleReadPanel>>,
-    /// How far its wall clock is off, in microseconds.
+    /// Clock skew in microseconds.
     pub offset_us: i64,
-    /// Whether the time-stamps of its writes decide what stays.
+    /// Whether timestamps decide which write wins.
     pub clock_decides: bool,
 }
 
-/// What a stale read missed.
+/// The explanation of a stale read.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct StaleReadPanel {
-    /// The acknowledged write that it missed, by the number of its request.
+    /// The operation ID of the missed write.
     pub missed: u32,
-    /// Whose it was, and what it wrote.
+    /// The write's author and value.
     pub what: Rc<str>,
-    /// How long before the read was asked it was acknowledged.
+    /// Time from the write's acknowledgement to the start of the read.
     pub before: SimDuration,
-    /// Those of whose answers the read is made: number, name and color.
+    /// The ID, name and color of each replica whose response was used.
     pub answered: Vec<(u16, Rc<str>, NodeColor)>,
 }
 
-/// What a client's next put replaces, known before it is sent.
+/// The versions that a client's next put would overwrite.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Replaces {
-    /// Nothing: it has no context.
+    /// Nothing, because the put has no context.
     Nothing,
-    /// Nothing: its last reply held nothing.
+    /// Nothing, because the last reply was empty.
     NothingThere,
-    /// These values, which its last reply held.
+    /// The values from the last reply.
     Seen(Vec<Rc<str>>),
-    /// These values, unless the coordinator holds another beside them.
+    /// These values, unless the coordinator also holds another.
     SeenIfNothingElse(Vec<Rc<str>>),
-    /// Whatever has an older time-stamp.
+    /// Anything with an older timestamp.
     Older,
     /// Whatever the coordinator holds.
     Anything,
 }
 
-/// N, R, W and the sentence about them.
+/// N, R and W, and the guarantees they give.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct QuorumPanel {
-    /// Replicas of a key.
+    /// Replicas per key.
     pub n: u8,
     /// Replies a get waits for.
     pub r: u8,
     /// Acknowledgements a put waits for.
     pub w: u8,
-    /// Replicas that hold a put at least once it is acknowledged.
+    /// Minimum number of replicas that hold an acknowledged put.
     pub stored: u8,
     /// The largest N: the number of nodes.
     pub n_most: u8,
     /// The largest R and W.
     pub answers_most: u8,
-    /// Whether N is the number of nodes, because one leads and all others copy it.
+    /// Whether N must equal the number of nodes, as it does with a single leader.
     pub is_n_fixed: bool,
-    /// What else can be said of how many answers are asked for: words, and primaries among them.
+    /// Advanced settings, such as consistency levels and primary counts.
     pub counts: Vec<CountRow>,
     /// Whether stand-ins count.
     pub sloppy: bool,
-    /// What the configuration promises.
     pub verdict: QuorumVerdict,
-    /// How many servers can fail.
     pub tolerance: Tolerance,
 }
 
-/// How many servers can fail, whichever they are.
+/// The number of server failures tolerated in the worst case.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Tolerance {
-    /// While puts still succeed.
+    /// Failures that puts tolerate.
     pub writes: usize,
-    /// While gets still succeed.
+    /// Failures that gets tolerate.
     pub reads: usize,
-    /// With their disks, right after a put was acknowledged, while a copy of it is left.
+    /// Disk losses that a just-acknowledged put survives.
     pub data: usize,
 }
 
 impl QuorumPanel {
-    /// The words by which W and R are asked for, where these are no numbers.
+    /// Returns the consistency level names for W and R, or `None` for a plain number.
     #[must_use]
     pub fn words(&self) -> (Option<&'static str>, Option<&'static str>) {
         let word = |count: QuorumCount| {
@@ -124,19 +116,17 @@ impl QuorumPanel {
     }
 }
 
-/// One of the counts of a quorum besides N.
+/// A quorum setting other than N.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct CountRow {
-    /// Which.
     pub count: QuorumCount,
-    /// What is asked for; `None`: nothing of the kind.
+    /// `None` if unset.
     pub level: Option<Level>,
-    /// What can be asked for.
     pub choices: Vec<Option<Level>>,
 }
 
 impl CountRow {
-    /// Whether it says more than R and W say as numbers.
+    /// Returns true if the setting goes beyond numeric R and W.
     #[must_use]
     pub fn is_special(&self) -> bool {
         let is_number = matches!(self.level, Some(Level::Count(_)));
@@ -147,17 +137,17 @@ impl CountRow {
     }
 }
 
-/// What N, R and W promise; each has a sentence, which also says what it does not promise.
+/// The guarantee that N, R and W give.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum QuorumVerdict {
-    /// R + W > N with strict quorums: a read meets the last completed write.
+    /// R + W > N with strict quorums: every read overlaps the last completed write.
     Overlap {
-        /// In how many replicas at least.
+        /// Minimum overlap, in replicas.
         by: u8,
     },
-    /// R + W > N, but stand-ins count: while one does, reads and writes may miss each other.
+    /// R + W > N with sloppy quorums: reads can miss writes when stand-ins are used.
     SloppyOverlap {
-        /// In how many replicas at least while no stand-in counts.
+        /// Minimum overlap when no stand-in is used.
         by: u8,
     },
     /// R + W <= N: a read may miss the last write.
@@ -167,298 +157,252 @@ pub enum QuorumVerdict {
 /// A request in the inspector.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct RequestPanel {
-    /// The operation's number.
     pub op: u32,
-    /// What was asked.
     pub kind: RequestKind,
-    /// Who asked.
     pub client: Rc<str>,
-    /// Of which key.
     pub key: Rc<str>,
-    /// The way of the request from hand to hand. Where somebody tries another, a new way begins.
-    pub path: Vec<Way>,
-    /// Each node that coordinates it, in the order in which they began; more than one where a try
-    /// that seemed in vain was not.
+    /// The request's hops. Each retry starts a new chain.
+    pub path: Vec<HopChain>,
+    /// Coordinators in the order they started. There can be several if an abandoned attempt got through.
     pub coordinations: Vec<CoordinationPanel>,
-    /// How it stands with its client.
+    /// The outcome as the client sees it.
     pub outcome: RequestOutcome,
-    /// Why it ended so, where the outcome alone does not say it.
     pub ending: RequestEnding,
-    /// Who waits for whom, and until when.
     pub waits: Vec<Wait>,
-    /// When it was asked.
     pub invoked: SimTime,
-    /// When the client had its answer.
+    /// When the client got a reply or gave up.
     pub completed: Option<SimTime>,
-    /// What it missed, if it is a stale read.
+    /// Set if the request was a stale read.
     pub stale: Option<Rc<StaleReadPanel>>,
 }
 
-/// A way of a request from hand to hand.
+/// A chain of hops in one attempt to reach a coordinator.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Way {
-    /// Where it begins.
+pub struct HopChain {
     pub from: Rc<str>,
-    /// The nodes that it goes through.
     pub hops: Vec<Hop>,
-    /// Whether it ends where it begins: a node takes what it had handed on, and coordinates it.
+    /// Whether `from` coordinates the request itself after trying to forward it.
     pub coordinates: bool,
 }
 
-/// A request passes from one hand to the next.
+/// The former name of [`HopChain`].
+pub type Way = HopChain;
+
+/// One transfer of a request to a node.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Hop {
-    /// The receiver's number.
+    /// The receiver's ID.
     pub node: u16,
-    /// To whom.
     pub to: Rc<str>,
-    /// The receiver's color.
     pub color: NodeColor,
-    /// What came of it.
     pub end: HopEnd,
-    /// Whether this node coordinates it then.
+    /// Whether the receiver coordinates the request.
     pub coordinates: bool,
-    /// Whether it was silent for so long that another was tried.
+    /// Whether the sender timed out and tried another node.
     pub left_out: bool,
 }
 
-/// What came of handing a request on.
+/// The result of a hop.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum HopEnd {
-    /// It is on its way, or held back.
+    /// In flight or held.
     UnderWay,
-    /// It has arrived.
     Arrived,
-    /// It has come to a paused node, which has not read it.
+    /// Queued at a paused node.
     Waits,
-    /// It was lost, or will be.
+    /// Lost, or about to be.
     Lost,
-    /// No connection has come about yet.
     Connecting,
-    /// No connection came about: nothing was sent.
+    /// The connection failed, so nothing was sent.
     NoConnection,
 }
 
-/// One node's work on a request.
+/// One coordinator's progress on a request.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct CoordinationPanel {
-    /// Who coordinates.
     pub node: Rc<str>,
-    /// Its color.
     pub color: NodeColor,
-    /// Which part of the request this is.
+    /// The phase of the request.
     pub part: Part,
-    /// Whether it counts as a write or as a read.
+    /// Whether this phase is a read or a write.
     pub kind: RequestKind,
-    /// Answers needed, by its count.
+    /// Responses required, as reported by the coordinator.
     pub needed: u8,
-    /// Answers that count, by its count.
+    /// Responses counted, as reported by the coordinator.
     pub filled: u8,
-    /// What it counts.
     pub counted: Counted,
-    /// How it ended, as this node knows.
+    /// The outcome as the coordinator sees it.
     pub outcome: RequestOutcome,
-    /// True where it broke off: it crashed over it, or led no more.
+    /// True if the coordinator crashed or lost leadership before finishing.
     pub forgotten: bool,
-    /// Those asked, in walk order.
+    /// The replicas contacted, in ring order.
     pub replicas: Vec<ReplicaProgress>,
 }
 
-/// What a coordinator counts.
+/// What a coordinator counts toward its quorum.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Counted {
-    /// Answers.
     Answers,
-    /// Replicas that hold what a read answers with, because its reply waits for repairs.
+    /// Up-to-date replicas, during a blocking read repair.
     Holders,
 }
 
-/// Why a request ended as it did.
+/// The reason for a request's outcome.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum RequestEnding {
-    /// Its outcome says it all.
+    /// The outcome needs no explanation.
     Plain,
-    /// Its coordinator gave up with too few answers.
+    /// The coordinator got too few responses.
     TooFew,
-    /// It waited for a leader of its key, and there was none in time.
+    /// The request timed out waiting for a leader.
     NoLeader,
-    /// A delete read first what it was to replace, and too few answered.
+    /// A delete's initial read got too few responses.
     NotRead,
-    /// Its coordinator gave up because too few could be mended in time.
+    /// Too few replicas were repaired in time.
     NotMended,
-    /// Its client stopped waiting, though a coordinator had what it needed.
+    /// The client timed out even though a coordinator reached its quorum.
     AnswerMissed,
-    /// Its client stopped waiting.
+    /// The client timed out.
     NoAnswer,
-    /// Its client could connect with nobody.
+    /// The client couldn't connect to any node.
     NoConnection,
 }
 
-/// Somebody waits.
+/// A client or node waiting for a response.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Wait {
-    /// Who waits.
     pub who: Rc<str>,
-    /// For whom, and how these are.
+    /// The nodes it's waiting for, and their states.
     pub whom: Vec<(Rc<str>, NodeState)>,
-    /// Until when, where time ends it.
+    /// The deadline, if any.
     pub until: Option<SimTime>,
-    /// What is done then.
     pub then: AfterWait,
 }
 
-/// What is done where the wait was in vain.
+/// The action taken when a wait times out.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum AfterWait {
-    /// Who waits gives up.
     GivesUp,
-    /// Who waits takes the silent for dead.
+    /// Suspects the nodes that didn't respond.
     Suspects,
-    /// Who waits does so no longer, and judges nobody by it: silence is judged by heartbeats.
+    /// Stops waiting without suspecting anyone, because failure detection uses heartbeats.
     AsksOthers,
-    /// Who waits tries another.
     TriesAnother,
 }
 
-/// One of those asked.
+/// A contacted replica and its response.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ReplicaProgress {
-    /// The number of the node asked.
     pub id: u16,
-    /// The node asked.
     pub node: Rc<str>,
-    /// Its color.
     pub color: NodeColor,
-    /// Why it was asked.
     pub part: AskedPart,
-    /// What came of it.
     pub answer: ReplicaAnswer,
-    /// False where its answer came and does not count.
+    /// False if it responded but doesn't count toward the quorum.
     pub counts: bool,
 }
 
-/// Why a node was asked.
+/// The reason a node was contacted.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum AskedPart {
-    /// It coordinates, and holds a copy itself.
+    /// It's the coordinator and also a replica.
     OwnCopy,
-    /// It was the replica with this number when it was asked.
+    /// It was in the preference list at the time.
     Replica {
-        /// Its place in the preference list, from 1.
+        /// One-based position in the preference list.
         place: u8,
-        /// Whether that is its place still.
+        /// Whether it still has that position.
         still: bool,
     },
-    /// It is asked because members change: it loses the key or gains it.
+    /// It's gaining or losing the key in a membership change.
     Change,
-    /// It stands in for this primary.
+    /// It's a stand-in for this replica.
     StandsInFor(Rc<str>),
 }
 
-/// What came of asking.
+/// A replica's response. Each `u64` is the response time in microseconds.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ReplicaAnswer {
-    /// None yet.
     Awaited,
-    /// It has stored, this long after it was asked (microseconds).
     Stored(u64),
-    /// It had the same or a newer version and kept that, this long after it was asked.
+    /// It already had the same version or a newer one.
     KeptItsOwn(u64),
-    /// It sent a digest of what it holds, this long after it was asked.
     Digest(u64),
-    /// It sent what it holds, this many siblings (0: nothing), this long after it was asked.
+    /// It returned this many siblings (0 if not found).
     Sent(u32, u64),
-    /// No answer in time: it is now suspected.
+    /// It didn't respond in time.
     Silent,
     /// It refused or failed.
     Refused,
 }
 
-/// Who holds what.
+/// All copies of a key.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ReplicasPanel {
-    /// The key.
     pub key: Rc<str>,
     /// Whether all primaries that are up hold the same.
     pub agreement: Agreement,
-    /// The primaries that run and lack something that others hold.
+    /// Running replicas that are out of date.
     pub behind: Vec<Rc<str>>,
-    /// The primaries in walk order, then the stand-ins that hold something.
+    /// Replicas in ring order, then any stand-ins that hold a copy.
     pub rows: Vec<ReplicaRow>,
 }
 
-/// Whether replicas agree.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Agreement {
     /// No replica holds the key.
     Nothing,
     /// All primaries that are up hold the same versions.
     Converged,
-    /// They do not.
     Diverged,
 }
 
-/// One replica's row.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ReplicaRow {
-    /// The node's number.
     pub node: u16,
-    /// Its name.
     pub name: Rc<str>,
-    /// Its color.
     pub color: NodeColor,
-    /// How it is.
     pub state: NodeState,
-    /// Since when it is so.
+    /// When the node entered `state`.
     pub since: SimTime,
-    /// The primary it stands in for, where it is a stand-in.
     pub stands_in_for: Option<Rc<str>>,
-    /// What it holds.
     pub siblings: Vec<Sibling>,
-    /// The clock that these share, where they share one.
+    /// The siblings' shared clock, if any.
     pub shared_clock: Vec<ClockEntry>,
 }
 
 /// A node in the inspector.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct NodePanel {
-    /// The node's number.
     pub id: u16,
-    /// Its name.
     pub name: Rc<str>,
-    /// Its color.
     pub color: NodeColor,
-    /// How it is.
     pub state: NodeState,
-    /// Since when.
+    /// When the node entered `state`.
     pub since: SimTime,
-    /// How far its wall clock is off, in microseconds.
+    /// Clock skew in microseconds.
     pub offset_us: i64,
-    /// How it stands among the members.
     pub member_status: MemberStatus,
     /// The share of the ring it owns, in thousandths.
     pub share_thousandths: u32,
-    /// The keys it stores, with the number of siblings of each.
+    /// Stored keys and their sibling counts.
     pub keys: Vec<(Rc<str>, u32)>,
-    /// The hints it keeps: for whom, which key.
+    /// Stored hints as (target, key).
     pub hints: Vec<(Rc<str>, Rc<str>)>,
-    /// The version of the ring that it knows.
+    /// Its current ring version.
     pub ring: u16,
-    /// Whether somebody knows a newer one.
     pub ring_is_old: bool,
-    /// How strongly it suspects each peer that it has heard gossip of: phi times log10 e, in
-    /// thousandths.
+    /// Suspicion level for each peer known through gossip: phi times log10(e), in thousandths.
     pub phis: Vec<(Rc<str>, u64)>,
-    /// Whom it believes to be down.
+    /// The nodes it believes are down.
     pub suspects: Vec<Rc<str>>,
-    /// Its part where one node leads.
     pub role: LeaderRole,
-    /// Whom it takes for the leader of all keys, where one node leads.
+    /// The node it believes is the leader, in a single-leader cluster.
     pub leader: Option<Rc<str>>,
-    /// The clients, which can ask it; none once it has left.
+    /// Clients that can send it requests. Empty once it has left.
     pub clients: Vec<(u16, Rc<str>)>,
-    /// The nodes that it can be compared with, by number: those that hold a range beside it.
+    /// Anti-entropy peers: the nodes it shares a range with.
     pub fellows: Vec<(u16, Rc<str>)>,
-    /// The comparison that it takes part in, or the last in which it did.
+    /// Its current or most recent anti-entropy exchange.
     pub tree: Option<TreePanel>,
 }

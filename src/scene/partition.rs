@@ -1,20 +1,17 @@
-//! Partitions: who cannot reach whom, as a card lists it and as areas on the stage.
+//! Network partitions, in the panel and on the stage.
 
 use super::{Area, Mark};
 use std::rc::Rc;
 
-/// Either end of a message: a node or a client, by its number.
+/// A message endpoint: a node or client ID.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum End {
-    /// A node.
     Node(u16),
-    /// A client.
     Client(u16),
 }
 
 impl End {
-    /// Whether messages go from here to there: nobody sends to itself over the network, and clients do not
-    /// speak with each other.
+    /// Returns true if there is a link to `other`. There are no links to self or between clients.
     #[must_use]
     pub fn sends_to(self, other: Self) -> bool {
         let has_node = [self, other].iter().any(|end| matches!(end, Self::Node(_)));
@@ -22,75 +19,67 @@ impl End {
     }
 }
 
-/// An end by name.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct NamedEnd {
-    /// Which.
     pub end: End,
-    /// Its name.
     pub name: Rc<str>,
 }
 
-/// The card of partitions: who can be put into groups, and the groups that stand.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct PartitionPanel {
-    /// The nodes that have not left, then the clients.
+    /// The nodes that haven't left, followed by the clients.
     pub ends: Rc<[NamedEnd]>,
-    /// Groups of ends that reach the same and are reached by the same; none while all reach all.
+    /// Empty if there is no partition.
     pub groups: Vec<StandingGroup>,
 }
 
-/// A group that some cannot reach, or that cannot reach some.
+/// A group of endpoints with identical connectivity during a partition.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct StandingGroup {
-    /// Its number, from 1, in the order in which groups were cut off.
+    /// One-based, in the order the groups were cut off.
     pub number: u16,
-    /// Who is in it.
     pub members: Vec<NamedEnd>,
-    /// The numbers of the groups that it cannot reach.
+    /// Groups it can't send to.
     pub cannot_reach: Vec<u16>,
-    /// The numbers of the groups that reach it no more, though it reaches them.
+    /// Groups it can send to but not receive from.
     pub cannot_hear: Vec<u16>,
 }
 
-/// Why a partition cannot be made.
+/// The reason a requested partition is invalid.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum PartitionProblem {
-    /// All are in one group.
+    /// All endpoints are in the same group.
     OneGroup,
-    /// One way is between two groups.
+    /// A one-way partition needs exactly two groups.
     OneWayOfMany,
-    /// These are apart already.
+    /// The groups are already partitioned.
     ApartAlready,
 }
 
-/// A group on the stage: an area behind nodes that are neighbors, or behind a client.
+/// The shaded area behind a client, or behind adjacent nodes of one group.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct GroupArea {
-    /// Stable identity.
     pub id: u32,
-    /// The number of its group; groups that stand at once have different patterns.
+    /// The group number, which selects the fill pattern.
     pub number: u16,
-    /// Boxes that overlap, as one SVG path.
+    /// Overlapping boxes as one SVG path.
     pub path: Rc<str>,
 }
 
-/// The tag in the middle of the ring, which leads to where partitions are healed.
+/// The tag in the middle of the ring that opens the controls for healing a partition.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct PartitionTag {
-    /// Its box.
     pub area: Area,
-    /// What is drawn of it: who is parted from whom, where that has room.
+    /// The tag's contents, including the groups if they fit.
     pub marks: Vec<Mark>,
 }
 
 /// A partition drawn across the ring.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct CutLine {
-    /// Stable identity.
     pub id: u32,
     /// An SVG path.
     pub path: Rc<str>,
-    /// An SVG path of the arrows that point where messages still go, where they go one way.
+    /// For a one-way cut, an SVG arrow in the direction that still works.
     pub arrows: Rc<str>,
 }

@@ -1,5 +1,4 @@
-//! The stage: the ring as a band of virtual nodes, the key and its walk, nodes, clients, and the
-//! messages on their way.
+//! The stage: the hash ring, the selected key, nodes, clients and in-flight messages.
 
 use super::{
     Area, ClientGlyph, CutLine, End, FlightGlyph, FlightPath, GroupArea, Label, LinkMark,
@@ -9,8 +8,7 @@ use std::rc::Rc;
 
 pub use crate::dynamo::message::RequestOutcome;
 
-/// The stage. Its static parts are shared, so that a frame in which only messages move
-/// compares by pointer.
+/// One frame of the stage. Static parts are shared between frames, so they can be compared by pointer.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Stage {
     /// The size the layout was made for.
@@ -19,44 +17,41 @@ pub struct Stage {
     pub has_controls: bool,
     /// The band of virtual nodes.
     pub band: Rc<Band>,
-    /// The key's mark and its walk.
     pub key: Option<Rc<KeyMark>>,
-    /// What the middle of the ring says, while no partition's tag stands there.
+    /// The labels in the middle of the ring. Empty during a partition.
     pub middle: Rc<Vec<Label>>,
-    /// Whether the words in the ring are hidden for a moment, because a message passes over them.
+    /// Whether the ring's labels are hidden while a message passes over them.
     pub hides_ring_words: bool,
-    /// The size of the letters of messages, in tenths of a CSS pixel.
+    /// Font size of message labels, in tenths of a CSS pixel.
     pub letters: i32,
-    /// The nodes, in ring-name order.
+    /// Indexed by node ID.
     pub nodes: Rc<[Rc<NodeGlyph>]>,
-    /// The clients.
     pub clients: Rc<[Rc<ClientGlyph>]>,
-    /// Lines between the ends of messages, drawn under everything else.
+    /// Message routes, drawn beneath the cards.
     pub flight_paths: Rc<[FlightPath]>,
-    /// Whether there are too many messages for words and ways.
+    /// Whether there are too many messages to draw labels and routes.
     pub is_crowded: bool,
-    /// Messages on their way, and those that were just lost.
+    /// In-flight and recently lost messages.
     pub flights: Rc<[FlightGlyph]>,
-    /// Where each of them is now, in the same order: all that changes while only time passes.
+    /// The position of each of `flights`. Kept separate because it changes every frame.
     pub places: Rc<[Point]>,
-    /// The links that have rules of their own.
+    /// Links with fault rules.
     pub links: Rc<Vec<LinkMark>>,
-    /// Partition cuts: lines that no message crosses.
+    /// Partition boundaries.
     pub cuts: Rc<Vec<CutLine>>,
-    /// The groups that partitions have made; none while all reach all.
+    /// Partition groups. Empty if there is no partition.
     pub groups: Rc<Vec<GroupArea>>,
-    /// The tag of the partitions, while one stands.
     pub partition_tag: Option<Rc<PartitionTag>>,
 }
 
 impl Stage {
-    /// Returns the words in the ring that are shown now.
+    /// Returns the visible labels inside the ring.
     pub fn ring_words(&self) -> impl Iterator<Item = &Label> {
         let all = self.key.iter().flat_map(|key| &key.labels).chain(&*self.middle);
         all.filter(|_| !self.hides_ring_words)
     }
 
-    /// Who stands on the two sides of a straight line through these places. Who has left is on neither.
+    /// Splits the clients and nodes by which side of a line they're on. Skips nodes that have left.
     #[must_use]
     pub fn sides(&self, from: Point, to: Point) -> [Vec<End>; 2] {
         let is_left = |place: Point| {
@@ -74,7 +69,7 @@ impl Stage {
         [left, right]
     }
 
-    /// The name of a node or of a client; nothing for one that is not there.
+    /// Returns an endpoint's name, or an empty string if it doesn't exist.
     #[must_use]
     pub fn name(&self, end: End) -> &str {
         let node = |id: u16| self.nodes.iter().find(|node| node.id == id).map(|node| &*node.name);
@@ -88,33 +83,27 @@ impl Stage {
     }
 }
 
-/// The ring as arcs, one a virtual node; each is the range of hashes that ends at its token.
+/// The ring, with one arc per virtual node. Each arc is the hash range ending at its token.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Band {
-    /// Center of the ring.
     pub center: Point,
     /// Radius of the middle of the band.
     pub radius: i32,
-    /// Thickness of the band.
     pub thickness: i32,
     /// The arcs, clockwise from the top.
     pub arcs: Vec<Arc>,
-    /// For each arc its owner's name, where that has room.
+    /// The owner's name for each arc, if it fits.
     pub owners: Vec<Option<Label>>,
-    /// The places of those who keep the key, on the arcs that make them keep it.
     pub numbers: Vec<ArcNumber>,
 }
 
-/// A place in the order of those who keep the key, on an arc.
+/// A badge on an arc showing its owner's position in the preference list.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ArcNumber {
-    /// Who keeps it.
     pub node: u16,
-    /// Its color.
     pub color: NodeColor,
     /// The disc behind the number.
     pub area: Area,
-    /// The number.
     pub label: Label,
 }
 
@@ -123,110 +112,92 @@ pub struct ArcNumber {
 pub struct Arc {
     /// Stable identity: the virtual node's index on the ring.
     pub id: u32,
-    /// Owner's number.
     pub node: u16,
-    /// Owner's color.
     pub color: NodeColor,
-    /// Owner's name.
     pub owner: Rc<str>,
-    /// An SVG path along the middle of the band (stroke it).
+    /// An SVG path to stroke along the middle of the band.
     pub path: Rc<str>,
-    /// Its part in the selected key's walk.
     pub part: ArcPart,
     /// Whether its owner is down.
     pub is_broken: bool,
 }
 
-/// What an arc is in the walk that finds the preference list.
+/// An arc's role in the walk that builds the preference list.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ArcPart {
-    /// Not met by the walk: drawn faint.
+    /// Not part of the walk. Drawn faint.
     Outside,
-    /// The virtual node that makes its owner the replica with this number, from 1.
+    /// Makes its owner the replica at this one-based position.
     Replica(u8),
-    /// Met again by the walk, its owner is on the list already: hatched.
+    /// Its owner is already in the list. Drawn hatched.
     Skipped,
-    /// Its owner stands in for a primary that the coordinator believes down.
+    /// Its owner stands in for a suspected replica.
     StandIn,
 }
 
 /// The selected key on the ring.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct KeyMark {
-    /// The key.
     pub name: Rc<str>,
     /// The first hexadecimal digits of its hash.
     pub hash: Rc<str>,
-    /// Its place on the band.
     pub place: Point,
-    /// Its name and its hash beside the band; the hash only where it has room.
+    /// The key's name, and its hash if there's room.
     pub labels: Vec<Label>,
     /// The clockwise walk as an SVG path with an arrow at its end.
     pub walk: Rc<str>,
 }
 
-/// How a node is.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum NodeState {
-    /// Running.
     Up,
-    /// Crashed: memory and timers are lost, what was stored is kept.
+    /// Crashed. Memory and timers are lost, but stored data survives.
     Down,
-    /// Stalled: nothing is lost, all its answers are late.
+    /// Stalled. Nothing is lost, but responses are delayed.
     Paused,
 }
 
-/// How a node stands among the members.
+/// A node's membership state.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum MemberStatus {
-    /// It is one of them.
     Member,
-    /// It joins.
     Joining {
-        /// Keys that have been streamed.
+        /// Keys streamed so far.
         moved: u32,
-        /// Keys that are streamed in all.
+        /// Total keys to stream.
         of: u32,
     },
-    /// It leaves.
     Leaving {
-        /// Keys that have been streamed.
+        /// Keys streamed so far.
         moved: u32,
-        /// Keys that are streamed in all.
+        /// Total keys to stream.
         of: u32,
     },
-    /// It has left for good.
     Left,
 }
 
 impl MemberStatus {
-    /// Whether it can be told to leave.
     #[must_use]
     pub fn may_leave(self) -> bool {
         matches!(self, Self::Member | Self::Joining { .. })
     }
 }
 
-/// The coordinator's gauge: segments that fill as answers come.
+/// A coordinator's progress toward its quorum.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Gauge {
-    /// A write counts acknowledgements towards W, a read replies towards R.
+    /// Writes count toward W, and reads toward R.
     pub kind: RequestKind,
-    /// Answers needed.
     pub needed: u8,
-    /// Answers that count, so far.
+    /// Responses counted so far.
     pub filled: u8,
-    /// Whether the outcome is known and what it is.
     pub outcome: RequestOutcome,
 }
 
-/// What a client asks for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum RequestKind {
-    /// A read.
     Get,
-    /// A write.
     Put,
-    /// A write of a tombstone.
+    /// Writes a tombstone.
     Delete,
 }

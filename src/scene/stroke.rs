@@ -1,4 +1,4 @@
-//! A message on the timeline, and which one a pointer means.
+//! Messages on the timeline, and hit testing for them.
 
 use super::{FlightRole, Point};
 use crate::dynamo::message::MessageKind;
@@ -7,42 +7,35 @@ use crate::time::SimTime;
 /// A message as a stroke between two lanes.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Stroke {
-    /// The message's number.
     pub id: u64,
     /// Where and when it was sent.
     pub from: Point,
     /// Where and when it arrives or was lost.
     pub to: Point,
-    /// What it is for.
     pub role: FlightRole,
-    /// What it is.
     pub kind: MessageKind,
-    /// Whether it was lost.
     pub lost: bool,
-    /// The lanes of its sender and its receiver.
+    /// The sender's and receiver's lanes.
     pub lanes: (usize, usize),
-    /// When it was sent, and when it ended or will.
+    /// The send time, and the actual or scheduled end time.
     pub times: (SimTime, SimTime),
-    /// The events of its sending and of its end, once that has been.
+    /// The send event, and the end event once it has happened.
     pub events: (u32, Option<u32>),
 }
 
-/// What of a message a pointer means.
+/// The part of a stroke under the pointer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum StrokePart {
-    /// The message on its way.
+    /// The line between the two ends.
     Way,
-    /// Its sending.
     Start,
-    /// Its arrival or its loss.
     End,
 }
 
-/// So close to an end of a message, in tenths of a pixel, the end is meant.
+/// Hit radius of a stroke's ends, in tenths of a pixel.
 const DOT_REACH: i32 = 60;
 
-/// The place in the list of the stroke that is nearest to a point, at most so far away, and what of it
-/// is meant.
+/// Returns the index of the nearest stroke within `reach`, and the part that was hit. Ends take priority.
 #[must_use]
 pub fn stroke_at(strokes: &[Stroke], point: Point, reach: i32) -> Option<(usize, StrokePart)> {
     let within = |reach: i32| i64::from(reach) * i64::from(reach);
@@ -54,20 +47,20 @@ pub fn stroke_at(strokes: &[Stroke], point: Point, reach: i32) -> Option<(usize,
     if let Some((_, place, part)) = nearest.filter(|(far, ..)| *far <= within(DOT_REACH)) {
         return Some((place, part));
     }
-    let ways = strokes.iter().enumerate();
-    let ways = ways.map(|(place, stroke)| (distance(foot(stroke, point), point), place));
-    let nearest = ways.min_by_key(|(far, _)| *far).filter(|(far, _)| *far <= within(reach));
+    let lines = strokes.iter().enumerate();
+    let lines = lines.map(|(place, stroke)| (distance(closest_point(stroke, point), point), place));
+    let nearest = lines.min_by_key(|(far, _)| *far).filter(|(far, _)| *far <= within(reach));
     nearest.map(|(_, place)| (place, StrokePart::Way))
 }
 
-/// The square of the way between two points.
+/// Returns the squared distance.
 fn distance(one: Point, other: Point) -> i64 {
     let (x, y) = (i64::from(one.x) - i64::from(other.x), i64::from(one.y) - i64::from(other.y));
     x * x + y * y
 }
 
-/// The point of a stroke that is nearest to this one.
-fn foot(stroke: &Stroke, point: Point) -> Point {
+/// Returns the point on the stroke closest to `point`.
+fn closest_point(stroke: &Stroke, point: Point) -> Point {
     let (from, to) = (stroke.from, stroke.to);
     let along = |x: i32, y: i32| {
         let (wide, high) =
@@ -77,8 +70,8 @@ fn foot(stroke: &Stroke, point: Point) -> Point {
     let (whole, part) = (along(to.x, to.y).max(1), along(point.x, point.y));
     let part = part.clamp(0, whole);
     let between = |from: i32, to: i32| {
-        let way = (i128::from(to) - i128::from(from)) * i128::from(part) / i128::from(whole);
-        from.saturating_add(i32::try_from(way).unwrap_or(0))
+        let offset = (i128::from(to) - i128::from(from)) * i128::from(part) / i128::from(whole);
+        from.saturating_add(i32::try_from(offset).unwrap_or(0))
     };
     Point { x: between(from.x, to.x), y: between(from.y, to.y) }
 }
@@ -103,7 +96,7 @@ mod tests {
     }
 
     #[test]
-    fn a_pointer_means_the_nearest_stroke_within_reach() {
+    fn hits_the_nearest_stroke_within_reach() {
         let strokes = [stroke(1, (0, 0), (1_000, 1_000)), stroke(2, (0, 1_000), (1_000, 0))];
         let at = |x, y| stroke_at(&strokes, Point { x, y }, 60);
         assert_eq!(at(250, 270), Some((0, StrokePart::Way)));

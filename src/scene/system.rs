@@ -1,45 +1,39 @@
-//! What kind of cluster runs: the preset, its rules, its nodes and clients.
+//! The cluster's configuration: preset, settings, nodes and clients.
 
 use crate::dynamo::policy::{Knob, KnobValue};
 use crate::dynamo::quorum::level::Level;
 use std::rc::Rc;
 
-/// The kind of cluster that runs, and what of it can be changed.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct SystemPanel {
-    /// The preset from which it comes, as scenario files call it.
+    /// The preset's name, as used in scenario files.
     pub preset: &'static str,
-    /// All presets.
     pub presets: Vec<&'static str>,
-    /// How many rules differ from the preset, N, R and W among them.
+    /// The number of settings that differ from the preset. The quorum counts as one.
     pub changes: usize,
-    /// N, R and W as they are now.
+    /// The current N, R and W.
     pub quorum: (u8, Level, Level),
-    /// Every other rule.
+    /// All other settings.
     pub knobs: Vec<KnobRow>,
-    /// The nodes that it began with.
+    /// The initial nodes.
     pub nodes: Vec<Rc<str>>,
-    /// The clients.
     pub clients: Vec<Rc<str>>,
-    /// Tokens a node.
+    /// Tokens per node.
     pub virtual_nodes: u16,
-    /// The seed of all chance.
+    /// The random seed.
     pub seed: u64,
 }
 
-/// A rule.
+/// One policy setting.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct KnobRow {
-    /// Which.
     pub knob: Knob,
-    /// What it says.
     pub value: KnobValue,
-    /// What it can be made to say.
     pub choices: Vec<KnobValue>,
-    /// Whether the preset says something else.
+    /// Whether the value differs from the preset.
     pub is_changed: bool,
-    /// What the preset says.
+    /// The preset's value.
     pub usual: KnobValue,
-    /// Whether to change it begins a new run.
+    /// Whether changing it starts a new run.
     pub begins_anew: bool,
 }

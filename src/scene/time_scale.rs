@@ -1,27 +1,23 @@
-//! The scale of a timeline: from time to place and back.
+//! Converts between times and x coordinates on the timeline.
 
 use crate::time::{SimDuration, SimTime};
 use std::rc::Rc;
 
-/// A time and where it stands, in tenths of a pixel from the left edge.
+/// A time and its x coordinate, in tenths of a pixel from the left edge.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Knot {
-    /// When.
     pub at: SimTime,
-    /// Where.
     pub x: i32,
 }
 
-/// A scale that is straight between knots. Where a stretch in which nothing happens is folded, it is
-/// steeper; it never runs backwards.
+/// A monotonic, piecewise linear scale. Idle periods are compressed.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct TimeScale {
     knots: Rc<[Knot]>,
 }
 
 impl TimeScale {
-    /// The scale through these knots. One that does not lie to the right of the knot before it, and
-    /// later, is left out.
+    /// Builds a scale, skipping any knot that doesn't increase in both time and x.
     #[must_use]
     pub fn new(knots: impl IntoIterator<Item = Knot>) -> Self {
         let mut rising: Vec<Knot> = Vec::new();
@@ -34,42 +30,42 @@ impl TimeScale {
         Self { knots: rising.into() }
     }
 
-    /// Where this time stands; times outside of what is shown are held at the edges.
+    /// Returns a time's x coordinate, clamped to the visible range.
     #[must_use]
     pub fn x_of(&self, time: SimTime) -> i32 {
         match self.around(|knot| knot.at <= time) {
             (Some(left), Some(right)) => {
                 let length = right.at.since(left.at).as_us();
                 let passed = time.since(left.at).as_us();
-                let way = u128::from(left.x.abs_diff(right.x)) * u128::from(passed);
-                left.x + i32::try_from(way / u128::from(length)).unwrap_or(0)
+                let offset = u128::from(left.x.abs_diff(right.x)) * u128::from(passed);
+                left.x + i32::try_from(offset / u128::from(length)).unwrap_or(0)
             }
             (knot, other) => knot.or(other).map_or(0, |knot| knot.x),
         }
     }
 
-    /// The first time that stands at this place, the reverse of `x_of`.
+    /// Returns the earliest time at `x`. This is the inverse of `x_of`.
     #[must_use]
     pub fn time_at(&self, x: i32) -> SimTime {
         match self.around(|knot| knot.x <= x) {
             (Some(left), Some(right)) => {
                 let length = right.at.since(left.at).as_us();
-                let way = u128::from(left.x.abs_diff(x)) * u128::from(length);
-                let passed = way.div_ceil(u128::from(left.x.abs_diff(right.x)));
+                let offset = u128::from(left.x.abs_diff(x)) * u128::from(length);
+                let passed = offset.div_ceil(u128::from(left.x.abs_diff(right.x)));
                 left.at + SimDuration::from_us(u64::try_from(passed).unwrap_or(length))
             }
             (knot, other) => knot.or(other).map_or(SimTime::ZERO, |knot| knot.at),
         }
     }
 
-    /// Whether this time stands between the edges.
+    /// Returns true if `time` is in the visible range.
     #[must_use]
     pub fn shows(&self, time: SimTime) -> bool {
         let edges = self.knots.first().zip(self.knots.last());
         edges.is_some_and(|(first, last)| first.at <= time && time <= last.at)
     }
 
-    /// The last knot for which this holds, and the one after it.
+    /// Returns the last knot that satisfies `is_before`, and the one after it.
     fn around(&self, is_before: impl Fn(&Knot) -> bool) -> (Option<Knot>, Option<Knot>) {
         let next = self.knots.partition_point(is_before);
         let last = next.checked_sub(1).and_then(|last| self.knots.get(last));
@@ -82,7 +78,7 @@ mod tests {
     use super::*;
     use proptest::prelude::*;
 
-    /// Scales on which each tenth of a pixel has a time of its own.
+    /// Generates scales where every x maps to a distinct time.
     fn scales() -> impl Strategy<Value = TimeScale> {
         prop::collection::vec((1_i32..900, 0_u64..4_000_000), 1..12).prop_map(|steps| {
             let mut knot = Knot { at: SimTime(40), x: 0 };
@@ -98,21 +94,21 @@ mod tests {
 
     proptest! {
         #[test]
-        fn later_never_stands_further_left(scale in scales(), times in prop::array::uniform2(0_u64..50_000_000)) {
+        fn the_scale_is_monotonic(scale in scales(), times in prop::array::uniform2(0_u64..50_000_000)) {
             let [first, second] = times.map(SimTime);
             prop_assert_eq!(first <= second || scale.x_of(first) >= scale.x_of(second), true);
             prop_assert_eq!(second <= first || scale.x_of(first) <= scale.x_of(second), true);
         }
 
         #[test]
-        fn a_place_leads_to_its_time_and_back(scale in scales(), x in 0_i32..9_000) {
+        fn x_round_trips_through_time(scale in scales(), x in 0_i32..9_000) {
             let last = scale.x_of(SimTime(u64::MAX));
             prop_assert_eq!(scale.x_of(scale.time_at(x)), x.min(last));
         }
     }
 
     #[test]
-    fn what_lies_outside_is_held_at_the_edges() {
+    fn out_of_range_values_are_clamped() {
         let knots = [(10, 0), (10, 5), (20, 100), (15, 200)];
         let scale = TimeScale::new(knots.map(|(at, x)| Knot { at: SimTime(at), x }));
         assert_eq!([0, 10, 15, 20, 99].map(|us| scale.x_of(SimTime(us))), [0, 0, 50, 100, 100]);

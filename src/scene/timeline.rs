@@ -1,133 +1,111 @@
-//! The course of a run: lanes and strokes of the space-time diagram, landmarks, and the account in
-//! words.
+//! The space-time diagram, its landmarks and the log.
 
 use super::{NodeColor, NodeState, Size, Stroke, TimeScale};
 use crate::time::{SimDuration, SimTime};
 use std::rc::Rc;
 
-/// The run as lanes over time: a stretch of it by its messages, and all of it in small.
+/// A detailed view of part of the run, plus an overview of all of it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Timeline {
     /// The size of the lanes in tenths of a pixel; time runs from left to right.
     pub size: Size,
-    /// Where each time of the stretch stands.
     pub scale: TimeScale,
-    /// The first and the last time of the stretch that have been.
+    /// The first and last visible times.
     pub shown: (SimTime, SimTime),
-    /// The live edge: what lies beyond it has not happened.
+    /// The live edge: the latest time simulated so far.
     pub edge: SimTime,
-    /// One lane a client, then one a node.
+    /// One lane per client, then one per node.
     pub lanes: Rc<[Lane]>,
-    /// Messages, as strokes between lanes; none where there are too many to be told apart.
+    /// The visible messages. Empty if there are too many to draw individually.
     pub strokes: Rc<[Stroke]>,
-    /// How many messages are drawn as density alone.
+    /// The number of messages shown only as a histogram.
     pub crowd: usize,
-    /// Times to be written below the lanes.
     pub ticks: Rc<[Tick]>,
-    /// Stretches in which nothing happens, which are drawn shorter than they are.
     pub gaps: Rc<[IdleGap]>,
-    /// Moments worth jumping to.
     pub landmarks: Rc<[Landmark]>,
-    /// The whole run in small.
     pub overview: Rc<Overview>,
-    /// Where the stretch begins and ends on it.
+    /// The left and right edges of the visible range on the overview.
     pub window: (i32, i32),
 }
 
-/// The whole run in small.
+/// A miniature of the whole run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Overview {
-    /// Where each time of the run stands.
     pub scale: TimeScale,
-    /// How much was sent when.
+    /// A histogram of sent messages.
     pub bars: Vec<Bar>,
-    /// The graver landmarks.
+    /// Only the more severe landmarks.
     pub landmarks: Vec<Landmark>,
 }
 
-/// How much happened in a short stretch, beside others.
+/// A histogram bar.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Bar {
-    /// The middle of the stretch.
+    /// The bar's center.
     pub x: i32,
-    /// Thousandths of the highest; it grows by the same with each doubling.
+    /// In thousandths of the tallest bar, on a log scale.
     pub height: i32,
 }
 
-/// A time written below the lanes.
+/// A label on the time axis.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Tick {
-    /// Which.
     pub at: SimTime,
-    /// Where.
     pub x: i32,
 }
 
-/// A stretch in which nothing happens, drawn shorter than it is.
+/// A compressed idle period.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct IdleGap {
-    /// Its middle.
+    /// The gap's center.
     pub x: i32,
-    /// How long it is.
     pub length: SimDuration,
-    /// Whether there is room to say so.
+    /// Whether there is room to show the length.
     pub has_label: bool,
 }
 
-/// A lane.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Lane {
     /// Name of the client or node.
     pub name: Rc<str>,
-    /// The node's color; none for a client.
+    /// `None` for a client.
     pub color: Option<NodeColor>,
-    /// Height of its line.
     pub y: i32,
-    /// Times at which it was down or paused: left and right end, tenths of a pixel.
+    /// Periods when it was down or paused, as (left, right, state) in tenths of a pixel.
     pub outages: Vec<(i32, i32, NodeState)>,
-    /// How much it sent and received when, where messages cannot be told apart.
+    /// A histogram of its traffic, used when there are too many messages to draw.
     pub bars: Vec<Bar>,
 }
 
-/// A moment worth jumping to, with those that stand too close to it to be pressed apart.
+/// A notable event, merged with any that are too close to click separately.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Landmark {
-    /// Where on the timeline.
     pub x: i32,
-    /// What happened; of several, the gravest.
+    /// The kind of the most severe event.
     pub kind: LandmarkKind,
-    /// The trace event behind it.
     pub event: u32,
-    /// When.
     pub at: SimTime,
-    /// How many moments these are, and when the first and the last of them were.
+    /// The number of merged events.
     pub count: usize,
-    /// When the first of them was.
     pub first: SimTime,
-    /// When the last of them was.
     pub last: SimTime,
-    /// The account lines of some of them, the gravest first.
+    /// Log lines for a few of the events, starting with the most severe.
     pub texts: Vec<Rc<str>>,
 }
 
-/// What a landmark marks.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum LandmarkKind {
-    /// Enough answers came.
     QuorumMet,
-    /// A request was refused or given up.
+    /// A request was refused or timed out.
     QuorumFailed,
-    /// A stand-in keeps a copy for a primary.
     HintStored,
-    /// A hinted copy is home.
     HintDelivered,
     /// A stale replica was repaired.
     Repaired,
     /// Two versions became siblings.
     ConflictBorn,
-    /// Siblings were merged.
     ConflictMerged,
-    /// A node crashed, was paused, or a partition was drawn.
+    /// A fault was injected, such as a crash, pause or partition.
     Fault,
     /// A node came back, or a partition healed.
     Healed,
@@ -135,15 +113,15 @@ pub enum LandmarkKind {
     StaleRead,
     /// An acknowledged write is gone.
     LostWrite,
-    /// Members come or go.
+    /// The membership changed.
     Members,
 }
 
 impl LandmarkKind {
-    /// How many degrees of gravity there are.
+    /// The number of severity levels.
     pub const GRAVITIES: usize = 6;
 
-    /// How grave it is: which of several landmarks gives a shared button its face.
+    /// Returns the severity, which decides the icon for merged landmarks.
     #[must_use]
     pub fn gravity(self) -> usize {
         match self {
@@ -157,26 +135,21 @@ impl LandmarkKind {
     }
 }
 
-/// A sentence of the running account.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LogLine {
-    /// The trace event it tells.
     pub event: u32,
-    /// When.
     pub at: SimTime,
-    /// The sentence.
     pub text: Rc<str>,
-    /// How weighty it is: only outcomes and faults are announced to a screen reader.
     pub importance: Importance,
 }
 
-/// How weighty an account line is.
+/// A log line's importance.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Importance {
-    /// One message more.
+    /// A single message.
     Detail,
-    /// A step of the protocol.
+    /// A protocol step.
     Step,
-    /// An outcome or a fault: announced.
+    /// An outcome or a fault. Only these are announced to screen readers.
     Outcome,
 }

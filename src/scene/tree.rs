@@ -1,23 +1,19 @@
-//! The Merkle tree in the inspector: what an exchange of anti-entropy has compared, found equal
-//! and found different, down to the keys.
+//! The inspector's Merkle tree, showing which hashes and keys differ in an anti-entropy exchange.
 
 use crate::dynamo::merkle::Difference;
 use crate::dynamo::node::Progress;
 use crate::time::SimTime;
 use std::rc::Rc;
 
-/// An exchange, under way or over.
+/// An ongoing or finished exchange.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct TreePanel {
-    /// The node that began it; the hashes are those of its tree.
+    /// The initiator. The hashes shown come from its tree.
     pub node: Rc<str>,
-    /// Its peer.
     pub peer: Rc<str>,
-    /// When it began.
     pub begun: SimTime,
-    /// How far it is.
     pub progress: Progress,
-    /// The nodes of the tree by level, the root first.
+    /// Tree nodes by level, starting at the root.
     pub levels: Vec<Vec<TreeCell>>,
     /// The keys found to differ, and how.
     pub keys: Vec<(Rc<str>, Difference)>,
@@ -26,21 +22,19 @@ pub struct TreePanel {
 /// A node of the tree.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct TreeCell {
-    /// Its hash; zero where it holds no keys.
+    /// Zero if the subtree has no keys.
     pub hash: u64,
-    /// What the exchange has found of it.
     pub found: TreeFound,
 }
 
-/// What an exchange has found of a node of the tree.
+/// The result of comparing a tree node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum TreeFound {
-    /// It was not asked for: nothing above it differs, or not yet.
+    /// Not compared, because its parent matched or the exchange hasn't reached it.
     Nothing,
-    /// The peer is asked for its hash.
+    /// Waiting for the peer's hash.
     Asked,
-    /// Both have this hash.
     Equal,
-    /// The peer has another one.
+    /// The peer has this hash instead.
     Different(u64),
 }

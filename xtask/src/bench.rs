@@ -1,4 +1,4 @@
-//! `cargo xtask bench`: how fast the engine is natively, and the page in a browser.
+//! `cargo xtask bench`: benchmarks the engine natively and the page in a browser.
 
 use crate::server::{Server, Site};
 use crate::{dist, e2e, rate, rust};
@@ -6,27 +6,27 @@ use anyhow::Result;
 use clap::Args;
 use std::path::PathBuf;
 
-/// What is measured; all of it where nothing is named.
+/// The benchmarks to run. Defaults to all of them.
 #[derive(Args)]
 pub struct Options {
-    /// The engine beside its peers
+    /// Compare the engine with similar libraries
     #[arg(long)]
     engine: bool,
-    /// The engine natively and as wasm
+    /// Compare the engine's native and wasm throughput
     #[arg(long)]
     rate: bool,
-    /// The page in a browser, against its budgets
+    /// Measure the page in a browser against its budgets
     #[arg(long)]
     page: bool,
-    /// With --page: another built page, which is measured in turns with this one
+    /// With --page: another build to compare against, in alternating runs
     #[arg(long, value_name = "FOLDER", requires = "page")]
     against: Option<PathBuf>,
 }
 
-/// Runs the command.
+/// Runs the benchmarks.
 ///
 /// # Errors
-/// A benchmark cannot run, or the page is over one of its budgets.
+/// Fails if a benchmark can't run or the page exceeds a budget.
 pub fn run(options: &Options) -> Result<()> {
     let all = !(options.engine || options.rate || options.page);
     if options.engine || all {

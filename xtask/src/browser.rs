@@ -1,4 +1,4 @@
-//! Finds Chromium or Chrome and its driver, and installs Debian's where this user may.
+//! Finds Chromium or Chrome and its driver. Installs the Debian packages if needed when run as root.
 
 use crate::process;
 use anyhow::{Context, Result, bail};
@@ -6,11 +6,11 @@ use duct::cmd;
 use std::env;
 use std::path::PathBuf;
 
-/// The names that Chromium and Chrome go by on PATH, the one that Debian installs first.
+/// Executable names to look for on PATH, starting with Debian's.
 const NAMES: [&str; 5] =
     ["chromium", "chromium-browser", "google-chrome", "google-chrome-stable", "chrome"];
 
-/// Where they are on systems that do not put them on PATH.
+/// Default install locations on macOS and Windows.
 const PLACES: [&str; 4] = [
     "/Applications/Chromium.app/Contents/MacOS/Chromium",
     "/Applications/Google Chrome.app/Contents/MacOS/Google Chrome",
@@ -18,48 +18,46 @@ const PLACES: [&str; 4] = [
     "C:\\Program Files (x86)\\Google\\Chrome\\Application\\chrome.exe",
 ];
 
-/// Debian's packages of both, and of the lighter shell that the end-to-end tests prefer.
+/// Debian packages, including the lighter headless shell that the end-to-end tests prefer.
 const PACKAGES: [&str; 3] = ["chromium", "chromium-driver", "chromium-headless-shell"];
 
-/// A browser and the program that drives it.
+/// Paths to a browser and its ChromeDriver.
 pub struct Browser {
-    /// Chromium or Chrome.
     pub program: PathBuf,
-    /// The ChromeDriver beside it.
     pub driver: PathBuf,
 }
 
-/// The file of Chromium or Chrome, installed first where this user may.
+/// Finds or installs Chromium or Chrome.
 ///
 /// # Errors
-/// There is none; the message says what to install.
+/// Fails with installation instructions if neither is available.
 pub fn program() -> Result<PathBuf> {
     if let Some(program) = find_program()? {
         return Ok(program);
     }
     install(&PACKAGES)?;
     find_program()?.context(
-        "Chromium is missing: install Chromium or Chrome, or set CHROMIUM_PATH to its file",
+        "Chromium is missing: install Chromium or Chrome, or set CHROMIUM_PATH to its path",
     )
 }
 
-/// Chromium or Chrome with its driver, installed first where this user may.
+/// Finds or installs the browser and its driver.
 ///
 /// # Errors
-/// One of them is missing; the message says what to install.
+/// Fails with installation instructions if either is missing.
 pub fn with_driver() -> Result<Browser> {
     if find_driver().is_none() {
         install(&PACKAGES)?;
     }
     let program = program()?;
     let driver = find_driver().context(
-        "ChromeDriver is missing: install the chromedriver of your browser's version (Debian: \
-         chromium-driver), or set CHROMEDRIVER to its file",
+        "ChromeDriver is missing: install the version that matches your browser (Debian: \
+         chromium-driver), or set CHROMEDRIVER to its path",
     )?;
     Ok(Browser { program, driver })
 }
 
-/// True where Chromium refuses to run inside its own sandbox.
+/// Returns true when running as root, where Chromium needs `--no-sandbox`.
 pub fn is_root() -> bool {
     cfg!(unix) && cmd!("id", "-u").read().is_ok_and(|id| id.trim() == "0")
 }
@@ -68,7 +66,7 @@ fn find_program() -> Result<Option<PathBuf>> {
     if let Some(given) = env::var_os("CHROMIUM_PATH").map(PathBuf::from) {
         if !given.is_file() {
             bail!(
-                "CHROMIUM_PATH names no file: {}; set it to a Chromium or unset it",
+                "CHROMIUM_PATH is not a file: {}; point it to Chromium or unset it",
                 given.display()
             );
         }
@@ -86,16 +84,15 @@ fn find_driver() -> Option<PathBuf> {
     }
 }
 
-/// Installs Debian's packages as root where there is apt; elsewhere it does nothing, and the
-/// caller says what is missing.
+/// Installs packages with apt. Does nothing without root or apt.
 ///
 /// # Errors
-/// apt fails.
+/// Fails if apt does.
 pub fn install(packages: &[&str]) -> Result<()> {
     let Some(apt) = process::find("apt-get").filter(|_| is_root()) else {
         return Ok(());
     };
-    println!("Installing Debian's {}, about a minute, once.", packages.join(", "));
+    println!("Installing Debian's {} (first run only, about a minute).", packages.join(", "));
     for words in [&["update"], &[&["install", "-y"], packages].concat()[..]] {
         cmd(&apt, words).env("DEBIAN_FRONTEND", "noninteractive").run()?;
     }

@@ -1,5 +1,5 @@
-//! `cargo xtask browsers`: the main stories of the page in Firefox and WebKit, which Playwright does not
-//! drive as Debian ships them.
+//! `cargo xtask browsers`: tests the main user flows in Debian's Firefox and WebKit, which Playwright can't
+//! drive directly.
 
 use crate::counts::Counts;
 use crate::{browser, e2e, process};
@@ -8,13 +8,13 @@ use clap::Args;
 use std::ffi::OsString;
 use std::path::PathBuf;
 
-/// A program that the stories need.
+/// A program that the tests need.
 struct Needed {
-    /// The variable by which the stories are told its file, and by which a user can name another.
+    /// The environment variable that passes its path to the tests. Users can override it.
     variable: &'static str,
-    /// What it is called on PATH, the first name that is there.
+    /// Executable names to look for on PATH, in order.
     names: &'static [&'static str],
-    /// What it is, for whoever has to install it by hand.
+    /// A description for error messages.
     what: &'static str,
 }
 
@@ -25,48 +25,46 @@ const NEEDED: [Needed; 3] = [
         names: &["WebKitWebDriver"],
         what: "WebKit's driver (Debian: webkit2gtk-driver)",
     },
-    Needed { variable: "XVFB_PATH", names: &["Xvfb"], what: "a screen in memory (Debian: xvfb)" },
+    Needed { variable: "XVFB_PATH", names: &["Xvfb"], what: "Xvfb (Debian: xvfb)" },
 ];
 
-/// Debian's packages of these programs.
 const PACKAGES: [&str; 3] = ["firefox-esr", "webkit2gtk-driver", "xvfb"];
 
-/// What is passed on.
 #[derive(Args)]
 pub struct Options {
-    /// What Playwright is told, such as --project Firefox
+    /// Arguments for Playwright, such as --project Firefox
     #[arg(trailing_var_arg = true, allow_hyphen_values = true)]
     arguments: Vec<OsString>,
 }
 
-/// Runs the command.
+/// Runs the selected tests.
 ///
 /// # Errors
-/// Something to run it with is missing, or a story does not hold.
+/// Fails if a tool is missing or a test fails.
 pub fn run(options: &Options) -> Result<()> {
-    tell(&options.arguments, |_| ())
+    run_tests(&options.arguments, |_| ())
 }
 
-/// Runs all stories in all these browsers, and adds what came of them to `counts`.
+/// Runs all tests in both browsers and adds the results to `counts`.
 ///
 /// # Errors
-/// Something to run them with is missing, or a story does not hold.
+/// Fails if a tool is missing or a test fails.
 pub fn count(counts: &mut Counts) -> Result<()> {
-    tell(&[], |line| counts.read_playwright(line))
+    run_tests(&[], |line| counts.read_playwright(line))
 }
 
-fn tell(arguments: &[OsString], read: impl FnMut(&str)) -> Result<()> {
+fn run_tests(arguments: &[OsString], read: impl FnMut(&str)) -> Result<()> {
     let programs = programs()?;
     let words = ["test", "--config", "browsers/playwright.config.mjs"].map(OsString::from);
     let words = [&words, arguments].concat();
     let (playwright, _server) = e2e::script(e2e::PLAYWRIGHT, words, false)?;
-    let told = NEEDED.iter().zip(programs);
+    let paths = NEEDED.iter().zip(programs);
     let playwright =
-        told.fold(playwright, |command, (needed, file)| command.env(needed.variable, file));
+        paths.fold(playwright, |command, (needed, file)| command.env(needed.variable, file));
     process::run_reading(&playwright, read)
 }
 
-/// The file of each program, installed first where this user may.
+/// Finds or installs the required programs.
 fn programs() -> Result<Vec<PathBuf>> {
     if NEEDED.iter().any(|needed| needed.find().is_none()) {
         browser::install(&PACKAGES)?;

@@ -1,4 +1,4 @@
-//! The page's size: what a static host sends, compressed with brotli at its highest quality.
+//! Checks the page's download size, using Brotli at maximum quality.
 
 use crate::split;
 use anyhow::{Context, Result, bail};
@@ -10,24 +10,23 @@ use std::path::Path;
 /// every 20,000 bytes cost 0.1 s.
 const FIRST_PART: usize = 360_000;
 
-/// A tripwire over wasm, JavaScript, styles, HTML and the font together. A link or a stored run waits
-/// for all of them.
+/// The limit for wasm, JavaScript, styles, HTML and the font combined. Opening a link or a saved run needs
+/// all of them.
 const TOTAL: usize = 1_050_000;
 
-/// The endings of the files that the budget counts.
+/// File extensions that count toward the budget.
 const COUNTED: [&str; 5] = ["wasm", "js", "css", "html", "woff2"];
 
-/// One file of the built folder.
 struct Measured {
     name: String,
     raw: usize,
     compressed: usize,
 }
 
-/// Prints the size of each file and their sum.
+/// Prints each file's size and the total.
 ///
 /// # Errors
-/// The folder cannot be read, holds no page, or is over the budget.
+/// Fails if the folder is unreadable, contains no page, or exceeds the budget.
 pub fn check(folder: &Path) -> Result<()> {
     let files = measure(folder)?;
     println!("{:>10} {:>10}  file", "bytes", "brotli 11");
@@ -36,14 +35,14 @@ pub fn check(folder: &Path) -> Result<()> {
     }
     let raw: usize = files.iter().map(|file| file.raw).sum();
     let total: usize = files.iter().map(|file| file.compressed).sum();
-    println!("{raw:>10} {total:>10}  together, of {TOTAL}");
+    println!("{raw:>10} {total:>10}  total (budget {TOTAL})");
     verdict("the page", total, TOTAL)?;
     if !split::is_split(folder) {
-        println!("The page is in one piece, so it has no first part to measure.");
+        println!("The page isn't split, so there is no first part to measure.");
         return Ok(());
     }
     let first = first_part(&files);
-    println!("{first:>21}  the first part, of {FIRST_PART}");
+    println!("{first:>21}  first part (budget {FIRST_PART})");
     verdict("the first part", first, FIRST_PART)
 }
 
@@ -89,15 +88,15 @@ fn measure(folder: &Path) -> Result<Vec<Measured>> {
     Ok(files)
 }
 
-/// `content` as a host sends it.
+/// Compresses `content` with Brotli.
 ///
 /// # Errors
-/// The compressor refuses it, which it does not do for bytes in memory.
+/// Propagates compressor errors, which shouldn't occur in memory.
 pub fn compress(content: &[u8]) -> Result<Vec<u8>> {
     let mut compressed = Vec::new();
     let mut writer = brotli::CompressorWriter::new(&mut compressed, 1 << 16, 11, 22);
     writer.write_all(content).context("cannot compress")?;
-    // The writer ends the stream when it goes.
+    // Dropping the writer finishes the stream.
     drop(writer);
     Ok(compressed)
 }

@@ -1,23 +1,22 @@
-//! Installs a tool once into the cache that all clones share.
+//! Installs tools into a cache shared by all clones.
 //!
-//! An installation happens in a folder beside its place and is renamed into it when complete, so
-//! one that was interrupted leaves nothing that looks finished; and a lock lets the second of two
-//! clones wait for the first instead of building the same tool beside it.
+//! Each tool is installed in a temporary folder and then renamed, so an interrupted install never looks
+//! complete. A file lock prevents two clones from building the same tool at once.
 
 use crate::workspace;
 use anyhow::{Context, Result, bail};
 use std::fs::{self, File, TryLockError};
 use std::path::{Path, PathBuf};
 
-/// Where the folder `name` of the cache is, complete or not.
+/// Returns the path of a cache entry, which may not exist yet.
 pub fn place(name: &str) -> Result<PathBuf> {
     Ok(workspace::tool_cache()?.join(name))
 }
 
-/// The folder `name` of the cache. If it is not `complete`, `install` fills it first.
+/// Returns a cache entry's path, running `install` first unless it's `complete`.
 ///
 /// # Errors
-/// The cache cannot be written, or the installation fails.
+/// Fails if the cache isn't writable or the installation fails.
 pub fn folder(
     name: &str,
     complete: impl Fn(&Path) -> bool,
@@ -40,7 +39,7 @@ fn folder_in(
     fs::create_dir_all(cache).with_context(cannot_write)?;
     let lock = File::create(cache.join(format!("{name}.lock"))).with_context(cannot_write)?;
     if let Err(TryLockError::WouldBlock) = lock.try_lock() {
-        println!("Another call is installing {name}; waiting for it.");
+        println!("Another process is installing {name}; waiting for it.");
     }
     lock.lock().with_context(cannot_write)?;
     if complete(&place) {

@@ -1,11 +1,10 @@
-//! Reads how many tests ran from what the test programs print.
+//! Parses test counts from test runner output.
 
-/// How many checks or tests passed, failed and were left out.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Counts {
     pub passed: u32,
     pub failed: u32,
-    /// Tests that are marked so that they do not run.
+    /// Ignored or skipped tests.
     pub left_out: u32,
 }
 
@@ -13,8 +12,8 @@ impl Counts {
     /// One check that passed.
     pub const ONE: Self = Self { passed: 1, failed: 0, left_out: 0 };
 
-    /// Adds what a line of Rust's test harness, native or in the browser, says:
-    /// `test result: ok. 3 passed; 0 failed; 1 ignored; ...`.
+    /// Adds the counts from a native or wasm Rust summary, such as `test result: ok. 3 passed; 0 failed;
+    /// ...`.
     pub fn read_rust(&mut self, line: &str) {
         let Some((_, summary)) = line.split_once("test result: ") else {
             return;
@@ -25,7 +24,7 @@ impl Counts {
         }
     }
 
-    /// Adds what a line of Playwright's summary says: a number and a word, as in `  3 passed (2s)`.
+    /// Adds the count from a Playwright summary line, such as `3 passed (2s)`.
     pub fn read_playwright(&mut self, line: &str) {
         self.add(line);
     }
@@ -38,7 +37,7 @@ impl Counts {
         let what: Vec<&str> = words.collect();
         match what.as_slice() {
             ["passed", ..] => self.passed += number,
-            // A test that passed only when it was tried again has failed.
+            // A test that passes only on retry counts as failed.
             ["failed" | "flaky" | "interrupted", ..] => self.failed += number,
             ["ignored" | "skipped"] | ["did", "not", "run"] => self.left_out += number,
             _ => {}

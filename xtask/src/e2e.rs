@@ -1,4 +1,4 @@
-//! Playwright against the built page, in a real browser; and `cargo xtask e2e`, that alone.
+//! `cargo xtask e2e`: runs Playwright against the built page.
 
 use crate::counts::Counts;
 use crate::node::Node;
@@ -10,36 +10,34 @@ use clap::Args;
 use duct::Expression;
 use std::ffi::OsString;
 
-/// A folder below the root of the host, where the tests open the page too.
+/// A second mount point, to test serving the page from a subfolder.
 const SUB_PATH: &str = "/a/folder/below/";
 
-/// Playwright's own program, from the folder of the end-to-end tests.
+/// Playwright's CLI, relative to `tests/e2e`.
 pub const PLAYWRIGHT: &str = "node_modules/@playwright/test/cli.js";
 
-/// How slow the processor seems to be, and what is passed on.
 #[derive(Args)]
 pub struct Options {
-    /// Run the page on a processor that seems so many times slower; what holds only where clicks
-    /// are quick fails with 6
+    /// Throttle the CPU by this factor; 6 exposes timing-dependent tests
     #[arg(long, value_name = "TIMES", default_value_t = 1)]
     slowdown: u32,
-    /// What Playwright is told
+    /// Arguments for Playwright
     #[arg(trailing_var_arg = true, allow_hyphen_values = true)]
     pub arguments: Vec<OsString>,
 }
 
-/// Runs the command.
+/// Runs the selected tests.
 ///
 /// # Errors
-/// Something to run it with is missing, or a test fails.
+/// Fails if a tool is missing or a test fails.
 pub fn run(options: &Options) -> Result<()> {
     test(options, |_| ())
 }
 
-/// Runs the end-to-end tests, and adds what came of them to `counts`.
+/// Runs all end-to-end tests and adds the results to `counts`.
 ///
 /// # Errors
-/// Something to run them with is missing, or a test fails.
+/// Fails if a tool is missing or a test fails.
 pub fn count(counts: &mut Counts, slowest: &mut Slowest) -> Result<()> {
     let all = Options { slowdown: 1, arguments: Vec::new() };
     test(&all, |line| {
@@ -55,12 +53,11 @@ fn test(options: &Options, read: impl FnMut(&str)) -> Result<()> {
     process::run_reading(&playwright, read)
 }
 
-/// A command that runs a script beside the end-to-end tests, with a browser and with a server of
-/// the built page that lasts as long as the second value. The scripts read the addresses and the
-/// browser from the environment.
+/// Serves the built page and returns a command that runs a script in `tests/e2e`. The script gets the URLs
+/// and the browser's path from the environment.
 ///
 /// # Errors
-/// Node, its packages, the browser or the built page is missing.
+/// Fails if Node, its packages, the browser or the built page is missing.
 pub fn script(
     script: &str,
     mut arguments: Vec<OsString>,
@@ -70,7 +67,7 @@ pub fn script(
     node.packages()?;
     let browser = browser::program()?;
     if script == PLAYWRIGHT && !split::is_split(&workspace::dist()) {
-        println!("The page is in one piece, so the tests of its two parts don't apply.");
+        println!("The page isn't split, so the @split tests are skipped.");
         arguments.push("--grep-invert=@split".into());
     }
     let site = Site { folder: workspace::dist(), mounts: vec!["/", SUB_PATH], compress };

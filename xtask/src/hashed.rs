@@ -1,4 +1,4 @@
-//! Files that are named after their content, so that browsers may keep them forever.
+//! Content-hashed file names, which let browsers cache files forever.
 
 use anyhow::Result;
 use std::fs;

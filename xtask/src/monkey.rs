@@ -1,24 +1,23 @@
-//! `cargo xtask monkey`: a reader without a plan, for as long as one likes.
+//! `cargo xtask monkey`: tests the page with random user actions.
 
 use crate::{e2e, process};
 use anyhow::Result;
 use clap::Args;
 
-/// Which reader, and for how long.
 #[derive(Args)]
 pub struct Options {
-    /// What its actions are drawn from: the same seed does the same
+    /// Random seed; the same seed repeats the same actions
     #[arg(long, default_value_t = 1)]
     seed: u32,
-    /// How long it goes on
+    /// How long to run
     #[arg(long, default_value_t = 10)]
     minutes: u32,
 }
 
-/// Runs the command, against dist/ as it stands.
+/// Runs the monkey test against the existing `dist/`.
 ///
 /// # Errors
-/// Something to run it with is missing, or the page does not stand it.
+/// Fails if a tool is missing or the test finds a problem.
 pub fn run(options: &Options) -> Result<()> {
     let words = vec!["test".into(), "monkey".into()];
     let (playwright, _server) = e2e::script(e2e::PLAYWRIGHT, words, false)?;

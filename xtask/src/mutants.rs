@@ -1,6 +1,4 @@
-//! `cargo xtask mutants`: breaks each rule of the protocol and of the checkers on purpose, one at a
-//! time, and counts how many of the changes the tests notice. A test that notices nothing proves
-//! nothing.
+//! `cargo xtask mutants`: mutation testing for the protocol and the checkers.
 
 use crate::{rust, workspace};
 use anyhow::{Context, Result, bail};
@@ -10,38 +8,36 @@ use std::ffi::OsString;
 use std::fs;
 use std::path::Path;
 
-/// Where the rules are.
+/// The files to mutate.
 const RULES: [&str; 4] =
     ["src/dynamo.rs", "src/dynamo/**/*.rs", "src/check.rs", "src/check/**/*.rs"];
-/// The tests that a mutant meets: those that take seconds, and the runs of seeds that are pinned.
+/// The tests run on each mutant: the fast suites and the pinned swarm seeds.
 const TESTS: [&str; 5] =
     ["--lib", "--test=it", "--test=checkers", "--test=vectors", "--test=swarm"];
-/// Tests of chance, which take longer than all the others together.
+/// Statistical tests, which take longer than all the others combined.
 const LEFT_OUT: [&str; 2] = ["balance", "staleness"];
-/// How many more seeds of the swarm it meets.
+/// Number of swarm seeds to run in addition to the pinned ones.
 const SEEDS: &str = "10";
-/// Of a hundred mutants so many have to be noticed.
-const CAUGHT_LEAST: u32 = 90;
-/// Where the last figure stands.
+/// Minimum percentage of mutants that must be caught.
+const MIN_CAUGHT: u32 = 90;
+/// The file that records the latest result.
 const FIGURE: &str = "docs/mutants.md";
 
-/// What became of the mutants.
+/// The number of mutants with each outcome.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 struct Counts {
-    /// A test failed.
     caught: u32,
-    /// The tests never ended.
+    /// The tests timed out.
     hung: u32,
-    /// Nothing was noticed.
     missed: u32,
-    /// It did not compile.
+    /// The mutant didn't compile.
     unviable: u32,
-    /// All there are, those among them that were not reached before the command was stopped.
+    /// All mutants, including any left untested by an interrupted run.
     listed: u32,
 }
 
 impl Counts {
-    /// Counts the lists that cargo-mutants has written.
+    /// Reads the counts from the output of cargo-mutants.
     fn read(folder: &Path) -> Self {
         let count = |fate: &str| {
             let list = folder.join("mutants.out").join(fate).with_extension("txt");
@@ -58,7 +54,6 @@ impl Counts {
         }
     }
 
-    /// How many were reached.
     fn reached(self) -> u32 {
         self.viable() + self.unviable
     }
@@ -67,42 +62,41 @@ impl Counts {
         self.caught + self.hung + self.missed
     }
 
-    /// How many of a thousand viable mutants were noticed.
-    fn noticed_of_1000(self) -> u32 {
+    /// Returns the share of viable mutants caught, in thousandths.
+    fn caught_per_1000(self) -> u32 {
         (self.caught + self.hung) * 1_000 / self.viable().max(1)
     }
 
     fn sentence(self) -> String {
-        let (share, tested) = (self.noticed_of_1000(), self.viable());
+        let (share, tested) = (self.caught_per_1000(), self.viable());
         let Self { caught, hung, missed, unviable, .. } = self;
         format!(
-            "{}.{} % of {tested} viable mutants noticed: {caught} by a failing test, {hung} by \
-             tests that never ended; {missed} missed; {unviable} more did not compile",
+            "{}.{} % of {tested} viable mutants caught: {caught} by a failing test, {hung} by \
+             a time-out; {missed} missed; {unviable} more did not compile",
             share / 10,
             share % 10
         )
     }
 }
 
-/// Which mutants are tested; all of them where nothing is said.
 #[derive(Args)]
 pub struct Options {
-    /// The part K of N
+    /// Test only shard K of N
     #[arg(long, value_name = "K/N")]
     shard: Option<String>,
 }
 
-/// Runs the command.
+/// Runs the mutation tests.
 ///
 /// # Errors
-/// cargo-mutants is missing, cannot run, or too few mutants were noticed.
+/// Fails if cargo-mutants can't run or too few mutants are caught.
 pub fn run(options: &Options) -> Result<()> {
     let shard = options.shard.as_deref();
     if rust::cargo(["mutants", "--version"]).stdout_null().stderr_null().run().is_err() {
         bail!("cargo-mutants is missing: `cargo install cargo-mutants --locked`");
     }
     let folder = workspace::scratch()?;
-    // It also fails where a single mutant was missed; the share decides here.
+    // cargo-mutants fails on any missed mutant, but we only check the percentage.
     let outcome = tool(&folder, shard).run();
     let counts = Counts::read(&folder);
     if counts.viable() == 0 {
@@ -110,18 +104,18 @@ pub fn run(options: &Options) -> Result<()> {
         bail!("no mutant was tested");
     }
     note(counts, shard)?;
-    if counts.noticed_of_1000() < CAUGHT_LEAST * 10 {
-        bail!("{}; at least {CAUGHT_LEAST} % are asked for", counts.sentence());
+    if counts.caught_per_1000() < MIN_CAUGHT * 10 {
+        bail!("{}; at least {MIN_CAUGHT} % must be caught", counts.sentence());
     }
     println!("{}", counts.sentence());
     Ok(())
 }
 
-/// cargo-mutants over the rules. The tests that are left out come last.
+/// Builds the cargo-mutants command.
 fn tool(folder: &Path, shard: Option<&str>) -> Expression {
     let mut words = vec!["mutants", "--package", "quorumscope", "--jobs", "2"];
     words.extend(["--timeout", "120", "--exclude-re", "fmt"]);
-    // A mutant is built once and run once: what its build takes counts more than how fast it runs.
+    // Each mutant runs only once, so build time matters more than run time.
     words.extend(["--profile", "dev"]);
     words.extend(RULES.iter().flat_map(|file| ["--file", file]));
     words.extend(shard.iter().flat_map(|shard| ["--sharding", "round-robin", "--shard", shard]));
@@ -133,7 +127,7 @@ fn tool(folder: &Path, shard: Option<&str>) -> Expression {
     rust::cargo(words).env("CARGO_PROFILE_DEV_DEBUG", "none").env("SWARM_SEEDS", SEEDS)
 }
 
-/// Writes the figure down beside its command.
+/// Records the result and the command that produced it.
 fn note(counts: Counts, shard: Option<&str>) -> Result<()> {
     let file = workspace::root().join(FIGURE);
     fs::write(&file, page(counts, shard))
@@ -146,16 +140,16 @@ fn page(counts: Counts, shard: Option<&str>) -> String {
         None => "cargo xtask mutants".to_owned(),
     };
     let (reached, listed) = (counts.reached(), counts.listed);
-    let stopped = if reached < listed { ", which was stopped" } else { "" };
-    let which = format!("{reached} of its {listed} mutants{stopped}");
+    let stopped = if reached < listed { " tested before the run was stopped" } else { "" };
+    let which = format!("{reached} of {listed} mutants{stopped}");
     format!(
         "# Mutants\n\n\
-         `cargo xtask mutants` changes the rules of `src/dynamo` and `src/check` one at a time \
-         (cargo-mutants), and counts how many of the changes the tests notice. A change meets the \
-         unit tests, `tests/it`, `tests/checkers`, `tests/vectors` without those of chance, and of \
-         `tests/swarm` the seeds whose runs are pinned. Left out are the texts of `fmt`. At least \
-         {CAUGHT_LEAST} % have to be noticed.\n\n\
-         Last figure, by `{command}`:\n\n{which}: {}.\n",
+         `cargo xtask mutants` mutates the rules in `src/dynamo` and `src/check` one at a time \
+         (cargo-mutants), and counts how many of the mutants the tests catch. Each runs against the \
+         unit tests, `tests/it`, `tests/checkers`, `tests/vectors` (except the statistical tests) and \
+         the pinned seeds in `tests/swarm`. `fmt` functions are excluded. At least \
+         {MIN_CAUGHT} % must be caught.\n\n\
+         Latest result, from `{command}`:\n\n{which}: {}.\n",
         counts.sentence()
     )
 }
@@ -165,18 +159,18 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_mutant_that_does_not_compile_is_no_mutant() {
+    fn unviable_mutants_are_not_counted() {
         let counts = Counts { caught: 17, hung: 2, missed: 1, unviable: 100, listed: 120 };
-        assert_eq!((counts.viable(), counts.noticed_of_1000()), (20, 950));
+        assert_eq!((counts.viable(), counts.caught_per_1000()), (20, 950));
         assert!(counts.sentence().starts_with("95.0 % of 20 viable mutants"));
-        assert_eq!(Counts::default().noticed_of_1000(), 0);
+        assert_eq!(Counts::default().caught_per_1000(), 0);
     }
 
     #[test]
-    fn the_page_says_how_its_figure_was_found() {
+    fn the_report_includes_its_command() {
         let counts = Counts { caught: 9, missed: 1, listed: 20, ..Counts::default() };
         let page = page(counts, Some("0/40"));
         assert!(page.contains("`cargo xtask mutants --shard 0/40`") && page.contains("90.0 %"));
-        assert!(page.contains("10 of its 20 mutants, which was stopped"));
+        assert!(page.contains("10 of 20 mutants tested before the run was stopped"));
     }
 }

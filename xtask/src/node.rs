@@ -1,4 +1,4 @@
-//! Node and what comes from npm: wasm-opt, and the packages of the end-to-end tests.
+//! Finds Node and installs wasm-opt and the end-to-end test dependencies from npm.
 
 use crate::{cache, pins, process, workspace};
 use anyhow::{Context, Result, bail};
@@ -7,17 +7,17 @@ use std::ffi::OsString;
 use std::fs;
 use std::path::PathBuf;
 
-/// The programs of a Node that is new enough.
+/// A supported installation of Node and npm.
 pub struct Node {
     program: PathBuf,
     npm: PathBuf,
 }
 
 impl Node {
-    /// Node on PATH.
+    /// Finds Node on PATH.
     ///
     /// # Errors
-    /// There is none, it is too old, or it has no npm; the message says what to install.
+    /// Fails with installation instructions if Node or npm is missing, or Node is too old.
     pub fn find() -> Result<Self> {
         let wanted = format!("install Node {} or later, with npm", pins::NODE_MAJOR);
         let missing = |what: &str| format!("{what} is missing: {wanted}");
@@ -30,26 +30,26 @@ impl Node {
         Ok(Self { program, npm })
     }
 
-    /// A command that runs `script`, a path from the folder of the end-to-end tests.
+    /// Returns a command that runs `script`, relative to `tests/e2e`.
     pub fn script(&self, script: impl Into<OsString>, arguments: Vec<OsString>) -> Expression {
         let words = std::iter::once(script.into()).chain(arguments);
         cmd(&self.program, words).dir(workspace::end_to_end())
     }
 
-    /// Installs the packages of the end-to-end tests, unless they are those of the lock file.
+    /// Installs the end-to-end test dependencies, unless they already match the lock file.
     ///
     /// # Errors
-    /// npm fails.
+    /// Fails if npm does.
     pub fn packages(&self) -> Result<()> {
         let folder = workspace::end_to_end();
         let lock = folder.join("package-lock.json");
         let wanted = fs::read(&lock).with_context(|| format!("cannot read {}", lock.display()))?;
-        // Written after a complete installation: npm empties the folder before it fills it.
+        // The stamp exists only after a complete install, because `npm ci` empties the folder first.
         let stamp = folder.join("node_modules").join(".installed-lock.json");
         if fs::read(&stamp).is_ok_and(|installed| installed == wanted) {
             return Ok(());
         }
-        println!("Installing the packages of the end-to-end tests, some seconds, once.");
+        println!("Installing the end-to-end test dependencies (a few seconds).");
         cmd!(&self.npm, "ci", "--no-audit", "--no-fund")
             .dir(&folder)
             .env("PLAYWRIGHT_SKIP_BROWSER_DOWNLOAD", "1")
@@ -57,7 +57,7 @@ impl Node {
         fs::write(&stamp, wanted).with_context(|| format!("cannot write {}", stamp.display()))
     }
 
-    /// The folder that holds the pinned wasm-opt, installed first if need be.
+    /// Returns the folder containing the pinned wasm-opt, installing it if needed.
     fn wasm_opt(&self) -> Result<PathBuf> {
         let programs = PathBuf::from("node_modules").join(".bin");
         let root = cache::folder(
@@ -65,7 +65,7 @@ impl Node {
             |root| root.join(&programs).join("wasm-opt").exists(),
             |root| {
                 let package = format!("binaryen@{}", pins::BINARYEN);
-                println!("Installing {package} for wasm-opt, about 10 seconds, once.");
+                println!("Installing {package} for wasm-opt (first run only, about 10 s).");
                 let quiet = ["install", "--no-audit", "--no-fund", "--ignore-scripts", "--prefix"];
                 let words = quiet.map(OsString::from).into_iter();
                 let words = words.chain([root.as_os_str().to_owned(), package.into()]);
@@ -77,10 +77,11 @@ impl Node {
     }
 }
 
-/// The folder that holds the pinned wasm-opt; none, and a line that says so, without Node.
+/// Finds or installs the pinned wasm-opt and returns its folder. Warns and returns `None` if installing it
+/// needs Node and Node is unavailable.
 ///
 /// # Errors
-/// Node is there and npm fails.
+/// Fails if npm does.
 pub fn wasm_opt() -> Result<Option<PathBuf>> {
     let (major, _) = pins::BINARYEN.split_once('.').unwrap_or((pins::BINARYEN, ""));
     if let Some(program) = process::find("wasm-opt")
@@ -92,7 +93,7 @@ pub fn wasm_opt() -> Result<Option<PathBuf>> {
     match Node::find() {
         Ok(node) => node.wasm_opt().map(Some),
         Err(reason) => {
-            println!("Building without wasm-opt, so the page is some percent larger. {reason}.");
+            println!("Building without wasm-opt, so the page is a few percent larger. {reason}.");
             Ok(None)
         }
     }

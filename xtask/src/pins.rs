@@ -1,29 +1,25 @@
-//! The versions of every tool that is not a Rust dependency, in one place.
-//!
-//! They are measured to work together. The tests below hold the other files that must name a
-//! version (Cargo.lock, package.json) to the ones here.
+//! Pinned versions of external tools, tested to work together. The tests below check that Cargo.lock and
+//! package.json agree with them.
 
-/// Builds the page. Later releases need a newer compiler than this project does.
+/// Later releases need a newer compiler than this project does.
 pub const TRUNK: &str = "0.21.14";
 
-/// The command line of wasm-bindgen; it must be the version that Cargo.lock holds.
+/// The wasm-bindgen CLI. Must match the version in Cargo.lock.
 pub const WASM_BINDGEN: &str = "0.2.129";
 
-/// npm's build of Binaryen, for wasm-opt. Debian's is too old for what today's compiler writes.
+/// npm's build of Binaryen, for wasm-opt. Debian's is too old for current rustc output.
 pub const BINARYEN: &str = "132.0.0";
 
 /// conda-forge's build of Binaryen, which splits the page and optimizes its parts. Version 121 adds
 /// a second function table, which makes the first part about 7 KB larger.
 pub const WASM_SPLIT: &str = "118";
 
-/// The oldest major version of Node that the end-to-end tests run on.
+/// Minimum Node version for the end-to-end tests.
 pub const NODE_MAJOR: u32 = 20;
 
-/// The browser automation of the end-to-end tests.
 #[cfg(test)]
 const PLAYWRIGHT: &str = "1.65.1";
 
-/// The accessibility checks of the end-to-end tests.
 #[cfg(test)]
 const AXE: &str = "4.14.1";
 
@@ -33,7 +29,7 @@ mod tests {
     use crate::workspace;
 
     fn read(path: &str) -> String {
-        std::fs::read_to_string(workspace::root().join(path)).expect("a file of this repository")
+        std::fs::read_to_string(workspace::root().join(path)).expect("the file exists")
     }
 
     #[test]
@@ -41,7 +37,7 @@ mod tests {
         let entry = format!("name = \"wasm-bindgen\"\nversion = \"{WASM_BINDGEN}\"\n");
         assert!(
             read("Cargo.lock").replace('\r', "").contains(&entry),
-            "Cargo.lock and xtask/src/pins.rs name different versions of wasm-bindgen"
+            "Cargo.lock and xtask/src/pins.rs specify different versions of wasm-bindgen"
         );
     }
 
@@ -51,7 +47,7 @@ mod tests {
         for (package, version) in [("@playwright/test", PLAYWRIGHT), ("axe-core", AXE)] {
             assert!(
                 manifest.contains(&format!("\"{package}\": \"{version}\"")),
-                "tests/e2e/package.json does not name {package} {version}"
+                "tests/e2e/package.json does not pin {package} {version}"
             );
         }
     }

@@ -1,4 +1,4 @@
-//! What several builds that run at the same time have left to do, in one line.
+//! Shows the progress of concurrent builds on one line.
 
 use anyhow::{Context, Result};
 use duct::Expression;
@@ -7,13 +7,12 @@ use std::io::{BufRead, BufReader, IsTerminal, Write};
 use std::sync::{Mutex, MutexGuard, PoisonError};
 use std::time::{Duration, Instant};
 
-/// How often a line is written where the last one cannot be overwritten.
+/// Interval between updates when stderr isn't a terminal.
 const INTERVAL: Duration = Duration::from_secs(15);
 
-/// Lines of a build that are shown where it fails.
+/// Number of output lines shown when a build fails.
 const TAIL_LINES: usize = 40;
 
-/// The builds and how far they are.
 pub struct Progress {
     started: Instant,
     board: Mutex<Board>,
@@ -37,13 +36,12 @@ enum Stage {
 }
 
 impl Progress {
-    /// Builds that have not begun.
     pub fn of(names: impl IntoIterator<Item = String>) -> Self {
         let builds = names.into_iter().map(|name| Build { name, stage: Stage::Waits }).collect();
         Self { started: Instant::now(), board: Mutex::new(Board { builds, written: None }) }
     }
 
-    /// Runs a cargo command to its end. What it prints is shown where it fails.
+    /// Runs a cargo command, showing its output only if it fails.
     pub fn run(&self, name: &str, cargo: &Expression) -> Result<()> {
         let output = cargo
             .env("CARGO_TERM_COLOR", "never")
@@ -65,10 +63,10 @@ impl Progress {
             eprintln!("\n{}", Vec::from(tail).join("\n"));
         }
         self.set(name, Stage::Ended);
-        outcome.with_context(|| format!("{name} failed; the lines above say why"))
+        outcome.with_context(|| format!("{name} failed; see the output above"))
     }
 
-    /// Notes that a build is at its end.
+    /// Marks a build as finished.
     pub fn end(&self, name: &str) {
         self.set(name, Stage::Ended);
     }
@@ -94,10 +92,10 @@ impl Progress {
         }
         board.written = Some(Instant::now());
         let text = sentence(self.started.elapsed(), &board.builds);
-        // A terminal's line is cleared and written anew.
+        // On a terminal, overwrite the previous line.
         let (before, after) = if is_terminal { ("\r\x1b[K", "") } else { ("", "\n") };
         let end = if is_terminal && is_over { "\n" } else { after };
-        // Progress that nobody can read stops nothing.
+        // Failing to print progress shouldn't stop the build.
         let _ = write!(terminal, "{before}{text}{end}");
         let _ = terminal.flush();
     }
@@ -107,7 +105,7 @@ fn sentence(elapsed: Duration, builds: &[Build]) -> String {
     let parts: Vec<String> = builds
         .iter()
         .map(|Build { name, stage }| match stage {
-            Stage::Waits => format!("{name} waits"),
+            Stage::Waits => format!("{name} waiting"),
             Stage::Compiles { done, of } => format!("{name} {} of {of} crates left", of - done),
             Stage::Ended => format!("{name} done"),
         })
@@ -116,7 +114,7 @@ fn sentence(elapsed: Duration, builds: &[Build]) -> String {
     format!("{}:{:02}  {}", seconds / 60, seconds % 60, parts.join(", "))
 }
 
-/// What cargo's bar says: `Building [==>   ] 12/345: serde, syn`.
+/// Parses cargo's progress bar: `Building [==>   ] 12/345: serde, syn`.
 fn compiled(line: &str) -> Option<Stage> {
     let (_, bar) = line.trim_start().strip_prefix("Building [")?.split_once("] ")?;
     let (done, rest) = bar.split_once('/')?;
@@ -125,7 +123,7 @@ fn compiled(line: &str) -> Option<Stage> {
     Some(Stage::Compiles { done: done.min(of), of })
 }
 
-/// Gives each line to `read`; cargo ends those of its bar by a carriage return.
+/// Passes each line to `read`. Also splits on carriage returns, which cargo's progress bar uses.
 fn lines(output: impl BufRead, mut read: impl FnMut(&str)) -> Result<()> {
     let mut line = Vec::new();
     for byte in output.bytes() {
@@ -148,7 +146,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn reads_how_far_cargo_is() {
+    fn parses_cargo_progress() {
         let printed =
             "   Compiling serde v1.0.219\r\n    Building [=>      ] 12/345: serde, syn   \rend\n";
         let (mut stages, mut others) = (Vec::new(), Vec::new());
@@ -162,7 +160,7 @@ mod tests {
     }
 
     #[test]
-    fn says_what_is_left_of_each() {
+    fn shows_remaining_crates_per_build() {
         let build = |name: &str, stage| Build { name: name.to_owned(), stage };
         let builds = [
             build("trunk", Stage::Compiles { done: 12, of: 345 }),
@@ -173,7 +171,7 @@ mod tests {
     }
 
     #[test]
-    fn a_build_that_fails_fails() {
+    fn reports_build_failures() {
         let progress = Progress::of(["it".to_owned()]);
         assert!(progress.run("it", &duct::cmd("cargo", ["no-such-command"])).is_err());
         assert!(progress.run("it", &duct::cmd("cargo", ["--version"])).is_ok());

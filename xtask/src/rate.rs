@@ -1,6 +1,6 @@
-//! `cargo xtask bench --rate`: the engine's message rate natively and as wasm, by turns, so that a
-//! machine that is busy for a while slows both. The wasm is built and optimised as the page's is, and
-//! runs in V8, the engine of Chromium, on its own: what a page does besides is not the engine's.
+//! `cargo xtask bench --rate`: compares the engine's native and wasm throughput. Runs alternate, so machine
+//! load affects both equally. The wasm is built like the page's, but runs in Node (V8) to exclude rendering
+//! costs.
 
 use crate::node::{self, Node};
 use crate::{rust, tools, workspace};
@@ -9,15 +9,13 @@ use duct::{Expression, cmd};
 use std::fs;
 use std::path::{Path, PathBuf};
 
-/// What is built both times.
 const EXAMPLE: &str = "engine_rate";
-/// How often each of the two runs.
 const ROUNDS: usize = 5;
 
-/// Builds both, runs them, and prints a line.
+/// Builds and runs both versions and prints the result.
 ///
 /// # Errors
-/// Something cannot be built, or the page has less than half of the native rate.
+/// Fails if a build fails or wasm reaches less than half the native rate.
 pub fn run() -> Result<()> {
     let glue = wasm()?;
     rust::cargo(["build", "--release", "--example", EXAMPLE]).run()?;
@@ -36,12 +34,12 @@ pub fn run() -> Result<()> {
          wasm {wasm:.0} messages/s, ratio {share:.2}"
     );
     if share < 0.5 {
-        bail!("the page has less than half of the native message rate");
+        bail!("wasm throughput is less than half of native");
     }
     Ok(())
 }
 
-/// The module of the wasm, built as the page's is.
+/// Builds the wasm with the page's settings and returns the path of its JavaScript module.
 fn wasm() -> Result<PathBuf> {
     rust::ready_for_wasm()?;
     let example = ["build", "--profile", "page", "--target", rust::WASM, "--example", EXAMPLE];
@@ -58,16 +56,16 @@ fn wasm() -> Result<PathBuf> {
     Ok(folder.join(EXAMPLE).with_extension("js"))
 }
 
-/// What the page asks of wasm-opt.
+/// Reads the wasm-opt level from index.html.
 fn level() -> Result<String> {
     let page = fs::read_to_string(workspace::root().join("index.html"))
         .context("cannot read index.html")?;
     let rest = page.split_once("data-wasm-opt=\"").map(|(_, rest)| rest);
     let level = rest.and_then(|rest| rest.split_once('"')).map(|(level, _)| level);
-    Ok(format!("-O{}", level.context("index.html asks nothing of wasm-opt")?))
+    Ok(format!("-O{}", level.context("index.html has no data-wasm-opt")?))
 }
 
-/// Cargo's build folder.
+/// Returns Cargo's target directory.
 fn target() -> Result<PathBuf> {
     Ok(workspace::scratch()?.parent().map_or_else(PathBuf::new, Path::to_path_buf))
 }

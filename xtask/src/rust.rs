@@ -1,4 +1,4 @@
-//! The parts of the Rust toolchain that a fresh rustup lacks.
+//! Installs missing Rust targets and components.
 
 use crate::{process, workspace};
 use anyhow::{Result, bail};
@@ -6,18 +6,17 @@ use duct::{Expression, cmd};
 use std::ffi::OsString;
 use std::path::Path;
 
-/// The target of the page.
 pub const WASM: &str = "wasm32-unknown-unknown";
 
-/// A cargo command in this repository.
+/// Returns a cargo command that runs in the repository root.
 pub fn cargo(words: impl IntoIterator<Item: Into<OsString>>) -> Expression {
     cmd("cargo", words).dir(workspace::root())
 }
 
-/// Adds the standard library of the page's target where it is missing.
+/// Installs the wasm target if needed.
 ///
 /// # Errors
-/// It is missing and rustup cannot add it.
+/// Fails if rustup can't add it.
 pub fn ready_for_wasm() -> Result<()> {
     let folder = cmd!("rustc", "--print", "target-libdir", "--target", WASM)
         .dir(workspace::root())
@@ -25,18 +24,18 @@ pub fn ready_for_wasm() -> Result<()> {
     if Path::new(folder.trim()).is_dir() {
         return Ok(());
     }
-    println!("Adding the target {WASM}, about 20 MB, once.");
+    println!("Adding the target {WASM} (first run only, about 20 MB).");
     rustup(&["target", "add", WASM])
 }
 
-/// Adds rustfmt and clippy where they are missing.
+/// Installs rustfmt and clippy if needed.
 ///
 /// # Errors
-/// They are missing and rustup cannot add them.
+/// Fails if rustup can't add them.
 pub fn ready_for_lints() -> Result<()> {
     for (command, component) in [("fmt", "rustfmt"), ("clippy", "clippy")] {
         if cargo([command, "--version"]).stdout_null().stderr_null().run().is_err() {
-            println!("Adding the component {component}, once.");
+            println!("Adding the component {component} (first run only).");
             rustup(&["component", "add", component])?;
         }
     }
@@ -46,7 +45,7 @@ pub fn ready_for_lints() -> Result<()> {
 fn rustup(words: &[&str]) -> Result<()> {
     if process::find("rustup").is_none() {
         bail!(
-            "there is no rustup to run `rustup {}`; install rustup, or that part with your system's Rust",
+            "cannot run `rustup {}`; install rustup, or get the component from your package manager",
             words.join(" ")
         );
     }

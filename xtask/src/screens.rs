@@ -1,25 +1,24 @@
-//! `cargo xtask screens`: pictures of the page, for eyes and for the documentation.
+//! `cargo xtask screens`: takes screenshots for visual review and the docs.
 
 use crate::{dist, e2e, workspace};
 use anyhow::Result;
 use clap::Args;
 use std::path::PathBuf;
 
-/// Where the pictures go.
 #[derive(Args)]
 pub struct Options {
-    /// The folder that they go to; target/screens where none is named
+    /// Output folder (default: target/screens)
     folder: Option<PathBuf>,
 }
 
-/// Runs the command.
+/// Builds the page and takes the screenshots.
 ///
 /// # Errors
-/// The page cannot be built, or the browser cannot be driven.
+/// Fails if the build or the browser fails.
 pub fn run(options: &Options) -> Result<()> {
     let folder = match &options.folder {
         None => workspace::scratch()?.with_file_name("screens"),
-        // The script runs in another folder than this command does.
+        // The script runs in a different working directory.
         Some(folder) => std::path::absolute(folder)?,
     };
     dist::build_unsplit()?;

@@ -11,16 +11,16 @@ use std::path::{Path, PathBuf};
 /// Names the file that tests append their sentences to, instead of comparing them.
 const RECORD: &str = "QUORUMSCOPE_RECORD_SENTENCES";
 
-/// Indented texts by id.
+/// Indented text, keyed by id.
 type Entries = BTreeMap<String, String>;
 
-/// Which tests record. Without a filter all do, and unused entries are deleted.
+/// The tests to record. Without a filter, all tests run and unused entries are deleted.
 #[derive(Args)]
 pub struct Options {
     /// Run only native tests; the filters go to them instead of Playwright
     #[arg(long)]
     native: bool,
-    /// Use dist/ as it stands instead of building the page
+    /// Use the existing dist/ instead of building the page
     #[arg(long, conflicts_with = "native")]
     no_build: bool,
     /// Playwright's filters, such as `branches` or `--grep undo`; skips the native tests
@@ -28,10 +28,10 @@ pub struct Options {
     filters: Vec<OsString>,
 }
 
-/// Runs the command.
+/// Runs the tests and updates the snapshot.
 ///
 /// # Errors
-/// A test fails, or tests record different texts under one id.
+/// Fails if a test fails or two tests record different text under one id.
 pub fn run(options: &Options) -> Result<()> {
     let recording = workspace::scratch()?.join(format!("sentences-{}.txt", std::process::id()));
     fs::write(&recording, "")?;

@@ -1,4 +1,4 @@
-//! `cargo xtask serve`: builds the page and serves it on this machine.
+//! `cargo xtask serve`: builds the page and serves it locally.
 
 use crate::server::{Server, Site};
 use crate::{dist, process, workspace};
@@ -7,30 +7,29 @@ use clap::Args;
 use duct::cmd;
 use std::env;
 
-/// The ports that are tried where none is named.
+/// Ports to try if none is given.
 const PORTS: std::ops::RangeInclusive<u16> = 8080..=8180;
 
-/// How it is served.
 #[derive(Args)]
 pub struct Options {
-    /// The port; the first free one from 8080 on where none is named
+    /// Port to listen on (default: the first free port from 8080)
     #[arg(long)]
     port: Option<u16>,
-    /// Open no browser
+    /// Don't open a browser
     #[arg(long)]
     no_open: bool,
 }
 
-/// Runs the command; it ends when it is interrupted.
+/// Serves the page until interrupted.
 ///
 /// # Errors
-/// The page cannot be built, or no port is free.
+/// Fails if the build fails or no port is free.
 pub fn run(options: &Options) -> Result<()> {
     dist::build_unsplit()?;
     let site = Site { folder: workspace::dist(), mounts: vec!["/"], compress: false };
     let server = Server::start(site, options.port.map_or(PORTS, |port| port..=port))?;
     let address = server.address("/");
-    println!("\nQuorumscope runs at {address} (Ctrl-C ends it)");
+    println!("\nQuorumscope is running at {address} (press Ctrl-C to stop)");
     if !options.no_open {
         open(&address);
     }
@@ -38,8 +37,7 @@ pub fn run(options: &Options) -> Result<()> {
     Ok(())
 }
 
-/// Opens the address in a browser, where there is a screen and a program for it. The address is
-/// printed in any case, so a failure here needs no words.
+/// Tries to open the address in a browser. Failures are ignored because the address is also printed.
 fn open(address: &str) {
     let opener: &[&str] = if cfg!(target_os = "macos") {
         &["open"]

@@ -1,4 +1,4 @@
-//! A small static server, for this machine alone: it serves one folder as a plain host does.
+//! A minimal static file server for localhost.
 
 use crate::budget;
 use anyhow::{Context, Result, bail};
@@ -13,32 +13,30 @@ use std::sync::{Arc, Mutex};
 use std::thread::{self, JoinHandle};
 use std::time::Duration;
 
-/// The page runs under this policy here, so that it also does where a host sets one.
+/// A strict policy, to make sure the page works on hosts that set one.
 const CONTENT_SECURITY_POLICY: &str = "default-src 'none'; script-src 'self' 'wasm-unsafe-eval'; \
      style-src 'self'; font-src 'self'; img-src 'self' data: blob:; connect-src 'self'; manifest-src 'self'; \
      worker-src 'self'; base-uri 'none'; form-action 'none'";
 
-/// What to serve, and how.
 pub struct Site {
-    /// The folder whose files are served.
     pub folder: PathBuf,
-    /// The paths that the folder appears under, each beginning and ending with a slash.
+    /// URL prefixes for the folder. Each starts and ends with a slash.
     pub mounts: Vec<&'static str>,
-    /// Whether to compress what is sent, as public hosts do.
+    /// Whether to compress responses, as public hosts do.
     pub compress: bool,
 }
 
-/// A server that runs in the background until this program ends.
+/// A server that runs in the background until the process exits.
 pub struct Server {
     port: u16,
     thread: JoinHandle<()>,
 }
 
 impl Server {
-    /// Serves `site` on the first free port of `ports`.
+    /// Serves `site` on the first free port in `ports`.
     ///
     /// # Errors
-    /// The folder holds no page, or no port is free.
+    /// Fails if the folder has no index.html or no port is free.
     pub fn start(site: Site, ports: RangeInclusive<u16>) -> Result<Self> {
         if !site.folder.join("index.html").is_file() {
             bail!("there is no page in {}; run `cargo xtask dist`", site.folder.display());
@@ -48,41 +46,39 @@ impl Server {
             .into_iter()
             .find_map(|port| TcpListener::bind((Ipv4Addr::LOCALHOST, port)).ok())
             .with_context(|| {
-                format!(
-                    "no port from {first} to {last} is free; end what listens there, or name another"
-                )
+                format!("no port from {first} to {last} is free; choose another with --port")
             })?;
         let port = listener.local_addr().context("cannot read the server's port")?.port();
-        let answers = Arc::new(Answers { site, compressed: Mutex::default() });
+        let answers = Arc::new(Handler { site, compressed: Mutex::default() });
         let thread = thread::spawn(move || {
             for connection in listener.incoming().flatten() {
                 let answers = Arc::clone(&answers);
-                // A browser that goes away in the middle of an answer is no fault of the server.
+                // Ignore errors: browsers may disconnect mid-response.
                 thread::spawn(move || answers.serve(&connection).ok());
             }
         });
         Ok(Self { port, thread })
     }
 
-    /// The address of the folder under `mount`.
+    /// Returns the URL for `mount`.
     pub fn address(&self, mount: &str) -> String {
         format!("http://{}:{}{mount}", Ipv4Addr::LOCALHOST, self.port)
     }
 
-    /// Serves until this program is ended from outside.
+    /// Blocks until the process is terminated.
     pub fn wait(self) {
         let _ = self.thread.join();
     }
 }
 
-/// What all connections share.
-struct Answers {
+/// State shared by all connections.
+struct Handler {
     site: Site,
-    /// Compressed files: the highest quality takes a second, too long to repeat for each call.
+    /// A cache of compressed files, because maximum quality takes about a second.
     compressed: Mutex<HashMap<PathBuf, Vec<u8>>>,
 }
 
-impl Answers {
+impl Handler {
     fn serve(&self, mut connection: &TcpStream) -> io::Result<()> {
         connection.set_read_timeout(Some(Duration::from_secs(10)))?;
         let Some(request) = read_request(connection)? else {
@@ -120,7 +116,7 @@ impl Answers {
         Ok(())
     }
 
-    /// The file that `path` stands for; none where it is outside the folder.
+    /// Maps a URL path to a file. Returns `None` for paths outside the folder.
     fn file_of(&self, path: &str) -> Option<PathBuf> {
         let below = self
             .site
@@ -150,23 +146,22 @@ impl Answers {
     }
 }
 
-/// What is read of a request.
 struct Request {
     method: String,
     path: String,
-    /// The version that the browser holds already.
+    /// The ETag from `If-None-Match`.
     known: Option<String>,
 }
 
-/// The request; none where the connection closes before all of it came.
+/// Reads a request. Returns `None` if the request line is missing or incomplete.
 fn read_request(connection: &TcpStream) -> io::Result<Option<Request>> {
-    // Far more than a browser sends, so that nothing that connects can fill the memory.
+    // Cap the request size so a client can't exhaust memory.
     let mut lines = BufReader::new(connection.take(64 * 1024)).lines();
     let Some(first) = lines.next().transpose()? else {
         return Ok(None);
     };
     let mut known = None;
-    // The rest of the request has to be read, or closing the connection cuts the answer off.
+    // Read all headers, or closing the connection may truncate the response.
     for line in lines {
         let line = line?;
         match line.split_once(':') {
@@ -185,15 +180,15 @@ fn read_request(connection: &TcpStream) -> io::Result<Option<Request>> {
     Ok(Some(Request { method: method.to_string(), path: path.to_string(), known }))
 }
 
-/// What tells one content of a file from another.
+/// Computes an ETag.
 fn version(body: &[u8]) -> String {
     let mut hasher = DefaultHasher::new();
     body.hash(&mut hasher);
     format!("\"{:016x}\"", hasher.finish())
 }
 
-/// How long a browser may keep a file. One whose name ends with a hash of its content never changes,
-/// and a browser that need not ask keeps the code that it compiled as well.
+/// Returns the `Cache-Control` value. Content-hashed files are immutable, which also lets browsers reuse
+/// compiled code.
 fn caching(file: &Path) -> &'static str {
     let name = file.file_stem().unwrap_or_default().to_string_lossy();
     let hash = name.trim_end_matches("_bg").rsplit('-').next().unwrap_or_default();
@@ -227,7 +222,7 @@ fn content_type(file: &Path) -> &'static str {
 
 #[cfg(test)]
 mod tests {
-    use super::{Answers, Server, Site, caching};
+    use super::{Handler, Server, Site, caching};
     use std::fs;
     use std::io::{Read, Write};
     use std::net::TcpStream;
@@ -239,7 +234,7 @@ mod tests {
     }
 
     fn file_of(path: &str) -> Option<PathBuf> {
-        let answers = Answers { site: site("dist"), compressed: Mutex::default() };
+        let answers = Handler { site: site("dist"), compressed: Mutex::default() };
         answers.file_of(path)
     }
 
@@ -285,7 +280,7 @@ mod tests {
     }
 
     #[test]
-    fn only_what_never_changes_is_kept_unasked() {
+    fn only_hashed_files_are_immutable() {
         let kept = ["base-7f2ad10e9c3b5d68.css", "quorumscope-7f2ad10e9c3b5d6_bg.wasm"];
         assert!(kept.iter().all(|name| caching(Path::new(name)).ends_with("immutable")));
         let asked = ["index.html", "icon.svg", "scenario.schema.json", "two-beefed.css"];

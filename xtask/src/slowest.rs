@@ -1,5 +1,5 @@
-//! Finds the slowest tests in what the test programs print. Rust's stable harness times only whole test
-//! programs, so each of those counts as one.
+//! Finds the slowest tests in test runner output. Stable Rust only times whole test binaries, so each binary
+//! counts as one test.
 
 use std::time::Duration;
 

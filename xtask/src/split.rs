@@ -13,7 +13,7 @@ use binaryen::Binaryen;
 use std::fs;
 use std::path::PathBuf;
 
-/// The tools for splitting, and the folder for the files between the steps.
+/// The tools for splitting, and a folder for intermediate files.
 pub struct Splitter {
     binaryen: Binaryen,
     folder: PathBuf,

@@ -1,18 +1,18 @@
-//! Runs the stages of a test run one after the other, and sums them up.
+//! Runs the test stages in sequence and summarizes the results.
 
 use crate::counts::Counts;
 use anyhow::Result;
 use std::time::{Duration, Instant};
 
-/// What a stage found.
+/// The result of a stage.
 pub struct Finding {
     counts: Counts,
-    /// Why the stage failed, beyond the tests that did.
+    /// An error from the stage itself, in addition to any test failures.
     error: Option<String>,
 }
 
 impl Finding {
-    /// A stage that is a single check.
+    /// Creates the result of a single check.
     pub fn check(outcome: Result<()>) -> Self {
         match outcome {
             Ok(()) => Self::tests(Counts::ONE, Ok(())),
@@ -20,7 +20,7 @@ impl Finding {
         }
     }
 
-    /// A stage that runs tests: what they printed, and how the program that ran them ended.
+    /// Creates a result from a test runner's counts and exit status.
     pub fn tests(mut counts: Counts, outcome: Result<()>) -> Self {
         let error = match outcome {
             Ok(()) if counts.passed + counts.failed == 0 => Some("no test ran".to_string()),
@@ -28,41 +28,38 @@ impl Finding {
             Err(error) => Some(format!("{error:#}")),
         };
         if error.is_some() {
-            // A program that ends before it counts has failed nonetheless.
+            // Count a failure even if the runner exited before reporting any.
             counts.failed = counts.failed.max(1);
         }
         Self { counts, error }
     }
 }
 
-/// What became of a stage.
-enum Outlook {
+enum Status {
     Ran(Finding),
-    /// Left out by a switch that was given on purpose.
+    /// Skipped because of this flag.
     LeftOut(&'static str),
 }
 
 struct Row {
     name: &'static str,
-    outlook: Outlook,
+    status: Status,
     took: Duration,
 }
 
-/// The stages so far.
 pub struct Report {
     rows: Vec<Row>,
     started: Instant,
-    /// Whether a test that is marked not to run counts as failed.
+    /// Whether skipped tests count as failures.
     strict: bool,
 }
 
 impl Report {
-    /// Begins a run; a strict one takes tests that are marked not to run for failures.
     pub fn new(strict: bool) -> Self {
         Self { rows: Vec::new(), started: Instant::now(), strict }
     }
 
-    /// Runs a stage; true if it passed.
+    /// Runs a stage and returns true if it passed.
     pub fn stage(&mut self, name: &'static str, run: impl FnOnce() -> Finding) -> bool {
         println!("\n=== {name}");
         let start = Instant::now();
@@ -71,16 +68,16 @@ impl Report {
             println!("error: {error}");
         }
         let passed = finding.counts.failed == 0;
-        self.rows.push(Row { name, outlook: Outlook::Ran(finding), took: start.elapsed() });
+        self.rows.push(Row { name, status: Status::Ran(finding), took: start.elapsed() });
         passed
     }
 
-    /// Notes a stage that a switch leaves out.
+    /// Records that a flag skipped a stage.
     pub fn leave_out(&mut self, name: &'static str, switch: &'static str) {
-        self.rows.push(Row { name, outlook: Outlook::LeftOut(switch), took: Duration::ZERO });
+        self.rows.push(Row { name, status: Status::LeftOut(switch), took: Duration::ZERO });
     }
 
-    /// Prints the table, what was left out, and as the last line the counts; true if all passed.
+    /// Prints the summary, with the totals on the last line. Returns true if everything passed.
     pub fn close(self) -> bool {
         let (text, total) = self.summary();
         println!("\n{text}");
@@ -91,9 +88,9 @@ impl Report {
         let mut total = Counts::default();
         let mut text = String::new();
         for row in &self.rows {
-            let (verdict, detail) = match &row.outlook {
-                Outlook::LeftOut(switch) => ("left out", format!("because of {switch}")),
-                Outlook::Ran(finding) => {
+            let (verdict, detail) = match &row.status {
+                Status::LeftOut(switch) => ("skipped", format!("because of {switch}")),
+                Status::Ran(finding) => {
                     let counts = self.judge(finding.counts);
                     total.passed += counts.passed;
                     total.failed += counts.failed;
@@ -103,10 +100,10 @@ impl Report {
             };
             text.push_str(&line(row.name, verdict, row.took, &detail));
         }
-        text.push_str(&line("together", "", self.started.elapsed(), ""));
+        text.push_str(&line("total", "", self.started.elapsed(), ""));
         if total.left_out > 0 {
             let what = total.left_out;
-            text.push_str(&format!("{what} tests are marked so that they do not run\n"));
+            text.push_str(&format!("{what} tests are marked as skipped\n"));
         }
         text.push_str(&format!("{} passed, {} failed", total.passed, total.failed));
         (text, total)
@@ -136,7 +133,7 @@ fn detail(finding: &Finding, counts: Counts) -> String {
         parts.push(format!("{} passed, {} failed", counts.passed, counts.failed));
     }
     if counts.left_out > 0 {
-        parts.push(format!("{} marked not to run", counts.left_out));
+        parts.push(format!("{} skipped", counts.left_out));
     }
     parts.extend(finding.error.clone());
     parts.join("; ")
@@ -177,7 +174,7 @@ mod tests {
     }
 
     #[test]
-    fn a_strict_run_fails_where_tests_do_not_run() {
+    fn a_strict_run_fails_on_skipped_tests() {
         let mut report = Report::new(true);
         report.stage("tests", || Finding::tests(tests(7, 0, 2), Ok(())));
         let (text, _) = report.summary();
@@ -186,11 +183,11 @@ mod tests {
     }
 
     #[test]
-    fn says_what_a_switch_leaves_out() {
+    fn reports_stages_skipped_by_a_flag() {
         let mut report = Report::new(false);
         report.stage("format", || Finding::check(Ok(())));
         report.leave_out("browser", "--skip-browser");
         let (text, _) = report.summary();
-        assert!(text.contains("left out") && text.contains("--skip-browser"), "{text}");
+        assert!(text.contains("skipped") && text.contains("--skip-browser"), "{text}");
     }
 }

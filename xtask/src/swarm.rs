@@ -1,11 +1,10 @@
-//! `cargo xtask swarm`: runs drawn by seeds, checked at every step.
+//! `cargo xtask swarm`: runs randomized simulations, checking invariants at every step.
 
 use crate::rust;
 use anyhow::Result;
 use clap::Args;
 use std::ffi::OsString;
 
-/// What is passed on.
 #[derive(Args)]
 pub struct Options {
     /// --seeds N, --from S, --threads T, --seed N, --keep-going, --trace, --further, --fingerprints
@@ -13,10 +12,10 @@ pub struct Options {
     pub arguments: Vec<OsString>,
 }
 
-/// Runs the command.
+/// Runs the swarm tests.
 ///
 /// # Errors
-/// A seed broke a promise, or an argument is not known.
+/// Fails if a seed violates an invariant or an argument is unknown.
 pub fn run(options: &Options) -> Result<()> {
     let program =
         ["run", "--quiet", "--release", "--package", "quorumscope", "--example", "swarm", "--"];

@@ -1,4 +1,4 @@
-//! `cargo xtask test`: every check and every test.
+//! `cargo xtask test`: runs all checks and tests.
 
 use crate::counts::Counts;
 use crate::slowest::Slowest;
@@ -11,32 +11,31 @@ use std::fs;
 use std::path::PathBuf;
 use std::thread::{self, JoinHandle};
 
-/// What is left out; nothing where nothing is said.
 #[derive(Args)]
 pub struct Options {
-    /// Leave out all that needs the page's target, Node or a browser
+    /// Skip everything that needs the wasm target, Node or a browser
     #[arg(long, conflicts_with = "skip_browser")]
     native: bool,
-    /// Leave out what runs in a browser
+    /// Skip the tests that run in a browser
     #[arg(long)]
     skip_browser: bool,
 }
 
-/// Runs the command; false where a check or a test failed, which the table says.
+/// Runs the stages and returns true if they all pass.
 ///
 /// # Errors
-/// The switches ask for what may not be.
+/// Fails if `--skip-browser` is used in CI.
 pub fn run(options: &Options) -> Result<bool> {
     let strict = workspace::in_continuous_integration();
     if strict && options.skip_browser {
-        bail!("--skip-browser is refused where CI is set: nothing may be left out there");
+        bail!("--skip-browser is not allowed when CI is set");
     }
     let mut report = Report::new(strict);
     let page = (!options.native).then(|| prepare_page(options.skip_browser));
     let mut slowest = Slowest::default();
     run_native(&mut report, &mut slowest);
     if let Some(page) = page {
-        // What could not be prepared fails in its own stage, which says why.
+        // Any build error is reported by the stage that needs the build.
         let _ = page.join();
     }
     if options.native {
@@ -51,17 +50,17 @@ pub fn run(options: &Options) -> Result<bool> {
     Ok(report.close())
 }
 
-/// What cargo is told for the tests in a browser.
+/// Cargo arguments for the browser tests.
 const BROWSER_TEST_WORDS: [&str; 7] =
     ["test", "--package", "quorumscope", "--target", rust::WASM, "--test", "browser"];
 const BROWSER_TESTS: &str = "tests in the browser";
 const END_TO_END: &str = "end-to-end tests";
 const OTHER_BROWSERS: &str = "Firefox and WebKit";
 
-/// Has the page and its tools compiled while the native stages run: the last crate of each build keeps one
-/// core busy for minutes, and leaves the others idle.
+/// Builds the page and its tools in parallel with the native stages. The last crate of each build uses only
+/// one core for minutes.
 fn prepare_page(skip_browser: bool) -> JoinHandle<()> {
-    // One after the other, because two of rustup get in each other's way.
+    // Run these first, because concurrent rustup calls conflict.
     let ready = rust::ready_for_lints().and_then(|()| rust::ready_for_wasm());
     thread::spawn(move || {
         let browser_tests =
@@ -128,7 +127,7 @@ fn checked(command: &Expression) -> Result<()> {
     Ok(())
 }
 
-/// Keeps a stage from judging the page of an earlier build.
+/// Prevents a stage from testing a stale build.
 fn if_built(built: bool) -> Result<()> {
     if built { Ok(()) } else { bail!("not run, because the page was not built") }
 }
@@ -142,8 +141,8 @@ fn rust_tests(command: &Expression, slowest: &mut Slowest) -> Finding {
     Finding::tests(counts, outcome)
 }
 
-/// The command that runs tests/browser in a browser. Its runner is set here and not in Cargo's
-/// settings, so that a plain `cargo test` needs neither the runner nor a browser.
+/// Returns the command that runs `tests/browser`. The runner is set here rather than in Cargo's config, so
+/// plain `cargo test` works without it or a browser.
 fn browser_tests() -> Result<Expression> {
     rust::ready_for_wasm()?;
     let runner = tools::WASM_BINDGEN.ready()?.join("wasm-bindgen-test-runner");
@@ -155,7 +154,7 @@ fn browser_tests() -> Result<Expression> {
         .env("WASM_BINDGEN_TEST_WEBDRIVER_JSON", capabilities(&browser)?))
 }
 
-/// Writes what the driver has to know of the browser, and gives the file.
+/// Writes the WebDriver capabilities file and returns its path.
 fn capabilities(browser: &browser::Browser) -> Result<PathBuf> {
     let mut flags = vec![
         "--headless=new",
@@ -169,7 +168,7 @@ fn capabilities(browser: &browser::Browser) -> Result<PathBuf> {
         flags.push("--no-sandbox");
     }
     let program = browser.program.display().to_string();
-    // The debug form of these strings is also their JSON form: none holds a control character.
+    // These strings have no control characters, so their debug format is valid JSON.
     let text =
         format!("{{\"goog:chromeOptions\":{{\"binary\":{program:?},\"args\":{flags:?}}}}}\n");
     let file = workspace::scratch()?.join("webdriver.json");

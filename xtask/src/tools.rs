@@ -1,5 +1,5 @@
-//! The tools that build the page: taken from PATH or from the cache where their version is the
-//! pinned one, and otherwise installed into this project's own cache, never over the user's.
+//! Finds the pinned build tools on PATH or in the project's cache. Missing tools are installed in the cache
+//! and never replace the user's own.
 
 use crate::progress::Progress;
 use crate::{cache, pins, process};
@@ -12,25 +12,25 @@ use std::time::Duration;
 pub struct Tool {
     package: &'static str,
     version: &'static str,
-    /// The programs that the project calls.
+    /// The executables we use.
     programs: &'static [&'static str],
 }
 
-/// Builds the page. It reads, copies and starts others.
+/// Bundles the page.
 pub const TRUNK: Tool = Tool { package: "trunk", version: pins::TRUNK, programs: &["trunk"] };
 
-/// Writes the JavaScript between the page and its wasm, which it rewrites; and runs tests in a browser.
+/// Generates the JavaScript bindings and runs wasm tests in a browser.
 pub const WASM_BINDGEN: Tool = Tool {
     package: "wasm-bindgen-cli",
     version: pins::WASM_BINDGEN,
     programs: &["wasm-bindgen", "wasm-bindgen-test-runner"],
 };
 
-/// How long a ready-made tool may take to arrive.
+/// Time limit for downloading a prebuilt tool.
 const DOWNLOAD: Duration = Duration::from_secs(120);
 
 impl Tool {
-    /// The folder that holds the tool's programs, where they are there already.
+    /// Returns the folder containing the tool, if it's installed.
     pub fn found(&self) -> Result<Option<PathBuf>> {
         if let Some(folder) = self.on_path() {
             return Ok(Some(folder));
@@ -39,10 +39,10 @@ impl Tool {
         Ok(self.runs_in(&folder).then_some(folder))
     }
 
-    /// The folder that holds the tool's programs, installed first if need be.
+    /// Returns the folder containing the tool, installing it if needed.
     ///
     /// # Errors
-    /// The installation fails.
+    /// Fails if the tool can't be installed.
     pub fn ready(&self) -> Result<PathBuf> {
         match self.found()? {
             Some(folder) => Ok(folder),
@@ -50,21 +50,21 @@ impl Tool {
         }
     }
 
-    /// Its package and version.
+    /// Returns `package-version`.
     pub fn name(&self) -> String {
         format!("{}-{}", self.package, self.version)
     }
 
-    /// Installs the tool into the cache, and gives the folder of its programs.
+    /// Installs the tool in the cache and returns its `bin` folder.
     ///
     /// # Errors
-    /// It can be neither downloaded nor compiled.
+    /// Fails if the tool can't be downloaded or compiled.
     pub fn install(&self, progress: &Progress) -> Result<PathBuf> {
         let root = cache::folder(
             &self.name(),
             |root| self.runs_in(&root.join("bin")),
             |root| {
-                println!("Installing {} for this project, once.", self.name());
+                println!("Installing {} for this project (first run only).", self.name());
                 let binstall = process::find("cargo-binstall");
                 if binstall.is_some_and(|binstall| self.download(&binstall, root)) {
                     return Ok(());
@@ -89,7 +89,7 @@ impl Tool {
         })
     }
 
-    /// Has cargo-binstall download what the tool's authors have built; true if that runs here.
+    /// Downloads the official binaries with cargo-binstall. Returns true if they run.
     fn download(&self, binstall: &Path, root: &Path) -> bool {
         let package = format!("{}@{}", self.package, self.version);
         let built = ["--strategies", "crate-meta-data", "--no-symlinks", "--no-confirm"];
@@ -102,7 +102,7 @@ impl Tool {
             .unchecked()
             .start();
         let Ok(fetching) = fetching else { return false };
-        // Whatever stood in its way, the tool can be compiled.
+        // Ignore errors, because we can fall back to compiling.
         if !matches!(fetching.wait_timeout(DOWNLOAD), Ok(Some(_))) {
             let _ = fetching.kill();
         }
@@ -111,11 +111,11 @@ impl Tool {
 
     fn compile(&self, root: &Path, progress: &Progress) -> Result<()> {
         let package = format!("{}@{}", self.package, self.version);
-        // Without its default features it can fetch nothing by HTTPS, which it is never asked to. And
-        // without optimization it takes a second longer for a page, and minutes less to compile.
+        // We don't need the default features, which add HTTPS downloads. The dev profile compiles minutes
+        // faster and adds only a second to each page build.
         let words = ["install", &package, "--locked", "--no-default-features", "--profile", "dev"];
         let cargo = cmd("cargo", words)
-            // Outside the repository, so that neither its settings nor its build folder apply.
+            // Build outside the repository to avoid its Cargo config and target directory.
             .dir(root)
             .env("CARGO_INSTALL_ROOT", root)
             .env("CARGO_PROFILE_DEV_DEBUG", "none")
@@ -123,7 +123,7 @@ impl Tool {
             .env("CARGO_PROFILE_DEV_OVERFLOW_CHECKS", "false")
             .env("CARGO_PROFILE_DEV_PANIC", "abort")
             .env("CARGO_PROFILE_DEV_STRIP", "symbols")
-            // Keeps cargo from advising to put a folder on PATH that is about to be renamed.
+            // Suppress cargo's advice to add this temporary folder to PATH.
             .env("PATH", process::path_with(&[root.join("bin")])?)
             .env_remove("CARGO_TARGET_DIR")
             .env_remove("CARGO_BUILD_TARGET");
@@ -140,7 +140,7 @@ mod tests {
 
     const TOOL: Tool = Tool { package: "tool", version: "1.2.3", programs: &["tool"] };
 
-    /// A program that stands in for cargo-binstall.
+    /// Creates a fake cargo-binstall.
     fn binstall(folder: &Path, script: &str) -> PathBuf {
         fs::create_dir_all(folder.join("bin")).expect("prepares");
         let file = folder.join("binstall");
@@ -150,7 +150,7 @@ mod tests {
     }
 
     #[test]
-    fn what_binstall_brings_counts_where_it_runs_in_the_pinned_version() {
+    fn accepts_a_download_only_if_it_has_the_pinned_version() {
         let folder = std::env::temp_dir().join(format!("xtask-binstall-{}", std::process::id()));
         let brings = |version: &str| {
             let tool = "$CARGO_INSTALL_ROOT/bin/tool";

@@ -1,31 +1,28 @@
-//! Where things are: this repository, its build folder, and the cache of tools.
+//! Paths to the repository, its build output and the tool cache.
 
 use anyhow::{Context, Result};
 use std::env;
 use std::path::{Path, PathBuf};
 
-/// The root folder of this repository.
 pub fn root() -> PathBuf {
-    // Cargo gives the folder when it runs this program; the one of the build serves elsewhere.
+    // Prefer the run-time value from cargo, falling back to the compile-time one.
     let package =
         env::var("CARGO_MANIFEST_DIR").unwrap_or_else(|_| env!("CARGO_MANIFEST_DIR").to_string());
     Path::new(&package).parent().map_or_else(|| PathBuf::from("."), Path::to_path_buf)
 }
 
-/// The folder that `cargo xtask dist` builds.
 pub fn dist() -> PathBuf {
     root().join("dist")
 }
 
-/// The folder of the end-to-end tests, with their Node packages.
 pub fn end_to_end() -> PathBuf {
     root().join("tests").join("e2e")
 }
 
-/// A folder for what the commands write on the side, below Cargo's build folder.
+/// Returns a folder for temporary files in Cargo's target directory.
 ///
 /// # Errors
-/// The folder cannot be created.
+/// Fails if the folder can't be created.
 pub fn scratch() -> Result<PathBuf> {
     let target =
         env::var_os("CARGO_TARGET_DIR").map_or_else(|| root().join("target"), PathBuf::from);
@@ -35,21 +32,21 @@ pub fn scratch() -> Result<PathBuf> {
     Ok(folder)
 }
 
-/// The folder of the tools that this project installs for itself, shared by all its clones.
+/// Returns the tool cache shared by all clones.
 ///
 /// # Errors
-/// The machine names no home folder.
+/// Fails if there is no home directory and `XDG_CACHE_HOME` isn't set.
 pub fn tool_cache() -> Result<PathBuf> {
     let base = match env::var_os("XDG_CACHE_HOME").filter(|path| !path.is_empty()) {
         Some(path) => PathBuf::from(path),
         None => env::home_dir()
-            .context("there is no home folder to install tools in; set XDG_CACHE_HOME to a folder")?
+            .context("cannot find a home directory for the tool cache; set XDG_CACHE_HOME")?
             .join(".cache"),
     };
     Ok(base.join("quorumscope"))
 }
 
-/// True on a machine of continuous integration, where nothing may be left out.
+/// Returns true in CI, where skipping tests isn't allowed.
 pub fn in_continuous_integration() -> bool {
     env::var("CI").is_ok_and(|value| !matches!(value.as_str(), "" | "0" | "false"))
 }

@@ -1,17 +1,16 @@
-//! Lays out a client's card in three lines, two or one.
+//! Lays out a client's card in one to three lines.
 
-use super::Said;
+use super::CardText;
 use crate::projection::layout::Layout;
 use crate::projection::pen::Pen;
 use crate::scene::{Anchor, Area, CardTone, ClientForm, Mark, Point};
 use crate::text::page;
 
-/// Returns the marks of a client's card.
 pub(super) fn marks(
     layout: &Layout,
     area: Area,
     name: &str,
-    said: &Said,
+    content: &CardText,
     skew_us: i64,
     can_merge: bool,
 ) -> Vec<Mark> {
@@ -23,25 +22,25 @@ pub(super) fn marks(
             let first = pen.line(17.0);
             pen.head(Line { width: first.width - layout.units(50.0), ..first }, name, skew_us);
             let (line, button) = (pen.line(107.0), if can_merge { layout.units(54.0) } else { 0 });
-            pen.result(Line { width: line.width - button, ..line }, 13.0, said);
-            pen.detail(pen.line(127.0), said);
+            pen.result(Line { width: line.width - button, ..line }, 13.0, content);
+            pen.detail(pen.line(127.0), content);
         }
         ClientForm::Card => {
-            // A card above the cluster is lower than one beside it.
+            // Cards above the cluster are shorter than cards beside it.
             let is_low = area.height < layout.units(70.0);
             let lines = if is_low { [15.0, 33.0, 50.0] } else { [18.0, 38.0, 58.0] };
             let [first, second, third] = lines.map(|y| pen.line(y));
             pen.head(first, name, skew_us);
-            pen.result(second, 13.0, said);
-            pen.detail(third, said);
+            pen.result(second, 13.0, content);
+            pen.detail(third, content);
         }
         ClientForm::Short => {
-            pen.row(pen.line(14.0), name, said);
+            pen.row(pen.line(14.0), name, content);
             let second = pen.line(31.0);
-            let rest = if said.why.is_empty() { pen.clock(second, skew_us) } else { second };
-            pen.detail(rest, said);
+            let rest = if content.why.is_empty() { pen.clock(second, skew_us) } else { second };
+            pen.detail(rest, content);
         }
-        ClientForm::Row => pen.row(pen.line(13.0), name, said),
+        ClientForm::Row => pen.row(pen.line(13.0), name, content),
         ClientForm::Name => {
             let line = pen.line(11.0);
             pen.client_name(line, 12.0, name, line.width);
@@ -68,11 +67,11 @@ impl Line {
 }
 
 impl Pen<'_> {
-    /// Returns the line so many CSS pixels below the card's upper edge.
+    /// Returns the line `y` CSS pixels below the top of the card.
     fn line(&self, y: f64) -> Line {
-        let air = self.units(10.0).min(self.area.width / 10);
-        let start = Point { x: self.area.left + air, y: self.area.top + self.units(y) };
-        Line { start, width: self.area.width - 2 * air }
+        let padding = self.units(10.0).min(self.area.width / 10);
+        let start = Point { x: self.area.left + padding, y: self.area.top + self.units(y) };
+        Line { start, width: self.area.width - 2 * padding }
     }
 
     fn head(&mut self, line: Line, name: &str, skew_us: i64) {
@@ -80,7 +79,7 @@ impl Pen<'_> {
         self.client_name(rest, 14.5, name, rest.width);
     }
 
-    /// Draws a head and shoulders, so that nobody counts a client as a server. Returns the rest of the line.
+    /// Draws a person icon to distinguish clients from servers. Returns the rest of the line.
     fn person(&mut self, line: Line) -> Line {
         for (y, width, height) in [(-3.5, 6.0, 6.0), (3.2, 11.0, 5.5)] {
             let middle =
@@ -99,7 +98,7 @@ impl Pen<'_> {
         line.after(font.width(&name) + self.units(7.0))
     }
 
-    /// Draws the offset of a wrong clock at the end of the line, and returns the rest.
+    /// Draws any clock skew at the end of the line, and returns the rest.
     fn clock(&mut self, line: Line, skew_us: i64) -> Line {
         if skew_us == 0 {
             return line;
@@ -111,8 +110,8 @@ impl Pen<'_> {
         Line { width: line.width - font.width(&text) - self.units(8.0), ..line }
     }
 
-    fn result(&mut self, line: Line, size: f64, said: &Said) {
-        let role = match said.tone {
+    fn result(&mut self, line: Line, size: f64, content: &CardText) {
+        let role = match content.tone {
             CardTone::Idle => "status is-idle",
             CardTone::Active => "status is-active",
             CardTone::Good => "status is-good",
@@ -120,32 +119,32 @@ impl Pen<'_> {
             CardTone::Bad => "status is-bad",
         };
         let font = self.font(size, 650);
-        self.text(font, &font.fitted(&said.result, line.width), line.start, Anchor::Start, role);
+        self.text(font, &font.fitted(&content.result, line.width), line.start, Anchor::Start, role);
     }
 
-    fn row(&mut self, line: Line, name: &str, said: &Said) {
+    fn row(&mut self, line: Line, name: &str, content: &CardText) {
         let rest = self.client_name(line, 12.5, name, line.width * 40 / 100);
-        self.result(rest, 12.0, said);
+        self.result(rest, 12.0, content);
     }
 
-    /// Draws the reason of a failure, or else up to two carts side by side.
-    fn detail(&mut self, line: Line, said: &Said) {
-        if !said.why.is_empty() {
+    /// Draws the reason for a failure, or up to two carts side by side.
+    fn detail(&mut self, line: Line, content: &CardText) {
+        if !content.why.is_empty() {
             let font = self.font(12.0, 500);
             return self.text(
                 font,
-                &font.fitted(&said.why, line.width),
+                &font.fitted(&content.why, line.width),
                 line.start,
                 Anchor::Start,
                 "why",
             );
         }
         let font = self.font(12.0, 600);
-        let (each, gap) = match said.carts.len() {
+        let (each, gap) = match content.carts.len() {
             0 | 1 => (line.width, 0),
             _ => (line.width / 2, self.units(4.0)),
         };
-        for (cart, column) in said.carts.iter().zip(0..2) {
+        for (cart, column) in content.carts.iter().zip(0..2) {
             let line = Line { width: each - gap, ..line.after(column * each) };
             self.letter(font, cart.letter, line.start);
             let line = line.after(self.letter_room(font, cart.letter));

@@ -1,19 +1,18 @@
-//! The clients' strip: cards at the left or above; more than three become rows.
+//! Places clients to the left of the cluster or above it. With more than three, cards shrink to rows.
 
 use super::units;
 use crate::scene::{Area, ClientForm};
 
-/// How clients share a stage with the cluster.
 pub struct Strip {
     pub form: ClientForm,
     pub clients: Vec<Area>,
-    /// What is left for the cluster.
+    /// The space left for the cluster.
     pub rest: Area,
 }
 
-/// Clients that have a card each.
+/// Maximum number of clients drawn as full cards.
 const CARDS_MAX: usize = 3;
-/// The sizes of a client in CSS pixels: a card at the left, one above, a shorter one, a row, a name.
+/// Width and height of each client form, in CSS pixels.
 const CARD: (f64, f64) = (176.0, 74.0);
 const NARROW: (f64, f64) = (148.0, 74.0);
 const ABOVE: (f64, f64) = (236.0, 62.0);
@@ -24,15 +23,15 @@ const NAME: (f64, f64) = (72.0, 22.0);
 /// the controls in it.
 const CONTROLS: (f64, f64) = (188.0, 140.0);
 const CONTROLS_STAGE: f64 = 560.0;
-/// The narrowest card above.
+/// Minimum width of a card above the cluster.
 const ABOVE_LEAST: f64 = 118.0;
-/// Room between clients, and between them and the cluster.
+/// Spacing between clients, and between the strip and the cluster.
 const GAP: f64 = 8.0;
 const APART: f64 = 18.0;
-/// The largest part of the height that a strip above takes, in percent.
+/// Maximum height of a top strip, as a percentage of the stage.
 const SHARE: i32 = 42;
 
-/// Returns the strips at the left that have room, the widest first.
+/// Returns the left-hand strips that fit, widest first.
 pub fn left(stage: Area, count: usize, scale: f64) -> Vec<Strip> {
     let forms = match count {
         0 => return vec![Strip { form: ClientForm::Card, clients: Vec::new(), rest: stage }],
@@ -46,10 +45,11 @@ pub fn left(stage: Area, count: usize, scale: f64) -> Vec<Strip> {
 pub fn with_controls(stage: Area, count: usize, scale: f64) -> Option<Strip> {
     let fits = (1..=CARDS_MAX).contains(&count) && stage.width >= units(CONTROLS_STAGE, scale);
     let mut strip = fits.then(|| column(stage, count, ClientForm::Controls, CONTROLS, scale))??;
-    // Spare width sets the clients apart, and lets a request to the nearest node be read.
-    let air =
+    // Use spare width to widen the gap, so requests to the nearest node are readable.
+    let padding =
         ((stage.width - units(CONTROLS_STAGE + 60.0, scale)) / 4).clamp(0, units(56.0, scale));
-    strip.rest = Area { left: strip.rest.left + air, width: strip.rest.width - air, ..strip.rest };
+    strip.rest =
+        Area { left: strip.rest.left + padding, width: strip.rest.width - padding, ..strip.rest };
     Some(strip)
 }
 
@@ -78,7 +78,7 @@ fn column(
     })
 }
 
-/// Returns the strips above that have room, the fullest first. There is always one.
+/// Returns the top strips that fit, most detailed first. Never empty.
 pub fn above(stage: Area, count: usize, scale: f64) -> Vec<Strip> {
     if count == 0 {
         return left(stage, count, scale);
@@ -138,7 +138,7 @@ fn grid(
     })
 }
 
-/// Returns a dot a client, where nothing else has room.
+/// Lays out clients as dots, as a last resort.
 fn dots(stage: Area, count: usize) -> Strip {
     let clients = i32::try_from(count).unwrap_or(i32::MAX);
     let size = (stage.width / clients).clamp(20, 120);

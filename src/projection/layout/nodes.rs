@@ -4,17 +4,16 @@ use super::{PointF, tenths, units};
 use crate::scene::{Area, CardForm, Point};
 use std::f64::consts::TAU;
 
-/// Cards of one form and size with the ring that they leave room for.
+/// A candidate card size and the space it requires.
 #[derive(Clone, Copy, Debug)]
 pub struct CardSize {
     pub form: CardForm,
-    /// How large its letters are, beside ordinary ones.
     pub scale: f64,
-    /// In CSS pixels at ordinary letters.
+    /// In unscaled CSS pixels.
     pub width: f64,
-    /// The smallest radius of a ring beside them, in the same unit.
+    /// Minimum ring radius, in the same unit.
     pub ring: f64,
-    /// The least room between two of them, in the same unit.
+    /// Minimum gap between cards, in the same unit.
     pub gap: f64,
 }
 
@@ -33,10 +32,10 @@ const fn airy(width: f64, ring: f64) -> CardSize {
     CardSize { gap: 24.0, ..card(CardForm::Card, 1.0, width, ring) }
 }
 
-/// The card that a large stage enlarges.
+/// The card that is scaled up on large stages.
 pub const ROOMY: CardSize = airy(164.0, 78.0);
 
-/// What is tried after that, the largest first.
+/// Fallback sizes, largest first.
 pub const ALL: [CardSize; 14] = [
     airy(178.0, 84.0),
     airy(156.0, 66.0),
@@ -54,7 +53,7 @@ pub const ALL: [CardSize; 14] = [
     card(CardForm::Count, 1.0, 48.0, 34.0),
 ];
 
-/// The heights of cards in CSS pixels at ordinary letters.
+/// Returns a card's height in unscaled CSS pixels.
 const fn height(form: CardForm) -> f64 {
     match form {
         CardForm::Card => 64.0,
@@ -63,14 +62,12 @@ const fn height(form: CardForm) -> f64 {
     }
 }
 
-/// Room between two cards.
 const GAP: f64 = 7.0;
-/// A rectangle is not wider than so many times its height, nor higher than so many times its width, in
-/// hundredths.
+/// The rectangle's maximum width-to-height and height-to-width ratios, in percent.
 const WIDEST: i32 = 200;
 const HIGHEST: i32 = 150;
 
-/// The nodes with the ring between them.
+/// The positions of the node cards and the ring.
 #[derive(Clone, Debug)]
 pub struct Placed {
     pub cards: Vec<Area>,
@@ -78,7 +75,7 @@ pub struct Placed {
     pub radius: f64,
 }
 
-/// How many cards stand at each edge of the rectangle.
+/// The number of cards on each edge of the rectangle.
 #[derive(Clone, Copy, Debug)]
 struct Split {
     top: i32,
@@ -87,8 +84,7 @@ struct Split {
     left: i32,
 }
 
-/// Returns the nodes as cards of this size where they and the ring have room: as evenly around the ring as
-/// can be. The first stands at the top.
+/// Spaces cards as evenly as possible around the ring, starting at the top. Returns `None` if they don't fit.
 pub fn around(region: Area, nodes: usize, size: CardSize) -> Option<Placed> {
     let region = bounded(region);
     let (width, height) = (units(size.width, size.scale), units(height(size.form), size.scale));
@@ -113,7 +109,7 @@ pub fn around(region: Area, nodes: usize, size: CardSize) -> Option<Placed> {
     placed.min_by(|(one, _), (other, _)| one.total_cmp(other)).map(|(_, placed)| placed)
 }
 
-/// The part of a region in which the cards don't stand too far apart.
+/// Limits a region's aspect ratio, so cards don't end up too far apart.
 fn bounded(region: Area) -> Area {
     let width = region.width.min(region.height * WIDEST / 100);
     let height = region.height.min(region.width * HIGHEST / 100);
@@ -127,7 +123,7 @@ fn place(
     size: CardSize,
 ) -> Option<Placed> {
     let Split { top, right, bottom, left } = split;
-    // Cards in a row stand in the middle of equal parts of it.
+    // Center each card in an equal share of the row.
     let at = |from: i32, whole: i32, count: i32, place: i32| {
         from + whole * (2 * place + 1) / (2 * count)
     };
@@ -138,13 +134,13 @@ fn place(
     let (upper, lower) = (region.top + height / 2, region.bottom() - height / 2);
     let above: Vec<Area> = row(top, upper).collect();
     let below: Vec<Area> = row(bottom, lower).collect();
-    // Columns go as far up and down as the rows leave room beside them.
+    // Columns extend into the corners unless a row is in the way.
     let reaches =
         |row: &[Area]| row.first().is_some_and(|first| first.left < region.left + width + gap);
     let highest = if reaches(&above) { region.top + height + gap } else { region.top };
     let lowest = if reaches(&below) { region.bottom() - height - gap } else { region.bottom() };
     let column = |count: i32, x: i32| {
-        // A pair between two rows leaves the middle to the ring: on a tall stage, all of it.
+        // Push a pair of cards apart to make room for the ring, as far as possible on a tall stage.
         let is_pair = count == 2 && reaches(&above) && reaches(&below);
         let most = (lowest - highest - height) / 2;
         let apart = if region.height > region.width { most } else { most.min(region.height / 4) };
@@ -179,7 +175,7 @@ fn place(
     has_room.then(|| Placed { cards, center: inner.middle().into(), radius })
 }
 
-/// The largest ring, in CSS pixels at ordinary letters.
+/// Maximum ring radius, in unscaled CSS pixels.
 const RADIUS_MAX: f64 = 125.0;
 
 /// Returns the radius of the largest ring that, with its walk, stays in the region and clear of the cards.
@@ -196,8 +192,8 @@ fn radius_among(cards: &[Area], center: Point, region: Area, scale: f64) -> f64 
     (free * 0.88 - 17.0 * scale).min(RADIUS_MAX * scale)
 }
 
-/// How far the cards are from standing at equal angles, as a part of the ring. A first card off the top
-/// counts a little, so that stages of similar sizes get the same arrangement.
+/// Scores how far the cards deviate from equal angles. Rotation away from the top adds a small penalty, so
+/// stages of similar size get the same arrangement.
 fn unevenness(placed: &Placed) -> f64 {
     let count = placed.cards.len() as f64;
     let aside = placed.cards.iter().enumerate().map(|(place, card)| {
@@ -212,13 +208,12 @@ fn unevenness(placed: &Placed) -> f64 {
         + aside.iter().map(|one| (one - mean) * (one - mean)).sum::<f64>() / count.max(1.0)
 }
 
-/// The size of a dot in CSS pixels at ordinary letters, at most and at least, and how many circles of them
-/// there are at most.
+/// Maximum and minimum dot size in unscaled CSS pixels, and the maximum number of circles.
 const DOT: f64 = 25.0;
 const DOT_LEAST: f64 = 9.0;
 const CIRCLES_MAX: usize = 6;
 
-/// Returns the nodes as dots around the ring. Many stand on several circles, each after the one before.
+/// Lays out nodes as dots around the ring. Large clusters alternate between concentric circles.
 pub fn dots(region: Area, nodes: usize, scale: f64) -> Placed {
     let center = PointF::from(region.middle());
     let half = f64::from(region.width.min(region.height)).max(400.0) / 20.0;

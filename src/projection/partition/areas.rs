@@ -1,12 +1,12 @@
-//! Partitions on the stage: an area behind neighbors of one group, a line between neighbors that cannot
-//! reach each other, and a tag in the middle of the ring.
+//! Draws partitions: a shaded area behind each group, a line between disconnected neighbors, and a tag in the
+//! middle of the ring.
 
 use super::{Groups, named};
 use crate::dynamo::ids::{ClientId, Endpoint, NodeId};
 use crate::projection::layout::{Layout, PointF};
-use crate::projection::ring::is_in_well;
+use crate::projection::ring::is_inside_ring;
+use crate::projection::route::Route;
 use crate::projection::typeset::Font;
-use crate::projection::way::Way;
 use crate::scene::{
     Anchor, Area, CutLine, GroupArea, Label, Mark, PartitionTag, Point, point_attr, px,
 };
@@ -17,14 +17,14 @@ use std::rc::Rc;
 
 /// The largest margin of an area around its cards, in tenths of a CSS pixel.
 const MARGIN: i32 = 60;
-/// The corners of an area, in the same unit.
+/// Corner radius, in the same unit.
 const CORNER: i32 = 130;
-/// How far a line between neighbors reaches beyond the ring at least, in CSS pixels.
+/// Minimum distance a cut line extends past the ring, in CSS pixels.
 const CUT: f64 = 30.0;
-/// Half of the length of an arrow, at most, in CSS pixels.
+/// Half the maximum arrow length, in CSS pixels.
 const ARROW: f64 = 15.0;
 
-/// Neighbors on the ring that are in one group.
+/// Consecutive nodes in the same group.
 #[derive(Debug)]
 struct Run {
     number: u16,
@@ -66,7 +66,7 @@ pub fn areas(world: &World, layout: &Layout, groups: &Groups) -> Vec<GroupArea> 
     areas
 }
 
-/// How far areas reach beyond their cards, so that two side by side don't touch.
+/// Returns a margin small enough that adjacent areas don't touch.
 fn margin(cards: &[Area]) -> i32 {
     let apart = |one: &Area, next: &Area| {
         let across = (next.left - one.right()).max(one.left - next.right());
@@ -83,7 +83,7 @@ fn runs(world: &World, groups: &Groups) -> Vec<Run> {
         let node = u16::try_from(node % count.max(1)).unwrap_or(u16::MAX);
         groups.number(Endpoint::Node(NodeId(node)))
     };
-    // A run does not begin in the middle of one, unless there is no other.
+    // Start at a group boundary, if there is one.
     let begin = (0..count).find(|node| number(*node) != number(node + count - 1)).unwrap_or(0);
     let mut runs: Vec<Run> = Vec::new();
     let mut before = None;
@@ -101,7 +101,7 @@ fn runs(world: &World, groups: &Groups) -> Vec<Run> {
     runs
 }
 
-/// Adds a box with round corners, clockwise: boxes that overlap are one area then.
+/// Adds a rounded rectangle. It winds clockwise so that overlapping shapes merge.
 fn push_box(path: &mut String, area: Area) {
     let corner = CORNER.min(area.width / 2).min(area.height / 2);
     let (across, down) = (px(area.width - 2 * corner), px(area.height - 2 * corner));
@@ -115,7 +115,7 @@ fn push_box(path: &mut String, area: Area) {
     );
 }
 
-/// Adds a strip from the middle of a card to that of the next, clockwise too.
+/// Adds a strip joining the centers of two cards, also wound clockwise.
 fn push_link(path: &mut String, one: Area, next: Area) {
     let (from, to) = (PointF::from(one.middle()), PointF::from(next.middle()));
     let whole = from.distance(to).max(1.0);
@@ -127,8 +127,8 @@ fn push_link(path: &mut String, one: Area, next: Area) {
     let _ = write!(path, "M{}z", corners.join("L"));
 }
 
-/// Returns the tag in the middle of the ring while a partition stands: the word and, where both have room,
-/// who is parted from whom. It covers no number on the ring; it may cover the key's name.
+/// Returns the partition tag for the middle of the ring, listing the groups if they fit. It avoids the
+/// replica numbers but may cover the key's name.
 #[must_use]
 pub fn tag(
     world: &World,
@@ -162,7 +162,7 @@ pub fn tag(
         Area::around(center, width + line, lines * line + line * 2 / 3)
     };
     let fits =
-        |area: Area| is_in_well(layout, area) && !numbers.iter().any(|other| other.meets(area));
+        |area: Area| is_inside_ring(layout, area) && !numbers.iter().any(|other| other.meets(area));
     let found = [&both[..], &one[..]].into_iter().find(|texts| fits(around(texts)));
     let area = found.map_or_else(|| Area::around(center, 240, 240), around);
     let mut marks = vec![Mark::Box { area, corner: (area.height / 2).min(130), role: "tag" }];
@@ -177,8 +177,8 @@ pub fn tag(
     Some(PartitionTag { area, marks })
 }
 
-/// Returns a line between neighbors of which one cannot reach the other, with an arrow where messages still
-/// go one way.
+/// Returns the lines between disconnected neighbors. One-way cuts get an arrow in the direction that still
+/// works.
 #[must_use]
 pub fn cuts(world: &World, layout: &Layout) -> Vec<CutLine> {
     let count = world.hosts().len();
@@ -200,7 +200,7 @@ pub fn cuts(world: &World, layout: &Layout) -> Vec<CutLine> {
         let whole = gap.distance(layout.center).max(1.0);
         let at = |distance: f64| layout.center.towards(gap, distance / whole);
         let inner = at(layout.walk_radius() + 7.0);
-        let line = Way { from: inner, to: at((whole * 1.1).max(layout.walk_radius() + CUT)) };
+        let line = Route { from: inner, to: at((whole * 1.1).max(layout.walk_radius() + CUT)) };
         let cards = [one, other].into_iter().filter_map(|card| line.part_within(*card));
         let outer = line.at(cards.map(|(enters, _)| enters).fold(1.0, f64::min));
         let path = format!("M{}L{}", point_attr(inner.point()), point_attr(outer.point()));
@@ -215,7 +215,7 @@ pub fn cuts(world: &World, layout: &Layout) -> Vec<CutLine> {
     (0..count).filter_map(cut).collect()
 }
 
-/// An arrow through a place, in the direction of these two.
+/// Returns an arrow centered on `middle`, parallel to the line from `from` to `to`.
 fn arrow(middle: PointF, from: PointF, to: PointF) -> String {
     let whole = from.distance(to).max(1.0);
     let (x, y) = ((to.x - from.x) / whole, (to.y - from.y) / whole);

@@ -1,25 +1,21 @@
-//! Folded time: the run's time as the timeline draws it. However long nothing happens, it takes no
-//! more room than a short while in which something does.
+//! Folded time is the timeline's axis: simulated time with long idle periods compressed to a fixed length.
 
 use crate::time::{SimDuration, SimTime};
 
-/// A stretch in which nothing happens takes at most as much room as so much time in which something
-/// does.
+/// Longer idle periods are compressed to this length.
 pub const IDLE_SHOWN_MAX: SimDuration = SimDuration::from_ms(16);
 
-/// A stretch in which nothing happens, too long to be drawn as it is.
+/// A compressed idle period.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Fold {
-    /// Since when nothing happens.
     pub from: SimTime,
-    /// Until when.
     pub to: SimTime,
-    /// Where it begins in folded time, in microseconds.
+    /// Start in folded time, in microseconds.
     pub place: u64,
 }
 
 impl Fold {
-    /// Folds a stretch, the next one after these. One that is short enough stays as it is.
+    /// Appends a fold for an idle period, if it's long enough to need one.
     pub fn push(folds: &mut Vec<Self>, from: SimTime, to: SimTime) {
         folds.extend(Self::after(folds, from, to));
     }
@@ -29,19 +25,18 @@ impl Fold {
         (to.since(from) > IDLE_SHOWN_MAX).then_some(Self { from, to, place })
     }
 
-    /// How long nothing happens.
     #[must_use]
     pub fn length(&self) -> SimDuration {
         self.to.since(self.from)
     }
 
-    /// Where it ends in folded time.
+    /// Returns the end in folded time.
     #[must_use]
     pub fn end(&self) -> u64 {
         self.place + IDLE_SHOWN_MAX.as_us()
     }
 
-    /// The place of a time in this stretch, or after it and before the next.
+    /// Converts to folded time. Valid from the start of this fold to the start of the next.
     fn place_of(&self, time: SimTime) -> u64 {
         let (passed, length) = (time.since(self.from).as_us(), self.length().as_us());
         if passed >= length {
@@ -51,7 +46,7 @@ impl Fold {
         self.place + u64::try_from(place).unwrap_or(0)
     }
 
-    /// The first time at a place in this stretch, or after it and before the next.
+    /// Returns the earliest time that maps to `place`. Valid over the same range as `place_of`.
     fn time_at(&self, place: u64) -> SimTime {
         let (passed, shown) = (place.saturating_sub(self.place), IDLE_SHOWN_MAX.as_us());
         if passed >= shown {
@@ -63,19 +58,19 @@ impl Fold {
     }
 }
 
-/// The run's time with its folds: from time to folded time and back.
+/// A two-way mapping between simulated time and folded time.
 #[derive(Clone, Copy, Debug)]
 pub struct FoldedTime<'a> {
     folds: &'a [Fold],
-    /// The one at the live edge, while nothing happens there.
+    /// The open fold at the live edge, if the run is idle.
     last: Option<Fold>,
-    /// While nothing happens at the live edge, time goes on and takes no more room.
+    /// Where folded time stops advancing while the run is idle.
     stop: Option<u64>,
 }
 
 impl<'a> FoldedTime<'a> {
-    /// The time of a run that has come to this edge. `idle_since`: nothing has happened since then, and
-    /// nothing is under way.
+    /// Creates the mapping for a run ending at `edge`. If the run is idle, `idle_since` is the time of its
+    /// last activity.
     #[must_use]
     pub fn new(folds: &'a [Fold], idle_since: Option<SimTime>, edge: SimTime) -> Self {
         let time = Self { folds, last: None, stop: None };
@@ -84,13 +79,13 @@ impl<'a> FoldedTime<'a> {
         Self { folds, last: Fold::after(folds, since, edge), stop: Some(stop) }
     }
 
-    /// The place beyond which no time stands, while nothing happens at the live edge.
+    /// Returns the upper bound of folded time, if the run is idle.
     #[must_use]
     pub fn stop(&self) -> Option<u64> {
         self.stop
     }
 
-    /// Where a time stands in folded time, in microseconds.
+    /// Converts to folded time, in microseconds.
     #[must_use]
     pub fn place_of(&self, time: SimTime) -> u64 {
         let fold = self.last_where(|fold| fold.from < time);
@@ -98,7 +93,7 @@ impl<'a> FoldedTime<'a> {
         place.min(self.stop.unwrap_or(u64::MAX))
     }
 
-    /// The first time that stands at this place.
+    /// Returns the earliest time that maps to `place`.
     #[must_use]
     pub fn time_at(&self, place: u64) -> SimTime {
         let place = place.min(self.stop.unwrap_or(u64::MAX));
@@ -106,7 +101,7 @@ impl<'a> FoldedTime<'a> {
         fold.map_or(SimTime(place), |fold| fold.time_at(place))
     }
 
-    /// The folds of which something lies between these places; the second is the one at the live edge.
+    /// Returns the folds that overlap a range. The open fold at the live edge is returned separately.
     #[must_use]
     pub fn folds_between(&self, from: u64, to: u64) -> (&'a [Fold], Option<Fold>) {
         let first = self.folds.partition_point(|fold| fold.end() <= from);
@@ -115,7 +110,7 @@ impl<'a> FoldedTime<'a> {
         (&self.folds[first..next], self.last.filter(is_between))
     }
 
-    /// The last fold of which this holds, as it does of those before it.
+    /// Returns the last matching fold. The predicate must hold for a prefix of the folds.
     fn last_where(&self, holds: impl Fn(&Fold) -> bool) -> Option<Fold> {
         if let Some(last) = self.last.filter(|last| holds(last)) {
             return Some(last);
@@ -130,7 +125,7 @@ mod tests {
     use super::*;
     use proptest::prelude::*;
 
-    /// Times at which something happens, one after the other, from the beginning of the run.
+    /// Generates ascending event times.
     fn happenings() -> impl Strategy<Value = Vec<SimTime>> {
         let pauses = prop_oneof![3 => 0_u64..20_000, 2 => 0_u64..5_000_000];
         prop::collection::vec(pauses, 1..20).prop_map(|pauses| {
@@ -151,7 +146,7 @@ mod tests {
 
     proptest! {
         #[test]
-        fn folded_time_goes_forward_and_leads_back(
+        fn folded_time_is_monotonic_and_round_trips(
             times in happenings(),
             rest in 0_u64..3_000_000,
             at in prop::array::uniform2(0_u64..60_000_000),
@@ -172,7 +167,7 @@ mod tests {
         }
 
         #[test]
-        fn only_what_is_idle_is_folded(times in happenings()) {
+        fn only_idle_periods_are_folded(times in happenings()) {
             let folds = folds(&times);
             let time = FoldedTime::new(&folds, None, SimTime::ZERO);
             for pair in times.windows(2) {
@@ -185,7 +180,7 @@ mod tests {
     }
 
     #[test]
-    fn a_wait_at_the_live_edge_takes_no_more_room_however_long_it_is() {
+    fn idle_time_at_the_live_edge_has_bounded_width() {
         let since = SimTime(5_000);
         let place = |edge: u64, at: u64| {
             FoldedTime::new(&[], Some(since), SimTime(edge)).place_of(SimTime(at))

@@ -1,44 +1,43 @@
-//! Landmarks in sight. Those that stand too close to each other are one.
+//! Finds the visible landmarks and merges those that are too close together.
 
-use super::sight::Sight;
+use super::viewport::Viewport;
 use crate::projection::trace_index::LandmarkEvent;
 use crate::scene::Landmark;
 use std::rc::Rc;
 
-/// The room of a button in tenths of a pixel.
+/// Button width, in tenths of a pixel.
 pub const BUTTON_ROOM: i32 = 300;
-/// Of so many landmarks that are one, the account lines are told.
-const TOLD_MAX: usize = 4;
+/// Maximum number of log lines shown for a merged landmark.
+const LINES_MAX: usize = 4;
 
-/// The landmarks in sight, each with those after it that have no room of their own.
-pub fn landmarks(sight: &Sight<'_>, room: i32) -> Vec<Landmark> {
-    let moments = &sight.index.moments;
-    let (from, to) = sight.edges();
+/// Returns the visible landmarks, merging any less than `room` apart.
+pub fn landmarks(viewport: &Viewport<'_>, room: i32) -> Vec<Landmark> {
+    let moments = &viewport.index.moments;
+    let (from, to) = viewport.edges();
     let mut next = moments.partition_point(|moment| moment.at < from);
     let end = moments.partition_point(|moment| moment.at <= to);
     let mut landmarks = Vec::new();
     while next < end {
-        let x = sight.x_of(moments[next].at);
-        let is_near = |moment: &LandmarkEvent| sight.x_of(moment.at) - x < room;
+        let x = viewport.x_of(moments[next].at);
+        let is_near = |moment: &LandmarkEvent| viewport.x_of(moment.at) - x < room;
         let after = next + moments[next..end].partition_point(is_near).max(1);
-        landmarks.push(joined(sight, x, next, after));
+        landmarks.push(joined(viewport, x, next, after));
         next = after;
     }
     landmarks
 }
 
-/// The landmarks from one place of the list to another as one: it looks like the gravest of them, and
-/// leads there.
-fn joined(sight: &Sight<'_>, x: i32, first: usize, after: usize) -> Landmark {
-    let moments = &sight.index.moments;
+/// Merges the landmarks in `first..after`. The most severe one sets the icon and the jump target.
+fn joined(viewport: &Viewport<'_>, x: i32, first: usize, after: usize) -> Landmark {
+    let moments = &viewport.index.moments;
     let last_of = |places: &Vec<usize>| {
         let before = places.partition_point(|place| *place < after);
         before.checked_sub(1).map(|last| places[last]).filter(|place| *place >= first)
     };
-    let gravest = sight.index.by_gravity.iter().rev().find_map(last_of).unwrap_or(first);
-    let others = (first..after).filter(|place| *place != gravest);
-    let told = [gravest].into_iter().chain(others).take(TOLD_MAX);
-    let LandmarkEvent { event, at, kind, .. } = moments[gravest];
+    let most_severe = viewport.index.by_gravity.iter().rev().find_map(last_of).unwrap_or(first);
+    let others = (first..after).filter(|place| *place != most_severe);
+    let listed = [most_severe].into_iter().chain(others).take(LINES_MAX);
+    let LandmarkEvent { event, at, kind, .. } = moments[most_severe];
     Landmark {
         x,
         kind,
@@ -47,6 +46,6 @@ fn joined(sight: &Sight<'_>, x: i32, first: usize, after: usize) -> Landmark {
         count: after - first,
         first: moments[first].at,
         last: moments[after - 1].at,
-        texts: told.map(|place| Rc::clone(&moments[place].text)).collect(),
+        texts: listed.map(|place| Rc::clone(&moments[place].text)).collect(),
     }
 }

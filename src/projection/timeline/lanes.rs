@@ -1,7 +1,6 @@
-//! The lanes: names, heights, the times at which a node was away, and how much each did where messages
-//! cannot be told apart.
+//! Timeline lanes: names, positions, outages and traffic histograms.
 
-use super::sight::{BAR_WIDTH, Sight, bars};
+use super::viewport::{BAR_WIDTH, Viewport, bars};
 use crate::dynamo::ids::{ClientId, Endpoint, NodeId};
 use crate::projection::ring::color;
 use crate::projection::trace_index::Outage;
@@ -9,13 +8,13 @@ use crate::scene::{Lane, NodeState, Size};
 use crate::sim::world::World;
 use std::rc::Rc;
 
-/// Bars of all lanes together: with many lanes each has fewer, and wider ones.
+/// Maximum number of bars across all lanes. More lanes mean fewer, wider bars.
 const BARS_MAX: i32 = 12_000;
-/// Of outages that are closer together, in tenths of a pixel, one is drawn.
+/// Minimum spacing between drawn outages, in tenths of a pixel.
 const OUTAGE_ROOM: i32 = 10;
 
-/// One lane a client, then one a node.
-pub fn lanes(sight: &Sight<'_>, world: &World, size: Size, is_crowded: bool) -> Rc<[Lane]> {
+/// Returns one lane per client, then one per node.
+pub fn lanes(viewport: &Viewport<'_>, world: &World, size: Size, is_crowded: bool) -> Rc<[Lane]> {
     let names = world.names();
     let count = world.clients().len() + world.hosts().len();
     let clients = names
@@ -25,7 +24,7 @@ pub fn lanes(sight: &Sight<'_>, world: &World, size: Size, is_crowded: bool) -> 
         .map(|(name, id)| (Endpoint::Client(ClientId(id)), Rc::clone(name), None, Vec::new()));
     let nodes = world.hosts().iter().map(|host| {
         let id = host.node.id();
-        (id.into(), Rc::clone(names.node(id)), Some(color(id)), outages(sight, id))
+        (id.into(), Rc::clone(names.node(id)), Some(color(id)), outages(viewport, id))
     });
     let lanes = clients.chain(nodes).enumerate();
     let lanes = lanes.map(|(at, (end, name, color, outages))| {
@@ -33,12 +32,12 @@ pub fn lanes(sight: &Sight<'_>, world: &World, size: Size, is_crowded: bool) -> 
     });
     let mut lanes: Vec<(Endpoint, Lane)> = lanes.collect();
     if is_crowded {
-        fill_bars(sight, &mut lanes);
+        fill_bars(viewport, &mut lanes);
     }
     lanes.into_iter().map(|(_, lane)| lane).collect()
 }
 
-/// The height of a lane's line: lanes share the height evenly.
+/// Returns a lane's y coordinate. Lanes are evenly spaced.
 fn height(size: Size, lanes: usize, at: usize) -> i32 {
     let lanes = i32::try_from(lanes.max(1)).unwrap_or(i32::MAX);
     let at = i32::try_from(at).unwrap_or(0);
@@ -46,12 +45,12 @@ fn height(size: Size, lanes: usize, at: usize) -> i32 {
     each * at + each / 2
 }
 
-fn fill_bars(sight: &Sight<'_>, lanes: &mut [(Endpoint, Lane)]) {
+fn fill_bars(viewport: &Viewport<'_>, lanes: &mut [(Endpoint, Lane)]) {
     let each = BARS_MAX / i32::try_from(lanes.len().max(1)).unwrap_or(i32::MAX);
-    let width = BAR_WIDTH.max(sight.width / each.max(1));
-    let counts = lanes
-        .iter()
-        .map(|(end, _)| sight.counts(width, |time| sight.activity.touched_before(*end, time)));
+    let width = BAR_WIDTH.max(viewport.width / each.max(1));
+    let counts = lanes.iter().map(|(end, _)| {
+        viewport.counts(width, |time| viewport.activity.touched_before(*end, time))
+    });
     let counts: Vec<Vec<(i32, usize)>> = counts.collect();
     let highest = counts.iter().flatten().map(|(_, count)| *count).max().unwrap_or(0);
     for ((_, lane), counts) in lanes.iter_mut().zip(counts) {
@@ -59,18 +58,18 @@ fn fill_bars(sight: &Sight<'_>, lanes: &mut [(Endpoint, Lane)]) {
     }
 }
 
-/// The outages of a node in sight: left and right end, and what it was.
-fn outages(sight: &Sight<'_>, node: NodeId) -> Vec<(i32, i32, NodeState)> {
-    let outages = sight.index.outages.get(usize::from(node.0)).map_or(&[][..], Vec::as_slice);
-    let (from, to) = sight.edges();
+/// Returns a node's visible outages as (left, right, state).
+fn outages(viewport: &Viewport<'_>, node: NodeId) -> Vec<(i32, i32, NodeState)> {
+    let outages = viewport.index.outages.get(usize::from(node.0)).map_or(&[][..], Vec::as_slice);
+    let (from, to) = viewport.edges();
     let is_over = |outage: &Outage| outage.to.is_some_and(|to| to < from);
     let mut rest = &outages[outages.partition_point(is_over)..];
     let mut seen = Vec::new();
     while let Some(outage) = rest.first().filter(|outage| outage.from <= to) {
-        let left = sight.x_of(outage.from);
-        let right = outage.to.map_or(sight.width, |to| sight.x_of(to));
-        seen.push((left.max(-100), right.min(sight.width + 100), outage.state));
-        let next = sight.time_at(right + OUTAGE_ROOM);
+        let left = viewport.x_of(outage.from);
+        let right = outage.to.map_or(viewport.width, |to| viewport.x_of(to));
+        seen.push((left.max(-100), right.min(viewport.width + 100), outage.state));
+        let next = viewport.time_at(right + OUTAGE_ROOM);
         let is_near = |other: &Outage| other.to.is_some_and(|to| to < next);
         rest = &rest[rest.partition_point(is_near).max(1)..];
     }

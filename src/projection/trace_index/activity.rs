@@ -1,5 +1,5 @@
-//! What moves when: how the timeline finds the messages of a stretch of time, and where nothing happens,
-//! without a walk over the run. It grows with the trace.
+//! Indexes messages by time, so the timeline can find visible messages and idle periods without scanning the
+//! run.
 
 use crate::dynamo::ids::Endpoint;
 use crate::projection::timeline::{Fold, FoldedTime};
@@ -8,36 +8,33 @@ use crate::sim::trace::{TraceEvent, TraceKind};
 use crate::time::SimTime;
 use std::collections::BTreeMap;
 
-/// After so many messages it is noted anew which are under way.
-const NOTED_EVERY: usize = 128;
+/// Number of messages between snapshots of the in-flight set.
+const SNAPSHOT_INTERVAL: usize = 128;
 
-/// What moves when, with the talk of nodes that never ends or without it.
+/// Message activity over time, optionally including background traffic.
 #[derive(Debug, Default)]
 pub struct Activity {
     has_background: bool,
-    /// When each message was sent, and its number.
+    /// Each message's send time and ID.
     sent: Vec<(SimTime, u64)>,
-    /// The messages that were under way when every so many of `sent` had left.
+    /// Snapshots of the in-flight set, one per [`SNAPSHOT_INTERVAL`] messages.
     noted: Vec<Vec<u64>>,
-    /// The messages that have not ended, and whether they move or are held back.
+    /// In-flight messages: true if moving, false if held.
     under_way: BTreeMap<u64, bool>,
-    /// How many of them move.
     moving: usize,
-    /// When something happened last, and the stretches before in which nothing did.
+    /// The time of the latest activity.
     last: SimTime,
     folds: Vec<Fold>,
-    /// When a message left or reached each end.
+    /// The times at which each endpoint sent or received a message.
     touched: BTreeMap<Endpoint, Vec<SimTime>>,
 }
 
 impl Activity {
-    /// Nothing yet.
     #[must_use]
     pub fn new(has_background: bool) -> Self {
         Self { has_background, ..Self::default() }
     }
 
-    /// Takes the next event.
     pub(super) fn take(&mut self, event: &TraceEvent, is_landmark: bool) {
         let flight = event.flight().filter(|flight| self.counts(flight));
         if flight.is_none() && !is_landmark {
@@ -60,7 +57,7 @@ impl Activity {
     }
 
     fn begin(&mut self, flight: &Flight, at: SimTime) {
-        if self.sent.len().is_multiple_of(NOTED_EVERY) {
+        if self.sent.len().is_multiple_of(SNAPSHOT_INTERVAL) {
             self.noted.push(self.under_way.keys().copied().collect());
         }
         self.sent.push((at, flight.id.0));
@@ -74,7 +71,7 @@ impl Activity {
         self.moving += usize::from(moves);
     }
 
-    /// True if this message was under way, which it no longer is.
+    /// Removes a message from the in-flight set. Returns true if it was present.
     fn end(&mut self, flight: &Flight) -> bool {
         let ended = self.under_way.remove(&flight.id.0);
         self.moving -= usize::from(ended == Some(true));
@@ -85,33 +82,32 @@ impl Activity {
         self.has_background || !flight.envelope.message.kind().is_background()
     }
 
-    /// The time of the run, folded where nothing happens.
     #[must_use]
     pub fn folded_time(&self, edge: SimTime) -> FoldedTime<'_> {
         FoldedTime::new(&self.folds, (self.moving == 0).then_some(self.last), edge)
     }
 
-    /// How many messages were sent before this time.
+    /// Counts the messages sent before `time`.
     #[must_use]
     pub fn sent_before(&self, time: SimTime) -> usize {
         self.sent.partition_point(|(at, _)| *at < time)
     }
 
-    /// How often a message had left or reached this end before this time.
+    /// Counts the messages an endpoint sent or received before `time`.
     #[must_use]
     pub fn touched_before(&self, end: Endpoint, time: SimTime) -> usize {
         self.touched.get(&end).map_or(0, |times| times.partition_point(|at| *at < time))
     }
 
-    /// The messages that were under way between these times, and at most a few that had ended before,
-    /// from the oldest to the newest: those noted, and those sent since.
+    /// Returns the messages in flight during a range, oldest first, as a snapshot and the messages sent after
+    /// it. May include a few that ended earlier.
     #[must_use]
-    pub fn under_way_between(&self, from: SimTime, to: SimTime) -> (&[u64], &[(SimTime, u64)]) {
+    pub fn in_flight_between(&self, from: SimTime, to: SimTime) -> (&[u64], &[(SimTime, u64)]) {
         let Some(last) = self.noted.len().checked_sub(1) else { return (&[], &[]) };
-        // What was noted later does not have those that had ended by then.
-        let noted = (self.sent_before(from).saturating_sub(1) / NOTED_EVERY).min(last);
+        // A later snapshot would miss messages that ended inside the range.
+        let noted = (self.sent_before(from).saturating_sub(1) / SNAPSHOT_INTERVAL).min(last);
         let next = self.sent.partition_point(|(at, _)| *at <= to);
-        let first = noted * NOTED_EVERY;
+        let first = noted * SNAPSHOT_INTERVAL;
         (&self.noted[noted], &self.sent[first..next.max(first)])
     }
 }

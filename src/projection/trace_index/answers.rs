@@ -1,4 +1,4 @@
-//! What those whom a coordinator asked answer, in words. How many count is told by the coordinator.
+//! Logs replica responses, using the counts reported by the coordinator.
 
 use super::{EventContext, TraceIndex};
 use crate::dynamo::ids::{NodeId, OpId};
@@ -23,7 +23,7 @@ impl TraceIndex {
             Note::Answered { op, replica, record, filled, .. } => {
                 self.count(*op, *filled);
                 self.on_replica_answer(context, node, *op, *replica, record.as_deref());
-                self.tell_if_lost(context, *op);
+                self.log_if_lost(context, *op);
             }
             Note::HeardDigest { op, replica, filled, .. } => {
                 self.count(*op, *filled);
@@ -36,8 +36,8 @@ impl TraceIndex {
             Note::Refused { op, replica } => self.on_refused(context, node, *op, *replica),
             Note::DigestsDiffer { op } => self.on_differing(context, node, *op),
             Note::Repairs { op, replicas, current, is_extra } => {
-                self.begin_to_mend(*op, *current);
-                let Some(named) = self.belongs(context, *op) else { return };
+                self.begin_repair(*op, *current);
+                let Some(named) = self.attach_event(context, *op) else { return };
                 let stale: Vec<_> =
                     replicas.iter().map(|replica| context.node(replica.holder)).collect();
                 let (node, ask) = (context.node(node), named.ask);
@@ -59,8 +59,8 @@ impl TraceIndex {
         replica: Replica,
         record: Option<&Record>,
     ) {
-        let Some(named) = self.belongs(context, op) else { return };
-        // Its own copy was told of when it began.
+        let Some(named) = self.attach_event(context, op) else { return };
+        // The coordinator's local write was logged when the request started.
         if replica.holder == node && named.ask.kind != RequestKind::Get {
             return;
         }
@@ -72,7 +72,7 @@ impl TraceIndex {
     }
 
     fn on_digest(&mut self, context: &EventContext<'_>, node: NodeId, op: OpId, replica: Replica) {
-        let Some(named) = self.belongs(context, op) else { return };
+        let Some(named) = self.attach_event(context, op) else { return };
         let (node, holder) = (context.node(node), context.node(replica.holder));
         let text = log::digest_came(node, holder, named.ask, named.tally);
         self.push_line(context, Importance::Detail, text);
@@ -82,34 +82,34 @@ impl TraceIndex {
         if let Some(operation) = self.operations.get_mut(&op) {
             operation.tally.filled = 0;
         }
-        let Some(named) = self.belongs(context, op) else { return };
+        let Some(named) = self.attach_event(context, op) else { return };
         let text = log::digests_differ(context.node(node), named.ask);
         self.push_line(context, Importance::Step, text);
     }
 
-    /// How many count by now, as the coordinator says.
+    /// Records how many responses the coordinator has counted.
     fn count(&mut self, op: OpId, filled: u8) {
         if let Some(operation) = self.operations.get_mut(&op) {
             operation.tally.filled = filled;
         }
     }
 
-    /// A read that waits for its repairs counts who holds what it answers with.
-    fn begin_to_mend(&mut self, op: OpId, current: Option<u8>) {
+    /// Switches the tally to counting up-to-date replicas during a blocking read repair.
+    fn begin_repair(&mut self, op: OpId, current: Option<u8>) {
         if let (Some(operation), Some(current)) = (self.operations.get_mut(&op), current) {
             operation.tally = log::Tally { filled: current, mends: true, ..operation.tally };
         }
     }
 
     fn on_mended(&mut self, context: &EventContext<'_>, node: NodeId, op: OpId, replica: Replica) {
-        let Some(named) = self.belongs(context, op) else { return };
+        let Some(named) = self.attach_event(context, op) else { return };
         let (node, holder) = (context.node(node), context.node(replica.holder));
         let text = log::mended_before_reply(node, holder, named.ask, named.tally);
         self.push_line(context, Importance::Detail, text);
     }
 
     fn on_refused(&mut self, context: &EventContext<'_>, node: NodeId, op: OpId, replica: Replica) {
-        let Some(named) = self.belongs(context, op) else { return };
+        let Some(named) = self.attach_event(context, op) else { return };
         let (node, holder) = (context.node(node), context.node(replica.holder));
         let text = log::refused(node, holder, named.ask);
         self.push_line(context, Importance::Detail, text);

@@ -1,4 +1,4 @@
-//! Deletes that read, before they write and after, in words.
+//! Logs the reads that a delete makes before and after writing its tombstone.
 
 use super::notes::names;
 use super::{EventContext, TraceIndex};
@@ -10,7 +10,7 @@ use crate::scene::Importance;
 use crate::text::log;
 
 impl TraceIndex {
-    /// A delete begins to read: what it replaces, or whether its tombstone is everywhere.
+    /// Logs the start of either read.
     pub(super) fn on_read_of_delete(
         &mut self,
         context: &EventContext<'_>,
@@ -28,7 +28,7 @@ impl TraceIndex {
             operation.coordinator = Some(node);
             operation.tally = log::Tally { filled: 0, needed, mends: false, reads_first: true };
         }
-        let Some(named) = self.belongs(context, op) else { return };
+        let Some(named) = self.attach_event(context, op) else { return };
         let asked = names(context, plan.iter());
         let node = context.node(node);
         let text = match is_before {
@@ -38,7 +38,7 @@ impl TraceIndex {
         self.push_line(context, Importance::Step, text);
     }
 
-    /// One of those from whom a delete reads has sent its copy.
+    /// Logs a replica's response to a delete's read.
     pub(super) fn on_copy_for_delete(
         &mut self,
         context: &EventContext<'_>,
@@ -47,7 +47,7 @@ impl TraceIndex {
         replica: Replica,
         record: Option<&Record>,
     ) {
-        let Some(named) = self.belongs(context, op) else { return };
+        let Some(named) = self.attach_event(context, op) else { return };
         let siblings = record.map_or(0, |record| record.siblings.len());
         let siblings = u32::try_from(siblings).unwrap_or(u32::MAX);
         let (node, holder) = (context.node(node), context.node(replica.holder));
@@ -55,7 +55,7 @@ impl TraceIndex {
         self.push_line(context, Importance::Detail, text);
     }
 
-    /// What a delete has read first.
+    /// Logs the result of the read before the write.
     pub(super) fn on_has_read(
         &mut self,
         context: &EventContext<'_>,
@@ -63,14 +63,14 @@ impl TraceIndex {
         op: OpId,
         record: Option<&Record>,
     ) {
-        let Some(named) = self.belongs(context, op) else { return };
+        let Some(named) = self.attach_event(context, op) else { return };
         let values = record.into_iter().flat_map(Record::values).count();
         let values = u32::try_from(values).unwrap_or(u32::MAX);
         let text = log::has_read(context.node(node), named.ask, values);
         self.push_line(context, Importance::Step, text);
     }
 
-    /// Whether the tombstone of a delete is everywhere.
+    /// Logs whether the tombstone reached every replica.
     pub(super) fn on_has_read_back(
         &mut self,
         context: &EventContext<'_>,
@@ -78,7 +78,7 @@ impl TraceIndex {
         op: OpId,
         is_everywhere: bool,
     ) {
-        let Some(named) = self.belongs(context, op) else { return };
+        let Some(named) = self.attach_event(context, op) else { return };
         let text = log::has_read_back(context.node(node), named.ask, is_everywhere);
         self.push_line(context, Importance::Step, text);
     }

@@ -1,4 +1,4 @@
-//! Exchanges of anti-entropy, in words.
+//! Logs anti-entropy exchanges.
 
 use super::{EventContext, TraceIndex};
 use crate::dynamo::ids::NodeId;
@@ -40,7 +40,7 @@ impl TraceIndex {
 }
 
 impl EventContext<'_> {
-    /// True for what a message of an exchange brought about.
+    /// Returns true if an anti-entropy message caused this event.
     pub(super) fn follows_exchange(&self) -> bool {
         self.cause().is_some_and(|cause| match &cause.kind {
             TraceKind::Delivered(flight) => {

@@ -1,4 +1,4 @@
-//! What is done to the universe, in words.
+//! Logs injected faults and operator commands.
 
 use super::{EventContext, Outage, TraceIndex};
 use crate::dynamo::ids::{Endpoint, NodeId, OpId};
@@ -10,7 +10,7 @@ use crate::sim::trace::TraceKind;
 use crate::text::log;
 use std::rc::Rc;
 
-/// Returns what a new rule of a link is in words, and as a landmark.
+/// Returns the log line and landmark kind for a new link rule.
 fn link_ruled(context: &EventContext<'_>, rule: &LinkRule) -> (String, Option<LandmarkKind>) {
     let (from, to) = (context.names.endpoint(rule.from), context.names.endpoint(rule.to));
     let kind = match rule.effect {
@@ -25,12 +25,12 @@ fn link_ruled(context: &EventContext<'_>, rule: &LinkRule) -> (String, Option<La
 
 impl TraceIndex {
     pub(super) fn on_command(&mut self, context: &EventContext<'_>, command: &Command) {
-        // Where a partition has ended in part, the next one says nothing of what may still be cut.
+        // After a partial heal, the next partition's log line doesn't mention any remaining cuts.
         self.is_cut &= !matches!(command, Command::Heal | Command::HealEnds(_));
         let fault = |text: String| (text, Some(LandmarkKind::Fault));
         let healed = |text: String| (text, Some(LandmarkKind::Healed));
         let (text, kind) = match command {
-            // The invocation tells of itself.
+            // Logged by the `Invoked` event.
             Command::Invoke(_) => return,
             Command::Seed(seed) => return self.on_seed(context, seed),
             Command::Set(policy) => return self.on_policy(context, policy),
@@ -38,11 +38,11 @@ impl TraceIndex {
                 return self.on_change(context, command);
             }
             Command::Crash(nodes) => {
-                nodes.iter().for_each(|node| self.go_out(context, *node, NodeState::Down));
+                nodes.iter().for_each(|node| self.begin_outage(context, *node, NodeState::Down));
                 fault(log::crashed(&context.nodes(nodes)))
             }
             Command::Pause(nodes) => {
-                nodes.iter().for_each(|node| self.go_out(context, *node, NodeState::Paused));
+                nodes.iter().for_each(|node| self.begin_outage(context, *node, NodeState::Paused));
                 fault(log::paused(&context.nodes(nodes)))
             }
             Command::Restart(nodes)
@@ -51,11 +51,11 @@ impl TraceIndex {
                 (log::was_up_already(&context.nodes(nodes)), None)
             }
             Command::Restart(nodes) => {
-                nodes.iter().for_each(|node| self.come_back(context, *node, NodeState::Down));
+                nodes.iter().for_each(|node| self.end_outage(context, *node, NodeState::Down));
                 healed(log::restarted(&context.nodes(nodes)))
             }
             Command::Resume(nodes) => {
-                nodes.iter().for_each(|node| self.come_back(context, *node, NodeState::Paused));
+                nodes.iter().for_each(|node| self.end_outage(context, *node, NodeState::Paused));
                 healed(log::resumed(&context.nodes(nodes)))
             }
             Command::Wipe(..) | Command::Restore(_) => fault(disk(context, command)),
@@ -81,7 +81,7 @@ impl TraceIndex {
             Command::HoldAll => fault(log::holds_all().to_owned()),
             Command::ReleaseAll => healed(log::releases_all().to_owned()),
             Command::Skew(of, offset) => fault(log::skewed(context.names.endpoint(*of), *offset)),
-            _ => match self.by_hand(context, command) {
+            _ => match self.manual_action(context, command) {
                 Some(told) => told,
                 None => return,
             },
@@ -92,9 +92,8 @@ impl TraceIndex {
         }
     }
 
-    /// What somebody does in place of a node, of the network or of an operator; nothing where what comes of
-    /// it tells of itself.
-    fn by_hand(
+    /// Describes a manual intervention. Returns `None` if it's logged elsewhere.
+    fn manual_action(
         &mut self,
         context: &EventContext<'_>,
         command: &Command,
@@ -107,7 +106,7 @@ impl TraceIndex {
                 }
                 _ => return None,
             },
-            // What becomes of the message tells of itself.
+            // Logged by the resulting message event.
             Command::Drop(_) | Command::Handle(..) => return None,
             Command::TimeOut(op) | Command::Finish(op) => match self.request_text(context, *op) {
                 Some(request) => (log::timed_out(&request), None),
@@ -128,7 +127,7 @@ impl TraceIndex {
                 (log::told_to_compare(context.node(*from), context.node(*to)), None)
             }
             Command::Compact(nodes) => (log::compacted(&context.nodes(nodes)), None),
-            // These are told of elsewhere.
+            // Handled in `on_command`.
             Command::Invoke(_)
             | Command::Seed(_)
             | Command::Set(_)
@@ -159,7 +158,7 @@ impl TraceIndex {
         Some(operation.ask(context.names).of())
     }
 
-    /// A seed takes a number like an operation, though no client asked for it.
+    /// Indexes a seeded value. It uses up an operation ID even though no client wrote it.
     fn on_seed(&mut self, context: &EventContext<'_>, seed: &Seed) {
         let origin = self.next_op;
         self.next_op = OpId(origin.0 + 1);
@@ -167,7 +166,7 @@ impl TraceIndex {
             let version = Rc::new(seed.version(self.policy.versioning, origin, context.at));
             let all = self.versions.get(&key.id).map_or(&[][..], Vec::as_slice);
             match all.iter().position(|known| known.version.same_as(&version)) {
-                // Two seeds of one value and one clock are one version.
+                // Seeds with the same value and clock are the same version.
                 Some(place) => {
                     self.places.insert((origin, version.dot), place);
                 }
@@ -186,7 +185,7 @@ impl TraceIndex {
     fn on_policy(&mut self, context: &EventContext<'_>, policy: &Policy) {
         let before = std::mem::replace(&mut self.policy, policy.clone());
         let changed = Knob::ALL.iter().filter(|knob| knob.value(&before) != knob.value(policy));
-        // Who counts is told of together with N, R and W.
+        // The quorum mode is logged together with N, R and W.
         let rules: Vec<String> = changed
             .filter(|knob| **knob != Knob::QuorumMode)
             .map(|knob| log::rule(*knob, knob.value(policy)))
@@ -201,11 +200,11 @@ impl TraceIndex {
         }
     }
 
-    fn go_out(&mut self, context: &EventContext<'_>, node: NodeId, state: NodeState) {
+    fn begin_outage(&mut self, context: &EventContext<'_>, node: NodeId, state: NodeState) {
         match self.open_outage(node).map(|outage| outage.state) {
             Some(NodeState::Down) => return,
             Some(_) if state == NodeState::Paused => return,
-            Some(_) => self.come_back(context, node, NodeState::Paused),
+            Some(_) => self.end_outage(context, node, NodeState::Paused),
             None => {}
         }
         if let Some(outages) = self.outages.get_mut(usize::from(node.0)) {
@@ -213,14 +212,14 @@ impl TraceIndex {
         }
     }
 
-    fn come_back(&mut self, context: &EventContext<'_>, node: NodeId, from: NodeState) {
+    fn end_outage(&mut self, context: &EventContext<'_>, node: NodeId, from: NodeState) {
         if let Some(outage) = self.open_outage(node).filter(|outage| outage.state == from) {
             outage.to = Some(context.at);
         }
     }
 }
 
-/// What a node is told to believe.
+/// Describes a suspect or trust command.
 fn told(context: &EventContext<'_>, command: &Command) -> String {
     match command {
         Command::Suspect(node, peer) => {
@@ -231,7 +230,7 @@ fn told(context: &EventContext<'_>, command: &Command) -> String {
     }
 }
 
-/// What becomes of what nodes have stored.
+/// Describes a wipe or restore command.
 fn disk(context: &EventContext<'_>, command: &Command) -> String {
     match command {
         Command::Wipe(nodes, key) => log::wiped(&context.nodes(nodes), key.as_deref()),
@@ -242,7 +241,7 @@ fn disk(context: &EventContext<'_>, command: &Command) -> String {
     }
 }
 
-/// What an operator says of who leads.
+/// Describes a promote or follow command.
 fn leading(context: &EventContext<'_>, command: &Command) -> String {
     match command {
         Command::Promote(node, fence) => log::promoted(context.node(*node), *fence),

@@ -1,4 +1,4 @@
-//! Reads one trace event: keeps what later pictures need of it, and tells it in words.
+//! Dispatches each trace event to update the index and the log.
 
 use super::{End, EventContext, RequestRecord, TraceIndex};
 use crate::dynamo::ids::{NodeId, OpId};
@@ -14,7 +14,7 @@ use crate::sim::trace::TraceKind;
 use crate::text::log;
 use std::rc::Rc;
 
-/// The names in an operation's sentences.
+/// The names and counts used in an operation's log lines.
 pub(super) struct Named<'a> {
     pub ask: log::RequestSubject<'a>,
     pub tally: log::Tally,
@@ -52,8 +52,8 @@ impl TraceIndex {
         }
     }
 
-    /// Notes that this event belongs to an operation, and returns what its sentences need.
-    pub(super) fn belongs<'a>(
+    /// Attaches the event to an operation and returns the details needed to log it.
+    pub(super) fn attach_event<'a>(
         &mut self,
         context: &EventContext<'a>,
         op: OpId,
@@ -86,13 +86,13 @@ impl TraceIndex {
             lacks_primaries: false,
             coordinator: None,
             planned: 0,
-            // Nobody counts before it is coordinated.
+            // Counting starts once the request has a coordinator.
             tally: log::Tally { filled: 0, needed: 0, mends: false, reads_first },
-            told: None,
+            final_tally: None,
             events: Vec::new(),
         };
         self.operations.insert(op, operation);
-        if let Some(named) = self.belongs(context, op) {
+        if let Some(named) = self.attach_event(context, op) {
             let cells = match &request.ask {
                 RequestBody::Get { cells: Some(cells), .. } => cells.as_slice(),
                 _ => &[],
@@ -102,10 +102,10 @@ impl TraceIndex {
         }
     }
 
-    /// Where a request goes from hand to hand.
+    /// Attaches the event to its operation if the message is a client request.
     fn follow_request(&mut self, context: &EventContext<'_>, flight: &Flight) {
         if let Message::Request(request) = &flight.envelope.message {
-            self.belongs(context, request.op);
+            self.attach_event(context, request.op);
         }
     }
 
@@ -115,7 +115,7 @@ impl TraceIndex {
         let from = context.names.endpoint(flight.envelope.from);
         let to = context.names.endpoint(flight.envelope.to);
         let text = log::lost(flight.envelope.message.kind(), from, to, loss);
-        // What somebody did by hand is told to everybody.
+        // Always show manual drops in the log.
         let importance =
             if loss == Loss::Dropped { Importance::Outcome } else { Importance::Detail };
         self.push_line(context, importance, text);
@@ -123,7 +123,7 @@ impl TraceIndex {
 
     fn on_handled(&mut self, context: &EventContext<'_>, flight: &Flight, handling: Handling) {
         self.follow_request(context, flight);
-        self.lead_track(flight);
+        self.reschedule_track(flight);
         let from = context.names.endpoint(flight.envelope.from);
         let to = context.names.endpoint(flight.envelope.to);
         let until = flight.ends_at.map(|ends| ends.since(context.at));
@@ -132,7 +132,7 @@ impl TraceIndex {
     }
 
     fn on_answered(&mut self, context: &EventContext<'_>, reply: &ClientReply, awaited: bool) {
-        let Some(named) = self.belongs(context, reply.op) else { return };
+        let Some(named) = self.attach_event(context, reply.op) else { return };
         if !awaited {
             let text = log::too_late(named.ask);
             self.push_line(context, Importance::Detail, text);
@@ -145,7 +145,7 @@ impl TraceIndex {
                 |record: &Rc<Record>| record.siblings.len() > 1 && !record.is_deleted();
             if self.stale.contains_key(&reply.op) || reply.record.as_ref().is_some_and(is_conflict)
             {
-                // If the missed write is lost, that is the reason.
+                // Pin the missed write, so the headline can explain if it was lost.
                 self.pin(
                     self.stale.get(&reply.op).map(|stale| stale.missed.write),
                     CardTone::Warning,
@@ -154,7 +154,7 @@ impl TraceIndex {
             return;
         }
         let operation = self.operations.get(&reply.op);
-        let tally = operation.and_then(|operation| operation.told).unwrap_or(named.tally);
+        let tally = operation.and_then(|operation| operation.final_tally).unwrap_or(named.tally);
         let has_no_leader = operation.is_some_and(|operation| operation.found_no_leader);
         let lacks_primaries = operation.is_some_and(|operation| operation.lacks_primaries);
         let has_found_nothing = self.ledger.get(reply.op).is_some_and(|op| op.found_nothing);
@@ -188,12 +188,12 @@ impl TraceIndex {
         }
     }
 
-    /// One more is asked; the line about the silent one names it already.
+    /// Counts an extra replica request. The time-out's log line already mentions it.
     fn on_one_more(&mut self, context: &EventContext<'_>, op: OpId) {
         if let Some(operation) = self.operations.get_mut(&op) {
             operation.planned += 1;
         }
-        self.belongs(context, op);
+        self.attach_event(context, op);
     }
 
     fn on_note(&mut self, context: &EventContext<'_>, node: NodeId, note: &Note) {
@@ -210,9 +210,9 @@ impl TraceIndex {
             Note::Forwards { op, to } => self.on_forwards(context, node, *op, *to),
             Note::Unheard { op, peer } => self.on_unheard(context, node, *op, *peer),
             Note::AsksStandIn { op, .. } => self.on_one_more(context, *op),
-            // The line about the end of the request names how many answers came.
+            // The request's final log line gives the number of responses.
             Note::WaitsNoMore { op, .. } => {
-                self.belongs(context, *op);
+                self.attach_event(context, *op);
             }
             Note::Answered { .. }
             | Note::HeardDigest { .. }
@@ -228,7 +228,7 @@ impl TraceIndex {
             Note::NoTerm { op } => self.on_no_term(context, node, *op),
             Note::Stored { op, key, replica, before, record } => {
                 if let Some(op) = op {
-                    self.belongs(context, *op);
+                    self.attach_event(context, *op);
                 }
                 self.on_record(context, *key, before.as_ref(), record);
                 self.on_stored(context, *op, *key, *replica, before.as_deref(), record);
@@ -240,7 +240,7 @@ impl TraceIndex {
                 self.on_has_read_back(context, node, *op, *is_everywhere);
             }
             Note::Reaps { op, key } => {
-                self.belongs(context, *op);
+                self.attach_event(context, *op);
                 let (node, key) = (context.node(node), context.names.key(*key));
                 self.push_line(context, Importance::Step, log::reaps(node, key));
             }
@@ -271,7 +271,7 @@ impl TraceIndex {
 }
 
 impl TraceIndex {
-    /// A value has expired, or a tombstone is forgotten.
+    /// Logs an expired value or a purged tombstone.
     fn on_gone(&mut self, context: &EventContext<'_>, node: NodeId, note: &Note) {
         let node = context.node(node);
         match note {
@@ -289,7 +289,7 @@ impl TraceIndex {
     }
 }
 
-/// What a read found, in words.
+/// Describes a read's result.
 fn read(ask: log::RequestSubject<'_>, record: Option<&Record>) -> String {
     let siblings = record.map_or(&[][..], |record| &record.siblings);
     let values: Vec<String> = siblings.iter().map(|version| log::value(&version.value)).collect();

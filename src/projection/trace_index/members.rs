@@ -1,4 +1,4 @@
-//! Members that come and go, in words.
+//! Logs membership changes.
 
 use super::notes::names;
 use super::{EventContext, TraceIndex};
@@ -9,7 +9,7 @@ use crate::sim::command::Command;
 use crate::text::log;
 
 impl TraceIndex {
-    /// A command that changes the members; other commands are told of elsewhere.
+    /// Logs a join, leave or replace command and ignores any other.
     pub(super) fn on_change(&mut self, context: &EventContext<'_>, command: &Command) {
         let text = match command {
             Command::Join(names) => {
@@ -35,7 +35,7 @@ impl TraceIndex {
         self.push_landmark(context, Importance::Outcome, LandmarkKind::Members, text);
     }
 
-    /// A remark on a change of members; other remarks are told of elsewhere.
+    /// Logs a note about a membership change and ignores any other.
     pub(super) fn on_members(&mut self, context: &EventContext<'_>, node: NodeId, note: &Note) {
         let name = context.node(node);
         let (importance, text) = match note {
@@ -43,7 +43,7 @@ impl TraceIndex {
                 let Some(operation) = self.operations.get_mut(op) else { return };
                 let (filled, needed) = (*filled, *needed);
                 operation.tally = log::Tally { filled, needed, mends: false, ..operation.tally };
-                let Some(named) = self.belongs(context, *op) else { return };
+                let Some(named) = self.attach_event(context, *op) else { return };
                 let asked = names(context, asked.iter());
                 (Importance::Step, log::goes_on(name, named.ask, &asked, named.tally))
             }

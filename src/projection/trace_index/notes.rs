@@ -1,4 +1,4 @@
-//! What coordinators and replicas remark on, in words.
+//! Logs the notes emitted by coordinators and replicas.
 
 use super::{EventContext, TraceIndex};
 use crate::dynamo::ids::{Endpoint, KeyId, NodeId, OpId};
@@ -34,7 +34,7 @@ impl TraceIndex {
             operation.tally = log::Tally { filled: 0, needed, mends: false, reads_first: false };
             operation.planned = plan.len();
         }
-        let Some(named) = self.belongs(context, op) else { return };
+        let Some(named) = self.attach_event(context, op) else { return };
         let is_write = named.ask.kind != RequestKind::Get;
         let stores_first = is_write
             && self.policy.stores_first()
@@ -54,12 +54,12 @@ impl TraceIndex {
         op: OpId,
         replica: Replica,
     ) {
-        if self.belongs(context, op).is_none() {
+        if self.attach_event(context, op).is_none() {
             return;
         }
         let mut news = false;
         let mut instead = None;
-        // What the coordinator does about it follows in the same step.
+        // The coordinator's reaction follows in the same step.
         for next in context.next() {
             match &next.kind {
                 TraceKind::Noted(by, Note::Suspects(peer)) if *by == node => {
@@ -91,17 +91,16 @@ impl TraceIndex {
         self.push_line(context, Importance::Step, log::silent(node, peer, after, belief, whom));
     }
 
-    /// A suspicion that no silence of this request explains: a script set it, or heartbeats have not
-    /// come. The event before a suspicion that one
-    /// does explain is the silence itself.
+    /// Logs a suspicion caused by a script or missed heartbeats. One that directly follows a time-out was
+    /// already logged with it.
     pub(super) fn on_suspects(&mut self, context: &EventContext<'_>, node: NodeId, peer: NodeId) {
         let before = context.previous().map(|event| &event.kind);
-        let is_told = match before {
+        let is_logged = match before {
             Some(TraceKind::Noted(by, Note::Silent { .. } | Note::Unheard { .. })) => *by == node,
             Some(TraceKind::NoConnection(connection)) => connection.from == Endpoint::Node(node),
             _ => false,
         };
-        if !is_told {
+        if !is_logged {
             let text = log::suspects(context.node(node), context.node(peer));
             self.push_line(context, Importance::Step, text);
         }
@@ -116,9 +115,9 @@ impl TraceIndex {
     ) {
         if let Some(operation) = self.operations.get_mut(&op) {
             operation.tally.filled = filled;
-            operation.told = Some(operation.tally);
+            operation.final_tally = Some(operation.tally);
         }
-        let Some(named) = self.belongs(context, op) else { return };
+        let Some(named) = self.attach_event(context, op) else { return };
         let text = log::quorum_met(context.node(node), named.ask, named.tally);
         self.push_landmark(context, Importance::Step, LandmarkKind::QuorumMet, text);
     }
@@ -136,25 +135,24 @@ impl TraceIndex {
             operation.coordinator = Some(node);
             operation.tally = log::Tally { filled, needed, ..operation.tally };
             operation.lacks_primaries = matches!(shortfall, Shortfall::Primaries { .. });
-            operation.told = Some(operation.tally);
+            operation.final_tally = Some(operation.tally);
         }
-        let Some(named) = self.belongs(context, op) else { return };
+        let Some(named) = self.attach_event(context, op) else { return };
         let (by, tally) = (context.node(node), named.tally);
         let text = log::quorum_failed(by, named.ask, outcome(how), tally, shortfall);
         self.push_landmark(context, Importance::Step, LandmarkKind::QuorumFailed, text);
     }
 
-    /// A request waited in vain for a leader.
+    /// Logs a request that timed out waiting for a leader.
     pub(super) fn on_no_term(&mut self, context: &EventContext<'_>, node: NodeId, op: OpId) {
         if let Some(operation) = self.operations.get_mut(&op) {
             operation.found_no_leader = true;
         }
-        let Some(named) = self.belongs(context, op) else { return };
+        let Some(named) = self.attach_event(context, op) else { return };
         let text = log::no_term(context.node(node), named.ask);
         self.push_landmark(context, Importance::Step, LandmarkKind::QuorumFailed, text);
     }
 
-    /// Who leads, and who follows.
     pub(super) fn on_leadership(&mut self, context: &EventContext<'_>, by: NodeId, note: &Note) {
         let node = context.node(by);
         let (importance, text) = match note {
@@ -181,7 +179,7 @@ impl TraceIndex {
                 if let Some(operation) = self.operations.get_mut(op) {
                     operation.tally.needed = *needed;
                 }
-                self.belongs(context, *op);
+                self.attach_event(context, *op);
                 return;
             }
             Note::Ignores { key, from } => {
@@ -202,11 +200,11 @@ impl TraceIndex {
                 (Importance::Step, log::begins_anew(node, context.names.key(*key)))
             }
             Note::Withholds { op, key } => {
-                self.belongs(context, *op);
+                self.attach_event(context, *op);
                 (Importance::Step, log::withholds(node, context.names.key(*key)))
             }
             Note::Shows { op, .. } => {
-                let Some(named) = self.belongs(context, *op) else { return };
+                let Some(named) = self.attach_event(context, *op) else { return };
                 (Importance::Outcome, log::shows(node, named.ask))
             }
             _ => return self.on_members(context, by, note),
@@ -214,11 +212,11 @@ impl TraceIndex {
         self.push_line(context, importance, text);
     }
 
-    /// What becomes of a hint that its coordinator keeps.
+    /// Logs a change to a hint stored on the coordinator.
     pub(super) fn on_hint(&mut self, context: &EventContext<'_>, node: NodeId, note: &Note) {
         let Note::Hint { op, key, target, fate } = note else { return };
         if let Some(op) = op {
-            self.belongs(context, *op);
+            self.attach_event(context, *op);
         }
         let (node, target) = (context.node(node), context.node(*target));
         let key = context.names.key(*key);
@@ -254,7 +252,7 @@ impl TraceIndex {
         before: Option<&Record>,
         record: &Rc<Record>,
     ) {
-        // A copy that brought nothing new is stored in name only.
+        // Don't log writes that changed nothing.
         if before.is_some_and(|before| before.same_as(record)) {
             return;
         }
@@ -293,7 +291,7 @@ impl TraceIndex {
         self.compare(context, op, key, node, before, record);
     }
 
-    /// Tells of siblings that are new here, or gone, and of a row that nobody wrote.
+    /// Logs new conflicts, resolved conflicts and rows merged from several writes.
     fn compare(
         &mut self,
         context: &EventContext<'_>,
@@ -325,7 +323,7 @@ impl TraceIndex {
         let Some(op) = op.filter(|_| had > 1 && has == 1) else { return };
         let is_write = self.operations.get(&op).is_some_and(|op| op.kind() != RequestKind::Get);
         if is_write && self.mergers.insert(op) {
-            let Some(named) = self.belongs(context, op) else { return };
+            let Some(named) = self.attach_event(context, op) else { return };
             let siblings = u32::try_from(had).unwrap_or(u32::MAX);
             let text = log::conflict_merged(node, named.ask, siblings);
             self.push_landmark(context, Importance::Outcome, LandmarkKind::ConflictMerged, text);
@@ -340,7 +338,7 @@ impl TraceIndex {
     }
 }
 
-/// Those asked, by name, and for whom.
+/// Returns the replicas' names, noting which node each stand-in covers for.
 pub(super) fn names<'a>(
     context: &EventContext<'_>,
     replicas: impl Iterator<Item = &'a Replica>,
@@ -355,7 +353,7 @@ pub(super) fn names<'a>(
     replicas.map(name).collect()
 }
 
-/// Which versions a record holds, as one number (FNV-1a over the numbers of their writes).
+/// Hashes a record's set of versions (FNV-1a over their operation IDs).
 fn fingerprint(record: &Record) -> u64 {
     record.siblings.iter().fold(0xcbf2_9ce4_8422_2325, |hash, version| {
         (hash ^ u64::from(version.origin.0)).wrapping_mul(0x0000_0100_0000_01b3)

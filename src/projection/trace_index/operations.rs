@@ -1,4 +1,4 @@
-//! Operations, each with the events that belong to it.
+//! Per-operation records in the trace index.
 
 use crate::dynamo::ids::NodeId;
 use crate::dynamo::message::{ClientRequest, RequestBody};
@@ -8,68 +8,64 @@ use crate::text::log;
 use crate::time::SimTime;
 use std::rc::Rc;
 
-/// An operation, as far as the trace was read.
+/// An operation's state as of the last indexed event.
 #[derive(Clone, Debug)]
 pub struct RequestRecord {
     pub request: Rc<ClientRequest>,
-    /// The event of its asking.
+    /// The invocation event.
     pub event: u32,
-    /// When it was asked.
     pub invoked: SimTime,
     /// The nodes that the client asked, in order.
     pub asked: Vec<NodeId>,
-    /// Who handed it on, and to whom, in order.
+    /// Forwarding hops as (from, to), in order.
     pub path: Vec<(NodeId, NodeId)>,
-    /// The node that began it last.
+    /// The node that most recently started coordinating.
     pub begun_by: Option<NodeId>,
-    /// The node that began to write last, of a delete that reads first.
+    /// For a delete that reads first, the node that most recently started the write.
     pub written_by: Option<NodeId>,
-    /// The node that coordinates.
     pub coordinator: Option<NodeId>,
-    /// How many were asked.
+    /// The number of replicas contacted.
     pub planned: usize,
-    /// How far its coordinator is, by the coordinator's own count.
+    /// Quorum progress, as reported by the coordinator.
     pub tally: log::Tally,
-    /// Whether it waited in vain for a leader of its key.
+    /// Whether it timed out waiting for a leader.
     pub found_no_leader: bool,
-    /// Whether it got its answers, and too few of primaries.
+    /// Whether it failed for lack of primaries.
     pub lacks_primaries: bool,
-    /// How far it was when its coordinator said how it ended.
-    pub told: Option<log::Tally>,
-    /// The events that tell of it: notes of its coordinator, and the client's answer.
+    /// The tally when the coordinator reported the outcome.
+    pub final_tally: Option<log::Tally>,
+    /// Related events, such as the coordinator's notes and the reply.
     pub events: Vec<u32>,
 }
 
 impl RequestRecord {
-    /// What kind of request it is.
     #[must_use]
     pub fn kind(&self) -> RequestKind {
         kind_of(&self.request.ask)
     }
 
-    /// The node that the client asked last.
     #[must_use]
     pub fn asked_last(&self) -> NodeId {
         self.asked.last().copied().unwrap_or_default()
     }
 
-    /// The node that the client asked before this one, in vain.
+    /// Returns the node that the client tried before `node`.
     #[must_use]
     pub fn asked_before(&self, node: NodeId) -> Option<NodeId> {
         let at = self.asked.iter().position(|asked| *asked == node)?;
         self.asked.get(at.checked_sub(1)?).copied()
     }
 
-    /// To whom a node handed it on, in vain, before it handed it on to this one.
+    /// Returns the node that `from` forwarded to before trying `to`.
     #[must_use]
-    pub fn handed_on_before(&self, from: NodeId, to: NodeId) -> Option<NodeId> {
+    pub fn forwarded_before(&self, from: NodeId, to: NodeId) -> Option<NodeId> {
         let tried = self.path.iter().filter(|(by, _)| *by == from).map(|(_, to)| *to);
         let tried: Vec<NodeId> = tried.collect();
         let at = tried.iter().position(|tried| *tried == to)?;
         tried.get(at.checked_sub(1)?).copied()
     }
 
-    /// Who asked what, as sentences name it.
+    /// Returns the client, request kind and key for use in log lines.
     #[must_use]
     pub fn ask<'a>(&self, names: &'a Names) -> log::RequestSubject<'a> {
         let client = names.client(self.request.client);
@@ -78,7 +74,6 @@ impl RequestRecord {
     }
 }
 
-/// The kind of what a client asks.
 #[must_use]
 fn kind_of(ask: &RequestBody) -> RequestKind {
     match ask {

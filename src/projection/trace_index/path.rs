@@ -1,4 +1,4 @@
-//! The path of a request, in words: whom its client asks, and who hands it on to whom.
+//! Logs a request's connection attempts, retries and forwarding.
 
 use super::{EventContext, TraceIndex};
 use crate::dynamo::ids::{Endpoint, NodeId, OpId};
@@ -18,7 +18,7 @@ impl TraceIndex {
         let Some(operation) = self.operations.get_mut(&request.op) else { return };
         let before = operation.asked_last();
         operation.asked.push(node);
-        let Some(named) = self.belongs(context, request.op) else { return };
+        let Some(named) = self.attach_event(context, request.op) else { return };
         let sent = matches!(
             context.cause().map(|event| &event.kind),
             Some(TraceKind::Invoked(..) | TraceKind::AsksAnother(..))
@@ -31,7 +31,7 @@ impl TraceIndex {
     }
 
     pub(super) fn on_connects(&mut self, context: &EventContext<'_>, connection: &Connection) {
-        if self.belongs(context, connection.op).is_some() {
+        if self.attach_event(context, connection.op).is_some() {
             let from = context.names.endpoint(connection.from);
             let text = log::connects(from, context.node(connection.to));
             self.push_line(context, Importance::Detail, text);
@@ -40,7 +40,7 @@ impl TraceIndex {
 
     pub(super) fn on_no_connection(&mut self, context: &EventContext<'_>, connection: &Connection) {
         let Connection { from, to, op, .. } = *connection;
-        if self.belongs(context, op).is_none() {
+        if self.attach_event(context, op).is_none() {
             return;
         }
         let began = context.cause().map_or(context.at, |event| event.at);
@@ -54,7 +54,7 @@ impl TraceIndex {
     }
 
     pub(super) fn on_gave_up(&mut self, context: &EventContext<'_>, op: OpId, outcome: Outcome) {
-        let Some(named) = self.belongs(context, op) else { return };
+        let Some(named) = self.attach_event(context, op) else { return };
         let Some(operation) = self.operations.get(&op) else { return };
         let node = context.node(operation.asked_last());
         let text = if outcome == Outcome::Unavailable {
@@ -76,7 +76,7 @@ impl TraceIndex {
         let Some(operation) = self.operations.get_mut(&op) else { return };
         let is_first = operation.path.iter().all(|(by, _)| *by != node);
         operation.path.push((node, to));
-        let Some(named) = self.belongs(context, op) else { return };
+        let Some(named) = self.attach_event(context, op) else { return };
         let (node, to) = (context.node(node), context.node(to));
         let text = match (is_first, self.policy.has_leaders()) {
             (false, _) => log::forwards_next(node, named.ask, to),
@@ -93,7 +93,7 @@ impl TraceIndex {
         op: OpId,
         peer: NodeId,
     ) {
-        let Some(named) = self.belongs(context, op) else { return };
+        let Some(named) = self.attach_event(context, op) else { return };
         let news = context.suspects_next(node, peer);
         let after = self.policy.replica_timeout;
         let (node, peer) = (context.node(node), context.node(peer));
@@ -101,8 +101,7 @@ impl TraceIndex {
         self.push_line(context, Importance::Step, text);
     }
 
-    /// A second node coordinates a write that another has begun. What follows the read of a delete is
-    /// its write, and no second coordination.
+    /// Logs a write that is coordinated a second time. A delete's read and write phases count as one attempt.
     pub(super) fn on_second_coordinator(
         &mut self,
         context: &EventContext<'_>,
@@ -128,7 +127,7 @@ impl TraceIndex {
 }
 
 impl EventContext<'_> {
-    /// The next event says that a node now believes this peer to be down.
+    /// Returns true if the next event is `node` suspecting `peer`.
     fn suspects_next(&self, node: NodeId, peer: NodeId) -> bool {
         let next = self.next().next().map(|event| &event.kind);
         next == Some(&TraceKind::Noted(node, Note::Suspects(peer)))

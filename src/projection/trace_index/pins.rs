@@ -1,4 +1,4 @@
-//! Log lines that stay in the headline, because routine steps after them would hide the point.
+//! Important log lines that stay in the headline instead of being replaced by routine steps.
 
 use super::TraceIndex;
 use crate::dynamo::ids::OpId;
@@ -10,7 +10,7 @@ use std::rc::Rc;
 #[derive(Clone, Debug)]
 pub struct Pin {
     pub event: u32,
-    /// The event of the next command.
+    /// The next command's event, which ends the pin.
     pub until: Option<u32>,
     pub op: Option<OpId>,
     pub text: Rc<str>,

@@ -1,4 +1,4 @@
-//! Stale reads: told when they end, with what they missed and who answered.
+//! Detects and logs stale reads as they complete.
 
 use super::{EventContext, TraceIndex};
 use crate::check::staleness::{Missed, missed_by};
@@ -9,13 +9,13 @@ use crate::text::log;
 /// A read that missed an acknowledged write.
 #[derive(Clone, Copy, Debug)]
 pub struct Stale {
-    /// The event of its answer.
+    /// The reply event.
     pub event: u32,
     pub missed: Missed,
 }
 
 impl TraceIndex {
-    /// Tells what a read found, and marks it where it missed something.
+    /// Logs a read's result and adds a landmark if it was stale.
     pub(super) fn on_read(&mut self, context: &EventContext<'_>, op: OpId, found: String) {
         let key = self.ledger.get(op).map(|read| read.key);
         let initial = key.and_then(|key| self.seeds.get(&key)).map(|seed| &seed.value);
@@ -31,7 +31,7 @@ impl TraceIndex {
         self.push_landmark(context, Importance::Outcome, LandmarkKind::StaleRead, text);
     }
 
-    /// A missed write as a sentence names it: whose, and what it wrote.
+    /// Describes a missed write by its author and value.
     pub fn missed(&self, names: &crate::sim::names::Names, missed: Missed) -> String {
         let Some(operation) = self.operations.get(&missed.write) else { return String::new() };
         let client = names.client(operation.request.client);

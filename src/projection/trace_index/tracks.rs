@@ -1,4 +1,4 @@
-//! Messages as they went through time.
+//! Tracks each message from sending to delivery or loss.
 
 use super::{EventContext, TraceIndex};
 use crate::dynamo::ids::Endpoint;
@@ -8,21 +8,18 @@ use crate::scene::FlightRole;
 use crate::sim::flight::Flight;
 use crate::time::SimTime;
 
-/// How a message's way ends.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum End {
-    /// It is on its way, or held back.
+    /// In flight or held.
     Open,
-    /// It arrived.
     Arrived,
-    /// It was lost.
     Lost,
 }
 
-/// A message's way.
+/// The lifetime of one message.
 #[derive(Clone, Copy, Debug)]
 pub struct Track {
-    /// The event of its sending.
+    /// The send event.
     pub event: u32,
     pub id: u64,
     pub from: Endpoint,
@@ -30,12 +27,11 @@ pub struct Track {
     pub role: FlightRole,
     pub kind: MessageKind,
     pub sent: SimTime,
-    /// When it ended, or will; none while it is held back.
+    /// Actual or scheduled end time. `None` while held.
     pub ended: Option<SimTime>,
     pub end: End,
-    /// The event of its end.
     pub end_event: Option<u32>,
-    /// How much of its way it has gone at its end, in thousandths.
+    /// How far the message gets, in thousandths of its route.
     pub gone: u16,
 }
 
@@ -56,7 +52,7 @@ impl TraceIndex {
         });
     }
 
-    /// The way of a message, unless it was thinned out.
+    /// Returns a message's track, unless it was thinned out.
     #[must_use]
     pub fn track_of(&self, id: u64) -> Option<&Track> {
         self.place_of_track(id).map(|place| &self.tracks[place])
@@ -66,8 +62,8 @@ impl TraceIndex {
         self.tracks.binary_search_by_key(&id, |track| track.id).ok()
     }
 
-    /// A message ends at another time than it would have, or waits.
-    pub(super) fn lead_track(&mut self, flight: &Flight) {
+    /// Updates a track after its message is rescheduled or held.
+    pub(super) fn reschedule_track(&mut self, flight: &Flight) {
         let Some(place) = self.place_of_track(flight.id.0) else { return };
         let track = &mut self.tracks[place];
         track.ended = flight.ends_at;

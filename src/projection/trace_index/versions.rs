@@ -1,8 +1,7 @@
-//! Versions in the order in which replicas first came to hold them, each with the versions that it
-//! supersedes and the change that it made to them.
+//! Indexes versions in the order they were first stored, with their parents and what they changed.
 //!
-//! Where the last write wins cell by cell, a replica may come to hold a row that nobody wrote. It
-//! stands right of the writes that its cells come from, and names no author.
+//! With per-cell last-write-wins, a replica can hold a mixed row that no client wrote. Its parents are the
+//! writes that contributed cells, and it has no single author.
 
 use super::{EventContext, TraceIndex};
 use crate::dynamo::cell::{Row, Stamp};
@@ -18,30 +17,26 @@ use crate::text::log;
 use crate::time::SimTime;
 use std::rc::Rc;
 
-/// A written version.
 #[derive(Clone, Debug)]
 pub struct WrittenVersion {
     pub version: Rc<Version>,
-    /// The event that first told of it.
+    /// The event where it first appeared.
     pub event: u32,
-    /// Who wrote it.
     pub author: Rc<str>,
-    /// The node that coordinated the write.
     pub coordinator: Option<NodeId>,
-    /// The places, in the list of its key, of the versions that it supersedes and that no other of
-    /// them does; of a row that nobody wrote, those of the writes that its cells come from.
+    /// Indexes of the versions it directly supersedes or, for a mixed row, of the contributing writes.
     pub parents: Vec<usize>,
-    /// The change that it made.
+    /// A short description of the change.
     pub short: Rc<str>,
-    /// True for a row that no single write made.
+    /// True for a row merged from several writes.
     pub mixed: bool,
 }
 
-/// A version looks for its ancestors among so many before it.
+/// How many earlier versions are searched for ancestors.
 const ANCESTORS_MAX: usize = 64;
 
 impl TraceIndex {
-    /// Keeps what a coordinator made of a write.
+    /// Records the version that a coordinator created for a write.
     pub(super) fn on_written(&mut self, op: OpId, record: Option<&Record>) {
         let mut siblings = record.into_iter().flat_map(|record| &record.siblings);
         if let Some(made) = siblings.find(|version| version.origin == op) {
@@ -49,9 +44,8 @@ impl TraceIndex {
         }
     }
 
-    /// An acknowledged write is among the versions even where no replica has kept it yet: a later
-    /// time-stamp may stand in its way everywhere, or its coordinator took it for one that it had. A
-    /// delete that found nothing to delete is no write.
+    /// Lists an acknowledged write even if no replica kept it, which happens if it loses to a later timestamp
+    /// or is mistaken for a duplicate. Skips deletes that found nothing.
     pub(super) fn on_acknowledged(&mut self, context: &EventContext<'_>, op: OpId) {
         let is_write = self.ledger.get(op).is_some_and(OpRecord::is_write);
         if is_write
@@ -61,15 +55,16 @@ impl TraceIndex {
         {
             let key = operation.request.key.id;
             let made = self.made.get(&op).cloned();
-            let version = made.unwrap_or_else(|| Rc::new(unmade(op, value, operation.invoked)));
+            let version =
+                made.unwrap_or_else(|| Rc::new(placeholder_version(op, value, operation.invoked)));
             self.on_version(context, key, None, &version);
             self.unkept.insert(op);
         }
-        self.tell_if_lost(context, op);
+        self.log_if_lost(context, op);
     }
 
-    /// Tells of an acknowledged write once all who were asked have answered and none has kept it.
-    pub(super) fn tell_if_lost(&mut self, context: &EventContext<'_>, op: OpId) {
+    /// Logs an acknowledged write as lost once every contacted replica has responded without keeping it.
+    pub(super) fn log_if_lost(&mut self, context: &EventContext<'_>, op: OpId) {
         let (Some(write), Some(operation)) = (self.ledger.get(op), self.operations.get(&op)) else {
             return;
         };
@@ -101,7 +96,7 @@ impl TraceIndex {
         }
     }
 
-    /// Takes a row: the writes that its cells come from, and itself if it is none of them.
+    /// Indexes the writes that contributed to a row, and the row itself if it's mixed.
     fn on_row(
         &mut self,
         context: &EventContext<'_>,
@@ -134,13 +129,13 @@ impl TraceIndex {
         }
     }
 
-    /// What an operation wrote, whole, unless it is known.
+    /// Returns the full version that an operation wrote, unless it's already indexed.
     fn whole_write(&self, stamp: Stamp) -> Option<Rc<Version>> {
         let known = self.places.contains_key(&(stamp.origin, None));
         self.made.get(&stamp.origin).filter(|_| !known).cloned()
     }
 
-    /// A version of a key as it was first seen.
+    /// Finds a version's index entry.
     #[must_use]
     pub fn written(&self, key: KeyId, version: &Version) -> Option<&WrittenVersion> {
         let all = self.versions.get(&key)?;
@@ -157,7 +152,7 @@ impl TraceIndex {
         }
     }
 
-    /// Who wrote a version; of a row that nobody wrote, whose cells it is made of.
+    /// Returns a version's author, or the contributors to a mixed row.
     #[must_use]
     pub fn author(&self, names: &Names, key: KeyId, version: &Version) -> Rc<str> {
         if let Some(written) = self.written(key, version) {
@@ -211,8 +206,8 @@ impl TraceIndex {
         all.push(WrittenVersion { version, event, author, coordinator, parents, short, mixed });
     }
 
-    /// The versions that this one supersedes, without those that another of them supersedes. Where
-    /// versions carry no clocks, what was replaced is all that is known.
+    /// Returns the versions that this one directly supersedes. Without a dot, falls back to those it
+    /// overwrote.
     fn parents(&self, key: KeyId, before: Option<&Rc<Record>>, version: &Version) -> Vec<usize> {
         let all = self.versions.get(&key).map_or(&[][..], Vec::as_slice);
         if version.dot.is_none() {
@@ -241,14 +236,14 @@ impl TraceIndex {
     }
 }
 
-/// A write of which its coordinator made nothing: no event, and so no clock.
-fn unmade(origin: OpId, value: &Value, written_at: SimTime) -> Version {
+/// Builds a placeholder with no dot or clock, for a write that produced no version.
+fn placeholder_version(origin: OpId, value: &Value, written_at: SimTime) -> Version {
     let (dot, context, timestamp_us, row) = (None, VectorClock::new(), 0, None);
     let value = value.clone();
     Version { origin, value, dot, context, timestamp_us, written_at, row }
 }
 
-/// What a version did to its ancestors, as short as it can be said.
+/// Summarizes how a value differs from its ancestors.
 fn short(value: &Value, ancestors: &[&Value]) -> String {
     let Value::Cart(items) = value else { return log::value(value) };
     let had = |item: &Rc<str>| {

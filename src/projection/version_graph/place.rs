@@ -1,5 +1,4 @@
-//! Where the boxes of the graph stand: columns as wide as what they say, the oldest left out where
-//! there is no room. A box never cuts what a clock says: its lines are broken instead.
+//! Lays out the version graph in columns sized to their text. Clocks are wrapped, never truncated.
 
 use super::{NumberedVersion, lines, title};
 use crate::scene::{Point, VersionGlyph, point_attr};
@@ -9,24 +8,22 @@ const BOX_MIN: i32 = 640;
 const GAP: i32 = 260;
 const GAP_BELOW: i32 = 120;
 const BORDER: i32 = 20;
-/// Room that a letter takes in a box, and both its borders.
+/// Width per character, and a box's total horizontal padding.
 const LETTER: i32 = 66;
 const INSIDE: i32 = 120;
-/// A box with its title alone, and each line more.
+/// Height of a one-line box, and of each extra line.
 const TITLE_HEIGHT: i32 = 240;
 const LINE_HEIGHT: i32 = 140;
-/// Letters in a line: the most that leave room for all columns.
+/// Line lengths to try, in characters. The longest that fits is used.
 const LETTERS: [usize; 4] = [20, 16, 12, 9];
 
-/// The boxes and arrows.
 pub struct GraphPlan {
     pub glyphs: Vec<VersionGlyph>,
     pub edges: Vec<(u32, u32, Rc<str>)>,
     pub height: i32,
 }
 
-/// The plan of these versions. A picture that is too wide loses its oldest, of which those that
-/// `stays` names go last.
+/// Lays out the graph, dropping the oldest versions until it fits. Those matching `stays` are dropped last.
 pub fn plan<'a>(
     mut shown: Vec<NumberedVersion<'a>>,
     width: i32,
@@ -49,12 +46,12 @@ pub fn plan<'a>(
     }
 }
 
-/// The glyph with its lines, and as large as these.
+/// Wraps a glyph's text and sizes its box to fit.
 fn sized(mut glyph: VersionGlyph, letters: usize) -> VersionGlyph {
     glyph.title = title(&glyph, letters);
     glyph.lines = lines(&glyph, letters);
     let length = |line: &Rc<str>| line.chars().count();
-    // A word of the title that is too long is cut; a clock never is.
+    // Long words in the title are truncated, but clocks never are.
     let widest = glyph.title.iter().map(|line| length(line).min(letters)).max().unwrap_or(0);
     let widest = glyph.lines.iter().map(length).fold(widest, usize::max);
     let widest = i32::try_from(widest).unwrap_or(0);
@@ -65,10 +62,10 @@ fn sized(mut glyph: VersionGlyph, letters: usize) -> VersionGlyph {
     glyph
 }
 
-/// In which column each version stands: right of all whose place it takes.
+/// Assigns each version a column to the right of all its parents.
 fn columns(parents: &[Vec<usize>]) -> Vec<usize> {
     let mut columns = vec![0; parents.len()];
-    // Where numbers were counted twice there may be a ring: then it ends after so many rounds.
+    // Reused counters can create cycles, so limit the number of passes.
     for _ in parents {
         for (at, parents) in parents.iter().enumerate() {
             let right_of = parents.iter().map(|parent| columns[*parent] + 1).max();
@@ -89,7 +86,6 @@ impl GraphDraft<'_> {
         placed.filter(move |(_, own)| **own == column).map(|(glyph, _)| glyph)
     }
 
-    /// The width of each column.
     fn widths(&self) -> Vec<i32> {
         let count = self.columns.iter().max().map_or(0, |last| last + 1);
         let width = |column| self.in_column(column).map(|glyph| glyph.size.width).max();
@@ -105,7 +101,7 @@ impl GraphDraft<'_> {
     fn placed(mut self, parents: &[Vec<usize>], most: i32) -> GraphPlan {
         let mut widths = self.widths();
         let count = i32::try_from(widths.len().max(1)).unwrap_or(1);
-        // Room that is left makes the boxes wider, for their titles.
+        // Use spare width to give the titles more room.
         let spare = (most - self.width()).max(0) / count;
         widths.iter_mut().for_each(|width| *width += spare.min(300));
         let tall = |column| {
@@ -134,7 +130,6 @@ fn edges(glyphs: &[VersionGlyph], parents: &[Vec<usize>]) -> Vec<(u32, u32, Rc<s
     pairs.map(|(from, to)| (from.id, to.id, Rc::from(arrow(from, to)))).collect()
 }
 
-/// The path of an arrow.
 fn arrow(from: &VersionGlyph, to: &VersionGlyph) -> String {
     let start = Point { x: from.place.x + from.size.width, y: from.place.y + from.size.height / 2 };
     let end = Point { x: to.place.x, y: to.place.y + to.size.height / 2 };

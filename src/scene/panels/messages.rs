@@ -1,4 +1,4 @@
-//! The inspector of one message.
+//! The message inspector.
 
 use super::{ClockEntry, Sibling};
 use crate::scene::FlightLabel;
@@ -6,61 +6,49 @@ use crate::sim::flight::Loss;
 use crate::time::SimTime;
 use std::rc::Rc;
 
-/// What becomes of a message, or has.
+/// A message's actual or expected delivery result.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum MessageEnd {
-    /// It arrives then.
     Arrives(SimTime),
-    /// It has arrived.
     Arrived(SimTime),
-    /// It is held back.
     Held,
-    /// It has come to a paused node, which has not read it.
+    /// Queued at a paused node.
     Waits,
-    /// It will not arrive, as things stand.
+    /// Will be lost unless conditions change.
     Doomed(Loss),
-    /// It was lost.
     Lost(Loss),
 }
 
 /// A message in the inspector.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct MessagePanel {
-    /// The message's number.
     pub id: u64,
-    /// What it is.
     pub label: FlightLabel,
-    /// From whom.
     pub from: Rc<str>,
-    /// To whom.
     pub to: Rc<str>,
-    /// When it was sent.
     pub sent: SimTime,
-    /// What becomes of it.
     pub end: MessageEnd,
-    /// Whether it can be delivered at once, or dropped.
+    /// Whether the user can deliver or drop it now.
     pub in_hand: bool,
     /// The versions it carries.
     pub carries: Vec<Sibling>,
-    /// The clock that these share, where they share one.
+    /// The siblings' shared clock, if any.
     pub shared_clock: Vec<ClockEntry>,
-    /// Whether somebody holds it back, and not all of its link or of the network: it can go on.
+    /// Whether it's held individually, rather than by a link or network rule, and can be released.
     pub is_held_by_itself: bool,
-    /// Whether it has arrived after a while, so that it could have been lost.
+    /// Whether it arrived after a nonzero delay, so it could have been dropped on the way.
     pub has_happened: bool,
-    /// Why it was sent: the account line of its cause.
+    /// An explanation of why it was sent.
     pub why: Option<Rc<str>>,
-    /// What it was sent for, where that is known still.
+    /// The triggering event, if it's still in the trace.
     pub cause: Option<MessageCause>,
 }
 
-/// What a message was sent for.
+/// The event that triggered a message.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct MessageCause {
-    /// The trace event.
     pub event: u32,
-    /// When.
     pub at: SimTime,
-    /// What, as a noun.
+    /// A noun phrase describing the event.
     pub text: Rc<str>,
 }

@@ -1,149 +1,125 @@
-//! Versions and their clocks: values that say what a user reads of them.
+//! Versions and their clocks, formatted for display.
 
 use crate::scene::{NodeColor, Point, Size, VersionLetter};
 use std::rc::Rc;
 
-/// An entry of a clock.
+/// One entry in a vector clock.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ClockEntry {
-    /// The actor's name.
     pub actor: Rc<str>,
-    /// The actor's color, where it is a node.
+    /// Set if the actor is a node.
     pub color: Option<NodeColor>,
-    /// Its counter.
     pub counter: u64,
 }
 
-/// A version's clock.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct VersionClock {
-    /// Its own event, where that does not follow directly on what its writer had seen.
+    /// The version's dot, unless it directly follows the context.
     pub event: Option<ClockEntry>,
-    /// What its writer had seen; where the event is not set apart, with the event.
+    /// The writer's context. Includes the dot if `event` is `None`.
     pub entries: Vec<ClockEntry>,
-    /// The first and the last event of the same actor that its writer had not seen.
+    /// The inclusive range of counters between the context and the dot.
     pub unseen: Option<(u64, u64)>,
 }
 
-/// By what versions are told apart.
+/// The rule for ordering versions.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Order {
-    /// By the event of each and what its writer had seen.
+    /// Dotted version vectors.
     Events,
-    /// By clocks without events: siblings share one.
+    /// Plain vector clocks. Siblings share one clock.
     Clocks,
-    /// By time-stamps.
+    /// Timestamps.
     Time,
-    /// By the order in which their leader took them.
+    /// The order in which the leader accepted the writes.
     Leader,
-    /// By nothing: what arrives last stands.
+    /// The last to arrive wins.
     Arrival,
 }
 
-/// A version as the reader of a picture sees it.
+/// A version as shown in a panel.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Sibling {
     /// Stable identity within the run.
     pub id: u32,
     /// The items of the cart, or the plain value as the only item; empty for an empty cart.
     pub items: Vec<Rc<str>>,
-    /// True for a tombstone.
     pub tombstone: bool,
-    /// Its clock; of siblings that share one, nothing.
+    /// Empty if the siblings share a clock.
     pub clock: VersionClock,
-    /// Its time-stamp in microseconds, where that decides what stands.
+    /// The timestamp in microseconds, if versions are ordered by time or arrival.
     pub stamp_us: Option<i64>,
-    /// Who wrote it.
     pub author: Rc<str>,
 }
 
 /// The versions of a key as a graph.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct VersionsPanel {
-    /// The key.
     pub key: Rc<str>,
-    /// The size of the drawing.
     pub size: Size,
-    /// The versions.
     pub versions: Vec<VersionGlyph>,
     /// Arrows from a version to one that supersedes it, as SVG paths.
     pub edges: Vec<(u32, u32, Rc<str>)>,
-    /// How many versions are siblings now, over all replicas; 1 is none in conflict.
+    /// The number of live versions across all replicas. More than one means a conflict.
     pub live: u32,
-    /// How many older versions are left out of the picture.
+    /// The number of older versions not drawn.
     pub left_out: u32,
-    /// How many versions no node that is up holds, that no live one replaces and that are not lost.
+    /// The number of versions that no running node holds but that aren't superseded or lost.
     pub astray: u32,
-    /// By what versions are told apart.
     pub order: Order,
-    /// The clock that the siblings share, where they share one.
+    /// The siblings' shared clock, if any.
     pub shared_clock: Vec<ClockEntry>,
-    /// The acknowledged writes that nothing keeps.
     pub lost: Vec<LostWrite>,
 }
 
-/// An acknowledged write that nothing keeps.
+/// An acknowledged write that no node has kept.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LostWrite {
-    /// The number of its request.
     pub op: u32,
-    /// Whose it was.
     pub client: Rc<str>,
-    /// What it wrote.
     pub value: Rc<str>,
-    /// The live version that stands in its place, where one does: whose, what, and the two
-    /// time-stamps, that of the lost one first.
+    /// The live version that beat it by timestamp, if any.
     pub by: Option<LostTo>,
 }
 
-/// What stands in the place of a lost write.
+/// The version that replaced a lost write.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LostTo {
-    /// Who wrote it.
     pub author: Rc<str>,
-    /// What was written.
     pub value: Rc<str>,
-    /// Its time-stamp in microseconds.
     pub stamp_us: i64,
-    /// That of the lost write.
     pub lost_stamp_us: i64,
 }
 
 /// A version in the graph.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct VersionGlyph {
-    /// Stable identity.
     pub id: u32,
-    /// The request that wrote it; of a row that nobody wrote, the newest of those. What was there from
-    /// the start has none.
+    /// The request that wrote it, or the newest contributor to a mixed row. `None` for seeded data.
     pub op: Option<u32>,
-    /// True for a row that no single write made.
+    /// True for a row merged from several writes.
     pub mixed: bool,
     /// Upper left corner of its box.
     pub place: Point,
-    /// The box.
     pub size: Size,
-    /// The short text: what the version added or removed against its ancestor.
+    /// What the version added or removed relative to its parents.
     pub text: Rc<str>,
-    /// Who wrote it.
     pub author: Rc<str>,
-    /// Its clock; of siblings that share one, nothing.
+    /// Empty if the siblings share a clock.
     pub clock: VersionClock,
-    /// Its time-stamp in microseconds, where that decides what stands.
+    /// The timestamp in microseconds, if versions are ordered by time or arrival.
     pub stamp_us: Option<i64>,
-    /// The short text and, of one that stands or is lost, the author, in lines that its box has
-    /// room for.
+    /// `text` wrapped to fit the box, plus the author if the version is live or lost.
     pub title: Vec<Rc<str>>,
-    /// Clock and time-stamp in such lines.
+    /// The clock and timestamp, wrapped to fit the box.
     pub lines: Vec<Rc<str>>,
     /// The color of the node that coordinated the write.
     pub color: Option<NodeColor>,
-    /// True while a node that is up holds it and no other version takes its place.
+    /// True if a running node holds it and nothing supersedes it.
     pub live: bool,
-    /// Its letter, while several stand beside each other.
+    /// Set only while there are several live siblings.
     pub letter: Option<VersionLetter>,
-    /// True for an acknowledged write that nothing keeps.
+    /// True if it was acknowledged but no node has kept it.
     pub lost: bool,
-    /// True for a tombstone.
     pub tombstone: bool,
 }

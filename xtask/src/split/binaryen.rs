@@ -1,5 +1,5 @@
-//! Binaryen's native programs. They come from conda-forge: npm's package has no wasm-split, and
-//! Debian's can't read what today's compiler writes.
+//! Native Binaryen tools from conda-forge. The npm package lacks wasm-split, and Debian's can't read current
+//! rustc output.
 
 use crate::{cache, pins, process};
 use anyhow::{Context, Result};
@@ -50,7 +50,7 @@ fn install(root: &Path) -> Result<()> {
     let micromamba = process::find("micromamba")
         .context("wasm-split is missing: put micromamba on PATH to have it installed")?;
     let package = format!("binaryen={}", pins::WASM_SPLIT);
-    println!("Installing {package} for wasm-split, about 10 seconds, once.");
+    println!("Installing {package} for wasm-split (first run only, about 10 s).");
     let create = ["create", "--quiet", "--yes", "--prefix", "./env", &package];
     let channel = ["--override-channels", "--channel", "conda-forge"];
     cmd(micromamba, create.into_iter().chain(channel)).dir(root).run()?;

@@ -54,7 +54,7 @@ fn find(folder: &Path, start: &str, ending: &str) -> Result<String> {
     found.with_context(|| format!("{} has no {start}*{ending}", folder.display()))
 }
 
-/// Returns the names of the files in `folder` that end like this.
+/// Lists the file names in `folder` that end with `ending`.
 pub fn names(folder: &Path, ending: &str) -> Result<Vec<String>> {
     let entries = fs::read_dir(folder)?.flatten();
     let names = entries.filter_map(|entry| entry.file_name().into_string().ok());

@@ -1,4 +1,4 @@
-//! A stretch of the run in a drawing of some width: what stands where, and where the axis says so.
+//! Maps the visible time range to x coordinates and computes the axis labels.
 
 use super::window::{Stretch, scaled};
 use super::{Fold, FoldedTime};
@@ -6,19 +6,19 @@ use crate::projection::trace_index::{Activity, TraceIndex};
 use crate::scene::{Bar, IdleGap, Knot, Tick, TimeScale};
 use crate::time::{SimDuration, SimTime};
 
-/// Of more folds than this none can be seen, and the scale is measured every few pixels.
+/// With more folds than this, they aren't drawn and the scale is sampled instead.
 const FOLDS_SEEN_MAX: usize = 40;
-/// So far apart the scale is measured there, in tenths of a pixel.
+/// The sampling interval, in tenths of a pixel.
 const MEASURED_EVERY: usize = 40;
-/// The room that a time takes below the lanes, and the length of a gap.
+/// Widths reserved for a tick label and an idle gap's label.
 const TICK_ROOM: i32 = 720;
 const GAP_ROOM: i32 = 860;
-/// How wide a bar is that stands for all that happened meanwhile.
+/// Width of a histogram bar.
 pub const BAR_WIDTH: i32 = 30;
 
-/// A stretch of the run in a drawing.
+/// A time range drawn at a given width.
 #[derive(Clone, Copy)]
-pub struct Sight<'a> {
+pub struct Viewport<'a> {
     pub index: &'a TraceIndex,
     pub activity: &'a Activity,
     pub time: FoldedTime<'a>,
@@ -27,26 +27,26 @@ pub struct Sight<'a> {
     pub width: i32,
 }
 
-impl Sight<'_> {
-    /// Where a time stands; before the left edge it is less than nothing.
+impl Viewport<'_> {
+    /// Returns a time's x coordinate, which is negative before the left edge.
     pub fn x_of(&self, time: SimTime) -> i32 {
         self.x_of_place(self.time.place_of(time))
     }
 
     fn x_of_place(&self, place: u64) -> i32 {
-        let way = i128::from(place) - i128::from(self.stretch.from);
-        let x = way * i128::from(self.width) / i128::from(self.stretch.length);
+        let offset = i128::from(place) - i128::from(self.stretch.from);
+        let x = offset * i128::from(self.width) / i128::from(self.stretch.length);
         let far = i32::MAX / 16;
         i32::try_from(x).unwrap_or(if x < 0 { -far } else { far }).clamp(-far, far)
     }
 
-    /// The first time that stands at this place.
+    /// Returns the earliest time at `x`.
     pub fn time_at(&self, x: i32) -> SimTime {
         let (x, width) = (u64::from(x.max(0).unsigned_abs()), u64::from(self.width.unsigned_abs()));
         self.time.time_at(self.stretch.from.saturating_add(scaled(self.stretch.length, x, width)))
     }
 
-    /// The first and the last time in sight.
+    /// Returns the first and last visible times.
     pub fn edges(&self) -> (SimTime, SimTime) {
         (self.time_at(0), self.time_at(self.width))
     }
@@ -55,13 +55,12 @@ impl Sight<'_> {
         self.stretch.from.saturating_add(self.stretch.length)
     }
 
-    /// The folds in sight, unless there are so many that they cannot be seen.
+    /// Returns the visible folds, or `None` if there are too many to draw.
     fn folds(&self) -> Option<Vec<Fold>> {
         let (folds, last) = self.time.folds_between(self.stretch.from, self.end());
         (folds.len() <= FOLDS_SEEN_MAX).then(|| folds.iter().copied().chain(last).collect())
     }
 
-    /// The scale of the drawing.
     pub fn scale(&self) -> TimeScale {
         let places: Vec<u64> = match self.folds() {
             Some(folds) => {
@@ -79,7 +78,7 @@ impl Sight<'_> {
         TimeScale::new(places.into_iter().map(knot))
     }
 
-    /// The gaps in sight, and the times between them that have been, none over another.
+    /// Returns the idle gaps and the ticks up to `edge`, with no overlapping labels.
     pub fn axis(&self, edge: SimTime) -> (Vec<IdleGap>, Vec<Tick>) {
         let Some(folds) = self.folds() else { return (Vec::new(), self.even_ticks()) };
         let mut taken: Vec<(i32, i32)> = Vec::new();
@@ -100,12 +99,12 @@ impl Sight<'_> {
         let gaps = folds.iter().map(gap).collect();
         let ticks = self.round_times(&folds, edge).into_iter();
         let ticks = ticks.map(|at| Tick { at, x: self.x_of(at) });
-        // What would be cut off at the edge is not written.
+        // Skip labels that would be clipped.
         let ticks = ticks.filter(|tick| tick.x >= TICK_ROOM / 3 && has_room(tick.x, TICK_ROOM));
         (gaps, ticks.collect())
     }
 
-    /// Round times in sight that lie in no fold, so far apart that each can be written.
+    /// Returns round times outside the folds, spaced so their labels fit.
     fn round_times(&self, folds: &[Fold], edge: SimTime) -> Vec<SimTime> {
         let width = u64::from(self.width.max(1).unsigned_abs());
         let step =
@@ -120,7 +119,7 @@ impl Sight<'_> {
         between.collect()
     }
 
-    /// Where everything is folded, the times at places that are evenly apart.
+    /// Returns evenly spaced ticks, for ranges with too many folds.
     fn even_ticks(&self) -> Vec<Tick> {
         let places =
             (TICK_ROOM..self.width - TICK_ROOM / 2).step_by(2 * TICK_ROOM.unsigned_abs() as usize);
@@ -129,7 +128,7 @@ impl Sight<'_> {
         ticks
     }
 
-    /// Bars of what is counted from the beginning of the run to a time, and the highest count.
+    /// Returns (x, count) for each non-empty bucket. `before` gives the cumulative count at a time.
     pub fn counts(&self, width: i32, before: impl Fn(SimTime) -> usize) -> Vec<(i32, usize)> {
         let width = width.max(BAR_WIDTH);
         let places = (0..self.width).step_by(width.unsigned_abs() as usize);
@@ -144,7 +143,7 @@ impl Sight<'_> {
     }
 }
 
-/// Bars as high as their counts, beside the highest there is.
+/// Converts counts to bars on a log scale, relative to `highest`.
 pub fn bars(counts: &[(i32, usize)], highest: usize) -> Vec<Bar> {
     let doublings = |count: usize| 1 + i32::try_from(count.max(1).ilog2()).unwrap_or(0);
     let highest = doublings(highest);
@@ -154,7 +153,7 @@ pub fn bars(counts: &[(i32, usize)], highest: usize) -> Vec<Bar> {
         .collect()
 }
 
-/// The shortest round time of at least so many microseconds.
+/// Rounds a duration in microseconds up to 1, 2 or 5 times a power of ten, and to at least 1 ms.
 fn round_step(least: u64) -> u64 {
     let mut power = 1_000;
     loop {

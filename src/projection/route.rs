@@ -1,53 +1,54 @@
-//! Straight ways from card to card, of messages and links, and where on them a label covers nothing.
+//! Straight routes between cards for messages and links, and collision checks for their labels.
 
 use super::layout::{Layout, PointF};
 use crate::dynamo::ids::Endpoint;
 use crate::scene::{Area, CardForm, Point};
 
-/// The two directions between two ends run beside each other.
+/// Sideways offset that separates the two directions.
 const ASIDE: f64 = 5.0;
-/// Air between a card and the end of a line.
-const AIR: f64 = 4.0;
-/// How far from its card a line begins that would else run behind another card.
+/// Gap between a card and the end of a route.
+const PADDING: f64 = 4.0;
+/// Distance from its card at which a detour starts.
 const PORT: f64 = 18.0;
-/// On a shorter way between two nodes, nobody would see a message move.
+/// Minimum length between nodes for a message's movement to be visible.
 const SHORTEST: f64 = 28.0;
 
-/// A straight line between two ends.
+/// A directed line segment.
 #[derive(Clone, Copy, Debug)]
-pub struct Way {
+pub struct Route {
     pub from: PointF,
     pub to: PointF,
 }
 
-impl Way {
-    /// Returns the way between the edges of two cards, a little to the right of the middle. Where it would run
-    /// behind a card or be too short to see, it goes from the sides or corners that face the ring.
+impl Route {
+    /// Returns the route between two cards, offset slightly to the right. If the direct line is hidden by a
+    /// card or too short, uses the sides or corners facing the ring.
     #[must_use]
     pub fn between(layout: &Layout, from: Endpoint, to: Endpoint) -> Self {
         let (a, b) = (area(layout, from), area(layout, to));
         if from == to || a == b {
-            // A node asks itself: the message stands beside it, towards the ring.
+            // A node's message to itself sits next to its card, facing the ring.
             let edge = PointF::from(a.edge_towards(layout.center.point()));
-            let place = edge.towards(layout.center, AIR / edge.distance(layout.center).max(AIR));
+            let place =
+                edge.towards(layout.center, PADDING / edge.distance(layout.center).max(PADDING));
             return Self { from: place, to: place };
         }
         let direct = Self::direct(a, b);
         if layout.form == CardForm::Dot {
-            return direct.aside(ASIDE, AIR);
+            return direct.aside(ASIDE, PADDING);
         }
         let is_between_nodes = matches!((from, to), (Endpoint::Node(_), Endpoint::Node(_)));
-        let flaws = |way: &Self| {
+        let flaws = |route: &Self| {
             let hiding =
-                layout.nodes.iter().filter(|card| way.part_within(card.grown(-10)).is_some());
-            (hiding.count(), is_between_nodes && way.length() < SHORTEST * layout.scale)
+                layout.nodes.iter().filter(|card| route.part_within(card.grown(-10)).is_some());
+            (hiding.count(), is_between_nodes && route.length() < SHORTEST * layout.scale)
         };
         let by_sides = Self { from: port(layout, from, a), to: port(layout, to, b) };
         let corner =
             |card: Area| card.grown(layout.units(PORT)).nearest(layout.center.point()).into();
         let by_corners = Self { from: corner(a), to: corner(b) };
-        let way = [direct, by_sides, by_corners].into_iter().min_by_key(flaws).unwrap_or(direct);
-        way.aside(ASIDE, AIR)
+        let route = [direct, by_sides, by_corners].into_iter().min_by_key(flaws).unwrap_or(direct);
+        route.aside(ASIDE, PADDING)
     }
 
     /// Returns the line between the edges of two boxes.
@@ -57,38 +58,41 @@ impl Way {
         Self { from: edges.0.into(), to: edges.1.into() }
     }
 
-    /// Returns the same line so far to the right, so that the one back has room, and so far from both ends.
+    /// Shifts the line to the right and trims both ends.
     #[must_use]
-    pub fn aside(self, right: f64, air: f64) -> Self {
-        let air = air.min(self.length() / 4.0);
-        Self { from: self.beside(self.from, air, right), to: self.beside(self.to, -air, right) }
+    pub fn aside(self, right: f64, padding: f64) -> Self {
+        let padding = padding.min(self.length() / 4.0);
+        Self {
+            from: self.beside(self.from, padding, right),
+            to: self.beside(self.to, -padding, right),
+        }
     }
 
     fn length(self) -> f64 {
         self.from.distance(self.to).max(1.0)
     }
 
-    /// Returns its direction, as a step of one pixel.
+    /// Returns the unit direction vector.
     #[must_use]
     pub fn direction(self) -> (f64, f64) {
         let length = self.length();
         ((self.to.x - self.from.x) / length, (self.to.y - self.from.y) / length)
     }
 
-    /// Returns the place that is so far onward from another, and so far to the right.
+    /// Offsets a point along the route and to its right.
     #[must_use]
     pub fn beside(self, place: PointF, onward: f64, right: f64) -> PointF {
         let (x, y) = self.direction();
         PointF { x: place.x + x * onward - y * right, y: place.y + y * onward + x * right }
     }
 
-    /// Returns the place at this part of the way.
+    /// Returns the point at a fraction of the route.
     #[must_use]
     pub fn at(self, part: f64) -> PointF {
         self.from.towards(self.to, part)
     }
 
-    /// Returns from which part to which part the way is inside a box.
+    /// Returns the fractions at which the route enters and leaves `area`.
     pub fn part_within(self, area: Area) -> Option<(f64, f64)> {
         let tenths = |length: i32| f64::from(length) / 10.0;
         let (mut first, mut last) = (0.0_f64, 1.0_f64);
@@ -109,8 +113,7 @@ impl Way {
         (first < last).then_some((first, last))
     }
 
-    /// Returns the longest part of the way on which a label of this size stays on the stage and covers none
-    /// of these boxes.
+    /// Returns the longest interval where a label of this size stays on the stage and avoids all obstacles.
     #[must_use]
     pub fn clear_part(
         self,
@@ -118,8 +121,7 @@ impl Way {
         stage: Area,
         obstacles: &[Area],
     ) -> Option<(f64, f64)> {
-        // A label covers a box where its middle is in the box grown by half of the label. Two tenths of a
-        // pixel make up for rounding.
+        // Grow each box by half the label, then test only the label's center. Add 0.2 px for rounding.
         let grown = |area: Area, sign: i32| {
             let (across, down) = (width / 2 + 2, height / 2 + 2);
             Area {
@@ -145,7 +147,7 @@ impl Way {
     }
 }
 
-/// The box of an end of a message.
+/// Returns the bounds of an endpoint's card.
 #[must_use]
 pub fn area(layout: &Layout, end: Endpoint) -> Area {
     let area = match end {
@@ -155,8 +157,8 @@ pub fn area(layout: &Layout, end: Endpoint) -> Area {
     area.copied().unwrap_or_else(|| Area::around(layout.center.point(), 0, 0))
 }
 
-/// Where lines past the ring leave a card: before the middle of the side that faces the ring. A client's
-/// go straight towards the ring.
+/// Returns the start of a detour, just outside the side that faces the ring. For a client, it's on the card's
+/// edge.
 fn port(layout: &Layout, end: Endpoint, area: Area) -> PointF {
     let (center, middle) = (layout.center.point(), area.middle());
     if matches!(end, Endpoint::Client(_)) {
@@ -177,15 +179,16 @@ fn port(layout: &Layout, end: Endpoint, area: Area) -> PointF {
 mod tests {
     use super::*;
 
-    const WAY: Way = Way { from: PointF { x: 0.0, y: 50.0 }, to: PointF { x: 100.0, y: 50.0 } };
+    const ROUTE: Route =
+        Route { from: PointF { x: 0.0, y: 50.0 }, to: PointF { x: 100.0, y: 50.0 } };
     const STAGE: Area = Area { left: -1_000, top: 0, width: 3_000, height: 1_000 };
 
     #[test]
     fn a_label_is_shown_where_it_covers_nothing() {
-        let clear = |obstacles: &[Area]| WAY.clear_part((100, 100), STAGE, obstacles);
+        let clear = |obstacles: &[Area]| ROUTE.clear_part((100, 100), STAGE, obstacles);
         assert_eq!(clear(&[]), Some((0.0, 1.0)));
         let near_begin = Area { left: 100, top: 500, width: 100, height: 100 };
-        let (first, last) = clear(&[near_begin]).expect("room behind it");
+        let (first, last) = clear(&[near_begin]).expect("there is room past the obstacle");
         assert!((first - 0.252).abs() < 1e-6 && last == 1.0, "{first}");
         assert_eq!(clear(&[Area { left: 0, top: 400, width: 1_000, height: 100 }]), None);
         assert_eq!(
