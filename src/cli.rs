@@ -1,6 +1,5 @@
-//! The program for a terminal: runs scenario files, checks them, and makes links of them, for people
-//! who do not write Rust. Exits with 0 where all is well, 1 where an expectation or a strict check
-//! fails, and 2 where something cannot be read, run or written.
+//! The command-line program: runs scenario files, checks them and turns them into links. Exits with 0 on
+//! success, 1 if an expectation or a strict check fails, and 2 if something can't be read, run or written.
 
 mod check;
 mod link;
@@ -17,7 +16,6 @@ use std::error::Error;
 use std::io::{ErrorKind, Write, stderr, stdout};
 use std::process::ExitCode;
 
-/// What the command line asks for.
 #[derive(Debug, Parser)]
 #[command(name = "quorumscope", version, about = program::ABOUT, after_help = program::AFTER_HELP)]
 struct Arguments {
@@ -60,18 +58,18 @@ enum CliCommand {
     Schema,
 }
 
-/// What a command has to say, and how it ends.
+/// A command's stdout, stderr and exit code.
 #[derive(Debug, Default)]
 struct CommandOutput {
     output: String,
-    complaints: String,
+    diagnostics: String,
     code: u8,
 }
 
-/// What is wrong: something cannot be read, run or written.
+/// The exit code if something can't be read, run or written.
 const FAULT: u8 = 2;
 
-/// The program.
+/// Parses the arguments and runs the command.
 #[must_use]
 pub fn main() -> ExitCode {
     let answer = match Arguments::parse().command {
@@ -83,13 +81,13 @@ pub fn main() -> ExitCode {
             ..CommandOutput::default()
         },
     };
-    answer.give()
+    answer.print()
 }
 
-/// The JSON form of a run alone.
+/// Runs a file and prints its report, like `run --json`.
 #[must_use]
 pub fn replay(file: &str) -> ExitCode {
-    run::run(file, true, None).give()
+    run::run(file, true, None).print()
 }
 
 impl CommandOutput {
@@ -102,11 +100,12 @@ impl CommandOutput {
     }
 
     fn unwritten(self, error: &dyn Error) -> Self {
-        let complaints = format!("{}{}\n", self.complaints, program::unwritten(&error.to_string()));
-        Self { output: String::new(), complaints, code: FAULT }
+        let diagnostics =
+            format!("{}{}\n", self.diagnostics, program::unwritten(&error.to_string()));
+        Self { output: String::new(), diagnostics, code: FAULT }
     }
 
-    fn give(mut self) -> ExitCode {
+    fn print(mut self) -> ExitCode {
         // A closed pipe is fine: `head` closes it once it has its lines.
         if let Err(error) =
             stdout().write_all(self.output.as_bytes()).and_then(|()| stdout().flush())
@@ -115,13 +114,13 @@ impl CommandOutput {
             self = self.unwritten(&error);
         }
         // If this fails too, only the exit code is left to report with.
-        let _ = stderr().write_all(self.complaints.as_bytes());
+        let _ = stderr().write_all(self.diagnostics.as_bytes());
         ExitCode::from(self.code)
     }
 }
 
-impl From<source::Refusal> for CommandOutput {
-    fn from(refusal: source::Refusal) -> Self {
-        Self { output: String::new(), complaints: refusal.to_string(), code: FAULT }
+impl From<source::LoadError> for CommandOutput {
+    fn from(refusal: source::LoadError) -> Self {
+        Self { output: String::new(), diagnostics: refusal.to_string(), code: FAULT }
     }
 }

@@ -1,30 +1,26 @@
-//! Lessons: scenarios with a story, which asks before it shows. This layer reads them, computes the
-//! right answers, judges puzzles, and plays their steps. It draws nothing.
+//! Lessons: narrated scenarios that ask for a prediction before showing the result. This layer reads lessons,
+//! plays their steps, computes the right answers and judges puzzles. It draws nothing.
 //!
-//! Whoever shows a lesson keeps the run ([`Stand::history`]), the time in it, and a list of
-//! [operations](Stand::operations): what the names of the file (`p1`, `g1`) mean in that run. All three
-//! come from [`Lesson::begin`], which is what a link to a step opens, and together they make a
-//! [`Moment`](crate::scenario::Moment), of which everything else is asked:
+//! The caller owns a [`LessonRun`]: the history, the current time, and the operations behind the file's ids
+//! (`p1`, `g1`). [`Lesson::begin`] creates one for any step. Most queries take its
+//! [`Moment`](crate::scenario::Moment).
 //!
-//! - A question has its options before it is answered ([`Lesson::predict`]): the right one is what will
-//!   come of its steps in just this run, in a copy of which they are taken. Then the steps are taken in
-//!   the run that is shown, and [`Question::outcome`] says what that shows.
-//! - Steps are taken by a [`Performance`](crate::scenario::Performance), from [`Lesson::perform`], at the
-//!   pace of whoever shows it: `next_at` says when there is something to see, `go_on` lets everything
-//!   happen up to a time, and once `is_over` the lesson's clock is `now` and the list of operations is
-//!   `operations`. Tests let it go on to the end of time, and see the same run. A page that leaves the live
-//!   edge drops it, and begins the step again.
-//! - A task is done once [`Lesson::is_done`]; its `show` is what "show me" performs.
-//! - A puzzle has a run of its own ([`Lesson::board`]). [`Puzzle::judge`] is due once nothing is under way;
-//!   moves are the commands ([`History::done`](crate::sim::history::History::done)) that the board did not have yet.
-//! - Texts are filled from the run: [`Text::fill`].
+//! - [`Lesson::predict`] computes a question's options by playing its steps in a copy of the run. After the
+//!   steps play in the real run, [`Question::outcome`] returns the actual result.
+//! - [`Lesson::perform`] returns a [`Performance`](crate::scenario::Performance), which plays steps at the
+//!   caller's pace. Call `next_at` and `go_on` until `is_over`, then read back `now` and `operations`. Pace
+//!   doesn't affect the run. After leaving the live edge, drop it and restart the step.
+//! - [`Lesson::is_done`] checks a task. "Show me" plays the task's `show` script.
+//! - [`Lesson::board`] starts a separate run for a puzzle. Call [`Puzzle::judge`] when the cluster is idle.
+//!   Each later command in [`History::done`](crate::sim::history::History::done) is one move.
+//! - [`Text::fill`] fills placeholders from the run.
 
 mod answer;
 mod check;
 mod compile;
 mod predict;
 mod puzzle;
-mod stand;
+mod run;
 mod text;
 mod why;
 
@@ -34,7 +30,9 @@ pub use compile::parse;
 pub use predict::{Choice, Prediction};
 pub(crate) use puzzle::move_of;
 pub use puzzle::{Judgment, Missing};
-pub use stand::Stand;
+pub use run::LessonRun;
+/// The released name of [`LessonRun`].
+pub use run::LessonRun as Stand;
 pub use text::Text;
 
 use crate::dynamo::ids::{ClientId, NodeId};
@@ -42,13 +40,13 @@ use crate::scenario::format::MoveWord;
 use crate::scenario::{self, Claims, OpIndex, Scenario, Script};
 use answer::Measure;
 
-/// Whether a text is meant to be a lesson: an object with such a field.
+/// Returns true if the file has a `lesson` field.
 #[must_use]
 pub fn is_meant(text: &str) -> bool {
     scenario::has_field(text, "lesson")
 }
 
-/// A lesson that was checked.
+/// A validated lesson.
 #[derive(Debug)]
 pub struct Lesson {
     scenario: Scenario,
@@ -57,53 +55,49 @@ pub struct Lesson {
     needs: Vec<String>,
     steps: Vec<Step>,
     puzzle: Option<Puzzle>,
-    /// Whether the seed is another than that of the file: what is fixed to that says nothing then.
+    /// Whether the seed was overridden. If so, checks ignore the parts marked `fixed_seed`.
     is_reseeded: bool,
 }
 
-/// A step of a lesson.
 #[derive(Clone, Debug)]
 pub struct Step {
-    /// What is told.
+    /// The narration.
     pub say: Option<Text>,
-    /// What is lit.
+    /// The things to highlight.
     pub look: Vec<Look>,
-    /// What the speaker has before them.
+    /// Speaker notes.
     pub note: Option<Text>,
-    /// What is done at once when it begins.
+    /// Steps that run instantly when this step opens.
     pub setup: Option<Script>,
-    /// What it is about.
     pub act: Act,
-    /// What is told once it has happened.
+    /// The text shown when the step has finished.
     pub after: Option<Text>,
-    /// Why it holds of the seed of the file alone, where it does.
+    /// The reason, if this step only works with the file's seed.
     pub fixed_seed: Option<String>,
 }
 
-/// What a step is about.
+/// What a lesson step does.
 #[derive(Clone, Debug)]
 pub enum Act {
-    /// Nothing happens.
+    /// Only shows the narration.
     Tell,
-    /// This happens.
+    /// Plays a script.
     Do(Script),
-    /// Something is asked before it happens.
+    /// Asks for a prediction, then plays a script.
     Ask(Question),
-    /// The learner acts.
+    /// Gives the learner a task.
     You(Task),
 }
 
-/// Something that is asked before it is shown.
+/// A question that asks the learner to predict a result.
 #[derive(Clone, Debug)]
 pub struct Question {
-    /// The question.
     pub text: Text,
-    /// What happens once it is answered.
+    /// The steps that play after the learner answers.
     pub script: Script,
-    /// What is predicted.
     measure: Measure,
     others: Vec<Other>,
-    /// The step in which it stands.
+    /// The index of the lesson step.
     number: u16,
 }
 
@@ -117,115 +111,105 @@ struct Other {
 /// Where a wrong answer comes from.
 #[derive(Clone, Debug)]
 enum OtherSource {
-    /// It would be right after these steps.
+    /// Computed by running these steps first.
     Changed(Script),
-    /// The author gives it.
+    /// Written in the file.
     Given(Answer),
 }
 
-/// Something that the learner is to do.
+/// A task for the learner.
 #[derive(Clone, Debug)]
 pub struct Task {
-    /// What.
     pub text: Text,
-    /// What helps where the learner does not get on.
+    /// A hint for a learner who is stuck.
     pub hint: Option<Text>,
-    /// How it is done.
+    /// The steps that "show me" plays.
     pub show: Script,
     until: Claims,
 }
 
-/// What is to be found out at the end: a fresh run, a goal, and so many moves.
+/// A goal to reach in a fresh run with limited moves.
 #[derive(Clone, Debug)]
 pub struct Puzzle {
-    /// What is to be brought about.
     pub goal: Text,
-    /// How many moves there are at most. A move is a command; time is none.
+    /// The move limit. Each command is a move, and waiting is free.
     pub moves: u16,
-    /// What may be done.
+    /// The allowed kinds of move.
     pub allow: Vec<MoveWord>,
-    /// What helps, one after the other.
+    /// Hints, revealed one at a time.
     pub hints: Vec<Text>,
-    /// One way to do it.
     pub solution: Script,
-    /// Why it holds of the seed of the file alone, where it does.
+    /// The reason, if the puzzle only works with the file's seed.
     pub fixed_seed: Option<String>,
     board: Script,
     expect: Claims,
-    /// What each of these is about.
+    /// A short label for each expectation.
     names: Vec<String>,
-    /// What a learner is told of each while it does not hold; empty where the checkers say it.
+    /// The author's feedback for each expectation. If empty, the checkers' messages are used.
     not_yet: Vec<Text>,
     near_misses: Vec<Script>,
 }
 
-/// Something that is lit.
+/// Something that a step highlights.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Look {
-    /// A node.
     Node(NodeId),
-    /// A client.
     Client(ClientId),
     /// The key on the ring.
     Key,
-    /// The card of N, R and W.
+    /// The N, R and W card.
     Quorum,
-    /// The request that is inspected.
+    /// The inspected request.
     Request,
     /// The versions of the key.
     Versions,
-    /// Who holds it.
+    /// The key's replicas.
     Replicas,
-    /// The diagram of time.
+    /// The space-time diagram.
     Diagram,
-    /// The messages of an operation, by its place in [`Stand::operations`].
+    /// An operation's messages. The index refers to [`LessonRun::operations`].
     Messages(OpIndex),
 }
 
 impl Lesson {
-    /// What it is called.
     #[must_use]
     pub fn title(&self) -> &str {
         self.scenario.title()
     }
 
-    /// What it answers.
     #[must_use]
     pub fn question(&self) -> &str {
         &self.question
     }
 
-    /// How long it takes.
     #[must_use]
     pub fn minutes(&self) -> u8 {
         self.minutes
     }
 
-    /// The lessons that come before it, by the names of their files.
+    /// Returns the names of the prerequisite lessons.
     #[must_use]
     pub fn needs(&self) -> &[String] {
         &self.needs
     }
 
-    /// Its cluster, its clients, and what has happened before the first step.
+    /// Returns the scenario that runs before the first step.
     #[must_use]
     pub fn scenario(&self) -> &Scenario {
         &self.scenario
     }
 
-    /// Its steps.
     #[must_use]
     pub fn steps(&self) -> &[Step] {
         &self.steps
     }
 
-    /// The puzzle at its end.
     #[must_use]
     pub fn puzzle(&self) -> Option<&Puzzle> {
         self.puzzle.as_ref()
     }
 
-    /// The same lesson under another seed of chance.
+    /// Replaces the random seed.
     #[must_use]
     pub fn with_seed(self, seed: u64) -> Self {
         Self { scenario: self.scenario.with_seed(seed), is_reseeded: true, ..self }
@@ -233,7 +217,7 @@ impl Lesson {
 }
 
 impl Step {
-    /// What happens in it, where something does by itself.
+    /// Returns the script that this step plays automatically, if any.
     #[must_use]
     pub fn script(&self) -> Option<&Script> {
         match &self.act {

@@ -1,13 +1,18 @@
-//! Links: what stands behind the `#` of the page's address. The page and the program read and write
-//! them here, so that each opens what the other prints.
+//! Reads and writes URL fragments (the part after `#`) for both the page and the CLI. All text here is
+//! already percent-decoded.
 //!
-//! Parts are joined by `&`. One says what is opened: `run=` with a scenario, which is the last part;
-//! `z=` with the same packed (deflate, in base64url), where that is shorter; `example=` with a name;
-//! `lesson=` with a name, and `step=` where it is not the first; `receipt=` with the code of one; or
-//! `lessons`, the list of them. `workbench` opens the workbench as it was left.
-//! Beside it stand `at=` (microseconds), `theme=`, `present=1` (for a
-//! projector) and `fp=` (the fingerprint of the run). A text here is what a browser shows after
-//! percent-decoding.
+//! Parts are joined by `&`. One of them selects what to open:
+//!
+//! - `run=`: a scenario as text. It must be the last part.
+//! - `z=`: a compressed scenario (deflate, then base64url).
+//! - `example=`: a built-in example.
+//! - `lesson=`: a built-in lesson, with an optional `step=`.
+//! - `receipt=`: a lesson receipt.
+//! - `lessons`: the list of lessons.
+//! - `workbench`: the workbench as it was left.
+//!
+//! The options are `at=` (microseconds), `theme=`, `present=1` (for a projector) and `fp=` (the run's
+//! fingerprint).
 
 use crate::limits::SCENARIO_BYTES_MAX;
 use crate::time::SimTime;
@@ -18,13 +23,13 @@ use miniz_oxide::deflate::compress_to_vec;
 use miniz_oxide::inflate::{TINFLStatus, decompress_to_vec_with_limit};
 use std::fmt;
 
-/// Characters of a link up to which its run is left readable.
+/// Links up to this many characters aren't compressed.
 const READABLE_MAX: usize = 1_500;
-/// Characters of a packed run: what cannot be packed grows by a third in base64, and a little more.
+/// The maximum length of a compressed run. Incompressible data grows by just over a third in base64.
 const PACKED_MAX: usize = 2 * SCENARIO_BYTES_MAX as usize;
-/// How hard packing tries, of 10.
+/// The compression level, out of 10.
 const EFFORT: u8 = 9;
-/// Parts that say nothing which are named at most, and letters of each.
+/// How many ignored parts are reported, and how many characters of each.
 const LEFT_OUT_MAX: usize = 8;
 const LETTERS_MAX: usize = 60;
 
@@ -36,63 +41,58 @@ const BASE64: GeneralPurpose = GeneralPurpose::new(
         .with_decode_padding_mode(DecodePaddingMode::Indifferent),
 );
 
-/// What a link says.
+/// A parsed link.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct PageLink {
-    /// What is to be opened.
     pub opens: Opens,
-    /// The step of a lesson that the link itself holds, from 1.
+    /// The 1-based step of a lesson embedded in the link.
     pub step: Option<u32>,
-    /// The moment at which it stands.
+    /// The time at which to open the run.
     pub at: Option<SimTime>,
-    /// How the page looks.
     pub theme: Option<Theme>,
-    /// Whether it is shown to a room.
+    /// Whether to open in presentation mode.
     pub presents: bool,
-    /// The fingerprint of the run for whoever made the link.
+    /// The run's fingerprint when the link was created.
     pub fingerprint: Option<u64>,
-    /// The parts that say nothing.
+    /// The parts ignored as unknown, invalid or repeated.
     pub left_out: Vec<String>,
 }
 
 /// What a link opens.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Opens {
-    /// The scenario of this text.
+    /// A scenario, as text.
     Run(String),
-    /// The example of this name.
+    /// A built-in example, by name.
     Example(String),
     /// The list of lessons.
     Lessons,
     /// A lesson at one of its steps.
     Lesson {
-        /// Its name.
         name: String,
-        /// The step, from 1.
+        /// 1-based.
         step: u32,
     },
-    /// What a learner has answered and done in a lesson.
+    /// An encoded record of a learner's answers and actions.
     Receipt(String),
-    /// Nothing new: the workbench, as it was left.
+    /// The workbench as it was left.
     Nothing,
 }
 
-/// How the page looks.
+/// The page's color scheme.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Theme {
-    /// As the reader's system does.
+    /// Follows the system setting.
     System,
-    /// Dark on light.
     Light,
-    /// Light on dark.
     Dark,
 }
 
 impl Theme {
-    /// Every theme, in the order in which they are offered.
+    /// All themes, in menu order.
     pub const ALL: [Self; 3] = [Self::System, Self::Light, Self::Dark];
 
-    /// The name by which it is stored, styled and linked to.
+    /// Returns the name used in storage, CSS and links.
     #[must_use]
     pub fn name(self) -> &'static str {
         match self {
@@ -103,14 +103,14 @@ impl Theme {
     }
 }
 
-/// Why a link opens nothing.
+/// Why a link can't be opened.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum LinkFault {
-    /// It names no run.
+    /// The link has nothing to open.
     NoRun,
-    /// Its packed run cannot be unpacked.
+    /// The compressed run can't be decoded.
     Damaged,
-    /// Its packed run is larger than a scenario may be.
+    /// The compressed run exceeds the scenario size limit.
     TooLarge,
 }
 
@@ -119,20 +119,19 @@ impl fmt::Display for LinkFault {
         match self {
             Self::NoRun => formatter
                 .write_str("this link has no run; copy the whole link again, or open a file"),
-            Self::Damaged => formatter.write_str(
-                "z: the packed run is damaged; the link was cut off or changed on its way, so copy \
-                 it again, to its end",
-            ),
+            Self::Damaged => {
+                formatter.write_str("z: the link is damaged or cut off; copy the whole link again")
+            }
             Self::TooLarge => write!(
                 formatter,
-                "z: the packed run is longer than {SCENARIO_BYTES_MAX} bytes, as no scenario may be"
+                "z: the run in this link exceeds the limit of {SCENARIO_BYTES_MAX} bytes"
             ),
         }
     }
 }
 
 impl PageLink {
-    /// A link that says nothing but what it opens.
+    /// Creates a link without options.
     #[must_use]
     pub const fn to(opens: Opens) -> Self {
         Self {
@@ -147,10 +146,10 @@ impl PageLink {
     }
 }
 
-/// Reads what stands behind the `#`, or the text of a scenario alone.
+/// Parses a URL fragment or a bare scenario.
 ///
 /// # Errors
-/// Where it opens nothing.
+/// If it has nothing to open, or its compressed run is damaged or too large.
 pub fn read(text: &str) -> Result<PageLink, LinkFault> {
     let text = text.trim().trim_start_matches('#');
     let mut reader = PartReader::default();
@@ -159,7 +158,7 @@ pub fn read(text: &str) -> Result<PageLink, LinkFault> {
     } else {
         let mut rest = Some(text);
         while let Some(text) = rest {
-            // A scenario holds what would separate parts.
+            // A scenario may contain `&`, so `run=` takes the rest of the text.
             let cut = if text.starts_with("run=") { None } else { text.split_once('&') };
             let (part, further) = cut.map_or((text, None), |(part, rest)| (part, Some(rest)));
             reader.take(part)?;
@@ -203,7 +202,7 @@ pub fn to_lesson(name: &str, step: u32) -> String {
     }
 }
 
-/// Writes the link that opens a step of the lesson of this text, which no list has.
+/// Writes a link that embeds a custom lesson and opens it at `step`.
 #[must_use]
 pub fn to_own_lesson(text: &str, step: u32) -> String {
     let link = if step > 1 { format!("step={step}&") } else { String::new() };
@@ -211,7 +210,7 @@ pub fn to_own_lesson(text: &str, step: u32) -> String {
     shorter(link, text, readable)
 }
 
-/// Writes the link that opens a run, packed where the link is long and becomes shorter by it.
+/// Writes a link to a run. Compresses a long run if that shortens the link.
 #[must_use]
 pub fn write(run: &str, at: Option<SimTime>, fingerprint: Option<u64>) -> String {
     let mut link = String::new();
@@ -225,8 +224,7 @@ pub fn write(run: &str, at: Option<SimTime>, fingerprint: Option<u64>) -> String
     if encoded_length(&readable) > READABLE_MAX { shorter(link, run, readable) } else { readable }
 }
 
-/// Writes the link that opens a run at a moment in as few letters as can be, for a code that is read
-/// off a wall.
+/// Writes the shortest link to a run at time `at`, for a QR code.
 #[must_use]
 pub fn write_shortest(run: &str, at: SimTime) -> String {
     let link = format!("at={}&", at.as_us());
@@ -234,36 +232,35 @@ pub fn write_shortest(run: &str, at: SimTime) -> String {
     shorter(link, run, readable)
 }
 
-/// Of a link whose run is readable and the same with it packed the one that an address has to write
-/// fewer letters for.
+/// Returns the readable or the compressed link, whichever is shorter after percent-encoding.
 fn shorter(link: String, run: &str, readable: String) -> String {
     let packed = format!("{link}z={}", pack(run));
     if packed.len() < encoded_length(&readable) { packed } else { readable }
 }
 
-/// Writes the link that opens a receipt of this text.
+/// Writes a link to a receipt.
 #[must_use]
 pub fn to_receipt(text: &str) -> String {
     format!("receipt={}", pack(text))
 }
 
-/// The characters of a text in an address.
+/// Returns the length of `text` after percent-encoding.
 fn encoded_length(text: &str) -> usize {
     let is_plain =
         |byte: u8| byte.is_ascii_alphanumeric() || b"-_.!~*'();/?:@&=+$,#".contains(&byte);
     text.bytes().map(|byte| if is_plain(byte) { 1 } else { 3 }).sum()
 }
 
-/// Packs a text into letters that an address may hold.
+/// Compresses text and encodes it as base64url.
 #[must_use]
 pub fn pack(run: &str) -> String {
     BASE64.encode(compress_to_vec(run.as_bytes(), EFFORT))
 }
 
-/// Unpacks into no more memory than a scenario may take, whatever was packed.
+/// Reverses [`pack`], stopping at the scenario size limit.
 ///
 /// # Errors
-/// Where that would be more, or the text is damaged.
+/// If the data is damaged or exceeds the limit.
 pub fn unpack(packed: &str) -> Result<String, LinkFault> {
     if packed.len() > PACKED_MAX {
         return Err(LinkFault::TooLarge);
@@ -281,7 +278,7 @@ pub fn unpack(packed: &str) -> Result<String, LinkFault> {
 #[derive(Default)]
 struct PartReader {
     opens: Option<Opens>,
-    /// As it was written, until all is read.
+    /// Left unparsed until we know what the link opens.
     step: Option<String>,
     at: Option<SimTime>,
     theme: Option<Theme>,
@@ -292,7 +289,7 @@ struct PartReader {
 }
 
 impl PartReader {
-    /// Of two parts of one name the first counts, and one opens something.
+    /// Reads one part. The first valid value of each option wins, as does the first thing to open.
     fn take(&mut self, part: &str) -> Result<(), LinkFault> {
         let (name, value) = part.split_once('=').unwrap_or((part, ""));
         let is_taken = match name {
@@ -336,8 +333,7 @@ impl PartReader {
         Ok(())
     }
 
-    /// A step is one of a lesson, wherever in the link it stands. Given is that of a lesson which the link
-    /// itself holds.
+    /// Applies `step=` to a built-in lesson, or returns it for an embedded one.
     fn take_step(&mut self) -> Option<u32> {
         let written = self.step.take()?;
         match (&mut self.opens, written.parse()) {
@@ -362,7 +358,7 @@ impl PartReader {
     }
 }
 
-/// Takes a value that is good and the first of its name.
+/// Stores `value` if it's present and the slot is empty. Returns true if it was stored.
 fn set<T>(into: &mut Option<T>, value: Option<T>) -> bool {
     let is_taken = into.is_none() && value.is_some();
     if is_taken {
@@ -378,7 +374,7 @@ mod tests {
     fn run_of(text: &str) -> Result<String, LinkFault> {
         read(text).map(|link| match link.opens {
             Opens::Run(run) => run,
-            other => panic!("{other:?} is no run"),
+            other => panic!("expected a run, found {other:?}"),
         })
     }
 
@@ -393,8 +389,8 @@ mod tests {
     }
 
     #[test]
-    fn what_packing_would_lengthen_stays_readable() {
-        // Letters that no packing shortens by more than base64 lengthens them.
+    fn incompressible_runs_stay_readable() {
+        // Random characters, so base64 adds more than compression saves.
         let mut state = 1_u64;
         let letters = (0..3_000).map(|_| {
             state = state.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1);
@@ -408,7 +404,7 @@ mod tests {
     }
 
     #[test]
-    fn each_part_says_its_own_and_what_says_nothing_is_named() {
+    fn parses_options_and_reports_ignored_parts() {
         let link =
             read("#theme=dark&at=5&fp=ff&at=6&speed=9&&example=x&z=AA&run={}").expect("a link");
         assert_eq!(link.opens, Opens::Example("x".to_owned()));
@@ -454,7 +450,7 @@ mod tests {
     }
 
     #[test]
-    fn a_bomb_is_no_more_than_a_scenario_may_be() {
+    fn rejects_decompression_bombs() {
         let most = SCENARIO_BYTES_MAX as usize;
         let bomb = BASE64.encode(compress_to_vec(&vec![b' '; 200 * most], 9));
         assert!(bomb.len() < most);

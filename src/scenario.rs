@@ -1,12 +1,12 @@
-//! Scenarios: a cluster, a network, clients and a script, as one JSON file that a teacher writes,
-//! a test runs and a link carries. Reading one either gives a run or problems that name their
-//! place; nothing runs before everything was checked.
+//! Scenarios: a cluster, a network, clients and a script in one JSON file. Teachers write them, tests run
+//! them and links carry them. A file is fully validated before anything runs, and every problem has a
+//! location.
 //!
-//! `document` decodes the bytes of a file and turns what people type into JSON. `read` reads that part by part
-//! into the types of [`format`], and `words` knows other spellings. `compile` turns names into numbers. What comes out is played (`play`) and told
-//! (`report`), or written again from the commands of a run (`save`).
+//! `document` decodes the bytes and turns loosely typed text into JSON. `read` deserializes each part into
+//! the types in [`format`], with `words` accepting other spellings. `compile` resolves names to ids. `play`
+//! runs the result, `report` summarizes the run, and `save` turns its commands back into a file.
 
-mod anew;
+mod blank;
 mod compile;
 mod compiled;
 mod document;
@@ -27,7 +27,9 @@ mod wording;
 mod words;
 mod written;
 
-pub use anew::{Changes, anew};
+/// The released name of [`blank_from`].
+pub use blank::blank_from as anew;
+pub use blank::{Changes, blank_from};
 pub use compile::{Scope, letter_name};
 pub use compiled::{Claims, Scenario, Script};
 pub use document::{decode, text_of};
@@ -69,8 +71,8 @@ pub fn parse(text: &str) -> Result<Scenario, Problem> {
     }
 }
 
-/// All that is wrong with a text: of what is no JSON the first fault, else one fault of form for
-/// each part of the file, and then every name and number that does not fit.
+/// Returns the problems in a file. Invalid JSON yields only the first syntax error. Otherwise the list has
+/// the first structural error in each part, followed by every invalid name and number.
 #[must_use]
 pub fn check(text: &str) -> Vec<Problem> {
     match read_and_compile(text, |_, _| ()) {
@@ -79,17 +81,16 @@ pub fn check(text: &str) -> Vec<Problem> {
     }
 }
 
-/// Reads a file with what is told beside its script: `tell` makes a lesson of that, in the scope in
-/// which the script ends, and notes there what is wrong with it. Neither is of use where one of the
-/// problems is an error.
+/// Reads a file and calls `compile_lesson` on its lesson, with the scope at the end of the script. Don't use
+/// the scenario or the lesson if any problem is an error.
 ///
 /// # Errors
-/// Where the text is no JSON.
+/// If the text can't be read as JSON.
 pub fn read_lesson<T>(
     text: &str,
-    tell: impl FnOnce(&mut Scope<'_>, LessonParts<'_>) -> T,
+    compile_lesson: impl FnOnce(&mut Scope<'_>, LessonParts<'_>) -> T,
 ) -> Result<(Scenario, Option<T>, Vec<Problem>), Problem> {
-    read_and_compile(text, tell)
+    read_and_compile(text, compile_lesson)
 }
 
 /// Returns a file as valid JSON in the schema's spelling, for links and saved lessons. A file that is valid
@@ -128,7 +129,7 @@ pub fn read_value<T: DeserializeOwned>(value: &serde_json::Value, field: &str) -
     T::deserialize(WrittenValue { text: &text, place, is_strict: false }).ok()
 }
 
-/// Something wrong that the file alone does not show, with the place in its text.
+/// Creates a problem and looks up its line and column in `text`.
 #[must_use]
 pub fn problem_at(
     text: &str,
@@ -143,7 +144,7 @@ pub fn problem_at(
     }
 }
 
-/// The line and the column at which a step of the script stands in its text, both from 1.
+/// Returns the 1-based line and column of a script step.
 #[must_use]
 pub fn step_position(text: &str, step: usize) -> Option<(usize, usize)> {
     let path = Place::Root.field("script").item(step).path();
@@ -154,13 +155,13 @@ pub fn step_position(text: &str, step: usize) -> Option<(usize, usize)> {
 
 fn read_and_compile<T>(
     text: &str,
-    tell: impl FnOnce(&mut Scope<'_>, LessonParts<'_>) -> T,
+    compile_lesson: impl FnOnce(&mut Scope<'_>, LessonParts<'_>) -> T,
 ) -> Result<(Scenario, Option<T>, Vec<Problem>), Problem> {
     let text = WrittenText::read(text)?;
     let document = text.document();
     let mut problems = Problems::default();
     let parts = read::read(document, &mut problems);
-    let (scenario, lesson) = compile::compile(parts, &mut problems, tell);
+    let (scenario, lesson) = compile::compile(parts, &mut problems, compile_lesson);
     let problems = problems.into_vec().into_iter();
     Ok((scenario, lesson, problems.map(|problem| document.locate(problem)).collect()))
 }

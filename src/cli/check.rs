@@ -1,4 +1,4 @@
-//! `quorumscope check`: every fault of files and links. Lessons are played for it, scripts are not.
+//! `quorumscope check`: reports every problem in files and links. It plays lessons but not plain scenarios.
 
 use super::source::{Source, Why};
 use super::{CommandOutput, FAULT};
@@ -6,20 +6,19 @@ use crate::scenario::{Problem, ProblemKind};
 use crate::text::program;
 use serde::Serialize;
 
-/// All that was found in a file.
+/// The problems in one file.
 #[derive(Serialize)]
 struct FileReport {
     file: String,
     problems: Vec<FoundProblem>,
 }
 
-/// One thing that was found.
 #[derive(Serialize)]
 struct FoundProblem {
     is_error: bool,
     /// As in `script[3].put.client`; empty for the file as a whole.
     place: String,
-    /// Both from 1; 0 for the file as a whole.
+    /// Line and column are 1-based, or 0 if the problem concerns the whole file.
     line: usize,
     column: usize,
     sentence: String,
@@ -27,7 +26,6 @@ struct FoundProblem {
     shown: String,
 }
 
-/// Checks files and links.
 pub(super) fn check(
     files: &[String],
     json: bool,
@@ -44,14 +42,14 @@ pub(super) fn check(
     if json {
         return CommandOutput { code, ..CommandOutput::default() }.with_json(&checked);
     }
-    let (mut output, mut complaints) = (String::new(), String::new());
+    let (mut output, mut diagnostics) = (String::new(), String::new());
     for FileReport { file, problems } in &checked {
         if problems.is_empty() {
             output += &format!("{}\n", program::no_fault(file));
         }
-        complaints.extend(problems.iter().map(|found| format!("{file}: {}\n", found.told())));
+        diagnostics.extend(problems.iter().map(|found| format!("{file}: {}\n", found.message())));
     }
-    CommandOutput { output, complaints, code }
+    CommandOutput { output, diagnostics, code }
 }
 
 fn check_one(argument: &str, seed: Option<u64>) -> FileReport {
@@ -88,13 +86,13 @@ impl FoundProblem {
         }
     }
 
-    /// About the file as a whole.
+    /// Creates a problem without a location.
     fn whole(is_error: bool, sentence: String) -> Self {
         let shown = sentence.clone();
         Self { is_error, place: String::new(), line: 0, column: 0, sentence, shown }
     }
 
-    fn told(&self) -> String {
+    fn message(&self) -> String {
         if self.is_error { self.shown.clone() } else { program::warning(&self.shown) }
     }
 }

@@ -1,14 +1,14 @@
-//! `quorumscope link`: the link that opens a file in the page.
+//! `quorumscope link`: prints a link that opens a file in the browser.
 
 use super::CommandOutput;
-use super::source::{Refusal, Source};
+use super::source::{LoadError, Source};
 use crate::limits::RUN_BYTES_MAX;
 use crate::link;
 use crate::scenario;
 use crate::time::SimTime;
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
 
-/// All that a shell, a chat or a mail might take for the end of a link, or for its own.
+/// Characters that a shell, chat app or mail client might interpret or treat as the end of the link.
 const ENCODED: &AsciiSet = &NON_ALPHANUMERIC
     .remove(b'-')
     .remove(b'_')
@@ -20,15 +20,18 @@ const ENCODED: &AsciiSet = &NON_ALPHANUMERIC
     .remove(b'=')
     .remove(b'&');
 
-/// Makes a link of a file.
 pub(super) fn link(file: &str, at: Option<SimTime>, base: Option<&str>) -> CommandOutput {
     written(file, at, base).unwrap_or_else(CommandOutput::from)
 }
 
-fn written(file: &str, at: Option<SimTime>, base: Option<&str>) -> Result<CommandOutput, Refusal> {
+fn written(
+    file: &str,
+    at: Option<SimTime>,
+    base: Option<&str>,
+) -> Result<CommandOutput, LoadError> {
     let source = Source::read(file)?;
     let scenario = source.scenario()?;
-    // As far as the page plays it.
+    // Use the page's memory limit so that the fingerprints match.
     let history = scenario::play_within(&scenario, RUN_BYTES_MAX).history;
     let fingerprint = history.fingerprint();
     let json = scenario::as_json(&source.text).unwrap_or_else(|_| source.text.as_str().into());
@@ -44,7 +47,7 @@ fn written(file: &str, at: Option<SimTime>, base: Option<&str>) -> Result<Comman
     Ok(CommandOutput { output, ..CommandOutput::default() })
 }
 
-/// The same JSON without what stands between its parts for the eye.
+/// Removes whitespace outside of JSON strings.
 fn without_spaces(json: &str) -> String {
     let (mut is_text, mut is_escaped) = (false, false);
     let is_kept = |letter: &char| {
@@ -63,7 +66,7 @@ mod tests {
     use super::without_spaces;
 
     #[test]
-    fn spaces_between_the_parts_go_and_those_of_texts_stay() {
+    fn strips_whitespace_outside_strings() {
         let json = "{\n  \"a b\" : [ 1, \"c \\\" d \\\\\" , \" e\" ]\t}\r\n";
         assert_eq!(without_spaces(json), r#"{"a b":[1,"c \" d \\"," e"]}"#);
     }

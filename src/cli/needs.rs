@@ -1,4 +1,4 @@
-//! The lessons that a lesson needs: those of the page, and files beside its own.
+//! Checks a lesson's prerequisites against the built-in lessons and the files in its folder.
 
 use super::source::Source;
 use crate::app::Listed;
@@ -7,10 +7,10 @@ use crate::scenario::{Place, Problem, ProblemKind, problem_at, unknown};
 use crate::text::program;
 use std::path::Path;
 
-/// The lessons of the page, in their order.
+/// The index of built-in lessons.
 const LISTED: &str = include_str!("../../www/lessons.json");
 
-/// Those of its needs that no lesson meets.
+/// Reports unknown prerequisites, and a lesson that requires itself.
 pub(super) fn problems(source: &Source) -> Vec<Problem> {
     let Ok(lesson) = lesson::parse(&source.text) else { return Vec::new() };
     let listed: Vec<Listed> = serde_json::from_str(LISTED).expect("the built-in list of lessons");

@@ -1,7 +1,7 @@
-//! `quorumscope run`: plays a file and tells what happened.
+//! `quorumscope run`: plays a file and reports what happened.
 
 use super::CommandOutput;
-use super::source::{Refusal, Source};
+use super::source::{LoadError, Source};
 use crate::lesson;
 use crate::projection::whole_account;
 use crate::scenario::{self, CheckedExpectation, Played, Scenario};
@@ -15,37 +15,38 @@ pub(super) fn run(file: &str, json: bool, until: Option<SimTime>) -> CommandOutp
     played(file, json, until).unwrap_or_else(CommandOutput::from)
 }
 
-fn played(file: &str, json: bool, until: Option<SimTime>) -> Result<CommandOutput, Refusal> {
+fn played(file: &str, json: bool, until: Option<SimTime>) -> Result<CommandOutput, LoadError> {
     let source = Source::read(file)?;
     let scenario = source.scenario()?;
     let played = match until {
         Some(until) => scenario::play_until(&scenario, until),
         None => scenario::play(&scenario),
     };
-    let complaints = of_the_link(&source, &played, until.is_some());
-    let ended = CommandOutput { output: String::new(), complaints, code: u8::from(!played.held()) };
+    let diagnostics = link_warnings(&source, &played, until.is_some());
+    let ended =
+        CommandOutput { output: String::new(), diagnostics, code: u8::from(!played.held()) };
     if json {
         return Ok(ended.with_json(&scenario::report(&played)));
     }
-    Ok(CommandOutput { output: told(&source.text, &scenario, &played) + "\n", ..ended })
+    Ok(CommandOutput { output: text_report(&source.text, &scenario, &played) + "\n", ..ended })
 }
 
-/// What the page would say of the link.
-fn of_the_link(source: &Source, played: &Played, is_cut: bool) -> String {
+/// Returns the same link warnings that the page would show.
+fn link_warnings(source: &Source, played: &Played, is_cut: bool) -> String {
     let Some(link) = &source.link else { return String::new() };
-    let mut complaints = Vec::new();
+    let mut diagnostics = Vec::new();
     let own = played.history.fingerprint();
     if !is_cut && link.fingerprint.is_some_and(|made| made != own) {
-        complaints.push(made_by_another_version().to_owned());
+        diagnostics.push(made_by_another_version().to_owned());
     }
     if !link.left_out.is_empty() {
-        complaints.push(left_out(&link.left_out.join(", ")));
+        diagnostics.push(left_out(&link.left_out.join(", ")));
     }
-    complaints.iter().map(|sentence| format!("{}: {sentence}\n", source.name)).collect()
+    diagnostics.iter().map(|sentence| format!("{}: {sentence}\n", source.name)).collect()
 }
 
-/// The report for a reader.
-fn told(text: &str, scenario: &Scenario, played: &Played) -> String {
+/// Formats the human-readable report.
+fn text_report(text: &str, scenario: &Scenario, played: &Played) -> String {
     let mut lines = Vec::new();
     lines.extend([scenario.title(), scenario.about()].map(str::to_owned));
     lines.retain(|line| !line.is_empty());
@@ -85,7 +86,7 @@ fn told(text: &str, scenario: &Scenario, played: &Played) -> String {
     lines.join("\n")
 }
 
-/// What the file expects, as it would be written.
+/// Formats the expectation as JSON.
 fn expected(checked: &CheckedExpectation) -> Option<String> {
     let expected = checked.expected.as_ref()?;
     Some(serde_json::to_string(expected).unwrap_or_else(|error| error.to_string()))

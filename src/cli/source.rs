@@ -1,4 +1,4 @@
-//! Where a scenario comes from: a file, standard input, or a link.
+//! Loads a scenario from a file, standard input or a link.
 
 use super::needs;
 use crate::app::examples::example;
@@ -14,29 +14,29 @@ use std::fs::File;
 use std::io::{self, ErrorKind, Read, stdin};
 use std::path::Path;
 
-/// A text that may be a scenario.
+/// Input text that hasn't been parsed yet.
 pub(super) struct Source {
-    /// What a sentence calls it.
+    /// The name used in messages.
     pub name: String,
     pub text: String,
-    /// The link that it comes from.
+    /// The link that contained the text, if any.
     pub link: Option<PageLink>,
 }
 
-/// Why there is nothing to run.
-pub(super) struct Refusal {
+/// A failure to load a scenario.
+pub(super) struct LoadError {
     pub name: String,
     pub why: Why,
 }
 
 pub(super) enum Why {
-    /// It could not be read.
+    /// The input couldn't be read.
     Unread(String),
-    /// It was read, and is no scenario.
+    /// The input isn't a valid scenario.
     Faults(Vec<Problem>),
 }
 
-impl fmt::Display for Refusal {
+impl fmt::Display for LoadError {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
         let Self { name, why } = self;
         match why {
@@ -49,8 +49,8 @@ impl fmt::Display for Refusal {
 }
 
 impl Source {
-    /// Reads what an argument names: `-` is standard input, a file goes before a link.
-    pub fn read(argument: &str) -> Result<Self, Refusal> {
+    /// Reads a file, a link, or standard input for `-`. An existing file takes precedence over a link.
+    pub fn read(argument: &str) -> Result<Self, LoadError> {
         if argument == "-" {
             return Self::of_bytes(program::STANDARD_INPUT, limited(stdin()));
         }
@@ -60,25 +60,24 @@ impl Source {
         Self::of_bytes(argument, File::open(argument).and_then(limited))
     }
 
-    /// The scenario, or all that keeps it from being one.
-    pub fn scenario(&self) -> Result<Scenario, Refusal> {
+    /// Parses the scenario, or returns all its errors.
+    pub fn scenario(&self) -> Result<Scenario, LoadError> {
         scenario::parse(&self.text).map_err(|_| {
             let mut problems = in_order(scenario::check(&self.text));
             problems.retain(|problem| problem.kind() == ProblemKind::Error);
-            Refusal { name: self.name.clone(), why: Why::Faults(problems) }
+            LoadError { name: self.name.clone(), why: Why::Faults(problems) }
         })
     }
 
-    /// All that is wrong with it, in the order of its lines; of a lesson also what playing it shows, under
-    /// its own seed or this one.
+    /// Returns all problems in line order. Also plays a lesson, using `seed` if given.
     pub fn problems(&self, seed: Option<u64>) -> Vec<Problem> {
         let mut problems = lesson::check(&self.text, seed);
         problems.extend(needs::problems(self));
         in_order(problems)
     }
 
-    fn of_bytes(name: &str, bytes: io::Result<Vec<u8>>) -> Result<Self, Refusal> {
-        let refuse = |why| Refusal { name: name.to_owned(), why };
+    fn of_bytes(name: &str, bytes: io::Result<Vec<u8>>) -> Result<Self, LoadError> {
+        let refuse = |why| LoadError { name: name.to_owned(), why };
         let bytes = bytes.map_err(|error| refuse(Why::Unread(unread(&error))))?;
         let too_large = || refuse(Why::Unread(program::too_large(SCENARIO_BYTES_MAX)));
         if bytes.len() > FILE_BYTES_MAX as usize {
@@ -92,11 +91,11 @@ impl Source {
         Ok(Self { name: name.to_owned(), text, link: None })
     }
 
-    fn of_link(argument: &str) -> Result<Self, Refusal> {
+    fn of_link(argument: &str) -> Result<Self, LoadError> {
         let name = program::THE_LINK;
-        let refuse = |sentence| Refusal { name: name.to_owned(), why: Why::Unread(sentence) };
+        let refuse = |sentence| LoadError { name: name.to_owned(), why: Why::Unread(sentence) };
         let fragment = argument.split_once('#').map_or(argument, |(_, fragment)| fragment);
-        // What is no proper encoding is read as it is, as the page does.
+        // Treat invalid percent-encoding as plain text, as the page does.
         let plain = percent_decode_str(fragment).decode_utf8();
         let plain = plain.unwrap_or(fragment.into());
         let link = link::read(&plain).map_err(|fault| refuse(fault.to_string()))?;
@@ -115,13 +114,13 @@ impl Source {
     }
 }
 
-/// Whether an argument that names no file means a link.
+/// Returns true if the argument looks like a link.
 fn is_link(argument: &str) -> bool {
     let names = ["run=", "z=", "example=", "at=", "fp=", "theme="];
     argument.contains('#') || names.iter().any(|name| argument.starts_with(name))
 }
 
-/// The largest file in bytes: UTF-16 takes two bytes a character, and three are for a byte order mark.
+/// The file size limit: two bytes per character for UTF-16, plus three for a byte order mark.
 const FILE_BYTES_MAX: u32 = 2 * SCENARIO_BYTES_MAX + 3;
 
 /// Reads one byte more than a file may have, to notice that it's too large.
@@ -139,7 +138,7 @@ fn unread(error: &io::Error) -> String {
     }
 }
 
-/// In the order of the lines of the file.
+/// Sorts problems by line and column.
 fn in_order(mut problems: Vec<Problem>) -> Vec<Problem> {
     problems.sort_by_key(|problem| (problem.line(), problem.column()));
     problems

@@ -1,4 +1,4 @@
-//! What can be predicted of a run, and the answers.
+//! Measures a run to answer a lesson's questions.
 
 use super::Question;
 use super::predict::Prediction;
@@ -23,38 +23,36 @@ use std::rc::Rc;
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Answer {
-    /// What a key holds: several values are siblings, and none is nothing.
+    /// A key's values, one per sibling.
     Values(BTreeSet<Value>),
     /// How an operation ended.
     Outcome(OutcomeWord),
     /// Nodes, by name.
     Nodes(BTreeSet<String>),
-    /// A clock, by the names of its actors.
+    /// A vector clock, keyed by actor name.
     Clock(Clock),
-    /// How two versions stand to each other.
+    /// The causal order of two versions.
     Relation(RelationWord),
-    /// How many.
     Number(u64),
-    /// A part of the whole.
+    /// A fraction or ratio.
     Part(Millionths),
-    /// Whether it is so.
     Is(bool),
 }
 
-/// How an answer is given.
+/// How the learner enters an answer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum AnswerForm {
-    /// One of the options is chosen.
+    /// Picks one option.
     Choice,
-    /// Nodes are picked.
+    /// Picks a set of nodes.
     Nodes,
-    /// A counter is set for each node.
+    /// Sets a counter for each node.
     Clock,
-    /// A number is given.
+    /// Enters a number.
     Number,
 }
 
-/// What is measured of a run.
+/// The quantity that a question asks about.
 #[derive(Clone, Debug)]
 pub(super) enum Measure {
     Operation(OpIndex, FactWord),
@@ -63,16 +61,16 @@ pub(super) enum Measure {
     Relation(OpIndex, OpIndex),
     Messages(Option<OpIndex>, Option<MessageKind>),
     Siblings(Rc<str>),
-    /// How many hold what an operation wrote.
+    /// The number of nodes that store a write.
     Holders(OpIndex),
     Verdict(Rc<str>, FactWord),
-    /// The share of a node, or the greatest beside the mean; whether all copies count.
+    /// A node's share, or the largest share over the mean. The flag counts all N replicas.
     Ring(Option<NodeId>, bool),
     Moved(bool),
     Holds(Claims),
 }
 
-/// When the steps began of which something is measured.
+/// The point where a question's steps started.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Beginning {
     pub event: u32,
@@ -80,13 +78,12 @@ pub(super) struct Beginning {
 }
 
 impl Question {
-    /// How it is answered.
     #[must_use]
     pub fn form(&self) -> AnswerForm {
         self.measure.form()
     }
 
-    /// What the run shows once the steps have been taken in it.
+    /// Returns the actual answer after the question's steps have played.
     #[must_use]
     pub fn outcome(&self, prediction: &Prediction, moment: &Moment<'_>) -> Answer {
         self.measure.of(moment, prediction.began)
@@ -112,7 +109,7 @@ impl Measure {
         }
     }
 
-    /// The request that is measured, where it is one.
+    /// Returns the measured operation, if any.
     pub fn operation(&self) -> Option<OpIndex> {
         match self {
             Self::Operation(op, _) | Self::Holders(op) => Some(*op),
@@ -186,7 +183,7 @@ fn nodes(run: Observed<'_>, nodes: &[NodeId]) -> Answer {
     Answer::Nodes(run.names(nodes).into_iter().collect())
 }
 
-/// The messages that were sent from this event on, of an operation and of a kind where that is given.
+/// Counts the messages sent since event `from`, optionally filtered by operation and kind.
 fn messages(run: Observed<'_>, op: Option<OpId>, kind: Option<MessageKind>, from: u32) -> u64 {
     let events = run.history().trace();
     let sent = events[place(events, from)..].iter().filter(|event| match &event.kind {
@@ -211,7 +208,7 @@ fn verdict(run: Observed<'_>, key: &str, fact: FactWord) -> Answer {
     }
 }
 
-/// How many replicas of a key count.
+/// Returns how many replicas per key to count.
 fn replicas(run: Observed<'_>, copies: bool) -> u8 {
     if copies { run.world().cluster().policy.quorum.n } else { 1 }
 }
@@ -237,13 +234,13 @@ fn moved(run: Observed<'_>, copies: bool, since: SimTime) -> Millionths {
     hundredths(load::moved(&then.cluster().view.ring, now, replicas(run, copies)))
 }
 
-/// A part as one speaks of it: to hundredths.
+/// Rounds a fraction to two decimal places.
 pub(super) fn hundredths(Part { of, whole }: Part) -> Millionths {
     let hundredths = (200 * of + whole) / (2 * whole);
     Millionths(u64::try_from(hundredths).unwrap_or(u64::MAX).saturating_mul(Millionths::ONE / 100))
 }
 
-/// An answer as a sentence has it.
+/// Formats the answer for use in a sentence.
 impl fmt::Display for Answer {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {

@@ -1,15 +1,14 @@
-//! What only playing a lesson shows: a question without a choice, a puzzle that is none.
+//! Plays a lesson to find problems that compiling can't, such as a solution that doesn't solve its puzzle.
 
 mod question;
 
 use super::compile::read;
-use super::stand::Stand;
+use super::run::LessonRun;
 use super::{Act, Lesson, Puzzle, Task};
 use crate::scenario::{self, Performance, Place, Problem, ProblemKind, Script};
 
-/// All that is wrong with a file: what its text shows, and, where that is nothing, what comes out when
-/// its lesson is played, under its own seed of chance or another. A file without a lesson is checked as a
-/// scenario.
+/// Returns all problems in a file. If it has a lesson and compiles, also plays the lesson, using `seed` if
+/// given.
 #[must_use]
 pub fn check(text: &str, seed: Option<u64>) -> Vec<Problem> {
     match read(text) {
@@ -27,35 +26,35 @@ pub fn check(text: &str, seed: Option<u64>) -> Vec<Problem> {
     }
 }
 
-/// What is found while a lesson is played.
+/// The problems found while playing a lesson.
 struct Inspection<'a> {
     text: &'a str,
     faults: Vec<Problem>,
 }
 
 impl Lesson {
-    /// Plays the lesson, with its seed as it is, and says what is wrong with it in this text.
+    /// Plays the lesson and returns its problems, with locations in `text`.
     fn faults(&self, text: &str) -> Vec<Problem> {
         let is_reseeded = self.is_reseeded;
         let mut inspection = Inspection { text, faults: Vec::new() };
         let place = &Place::Root.field("lesson");
-        let mut stand = self.beginning();
+        let mut run = self.beginning();
         for (at, step) in self.steps.iter().enumerate() {
             let steps = place.field("steps");
             let place = &steps.item(at);
             let found = inspection.faults.len();
             if let Some(setup) = &step.setup {
-                let performance = stand.play(self, setup);
-                inspection.performed(&performance, setup, &stand, place, "setup");
+                let performance = run.play(self, setup);
+                inspection.performed(&performance, setup, &run, place, "setup");
             }
             match &step.act {
                 Act::Tell => {}
                 Act::Do(script) => {
-                    let performance = stand.play(self, script);
-                    inspection.performed(&performance, script, &stand, place, "do");
+                    let performance = run.play(self, script);
+                    inspection.performed(&performance, script, &run, place, "do");
                 }
-                Act::Ask(question) => inspection.ask(self, question, &mut stand, place),
-                Act::You(task) => inspection.act(self, task, &mut stand, place),
+                Act::Ask(question) => inspection.ask(self, question, &mut run, place),
+                Act::You(task) => inspection.act(self, task, &mut run, place),
             }
             if is_reseeded && step.fixed_seed.is_some() {
                 inspection.faults.truncate(found);
@@ -79,49 +78,54 @@ impl Inspection<'_> {
         self.faults.push(scenario::problem_at(self.text, place, ProblemKind::Warning, sentence));
     }
 
-    /// The steps in this list were taken: to their end, and as they expect.
+    /// Checks that the steps finished and their expectations held.
     fn performed(
         &mut self,
         performance: &Performance,
         script: &Script,
-        stand: &Stand,
+        run: &LessonRun,
         place: &Place<'_>,
         list: &str,
     ) {
         let steps = place.field(list);
-        // How "show me" goes on is not for the file to say.
+        // `play` only applies to `do`, so don't suggest it for other lists.
         let (end, or) = match list {
-            "do" => (place.field("play"), ", or write \"play\": \"0ms\" to go on at once"),
+            "do" => (place.field("play"), ", or write \"play\": \"0ms\" to continue immediately"),
             _ => (steps, ""),
         };
         if !performance.is_over() {
-            let now = scenario::write_us(stand.history.world().now().as_us());
-            let sentence =
-                format!("the run does not come to where it is played: it is {now} by now");
+            let now = scenario::write_us(run.history.world().now().as_us());
+            let sentence = format!("the step never reached its stopping point; gave up at {now}");
             self.fault(&end, sentence);
         }
         for checked in performance.checked().iter().filter(|checked| !checked.finding.held) {
             let found = &checked.finding.found;
             if list != "setup" && Some(checked.step) == script.last() {
-                self.fault(&end, format!("{found}; take the steps that are missing{or}"));
+                self.fault(&end, format!("{found}; add the missing steps{or}"));
             } else if checked.expected.is_some() {
                 let step = steps.item(checked.step);
-                self.fault(&step.field("expect"), format!("this does not hold; found {found}"));
+                self.fault(
+                    &step.field("expect"),
+                    format!("this expectation failed; found {found}"),
+                );
             } else {
                 self.fault(&steps.item(checked.step), format!("found {found}"));
             }
         }
     }
 
-    fn act(&mut self, lesson: &Lesson, task: &Task, stand: &mut Stand, place: &Place<'_>) {
-        if lesson.is_done(task, &stand.moment(lesson)) {
-            self.fault(&place.field("until"), "this holds before the learner has done anything");
+    fn act(&mut self, lesson: &Lesson, task: &Task, run: &mut LessonRun, place: &Place<'_>) {
+        if lesson.is_done(task, &run.moment(lesson)) {
+            self.fault(
+                &place.field("until"),
+                "this already holds before the learner has done anything",
+            );
         }
-        let performance = stand.play(lesson, &task.show);
-        self.performed(&performance, &task.show, stand, place, "show");
-        let findings = stand.moment(lesson).findings(&task.until);
+        let performance = run.play(lesson, &task.show);
+        self.performed(&performance, &task.show, run, place, "show");
+        let findings = run.moment(lesson).findings(&task.until);
         for finding in findings.into_iter().filter(|finding| !finding.held) {
-            let sentence = format!("this does not hold once it was shown: {}", finding.found);
+            let sentence = format!("this still fails after the \"show\" steps: {}", finding.found);
             self.fault(&place.field("until"), sentence);
         }
     }
@@ -129,18 +133,19 @@ impl Inspection<'_> {
     fn solve(&mut self, lesson: &Lesson, puzzle: &Puzzle, place: &Place<'_>) {
         let board = lesson.board(puzzle);
         if puzzle.judge(&board.moment(lesson)).is_solved {
-            self.fault(&place.field("expect"), "this holds before the first move");
+            self.fault(&place.field("expect"), "this already holds before the first move");
         }
         let judgment = lesson.solves(puzzle, &puzzle.solution);
         if !judgment.is_solved {
             let found: Vec<&str> =
                 judgment.still.iter().map(|missing| missing.found.as_str()).collect();
-            let sentence = format!("this does not solve it: {}", found.join("; "));
+            let sentence = format!("this doesn't solve the puzzle: {}", found.join("; "));
             self.fault(&place.field("solution"), sentence);
         }
         for (at, near_miss) in puzzle.near_misses.iter().enumerate() {
             if lesson.solves(puzzle, near_miss).is_solved {
-                let sentence = "this solves it: make the goal say what is missing here";
+                let sentence =
+                    "this near miss solves the puzzle; tighten \"expect\" to rule it out";
                 self.fault(&place.field("near_misses").item(at), sentence);
             }
         }

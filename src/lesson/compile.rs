@@ -1,5 +1,4 @@
-//! From a lesson as it is written to one that can be told. It is compiled in the scope in which the
-//! script of the file ends, so that the names of operations go on from step to step.
+//! Compiles a lesson. It continues in the script's scope, so operation ids carry over from step to step.
 
 mod measure;
 mod puzzle;
@@ -11,9 +10,8 @@ use crate::scenario::format::{LessonStep, OtherAnswer, PlayUntil};
 use crate::scenario::{self, LessonParts, Place, Problem, ProblemKind, Scope, Script};
 use measure::{literal, measure};
 
-/// Things that are lit at most.
-const LIT_MAX: usize = 3;
-/// Minutes of a lesson at most.
+/// The maximum number of highlights per step.
+const HIGHLIGHTS_MAX: usize = 3;
 const MINUTES_MAX: u8 = 60;
 
 /// Reads and checks a lesson, without playing it.
@@ -25,24 +23,24 @@ pub fn parse(text: &str) -> Result<Lesson, Problem> {
     match problems.iter().position(|problem| problem.kind() == ProblemKind::Error) {
         Some(first) => Err(problems.swap_remove(first)),
         None => lesson.ok_or_else(|| {
-            let sentence = "the file has no lesson; write \"lesson\": {\"question\": ...} into it";
+            let sentence = "the file has no lesson; add \"lesson\": {\"question\": ...}";
             scenario::problem_at(text, &Place::Root, ProblemKind::Error, sentence)
         }),
     }
 }
 
-/// The lesson of a text, if it has one, and all that is wrong with the file.
+/// Returns the file's lesson, if any, and the problems found while compiling.
 pub(super) fn read(text: &str) -> Result<(Option<Lesson>, Vec<Problem>), Problem> {
     let (scenario, lesson, problems) = scenario::read_lesson(text, compile)?;
     let lesson = lesson.flatten().map(|told| {
-        let Told { question, minutes, needs, steps, puzzle } = told;
+        let LessonBody { question, minutes, needs, steps, puzzle } = told;
         Lesson { scenario, question, minutes, needs, steps, puzzle, is_reseeded: false }
     });
     Ok((lesson, problems))
 }
 
 /// A lesson without its scenario.
-struct Told {
+struct LessonBody {
     question: String,
     minutes: u8,
     needs: Vec<String>,
@@ -50,9 +48,9 @@ struct Told {
     puzzle: Option<Puzzle>,
 }
 
-fn compile(scope: &mut Scope<'_>, parts: LessonParts<'_>) -> Option<Told> {
+fn compile(scope: &mut Scope<'_>, parts: LessonParts<'_>) -> Option<LessonBody> {
     let place = &Place::Root.field("lesson");
-    // It begins where the script ends, and knows nothing of the steps.
+    // Compile the puzzle first: it starts where the script ends and can't see the lesson's steps.
     let puzzle = parts.puzzle.as_ref();
     let puzzle = puzzle.and_then(|given| puzzle::puzzle(scope, given, &place.field("puzzle")));
     let all = &place.field("steps");
@@ -65,14 +63,17 @@ fn compile(scope: &mut Scope<'_>, parts: LessonParts<'_>) -> Option<Told> {
     }
     let head = parts.head?;
     if parts.steps.is_empty() {
-        scope.error(all, "a lesson needs a step; write {\"say\": \"Alice reads her cart.\"}");
+        scope.error(
+            all,
+            "a lesson needs at least one step, such as {\"say\": \"Alice reads her cart.\"}",
+        );
     }
     if !(1..=MINUTES_MAX).contains(&head.minutes) {
-        let sentence = format!("a lesson takes from 1 to {MINUTES_MAX} minutes");
+        let sentence = format!("a lesson must take 1 to {MINUTES_MAX} minutes");
         scope.error(&place.field("minutes"), sentence);
     }
     Text::brief(&head.question, scope, &place.field("question"));
-    Some(Told {
+    Some(LessonBody {
         question: head.question,
         minutes: head.minutes,
         needs: head.needs.unwrap_or_default(),
@@ -81,14 +82,14 @@ fn compile(scope: &mut Scope<'_>, parts: LessonParts<'_>) -> Option<Told> {
     })
 }
 
-/// `None` where something is wrong with what it is about, which is noted.
+/// Reports any errors in the step, and returns `None` if its action can't be compiled.
 fn step(
     scope: &mut Scope<'_>,
     given: &LessonStep,
     number: usize,
     place: &Place<'_>,
 ) -> Option<Step> {
-    fields_go_together(scope, given, place);
+    check_field_combinations(scope, given, place);
     let setup = given.setup.as_deref().map(|steps| written(scope, steps, &place.field("setup")));
     let mut brief = |text: &Option<String>, name| {
         let text = text.as_deref();
@@ -99,7 +100,7 @@ fn step(
     let hint = brief(&given.hint, "hint");
     let note = given.note.as_deref();
     let note = note.map(|note| Text::read(note, scope, &place.field("note")));
-    // An answer that would be right after other steps takes the same ones after them.
+    // The `if` steps of wrong answers run before `do`, so compile them first.
     let others = given.others.as_deref().unwrap_or_default();
     if given.others.is_some() && others.is_empty() {
         let sentence = "a question needs a wrong answer, such as {\"answer\": \"unavailable\", \
@@ -145,7 +146,7 @@ fn step(
         (None, Some(text)) => {
             let until = scope.claims(given.until.as_ref()?, &place.field("until"))?;
             let steps = given.show.as_deref()?;
-            is_written(scope, steps, &place.field("show"));
+            require_non_empty(scope, steps, &place.field("show"));
             let show = scope.aside(|scope| {
                 let script = scope.script(steps, &place.field("show"));
                 scope.played_until(script, Some(&PlayUntil::IDLE), place)
@@ -165,25 +166,28 @@ fn written(
     steps: &[crate::scenario::format::Step],
     place: &Place<'_>,
 ) -> Script {
-    is_written(scope, steps, place);
+    require_non_empty(scope, steps, place);
     scope.script(steps, place)
 }
 
-/// A list that is there has something in it.
-pub(super) fn is_written<T>(scope: &mut Scope<'_>, list: &[T], place: &Place<'_>) {
+/// Reports an error if the list is empty.
+pub(super) fn require_non_empty<T>(scope: &mut Scope<'_>, list: &[T], place: &Place<'_>) {
     if list.is_empty() {
-        scope.error(place, "there is nothing in it; leave it out, or write a step into it");
+        scope.error(place, "the list is empty; add a step or remove the list");
     }
 }
 
-/// What belongs to a question stands beside one, and so on.
-fn fields_go_together(scope: &mut Scope<'_>, given: &LessonStep, place: &Place<'_>) {
+/// Reports missing or conflicting fields, such as `ask` without `measure`.
+fn check_field_combinations(scope: &mut Scope<'_>, given: &LessonStep, place: &Place<'_>) {
     let LessonStep { say, ask, you, script, measure, others, until, hint, show, .. } = given;
     if say.is_none() && ask.is_none() && you.is_none() {
-        scope.error(place, "a step tells or asks something: write say, ask or you");
+        scope.error(place, "a lesson step needs \"say\", \"ask\" or \"you\"");
     }
     if ask.is_some() && you.is_some() {
-        scope.error(&place.field("you"), "either ask or you: make two steps of them");
+        scope.error(
+            &place.field("you"),
+            "a step can't have both \"ask\" and \"you\"; split it in two",
+        );
     }
     let (is_asked, is_acted) = (ask.is_some(), you.is_some());
     let parts = [
@@ -195,52 +199,61 @@ fn fields_go_together(scope: &mut Scope<'_>, given: &LessonStep, place: &Place<'
     ];
     for (name, is_given, head, has_head, is_needed) in parts {
         if is_given && !has_head {
-            let sentence = format!("{name} belongs to {head}, which this step does not have");
+            let sentence =
+                format!("\"{name}\" only works with \"{head}\"; add \"{head}\" or remove this");
             scope.error(&place.field(name), sentence);
         } else if !is_given && has_head && is_needed {
-            let sentence = format!("{head} needs {name} beside it: {}", needed_for(name));
+            let sentence = format!("\"{head}\" also needs \"{name}\": {}", needed_for(name));
             scope.error(&place.field(head), sentence);
         }
     }
     if is_acted && (script.is_some() || given.play.is_some()) {
-        let sentence = "here the learner acts; what happens by itself is a step before or after it";
+        let sentence = "the learner acts in this step; move scripted actions to a separate step";
         let name = if script.is_some() { "do" } else { "play" };
         scope.error(&place.field(name), sentence);
     }
     if given.after.is_some() && script.is_none() && !is_asked && !is_acted && given.play.is_none() {
-        scope.error(&place.field("after"), "nothing happens in this step; write it into say");
+        scope.error(
+            &place.field("after"),
+            "nothing happens in this step; move this text to \"say\"",
+        );
     }
 }
 
-/// What a field is for that is missing.
+/// Describes a missing field for an error message.
 fn needed_for(name: &str) -> &'static str {
     match name {
-        "measure" => "what of the run is predicted, such as {\"op\": \"g1\", \"of\": \"values\"}",
-        "others" => "the wrong answers, each with its because",
-        "until" => "what holds once it is done, such as [{\"live_versions\": {\"is\": 1}}]",
-        _ => "the steps of \"show me\"",
+        "measure" => "what the learner predicts, such as {\"op\": \"g1\", \"of\": \"values\"}",
+        "others" => "the wrong answers, each with a \"because\"",
+        "until" => {
+            "the conditions that complete the task, such as [{\"live_versions\": {\"is\": 1}}]"
+        }
+        _ => "the steps that \"show me\" plays",
     }
 }
 
-/// The steps before those of the question, for an answer that would be right after them.
+/// Compiles a wrong answer's `if` steps.
 fn changed(scope: &mut Scope<'_>, given: &OtherAnswer, place: &Place<'_>) -> Option<Script> {
     match (&given.changed, &given.answer) {
         (Some(steps), None) => {
-            is_written(scope, steps, &place.field("if"));
+            require_non_empty(scope, steps, &place.field("if"));
             Some(scope.aside(|scope| scope.script(steps, &place.field("if"))))
         }
         (None, Some(_)) => None,
         _ => {
-            scope.error(place, "either if, with steps that change the run, or answer");
+            scope.error(
+                place,
+                "use exactly one of \"if\" (steps that change the run) and \"answer\"",
+            );
             None
         }
     }
 }
 
 fn look(scope: &mut Scope<'_>, given: &[String], place: &Place<'_>) -> Vec<Look> {
-    if given.len() > LIT_MAX {
+    if given.len() > HIGHLIGHTS_MAX {
         let sentence =
-            format!("{} things are more than {LIT_MAX}: what is to be seen?", given.len());
+            format!("too many highlights: {}; the limit is {HIGHLIGHTS_MAX}", given.len());
         scope.error(place, sentence);
     }
     let mut lit = Vec::with_capacity(given.len());
@@ -258,8 +271,8 @@ fn look(scope: &mut Scope<'_>, given: &[String], place: &Place<'_>) -> Vec<Look>
                 (None, Some(op)) => Look::Messages(op),
                 (None, None) => {
                     let sentence = format!(
-                        "there is no \"{name}\" to look at; write the name of a node, a client or an \
-                         operation, or key, quorum, request, versions, replicas, diagram"
+                        "can't highlight \"{name}\"; name a node, a client or an operation, or \
+                         use key, quorum, request, versions, replicas or diagram"
                     );
                     scope.error(&place.item(at), sentence);
                     continue;

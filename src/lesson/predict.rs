@@ -1,7 +1,7 @@
-//! Predictions: what is right is computed, in a copy of the run as it stands on the learner's screen.
+//! Computes a question's answers in copies of the learner's current run.
 
 use super::answer::{Answer, AnswerForm, Beginning};
-use super::stand::Stand;
+use super::run::LessonRun;
 use super::text::Text;
 use super::{Lesson, Other, OtherSource, Question};
 use crate::dynamo::ids::ClientId;
@@ -9,45 +9,43 @@ use crate::scenario::{Moment, Script};
 use crate::sim::client::OpKind;
 use crate::sim::random::{Stream, StreamPurpose};
 
-/// Answers that are offered at most where one of them is chosen.
+/// The maximum number of options in a multiple-choice question.
 const CHOICES_MAX: usize = 4;
 
 /// The answers to a question at one moment of a run.
 #[derive(Clone, Debug)]
 pub struct Prediction {
-    /// How it is answered.
     pub form: AnswerForm,
-    /// The answers that are offered, two to four, no two of which read alike. Where nodes, a clock or a
-    /// number are given freely, these are all about which there is something to say.
+    /// The options, each with distinct text. Multiple choice has two to four. For free-form input, these are
+    /// the right answer and the wrong ones that have feedback.
     pub choices: Vec<Choice>,
-    /// The wrong answers of the file that are not among them.
+    /// The file's wrong answers that aren't offered.
     pub(super) left_out: Vec<LeftOut>,
     pub(super) right: usize,
     pub(super) began: Beginning,
-    /// The kind of request that is asked about, and whose it is.
+    /// The kind and client of the operation in question.
     pub about: Option<(OpKind, ClientId)>,
 }
 
-/// An answer that is offered.
+/// One option of a question.
 #[derive(Clone, Debug)]
 pub struct Choice {
-    /// The answer.
     pub answer: Answer,
-    /// What is told to whoever chose it; the right one has its why in the run.
+    /// Feedback for a wrong answer. The right answer is explained from the run instead.
     pub because: Option<Text>,
 }
 
 /// A wrong answer that is not offered.
 #[derive(Clone, Debug)]
 pub(super) struct LeftOut {
-    /// Its place in the file.
+    /// The index in `others`.
     pub other: usize,
     pub answer: Answer,
-    /// The one that is offered and reads like it; none where there was no room.
+    /// The option with the same text, or `None` if the list was full.
     pub reads_like: Option<Answer>,
 }
 
-/// What came of the steps of a question in a copy of the run.
+/// The result of playing a question in a copy of the run.
 struct Measured {
     answer: Answer,
     began: Beginning,
@@ -55,13 +53,12 @@ struct Measured {
 }
 
 impl Prediction {
-    /// The right answer.
     #[must_use]
     pub fn right(&self) -> &Answer {
         &self.choices[self.right].answer
     }
 
-    /// What is told to whoever gave this answer.
+    /// Returns the author's feedback for this answer.
     #[must_use]
     pub fn because(&self, answer: &Answer) -> Option<&Text> {
         self.choices.iter().find(|choice| choice.answer == *answer)?.because.as_ref()
@@ -69,7 +66,7 @@ impl Prediction {
 }
 
 impl Lesson {
-    /// The answers to a question as the run stands: the right one is what will come of it.
+    /// Computes the right and wrong answers from the current state of the run.
     #[must_use]
     pub fn predict(&self, question: &Question, moment: &Moment<'_>) -> Prediction {
         let Measured { answer: right, began, about } = self.measured(question, None, moment);
@@ -97,15 +94,14 @@ impl Lesson {
         Prediction { form, choices, left_out, right, began, about }
     }
 
-    /// What comes of the steps of a question in a copy of the run, perhaps after others, and when they
-    /// began.
+    /// Plays `first` and then the question's steps in a copy of the run, and measures the result.
     fn measured(
         &self,
         question: &Question,
         first: Option<&Script>,
         moment: &Moment<'_>,
     ) -> Measured {
-        let mut copy = Stand::aside(moment);
+        let mut copy = LessonRun::aside(moment);
         if let Some(script) = first {
             copy.play(self, script);
         }
@@ -117,7 +113,7 @@ impl Lesson {
         Measured { answer: question.measure.of(&moment, began), began, about }
     }
 
-    /// By the seed alone: the same link offers the same order.
+    /// Shuffles deterministically, so that the same link always shows the same order.
     fn shuffle(&self, question: &Question, choices: &mut [Choice]) {
         let purpose = StreamPurpose::Options(question.number);
         let mut stream = Stream::new(self.scenario.setup().seed, purpose);

@@ -1,7 +1,6 @@
-//! Puzzles: a goal that the learner brings about in a fresh run, judged by what holds there, not by the
-//! way that led to it.
+//! Judges puzzles by their expectations, so any sequence of allowed moves that meets them counts.
 
-use super::stand::Stand;
+use super::run::LessonRun;
 use super::{Lesson, Puzzle};
 use crate::dynamo::value::Value;
 use crate::scenario::format::MoveWord;
@@ -9,29 +8,28 @@ use crate::scenario::{Moment, Script};
 use crate::sim::command::{ClientOp, Command};
 use crate::sim::flight::Handling;
 
-/// What the judge says.
+/// The result of judging a puzzle.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Judgment {
-    /// Whether all that is expected holds.
     pub is_solved: bool,
-    /// What does not hold yet.
+    /// The expectations that still fail.
     pub still: Vec<Missing>,
 }
 
-/// Something that does not hold yet.
+/// An unmet expectation.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Missing {
-    /// In the words of the checkers.
+    /// The checker's message.
     pub found: String,
-    /// As the author tells it to a learner, where they do.
+    /// The author's feedback, if any.
     pub told: Option<String>,
 }
 
-/// Times at which a try is looked at, at most.
+/// The maximum number of iterations spent playing out an attempt.
 const LOOKS_MAX: u32 = 50_000;
 
 impl Puzzle {
-    /// Judges a run as it stands. That is final once nothing is under way; see [`Self::foresee`].
+    /// Judges the current state. The result is only final once the cluster is idle; see [`Self::foresee`].
     #[must_use]
     pub fn judge(&self, moment: &Moment<'_>) -> Judgment {
         let findings = moment.findings(&self.expect);
@@ -49,10 +47,10 @@ impl Puzzle {
         Judgment { is_solved: still.is_empty(), still }
     }
 
-    /// Judges a copy of the run once nothing is under way in it: so it ends if nobody does anything more.
+    /// Runs a copy until it's idle and judges that, which gives the result if the learner stops now.
     #[must_use]
     pub fn foresee(&self, lesson: &Lesson, moment: &Moment<'_>) -> Judgment {
-        let Stand { mut history, mut at, operations } = Stand::aside(moment);
+        let LessonRun { mut history, mut at, operations } = LessonRun::aside(moment);
         for _ in 0..LOOKS_MAX {
             if history.world().is_quiet() || !history.step() {
                 break;
@@ -62,7 +60,7 @@ impl Puzzle {
         self.judge(&lesson.moment(&history, at, &operations))
     }
 
-    /// Whether this may be done.
+    /// Returns true if the command is an allowed move.
     #[must_use]
     pub fn allows(&self, command: &Command) -> bool {
         move_of(command).is_some_and(|word| self.allow.contains(&word))
@@ -70,17 +68,17 @@ impl Puzzle {
 }
 
 impl Lesson {
-    /// The run in which the puzzle is solved, before the first move.
+    /// Returns the puzzle's run before the first move.
     #[must_use]
-    pub fn board(&self, puzzle: &Puzzle) -> Stand {
-        let mut stand = self.beginning();
-        stand.play(self, &puzzle.board);
-        stand
+    pub fn board(&self, puzzle: &Puzzle) -> LessonRun {
+        let mut run = self.beginning();
+        run.play(self, &puzzle.board);
+        run
     }
 
-    /// Whether these steps solve the puzzle, at a moment at which nothing is under way.
+    /// Plays `script` on the board and checks whether the puzzle is solved at any idle moment.
     pub(super) fn solves(&self, puzzle: &Puzzle, script: &Script) -> Judgment {
-        let Stand { mut history, at, operations } = self.board(puzzle);
+        let LessonRun { mut history, at, operations } = self.board(puzzle);
         let mut performance = self.perform(script, &mut history, at, &operations);
         let mut judgment = Judgment { is_solved: false, still: Vec::new() };
         for _ in 0..LOOKS_MAX {
@@ -99,7 +97,7 @@ impl Lesson {
     }
 }
 
-/// The move that a command is; none where only a script makes it.
+/// Returns the command's kind of move, or `None` for script-only commands.
 pub(crate) fn move_of(command: &Command) -> Option<MoveWord> {
     Some(match command {
         Command::Invoke(invocation) => match &invocation.operation {

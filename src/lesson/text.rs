@@ -1,4 +1,4 @@
-//! Texts of a lesson: what they say of the run is filled in from it.
+//! Lesson texts and their placeholders.
 
 use super::answer::{Answer, Beginning, Measure};
 use crate::scenario::format::{FactWord, Value};
@@ -6,16 +6,16 @@ use crate::scenario::{Moment, OpIndex, Place, Scope, write_us};
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
-/// Letters of a text, and its sentences, at most: a beat is read while somebody waits.
+/// Limits on characters and sentences, so that each text is quick to read.
 const LETTERS_MAX: usize = 240;
 const SENTENCES_MAX: usize = 2;
 
-/// Words whose full stop ends no sentence, whatever follows.
+/// Abbreviations whose period never ends a sentence.
 const ABBREVIATIONS: [&str; 14] = [
     "Dr", "Mr", "Mrs", "Ms", "Prof", "St", "al", "approx", "cf", "e.g", "etc", "i.e", "resp", "vs",
 ];
 
-/// A text with places that are filled from the run.
+/// A text with placeholders that are filled from the run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Text(Vec<Part>);
 
@@ -30,19 +30,17 @@ enum Part {
     Siblings(Rc<str>),
 }
 
-/// What a text says of an operation.
+/// The property of an operation that a placeholder shows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum OfOperation {
     Fact(FactWord),
-    /// The node that coordinates it.
     Coordinator,
-    /// The node that its client asked.
+    /// The last node that the client contacted.
     Asked,
-    /// How long it took.
     Took,
 }
 
-/// What may stand behind the name of an operation, and of a key.
+/// The properties allowed after an operation id, as in `{g1.values}`.
 const OF_OPERATION: [(&str, OfOperation); 8] = [
     ("values", OfOperation::Fact(FactWord::Values)),
     ("outcome", OfOperation::Fact(FactWord::Outcome)),
@@ -55,24 +53,26 @@ const OF_OPERATION: [(&str, OfOperation); 8] = [
 ];
 
 impl Text {
-    /// Reads a text of the story, which is short.
+    /// Parses a text and enforces the length limits.
     pub(super) fn brief(text: &str, scope: &mut Scope<'_>, place: &Place<'_>) -> Self {
         let letters = text.chars().count();
         if letters > LETTERS_MAX {
             let sentence = format!(
-                "{letters} letters are more than {LETTERS_MAX}: leave out what the next step can say"
+                "the text has {letters} characters and the limit is {LETTERS_MAX}; move some to \
+                 the next step"
             );
             scope.error(place, sentence);
         }
         let sentences = sentences(text);
         if sentences > SENTENCES_MAX {
             let sentence = format!(
-                "{sentences} sentences are more than {SENTENCES_MAX}: make two steps of them"
+                "the text has {sentences} sentences and the limit is {SENTENCES_MAX}; split the \
+                 step in two"
             );
             scope.error(place, sentence);
         }
         if text.trim().is_empty() {
-            scope.error(place, "there is nothing in it; leave it out, or write a sentence");
+            scope.error(place, "the text is empty; write a sentence or remove it");
         }
         Self::read(text, scope, place)
     }
@@ -85,8 +85,8 @@ impl Text {
             let literal = after.strip_prefix('{');
             let ended = literal.map_or(after.split_once('}'), |literal| literal.split_once("}}"));
             let Some((name, behind)) = ended else {
-                let sentence = "a { without its }; write {g1.values} for example, or {{such}} for \
-                                braces of the text itself";
+                let sentence = "unclosed {; write a placeholder such as {g1.values}, or {{text}} \
+                    for literal braces";
                 scope.error(place, sentence);
                 return Self(parts);
             };
@@ -101,7 +101,7 @@ impl Text {
         Self(parts)
     }
 
-    /// The text as it reads at this moment. What is not known yet is left open.
+    /// Fills in the placeholders. Values that aren't known yet appear as "...".
     #[must_use]
     pub fn fill(&self, moment: &Moment<'_>) -> String {
         let run = moment.observed();
@@ -119,16 +119,18 @@ impl Text {
     }
 }
 
-/// What stood in two braces on each side stands in one in the text.
+/// Turns `{{text}}` into a literal `{text}`, unless it looks like a mistyped placeholder.
 fn braces(written: &str, scope: &Scope<'_>) -> Result<Part, String> {
     let name = written.trim();
     match part(name, scope) {
-        Ok(_) => Err(format!("{{{{{written}}}}} is shown as it is, in braces; write {{{name}}}")),
+        Ok(_) => Err(format!(
+            "{{{{{written}}}}} would be shown literally; for a placeholder, write {{{name}}}"
+        )),
         Err(_) => Ok(Part::Written(format!("{{{written}}}"))),
     }
 }
 
-/// What is filled in under this name.
+/// Resolves a placeholder.
 fn part(name: &str, scope: &Scope<'_>) -> Result<Part, String> {
     match name {
         "N" => return Ok(Part::N),
@@ -138,31 +140,31 @@ fn part(name: &str, scope: &Scope<'_>) -> Result<Part, String> {
     }
     let Some((of, what)) = name.rsplit_once('.') else {
         return Err(format!(
-            "nothing fills {{{name}}}; write {{N}}, {{R}}, {{W}}, {{g1.values}} of an operation, \
-             {{cart.replicas}} of a key, or {{{{{name}}}}} for braces of the text itself"
+            "unknown placeholder {{{name}}}; write {{N}}, {{R}}, {{W}}, {{g1.values}} for an \
+             operation, {{cart.replicas}} for a key, or {{{{{name}}}}} for literal braces"
         ));
     };
     if let Some(op) = scope.find_op(of) {
         if what == "holders" && scope.is_read(of) {
             return Err(format!(
-                "nothing fills {{{name}}}: \"{of}\" is a get, which writes nothing"
+                "unknown placeholder {{{name}}}: \"{of}\" is a get, which writes nothing"
             ));
         }
         let found = OF_OPERATION.iter().find(|(word, _)| *word == what);
         return found.map(|(_, what)| Part::Operation(op, *what)).ok_or_else(|| {
             let words: Vec<&str> = OF_OPERATION.iter().map(|(word, _)| *word).collect();
-            format!("nothing fills {{{name}}}; of an operation there are {}", words.join(", "))
+            format!("unknown placeholder {{{name}}}; an operation has {}", words.join(", "))
         });
     }
     match (scope.uses_key(of), what) {
         (true, "replicas") => Ok(Part::Replicas(Rc::from(of))),
         (true, "siblings") => Ok(Part::Siblings(Rc::from(of))),
         (true, _) => {
-            Err(format!("nothing fills {{{name}}}; of a key there are replicas, siblings"))
+            Err(format!("unknown placeholder {{{name}}}; a key has replicas and siblings"))
         }
         (false, _) => Err(format!(
-            "nothing fills {{{name}}}: no operation \"{of}\" was begun before this is read, and no step \
-             uses such a key"
+            "unknown placeholder {{{name}}}: no operation \"{of}\" has started when this text \
+             appears, and no step uses a key with that name"
         )),
     }
 }
@@ -186,7 +188,7 @@ fn said(moment: &Moment<'_>, op: OpIndex, what: OfOperation) -> Option<String> {
     }
 }
 
-/// How many sentences there are.
+/// Counts the sentences in `text`.
 fn sentences(text: &str) -> usize {
     let text = text.trim().replace("...", "");
     let ends = text.char_indices().filter(|(at, letter)| {
@@ -196,10 +198,10 @@ fn sentences(text: &str) -> usize {
     ends.count()
 }
 
-/// Whether a sentence ends between these: another begins, or nothing follows.
+/// Returns true if the punctuation between the two strings ends a sentence.
 fn is_end(before: &str, behind: &str) -> bool {
     let word = before.rsplit([' ', '(']).next().unwrap_or_default();
-    // What is filled in may be a name.
+    // A placeholder can start a sentence.
     let begins = |next: &str| {
         let next = next.trim_start().trim_start_matches(['"', '\u{201c}', '(']);
         next.starts_with(|first: char| first.is_uppercase() || first == '{')
@@ -210,7 +212,7 @@ fn is_end(before: &str, behind: &str) -> bool {
             && !ABBREVIATIONS.contains(&word)
 }
 
-/// Names as a sentence lists them.
+/// Joins names as in "A, B and C".
 pub(super) fn listed(names: impl IntoIterator<Item = String>) -> String {
     let names: Vec<String> = names.into_iter().collect();
     match names.split_last() {
@@ -220,7 +222,7 @@ pub(super) fn listed(names: impl IntoIterator<Item = String>) -> String {
     }
 }
 
-/// Values as a sentence has them: the items of a cart, and where there are siblings each in quotes.
+/// Formats values for a sentence, quoting each one if there are siblings.
 pub(super) fn quoted(values: &BTreeSet<Value>) -> String {
     let told = |value: &Value| match value {
         Value::Text(text) => text.clone(),
@@ -243,7 +245,7 @@ mod tests {
     use super::sentences;
 
     #[test]
-    fn what_ends_no_sentence_is_not_counted() {
+    fn counts_only_real_sentence_endings() {
         assert_eq!(sentences("One. Two!"), 2);
         assert_eq!(sentences("It takes 1.5 s, and then ... it ends."), 1);
         assert_eq!(sentences("{g1.values} is read"), 0);

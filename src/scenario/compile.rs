@@ -1,11 +1,11 @@
-//! From a file as it is written to one that can run: names become numbers, defaults come in, and
-//! whatever does not fit is noted with its place before anything happens. What cannot be understood
-//! gets a stand-in, so that the rest of the file is checked too.
+//! Compiles a parsed file into a runnable scenario: resolves names, fills in defaults and reports problems
+//! with their locations. Invalid values get placeholders, so the rest of the file is still checked.
 
 mod cluster;
 mod count;
 mod expect;
 mod fault;
+mod lesson;
 mod manual;
 mod members;
 mod message;
@@ -14,7 +14,6 @@ mod ops;
 mod request;
 mod scope;
 mod step;
-mod told;
 mod value;
 
 pub use cluster::letter_name;
@@ -28,12 +27,11 @@ use super::place::Place;
 use super::read::{LessonParts, Parts};
 use crate::limits::{KEYS_MAX, WATCHES_MAX};
 
-/// Compiles what could be read of a file, and by `tell` what is told beside its script. The scenario is
-/// of use only where no error was noted.
+/// Compiles the readable parts of a file. The scenario is only valid if no error was reported.
 pub(super) fn compile<T>(
     parts: Parts<'_>,
     problems: &mut Problems,
-    tell: impl FnOnce(&mut Scope<'_>, LessonParts<'_>) -> T,
+    compile_lesson: impl FnOnce(&mut Scope<'_>, LessonParts<'_>) -> T,
 ) -> (Scenario, Option<T>) {
     let Parts { head, steps, unread, lesson } = parts;
     let before = problems.len();
@@ -49,18 +47,18 @@ pub(super) fn compile<T>(
     for (at, step) in steps.iter().enumerate() {
         match step {
             Ok(step) => planned.extend(step::step(&mut scope, step, &script.item(at))),
-            Err(text) => scope.pass_over(text),
+            Err(text) => scope.skip_unreadable(text),
         }
     }
-    let lesson = lesson.map(|lesson| tell(&mut scope, lesson));
-    scope.check_walks(head.cluster.as_ref());
+    let lesson = lesson.map(|lesson| compile_lesson(&mut scope, lesson));
+    scope.check_preference_keys(head.cluster.as_ref());
     let keys = scope.keys.len();
     if keys > KEYS_MAX as usize {
         scope.problems.too_many(&script, keys, "keys", KEYS_MAX);
     }
     let watches = scope.watched.len();
     if watches > WATCHES_MAX as usize {
-        let what = "expectations of once, always and most_siblings";
+        let what = "\"once\", \"always\" and \"most_siblings\" expectations";
         scope.problems.too_many(&script, watches, what, WATCHES_MAX);
     }
     let (actors, op_names, watched) = (scope.names.actors, scope.op_names, scope.watched);

@@ -1,4 +1,4 @@
-//! A scenario that was checked and can run: names are numbers, and defaults are filled in.
+//! Compiled scenarios, with names resolved and defaults filled in.
 
 use super::error::Problem;
 use super::expect::{Expected, OpIndex, Watched};
@@ -10,40 +10,37 @@ use crate::sim::setup::Setup;
 use crate::time::{SimDuration, SimTime};
 use std::rc::Rc;
 
-/// A scenario that was checked and can run.
+/// A validated scenario, ready to run.
 #[derive(Clone, Debug)]
 pub struct Scenario {
     /// The file without its script.
     pub(super) head: format::File,
-    /// The names that the script gives its operations, in their order; empty where it gives none.
+    /// Each operation's name, in script order. Unnamed operations have an empty string.
     pub(super) op_names: Vec<String>,
     pub(super) setup: Setup,
     pub(super) steps: Vec<PlannedStep>,
-    /// What its expectations watch over the whole run.
+    /// The expectations that are tracked over the whole run.
     pub(super) watched: Vec<Rc<Watched>>,
     pub(super) warnings: Vec<Problem>,
 }
 
 impl Scenario {
-    /// What it is called.
     #[must_use]
     pub fn title(&self) -> &str {
         self.head.title.as_deref().unwrap_or_default()
     }
 
-    /// What it shows, and its source.
     #[must_use]
     pub fn about(&self) -> &str {
         self.head.about.as_deref().unwrap_or_default()
     }
 
-    /// What its universe begins with.
     #[must_use]
     pub fn setup(&self) -> &Setup {
         &self.setup
     }
 
-    /// The same scenario under another seed of chance.
+    /// Replaces the random seed.
     #[must_use]
     pub fn with_seed(mut self, seed: u64) -> Self {
         self.head.seed = Some(seed);
@@ -51,36 +48,35 @@ impl Scenario {
         self
     }
 
-    /// What the file says that was hardly meant.
+    /// Returns the warnings found while compiling.
     #[must_use]
     pub fn warnings(&self) -> &[Problem] {
         &self.warnings
     }
 }
 
-/// Steps that are taken in a run that somebody else has, perhaps after others.
+/// Compiled steps to play on an existing run.
 #[derive(Clone, Debug, Default)]
 pub struct Script {
     pub(super) steps: Rc<[PlannedStep]>,
-    /// How many operations the file has begun before them.
+    /// The number of operations that the file starts before these steps.
     pub(super) begun: usize,
 }
 
 impl Script {
-    /// True where nothing is done.
     #[must_use]
     pub fn is_empty(&self) -> bool {
         self.steps.is_empty()
     }
 
-    /// The place of its last step: in a lesson that is how far the run goes on.
+    /// Returns the index of the last step. In a lesson, that's the wait added for `play`.
     #[must_use]
     pub fn last(&self) -> Option<usize> {
         self.steps.len().checked_sub(1)
     }
 }
 
-/// Forms of expectations, of which all are to hold.
+/// Compiled expectations that must all hold.
 #[derive(Clone, Debug)]
 pub struct Claims(pub(super) Vec<Expected>);
 
@@ -91,32 +87,32 @@ pub(super) enum When {
     After(SimDuration),
 }
 
-/// A step that can run.
+/// A compiled step.
 #[derive(Clone, Debug)]
 pub(super) struct PlannedStep {
     pub when: When,
     pub task: Task,
 }
 
-/// Whose context a write sends, where that is known only while running.
+/// The source of a write's context.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum ContextSource {
-    /// As the command says.
+    /// The command already contains the context.
     Command,
-    /// What this operation returned.
+    /// The context that this operation returns at run time.
     Operation(OpIndex),
 }
 
-/// Messages of an operation.
+/// A subset of an operation's messages.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Traffic {
-    /// Its requests and their answers.
+    /// Requests and their replies.
     Request,
-    /// Its repairs and their answers.
+    /// Read repairs and their acknowledgments.
     Repair,
 }
 
-/// What a step does: something to the universe, or what only a script does.
+/// A step's action: a simulator command, or a script-only action such as a wait or a check.
 #[derive(Clone, Debug)]
 pub(super) enum Task {
     Command(Command),
@@ -124,14 +120,14 @@ pub(super) enum Task {
         invocation: Box<Invocation>,
         context: ContextSource,
     },
-    /// What is in force besides is known while running.
+    /// Applies changes on top of the policy in effect at run time.
     Set {
         /// The rules that change.
         rules: Box<format::Cluster>,
-        /// All of them, as the script alone has them, for where that does not fit.
+        /// The policy computed at compile time, used if `rules` conflict with the run's policy.
         policy: Box<Policy>,
     },
-    /// What the disks held is known while running.
+    /// Looks up the old disk contents at run time.
     Restore {
         nodes: Vec<NodeId>,
         as_of: SimTime,
@@ -148,7 +144,7 @@ pub(super) enum Task {
     UntilHolds(Rc<Expected>),
     Expect {
         claim: Box<Expected>,
-        /// As the file wrote it.
+        /// The original expectation, for reports.
         written: Box<format::Expect>,
     },
     Deliver {

@@ -19,7 +19,7 @@ use std::cell::Cell;
 use std::collections::BTreeSet;
 use std::fmt;
 
-/// A text as typed, and the JSON that it means.
+/// The original text and the JSON derived from it.
 pub(super) struct WrittenText<'a> {
     written: &'a str,
     json: Cow<'a, str>,
@@ -27,7 +27,7 @@ pub(super) struct WrittenText<'a> {
     moved: Vec<(usize, usize)>,
 }
 
-/// The JSON of a text.
+/// JSON that can map its values back to positions in the original text.
 #[derive(Clone, Copy)]
 pub(super) struct Document<'a> {
     text: &'a str,
@@ -38,22 +38,23 @@ impl<'a> WrittenText<'a> {
     /// Reads the whole text as JSON. Valid JSON is borrowed unchanged; any other text is tidied first.
     pub fn read(written: &'a str) -> Result<Self, Problem> {
         if written.len() > SCENARIO_BYTES_MAX as usize {
-            let sentence = format!("{} bytes are more than {SCENARIO_BYTES_MAX}", written.len());
+            let sentence =
+                format!("the file has {} bytes; the limit is {SCENARIO_BYTES_MAX}", written.len());
             return Err(Problem::new(ProblemKind::Error, Path::default(), sentence));
         }
         let text = Self { written, json: Cow::Borrowed(written), moved: Vec::new() };
         match inspect(written) {
             Ok(()) => return Ok(text),
-            Err(Fault::Doubled(offset, sentence)) => return Err(text.broken(offset, sentence)),
+            Err(Fault::Duplicate(offset, sentence)) => return Err(text.broken(offset, sentence)),
             Err(Fault::Syntax(_)) => {}
         }
         let tidy::Tidied { json, moved } = tidy::tidied(written);
         let text = Self { written, json: Cow::Owned(json), moved };
         match inspect(&text.json) {
             Ok(()) => Ok(text),
-            Err(Fault::Doubled(offset, sentence)) => Err(text.broken(offset, sentence)),
+            Err(Fault::Duplicate(offset, sentence)) => Err(text.broken(offset, sentence)),
             Err(Fault::Syntax(error)) => {
-                let kind = syntax::of_another_kind(written, &text.json);
+                let kind = syntax::other_format(written, &text.json);
                 let (offset, sentence) =
                     kind.unwrap_or_else(|| syntax::explain(&text.json, &error));
                 Err(text.broken(offset, sentence))
@@ -61,12 +62,10 @@ impl<'a> WrittenText<'a> {
         }
     }
 
-    /// Returns the JSON with its positions.
     pub fn document(&'a self) -> Document<'a> {
         Document { text: &self.json, source: self }
     }
 
-    /// Returns the JSON alone.
     pub fn into_json(self) -> Cow<'a, str> {
         self.json
     }
@@ -90,40 +89,39 @@ impl<'a> WrittenText<'a> {
 /// Why a text isn't valid JSON.
 enum Fault {
     /// A duplicate field: its offset, and the message.
-    Doubled(usize, String),
+    Duplicate(usize, String),
     Syntax(serde_json::Error),
 }
 
 fn inspect(text: &str) -> Result<(), Fault> {
-    let doubled = Cell::new(None);
+    let duplicate = Cell::new(None);
     let mut reader = serde_json::Deserializer::from_str(text);
-    let read = (&Inspection { doubled: &doubled }).deserialize(&mut reader);
-    read.and_then(|()| reader.end()).map_err(|error| match doubled.get() {
+    let read = (&Inspection { duplicate: &duplicate }).deserialize(&mut reader);
+    read.and_then(|()| reader.end()).map_err(|error| match duplicate.get() {
         Some(name) => {
-            let sentence = format!("the field {name} stands here a second time; leave one out");
-            Fault::Doubled(offset_of(text, name), sentence)
+            let sentence = format!("duplicate field {name}; remove one");
+            Fault::Duplicate(offset_of(text, name), sentence)
         }
         None => Fault::Syntax(error),
     })
 }
 
 impl<'a> Document<'a> {
-    /// The whole text.
     pub fn text(self) -> &'a str {
         self.text
     }
 
-    /// The text of a field at the top.
+    /// Returns the raw JSON of a top-level field.
     pub fn field(self, name: &str) -> Option<&'a str> {
         field(self.text, name).map(|(_, value)| value)
     }
 
-    /// The text of what stands at a place, or of the innermost that is there and holds it.
+    /// Returns the raw JSON at `path`, or at its nearest existing ancestor.
     pub fn find(self, path: &Path) -> &'a str {
         self.walk(path).1
     }
 
-    /// Says where in the text a problem stands.
+    /// Adds the line and column to a problem.
     pub fn locate(self, problem: Problem) -> Problem {
         if problem.line() > 0 {
             return problem;
@@ -133,7 +131,7 @@ impl<'a> Document<'a> {
         problem.at(self.source.position(offset_of(self.text, part)))
     }
 
-    /// The name of the last field on the way, and the value.
+    /// Follows `path` as far as possible and returns the last field name and value.
     fn walk(self, path: &Path) -> (Option<&'a str>, &'a str) {
         let (mut name, mut value) = (None, self.text.trim());
         for segment in &path.0 {
@@ -154,13 +152,13 @@ impl<'a> Document<'a> {
     }
 }
 
-/// The texts of the items of a list.
+/// Returns the raw JSON of each item in a list.
 pub(super) fn items(text: &str) -> Option<Vec<&str>> {
     let items: Vec<&RawValue> = serde_json::from_str(text).ok()?;
     Some(items.into_iter().map(RawValue::get).collect())
 }
 
-/// The names of the fields of an object, and the texts of their values.
+/// Returns the name and raw JSON of each field in an object.
 pub(super) fn fields(text: &str) -> Option<Vec<(String, &str)>> {
     let Fields(fields) = serde_json::from_str(text).ok()?;
     let decoded = fields.into_iter().map(|(name, value)| {
@@ -170,7 +168,7 @@ pub(super) fn fields(text: &str) -> Option<Vec<(String, &str)>> {
     decoded.collect()
 }
 
-/// The texts of a field's name, with its quotes, and of its value.
+/// Returns a field's quoted name and value as slices of `text`.
 fn field<'a>(text: &'a str, wanted: &str) -> Option<(&'a str, &'a str)> {
     let Fields(fields) = serde_json::from_str(text).ok()?;
     let named = |is_it: &dyn Fn(&str) -> bool| {
@@ -187,7 +185,7 @@ pub(super) fn is_named(name: &str, wanted: &str) -> bool {
     name == wanted || field_name(name) == wanted || composed(name) == wanted
 }
 
-/// The fields of an object as texts.
+/// An object's unparsed fields, in order.
 struct Fields<'a>(Vec<(&'a RawValue, &'a RawValue)>);
 
 impl<'de: 'a, 'a> Deserialize<'de> for Fields<'a> {
@@ -212,7 +210,7 @@ impl<'de: 'a, 'a> Deserialize<'de> for Fields<'a> {
     }
 }
 
-/// Where a part of a text begins, in bytes.
+/// Returns the byte offset of `part`, which is a slice of `text`.
 fn offset_of(text: &str, part: &str) -> usize {
     (part.as_ptr() as usize).saturating_sub(text.as_ptr() as usize).min(text.len())
 }
@@ -227,10 +225,10 @@ fn line_and_column(text: &str, offset: usize) -> (usize, usize) {
     (line, column)
 }
 
-/// Reads a value to its end and keeps nothing of it.
+/// A visitor that checks for duplicate fields and oversized objects without building a value.
 struct Inspection<'c, 'a> {
-    /// The name, with its quotes, of a field that stands twice in its object.
-    doubled: &'c Cell<Option<&'a str>>,
+    /// The quoted name of the first duplicate field.
+    duplicate: &'c Cell<Option<&'a str>>,
 }
 
 impl<'de> DeserializeSeed<'de> for &Inspection<'_, 'de> {
@@ -282,11 +280,11 @@ impl<'de> Visitor<'de> for &Inspection<'_, 'de> {
         while let Some(raw) = map.next_key::<&'de RawValue>()? {
             let name: String = serde_json::from_str(raw.get()).map_err(M::Error::custom)?;
             if !names.insert(composed(&name).into_owned()) {
-                self.doubled.set(Some(raw.get()));
-                return Err(M::Error::custom("a field stands twice"));
+                self.duplicate.set(Some(raw.get()));
+                return Err(M::Error::custom("duplicate field"));
             }
             if names.len() > FIELDS_MAX as usize {
-                let sentence = format!("an object has no more than {FIELDS_MAX} fields");
+                let sentence = format!("an object can have at most {FIELDS_MAX} fields");
                 return Err(M::Error::custom(sentence));
             }
             map.next_value_seed(self)?;

@@ -1,6 +1,6 @@
-//! Texts in scenario files that stand for numbers: durations with a unit, and probabilities.
+//! Parses and formats durations and probabilities.
 
-use super::kinds::{self, OfKinds};
+use super::kinds::{self, FromJson};
 use super::words::{is_grouped, seen};
 use crate::limits::RUN_US_MAX;
 use crate::sim::setup::Probability;
@@ -18,22 +18,19 @@ const UNITS: [(&str, u64); 6] = [
     ("d", 86_400_000_000),
 ];
 
-/// What a duration looks like.
+/// Describes a duration in error messages.
 pub const DURATION: &str = "a duration such as \"5ms\" (units: us, ms, s, m, h, d)";
-/// What a duration looks like that may be negative.
 pub const SIGNED_DURATION: &str =
     "a duration such as \"5ms\" or \"-5ms\" (units: us, ms, s, m, h, d)";
-/// What a share looks like.
-pub const SHARE: &str = "a share such as \"1/1000\", not above one";
+pub const SHARE: &str = "a probability from 0 to 1, such as \"1/1000\"";
 
 /// A duration that may be negative.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct SignedDuration {
-    /// Its length in microseconds.
     pub us: i64,
 }
 
-/// The length of a duration in microseconds: a whole number and a unit.
+/// Parses an integer with a unit into microseconds.
 pub(super) fn parse_us(text: &str) -> Option<u64> {
     let digits = text.find(|letter: char| !letter.is_ascii_digit()).unwrap_or(text.len());
     let (number, unit) = text.split_at(digits);
@@ -41,7 +38,7 @@ pub(super) fn parse_us(text: &str) -> Option<u64> {
     number.parse::<u64>().ok()?.checked_mul(*us)
 }
 
-/// True for a duration that is none only because nothing can hold it.
+/// Returns true if the duration is well formed but overflows.
 pub(super) fn is_too_long(text: &str) -> bool {
     let unit = text.trim_start_matches(|letter: char| letter.is_ascii_digit());
     unit.len() < text.len()
@@ -49,21 +46,21 @@ pub(super) fn is_too_long(text: &str) -> bool {
         && parse_us(text).is_none()
 }
 
-/// A time of a run as a person gives it: a duration since the run began.
+/// Parses a time since the start of the run, such as `250ms`.
 ///
 /// # Errors
-/// What to write instead.
+/// If the time is invalid or too large. The message suggests what to write instead.
 pub fn parse_time(text: &str) -> Result<SimTime, String> {
     match parse_us(text).filter(|us| *us <= RUN_US_MAX) {
         Some(us) => Ok(SimTime(us)),
         None => {
-            let meant = meant_duration(text, false).map(|meant| format!("; write {meant}"));
+            let meant = suggest_duration(text, false).map(|meant| format!("; write {meant}"));
             Err(format!("expected a time such as 5ms{}", meant.unwrap_or_default()))
         }
     }
 }
 
-/// Writes a duration of so many microseconds in the largest unit in which it is a whole number.
+/// Formats microseconds in the largest unit that gives a whole number.
 #[must_use]
 pub fn write_us(us: u64) -> String {
     let (unit, size) =
@@ -76,8 +73,8 @@ fn parse_signed_us(text: &str) -> Option<i64> {
     parse_us(rest).and_then(|us| i64::try_from(us).ok()).map(|us| sign * us)
 }
 
-/// The length of time that a person wrote, which may be negative: with a space before its unit, a
-/// fraction, a plus or a minus. Only nought needs no unit.
+/// Parses a typed duration into microseconds. Accepts a sign, a fraction and a space before the unit. Only
+/// zero may omit the unit.
 #[must_use]
 pub fn read_signed_us(text: &str) -> Option<i64> {
     let text = text.trim().replace('\u{2212}', "-");
@@ -87,10 +84,10 @@ pub fn read_signed_us(text: &str) -> Option<i64> {
         Some(last) if last.is_ascii_digit() => return None,
         _ => {}
     }
-    meant_duration(text, true).and_then(|text| parse_signed_us(&text))
+    suggest_duration(text, true).and_then(|text| parse_signed_us(&text))
 }
 
-/// The length of time that a person wrote, where it cannot be negative.
+/// Parses like [`read_signed_us`], but rejects negative durations.
 #[must_use]
 pub fn read_us(text: &str) -> Option<u64> {
     read_signed_us(text).and_then(|us| u64::try_from(us).ok())
@@ -102,7 +99,7 @@ fn parse_share(text: &str) -> Option<Probability> {
     (share.out_of > 0 && share.of <= share.out_of).then_some(share)
 }
 
-/// A share that a person wrote: a percentage, with its sign or without, or so many of so many.
+/// Parses a typed probability: a fraction such as `1/100`, or a percentage with an optional `%`.
 #[must_use]
 pub fn read_share(text: &str) -> Option<Probability> {
     let text = text.trim();
@@ -122,7 +119,7 @@ pub fn read_share(text: &str) -> Option<Probability> {
     }
 }
 
-/// Units as people write them too.
+/// Alternative spellings of units.
 const SPELLINGS: [(&str, &str); 13] = [
     ("", "ms"),
     ("\u{b5}s", "us"),
@@ -139,9 +136,8 @@ const SPELLINGS: [(&str, &str); 13] = [
     ("days", "d"),
 ];
 
-/// The duration that was probably meant by a text, or number, that is none: without a unit, with a
-/// fraction, or in another spelling.
-pub(super) fn meant_duration(text: &str, may_be_negative: bool) -> Option<String> {
+/// Suggests a valid duration for input with a missing unit, a fraction or another spelling.
+pub(super) fn suggest_duration(text: &str, may_be_negative: bool) -> Option<String> {
     let text: String = text.chars().filter(|letter| !letter.is_whitespace()).collect();
     let (sign, text) = match text.strip_prefix('-') {
         Some(rest) => (may_be_negative.then_some("-")?, rest.to_lowercase()),
@@ -157,8 +153,8 @@ pub(super) fn meant_duration(text: &str, may_be_negative: bool) -> Option<String
     us.is_multiple_of(parts).then(|| format!("{sign}{}", write_us(us / parts)))
 }
 
-/// The share that was probably meant by a fraction or a percentage.
-pub(super) fn meant_share(text: &str) -> Option<String> {
+/// Converts a decimal or a percentage to the `a/b` form.
+pub(super) fn suggest_share(text: &str) -> Option<String> {
     let (number, out_of) = match text.trim().strip_suffix('%') {
         Some(percent) => (percent.trim(), 100_u32),
         None => (text.trim(), 1),
@@ -170,14 +166,13 @@ pub(super) fn meant_share(text: &str) -> Option<String> {
     parse_share(&share).map(|_| share)
 }
 
-/// The length of time that can only be meant: in another spelling, and not with what may be a point
-/// between thousands.
+/// Parses a loosely spelled duration, unless its decimal point could be a thousands separator.
 fn spelled_us(text: &str) -> Option<i64> {
     let text = seen(text);
     read_signed_us(&text).filter(|_| !is_grouped(&text))
 }
 
-impl<'de> OfKinds<'de> for SimDuration {
+impl<'de> FromJson<'de> for SimDuration {
     const EXPECTED: &'static str = DURATION;
 
     fn from_text(text: &str) -> Option<Self> {
@@ -197,7 +192,7 @@ impl Serialize for SimDuration {
     }
 }
 
-impl<'de> OfKinds<'de> for SignedDuration {
+impl<'de> FromJson<'de> for SignedDuration {
     const EXPECTED: &'static str = SIGNED_DURATION;
 
     fn from_text(text: &str) -> Option<Self> {
@@ -218,7 +213,7 @@ impl Serialize for SignedDuration {
     }
 }
 
-impl<'de> OfKinds<'de> for Probability {
+impl<'de> FromJson<'de> for Probability {
     const EXPECTED: &'static str = SHARE;
 
     fn from_text(text: &str) -> Option<Self> {
@@ -227,9 +222,9 @@ impl<'de> OfKinds<'de> for Probability {
 
     fn from_spelling(text: &str) -> Option<Self> {
         let text: String = text.chars().filter(|letter| !letter.is_whitespace()).collect();
-        // One by itself may be all, or one in a hundred.
+        // A bare 1 could mean 100% or 1%.
         let is_plain = text.contains(['/', '.', '%']) || text == "0";
-        let share = if text.contains('/') { Some(text) } else { meant_share(&text) };
+        let share = if text.contains('/') { Some(text) } else { suggest_share(&text) };
         share.filter(|_| is_plain).and_then(|share| parse_share(&share))
     }
 }
@@ -282,7 +277,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_people_write_for_an_offset_is_read() {
+    fn parses_loosely_typed_offsets() {
         for (text, us) in [
             ("5 s", 5_000_000),
             ("+5s", 5_000_000),

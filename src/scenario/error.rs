@@ -1,32 +1,32 @@
-//! What is wrong with a file, where, and what to write instead.
+//! Errors and warnings about a file, with locations and suggested fixes.
 
 use super::place::{Path, Place};
 use super::words::is_blank;
 use std::fmt;
 
-/// Names that a sentence lists at most.
+/// The maximum number of names listed in a message.
 const NAMES_SHOWN: usize = 60;
-/// Problems that are kept at most: nobody reads on after so many.
+/// The maximum number of problems kept per file.
 const PROBLEMS_MAX: usize = 100;
 
-/// Whether a file can run.
+/// The severity of a problem.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum ProblemKind {
-    /// It cannot.
+    /// The file can't run.
     Error,
-    /// It can, and does something that was hardly meant.
+    /// The file runs, but probably not as intended.
     Warning,
 }
 
-/// Something wrong with a file.
+/// An error or warning about a file.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Problem {
     kind: ProblemKind,
     path: Path,
-    /// Whether it is about the name of the last field on the way rather than about its value.
+    /// Whether to point at the field's name rather than its value.
     is_about_name: bool,
     sentence: String,
-    /// From 1; 0 where the text is not at hand.
+    /// 1-based, or 0 if unknown.
     line: usize,
     column: usize,
 }
@@ -50,37 +50,35 @@ impl Problem {
         &self.path
     }
 
-    /// Says where in the text it stands.
     pub(super) fn at(mut self, (line, column): (usize, usize)) -> Self {
         (self.line, self.column) = (line, column);
         self
     }
 
-    /// Whether the file cannot run, or only does something odd.
     #[must_use]
     pub fn kind(&self) -> ProblemKind {
         self.kind
     }
 
-    /// The place, as in `script[3].put.client`; empty for the file as a whole.
+    /// Returns a path such as `script[3].put.client`, or an empty string for the whole file.
     #[must_use]
     pub fn place(&self) -> String {
         self.path.to_string()
     }
 
-    /// The line of the text, from 1; 0 where it is not known.
+    /// Returns the 1-based line, or 0 if unknown.
     #[must_use]
     pub fn line(&self) -> usize {
         self.line
     }
 
-    /// The column of the text, in letters, from 1; 0 where it is not known.
+    /// Returns the 1-based column in characters, or 0 if unknown.
     #[must_use]
     pub fn column(&self) -> usize {
         self.column
     }
 
-    /// What is wrong there, and mostly what to write instead.
+    /// Returns the message without its location.
     #[must_use]
     pub fn sentence(&self) -> &str {
         &self.sentence
@@ -101,13 +99,13 @@ impl fmt::Display for Problem {
 
 impl std::error::Error for Problem {}
 
-/// The problems of a file so far.
+/// The problems found so far.
 #[derive(Debug, Default)]
 pub(super) struct Problems(Vec<Problem>);
 
 impl Problems {
     pub fn push(&mut self, problem: Problem) {
-        // An error is never lost for the warnings before it.
+        // Always keep the first error, even if warnings have filled the list.
         if self.0.len() < PROBLEMS_MAX || (!self.has_errors() && problem.kind == ProblemKind::Error)
         {
             self.0.push(problem);
@@ -122,9 +120,8 @@ impl Problems {
         self.push(Problem::new(ProblemKind::Warning, place.path(), sentence));
     }
 
-    /// More of something than there may be.
     pub fn too_many(&mut self, place: &Place<'_>, count: usize, what: &str, max: u32) {
-        self.error(place, format!("{count} {what} are more than {max}"));
+        self.error(place, format!("too many {what}: {count}; the limit is {max}"));
     }
 
     pub fn len(&self) -> usize {
@@ -140,7 +137,7 @@ impl Problems {
     }
 }
 
-/// A name that is none of those it could be, and the one that was probably meant.
+/// Returns the message for an unknown name, with the valid names and the closest match.
 #[must_use]
 pub fn unknown(what: &str, name: &str, known: &[&str]) -> String {
     let shown = &known[..known.len().min(NAMES_SHOWN)];
@@ -154,11 +151,11 @@ pub fn unknown(what: &str, name: &str, known: &[&str]) -> String {
     format!("unknown {what} \"{name}\"; the {plural} are {names}{more}{meant}")
 }
 
-/// The end of a sentence about a name that is not known: which one was probably meant, if any.
+/// Returns a message suffix that suggests the closest name, or an empty string.
 pub(super) fn did_you_mean(name: &str, known: &[&str]) -> String {
     let seen = |name: &str| name.chars().filter(|letter| !is_blank(*letter)).collect::<String>();
     if let Some(alike) = known.iter().find(|known| seen(known) == seen(name)) {
-        return format!("; only a blank or a letter that nobody sees tells it from \"{alike}\"");
+        return format!("; it differs from \"{alike}\" only by a space or an invisible character");
     }
     match nearest(name, known) {
         Some(nearest) => format!("; did you mean \"{nearest}\"?"),
@@ -166,12 +163,12 @@ pub(super) fn did_you_mean(name: &str, known: &[&str]) -> String {
     }
 }
 
-/// The known name that differs least from this one, if it is not another word altogether.
+/// Returns the closest known name, if it's close enough to be a typo.
 fn nearest<'a>(name: &str, known: &[&'a str]) -> Option<&'a str> {
     if let Some(same) = known.iter().find(|known| known.to_lowercase() == name.to_lowercase()) {
         return Some(same);
     }
-    // A slip of the hand or two; in a short name, one.
+    // Allow one to three typos, depending on the name's length.
     let most = (name.chars().count() / 3).clamp(1, 3);
     let distance = |other: &str| strsim::osa_distance(&name.to_lowercase(), &other.to_lowercase());
     let candidates = known.iter().filter(|other| other.chars().count() > 1);

@@ -1,5 +1,5 @@
-//! Expectations: what a script claims of the run so far. One that fails says what was found, and
-//! the run goes on.
+//! Expectations: a script's assertions about the run so far. A failed expectation reports what it found and
+//! doesn't stop the run.
 
 mod choice;
 mod cluster;
@@ -12,7 +12,7 @@ mod ring;
 mod verify;
 mod watch;
 
-pub(super) use choice::{AllOf, Meant};
+pub(super) use choice::{AllOf, Binding};
 pub use observed::Observed;
 pub(super) use observed::Work;
 pub(super) use verify::finished;
@@ -32,19 +32,19 @@ use crate::time::SimTime;
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
-/// Which operation of the script, by its place among them.
+/// An operation's position among the script's operations.
 pub type OpIndex = u32;
 
-/// An operation that is claimed something of.
+/// The operation that an expectation refers to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Subject {
-    /// One of the script.
+    /// An operation started by the script.
     Scripted(OpIndex),
-    /// One that is chosen for a name of an `as`: the place of the name among those in force.
+    /// An operation bound by `as`, as an index into the bindings in scope.
     Chosen(usize),
 }
 
-/// What is claimed.
+/// A compiled expectation.
 #[derive(Clone, Debug)]
 pub(super) enum Expected {
     Operation {
@@ -55,7 +55,7 @@ pub(super) enum Expected {
     },
     Node {
         node: NodeId,
-        /// None where only its hints are claimed.
+        /// `None` if only the node's hints are checked.
         key: Option<Rc<str>>,
         hint_for: Option<NodeId>,
         record: ExpectedRecord,
@@ -94,7 +94,7 @@ pub(super) enum Expected {
         at_most: u64,
     },
     Some {
-        such: SuchOperations,
+        filter: OperationFilter,
         count: Amount,
     },
     Stored {
@@ -131,7 +131,7 @@ pub(super) enum Expected {
     },
     Ring {
         claim: RingClaim,
-        /// Whether all copies count.
+        /// Counts all N replicas instead of only the first.
         copies: bool,
         is: Measure,
     },
@@ -139,13 +139,13 @@ pub(super) enum Expected {
     Any(Vec<Expected>),
     Not(Box<Expected>),
     Trial(Trial),
-    /// Something that is watched: its place among all that is.
+    /// An index into the scenario's watches.
     Watched(usize),
 }
 
-/// Operations that are meant without being named.
+/// The filter of a `some` expectation.
 #[derive(Clone, Debug)]
-pub(super) struct SuchOperations {
+pub(super) struct OperationFilter {
     pub kind: KindWord,
     pub client: Option<ClientId>,
     pub key: Option<Rc<str>>,
@@ -153,37 +153,36 @@ pub(super) struct SuchOperations {
     pub values: Option<BTreeSet<Value>>,
 }
 
-/// What of the ring is measured.
+/// The ring metric to check.
 #[derive(Clone, Copy, Debug)]
 pub(super) enum RingClaim {
-    /// The share of a node.
     Share(NodeId),
-    /// The greatest share beside the mean.
+    /// The largest share divided by the mean.
     GreatestOverMean,
-    /// What has changed hands since a time.
+    /// The fraction that has changed owner since this time.
     Moved(SimTime),
 }
 
-/// Steps that are taken in a copy of the run, and what is claimed then.
+/// Steps to run in a copy of the run, and the expectations to check afterward.
 #[derive(Clone, Debug)]
 pub(super) struct Trial {
-    /// Where its steps stand in the file.
+    /// The location of the steps in the file.
     pub path: Path,
     pub steps: Vec<PlannedStep>,
     pub expect: AllOf,
 }
 
-/// What is claimed of the versions of a key.
+/// The expected values and clock of a copy.
 #[derive(Clone, Debug, Default)]
 pub(super) struct ExpectedRecord {
     pub values: Option<BTreeSet<Value>>,
     pub clock: Option<Clock>,
 }
 
-/// What is claimed of the history of a key.
+/// The expected results of a key's consistency checks.
 #[derive(Clone, Debug, Default)]
 pub(super) struct VerdictClaim {
-    /// What the key held before, where the script says so: perhaps nothing.
+    /// The key's initial value, if specified. `Some(None)` means it had no value.
     pub initial: Option<Option<dynamo::value::Value>>,
     pub linearizable: Option<bool>,
     pub regular: Option<bool>,
@@ -200,29 +199,25 @@ impl VerdictClaim {
     }
 }
 
-/// What became of an expectation.
+/// The result of checking an expectation.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Finding {
-    /// Whether it held.
     pub held: bool,
-    /// What was found, as a file writes it, and what was expected where that differs.
+    /// The actual value in file notation, plus the expected value if it differs.
     pub found: String,
-    /// Whether it could not be found out: then it does not hold, and neither does its opposite.
+    /// Whether the check was inconclusive. If so, both the expectation and its negation fail.
     pub is_undecided: bool,
 }
 
 impl Finding {
-    /// It held, or not.
     pub(in crate::scenario) fn of(held: bool, found: String) -> Self {
         Self { held, found, is_undecided: false }
     }
 
-    /// It did not hold.
     pub(in crate::scenario) fn failed(found: String) -> Self {
         Self::of(false, found)
     }
 
-    /// It could not be found out.
     pub(in crate::scenario) fn undecided(found: String) -> Self {
         Self { held: false, found, is_undecided: true }
     }

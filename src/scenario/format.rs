@@ -1,5 +1,8 @@
-//! The scenario file as it is written. Reading, saving and the schema for editors are these types;
-//! names and limits are checked when a file is compiled.
+//! The scenario file format. These types drive reading, saving and the JSON Schema, and their doc comments
+//! become the schema's descriptions. Names and limits are checked later, in `compile`.
+//!
+//! [`File`] and [`Lesson`] are generic so that each part can be read separately. That way an error in one
+//! part doesn't hide errors in the others.
 
 mod cluster;
 mod count;
@@ -43,8 +46,7 @@ use given::given;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-/// A cluster, a network, clients and a script. Its larger parts are types of their own, because
-/// they are read one by one: a fault in one of them does not hide those in the others.
+/// A scenario: a cluster, a network, clients, a script and an optional lesson.
 #[serde_with::apply(Option => #[serde(default, deserialize_with = "given", skip_serializing_if = "Option::is_none")])]
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(
@@ -55,28 +57,28 @@ use serde::{Deserialize, Serialize};
     )
 )]
 pub struct File<C = Cluster, N = Network, L = Vec<String>, S = Vec<Step>, T = Lesson> {
-    /// The schema by which an editor checks the file.
+    /// The path or URL of the JSON Schema, for editors.
     #[serde(rename = "$schema")]
     pub schema: Option<String>,
-    /// A remark to whoever reads the file.
+    /// A note for people who read the file. It has no effect.
     pub comment: Option<String>,
-    /// The version of the format.
+    /// The format version. Must be 1.
     #[schemars(extend("const" = 1))]
     pub version: u32,
-    /// What it is called.
+    /// The scenario's title.
     pub title: Option<String>,
-    /// What it shows, and its source.
+    /// A description of what the scenario shows, with its source.
     pub about: Option<String>,
-    /// The seed of all chance.
+    /// The random seed for latencies, losses and ring positions. Default: 0.
     pub seed: Option<u64>,
-    /// The cluster.
+    /// The nodes and their replication settings. Default: five nodes with the `dynamo` preset.
     pub cluster: Option<C>,
-    /// The network.
+    /// Latency, loss and duplication, or `manual` to let the script deliver each message.
     pub network: Option<N>,
     /// The clients' names.
     pub clients: Option<L>,
-    /// What happens.
+    /// The steps to run, in order.
     pub script: Option<S>,
-    /// What is told, asked and done beside it.
+    /// A guided lesson that starts where the script ends.
     pub lesson: Option<T>,
 }

@@ -1,5 +1,5 @@
-//! Reads values that a file can write in several ways, such as a number or a word. The kind of JSON decides
-//! how to read on, so that an error inside keeps its place. Other spellings are tried last (see `words`).
+//! Reads values that have several forms, such as a number or a keyword. Dispatching on the JSON type
+//! preserves the location of nested errors. Other spellings are tried last (see `words`).
 
 use super::words::{Number, known_word, number, truth};
 use serde::de::value::SeqAccessDeserializer;
@@ -7,58 +7,52 @@ use serde::de::{Deserializer, Error, MapAccess, SeqAccess, Unexpected, Visitor};
 use std::fmt;
 use std::marker::PhantomData;
 
-/// A type that is read from values of several kinds. A kind that it does not name is refused.
-pub(super) trait OfKinds<'de>: Sized {
-    /// What may stand there, for the sentence that refuses all else.
+/// A type that accepts several JSON types. Each method rejects its input by default.
+pub(super) trait FromJson<'de>: Sized {
+    /// Describes the accepted values in error messages.
     const EXPECTED: &'static str;
-    /// The words allowed there, to match them in other spellings.
+    /// The accepted keywords, used to match other spellings.
     const WORDS: &'static [&'static str] = &[];
 
-    /// From true or false.
     fn from_bool(_: bool) -> Option<Self> {
         None
     }
 
-    /// From a whole number.
     fn from_number(_: u64) -> Option<Self> {
         None
     }
 
-    /// From a number with a fraction.
     fn from_fraction(_: f64) -> Option<Self> {
         None
     }
 
-    /// From a text.
     fn from_text(_: &str) -> Option<Self> {
         None
     }
 
-    /// From a text, or the text of a number, in a spelling that the schema doesn't have.
+    /// Parses a string or number in a spelling that the schema doesn't allow.
     fn from_spelling(_: &str) -> Option<Self> {
         None
     }
 
-    /// From a list.
     fn from_list<D: Deserializer<'de>>(_: D) -> Option<Result<Self, D::Error>> {
         None
     }
 
-    /// From an object.
     fn from_object<M: MapAccess<'de>>(_: M) -> Option<Result<Self, M::Error>> {
         None
     }
 }
 
-/// Reads a value by its kind.
-pub(super) fn read<'de, T: OfKinds<'de>, D: Deserializer<'de>>(
+/// Deserializes a value according to its JSON type.
+pub(super) fn read<'de, T: FromJson<'de>, D: Deserializer<'de>>(
     deserializer: D,
 ) -> Result<T, D::Error> {
     let is_strict = !deserializer.is_human_readable();
     deserializer.deserialize_any(KindVisitor { is_strict, kind: PhantomData })
 }
 
-/// Implements `Deserialize` by [`OfKinds`]. The orphan rule forbids one implementation for all.
+/// Implements `Deserialize` through [`FromJson`]. The orphan rule forbids a blanket implementation.
 macro_rules! deserialize {
     ($type:ty) => {
         impl<'de> serde::Deserialize<'de> for $type {
@@ -76,7 +70,7 @@ struct KindVisitor<T> {
     kind: PhantomData<T>,
 }
 
-impl<'de, T: OfKinds<'de>> KindVisitor<T> {
+impl<'de, T: FromJson<'de>> KindVisitor<T> {
     fn spelled(&self, text: &str) -> Option<T> {
         if self.is_strict {
             return None;
@@ -91,7 +85,7 @@ impl<'de, T: OfKinds<'de>> KindVisitor<T> {
     }
 }
 
-impl<'de, T: OfKinds<'de>> Visitor<'de> for KindVisitor<T> {
+impl<'de, T: FromJson<'de>> Visitor<'de> for KindVisitor<T> {
     type Value = T;
 
     fn expecting(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
@@ -108,7 +102,7 @@ impl<'de, T: OfKinds<'de>> Visitor<'de> for KindVisitor<T> {
     }
 
     fn visit_f64<E: Error>(self, number: f64) -> Result<T, E> {
-        // With a point, also where nothing stands behind it.
+        // `{:?}` keeps the decimal point on whole numbers.
         let read = T::from_fraction(number).or_else(|| self.spelled(&format!("{number:?}")));
         read.ok_or_else(|| E::invalid_value(Unexpected::Float(number), &self))
     }

@@ -1,32 +1,26 @@
-//! Where something stands in a file: `script[3].put.client`.
+//! Locations in a file, such as `script[3].put.client`.
 
 use std::fmt;
 
-/// The way to a value from the root of the file, while it is walked; only a problem keeps it.
+/// A borrowed path from the root of the file to a value. It doesn't allocate until a problem needs a copy.
 #[derive(Clone, Copy, Debug)]
 pub enum Place<'a> {
-    /// The file.
     Root,
-    /// A field of an object.
     Field(&'a Place<'a>, &'a str),
-    /// An item of a list.
     Item(&'a Place<'a>, usize),
 }
 
 impl<'a> Place<'a> {
-    /// The place of a field.
     #[must_use]
     pub const fn field(&'a self, name: &'a str) -> Self {
         Self::Field(self, name)
     }
 
-    /// The place of an item.
     #[must_use]
     pub const fn item(&'a self, at: usize) -> Self {
         Self::Item(self, at)
     }
 
-    /// The same way, to be kept.
     #[must_use]
     pub fn path(&self) -> Path {
         let (mut path, segment) = match self {
@@ -39,16 +33,13 @@ impl<'a> Place<'a> {
     }
 }
 
-/// The way to a value from the root of the file.
+/// An owned path from the root of the file to a value.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Path(pub Vec<Segment>);
 
-/// One step of the way.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Segment {
-    /// To a field of an object.
     Field(String),
-    /// To an item of a list.
     Item(usize),
 }
 

@@ -1,4 +1,4 @@
-//! Running a script: each step in its order, at its time, on a history that can then be walked.
+//! Runs a script step by step and records the history.
 
 mod held;
 mod limit;
@@ -32,64 +32,61 @@ use crate::sim::history::History;
 use crate::sim::ledger::Ledger;
 use crate::sim::trace::{TraceKind, place};
 use crate::time::SimTime;
-use limit::never_came;
+use limit::unreached_goal;
 use performer::Goal;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-/// A script that was run to its end.
+/// The result of running a script.
 pub struct Played {
-    /// The run.
     pub history: History,
-    /// When the script was at its end: perhaps after the last event.
+    /// When the script ended, which may be after the last event.
     pub ended_at: SimTime,
-    /// What became of the expectations, in their order.
+    /// The results of the expectations, in order.
     pub checked: Vec<CheckedExpectation>,
-    /// What did not do what was probably meant: of the file, then of the run.
+    /// Warnings about the file, followed by warnings from the run.
     pub warnings: Vec<Problem>,
-    /// The operations' names in the script, by number.
+    /// The script's name for each operation.
     pub op_names: BTreeMap<OpId, String>,
 }
 
 /// An expectation that was checked.
 #[derive(Clone, Debug)]
 pub struct CheckedExpectation {
-    /// The step of the script, from 0.
+    /// The 0-based index of the script step.
     pub step: usize,
-    /// What was expected; none for what a step itself implies.
+    /// The expectation, or `None` for a step's implicit check.
     pub expected: Option<format::Expect>,
-    /// What became of it.
     pub finding: Finding,
 }
 
 impl Played {
-    /// True if every expectation held.
+    /// Returns true if every expectation held.
     #[must_use]
     pub fn held(&self) -> bool {
         self.checked.iter().all(|checked| checked.finding.held)
     }
 }
 
-/// Runs a scenario's script to its end, and holds what it expects against the run.
+/// Runs the whole script and checks its expectations.
 #[must_use]
 pub fn play(scenario: &Scenario) -> Played {
     play_within(scenario, PLAYED_BYTES_MAX)
 }
 
-/// The same, but neither shorter nor longer than to this time: what the script would do later, or
-/// only after waiting beyond it, is not done.
+/// Runs until exactly `until`, skipping any steps that would come later.
 #[must_use]
 pub fn play_until(scenario: &Scenario, until: SimTime) -> Played {
     run(scenario, (PLAYED_BYTES_MAX, RUN_STEPS_MAX), Some(until))
 }
 
-/// The same for a run that may take so many bytes.
+/// Runs the script with a memory limit in bytes.
 #[must_use]
 pub fn play_within(scenario: &Scenario, bytes_most: u64) -> Played {
     run(scenario, (bytes_most, RUN_STEPS_MAX), None)
 }
 
-/// The same for a run that may have so many steps.
+/// Runs the script with a limit on simulation steps.
 #[must_use]
 pub fn play_at_most(scenario: &Scenario, steps_most: u64) -> Played {
     run(scenario, (PLAYED_BYTES_MAX, steps_most), None)
@@ -101,29 +98,29 @@ fn run(scenario: &Scenario, most: (u64, u64), until: Option<SimTime>) -> Played 
     player.played(scenario)
 }
 
-/// A script while it runs, and the run.
+/// Applies script steps to a history.
 struct Runner<'r> {
     history: &'r mut History,
     script: &'r mut ScriptState,
 }
 
-/// How far a script has come, and what its names mean in its run.
+/// A running script's progress and the operations it has started.
 #[derive(Clone, Debug, Default)]
 struct ScriptState {
     ledger: Ledger,
-    /// The operations of the script, by their place among them.
+    /// The script's operations, indexed by [`OpIndex`].
     ops: Vec<OpId>,
-    /// The script's own clock: when the step before was.
+    /// The script's clock: the time of the previous step.
     at: SimTime,
-    /// What the expectations of the script watch from its beginning on.
+    /// The state of the `once`, `always` and `most_siblings` expectations.
     watches: Watches,
-    /// Nothing happens after this time, if it is given.
+    /// The time at which the run is cut off.
     until: Option<SimTime>,
-    /// Whether something would have.
+    /// Whether the script tried to go past `until`.
     is_cut: bool,
-    /// For now the run goes on to this time and no further, if it is given.
+    /// The time at which to pause and return to the caller.
     pauses_at: Option<SimTime>,
-    /// Where the steps stand in the file.
+    /// The location of the steps in the file.
     place: Path,
     warnings: Vec<Problem>,
 }
@@ -149,7 +146,7 @@ impl Runner<'_> {
         self.script.observed(self.history)
     }
 
-    /// Something has happened: shows it to those who watch.
+    /// Updates the watches after an event.
     fn watch(&mut self) {
         if self.script.watches.is_empty() {
             return;
@@ -167,13 +164,12 @@ impl Runner<'_> {
         self.script.warnings.push(Problem::new(ProblemKind::Warning, path, sentence));
     }
 
-    /// When a step is due.
     fn time_of(&mut self, when: When, step: usize) -> SimTime {
         if let When::At(at) = when
             && at < self.script.at
         {
             let (at, now) = (write_us(at.as_us()), write_us(self.script.at.as_us()));
-            self.warn(step, "at", format!("{at} had passed; done at {now}"));
+            self.warn(step, "at", format!("{at} had already passed, so the step ran at {now}"));
         }
         match when {
             When::At(at) => at.max(self.script.at),
@@ -181,7 +177,7 @@ impl Runner<'_> {
         }
     }
 
-    /// What a step waits for, if that is all it does.
+    /// Returns what the task waits for, or `None` if it isn't a wait.
     fn goal_of(&self, task: &Task) -> Option<Goal> {
         match task {
             Task::Advance(length) => Some(Goal::Time(self.script.at + *length)),
@@ -196,9 +192,9 @@ impl Runner<'_> {
         }
     }
 
-    /// Lets the run go on towards a goal, for no more than so many steps, and not beyond where it
-    /// pauses; `None` if that was too little. What is not met, or was asked about, is a finding.
-    fn pursue(&mut self, goal: &Goal, steps: &mut u64) -> Option<Option<Finding>> {
+    /// Advances toward `goal`. Returns `None` if it runs out of `steps` or has to pause first. The inner
+    /// finding reports an unreachable goal or the result of a convergence check.
+    fn advance_to(&mut self, goal: &Goal, steps: &mut u64) -> Option<Option<Finding>> {
         let last = match goal {
             Goal::Time(time) | Goal::Converged(_, time) => *time,
             Goal::Idle | Goal::End(_) | Goal::Holds(_) => SimTime(u64::MAX),
@@ -232,7 +228,7 @@ impl Runner<'_> {
         }
         if is_ended && matches!(goal, Goal::Idle | Goal::End(_) | Goal::Holds(_)) {
             let is_manual = self.history.world().cluster().manual;
-            return Some(Some(Finding::failed(never_came(goal, is_manual))));
+            return Some(Some(Finding::failed(unreached_goal(goal, is_manual))));
         }
         self.script.at = self.script.at.max(self.history.world().now());
         let finding = match goal {
@@ -264,7 +260,7 @@ impl Runner<'_> {
         }
     }
 
-    /// What comes next happens, if there is something and it is not too late for it.
+    /// Processes the next event. Returns false if there is none before the cutoff.
     fn step(&mut self) -> bool {
         let next = self.history.next_at();
         if next.zip(self.script.until).is_some_and(|(next, until)| next > until) {
@@ -279,14 +275,14 @@ impl Runner<'_> {
     }
 
     fn command(&mut self, command: Command) {
-        // What is due comes first, and is watched.
+        // Process due events one by one first, so that the watches see each.
         while self.history.next_at().is_some_and(|next| next <= self.script.at) && self.step() {}
         self.history.act(self.script.at, command);
         self.watch();
-        // What takes no time has happened before the next step of the script.
+        // Finish zero-delay events before the next script step.
         if self.history.world().is_by_hand() {
             let mut steps = u64::MAX;
-            self.pursue(&Goal::Time(self.script.at), &mut steps);
+            self.advance_to(&Goal::Time(self.script.at), &mut steps);
         }
         self.script.ledger.catch_up(self.history.trace());
     }
@@ -334,7 +330,7 @@ impl Runner<'_> {
                 let op = self.script.ops.get(*op as usize).copied()?;
                 self.command(Command::TimeOut(op));
             }
-            // What only waits is a goal.
+            // `goal_of` handles waits.
             Task::Advance(_)
             | Task::UntilIdle
             | Task::UntilOp(_)

@@ -1,35 +1,33 @@
-//! From a text to the types of a file. The cluster, the network, the clients and each step are read
-//! by themselves, so that a fault of form in one does not hide those in the others.
+//! Deserializes a file. The cluster, the network, the clients and each step are read separately, so an error
+//! in one doesn't hide errors in the others.
 
 use super::document::{Document, fields, is_named, items};
 use super::error::{Problem, ProblemKind, Problems};
 use super::format::{Cluster, File, Lesson, LessonStep, Network, Puzzle, Step};
 use super::place::{Place, Segment};
 use super::wording;
-use super::written::{Misfit, Reason, WrittenValue};
+use super::written::{ReadError, Reason, WrittenValue};
 use crate::limits::SCRIPT_STEPS_MAX;
 use serde::de::{DeserializeOwned, IgnoredAny};
 
-/// A file as far as it could be read.
+/// The parts of a file that could be read.
 pub(super) struct Parts<'a> {
     /// The file without its script.
     pub head: File,
-    /// Its steps; where one could not be read, its text.
+    /// The steps. An unreadable step is kept as raw JSON.
     pub steps: Vec<Result<Step, &'a str>>,
-    /// The parts that are defaults because they could not be read.
+    /// The parts that failed to parse and fell back to defaults.
     pub unread: Unread,
-    /// What is told beside it.
     pub lesson: Option<LessonParts<'a>>,
 }
 
-/// A lesson as far as it could be read.
+/// The parts of a lesson that could be read.
 #[derive(Debug)]
 pub struct LessonParts<'a> {
-    /// The lesson without its steps and its puzzle; none where that could not be read.
+    /// The lesson without its steps and puzzle, or `None` if it failed to parse.
     pub head: Option<Lesson<IgnoredAny, IgnoredAny>>,
-    /// Its steps; where one could not be read, its text.
+    /// The steps. An unreadable step is kept as raw JSON.
     pub steps: Vec<Result<LessonStep, &'a str>>,
-    /// Its puzzle.
     pub puzzle: Option<Puzzle>,
 }
 
@@ -41,10 +39,10 @@ pub(super) struct Unread {
     pub clients: bool,
 }
 
-/// A file of which the parts are not read.
+/// A file's metadata, with the larger parts skipped.
 type Head = File<IgnoredAny, IgnoredAny, IgnoredAny, IgnoredAny, IgnoredAny>;
 
-/// Reads all parts, and notes the first fault of form of each.
+/// Reads every part and reports the first structural error in each.
 pub(super) fn read<'a>(document: Document<'a>, problems: &mut Problems) -> Parts<'a> {
     let mut reader = FileReader { document, problems };
     let head: Option<Head> = reader.value(document.text(), &Place::Root);
@@ -78,7 +76,7 @@ pub(super) fn read<'a>(document: Document<'a>, problems: &mut Problems) -> Parts
 }
 
 impl LessonParts<'_> {
-    /// All steps of scripts in it, wherever they stand.
+    /// Collects the script steps from the lesson's steps and puzzle.
     pub(super) fn scripts(&self) -> Vec<&Step> {
         let steps = self.steps.iter().flatten();
         let told = steps.flat_map(|step| {
@@ -108,11 +106,11 @@ impl<'a> FileReader<'a, '_> {
         let Some(version) = head.map(|head| head.version).filter(|version| *version != 1) else {
             return;
         };
-        let sentence = format!("version {version} is not known; this program reads version 1");
+        let sentence = format!("unknown version {version}; this program reads version 1");
         self.problems.error(&Place::Root.field("version"), sentence);
     }
 
-    /// The steps of a list, each by itself; where one cannot be read, its text.
+    /// Reads each step separately. An unreadable step is kept as raw JSON.
     fn steps<T: DeserializeOwned>(
         &mut self,
         list: Option<&'a str>,
@@ -121,7 +119,7 @@ impl<'a> FileReader<'a, '_> {
         let Some(text) = list else { return Vec::new() };
         let steps = match items(text) {
             Some(steps) => steps,
-            // One step alone, or what is taken for one.
+            // Accept a single step in place of a list.
             None if text.starts_with(['{', '"']) => vec![text],
             None => {
                 self.value::<Vec<IgnoredAny>>(text, place);
@@ -151,15 +149,15 @@ impl<'a> FileReader<'a, '_> {
     fn value<T: DeserializeOwned>(&mut self, text: &'a str, place: &Place<'_>) -> Option<T> {
         match T::deserialize(WrittenValue { text, place: *place, is_strict: false }) {
             Ok(value) => Some(value),
-            Err(misfit) => {
-                self.problems.push(self.problem(misfit));
+            Err(error) => {
+                self.problems.push(self.problem(error));
                 None
             }
         }
     }
 
-    fn problem(&self, misfit: Misfit) -> Problem {
-        let (mut reason, mut path) = misfit.into_parts();
+    fn problem(&self, error: ReadError) -> Problem {
+        let (mut reason, mut path) = error.into_parts();
         if let Reason::UnknownField(name, _) = &mut reason {
             let fields = fields(self.document.find(&path)).unwrap_or_default();
             let as_written = fields.into_iter().find(|(written, _)| is_named(written, name));

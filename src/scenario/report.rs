@@ -1,4 +1,4 @@
-//! What `replay` prints: one JSON object with all that a run came to.
+//! The JSON report printed by `replay` and `run --json`.
 
 use super::format::{Clock, Expect, Value};
 use super::play::Played;
@@ -16,7 +16,7 @@ use crate::sim::world::Health;
 use serde::Serialize;
 use std::collections::BTreeMap;
 
-/// All that a run came to.
+/// The full results of a run.
 #[derive(Debug, Serialize)]
 pub struct Report {
     ops: Vec<OpReport>,
@@ -58,15 +58,14 @@ struct NodeReport {
 struct VersionReport {
     value: Option<Value>,
     clock: Clock,
-    /// The event of the write itself: whose, and the how-manieth. It stands apart from the past,
-    /// since it need not follow on it.
+    /// The write's actor and counter. It's separate from `past` because there may be a gap between them.
     #[serde(skip_serializing_if = "Option::is_none")]
     dot: Option<(String, u64)>,
     /// What the writer had seen.
     #[serde(skip_serializing_if = "Option::is_none")]
     past: Option<Clock>,
     timestamp: i64,
-    /// Of a row whose cells come from several writes: each cell's own.
+    /// The origin of each cell, if the row combines several writes.
     #[serde(skip_serializing_if = "Option::is_none")]
     cells: Option<BTreeMap<String, CellReport>>,
 }
@@ -106,7 +105,6 @@ struct ExpectationReport {
     found: String,
 }
 
-/// The report of a run.
 #[must_use]
 pub fn report(played: &Played) -> Report {
     let history = &played.history;
@@ -200,7 +198,7 @@ fn clock(names: &Names, clock: &VectorClock) -> Clock {
     entries.map(|(name, counter)| (name.to_string(), counter)).collect()
 }
 
-/// The cells of a row of several writes, by name.
+/// Returns the origin of each cell, or `None` unless the row combines several writes.
 fn cells(played: &Played, row: &Row) -> Option<BTreeMap<String, CellReport>> {
     let report =
         |cell: &Cell| CellReport { op: op_name(played, cell.origin), timestamp: cell.timestamp_us };

@@ -1,5 +1,5 @@
-//! A run as a scenario file: the same universe, and every command with its time. Played again it
-//! is the same run, bit for bit, which is what makes a link of it enough.
+//! Saves a run as a scenario file: the setup plus every command with its time. Replaying the file reproduces
+//! the run exactly, so a link needs nothing else.
 
 mod network;
 mod operations;
@@ -91,7 +91,7 @@ impl CommandLog {
             let at = Some(SimDuration::from_us(at));
             Step { comment: None, at, after: None, action }
         };
-        // A name may pass to another node: each step is written in the names of its time.
+        // A replacement node can reuse a name, so write each step with the names in effect at that time.
         let nodes = scenario.setup.names.nodes.clone();
         let mut names = Names::clone(&self.names);
         names.nodes = nodes;

@@ -1,5 +1,4 @@
-//! The JSON Schema of scenario files: from it an editor completes a file and checks it while it is
-//! written. It is made from the types that read the files.
+//! Generates the JSON Schema from the format types, for completion and validation in editors.
 
 use super::format::File;
 use schemars::generate::SchemaSettings;
@@ -7,27 +6,26 @@ use schemars::transform::{RecursiveTransform, Transform};
 use schemars::{JsonSchema, Schema};
 use serde_json::{Value, json};
 
-/// The schema of a whole file, of the draft that most editors know.
+/// Returns the schema in draft 7, which most editors support.
 #[must_use]
 pub fn schema() -> Value {
     let settings = SchemaSettings::draft07().with(|settings| settings.inline_subschemas = true);
     let mut generator = settings.into_generator();
     let mut schema = <File>::json_schema(&mut generator);
     schema.insert("$schema".to_owned(), json!("http://json-schema.org/draft-07/schema#"));
-    schema.insert("title".to_owned(), json!("A scenario of Quorumscope"));
+    schema.insert("title".to_owned(), json!("Quorumscope scenario"));
     if !generator.definitions().is_empty() {
         schema.insert("definitions".to_owned(), generator.take_definitions(true).into());
     }
-    RecursiveTransform(as_the_reader).transform(&mut schema);
+    RecursiveTransform(remove_implicit_nulls).transform(&mut schema);
     schema.to_value()
 }
 
-/// Says what the reader does where serde would be more generous: a field that may be left out is
-/// not null for that. What may be null says so in other words.
-fn as_the_reader(schema: &mut Schema) {
+/// Removes null from optional fields to match the reader. `Nullable` is unaffected because it uses `const`.
+fn remove_implicit_nulls(schema: &mut Schema) {
     let Some(object) = schema.as_object_mut() else { return };
     for noise in ["default", "format"] {
-        // A field of this name is no keyword.
+        // An object here is a property with this name, not a schema keyword.
         if object.get(noise).is_some_and(|value| !value.is_object()) {
             object.remove(noise);
         }

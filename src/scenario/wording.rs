@@ -1,32 +1,31 @@
-//! What serde says of a value that does not fit, in the words of a person who writes files: never
-//! the name of a type of this program.
+//! Turns serde errors into messages for file authors, without Rust type names.
 
 mod other_systems;
 mod place_of_field;
 
 use super::duration::{
-    DURATION, SHARE, SIGNED_DURATION, is_too_long, meant_duration, meant_share, parse_us,
+    DURATION, SHARE, SIGNED_DURATION, is_too_long, parse_us, suggest_duration, suggest_share,
 };
 use super::error::unknown;
 use super::words::is_grouped;
 use super::written::Reason;
-use other_systems::{meant_field, meant_word};
+use other_systems::{suggest_field, suggest_word};
 use place_of_field::place_of_field;
 use serde_json::{Map, Value};
 
-/// Letters of a text that a sentence quotes at most.
+/// The maximum number of characters quoted from a value.
 const LETTERS_SHOWN: usize = 60;
 
-/// A sentence, and whether it is about the name of a field: which one.
+/// An error message, plus the field if the error is about its name.
 pub(super) struct Wording {
     pub sentence: String,
     pub field: Option<String>,
 }
 
-/// Durations that the databases which have them take in seconds.
+/// Durations that real databases configure in seconds.
 const IN_SECONDS: [&str; 2] = ["ttl", "tombstone_grace"];
 
-/// Words for why the value of a field, which is written so, does not fit.
+/// Builds the error message for the raw JSON `written`.
 pub(super) fn of(reason: Reason, written: &str, field: Option<&str>) -> Wording {
     let value = serde_json::from_str(written).unwrap_or(Value::Null);
     let about_value = |sentence| Wording { sentence, field: None };
@@ -39,7 +38,7 @@ pub(super) fn of(reason: Reason, written: &str, field: Option<&str>) -> Wording 
             about_value(format!("expected {expected}, found {found}{advice}"))
         }
         Reason::UnknownField(name, known) => about_name(name, &known),
-        // Where an object was expected to have one field, that is what is unknown.
+        // In a single-field object, the unknown variant is the field's name.
         Reason::UnknownWord(name, known) if value.is_object() => about_name(name, &known),
         Reason::UnknownWord(word, known) => about_value(unknown_word("word", &word, &known)),
         Reason::MissingField(name) => about_value(format!("the field \"{name}\" is missing")),
@@ -49,28 +48,28 @@ pub(super) fn of(reason: Reason, written: &str, field: Option<&str>) -> Wording 
 
 fn about_name(name: String, known: &[&str]) -> Wording {
     let lower = name.to_lowercase();
-    // One of which only the capitals are wrong is at home here.
+    // A field that's only in the wrong case isn't misplaced.
     let is_at_home = known.contains(&&*lower);
     let place = if is_at_home { None } else { place_of_field(&lower, known) };
     let sentence = if let Some(place) = place {
         format!("\"{lower}\" belongs {place}, not here")
-    } else if let Some(meant) = meant_field(&name, known) {
-        format!("unknown field \"{name}\"; here one writes {meant}")
+    } else if let Some(meant) = suggest_field(&name, known) {
+        format!("unknown field \"{name}\"; use {meant}")
     } else {
         unknown("field", &name, known)
     };
     Wording { sentence, field: Some(name) }
 }
 
-/// A word that is none of those it could be: perhaps one of another system.
+/// Returns the message for an unknown keyword, translating other systems' terms if possible.
 pub(super) fn unknown_word(what: &str, word: &str, known: &[&str]) -> String {
-    match meant_word(word, |here| known.contains(&here)) {
-        Some(here) => format!("unknown {what} \"{word}\"; here one writes \"{here}\""),
+    match suggest_word(word, |here| known.contains(&here)) {
+        Some(here) => format!("unknown {what} \"{word}\"; use \"{here}\""),
         None => unknown(what, word, known),
     }
 }
 
-/// What was expected, where serde names a type.
+/// Replaces serde's type names with plain descriptions.
 fn plain(expected: &str) -> String {
     let whole = |min: i64, max: u64| format!("a whole number from {min} to {max}");
     match expected {
@@ -79,18 +78,18 @@ fn plain(expected: &str) -> String {
         "u32" => whole(0, u32::MAX.into()),
         "u64" | "usize" => whole(0, u64::MAX),
         "i64" => whole(i64::MIN, i64::MAX.unsigned_abs()),
-        "a string" | "a borrowed string" | "string or map" => "a text".to_owned(),
+        "a string" | "a borrowed string" | "string or map" => "a string".to_owned(),
         "a boolean" => "true or false".to_owned(),
         "a sequence" => "a list".to_owned(),
         "a map" => "an object".to_owned(),
         _ if expected.contains("of size 2") || expected.starts_with("tuple") => {
-            "a list of two".to_owned()
+            "a list of two items".to_owned()
         }
         other => other.to_owned(),
     }
 }
 
-/// What was found.
+/// Describes the value that was found.
 fn shown(value: &Value, written: &str) -> String {
     let short = |text: &str| -> String {
         let cut: String = text.chars().take(LETTERS_SHOWN).collect();
@@ -100,57 +99,59 @@ fn shown(value: &Value, written: &str) -> String {
         Value::Null => "null".to_owned(),
         Value::Bool(given) => given.to_string(),
         Value::Number(_) => format!("the number {}", short(written)),
-        Value::String(text) => format!("the text \"{}\"", short(text)),
+        Value::String(text) => format!("the string \"{}\"", short(text)),
         Value::Array(items) if items.is_empty() => "an empty list".to_owned(),
-        Value::Array(items) if items.len() == 1 => "a list of one".to_owned(),
-        Value::Array(items) => format!("a list of {}", items.len()),
+        Value::Array(items) if items.len() == 1 => "a list of one item".to_owned(),
+        Value::Array(items) => format!("a list of {} items", items.len()),
         Value::Object(_) => "an object".to_owned(),
     }
 }
 
-/// The durations that a text can mean.
+/// Suggests each duration that `text` could mean.
 fn advise_duration(text: &str, is_signed: bool) -> Option<String> {
-    // A comma may be a point, and either may part thousands.
+    // A comma or a point could be either a decimal mark or a thousands separator.
     let pointed = text.replace(',', ".");
     let plain = Some(pointed.replace('.', "")).filter(|_| is_grouped(&pointed));
     let meant = [Some(pointed), plain].into_iter().flatten();
     let meant = meant.filter_map(|text| match parse_us(&text) {
         Some(_) => Some(text),
-        None => meant_duration(&text, is_signed),
+        None => suggest_duration(&text, is_signed),
     });
     let meant: Vec<String> = meant.map(|text| format!("\"{text}\"")).collect();
     (!meant.is_empty()).then(|| format!("write {}", meant.join(" or ")))
 }
 
-/// What to write instead, where that is plain.
+/// Suggests a fix if there is an obvious one.
 fn advice(expected: &str, (value, written): (&Value, &str), field: Option<&str>) -> Option<String> {
     let is_number = matches!(expected, "u8" | "u16" | "u32" | "u64" | "i64");
     let is_count =
         is_number || expected.starts_with("a number, ") || expected.starts_with("a number of");
-    let is_text = expected.starts_with("a text") || expected.ends_with("a string");
+    let is_text = expected.starts_with("a string") || expected.ends_with("a string");
     let is_duration = expected == DURATION || expected == SIGNED_DURATION;
     let is_signed = expected == SIGNED_DURATION;
     let is_list = expected == "a sequence" || expected.ends_with("of their names");
-    let may_stand = |word: &str| expected.contains(&format!("\"{word}\""));
+    let is_allowed = |word: &str| expected.contains(&format!("\"{word}\""));
     Some(match value {
         Value::Null => match field {
             Some("context") => "write \"none\" for a write that replaces nothing".to_owned(),
-            Some("value") => "to remove a key write \"delete\" instead of \"put\"".to_owned(),
+            Some("value") => "to remove a key, write \"delete\" instead of \"put\"".to_owned(),
             _ => "leave it out".to_owned(),
         },
         Value::Number(number) if is_duration => {
             let unit = field.filter(|field| IN_SECONDS.contains(field)).map_or("", |_| "s");
-            format!("write \"{}\"", meant_duration(&format!("{number}{unit}"), is_signed)?)
+            format!("write \"{}\"", suggest_duration(&format!("{number}{unit}"), is_signed)?)
         }
-        Value::String(text) if is_duration && is_too_long(text) => "write a shorter one".to_owned(),
+        Value::String(text) if is_duration && is_too_long(text) => {
+            "use a shorter duration".to_owned()
+        }
         Value::String(text) if is_duration => advise_duration(text, is_signed)?,
         Value::Number(_) if expected == SHARE && written == "1" => {
-            "write \"1/1\" for all, or \"1/100\" for one percent".to_owned()
+            "write \"1/1\" for 100%, or \"1/100\" for 1%".to_owned()
         }
         Value::Number(number) if expected == SHARE => {
-            format!("write \"{}\"", meant_share(&number.to_string())?)
+            format!("write \"{}\"", suggest_share(&number.to_string())?)
         }
-        Value::String(text) if expected == SHARE => format!("write \"{}\"", meant_share(text)?),
+        Value::String(text) if expected == SHARE => format!("write \"{}\"", suggest_share(text)?),
         Value::Number(number) if is_text => format!("write \"{number}\""),
         Value::Number(number) if is_count => {
             let (whole, fraction) = written.split_once('.')?;
@@ -161,7 +162,7 @@ fn advice(expected: &str, (value, written): (&Value, &str), field: Option<&str>)
             }
         }
         Value::String(text) if is_count && text.contains([',', '.']) && is_digits(text) => {
-            "write a whole number, and nothing between its thousands".to_owned()
+            "write a whole number without thousands separators".to_owned()
         }
         Value::String(text)
             if expected == "a boolean" && matches!(text.as_str(), "true" | "false") =>
@@ -178,7 +179,7 @@ fn advice(expected: &str, (value, written): (&Value, &str), field: Option<&str>)
             Some(names) => format!("write {names}"),
             None => "put [ ] around it".to_owned(),
         },
-        Value::String(text) if *text != text.to_lowercase() && may_stand(&text.to_lowercase()) => {
+        Value::String(text) if *text != text.to_lowercase() && is_allowed(&text.to_lowercase()) => {
             format!("write \"{}\"", text.to_lowercase())
         }
         Value::String(text) if parse_us(text).is_some() && expected.contains("{\"fixed\"") => {
@@ -187,22 +188,22 @@ fn advice(expected: &str, (value, written): (&Value, &str), field: Option<&str>)
         Value::String(text) if parse_us(text).is_some() && expected.contains("{\"every\"") => {
             format!("write {{\"every\": \"{text}\"}}")
         }
-        Value::String(text) => format!("write \"{}\"", meant_word(text, may_stand)?),
+        Value::String(text) => format!("write \"{}\"", suggest_word(text, is_allowed)?),
         _ => return None,
     })
 }
 
-/// Whether there are only digits in a text, with commas and points.
+/// Returns true if `text` has only digits, commas and points.
 fn is_digits(text: &str) -> bool {
     text.bytes().all(|byte| byte.is_ascii_digit() || b",.".contains(&byte))
 }
 
-/// A text as a list: of its names, where it is nothing but names with commas between them.
+/// Formats `text` as a JSON list, splitting comma-separated names.
 fn listed(text: &str) -> String {
     several_names(text).unwrap_or_else(|| format!("[{}]", Value::from(text)))
 }
 
-/// The list that is meant by a text of several names with commas between them.
+/// Converts two or more comma-separated names to a JSON list.
 pub(super) fn several_names(text: &str) -> Option<String> {
     let names = text.split(',').map(str::trim);
     let are_names = names.clone().all(|name| !name.is_empty() && !name.contains(' '));
@@ -210,7 +211,7 @@ pub(super) fn several_names(text: &str) -> Option<String> {
     (are_names && names.len() > 1).then(|| format!("[{}]", names.join(", ")))
 }
 
-/// The names of an object that has nothing but nodes, as a list.
+/// Converts `{"node": ...}` or `{"nodes": ...}` to a JSON list of names.
 fn named(fields: &Map<String, Value>) -> Option<String> {
     match fields.iter().next().filter(|_| fields.len() == 1)? {
         (name, Value::String(node)) if name == "node" => Some(listed(node)),

@@ -1,5 +1,5 @@
-//! Matches words, field names and numbers in the spellings that people use: other capitals, spaces around
-//! them, other hyphens, numbers in quotes. What could mean two things doesn't match.
+//! Matches keywords, field names and numbers leniently, allowing different case, spacing, hyphens and quoted
+//! numbers. Ambiguous input doesn't match.
 
 use serde::{Deserialize, Deserializer};
 use std::borrow::Cow;
@@ -14,18 +14,18 @@ pub(super) fn narrow(letter: char) -> char {
 }
 
 /// Returns true for a character without width.
-pub(super) fn is_unseen(letter: char) -> bool {
+pub(super) fn is_invisible(letter: char) -> bool {
     matches!(letter, '\u{ad}' | '\u{200b}'..='\u{200f}' | '\u{2060}'..='\u{2064}' | '\u{feff}')
 }
 
 /// Returns true for a space of any kind, and for a character without width.
 pub(super) fn is_blank(letter: char) -> bool {
-    letter.is_whitespace() || is_unseen(letter)
+    letter.is_whitespace() || is_invisible(letter)
 }
 
-/// Returns what is seen of a text, with ASCII characters for full-width ones.
+/// Removes invisible characters and converts full-width ones to ASCII.
 pub(super) fn seen(text: &str) -> String {
-    text.chars().filter(|letter| !is_unseen(*letter)).map(narrow).collect()
+    text.chars().filter(|letter| !is_invisible(*letter)).map(narrow).collect()
 }
 
 /// Returns true if two words differ only in capitals, spaces, hyphens and punctuation.
@@ -74,7 +74,7 @@ impl<'de> Deserialize<'de> for FieldName {
             type Value = FieldName;
 
             fn expecting(&self, formatter: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-                formatter.write_str("the name of a field")
+                formatter.write_str("a field name")
             }
 
             fn visit_str<E>(self, name: &str) -> Result<FieldName, E> {
@@ -166,7 +166,7 @@ mod tests {
     }
 
     #[test]
-    fn numbers_are_read_where_they_can_only_mean_one() {
+    fn parses_only_unambiguous_numbers() {
         for text in ["6", "6.0", " 6 ", "+6", "6e0", "0.6e1", "６"] {
             assert_eq!(number(text), Some(Number::Whole(6)), "{text}");
         }

@@ -1,6 +1,5 @@
-//! Lets serde read a value of a file as a type, and keeps the place of what doesn't fit. Other spellings
-//! of a value are accepted too (see `words`), except in strict mode. Unlike serde's own reader it takes no
-//! list for an object, and no object for a word.
+//! A serde deserializer that tracks the location of errors. It accepts other spellings (see `words`), except
+//! in strict mode. Unlike serde_json, it rejects a list for a struct and an object for a keyword.
 
 mod key;
 
@@ -18,7 +17,7 @@ use serde::forward_to_deserialize_any;
 use serde_json::Value;
 use std::fmt;
 
-/// A value, and its place in the file.
+/// A raw JSON value and its location in the file.
 #[derive(Clone, Copy)]
 pub(super) struct WrittenValue<'a, 'p> {
     pub text: &'a str,
@@ -39,31 +38,28 @@ fn is_data(place: &Place<'_>) -> bool {
     }
 }
 
-/// Why a value does not fit the type that it is read as.
+/// A deserialization error and its location.
 #[derive(Debug)]
-pub(super) struct Misfit {
+pub(super) struct ReadError {
     reason: Reason,
-    /// Where; none until the deserializer, which knows the place, has seen it.
+    /// `None` until the error propagates through the deserializer, which knows the location.
     place: Option<Path>,
 }
 
-/// What is wrong with it.
 #[derive(Debug)]
 pub(super) enum Reason {
-    /// Something else is expected: what.
+    /// A description of the expected value.
     Expected(String),
-    /// A field that is not known, and those that are.
+    /// The unknown field and the valid ones.
     UnknownField(String, Vec<&'static str>),
-    /// A word that is not known, and those that are.
+    /// The unknown keyword and the valid ones.
     UnknownWord(String, Vec<&'static str>),
-    /// A field that has to be there is not.
     MissingField(&'static str),
-    /// A sentence of the type's own.
+    /// A custom message.
     Sentence(String),
 }
 
-impl Misfit {
-    /// Why, and where.
+impl ReadError {
     pub fn into_parts(self) -> (Reason, Path) {
         (self.reason, self.place.unwrap_or_default())
     }
@@ -78,15 +74,15 @@ impl Misfit {
     }
 }
 
-impl fmt::Display for Misfit {
+impl fmt::Display for ReadError {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(formatter, "{:?}", self.reason)
     }
 }
 
-impl std::error::Error for Misfit {}
+impl std::error::Error for ReadError {}
 
-impl Error for Misfit {
+impl Error for ReadError {
     fn custom<T: fmt::Display>(sentence: T) -> Self {
         Self::new(Reason::Sentence(sentence.to_string()))
     }
@@ -116,12 +112,13 @@ impl Error for Misfit {
     }
 
     fn duplicate_field(name: &'static str) -> Self {
-        let sentence = format!("the field \"{name}\" stands here in two spellings; leave one out");
+        let sentence =
+            format!("the field \"{name}\" appears twice with different spellings; remove one");
         Self::new(Reason::Sentence(sentence))
     }
 }
 
-/// A value, opened as far as its items or fields, which are texts still.
+/// A value parsed one level deep. Its children are still raw JSON.
 enum Opened<'a> {
     Scalar(Value),
     List(Vec<&'a str>),
@@ -135,7 +132,7 @@ impl<'a> WrittenValue<'a, '_> {
         }
         match fields(self.text) {
             Some(fields) => Opened::Object(fields),
-            // The document has been read to its end before: it is JSON.
+            // The document was already validated as JSON.
             None => Opened::Scalar(serde_json::from_str(self.text).unwrap_or_default()),
         }
     }
@@ -144,7 +141,7 @@ impl<'a> WrittenValue<'a, '_> {
         self,
         opened: Opened<'a>,
         visitor: V,
-    ) -> Result<V::Value, Misfit> {
+    ) -> Result<V::Value, ReadError> {
         let Self { place, is_strict, .. } = self;
         let visited = match opened {
             Opened::Scalar(Value::Bool(given)) => visitor.visit_bool(given),
@@ -170,11 +167,11 @@ impl<'a> WrittenValue<'a, '_> {
                 is_strict,
             }),
         };
-        visited.map_err(|misfit| misfit.within(&place))
+        visited.map_err(|error| error.within(&place))
     }
 
     /// Reads a whole number: `6`, `"6"` or `6.0`.
-    fn visit_whole<'de, V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, Misfit> {
+    fn visit_whole<'de, V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, ReadError> {
         let opened = self.open();
         let written = match &opened {
             _ if self.is_strict => None,
@@ -188,41 +185,41 @@ impl<'a> WrittenValue<'a, '_> {
             (_, Ok(number)) => visitor.visit_i64(number),
             _ => return self.visit(opened, visitor),
         };
-        visited.map_err(|misfit: Misfit| misfit.within(&self.place))
+        visited.map_err(|error: ReadError| error.within(&self.place))
     }
 
-    /// Reads a text. A number counts as a text, with its digits as typed.
-    fn visit_text<'de, V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, Misfit> {
+    /// Reads a string. Also accepts a number, keeping its digits as typed.
+    fn visit_text<'de, V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, ReadError> {
         match self.open() {
             Opened::Scalar(Value::Number(_)) if !self.is_strict => {
-                visitor.visit_str(self.text).map_err(|misfit: Misfit| misfit.within(&self.place))
+                visitor.visit_str(self.text).map_err(|error: ReadError| error.within(&self.place))
             }
             opened => self.visit(opened, visitor),
         }
     }
 
-    fn refuse<T>(self, expected: &dyn Expected) -> Result<T, Misfit> {
-        Err(Misfit::new(Reason::Expected(expected.to_string())).within(&self.place))
+    fn refuse<T>(self, expected: &dyn Expected) -> Result<T, ReadError> {
+        Err(ReadError::new(Reason::Expected(expected.to_string())).within(&self.place))
     }
 }
 
-/// Implements these methods of `Deserializer` by one method of `WrittenValue`.
+/// Forwards several `Deserializer` methods to one method of `WrittenValue`.
 macro_rules! deserialize_by {
     ($($read:ident: $($method:ident)+;)+) => {
-        $($(fn $method<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, Misfit> {
+        $($(fn $method<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, ReadError> {
             self.$read(visitor)
         })+)+
     };
 }
 
 impl<'de> Deserializer<'de> for WrittenValue<'_, '_> {
-    type Error = Misfit;
+    type Error = ReadError;
 
-    fn deserialize_any<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, Misfit> {
+    fn deserialize_any<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, ReadError> {
         self.visit(self.open(), visitor)
     }
 
-    fn deserialize_option<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, Misfit> {
+    fn deserialize_option<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, ReadError> {
         match self.text {
             "null" => visitor.visit_none(),
             _ => visitor.visit_some(self),
@@ -233,7 +230,7 @@ impl<'de> Deserializer<'de> for WrittenValue<'_, '_> {
         self,
         _: &'static str,
         visitor: V,
-    ) -> Result<V::Value, Misfit> {
+    ) -> Result<V::Value, ReadError> {
         visitor.visit_newtype_struct(self)
     }
 
@@ -243,7 +240,7 @@ impl<'de> Deserializer<'de> for WrittenValue<'_, '_> {
         !self.is_strict && !is_grouped(self.text)
     }
 
-    fn deserialize_bool<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, Misfit> {
+    fn deserialize_bool<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, ReadError> {
         match self.open() {
             Opened::Scalar(Value::String(word)) if !self.is_strict => match truth(&word) {
                 Some(given) => visitor.visit_bool(given),
@@ -253,12 +250,12 @@ impl<'de> Deserializer<'de> for WrittenValue<'_, '_> {
         }
     }
 
-    fn deserialize_seq<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, Misfit> {
+    fn deserialize_seq<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, ReadError> {
         let opened = self.open();
         let is_one = match &opened {
             _ if self.is_strict => false,
             Opened::Scalar(Value::String(name)) => is_one_name(name),
-            // `{"node": "A"}` in place of a list of names is a mistake with a message of its own.
+            // `{"node": "A"}` in place of a list of names gets a dedicated error message.
             Opened::Object(fields) => {
                 !fields.is_empty() && !fields.iter().any(|(name, _)| name.starts_with("node"))
             }
@@ -271,7 +268,7 @@ impl<'de> Deserializer<'de> for WrittenValue<'_, '_> {
         self,
         length: usize,
         visitor: V,
-    ) -> Result<V::Value, Misfit> {
+    ) -> Result<V::Value, ReadError> {
         match self.open() {
             Opened::List(items) if items.len() != length => self.refuse(&visitor),
             opened => self.visit(opened, visitor),
@@ -283,7 +280,7 @@ impl<'de> Deserializer<'de> for WrittenValue<'_, '_> {
         _: &'static str,
         _: &'static [&'static str],
         visitor: V,
-    ) -> Result<V::Value, Misfit> {
+    ) -> Result<V::Value, ReadError> {
         match self.open() {
             Opened::List(_) => self.refuse(&visitor),
             opened => self.visit(opened, visitor),
@@ -295,16 +292,16 @@ impl<'de> Deserializer<'de> for WrittenValue<'_, '_> {
         _: &'static str,
         words: &'static [&'static str],
         visitor: V,
-    ) -> Result<V::Value, Misfit> {
+    ) -> Result<V::Value, ReadError> {
         let Opened::Scalar(Value::String(word)) = self.open() else {
             return self.refuse(&Words(words));
         };
         let known = known_word(&word, words).filter(|_| !self.is_strict);
-        let word: StrDeserializer<'_, Misfit> = known.unwrap_or(&word).into_deserializer();
-        visitor.visit_enum(word).map_err(|misfit| misfit.within(&self.place))
+        let word: StrDeserializer<'_, ReadError> = known.unwrap_or(&word).into_deserializer();
+        visitor.visit_enum(word).map_err(|error| error.within(&self.place))
     }
 
-    fn deserialize_ignored_any<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, Misfit> {
+    fn deserialize_ignored_any<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, ReadError> {
         visitor.visit_unit()
     }
 
@@ -319,7 +316,6 @@ impl<'de> Deserializer<'de> for WrittenValue<'_, '_> {
     }
 }
 
-/// The items of a list.
 struct Items<'p, I> {
     items: I,
     place: Place<'p>,
@@ -327,19 +323,18 @@ struct Items<'p, I> {
 }
 
 impl<'a, 'de, I: Iterator<Item = (usize, &'a str)>> SeqAccess<'de> for Items<'_, I> {
-    type Error = Misfit;
+    type Error = ReadError;
 
     fn next_element_seed<T: DeserializeSeed<'de>>(
         &mut self,
         seed: T,
-    ) -> Result<Option<T::Value>, Misfit> {
+    ) -> Result<Option<T::Value>, ReadError> {
         let Some((at, text)) = self.items.next() else { return Ok(None) };
         let place = self.place.item(at);
         seed.deserialize(WrittenValue { text, place, is_strict: self.is_strict }).map(Some)
     }
 }
 
-/// The fields of an object.
 struct Fields<'a, 'p, I> {
     fields: I,
     /// The field whose name was read, and whose value is next.
@@ -349,26 +344,26 @@ struct Fields<'a, 'p, I> {
 }
 
 impl<'a, 'de, I: Iterator<Item = (String, &'a str)>> MapAccess<'de> for Fields<'a, '_, I> {
-    type Error = Misfit;
+    type Error = ReadError;
 
     fn next_key_seed<K: DeserializeSeed<'de>>(
         &mut self,
         seed: K,
-    ) -> Result<Option<K::Value>, Misfit> {
+    ) -> Result<Option<K::Value>, ReadError> {
         self.next = self.fields.next();
         let Some((name, _)) = &self.next else { return Ok(None) };
         seed.deserialize(WrittenKey { name, place: &self.place, is_strict: self.is_strict })
             .map(Some)
     }
 
-    fn next_value_seed<V: DeserializeSeed<'de>>(&mut self, seed: V) -> Result<V::Value, Misfit> {
+    fn next_value_seed<V: DeserializeSeed<'de>>(&mut self, seed: V) -> Result<V::Value, ReadError> {
         let (name, text) = self.next.take().unwrap_or_default();
         let place = self.place.field(&name);
         seed.deserialize(WrittenValue { text, place, is_strict: self.is_strict })
     }
 }
 
-/// The words that a value may be.
+/// The accepted keywords, formatted for an error message.
 struct Words(&'static [&'static str]);
 
 impl Expected for Words {

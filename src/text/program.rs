@@ -1,103 +1,76 @@
-//! What the program says in a terminal, to people who write scenario files and no Rust.
+//! Help text and messages for the command-line program.
 
-/// What the program is.
-pub const ABOUT: &str = "Runs, checks and links scenarios of a masterless, Dynamo-style cluster";
-/// What stands below its help.
+pub const ABOUT: &str = "Run, check and share scenarios for a simulated Dynamo-style cluster";
 pub const AFTER_HELP: &str = "\
-Exit codes: 0 all is well; 1 an expectation failed, or with check --strict there is a warning; \
-2 a file or the command line is at fault.\n\
-The page itself runs in a browser: cargo xtask serve.";
-/// What `run` does.
-pub const RUN: &str = "Plays a scenario and tells what happened, and which expectations failed";
-/// A file as an argument.
+Exit codes: 0 success; 1 an expectation failed, or check --strict found a warning; \
+2 invalid input or an I/O error.\n\
+To use the simulator in a browser, run cargo xtask serve.";
+pub const RUN: &str = "Run a scenario and report its events and failed expectations";
 pub const FILE: &str = "A scenario file, a link to a run, or - for standard input";
-/// What `run --json` does.
-pub const RUN_JSON: &str = "Prints all that the run came to as one JSON object";
-/// What `run --until` does.
-pub const UNTIL: &str = "Plays up to this time of the run, such as 250ms";
-/// What `check` does.
+pub const RUN_JSON: &str = "Print the full results as one JSON object";
+pub const UNTIL: &str = "Stop at this simulated time, such as 250ms";
 pub const CHECK: &str =
-    "Tells every fault of scenarios; a lesson is played for it, from end to end";
-/// Files as arguments.
+    "Report every error in scenario files, and play lessons through to test them";
 pub const FILES: &str = "Scenario files, links to runs, or - for standard input";
-/// What `check --json` does.
-pub const CHECK_JSON: &str = "Prints what was found as a JSON list, an object a file";
-/// What `check --strict` does.
-pub const STRICT: &str = "Exits with 1 where there are warnings alone";
-/// What `check --seed` does.
-pub const SEED: &str = "Plays lessons under this seed of chance instead of their own";
-/// What `link` does.
+pub const CHECK_JSON: &str = "Print the problems as a JSON list, with one object per file";
+pub const STRICT: &str = "Exit with 1 if there are warnings but no errors";
+pub const SEED: &str = "Play lessons with this random seed instead of their own";
 pub const LINK: &str =
-    "Prints what stands behind the # of a link that opens a scenario in the page";
-/// What `link --at` does.
-pub const AT: &str = "Has the page stand at this time of the run, such as 250ms";
-/// What `link --base` does.
-pub const BASE: &str = "Prints the whole link to the page at this address";
-/// What `schema` does.
-pub const SCHEMA: &str = "Prints the JSON Schema of scenario files, for editors";
+    "Print the URL fragment (the part after #) that opens a scenario in the browser";
+pub const AT: &str = "Open the run at this simulated time, such as 250ms";
+pub const BASE: &str = "Print a full link, using this URL for the page";
+pub const SCHEMA: &str = "Print the JSON Schema of scenario files, for editors";
 
-/// A link to a lesson, which is no run.
-pub const NO_RUN_BUT_A_LESSON: &str = "this link opens a lesson in the page; write the lesson's file instead, such as lessons/tour.json";
-/// The name of what comes from a pipe.
+pub const NO_RUN_BUT_A_LESSON: &str = "this link opens a lesson in the browser; pass the lesson's \
+    file instead, such as lessons/tour.json";
 pub const STANDARD_INPUT: &str = "standard input";
-/// The name of what comes from a link.
 pub const THE_LINK: &str = "the link";
-/// There is no file.
-pub const NO_FILE: &str = "there is no such file; name one, or a link that begins with # or run=";
-/// A folder where a file should be.
-pub const A_FOLDER: &str = "this is a folder; name the files in it";
-/// Nothing happened in a run.
+pub const NO_FILE: &str = "no such file; pass a file name, or a link that starts with # or run=";
+pub const A_FOLDER: &str = "this is a folder; pass the files inside it";
 pub const NOTHING_HAPPENED: &str =
-    "Nothing happened: the script is empty, or ends before anything.";
-/// What was run is a lesson.
-pub const ONLY_THE_SCRIPT: &str = "This is a lesson, and only the script before its first step was run: \
-     quorumscope check plays all of it, and the page shows it.";
-/// A lesson names itself among those that it needs.
-pub const NEEDS_ITSELF: &str = "no lesson comes before itself; leave it out";
+    "Nothing happened: the script is empty or ends before the first event.";
+pub const ONLY_THE_SCRIPT: &str = "This is a lesson, so only its opening script ran. Use \
+    quorumscope check to test all of it, or open it in the browser.";
+pub const NEEDS_ITSELF: &str = "a lesson can't be its own prerequisite; remove it";
 
-/// A lesson needs one that is not there.
+/// Reports an unknown prerequisite lesson.
 #[must_use]
 pub fn needs_nothing_known(unknown: &str) -> String {
-    format!("no file beside this one is called so: {unknown}")
+    format!("no file in this folder has that name: {unknown}")
 }
 
-/// A file is not to be read.
 #[must_use]
 pub fn unread(why: &str) -> String {
-    format!("it could not be read: {why}")
+    format!("couldn't read it: {why}")
 }
 
-/// A file is larger than any scenario.
 #[must_use]
 pub fn too_large(bytes_most: u32) -> String {
-    format!("it has more than {bytes_most} bytes, as no scenario may; is it another file?")
+    format!("the file exceeds the limit of {bytes_most} bytes; is it the right file?")
 }
 
-/// A file has no fault.
 #[must_use]
 pub fn no_fault(file: &str) -> String {
-    format!("{file}: no fault")
+    format!("{file}: no problems")
 }
 
-/// Something that was hardly meant.
 #[must_use]
 pub fn warning(sentence: &str) -> String {
     format!("warning: {sentence}")
 }
 
-/// A part of a link says nothing.
 #[must_use]
 pub fn left_out(part: &str) -> String {
-    format!("this part of the link says nothing and is left out: {part}")
+    format!("ignored this part of the link: {part}")
 }
 
-/// A line of the account.
+/// Formats one line of the log.
 #[must_use]
 pub fn happened(time: &str, sentence: &str) -> String {
     format!("{time:>12}  {sentence}")
 }
 
-/// An expectation that failed: where, what was expected if it was written, and what was found.
+/// Reports a failed step with its location and the expected and actual results.
 #[must_use]
 pub fn failed(
     step: usize,
@@ -107,15 +80,14 @@ pub fn failed(
 ) -> String {
     let position = position.map(|(line, column)| format!(" (line {line}, column {column})"));
     let position = position.unwrap_or_default();
-    let expected = expected.unwrap_or("that the step can be done as it is written");
+    let expected = expected.unwrap_or("the step to run as written");
     format!("script[{step}] failed{position}\n  expected: {expected}\n  found:    {found}")
 }
 
-/// How the expectations fared.
 #[must_use]
 pub fn expectations(held: usize, failed: usize) -> String {
     match (held, failed) {
-        (0, 0) => "Nothing was expected so far.".to_owned(),
+        (0, 0) => "No expectations were checked.".to_owned(),
         (1, 0) => "The only expectation held.".to_owned(),
         (0, 1) => "The only expectation failed.".to_owned(),
         (held, 0) => format!("All {held} expectations held."),
@@ -123,7 +95,6 @@ pub fn expectations(held: usize, failed: usize) -> String {
     }
 }
 
-/// How a run ended.
 #[must_use]
 pub fn run_ended(at: &str, steps: u64, fingerprint: u64) -> String {
     format!("The run ended at {at} after {steps} steps; its fingerprint is {fingerprint:016x}.")

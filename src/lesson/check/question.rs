@@ -1,9 +1,9 @@
-//! What only playing a question shows: answers that nobody can choose, or tell from another.
+//! Plays a question to find answers that are duplicates or can't be picked.
 
 use super::Inspection;
 use crate::lesson::answer::{Answer, AnswerForm};
 use crate::lesson::predict::{LeftOut, Prediction};
-use crate::lesson::stand::Stand;
+use crate::lesson::run::LessonRun;
 use crate::lesson::{Lesson, OtherSource, Question};
 use crate::scenario::Place;
 use crate::scenario::format::Value;
@@ -14,23 +14,25 @@ impl Inspection<'_> {
         &mut self,
         lesson: &Lesson,
         question: &Question,
-        stand: &mut Stand,
+        run: &mut LessonRun,
         place: &Place<'_>,
     ) {
-        let prediction = lesson.predict(question, &stand.moment(lesson));
+        let prediction = lesson.predict(question, &run.moment(lesson));
         self.check_answers(lesson, question, &prediction, &place.field("others"));
-        self.check_nodes_to_pick(&prediction, stand, &place.field("measure"));
-        let performance = stand.play(lesson, &question.script);
-        self.performed(&performance, &question.script, stand, place, "do");
-        let outcome = question.outcome(&prediction, &stand.moment(lesson));
+        self.check_nodes_to_pick(&prediction, run, &place.field("measure"));
+        let performance = run.play(lesson, &question.script);
+        self.performed(&performance, &question.script, run, place, "do");
+        let outcome = question.outcome(&prediction, &run.moment(lesson));
         if outcome != *prediction.right() {
-            let sentence =
-                format!("{} was predicted, and came out as {outcome}", prediction.right());
+            let sentence = format!(
+                "the computed answer was {}, but the run produced {outcome}",
+                prediction.right()
+            );
             self.fault(&place.field("ask"), sentence);
         }
     }
 
-    /// The wrong answers can be told from the right one, and from each other.
+    /// Checks that all answers are distinguishable.
     fn check_answers(
         &mut self,
         lesson: &Lesson,
@@ -41,9 +43,9 @@ impl Inspection<'_> {
         let before = self.faults.len();
         for (at, other) in question.others.iter().enumerate() {
             if let OtherSource::Given(answer) = &other.source
-                && let Some(cart) = meant_cart(answer, prediction.right())
+                && let Some(cart) = suggest_cart(answer, prediction.right())
             {
-                let sentence = format!("a cart is a list of its own: write {}", written(&cart));
+                let sentence = format!("a cart needs a nested list; write {}", written(&cart));
                 self.fault(&place.item(at).field("answer"), sentence);
             }
         }
@@ -53,8 +55,7 @@ impl Inspection<'_> {
                 && are_as_meant
             {
                 let sentence = format!(
-                    "this is {}, and reads like {}, which is another answer: write one that reads \
-                     differently",
+                    "{} looks the same on screen as the answer {}; change one of them",
                     written(answer),
                     written(like)
                 );
@@ -66,12 +67,12 @@ impl Inspection<'_> {
         }
         if prediction.choices.len() < 2 {
             let sentence = format!(
-                "there is no choice: whatever the others say comes out as the right answer, {}",
+                "every entry in \"others\" gives the right answer, {}; add one that differs",
                 prediction.right()
             );
             return self.fault(place, sentence);
         }
-        // Under another seed, or in a run that a learner has changed, it may be an answer of its own.
+        // Only warn, because the answer may differ with another seed or after the learner changes the run.
         if !lesson.is_reseeded {
             for left_out in &prediction.left_out {
                 self.warn(&place.item(left_out.other), never_offered(left_out, prediction));
@@ -79,48 +80,50 @@ impl Inspection<'_> {
         }
     }
 
-    /// Where nodes are picked, all that belong to the right answer are there to be picked.
-    fn check_nodes_to_pick(&mut self, prediction: &Prediction, stand: &Stand, place: &Place<'_>) {
+    /// Checks that the learner can pick every node in the right answer.
+    fn check_nodes_to_pick(&mut self, prediction: &Prediction, run: &LessonRun, place: &Place<'_>) {
         let (AnswerForm::Nodes, Answer::Nodes(names)) = (prediction.form, prediction.right())
         else {
             return;
         };
         if names.is_empty() {
-            let sentence = "the right answer is no node at all, and a learner picks some; ask how many \
-                            there are, with \"count\", or whether something \"holds\"";
+            let sentence = "the right answer has no nodes, but the learner must pick at least \
+                one; use \"count\" or \"holds\" instead";
             return self.fault(place, sentence);
         }
-        let world = stand.history.world();
+        let world = run.history.world();
         let members = world.cluster().view.members.iter();
         let members: Vec<&str> = members.map(|node| &**world.names().node(*node)).collect();
         for name in names.iter().filter(|name| !members.contains(&name.as_str())) {
             let sentence = format!(
-                "\"{name}\" is part of the right answer, and no node while this is asked, so that nobody \
-                 can pick it; let it join in a step before"
+                "\"{name}\" is part of the right answer but isn't in the cluster yet, so the \
+                 learner can't pick it; have it join in an earlier step"
             );
             self.fault(place, sentence);
         }
     }
 }
 
-/// Why nobody can choose a wrong answer.
+/// Explains why a wrong answer is never offered.
 fn never_offered(left_out: &LeftOut, prediction: &Prediction) -> String {
     let LeftOut { answer, reads_like, .. } = left_out;
     match reads_like {
-        Some(like) if like == prediction.right() => format!(
-            "this comes out as the right answer, {answer}, and nobody is ever told its because"
-        ),
-        Some(_) => format!(
-            "this comes out as one before it does, {answer}, and only the because of that one is told"
-        ),
+        Some(like) if like == prediction.right() => {
+            format!("this gives the right answer, {answer}, so its \"because\" is never shown")
+        }
+        Some(_) => {
+            format!("this repeats an earlier answer, {answer}, so its \"because\" is never shown")
+        }
         None => {
-            format!("four answers are offered at most, and {answer} is one more; leave one out")
+            format!(
+                "a question offers at most four answers, so {answer} is never shown; remove one"
+            )
         }
     }
 }
 
-/// The cart that texts are meant to be where the right answer has carts. Alone they are siblings.
-fn meant_cart(answer: &Answer, right: &Answer) -> Option<Answer> {
+/// Suggests `[["a", "b"]]` (one cart) for `["a", "b"]` (two siblings) if the right answer consists of carts.
+fn suggest_cart(answer: &Answer, right: &Answer) -> Option<Answer> {
     let (Answer::Values(given), Answer::Values(right)) = (answer, right) else { return None };
     let is_cart = |value: &Value| matches!(value, Value::Cart(_));
     if right.is_empty() || !right.iter().all(is_cart) || given.iter().all(is_cart) {
@@ -135,7 +138,7 @@ fn meant_cart(answer: &Answer, right: &Answer) -> Option<Answer> {
     Some(Answer::Values(carts.chain([cart]).collect()))
 }
 
-/// An answer as a file has it.
+/// Formats an answer as it appears in a file.
 fn written(answer: &Answer) -> String {
     fn json(value: &impl Serialize) -> String {
         serde_json::to_string(value).unwrap_or_else(|error| error.to_string())

@@ -1,4 +1,4 @@
-//! What is predicted, and answers as an author writes them.
+//! Compiles a question's `measure` and its literal answers.
 
 use crate::check::load::Part;
 use crate::dynamo::message::MessageKind;
@@ -10,7 +10,7 @@ use crate::scenario::{self, Place, Scope};
 use serde::de::DeserializeOwned;
 use serde_json::Value;
 
-/// `None` where something is wrong with it, which is noted.
+/// Reports any errors in `given`, and returns `None` if it can't be compiled.
 pub(super) fn measure(
     scope: &mut Scope<'_>,
     given: &format::Prediction,
@@ -68,7 +68,7 @@ pub(super) fn measure(
     })
 }
 
-/// Exactly one form, with nothing of another.
+/// Checks that the fields describe exactly one kind of prediction, and returns its head.
 fn one_form(
     scope: &mut Scope<'_>,
     given: &format::Prediction,
@@ -81,7 +81,7 @@ fn one_form(
     let (Some(form), None) = (found.next(), found.next()) else {
         let mut names: Vec<&str> = forms.iter().map(|form| form.head).collect();
         names.dedup();
-        scope.error(place, format!("one thing is predicted, of {}", names.join(", ")));
+        scope.error(place, format!("a measure needs exactly one of {}", names.join(", ")));
         return None;
     };
     let beside = [form.needs, form.may_have].concat();
@@ -89,11 +89,10 @@ fn one_form(
     if let Some(other) = fields.iter().find(|field| !belongs(field)) {
         let counted: Option<&str> = form.counts.map(Into::into);
         let counted = counted.map(|word| format!(": \"{word}\"")).unwrap_or_default();
-        let takes = if beside.is_empty() { "nothing".to_owned() } else { beside.join(", ") };
-        let sentence = format!(
-            "this does not belong to \"{}\"{counted}; beside that stands {takes}",
-            form.head
-        );
+        let takes =
+            if beside.is_empty() { "no other fields".to_owned() } else { beside.join(", ") };
+        let sentence =
+            format!("this field doesn't go with \"{}\"{counted}, which takes {takes}", form.head);
         scope.error(&place.field(other), sentence);
         return None;
     }
@@ -114,21 +113,21 @@ fn count(scope: &mut Scope<'_>, given: &format::Prediction, place: &Place<'_>) -
                 kind.map(|name| MessageKind::ALL.into_iter().find(|kind| kind.name() == name));
             if known == Some(None) {
                 let names = MessageKind::ALL.map(MessageKind::name).join(", ");
-                let sentence = format!("there is no such kind of message; they are {names}");
+                let sentence = format!("unknown message kind; the kinds are {names}");
                 scope.error(&place.field("kind"), sentence);
             }
             Some(Measure::Messages(op, known.flatten()))
         }
         CountedWord::Holders => {
             if op.is_none() {
-                scope.error(place, "who holds what? write the operation that wrote it: \"op\"");
+                scope.error(place, "counting holders needs \"op\", the id of the write");
             }
             op.map(|name| Measure::Holders(scope.writing_op(name, place_of_op)))
         }
     }
 }
 
-/// What is said of something, where that is one of these.
+/// Returns the `of` field, or reports an error if it isn't in `known`.
 fn fact(
     scope: &mut Scope<'_>,
     given: &format::Prediction,
@@ -138,12 +137,12 @@ fn fact(
     let found = given.of.filter(|of| known.contains(of));
     if found.is_none() {
         let names: Vec<&str> = known.iter().map(Into::into).collect();
-        scope.error(&place.field("of"), format!("here of is one of {}", names.join(", ")));
+        scope.error(&place.field("of"), format!("\"of\" must be one of {}", names.join(", ")));
     }
     found
 }
 
-/// An answer that an author gives, written as an expectation would write what is measured.
+/// Parses a literal answer as the type that `measure` produces.
 pub(super) fn literal(
     scope: &mut Scope<'_>,
     measure: &Measure,
@@ -191,34 +190,34 @@ pub(super) fn literal(
             if let Some(sentence) = part.and_then(|part| out_of_range(measure, part)) {
                 scope.error(place, sentence);
             }
-            // It is compared as it is shown.
+            // Compare at the precision that the learner sees.
             let shown = |Millionths(part)| {
                 hundredths(Part { of: part.into(), whole: Millionths::ONE.into() })
             };
-            (part.map(shown).map(Answer::Part), "a part such as 0.25")
+            (part.map(shown).map(Answer::Part), "a fraction such as 0.25")
         }
         Measure::Verdict(..) | Measure::Holds(_) => {
             (read::<bool>(given).map(Answer::Is), "true or false")
         }
     };
     if answer.is_none() {
-        scope.error(place, format!("expected {expected}, as what is measured is written"));
+        scope.error(place, format!("expected {expected}, to match \"measure\""));
     }
     answer
 }
 
-/// Why no ring has such a part.
+/// Returns an error message if no ring could produce this value.
 fn out_of_range(measure: &Measure, part: Millionths) -> Option<&'static str> {
     let one = Millionths(Millionths::ONE);
     match measure {
         Measure::Ring(None, _) => {
-            (part < one).then_some("the greatest share is at least the mean: write 1 or more")
+            (part < one).then_some("the largest share can't be below the mean; write 1 or more")
         }
-        _ => (part > one).then_some("a share is from 0 to 1; write a third as 0.33"),
+        _ => (part > one).then_some("a share must be between 0 and 1; write a third as 0.33"),
     }
 }
 
-/// A counter of 0 is no entry, as everywhere.
+/// Drops zero counters, which are equivalent to missing entries.
 fn without_zeros(mut clock: Clock) -> Clock {
     clock.retain(|_, counter| *counter > 0);
     clock

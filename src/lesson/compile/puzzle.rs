@@ -1,12 +1,12 @@
-//! The puzzle of a lesson: its lists of steps, each in a run of its own.
+//! Compiles a puzzle. Each attempt gets a separate scope.
 
-use super::is_written;
+use super::require_non_empty;
 use crate::lesson::Puzzle;
 use crate::lesson::text::Text;
 use crate::scenario::format::{self, Action, Expect, MoveWord, PlayUntil, Step};
 use crate::scenario::{Place, Scope, Script};
 
-/// `None` where something is wrong with it, which is noted.
+/// Reports any errors in `given`, and returns `None` if it can't be compiled.
 pub(super) fn puzzle(
     scope: &mut Scope<'_>,
     given: &format::Puzzle,
@@ -18,21 +18,21 @@ pub(super) fn puzzle(
     let hints = hints.collect();
     let not_yet = not_yet(scope, given, &place.field("not_yet"));
     if given.moves == 0 {
-        scope.error(&place.field("moves"), "without a move nothing is found out; write 1 or more");
+        scope.error(&place.field("moves"), "a puzzle needs at least one move; write 1 or more");
     }
     for (name, lists) in [("against", &given.against), ("near_misses", &given.near_misses)] {
         if let Some(lists) = lists {
-            is_written(scope, lists, &place.field(name));
+            require_non_empty(scope, lists, &place.field(name));
         }
     }
     if let Some(board) = &given.board {
-        is_written(scope, board, &place.field("board"));
+        require_non_empty(scope, board, &place.field("board"));
     }
     let to_rest = |scope: &mut Scope<'_>, steps: &[Step], place: &Place<'_>| {
         let script = scope.script(steps, place);
         scope.played_until(script, Some(&PlayUntil::IDLE), place)
     };
-    // What is named on the board is known to all that is tried on it.
+    // Names defined on the board are visible to every attempt.
     scope.aside(|scope| {
         let board =
             to_rest(scope, given.board.as_deref().unwrap_or_default(), &place.field("board"));
@@ -42,7 +42,7 @@ pub(super) fn puzzle(
             Some(lists) => scope.claims_against((lists, &place.field("against")), expects),
         };
         let solution = &place.field("solution");
-        is_written(scope, &given.solution, solution);
+        require_non_empty(scope, &given.solution, solution);
         are_allowed(scope, given, &given.solution, solution);
         let solved = scope.aside(|scope| to_rest(scope, &given.solution, solution));
         let near_misses = given.near_misses.iter().flatten().enumerate();
@@ -50,7 +50,7 @@ pub(super) fn puzzle(
             .map(|(at, steps)| {
                 let place = place.field("near_misses");
                 let place = &place.item(at);
-                is_written(scope, steps, place);
+                require_non_empty(scope, steps, place);
                 are_allowed(scope, given, steps, place);
                 scope.aside(|scope| to_rest(scope, steps, place))
             })
@@ -71,7 +71,7 @@ pub(super) fn puzzle(
     })
 }
 
-/// What a learner is told while something does not hold. There are as many sentences as findings.
+/// Compiles the feedback texts and checks that there is one per finding.
 fn not_yet(scope: &mut Scope<'_>, given: &format::Puzzle, place: &Place<'_>) -> Vec<Text> {
     let Some(sentences) = &given.not_yet else { return Vec::new() };
     let (list, findings) = match &given.against {
@@ -80,7 +80,7 @@ fn not_yet(scope: &mut Scope<'_>, given: &format::Puzzle, place: &Place<'_>) -> 
     };
     if sentences.len() != findings {
         let sentence = format!(
-            "{} for {findings} in {list}: write one for each, in their order",
+            "expected one sentence per entry in \"{list}\" ({findings}), found {}",
             sentences.len()
         );
         scope.error(place, sentence);
@@ -89,7 +89,7 @@ fn not_yet(scope: &mut Scope<'_>, given: &format::Puzzle, place: &Place<'_>) -> 
     sentences.map(|(at, sentence)| Text::brief(sentence, scope, &place.item(at))).collect()
 }
 
-/// Notes the moves that a learner could not make, or not so many.
+/// Reports moves that aren't allowed or exceed the limit.
 fn are_allowed(scope: &mut Scope<'_>, given: &format::Puzzle, steps: &[Step], place: &Place<'_>) {
     let allowed: Vec<&str> = given.allow.iter().map(Into::into).collect();
     let mut moves = 0;
@@ -99,21 +99,24 @@ fn are_allowed(scope: &mut Scope<'_>, given: &format::Puzzle, steps: &[Step], pl
             Action::Advance(_) | Action::RunUntil(_) => continue,
             _ if allowed.contains(&name) => moves += 1,
             _ if <MoveWord as strum::VariantNames>::VARIANTS.contains(&name) => {
-                let sentence = format!("allow does not have it: there are {}", allowed.join(", "));
+                let sentence =
+                    format!("this move isn't in \"allow\", which lists {}", allowed.join(", "));
                 scope.error(&place.item(at).field(name), sentence);
             }
-            _ => {
-                scope.error(&place.item(at).field(name), "this is no move that a learner can make")
-            }
+            _ => scope.error(
+                &place.item(at).field(name),
+                "learners can't take this step; use a move from \"allow\"",
+            ),
         }
     }
     if moves > usize::from(given.moves) {
-        let sentence = format!("{moves} moves are more than the {} that there are", given.moves);
+        let sentence =
+            format!("this takes {moves} moves, but \"moves\" allows only {}", given.moves);
         scope.error(place, sentence);
     }
 }
 
-/// What each of the findings is about, in a few words.
+/// Returns a short label for each finding.
 fn names(given: &format::Puzzle) -> Vec<String> {
     match &given.against {
         None => given.expect.iter().map(name_of).collect(),
@@ -125,12 +128,12 @@ fn name_of(form: &Expect) -> String {
     let fields = format::field_names(form);
     let head = Expect::FORMS.iter().find(|form| fields.iter().any(|field| field == form.head));
     let name = head.map(|form| form.head.replace('_', " ")).unwrap_or_default();
-    // What holds at some moment, or at all of them, says more than that.
+    // "once", "always" and "not" say little alone, so add the inner label.
     let within = [&form.once, &form.always, &form.not].into_iter().flatten().next();
     within.map_or(name.clone(), |within| format!("{name} {}", name_of(within)))
 }
 
-/// Steps in short: "after crash A, B".
+/// Summarizes steps, as in "after crash A, B".
 fn tried(steps: &[Step]) -> String {
     let steps = steps.iter().filter(|step| !matches!(step.action, Action::RunUntil(_)));
     let steps = steps.map(|step| {

@@ -1,4 +1,4 @@
-//! What a universe begins with: names, and a preset with the fields given beside it.
+//! Compiles the initial setup: names, a preset and its overrides.
 
 use super::count::quorum;
 use super::network::network;
@@ -22,12 +22,12 @@ const CLIENTS: Place<'_> = Place::Root.field("clients");
 
 /// The smallest ring that Riak accepts.
 const PARTITIONS_MIN: u16 = 8;
-/// Nodes of a cluster whose size is not given.
+/// The default cluster size.
 const NODES: u16 = 5;
 
-/// Why nothing is compared where one node leads.
-pub(super) const COMPARES_NOTHING: &str =
-    "where one node leads, the others copy its log: they compare nothing among them";
+/// The error for anti-entropy in a single-leader cluster.
+pub(super) const COMPARES_NOTHING: &str = "a single-leader cluster has no anti-entropy, because followers copy the leader's log; remove \
+     this";
 
 pub(super) fn setup(file: &File, problems: &mut Problems) -> Setup {
     let default = Cluster::default();
@@ -51,7 +51,7 @@ pub(super) fn setup(file: &File, problems: &mut Problems) -> Setup {
     Setup { seed: file.seed.unwrap_or_default(), names, policy, leader, preference, network }
 }
 
-/// A node's name by its number: A to Z, then A1 to Z1, and on.
+/// Returns a node's default name: A to Z, then A1 to Z1, and so on.
 #[must_use]
 pub fn letter_name(node: u16) -> String {
     let letter = char::from(b'A' + u8::try_from(node % 26).unwrap_or(0));
@@ -66,7 +66,7 @@ fn node_names(nodes: Option<&Nodes>, problems: &mut Problems) -> Vec<Rc<str>> {
         None => usize::from(NODES),
     };
     if count == 0 {
-        problems.error(place, "a cluster needs a node");
+        problems.error(place, "a cluster needs at least one node");
         return Vec::new();
     }
     if count > usize::from(NODES_MAX) {
@@ -92,7 +92,7 @@ fn new_names(given: &[String], place: &Place<'_>, problems: &mut Problems) -> Ve
     let names = given.iter().enumerate().map(|(at, name)| {
         let place = &place.item(at);
         if let Some(several) = several_names(name) {
-            problems.warn(place, format!("this is one name; for several write {several}"));
+            problems.warn(place, format!("this is read as one name; for several, write {several}"));
         }
         checked_name(name, place, problems)
     });
@@ -105,7 +105,10 @@ fn no_name_twice(names: &Names, problems: &mut Problems) {
     for (place, names) in [(&nodes, &names.nodes), (&CLIENTS, &names.clients)] {
         for (at, name) in names.iter().enumerate() {
             if !seen.insert(name) {
-                problems.error(&place.item(at), format!("the name \"{name}\" is given twice"));
+                problems.error(
+                    &place.item(at),
+                    format!("the name \"{name}\" is used twice; rename one"),
+                );
             }
         }
     }
@@ -147,7 +150,8 @@ fn placement(cluster: &Cluster, policy: &mut Policy, nodes: u16, problems: &mut 
 
 fn virtual_nodes(tokens: u16, policy: &mut Policy, nodes: u16, problems: &mut Problems) {
     if tokens == 0 || tokens > VIRTUAL_NODES_MAX {
-        let sentence = format!("{tokens} tokens a node are not from 1 to {VIRTUAL_NODES_MAX}");
+        let sentence =
+            format!("{tokens} tokens per node is out of range; use 1 to {VIRTUAL_NODES_MAX}");
         return problems.error(&CLUSTER.field("virtual_nodes"), sentence);
     }
     policy.virtual_nodes = tokens;
@@ -159,26 +163,25 @@ fn virtual_nodes(tokens: u16, policy: &mut Policy, nodes: u16, problems: &mut Pr
 fn partitions(given: u16, policy: &mut Policy, nodes: u16, problems: &mut Problems) {
     let place = &CLUSTER.field("partitions");
     let Placement::Claim { partitions } = &mut policy.placement else {
-        let sentence = "only the placement claim has partitions to claim; \
-                        write \"placement\": \"claim\" beside it";
+        let sentence =
+            "\"partitions\" only applies to the claim placement; add \"placement\": \"claim\"";
         return problems.error(place, sentence);
     };
     if !given.is_power_of_two() || !(PARTITIONS_MIN..=LARGEST_RING).contains(&given) {
         let sentence = format!(
-            "{given} is no power of two from {PARTITIONS_MIN} to {LARGEST_RING}; \
-             write {} for example",
+            "{given} isn't a power of two from {PARTITIONS_MIN} to {LARGEST_RING}; try {}",
             given.clamp(PARTITIONS_MIN, LARGEST_RING).next_power_of_two()
         );
         return problems.error(place, sentence);
     }
     if given < nodes {
-        let sentence = format!("{given} partitions are too few for {nodes} nodes");
+        let sentence =
+            format!("{given} partitions are too few for {nodes} nodes; use at least one per node");
         return problems.error(place, sentence);
     }
     *partitions = given;
 }
 
-/// Takes over a field that is given.
 fn set<T: Copy>(field: &mut T, given: Option<T>) {
     *field = given.unwrap_or(*field);
 }
@@ -212,7 +215,7 @@ macro_rules! set_rules {
 }
 policy_fields!(set_rules);
 
-/// The fields that can also be changed while running.
+/// Validates and applies the settings that can change during a run.
 pub(super) fn rules(
     cluster: &Cluster,
     policy: &mut Policy,
@@ -235,14 +238,20 @@ pub(super) fn rules(
 
 fn timeout(length: SimDuration, place: &Place<'_>, problems: &mut Problems) {
     if !(1..=RUN_US_MAX).contains(&length.as_us()) {
-        problems.error(place, "a time-out must be longer than nothing and shorter than a run");
+        problems.error(
+            place,
+            "a time-out must be greater than zero and no longer than the maximum length of a run",
+        );
     }
 }
 
 /// Refuses a period so short that its rounds would crowd out everything else.
 fn period(length: SimDuration, place: &Place<'_>, problems: &mut Problems) {
     if !(PERIOD_US_MIN..=RUN_US_MAX).contains(&length.as_us()) {
-        problems.error(place, "a period is not shorter than a millisecond nor longer than a run");
+        problems.error(
+            place,
+            "an interval must be at least 1ms and no longer than the maximum length of a run",
+        );
     }
 }
 
@@ -267,7 +276,7 @@ fn preference(
             let place = &place.item(at);
             let Some(node) = node(names, name, place, problems) else { continue };
             if nodes.contains(&node) {
-                problems.error(place, format!("the node \"{name}\" stands here twice"));
+                problems.error(place, format!("the node \"{name}\" is listed twice; remove one"));
             } else {
                 nodes.push(node);
             }
@@ -278,7 +287,7 @@ fn preference(
     walks
 }
 
-/// Why a name is not that of a node.
+/// Returns the error message for a name that isn't a node.
 pub(super) fn no_node(names: &Names, name: &str) -> String {
     if names.clients.iter().any(|client| client.as_ref() == name) {
         return format!("\"{name}\" is a client; the nodes are {}", names.nodes.join(", "));
@@ -296,8 +305,8 @@ fn node(names: &Names, name: &str, place: &Place<'_>, problems: &mut Problems) -
     node
 }
 
-/// Who leads all keys at the beginning: the node that is named, else the first of the walk that is
-/// fixed for all keys, else the first node.
+/// Picks the initial leader: the named node, or else the first in the `*` preference list, or else the first
+/// node.
 fn leader(
     given: Option<&str>,
     policy: &Policy,
@@ -308,7 +317,7 @@ fn leader(
     let place = &CLUSTER.field("leader");
     if policy.topology != Topology::SingleLeader {
         if given.is_some() {
-            let sentence = "only a cluster of the topology single-leader has one leader";
+            let sentence = "\"leader\" needs \"topology\": \"single-leader\"";
             problems.error(place, sentence);
         }
         return None;

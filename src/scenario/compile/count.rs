@@ -1,4 +1,4 @@
-//! How many answers: of a cluster, where numbers are held against N at once, and of one request.
+//! Validates quorum sizes for the cluster and for individual requests.
 
 use super::scope::Scope;
 use crate::dynamo::policy::{Policy, Quorum, Topology};
@@ -8,9 +8,9 @@ use crate::scenario::error::Problems;
 use crate::scenario::format::{self, AmongCount, Count, ReadCount, WriteCount};
 use crate::scenario::place::Place;
 
-const NO_LEADER: &str = "there is no leader: the topology is masterless";
+const NO_LEADER: &str = "a masterless cluster has no leader; use a number or \"quorum\"";
 
-/// N, R and W of a cluster.
+/// Validates the cluster's quorum and stores it in `policy`.
 pub(super) fn quorum(
     given: format::Quorum,
     policy: &mut Policy,
@@ -24,14 +24,16 @@ pub(super) fn quorum(
     if policy.topology == Topology::SingleLeader && n > 0 {
         if n != members {
             let sentence = format!(
-                "with one leader every node keeps every key: n = {n} is played as n = {members}"
+                "with a single leader, every node stores every key, so n = {n} is treated as n = \
+                 {members}"
             );
             problems.warn(&place.field("n"), sentence);
         }
         (n, most) = (members, members);
     }
     if n == 0 || n > most {
-        let sentence = format!("n = {n} is not from 1 to {most}: there are {nodes} nodes");
+        let sentence =
+            format!("n = {n} is out of range for a {nodes}-node cluster; use 1 to {most}");
         return problems.error(&place.field("n"), sentence);
     }
     let among = |count: Option<AmongCount>| count.map(|count| count.level);
@@ -48,7 +50,9 @@ pub(super) fn quorum(
             Some(Level::Count(count)) if count < least || count > n.min(REPLICAS_MAX) => {
                 let most =
                     if n > REPLICAS_MAX { REPLICAS_MAX.to_string() } else { format!("n = {n}") };
-                let sentence = format!("{name} = {count} is not from {least} to {most}");
+                let sentence = format!(
+                    "{name} = {count} is out of range; it must be between {least} and {most}"
+                );
                 problems.error(&place.field(name), sentence);
             }
             _ => {}
@@ -60,7 +64,7 @@ pub(super) fn quorum(
     policy.quorum = Quorum { n, r, w, pr, pw, dw };
 }
 
-/// What a read asks for itself.
+/// Compiles a read's quorum overrides.
 pub(super) fn of_read(
     scope: &mut Scope<'_>,
     r: Option<ReadCount>,
@@ -69,14 +73,14 @@ pub(super) fn of_read(
 ) -> Needed {
     if r.is_some_and(|r| r.level == Level::Leader) && scope.policy.topology == Topology::Masterless
     {
-        scope.misfit(&place.field("r"), NO_LEADER);
+        scope.cluster_error(&place.field("r"), NO_LEADER);
     }
     let answers = checked(scope, ("r", 1), r, place);
     let primaries = checked(scope, ("pr", 0), pr, place);
     Needed { answers, primaries, stored: None }
 }
 
-/// What a write asks for itself.
+/// Compiles a write's quorum overrides.
 pub(super) fn of_write(
     scope: &mut Scope<'_>,
     w: Option<WriteCount>,
@@ -89,9 +93,8 @@ pub(super) fn of_write(
     Needed { answers, primaries, stored }
 }
 
-/// A number that can never be met is a mistake. One that N does not allow is refused when the request
-/// begins: that a cluster refuses it may be what the file shows, and so it is a warning. A word means
-/// whatever it means.
+/// Rejects a number that no cluster could satisfy. A number above N only gets a warning, because the file may
+/// be demonstrating the refusal. Named levels aren't checked.
 fn checked<K>(
     scope: &mut Scope<'_>,
     (name, least): (&str, u8),
@@ -103,8 +106,9 @@ fn checked<K>(
     if let Level::Count(count) = level
         && !(least..=REPLICAS_MAX).contains(&count)
     {
-        let sentence = format!("{name} = {count} is not from {least} to n = {n}");
-        scope.misfit(&place, sentence);
+        let sentence =
+            format!("{name} = {count} is out of range; it must be between {least} and n = {n}");
+        scope.cluster_error(&place, sentence);
         return None;
     }
     if let Level::Count(count) = level
@@ -112,7 +116,7 @@ fn checked<K>(
         && !scope.unread.cluster
     {
         let sentence = format!(
-            "{name} = {count} is more than n = {n}: the request is refused as \"unavailable\""
+            "{name} = {count} exceeds n = {n}, so the request will be refused as \"unavailable\""
         );
         scope.problems.warn(&place, sentence);
     }

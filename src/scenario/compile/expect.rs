@@ -1,4 +1,4 @@
-//! What a script expects: one form each, about what the script makes use of.
+//! Compiles and validates expectations.
 
 mod cluster;
 mod judged;
@@ -8,7 +8,7 @@ mod ring;
 mod trial;
 mod watched;
 
-pub(super) use nested::{MeantNames, all};
+pub(super) use nested::{BindingScope, all};
 pub(super) use trial::{steps_of, trial_of};
 
 use super::scope::Scope;
@@ -22,10 +22,10 @@ use crate::scenario::format::{
 use crate::scenario::json;
 use crate::scenario::place::Place;
 
-/// `None` where something is wrong with it, which is noted.
+/// Reports any errors in `given`, and returns `None` if it can't be compiled.
 pub(super) fn claim(scope: &mut Scope<'_>, given: &Expect, place: &Place<'_>) -> Option<Expected> {
     let head = one_form(scope, given, place)?;
-    watched::is_of_a_moment(scope, head, place)?;
+    watched::check_nesting(scope, head, place)?;
     let field = &place.field(head);
     match head {
         "op" => operation(scope, given, place),
@@ -57,12 +57,12 @@ pub(super) fn claim(scope: &mut Scope<'_>, given: &Expect, place: &Place<'_>) ->
     }
 }
 
-/// Exactly one form, with nothing of another, and with something that can fail.
+/// Checks that the fields describe exactly one kind of expectation and assert something. Returns its head.
 fn one_form(scope: &mut Scope<'_>, given: &Expect, place: &Place<'_>) -> Option<&'static str> {
     let fields = field_names(given);
     if fields.is_empty() && json::compact(given).is_ok_and(|written| written != "{}") {
         // Short forms, such as one item in place of a list, nest deeper than the file's text does.
-        scope.error(place, "lists and objects are nested too deep");
+        scope.error(place, "lists and objects are nested too deeply");
         return None;
     }
     let is_given = |name: &str| fields.iter().any(|field| field == name);
@@ -71,27 +71,26 @@ fn one_form(scope: &mut Scope<'_>, given: &Expect, place: &Place<'_>) -> Option<
     let Some(Form { head, about, claims }) = first else {
         let heads: Vec<&str> = Expect::FORMS.iter().map(|form| form.head).collect();
         let (last, others) = heads.split_last()?;
-        scope.error(place, format!("an expectation is about {} or {last}", others.join(", ")));
+        scope.error(place, format!("an expectation needs one of {} or {last}", others.join(", ")));
         return None;
     };
     if let Some(second) = second {
         let second = second.head;
         let sentence =
-            format!("one form an expectation, not several: {head} and {second} need a step each");
+            format!("an expectation checks one thing; put {head} and {second} in separate steps");
         scope.error(place, sentence);
         return None;
     }
     let belongs = |name: &str| name == *head || about.contains(&name) || claims.contains(&name);
     if let Some(other) = fields.iter().find(|field| !belongs(field)) {
         let rest = [*about, *claims].concat().join(", ");
-        let takes = if rest.is_empty() { "nothing".to_owned() } else { rest };
-        let sentence =
-            format!("this is no part of an expectation about {head}; beside it stands {takes}");
+        let takes = if rest.is_empty() { "no other fields".to_owned() } else { rest };
+        let sentence = format!("this field doesn't go with \"{head}\", which takes {takes}");
         scope.error(&place.field(other), sentence);
         return None;
     }
     if !claims.is_empty() && !claims.iter().any(|claim| is_given(claim)) {
-        let sentence = format!("this always holds; say what of it: {}", claims.join(", "));
+        let sentence = format!("this checks nothing; add at least one of {}", claims.join(", "));
         scope.error(place, sentence);
         return None;
     }
@@ -163,7 +162,7 @@ fn relation(scope: &mut Scope<'_>, given: &Relation, place: &Place<'_>) -> Optio
     Some(Expected::Relation { a, b, is: given.is })
 }
 
-/// A count, and what is wrong with it noted.
+/// Reports an error if the range matches everything or nothing.
 fn amount(scope: &mut Scope<'_>, given: Option<Amount>, place: &Place<'_>) -> Option<Amount> {
     if let Some(fault) = given.and_then(Amount::fault) {
         scope.error(place, fault);
@@ -190,8 +189,8 @@ fn verdict(scope: &mut Scope<'_>, given: &Verdict, place: &Place<'_>) -> Option<
         lost_acknowledged_writes: amount(scope, lost, &place.field("lost_acknowledged_writes")),
     };
     if !verdict.can_fail() {
-        let sentence = "this always holds; say what of it: linearizable, regular, stale_reads, \
-                        lost_acknowledged_writes";
+        let sentence = "this checks nothing; add at least one of linearizable, regular, \
+            stale_reads, lost_acknowledged_writes";
         scope.error(place, sentence);
         return None;
     }

@@ -1,4 +1,4 @@
-//! Steps in which nodes, links and clocks fail, or recover.
+//! Compiles steps that inject or repair node, link and clock faults.
 
 use super::scope::Scope;
 use super::step::within_a_run;
@@ -15,7 +15,10 @@ use crate::time::SimTime;
 
 pub(super) fn wipe(scope: &mut Scope<'_>, wipe: &Wipe, place: &Place<'_>) -> Option<Command> {
     let Some(nodes) = &wipe.nodes else {
-        scope.error(&place.field("nodes"), "which nodes?");
+        scope.error(
+            &place.field("nodes"),
+            "this field is missing; add a list of nodes, such as [\"A\"]",
+        );
         return None;
     };
     let nodes = scope.nodes(nodes, &place.field("nodes"));
@@ -23,7 +26,6 @@ pub(super) fn wipe(scope: &mut Scope<'_>, wipe: &Wipe, place: &Place<'_>) -> Opt
     Some(Command::Wipe(nodes, key))
 }
 
-/// What was on the disks is known once the step is done.
 pub(super) fn restore(scope: &mut Scope<'_>, restore: &Restore, place: &Place<'_>) -> Task {
     let nodes = scope.nodes(&restore.nodes, &place.field("nodes"));
     let as_of = within_a_run(scope, restore.as_of, &place.field("as_of"));
@@ -47,7 +49,7 @@ pub(super) fn partition(
         scope.problems.too_many(place, groups.len(), "groups", GROUPS_MAX);
     }
     if groups.len() == 1 {
-        let sentence = "one group alone is cut off from nobody: write the others as a second group";
+        let sentence = "a single group partitions nothing; list the other nodes as a second group";
         scope.problems.warn(place, sentence);
     }
     let groups = groups.iter().enumerate();
@@ -76,7 +78,7 @@ pub(super) fn skew(scope: &mut Scope<'_>, skew: &Skew, place: &Place<'_>) -> Opt
         (Some(node), None) => Endpoint::Node(scope.node(node, &place.field("node"))),
         (None, Some(client)) => Endpoint::Client(scope.client(Some(client), place)),
         _ => {
-            scope.error(place, "a node or a client, one of the two");
+            scope.error(place, "use exactly one of \"node\" and \"client\"");
             return None;
         }
     };
@@ -102,21 +104,22 @@ pub(super) fn link(scope: &mut Scope<'_>, link: &Link, place: &Place<'_>) -> Opt
             Some(Command::Link(LinkRule { from, to, kind, effect: LinkEffect::Usual }))
         }
         (Some(effect), None, false) => {
-            carries_something(scope, (from, to), &effect, place);
+            check_link_ends(scope, (from, to), &effect, place);
             Some(Command::Link(LinkRule { from, to, kind, effect }))
         }
         _ => {
             scope.error(
                 place,
-                "one of delay, drop, hold and clear, or one or more of latency, loss and duplicate",
+                "use exactly one of delay, drop, hold and clear, or any mix of latency, loss and \
+                 duplicate",
             );
             None
         }
     }
 }
 
-/// A rule does nothing where nothing travels. What a node sends to itself can only be held back.
-fn carries_something(
+/// Flags rules on links that carry no messages. A node's messages to itself can only be held.
+fn check_link_ends(
     scope: &mut Scope<'_>,
     (from, to): (Endpoint, Endpoint),
     effect: &LinkEffect,
@@ -124,30 +127,33 @@ fn carries_something(
 ) {
     let is_client = |end: Endpoint| matches!(end, Endpoint::Client(_));
     let place = &place.field("to");
-    let itself = "what an end sends to itself does not travel; name another end";
+    let itself = "\"from\" and \"to\" are the same, so no messages cross this link; change one";
     match effect {
         LinkEffect::Travel(_) if from == to => scope.error(place, itself),
         LinkEffect::Hold if !is_client(from) => {}
         _ if from == to => scope.problems.warn(place, itself),
         _ if is_client(from) && is_client(to) => {
-            scope.problems.warn(place, "clients send each other nothing; name a node at one end");
+            scope.problems.warn(place, "clients don't talk to each other; name a node at one end");
         }
         _ => {}
     }
 }
 
-/// How messages travel on a link, where a step says so.
+/// Compiles a link's latency, loss and duplication overrides, if any.
 fn conditions(scope: &mut Scope<'_>, link: &Link, place: &Place<'_>) -> Option<LinkConditions> {
     let Link { latency, loss, duplicate, .. } = link;
     if latency.is_none() && loss.is_none() && duplicate.is_none() {
         return None;
     }
     if scope.is_manual {
-        scope.misfit(place, "on a manual network nothing travels by itself; leave this step out");
+        scope.cluster_error(
+            place,
+            "a manual network has no latency, loss or duplication; remove this step",
+        );
     }
-    let latency = latency
-        .as_ref()
-        .map(|law| super::network::latency(law, &place.field("latency"), scope.problems));
+    let latency = latency.as_ref().map(|distribution| {
+        super::network::latency(distribution, &place.field("latency"), scope.problems)
+    });
     Some(LinkConditions { latency, loss: *loss, duplicate: *duplicate })
 }
 

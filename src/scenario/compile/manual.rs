@@ -1,5 +1,4 @@
-//! Steps that stand for single events: deliveries on a network that delivers nothing by itself, and
-//! an operator's acts.
+//! Compiles manual delivery steps and operator actions.
 
 use super::cluster::COMPARES_NOTHING;
 use super::scope::Scope;
@@ -52,7 +51,7 @@ pub(super) fn drop(scope: &mut Scope<'_>, given: &Drop, place: &Place<'_>) -> Op
             Some(Task::DropAnswers { op, from: scope.nodes(from, &place.field("from")), traffic })
         }
         _ => {
-            scope.error(place, "to or from, one of the two");
+            scope.error(place, "use exactly one of \"to\" and \"from\"");
             None
         }
     }
@@ -74,7 +73,10 @@ pub(super) fn finish(scope: &mut Scope<'_>, given: &Finish, place: &Place<'_>) -
     let op = scope.op(&given.op, &place.field("op"));
     let nothing = given.nothing == Some(true);
     if nothing && (repairs.is_some() || given.reaps == Some(true)) {
-        scope.error(&place.field("nothing"), "either nothing, or repairs and reaps");
+        scope.error(
+            &place.field("nothing"),
+            "\"nothing\" can't be combined with \"repairs\" or \"reaps\"; remove one",
+        );
     }
     Some(Task::Finish { op, repairs, reaps: given.reaps, nothing })
 }
@@ -93,7 +95,7 @@ pub(super) fn follow(scope: &mut Scope<'_>, given: &Follow, place: &Place<'_>) -
     needs_a_leader(scope, place);
     let node = scope.node(&given.node, &place.field("node"));
     if given.node == given.leader {
-        let sentence = "a node cannot follow itself: nothing happens";
+        let sentence = "a node can't follow itself, so this step does nothing";
         scope.problems.warn(&place.field("leader"), sentence);
     }
     Command::Follow(node, scope.node(&given.leader, &place.field("leader")))
@@ -105,7 +107,7 @@ pub(super) fn anti_entropy(
     place: &Place<'_>,
 ) -> Option<Command> {
     if !scope.policy.compares_copies() {
-        scope.misfit(place, COMPARES_NOTHING);
+        scope.cluster_error(place, COMPARES_NOTHING);
     }
     match given.between.as_slice() {
         [from, to] if from != to => {
@@ -113,20 +115,21 @@ pub(super) fn anti_entropy(
             Some(Command::AntiEntropy(*between.first()?, *between.last()?))
         }
         _ => {
-            scope.error(&place.field("between"), "two nodes exchange keys");
+            scope
+                .error(&place.field("between"), "list two different nodes, such as [\"A\", \"B\"]");
             None
         }
     }
 }
 
-/// Only the operator of a cluster with one leader can say who leads.
+/// Reports an error unless the topology is single-leader.
 fn needs_a_leader(scope: &mut Scope<'_>, place: &Place<'_>) {
     if scope.policy.topology != Topology::SingleLeader {
-        scope.misfit(place, "this needs the topology single-leader");
+        scope.cluster_error(place, "this needs \"topology\": \"single-leader\"");
     }
 }
 
-/// `None` where the network delivers by itself.
+/// Reports an error and returns `None` unless the network is manual.
 fn manual(scope: &mut Scope<'_>, place: &Place<'_>) -> Option<()> {
     if scope.is_manual || scope.unread.network {
         return Some(());
@@ -138,26 +141,29 @@ fn manual(scope: &mut Scope<'_>, place: &Place<'_>) -> Option<()> {
 fn op(scope: &mut Scope<'_>, name: Option<&str>, place: &Place<'_>) -> Option<OpIndex> {
     let place = &place.field("op");
     if name.is_none() {
-        scope.error(place, "which operation?");
+        scope.error(place, "\"op\" is missing; add the id of an operation");
     }
     name.map(|name| scope.op(name, place))
 }
 
-/// A message by its number is all that a step is about.
+/// Reports an error if `message` is combined with other fields.
 fn either_message(scope: &mut Scope<'_>, is_alone: bool, place: &Place<'_>) {
     if !is_alone {
-        scope.error(&place.field("message"), "either a message by its number, or those of an op");
+        scope.error(
+            &place.field("message"),
+            "\"message\" can't be combined with other fields; use either \"message\" or \"op\"",
+        );
     }
 }
 
-/// Nodes that must be given: without them a step would do nothing.
+/// Resolves a required list of nodes.
 fn some_nodes(
     scope: &mut Scope<'_>,
     names: Option<&Vec<String>>,
     place: &Place<'_>,
 ) -> Option<Vec<NodeId>> {
     if names.is_none() {
-        scope.error(place, "which nodes?");
+        scope.error(place, "this field is missing; add a list of nodes, such as [\"A\"]");
     }
     names.map(|names| scope.nodes(names, place))
 }

@@ -1,4 +1,4 @@
-//! Who is in the cluster, as far as the script says without running.
+//! Tracks cluster membership at compile time.
 
 use super::scope::Scope;
 use crate::dynamo::ids::{Endpoint, NodeId};
@@ -8,7 +8,7 @@ use crate::scenario::place::Place;
 use std::rc::Rc;
 
 impl Scope<'_> {
-    /// New nodes, which later steps may name.
+    /// Adds the joining nodes to the scope.
     pub(super) fn join(&mut self, names: &[String], place: &Place<'_>) -> Vec<Rc<str>> {
         self.has_first_ring = false;
         let mut joined = Vec::with_capacity(names.len());
@@ -16,7 +16,8 @@ impl Scope<'_> {
             let place = &place.item(at);
             let name = self.name(name, place);
             if self.find_endpoint(&name).is_some() {
-                let sentence = format!("the name \"{name}\" is taken; who joins has a new one");
+                let sentence =
+                    format!("the name \"{name}\" is taken; a joining node needs a new name");
                 self.error(place, sentence);
             } else if self.names.nodes.len() >= usize::from(NODES_MAX) {
                 self.error(place, too_many());
@@ -29,7 +30,7 @@ impl Scope<'_> {
         joined
     }
 
-    /// A node that is gone and the name of the one in its place, which later steps may name.
+    /// Adds a replacement to the scope. Returns the old node and the new node's name.
     pub(super) fn replace(&mut self, given: &Replace, place: &Place<'_>) -> (NodeId, Rc<str>) {
         self.has_first_ring = false;
         let at = &place.field("node");
@@ -40,7 +41,7 @@ impl Scope<'_> {
         let name = match name {
             Some(name) if name.is_empty() => {
                 let sentence = format!(
-                    "a name cannot be empty; write one, or leave \"by\" out for \"{}\"",
+                    "a name cannot be empty; write one, or omit \"by\" to reuse \"{}\"",
                     given.node
                 );
                 self.error(place, sentence);
@@ -54,11 +55,11 @@ impl Scope<'_> {
         }
         if self.has_left(node) {
             let sentence =
-                format!("\"{}\" has left already; write join for a new node", given.node);
+                format!("\"{}\" has already left; use \"join\" to add a node", given.node);
             self.error(at, sentence);
         } else if *name != *given.node && self.find_endpoint(&name).is_some() {
             let sentence = format!(
-                "the name \"{name}\" is taken; write another, or leave \"by\" out for \"{}\"",
+                "the name \"{name}\" is taken; choose another, or omit \"by\" to reuse \"{}\"",
                 given.node
             );
             self.error(place, sentence);
@@ -71,17 +72,17 @@ impl Scope<'_> {
         (node, name)
     }
 
-    /// Nodes that leave; as many as N must stay.
+    /// Removes nodes and checks that enough remain.
     pub(super) fn leave(&mut self, names: &[String], place: &Place<'_>) -> Vec<NodeId> {
         self.has_first_ring = false;
         let leaves = self.nodes(names, place);
         for (at, node) in leaves.iter().enumerate() {
-            // A name that nobody has is told of already, and nobody leaves by it.
+            // Unknown names have already been reported.
             if self.find_endpoint(&names[at]).is_none() {
                 continue;
             }
             if self.has_left(*node) {
-                let sentence = format!("\"{}\" has left already", self.names.node(*node));
+                let sentence = format!("\"{}\" has already left", self.names.node(*node));
                 self.error(&place.item(at), sentence);
             } else {
                 self.leaves(*node);
@@ -90,12 +91,19 @@ impl Scope<'_> {
         let (stay, least) = (self.members(), self.policy.members_min());
         self.policy.count_replicas(stay);
         if stay < usize::from(least) {
-            self.misfit(place, format!("{stay} nodes stay, fewer than n = {least}"));
+            self.cluster_error(
+                place,
+                format!(
+                    "the cluster would shrink to {stay}, below n = {least}; \
+                keep more nodes or lower n"
+                ),
+            );
         }
         leaves
     }
 
-    /// True if nobody needs to have it leave once more: it may have died before it was done.
+    /// Returns true if the node has left and isn't down. A node that crashed while leaving may need to leave
+    /// again.
     fn has_left(&self, node: NodeId) -> bool {
         self.left.contains(&node) && !self.down.contains(&node)
     }
@@ -106,8 +114,7 @@ impl Scope<'_> {
         }
     }
 
-    /// The primaries of a key, where they are known without running the script: not once members
-    /// have come or gone.
+    /// Returns a key's primaries, or `None` if membership has changed or the setup is invalid.
     pub(super) fn primaries(&mut self, key: &str) -> Option<Vec<NodeId>> {
         if !self.has_first_ring || self.unread.cluster || !self.has_sound_setup {
             return None;
@@ -117,12 +124,11 @@ impl Scope<'_> {
         Some(ring.primaries(key, self.policy.quorum.n))
     }
 
-    /// How many nodes are in the cluster.
     pub(super) fn members(&self) -> usize {
         self.names.nodes.len().saturating_sub(self.left.len())
     }
 }
 
 fn too_many() -> String {
-    format!("more than {NODES_MAX} nodes, those that left included")
+    format!("too many nodes; the limit is {NODES_MAX}, including nodes that have left")
 }

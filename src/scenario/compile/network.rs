@@ -1,4 +1,4 @@
-//! How messages travel.
+//! Compiles network settings.
 
 use super::scope::Scope;
 use crate::limits::RUN_US_MAX;
@@ -12,7 +12,7 @@ use crate::sim::weather::Weather;
 
 const NETWORK: Place<'_> = Place::Root.field("network");
 
-/// `None` where the script delivers.
+/// Returns `None` for a manual network.
 pub(super) fn network(given: Option<&format::Network>, problems: &mut Problems) -> Option<Network> {
     let default = Conditions::default();
     let given = match given {
@@ -28,18 +28,21 @@ pub(super) fn network(given: Option<&format::Network>, problems: &mut Problems) 
     Some(network)
 }
 
-/// Another network from now on: what is not given stays.
+/// Compiles a `network` step. Omitted fields keep their values.
 pub(super) fn change(
     scope: &mut Scope<'_>,
     given: &Conditions,
     place: &Place<'_>,
 ) -> Option<Command> {
     let Some(mut network) = scope.network.clone() else {
-        scope.misfit(place, "on a manual network nothing travels by itself; leave this step out");
+        scope.cluster_error(
+            place,
+            "a manual network has no latency, loss or duplication; remove this step",
+        );
         return None;
     };
     if *given == Conditions::default() {
-        let sentence = "what changes? one or more of latency, client_latency, loss, duplicate";
+        let sentence = "this step changes nothing; set latency, client_latency, loss or duplicate";
         scope.error(place, sentence);
     }
     take(given, &mut network, place, scope.problems);
@@ -47,13 +50,13 @@ pub(super) fn change(
     Some(Command::Network(Box::new(network)))
 }
 
-/// Takes over what is given.
+/// Copies the given fields into `network`.
 fn take(given: &Conditions, network: &mut Network, place: &Place<'_>, problems: &mut Problems) {
-    if let Some(law) = &given.latency {
-        network.latency = latency(law, &place.field("latency"), problems);
+    if let Some(distribution) = &given.latency {
+        network.latency = latency(distribution, &place.field("latency"), problems);
     }
-    if let Some(law) = &given.client_latency {
-        network.client_latency = latency(law, &place.field("client_latency"), problems);
+    if let Some(distribution) = &given.client_latency {
+        network.client_latency = latency(distribution, &place.field("client_latency"), problems);
     }
     network.loss = given.loss.unwrap_or(network.loss);
     network.duplicate = given.duplicate.unwrap_or(network.duplicate);
@@ -64,11 +67,11 @@ pub(super) fn latency(
     place: &Place<'_>,
     problems: &mut Problems,
 ) -> Latency {
-    let law = match given {
+    let distribution = match given {
         format::Latency::Fixed(delay) => Latency::Fixed(*delay),
         format::Latency::Uniform(low, high) => {
             if low > high {
-                problems.error(place, "the first of the two is the smaller");
+                problems.error(place, "the minimum is greater than the maximum; swap them");
             }
             Latency::Uniform(*low.min(high), *high)
         }
@@ -80,18 +83,19 @@ pub(super) fn latency(
         }
         format::Latency::Table(rows) => {
             if rows.iter().all(|(_, weight)| *weight == 0) {
-                problems.error(place, "some row needs a weight above zero");
+                problems.error(place, "at least one row needs a weight above zero");
             }
             Latency::Table(rows.iter().copied().collect())
         }
     };
-    let longest = match &law {
+    let longest = match &distribution {
         Latency::Fixed(delay) | Latency::Uniform(_, delay) => *delay,
         Latency::Exponential { mean, .. } => *mean,
         Latency::Table(table) => table.longest(),
     };
     if longest.as_us() > RUN_US_MAX {
-        problems.error(place, "a delay longer than a run");
+        problems
+            .error(place, "this latency exceeds the maximum length of a run; use a shorter one");
     }
-    law
+    distribution
 }

@@ -1,4 +1,4 @@
-//! The operations of a script, by the names that it gives them.
+//! Resolves operation ids.
 
 use super::scope::Scope;
 use crate::scenario::error::did_you_mean;
@@ -7,24 +7,24 @@ use crate::scenario::place::Place;
 use serde_json::Value;
 
 impl Scope<'_> {
-    /// An operation that was named earlier in the script.
+    /// Resolves an earlier operation's id, or reports an error and returns a placeholder.
     pub fn op(&mut self, name: &str, place: &Place<'_>) -> OpIndex {
         self.find_op(name).unwrap_or_else(|| {
             let known: Vec<&str> = self.ops.keys().map(String::as_str).collect();
             let meant = did_you_mean(name, &known);
-            let sentence = format!("no operation \"{name}\" was begun before this step{meant}");
+            let sentence = format!("no earlier step starts an operation \"{name}\"{meant}");
             self.error(place, sentence);
             OpIndex::MAX
         })
     }
 
-    /// The same, where it is not known whether the name is that of an operation.
+    /// Looks up an operation without reporting an error.
     #[must_use]
     pub fn find_op(&self, name: &str) -> Option<OpIndex> {
         self.ops.get(name).copied()
     }
 
-    /// An operation that was named earlier, and writes a version.
+    /// Resolves an earlier operation's id, and reports an error if it's a get.
     pub fn writing_op(&mut self, name: &str, place: &Place<'_>) -> OpIndex {
         if self.is_read(name) {
             let sentence = format!(
@@ -35,13 +35,12 @@ impl Scope<'_> {
         self.op(name, place)
     }
 
-    /// Whether this is the name of a get.
     #[must_use]
     pub fn is_read(&self, name: &str) -> bool {
         self.reads.contains(name)
     }
 
-    /// A get begins: see [`Self::begin_op`].
+    /// Registers an operation and marks it as a read.
     pub(super) fn begin_read(&mut self, id: Option<&str>, place: &Place<'_>) {
         self.begin_op(id, place);
         self.reads.extend(id.map(str::to_owned));
@@ -51,23 +50,24 @@ impl Scope<'_> {
         let index = u32::try_from(self.op_names.len()).unwrap_or(OpIndex::MAX);
         self.op_names.push(id.unwrap_or_default().to_owned());
         let Some(id) = id else { return };
-        // A list of steps beside this one may have used the name for a read.
+        // A separate list of steps may have used this id for a read.
         self.reads.remove(id);
         let place = &place.field("id");
         self.name(id, place);
         if matches!(id, "last" | "none") {
-            let sentence = format!(
-                "\"{id}\" is no id: as a context it has a meaning of its own; write another"
-            );
+            let sentence = format!("\"{id}\" is reserved for \"context\"; choose another id");
             self.error(place, sentence);
         } else if self.ops.insert(id.to_owned(), index).is_some() {
-            self.error(place, format!("\"{id}\" is the id of an earlier operation; write another"));
+            self.error(
+                place,
+                format!("\"{id}\" is already the id of an earlier operation; choose another"),
+            );
         }
     }
 
-    /// A step that could not be read: the operation that it begins may be named later, and whom it
-    /// lets join or what it sets is not known.
-    pub(super) fn pass_over(&mut self, step: &str) {
+    /// Prevents follow-on errors from an unreadable step: registers its operation id, and marks the cluster
+    /// as unknown if the step would change it.
+    pub(super) fn skip_unreadable(&mut self, step: &str) {
         let step: Value = serde_json::from_str(step).unwrap_or_default();
         if ["join", "leave", "replace", "set"].iter().any(|action| step.get(action).is_some()) {
             self.unread.cluster = true;

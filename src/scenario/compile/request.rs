@@ -1,4 +1,4 @@
-//! Steps in which a client asks: writes, deletes, reads and merges; and data that is there.
+//! Compiles `put`, `delete`, `get`, `merge` and `seed`.
 
 use super::count;
 use super::scope::Scope;
@@ -26,7 +26,7 @@ pub(super) fn put(scope: &mut Scope<'_>, put: &Put, place: &Place<'_>) -> Task {
 
 pub(super) fn delete(scope: &mut Scope<'_>, put: &Put, place: &Place<'_>) -> Task {
     if put.value.is_some() {
-        scope.error(&place.field("value"), "a delete has no value");
+        scope.error(&place.field("value"), "a delete takes no value; remove it");
     }
     write(scope, put, Value::Tombstone, place)
 }
@@ -60,17 +60,18 @@ fn write(scope: &mut Scope<'_>, put: &Put, value: Value, place: &Place<'_>) -> T
     Task::Invoke { invocation, context: source }
 }
 
-/// How long a value lives, where that is said and makes sense.
+/// Validates a write's optional time to live.
 fn ttl(scope: &mut Scope<'_>, put: &Put, value: &Value, place: &Place<'_>) -> Option<SimDuration> {
     let ttl = put.ttl?;
     if *value == Value::Tombstone && put.value.is_none() {
-        scope.error(place, "a delete has no time to live; leave it out");
+        scope.error(place, "a delete takes no ttl; remove it");
     } else if scope.policy.versioning != Versioning::LastWriteWins {
-        let sentence = "only where the last write wins a value has a time to live; leave it out, or \
-            write \"versioning\": \"last-write-wins\" in the cluster";
-        scope.misfit(place, sentence);
+        let sentence = "ttl only works under last-write-wins; remove it, or add \"versioning\": \
+            \"last-write-wins\" to the cluster";
+        scope.cluster_error(place, sentence);
     } else if ttl == SimDuration::ZERO {
-        scope.error(place, "a value lives for some time; write a longer one, or a delete");
+        scope
+            .error(place, "ttl must be greater than zero; to remove the value now, use \"delete\"");
     }
     Some(within_a_run(scope, ttl, place))
 }
@@ -99,7 +100,7 @@ pub(super) fn merge(scope: &mut Scope<'_>, merge: &Merge, place: &Place<'_>) -> 
     if scope.asked_for.insert((client, Rc::clone(&key))) {
         let name = scope.names.client(client);
         let sentence =
-            format!("{name} holds nothing of \"{key}\" to merge; let {name} get it first");
+            format!("{name} has no versions of \"{key}\" to merge; have {name} get it first");
         scope.problems.warn(place, sentence);
     }
     let via = merge.via.as_deref().map(|name| scope.node(name, &place.field("via")));
@@ -112,7 +113,7 @@ pub(super) fn merge(scope: &mut Scope<'_>, merge: &Merge, place: &Place<'_>) -> 
             MergeRule::Keep(kept)
         }
         _ => {
-            let sentence = "the rule is \"union\", or \"keep\" with a value";
+            let sentence = "the rule must be \"union\", or \"keep\" with a value";
             scope.error(&place.field("rule"), sentence);
             return None;
         }
@@ -140,7 +141,7 @@ pub(super) fn seed(scope: &mut Scope<'_>, seed: &format::Seed, place: &Place<'_>
     Command::Seed(Seed { key, value, on, clock: known, dot, timestamp_us })
 }
 
-/// What a write supersedes, or where that comes from while running.
+/// Compiles a write's context, or a reference to the operation that supplies it at run time.
 fn context(
     scope: &mut Scope<'_>,
     given: Option<&format::Context>,
@@ -164,20 +165,23 @@ fn context(
     (ContextSource::Command, context)
 }
 
-/// The cells that a read asks for: other policies know only whole values.
+/// Validates the cells that a read selects. Only last-write-wins stores cells separately.
 fn cells(scope: &mut Scope<'_>, names: &[String], place: &Place<'_>) -> Option<CellNames> {
     if scope.policy.versioning != Versioning::LastWriteWins {
-        scope.misfit(place, "cells are read one by one only under \"last-write-wins\"");
+        scope.cluster_error(
+            place,
+            "reading individual cells needs \"versioning\": \"last-write-wins\"",
+        );
         return None;
     }
     if names.is_empty() || names.len() > ITEMS_MAX as usize {
-        scope.error(place, format!("{} cells are not from 1 to {ITEMS_MAX}", names.len()));
+        scope.error(place, format!("found {} cells; list 1 to {ITEMS_MAX}", names.len()));
         return None;
     }
     Some(Rc::new(scope.new_names(names, place)))
 }
 
-/// A read that may ask only some nodes must be able to get its answers from them.
+/// Checks that `contact` lists enough distinct replicas to satisfy the read.
 fn contacts_suffice(
     scope: &mut Scope<'_>,
     names: &[String],
@@ -189,14 +193,17 @@ fn contacts_suffice(
     let (r, pr) = (required.answers, required.primaries);
     if names.len() < usize::from(r.max(pr)) {
         let (name, count) = if r >= pr { ("r", r) } else { ("pr", pr) };
-        let sentence = format!("{} of them cannot give the {name} = {count} answers", names.len());
-        scope.misfit(place, sentence);
+        let sentence = format!(
+            "too few nodes for {name} = {count}: the list has {}; add nodes or lower {name}",
+            names.len()
+        );
+        scope.cluster_error(place, sentence);
     }
     let primaries = scope.primaries(key);
     for (at, name) in names.iter().enumerate() {
         let place = &place.item(at);
         if names.iter().take(at).any(|other| other == name) {
-            scope.error(place, format!("the node \"{name}\" stands here twice"));
+            scope.error(place, format!("the node \"{name}\" is listed twice; remove one"));
         }
         let Some(primaries) = &primaries else { continue };
         let node = scope.find_endpoint(name);
@@ -204,14 +211,16 @@ fn contacts_suffice(
         if matches!(node, Some(Endpoint::Node(_))) && !primaries.iter().any(is_one) {
             let names = primaries.iter().map(|node| scope.names.node(*node).as_ref());
             let names = names.collect::<Vec<&str>>().join(", ");
-            let sentence =
-                format!("\"{name}\" is no replica of the key \"{key}\"; those are {names}");
+            let sentence = format!(
+                "\"{name}\" isn't a replica of the key \"{key}\"; the replicas are {names}"
+            );
             scope.error(place, sentence);
         }
     }
 }
 
-/// Where cells are told apart, a text is one cell of its own and replaces none of the others.
+/// Warns about writing a string or cart over a row. Under last-write-wins it becomes one more cell and
+/// replaces none of the others.
 fn text_over_row(scope: &mut Scope<'_>, key: &Rc<str>, value: &Value, place: &Place<'_>) {
     if scope.policy.versioning != Versioning::LastWriteWins {
         return;
@@ -225,7 +234,8 @@ fn text_over_row(scope: &mut Scope<'_>, key: &Rc<str>, value: &Value, place: &Pl
         }
         Value::Text(_) | Value::Cart(_) if scope.rows.contains(key) => {
             let sentence = format!(
-                "the key \"{key}\" holds a row of cells; a text or a cart does not take their place"
+                "the key \"{key}\" holds a row of cells; writing a string or a cart won't replace \
+                 them"
             );
             scope.problems.warn(&place.field("value"), sentence);
         }

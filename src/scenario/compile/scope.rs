@@ -1,7 +1,7 @@
-//! The names that a script may use, and what is known of the run so far without running it.
+//! Name resolution for scripts.
 
 use super::cluster::no_node;
-use super::expect::{MeantNames, steps_of};
+use super::expect::{BindingScope, steps_of};
 use crate::dynamo::clock::Actor;
 use crate::dynamo::ids::{ClientId, Endpoint, NodeId};
 use crate::dynamo::policy::Policy;
@@ -19,55 +19,54 @@ use crate::time::SimDuration;
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
-/// The names that the steps of a file may use, and what is known of the run so far.
+/// The names that steps may use, and the cluster state known at compile time.
 pub struct Scope<'a> {
     pub(super) names: Names,
-    /// The policy in force, which steps change.
+    /// The policy as of the current step.
     pub(super) policy: Policy,
     pub(super) problems: &'a mut Problems,
-    /// What could not be read is not known either, and nothing is said against what depends on it.
+    /// The parts that failed to parse. Errors that depend on them are suppressed.
     pub(super) unread: Unread,
-    /// Whether all steps could be read; else a name may stand in one that could not.
+    /// Whether every step parsed. If not, an unreadable step may use any key.
     knows_steps: bool,
-    /// The key that is meant where none is named.
+    /// The key for steps that omit `key`.
     default_key: Option<Rc<str>>,
-    /// Keys of which some step makes use.
+    /// The keys that any step reads, writes or seeds.
     pub(super) used_keys: BTreeSet<String>,
     pub(super) keys: BTreeSet<Rc<str>>,
-    /// Who has asked for which key: they hold what they were answered.
+    /// The keys that each client has requested, and so may have versions to merge.
     pub(super) asked_for: BTreeSet<(ClientId, Rc<str>)>,
-    /// The operations that have a name, by it.
+    /// Named operations by id.
     pub(super) ops: BTreeMap<String, OpIndex>,
-    /// Those of these names that are of reads, which write no version.
+    /// The ids that belong to reads.
     pub(super) reads: BTreeSet<String>,
-    /// The names that an `as` gives to operations, from the outermost form inwards.
-    pub(super) meant: MeantNames,
-    /// What is watched over the whole run.
+    /// The `as` names in scope, outermost first.
+    pub(super) meant: BindingScope,
+    /// The expectations that are tracked over the whole run.
     pub(super) watched: Vec<Rc<Watched>>,
-    /// The names of all operations; empty where one has none.
+    /// Each operation's name. Unnamed operations have an empty string.
     pub(super) op_names: Vec<String>,
     pub(super) is_manual: bool,
-    /// How messages travel, which steps change.
+    /// The network as of the current step, or `None` if it's manual.
     pub(super) network: Option<Network>,
     /// The nodes that have left for good.
     pub(super) left: Vec<NodeId>,
-    /// The nodes that are down. One that was to leave may have to leave once more.
+    /// The nodes that are down. A node that crashed while leaving may need to leave again.
     pub(super) down: BTreeSet<NodeId>,
-    /// The time of the last step that named one.
+    /// The latest `at` time so far.
     pub(super) latest_at: SimDuration,
     /// Keys that hold rows of cells.
     pub(super) rows: BTreeSet<Rc<str>>,
-    /// What the cluster begins with.
     pub(super) setup: &'a Setup,
-    /// The ring that it begins with, once somebody has asked for it.
+    /// The initial ring, computed on first use.
     pub(super) ring: Option<(Ring, Names)>,
-    /// Whether nothing was wrong with it.
+    /// Whether the setup compiled without problems.
     pub(super) has_sound_setup: bool,
-    /// Whether the ring is still that one.
+    /// Whether membership is still unchanged.
     pub(super) has_first_ring: bool,
 }
 
-/// The key that an action names, if it is one on a key.
+/// Returns the optional `key` field of a request or seed, or `None` for other actions.
 fn key_of(action: &Action) -> Option<Option<&str>> {
     match action {
         Action::Put(put) | Action::Delete(put) => Some(put.key.as_deref()),
@@ -78,7 +77,7 @@ fn key_of(action: &Action) -> Option<Option<&str>> {
     }
 }
 
-/// The same of an action and of those that an expectation tries.
+/// Returns the `key` fields of an action, including those in trials.
 fn keys_of(action: &Action) -> Vec<Option<&str>> {
     match action {
         Action::Expect(expect) => {
@@ -116,7 +115,7 @@ impl<'a> Scope<'a> {
             asked_for: BTreeSet::new(),
             ops: BTreeMap::new(),
             reads: BTreeSet::new(),
-            meant: MeantNames::default(),
+            meant: BindingScope::default(),
             watched: Vec::new(),
             op_names: Vec::new(),
             is_manual: setup.network.is_none(),
@@ -132,8 +131,7 @@ impl<'a> Scope<'a> {
         }
     }
 
-    /// Does something for the forms and steps within this field, which are of a copy of the run:
-    /// nothing that is named or changed there is so outside of it.
+    /// Calls `within` and then restores the scope, for steps that play in a copy of the run.
     pub(super) fn apart<T>(
         &mut self,
         head: &'static str,
@@ -156,19 +154,18 @@ impl<'a> Scope<'a> {
         done
     }
 
-    /// Notes an error.
     pub fn error(&mut self, place: &Place<'_>, sentence: impl Into<String>) {
         self.problems.error(place, sentence);
     }
 
-    /// Notes an error of something that does not fit the cluster.
-    pub(super) fn misfit(&mut self, place: &Place<'_>, sentence: impl Into<String>) {
+    /// Reports a conflict with the cluster settings, unless they failed to parse.
+    pub(super) fn cluster_error(&mut self, place: &Place<'_>, sentence: impl Into<String>) {
         if !self.unread.cluster {
             self.problems.error(place, sentence);
         }
     }
 
-    /// A key; the only one of the script where none is named.
+    /// Resolves a key, defaulting to the script's only key.
     pub fn key(&mut self, key: Option<&str>, place: &Place<'_>) -> Rc<str> {
         let place = &place.field("key");
         match (key, &self.default_key) {
@@ -179,7 +176,10 @@ impl<'a> Scope<'a> {
                 key
             }
             (None, None) => {
-                self.error(place, "which key? it may be left out only where the script uses one");
+                self.error(
+                    place,
+                    "\"key\" is missing; it's required when the script uses several keys",
+                );
                 Rc::from("x")
             }
         }
@@ -191,20 +191,20 @@ impl<'a> Scope<'a> {
         name
     }
 
-    /// A key of which some step makes use: of any other, hardly anything can be expected.
+    /// Resolves a key and reports an error if no step uses it.
     pub fn used_key(&mut self, given: Option<&str>, place: &Place<'_>) -> Rc<str> {
         let key = self.key(given, place);
         self.is_used(&key, &place.field("key"));
         key
     }
 
-    /// The same of a key that is named at this place.
+    /// Works like [`Self::used_key`] for a key that is the value at `place`.
     pub fn used_named_key(&mut self, key: &str, place: &Place<'_>) -> Rc<str> {
         self.is_used(key, place);
         self.named_key(key, place)
     }
 
-    /// Notes it where no step of the script makes use of a key.
+    /// Reports an error if no step uses the key.
     pub(super) fn is_used(&mut self, key: &str, place: &Place<'_>) {
         if self.knows_steps && !self.used_keys.contains(key) {
             self.problems.error(place, self.unused(key));
@@ -213,12 +213,12 @@ impl<'a> Scope<'a> {
 
     fn unused(&self, key: &str) -> String {
         let known: Vec<&str> = self.used_keys.iter().map(String::as_str).collect();
-        format!("no step uses it: {}", unknown("key", key, &known))
+        format!("no step uses this key: {}", unknown("key", key, &known))
     }
 
-    /// Notes the keys whose walk is fixed for nobody. Where no step has a key, somebody else is to use
-    /// them.
-    pub(super) fn check_walks(&mut self, cluster: Option<&Cluster>) {
+    /// Warns about preference lists for unused keys. Skips scripts that use no keys, since those only set up
+    /// a cluster.
+    pub(super) fn check_preference_keys(&mut self, cluster: Option<&Cluster>) {
         let walks = cluster.and_then(|cluster| cluster.preference.as_ref());
         let place = &Place::Root.field("cluster");
         let place = &place.field("preference");
@@ -230,7 +230,7 @@ impl<'a> Scope<'a> {
         }
     }
 
-    /// A node; any, where there is none of this name, which is noted.
+    /// Resolves a node, or reports an error and returns a placeholder.
     pub fn node(&mut self, name: &str, place: &Place<'_>) -> NodeId {
         if let Some(at) = at_of(&self.names.nodes, name) {
             return NodeId(at);
@@ -246,17 +246,15 @@ impl<'a> Scope<'a> {
         names.map(|(at, name)| self.node(name, &place.item(at))).collect()
     }
 
-    /// A client; the only one where none is named.
+    /// Resolves a client, defaulting to the only client.
     pub(super) fn client(&mut self, name: Option<&str>, place: &Place<'_>) -> ClientId {
         let place = &place.field("client");
         let clients = &self.names.clients;
         let Some(name) = name else {
             if clients.len() != 1 && !self.unread.clients {
                 let sentence = match clients.as_slice() {
-                    [] => {
-                        "which client? the file names none; add \"clients\": [\"Alice\"]".to_owned()
-                    }
-                    _ => format!("which client? they are {}", listed(clients)),
+                    [] => "the file has no clients; add \"clients\": [\"Alice\"]".to_owned(),
+                    _ => format!("\"client\" is missing; the clients are {}", listed(clients)),
                 };
                 self.error(place, sentence);
             }
@@ -289,7 +287,6 @@ impl<'a> Scope<'a> {
         })
     }
 
-    /// A node or a client of this name.
     #[must_use]
     pub fn find_endpoint(&self, name: &str) -> Option<Endpoint> {
         let node = at_of(&self.names.nodes, name).map(|at| Endpoint::Node(NodeId(at)));
@@ -306,13 +303,13 @@ impl<'a> Scope<'a> {
         checked_name(name, place, self.problems)
     }
 
-    /// Names that have to be names, whoever bears them.
+    /// Validates names without resolving them.
     pub(super) fn new_names(&mut self, names: &[String], place: &Place<'_>) -> Vec<Rc<str>> {
         let names = names.iter().enumerate();
         names.map(|(at, name)| self.name(name, &place.item(at))).collect()
     }
 
-    /// Who counts in a clock, by name: a node, in one of its epochs, a client, or anything else.
+    /// Resolves a vector clock actor: a node with an optional `#epoch`, a client, or any other name.
     pub(super) fn actor(&mut self, name: &str) -> Actor {
         let (base, epoch) = match name.split_once('#') {
             Some((base, epoch)) => (base, epoch.parse::<u16>().unwrap_or(1).saturating_sub(1)),
@@ -333,20 +330,20 @@ impl<'a> Scope<'a> {
     }
 }
 
-/// A name that has to be one, whoever bears it.
+/// Reports an error if the name is empty or too long.
 pub(super) fn checked_name(name: &str, place: &Place<'_>, problems: &mut Problems) -> Rc<str> {
     if name.is_empty() {
         problems.error(place, "a name cannot be empty");
     }
     if name.len() > NAME_BYTES_MAX as usize {
-        let sentence = format!("a name of {} bytes is longer than {NAME_BYTES_MAX}", name.len());
+        let sentence = format!("the name has {} bytes; the limit is {NAME_BYTES_MAX}", name.len());
         problems.error(place, sentence);
     }
     Rc::from(name)
 }
 
 fn at_of(names: &[Rc<str>], name: &str) -> Option<u16> {
-    // The answers of a lesson can be names, and are read as they were typed.
+    // Names in lesson answers haven't been Unicode-normalized yet.
     let name = composed(name);
     let found = names.iter().position(|known| **known == *name);
     found.and_then(|at| u16::try_from(at).ok())

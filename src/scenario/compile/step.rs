@@ -1,4 +1,4 @@
-//! The steps of a script: each has one action, whose names are known before it runs.
+//! Compiles script steps.
 
 use super::cluster;
 use super::network;
@@ -11,12 +11,12 @@ use crate::scenario::compiled::{PlannedStep, Task, When};
 use crate::scenario::duration::write_us;
 use crate::scenario::error::Problems;
 use crate::scenario::format::{Action, Cluster, RunUntil, Step, Until};
-use crate::scenario::kinds::OfKinds;
+use crate::scenario::kinds::FromJson;
 use crate::scenario::place::Place;
 use crate::sim::command::Command;
 use crate::time::{SimDuration, SimTime};
 
-/// `None` where something is wrong with the step, which is noted.
+/// Reports any errors in the step, and returns `None` if it can't be compiled.
 pub(super) fn step(scope: &mut Scope<'_>, step: &Step, place: &Place<'_>) -> Option<PlannedStep> {
     let when = when(scope, step, place);
     let name: &'static str = (&step.action).into();
@@ -28,13 +28,13 @@ fn when(scope: &mut Scope<'_>, step: &Step, place: &Place<'_>) -> When {
     match (step.at, step.after) {
         (Some(at), after) => {
             if after.is_some() {
-                scope.error(place, "either at or after, not both");
+                scope.error(place, "use either \"at\" or \"after\", not both");
             }
             let at = within_a_run(scope, at, &place.field("at"));
             if at < scope.latest_at {
                 let latest = write_us(scope.latest_at.as_us());
                 let sentence = format!(
-                    "time does not go back: an earlier step is at {latest}; write a later time, or after"
+                    "an earlier step is already at {latest}; write a later time, or use \"after\""
                 );
                 scope.error(&place.field("at"), sentence);
             }
@@ -48,14 +48,14 @@ fn when(scope: &mut Scope<'_>, step: &Step, place: &Place<'_>) -> When {
     }
 }
 
-/// A duration that is no longer than a run may be.
+/// Reports an error if the duration exceeds the maximum length of a run.
 pub(super) fn within_a_run(
     scope: &mut Scope<'_>,
     length: SimDuration,
     place: &Place<'_>,
 ) -> SimDuration {
     if length.as_us() > RUN_US_MAX {
-        scope.error(place, "longer than a run may be");
+        scope.error(place, "this exceeds the maximum length of a run; use a shorter duration");
     }
     length
 }
@@ -120,10 +120,13 @@ fn task(scope: &mut Scope<'_>, action: &Action, place: &Place<'_>) -> Option<Tas
     Some(Task::Command(command))
 }
 
-/// The nodes to which something is done: without any, nothing is.
+/// Resolves a step's nodes and warns if the list is empty.
 fn named(scope: &mut Scope<'_>, nodes: &[String], place: &Place<'_>) -> Vec<NodeId> {
     if nodes.is_empty() {
-        scope.problems.warn(place, "no node is named, and nothing happens; write [\"A\"]");
+        scope.problems.warn(
+            place,
+            "the list is empty, so this step does nothing; list nodes, such as [\"A\"]",
+        );
     }
     scope.nodes(nodes, place)
 }
@@ -155,10 +158,8 @@ fn set(scope: &mut Scope<'_>, cluster: &Cluster, place: &Place<'_>) -> Task {
     ];
     for (field, _) in fixed.into_iter().filter(|(_, is_given)| *is_given) {
         let sentence = match field {
-            "leader" => {
-                "another leads by a step of its own: write {\"promote\": {\"node\": \"B\"}}"
-            }
-            _ => "cannot change while the cluster runs",
+            "leader" => "\"set\" can't change the leader; write {\"promote\": {\"node\": \"B\"}}",
+            _ => "this can't change during a run; set it in \"cluster\"",
         };
         scope.error(&place.field(field), sentence);
     }
@@ -167,7 +168,7 @@ fn set(scope: &mut Scope<'_>, cluster: &Cluster, place: &Place<'_>) -> Task {
     Task::Set { rules: Box::new(cluster.clone()), policy: Box::new(scope.policy.clone()) }
 }
 
-/// A policy with these rules changed; `None` where they do not go together with the others.
+/// Returns `policy` with `rules` applied, or `None` if they conflict.
 pub(in crate::scenario) fn changed_policy(
     rules: &Cluster,
     policy: &Policy,
@@ -193,7 +194,7 @@ fn run_until(scope: &mut Scope<'_>, until: &Until, place: &Place<'_>) -> Option<
             Task::UntilConverged { key, within }
         }
         _ => {
-            scope.error(place, format!("expected {}", <RunUntil as OfKinds<'_>>::EXPECTED));
+            scope.error(place, format!("expected {}", <RunUntil as FromJson<'_>>::EXPECTED));
             return None;
         }
     })

@@ -1,4 +1,4 @@
-//! Values and clocks, with their limits checked.
+//! Compiles values and vector clocks, and checks their limits.
 
 use super::scope::Scope;
 use crate::dynamo::clock::{Entry, VectorClock};
@@ -10,7 +10,6 @@ use crate::scenario::place::Place;
 use crate::time::SimTime;
 use std::rc::Rc;
 
-/// A value with its limits checked.
 pub(super) fn value(given: &format::Value, place: &Place<'_>, problems: &mut Problems) -> Value {
     let (bytes, items) = match given {
         format::Value::Text(text) => (text.len(), 0),
@@ -20,7 +19,7 @@ pub(super) fn value(given: &format::Value, place: &Place<'_>, problems: &mut Pro
         }
     };
     if bytes > VALUE_BYTES_MAX as usize {
-        let sentence = format!("a value of {bytes} bytes is larger than {VALUE_BYTES_MAX}");
+        let sentence = format!("the value has {bytes} bytes; the limit is {VALUE_BYTES_MAX}");
         problems.error(place, sentence);
     }
     if items > ITEMS_MAX as usize {
@@ -38,7 +37,7 @@ pub(super) fn value(given: &format::Value, place: &Place<'_>, problems: &mut Pro
     }
 }
 
-/// A clock by names: of nodes, of clients, or of anything else. A counter of zero is no entry.
+/// Compiles a vector clock, dropping zero counters. Actors may be nodes, clients or any other name.
 pub(super) fn clock(
     scope: &mut Scope<'_>,
     clock: &format::Clock,
@@ -48,12 +47,16 @@ pub(super) fn clock(
     for (name, counter) in clock.iter().filter(|(_, counter)| **counter > 0) {
         let (counter, place) = (*counter, &place.field(name));
         if counter > COUNTER_MAX {
-            scope.error(place, format!("{counter} events are more than {COUNTER_MAX}"));
+            scope.error(
+                place,
+                format!("the counter {counter} is too large; the limit is {COUNTER_MAX}"),
+            );
         }
         let name = scope.name(name, place);
         let actor = scope.actor(&name);
         if scope.names.actors.len() > usize::from(ACTORS_MAX) {
-            let sentence = format!("more than {ACTORS_MAX} actors that are no nodes or clients");
+            let sentence =
+                format!("clocks can name at most {ACTORS_MAX} actors besides nodes and clients");
             scope.error(place, sentence);
             break;
         }

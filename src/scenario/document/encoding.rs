@@ -5,15 +5,15 @@ use super::super::place::Path;
 use super::line_and_column;
 use std::borrow::Cow;
 
-/// Bytes looked at to tell UTF-16 from UTF-8.
+/// How many bytes are sampled to distinguish UTF-16 from UTF-8.
 const SAMPLE: usize = 64;
-/// The first bytes of common files that hold no text, and what to call them.
-const NO_TEXTS: [(&[u8], &str); 6] = [
+/// Magic numbers of common binary formats, with their error messages.
+const BINARY_FORMATS: [(&[u8], &str); 6] = [
     (b"PK\x03\x04", "this is a Word, Excel or ZIP file"),
-    (b"\x1F\x8B", "this is a packed file (gzip)"),
+    (b"\x1F\x8B", "this is a gzip file"),
     (b"%PDF", "this is a PDF"),
-    (b"\x89PNG", "this is a picture"),
-    (b"\xFF\xD8\xFF", "this is a picture"),
+    (b"\x89PNG", "this is an image"),
+    (b"\xFF\xD8\xFF", "this is an image"),
     (b"\xD0\xCF\x11\xE0", "this is an old Word or Excel file"),
 ];
 
@@ -22,18 +22,20 @@ const NO_TEXTS: [(&[u8], &str); 6] = [
 /// # Errors
 /// Names the encoding, or the kind of file, and the place of the first byte that can't be read.
 pub fn text_of(bytes: &[u8]) -> Result<Cow<'_, str>, Problem> {
-    if let Some((_, kind)) = NO_TEXTS.iter().find(|(beginning, _)| bytes.starts_with(beginning)) {
+    if let Some((_, kind)) =
+        BINARY_FORMATS.iter().find(|(beginning, _)| bytes.starts_with(beginning))
+    {
         return Err(at("", format!("{kind}; open a scenario, which is a text file (JSON)")));
     }
     match *bytes {
         [0xFF, 0xFE, 0, 0, ..] | [0, 0, ..] | [1..=0xFF, 0, 0, ..] => {
-            return Err(at("", "the file is UTF-32, or not a text; save it as UTF-8".to_owned()));
+            return Err(at("", "the file is UTF-32, or isn't text; save it as UTF-8".to_owned()));
         }
         [0xFF, 0xFE, ref units @ ..] => return from_utf16(units, u16::from_le_bytes),
         [0xFE, 0xFF, ref units @ ..] => return from_utf16(units, u16::from_be_bytes),
         _ => {}
     }
-    // JSON has no NUL. In UTF-16 every bracket, quote and digit has one: behind it, or before it.
+    // JSON never contains NUL, but in UTF-16 every ASCII character has a NUL byte before or after it.
     let sample = &bytes[..bytes.len().min(SAMPLE)];
     let nuls = |offset| sample.iter().skip(offset).step_by(2).filter(|byte| **byte == 0).count();
     let (before, behind) = (nuls(0), nuls(1));

@@ -1,20 +1,20 @@
-//! Sentences about texts that are no JSON: what stands there, and what to write instead.
+//! Explains JSON syntax errors and suggests fixes.
 
-use super::super::words::is_unseen;
+use super::super::words::is_invisible;
 use serde_json::error::Category;
 
-/// How texts begin that are of another kind, and what they are.
+/// Prefixes that identify other formats, with their error messages.
 const OTHER_KINDS: [(&str, &str); 5] = [
     ("---", "this is YAML"),
-    ("<", "this is a page of the web, or XML"),
-    ("{\\rtf", "this is a text with a layout (RTF)"),
+    ("<", "this is HTML or XML"),
+    ("{\\rtf", "this is rich text (RTF)"),
     ("http", "this is a link, which opens in a browser"),
-    ("\"", "the braces around all of it are missing"),
+    ("\"", "the outer braces are missing"),
 ];
 
-/// What a text is that does not begin as a scenario, and where it begins. Up to there its JSON has blanks
-/// for what means nothing.
-pub(super) fn of_another_kind(text: &str, json: &str) -> Option<(usize, String)> {
+/// Detects text in another format and returns its offset and an error message. In `json`, leading comments
+/// have been replaced with spaces.
+pub(super) fn other_format(text: &str, json: &str) -> Option<(usize, String)> {
     let offset = json.len() - json.trim_start().len();
     let text = text.get(offset..).unwrap_or_default().trim();
     if text.is_empty() {
@@ -25,37 +25,37 @@ pub(super) fn of_another_kind(text: &str, json: &str) -> Option<(usize, String)>
     let kind = match other {
         Some((_, kind)) => kind,
         None if text.starts_with(['{', '[', '/']) => return None,
-        None if text.contains("```") => "there are several blocks of Markdown, or none that ends",
+        None if text.contains("```") => "this Markdown has several code blocks, or an unclosed one",
         None if is_yaml(text) => "this is YAML",
-        None => "this is a text, and no scenario",
+        None => "this is plain text",
     };
     Some((offset, format!("{kind}; a scenario is JSON: one object, such as {{\"version\": 1}}")))
 }
 
-/// Whether a text begins with a name without quotes, and a colon behind it.
+/// Returns true if the text starts with an unquoted name and a colon.
 fn is_yaml(text: &str) -> bool {
     let line = text.lines().next().unwrap_or_default();
     let name = line.split_once(':').map(|(name, _)| name).unwrap_or_default();
     !name.is_empty() && name.chars().all(|letter| letter.is_alphanumeric() || letter == '_')
 }
 
-/// What serde_json stumbled over: where, in bytes, and a sentence.
+/// Returns the byte offset of a serde_json error and a friendlier message.
 pub(super) fn explain(text: &str, error: &serde_json::Error) -> (usize, String) {
     let message = error.to_string();
     let message = message.split(" at line ").next().unwrap_or_default();
-    let offset = stumble(text, error, message);
+    let offset = error_offset(text, error, message);
     let rest = text.get(offset..).unwrap_or_default();
     let sentence = match error.classify() {
         Category::Eof => unfinished(text, message),
-        _ => of_what_follows(text.get(..offset).unwrap_or_default(), rest)
-            .unwrap_or_else(|| of_the_message(message, rest)),
+        _ => common_mistake(text.get(..offset).unwrap_or_default(), rest)
+            .unwrap_or_else(|| rephrase(message, rest)),
     };
     (offset, sentence)
 }
 
-/// Where it is, in bytes. serde_json counts the bytes that it has read, and has mostly read the one
-/// that is wrong, but not where it only looked ahead.
-fn stumble(text: &str, error: &serde_json::Error, message: &str) -> usize {
+/// Returns the byte offset of the error. serde_json's column counts consumed bytes, which include the bad
+/// byte unless it only peeked at it.
+fn error_offset(text: &str, error: &serde_json::Error, message: &str) -> usize {
     if error.classify() == Category::Eof {
         return text.trim_end().len();
     }
@@ -65,7 +65,7 @@ fn stumble(text: &str, error: &serde_json::Error, message: &str) -> usize {
     while !text.is_char_boundary(offset) {
         offset -= 1;
     }
-    // A number, or a word such as `nul`, is wrong from its beginning.
+    // Point at the start of a bad number or literal, such as `nul`.
     if message == "invalid number"
         || message == "number out of range"
         || message == "expected ident"
@@ -76,66 +76,64 @@ fn stumble(text: &str, error: &serde_json::Error, message: &str) -> usize {
     offset
 }
 
-/// The file ends too early.
+/// Explains an unexpected end of file.
 fn unfinished(text: &str, message: &str) -> String {
     let inside = match message.rsplit(' ').next() {
-        Some("list") => "a list; it ends with \"]\"",
-        Some("object") => "an object; it ends with \"}\"",
-        Some("string") => "a text; it ends with a double quote",
-        _ if text.trim_end().ends_with('{') => "an object; it ends with \"}\"",
-        _ => "something; a value is missing",
+        Some("list") => "a list; close it with \"]\"",
+        Some("object") => "an object; close it with \"}\"",
+        Some("string") => "a string; close it with a double quote",
+        _ if text.trim_end().ends_with('{') => "an object; close it with \"}\"",
+        _ => "the JSON; a value is missing",
     };
     format!("the file ends in the middle of {inside}")
 }
 
-/// Slips that a program which writes JSON never makes, and people do.
-fn of_what_follows(before: &str, rest: &str) -> Option<String> {
+/// Recognizes common mistakes in handwritten JSON.
+fn common_mistake(before: &str, rest: &str) -> Option<String> {
     let expected_name = before.trim_end().ends_with(['{', ',']) && !rest.starts_with('"');
     let word: String =
         rest.chars().take_while(|letter| letter.is_alphanumeric() || *letter == '_').collect();
     if rest.starts_with("```") {
-        return Some("this line is Markdown, and no part of the JSON; leave it out".to_owned());
+        return Some("this line is Markdown, not JSON; remove it".to_owned());
     }
     if rest.starts_with("..") || rest.starts_with('\u{2026}') {
-        return Some("JSON has no dots for what is left out; write it, or nothing".to_owned());
+        return Some(
+            "JSON doesn't allow an ellipsis; fill in the missing part or remove the dots"
+                .to_owned(),
+        );
     }
     let sentence = match rest.chars().next()? {
         'x' | 'X' if before.ends_with('0') => {
             let digits = rest[1..].split(|letter: char| !letter.is_ascii_hexdigit()).next()?;
             let number = u64::from_str_radix(digits, 16).ok()?;
-            format!("a number has digits from 0 to 9 alone; write {number}")
+            format!("numbers must be decimal; write {number}")
         }
-        unseen if is_unseen(unseen) => {
-            "a letter stands here that has no width, and nobody sees it; delete it".to_owned()
+        unseen if is_invisible(unseen) => {
+            "there's an invisible character here; delete it".to_owned()
         }
         blank if blank.is_whitespace() && !blank.is_ascii() => {
-            "this looks like a blank and is another letter, such as a no-break space; write a blank"
-                .to_owned()
+            "this is a special space, such as a no-break space; use a regular space".to_owned()
         }
-        '/' if rest.starts_with("/*") => {
-            "a comment begins here and does not end; write */ behind it".to_owned()
-        }
+        '/' if rest.starts_with("/*") => "this comment is never closed; end it with */".to_owned(),
         '\'' | '`' | '\u{2018}'..='\u{201f}' => {
-            "it is not clear where this text ends; put it in straight double quotes: \"".to_owned()
+            "can't tell where this string ends; put it in straight double quotes: \"".to_owned()
         }
         '0'..='9' if before.ends_with(',') && is_after_number(before) => {
-            "a number with a fraction has a point and no comma, and nothing parts its thousands"
+            "numbers can't contain commas; use a decimal point and no thousands separators"
                 .to_owned()
         }
         closing @ ('}' | ']') if before.trim_end().ends_with(',') => {
-            format!(
-                "there is a comma before \"{closing}\" and nothing after it; leave the comma out"
-            )
+            format!("trailing comma before \"{closing}\"; remove it")
         }
         _ => match word.as_str() {
             "" => return None,
             "True" | "TRUE" | "False" | "FALSE" | "Null" | "NULL" => {
-                format!("write {} in small letters", word.to_lowercase())
+                format!("write {} in lowercase", word.to_lowercase())
             }
             "None" | "nil" | "undefined" => format!("write null instead of {word}"),
             _ if word.starts_with(|first: char| first.is_ascii_digit()) => return None,
             _ if expected_name || before.trim_end().ends_with([':', '[', ',', '{']) => {
-                format!("texts and names of fields stand in double quotes: write \"{word}\"")
+                format!("strings and field names need double quotes; write \"{word}\"")
             }
             _ => return None,
         },
@@ -143,7 +141,6 @@ fn of_what_follows(before: &str, rest: &str) -> Option<String> {
     Some(sentence)
 }
 
-/// Whether a comma stands right behind a digit.
 fn is_after_number(before: &str) -> bool {
     before.trim_end_matches(',').ends_with(|last: char| last.is_ascii_digit())
 }
@@ -152,8 +149,8 @@ fn begins_a_value(rest: &str) -> bool {
     rest.starts_with(|first: char| first.is_ascii_alphanumeric() || "\"{[-".contains(first))
 }
 
-/// What serde_json says, in the words of this program.
-fn of_the_message(message: &str, rest: &str) -> String {
+/// Rephrases a serde_json error message.
+fn rephrase(message: &str, rest: &str) -> String {
     let found = match rest.chars().next() {
         Some(letter) if letter.is_control() => "the end of the line".to_owned(),
         Some(letter) => format!("\"{letter}\""),
@@ -163,39 +160,42 @@ fn of_the_message(message: &str, rest: &str) -> String {
         "expected `,` or `]`" | "expected `,` or `}`"
             if rest.starts_with(|first: char| first.is_alphabetic()) =>
         {
-            return "a comma is missing before this, or double quotes around a text of several words"
+            return "a comma is missing before this, or a string with spaces needs double quotes"
                 .to_owned();
         }
         "expected `,` or `]`" | "expected `,` or `}`" if begins_a_value(rest) => {
             return "a comma is missing before this".to_owned();
         }
-        "expected `:`" => "a colon after the name of the field",
-        "expected `,` or `]`" => "\",\" or \"]\" after an item of the list",
-        "expected `,` or `}`" => "\",\" or \"}\" after a field of the object",
+        "expected `:`" => "a colon after the field name",
+        "expected `,` or `]`" => "\",\" or \"]\" after a list item",
+        "expected `,` or `}`" => "\",\" or \"}\" after a field",
         "expected value" | "expected ident" => "a value",
-        "key must be a string" => "the name of a field",
+        "key must be a string" => "a field name",
         "trailing characters" => "the end of the file",
         "trailing comma" => {
-            return "there is a comma and nothing after it; leave it out".to_owned();
+            return "trailing comma; remove it".to_owned();
         }
         "invalid escape" => {
-            return "a backslash in a text is written twice: \"\\\\\"".to_owned();
+            return "invalid escape; write a backslash as \"\\\\\"".to_owned();
         }
         "invalid number" => {
-            return "a number has no plus, no zero before it and a digit on both sides of its point"
+            return "invalid number; remove any plus sign or leading zero, and put digits on both \
+                sides of the decimal point"
                 .to_owned();
         }
         "number out of range" => return "the number is too large; write a smaller one".to_owned(),
-        "recursion limit exceeded" => return "lists and objects are nested too deep".to_owned(),
+        "recursion limit exceeded" => return "lists and objects are nested too deeply".to_owned(),
         _ if message.starts_with("control character") && rest.starts_with('\t') => {
-            return "a tab in a text is written \"\\t\"".to_owned();
+            return "strings can't contain tabs; write \"\\t\"".to_owned();
         }
         _ if message.starts_with("control character") => {
-            return "a text ends on the line on which it began; a new line in it is written \"\\n\""
+            return "strings can't span lines; add the closing quote, or write the line break as \
+                \"\\n\""
                 .to_owned();
         }
         _ if message.contains("hex escape") || message.contains("unicode") => {
-            return "this is no letter; \"\\u\" has four digits, and rare letters two of these"
+            return "invalid Unicode escape; \"\\u\" needs four hex digits, and surrogates must \
+                come in pairs"
                 .to_owned();
         }
         other => return other.to_owned(),

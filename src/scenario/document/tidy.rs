@@ -1,13 +1,13 @@
-//! Turns a text that people typed or pasted into JSON: it drops comments, extra commas and invisible
-//! characters, and adds missing commas and quotes. It stops at the first part that could mean two things and
-//! copies the rest unchanged, so that `syntax` can name the cause.
+//! Turns typed or pasted text into JSON: drops comments, extra commas and invisible characters, and adds
+//! missing commas and quotes. Stops at the first ambiguity and copies the rest unchanged, so that `syntax`
+//! can explain the error.
 
 mod literal;
 
 use super::super::words::{is_blank, narrow};
 use literal::{bare, with_unit};
 
-/// The JSON made of a text, with the positions of its parts in that text.
+/// Repaired JSON with a map back to the original text.
 pub(super) struct Tidied {
     pub json: String,
     /// Pairs of offsets, in the JSON and in the text, wherever the distance between the two changes.
@@ -24,12 +24,12 @@ enum Next {
     Comma,
 }
 
-/// `None` where the text could mean two things, or nothing.
+/// `None` if the text is ambiguous or invalid.
 type Understood = Option<()>;
 
 struct Tidier<'t> {
     text: &'t str,
-    /// The offset in the text up to which it has been read.
+    /// The read offset in `text`.
     at: usize,
     tidied: Tidied,
     /// The objects (true) and lists (false) that are open, the innermost last.
@@ -93,7 +93,6 @@ impl<'t> Tidier<'t> {
         }
     }
 
-    /// Appends to the JSON.
     fn write(&mut self, json: &str) {
         self.mark();
         self.tidied.json.push_str(json);
@@ -115,7 +114,7 @@ impl<'t> Tidier<'t> {
         self.at = end;
     }
 
-    /// Skips whitespace, invisible characters and comments. Returns `None` where a comment doesn't end.
+    /// Skips whitespace, invisible characters and comments. Returns `None` for an unclosed comment.
     fn pass_trivia(&mut self) -> Understood {
         loop {
             let end = self.at + trivia(self.rest(), self.open.is_empty())?;
@@ -177,7 +176,7 @@ impl<'t> Tidier<'t> {
         Some(())
     }
 
-    /// Reads a text, a number or a word, as a value or as the name of a field.
+    /// Reads a string, number or bare word as a value or field name.
     fn scalar(&mut self, first: char) -> Understood {
         let text = self.rest();
         let quoted = literal::quoted(text, first, |rest| self.is_end(rest));
@@ -236,8 +235,7 @@ fn blanks(text: &str) -> usize {
     text.len() - text.trim_start_matches(is_blank).len()
 }
 
-/// Returns the length of the whitespace or comment at the start of a text, or `None` where the comment
-/// doesn't end.
+/// Returns the length of the leading whitespace or comment, or `None` for an unclosed comment.
 fn trivia(text: &str, is_outside: bool) -> Option<usize> {
     let line = || text.find(['\n', '\r']).unwrap_or(text.len());
     if text.starts_with("//") || text.starts_with('#') || is_outside && text.starts_with("```") {

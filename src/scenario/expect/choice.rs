@@ -1,37 +1,35 @@
-//! Forms of which all hold, some of them about operations that nobody has named: there is a choice
-//! of one for each name of an `as` with which they do.
+//! Checks `all` expectations, using backtracking to find an operation for each `as` name.
 
-use super::nested::told_of_all;
+use super::nested::combine_all;
 use super::operations::described;
-use super::{Expected, Finding, Observed, SuchOperations};
+use super::{Expected, Finding, Observed, OperationFilter};
 use crate::dynamo::ids::OpId;
 use std::rc::Rc;
 
-/// Forms of which all hold.
+/// Expectations that must all hold.
 #[derive(Clone, Debug)]
 pub(in crate::scenario) struct AllOf {
-    /// The field in which they stand.
+    /// The list's field name, for messages.
     pub list: &'static str,
     pub forms: Vec<Expected>,
-    /// The names that stand for operations, in the order in which these are chosen.
-    pub meant: Vec<Meant>,
-    /// By form: how many of them have to be chosen before it can be told.
+    /// The `as` names, in binding order.
+    pub meant: Vec<Binding>,
+    /// For each expectation, how many names must be bound before it can be checked.
     pub due: Vec<usize>,
 }
 
-/// A name that stands for an operation.
+/// An `as` name and the filter that its operation must match.
 #[derive(Clone, Debug)]
-pub(in crate::scenario) struct Meant {
+pub(in crate::scenario) struct Binding {
     pub name: Rc<str>,
-    /// Which operations it may stand for.
-    pub such: SuchOperations,
+    pub filter: OperationFilter,
 }
 
 impl AllOf {
     pub(in crate::scenario) fn verify(&self, run: Observed<'_>) -> Finding {
         if self.meant.is_empty() {
             let findings = self.forms.iter().map(|form| form.verify(run));
-            return told_of_all(self.list, findings.collect());
+            return combine_all(self.list, findings.collect());
         }
         let mut search = Search { all: self, run, furthest: (0, None) };
         let mut chosen = run.chosen.to_vec();
@@ -45,27 +43,27 @@ impl AllOf {
 struct Search<'a> {
     all: &'a AllOf,
     run: Observed<'a>,
-    /// How far the choice came that came furthest, and what was in its way.
+    /// The depth and failure message of the deepest attempt.
     furthest: (usize, Option<String>),
 }
 
 impl Search<'_> {
-    /// Goes on from what is chosen so far. What is chosen in the end, in words.
+    /// Binds the remaining names. On success, returns a description of the bindings.
     fn choose(&mut self, chosen: &mut Vec<OpId>) -> Option<String> {
         let depth = chosen.len() - self.run.chosen.len();
         let failed: Vec<String> = self.failed(depth, chosen);
         if !failed.is_empty() {
-            self.is_in_the_way(depth, chosen, failed.join("; "));
+            self.record_failure(depth, chosen, failed.join("; "));
             return None;
         }
         let Some(next) = self.all.meant.get(depth) else { return Some(self.in_words(chosen)) };
-        let such: Vec<OpId> = next.such.of(self.run).map(|op| op.op).collect();
-        let such = such.into_iter().filter(|op| !chosen.contains(op)).collect::<Vec<OpId>>();
-        if such.is_empty() {
-            let found = format!("{}: there is no such operation", next.name);
-            self.is_in_the_way(depth, chosen, found);
+        let filter: Vec<OpId> = next.filter.of(self.run).map(|op| op.op).collect();
+        let filter = filter.into_iter().filter(|op| !chosen.contains(op)).collect::<Vec<OpId>>();
+        if filter.is_empty() {
+            let found = format!("{}: no operation matches", next.name);
+            self.record_failure(depth, chosen, found);
         }
-        for op in such {
+        for op in filter {
             if !self.run.may_try() {
                 return None;
             }
@@ -79,7 +77,7 @@ impl Search<'_> {
         None
     }
 
-    /// What fails of all that can be told once so many operations are chosen, and could not before.
+    /// Returns the failures among the expectations that become checkable at this depth.
     fn failed(&self, depth: usize, chosen: &[OpId]) -> Vec<String> {
         let run = Observed { chosen, ..self.run };
         let due = self.all.forms.iter().zip(&self.all.due).enumerate();
@@ -90,7 +88,7 @@ impl Search<'_> {
         failed.map(|(at, finding)| format!("{list}[{at}]: {}", finding.found)).collect()
     }
 
-    fn is_in_the_way(&mut self, depth: usize, chosen: &[OpId], found: String) {
+    fn record_failure(&mut self, depth: usize, chosen: &[OpId], found: String) {
         if self.furthest.1.is_some() && self.furthest.0 >= depth {
             return;
         }

@@ -1,4 +1,4 @@
-//! The cluster: its messages, its rules, and what its nodes believe.
+//! Checks expectations about messages, membership, quorums and failure detection.
 
 use super::Observed;
 use super::comparison::FieldComparison;
@@ -8,7 +8,6 @@ use crate::scenario::format::{Amount, BeliefWord, QuorumInForce};
 use crate::sim::world::Health;
 use std::collections::BTreeSet;
 
-/// So many messages were sent, of one kind or of all.
 pub(super) fn messages(
     run: Observed<'_>,
     kind: Option<MessageKind>,
@@ -21,7 +20,7 @@ pub(super) fn messages(
     comparison.amount("count", counted.map(|(_, count)| *count).sum(), Some(count));
 }
 
-/// These own the places of the ring.
+/// Checks that exactly `nodes` own tokens on the ring.
 pub(super) fn members(run: Observed<'_>, nodes: &[NodeId], comparison: &mut FieldComparison) {
     let ring = &run.world().cluster().view.ring;
     let names = |nodes: BTreeSet<NodeId>| run.names(&nodes.into_iter().collect::<Vec<NodeId>>());
@@ -29,7 +28,6 @@ pub(super) fn members(run: Observed<'_>, nodes: &[NodeId], comparison: &mut Fiel
     comparison.of("members", &found, Some(&names(nodes.iter().copied().collect())));
 }
 
-/// N, R and W are so, and overlap or do not.
 pub(super) fn quorum(
     run: Observed<'_>,
     expected: &QuorumInForce,
@@ -42,7 +40,6 @@ pub(super) fn quorum(
     comparison.of("overlap", &(quorum.overlap() > 0), expected.overlap.as_ref());
 }
 
-/// A node believes this of another.
 pub(super) fn knows(
     run: Observed<'_>,
     (node, peer): (NodeId, NodeId),
@@ -50,11 +47,11 @@ pub(super) fn knows(
     comparison: &mut FieldComparison,
 ) {
     let Some(node) = run.world().node(node) else {
-        return comparison.fail("it has not joined yet");
+        return comparison.fail("the node hasn't joined yet");
     };
     let host = run.world().hosts().iter().find(|host| host.node.id() == node.id());
     if host.is_some_and(|host| host.health == Health::Down) {
-        return comparison.fail("it is down, and believes nothing");
+        return comparison.fail("the node is down");
     }
     let found = if !node.view().members.contains(&peer) {
         BeliefWord::NoMember

@@ -1,4 +1,4 @@
-//! What was found beside what was expected.
+//! Compares actual and expected values.
 
 use super::Finding;
 use crate::scenario::format::Amount;
@@ -7,7 +7,7 @@ use serde::Serialize;
 use serde_json::ser::{Formatter, Serializer};
 use std::io;
 
-/// Fields found beside fields expected.
+/// Builds a [`Finding`] field by field.
 #[derive(Default)]
 pub(super) struct FieldComparison {
     differs: bool,
@@ -16,21 +16,21 @@ pub(super) struct FieldComparison {
 }
 
 impl FieldComparison {
-    /// Compares a field, where one is expected to be so.
+    /// Compares a field if it has an expected value.
     pub fn of<T: Serialize + PartialEq>(&mut self, name: &str, found: &T, expected: Option<&T>) {
         if let Some(expected) = expected {
             self.field(name, found == expected, found, expected);
         }
     }
 
-    /// Compares a count, where one is expected.
+    /// Compares a count if it has an expected value.
     pub fn amount(&mut self, name: &str, found: u64, expected: Option<Amount>) {
         if let Some(expected) = expected {
             self.field(name, expected.includes(found), &found, &expected);
         }
     }
 
-    /// Compares a field by what the caller knows.
+    /// Records a field that the caller has already compared.
     pub fn field<F: Serialize, E: Serialize>(
         &mut self,
         name: &str,
@@ -47,31 +47,31 @@ impl FieldComparison {
         }
     }
 
-    /// Adds what came of something that is told in its own words.
+    /// Records a result with a custom message.
     pub fn part(&mut self, held: bool, found: String) {
         self.differs |= !held;
         self.fields.push(found);
     }
 
-    /// Adds what came of the items of a list of this name, as far as it is to be told.
+    /// Records the result of a list, with details for the items that pass the filter.
     pub fn parts(
         &mut self,
         held: bool,
         list: &str,
         items: Vec<Finding>,
-        told: impl Fn(&Finding) -> bool,
+        is_reported: impl Fn(&Finding) -> bool,
     ) {
         self.differs |= !held;
-        let items = items.into_iter().enumerate().filter(|(_, item)| told(item));
+        let items = items.into_iter().enumerate().filter(|(_, item)| is_reported(item));
         self.fields.extend(items.map(|(at, item)| format!("{list}[{at}]: {}", item.found)));
     }
 
-    /// What differs could not be found out.
+    /// Sets whether a failure counts as inconclusive.
     pub fn leave_undecided(&mut self, is_undecided: bool) {
         self.is_undecided = is_undecided;
     }
 
-    /// Says why nothing could be compared.
+    /// Fails the comparison with a reason.
     pub fn fail(&mut self, why: &str) {
         self.differs = true;
         self.fields.push(why.to_owned());
@@ -83,8 +83,7 @@ impl FieldComparison {
     }
 }
 
-/// A value as a person writes it in a file: with a blank after each comma and colon, and small
-/// numbers with their noughts.
+/// Formats a value as JSON with spaces after commas and colons, and without exponents.
 fn json<T: Serialize>(value: &T) -> String {
     let mut written = Vec::new();
     match value.serialize(&mut Serializer::with_formatter(&mut written, Blanks)) {

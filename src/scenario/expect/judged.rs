@@ -1,4 +1,4 @@
-//! What clients were told, as the checkers judge it.
+//! Checks expectations about session guarantees and resurrected deletes.
 
 use super::Observed;
 use super::comparison::FieldComparison;
@@ -8,7 +8,6 @@ use crate::dynamo::ids::{ClientId, OpId};
 use crate::scenario::format::{Amount, Session};
 use crate::sim::ledger::OpRecord;
 
-/// Sessions could rely on these guarantees, or could not.
 pub(super) fn session(
     run: Observed<'_>,
     client: Option<ClientId>,
@@ -18,7 +17,7 @@ pub(super) fn session(
 ) {
     let Some(verdicts) = verdicts(run, key, comparison) else { return };
     let is_meant = |op: &OpRecord| client.is_none_or(|client| op.client == client);
-    // By whose operations a guarantee was seen to break.
+    // Collects the operations that violated a guarantee.
     let broken = |of: fn(&SessionGuarantees) -> Vec<OperationId>| -> Vec<&OpRecord> {
         let ops = verdicts.iter().flat_map(|verdict| of(&verdict.sessions));
         ops.filter_map(|op| run.ledger.get(OpId(op.0))).filter(|op| is_meant(op)).collect()
@@ -39,7 +38,6 @@ pub(super) fn session(
     guarantee("writes_follow_reads", expected.writes_follow_reads, detached);
 }
 
-/// So many deletes came back.
 pub(super) fn resurrected(
     run: Observed<'_>,
     key: Option<&str>,
@@ -58,7 +56,7 @@ pub(super) fn resurrected(
     }
 }
 
-/// The verdicts on one key, or on all that were used; `None` where that is said to be none.
+/// Returns the verdicts for `key`, or for all keys. Records a failure for each key that has no verdict.
 fn verdicts(
     run: Observed<'_>,
     key: Option<&str>,

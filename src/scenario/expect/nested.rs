@@ -1,10 +1,10 @@
-//! Forms of forms: all, any, not.
+//! Checks the `all`, `any` and `not` expectations.
 
 use super::comparison::FieldComparison;
 use super::{Expected, Finding, Observed};
 
-/// All of these hold: else it is told of those that do not.
-pub(super) fn told_of_all(list: &str, findings: Vec<Finding>) -> Finding {
+/// Combines findings that must all hold. On failure, reports only those that failed.
+pub(super) fn combine_all(list: &str, findings: Vec<Finding>) -> Finding {
     let held = findings.iter().all(|finding| finding.held);
     let mut failed = findings.iter().filter(|finding| !finding.held);
     let mut comparison = FieldComparison::default();
@@ -13,7 +13,7 @@ pub(super) fn told_of_all(list: &str, findings: Vec<Finding>) -> Finding {
     comparison.finding()
 }
 
-/// One of these holds: it is told of that, or of all.
+/// Checks that at least one expectation holds. Reports those that held, or all of them on failure.
 pub(super) fn any(run: Observed<'_>, forms: &[Expected], comparison: &mut FieldComparison) {
     let findings: Vec<Finding> = forms.iter().map(|form| form.verify(run)).collect();
     let held = findings.iter().any(|finding| finding.held);
@@ -21,7 +21,6 @@ pub(super) fn any(run: Observed<'_>, forms: &[Expected], comparison: &mut FieldC
     comparison.parts(held, "any", findings, |finding| !held || finding.held);
 }
 
-/// This does not hold.
 pub(super) fn not(run: Observed<'_>, form: &Expected, comparison: &mut FieldComparison) {
     let Finding { held, found, is_undecided } = form.verify(run);
     let says = match (held, is_undecided) {

@@ -1,4 +1,4 @@
-//! A run so far, as an expectation looks at it.
+//! The read-only view of a run that expectations use.
 
 use crate::check::{Verdict, judge};
 use crate::dynamo::clock::{Relation, VectorClock};
@@ -18,39 +18,37 @@ use crate::time::SimTime;
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
-/// A run so far.
 #[derive(Clone, Copy)]
 pub struct Observed<'a> {
     pub(in crate::scenario) history: &'a History,
     pub(in crate::scenario) ledger: &'a Ledger,
-    /// The operations of the script, by their place among them.
+    /// The script's operations, indexed by [`OpIndex`].
     pub(in crate::scenario) ops: &'a [OpId],
-    /// The script's own clock.
+    /// The script's clock.
     pub(in crate::scenario) at: SimTime,
-    /// The operations that are chosen for the names of an `as`.
+    /// The operations currently bound to `as` names.
     pub(in crate::scenario) chosen: &'a [OpId],
-    /// What is watched over the whole run.
+    /// The expectations that are tracked over the whole run.
     pub(in crate::scenario) watches: &'a Watches,
-    /// Whether this is one of all moments of a run, rather than one that the script chose.
+    /// True if a watch is checking after an event, rather than the script at a step.
     pub(in crate::scenario) is_moment: bool,
-    /// What holding the whole expectation against it takes; none where nothing is held against it.
+    /// The budget of the expectation being checked, if any.
     pub(in crate::scenario) work: Option<&'a Work>,
 }
 
-/// What holding an expectation against a run takes, all its forms together, and what is remarked on
-/// meanwhile.
+/// The budget and warnings shared by an expectation and everything nested in it.
 #[derive(Debug)]
 pub(in crate::scenario) struct Work {
-    /// How many operations were tried for the names of an `as`.
+    /// The number of candidates tried for `as` bindings.
     pub tried: Cell<u32>,
-    /// How many steps of the run are left for what is tried in copies of it.
+    /// The simulation steps left for trials.
     pub steps: Cell<u64>,
-    /// What steps that were only tried did not do as they are written.
+    /// Warnings from trial steps.
     pub warnings: RefCell<Vec<Problem>>,
 }
 
 impl Work {
-    /// Notes what was not noted yet: a trial may be made once for each choice of operations.
+    /// Adds warnings without duplicates, since a trial may run once per candidate binding.
     pub fn remark(&self, warnings: Vec<Problem>) {
         let mut known = self.warnings.borrow_mut();
         for warning in warnings {
@@ -69,25 +67,23 @@ impl Default for Work {
 }
 
 impl<'a> Observed<'a> {
-    /// The world.
     #[must_use]
     pub fn world(self) -> &'a World {
         self.history.world()
     }
 
-    /// The run.
     #[must_use]
     pub fn history(self) -> &'a History {
         self.history
     }
 
-    /// How the versions that two writes made stand to each other, if both made one.
+    /// Returns the causal order of two writes, if both created a version.
     #[must_use]
     pub fn relation(self, a: OpIndex, b: OpIndex) -> Option<Relation> {
         relation(self, Subject::Scripted(a), Subject::Scripted(b))
     }
 
-    /// Counts one more operation that is tried. False once there were too many.
+    /// Counts one more candidate. Returns false once the limit is exceeded.
     pub(in crate::scenario) fn may_try(self) -> bool {
         self.work.is_none_or(|Work { tried, .. }| {
             tried.set(tried.get().saturating_add(1));
@@ -95,13 +91,11 @@ impl<'a> Observed<'a> {
         })
     }
 
-    /// An operation of the script, by its place among them.
     #[must_use]
     pub fn op(self, op: OpIndex) -> Option<&'a OpRecord> {
         self.ledger.get(*self.ops.get(op as usize)?)
     }
 
-    /// An operation by whatever is said of it.
     pub(in crate::scenario) fn meant(self, subject: Subject) -> Option<&'a OpRecord> {
         match subject {
             Subject::Scripted(op) => self.op(op),
@@ -109,8 +103,7 @@ impl<'a> Observed<'a> {
         }
     }
 
-    /// The nodes that hold what this write wrote, by number: as their own copy or in another's
-    /// stead, up or down.
+    /// Returns the nodes that store this write, in id order. Includes stand-ins and nodes that are down.
     #[must_use]
     pub fn holders(self, op: &OpRecord) -> Vec<NodeId> {
         let holds = |record: &Record| {
@@ -129,26 +122,24 @@ impl<'a> Observed<'a> {
         hosts.map(|host| host.node.id()).collect()
     }
 
-    /// A node's name.
     #[must_use]
     pub fn name(self, node: NodeId) -> String {
         self.world().names().node(node).to_string()
     }
 
-    /// The names of nodes.
     #[must_use]
     pub fn names(self, nodes: &[NodeId]) -> Vec<String> {
         nodes.iter().map(|node| self.name(*node)).collect()
     }
 
-    /// A clock by the names of its actors.
+    /// Converts a vector clock to a map keyed by actor name.
     #[must_use]
     pub fn clock(self, clock: &VectorClock) -> Clock {
         let entries = self.world().names().clock(clock).into_iter();
         entries.map(|(name, counter)| (name.to_string(), counter)).collect()
     }
 
-    /// A key by name, in use or not.
+    /// Resolves a key, even if the run hasn't used it yet.
     fn key(self, name: &str) -> Key {
         let names = self.world().names();
         names.find_key(name).unwrap_or_else(|| names.as_ref().clone().add_key(name))
@@ -159,21 +150,21 @@ impl<'a> Observed<'a> {
         world.node(via).map(|node| node.plan(self.at, world.cluster(), key)).unwrap_or_default()
     }
 
-    /// The nodes that are to keep a key, in the order of its walk.
+    /// Returns a key's primaries in preference order.
     #[must_use]
     pub fn primaries(self, key: &str) -> Vec<NodeId> {
         let cluster = self.world().cluster();
         cluster.view.ring.primaries(self.key(key), cluster.policy.quorum.n)
     }
 
-    /// What the checkers say of a key, with what was seeded at its beginning; `None` of one that is
-    /// not in use yet.
+    /// Runs the consistency checks on a key, starting from its seeded value. Returns `None` for an unused
+    /// key.
     #[must_use]
     pub fn verdict(self, key: &str) -> Option<Verdict> {
         self.verdict_from(key, judge::initial(self.history.commands(), key).as_ref())
     }
 
-    /// The same, with this at its beginning.
+    /// Runs the consistency checks on a key, starting from `initial`.
     pub(in crate::scenario) fn verdict_from(
         self,
         key: &str,
@@ -181,34 +172,34 @@ impl<'a> Observed<'a> {
     ) -> Option<Verdict> {
         let world = self.world();
         let key = match world.names().find_key(key) {
-            // What is not in use yet has a history in which nothing happened.
+            // A watch treats an unused key as having an empty history.
             None if self.is_moment => self.key(key),
             known => known?,
         };
         judge::judge(self.ledger, world, self.at, key, initial)
     }
 
-    /// How many versions stand, over all nodes that are up.
+    /// Counts the key's siblings across all nodes that are up.
     #[must_use]
     pub fn live_versions(self, key: &str) -> u64 {
         let whole = judge::whole(self.world(), self.key(key));
         whole.map_or(0, |whole| whole.siblings.len() as u64)
     }
 
-    /// Whether all replicas of a key that are up hold the same.
+    /// Returns true if the key's replicas hold the same data, ignoring those that are down.
     #[must_use]
     pub fn has_converged(self, key: &str) -> bool {
         judge::has_converged(self.world(), self.key(key))
     }
 
-    /// What a node holds of a key, in a role.
+    /// Returns the copy that `replica.holder` stores for `replica.primary`.
     #[must_use]
     pub fn held(self, key: &str, replica: Replica) -> Option<&'a Rc<Record>> {
         let node = self.world().node(replica.holder)?;
         node.store().get(self.key(key).id, replica)
     }
 
-    /// For whom this node keeps hints, one entry a hint.
+    /// Returns the target of each hint that the node holds.
     #[must_use]
     pub fn hints(self, node: NodeId) -> Vec<NodeId> {
         let world = self.world();

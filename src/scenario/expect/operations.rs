@@ -1,8 +1,8 @@
-//! Operations that nobody has named, and what writes came to.
+//! Checks the `some`, `stored`, `written` and `order` expectations.
 
 use super::comparison::FieldComparison;
 use super::verify::values;
-use super::{Observed, Subject, SuchOperations};
+use super::{Observed, OperationFilter, Subject};
 use crate::dynamo::ids::NodeId;
 use crate::dynamo::message::Outcome;
 use crate::scenario::duration::write_us;
@@ -10,8 +10,8 @@ use crate::scenario::format::{Clock, KindWord, OutcomeWord};
 use crate::sim::client::OpKind;
 use crate::sim::ledger::OpRecord;
 
-impl SuchOperations {
-    /// All such operations so far, in the order in which they were asked for.
+impl OperationFilter {
+    /// Returns the matching operations in the order they started.
     pub fn of<'a>(&'a self, run: Observed<'a>) -> impl Iterator<Item = &'a OpRecord> + 'a {
         run.ledger.iter().filter(move |op| self.includes(run, op))
     }
@@ -26,7 +26,7 @@ impl SuchOperations {
     }
 }
 
-/// An operation as somebody who gave it no name would speak of it.
+/// Describes an operation without its id, as in "Alice's put at 5ms".
 pub(super) fn described(run: Observed<'_>, op: &OpRecord) -> String {
     let kind = match op.kind {
         OpKind::Get => "get",
@@ -37,20 +37,19 @@ pub(super) fn described(run: Observed<'_>, op: &OpRecord) -> String {
     format!("{client}'s {kind} at {}", write_us(op.invoked_at.as_us()))
 }
 
-/// These nodes hold what the write wrote.
+/// Checks that all of `nodes` store the write.
 pub(super) fn stored(
     run: Observed<'_>,
     op: Subject,
     nodes: &[NodeId],
     comparison: &mut FieldComparison,
 ) {
-    let Some(op) = run.meant(op) else { return comparison.fail("it never began") };
+    let Some(op) = run.meant(op) else { return comparison.fail("the operation never started") };
     let holders = run.holders(op);
     let fits = nodes.iter().all(|node| holders.contains(node));
     comparison.field("nodes", fits, &run.names(&holders), &run.names(nodes));
 }
 
-/// The clock of what the write wrote.
 pub(super) fn written(
     run: Observed<'_>,
     op: Subject,
@@ -59,11 +58,11 @@ pub(super) fn written(
 ) {
     match run.meant(op).and_then(|op| op.written.as_ref()) {
         Some(version) => comparison.of("clock", &run.clock(&version.clock()), Some(clock)),
-        None => comparison.fail("it wrote no version that is known"),
+        None => comparison.fail("the operation has no known version"),
     }
 }
 
-/// One was answered before the other was asked.
+/// Checks that `first` returned before `second` started.
 pub(super) fn order(
     run: Observed<'_>,
     first: Subject,
@@ -71,17 +70,17 @@ pub(super) fn order(
     comparison: &mut FieldComparison,
 ) {
     let (Some(first), Some(second)) = (run.meant(first), run.meant(second)) else {
-        return comparison.fail("one of the two never began");
+        return comparison.fail("one of the operations never started");
     };
     let is_answer = !matches!(first.outcome, None | Some(Outcome::Unknown));
     let asked = write_us(second.invoked_at.as_us());
     let answered = first.completed_at.zip(first.completed_event).filter(|_| is_answer);
     let (fits, answer) = match answered {
         Some((at, event)) => {
-            let answer = format!("the first was answered at {}", write_us(at.as_us()));
+            let answer = format!("the first returned at {}", write_us(at.as_us()));
             (event < second.invoked_event, answer)
         }
-        None => (false, "the first has no answer".to_owned()),
+        None => (false, "the first got no answer".to_owned()),
     };
-    comparison.part(fits, format!("{answer}, the second was asked at {asked}"));
+    comparison.part(fits, format!("{answer}, and the second started at {asked}"));
 }

@@ -1,4 +1,4 @@
-//! The ring: who has how much of it, and how much has changed hands.
+//! Checks expectations about ring ownership.
 
 use super::comparison::FieldComparison;
 use super::{Observed, RingClaim};
@@ -6,7 +6,6 @@ use crate::check::load::{self, Part};
 use crate::scenario::duration::write_us;
 use crate::scenario::format::{Measure, MeasureBounds, Millionths};
 
-/// The ring measures so much.
 pub(super) fn measured(
     run: Observed<'_>,
     claim: RingClaim,
@@ -18,7 +17,7 @@ pub(super) fn measured(
     match claim {
         RingClaim::Share(node) => {
             let shares = load::shares(ring, replicas);
-            // Who is no member has nothing.
+            // A non-member owns nothing.
             let found = shares.get(&node).copied().unwrap_or(Part { of: 0, whole: 1 });
             measure("share", found, is, comparison);
         }
@@ -32,7 +31,7 @@ pub(super) fn measured(
             measure("greatest_over_mean", Part { of, whole: whole / members }, is, comparison);
         }
         RingClaim::Moved(since) if since > run.at => {
-            comparison.fail(&format!("{} has not come yet", write_us(since.as_us())));
+            comparison.fail(&format!("{} is in the future", write_us(since.as_us())));
         }
         RingClaim::Moved(since) => {
             let then = run.history.world_at_time(since);
@@ -42,17 +41,17 @@ pub(super) fn measured(
     }
 }
 
-/// How many replicas of a key count.
+/// Returns how many replicas per key to count.
 fn replicas(run: Observed<'_>, copies: bool) -> u8 {
     if copies { run.world().cluster().policy.quorum.n } else { 1 }
 }
 
-/// Compares a part with what is expected of it. A number is meant as exactly as it is written, and
-/// to hundredths at least; a bound is meant exactly.
+/// Compares a fraction with its expected value. A number is compared at its own precision, with at least two
+/// decimal places. Bounds are compared exactly.
 fn measure(name: &str, found: Part, expected: Measure, comparison: &mut FieldComparison) {
     let rounded = |places: u32| {
         let unit = 10_u128.pow(places);
-        // Half a unit up; all of it fits, since a whole has 96 bits and twice a unit 21.
+        // Round half up. This can't overflow: `whole` has 96 bits and `2 * unit` has 21.
         let units = (2 * found.of * unit + found.whole) / (2 * found.whole);
         Millionths(u64::try_from(units * (1_000_000 / unit)).unwrap_or(u64::MAX))
     };

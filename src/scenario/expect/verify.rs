@@ -1,4 +1,4 @@
-//! Holds a claim against a run so far.
+//! Checks expectations against the run so far.
 
 use super::comparison::FieldComparison;
 use super::{
@@ -15,19 +15,18 @@ use crate::scenario::play;
 use std::collections::BTreeSet;
 
 impl Expected {
-    /// Holds it against the run so far, and says what that took. If too many operations were tried for
-    /// its names, it is not known whether it holds, and is said not to.
+    /// Checks the expectation and returns the result with the work spent. Fails if the search for `as`
+    /// bindings exceeds its limit.
     pub fn finding(&self, run: Observed<'_>) -> (Finding, Work) {
         let work = Work::default();
         let finding = self.verify(Observed { work: Some(&work), ..run });
         if work.tried.get() <= CHOICES_MAX {
             return (finding, work);
         }
-        let found = format!("none of the first {CHOICES_MAX} choices of operations decides it");
+        let found = format!("gave up after trying {CHOICES_MAX} candidate operations");
         (Finding::failed(found), work)
     }
 
-    /// Holds it against the run so far.
     pub(super) fn verify(&self, run: Observed<'_>) -> Finding {
         let mut comparison = FieldComparison::default();
         match self {
@@ -48,7 +47,7 @@ impl Expected {
             }
             Self::Relation { a, b, is } => match relation(run, *a, *b) {
                 Some(found) => comparison.of("is", &RelationWord::from(found), Some(is)),
-                None => comparison.fail("one of the two wrote no version that is known"),
+                None => comparison.fail("one of the operations has no known version"),
             },
             Self::Verdict { key, verdict } => self::verdict(run, key, verdict, &mut comparison),
             Self::LiveVersions { key, is } => {
@@ -60,8 +59,8 @@ impl Expected {
                     watch.verify_most(Amount::Within(bounds), &mut comparison);
                 }
             }
-            Self::Some { such, count } => {
-                comparison.amount("count", such.of(run).count() as u64, Some(*count));
+            Self::Some { filter, count } => {
+                comparison.amount("count", filter.of(run).count() as u64, Some(*count));
             }
             Self::Stored { op, nodes } => operations::stored(run, *op, nodes, &mut comparison),
             Self::Written { op, clock } => operations::written(run, *op, clock, &mut comparison),
@@ -117,7 +116,7 @@ impl Expected {
     }
 }
 
-/// Holders and those for whom they hold, by name.
+/// Returns the `[holder, primary]` names of each replica.
 fn pairs(run: Observed<'_>, plan: &[Replica]) -> Vec<[String; 2]> {
     let pair = |replica: &Replica| [replica.holder, replica.primary];
     plan.iter().map(|replica| pair(replica).map(|node| run.name(node))).collect()
@@ -131,7 +130,9 @@ fn operation(
     acks: Option<&[NodeId]>,
     comparison: &mut FieldComparison,
 ) {
-    let Some(operation) = run.meant(op) else { return comparison.fail("it never began") };
+    let Some(operation) = run.meant(op) else {
+        return comparison.fail("the operation never started");
+    };
     comparison.of("outcome", &OutcomeWord::from(operation.outcome), outcome.as_ref());
     self::record(run, operation.record.as_deref(), record, comparison);
     if let Some(expected) = acks {
@@ -156,7 +157,7 @@ fn record(
     comparison.of("clock", &clock, claim.clock.as_ref());
 }
 
-/// The values of a copy, as a file writes them.
+/// Returns a copy's values in file form.
 pub(super) fn values(record: Option<&Record>) -> BTreeSet<Value> {
     let values = record.into_iter().flat_map(Record::values).filter_map(Value::of);
     values.map(Value::sorted).collect()
@@ -179,13 +180,12 @@ fn verdict(run: Observed<'_>, key: &str, claim: &VerdictClaim, comparison: &mut 
     comparison.amount("lost_acknowledged_writes", lost, claim.lost_acknowledged_writes);
 }
 
-/// How the versions that two writes made stand to each other.
+/// Returns the causal order of two writes' versions.
 pub(super) fn relation(run: Observed<'_>, a: Subject, b: Subject) -> Option<Relation> {
     let (a, b) = (written_version(run, a)?, written_version(run, b)?);
     a.relation(b, run.world().cluster().policy.versioning)
 }
 
-/// The version that an operation wrote.
 fn written_version(run: Observed<'_>, op: Subject) -> Option<&Version> {
     let op = run.meant(op)?;
     let record = op.record.as_ref()?;
@@ -198,8 +198,7 @@ fn sorted(mut names: Vec<String>) -> Vec<String> {
     names
 }
 
-/// What followed a read, where a script expects something of it: whose copies were repaired, and
-/// whether a tombstone was reaped, each as found and as expected.
+/// Checks a `finish` step's expected repairs and purge, if any. Each tuple is (actual, expected).
 pub(in crate::scenario) fn finished(
     run: Observed<'_>,
     (repaired, repairs): (&[NodeId], Option<&[NodeId]>),

@@ -1,6 +1,5 @@
-//! What has to be watched over a whole run: whether something held after some event, or after every
-//! one, and how many siblings there were at most. A watch looks at the run as it goes on, and only
-//! where something happened that can matter to it, so that it costs no second run.
+//! Tracks the `once`, `always` and `most_siblings` expectations. Watches update as the run advances, and only
+//! after relevant events, so they don't need a second run.
 
 use super::comparison::FieldComparison;
 use super::{Expected, Finding, Observed};
@@ -11,47 +10,45 @@ use crate::sim::trace::{TraceEvent, TraceKind, place};
 use crate::time::SimTime;
 use std::rc::Rc;
 
-/// What is watched.
 #[derive(Clone, Debug)]
 pub(in crate::scenario) enum Watched {
     /// Whether this held after some event.
     Once(Expected),
-    /// Whether it held after every one.
+    /// Whether this held after every event.
     Always(Expected),
-    /// How many siblings of a key there were at most.
+    /// The key's peak number of siblings.
     MostSiblings(Rc<str>),
 }
 
-/// Something that is watched, and what came of it so far.
+/// The state of one watched expectation.
 #[derive(Clone, Debug)]
 pub(super) struct Watch {
     watched: Rc<Watched>,
-    /// When it was decided whatever comes, and by what.
+    /// When the result became final, and what was found then.
     decided: Option<(SimTime, String)>,
-    /// The most siblings so far, and when they were that for the first time.
+    /// The peak number of siblings and when it was first reached.
     most: (u64, SimTime),
-    /// Whether there came to be too many operations to judge, or to choose among.
-    is_beyond: bool,
+    /// Whether the watch gave up because there were too many operations.
+    is_over_limit: bool,
 }
 
-/// All that is watched over a run.
+/// All the watches of a run.
 #[derive(Clone, Debug, Default)]
 pub(in crate::scenario) struct Watches {
     list: Vec<Watch>,
-    /// The events that were looked at.
+    /// The number of events processed.
     read: u32,
-    /// Operations that were judged, or tried for names, over all events and by all watches together.
+    /// The total number of operations that all watches have checked or tried as bindings.
     operations: u64,
 }
 
 impl Watches {
-    /// Watches from the beginning of a run.
     pub fn new(watched: &[Rc<Watched>]) -> Self {
         let watch = |watched: &Rc<Watched>| Watch {
             watched: Rc::clone(watched),
             decided: None,
             most: (0, SimTime::ZERO),
-            is_beyond: false,
+            is_over_limit: false,
         };
         Self { list: watched.iter().map(watch).collect(), ..Self::default() }
     }
@@ -64,7 +61,7 @@ impl Watches {
         self.list.get(at)
     }
 
-    /// Looks at the run after an event.
+    /// Updates the watches after an event.
     pub fn look(&mut self, run: Observed<'_>) {
         let run = Observed { is_moment: true, ..run };
         let events = run.history.trace();
@@ -76,8 +73,8 @@ impl Watches {
     }
 }
 
-/// Whether clients or replicas may have or know something else after this event. A message on its
-/// way changes nothing by itself; what it brings about is noted.
+/// Returns true if the event can change client or replica state. Message events can't, because their effects
+/// are traced separately.
 fn can_change_what_is_held(event: &TraceEvent) -> bool {
     match &event.kind {
         TraceKind::Sent(_)
@@ -98,7 +95,7 @@ fn can_change_what_is_held(event: &TraceEvent) -> bool {
 
 impl Watch {
     fn look(&mut self, run: Observed<'_>, matters: bool, operations: &mut u64) {
-        if self.decided.is_some() || self.is_beyond {
+        if self.decided.is_some() || self.is_over_limit {
             return;
         }
         let (form, decides) = match self.watched.as_ref() {
@@ -119,8 +116,9 @@ impl Watch {
         if is_judged {
             let judged = run.ledger.iter().count();
             *operations += judged as u64;
-            self.is_beyond = judged > JUDGED_OPERATIONS_MAX || *operations > WATCHED_OPERATIONS_MAX;
-            if self.is_beyond {
+            self.is_over_limit =
+                judged > JUDGED_OPERATIONS_MAX || *operations > WATCHED_OPERATIONS_MAX;
+            if self.is_over_limit {
                 return;
             }
         }
@@ -132,8 +130,8 @@ impl Watch {
     }
 
     pub(super) fn verify(&self, run: Observed<'_>) -> Finding {
-        if self.is_beyond {
-            let found = "too many operations to judge, or to choose among, after every event";
+        if self.is_over_limit {
+            let found = "too many operations to check after every event";
             return Finding::undecided(found.to_owned());
         }
         let when = |at: &SimTime| write_us(at.as_us());
@@ -144,7 +142,7 @@ impl Watch {
             (Watched::Always(_), Some((at, found))) => {
                 Finding::failed(format!("not at {}: {found}", when(at)))
             }
-            // What the passing of time alone has changed was not looked at yet.
+            // Check again, because the result can change with time even without an event.
             (Watched::Once(form), None) => match form.verify(run) {
                 now if now.held => now,
                 now => Finding { found: format!("never so far; now {}", now.found), ..now },
@@ -167,7 +165,7 @@ impl Watch {
 }
 
 impl Expected {
-    /// Whether many operations make it slow: the checkers are asked, or operations are chosen.
+    /// Returns true if the check gets slow with many operations, because it runs checkers or binds names.
     fn is_judged(&self) -> bool {
         match self {
             Self::Verdict { .. } | Self::Session { .. } | Self::Resurrected { .. } => true,
@@ -176,7 +174,7 @@ impl Expected {
         }
     }
 
-    /// Whether it may come to hold, or cease to, by the mere passing of time.
+    /// Returns true if the result can change just because time passes.
     fn is_timed(&self) -> bool {
         match self {
             Self::Node { .. } | Self::Plan { .. } | Self::Knows { .. } => true,
@@ -184,7 +182,6 @@ impl Expected {
         }
     }
 
-    /// The forms of which it is made.
     fn parts(&self) -> &[Self] {
         match self {
             Self::All(all) => &all.forms,

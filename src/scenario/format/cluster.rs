@@ -1,4 +1,4 @@
-//! The cluster: a preset, and what differs from it.
+//! Cluster settings: a preset and overrides.
 
 use super::count::{AmongCount, ReadCount, WriteCount};
 use super::given::{Nullable, given};
@@ -6,7 +6,7 @@ use crate::dynamo::policy::{self, *};
 use crate::dynamo::quorum::level::Level;
 use crate::dynamo::ring::claim::LARGEST_RING;
 use crate::limits::NODES_MAX;
-use crate::scenario::kinds::{self, OfKinds};
+use crate::scenario::kinds::{self, FromJson};
 use crate::scenario::words::{given_word, is_one_name};
 use crate::time::SimDuration;
 use schemars::JsonSchema;
@@ -18,39 +18,42 @@ macro_rules! cluster {
         $(#[$doc:meta])* $field:ident: $type:ty = $default:expr, trace $trace:tt, knob $knob:tt,
         file($written:ty, $help:literal) $(, check $check:tt)?;
     )+}) => {
-        /// A cluster; what is not given is the preset's. `set` takes the same fields, those apart that
-        /// cannot change while the cluster runs.
+        /// Cluster settings. Omitted fields come from the preset. A `set` step takes the same fields, except
+        /// those that can't change during a run.
         #[serde_with::apply(Option => #[serde(default, deserialize_with = "given", skip_serializing_if = "Option::is_none")])]
         #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
         #[serde(deny_unknown_fields, expecting = "an object such as {\"quorum_mode\": \"strict\"}")]
         pub struct Cluster {
-            /// `dynamo`, `riak`, `cassandra`, `dynamodb`, `mysql`.
+            /// The system that supplies the defaults: `dynamo` (default), `riak`, `cassandra`, `dynamodb` or
+            /// `mysql`.
             #[schemars(extend("enum" = PRESETS.map(|preset| preset.name)))]
             #[serde_with(skip_apply)]
             #[serde(default, deserialize_with = "preset", skip_serializing_if = "Option::is_none")]
             pub preset: Option<String>,
-            /// Names, or how many.
+            /// A list of node names, or a number of nodes named A, B, C and so on. Default: 5.
             pub nodes: Option<Nodes>,
-            /// Key, or `*`, to the walk order of that key.
+            /// Fixed preference lists. Maps a key, or `*` for all keys, to its nodes in order.
             pub preference: Option<BTreeMap<String, Vec<String>>>,
-            /// Where tokens stand.
+            /// How tokens are placed on the ring.
             pub placement: Option<PlacementWord>,
-            /// Equal partitions that the nodes claim in turns, for the placement `claim`: a power of two.
+            /// The number of ring partitions for the `claim` placement. Must be a power of two.
             #[schemars(range(min = 8, max = LARGEST_RING))]
             pub partitions: Option<u16>,
-            /// The hash that places keys.
+            /// The hash function that maps keys to the ring.
             pub hash: Option<KeyHash>,
-            /// Whose a key is that stands on a token: the `next` one's, or its `own`.
+            /// Which token gets a key that hashes exactly onto a token: the `next` one, or its `own`.
             pub boundary: Option<Boundary>,
-            /// What the walk for stand-ins does with a node it has met: `skipped` or `kept`.
+            /// Whether the search for stand-ins passes over nodes it has already seen (`skipped`) or reuses
+            /// them (`kept`).
             pub repeats: Option<Repeats>,
-            /// Tokens a node.
+            /// The number of tokens per node.
             pub virtual_nodes: Option<u16>,
-            /// Who may take writes.
+            /// Which nodes accept writes: any node, a single leader, or one leader per partition.
             pub topology: Option<Topology>,
-            /// The leader of a single-leader cluster.
+            /// The initial leader of a single-leader cluster. Default: the first node of the `*` preference
+            /// list, or else of the cluster.
             pub leader: Option<String>,
-            /// N, R and W.
+            /// The replication factor N and the default quorum sizes R and W.
             pub quorum: Option<Quorum>,
             $(#[doc = $help] pub $field: Option<$written>,)+
         }
@@ -151,18 +154,18 @@ fn preset<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Option<String>, 
     given_word(deserializer, &PRESETS.map(|preset| preset.name))
 }
 
-/// Names of nodes, or how many there are: then they are called A, B, C and on.
+/// A list of node names, or a number of nodes named A, B, C and so on.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, JsonSchema)]
 #[serde(untagged)]
 pub enum Nodes {
-    /// So many.
+    /// An exact count.
     Count(#[schemars(range(min = 1, max = NODES_MAX))] u16),
-    /// These.
+    /// The names of the nodes.
     Names(Vec<String>),
 }
 
 impl Nodes {
-    /// How many there are, where that is no more than a quorum can have.
+    /// Returns the number of nodes, or `None` if it exceeds 255.
     #[must_use]
     pub fn count(&self) -> Option<u8> {
         match self {
@@ -172,7 +175,7 @@ impl Nodes {
     }
 }
 
-impl<'de> OfKinds<'de> for Nodes {
+impl<'de> FromJson<'de> for Nodes {
     const EXPECTED: &'static str = "a number of nodes, or a list of their names";
 
     fn from_number(count: u64) -> Option<Self> {
@@ -191,42 +194,41 @@ impl<'de> OfKinds<'de> for Nodes {
 
 kinds::deserialize!(Nodes);
 
-/// Where tokens stand.
+/// How tokens are placed on the ring.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "kebab-case")]
 pub enum PlacementWord {
-    /// Strategy 1: random tokens, a partition is a token's range.
+    /// Dynamo's strategy 1: random tokens, with one partition per token.
     RandomTokens,
-    /// Strategy 2: random tokens, equal partitions.
+    /// Dynamo's strategy 2: random tokens and equal-sized partitions.
     RandomTokensEqualPartitions,
-    /// Strategy 3: equal partitions, as many tokens as partitions.
+    /// Dynamo's strategy 3: equal-sized partitions, with one token each.
     EqualPartitions,
-    /// Equal partitions that the nodes claim in turns (Riak).
+    /// Riak's strategy: nodes take turns claiming equal-sized partitions.
     Claim,
 }
 
-/// N, R and W, and what Riak asks for besides.
+/// N, R and W, plus Riak's PR, PW and DW.
 #[serde_with::apply(Option => #[serde(default, deserialize_with = "given", skip_serializing_if = "Option::is_none")])]
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields, expecting = "an object such as {\"n\": 3, \"r\": 2, \"w\": 2}")]
 pub struct Quorum {
-    /// Replicas of a key.
+    /// The number of replicas per key.
     #[schemars(range(min = 1))]
     pub n: u8,
-    /// Replies a get waits for.
+    /// How many replies a get waits for.
     pub r: ReadCount,
-    /// Acknowledgements a put waits for.
+    /// How many acknowledgments a put waits for.
     pub w: WriteCount,
-    /// Primaries among those who reply to a get.
+    /// How many of a get's replies must come from primaries rather than stand-ins.
     pub pr: Option<AmongCount>,
-    /// Primaries among those who acknowledge a put.
+    /// How many of a put's acknowledgments must come from primaries rather than stand-ins.
     pub pw: Option<AmongCount>,
-    /// Replicas that have stored a put.
+    /// How many replicas must store a put durably.
     pub dw: Option<AmongCount>,
 }
 
 impl Quorum {
-    /// As the engine has it.
     #[must_use]
     pub fn of(quorum: policy::Quorum) -> Self {
         let policy::Quorum { n, r, w, pr, pw, dw } = quorum;
@@ -236,10 +238,10 @@ impl Quorum {
     }
 }
 
-/// A period.
+/// The schedule of a periodic task.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields, expecting = "an object such as {\"every\": \"1s\"}")]
 pub struct Every {
-    /// The period.
+    /// The interval between rounds, at least `1ms`.
     pub every: SimDuration,
 }

@@ -1,23 +1,21 @@
-//! How many answers a request waits for: a number, or a word that means one once N is known. Which words
-//! may stand in a field is part of its type.
+//! Quorum sizes: a number, or a level such as `quorum` that depends on N. The type of each field determines
+//! which levels it accepts.
 
 use crate::dynamo::quorum::level::Level;
 use crate::limits::REPLICAS_MAX;
-use crate::scenario::kinds::{self, OfKinds};
+use crate::scenario::kinds::{self, FromJson};
 use schemars::{JsonSchema, Schema, SchemaGenerator, json_schema};
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use std::borrow::Cow;
 use std::marker::PhantomData;
 
-/// What a count may be.
+/// The values that one kind of count accepts.
 pub trait CountWords {
-    /// Its name in the schema.
+    /// The type's name in the schema.
     const NAME: &'static str;
-    /// The words.
     const WORDS: &'static [&'static str];
-    /// The smallest number.
     const LEAST: u8;
-    /// What may stand there, for the sentence that refuses all else.
+    /// Describes the accepted values in error messages.
     const EXPECTED: &'static str;
 }
 
@@ -25,11 +23,11 @@ pub trait CountWords {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Replies;
 
-/// W: acknowledgements of a put.
+/// W: acknowledgments of a put.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Acknowledgements;
 
-/// PR, PW or DW: those among them that are more than any answer.
+/// PR, PW or DW: how many of the answers must be from primaries, or durable.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Among;
 
@@ -57,10 +55,9 @@ impl CountWords for Among {
         "a number, or \"one\", \"two\", \"three\", \"quorum\" or \"all\"";
 }
 
-/// How many answers.
+/// The number of answers that a request waits for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Count<K> {
-    /// As the engine has it.
     pub level: Level,
     kind: PhantomData<K>,
 }
@@ -75,7 +72,6 @@ pub type WriteCount = Count<Acknowledgements>;
 pub type AmongCount = Count<Among>;
 
 impl<K> Count<K> {
-    /// Of this level.
     #[must_use]
     pub const fn of(level: Level) -> Self {
         Self { level, kind: PhantomData }
@@ -91,7 +87,7 @@ impl<K: CountWords> Serialize for Count<K> {
     }
 }
 
-impl<'de, K: CountWords> OfKinds<'de> for Count<K> {
+impl<'de, K: CountWords> FromJson<'de> for Count<K> {
     const EXPECTED: &'static str = K::EXPECTED;
     const WORDS: &'static [&'static str] = K::WORDS;
 

@@ -1,4 +1,4 @@
-//! What a script expects to hold.
+//! The file format of expectations.
 
 mod amount;
 mod cluster;
@@ -25,107 +25,107 @@ use schemars::{JsonSchema, Schema};
 use serde::{Deserialize, Serialize};
 use serde_json::json;
 
-/// An expectation: exactly one form. All forms are fields of one object, so that a fault keeps its
-/// place; [`Expect::FORMS`] says which fields belong together.
+/// An assertion about the run so far. Each expectation checks one subject, such as `op`, `node` or `verdict`.
 #[serde_with::apply(Option => #[serde(default, deserialize_with = "given", skip_serializing_if = "Option::is_none")])]
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields, expecting = "an object such as {\"op\": \"g1\", \"outcome\": \"ok\"}")]
 #[schemars(transform = one_form)]
 pub struct Expect {
-    /// Of an operation.
+    /// The id of an operation to check with `outcome`, `values`, `clock` or `acks`.
     pub op: Option<String>,
-    /// Of a node.
+    /// A node to check with `values`, `clock`, `absent`, `tombstone` or `hints`.
     pub node: Option<String>,
-    /// Of a coordinator's plan.
+    /// Checks which nodes a coordinator would contact for a key.
     pub plan: Option<Plan>,
-    /// Of a key's primaries.
+    /// Checks a key's primary replicas, in order.
     pub preference_list: Option<PreferenceList>,
-    /// All up primaries hold the same of this key.
+    /// Checks that this key's primaries hold the same data, ignoring those that are down.
     pub converged: Option<String>,
-    /// They do not.
+    /// Checks that this key's primaries hold different data, ignoring those that are down.
     pub diverged: Option<String>,
-    /// How two written versions stand to each other.
+    /// The causal order of the versions that two writes created.
     pub relation: Option<Relation>,
-    /// What the checkers say.
+    /// Checks a key's history for linearizability, regularity, stale reads and lost writes.
     pub verdict: Option<Verdict>,
-    /// How many versions of a key stand, over all nodes that are up.
+    /// Checks how many siblings a key has across all nodes that are up.
     pub live_versions: Option<LiveVersions>,
-    /// How many versions of a key have ever stood at once.
+    /// Checks the peak number of siblings that a key has had.
     pub most_siblings: Option<MostSiblings>,
-    /// There are such operations.
+    /// Checks that operations matching a filter exist.
     pub some: Option<SomeOperations>,
-    /// Nodes hold what a write wrote.
+    /// Checks that certain nodes store a write's version.
     pub stored: Option<Stored>,
-    /// The clock of what a write wrote.
+    /// Checks the vector clock of a write's version.
     pub written: Option<Written>,
-    /// One operation was answered before another was asked.
+    /// Checks that one operation returned before another started.
     pub order: Option<Order>,
-    /// How many messages were sent so far.
+    /// Checks how many messages have been sent.
     pub messages: Option<Messages>,
-    /// Who is in the ring, in any order.
+    /// Checks that exactly these nodes are on the ring, in any order.
     #[schemars(length(min = 1))]
     pub members: Option<Vec<String>>,
-    /// N, R and W in force.
+    /// Checks the current N, R and W.
     pub quorum: Option<QuorumInForce>,
-    /// What a node believes of another.
+    /// Checks whether a node believes a peer is up, down or not a member.
     pub knows: Option<Knows>,
-    /// What sessions could rely on.
+    /// Checks session guarantees, such as read-your-writes.
     pub session: Option<Session>,
-    /// Deletes that came back.
+    /// Checks how many deleted values reappeared in reads.
     pub resurrected: Option<Resurrected>,
-    /// Who has how much of the ring.
+    /// Checks how the ring is divided among the nodes.
     pub ring: Option<RingLoad>,
-    /// How much of the ring has changed hands.
+    /// Checks how much of the ring has changed owner.
     pub moved: Option<Moved>,
-    /// All of these hold.
+    /// Holds if all of these expectations hold.
     #[schemars(schema_with = "nested::forms")]
     pub all: Option<Vec<Expect>>,
-    /// One of these holds, or several.
+    /// Holds if at least one of these expectations holds.
     #[schemars(schema_with = "nested::forms")]
     pub any: Option<Vec<Expect>>,
-    /// This has held after some event of the run so far.
+    /// Holds if this expectation held after at least one event so far.
     #[schemars(schema_with = "nested::form")]
     pub once: Option<Box<Expect>>,
-    /// This has held after every event of the run so far, from its beginning.
+    /// Holds if this expectation held after every event since the run started.
     #[schemars(schema_with = "nested::form")]
     pub always: Option<Box<Expect>>,
-    /// What would hold after these steps.
+    /// Runs steps in a copy of the run and checks expectations there.
     pub trial: Option<Trial>,
-    /// This does not hold.
+    /// Holds if this expectation fails.
     #[schemars(schema_with = "nested::form")]
     pub not: Option<Box<Expect>>,
-    /// The operation's outcome.
+    /// With `op`: the operation's outcome.
     pub outcome: Option<OutcomeWord>,
-    /// The values, as a set.
+    /// With `op` or `node`: the values returned or stored, one per sibling, in any order.
     pub values: Option<Vec<Value>>,
-    /// The clock.
+    /// With `op` or `node`: the vector clock of the whole copy, including siblings.
     pub clock: Option<Clock>,
-    /// Who acknowledged.
+    /// With `op`: the nodes that answered the coordinator, in any order.
     pub acks: Option<Vec<String>>,
-    /// Which key, of a node.
+    /// With `node`: the key to check. Optional if the script uses only one key.
     pub key: Option<String>,
-    /// Whether the node holds nothing.
+    /// With `node`: true if the node should have no copy of the key.
     pub absent: Option<bool>,
-    /// Whether it holds a tombstone.
+    /// With `node`: whether its copy contains a tombstone.
     pub tombstone: Option<bool>,
-    /// What it holds in this node's stead.
+    /// With `node`: checks the copy that it holds as a stand-in for this replica.
     pub hint_for: Option<String>,
-    /// The targets of the hints it keeps.
+    /// With `node`: the targets of its hints, one entry per hint.
     pub hints: Option<Vec<String>>,
 }
 
-/// A form of expectation.
+/// The fields that make up one kind of expectation. All kinds share one struct so that errors keep their
+/// location.
 pub struct Form {
-    /// The field that only this form has.
+    /// The field that identifies this kind.
     pub head: &'static str,
-    /// What else it may have, which narrows down what it is about.
+    /// Optional fields that narrow the subject.
     pub about: &'static [&'static str],
-    /// What else it may have, which can fail.
+    /// Fields that assert something about the subject.
     pub claims: &'static [&'static str],
 }
 
 impl Expect {
-    /// Its fields as they are written.
+    /// Returns the fields as JSON.
     ///
     /// # Panics
     /// If serializing fails, which is a bug.
@@ -134,7 +134,7 @@ impl Expect {
         json!(self)
     }
 
-    /// The forms. Where one has no claims, its head can fail.
+    /// Every kind of expectation. If a kind has no claims, its head is the assertion.
     pub const FORMS: &[Form] = &[
         Form { head: "op", about: &[], claims: &["outcome", "values", "clock", "acks"] },
         Form {
@@ -171,7 +171,7 @@ impl Expect {
     ];
 }
 
-/// Adds to the schema that an object has the fields of one form, and one that can fail.
+/// Makes the schema require exactly one kind of expectation, with at least one assertion.
 fn one_form(schema: &mut Schema) {
     let forms = Expect::FORMS.iter().map(|form| {
         let fields = [&[form.head], form.about, form.claims].concat();
@@ -185,7 +185,7 @@ fn one_form(schema: &mut Schema) {
     schema.insert("oneOf".to_owned(), forms.collect());
 }
 
-/// Whom a coordinator would ask.
+/// The nodes that a coordinator would contact.
 #[serde_with::apply(Option => #[serde(default, deserialize_with = "given", skip_serializing_if = "Option::is_none")])]
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(
@@ -195,9 +195,9 @@ fn one_form(schema: &mut Schema) {
 pub struct Plan {
     /// The coordinator.
     pub via: String,
-    /// The key.
+    /// The key. Optional if the script uses only one key.
     pub key: Option<String>,
-    /// Holder and primary.
+    /// `[holder, primary]` pairs, in order. The two differ if the holder is a stand-in.
     pub serves: Vec<(String, String)>,
 }
 
@@ -206,28 +206,28 @@ pub struct Plan {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields, expecting = "an object such as {\"nodes\": [\"A\", \"B\"]}")]
 pub struct PreferenceList {
-    /// The key.
+    /// The key. Optional if the script uses only one key.
     pub key: Option<String>,
-    /// In walk order.
+    /// The primaries, in preference order.
     pub nodes: Vec<String>,
 }
 
-/// Two written versions.
+/// The expected causal order of two writes.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(
     deny_unknown_fields,
     expecting = "an object such as {\"a\": \"w1\", \"b\": \"w2\", \"is\": \"before\"}"
 )]
 pub struct Relation {
-    /// The first.
+    /// The id of the first write.
     pub a: String,
-    /// The second.
+    /// The id of the second write.
     pub b: String,
-    /// `before`, `after`, `equal`, `concurrent`.
+    /// How `a` relates to `b`: `before`, `after`, `equal` or `concurrent`.
     pub is: RelationWord,
 }
 
-/// How two clocks stand to each other.
+/// The causal order of two versions.
 #[derive(
     Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema, strum::IntoStaticStr,
 )]
@@ -238,9 +238,9 @@ pub enum RelationWord {
     Before,
     /// The second is an ancestor of the first.
     After,
-    /// They are the same.
+    /// The versions are equal.
     Equal,
-    /// Neither knows of the other.
+    /// Neither is an ancestor of the other.
     Concurrent,
 }
 
@@ -255,22 +255,21 @@ impl From<clock::Relation> for RelationWord {
     }
 }
 
-/// What the checkers say.
+/// The expected results of the consistency checks for one key.
 #[serde_with::apply(Option => #[serde(default, deserialize_with = "given", skip_serializing_if = "Option::is_none")])]
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields, expecting = "an object such as {\"linearizable\": true}")]
 pub struct Verdict {
-    /// The key.
+    /// The key. Optional if the script uses only one key.
     pub key: Option<String>,
-    /// What was there at the beginning; null for nothing. Left out, it is what was seeded before the
-    /// first operation.
+    /// The key's initial value, or null for none. Default: the value seeded before the first operation.
     pub initial: Option<Nullable<Value>>,
-    /// Linearizable.
+    /// Whether the key's history is linearizable.
     pub linearizable: Option<bool>,
-    /// Regular.
+    /// Whether every read returned the latest completed write or a concurrent one.
     pub regular: Option<bool>,
-    /// Stale reads.
+    /// The number of reads that missed an acknowledged write.
     pub stale_reads: Option<Amount>,
-    /// Acknowledged writes that are gone.
+    /// The number of acknowledged writes that were lost.
     pub lost_acknowledged_writes: Option<Amount>,
 }

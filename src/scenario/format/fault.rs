@@ -1,10 +1,10 @@
-//! Steps in which nodes, links and clocks fail, or recover.
+//! Steps that inject or repair node, link and clock faults.
 
 use super::given::given;
 use super::network::Latency;
 use crate::dynamo::message::MessageKind;
 use crate::scenario::duration::SignedDuration;
-use crate::scenario::kinds::{self, OfKinds};
+use crate::scenario::kinds::{self, FromJson};
 use crate::scenario::words::{given_word, is_one_name};
 use crate::sim::setup::Probability;
 use crate::time::SimDuration;
@@ -13,18 +13,18 @@ use serde::de::MapAccess;
 use serde::de::value::MapAccessDeserializer;
 use serde::{Deserialize, Deserializer, Serialize};
 
-/// Lost data.
+/// The data to erase.
 #[serde_with::apply(Option => #[serde(default, deserialize_with = "given", skip_serializing_if = "Option::is_none")])]
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields, expecting = "an object such as {\"nodes\": [\"A\"]}")]
 pub struct Wipe {
-    /// On which nodes.
+    /// The nodes to wipe. Required.
     pub nodes: Option<Vec<String>>,
-    /// Of which key; all without.
+    /// The key to erase. Default: all keys.
     pub key: Option<String>,
 }
 
-/// Disks as they were.
+/// A restore from backup.
 #[serde_with::apply(Option => #[serde(default, deserialize_with = "given", skip_serializing_if = "Option::is_none")])]
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(
@@ -32,15 +32,15 @@ pub struct Wipe {
     expecting = "an object such as {\"nodes\": [\"A\"], \"as_of\": \"100ms\"}"
 )]
 pub struct Restore {
-    /// Of which nodes, which are down.
+    /// The nodes to restore. They must be down.
     pub nodes: Vec<String>,
-    /// As they were at this time of the run.
+    /// The time of the backup, measured from the start of the run.
     pub as_of: SimDuration,
-    /// Of which key; all without.
+    /// The key to restore. Default: all keys.
     pub key: Option<String>,
 }
 
-/// An empty node in place of one that is gone.
+/// A dead node and its replacement.
 #[serde_with::apply(Option => #[serde(default, deserialize_with = "given", skip_serializing_if = "Option::is_none")])]
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(
@@ -48,33 +48,33 @@ pub struct Restore {
     expecting = "an object such as {\"node\": \"C\"} or {\"node\": \"C\", \"by\": \"F\"}"
 )]
 pub struct Replace {
-    /// The node that is gone for good.
+    /// The node to replace. Crash it first.
     pub node: String,
-    /// The name of the new one; the same without.
+    /// The new node's name. Default: the old name.
     pub by: Option<String>,
 }
 
-/// Who cannot reach whom.
+/// A network partition.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, JsonSchema)]
 #[serde(untagged)]
 pub enum Partition {
-    /// Groups that cannot reach each other.
+    /// Groups of nodes and clients. Messages between groups are lost.
     Groups(Vec<Vec<String>>),
-    /// One way.
+    /// A cut in one direction only.
     OneWay(OneWay),
 }
 
-/// The first cannot reach the second.
+/// A one-way partition.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields, expecting = "an object")]
 pub struct OneWay {
-    /// From these.
+    /// The nodes and clients whose messages are blocked.
     pub from: Vec<String>,
-    /// To these.
+    /// The nodes and clients that they can't reach.
     pub to: Vec<String>,
 }
 
-impl<'de> OfKinds<'de> for Partition {
+impl<'de> FromJson<'de> for Partition {
     const EXPECTED: &'static str =
         "groups such as [[\"A\"], [\"B\", \"C\"]], or {\"from\": [...], \"to\": [...]}";
 
@@ -105,7 +105,7 @@ pub enum Switch {
 #[serde(deny_unknown_fields, expecting = "an object without fields")]
 pub struct Empty {}
 
-impl<'de> OfKinds<'de> for Switch {
+impl<'de> FromJson<'de> for Switch {
     const EXPECTED: &'static str = "true, or {}";
 
     fn from_bool(given: bool) -> Option<Self> {
@@ -120,17 +120,17 @@ impl<'de> OfKinds<'de> for Switch {
 
 kinds::deserialize!(Switch);
 
-/// Which partitions end.
+/// The partitions to heal.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, JsonSchema)]
 #[serde(untagged)]
 pub enum Heal {
-    /// All.
+    /// Heals all partitions.
     All(Switch),
-    /// These nodes and clients reach everyone again and are reached by all.
+    /// Reconnects these nodes and clients to everyone, in both directions.
     Ends(Vec<String>),
 }
 
-impl<'de> OfKinds<'de> for Heal {
+impl<'de> FromJson<'de> for Heal {
     const EXPECTED: &'static str = "true, or names such as [\"A\"]";
 
     fn from_bool(given: bool) -> Option<Self> {
@@ -152,7 +152,7 @@ impl<'de> OfKinds<'de> for Heal {
 
 kinds::deserialize!(Heal);
 
-/// A rule for a link.
+/// A rule for one direction of a link.
 #[serde_with::apply(Option => #[serde(default, deserialize_with = "given", skip_serializing_if = "Option::is_none")])]
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(
@@ -160,42 +160,42 @@ kinds::deserialize!(Heal);
     expecting = "an object such as {\"from\": \"A\", \"to\": \"B\", \"drop\": true}"
 )]
 pub struct Link {
-    /// From this end.
+    /// The sending node or client.
     pub from: String,
-    /// To this end.
+    /// The receiving node or client.
     pub to: String,
-    /// Only messages of this kind.
+    /// Applies the rule only to messages of this kind. Default: all kinds.
     #[schemars(extend("enum" = MessageKind::ALL.map(MessageKind::name).as_slice()))]
     #[serde_with(skip_apply)]
     #[serde(default, deserialize_with = "kind", skip_serializing_if = "Option::is_none")]
     pub kind: Option<String>,
-    /// They take longer.
+    /// Adds this delay to each message.
     pub delay: Option<SimDuration>,
-    /// They are lost.
+    /// If true, drops the messages.
     pub drop: Option<bool>,
-    /// They are held back.
+    /// If true, holds the messages.
     pub hold: Option<bool>,
-    /// Their delay, in place of the network's.
+    /// Overrides the network's latency on this link.
     pub latency: Option<Latency>,
-    /// How many are lost, in place of the network's.
+    /// Overrides the network's loss probability on this link.
     pub loss: Option<Probability>,
-    /// How many arrive twice, in place of the network's.
+    /// Overrides the network's duplication probability on this link.
     pub duplicate: Option<Probability>,
-    /// No rule any more.
+    /// If true, removes the link's rules.
     pub clear: Option<bool>,
 }
 
-/// What a node believes of a peer.
+/// A change to a node's view of a peer.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields, expecting = "an object such as {\"node\": \"A\", \"peer\": \"B\"}")]
 pub struct Belief {
-    /// The node that believes.
+    /// The node whose view changes.
     pub node: String,
-    /// About this one.
+    /// The peer to suspect or trust.
     pub peer: String,
 }
 
-/// A wall clock that is off.
+/// A clock skew for either a node or a client.
 #[serde_with::apply(Option => #[serde(default, deserialize_with = "given", skip_serializing_if = "Option::is_none")])]
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(
@@ -203,11 +203,11 @@ pub struct Belief {
     expecting = "an object such as {\"node\": \"A\", \"offset\": \"5ms\"}"
 )]
 pub struct Skew {
-    /// A node's.
+    /// The node whose clock is skewed.
     pub node: Option<String>,
-    /// Or a client's.
+    /// The client whose clock is skewed. Use instead of `node`.
     pub client: Option<String>,
-    /// By so much.
+    /// The offset from true time, such as `5ms` or `-2s`.
     pub offset: SignedDuration,
 }
 

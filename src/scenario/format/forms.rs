@@ -19,8 +19,7 @@ pub fn field_names(object: &impl Serialize) -> Vec<String> {
     written.into_iter().map(|(name, _)| name).collect()
 }
 
-/// Reads an object whose only field says which form it has: an enum as serde writes it, except that
-/// an object without a field, or with a second one, is refused by a sentence.
+/// Reads an externally tagged enum, with a clear error if the object doesn't have exactly one field.
 pub(super) fn one_form<'de, M: MapAccess<'de>, T>(
     mut map: M,
     expected: &str,
@@ -33,13 +32,12 @@ pub(super) fn one_form<'de, M: MapAccess<'de>, T>(
     match map.next_key()? {
         None => Ok(form),
         Some(FieldName(second)) => {
-            Err(M::Error::custom(format!("either {name} or {second}, not both")))
+            Err(M::Error::custom(format!("use either {name} or {second}, not both")))
         }
     }
 }
 
-/// A field whose name was read, with its value still to be read, as an enum: its name is that of
-/// the variant.
+/// Returns a deserializer for the enum variant `name`, whose value is next in `map`.
 pub(super) fn variant<'a, 'de, M: MapAccess<'de>>(
     name: String,
     map: &'a mut M,

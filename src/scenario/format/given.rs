@@ -1,18 +1,18 @@
-//! Fields that may be left out, and those that may be null.
+//! Optional and nullable fields.
 
 use schemars::{JsonSchema, Schema, SchemaGenerator, json_schema};
 use serde::{Deserialize, Deserializer, Serialize};
 use std::borrow::Cow;
 
-/// Reads a field that is there. `Option` by itself would take null for a field that was left out;
-/// here null is a value like others, which only a [`Nullable`] takes.
+/// Reads a field that is present. Unlike a plain `Option`, it doesn't treat null as omitted: only
+/// [`Nullable`] accepts null.
 pub(super) fn given<'de, T: Deserialize<'de>, D: Deserializer<'de>>(
     deserializer: D,
 ) -> Result<Option<T>, D::Error> {
     T::deserialize(deserializer).map(Some)
 }
 
-/// A value, or null: switched off, or without a limit.
+/// A value, or null for "off" or "unlimited".
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(transparent)]
 pub struct Nullable<T>(pub Option<T>);

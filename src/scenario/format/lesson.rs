@@ -1,4 +1,4 @@
-//! The story of a scenario: steps that tell, ask and let the learner act, and a puzzle at the end.
+//! The file format of lessons: narration, questions, tasks and a final puzzle.
 
 mod prediction;
 mod puzzle;
@@ -12,15 +12,14 @@ use super::expect::{Expect, forms, steps};
 use super::given::given;
 use super::step::{Idle, Step};
 use crate::scenario::duration::parse_us;
-use crate::scenario::kinds::{self, OfKinds};
+use crate::scenario::kinds::{self, FromJson};
 use crate::time::SimDuration;
 use schemars::JsonSchema;
 use serde::de::MapAccess;
 use serde::de::value::MapAccessDeserializer;
 use serde::{Deserialize, Serialize};
 
-/// A lesson. Its steps and its puzzle are types of their own, because they are read one by one: a
-/// fault in one of them does not hide those in the others.
+/// A guided lesson that starts where the script ends.
 #[serde_with::apply(Option => #[serde(default, deserialize_with = "given", skip_serializing_if = "Option::is_none")])]
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(
@@ -29,96 +28,95 @@ use serde::{Deserialize, Serialize};
     bound(deserialize = "S: Deserialize<'de>, P: Deserialize<'de>")
 )]
 pub struct Lesson<S = Vec<LessonStep>, P = Puzzle> {
-    /// What it answers, as one would ask it who has never heard of the matter.
+    /// The question that the lesson answers, in a beginner's words.
     pub question: String,
-    /// How long it takes.
+    /// The estimated duration in minutes, from 1 to 60.
     pub minutes: u8,
-    /// The lessons that come before it, by the names of their files.
+    /// Prerequisite lessons, by file name without `.json`.
     pub needs: Option<Vec<String>>,
-    /// What is told, asked and done.
+    /// The lesson's steps, in order.
     pub steps: S,
-    /// What is to be found out at its end.
+    /// A puzzle to solve after the last step.
     pub puzzle: Option<P>,
 }
 
-/// A step of a lesson. All that it may have are fields of one object, so that a fault keeps its place.
+/// A lesson step. It needs `say`, `ask` or `you`.
 #[serde_with::apply(Option => #[serde(default, deserialize_with = "given", skip_serializing_if = "Option::is_none")])]
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields, expecting = "a step such as {\"say\": \"Alice has read the cart.\"}")]
 #[schemars(extend("anyOf" = [{"required": ["say"]}, {"required": ["ask"]}, {"required": ["you"]}]))]
 pub struct LessonStep {
-    /// A remark to whoever reads the file.
+    /// A note for people who read the file. It has no effect.
     pub comment: Option<String>,
-    /// What is told: two sentences and 240 characters at most, as of every text but the note.
+    /// The narration. Every text except `note` is limited to two sentences and 240 characters.
     pub say: Option<String>,
-    /// What is asked, before it is shown.
+    /// A question that the learner answers before `do` runs. Needs `measure` and `others`.
     pub ask: Option<String>,
-    /// What the learner is to do.
+    /// A task for the learner. Needs `until` and `show`.
     pub you: Option<String>,
-    /// What is lit, three things at most: names of nodes and clients, an operation for its messages, or
-    /// `key`, `quorum`, `request`, `versions`, `replicas`, `diagram`.
+    /// Up to three things to highlight: a node, a client, an operation id (for its messages), `key`,
+    /// `quorum`, `request`, `versions`, `replicas` or `diagram`.
     #[schemars(length(max = 3))]
     pub look: Option<Vec<String>>,
-    /// What the speaker has before them.
+    /// Speaker notes, of any length.
     pub note: Option<String>,
-    /// What is done at once when the step begins, so that the picture matches its words.
+    /// Script steps that run instantly when this step opens, so that the stage matches the text.
     #[schemars(schema_with = "steps")]
     pub setup: Option<Vec<Step>>,
-    /// What happens; where something is asked, once it is answered.
+    /// Script steps to play. With `ask`, they play after the learner answers.
     #[serde(rename = "do")]
     #[schemars(schema_with = "steps")]
     pub script: Option<Vec<Step>>,
-    /// Until when it is played on after that; left out, until nothing is under way.
+    /// How long to keep playing after `do`. Default: `idle`.
     pub play: Option<PlayUntil>,
-    /// What is told once it has happened.
+    /// The text shown when the step has finished.
     pub after: Option<String>,
-    /// What is predicted.
+    /// What `ask` asks about. The simulator computes the right answer from it.
     pub measure: Option<Prediction>,
-    /// Wrong answers, each with what makes it one.
+    /// The wrong answers for `ask`, each with an explanation.
     pub others: Option<Vec<OtherAnswer>>,
-    /// When the learner has done it: once all of these hold.
+    /// Expectations that must all hold to complete the task.
     #[schemars(schema_with = "forms")]
     pub until: Option<Vec<Expect>>,
-    /// What helps where the learner does not get on.
+    /// A hint for a learner who is stuck on the task.
     pub hint: Option<String>,
-    /// How it is done: the steps of "show me".
+    /// Script steps that complete the task. "Show me" plays them.
     #[schemars(schema_with = "steps")]
     pub show: Option<Vec<Step>>,
-    /// Why this holds of the seed of the file alone, where it does.
+    /// Explains why this only works with the file's seed. If set, `check --seed` ignores its failures.
     pub fixed_seed: Option<String>,
 }
 
-/// Until when a step of a lesson is played on.
+/// When a lesson step stops playing.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, JsonSchema)]
 #[serde(untagged)]
 pub enum PlayUntil {
-    /// Until nothing is under way.
+    /// Plays until the cluster is idle.
     Idle(Idle),
-    /// For so long.
+    /// Plays for this duration.
     Length(SimDuration),
-    /// Until an operation has ended, or something holds.
+    /// Plays until an operation finishes or an expectation holds.
     Landmark(Landmark),
 }
 
 impl PlayUntil {
-    /// Until nothing is under way.
     pub const IDLE: Self = Self::Idle(Idle::Idle);
 }
 
-/// A moment of a run: one of these.
+/// A stopping condition: either `op` or `holds`.
 #[serde_with::apply(Option => #[serde(default, deserialize_with = "given", skip_serializing_if = "Option::is_none")])]
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields, expecting = "an object such as {\"op\": \"p1\"}")]
 #[schemars(extend("oneOf" = [{"required": ["op"]}, {"required": ["holds"]}]))]
 pub struct Landmark {
-    /// This operation has ended.
+    /// Stops when the operation with this id finishes.
     pub op: Option<String>,
-    /// This holds, for the first time from there on.
+    /// Stops as soon as this expectation holds.
     #[schemars(schema_with = "super::expect::form")]
     pub holds: Option<Box<Expect>>,
 }
 
-impl<'de> OfKinds<'de> for PlayUntil {
+impl<'de> FromJson<'de> for PlayUntil {
     const EXPECTED: &'static str =
         "\"idle\", a duration such as \"200ms\", {\"op\": id}, or {\"holds\": an expectation}";
     const WORDS: &'static [&'static str] = &["idle"];

@@ -1,74 +1,74 @@
-//! Steps that stand for single events: deliveries by hand, and an operator's acts.
+//! Steps for manual delivery and operator actions.
 
 use super::given::given;
-use crate::scenario::kinds::{self, OfKinds};
+use crate::scenario::kinds::{self, FromJson};
 use crate::time::SimDuration;
 use schemars::JsonSchema;
 use serde::de::MapAccess;
 use serde::de::value::MapAccessDeserializer;
 use serde::{Deserialize, Serialize};
 
-/// Requests arrive.
+/// The messages to deliver: either `op` with `to`, or `message`.
 #[serde_with::apply(Option => #[serde(default, deserialize_with = "given", skip_serializing_if = "Option::is_none")])]
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields, expecting = "an object such as {\"op\": \"g1\", \"to\": [\"A\"]}")]
 pub struct Deliver {
-    /// Of this operation.
+    /// The id of the operation whose requests are delivered.
     pub op: Option<String>,
-    /// At these nodes.
+    /// The nodes that receive the requests, in order.
     pub to: Option<Vec<String>>,
-    /// Whether their answers arrive too.
+    /// Also delivers each node's reply. Default: true.
     pub reply: Option<bool>,
-    /// `repair` for the repairs of a read.
+    /// `repair` delivers the operation's read repairs instead of its requests.
     pub kind: Option<MessageClass>,
-    /// Or one message by its number: they are counted from 0, in the order of their sending.
+    /// The number of a single message to deliver. Messages are numbered from 0 in the order sent.
     pub message: Option<u64>,
 }
 
-/// Which messages of an operation, if not its requests and their answers.
+/// Selects an operation's messages other than its requests and replies.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "kebab-case")]
 pub enum MessageClass {
-    /// Its repairs and their answers.
+    /// Read repairs and their acknowledgments.
     Repair,
 }
 
-/// Answers arrive.
+/// The replies to deliver to a coordinator.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields, expecting = "an object such as {\"op\": \"g1\", \"from\": [\"A\"]}")]
 pub struct Reply {
-    /// Of this operation.
+    /// The id of the operation.
     pub op: String,
-    /// From these nodes.
+    /// The nodes whose replies are delivered, in order.
     pub from: Vec<String>,
 }
 
-/// Messages never arrive.
+/// The messages to drop: `op` with either `to` or `from`, or `message`.
 #[serde_with::apply(Option => #[serde(default, deserialize_with = "given", skip_serializing_if = "Option::is_none")])]
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields, expecting = "an object such as {\"op\": \"g1\", \"to\": [\"A\"]}")]
 pub struct Drop {
-    /// Of this operation.
+    /// The id of the operation whose messages are dropped.
     pub op: Option<String>,
-    /// Requests to these.
+    /// Drops the requests to these nodes.
     pub to: Option<Vec<String>>,
-    /// Answers from these.
+    /// Drops the replies from these nodes.
     pub from: Option<Vec<String>>,
-    /// Of this kind.
+    /// `repair` drops the operation's read repair messages instead.
     pub kind: Option<MessageClass>,
-    /// Or one message by its number: they are counted from 0, in the order of their sending.
+    /// The number of a single message to drop. Messages are numbered from 0 in the order sent.
     pub message: Option<u64>,
 }
 
-/// A message by its number.
+/// A reference to one message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields, expecting = "an object such as {\"message\": 12}")]
 pub struct OfMessage {
-    /// Its number: messages are counted from 0, in the order of their sending.
+    /// The message's number. Messages are numbered from 0 in the order sent.
     pub message: u64,
 }
 
-/// Which messages wait, or go on.
+/// The messages to hold or release.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, JsonSchema)]
 #[serde(untagged)]
 pub enum HeldMessages {
@@ -78,7 +78,7 @@ pub enum HeldMessages {
     One(OfMessage),
 }
 
-/// The word for: every message between nodes.
+/// The keyword for all messages between nodes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, JsonSchema)]
 #[serde(rename_all = "kebab-case")]
 pub enum AllMessages {
@@ -86,7 +86,7 @@ pub enum AllMessages {
     All,
 }
 
-impl<'de> OfKinds<'de> for HeldMessages {
+impl<'de> FromJson<'de> for HeldMessages {
     const EXPECTED: &'static str = "\"all\", or one message such as {\"message\": 12}";
     const WORDS: &'static [&'static str] = &["all"];
 
@@ -102,77 +102,77 @@ impl<'de> OfKinds<'de> for HeldMessages {
 
 kinds::deserialize!(HeldMessages);
 
-/// A message that arrives at another time.
+/// A new arrival time for one message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(
     deny_unknown_fields,
     expecting = "an object such as {\"message\": 12, \"until\": \"80ms\"}"
 )]
 pub struct Delay {
-    /// Its number: messages are counted from 0, in the order of their sending.
+    /// The message's number. Messages are numbered from 0 in the order sent.
     pub message: u64,
-    /// At this time of the run.
+    /// The new arrival time, measured from the start of the run.
     pub until: SimDuration,
 }
 
-/// An operation.
+/// A reference to one operation.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields, expecting = "an object such as {\"op\": \"g1\"}")]
 pub struct OfOperation {
-    /// The operation.
+    /// The id of the operation.
     pub op: String,
 }
 
-/// What follows a read.
+/// A read to finish, with optional checks on the cleanup that follows.
 #[serde_with::apply(Option => #[serde(default, deserialize_with = "given", skip_serializing_if = "Option::is_none")])]
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields, expecting = "an object such as {\"op\": \"g1\"}")]
 pub struct Finish {
-    /// The operation.
+    /// The id of the read.
     pub op: String,
-    /// Expected: these replicas are repaired.
+    /// Expects read repair on exactly these nodes.
     pub repairs: Option<Vec<String>>,
-    /// Expected: the tombstones are reaped.
+    /// Whether the read is expected to purge tombstones.
     pub reaps: Option<bool>,
-    /// Expected: nothing happens.
+    /// If true, expects no read repair and no purge.
     pub nothing: Option<bool>,
 }
 
-/// Hinted data goes home.
+/// A hinted handoff between two nodes.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields, expecting = "an object such as {\"from\": \"D\", \"to\": \"A\"}")]
 pub struct Handoff {
-    /// From this stand-in.
+    /// The node that holds the hints.
     pub from: String,
-    /// To this primary.
+    /// The replica that the hints are for.
     pub to: String,
 }
 
-/// A promotion.
+/// A change of leader.
 #[serde_with::apply(Option => #[serde(default, deserialize_with = "given", skip_serializing_if = "Option::is_none")])]
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields, expecting = "an object such as {\"node\": \"A\"}")]
 pub struct Promote {
     /// The new leader.
     pub node: String,
-    /// Whether the old one steps down, even where it cannot hear of it.
+    /// Forces the old leader to step down, even if it's unreachable. Default: false.
     pub fence: Option<bool>,
 }
 
-/// A node follows.
+/// A node and the leader that it should follow.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields, expecting = "an object such as {\"node\": \"B\", \"leader\": \"A\"}")]
 pub struct Follow {
-    /// The node that drops what it holds.
+    /// The node that discards its data and becomes a follower.
     pub node: String,
-    /// Whose copies it takes.
+    /// The leader to copy data from.
     pub leader: String,
 }
 
-/// Two nodes exchange all keys.
+/// One anti-entropy exchange.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields, expecting = "an object such as {\"between\": [\"A\", \"B\"]}")]
 pub struct AntiEntropy {
-    /// These two; the first begins.
+    /// Two different nodes. The first starts the exchange.
     pub between: Vec<String>,
 }

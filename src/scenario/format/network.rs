@@ -1,8 +1,8 @@
-//! The network: how messages travel.
+//! Network settings.
 
 use super::forms::one_form;
 use super::given::given;
-use crate::scenario::kinds::{self, OfKinds};
+use crate::scenario::kinds::{self, FromJson};
 use crate::sim::setup::Probability;
 use crate::time::SimDuration;
 use schemars::JsonSchema;
@@ -10,25 +10,25 @@ use serde::de::MapAccess;
 use serde::de::value::MapAccessDeserializer;
 use serde::{Deserialize, Serialize, Serializer};
 
-/// A network that delivers, or one where the script does.
+/// Network conditions, or `manual` to let the script deliver each message.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, JsonSchema)]
 #[serde(untagged)]
 pub enum Network {
-    /// Nothing arrives unless a step says so.
+    /// Messages arrive only when a step delivers them.
     Manual(Manual),
-    /// Messages arrive by themselves.
+    /// Messages arrive automatically.
     Conditions(Conditions),
 }
 
-/// The word for a network on which the script delivers.
+/// The keyword for manual delivery.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, JsonSchema)]
 #[serde(rename_all = "kebab-case")]
 pub enum Manual {
-    /// One step, one event.
+    /// The script delivers each message.
     Manual,
 }
 
-impl<'de> OfKinds<'de> for Network {
+impl<'de> FromJson<'de> for Network {
     const EXPECTED: &'static str =
         "\"manual\", or an object with latency, client_latency, loss, duplicate";
     const WORDS: &'static [&'static str] = &["manual"];
@@ -45,49 +45,49 @@ impl<'de> OfKinds<'de> for Network {
 
 kinds::deserialize!(Network);
 
-/// How messages travel.
+/// Message latency, loss and duplication.
 #[serde_with::apply(Option => #[serde(default, deserialize_with = "given", skip_serializing_if = "Option::is_none")])]
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields, expecting = "an object")]
 pub struct Conditions {
-    /// Delay between nodes.
+    /// The one-way latency between nodes.
     pub latency: Option<Latency>,
-    /// Delay between clients and nodes.
+    /// The one-way latency between clients and nodes. Starts out equal to `latency` if omitted.
     pub client_latency: Option<Latency>,
-    /// How many are lost.
+    /// The probability that a message is lost, such as `1/100`.
     pub loss: Option<Probability>,
-    /// How many arrive twice.
+    /// The probability that a message arrives twice, such as `1/100`.
     pub duplicate: Option<Probability>,
 }
 
-/// The law of a delay.
+/// A latency distribution.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(remote = "Self", rename_all = "snake_case")]
 pub enum Latency {
-    /// Always the same.
+    /// A constant latency.
     Fixed(SimDuration),
-    /// Any from the first to the second.
+    /// A uniform distribution over `[min, max]`.
     Uniform(SimDuration, SimDuration),
-    /// At least `min`, on average `mean`.
+    /// An exponential distribution with a minimum and a mean.
     Exponential(Exponential),
-    /// One of these, by weight.
+    /// A weighted choice from `[latency, weight]` pairs.
     Table(Vec<(SimDuration, u32)>),
 }
 
-/// At least `min`, on average `mean`.
+/// An exponential latency distribution.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields, expecting = "an object such as {\"min\": \"1ms\", \"mean\": \"5ms\"}")]
 pub struct Exponential {
-    /// The least delay.
+    /// The minimum latency.
     pub min: SimDuration,
-    /// The mean delay.
+    /// The mean latency. Must be at least `min`.
     pub mean: SimDuration,
 }
 
 const LATENCY: &str = "one of {\"fixed\": \"5ms\"}, {\"uniform\": [\"5ms\", \"15ms\"]}, \
      {\"exponential\": {\"min\": \"1ms\", \"mean\": \"5ms\"}} and {\"table\": [[\"5ms\", 1], ...]}";
 
-impl<'de> OfKinds<'de> for Latency {
+impl<'de> FromJson<'de> for Latency {
     const EXPECTED: &'static str = LATENCY;
 
     fn from_spelling(text: &str) -> Option<Self> {

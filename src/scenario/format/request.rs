@@ -1,16 +1,16 @@
-//! Steps in which a client asks, and data that is there from the start.
+//! Client requests and seeded data.
 
 use super::count::{AmongCount, ReadCount, WriteCount};
 use super::given::given;
 use super::value::{Clock, Value};
-use crate::scenario::kinds::{self, OfKinds};
+use crate::scenario::kinds::{self, FromJson};
 use crate::time::SimDuration;
 use schemars::JsonSchema;
 use serde::de::MapAccess;
 use serde::de::value::MapAccessDeserializer;
 use serde::{Deserialize, Serialize};
 
-/// A write; a delete has no value.
+/// A put or a delete.
 #[serde_with::apply(Option => #[serde(default, deserialize_with = "given", skip_serializing_if = "Option::is_none")])]
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(
@@ -18,28 +18,30 @@ use serde::{Deserialize, Serialize};
     expecting = "an object such as {\"client\": \"Alice\", \"key\": \"cart\"}"
 )]
 pub struct Put {
-    /// What it is called.
+    /// A name that later steps use to refer to this operation.
     pub id: Option<String>,
-    /// Who writes.
+    /// The client that writes. Optional if there is only one client.
     pub client: Option<String>,
-    /// Which key.
+    /// The key to write. Optional if the script uses only one key.
     pub key: Option<String>,
-    /// What.
+    /// The value to write: a string, a cart (list) or a row (object). Required for a put and not allowed for
+    /// a delete.
     pub value: Option<Value>,
-    /// Through which coordinator.
+    /// The node that the client sends the request to.
     pub via: Option<String>,
-    /// Superseding what.
+    /// The versions that this write supersedes: `last` (the client's latest context, the default), `none`, an
+    /// operation id or a vector clock.
     pub context: Option<Context>,
-    /// Acknowledgements needed.
+    /// Overrides W, the number of acknowledgments to wait for.
     pub w: Option<WriteCount>,
-    /// Primaries among those who acknowledge.
+    /// Overrides PW, the number of primaries that must acknowledge.
     pub pw: Option<AmongCount>,
-    /// Replicas that have stored.
+    /// Overrides DW, the number of replicas that must store the write durably.
     pub dw: Option<AmongCount>,
-    /// By this wall clock, in microseconds.
+    /// An explicit timestamp for the write, in microseconds.
     pub timestamp: Option<i64>,
-    /// So long after its time-stamp it is a tombstone, on each replica by that one's own clock;
-    /// where the last write wins.
+    /// The time to live, counted from the timestamp. Each replica uses its own clock to expire the value into
+    /// a tombstone. Last-write-wins only.
     pub ttl: Option<SimDuration>,
 }
 
@@ -51,21 +53,21 @@ pub struct Put {
     expecting = "an object such as {\"client\": \"Alice\", \"key\": \"cart\"}"
 )]
 pub struct Get {
-    /// What it is called.
+    /// A name that later steps use to refer to this operation.
     pub id: Option<String>,
-    /// Who reads.
+    /// The client that reads. Optional if there is only one client.
     pub client: Option<String>,
-    /// Which key.
+    /// The key to read. Optional if the script uses only one key.
     pub key: Option<String>,
-    /// Through which coordinator.
+    /// The node that the client sends the request to.
     pub via: Option<String>,
-    /// Replies needed.
+    /// Overrides R, the number of replies to wait for.
     pub r: Option<ReadCount>,
-    /// Primaries among those who reply.
+    /// Overrides PR, the number of primaries that must reply.
     pub pr: Option<AmongCount>,
-    /// Only from these.
+    /// Reads only from these replicas. List enough to satisfy R and PR.
     pub contact: Option<Vec<String>>,
-    /// Only these cells of a row.
+    /// Reads only these cells of a row. Last-write-wins only.
     pub cells: Option<Vec<String>>,
 }
 
@@ -77,23 +79,23 @@ pub struct Get {
     expecting = "an object such as {\"client\": \"Alice\", \"rule\": \"union\"}"
 )]
 pub struct Merge {
-    /// What it is called.
+    /// A name that later steps use to refer to this operation.
     pub id: Option<String>,
-    /// Who merges.
+    /// The client that merges. Optional if there is only one client.
     pub client: Option<String>,
-    /// Which key.
+    /// The key to merge. Optional if the script uses only one key.
     pub key: Option<String>,
-    /// Through which coordinator.
+    /// The node that the client sends the request to.
     pub via: Option<String>,
-    /// `union` or `keep`.
+    /// Required: `union` combines the siblings' items, and `keep` writes `value`.
     pub rule: Option<MergeWord>,
-    /// What is kept.
+    /// The value to write if `rule` is `keep`.
     pub value: Option<Value>,
-    /// Acknowledgements needed.
+    /// Overrides W, the number of acknowledgments to wait for.
     pub w: Option<WriteCount>,
-    /// Primaries among those who acknowledge.
+    /// Overrides PW, the number of primaries that must acknowledge.
     pub pw: Option<AmongCount>,
-    /// Replicas that have stored.
+    /// Overrides DW, the number of replicas that must store the write durably.
     pub dw: Option<AmongCount>,
 }
 
@@ -101,13 +103,13 @@ pub struct Merge {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "kebab-case")]
 pub enum MergeWord {
-    /// All items of all siblings.
+    /// Combines the items of all siblings.
     Union,
-    /// The value that is given.
+    /// Writes the given `value`.
     Keep,
 }
 
-/// Data that is there.
+/// A value stored directly on nodes.
 #[serde_with::apply(Option => #[serde(default, deserialize_with = "given", skip_serializing_if = "Option::is_none")])]
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(
@@ -115,15 +117,15 @@ pub enum MergeWord {
     expecting = "an object such as {\"key\": \"cart\", \"value\": \"milk\"}"
 )]
 pub struct Seed {
-    /// Which key.
+    /// The key to store. Optional if the script uses only one key.
     pub key: Option<String>,
-    /// What.
+    /// The value to store. Required.
     pub value: Option<Value>,
-    /// Where.
+    /// The nodes that store the value. Default: the key's replicas.
     pub on: Option<Vec<String>>,
-    /// Its clock.
+    /// The value's vector clock. Default: `{"seed": 1}`.
     pub clock: Option<Clock>,
-    /// Its timestamp in microseconds.
+    /// The value's timestamp in microseconds. Default: older than any write.
     pub timestamp: Option<i64>,
 }
 
@@ -133,11 +135,11 @@ pub struct Seed {
 pub enum Context {
     /// `last`, `none`, or the id of an operation.
     Word(String),
-    /// A clock.
+    /// An explicit vector clock.
     Clock(Clock),
 }
 
-impl<'de> OfKinds<'de> for Context {
+impl<'de> FromJson<'de> for Context {
     const EXPECTED: &'static str = "\"last\", \"none\", the id of an operation, or a clock";
 
     fn from_text(word: &str) -> Option<Self> {

@@ -1,4 +1,4 @@
-//! The steps of a script: when, and exactly one action.
+//! Script steps, each with one action and an optional time.
 
 use super::cluster::Cluster;
 use super::expect::Expect;
@@ -11,7 +11,7 @@ use super::manual::{
 };
 use super::network::Conditions;
 use super::request::{Get, Merge, Put, Seed};
-use crate::scenario::kinds::{self, OfKinds};
+use crate::scenario::kinds::{self, FromJson};
 use crate::scenario::words::FieldName;
 use crate::time::SimDuration;
 use schemars::{JsonSchema, Schema, SchemaGenerator};
@@ -23,24 +23,22 @@ use std::borrow::Cow;
 use std::fmt;
 use std::sync::LazyLock;
 
-/// One step.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Step {
-    /// A remark to whoever reads the file.
+    /// A note for people who read the file. It has no effect.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub comment: Option<String>,
-    /// At this time of the run.
+    /// When the step runs, measured from the start of the run.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub at: Option<SimDuration>,
-    /// So long after the step before.
+    /// The delay since the previous step.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub after: Option<SimDuration>,
-    /// What happens.
     #[serde(flatten)]
     pub action: Action,
 }
 
-/// What happens in a step.
+/// The action of a step.
 #[derive(
     Clone,
     Debug,
@@ -55,105 +53,105 @@ pub struct Step {
 #[serde(rename_all = "snake_case")]
 #[strum(serialize_all = "snake_case")]
 pub enum Action {
-    /// A client writes.
+    /// Writes a value.
     Put(Box<Put>),
-    /// A client writes a tombstone.
+    /// Deletes a key by writing a tombstone.
     Delete(Box<Put>),
-    /// A client reads.
+    /// Reads a key.
     Get(Box<Get>),
-    /// A client writes the merge of the siblings it holds.
+    /// Merges the siblings that a client holds and writes the result.
     Merge(Box<Merge>),
-    /// Data that is there.
+    /// Stores a value directly on nodes, without sending messages.
     Seed(Box<Seed>),
-    /// Nodes crash.
+    /// Crashes these nodes. They lose memory and timers but keep stored data.
     Crash(Vec<String>),
-    /// Nodes come back.
+    /// Restarts these crashed nodes.
     Restart(Vec<String>),
-    /// Stored data is lost.
+    /// Erases data stored on nodes.
     Wipe(Wipe),
-    /// Nodes that are down get back what they held at a time of the run.
+    /// Rolls the disks of crashed nodes back to an earlier time.
     Restore(Restore),
-    /// Nodes stall.
+    /// Pauses these nodes. Incoming messages wait until they resume.
     Pause(Vec<String>),
-    /// Nodes go on.
+    /// Resumes these paused nodes.
     Resume(Vec<String>),
-    /// Groups cannot reach each other.
+    /// Splits the network into groups, or cuts it in one direction.
     Partition(Partition),
-    /// Partitions end.
+    /// Heals all partitions (`true`), or reconnects the listed nodes and clients.
     Heal(Heal),
-    /// Messages travel in another way from now on.
+    /// Changes network conditions. Omitted fields keep their values.
     Network(Box<Conditions>),
-    /// A link gets a rule, or loses its rules.
+    /// Adds or clears rules on one direction of a link.
     Link(Box<Link>),
-    /// A node believes a peer to be down.
+    /// Makes a node suspect that a peer is down.
     Suspect(Belief),
-    /// A node believes a peer to be up.
+    /// Makes a node stop suspecting a peer.
     Trust(Belief),
-    /// A wall clock is off.
+    /// Skews the wall clock of a node or client.
     Skew(Skew),
-    /// Nodes enter the ring for good.
+    /// Adds new nodes with these names to the ring.
     Join(Vec<String>),
-    /// Nodes leave the ring for good.
+    /// Removes these nodes from the ring permanently.
     Leave(Vec<String>),
-    /// An empty node takes the place of one that is gone for good.
+    /// Replaces a dead node with an empty one.
     Replace(Replace),
-    /// The policy changes.
+    /// Changes cluster settings, such as the quorum.
     Set(Box<Cluster>),
-    /// A duration passes.
+    /// Runs the simulation for this duration.
     Advance(SimDuration),
-    /// Until something.
+    /// Runs until the cluster is `idle`, an operation finishes, a time is reached or a key converges.
     RunUntil(RunUntil),
-    /// Something is expected to hold.
+    /// Checks an expectation. The run continues even if it fails.
     Expect(Box<Expect>),
-    /// By hand: requests arrive; or one message does, on any network.
+    /// Delivers an operation's requests (manual network only), or one message by number.
     Deliver(Deliver),
-    /// By hand: answers arrive.
+    /// Delivers replies to the coordinator (manual network only).
     Reply(Reply),
-    /// By hand: messages never arrive; or one does not, on any network.
+    /// Drops an operation's messages (manual network only), or one message by number.
     Drop(Drop),
-    /// A message waits until it is released or delivered; or every message between nodes does.
+    /// Holds one message, or `all` messages between nodes, until released or delivered.
     Hold(HeldMessages),
-    /// A message that was held back goes on; or every one does, and none is held back any more.
+    /// Releases one held message. `all` releases them all and resumes automatic delivery.
     Release(HeldMessages),
-    /// A second copy of a message is under way.
+    /// Sends a second copy of a message in flight.
     Duplicate(OfMessage),
-    /// A message arrives at another time.
+    /// Changes when a message arrives.
     Delay(Delay),
-    /// By hand: the coordinator gives up.
+    /// Makes an operation's coordinator time out (manual network only).
     Timeout(OfOperation),
-    /// By hand: what follows a read.
+    /// Finishes a read, triggering any read repair or tombstone purge (manual network only).
     Finish(Finish),
-    /// By hand: hinted data goes home.
+    /// Triggers hinted handoff from one node to another.
     Handoff(Handoff),
-    /// A node becomes the leader.
+    /// Makes a node the leader (single-leader only).
     Promote(Promote),
-    /// A node takes what a leader holds in place of its own.
+    /// Makes a node discard its data and copy a leader's (single-leader only).
     Follow(Follow),
-    /// Two nodes exchange all keys.
+    /// Starts anti-entropy between two nodes.
     AntiEntropy(AntiEntropy),
-    /// Tombstones whose grace is over are forgotten.
+    /// Purges expired tombstones on these nodes.
     Compact(Vec<String>),
 }
 
-/// Until when the run goes on.
+/// When to stop running.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, JsonSchema)]
 #[serde(untagged)]
 pub enum RunUntil {
-    /// A word.
+    /// Stops when the cluster is idle.
     Idle(Idle),
-    /// A moment.
+    /// Stops when a condition is met.
     Until(Until),
 }
 
-/// The word for: until nothing is under way.
+/// The keyword for running until the cluster is idle.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, JsonSchema)]
 #[serde(rename_all = "kebab-case")]
 pub enum Idle {
-    /// Nothing is under way.
+    /// No work is in progress.
     Idle,
 }
 
-/// A moment until which the run goes on: one of these.
+/// A stopping condition: `op`, `time`, or `converged` with `within`.
 #[serde_with::apply(Option => #[serde(default, deserialize_with = "given", skip_serializing_if = "Option::is_none")])]
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields, expecting = "an object")]
@@ -161,17 +159,17 @@ pub enum Idle {
     {"required": ["op"]}, {"required": ["time"]}, {"required": ["converged", "within"]},
 ]))]
 pub struct Until {
-    /// This operation has ended.
+    /// Stops when the operation with this id finishes.
     pub op: Option<String>,
-    /// This time has come.
+    /// Stops at this time, measured from the start of the run.
     pub time: Option<SimDuration>,
-    /// All primaries of this key that are up hold the same.
+    /// Stops when this key's primaries hold the same data, ignoring those that are down.
     pub converged: Option<String>,
-    /// At most so long.
+    /// How long to wait for `converged` before the step fails.
     pub within: Option<SimDuration>,
 }
 
-impl<'de> OfKinds<'de> for RunUntil {
+impl<'de> FromJson<'de> for RunUntil {
     const EXPECTED: &'static str =
         "\"idle\", {\"op\": id}, {\"time\": T}, or {\"converged\": key, \"within\": D}";
     const WORDS: &'static [&'static str] = &["idle"];
@@ -188,13 +186,13 @@ impl<'de> OfKinds<'de> for RunUntil {
 
 kinds::deserialize!(RunUntil);
 
-/// What a step says beside its action.
+/// The fields of a step other than its action.
 const TIMES: [&str; 3] = ["at", "after", "comment"];
 
 static FIELDS: LazyLock<Vec<&str>> =
     LazyLock::new(|| [&TIMES, <Action as strum::VariantNames>::VARIANTS].concat());
 
-/// Read by hand: serde refuses no unknown fields beside one that is spread over the object.
+/// Implemented manually because serde can't combine `deny_unknown_fields` with `flatten`.
 impl<'de> Deserialize<'de> for Step {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
         deserializer.deserialize_map(StepVisitor)
@@ -228,19 +226,22 @@ impl<'de> Visitor<'de> for StepVisitor {
                     let next = Action::deserialize(variant(name, &mut map))?;
                     if let Some(first) = &action {
                         let (first, next): (&str, &str) = (first.into(), (&next).into());
-                        let sentence = format!("one action a step, not {first} and {next}");
+                        let sentence = format!(
+                            "a step takes one action; put {first} and {next} in separate steps"
+                        );
                         return Err(Error::custom(sentence));
                     }
                     action = Some(next);
                 }
             }
         }
-        let action = action.ok_or_else(|| Error::custom("a step needs an action"))?;
+        let action = action
+            .ok_or_else(|| Error::custom("a step needs an action, such as \"put\" or \"crash\""))?;
         Ok(Step { comment, at, after, action })
     }
 }
 
-/// One object with a field for each action, of which exactly one is there.
+/// Describes a step as an object with exactly one action field.
 impl JsonSchema for Step {
     fn schema_name() -> Cow<'static, str> {
         "Step".into()
@@ -253,9 +254,12 @@ impl JsonSchema for Step {
             schema.to_value()
         };
         let mut properties = json!({
-            "comment": {"type": "string", "description": "A remark to whoever reads the file."},
-            "at": time("At this time of the run.", generator),
-            "after": time("So long after the step before.", generator),
+            "comment": {
+                "type": "string",
+                "description": "A note for people who read the file. It has no effect.",
+            },
+            "at": time("When the step runs, measured from the start of the run.", generator),
+            "after": time("The delay since the previous step. Default: none.", generator),
         });
         let actions = generator.subschema_for::<Action>();
         let forms = actions.get("oneOf").and_then(Value::as_array).cloned().unwrap_or_default();
@@ -270,7 +274,7 @@ impl JsonSchema for Step {
             forms.iter().map(|form| json!({"required": form["required"]})).collect();
         schemars::json_schema!({
             "type": "object",
-            "description": "When, and exactly one action.",
+            "description": "A step: exactly one action, with an optional `at` or `after`.",
             "properties": properties,
             "additionalProperties": false,
             "oneOf": one,

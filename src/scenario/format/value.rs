@@ -1,38 +1,38 @@
-//! What a key holds, and clocks.
+//! Stored values and vector clocks.
 
 use crate::dynamo;
-use crate::scenario::kinds::{self, OfKinds};
+use crate::scenario::kinds::{self, FromJson};
 use schemars::JsonSchema;
 use serde::de::MapAccess;
 use serde::de::value::MapAccessDeserializer;
 use serde::{Deserialize, Deserializer, Serialize};
 use std::collections::BTreeMap;
 
-/// A clock: a counter for each actor.
+/// A vector clock: a counter per actor.
 pub type Clock = BTreeMap<String, u64>;
 
-/// What a key holds.
+/// A stored value: a string, a cart or a row.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, JsonSchema)]
 #[serde(untagged)]
 pub enum Value {
-    /// A plain text.
+    /// A plain string.
     Text(String),
-    /// A cart.
+    /// A shopping cart: a list of items in any order.
     Cart(Vec<String>),
-    /// A row of cells.
+    /// A row: an object that maps cell names to strings.
     Row(BTreeMap<String, String>),
 }
 
-impl<'de> OfKinds<'de> for Value {
+impl<'de> FromJson<'de> for Value {
     const EXPECTED: &'static str =
-        "a text, a list of texts (a cart), or an object of texts (a row)";
+        "a string, a list of strings (a cart), or an object of strings (a row)";
 
     fn from_text(text: &str) -> Option<Self> {
         Some(Self::Text(text.to_owned()))
     }
 
     fn from_spelling(number: &str) -> Option<Self> {
-        // Of a fraction it is not known with how many digits it was written.
+        // Accept only integers, because parsing loses a fraction's original digits.
         number.bytes().all(|byte| byte.is_ascii_digit()).then(|| Self::Text(number.to_owned()))
     }
 
@@ -49,7 +49,7 @@ impl<'de> OfKinds<'de> for Value {
 kinds::deserialize!(Value);
 
 impl Value {
-    /// A value of the store as a file writes it; a tombstone is none.
+    /// Converts a stored value to its file form. Returns `None` for a tombstone.
     #[must_use]
     pub fn of(value: &dynamo::value::Value) -> Option<Self> {
         let texts =
@@ -65,8 +65,7 @@ impl Value {
         }
     }
 
-    /// The same, with each item of a cart once and in the order of their names: two carts are equal
-    /// whatever the order of their items.
+    /// Sorts and deduplicates a cart's items, so that carts compare as sets.
     #[must_use]
     pub fn sorted(mut self) -> Self {
         if let Self::Cart(items) = &mut self {

@@ -1,4 +1,4 @@
-//! Deliveries by hand, of messages that a network holds which delivers nothing by itself.
+//! Manual delivery of an operation's held messages.
 
 use super::Runner;
 use crate::dynamo::ids::{Endpoint, NodeId, OpId};
@@ -11,7 +11,7 @@ use crate::sim::flight::{Flight, FlightId};
 use std::rc::Rc;
 
 impl Runner<'_> {
-    /// Requests reach these nodes and their answers the coordinator, one node after the other.
+    /// Delivers the request to each node in turn, followed by its reply if `with_reply` is set.
     pub(super) fn deliver(
         &mut self,
         op: OpIndex,
@@ -20,8 +20,8 @@ impl Runner<'_> {
         traffic: Traffic,
     ) -> Option<Finding> {
         let number = self.script.ops.get(op as usize).copied()?;
-        // What is meant is what waits now: of a delete that reads first, first the read of each and
-        // the next time the write.
+        // Select the messages up front. If a delete reads first, one step should deliver all its reads and
+        // the next step its writes.
         let waiting: Vec<Option<FlightId>> =
             to.iter().map(|node| self.held_flight(number, *node, traffic, false)).collect();
         for (node, waits) in to.iter().zip(waiting) {
@@ -49,7 +49,7 @@ impl Runner<'_> {
         self.history.world().held().find(|flight| flight.id == id)
     }
 
-    /// Does something to the held messages of an operation that go to, or come from, these nodes.
+    /// Applies `command` to the operation's held requests to `nodes`, or to their answers.
     pub(super) fn each_held(
         &mut self,
         op: OpIndex,
@@ -70,8 +70,7 @@ impl Runner<'_> {
         None
     }
 
-    /// True if nothing is to be delivered, because this node coordinates the write and stored its
-    /// own copy first.
+    /// Returns true if `node` coordinates the write and has already stored it, leaving nothing to deliver.
     fn is_its_own_copy(&self, op: OpIndex, node: NodeId) -> bool {
         let Some(record) = self.observed().op(op) else { return false };
         let stored = record.answered.first().is_some_and(|first| first.holder == node);
@@ -94,7 +93,7 @@ impl Runner<'_> {
             (Traffic::Repair, false) => [MessageKind::Repair; 2],
             (Traffic::Repair, true) => [MessageKind::RepairAck; 2],
         };
-        // A delete that has read what it replaces writes now: who was not read from is written to.
+        // Try the write first: once a delete has finished reading, its leftover reads are obsolete.
         wanted.into_iter().find_map(|kind| self.held_of_kind(op, node, kind, answers))
     }
 
@@ -115,7 +114,7 @@ impl Runner<'_> {
     }
 }
 
-/// What answers a message to a replica.
+/// Returns the kind of message that a replica replies with.
 fn answer_to(asked: MessageKind) -> Option<MessageKind> {
     match asked {
         MessageKind::Put => Some(MessageKind::PutAck),

@@ -1,11 +1,11 @@
-//! What ended a run that would have gone on, and what lets it last longer.
+//! Explains why a run stopped early and how to avoid it.
 
 use super::super::duration::write_us;
 use super::performer::Goal;
 use crate::dynamo::policy::Policy;
 use crate::sim::history::{History, Limit};
 
-/// Says what ended a run, if it is as long or as large as it may be.
+/// Returns a message if the run hit its step or memory limit.
 pub(super) fn ended_by(history: &History) -> Option<String> {
     let limit = history.limit()?;
     let world = history.edge_world();
@@ -13,36 +13,33 @@ pub(super) fn ended_by(history: &History) -> Option<String> {
     Some(match limit {
         Limit::Steps => {
             let cure = rounds(&world.cluster().policy);
-            format!("the run has as many steps as it may, {steps}, and ends at {at}: {cure}")
+            format!("the run hit the limit of {steps} steps at {at}; {cure}")
         }
         Limit::Bytes => {
             let what = match history.bytes_of_copies() > history.bytes() / 2 {
-                true => "copies of the cluster fill it, and fewer nodes or keys",
-                false => "what happened fills it, and fewer requests, or a shorter script,",
+                true => "cluster snapshots take most of it, so use fewer nodes or keys",
+                false => "the trace takes most of it, so use fewer requests or a shorter script",
             };
             let size = history.bytes() >> 20;
-            format!(
-                "the run takes as much memory as it may, about {size} MB, and ends at {at}: {what} \
-                 let it last longer"
-            )
+            format!("the run hit the memory limit (about {size} MB) at {at}; {what}")
         }
     })
 }
 
-/// Says that nothing happens any more, and what has not come.
-pub(super) fn never_came(goal: &Goal, is_manual: bool) -> String {
+/// Returns the message for a run that ran out of events before reaching `goal`.
+pub(super) fn unreached_goal(goal: &Goal, is_manual: bool) -> String {
     let still = match goal {
-        Goal::End(_) => "the operation has not ended",
-        Goal::Holds(_) => "this has not held",
-        _ => "something is still under way",
+        Goal::End(_) => "the operation hasn't finished",
+        Goal::Holds(_) => "the condition was never met",
+        _ => "the cluster isn't idle",
     };
     match is_manual {
-        true => format!("{still}, and on a manual network nothing happens by itself"),
-        false => format!("{still}, and nothing more happens"),
+        true => format!("{still}, and a manual network delivers nothing automatically"),
+        false => format!("{still}, and no events are left"),
     }
 }
 
-/// What comes round by itself, and could do so less often.
+/// Suggests how to use fewer steps, starting with background traffic.
 fn rounds(policy: &Policy) -> String {
     let all = [
         (policy.gossip.is_some(), "\"gossip\""),
@@ -51,12 +48,10 @@ fn rounds(policy: &Policy) -> String {
     let names: Vec<&str> =
         all.into_iter().filter(|(is_on, _)| *is_on).map(|(_, name)| name).collect();
     match names.as_slice() {
-        [] => "fewer requests or nodes, or a shorter script, let it last longer".to_owned(),
+        [] => "use fewer requests, fewer nodes or a shorter script".to_owned(),
         names => {
             let names = names.join(" and ");
-            format!(
-                "a longer time between two rounds of {names}, or fewer nodes, lets it last longer"
-            )
+            format!("run {names} less often, or use fewer nodes")
         }
     }
 }

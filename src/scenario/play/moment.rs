@@ -1,4 +1,4 @@
-//! A run that somebody else has, as a script sees it that goes on in it.
+//! Evaluates a file's names and expectations against the caller's history.
 
 use super::{Runner, ScriptState};
 use crate::dynamo::ids::OpId;
@@ -8,15 +8,15 @@ use crate::sim::history::{Cursor, History};
 use crate::sim::ledger::{Ledger, OpRecord};
 use crate::time::SimTime;
 
-/// A run as it stands, and what the names of a file mean in it. It is read anew from the run, so it is
-/// right wherever the run was taken meanwhile.
+/// A point in a run, with the file's operation names resolved. It's rebuilt from the history, so it's correct
+/// after seeking or branching.
 pub struct Moment<'a> {
     pub(super) history: &'a History,
     pub(super) script: ScriptState,
 }
 
 impl<'a> Moment<'a> {
-    /// This time of a run, in which these are the operations that the file has begun, in its order.
+    /// Creates a view of the run at `at`. `ops` lists the operations started so far, in file order.
     #[must_use]
     pub fn new(scenario: &Scenario, history: &'a History, at: SimTime, ops: &[OpId]) -> Self {
         let script = ScriptState {
@@ -28,39 +28,35 @@ impl<'a> Moment<'a> {
         Self { history, script: watched(scenario, history, script) }
     }
 
-    /// The time.
     #[must_use]
     pub fn at(&self) -> SimTime {
         self.script.at
     }
 
-    /// The operations that the file has begun, in its order.
+    /// Returns the operations started so far, in file order.
     #[must_use]
     pub fn operations(&self) -> &[OpId] {
         &self.script.ops
     }
 
-    /// An operation, by its place among them.
     #[must_use]
     pub fn operation(&self, op: OpIndex) -> Option<&OpRecord> {
         self.observed().op(op)
     }
 
-    /// The run.
     #[must_use]
     pub fn observed(&self) -> Observed<'_> {
         self.script.observed(self.history)
     }
 
-    /// What becomes of each of these expectations; of all in one where they are about operations that
-    /// they choose.
+    /// Checks the expectations and returns one finding each, or a single finding if they use `as` bindings.
     #[must_use]
     pub fn findings(&self, claims: &Claims) -> Vec<Finding> {
         claims.0.iter().map(|form| form.finding(self.observed()).0).collect()
     }
 }
 
-/// What is watched over a whole run was perhaps not watched in this one: it is looked at again.
+/// Replays the run from the start to rebuild the watches.
 fn watched(scenario: &Scenario, history: &History, mut script: ScriptState) -> ScriptState {
     if scenario.watched.is_empty() {
         return script;

@@ -1,4 +1,4 @@
-//! Who takes the steps of a script in a run: the run itself is somebody else's.
+//! The state machine that executes script steps on a borrowed history.
 
 use super::super::compiled::{PlannedStep, Task};
 use super::super::expect::{Expected, Finding};
@@ -9,43 +9,37 @@ use crate::sim::history::History;
 use crate::time::SimTime;
 use std::rc::Rc;
 
-/// A script that is under way in a run.
+/// A script in progress.
 #[derive(Clone, Debug)]
 pub(super) struct Performer {
     pub script: ScriptState,
     pub checked: Vec<CheckedExpectation>,
-    /// The step of the script that is next, or under way.
+    /// The index of the current or next script step.
     step: usize,
     stage: Stage,
 }
 
-/// What a performer is at.
 #[derive(Clone, Debug)]
 enum Stage {
-    /// The next step is to be looked at.
+    /// About to start the next step.
     Begins,
-    /// The run goes on to the time of the step.
+    /// Advancing to the step's start time.
     Approaches(SimTime),
-    /// The run goes on to what the step waits for.
+    /// Advancing until the step's goal is met.
     Awaits(Goal),
-    /// The script is over, and the run goes on to where it is cut.
+    /// Advancing to the cutoff after the last step.
     Ends(SimTime),
-    /// All is over.
     Over,
 }
 
-/// What a run goes on to.
+/// A condition that a step waits for.
 #[derive(Clone, Debug)]
 pub(super) enum Goal {
-    /// A time.
     Time(SimTime),
-    /// Nothing is under way.
     Idle,
-    /// An operation has ended.
     End(OpId),
-    /// All replicas of a key hold the same, or it is too late for that.
+    /// The key's replicas converge, or the deadline passes.
     Converged(Rc<str>, SimTime),
-    /// An expectation holds.
     Holds(Rc<Expected>),
 }
 
@@ -54,7 +48,7 @@ impl Performer {
         Self { script, checked: Vec::new(), step: 0, stage: Stage::Begins }
     }
 
-    /// Goes on with these steps for at most so many steps of the run. True if they are at their end.
+    /// Runs at most `most` simulation steps. Returns true if the script has finished.
     pub fn go_on(&mut self, history: &mut History, steps: &[PlannedStep], mut most: u64) -> bool {
         loop {
             let next = steps.get(self.step);
@@ -66,7 +60,7 @@ impl Performer {
                     self.stage = Stage::Approaches(runner.time_of(*when, self.step));
                 }
                 (Stage::Approaches(time), _) => {
-                    if runner.pursue(&Goal::Time(time), &mut most).is_none() {
+                    if runner.advance_to(&Goal::Time(time), &mut most).is_none() {
                         return false;
                     }
                     match next.filter(|_| !self.script.is_cut) {
@@ -74,12 +68,12 @@ impl Performer {
                         None => self.end(),
                     }
                 }
-                (Stage::Awaits(goal), _) => match runner.pursue(&goal, &mut most) {
+                (Stage::Awaits(goal), _) => match runner.advance_to(&goal, &mut most) {
                     None => return false,
                     Some(finding) => self.note(history, finding, None),
                 },
                 (Stage::Ends(time), _) => {
-                    if runner.pursue(&Goal::Time(time), &mut most).is_none() {
+                    if runner.advance_to(&Goal::Time(time), &mut most).is_none() {
                         return false;
                     }
                     self.stage = Stage::Over;
@@ -88,7 +82,7 @@ impl Performer {
         }
     }
 
-    /// The time for which it waits, if it waits for one.
+    /// Returns the time that the script is waiting for, if any.
     pub fn awaited_time(&self) -> Option<SimTime> {
         match &self.stage {
             Stage::Begins => Some(self.script.at),
@@ -109,9 +103,9 @@ impl Performer {
         }
     }
 
-    /// The step is done.
+    /// Records the step's result and moves on to the next step.
     fn note(&mut self, history: &History, finding: Option<Finding>, task: Option<&Task>) {
-        // What was not waited for to its end is no finding.
+        // A wait interrupted by the cutoff isn't a failure.
         if self.script.is_cut {
             return self.end();
         }

@@ -1,5 +1,4 @@
-//! A script on its way to its end in a run of its own, a piece at a time: whoever shows something
-//! meanwhile says how many steps of the run may come in one go.
+//! Plays a script in a new run, in batches, so that the caller can stay responsive.
 
 use super::super::compiled::Scenario;
 use super::super::place::Place;
@@ -16,8 +15,7 @@ pub struct Player {
 }
 
 impl Player {
-    /// A player of a script from its beginning, of which the run may take so many bytes and steps; what
-    /// the script would do after this time is not done.
+    /// Creates a player. `most` limits the run's bytes and steps, and `until` cuts it off at that time.
     #[must_use]
     pub fn new(scenario: &Scenario, most: (u64, u64), until: Option<SimTime>) -> Self {
         let (bytes_most, steps_most) = most;
@@ -32,18 +30,16 @@ impl Player {
         Self { history, performer }
     }
 
-    /// Plays on for at most so many steps of the run. True if the script is at its end.
+    /// Runs at most `steps` simulation steps. Returns true if the script has finished.
     pub fn go_on(&mut self, scenario: &Scenario, steps: u64) -> bool {
         self.performer.go_on(&mut self.history, &scenario.steps, steps)
     }
 
-    /// When the run is by now.
     #[must_use]
     pub fn now(&self) -> SimTime {
         self.history.world().now()
     }
 
-    /// What was played.
     #[must_use]
     pub fn played(self, scenario: &Scenario) -> Played {
         let Performer { script, checked, .. } = self.performer;

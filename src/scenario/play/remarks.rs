@@ -1,4 +1,4 @@
-//! Steps that can be taken, and do something that was hardly meant.
+//! Warnings for steps that are valid but probably mistakes.
 
 use super::Runner;
 use crate::dynamo::ids::Endpoint;
@@ -13,8 +13,8 @@ use crate::sim::trace::{TraceEvent, TraceKind, place};
 use crate::sim::world::Health;
 
 impl Runner<'_> {
-    /// Warns of a handoff, done since this event, that brought nothing home. What was kept for one that is no
-    /// replica any more goes to those who are, so only the handoff itself shows for whom something was kept.
+    /// Warns if a handoff had no hints to send. Hints for a former replica go to the current replicas, so
+    /// this also checks what was sent after event `since`.
     pub(super) fn check_handoff(&mut self, command: &Command, since: u32, step: usize) {
         let Command::HandOff(from, to) = command else { return };
         let run = self.observed();
@@ -29,43 +29,43 @@ impl Runner<'_> {
         let has_sent = happened[place(happened, since)..].iter().any(brings);
         if !has_sent && !run.hints(*from).contains(to) {
             let (from, to) = (run.name(*from), run.name(*to));
-            self.warn(step, "handoff", format!("\"{from}\" holds nothing for \"{to}\""));
+            self.warn(step, "handoff", format!("\"{from}\" has no hints for \"{to}\""));
         }
     }
 
-    /// A node that runs, or will, hands over what it holds by itself, which is hardly what is meant.
+    /// Warns if the replaced node isn't down, because it would transfer its own data.
     pub(super) fn check_replacement(&mut self, command: &Command, step: usize) {
         let Command::Replace(node, _) = command else { return };
         let world = self.history.world();
         let does = match world.hosts().get(usize::from(node.0)).map(|host| host.health) {
-            Some(Health::Up) => "is up and hands over what it holds itself",
-            Some(Health::Paused) => "stalls, and hands over what it holds once it goes on",
+            Some(Health::Up) => "is up and will transfer its own data",
+            Some(Health::Paused) => "is paused and will transfer its own data after resuming",
             Some(Health::Down) | None => return,
         };
         let name = world.names().node(*node);
-        let sentence = format!("\"{name}\" {does}; crash it first for one that is gone");
+        let sentence = format!("\"{name}\" {does}; to replace a dead node, crash it first");
         self.warn(step, "replace", sentence);
     }
 
-    /// Warns of a context that is not there yet: neither has the operation an answer, nor has a coordinator
-    /// stored what it writes. Where no context decides what a write replaces, none is missed.
+    /// Warns if a write takes its context from an operation that has no result yet. Stays silent if the
+    /// policy ignores contexts.
     pub(super) fn check_context(&mut self, op: OpIndex, is_delete: bool, step: usize) {
         let replacing = self.history.world().cluster().policy.replacing();
         let needs_context = matches!(replacing, Replacing::Seen | Replacing::SeenIfNothingElse);
         let has_none = |op: &OpRecord| op.outcome.is_none() && op.record.is_none();
         if needs_context && self.observed().op(op).is_some_and(has_none) {
-            let sentence = "the operation of its context has no answer yet, and this replaces nothing; \
-                            wait for that with run_until";
+            let sentence = "the operation named in \"context\" hasn't returned yet, so this write \
+                replaces nothing; wait for it with run_until";
             self.warn(step, if is_delete { "delete" } else { "put" }, sentence.to_owned());
         }
     }
 
-    /// Nobody waits for a time that has passed.
+    /// Warns if `run_until` names a time in the past.
     pub(super) fn check_wait(&mut self, task: &Task, step: usize) {
         let Task::UntilTime(time) = task else { return };
         if *time < self.script.at {
             let (time, now) = (write_us(time.as_us()), write_us(self.script.at.as_us()));
-            self.warn(step, "run_until", format!("{time} had passed: it is {now} already"));
+            self.warn(step, "run_until", format!("{time} has already passed; the time is {now}"));
         }
     }
 }

@@ -1,4 +1,4 @@
-//! Steps that are only tried: in a copy of the run, which itself stays as it is.
+//! Runs trials in a copy of the run.
 
 use super::limit::ended_by;
 use super::performer::Goal;
@@ -7,12 +7,12 @@ use crate::limits::TRIAL_STEPS_MAX;
 use crate::scenario::compiled::Task;
 use crate::scenario::expect::{Finding, Observed, Trial};
 
-/// Events of a run that are copied in the time of one step.
+/// Copying this many events costs about as much as one simulation step.
 const EVENTS_COPIED_IN_A_STEP: u64 = 32;
 
-/// Takes the steps in a copy of the run, and holds against that what is expected then.
+/// Runs the trial's steps in a copy of the run and checks its expectations there.
 pub(in crate::scenario) fn trial(run: Observed<'_>, trial: &Trial) -> Finding {
-    // A copy of a long run takes time even where nothing happens in it.
+    // Charge for the copy too, since copying a long run is slow.
     let copied = run.history.trace().len() as u64 / EVENTS_COPIED_IN_A_STEP;
     let left = run.work.map_or(TRIAL_STEPS_MAX, |work| work.steps.get());
     let Some(mut steps) = left.checked_sub(1 + copied) else {
@@ -45,11 +45,11 @@ pub(in crate::scenario) fn trial(run: Observed<'_>, trial: &Trial) -> Finding {
 }
 
 fn too_long() -> String {
-    format!("all that an expectation tries ends after {TRIAL_STEPS_MAX} steps of the run")
+    format!("this expectation's trials hit the limit of {TRIAL_STEPS_MAX} simulation steps")
 }
 
 impl Runner<'_> {
-    /// Takes a step to its end, for no more than so many steps of the run; what keeps it from that.
+    /// Runs one script step within the `steps` budget, or returns why it failed.
     fn take(
         &mut self,
         when: When,
@@ -58,9 +58,9 @@ impl Runner<'_> {
         steps: &mut u64,
     ) -> Result<(), String> {
         let time = self.time_of(when, step);
-        self.pursue(&Goal::Time(time), steps).ok_or_else(too_long)?;
+        self.advance_to(&Goal::Time(time), steps).ok_or_else(too_long)?;
         let finding = match self.goal_of(task) {
-            Some(goal) => self.pursue(&goal, steps).ok_or_else(too_long)?,
+            Some(goal) => self.advance_to(&goal, steps).ok_or_else(too_long)?,
             None => self.perform(task, step),
         };
         let failed = finding.filter(|finding| !finding.held).map(|finding| finding.found);

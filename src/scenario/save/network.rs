@@ -1,10 +1,10 @@
-//! How messages travel, as a step of a file.
+//! Converts network settings to their file form.
 
 use crate::scenario::format::{self, Conditions, Exponential};
 use crate::sim::latency::Latency;
 use crate::sim::setup::Network;
 
-/// All of it: a step then says the same whatever was in force before.
+/// Writes every field, so that the step doesn't depend on earlier settings.
 pub(super) fn network(network: &Network) -> Conditions {
     Conditions {
         latency: Some(latency(&network.latency)),
@@ -14,8 +14,8 @@ pub(super) fn network(network: &Network) -> Conditions {
     }
 }
 
-pub(super) fn latency(law: &Latency) -> format::Latency {
-    match law {
+pub(super) fn latency(distribution: &Latency) -> format::Latency {
+    match distribution {
         Latency::Fixed(delay) => format::Latency::Fixed(*delay),
         Latency::Uniform(low, high) => format::Latency::Uniform(*low, *high),
         Latency::Exponential { min, mean } => {

@@ -1,4 +1,4 @@
-//! Names of operations: a saved run names those that a later step is about.
+//! Gives ids to the saved operations that later steps refer to.
 
 use crate::dynamo::ids::OpId;
 use crate::scenario::format::Action;
@@ -6,7 +6,7 @@ use crate::sim::command::Command;
 use crate::sim::history::Logged;
 use std::collections::BTreeSet;
 
-/// The operations that some command is about, while the commands are walked.
+/// The referenced operations and the number of the next operation.
 pub(super) struct Operations {
     meant: BTreeSet<OpId>,
     next: u32,
@@ -21,7 +21,7 @@ impl Operations {
         Self { meant: meant.collect(), next: 0 }
     }
 
-    /// Names what this command begins, where a later one is about it.
+    /// Sets the action's id if a later command refers to its operation.
     pub(super) fn name(&mut self, command: &Command, action: &mut Action) {
         if !matches!(command, Command::Invoke(_) | Command::Seed(_)) {
             return;
@@ -38,7 +38,7 @@ impl Operations {
     }
 }
 
-/// The name of an operation in a saved run.
+/// Returns an operation's id in a saved file.
 pub(super) fn name_of(op: OpId) -> String {
     format!("op{}", op.0)
 }

@@ -1,4 +1,4 @@
-//! The step that does what a command did.
+//! Converts commands to script steps.
 
 use super::operations::name_of;
 use crate::dynamo::clock::VectorClock;
@@ -101,7 +101,7 @@ fn handled(flight: FlightId, handling: Handling) -> Action {
     }
 }
 
-/// Writes numbers as the names that they have in this run.
+/// Converts ids back to names.
 #[derive(Clone, Copy)]
 struct Writer<'a>(&'a Names);
 

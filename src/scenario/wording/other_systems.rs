@@ -1,15 +1,15 @@
-//! Words that people bring from other systems, and what a file here has in their place.
+//! Maps terms from other databases to their equivalents in scenario files.
 
-/// Fields elsewhere, the field here, and a value for it.
+/// Other systems' field names, our field name, and an example value.
 type OtherFields = (&'static [&'static str], &'static str, &'static str);
 
-/// A row holds for objects alone that have the field here: the same word is another in another object.
+/// A row applies only to objects that accept our field, because a term's meaning depends on the object.
 const FIELDS: &[OtherFields] = &[
-    // At the top.
+    // Top level.
     (&["events", "steps", "actions"], "script", "[{\"crash\": [\"A\"]}]"),
     (&["name"], "title", "\"Two carts\""),
     (&["description"], "about", "\"What is shown, and its source\""),
-    // Of a cluster.
+    // Cluster.
     (&["vnodes", "num_tokens", "tokens"], "virtual_nodes", "8"),
     (
         &[
@@ -34,15 +34,15 @@ const FIELDS: &[OtherFields] = &[
     (&["ring_size", "ring_creation_size"], "partitions", "64"),
     (&["active_anti_entropy", "aae"], "anti_entropy", "{\"every\": \"1s\"}"),
     (&["timeout", "write_request_timeout", "read_request_timeout"], "request_timeout", "\"500ms\""),
-    // Of a request.
+    // Requests.
     (&["consistency", "consistency_level", "cl"], "w", "\"quorum\""),
     (&["consistency", "consistency_level", "cl"], "r", "\"quorum\""),
     (&["coordinator", "node"], "via", "\"A\""),
-    // Of the network.
+    // Network.
     (&["min", "max"], "uniform", "[\"5ms\", \"15ms\"]"),
     (&["mean"], "exponential", "{\"min\": \"1ms\", \"mean\": \"5ms\"}"),
     (&["between"], "from", "\"A\", \"to\": \"B\""),
-    // Of an expectation.
+    // Expectations.
     (&["siblings"], "live_versions", "{\"key\": \"cart\", \"is\": 2}"),
     (&["result", "status"], "outcome", "\"ok\""),
     // Steps.
@@ -67,7 +67,7 @@ const FIELDS: &[OtherFields] = &[
     (&["repair"], "anti_entropy", "{\"between\": [\"A\", \"B\"]}"),
 ];
 
-/// Values elsewhere, and the word here.
+/// Other systems' keywords and our equivalent.
 const WORDS: &[(&[&str], &str)] = &[
     (&["majority", "local_quorum", "each_quorum", "serial", "local_serial"], "quorum"),
     (&["local_one"], "one"),
@@ -82,18 +82,18 @@ const WORDS: &[(&[&str], &str)] = &[
     (&["read"], "get"),
 ];
 
-/// The field with its value that is meant by one of another system, in an object that has these.
-pub(super) fn meant_field(name: &str, known: &[&str]) -> Option<String> {
+/// Suggests one of the `known` fields, with an example value, for another system's field name.
+pub(super) fn suggest_field(name: &str, known: &[&str]) -> Option<String> {
     let name = plain(name);
     let row =
         FIELDS.iter().find(|(words, here, _)| words.contains(&&*name) && known.contains(here));
     row.map(|(_, here, value)| format!("\"{here}\": {value}"))
 }
 
-/// The word that is meant by one of another system, where it is one that may stand there.
-pub(super) fn meant_word(word: &str, may_stand: impl Fn(&str) -> bool) -> Option<&'static str> {
+/// Suggests an allowed keyword for another system's keyword.
+pub(super) fn suggest_word(word: &str, is_allowed: impl Fn(&str) -> bool) -> Option<&'static str> {
     let word = plain(word);
-    let row = WORDS.iter().find(|(words, here)| words.contains(&&*word) && may_stand(here));
+    let row = WORDS.iter().find(|(words, here)| words.contains(&&*word) && is_allowed(here));
     row.map(|(_, here)| *here)
 }
 

@@ -1,13 +1,13 @@
-//! Fields that are known, and stand in the wrong object.
+//! Detects valid fields that were put in the wrong object.
 
 use super::super::format::{Cluster, Conditions, File, Put, Quorum, Step};
 use super::super::place::Place;
-use super::super::written::{Misfit, Reason, WrittenValue};
+use super::super::written::{ReadError, Reason, WrittenValue};
 use serde::de::{DeserializeOwned, IgnoredAny};
 
-/// Where fields belong that stand in an object by mistake.
+/// The correct location for a group of misplaced fields.
 struct Home {
-    /// A field that this object alone has.
+    /// A field that identifies the object where they were found.
     stray_in: &'static str,
     /// The fields that belong elsewhere.
     fields: fn() -> Vec<&'static str>,
@@ -27,13 +27,17 @@ const HOMES: [Home; 10] = [
     Home { stray_in: "cluster", fields: fields_of::<Step>, place: "in a step of \"script\"" },
     Home { stray_in: "quorum_mode", fields: fields_of::<Quorum>, place: "in \"quorum\"" },
     Home { stray_in: "quorum_mode", fields: fields_of::<Top>, place: "at the top of the file" },
-    Home { stray_in: "id", fields: beside_an_action, place: "beside the action, in its step" },
-    Home { stray_in: "id", fields: fields_of::<Step>, place: "in a step of its own" },
+    Home {
+        stray_in: "id",
+        fields: beside_an_action,
+        place: "next to the action, in the same step",
+    },
+    Home { stray_in: "id", fields: fields_of::<Step>, place: "in a separate step" },
     Home { stray_in: "run_until", fields: fields_of::<Put>, place: "in an action such as \"put\"" },
     Home { stray_in: "say", fields: fields_of::<Step>, place: "in a step of \"do\"" },
 ];
 
-/// Where a field belongs that is none of the object which has these.
+/// Describes where `name` belongs, given the `known` fields of the object that rejected it.
 pub(super) fn place_of_field(name: &str, known: &[&str]) -> Option<&'static str> {
     let homes = HOMES.iter().filter(|home| known.contains(&home.stray_in));
     homes.into_iter().find(|home| (home.fields)().contains(&name)).map(|home| home.place)
@@ -43,10 +47,10 @@ fn beside_an_action() -> Vec<&'static str> {
     vec!["at", "after", "comment"]
 }
 
-/// The fields of a type: whoever refuses one that it does not have says which there are.
+/// Lists a type's fields by provoking serde's unknown-field error.
 fn fields_of<T: DeserializeOwned>() -> Vec<&'static str> {
     let stranger = WrittenValue { text: "{\"\": null}", place: Place::Root, is_strict: true };
-    match T::deserialize(stranger).map_err(Misfit::into_parts) {
+    match T::deserialize(stranger).map_err(ReadError::into_parts) {
         Err((Reason::UnknownField(_, known), _)) => known,
         _ => Vec::new(),
     }

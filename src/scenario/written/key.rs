@@ -2,7 +2,7 @@
 
 use super::super::place::Place;
 use super::super::words::field_name;
-use super::{Misfit, is_data};
+use super::{ReadError, is_data};
 use crate::sim::names::composed;
 use serde::de::{Deserializer, Visitor};
 use serde::forward_to_deserialize_any;
@@ -15,10 +15,10 @@ pub(super) struct WrittenKey<'k, 'p> {
 }
 
 impl<'de> Deserializer<'de> for WrittenKey<'_, '_> {
-    type Error = Misfit;
+    type Error = ReadError;
 
     /// Reads the key of a map, which the author of the file chose.
-    fn deserialize_any<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, Misfit> {
+    fn deserialize_any<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, ReadError> {
         match is_data(self.place) {
             true => visitor.visit_str(self.name),
             false => visitor.visit_str(&composed(self.name)),
@@ -26,7 +26,7 @@ impl<'de> Deserializer<'de> for WrittenKey<'_, '_> {
     }
 
     /// Reads the name of a field of a type.
-    fn deserialize_identifier<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, Misfit> {
+    fn deserialize_identifier<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, ReadError> {
         match self.is_strict {
             true => visitor.visit_str(self.name),
             false => visitor.visit_str(&field_name(self.name)),

@@ -1,4 +1,4 @@
-//! What a script expects of the cluster: its messages, its rules, and what its nodes believe.
+//! Compiles `messages`, `members`, `quorum` and `knows`.
 
 use super::amount;
 use crate::scenario::compile::fault::message_kind;
@@ -39,7 +39,7 @@ pub(super) fn quorum(
 ) -> Option<Expected> {
     let QuorumInForce { n, r, w, overlap } = *given;
     if overlap.is_none() && n.or(r).or(w).is_none() {
-        scope.error(place, "this always holds; say what of it: n, r, w, overlap");
+        scope.error(place, "this checks nothing; add at least one of n, r, w, overlap");
         return None;
     }
     for (name, count) in [("n", n), ("r", r), ("w", w)] {
@@ -52,7 +52,7 @@ pub(super) fn knows(scope: &mut Scope<'_>, given: &Knows, place: &Place<'_>) -> 
     let node = scope.node(&given.node, &place.field("node"));
     let peer = scope.node(&given.peer, &place.field("peer"));
     if given.node == given.peer {
-        scope.error(&place.field("peer"), "nobody suspects itself; name another node");
+        scope.error(&place.field("peer"), "a node can't suspect itself; name another node");
         return None;
     }
     Some(Expected::Knows { node, peer, is: given.is })

@@ -1,4 +1,4 @@
-//! What a script expects of what clients were told, as the checkers judge it.
+//! Compiles `session` and `resurrected`.
 
 use super::{amount, at_least_one};
 use crate::scenario::compile::scope::Scope;
@@ -21,8 +21,8 @@ pub(super) fn session(
         given.writes_follow_reads,
     ];
     if claims.iter().all(Option::is_none) {
-        let sentence = "this always holds; say what of it: read_your_writes, monotonic_reads, \
-                        monotonic_writes, writes_follow_reads";
+        let sentence = "this checks nothing; add at least one of read_your_writes, \
+            monotonic_reads, monotonic_writes, writes_follow_reads";
         scope.error(place, sentence);
         return None;
     }
@@ -32,9 +32,9 @@ pub(super) fn session(
             ("writes_follow_reads", given.writes_follow_reads),
         ] {
             if claim.is_some() {
-                let sentence = "where the last write wins this cannot be seen to break; expect \
-                                read_your_writes or monotonic_reads, or a verdict";
-                scope.misfit(&place.field(name), sentence);
+                let sentence = "this can't be checked under last-write-wins; use \
+                    read_your_writes, monotonic_reads or a verdict";
+                scope.cluster_error(&place.field(name), sentence);
             }
         }
     }
@@ -51,7 +51,7 @@ pub(super) fn resurrected(
     Some(Expected::Resurrected { key, count })
 }
 
-/// A key that is in use, where one is named.
+/// Resolves an optional key and checks that some step uses it.
 pub(super) fn any_key(
     scope: &mut Scope<'_>,
     given: Option<&str>,

@@ -1,27 +1,26 @@
-//! Forms of forms: all, any, not; and the names that an `as` gives to operations within them.
+//! Compiles `all`, `any` and `not`, and the `as` bindings inside them.
 
 use super::claim;
 use crate::scenario::compile::scope::Scope;
-use crate::scenario::expect::{AllOf, Expected, Meant, Subject};
+use crate::scenario::expect::{AllOf, Binding, Expected, Subject};
 use crate::scenario::format::Expect;
 use crate::scenario::place::Place;
 use std::rc::Rc;
 
-/// Names that stand for operations, which are chosen when an expectation is held against a run.
+/// The `as` names in scope. They're bound to operations at run time.
 #[derive(Debug, Default)]
-pub(in crate::scenario::compile) struct MeantNames {
+pub(in crate::scenario::compile) struct BindingScope {
     names: Vec<Rc<str>>,
-    /// Those that are chosen where this form cannot know of it: the field that keeps it from that,
-    /// and the names.
+    /// The enclosing field that hides outer names, and the names that it hides.
     outer: Option<(&'static str, Vec<Rc<str>>)>,
-    /// Whether the forms here are about a moment of the run, which is perhaps past.
+    /// True inside `once` and `always`.
     is_momentary: bool,
-    /// Those that forms are about, as they are met.
+    /// Indexes of the names referenced so far.
     met: Vec<usize>,
 }
 
 impl Scope<'_> {
-    /// An operation by a name of the script, or by one that an `as` gives around.
+    /// Resolves an `as` name or an operation id.
     pub(super) fn subject(&mut self, name: &str, place: &Place<'_>) -> Subject {
         match self.meant.names.iter().position(|meant| meant.as_ref() == name) {
             Some(at) => {
@@ -31,7 +30,8 @@ impl Scope<'_> {
             None => match &self.meant.outer {
                 Some((head, names)) if names.iter().any(|meant| meant.as_ref() == name) => {
                     let sentence = format!(
-                        "\"{name}\" is chosen outside of {head}; write what gives the name into it"
+                        "\"{name}\" is defined outside {head}; move the \"some\" that defines it \
+                         inside"
                     );
                     self.error(place, sentence);
                     Subject::Chosen(usize::MAX)
@@ -41,23 +41,22 @@ impl Scope<'_> {
         }
     }
 
-    /// Whether a form around this one gives this name.
-    pub(super) fn is_meant(&self, name: &str) -> bool {
+    /// Returns true if an enclosing expectation defines this `as` name.
+    pub(super) fn is_bound(&self, name: &str) -> bool {
         self.meant.names.iter().any(|meant| meant.as_ref() == name)
     }
 
-    /// The field that this form stands in, if it is held against other moments than this one.
+    /// Returns the enclosing `once` or `always`, if any.
     pub(super) fn moment(&self) -> Option<&'static str> {
         self.meant.outer.as_ref().filter(|_| self.meant.is_momentary).map(|(head, _)| *head)
     }
 
-    /// Whether the forms here are held against the copy of a run in which something is tried.
+    /// Returns true directly inside a trial.
     pub(super) fn is_tried(&self) -> bool {
         self.meant.outer.as_ref().is_some_and(|(head, _)| *head == "trial")
     }
 
-    /// Does something for the forms within this field, which are held against another state of the
-    /// run: what is chosen around them is not known there.
+    /// Calls `within` with the outer `as` names hidden, for expectations that check another state of the run.
     pub(in crate::scenario::compile) fn elsewhere<T>(
         &mut self,
         (head, is_momentary): (&'static str, bool),
@@ -73,9 +72,15 @@ impl Scope<'_> {
 
     fn mean(&mut self, name: &str, place: &Place<'_>) {
         if self.ops.contains_key(name) {
-            self.error(place, format!("\"{name}\" is the id of an operation; write another"));
-        } else if self.is_meant(name) {
-            self.error(place, format!("\"{name}\" is another operation's already; write another"));
+            self.error(
+                place,
+                format!("\"{name}\" is already an operation's id; choose another name"),
+            );
+        } else if self.is_bound(name) {
+            self.error(
+                place,
+                format!("\"{name}\" already names another operation; choose another name"),
+            );
         }
         let name = self.name(name, place);
         self.meant.names.push(name);
@@ -93,21 +98,20 @@ pub(super) fn claim_of_forms(
     if let Some(given) = &given.any {
         let forms = given.iter().enumerate();
         let forms: Vec<_> = forms.map(|(at, form)| claim(scope, form, &place.item(at))).collect();
-        are_some(scope, given, place)?;
+        require_non_empty(scope, given, place)?;
         return forms.into_iter().collect::<Option<_>>().map(Expected::Any);
     }
     let form = claim(scope, given.not.as_ref()?, place)?;
     Some(Expected::Not(Box::new(form)))
 }
 
-/// Forms of which all hold, in the list of this name. `None` where one of them is at fault, or there
-/// is none.
+/// Compiles expectations that must all hold. Returns `None` if the list is empty or one fails to compile.
 pub(in crate::scenario::compile) fn all(
     scope: &mut Scope<'_>,
     (list, given): (&'static str, &[Expect]),
     place: &Place<'_>,
 ) -> Option<AllOf> {
-    are_some(scope, given, place)?;
+    require_non_empty(scope, given, place)?;
     let before = scope.meant.names.len();
     let names = given.iter().enumerate();
     let names: Vec<(usize, &str)> =
@@ -132,20 +136,22 @@ pub(in crate::scenario::compile) fn all(
     scope.meant.names.truncate(before);
     for ((at, name), _) in names.iter().zip(is_used).filter(|(_, is_used)| !is_used) {
         let place = place.item(*at);
-        let sentence = format!("no form beside it is about \"{name}\"");
+        let sentence = format!("no other expectation in this list uses \"{name}\"");
         scope.problems.warn(&place.field("some").field("as"), sentence);
     }
     let forms: Vec<Expected> = forms.into_iter().collect::<Option<_>>()?;
     let meant = names.into_iter().filter_map(|(at, name)| match &forms[at] {
-        Expected::Some { such, .. } => Some(Meant { name: Rc::from(name), such: such.clone() }),
+        Expected::Some { filter, .. } => {
+            Some(Binding { name: Rc::from(name), filter: filter.clone() })
+        }
         _ => None,
     });
     Some(AllOf { list, meant: meant.collect(), forms, due })
 }
 
-fn are_some(scope: &mut Scope<'_>, given: &[Expect], place: &Place<'_>) -> Option<()> {
+fn require_non_empty(scope: &mut Scope<'_>, given: &[Expect], place: &Place<'_>) -> Option<()> {
     if given.is_empty() {
-        scope.error(place, "an empty list says nothing; write forms of expectations into it");
+        scope.error(place, "the list is empty; add at least one expectation");
         return None;
     }
     Some(())

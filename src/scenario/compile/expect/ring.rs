@@ -1,4 +1,4 @@
-//! What a script expects of the ring.
+//! Compiles `ring` and `moved`.
 
 use crate::limits::NODES_MAX;
 use crate::scenario::compile::scope::Scope;
@@ -22,8 +22,7 @@ pub(super) fn load(scope: &mut Scope<'_>, given: &RingLoad, place: &Place<'_>) -
             Some(Expected::Ring { claim: RingClaim::GreatestOverMean, copies, is })
         }
         _ => {
-            let sentence =
-                "either the share of a node, by node and share, or greatest_over_mean of all";
+            let sentence = "use either \"node\" with \"share\", or \"greatest_over_mean\"";
             scope.error(place, sentence);
             None
         }
@@ -37,7 +36,7 @@ pub(super) fn moved(scope: &mut Scope<'_>, given: &Moved, place: &Place<'_>) -> 
     Some(Expected::Ring { claim, copies: given.copies.unwrap_or(false), is })
 }
 
-/// A measure that can be met and missed: all that there may be lies from `least` to `most`.
+/// Checks that the measure can both pass and fail for values from `least` to `most`.
 fn measure(
     scope: &mut Scope<'_>,
     given: Measure,
@@ -49,12 +48,12 @@ fn measure(
     let fault = match given {
         Measure::About(number) if is_possible(number) => return Some(given),
         Measure::Within(MeasureBounds { at_least: None, at_most: None }) => {
-            "say at_least, at_most or both"
+            "add at_least, at_most or both"
         }
         Measure::Within(MeasureBounds { at_least, at_most }) => {
             let (lower, upper) = (at_least.unwrap_or(least), at_most.unwrap_or(most));
             if lower > upper {
-                "nothing is at least the one and at most the other"
+                "no possible value is within these bounds; check at_least and at_most"
             } else if !is_possible(lower) || (at_most.is_some() && !is_possible(upper)) {
                 out_of_range(least)
             } else if lower == least && upper == most {
@@ -71,8 +70,8 @@ fn measure(
 
 const fn out_of_range(least: Millionths) -> &'static str {
     if least.0 == 0 {
-        "a share is from 0 to 1"
+        "a share must be between 0 and 1"
     } else {
-        "the greatest share is at least the mean, and at most that of all: from 1 to 1024"
+        "greatest_over_mean must be between 1 and 1024"
     }
 }

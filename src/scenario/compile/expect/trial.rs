@@ -1,4 +1,4 @@
-//! What a script expects of a copy of the run, in which it takes some steps first.
+//! Compiles trials.
 
 use super::nested::all;
 use crate::scenario::compile::scope::Scope;
@@ -12,14 +12,14 @@ pub(super) fn trial(scope: &mut Scope<'_>, given: &Trial, place: &Place<'_>) -> 
     trial_of(scope, (&given.steps, &steps), (&given.expect, &expect))
 }
 
-/// What is expected once these steps were tried, each list with its place.
+/// Compiles a trial from its steps and expectations, each paired with its location.
 pub(in crate::scenario::compile) fn trial_of(
     scope: &mut Scope<'_>,
     (given, steps): (&[Step], &Place<'_>),
     (expect, place): (&[Expect], &Place<'_>),
 ) -> Option<Expected> {
     if given.is_empty() {
-        scope.error(steps, "nothing is tried; write steps into it");
+        scope.error(steps, "the trial is empty; add at least one step");
         return None;
     }
     scope.apart("trial", |scope| {
@@ -40,14 +40,15 @@ fn tried(
     place: &Place<'_>,
 ) -> Option<crate::scenario::compiled::PlannedStep> {
     if matches!(given.action, Action::Expect(_)) {
-        let sentence = "what is expected of a trial stands in its own expect, beside do";
+        let sentence = "a trial's steps can't include expectations; move this to the \"expect\" \
+            next to \"do\"";
         scope.error(&place.field("expect"), sentence);
         return None;
     }
     step::step(scope, given, place)
 }
 
-/// The steps that the trials within an expectation take.
+/// Collects the steps of all trials in an expectation.
 pub(in crate::scenario::compile) fn steps_of(given: &Expect) -> Vec<&Step> {
     let lists = [&given.all, &given.any].into_iter().flatten().flatten();
     let forms = [&given.not, &given.once, &given.always].into_iter().flatten().map(AsRef::as_ref);

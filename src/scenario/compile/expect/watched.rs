@@ -1,4 +1,4 @@
-//! What a script expects of all moments of a run.
+//! Compiles `once`, `always` and `most_siblings`.
 
 use super::claim;
 use crate::scenario::compile::scope::Scope;
@@ -32,22 +32,22 @@ fn watch(scope: &mut Scope<'_>, watched: Watched) -> usize {
     scope.watched.len() - 1
 }
 
-/// Notes it where a form is about the whole run so far and stands where one about a moment has to.
-pub(super) fn is_of_a_moment(scope: &mut Scope<'_>, head: &str, place: &Place<'_>) -> Option<()> {
+/// Rejects nested trials, and whole-run expectations or trials inside `once` and `always`.
+pub(super) fn check_nesting(scope: &mut Scope<'_>, head: &str, place: &Place<'_>) -> Option<()> {
     if head == "trial" && scope.is_tried() {
-        let sentence = "a trial within a trial: write its steps behind those of the other";
+        let sentence = "trials can't be nested; append these steps to the outer trial";
         scope.error(&place.field(head), sentence);
         return None;
     }
     let Some(outer) = scope.moment() else { return Some(()) };
     if head == "trial" {
-        let sentence = format!("nothing is tried after every event; write it beside {outer}");
+        let sentence = format!("a trial can't run after every event; move it out of \"{outer}\"");
         scope.error(&place.field(head), sentence);
         return None;
     }
     if matches!(head, "messages" | "moved" | "most_siblings" | "once" | "always") {
         let sentence = format!(
-            "{head} is about the run so far, not about a moment of it; write it beside {outer}"
+            "\"{head}\" covers the whole run so far, not one moment; move it out of \"{outer}\""
         );
         scope.error(&place.field(head), sentence);
         return None;

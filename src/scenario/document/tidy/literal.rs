@@ -1,7 +1,7 @@
-//! Turns texts in other quotes, and words and numbers without quotes, into JSON.
+//! Converts nonstandard quotes, bare words and loose numbers to JSON.
 
 use super::super::super::duration::read_us;
-use super::super::super::words::{is_unseen, narrow, seen};
+use super::super::super::words::{is_invisible, narrow, seen};
 use crate::scenario::json;
 use serde::de::IgnoredAny;
 
@@ -16,8 +16,8 @@ const QUOTES: [(&str, &str); 4] = [
 /// Characters allowed in a word without quotes, besides letters and digits.
 const IN_WORDS: &str = "_-./%$@#*+~\u{b5}\u{2212}";
 
-/// Reads the quoted text at the start of `text`: its length and its JSON. Returns `Some(None)` where its end
-/// isn't clear. `is_end` tells whether a value can end before the rest.
+/// Reads the quoted string at the start of `text` and returns its length and JSON, or `Some(None)` if its end
+/// is ambiguous. `is_end` checks whether a value can end before the remaining text.
 pub(super) fn quoted(
     text: &str,
     first: char,
@@ -65,7 +65,7 @@ pub(super) fn word_length(text: &str) -> usize {
     let is_part = |letter: char| {
         let letter = narrow(letter);
         let is_accent = matches!(letter, '\u{300}'..='\u{36f}');
-        letter.is_alphanumeric() || is_accent || IN_WORDS.contains(letter) || is_unseen(letter)
+        letter.is_alphanumeric() || is_accent || IN_WORDS.contains(letter) || is_invisible(letter)
     };
     let length = text.find(|letter| !is_part(letter)).unwrap_or(text.len());
     let comment = ["//", "/*"].iter().filter_map(|comment| text[..length].find(comment)).min();

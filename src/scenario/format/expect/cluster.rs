@@ -1,62 +1,61 @@
-//! What is expected of the cluster: its messages, its rules, and what its nodes believe.
+//! Expectations about messages, quorum settings and failure detection.
 
 use super::{Amount, given};
 use crate::dynamo::message::MessageKind;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-/// How many messages were sent so far.
+/// The expected number of messages sent so far.
 #[serde_with::apply(Option => #[serde(default, deserialize_with = "given", skip_serializing_if = "Option::is_none")])]
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields, expecting = "an object such as {\"kind\": \"put\", \"count\": 2}")]
 pub struct Messages {
-    /// Only those of this kind.
+    /// Counts only messages of this kind. Default: all kinds.
     #[schemars(extend("enum" = MessageKind::ALL.map(MessageKind::name).as_slice()))]
     pub kind: Option<String>,
-    /// How many, lost ones included.
+    /// The number of messages sent, including lost ones.
     pub count: Amount,
 }
 
-/// N, R and W in force: as words mean them, in numbers.
+/// The current N, R and W, with levels such as `quorum` resolved to numbers.
 #[serde_with::apply(Option => #[serde(default, deserialize_with = "given", skip_serializing_if = "Option::is_none")])]
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields, expecting = "an object such as {\"n\": 3, \"overlap\": true}")]
 #[schemars(extend("minProperties" = 1))]
 pub struct QuorumInForce {
-    /// The replicas of a key.
+    /// The number of replicas per key.
     pub n: Option<Amount>,
-    /// The answers that a get waits for.
+    /// How many replies a get waits for.
     pub r: Option<Amount>,
-    /// The acknowledgements that a put waits for.
+    /// How many acknowledgments a put waits for.
     pub w: Option<Amount>,
-    /// Whether those who answer a get and those who acknowledged a put have a replica in common:
-    /// R + W > N. A stand-in that counts is none.
+    /// Whether R + W > N. This doesn't guarantee an overlap if stand-ins count toward the quorum.
     pub overlap: Option<bool>,
 }
 
-/// What a node believes of another.
+/// A node's expected view of a peer.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(
     deny_unknown_fields,
     expecting = "an object such as {\"node\": \"A\", \"peer\": \"B\", \"is\": \"down\"}"
 )]
 pub struct Knows {
-    /// Who believes it.
+    /// The node whose view is checked.
     pub node: String,
-    /// Of whom.
+    /// The peer to look up in that view.
     pub peer: String,
-    /// What.
+    /// The expected status: `up`, `down` or `no-member`.
     pub is: BeliefWord,
 }
 
-/// What a node believes of another.
+/// A peer's status as a node sees it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "kebab-case")]
 pub enum BeliefWord {
-    /// It is a member, and asked.
+    /// The peer is a member and isn't suspected.
     Up,
-    /// It is a member, suspected, and not asked now.
+    /// The peer is a member, but the node suspects it and skips it.
     Down,
-    /// It is no member: it has left, or its joining is not known here.
+    /// The peer has left, or the node doesn't know yet that it joined.
     NoMember,
 }

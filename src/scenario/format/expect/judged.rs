@@ -1,10 +1,10 @@
-//! What is expected of what clients were told, as the checkers judge it.
+//! Expectations about the consistency that clients observed.
 
 use super::{Amount, given};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-/// The guarantees that a session may rely on: whether each held.
+/// Whether each session guarantee should have held.
 #[serde_with::apply(Option => #[serde(default, deserialize_with = "given", skip_serializing_if = "Option::is_none")])]
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields, expecting = "an object such as {\"monotonic_reads\": false}")]
@@ -13,17 +13,19 @@ use serde::{Deserialize, Serialize};
     {"required": ["monotonic_writes"]}, {"required": ["writes_follow_reads"]},
 ]))]
 pub struct Session {
-    /// Whose session; left out, everybody's.
+    /// The client to check. Default: all clients.
     pub client: Option<String>,
-    /// Of which key; left out, of all.
+    /// The key to check. Default: all keys.
     pub key: Option<String>,
-    /// A client reads what it has written, or what replaced that.
+    /// Whether clients always read their own writes, or newer ones.
     pub read_your_writes: Option<bool>,
-    /// A client reads nothing older than what it has read.
+    /// Whether each read was at least as new as the client's earlier reads.
     pub monotonic_reads: Option<bool>,
-    /// What shows a write of a client shows what that had written before.
+    /// Whether seeing a client's write implied seeing its earlier writes. Not available under
+    /// last-write-wins.
     pub monotonic_writes: Option<bool>,
-    /// What shows a write of a client shows what that had read before.
+    /// Whether seeing a client's write implied seeing what it had read before. Not available under
+    /// last-write-wins.
     pub writes_follow_reads: Option<bool>,
 }
 
@@ -32,8 +34,8 @@ pub struct Session {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields, expecting = "an object such as {\"count\": 0}")]
 pub struct Resurrected {
-    /// Of which key; left out, of all.
+    /// The key to check. Default: all keys.
     pub key: Option<String>,
-    /// How many; left out, at least one.
+    /// The expected number of resurrected deletes. Default: at least one.
     pub count: Option<Amount>,
 }

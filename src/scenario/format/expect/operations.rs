@@ -1,19 +1,19 @@
-//! What is expected of operations that nobody has named, and of what writes came to.
+//! Expectations that filter operations or check the results of writes.
 
 use super::{Amount, Clock, OutcomeWord, Value, given};
 use crate::sim::client::OpKind;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-/// What an operation does.
+/// The kind of an operation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "kebab-case")]
 pub enum KindWord {
-    /// It reads.
+    /// A read.
     Get,
-    /// It writes; a merge does too.
+    /// A write or a merge.
     Put,
-    /// It writes a tombstone.
+    /// A delete, which writes a tombstone.
     Delete,
 }
 
@@ -27,64 +27,63 @@ impl From<OpKind> for KindWord {
     }
 }
 
-/// Operations that there are, whatever they are called.
+/// A filter that matches operations without using their ids.
 #[serde_with::apply(Option => #[serde(default, deserialize_with = "given", skip_serializing_if = "Option::is_none")])]
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields, expecting = "an object such as {\"kind\": \"put\"}")]
 #[schemars(extend("not" = {"required": ["as", "count"]}))]
 pub struct SomeOperations {
-    /// What they do.
+    /// The kind of operation to match.
     pub kind: KindWord,
-    /// Whose they are; left out, anybody's.
+    /// Matches only this client's operations. Default: any client.
     pub client: Option<String>,
-    /// Of which key; left out, of any.
+    /// Matches only operations on this key. Default: any key.
     pub key: Option<String>,
-    /// How they ended.
+    /// Matches only operations with this outcome.
     pub outcome: Option<OutcomeWord>,
-    /// The values, as a set, as in an expectation about `op`.
+    /// Matches only operations with exactly these values, in any order.
     pub values: Option<Vec<Value>>,
-    /// A name for one of them, by which the forms beside it in `all` are about it: there is one of
-    /// which they all hold. Two names are two operations.
+    /// Names one match, so that other expectations in the same `all` can use the name as an id. A single
+    /// match must satisfy them all. Different names refer to different operations.
     #[serde(rename = "as")]
     pub name: Option<String>,
-    /// How many there are; left out, at least one.
+    /// The expected number of matches. Default: at least one. Can't be combined with `as`.
     pub count: Option<Amount>,
 }
 
-/// Who holds what a write wrote.
+/// The nodes that should store a write.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields, expecting = "an object such as {\"op\": \"w1\", \"nodes\": [\"A\"]}")]
 pub struct Stored {
-    /// The write.
+    /// The id of the write.
     pub op: String,
-    /// These hold its version, as their own or in another's stead, up or down; others may too.
+    /// Nodes that must store the version, as replicas or stand-ins, up or down. Other nodes may store it too.
     #[schemars(length(min = 1))]
     pub nodes: Vec<String>,
 }
 
-/// What a write wrote.
+/// The expected version of a write.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(
     deny_unknown_fields,
     expecting = "an object such as {\"op\": \"w1\", \"clock\": {\"A\": 1}}"
 )]
 pub struct Written {
-    /// The write.
+    /// The id of the write.
     pub op: String,
-    /// The clock of its version alone; that of the whole copy, siblings included, is the `clock` of
-    /// an expectation about `op`.
+    /// The vector clock of this version only. To include siblings, use an `op` expectation with `clock`.
     pub clock: Clock,
 }
 
-/// Two operations in real time.
+/// The expected real-time order of two operations.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(
     deny_unknown_fields,
     expecting = "an object such as {\"first\": \"w1\", \"second\": \"w2\"}"
 )]
 pub struct Order {
-    /// Its answer was there, and was not that the outcome is unknown,
+    /// The operation that must return first. An `unknown` outcome doesn't count as returning.
     pub first: String,
-    /// before this one was asked.
+    /// The operation that must start after `first` returned.
     pub second: String,
 }

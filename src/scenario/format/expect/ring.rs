@@ -1,7 +1,7 @@
-//! What is expected of the ring: who has how much of it, and how much has changed hands.
+//! Expectations about ring ownership.
 
 use super::given;
-use crate::scenario::kinds::{self, OfKinds};
+use crate::scenario::kinds::{self, FromJson};
 use crate::time::SimDuration;
 use schemars::{JsonSchema, Schema, SchemaGenerator, json_schema};
 use serde::de::MapAccess;
@@ -9,18 +9,16 @@ use serde::de::value::MapAccessDeserializer;
 use serde::{Deserialize, Serialize, Serializer};
 use std::borrow::Cow;
 
-/// Digits behind the point, at most.
 const PLACES_MAX: usize = 6;
 
-/// A number with at most six digits behind the point, in millionths.
+/// A number with up to six decimal places, stored in millionths.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Millionths(pub u64);
 
 impl Millionths {
-    /// One.
     pub const ONE: u64 = 1_000_000;
 
-    /// How many digits behind the point it needs.
+    /// Returns the number of decimal places, without trailing zeros.
     #[must_use]
     pub const fn places(self) -> u32 {
         let (mut rest, mut places) = (self.0 % Self::ONE, 6);
@@ -31,16 +29,15 @@ impl Millionths {
     }
 }
 
-impl<'de> OfKinds<'de> for Millionths {
-    const EXPECTED: &'static str =
-        "a number such as 0.25, with at most six digits behind the point";
+impl<'de> FromJson<'de> for Millionths {
+    const EXPECTED: &'static str = "a number such as 0.25, with at most six decimal places";
 
     fn from_number(number: u64) -> Option<Self> {
         number.checked_mul(Self::ONE).map(Self)
     }
 
     fn from_fraction(number: f64) -> Option<Self> {
-        // Written out, it has the digits that were read.
+        // Formatting the float recovers the digits that were typed.
         let text = number.to_string();
         let (whole, fraction) = text.split_once('.').unwrap_or((&text, ""));
         if fraction.len() > PLACES_MAX {
@@ -73,32 +70,31 @@ impl JsonSchema for Millionths {
     }
 }
 
-/// How much: a number, which is meant as exactly as it is written and to hundredths at least, or
-/// bounds.
+/// A number or a range. A number is compared at its own precision, with at least two decimal places.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, JsonSchema)]
 #[serde(untagged)]
 pub enum Measure {
-    /// So much.
+    /// A number to match after rounding.
     About(Millionths),
-    /// Not less, or not more, than so much.
+    /// A range to match without rounding.
     Within(MeasureBounds),
 }
 
-/// Bounds of a measure: one of them or both.
+/// A range with a lower bound, an upper bound or both.
 #[serde_with::apply(Option => #[serde(default, deserialize_with = "given", skip_serializing_if = "Option::is_none")])]
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields, expecting = "an object such as {\"at_most\": 0.25}")]
 #[schemars(extend("anyOf" = [{"required": ["at_least"]}, {"required": ["at_most"]}]))]
 pub struct MeasureBounds {
-    /// Not less.
+    /// The inclusive lower bound.
     pub at_least: Option<Millionths>,
-    /// Not more.
+    /// The inclusive upper bound.
     pub at_most: Option<Millionths>,
 }
 
-impl<'de> OfKinds<'de> for Measure {
-    const EXPECTED: &'static str = "a number such as 0.25, with at most six digits behind the point, or an object such as \
-         {\"at_most\": 0.25}";
+impl<'de> FromJson<'de> for Measure {
+    const EXPECTED: &'static str = "a number such as 0.25, with at most six decimal places, or an \
+        object such as {\"at_most\": 0.25}";
 
     fn from_number(number: u64) -> Option<Self> {
         Millionths::from_number(number).map(Self::About)
@@ -116,7 +112,7 @@ impl<'de> OfKinds<'de> for Measure {
 
 kinds::deserialize!(Measure);
 
-/// Who has how much of the ring.
+/// The expected ring balance: either `node` with `share`, or `greatest_over_mean`.
 #[serde_with::apply(Option => #[serde(default, deserialize_with = "given", skip_serializing_if = "Option::is_none")])]
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(
@@ -128,17 +124,17 @@ kinds::deserialize!(Measure);
     {"required": ["greatest_over_mean"], "not": {"anyOf": [{"required": ["node"]}, {"required": ["share"]}]}},
 ]))]
 pub struct RingLoad {
-    /// Whose share.
+    /// The node whose `share` is checked.
     pub node: Option<String>,
-    /// The part of all keys of which it is the first replica, from 0 to 1.
+    /// The fraction of keys that have this node as their first replica, from 0 to 1.
     pub share: Option<Measure>,
-    /// How many times the mean share the greatest one is; 1 where all are alike.
+    /// The largest share divided by the mean share. A perfectly balanced ring has 1.
     pub greatest_over_mean: Option<Measure>,
-    /// Whether all copies count, N of each key, and not only the first.
+    /// Counts all N replicas of each key instead of only the first. Default: false.
     pub copies: Option<bool>,
 }
 
-/// How much of the ring has changed hands.
+/// The expected change in ring ownership.
 #[serde_with::apply(Option => #[serde(default, deserialize_with = "given", skip_serializing_if = "Option::is_none")])]
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(
@@ -146,10 +142,10 @@ pub struct RingLoad {
     expecting = "an object such as {\"since\": \"1s\", \"share\": {\"at_most\": 0.25}}"
 )]
 pub struct Moved {
-    /// Beside the ring at this time of the run.
+    /// The time to compare against, measured from the start of the run.
     pub since: SimDuration,
-    /// The part of all keys whose first replica is another now, from 0 to 1.
+    /// The fraction of keys whose first replica has changed, from 0 to 1.
     pub share: Measure,
-    /// Whether all copies count, N of each key, and not only the first.
+    /// Counts all N replicas of each key instead of only the first. Default: false.
     pub copies: Option<bool>,
 }

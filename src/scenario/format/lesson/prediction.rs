@@ -1,4 +1,4 @@
-//! What is predicted of a run, and the answers that are wrong.
+//! The file format of predictions and wrong answers.
 
 use super::super::expect::{Expect, form, steps};
 use super::super::given::given;
@@ -7,54 +7,51 @@ use schemars::{JsonSchema, Schema};
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 
-/// What is predicted: exactly one form. All forms are fields of one object, so that a fault keeps its
-/// place; [`Prediction::FORMS`] says which fields belong together.
+/// What the learner predicts. It has one subject, such as `op`, `node` or `count`.
 #[serde_with::apply(Option => #[serde(default, deserialize_with = "given", skip_serializing_if = "Option::is_none")])]
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields, expecting = "an object such as {\"op\": \"g1\", \"of\": \"values\"}")]
 #[schemars(transform = one_form)]
 pub struct Prediction {
-    /// Something of an operation.
+    /// The id of the operation to ask about. Use with `of` or `count`.
     pub op: Option<String>,
-    /// Something that a node holds.
+    /// The node whose copy to ask about. Use with `of`.
     pub node: Option<String>,
-    /// Of which key, where the script uses several.
+    /// The key, for `node` or a count of siblings. Optional if the script uses only one key.
     pub key: Option<String>,
-    /// What of it.
+    /// The property of `op`, `node` or `verdict` to predict.
     pub of: Option<FactWord>,
-    /// The nodes that are to keep a key.
+    /// Asks which nodes are this key's replicas.
     pub preference_list: Option<String>,
-    /// How two written versions stand to each other.
+    /// The causal order of the versions that two writes created.
     pub relation: Option<OfTwo>,
-    /// How many of these there are.
+    /// Asks for the number of `messages`, `siblings` or `holders`.
     pub count: Option<CountedWord>,
-    /// Of messages, only this kind.
+    /// Limits a count of messages to this kind.
     pub kind: Option<String>,
-    /// What the checkers say of a key.
+    /// The key whose consistency to ask about. Use with `of`.
     pub verdict: Option<String>,
-    /// How much of the ring somebody has.
+    /// Asks how the ring is divided among the nodes.
     pub ring: Option<PartOfRing>,
-    /// How much of the ring changes hands.
+    /// Asks how much of the ring changes owner in this step.
     pub moved: Option<PartMoved>,
-    /// Whether this expectation holds.
+    /// Asks whether this expectation holds.
     #[schemars(schema_with = "form")]
     pub holds: Option<Box<Expect>>,
 }
 
-/// A form of prediction.
 pub struct PredictionForm {
-    /// The field that says what it is about.
+    /// The field that identifies this kind of prediction.
     pub head: &'static str,
-    /// What is counted, where something is.
+    /// The required value of `count`, if any.
     pub counts: Option<CountedWord>,
-    /// What else it needs.
+    /// Other required fields.
     pub needs: &'static [&'static str],
-    /// What else it may have.
+    /// Optional fields.
     pub may_have: &'static [&'static str],
 }
 
 impl Prediction {
-    /// The forms.
     pub const FORMS: &[PredictionForm] = &[
         form_of("op", &["of"], &[]),
         form_of("node", &["of"], &["key"]),
@@ -86,7 +83,7 @@ const fn count_of(
     PredictionForm { head: "count", counts: Some(what), needs, may_have }
 }
 
-/// Adds to the schema that an object has the fields of one form.
+/// Makes the schema require exactly one kind of prediction.
 fn one_form(schema: &mut Schema) {
     let forms = Prediction::FORMS.iter().map(|form| {
         let needed = [&[form.head], form.needs].concat();
@@ -100,79 +97,79 @@ fn one_form(schema: &mut Schema) {
     schema.insert("oneOf".to_owned(), forms.collect());
 }
 
-/// What is predicted of an operation, a node or a key.
+/// A property of an operation, a node or a key.
 #[derive(
     Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema, strum::IntoStaticStr,
 )]
 #[serde(rename_all = "snake_case")]
 #[strum(serialize_all = "snake_case")]
 pub enum FactWord {
-    /// What it returned, or what a node holds.
+    /// The values that the operation returned or the node stores.
     Values,
-    /// How it ended.
+    /// The operation's outcome.
     Outcome,
-    /// The nodes whose answers its coordinator has.
+    /// The nodes that answered the coordinator.
     Acks,
-    /// The clock: of the version that a write wrote, of what a read returned, or of a node's copy.
+    /// The vector clock of a write's version, a read's result or a node's copy.
     Clock,
-    /// The nodes that hold what it wrote.
+    /// The nodes that store the write.
     Holders,
-    /// Of a key: whether it was as if there were one copy.
+    /// Whether the key behaved like a single copy.
     Linearizable,
-    /// Of a key: whether each read returned the last write before it, or one beside it.
+    /// Whether every read returned the latest completed write or a concurrent one.
     Regular,
-    /// Of a key: how many reads missed an acknowledged write.
+    /// The number of reads that missed an acknowledged write.
     StaleReads,
-    /// Of a key: how many acknowledged writes are gone.
+    /// The number of acknowledged writes that were lost.
     LostAcknowledgedWrites,
 }
 
-/// What is counted.
+/// What to count.
 #[derive(
     Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema, strum::IntoStaticStr,
 )]
 #[serde(rename_all = "snake_case")]
 #[strum(serialize_all = "snake_case")]
 pub enum CountedWord {
-    /// The messages that are sent in this step; with `op`, those of the operation.
+    /// The messages sent in this step. With `op`, only that operation's.
     Messages,
-    /// The versions of a key that stand, over all nodes that are up.
+    /// The key's siblings across all nodes that are up.
     Siblings,
-    /// The nodes that hold what an operation wrote.
+    /// The nodes that store the write named in `op`.
     Holders,
 }
 
-/// Two operations that write.
+/// Two writes to compare.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields, expecting = "an object such as {\"a\": \"p1\", \"b\": \"p2\"}")]
 pub struct OfTwo {
-    /// The first.
+    /// The id of the first write.
     pub a: String,
-    /// The second.
+    /// The id of the second write.
     pub b: String,
 }
 
-/// How much of the ring.
+/// A share of the ring.
 #[serde_with::apply(Option => #[serde(default, deserialize_with = "given", skip_serializing_if = "Option::is_none")])]
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields, expecting = "an object such as {\"node\": \"A\"}")]
 pub struct PartOfRing {
-    /// Whose share; left out, how many times the mean share the greatest one is.
+    /// The node whose share to predict. If omitted, asks for the largest share divided by the mean.
     pub node: Option<String>,
-    /// Whether all copies count, N of each key, and not only the first.
+    /// Counts all N replicas of each key instead of only the first. Default: false.
     pub copies: Option<bool>,
 }
 
-/// How much of the ring changes hands in this step.
+/// The fraction of the ring that changes owner in this step.
 #[serde_with::apply(Option => #[serde(default, deserialize_with = "given", skip_serializing_if = "Option::is_none")])]
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields, expecting = "an object such as {\"copies\": false}")]
 pub struct PartMoved {
-    /// Whether all copies count, N of each key, and not only the first.
+    /// Counts all N replicas of each key instead of only the first. Default: false.
     pub copies: Option<bool>,
 }
 
-/// An answer that somebody may give who has another system in mind.
+/// A plausible wrong answer, given by either `if` or `answer`.
 #[serde_with::apply(Option => #[serde(default, deserialize_with = "given", skip_serializing_if = "Option::is_none")])]
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(
@@ -181,12 +178,12 @@ pub struct PartMoved {
 )]
 #[schemars(extend("oneOf" = [{"required": ["if"]}, {"required": ["answer"]}]))]
 pub struct OtherAnswer {
-    /// What comes out where these steps are taken first.
+    /// Computes the wrong answer by running these steps before `do`, in a copy of the run.
     #[serde(rename = "if")]
     #[schemars(schema_with = "steps")]
     pub changed: Option<Vec<Step>>,
-    /// The answer itself, written as an expectation would write what is measured.
+    /// The literal answer, in the same format as in an expectation.
     pub answer: Option<Value>,
-    /// What is told to whoever chose it.
+    /// The explanation shown to a learner who picks this answer.
     pub because: String,
 }

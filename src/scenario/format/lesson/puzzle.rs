@@ -6,8 +6,7 @@ use super::super::step::Step;
 use schemars::{JsonSchema, Schema, SchemaGenerator, json_schema};
 use serde::{Deserialize, Serialize};
 
-/// A goal, the moves that are allowed, and the run in which they are made: a fresh one of the file's
-/// cluster and script.
+/// A goal to reach with limited moves, in a fresh run of the file's cluster and script.
 #[serde_with::apply(Option => #[serde(default, deserialize_with = "given", skip_serializing_if = "Option::is_none")])]
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(
@@ -15,40 +14,40 @@ use serde::{Deserialize, Serialize};
     expecting = "a puzzle: an object such as {\"goal\": \"Make three siblings.\", \"expect\": [], \"moves\": 3, \"allow\": [\"put\"], \"solution\": []}"
 )]
 pub struct Puzzle {
-    /// What is to be brought about.
+    /// The goal, as shown to the learner.
     pub goal: String,
-    /// What holds once it is.
+    /// Expectations that must all hold to solve the puzzle.
     #[schemars(schema_with = "forms")]
     pub expect: Vec<Expect>,
-    /// What is tried, list by list, each in a copy of the run of its own: all that is expected holds
-    /// after each.
+    /// Lists of steps that test the learner's solution. Each runs in a separate copy of the run, and `expect`
+    /// must hold after each.
     #[schemars(schema_with = "lists")]
     pub against: Option<Vec<Vec<Step>>>,
-    /// What is told while an expectation, or what is tried, does not hold: a sentence for each, in
-    /// their order. Where it is left out the checkers say what they found.
+    /// Feedback for failed checks: one sentence per entry of `against`, or of `expect` if there is no
+    /// `against`. Default: the checker's own message.
     pub not_yet: Option<Vec<String>>,
-    /// What has happened before the first move, beside the script.
+    /// Setup steps that run after the script and before the first move.
     #[schemars(schema_with = "steps")]
     pub board: Option<Vec<Step>>,
-    /// How many moves there are at most.
+    /// The maximum number of moves.
     #[schemars(range(min = 1))]
     pub moves: u16,
-    /// What may be done.
+    /// The kinds of move that the learner may make.
     #[schemars(length(min = 1))]
     pub allow: Vec<MoveWord>,
-    /// What helps, one after the other.
+    /// Hints, revealed one at a time.
     pub hints: Option<Vec<String>>,
-    /// One way to do it.
+    /// Steps that solve the puzzle. `quorumscope check` verifies them.
     #[schemars(schema_with = "steps")]
     pub solution: Vec<Step>,
-    /// Ways that look like one and are none.
+    /// Plausible attempts that must not solve the puzzle. `quorumscope check` verifies that they fail.
     #[schemars(schema_with = "lists")]
     pub near_misses: Option<Vec<Vec<Step>>>,
-    /// Why this holds of the seed of the file alone, where it does.
+    /// Explains why this only works with the file's seed. If set, `check --seed` ignores its failures.
     pub fixed_seed: Option<String>,
 }
 
-/// A move, by the name of the step that makes it.
+/// A kind of move, named after its script action.
 #[derive(
     Clone,
     Copy,
@@ -99,7 +98,6 @@ pub enum MoveWord {
     Compact,
 }
 
-/// Lists of steps.
 fn lists(generator: &mut SchemaGenerator) -> Schema {
     json_schema!({"type": "array", "items": steps(generator), "minItems": 1})
 }

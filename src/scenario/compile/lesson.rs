@@ -1,5 +1,4 @@
-//! Steps and expectations that stand beside the script, in what is told: they are taken and held in a
-//! run that is a reader's own by then.
+//! Compiles a lesson's steps and expectations, which apply to a run that the learner may have changed.
 
 use super::expect::{all, claim, trial_of};
 use super::scope::Scope;
@@ -8,21 +7,22 @@ use crate::scenario::compiled::{Claims, PlannedStep, Script, Task, When};
 use crate::scenario::error::unknown;
 use crate::scenario::expect::Expected;
 use crate::scenario::format::{Expect, Landmark, PlayUntil, Step};
-use crate::scenario::kinds::OfKinds;
+use crate::scenario::kinds::FromJson;
 use crate::scenario::place::Place;
 use crate::sim::names::Names;
 use crate::time::SimDuration;
 use std::rc::Rc;
 
 impl Scope<'_> {
-    /// Steps that follow on all before them. What they name is known from there on.
+    /// Compiles steps that continue the script. Names that they define stay in scope.
     pub fn script(&mut self, given: &[Step], place: &Place<'_>) -> Script {
         let begun = self.op_names.len();
         let mut steps = Vec::with_capacity(given.len());
         for (at, given) in given.iter().enumerate() {
             let place = &place.item(at);
             if given.at.is_some() {
-                let sentence = "here time is the reader's, who may have waited; write after";
+                let sentence = "lesson steps can't use \"at\", because the learner controls the \
+                    clock; use \"after\"";
                 self.error(&place.field("at"), sentence);
             }
             steps.extend(step::step(self, given, place));
@@ -30,7 +30,7 @@ impl Scope<'_> {
         Script { steps: steps.into(), begun }
     }
 
-    /// The same steps, after which the run goes on until then.
+    /// Appends a step that waits for `until`.
     pub fn played_until(
         &mut self,
         script: Script,
@@ -50,7 +50,7 @@ impl Scope<'_> {
                 claim.map(|claim| Task::UntilHolds(Rc::new(claim)))
             }
             Some(PlayUntil::Landmark(_)) => {
-                self.error(place, format!("expected {}", <PlayUntil as OfKinds<'_>>::EXPECTED));
+                self.error(place, format!("expected {}", <PlayUntil as FromJson<'_>>::EXPECTED));
                 None
             }
         };
@@ -58,19 +58,18 @@ impl Scope<'_> {
         Script { steps: script.steps.iter().cloned().chain(last).collect(), ..script }
     }
 
-    /// Does something for steps that are taken in a run of their own, or perhaps not at all: nothing
-    /// that is named or changed there is so outside of it.
+    /// Calls `within` and then restores the scope, for steps that are optional or play in a separate run.
     pub fn aside<T>(&mut self, within: impl FnOnce(&mut Self) -> T) -> T {
         self.apart("this list", within)
     }
 
-    /// Expectations of which all are to hold.
+    /// Compiles expectations that must all hold.
     pub fn claims(&mut self, given: &[Expect], place: &Place<'_>) -> Option<Claims> {
         let all = all(self, ("expect", given), place)?;
         Some(Claims(if all.meant.is_empty() { all.forms } else { vec![Expected::All(all)] }))
     }
 
-    /// The same after each of these lists of steps, which are tried.
+    /// Compiles one trial per list of steps, each with the same expectations.
     pub fn claims_against(
         &mut self,
         (lists, against): (&[Vec<Step>], &Place<'_>),
@@ -83,7 +82,7 @@ impl Scope<'_> {
         forms.into_iter().collect::<Option<_>>().map(Claims)
     }
 
-    /// Notes it where nobody of this name can stand in a clock.
+    /// Reports an error if `name` isn't a known vector clock actor.
     pub fn check_actor(&mut self, name: &str, place: &Place<'_>) {
         let base = name.split('#').next().unwrap_or_default();
         let Names { nodes, clients, actors, .. } = &self.names;
@@ -97,17 +96,17 @@ impl Scope<'_> {
         }
     }
 
-    /// Whether some step makes use of a key of this name.
+    /// Returns true if any step uses the key.
     #[must_use]
     pub fn uses_key(&self, key: &str) -> bool {
         self.used_keys.contains(key)
     }
 
-    /// A step that could not be read: what it names may be named later.
+    /// Registers the ids in an unreadable lesson step, to avoid follow-on errors.
     pub fn pass_over_lesson_step(&mut self, step: &str) {
         let step: serde_json::Value = serde_json::from_str(step).unwrap_or_default();
         for step in step["do"].as_array().into_iter().flatten() {
-            self.pass_over(&step.to_string());
+            self.skip_unreadable(&step.to_string());
         }
     }
 }

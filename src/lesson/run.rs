@@ -1,4 +1,4 @@
-//! Where a lesson stands: a run, a time in it, and what the names of the file mean there.
+//! Starts and advances the run behind a lesson.
 
 use super::{Act, Lesson, Question, Task};
 use crate::dynamo::ids::OpId;
@@ -7,52 +7,51 @@ use crate::scenario::{self, Moment, Performance, Script};
 use crate::sim::history::History;
 use crate::time::SimTime;
 
-/// Where a lesson stands.
+/// A lesson's run, its current time and the operations that the file has started.
 #[derive(Debug)]
-pub struct Stand {
-    /// The run.
+pub struct LessonRun {
     pub history: History,
-    /// The time in it, perhaps after the last event.
+    /// The current time, which may be after the last event.
     pub at: SimTime,
-    /// The operations that the file has begun, in its order.
+    /// The operations started so far, in file order.
     pub operations: Vec<OpId>,
 }
 
 impl Lesson {
-    /// The run as it is when this step begins: all before it has been played as the file has it, and
-    /// what the learner was to do as it would be shown. The step's own setup is done.
+    /// Returns the run at the start of `step`, including its setup. Earlier tasks are completed with their
+    /// "show me" scripts.
     #[must_use]
-    pub fn begin(&self, step: usize) -> Stand {
-        let mut stand = self.beginning();
+    pub fn begin(&self, step: usize) -> LessonRun {
+        let mut run = self.beginning();
         for (at, one) in self.steps.iter().enumerate().take_while(|(at, _)| *at <= step) {
             if let Some(setup) = &one.setup {
-                stand.play(self, setup);
+                run.play(self, setup);
             }
             match &one.act {
                 _ if at == step => {}
                 Act::You(Task { show: script, .. })
                 | Act::Do(script)
-                | Act::Ask(Question { script, .. }) => drop(stand.play(self, script)),
+                | Act::Ask(Question { script, .. }) => drop(run.play(self, script)),
                 Act::Tell => {}
             }
         }
-        stand
+        run
     }
 
-    /// The run once the script of the file has been played.
-    pub(super) fn beginning(&self) -> Stand {
+    /// Returns the run after the file's script.
+    pub(super) fn beginning(&self) -> LessonRun {
         let played = scenario::play_at_most(&self.scenario, LESSON_STEPS_MAX);
         let operations = played.op_names.into_keys().collect();
-        Stand { history: played.history, at: played.ended_at, operations }
+        LessonRun { history: played.history, at: played.ended_at, operations }
     }
 
-    /// A time of a run, in which these are the operations that the file has begun.
+    /// Returns a view of the run at `at`, given the operations that the file has started.
     #[must_use]
     pub fn moment<'a>(&self, history: &'a History, at: SimTime, operations: &[OpId]) -> Moment<'a> {
         Moment::new(&self.scenario, history, at, operations)
     }
 
-    /// Begins with steps at this time of a run. What was done later in it is left to another branch.
+    /// Starts `script` at time `at`. Any later events stay on another branch.
     #[must_use]
     pub fn perform(
         &self,
@@ -64,15 +63,15 @@ impl Lesson {
         Performance::new(script, &self.scenario, history, at, operations)
     }
 
-    /// Whether the learner has done what a step asks for.
+    /// Returns true if the learner has completed the task.
     #[must_use]
     pub fn is_done(&self, task: &Task, moment: &Moment<'_>) -> bool {
         moment.findings(&task.until).iter().all(|finding| finding.held)
     }
 }
 
-impl Stand {
-    /// A copy of a run that goes its own way from a moment on.
+impl LessonRun {
+    /// Returns an independent copy of the run up to `moment`.
     pub(super) fn aside(moment: &Moment<'_>) -> Self {
         Self {
             history: moment.observed().history().aside(),
@@ -81,7 +80,7 @@ impl Stand {
         }
     }
 
-    /// Takes steps to their end, or as far as a trial may go.
+    /// Plays a script until it ends or hits the step limit for trials.
     pub fn play(&mut self, lesson: &Lesson, script: &Script) -> Performance {
         let Self { history, at, operations } = self;
         let mut performance = lesson.perform(script, history, *at, operations);
@@ -91,7 +90,6 @@ impl Stand {
         performance
     }
 
-    /// This moment.
     #[must_use]
     pub fn moment(&self, lesson: &Lesson) -> Moment<'_> {
         lesson.moment(&self.history, self.at, &self.operations)

@@ -1,5 +1,4 @@
-//! A universe in which nothing has happened yet, made from that of another scenario: its names, its
-//! network and its rules, but for what is changed.
+//! Creates a blank scenario from another scenario's settings.
 
 use super::compiled::Scenario;
 use super::error::Problem;
@@ -7,28 +6,25 @@ use super::format::{Cluster, File, Nodes, Quorum};
 use super::{json, parse};
 use crate::dynamo::policy::{PRESETS, Policy, Topology};
 
-/// What is otherwise than in the scenario from which it comes.
+/// Overrides for [`blank_from`]. `None` keeps the original setting.
 #[derive(Clone, Debug, Default)]
 pub struct Changes<'a> {
-    /// The rules of this preset, and no others.
+    /// Resets the policy to this preset.
     pub preset: Option<&'a str>,
-    /// These rules beside the preset.
+    /// The policy to use, stored as its differences from the preset.
     pub policy: Option<&'a Policy>,
-    /// These nodes.
     pub nodes: Option<Nodes>,
-    /// Clients of these names.
     pub clients: Option<Vec<String>>,
-    /// So many tokens a node.
+    /// Tokens per node.
     pub virtual_nodes: Option<u16>,
-    /// The seed of all chance.
     pub seed: Option<u64>,
 }
 
-/// The universe of a scenario with nothing done in it, changed so.
+/// Returns a copy of `scenario` with the changes applied and an empty script.
 ///
 /// # Errors
-/// The first problem, where the changes do not go together.
-pub fn anew(scenario: &Scenario, changes: Changes<'_>) -> Result<Scenario, Problem> {
+/// If the resulting settings are invalid.
+pub fn blank_from(scenario: &Scenario, changes: Changes<'_>) -> Result<Scenario, Problem> {
     let head = &scenario.head;
     let mut cluster = head.cluster.clone().unwrap_or_default();
     if let Some(preset) = changes.preset {
@@ -45,16 +41,16 @@ pub fn anew(scenario: &Scenario, changes: Changes<'_>) -> Result<Scenario, Probl
     }
     if let Some(nodes) = changes.nodes {
         let quorum = changes.policy.unwrap_or(&usual).quorum;
-        // So few keep fewer copies.
+        // N can't exceed the number of nodes.
         if let Some(count) = nodes.count().filter(|count| (1..quorum.n).contains(count)) {
             cluster.quorum = Some(Quorum::of(quorum.at_most(count)));
         }
         cluster.nodes = Some(nodes);
-        // A walk or a leader that was fixed is one of the nodes that were.
+        // Fixed preference lists and the leader refer to the old nodes.
         (cluster.preference, cluster.leader) = (None, None);
     }
     if changes.virtual_nodes.is_some() {
-        // A ring of partitions that were counted by hand is that of the tokens before.
+        // An explicit partition count would override the new token count.
         (cluster.virtual_nodes, cluster.partitions) = (changes.virtual_nodes, None);
     }
     let topology = changes.policy.map(|policy| policy.topology);
@@ -67,14 +63,14 @@ pub fn anew(scenario: &Scenario, changes: Changes<'_>) -> Result<Scenario, Probl
     let seed = changes.seed.or(head.seed);
     let mut file = File { cluster: Some(cluster), clients, seed, script: None, ..head.clone() };
     if !scenario.is_blank() {
-        // What it showed, it shows no more.
+        // The title and description were about the old script.
         (file.title, file.about) = (None, None);
     }
     parse(&json::compact(&file)?)
 }
 
 impl Scenario {
-    /// The preset of its cluster, as files call it.
+    /// Returns the name of the cluster's preset.
     #[must_use]
     pub fn preset(&self) -> &'static str {
         let given = self.head.cluster.as_ref().and_then(|cluster| cluster.preset.as_deref());
@@ -82,7 +78,7 @@ impl Scenario {
         PRESETS.iter().map(|preset| preset.name).find(is_given).unwrap_or(PRESETS[0].name)
     }
 
-    /// True where its script does nothing.
+    /// Returns true if the script is empty.
     #[must_use]
     pub fn is_blank(&self) -> bool {
         self.steps.is_empty()
