@@ -26,8 +26,8 @@ const PARTITIONS_MIN: u16 = 8;
 const NODES: u16 = 5;
 
 /// The error for anti-entropy in a single-leader cluster.
-pub(super) const COMPARES_NOTHING: &str = "a single-leader cluster has no anti-entropy, because followers copy the leader's log; remove \
-     this";
+pub(super) const COMPARES_NOTHING: &str = "a single-leader cluster has no anti-entropy, \
+    because followers copy the leader's log; remove this";
 
 pub(super) fn setup(file: &File, problems: &mut Problems) -> Setup {
     let default = Cluster::default();
