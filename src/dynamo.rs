@@ -1,9 +1,9 @@
-//! The protocol: ring, clocks, versions, quorum, coordinator, store, hints. It is pure: there is
-//! no network in it, no randomness of its own and no clock but the `now` it is handed. A node
-//! takes an input and says what it wants done; the simulator does it.
+//! The protocol: ring, clocks, versions, quorums, coordinator, store and hints. The code is pure: it has no
+//! network, no randomness and no clock except the `now` passed in. A node takes an input and returns effects,
+//! which the simulator performs.
 //!
-//! Sections in the modules are those of DeCandia et al., "Dynamo: Amazon's Highly Available
-//! Key-value Store", SOSP 2007.
+//! Section numbers in these modules refer to DeCandia et al., "Dynamo: Amazon's Highly Available Key-value
+//! Store", SOSP 2007.
 
 pub mod cell;
 pub mod clock;

@@ -1,17 +1,16 @@
-//! Last write wins, cell by cell, as Cassandra does it (`Cells.resolveRegular`, `Row.merge`).
+//! Last write wins, cell by cell, as in Cassandra (`Cells.resolveRegular`, `Row.merge`).
 //!
-//! Replicas that received writes in different orders must end with the same value, without asking
-//! each other and without a clock that all share. So every cell carries a timestamp given by the
-//! client or the coordinator, and the larger one wins wherever the two meet: in a replica's store,
-//! in a read, in a repair. The rule for ties must not depend on the order of arrival either, or
-//! replicas would disagree for ever.
+//! Replicas that receive writes in different orders must converge without coordination or a shared clock.
+//! Every cell carries a timestamp from the client or the coordinator, and the larger one wins in stores,
+//! reads and repairs. Tie-breaking must not depend on arrival order either, or replicas would disagree
+//! forever.
 //!
-//! Two things follow that surprise people. The *latest timestamp* wins, not the latest write: an
-//! acknowledged write of a node whose clock is slow can vanish. And the rule is applied to each
-//! cell alone: two writers with equal timestamps may leave a row that neither of them wrote.
+//! This has two surprising consequences. The *latest timestamp* wins, not the latest write, so an
+//! acknowledged write from a node with a slow clock can vanish. And each cell is resolved separately, so two
+//! writers with equal timestamps can leave a row that neither of them wrote.
 //!
-//! A plain text or a cart is a row of one unnamed cell, and a delete is a deletion of the row.
-//! Riak's rule for ties is the opposite in both respects.
+//! A text or a cart is a row with one unnamed cell, and a delete is a row deletion. Riak breaks ties the
+//! opposite way.
 
 use super::ids::OpId;
 use super::value::Value;
@@ -20,35 +19,29 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 use std::rc::Rc;
 
-/// What a cell holds. The derived order is the rule for equal timestamps: a tombstone beats an
-/// expiring value, which beats a plain one (CASSANDRA-14592); then the later expiry wins, then the
-/// larger value.
+/// The content of a cell. The derived order breaks timestamp ties: a tombstone beats an expiring value, which
+/// beats a plain one (CASSANDRA-14592). Then the later expiry wins, then the larger value.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Content {
-    /// A value that stays.
     Live(Value),
     /// A value with a time to live, which turns into a tombstone.
     Expiring {
-        /// When it expires (`localDeletionTime`).
+        /// Cassandra's `localDeletionTime`.
         expires_at: SimTime,
-        /// The value until then.
         value: Value,
     },
-    /// The mark of a deletion.
     Tombstone,
 }
 
-/// One cell of a row. The derived order is Cassandra's order of precedence: timestamp, then
-/// [`Content`], then the time of the write (which is the `localDeletionTime` of a tombstone). The
-/// larger cell wins. The write's number comes last: no store has it, but where all else is equal
-/// two replicas that meet must not remember different writers.
+/// One cell of a row. The larger cell wins, and the derived order matches Cassandra's: timestamp, then
+/// [`Content`], then write time (a tombstone's `localDeletionTime`). The operation id comes last. Real stores
+/// don't have it, but it makes replicas agree on the writer when everything else is equal.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Cell {
-    /// The writer's time in microseconds. The writer may have said anything.
+    /// The timestamp in microseconds. The writer can choose any value.
     pub timestamp_us: i64,
-    /// The value, or the mark that there is none.
     pub content: Content,
-    /// When it was written; the grace of a tombstone is counted from here.
+    /// The start of the grace period, if the cell is a tombstone.
     pub written_at: SimTime,
     /// The operation that wrote it.
     pub origin: OpId,
@@ -62,20 +55,18 @@ impl Cell {
         }
     }
 
-    /// True if no replica can tell the two apart, under one name.
+    /// Compares only what a real replica stores: timestamp and content.
     #[must_use]
     pub fn same_as(&self, other: &Self) -> bool {
         self.timestamp_us == other.timestamp_us && self.content == other.content
     }
 
-    /// The write that it comes from.
     #[must_use]
     pub fn stamp(&self) -> Stamp {
         let Self { timestamp_us, written_at, origin, .. } = *self;
         Stamp { timestamp_us, written_at, origin }
     }
 
-    /// When its value becomes a tombstone, if it does.
     #[must_use]
     pub fn expires_at(&self) -> Option<SimTime> {
         match &self.content {
@@ -84,9 +75,8 @@ impl Cell {
         }
     }
 
-    /// Whether the tombstone (or the expired value) may be forgotten at `now`: its deletion is
-    /// more than `grace` old. From then on a replica that missed the deletion can bring the old
-    /// value back.
+    /// Returns true if the cell was deleted or expired more than `grace` ago. Once it's purged, a replica
+    /// that missed the deletion can resurrect the old value.
     #[must_use]
     pub fn is_purgeable_at(&self, now: SimTime, grace: SimDuration) -> bool {
         match &self.content {
@@ -97,31 +87,29 @@ impl Cell {
     }
 }
 
-/// One write as a row remembers it. The derived order decides between two deletions of a row: the
-/// larger timestamp, then the later deletion.
+/// The metadata of one write. The derived order decides between two row deletions: the larger timestamp wins,
+/// then the later deletion.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Stamp {
     /// The writer's time in microseconds (`markedForDeleteAt` of a deletion).
     pub timestamp_us: i64,
-    /// When it was made (`localDeletionTime` of a deletion).
+    /// The time of the write (`localDeletionTime` of a deletion).
     pub written_at: SimTime,
-    /// The operation.
     pub origin: OpId,
 }
 
-/// A row: its cells by name, and perhaps a deletion of the whole, which covers every cell whose
-/// timestamp is not larger.
+/// Named cells and an optional row deletion, which shadows cells with equal or smaller timestamps.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Row {
     deletion: Option<Stamp>,
     cells: BTreeMap<Rc<str>, Cell>,
 }
 
-/// The name of the one cell of a plain value.
+/// The name of a plain value's only cell.
 const UNNAMED: &str = "";
 
 impl Row {
-    /// The row that one write leaves where nothing was.
+    /// Creates a row from a single write.
     #[must_use]
     pub fn written(value: &Value, stamp: Stamp) -> Self {
         let mut row = Self::default();
@@ -145,7 +133,7 @@ impl Row {
         row
     }
 
-    /// The row whose values become tombstones so long after their time-stamps.
+    /// Makes each value expire `ttl` after its timestamp.
     #[must_use]
     pub fn with_ttl(mut self, ttl: SimDuration) -> Self {
         for cell in self.cells.values_mut() {
@@ -158,16 +146,15 @@ impl Row {
         self
     }
 
-    /// When the first of its values expires that has not.
+    /// Returns the time when the next value expires.
     #[must_use]
     pub fn expires_at(&self) -> Option<SimTime> {
         self.cells.values().filter_map(Cell::expires_at).min()
     }
 
-    /// Values whose time is over by this wall clock are tombstones from now on. A tombstone has the
-    /// time-stamp of its value, and the grace of a delete counts from when that was written, so that
-    /// all replicas make the same one, whenever they do (`AbstractCell.purge` in Cassandra:
-    /// `localDeletionTime - ttl`). Returns the writes that these are of, each once.
+    /// Turns expired values into tombstones and returns the affected writes. A tombstone keeps its value's
+    /// timestamp and write time, so all replicas create the same one no matter when they do it
+    /// (`localDeletionTime - ttl` in Cassandra's `AbstractCell.purge`).
     pub fn expire(&mut self, wall_clock: SimTime) -> BTreeSet<OpId> {
         let is_over = |cell: &&mut Cell| cell.expires_at().is_some_and(|at| at <= wall_clock);
         let over = self.cells.values_mut().filter(is_over);
@@ -178,7 +165,7 @@ impl Row {
         .collect()
     }
 
-    /// Writes one cell, unless a cell or a deletion of the row that is already there wins.
+    /// Writes one cell, unless it loses to an existing cell or the row deletion.
     pub fn write(&mut self, name: &Rc<str>, cell: Cell) {
         if self.deletion.is_some_and(|deletion| cell.timestamp_us <= deletion.timestamp_us) {
             return;
@@ -191,14 +178,14 @@ impl Row {
         }
     }
 
-    /// Deletes the whole row as of a timestamp; cells with larger timestamps stay.
+    /// Deletes the row as of a timestamp. Cells with larger timestamps survive.
     pub fn delete(&mut self, deletion: Stamp) {
         let kept = self.deletion.map_or(deletion, |kept| kept.max(deletion));
         self.deletion = Some(kept);
         self.cells.retain(|_, cell| cell.timestamp_us > kept.timestamp_us);
     }
 
-    /// Takes over what wins in `other`. Commutative, associative and idempotent.
+    /// Merges `other` into this row. Commutative, associative and idempotent.
     pub fn merge(&mut self, other: &Self) {
         if let Some(deletion) = other.deletion {
             self.delete(deletion);
@@ -208,10 +195,9 @@ impl Row {
         }
     }
 
-    /// True if no replica can tell the two apart: cells are equal by name, value and time-stamp, and
-    /// deletions by time-stamp. So a retry that brings the time-stamp of the first try writes the
-    /// same cell, through whichever coordinator it goes (`AbstractCell.digest`,
-    /// `DeletionTime.digest`). Who wrote a cell and when no digest covers.
+    /// Compares what a digest covers: each cell's name, value and timestamp, and the deletion's timestamp
+    /// (`AbstractCell.digest`, `DeletionTime.digest`). Writer and write time are ignored, so a retry with the
+    /// original timestamp writes the same cell through any coordinator.
     #[must_use]
     pub fn same_as(&self, other: &Self) -> bool {
         let is_same = |((name, cell), (other_name, other)): ((_, &Cell), (_, &Cell))| {
@@ -222,7 +208,7 @@ impl Row {
             && self.cells.iter().zip(other.cells.iter()).all(is_same)
     }
 
-    /// True if a cell of another row, or its deletion, is here too, and in force.
+    /// Returns true if one of `other`'s cells, or its deletion, is still in effect in this row.
     #[must_use]
     pub fn holds_of(&self, other: &Self) -> bool {
         let is_here = |(name, cell): (&Rc<str>, &Cell)| {
@@ -234,8 +220,8 @@ impl Row {
         is_deleted || other.cells.iter().any(is_here)
     }
 
-    /// The deletion of the whole row, unless cells stand in spite of it: a row with values is one
-    /// that its delete has not deleted, though it would keep older cells out.
+    /// Returns the row deletion, unless the row has newer cells. Such a row doesn't count as deleted,
+    /// although the deletion still shadows older cells.
     fn deletion_in_force(&self) -> Option<Stamp> {
         self.deletion.filter(|_| self.cells.is_empty())
     }
@@ -244,37 +230,36 @@ impl Row {
         self.deletion.map(|deletion| deletion.timestamp_us)
     }
 
-    /// The deletion of the whole row, if there was one.
     #[must_use]
     pub fn deletion(&self) -> Option<Stamp> {
         self.deletion
     }
 
-    /// The cells by name, tombstones included, in the order of the names.
+    /// Returns all cells, including tombstones.
     #[must_use]
     pub fn cells(&self) -> &BTreeMap<Rc<str>, Cell> {
         &self.cells
     }
 
-    /// True if not even a tombstone is here.
+    /// Returns true if the row holds nothing, not even a tombstone.
     #[must_use]
     pub fn is_empty(&self) -> bool {
         self.deletion.is_none() && self.cells.is_empty()
     }
 
-    /// Keeps only these cells, and the deletion of the row, which covers them too.
+    /// Keeps only the named cells and the row deletion.
     pub fn keep_only(&mut self, names: &[Rc<str>]) {
         self.cells.retain(|name, _| names.contains(name));
     }
 
-    /// Forgets the tombstones whose grace is over.
+    /// Drops tombstones whose grace period has passed.
     pub fn purge(&mut self, now: SimTime, grace: SimDuration) {
         self.deletion = self.deletion.filter(|deletion| deletion.written_at + grace >= now);
         self.cells.retain(|_, cell| !cell.is_purgeable_at(now, grace));
     }
 
-    /// What a reader sees: the value of the unnamed cell where no other has one, and else the
-    /// texts of all cells; a tombstone where no cell has a value.
+    /// Returns what a reader sees: a plain value if only the unnamed cell is live, a tombstone if everything
+    /// is deleted, and otherwise the live cells as text.
     #[must_use]
     pub fn value(&self) -> Value {
         let mut texts = BTreeMap::new();
@@ -299,18 +284,18 @@ impl Row {
         }
     }
 
-    /// The stamp of the newest write that is still here in part: what the row is known by.
+    /// Returns the stamp of the newest surviving write, which identifies the row.
     #[must_use]
     pub fn newest(&self) -> Stamp {
         self.stamps().max().unwrap_or_default()
     }
 
-    /// The writes that its cells and its deletion come from, once for each of these.
+    /// Returns one stamp per cell, plus the deletion's.
     pub fn stamps(&self) -> impl Iterator<Item = Stamp> + '_ {
         self.cells.values().map(Cell::stamp).chain(self.deletion)
     }
 
-    /// The operations of which something is in force here, each once.
+    /// Returns the distinct operations that are still at least partly in effect.
     #[must_use]
     pub fn standing(&self) -> Vec<OpId> {
         let cells = self.cells.values().map(Cell::stamp);
@@ -319,7 +304,7 @@ impl Row {
         writers.into_iter().collect()
     }
 
-    /// The operations of which something is still here, each once.
+    /// Returns the distinct operations that wrote the cells and the deletion.
     #[must_use]
     pub fn writers(&self) -> Vec<OpId> {
         let writers: BTreeSet<OpId> = self.stamps().map(|stamp| stamp.origin).collect();

@@ -1,75 +1,71 @@
-//! Vector clocks (section 4.4): which events a version knows of, so that two versions can be told
-//! to be one before the other or concurrent. Without them a store must guess by wall clocks, and
-//! an acknowledged write disappears when a clock is wrong.
+//! Vector clocks (section 4.4) record which events a version has seen, so that two versions can be ordered or
+//! recognized as concurrent. Without them a store has to rely on wall clocks, and clock skew can lose an
+//! acknowledged write.
 //!
-//! As in `riak_core`'s `vclock.erl`, an entry also carries the time of its last increment. The
-//! time takes no part in the order: it only chooses what truncation drops.
+//! As in `riak_core`'s `vclock.erl`, each entry also records when it was last incremented. That time doesn't
+//! affect ordering. It only decides which entries truncation drops.
 
 use super::ids::{ClientId, NodeId};
 use crate::time::SimTime;
 use std::fmt;
 use std::sync::Arc;
 
-/// Who increments a clock.
+/// The owner of a clock entry.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Actor {
-    /// A node that coordinated, in its first or a later epoch.
+    /// A coordinator and its epoch.
     Node(NodeId, u16),
     /// A client that numbers its own writes.
     Client(ClientId),
-    /// A name that a scenario brought along, such as `seed`.
+    /// A name defined by a scenario, such as `seed`.
     Named(u16),
 }
 
-/// One event: the counter that its actor gave it.
+/// The id of one event: an actor and a sequence number.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Dot {
-    /// Who did it.
     pub actor: Actor,
-    /// The how-manieth of that actor it is, from 1.
+    /// Starts at 1.
     pub counter: u64,
 }
 
-/// What a clock knows of one actor.
+/// One actor's entry in a vector clock.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Entry {
-    /// The actor.
     pub actor: Actor,
-    /// How many of its events are known, from 1.
+    /// The number of events seen from this actor, at least 1.
     pub counter: u64,
-    /// When the actor last incremented it; no part of the order.
+    /// The time of the last increment. Doesn't affect causal order.
     pub stamp: SimTime,
 }
 
-/// How two clocks stand to each other.
+/// The causal order of two clocks.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Relation {
     /// The first is an ancestor of the second.
     Before,
     /// The first descends from the second.
     After,
-    /// They know the same events.
     Equal,
-    /// Each knows an event that the other does not.
+    /// Each has an event that the other lacks.
     Concurrent,
 }
 
-/// A vector clock: entries in the order of their actors, one an actor.
+/// A vector clock with one entry per actor, sorted by actor.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct VectorClock {
-    /// Shared, because a put copies its context four times and changes it once. `None` is the only
-    /// form of the empty clock. `Arc` lets callers send clocks to other threads.
+    /// Shared, because a put copies its context four times and changes it once. The empty clock is always
+    /// `None`. `Arc` lets callers send clocks to other threads.
     entries: Option<Arc<[Entry]>>,
 }
 
 impl VectorClock {
-    /// A clock that knows nothing.
     #[must_use]
     pub const fn new() -> Self {
         Self { entries: None }
     }
 
-    /// A clock of these entries; of two entries of one actor the larger counter is kept.
+    /// Builds a clock from entries. If an actor appears twice, the larger counter wins.
     #[must_use]
     pub fn from_entries(entries: impl IntoIterator<Item = Entry>) -> Self {
         let mut clock = Self::new();
@@ -79,40 +75,39 @@ impl VectorClock {
         clock
     }
 
-    /// The entries, in the order of their actors.
+    /// Returns the entries, sorted by actor.
     #[must_use]
     pub fn entries(&self) -> &[Entry] {
         self.entries.as_deref().unwrap_or_default()
     }
 
-    /// True if it knows nothing.
     #[must_use]
     pub fn is_empty(&self) -> bool {
         self.entries.is_none()
     }
 
-    /// How many events of this actor are known.
+    /// Returns the actor's counter, or 0 if it has no entry.
     #[must_use]
     pub fn counter(&self, actor: Actor) -> u64 {
         self.entries().iter().find(|entry| entry.actor == actor).map_or(0, |entry| entry.counter)
     }
 
-    /// Adds one event of this actor and returns its dot.
+    /// Increments the actor's counter and returns the new dot.
     pub fn increment(&mut self, actor: Actor, now: SimTime) -> Dot {
         let counter = self.counter(actor) + 1;
         self.raise(Entry { actor, counter, stamp: now });
         Dot { actor, counter }
     }
 
-    /// Learns of one event, and of all of its actor's before it.
+    /// Adds an event and all earlier events from the same actor.
     pub fn learn(&mut self, dot: Dot, stamp: SimTime) {
         self.raise(Entry { actor: dot.actor, counter: dot.counter, stamp });
     }
 
-    /// True if every event that `other` knows is known here too (a clock descends itself).
+    /// Returns true if this clock contains every event in `other`. A clock descends from itself.
     #[must_use]
     pub fn descends(&self, other: &Self) -> bool {
-        // Both are in the order of their actors: one walk through both finds each actor's equal.
+        // Both lists are sorted by actor, so a single pass is enough.
         let mut mine = self.entries().iter();
         other.entries().iter().all(|entry| {
             let same = mine.find(|mine| mine.actor == entry.actor);
@@ -120,19 +115,17 @@ impl VectorClock {
         })
     }
 
-    /// True if it descends `other` and `other` does not descend it.
+    /// Returns true if this clock is strictly newer than `other`.
     #[must_use]
     pub fn dominates(&self, other: &Self) -> bool {
         self.descends(other) && !other.descends(self)
     }
 
-    /// True if this event is known.
     #[must_use]
     pub fn contains(&self, dot: Dot) -> bool {
         self.counter(dot.actor) >= dot.counter
     }
 
-    /// How this clock stands to `other`.
     #[must_use]
     pub fn relation(&self, other: &Self) -> Relation {
         match (self.descends(other), other.descends(self)) {
@@ -143,15 +136,15 @@ impl VectorClock {
         }
     }
 
-    /// Learns all that `other` knows.
+    /// Adds all events from `other`.
     pub fn merge(&mut self, other: &Self) {
         for entry in other.entries() {
             self.raise(*entry);
         }
     }
 
-    /// Keeps no more than `limit` entries, as far as that can be had without those that are spared,
-    /// and returns how many it dropped.
+    /// Drops the oldest entries until `limit` are left, but never drops a spared actor. Returns the number of
+    /// entries dropped.
     pub fn truncate_sparing(&mut self, limit: u16, spares: impl Fn(Actor) -> bool) -> u32 {
         let mut dropped = 0;
         while self.entries().len() > usize::from(limit) {
@@ -165,13 +158,12 @@ impl VectorClock {
         dropped
     }
 
-    /// Forgets all but the events of these actors.
     pub fn keep_actors(&mut self, keeps: impl Fn(Actor) -> bool) {
         let kept = self.entries().iter().copied().filter(|entry| keeps(entry.actor));
         self.entries = Some(kept.collect::<Arc<[Entry]>>()).filter(|kept| !kept.is_empty());
     }
 
-    /// Raises an actor's counter to at least that of `entry`.
+    /// Raises an actor's counter to at least `entry.counter`.
     fn raise(&mut self, entry: Entry) {
         let known = self.entries();
         match known.binary_search_by_key(&entry.actor, |mine| mine.actor) {

@@ -1,6 +1,5 @@
-//! What a node believes of the others (section 4.8.3): failure detection is local and lazy. A node
-//! suspects another because that one left it without an answer, tells nobody, and tries again
-//! later. A cluster with one shared list of the dead could not show what goes wrong when two nodes
+//! Local, lazy failure detection (section 4.8.3). A node suspects a peer that didn't answer and retries it
+//! later. Suspicions aren't shared: a global list of dead nodes couldn't show what goes wrong when two nodes
 //! disagree about a third.
 
 pub mod phi;
@@ -12,20 +11,19 @@ use std::collections::BTreeMap;
 /// A belief that a node is down.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Suspicion {
-    /// Since when.
     pub since: SimTime,
-    /// When the node is tried again; `None`: when told to.
+    /// When to retry the node. With `None`, the suspicion lasts until it's cleared.
     pub until: Option<SimTime>,
 }
 
-/// Whom a node believes to be down.
+/// One node's suspicions about its peers.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Beliefs {
     suspicions: BTreeMap<NodeId, Suspicion>,
 }
 
 impl Beliefs {
-    /// True if this peer may be asked now.
+    /// Returns true if the peer isn't suspected or is due for a retry.
     #[must_use]
     pub fn trusts(&self, peer: NodeId, now: SimTime) -> bool {
         self.suspicions
@@ -33,8 +31,7 @@ impl Beliefs {
             .is_none_or(|suspicion| suspicion.until.is_some_and(|until| until <= now))
     }
 
-    /// Believes this peer to be down; true if that is news. What is believed until it speaks stays
-    /// so, though it is asked again in vain.
+    /// Suspects the peer and returns true if it was trusted before. An indefinite suspicion stays indefinite.
     pub fn suspect(&mut self, peer: NodeId, now: SimTime, until: Option<SimTime>) -> bool {
         let is_news = self.trusts(peer, now);
         let suspicion = match self.suspicions.get(&peer) {
@@ -47,48 +44,46 @@ impl Beliefs {
         is_news
     }
 
-    /// True if this peer is believed to be down until it speaks or somebody says otherwise.
+    /// Returns true if the peer is suspected indefinitely.
     #[must_use]
     pub fn is_given_up(&self, peer: NodeId) -> bool {
         self.suspicions.get(&peer).is_some_and(|suspicion| suspicion.until.is_none())
     }
 
-    /// Those who were given up until they speak are tried again then.
+    /// Makes all indefinite suspicions end at `then`.
     pub fn reconsider(&mut self, then: SimTime) {
         for suspicion in self.suspicions.values_mut() {
             suspicion.until = suspicion.until.or(Some(then));
         }
     }
 
-    /// Believes this peer to be up; true if that is news.
+    /// Clears the suspicion of a peer and returns true if there was one.
     pub fn trust(&mut self, peer: NodeId) -> bool {
         !self.suspicions.is_empty() && self.suspicions.remove(&peer).is_some()
     }
 
-    /// Forgets what it believed of all peers but these.
     pub fn retain(&mut self, of: impl Fn(NodeId) -> bool) {
         self.suspicions.retain(|peer, _| of(*peer));
     }
 
-    /// Since when this peer has been silent, as far as this node knows.
+    /// Returns when this node started to suspect the peer.
     #[must_use]
     pub fn silent_since(&self, peer: NodeId) -> Option<SimTime> {
         self.suspicions.get(&peer).map(|suspicion| suspicion.since)
     }
 
-    /// When the next of those not asked now is tried again, without anything happening.
+    /// Returns when the next suspicion expires.
     #[must_use]
     pub fn next_trial(&self, now: SimTime) -> Option<SimTime> {
         self.suspicions.values().filter_map(|one| one.until).filter(|until| *until > now).min()
     }
 
-    /// How many suspicions it keeps, those that are over included.
+    /// Counts the stored suspicions, including expired ones.
     #[must_use]
     pub fn suspicions(&self) -> usize {
         self.suspicions.len()
     }
 
-    /// Those not to be asked now.
     pub fn suspected(&self, now: SimTime) -> impl Iterator<Item = NodeId> + '_ {
         self.suspicions.keys().copied().filter(move |peer| !self.trusts(*peer, now))
     }
@@ -99,7 +94,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn who_is_due_now_is_asked_now_and_does_not_come_next() {
+    fn a_suspicion_ends_at_its_retry_time() {
         let (peer, due, told) = (NodeId(1), SimTime(10), NodeId(2));
         let mut failure_detector = Beliefs::default();
         failure_detector.suspect(peer, SimTime(0), Some(due));
@@ -112,21 +107,24 @@ mod tests {
     }
 
     #[test]
-    fn a_silence_lasts_from_where_it_was_noticed_first() {
+    fn a_repeated_suspicion_keeps_its_start_time() {
         let peer = NodeId(1);
         let mut failure_detector = Beliefs::default();
         assert!(failure_detector.suspect(peer, SimTime(3), Some(SimTime(10))));
-        assert!(!failure_detector.suspect(peer, SimTime(5), Some(SimTime(12))), "no news");
+        assert!(
+            !failure_detector.suspect(peer, SimTime(5), Some(SimTime(12))),
+            "already suspected"
+        );
         assert_eq!(failure_detector.silent_since(peer), Some(SimTime(3)));
         assert!(
             failure_detector.suspect(peer, SimTime(12), Some(SimTime(20))),
-            "it was tried in between"
+            "the earlier suspicion expired"
         );
         assert_eq!(failure_detector.silent_since(peer), Some(SimTime(12)));
     }
 
     #[test]
-    fn who_was_given_up_is_not_tried_again_because_it_was_asked_in_vain() {
+    fn a_timeout_does_not_shorten_an_indefinite_suspicion() {
         let peer = NodeId(1);
         let mut failure_detector = Beliefs::default();
         failure_detector.suspect(peer, SimTime(3), Some(SimTime(10)));
@@ -138,7 +136,7 @@ mod tests {
     }
 
     #[test]
-    fn who_was_given_up_is_tried_again_once_nobody_listens_for_it() {
+    fn reconsider_ends_indefinite_suspicions() {
         let (silent, given_up) = (NodeId(1), NodeId(2));
         let mut failure_detector = Beliefs::default();
         failure_detector.suspect(silent, SimTime(3), Some(SimTime(10)));
@@ -152,7 +150,7 @@ mod tests {
     }
 
     #[test]
-    fn who_is_no_member_is_not_believed_to_be_down() {
+    fn former_members_are_not_suspected() {
         let (stays, leaves) = (NodeId(1), NodeId(2));
         let mut failure_detector = Beliefs::default();
         failure_detector.suspect(stays, SimTime(0), None);

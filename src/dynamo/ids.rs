@@ -1,12 +1,11 @@
-//! Names of things as numbers. Names that people read stand beside them in the simulator.
+//! Numeric ids. The simulator maps them to readable names.
 
 use std::fmt;
 
-/// A node of the cluster.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct NodeId(pub u16);
 
-/// These nodes by number, each once.
+/// Sorts nodes by id and removes duplicates.
 #[must_use]
 pub fn by_number(mut nodes: Vec<NodeId>) -> Vec<NodeId> {
     nodes.sort_unstable();
@@ -14,39 +13,35 @@ pub fn by_number(mut nodes: Vec<NodeId>) -> Vec<NodeId> {
     nodes
 }
 
-/// A client of the cluster.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct ClientId(pub u16);
 
-/// A key, numbered in the order in which keys were first used.
+/// A key's id, assigned in order of first use.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct KeyId(pub u32);
 
-/// An operation of a client; a version is known by the operation that wrote it.
+/// The id of a client operation. It also identifies the version that the operation wrote.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct OpId(pub u32);
 
-/// A place on the ring of 2^128 hashes. It is aligned as other numbers are: every message carries
-/// a key, and would be a quarter larger.
+/// A position on the ring of 2^128 hashes. Aligned to 8 bytes, because the native alignment of `u128` would
+/// make every message a quarter larger.
 #[repr(Rust, packed(8))]
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Position(pub u128);
 
-/// A key with its place on the ring.
+/// A key and its ring position.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Key {
-    /// Its number.
     pub id: KeyId,
-    /// The hash of its name.
+    /// The hash of the key's name.
     pub position: Position,
 }
 
-/// Either end of a message.
+/// The sender or receiver of a message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Endpoint {
-    /// A node.
     Node(NodeId),
-    /// A client.
     Client(ClientId),
 }
 

@@ -1,28 +1,28 @@
-//! One node's view of the members (section 4.8.1). An administrator makes a node join or leave;
-//! the change has a version, and of two views the newer one wins, as gossip or a refusal brings it
-//! round. Views differ between nodes for a while, and nothing acknowledged may be missed meanwhile.
+//! One node's view of the cluster membership (section 4.8.1). An operator adds or removes nodes. Views are
+//! versioned and spread through gossip or refusals, and the newer one wins. While views differ, reads must
+//! still find every acknowledged write.
 //!
-//! A change of the ring therefore goes through two stages, each with a version of its own, so that
-//! coordinators whose views are one version apart always meet in a common quorum (the pending
-//! ranges of Cassandra, `blockFor + pending`; the joint configurations of Ongaro 2014, section 4.3):
+//! A ring change therefore has two stages, each with its own version, so that the quorums of coordinators one
+//! version apart always overlap (Cassandra's pending ranges, `blockFor + pending`; joint configurations in
+//! Ongaro 2014, section 4.3):
 //!
-//! 1. *Transferring*: the old ring is read. Those who lose a range stream it to those who gain it.
-//!    A write goes to both, and needs the acknowledgements of as many more as gain.
-//! 2. *Handing over*, once everything is transferred: the new ring is read, and writes still go to
-//!    both, until all who lose something know that they are not asked any more.
-//! 3. Then the new ring stands alone, and those who lost a range forget it.
+//! - *Transferring*: reads use the old ring, and old owners stream their ranges to new owners. A write goes
+//!   to both and needs one extra acknowledgement per new owner.
+//! - *Handing over*: reads use the new ring. Writes still go to both, until every old owner knows that it no
+//!   longer serves reads.
 //!
-//! A replica refuses a coordinator whose view is so old that it would count the wrong replicas.
+//! After that, only the new ring is used and old owners drop their ranges. A replica refuses a coordinator
+//! whose view is so old that it would count the wrong replicas.
 //!
-//! A change waits for those who are down, because they may hold what nobody else does. Only an operator
-//! can say that one is gone for good, by having it leave or be replaced; the change then begins anew
-//! without it. Otherwise two dead nodes could never be replaced.
+//! A change waits for nodes that are down, because they may hold the only copy of a write. Only an operator
+//! can declare a node gone, by removing or replacing it. The change then restarts without that node.
+//! Otherwise two dead nodes could never be replaced.
 
 use super::ids::{Key, KeyId, NodeId, by_number};
 use super::ring::Ring;
 use std::rc::Rc;
 
-/// How often the members, or the stage of their change, have changed.
+/// A counter that increases with each stage of a membership change.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub struct RingVersion(pub u16);
 
@@ -32,61 +32,52 @@ impl RingVersion {
     }
 }
 
-/// How far a change is.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ChangePhase {
-    /// Ranges are streamed; the old ring is read.
+    /// Ranges are being streamed. Reads use the old ring.
     Transferring,
-    /// The new ring is read; those who lose a range are told.
+    /// Reads use the new ring. The old owners are being notified.
     HandingOver,
 }
 
-/// A change under way.
+/// A membership change in progress.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Change {
-    /// How far it is.
     pub stage: ChangePhase,
-    /// The ring that is not read: the new one, and then the old one.
+    /// The ring that reads don't use: first the new one, then the old one.
     pub other: Rc<Ring>,
-    /// Who joins.
     pub joins: Rc<[NodeId]>,
-    /// Who leaves.
     pub leaves: Rc<[NodeId]>,
-    /// Those who leave and were dead already: others stream in their stead.
+    /// Leaving nodes that were already dead. Other replicas stream their ranges.
     pub dead: Rc<[NodeId]>,
-    /// Those who have to finish before the next stage, by number.
+    /// The nodes that must finish before the next stage, sorted by id.
     pub awaited: Vec<NodeId>,
 }
 
-/// What one node knows of the members.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct MembershipView {
-    /// Which of two views is newer.
     pub version: RingVersion,
-    /// The ring that is read.
+    /// The ring that reads use.
     pub ring: Rc<Ring>,
-    /// All members, those who come and go included, by number.
+    /// All members, including joining and leaving ones, sorted by id.
     pub members: Rc<[NodeId]>,
-    /// The change under way.
     pub change: Option<Change>,
 }
 
-/// Who joins and who leaves.
+/// A requested membership change.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct ChangeRequest {
-    /// These join.
     pub joins: Vec<NodeId>,
-    /// These leave.
     pub leaves: Vec<NodeId>,
-    /// Those of them that are dead.
+    /// The leaving nodes that are dead.
     pub dead: Vec<NodeId>,
-    /// Those of them whose tokens one that joins takes over, each with that one.
+    /// Pairs of a leaving node and the joining node that takes over its tokens.
     pub replaces: Vec<(NodeId, NodeId)>,
 }
 
 impl ChangeRequest {
-    /// Both changes as one. Who was to join and is to leave does neither, and what it was to take over
-    /// goes to whoever takes its place. Of two that are to replace the same node the later does.
+    /// Combines two requests. A node that is removed while joining never joins, and its replacement inherits
+    /// the tokens it was going to take over. If both requests replace the same node, the later one wins.
     #[must_use]
     pub fn and(self, later: Self) -> Self {
         let gone = |node: &NodeId| later.leaves.contains(node);
@@ -107,18 +98,18 @@ impl ChangeRequest {
     }
 }
 
-/// What is found in the primaries of two rings.
+/// A function that selects nodes from a key's primaries on two rings.
 type Found<'a> = dyn Fn(&[NodeId], &[NodeId]) -> Vec<NodeId> + 'a;
 
 impl MembershipView {
-    /// The view at the beginning, which all nodes share.
+    /// Creates the initial view, which all nodes share.
     #[must_use]
     pub fn first(ring: Rc<Ring>, nodes: u16) -> Self {
         let members = (0..nodes).map(NodeId).collect();
         Self { ring, members, ..Self::default() }
     }
 
-    /// The view in which a change begins; none may be under way.
+    /// Returns the view that starts a change. No other change may be in progress.
     #[must_use]
     pub fn begin(&self, ring: Ring, wanted: &ChangeRequest, n: u8) -> Self {
         let members = by_number([&self.members, wanted.joins.as_slice()].concat());
@@ -142,8 +133,8 @@ impl MembershipView {
         view.advanced(n)
     }
 
-    /// The view after a change in which no range moves: every member keeps every key, and who joins
-    /// fetches what it lacks from the leader.
+    /// Returns the view after a change that moves no ranges. Every member holds every key, and new nodes
+    /// fetch their data from the leader.
     #[must_use]
     pub fn changed(&self, ring: Ring, wanted: &ChangeRequest) -> Self {
         let members = [&self.members, wanted.joins.as_slice()].concat();
@@ -156,20 +147,20 @@ impl MembershipView {
         }
     }
 
-    /// The view once a change is given up that only streams its ranges yet: the old ring, which is still
-    /// read, without those who were to join. `None` where no such change is under way.
+    /// Aborts a change that is still transferring, and returns the old ring without the joining nodes.
+    /// Returns `None` if there is no such change.
     #[must_use]
     pub fn before_change(&self) -> Option<Self> {
         let change = self.change.as_ref()?;
         let stays = |node: &NodeId| !change.joins.contains(node);
         let members = self.members.iter().copied().filter(stays).collect();
-        // Whoever has not heard of this may still bring the change to its end, which takes two versions.
+        // Nodes that miss the abort may still finish the change, which uses two versions.
         let version = RingVersion(self.version.0.saturating_add(3));
         let view = Self { version, members, change: None, ..self.clone() };
         (change.stage == ChangePhase::Transferring).then_some(view)
     }
 
-    /// The view once this node has done its part; `None` where nobody waits for it.
+    /// Returns the view after `node` has finished its part, or `None` if the change isn't waiting for it.
     #[must_use]
     pub fn without(&self, node: NodeId, n: u8) -> Option<Self> {
         let change = self.change.as_ref()?;
@@ -179,7 +170,7 @@ impl MembershipView {
         Some(view.advanced(n))
     }
 
-    /// What two views make together; `None` where the other adds nothing.
+    /// Merges two views. Returns `None` if `other` adds nothing.
     #[must_use]
     pub fn merged(&self, other: &Self, n: u8) -> Option<Self> {
         if other.version > self.version {
@@ -195,14 +186,14 @@ impl MembershipView {
         Some(view.advanced(n))
     }
 
-    /// True if it tells more of the ring than another.
+    /// Returns true if this view has a higher version, or the same version with fewer nodes to wait for.
     #[must_use]
     pub fn is_newer_than(&self, other: &Self) -> bool {
         let awaited = |view: &Self| view.change.as_ref().map_or(0, |change| change.awaited.len());
         (self.version, awaited(other)) > (other.version, awaited(self))
     }
 
-    /// The next stages, as long as nobody is waited for.
+    /// Advances through the stages until one has to wait for a node.
     fn advanced(mut self, n: u8) -> Self {
         while let Some(change) = self.change.take_if(|change| change.awaited.is_empty()) {
             self.version = self.version.next();
@@ -222,13 +213,13 @@ impl MembershipView {
         self
     }
 
-    /// True where no change is under way.
+    /// Returns true if no change is in progress.
     #[must_use]
     pub fn is_settled(&self) -> bool {
         self.change.is_none()
     }
 
-    /// True of those who can be asked: members, but neither those who come nor those who go.
+    /// Returns true if the node serves requests: it's a member and is neither bootstrapping nor leaving.
     #[must_use]
     pub fn serves(&self, node: NodeId) -> bool {
         let is_member = self.members.binary_search(&node).is_ok();
@@ -240,8 +231,7 @@ impl MembershipView {
             })
     }
 
-    /// Whom a write is sent to besides the primaries, while a change is under way: those who gain
-    /// the key, or those who lose it.
+    /// Returns the extra targets of a write during a change: the nodes that gain or lose the key.
     #[must_use]
     pub fn besides(&self, key: Key, n: u8) -> Vec<NodeId> {
         let Some(change) = &self.change else { return Vec::new() };
@@ -251,9 +241,9 @@ impl MembershipView {
         others
     }
 
-    /// To whom a node passes on what it holds of a key that it is about to lose, or is no replica of: its
-    /// successor. Who takes the place of a dead node gets the key from everybody who has it, since the dead
-    /// may have acknowledged a write that only one of the others holds.
+    /// Returns the nodes that `node` must stream a key to, because it's losing the key or holds a stray copy.
+    /// A dead node's successor gets the key from all replicas, because the dead node may have acknowledged a
+    /// write that only one of them holds.
     #[must_use]
     pub fn heirs(&self, node: NodeId, key: Key, n: u8) -> Vec<NodeId> {
         if self.ring.has_full_replicas() {
@@ -277,14 +267,14 @@ impl MembershipView {
             return heirs;
         }
         let own = gained.iter().find(|(loser, _)| *loser == node).map(|(_, gainer)| *gainer);
-        // A stray copy belongs with those who are read.
+        // Send a stray copy to a replica that serves reads.
         let read = if change.stage == ChangePhase::Transferring { &old } else { &new };
         let own = own.or(read.iter().copied().find(|node| !change.dead.contains(node)));
         heirs.extend(own.filter(|own| *own != node && !heirs.contains(own)));
         heirs
     }
 
-    /// Who streams something to somebody, by number.
+    /// Returns the nodes that have ranges to stream, sorted by id.
     fn senders(&self, n: u8) -> Vec<NodeId> {
         let dead = |node: &NodeId| self.change.as_ref().is_some_and(|it| it.dead.contains(node));
         self.everywhere(n, &|old, new| {
@@ -297,8 +287,7 @@ impl MembershipView {
         })
     }
 
-    /// Those without whom the change under way comes no further: who has to do something, and who has
-    /// something to get.
+    /// Returns the nodes that the current change depends on, both senders and receivers.
     #[must_use]
     pub fn needed(&self, n: u8) -> Vec<NodeId> {
         let Some(change) = &self.change else { return Vec::new() };
@@ -311,7 +300,7 @@ impl MembershipView {
         by_number([change.awaited.as_slice(), &gainers].concat())
     }
 
-    /// Who loses something, by number.
+    /// Returns the nodes that lose a range, sorted by id.
     fn losers(&self, n: u8) -> Vec<NodeId> {
         let dead = self.change.as_ref().map(|change| Rc::clone(&change.dead)).unwrap_or_default();
         self.everywhere(n, &|new, old| {
@@ -320,8 +309,8 @@ impl MembershipView {
         })
     }
 
-    /// What `of` finds in the primaries of both rings, at every place where one of them changes,
-    /// and in the walks fixed by hand; by number, each once.
+    /// Applies `of` to the primaries on both rings, at every token and for every fixed walk. Returns the
+    /// distinct results, sorted by id.
     fn everywhere(&self, n: u8, of: &Found<'_>) -> Vec<NodeId> {
         let Some(change) = &self.change else { return Vec::new() };
         let (read, other) = (&self.ring, &change.other);
@@ -335,8 +324,8 @@ impl MembershipView {
         by_number(found)
     }
 
-    /// True if a node refuses a write of a coordinator whose view was of this version: the copies
-    /// that it would count are not those that the readers of the change look at.
+    /// Returns true if `node` refuses a write sent with this ring version, because the coordinator would
+    /// count copies that readers won't look at.
     #[must_use]
     pub fn refuses_write(&self, node: NodeId, key: Key, n: u8, version: RingVersion) -> bool {
         if version >= self.joint_since() {
@@ -346,13 +335,13 @@ impl MembershipView {
         !is_in(&self.ring) || self.change.as_ref().is_some_and(|change| !is_in(&change.other))
     }
 
-    /// True if a node refuses a read of a coordinator whose view was of this version.
+    /// Returns true if `node` refuses a read sent with this ring version.
     #[must_use]
     pub fn refuses_read(&self, node: NodeId, key: Key, n: u8, version: RingVersion) -> bool {
         version < self.version && !self.ring.primaries(key, n).contains(&node)
     }
 
-    /// Since which version writes go where they go now.
+    /// Returns the first version that had the current write targets.
     fn joint_since(&self) -> RingVersion {
         match &self.change {
             Some(Change { stage: ChangePhase::HandingOver, .. }) => {
@@ -363,7 +352,7 @@ impl MembershipView {
     }
 }
 
-/// Those who lose a key, each with the one that gains its copy.
+/// Pairs each node that loses a key with the node that gains its copy.
 fn pairs<'a>(old: &'a [NodeId], new: &'a [NodeId]) -> impl Iterator<Item = (NodeId, NodeId)> + 'a {
     let losers = old.iter().filter(|node| !new.contains(node));
     losers.copied().zip(new.iter().filter(|node| !old.contains(node)).copied())
@@ -377,7 +366,7 @@ mod tests {
 
     const N: u8 = 1;
 
-    /// A ring of two nodes with a token each, and a key of the first.
+    /// Returns a ring of two nodes with one token each, and a key that the first node owns.
     fn ring() -> (Ring, Key) {
         let token = |node, position| Token { position: Position(position), owner: NodeId(node) };
         let ring = Ring::new(vec![token(0, 100), token(1, 200)]);
@@ -385,7 +374,7 @@ mod tests {
     }
 
     #[test]
-    fn who_is_no_replica_any_more_refuses_who_does_not_know_it() {
+    fn a_former_replica_refuses_stale_coordinators() {
         let (ring, key) = ring();
         let old = RingVersion(0);
         let view = MembershipView {
@@ -402,7 +391,7 @@ mod tests {
     }
 
     #[test]
-    fn while_it_changes_only_a_replica_under_both_rings_takes_an_old_write() {
+    fn old_and_new_owners_refuse_stale_writes_during_a_change() {
         let (ring, key) = ring();
         let first = MembershipView::first(Rc::new(ring.clone()), 2);
         let other = Ring::new(ring.tokens().iter().rev().copied().take(1).collect());
@@ -413,7 +402,7 @@ mod tests {
         assert!(!view.refuses_write(NodeId(0), key, N, view.version));
     }
 
-    /// A third node joins that takes something of both others, the key among it.
+    /// Adds a third node that takes ranges from both others, including the key.
     fn joining() -> (MembershipView, MembershipView, Key) {
         let (ring, key) = ring();
         let token = |position| Token { position: Position(position), owner: NodeId(2) };
@@ -429,16 +418,16 @@ mod tests {
     }
 
     #[test]
-    fn what_two_views_make_together_awaits_whom_both_await() {
+    fn merged_views_wait_only_for_nodes_pending_in_both() {
         let (first, view, _) = joining();
         assert_eq!(awaited(&view), [NodeId(0), NodeId(1)]);
-        let without = |node| view.without(NodeId(node), N).expect("it is awaited");
+        let without = |node| view.without(NodeId(node), N).expect("the node is pending");
         let (one, other) = (without(0), without(1));
         assert_eq!((awaited(&one), awaited(&other)), (&[NodeId(1)][..], &[NodeId(0)][..]));
         assert_eq!(view.merged(&one, N), Some(one.clone()));
         assert_eq!(one.merged(&view, N), None);
         assert!(one.is_newer_than(&view) && !view.is_newer_than(&one) && !one.is_newer_than(&one));
-        let both = one.merged(&other, N).expect("it awaits fewer");
+        let both = one.merged(&other, N).expect("the merge makes progress");
         assert_eq!(both.change.as_ref().map(|change| change.stage), Some(ChangePhase::HandingOver));
         assert_eq!((both.merged(&one, N), both.merged(&first, N)), (None, None));
         assert_eq!(one.merged(&both, N), Some(both.clone()));
@@ -446,10 +435,10 @@ mod tests {
     }
 
     #[test]
-    fn who_comes_is_asked_once_it_has_what_it_gains() {
+    fn a_joining_node_serves_after_its_transfers_finish() {
         let (first, view, key) = joining();
         let done = view.without(NodeId(0), N).and_then(|view| view.without(NodeId(1), N));
-        let handing = done.expect("both were awaited");
+        let handing = done.expect("both nodes were pending");
         let who = |view: &MembershipView| {
             (0..4).map(|node| view.serves(NodeId(node))).collect::<Vec<_>>()
         };
@@ -460,13 +449,13 @@ mod tests {
             (view.besides(key, N), handing.besides(key, N)),
             (vec![NodeId(2)], vec![NodeId(0)])
         );
-        // Since the change began, writes go to those who lose it and those who gain it.
+        // Writes have gone to both old and new owners since the change started.
         assert!(!handing.refuses_write(NodeId(0), key, N, view.version));
         assert!(handing.refuses_write(NodeId(0), key, N, first.version));
     }
 
     #[test]
-    fn what_the_dead_held_is_sent_by_those_who_hold_it_too() {
+    fn surviving_replicas_stream_a_dead_nodes_ranges() {
         let token =
             |node| Token { position: Position(100 * u128::from(node)), owner: NodeId(node) };
         let first = MembershipView::first(Rc::new(Ring::new((0..3).map(token).collect())), 3);
@@ -476,6 +465,6 @@ mod tests {
         assert_eq!(awaited(&view), [NodeId(1), NodeId(2)]);
         assert!(!view.serves(NodeId(0)) && view.serves(NodeId(1)));
         let handing = view.without(NodeId(1), 2).and_then(|view| view.without(NodeId(2), 2));
-        assert!(handing.is_some_and(|view| view.is_settled()), "the dead have no part in it");
+        assert!(handing.is_some_and(|view| view.is_settled()), "dead nodes don't block it");
     }
 }

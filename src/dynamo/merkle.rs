@@ -1,18 +1,16 @@
-//! Merkle trees: finding the few keys in which two replicas differ without sending them all
-//! (Dynamo section 4.7; Riak `hashtree.erl`; Cassandra `MerkleTree.java`).
+//! Merkle trees find the few keys that differ between two replicas without sending all of them (Dynamo
+//! section 4.7; Riak `hashtree.erl`; Cassandra `MerkleTree.java`).
 //!
-//! Hints repair short outages and read repair repairs what is read. A cold key that missed a write
-//! is repaired by nothing else than a comparison of whole replicas. Each replica keeps a tree of
-//! hashes over its keys. Equal roots mean equal replicas; where hashes differ, the two go down to
-//! the children, and so reach the differing keys with a number of messages that grows with the
-//! differences instead of with the keys.
+//! Hints cover short outages, and read repair covers keys that are read. A cold key that missed a write is
+//! only repaired by comparing whole replicas. Equal roots mean equal replicas. If two hashes differ, the
+//! replicas compare the children, so the message count grows with the number of differences instead of the
+//! number of keys.
 //!
-//! This file is the form of the paper and of Riak: a fixed number of leaves ("segments"), each with
-//! the keys that hash to it. [`Exchange`] compares two such trees over a network.
+//! As in the paper and Riak, keys hash to a fixed number of leaves ("segments"). [`Exchange`] compares two
+//! trees over the network.
 //!
-//! Nodes are hashed with MD5, the hash of the paper's ring, cut to its first 64 bits. It spreads
-//! keys that differ in one digit over all leaves, which cheap byte-wise hashes do not, and it is in
-//! the program already. Nobody attacks these trees, so 64 bits are enough.
+//! Tree nodes use the first 64 bits of MD5. The ring already needs MD5, and unlike cheap byte-wise hashes it
+//! spreads similar keys over all leaves. There are no attackers here, so 64 bits are enough.
 
 mod exchange;
 mod object;
@@ -27,7 +25,7 @@ use std::collections::BTreeMap;
 /// The hash of a subtree without keys.
 pub const EMPTY: u64 = 0;
 
-/// How wide and how high a tree is. Two trees can be compared only if their shapes are equal.
+/// The fan-out and height of a tree. Only trees of the same shape can be compared.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Shape {
     width: u16,
@@ -35,14 +33,12 @@ pub struct Shape {
 }
 
 impl Shape {
-    /// One for few keys: 4 * 4 leaves, so that a descent to one key is ten questions.
+    /// A shape for small data sets: 4 * 4 leaves, so finding one key takes ten questions.
     pub const SMALL: Self = Self::new(4, 3).unwrap();
 
-    /// A tree in which every node has `width` children, with `levels` levels of hashes, root and
-    /// leaves included.
+    /// Creates a shape with `width` children per node and `levels` levels, including the root and the leaves.
     ///
-    /// Returns `None` if the width is below 2, if there is no level, or if there would be more than
-    /// 2^31 leaves.
+    /// Returns `None` if the width is below 2, `levels` is 0, or there would be more than 2^31 leaves.
     #[must_use]
     pub const fn new(width: u16, levels: u8) -> Option<Self> {
         if width < 2 || levels < 1 {
@@ -54,47 +50,45 @@ impl Shape {
         }
     }
 
-    /// The number of children of every node above the leaves.
+    /// Returns the number of children per inner node.
     #[must_use]
     pub const fn width(self) -> u16 {
         self.width
     }
 
-    /// The number of levels of hashes, root and leaves included.
+    /// Returns the number of levels, including the root and the leaves.
     #[must_use]
     pub const fn levels(self) -> u8 {
         self.levels
     }
 
-    /// The number of nodes on `level`; the root is on level 0, the leaves on the last.
+    /// Returns the number of nodes on a level. The root is on level 0.
     #[must_use]
     pub const fn nodes_on(self, level: u8) -> u32 {
         (self.width as u32).saturating_pow(level as u32)
     }
 
-    /// The number of leaves.
     #[must_use]
     pub const fn leaves(self) -> u32 {
         self.nodes_on(self.levels - 1)
     }
 }
 
-/// The keys of a leaf in ascending order, each with the hash of its object.
+/// A leaf's index and its sorted keys, each with its object hash.
 type Leaf = (u32, Vec<(Key, u64)>);
 
-/// A tree of hashes over a set of keys, each with a hash of its object. It never changes: it is a
-/// snapshot, and what is stored after it was made is not seen in it.
+/// An immutable snapshot of a set of keys and their object hashes. It doesn't reflect later writes.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct MerkleTree {
     shape: Shape,
-    /// By level, the root first: the hashes that are not [`EMPTY`], by index.
+    /// The hashes other than [`EMPTY`] on each level, root first, sorted by index.
     levels: Vec<Vec<(u32, u64)>>,
-    /// The leaves that hold keys, by index.
+    /// The non-empty leaves, sorted by index.
     leaves: Vec<Leaf>,
 }
 
 impl MerkleTree {
-    /// The tree of these keys, which come in ascending order, each with a hash of its object.
+    /// Builds a tree from keys and their object hashes. The keys must be in ascending order.
     #[must_use]
     pub fn of(shape: Shape, objects: impl IntoIterator<Item = (Key, u64)>) -> Self {
         let mut leaves: BTreeMap<u32, Vec<(Key, u64)>> = BTreeMap::new();
@@ -115,26 +109,24 @@ impl MerkleTree {
         Self { shape, levels, leaves }
     }
 
-    /// The tree's shape.
     #[must_use]
     pub fn shape(&self) -> Shape {
         self.shape
     }
 
-    /// The hash of the whole tree.
     #[must_use]
     pub fn root(&self) -> u64 {
         self.hash_at(0, 0)
     }
 
-    /// The hash of a node; [`EMPTY`] if there are no keys below it or no such node.
+    /// Returns a node's hash, or [`EMPTY`] if the node doesn't exist or has no keys below it.
     #[must_use]
     pub fn hash_at(&self, level: u8, index: u32) -> u64 {
         let Some(hashes) = self.levels.get(usize::from(level)) else { return EMPTY };
         hashes.binary_search_by_key(&index, |(at, _)| *at).map_or(EMPTY, |at| hashes[at].1)
     }
 
-    /// The keys of a leaf in ascending order, each with the hash of its object.
+    /// Returns a leaf's keys in ascending order, each with its object hash.
     #[must_use]
     pub fn keys_in_leaf(&self, leaf: u32) -> &[(Key, u64)] {
         let found = self.leaves.binary_search_by_key(&leaf, |(at, _)| *at);
@@ -142,12 +134,11 @@ impl MerkleTree {
     }
 }
 
-/// The leaf that holds a key, if the tree has it. A key's place on the ring is a hash already, but
-/// not all of its bits are used by every kind of ring.
+/// Returns the leaf for a key. The ring position is already a hash, but some rings don't use all of its bits.
 fn leaf_of(shape: Shape, key: Key) -> u32 {
     let place = key.position.0;
     let folded = place ^ (place >> 64);
-    // Below the number of leaves, which is below 2^32.
+    // The cast is safe: there are fewer than 2^32 leaves.
     (folded % u128::from(shape.leaves())) as u32
 }
 
@@ -160,7 +151,7 @@ fn leaf_hash(objects: &[(Key, u64)]) -> u64 {
     cut(&bytes)
 }
 
-/// The hash of a node above the leaves, of those of its children that are not [`EMPTY`].
+/// Hashes an inner node from its non-empty children.
 fn inner_hash(children: &[(u32, u64)], width: u32) -> u64 {
     let mut bytes = Vec::new();
     for (index, hash) in children {
@@ -170,14 +161,13 @@ fn inner_hash(children: &[(u32, u64)], width: u32) -> u64 {
     cut(&bytes)
 }
 
-/// The first 64 bits of the MD5 of what is hashed; never [`EMPTY`].
+/// Returns the first 64 bits of the MD5, but never [`EMPTY`].
 fn cut(hashed: &[u8]) -> u64 {
-    // The high half of the number whose big-endian bytes are the MD5.
     let first = (u128::from_be_bytes(md5(hashed)) >> 64) as u64;
     first.max(EMPTY + 1)
 }
 
-/// Keys for tests, numbered from 0, each at the hash of its number.
+/// Creates a test key, positioned at the hash of its number.
 #[cfg(test)]
 fn key(number: u32) -> Key {
     use super::ids::KeyId;
@@ -204,7 +194,7 @@ mod tests {
     }
 
     #[test]
-    fn shapes_that_are_no_trees_are_refused() {
+    fn invalid_shapes_are_rejected() {
         assert_eq!(Shape::new(1, 3), None);
         assert_eq!(Shape::new(2, 0), None);
         assert_eq!(Shape::new(2, 33), None);
@@ -221,7 +211,7 @@ mod tests {
     }
 
     #[test]
-    fn both_halves_of_a_place_choose_the_leaf() {
+    fn both_halves_of_a_position_choose_the_leaf() {
         let at = |place: u128| {
             leaf_of(shape(), Key { position: super::super::ids::Position(place), ..Key::default() })
         };
@@ -230,7 +220,7 @@ mod tests {
 
     #[test]
     fn keys_of_cassandras_ring_do_not_share_one_leaf() {
-        // Its tokens use the upper half of a place alone.
+        // Cassandra's tokens use only the upper half of a position.
         let at = |token: u64| Key {
             position: super::super::ids::Position(u128::from(token) << 64),
             ..Key::default()
@@ -250,7 +240,7 @@ mod tests {
         }
 
         #[test]
-        fn a_node_is_empty_where_all_its_children_are(keys in keys()) {
+        fn a_node_is_empty_if_all_its_children_are(keys in keys()) {
             let tree = tree(&keys);
             let Shape { width, levels } = tree.shape();
             for level in 0..levels - 1 {

@@ -1,4 +1,4 @@
-//! What travels between nodes, and between clients and nodes.
+//! The messages that nodes and clients exchange.
 
 mod comparison;
 mod gossip;
@@ -23,75 +23,69 @@ use super::version::Record;
 use crate::time::SimDuration;
 use std::rc::Rc;
 
-/// The cells of a row that a read asks for, by name.
+/// The names of the cells that a read asks for.
 pub type CellNames = Rc<Vec<Rc<str>>>;
 
-/// What a client asks for.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum RequestBody {
-    /// Read the key.
     Get {
-        /// Ask only these nodes, where given.
+        /// If set, only these nodes are asked.
         contact: Option<Vec<NodeId>>,
-        /// Only these cells of the row, where given.
+        /// If set, only these cells are read.
         cells: Option<CellNames>,
     },
-    /// Write this value (a tombstone deletes), superseding what the context names.
+    /// Writes a value that supersedes the versions in the context. A delete writes a tombstone.
     Put {
-        /// What is written.
         value: Value,
-        /// What the client had read.
+        /// The clock from the client's earlier read.
         context: VectorClock,
-        /// The client's wall clock in microseconds, where the client sets it.
+        /// An optional client-supplied timestamp, in microseconds.
         timestamp_us: Option<i64>,
-        /// For how long from its time-stamp it is a value, where it is not for ever.
+        /// The time to live, counted from the timestamp.
         ttl: Option<SimDuration>,
-        /// Whether it may have to read before it writes.
         reads_first: ReadsFirst,
     },
 }
 
-/// Whether a write may have to read what it replaces before it writes.
+/// Whether a write may need to read a context first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ReadsFirst {
-    /// It names what it replaces, or says that it is blind, or it is a put.
+    /// A put, a delete with a context, or a deliberately blind delete.
     No,
-    /// A delete by a client that knows no context: where the policy has it so, its coordinator reads
-    /// one first.
+    /// A delete without a context. The coordinator reads one first if the policy requires it.
     Yes,
-    /// So it was, and it has been read.
+    /// The context has been read.
     Done,
 }
 
-/// Which part of a request is under way.
+/// The current phase of a request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Part {
-    /// What its client asked for, all of it.
+    /// The request itself, with no preceding read.
     Request,
-    /// A delete that knows no context reads one.
+    /// A delete reads its context.
     ReadsFirst,
-    /// A delete that has read one writes.
+    /// A delete writes its tombstone after reading the context.
     Writes,
-    /// A delete is done, and reads whether its tombstone is everywhere.
+    /// A finished delete checks whether all replicas have its tombstone.
     ReadsBack,
 }
 
 impl Part {
-    /// True for the reads of a delete.
     #[must_use]
     pub const fn is_read_of_delete(self) -> bool {
         matches!(self, Self::ReadsFirst | Self::ReadsBack)
     }
 }
 
-/// What a coordinator can say of a request.
+/// The result that a coordinator reports for a request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Outcome {
     /// The quorum answered.
     Ok,
     /// Refused before anything was sent.
     Unavailable,
-    /// Given up with too few answers; what was stored stays stored.
+    /// Too few replicas answered. Anything already stored stays stored.
     Unknown,
     /// Refused: this node is not the leader.
     NotLeader,
@@ -100,17 +94,14 @@ pub enum Outcome {
 /// A coordinator's answer to its client.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ClientReply {
-    /// The operation.
     pub op: OpId,
-    /// The key.
     pub key: Key,
-    /// How it ended.
     pub outcome: Outcome,
-    /// For a get what the copies make together; for a put the coordinator's copy after it.
+    /// The reconciled copies for a get, or the coordinator's updated copy for a put.
     pub record: Option<Rc<Record>>,
-    /// Who leads, as far as a node knows that refuses because it does not.
+    /// With [`Outcome::NotLeader`], the leader as far as the sender knows.
     pub leader: Option<NodeId>,
-    /// The attempt that this answers.
+    /// The attempt that this reply belongs to.
     pub attempt: u8,
 }
 
@@ -121,208 +112,156 @@ pub enum Purpose {
     Write,
     /// A read found this replica stale.
     Repair,
-    /// A hinted copy comes home.
+    /// A stand-in hands a copy back to its primary.
     Handoff,
-    /// A write that its replica missed is sent again by the one that kept it as a message.
+    /// A coordinator replays a hint.
     Replay(HintLife),
-    /// A node that leaves hands on what it kept for a replica.
+    /// A departing node transfers a hint to a remaining member.
     Entrust(HintLife),
     /// A node that loses a key streams it to the one that gains it.
     Transfer,
-    /// A new leader of a key brings a replica up to what a majority holds.
+    /// A key's new leader brings a replica up to date.
     CatchUp,
 }
 
-/// A message.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Message {
-    /// A client asks, or a node hands the request on to one that may coordinate it.
+    /// A request, sent by a client or forwarded by a node.
     Request(Rc<ClientRequest>),
-    /// The coordinator's answer; to a node that handed the request on only a refusal.
+    /// The coordinator's answer. A forwarding node only receives refusals.
     Reply(Rc<ClientReply>),
-    /// Store this copy.
+    /// Asks a replica to store a copy.
     ReplicaPut {
-        /// The operation that caused it; none where no request did.
+        /// `None` if no client request caused the message.
         op: Option<OpId>,
-        /// The key.
         key: Key,
-        /// In which role.
         replica: Replica,
-        /// The copy.
         record: Rc<Record>,
-        /// Why.
         purpose: Purpose,
         /// The sender's view of the ring.
         version: RingVersion,
-        /// By which promotion its sender leads all keys, where it does.
+        /// The term in which the sender became the single leader, if it is one.
         leader_term: u32,
     },
-    /// Stored.
+    /// Acknowledges a `ReplicaPut`.
     ReplicaPutDone {
-        /// The operation that caused it; none where no request did.
+        /// `None` if no client request caused the message.
         op: Option<OpId>,
-        /// The key.
         key: Key,
-        /// In which role.
         replica: Replica,
-        /// Why it was sent.
         purpose: Purpose,
-        /// The copy that was stored, where no operation caused it: the sender may hold a newer one
-        /// by now.
+        /// The stored copy, echoed if there is no `op`. The original sender may hold a newer one by now.
         home: Option<Rc<Record>>,
-        /// The latest term that was promised: to the leader of an older one it is no
-        /// acknowledgement.
+        /// The latest promised term. A leader with an older term can't count this acknowledgement.
         term: Term,
     },
-    /// The sender is to lead this key: send what you have, and promise to acknowledge nothing of an
-    /// older term.
+    /// Starts a term. Asks the replica for its copy and a promise to reject older terms.
     TakeOver {
-        /// The key.
         key: Key,
-        /// The term.
         term: Term,
-        /// The sender's view of the ring.
         version: RingVersion,
     },
-    /// Promised.
+    /// Accepts a `TakeOver`.
     Promise {
-        /// The key.
         key: Key,
-        /// The term.
         term: Term,
-        /// The copy; none where it has nothing.
         record: Option<Rc<Record>>,
     },
-    /// Refused: a later term was promised.
+    /// Refuses a message because a later term was promised.
     Deposed {
-        /// The operation, if one was refused.
         op: Option<OpId>,
-        /// The key.
         key: Key,
         /// The later term.
         term: Term,
     },
-    /// A leader reads: does its term still stand?
+    /// Asks whether the leader's term is still current, before the leader answers a read.
     Confirm {
-        /// The read.
         op: OpId,
-        /// The key.
         key: Key,
-        /// The term.
         term: Term,
-        /// The sender's view of the ring.
         version: RingVersion,
     },
-    /// It stands.
+    /// Confirms that the term is still current.
     Confirmed {
-        /// The read.
         op: OpId,
-        /// The key.
         key: Key,
-        /// The term.
         term: Term,
     },
-    /// Forget this key: every primary holds nothing but this tombstone.
+    /// Asks a replica to remove a key, because every primary holds only this tombstone.
     Reap {
-        /// The read that found it.
+        /// The read that found the tombstone.
         op: OpId,
-        /// The key.
         key: Key,
-        /// In which role.
         replica: Replica,
-        /// The tombstone as it was found.
         record: Rc<Record>,
     },
-    /// Send what you have.
+    /// Asks a replica for its copy.
     ReplicaGet {
-        /// The operation.
         op: OpId,
-        /// The key.
         key: Key,
-        /// In which role.
         replica: Replica,
-        /// Only these cells, where given.
+        /// If set, only these cells are read.
         cells: Option<CellNames>,
-        /// A digest of it is enough.
+        /// Whether to reply with a digest instead of the copy.
         digest: bool,
-        /// For which part of the request: an answer counts for that one alone.
+        /// The answer counts only toward this phase of the request.
         part: Part,
-        /// The N under which the sender reads.
+        /// The N that the sender uses for this read.
         n: u8,
-        /// The sender's view of the ring.
         version: RingVersion,
     },
-    /// What a replica has.
     ReplicaGetDone {
-        /// The operation.
         op: OpId,
-        /// The key.
         key: Key,
-        /// In which role.
         replica: Replica,
-        /// The copy; none where it has nothing.
+        /// `None` if the replica has no copy.
         record: Option<Rc<Record>>,
-        /// For which part of the request.
         part: Part,
     },
-    /// A request that was handed on has been taken up.
+    /// Acknowledges a forwarded request.
     ForwardAck {
-        /// The operation.
         op: OpId,
-        /// The key.
         key: Key,
     },
-    /// What a replica has, in short.
     ReplicaDigest {
-        /// The operation.
         op: OpId,
-        /// The key.
         key: Key,
-        /// In which role.
         replica: Replica,
-        /// The hash of the copy; none where it has nothing.
+        /// The hash of the copy, or `None` if the replica has no copy.
         digest: Option<u64>,
     },
-    /// Who leads all keys, and what the sender holds, which is that leader or follows it.
+    /// Names the single leader and carries the sender's data. Sent by the leader or one of its followers.
     LeaderAnnounce {
-        /// The leader.
         leader: NodeId,
-        /// By which promotion.
+        /// The number of the latest promotion.
         term: u32,
-        /// By which promotion it began to lead, without a break since.
+        /// The term since which the leader has led without interruption.
         leader_term: u32,
-        /// The request that this answers, where there was one.
+        /// The number of the `FollowRequest` that this answers, if any.
         asked: Option<u32>,
-        /// What it holds.
         copies: Vec<(Key, Rc<Record>)>,
     },
-    /// Who leads is known.
     LeaderAnnounceAck {
-        /// By which promotion.
         term: u32,
-        /// Whether the sender follows; else it keeps what it has until it is told to.
+        /// If false, the sender keeps its data until an operator tells it to follow.
         follows: bool,
-        /// How often the node has asked to follow another, which tells whether this is news.
+        /// The sender's count of follow requests, used to detect stale acknowledgements.
         asked: u32,
     },
-    /// Send what you hold: the sender follows from now on.
+    /// Asks for the receiver's data so that the sender can follow it.
     FollowRequest {
-        /// The number of this request.
         number: u32,
     },
-    /// Two nodes compare their copies.
+    /// One step of an anti-entropy exchange.
     Compare {
-        /// The exchange, by the count of the node that began it.
+        /// The initiator's sequence number for the exchange.
         exchange: u32,
-        /// How far it is.
         step: ExchangeStep,
     },
-    /// News of members and of the ring.
     Gossip(Rc<GossipMessage>),
 }
 
 impl Message {
-    /// Its kind.
     #[must_use]
     pub fn kind(&self) -> MessageKind {
         match self {
@@ -365,7 +304,6 @@ impl Message {
         }
     }
 
-    /// The operation it belongs to.
     #[must_use]
     pub fn op(&self) -> Option<OpId> {
         match self {
@@ -391,7 +329,6 @@ impl Message {
         }
     }
 
-    /// The key it is about, if it is about one.
     #[must_use]
     pub fn key(&self) -> Option<Key> {
         match self {
@@ -417,7 +354,6 @@ impl Message {
         }
     }
 
-    /// The copy it carries.
     #[must_use]
     pub fn record(&self) -> Option<&Rc<Record>> {
         match self {
@@ -442,13 +378,10 @@ impl Message {
     }
 }
 
-/// A message with its ends.
+/// A message with its sender and receiver.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Envelope {
-    /// From whom.
     pub from: Endpoint,
-    /// To whom.
     pub to: Endpoint,
-    /// What.
     pub message: Message,
 }

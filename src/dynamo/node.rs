@@ -1,6 +1,5 @@
-//! A node: every node is the same and plays every part, coordinator and replica and stand-in
-//! (section 3.3: symmetry, no node is special). It is a function from its state and one input to
-//! its next state and the effects it asks for; it performs none of them.
+//! The node state machine. Every node can act as coordinator, replica and stand-in (symmetry, section 3.3). A
+//! step takes one input, updates the state and returns effects without performing them.
 
 mod acknowledge;
 mod actor;
@@ -11,12 +10,12 @@ mod coordinate;
 mod coordinate_get;
 mod coordinate_put;
 mod delete;
-mod entrust;
 mod expiry;
 mod follow;
 mod forward;
 mod gossip;
 mod handoff;
+mod hint_transfer;
 mod hints;
 mod in_flight;
 mod input;
@@ -50,81 +49,71 @@ use actor::{ActorCounter, FORGOTTEN};
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
-/// What all nodes of a cluster share.
+/// The state that all nodes of a cluster share.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Cluster {
-    /// How this cluster works.
     pub policy: Policy,
-    /// The newest view of the members that any node has: what an administrator sees. Each node goes
-    /// by its own.
+    /// The newest membership view on any node, as an operator sees it. Each node acts on its own view.
     pub view: Rc<MembershipView>,
-    /// True where a script decides what arrives: beliefs change, and what follows a read happens,
-    /// only when it says so.
+    /// Whether delivery is manual. If so, suspicions change and post-read work runs only on command.
     pub manual: bool,
 }
 
-/// What a step may look at besides the node's own state.
+/// The read-only context of a step.
 #[derive(Clone, Copy)]
 struct Env<'a> {
     now: SimTime,
     cluster: &'a Cluster,
 }
 
-/// A node's state.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Node {
     id: NodeId,
     store: Store,
-    /// The members as it knows them.
     view: Rc<MembershipView>,
-    /// The newest ring that anybody has asked it under.
+    /// The newest ring version seen in an incoming request.
     heard_of: RingVersion,
-    /// Whether it has known itself to be a member: before, it has not left but is to join.
+    /// Whether the node was ever a member. Distinguishes a node that has left from one that hasn't joined
+    /// yet.
     was_member: bool,
     failure_detector: Beliefs,
     work: BTreeMap<OpId, RequestInFlight>,
-    /// Under which name this node counted its last write of a key in each role, the node whose
-    /// copy it wrote, and how far it came.
+    /// The epoch and counter of this node's last write, by key and primary.
     counted: BTreeMap<(KeyId, NodeId), ActorCounter>,
-    /// Hinted copies on their way home.
+    /// Hinted copies in flight to their primaries.
     handing_off: BTreeSet<(NodeId, KeyId)>,
-    /// How many handoff rounds in a row brought nothing home; `None`: no round is due.
+    /// The number of consecutive handoff rounds without progress. `None` if no round is scheduled.
     handoff_rounds: Option<u8>,
-    /// To whom it has handed on what it kept for others, and when, while that one has not answered.
-    entrusted_to: Option<(NodeId, SimTime)>,
-    /// Whom it takes for the leader of all keys.
+    /// The target and send time of an unacknowledged hint transfer.
+    hint_transfer: Option<(NodeId, SimTime)>,
     leadership: Leadership,
-    /// Whether it waits for its followers, as that leader.
     semi_sync: SemiSync,
-    /// Requests that it handed on, until there is a sign that they were taken up.
+    /// Forwarded requests that haven't been acknowledged yet.
     forwarded: BTreeMap<OpId, Forwarded>,
-    /// Requests that were handed to it and that it handed on, each with the ring under which it did
-    /// so last.
+    /// Requests that this node received from a peer and forwarded again, with the ring version it last used.
     passed_on_under: BTreeMap<OpId, RingVersion>,
-    /// The writes that it has taken as a leader.
+    /// The writes that this node has accepted as leader.
     applied_requests: BTreeSet<OpId>,
-    /// What it has to do with the lead of keys, where each has a leader.
+    /// Per-key leadership state, if each partition has a leader.
     seats: Seats,
-    /// Tombstones that every primary held when they were read, each with when it is to be forgotten.
-    reaping: BTreeMap<KeyId, delete::Doomed>,
-    /// What it compares with others.
+    /// Tombstones that a read found on every primary and that are scheduled for removal.
+    reaping: BTreeMap<KeyId, delete::PendingReap>,
     anti_entropy: Rc<AntiEntropy>,
-    /// What it has to pass on since the members have changed.
+    /// The keys to stream after a membership change.
     moves: Rc<Moves>,
-    /// How often it began to gossip.
+    /// The number of times the node has started gossiping.
     generation: u32,
-    /// What it has heard of its peers.
     gossip: Option<Rc<Gossip>>,
-    /// How far its wall clock is off, in microseconds.
+    /// The wall clock's offset, in microseconds.
     skew_us: i64,
-    /// The last timestamp that this process gave a write.
+    /// The last write timestamp that this process assigned.
     last_timestamp_us: Option<i64>,
-    /// The time by its wall clock at which it is to look for values that have expired.
+    /// The wall-clock time of the next check for expired values.
     expires_next: Option<SimTime>,
 }
 
 impl Node {
-    /// A node that holds nothing and knows these members.
+    /// Creates an empty node with the given membership view.
     #[must_use]
     pub fn new(id: NodeId, view: Rc<MembershipView>) -> Self {
         Self {
@@ -138,7 +127,7 @@ impl Node {
             counted: BTreeMap::new(),
             handing_off: BTreeSet::new(),
             handoff_rounds: None,
-            entrusted_to: None,
+            hint_transfer: None,
             leadership: Leadership::default(),
             semi_sync: SemiSync::default(),
             forwarded: BTreeMap::new(),
@@ -156,66 +145,61 @@ impl Node {
         }
     }
 
-    /// Its number.
     #[must_use]
     pub fn id(&self) -> NodeId {
         self.id
     }
 
-    /// What it keeps.
     #[must_use]
     pub fn store(&self) -> &Store {
         &self.store
     }
 
-    /// What it keeps, for a scenario that begins with data or loses some.
+    /// Returns the store, so that a scenario can seed or remove data.
     pub fn store_mut(&mut self) -> &mut Store {
         &mut self.store
     }
 
-    /// The members as it knows them.
     #[must_use]
     pub fn view(&self) -> &Rc<MembershipView> {
         &self.view
     }
 
-    /// What it has to pass on.
+    /// Returns the progress of range transfers.
     #[must_use]
     pub fn moves(&self) -> &Moves {
         &self.moves
     }
 
-    /// Whom it believes to be down.
     #[must_use]
     pub fn failure_detector(&self) -> &Beliefs {
         &self.failure_detector
     }
 
-    /// The requests that it coordinates now.
+    /// Returns the requests that this node is coordinating.
     #[must_use]
     pub fn work(&self) -> &BTreeMap<OpId, RequestInFlight> {
         &self.work
     }
 
-    /// How far its wall clock is off, in microseconds.
+    /// Returns the wall clock's offset, in microseconds.
     #[must_use]
     pub fn skew_us(&self) -> i64 {
         self.skew_us
     }
 
-    /// Sets how far its wall clock is off.
     pub fn set_skew_us(&mut self, skew_us: i64) {
         self.skew_us = skew_us;
     }
 
-    /// Loses memory and timers, and keeps what is stored and the names it counted under.
+    /// Crashes the node. Memory and timers are lost, while stored data and actor epochs survive.
     pub fn crash(&mut self, now: SimTime, policy: &Policy) {
         if policy.has_leaders() && policy.keeps_hints() {
             self.keep_log_of_open_writes(now);
             self.keep_log_of_new_terms(now, policy.quorum.n);
         }
         if policy.topology == Topology::SingleLeader {
-            // What stands in the log of a leader is committed when it comes back, acknowledged or not.
+            // Recovery commits everything in the leader's log, acknowledged or not.
             self.store.unacknowledged_mut().forget(None);
             self.semi_sync = SemiSync::default();
         }
@@ -226,9 +210,9 @@ impl Node {
         self.seats.clear();
         self.reaping.clear();
         self.failure_detector = Beliefs::default();
-        self.forget_what_is_sent();
+        self.mark_hints_unsent();
         self.handoff_rounds = None;
-        self.entrusted_to = None;
+        self.hint_transfer = None;
         Rc::make_mut(&mut self.anti_entropy).crash();
         self.last_timestamp_us = None;
         self.expires_next = None;
@@ -236,12 +220,12 @@ impl Node {
         Rc::make_mut(&mut self.moves).crash();
     }
 
-    /// True if a timer that was set some time ago still means something.
+    /// Returns true if a previously set timer is still relevant.
     #[must_use]
     pub fn awaits(&self, timer: Timer) -> bool {
         match timer {
-            // Where all have answered and it is still not enough, the time-out of the request
-            // begins here: without it the client would never hear.
+            // If all replicas answered without reaching a quorum, this timer starts the request timer.
+            // Otherwise the client would never get a reply.
             Timer::Replicas(op) => {
                 self.work.get(&op).is_some_and(|work| !work.replied || work.awaits_replicas())
             }
@@ -259,12 +243,12 @@ impl Node {
         }
     }
 
-    /// The keys whose tombstones it is about to forget.
+    /// Returns the keys whose tombstones are scheduled for removal.
     pub fn reaping(&self) -> impl Iterator<Item = KeyId> + '_ {
         self.reaping.keys().copied()
     }
 
-    /// Takes one input.
+    /// Processes one input and appends the resulting effects.
     pub fn step(
         &mut self,
         now: SimTime,
@@ -286,13 +270,13 @@ impl Node {
     fn take(&mut self, env: Env<'_>, input: Input<'_>, effects: &mut Effects) {
         match input {
             Input::Started => {
-                self.see_to_errands(env, effects);
+                self.resume_pending_sends(env, effects);
                 self.arm_rounds(env, effects);
                 self.reconsider(env, effects);
             }
             Input::Resumed => {
-                if self.leadership.has_errands() {
-                    self.see_to_errands(env, effects);
+                if self.leadership.has_pending_sends() {
+                    self.resume_pending_sends(env, effects);
                 }
                 self.reconsider(env, effects);
             }
@@ -310,10 +294,10 @@ impl Node {
                     self.repair_after_read(env, op, effects);
                 }
             }
-            Input::HandOff(primary) => self.hand_off_by_hand(env, primary, effects),
+            Input::HandOff(primary) => self.hand_off_manually(env, primary, effects),
             Input::Compare(peer) => self.begin_exchange(env, peer, effects),
-            Input::Wiped => self.see_to_errands(env, effects),
-            Input::ClockSet => self.clock_is_set(),
+            Input::Wiped => self.resume_pending_sends(env, effects),
+            Input::ClockSet => self.reset_expiry_timer(),
             Input::Compact => self.compact(env, effects),
             Input::Suspect(peer) => self.suspect(env, peer, effects),
             Input::Trust(peer) => {
@@ -321,7 +305,7 @@ impl Node {
                 if !env.cluster.manual {
                     self.hand_off_to(env, peer, effects);
                 } else if was_down {
-                    self.tell_of_terms(peer, effects);
+                    self.announce_terms(peer, effects);
                 }
             }
             Input::Promote(term) => self.promote(env, term, effects),
@@ -330,14 +314,13 @@ impl Node {
         }
     }
 
-    /// What its wall clock shows, in microseconds.
     fn wall_clock_us(&self, now: SimTime) -> i64 {
         i64::try_from(now.as_us()).unwrap_or(i64::MAX).saturating_add(self.skew_us)
     }
 
-    /// The timestamp of a write that brought none. Where the last write wins, a process gives none
-    /// twice and never goes back, though its wall clock may (Cassandra's `ClientState`): of two
-    /// writes of one moment the second would else be a tie.
+    /// Assigns a timestamp to a write that has none. With last-write-wins, a process's timestamps strictly
+    /// increase even if its wall clock goes back (Cassandra's `ClientState`). Otherwise two writes at the
+    /// same instant would tie.
     fn timestamp_us(&mut self, env: Env<'_>) -> i64 {
         let shown = self.wall_clock_us(env.now);
         if env.cluster.policy.versioning != Versioning::LastWriteWins {
@@ -376,14 +359,14 @@ impl Node {
             Message::ReplicaDigest { op, replica, digest, .. } => {
                 self.digest_done(env, *op, *replica, *digest, effects);
             }
-            Message::Gossip(news) => self.hear_news(env, envelope.from, news, effects),
+            Message::Gossip(news) => self.on_gossip(env, envelope.from, news, effects),
             Message::Reap { key, replica, record, .. } => {
                 self.serve_reap(env, *key, *replica, record, effects);
             }
             Message::ReplicaPutDone { op, key, replica, purpose, home, term } => match (home, op) {
                 (Some(home), _) => {
                     let stored = replica::Stored { key: *key, replica: *replica, home };
-                    self.copy_is_stored(env, &stored, *purpose, *term, effects);
+                    self.on_copy_ack(env, &stored, *purpose, *term, effects);
                 }
                 (None, Some(op)) => {
                     self.put_done(env, *op, *key, *replica, *purpose, effects);
@@ -393,22 +376,22 @@ impl Node {
             Message::ReplicaGetDone { op, replica, record, part, .. } => {
                 self.get_done(env, *op, *part, *replica, record.clone(), effects);
             }
-            Message::ForwardAck { op, .. } => self.request_is_heard(envelope.from, *op),
+            Message::ForwardAck { op, .. } => self.on_forward_ack(envelope.from, *op),
             Message::LeaderAnnounce { .. }
             | Message::LeaderAnnounceAck { .. }
             | Message::FollowRequest { .. } => {
-                self.hear_of_following(env, envelope.from, &envelope.message, effects);
+                self.on_leader_message(env, envelope.from, &envelope.message, effects);
             }
             Message::Compare { exchange, step } => {
                 self.compare(env, envelope.from, *exchange, step, effects);
             }
-            Message::Reply(reply) => self.request_is_refused(envelope.from, reply, effects),
+            Message::Reply(reply) => self.on_forward_refused(envelope.from, reply, effects),
             Message::TakeOver { .. }
             | Message::Promise { .. }
             | Message::Deposed { .. }
             | Message::Confirm { .. }
             | Message::Confirmed { .. } => {
-                self.hear_of_lead(env, envelope.from, &envelope.message, effects);
+                self.on_term_message(env, envelope.from, &envelope.message, effects);
             }
         }
     }
@@ -424,15 +407,15 @@ impl Node {
             Timer::Transfer => self.transfer_round(env, effects),
             Timer::Term(key) => self.term_overdue(env, key, effects),
             Timer::Reap(key) => self.reap_if_due(env, key, effects),
-            // Its round comes with chance, as an input of its own.
+            // A gossip round needs randomness, so it arrives as `Input::Gossip` instead.
             Timer::Gossip => {}
-            Timer::Expiry => self.clock_is_set(),
+            Timer::Expiry => self.reset_expiry_timer(),
             Timer::SemiSync => self.semi_sync_overdue(env, effects),
         }
     }
 
-    /// A message is proof of life: its sender is trusted, and what is kept for it goes home. The
-    /// accrual detector takes only heartbeats for proof.
+    /// Treats a message as proof that the sender is up, and hands off its hints. The accrual detector only
+    /// accepts heartbeats as proof.
     fn hear_from(&mut self, env: Env<'_>, peer: NodeId, effects: &mut Effects) {
         if !env.cluster.manual && peer != self.id && !gossip::uses_phi(env) {
             self.sign_of_life(env, peer, effects);
@@ -446,7 +429,7 @@ impl Node {
         }
     }
 
-    /// True if it was believed down.
+    /// Marks the peer as up and returns true if it was suspected.
     fn trust(&mut self, peer: NodeId, effects: &mut Effects) -> bool {
         let was_down = self.failure_detector.trust(peer);
         if was_down {

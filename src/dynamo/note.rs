@@ -1,5 +1,5 @@
-//! What a node remarks on while it works. Notes change nothing: they are what the account in
-//! words, the landmarks and the inspectors are made of.
+//! Events that a node reports to the trace. Notes don't affect the protocol. The log, the landmarks and the
+//! inspectors are built from them.
 
 use super::ids::{KeyId, NodeId, OpId};
 use super::membership::RingVersion;
@@ -11,22 +11,19 @@ use super::version::Record;
 use std::fmt;
 use std::rc::Rc;
 
-/// What becomes of a hint.
+/// What happened to a hint.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum HintFate {
-    /// It is kept.
     Kept,
-    /// It is not kept: its target has been away for longer than the window.
+    /// Not stored, because the target has been down for longer than the hint window.
     Refused,
-    /// It was kept for too long, and is dropped.
     Expired,
-    /// Its target has stored it.
     Delivered,
-    /// Its target is no replica of the key any more: it goes to those who are.
+    /// Redirected to the current replicas, because the target is no longer one.
     Readdressed,
-    /// The node that kept it has left, and another keeps it.
+    /// Transferred to another node, because its holder left the cluster.
     Entrusted,
-    /// It reached its target after its end, and is not stored there.
+    /// Discarded by the target, because it expired in flight.
     TooLate,
 }
 
@@ -44,386 +41,293 @@ impl fmt::Display for HintFate {
     }
 }
 
-/// A remark.
+/// An event reported by a node. In all variants, `filled` is the number of answers that count toward the
+/// quorum so far, and `needed` is the size of the quorum.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Note {
-    /// This node coordinates a request, and asks these.
+    /// The node started coordinating a request.
     Coordinates {
-        /// The request.
         request: Rc<ClientRequest>,
-        /// Which part of it.
         part: Part,
-        /// Whom it asks.
+        /// The contacted replicas.
         plan: Rc<[Replica]>,
-        /// The key's first N under the ring as this node knows it: the place that each has now.
+        /// The key's first N nodes in this node's view, in order.
         primaries: Rc<[NodeId]>,
-        /// Answers needed.
         needed: u8,
-        /// What it makes of a write, and asks to store.
+        /// The record to store, if the request is a write.
         writes: Option<Rc<Record>>,
     },
-    /// This node may not coordinate this write and hands it on.
+    /// The node forwarded a request that it can't coordinate.
     Forwards {
-        /// The operation.
         op: OpId,
-        /// To whom.
         to: NodeId,
     },
-    /// One to whom it handed a request on gave no sign in time that it has begun.
+    /// A forwarded request wasn't acknowledged in time.
     Unheard {
-        /// The operation.
         op: OpId,
-        /// Who.
         peer: NodeId,
     },
-    /// It asked one more, because another was silent.
+    /// The coordinator contacted another node after a replica timed out.
     AsksStandIn {
-        /// The operation.
         op: OpId,
-        /// The node asked, and for whom.
         replica: Replica,
     },
-    /// Its ring was too old: it goes on under a newer one. A read begins anew.
+    /// The request continues with a newer ring. A read starts over.
     GoesOn {
-        /// The operation.
         op: OpId,
-        /// Whom it asks now.
+        /// The newly contacted replicas.
         asked: Rc<[Replica]>,
-        /// The key's first N under the newer ring.
+        /// The key's first N nodes on the newer ring.
         primaries: Rc<[NodeId]>,
-        /// Those asked before who are asked still.
+        /// The previously contacted replicas that still count.
         kept: Rc<[Replica]>,
-        /// Answers that count still.
         filled: u8,
-        /// Answers needed from now on.
         needed: u8,
     },
-    /// One of those asked answered.
+    /// A replica answered.
     Answered {
-        /// The operation.
         op: OpId,
-        /// For which part of it.
         part: Part,
-        /// Who.
         replica: Replica,
-        /// What it has, for a read.
+        /// The replica's copy, for a read.
         record: Option<Rc<Record>>,
-        /// Whether this answer counts.
+        /// Whether this answer counts toward the quorum.
         counts: bool,
-        /// Answers that count, with this one.
         filled: u8,
     },
-    /// One of those asked for a digest answered.
     HeardDigest {
-        /// The operation.
         op: OpId,
-        /// Who.
         replica: Replica,
-        /// Whether it has a copy.
+        /// Whether the replica has a copy.
         found: bool,
-        /// Whether this answer counts.
+        /// Whether this answer counts toward the quorum.
         counts: bool,
-        /// Answers that count, with this one.
         filled: u8,
     },
-    /// The digests are not all that of the copy: those asked are asked again, for their copies.
+    /// A digest didn't match, so the coordinator requests full copies.
     DigestsDiffer {
-        /// The read.
         op: OpId,
     },
-    /// One of those asked knows a newer ring, and does not do it.
+    /// A replica refused because it has a newer ring.
     Refused {
-        /// The operation.
         op: OpId,
-        /// Who.
         replica: Replica,
     },
-    /// One of those asked did not answer in time.
+    /// A replica timed out.
     Silent {
-        /// The operation.
         op: OpId,
-        /// Who.
         replica: Replica,
     },
-    /// The request ends, and those asked who have not answered are not waited for.
+    /// The request ended before these replicas answered.
     WaitsNoMore {
-        /// The operation.
         op: OpId,
-        /// Who.
         replicas: Rc<[Replica]>,
     },
-    /// Enough answers came.
     QuorumMet {
-        /// The operation.
         op: OpId,
-        /// Answers that count.
         filled: u8,
     },
-    /// The request ended without a quorum.
     QuorumFailed {
-        /// The operation.
         op: OpId,
-        /// How.
         outcome: Outcome,
-        /// Answers that count.
         filled: u8,
-        /// Answers needed.
         needed: u8,
-        /// What it lacked.
         shortfall: Shortfall,
     },
-    /// The request waited for this node to lead its key, and no majority promised it a term in time:
-    /// nothing was done.
+    /// The request timed out before a majority promised this node a term.
     NoTerm {
-        /// The operation.
         op: OpId,
     },
-    /// It changed what it holds.
+    /// The node's copy changed.
     Stored {
-        /// The operation that caused it, if one did.
         op: Option<OpId>,
-        /// The key.
         key: KeyId,
-        /// In which role.
         replica: Replica,
-        /// What was there.
         before: Option<Rc<Record>>,
-        /// What is there now.
         record: Rc<Record>,
     },
-    /// A read found stale copies and mends them.
+    /// A read found stale copies and is repairing them.
     Repairs {
-        /// The read.
         op: OpId,
         /// The stale replicas.
         replicas: Vec<Replica>,
-        /// Where the reply waits for the repairs: how many of those asked hold by now what it
-        /// answers with. From here on they are what counts.
+        /// For a blocking repair, the number of up-to-date replicas. Only they count from now on.
         current: Option<u8>,
-        /// Whether they were not asked before, and are written to because a repair is overdue.
+        /// Whether these are additional replicas, contacted because a repair is overdue.
         is_extra: bool,
     },
-    /// One that was stale has stored what the read that waits for it answers with.
+    /// A replica acknowledged a blocking repair.
     Mended {
-        /// The read.
         op: OpId,
-        /// Who.
         replica: Replica,
-        /// How many hold it by now.
         filled: u8,
     },
-    /// What a delete read first: nothing, or nothing but tombstones, is nothing to delete.
+    /// A delete read its context. If it found no live value, there's nothing to delete.
     HasRead {
-        /// The delete.
         op: OpId,
-        /// What the copies make together.
+        /// The reconciled copies.
         record: Option<Rc<Record>>,
     },
-    /// A delete has been read back.
+    /// A delete finished its read-back.
     HasReadBack {
-        /// The delete.
         op: OpId,
-        /// Whether every primary holds its tombstone, and nothing else.
+        /// Whether every primary holds only the tombstone.
         is_everywhere: bool,
     },
-    /// Every primary holds nothing but a tombstone, and is told to forget it.
+    /// Every primary holds only a tombstone and was told to remove it.
     Reaps {
-        /// The read that found it.
+        /// The read that found the tombstone.
         op: OpId,
-        /// The key.
         key: KeyId,
     },
-    /// It forgot a tombstone.
+    /// The node removed a tombstone.
     Reaped {
-        /// The key.
         key: KeyId,
-        /// In which role.
         replica: Replica,
     },
-    /// By this node's wall clock the time of a value is over: it is a tombstone from now on.
+    /// A value expired by this node's wall clock and became a tombstone.
     Expired {
-        /// The key.
         key: KeyId,
-        /// The copy from now on.
+        /// The updated copy.
         record: Rc<Record>,
-        /// The writes of which something has expired.
+        /// The writes whose values expired.
         writes: Rc<[OpId]>,
     },
-    /// Compaction forgot tombstones whose grace is over.
+    /// Compaction purged tombstones whose grace period had passed.
     Purged {
-        /// The key.
         key: KeyId,
     },
-    /// A hinted copy is home and forgotten here.
+    /// A stand-in dropped its copy after handing it off.
     HintDelivered {
-        /// The key.
         key: KeyId,
-        /// The stand-in and its primary.
         replica: Replica,
     },
-    /// A hint that it keeps as a message to be sent (Cassandra), or does not.
+    /// A coordinator's hint changed state.
     Hint {
-        /// The write, where one is under way.
+        /// The write, if it's still in flight.
         op: Option<OpId>,
-        /// The key.
         key: KeyId,
-        /// Who missed the write.
+        /// The replica that missed the write.
         target: NodeId,
-        /// What becomes of it.
         fate: HintFate,
     },
-    /// It was promoted, and now leads.
+    /// The node was promoted to leader.
     Leads {
-        /// Which promotion it was.
         term: u32,
     },
-    /// It was made to stop leading.
+    /// The node stepped down in favor of `leader`.
     StepsDown {
-        /// Who leads instead.
         leader: NodeId,
     },
-    /// It was told to follow another, and gives up the writes that this one does not have.
+    /// The node was told to follow `leader` and discarded the writes that the leader lacks.
     DiscardsLog {
-        /// Whom it follows.
         leader: NodeId,
-        /// How many writes it gives up.
         dropped: u32,
     },
-    /// It holds writes that a new leader lacks: it keeps them, and follows nobody until it is told to.
+    /// The node holds writes that the leader lacks. It keeps them and stops replicating.
     Detaches {
-        /// The new leader.
         leader: NodeId,
-        /// How many writes.
         writes: u32,
     },
-    /// The one leader waits for acknowledgements again, or no longer does.
+    /// The single leader turned semi-sync on or off.
     SemiSync {
-        /// Whether it waits.
         is_on: bool,
     },
-    /// A write under way needs no more than so many acknowledgements from now on.
+    /// The quorum of an in-flight write was lowered.
     SettlesFor {
-        /// The write.
         op: OpId,
-        /// So many.
         needed: u8,
     },
-    /// It follows a leader, and has taken its copies in place of its own.
+    /// The node follows `leader` and has replaced its copies with the leader's.
     Follows {
-        /// Whom it follows.
         leader: NodeId,
-        /// How many of its own copies were others.
+        /// The number of local copies that differed.
         dropped: u32,
     },
-    /// It is to lead a key, and asks its group for their copies and for a promise.
+    /// The node started a term and asked the replicas for their promises and copies.
     TakesOver {
-        /// The key.
         key: KeyId,
-        /// The term that it begins.
         term: Term,
     },
-    /// It leads a key: a majority has promised it the term, and holds what it holds.
+    /// The node now leads the key. A majority has promised the term and holds its copy.
     LeadsKey {
-        /// The key.
         key: KeyId,
-        /// The term.
         term: Term,
     },
-    /// It leads a key no longer.
+    /// The node no longer leads the key.
     Deposed {
-        /// The key.
         key: KeyId,
         /// The later term.
         term: Term,
     },
-    /// It learned of a copy that it did not know when it began to lead the key: it begins anew.
+    /// The leader received a copy that it didn't know about, so it needs a new term.
     BeginsAnew {
-        /// The key.
         key: KeyId,
     },
-    /// Its newest copy waits for acknowledgements: it answered with the last that has them.
+    /// The leader answered a read with the last acknowledged copy instead of its newest one.
     Withholds {
-        /// The read.
         op: OpId,
-        /// The key.
         key: KeyId,
     },
-    /// A write that it had given up has its acknowledgements after all: readers see it from now on.
+    /// A write that had timed out was acknowledged after all and is now visible.
     Shows {
-        /// The write.
         op: OpId,
-        /// The key.
         key: KeyId,
     },
-    /// It stores nothing of what a node sent that it does not follow.
+    /// The node ignored a copy from a node that it doesn't follow.
     Ignores {
-        /// The key.
         key: KeyId,
-        /// Who sent it.
         from: NodeId,
     },
-    /// It begins to compare what it holds with what this peer holds.
+    /// The node started an anti-entropy exchange with this peer.
     Compares(NodeId),
-    /// Its tree and the peer's differ in the hash of this node.
+    /// The two Merkle trees differ at this tree node.
     HashesDiffer {
-        /// The peer.
         peer: NodeId,
         /// 0 for the root.
         level: u8,
-        /// The node's place on its level, from 0.
+        /// The zero-based index within the level.
         index: u32,
     },
-    /// The comparison came to an end: these are the keys in which the two differ.
+    /// The tree comparison finished.
     KeysDiffer {
-        /// The peer.
         peer: NodeId,
-        /// The keys; none where the replicas agree.
+        /// Empty if the replicas agree.
         keys: Rc<[KeyId]>,
     },
-    /// Every key in which the two differed is mended.
+    /// All differing keys have been repaired.
     ExchangeDone {
-        /// The peer.
         peer: NodeId,
-        /// How many keys.
         keys: u32,
     },
-    /// The peer was silent: the comparison is given up, and a later one begins anew.
+    /// The exchange was abandoned. The next one starts from scratch.
     ExchangeGivenUp(NodeId),
-    /// A key that it loses has arrived where it belongs from now on.
+    /// A key reached its new owner.
     Moved {
-        /// The key.
         key: KeyId,
-        /// Where.
         to: NodeId,
     },
-    /// It has done its part of a change of members: it owes nobody anything, or knows that it is
-    /// not asked any more.
+    /// The node finished its part in the current stage of a membership change.
     MovesDone(RingVersion),
-    /// It forgot a copy that has arrived elsewhere.
+    /// The node deleted a copy that it had passed on.
     Forgot {
-        /// The key.
         key: KeyId,
-        /// In which role.
         replica: Replica,
     },
-    /// The change of members waits for these, which are down.
+    /// The membership change is blocked because these nodes are down.
     ChangeWaits(Rc<[NodeId]>),
-    /// It was the last that a change of members waited for.
+    /// The node was the last to finish a stage, so the ring version advanced.
     RingChanged {
-        /// The ring.
         version: RingVersion,
-        /// Whether the change is final with that.
+        /// Whether the change is now complete.
         is_settled: bool,
     },
-    /// It has heard of a newer ring.
+    /// The node learned of a newer ring.
     LearnsRing {
-        /// The ring.
         version: RingVersion,
-        /// Whether no change is under way in it.
+        /// Whether that ring has no change in progress.
         is_settled: bool,
     },
-    /// It now believes a peer to be down.
     Suspects(NodeId),
-    /// It now believes a peer to be up.
     Trusts(NodeId),
 }

@@ -1,6 +1,6 @@
-//! A policy says how this cluster differs from another: preference-list rules, quorums, versions,
-//! repair. There is no one "Dynamo": the paper, Riak and Cassandra differ in every row of this
-//! struct. A policy is data, and only this module knows the presets by name.
+//! The settings that distinguish one system from another: preference lists, quorums, versioning and repair.
+//! The paper, Riak and Cassandra all make different choices. A policy is plain data, and only this module
+//! knows the presets by name.
 
 mod counts;
 mod fields;
@@ -17,58 +17,58 @@ use super::quorum::level::Level;
 use super::ring::claim::LARGEST_RING;
 use crate::time::SimDuration;
 
-/// How many replicas, replies and acknowledgements (section 4.5).
+/// The replication factor and quorum sizes (section 4.5).
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Quorum {
-    /// Replicas of a key.
+    /// Replicas per key.
     pub n: u8,
     /// Replies a get waits for.
     pub r: Level,
     /// Acknowledgements a put waits for.
     pub w: Level,
-    /// Primaries among those who reply to a get.
+    /// Primaries that must reply to a get.
     pub pr: Option<Level>,
-    /// Primaries among those who acknowledge a put.
+    /// Primaries that must acknowledge a put.
     pub pw: Option<Level>,
-    /// Replicas that have stored a put.
+    /// Replicas that must durably store a put.
     pub dw: Option<Level>,
 }
 
 impl Quorum {
-    /// These numbers, and no more than they say.
+    /// Creates a quorum without PR, PW or DW.
     #[must_use]
     pub const fn of(n: u8, r: u8, w: u8) -> Self {
         let (r, w) = (Level::Count(r), Level::Count(w));
         Self { n, r, w, pr: None, pw: None, dw: None }
     }
 
-    /// The same of a cluster that has no more than `most` nodes.
+    /// Caps N, R and W at `most`.
     #[must_use]
     pub fn at_most(self, most: u8) -> Self {
         let (n, r, w) = (self.n.min(most), self.reads().min(most), self.writes().min(most));
         Self { pr: self.pr, pw: self.pw, dw: self.dw, ..Self::of(n, r, w) }
     }
 
-    /// Replies that a get waits for, of N.
+    /// Returns R as a number.
     #[must_use]
     pub const fn reads(self) -> u8 {
         self.r.of(self.n)
     }
 
-    /// Acknowledgements that a put waits for, of N.
+    /// Returns the larger of W and DW as a number.
     #[must_use]
     pub fn writes(self) -> u8 {
         self.w.of(self.n).max(self.dw.map_or(0, |level| level.of(self.n)))
     }
 
-    /// By how many replicas those who reply to a get and those who acknowledged a put overlap at
-    /// least. A hint is no replica: whom a get asks does not have it.
+    /// Returns the minimum overlap between a read quorum and a write quorum. Hints don't count, because reads
+    /// can't see them.
     #[must_use]
     pub fn overlap(self) -> u8 {
         self.reads().saturating_add(self.stored()).saturating_sub(self.n)
     }
 
-    /// Replicas that hold a put at least once it is acknowledged: none where a hint is enough.
+    /// Returns the minimum number of replicas that hold an acknowledged put. That's 0 if a hint is enough.
     #[must_use]
     pub fn stored(self) -> u8 {
         if self.w == Level::Any && self.dw.is_none() { 0 } else { self.writes() }
@@ -81,17 +81,17 @@ impl From<&Policy> for Quorum {
     }
 }
 
-/// Where tokens stand (section 6.2).
+/// A token placement strategy (section 6.2).
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Placement {
-    /// Strategy 1: random tokens, a partition is a token's range.
+    /// Strategy 1: random tokens, one partition per token range.
     RandomTokens,
     /// Strategy 2: random tokens, equal partitions.
     RandomTokensEqualPartitions,
     /// Strategy 3: equal partitions, as many tokens as partitions.
     EqualPartitions,
-    /// Strategy 3 without chance: so many equal partitions, a power of two, which the nodes claim
-    /// in turns (Riak).
+    /// Riak's deterministic form of strategy 3: nodes claim equal partitions round-robin. The partition count
+    /// is a power of two.
     Claim {
         /// Q, which Riak calls the ring size.
         partitions: u16,
@@ -99,8 +99,8 @@ pub enum Placement {
 }
 
 impl Placement {
-    /// The claim of a ring of at least so many partitions, within the sizes that Riak accepts
-    /// (riak_core `priv/riak_core.schema`): a power of two from 8 to 1024.
+    /// Creates a claim placement, rounding up to a ring size that Riak accepts: a power of two from 8 to 1024
+    /// (riak_core `priv/riak_core.schema`).
     #[must_use]
     pub fn claim(partitions: u32) -> Self {
         let size = partitions.clamp(8, u32::from(LARGEST_RING)).next_power_of_two();
@@ -108,42 +108,40 @@ impl Placement {
     }
 }
 
-/// What a write replaces, as far as its client can say before it sends it.
+/// The versions that a client can expect its write to replace.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Replacing {
-    /// Exactly the versions that its context covers: those that the client has seen.
+    /// Exactly the versions in the client's context.
     Seen,
-    /// Those too, but only where the coordinator holds nothing else: with any other version beside
-    /// them all of them stay.
+    /// The versions in the context, but only if the coordinator holds no others. Otherwise all are kept.
     SeenIfNothingElse,
-    /// Whatever has an older time-stamp, cell by cell.
+    /// Every cell with an older timestamp.
     Older,
     /// Whatever the coordinator holds.
     Anything,
 }
 
 impl Policy {
-    /// Makes N the number of members where one leads all keys: every member then keeps every key.
+    /// Sets N to the member count if there's a single leader, because every member then holds every key.
     pub fn count_replicas(&mut self, members: usize) {
         if self.topology == Topology::SingleLeader {
             self.quorum.n = u8::try_from(members).unwrap_or(u8::MAX);
         }
     }
 
-    /// How many members a cluster needs at least, so that every key has its replicas.
+    /// Returns the smallest cluster size that gives every key its replicas.
     #[must_use]
     pub fn members_min(&self) -> u8 {
         if self.topology == Topology::SingleLeader { 1 } else { self.quorum.n }
     }
 
-    /// True where a delete without a context reads one first. A leader's write supersedes what the
-    /// leader holds, read or not.
+    /// Returns true if a delete without a context reads one first. Leaders don't need to, because their
+    /// writes supersede everything they hold.
     #[must_use]
     pub fn reads_before_deletes(&self) -> bool {
         self.delete_reads && !self.has_leaders()
     }
 
-    /// What a write of a client replaces.
     #[must_use]
     pub fn replacing(&self) -> Replacing {
         match self.versioning {
@@ -155,44 +153,40 @@ impl Policy {
         }
     }
 
-    /// How long it takes to notice that no connection comes about.
+    /// Returns how long a failed connection attempt takes.
     #[must_use]
     pub fn connect_timeout(&self) -> SimDuration {
         self.connect_timeout.unwrap_or(self.replica_timeout)
     }
 
-    /// True where versions carry clocks.
     #[must_use]
     pub fn has_clocks(&self) -> bool {
         matches!(self.versioning, Versioning::VectorClock | Versioning::DottedVersionVector)
     }
 
-    /// True where the node that coordinates a write must hold the key itself: it stores the write,
-    /// which is its first acknowledgement, and only then sends it on. With clocks it has to, since
-    /// its own copy is what it increments; where the last arrival wins it is still so
-    /// (`riak_kv_vnode` with `last_write_wins`). A write that brings its timestamp along needs no
-    /// such node (Cassandra). A leader's copy is where the order of writes is kept.
+    /// Returns true if the coordinator must be a replica and store a write before replicating it. That counts
+    /// as the first acknowledgement. Vector clocks need this because the coordinator increments its own copy,
+    /// and leaders need it to order writes. Riak also does it for last-arrival-wins (`riak_kv_vnode` with
+    /// `last_write_wins`). Cassandra's timestamped writes don't need it.
     #[must_use]
     pub fn stores_first(&self) -> bool {
         self.versioning != Versioning::LastWriteWins || self.has_leaders()
     }
 
-    /// True where a key's writes are taken by one node, which gives them their order.
     #[must_use]
     pub fn has_leaders(&self) -> bool {
         self.topology != Topology::Masterless
     }
 
-    /// True where two replicas may compare their copies and make one of both. A follower of one
-    /// leader holds what that leader wrote and nothing else: what another held, who led before or
-    /// still believes to lead, would come back to it by the side door.
+    /// Returns true if anti-entropy is allowed. With a single leader it isn't, because it could bring a
+    /// former leader's writes back to the followers.
     #[must_use]
     pub fn compares_copies(&self) -> bool {
         self.topology != Topology::SingleLeader
     }
 
-    /// How copies that meet at a replica are told apart. The order in which messages arrive is not
-    /// the order in which a leader wrote: its timestamps are.
+    /// Returns the rule that replicas use to merge copies. With leaders, timestamps replace arrival order,
+    /// because messages can be reordered.
     #[must_use]
     pub fn versioning_of_copies(&self) -> Versioning {
         match self.versioning {
@@ -201,47 +195,47 @@ impl Policy {
         }
     }
 
-    /// True where a coordinator keeps what a replica missed, as a message to be sent later. A leader
-    /// always does: that is its log, the one way in which its followers hear of a write.
+    /// Returns true if coordinators store hints. Leaders always do, because hints model their replication
+    /// log.
     #[must_use]
     pub fn keeps_hints(&self) -> bool {
         self.has_leaders() || (self.hinted_handoff && self.hint_holder == HintHolder::Coordinator)
     }
 
-    /// True where silence is judged by the accrual detector. Without gossip there is nothing to judge.
+    /// Returns true if the accrual detector is in use. It needs gossip for its heartbeats.
     #[must_use]
     pub fn judges_by_heartbeats(&self) -> bool {
         self.detector == Detector::Phi && self.gossip.is_some()
     }
 
-    /// True where a read that finds one tombstone on all primaries has them forget it some day.
+    /// Returns true if a tombstone is eventually reaped after a read finds it on all primaries.
     #[must_use]
     pub fn forgets_tombstones(&self) -> bool {
         self.reaps_tombstones && self.tombstone_grace.is_some()
     }
 
-    /// For how long what a coordinator keeps for a replica is worth something; `None`: always. A
-    /// hint is no longer than a tombstone is kept. A leader's log is no hint: it is the one way in
-    /// which its followers hear of a write, deletes included, and in the order of the writes.
+    /// Returns the lifetime of a coordinator's hint, or `None` for no limit. A hint must not outlive a
+    /// tombstone. A leader's log never expires, because followers need all of its writes and deletes, in
+    /// order.
     #[must_use]
     pub fn hint_grace(&self) -> Option<SimDuration> {
         self.tombstone_grace.filter(|_| !self.has_leaders())
     }
 
-    /// For how long after its node fell silent a coordinator keeps what it missed; `None`: for ever,
-    /// as a leader keeps its log.
+    /// Returns how long a coordinator keeps creating hints for a silent node, or `None` for no limit. A
+    /// leader's log has no limit.
     #[must_use]
     pub fn hint_window(&self) -> Option<SimDuration> {
         self.max_hint_window.filter(|_| !self.has_leaders())
     }
 
-    /// Whether one node may stand in more than once, where there are stand-ins at all.
+    /// Returns the rule for reusing stand-ins, or `None` if the policy has no stand-ins.
     #[must_use]
     pub fn stand_ins(&self) -> Option<Repeats> {
         self.uses_stand_ins().then_some(self.repeats)
     }
 
-    /// True where stand-ins take the place of primaries that are believed down.
+    /// Returns true if stand-ins replace suspected primaries.
     #[must_use]
     pub fn uses_stand_ins(&self) -> bool {
         self.quorum_mode == QuorumMode::Sloppy

@@ -1,13 +1,12 @@
-//! Which of two versions stands where both meet: the one judge of that for what is drawn, said and
-//! counted, asked of the rules by which replicas reconcile.
+//! Decides which of two versions wins, using the replicas' reconciliation rules. The stage, the log and the
+//! counts all rely on this module.
 
 use super::clock::Relation;
 use super::policy::Versioning;
 use super::reconcile;
 use super::version::{Record, Version};
 
-/// True if a copy that holds both keeps nothing of `other`. Where whatever arrives last stands,
-/// neither has precedence.
+/// Returns true if merging the two versions keeps nothing of `other`. Always false with last-arrival-wins.
 #[must_use]
 pub fn replaces(versioning: Versioning, one: &Version, other: &Version) -> bool {
     match versioning {

@@ -1,5 +1,5 @@
-//! Where a quorum is decided: whom a coordinator asks ([`plan`]), and when the answers suffice for a put
-//! ([`put`]) or a get ([`get`]), as many as [`level`] says. These count and decide, and send nothing (section 4.5 of the paper).
+//! Quorum logic (section 4.5): which replicas to contact ([`plan`]), how many must answer ([`level`]), and
+//! when a [`put`] or [`get`] is complete. These modules only count and decide. They send nothing.
 
 pub mod get;
 pub mod level;

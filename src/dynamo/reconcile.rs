@@ -1,11 +1,10 @@
-//! Reconciliation (section 4.4): what becomes of a record when another copy of its key comes in,
-//! and what a coordinator makes of a client's write. It is the one place where a version can
-//! vanish, and it may do so only where another version supersedes it.
+//! Reconciliation (section 4.4): merges copies of a key and applies client writes. This is the only module
+//! that drops versions, and only when another version supersedes them.
 //!
-//! The rules for clocks are those of `riak_object:update/5` and `riak_object:merge/2`: a put whose
-//! context descends the local record overwrites it; any other put becomes a sibling. With dots
-//! (dotted version vectors, Almeida et al. 2014; [`dotted_copies`]) a context drops exactly the
-//! siblings its reader saw; without them a put whose context is stale keeps them all.
+//! The clock rules follow `riak_object:update/5` and `riak_object:merge/2`. A put whose context descends from
+//! the local record overwrites it, and any other put adds a sibling. With dotted version vectors (Almeida et
+//! al. 2014; [`dotted_copies`]), a put drops exactly the siblings its client saw. Without dots, a put with a
+//! stale context keeps them all.
 
 mod dotted_copies;
 
@@ -19,23 +18,21 @@ use crate::time::{SimDuration, SimTime};
 use std::cmp::Ordering;
 use std::rc::Rc;
 
-/// A client's write before it is an event.
+/// A client's write before it's assigned a dot.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct ClientWrite<'a> {
-    /// The operation.
     pub origin: OpId,
-    /// What is written.
     pub value: &'a Value,
-    /// What the client had read; empty for a blind write.
+    /// The clock that the client read. Empty for a blind write.
     pub context: &'a VectorClock,
     /// The writer's wall clock in microseconds.
     pub timestamp_us: i64,
-    /// For how long from there it is a value, where it is not for ever.
+    /// The time to live, counted from the timestamp.
     pub ttl: Option<SimDuration>,
 }
 
-/// What becomes of two copies of one key. Of copies that leaders wrote in different terms the later
-/// holds all that was acknowledged before it; what it does not hold never was.
+/// Merges two copies of a key. A copy from a later term wins outright, because it contains every write
+/// acknowledged before that term.
 #[must_use]
 pub fn merge(versioning: Versioning, mine: &Record, theirs: &Record) -> Record {
     match mine.term.cmp(&theirs.term) {
@@ -54,18 +51,17 @@ pub fn merge(versioning: Versioning, mine: &Record, theirs: &Record) -> Record {
     }
 }
 
-/// What a reader makes of copies of one key, in whatever order they came; `None` of none.
+/// Merges the answers to a read, independent of their order. Returns `None` if there are none.
 ///
-/// A copy that another descends from is left out whole before anything is merged
-/// (`riak_object:reconcile/2`, `remove_dominated`): where clocks were truncated, or count a number
-/// twice, what two of them make together can look as new as their heir.
+/// Dominated copies are removed first (`riak_object:reconcile/2`, `remove_dominated`). With truncated clocks
+/// or reused dots, merging two of them could look as new as their descendant.
 #[must_use]
 pub fn of_answers<'a>(
     versioning: Versioning,
     copies: impl IntoIterator<Item = &'a Rc<Record>>,
 ) -> Option<Rc<Record>> {
     let mut copies: Vec<&Rc<Record>> = copies.into_iter().collect();
-    // A copy of an older term holds nothing that those of the last do not, but what never was.
+    // Anything found only in an older term was never acknowledged.
     let last = copies.iter().map(|record| record.term).max();
     copies.retain(|record| Some(record.term) == last);
     let has_heir =
@@ -89,7 +85,7 @@ pub fn of_answers<'a>(
         false => of_readers(versioning, &sum, record),
     });
     Some(match versioning {
-        // Siblings are from the time when the cluster kept them.
+        // These siblings are left over from an earlier policy.
         Versioning::LastWriteWins if whole.siblings.len() > 1 => {
             Rc::new(merge_by_timestamp(&whole, &whole))
         }
@@ -98,9 +94,8 @@ pub fn of_answers<'a>(
     })
 }
 
-/// What a reader makes of two copies of one key. Where a replica keeps whatever arrives last, what
-/// reaches the reader last says nothing: it takes the copy with the later time-stamp, as a get of
-/// Riak does by `X-Riak-Last-Modified`.
+/// Merges two copies for a read. With last-arrival-wins, the order of replies is meaningless, so the later
+/// timestamp wins (Riak uses `X-Riak-Last-Modified`).
 #[must_use]
 pub fn of_readers(versioning: Versioning, mine: &Rc<Record>, theirs: &Rc<Record>) -> Rc<Record> {
     if versioning != Versioning::LastArrivalWins {
@@ -114,8 +109,8 @@ pub fn of_readers(versioning: Versioning, mine: &Rc<Record>, theirs: &Rc<Record>
     Rc::clone(if age(theirs) > age(mine) { theirs } else { mine })
 }
 
-/// What becomes of a copy when another of its key comes in. A copy that is all that is left of the
-/// two is kept as it is, so that all replicas share it.
+/// Merges an incoming copy into a stored one. Reuses the winner's allocation when it can, so that replicas
+/// share memory.
 #[must_use]
 pub fn absorb(versioning: Versioning, mine: &Rc<Record>, incoming: &Rc<Record>) -> Rc<Record> {
     match mine.term.cmp(&incoming.term) {
@@ -141,9 +136,8 @@ pub fn absorb(versioning: Versioning, mine: &Rc<Record>, incoming: &Rc<Record>) 
     }
 }
 
-/// The record with one of its siblings: the one that was written last by the clocks of the leaders.
-/// A leader writes later than all it holds, so that of two nodes that led at once every replica
-/// keeps the same write, and no reader has to choose.
+/// Keeps only the sibling with the latest timestamp. If two nodes led at the same time, every replica keeps
+/// the same write and readers never see siblings.
 #[must_use]
 pub fn one_version(record: &Record) -> Record {
     let order = |version: &&Rc<Version>| (version.timestamp_us, version.origin);
@@ -152,7 +146,7 @@ pub fn one_version(record: &Record) -> Record {
     Record { siblings, ..record.clone() }
 }
 
-/// The record that a coordinator stores for a client's write, given its own copy.
+/// Applies a client's write to the coordinator's copy and returns the record to store.
 #[must_use]
 pub fn update(
     versioning: Versioning,
@@ -177,7 +171,7 @@ pub fn update(
                 let incoming = stamped(write, write.context, actor, now);
                 match local {
                     None => incoming,
-                    // A client that counts a number twice: the write looks like one that is here.
+                    // The client reused a counter, so the write looks like a duplicate.
                     Some(local) if local.clock.descends(&incoming.clock) => local.clone(),
                     Some(local) => merge(versioning, local, &incoming),
                 }
@@ -189,7 +183,7 @@ pub fn update(
     }
 }
 
-/// A version without a clock.
+/// Creates a version without a clock.
 fn plain(write: &ClientWrite<'_>, now: SimTime) -> Version {
     Version {
         origin: write.origin,
@@ -202,7 +196,7 @@ fn plain(write: &ClientWrite<'_>, now: SimTime) -> Version {
     }
 }
 
-/// A record of this write alone, one event of `actor` past `known`.
+/// Creates a record with only this write, using the actor's next dot after `known`.
 fn stamped(write: &ClientWrite<'_>, known: &VectorClock, actor: Actor, now: SimTime) -> Record {
     let mut clock = known.clone();
     let dot = clock.increment(actor, now);
@@ -234,9 +228,9 @@ fn update_by_clock(
     Record { clock, siblings, ..local.clone() }
 }
 
-/// Equal clocks are merged like concurrent ones (`riak_object:syntactic_merge/2` knows only strict
-/// ancestors): copies that met in another order may hold other siblings under one clock, and would
-/// differ for ever if each took its own for the newest.
+/// Merges by vector clock, treating equal clocks as concurrent (`riak_object:syntactic_merge/2` only drops
+/// strict ancestors). Copies merged in different orders can have equal clocks but different siblings, and
+/// would otherwise never converge.
 fn merge_by_clock(mine: &Record, theirs: &Record) -> Record {
     match mine.clock.relation(&theirs.clock) {
         Relation::After => mine.clone(),
@@ -252,19 +246,17 @@ fn merge_by_clock(mine: &Record, theirs: &Record) -> Record {
     }
 }
 
-/// Cell by cell the one with the larger timestamp ([`super::cell`]), so that all replicas agree
-/// whatever arrives first.
+/// Merges cell by cell, keeping the larger timestamp ([`super::cell`]).
 fn merge_by_timestamp(mine: &Record, theirs: &Record) -> Record {
     let mut row = mine.to_row();
     row.merge(&theirs.to_row());
     Record { term: mine.term, taken: mine.taken_with(theirs), ..Record::of_row(row) }
 }
 
-/// Adds a version in the order of writes, once. Of two that one request has written, because it
-/// came twice and was coordinated by two nodes, the one with the lesser event stays, wherever they
-/// meet: if each replica kept its own, their trees would differ for ever.
+/// Inserts a version in write order, without duplicates. If two nodes coordinated the same request, the
+/// smaller dot wins on every replica. Otherwise their Merkle trees would never match.
 fn insert(siblings: &mut Vec<Rc<Version>>, version: Rc<Version>) {
-    // One event and one value is one version, whoever is remembered for it.
+    // The same dot and value make the same version, regardless of the recorded writer.
     if let Some(at) = siblings.iter().position(|sibling| sibling.same_as(&version)) {
         if siblings[at].origin <= version.origin {
             return;
@@ -297,7 +289,7 @@ mod tests {
     }
 
     #[test]
-    fn replicas_keep_the_same_of_a_request_that_two_nodes_coordinated() {
+    fn replicas_converge_on_a_request_coordinated_twice() {
         let (one, other) = (written(0, 1), written(1, 1));
         let clocks = |mine: &Record, theirs: &Record| merge(Versioning::VectorClock, mine, theirs);
         let (here, there) = (clocks(&one, &other), clocks(&other, &one));
@@ -306,7 +298,7 @@ mod tests {
         assert!(!one.same_as(&other));
     }
 
-    /// A write as its coordinator makes it, of any shape, with timestamps that often are equal.
+    /// Generates writes of all value types, with frequent timestamp ties.
     fn last_writes() -> impl Strategy<Value = Rc<Record>> {
         let text = |of: u8| Rc::<str>::from(of.to_string());
         let value = prop_oneof![
@@ -338,9 +330,9 @@ mod tests {
     }
 
     proptest! {
-        /// Replicas agree whatever came first, and however often, and keep what is of the last term.
+        /// Checks that merging is commutative, associative and idempotent, and that the latest term wins.
         #[test]
-        fn the_last_write_is_the_last_in_every_order(a in records(), b in records(), c in records()) {
+        fn last_write_wins_converges_in_any_order(a in records(), b in records(), c in records()) {
             let join = |mine: &Rc<Record>, theirs: &Rc<Record>| {
                 absorb(Versioning::LastWriteWins, mine, theirs)
             };
@@ -355,7 +347,7 @@ mod tests {
     }
 
     #[test]
-    fn a_reader_takes_the_later_write_where_a_replica_takes_the_later_message() {
+    fn last_arrival_wins_uses_timestamps_for_reads() {
         let at = |origin, timestamp_us| {
             let (value, context) = (Value::cart(["milk"]), VectorClock::new());
             let write = ClientWrite {
@@ -384,9 +376,9 @@ mod tests {
         assert_eq!(one_version(&both).siblings, late.siblings);
     }
 
-    /// Found by the swarm with messages that arrive twice.
+    /// Covers a bug that the swarm tests found with duplicated messages.
     #[test]
-    fn a_request_that_two_nodes_coordinated_is_not_its_own_end() {
+    fn a_request_coordinated_twice_does_not_supersede_itself() {
         let dots =
             |mine: &Record, theirs: &Record| merge(Versioning::DottedVersionVector, mine, theirs);
         let (one, other, third) = (written(0, 1), written(1, 1), written(2, 2));

@@ -1,14 +1,12 @@
-//! The ring (section 4.2): hashes form a circle, every node takes many places on it (tokens, one a
-//! virtual node), and a key belongs to the first node met clockwise from its hash. Without it a
-//! change of members would move almost every key (hash modulo N does).
+//! Consistent hashing (section 4.2). Each node has several tokens on the ring, one per virtual node, and a
+//! key belongs to the first node clockwise from its hash. Unlike hashing modulo N, this moves few keys when
+//! membership changes.
 //!
-//! The preference list (section 4.3) is the walk clockwise from the key's hash in which a node
-//! that was met already is skipped: its first N nodes are the key's primaries, and what follows
-//! stands in for them.
+//! The preference list (section 4.3), called the *walk* here, lists the distinct nodes clockwise from the
+//! key. The first N are the key's primaries, and the rest can be stand-ins.
 //!
-//! All three strategies of section 6.2, Riak's ring and Cassandra's are rings of tokens here, and
-//! differ in where those stand ([`placement`]), in the hash of a key, and in whose a key is that
-//! stands exactly on a token.
+//! The three strategies of section 6.2, Riak and Cassandra are all modeled as token rings. They differ in
+//! token [`placement`], the key hash, and the owner of a key that hashes exactly to a token.
 
 pub mod change;
 pub mod claim;
@@ -21,18 +19,18 @@ use super::token::{murmur3, riak};
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
-/// The bucket that all keys of a run lie in, as far as Riak's hash asks for one.
+/// The bucket name that Riak's hash uses for all keys.
 const BUCKET: &[u8] = b"default";
 
-/// The place of a key on the ring of 2^128 by the hash of its name.
+/// Hashes a key to its position on the ring of 2^128.
 ///
-/// Whatever the hash, the order of its own numbers is kept: MD5 fills the ring (section 4.2), of
-/// Riak's 160 bits the upper 128 are taken, and Cassandra's 64 become the upper 64.
+/// The mapping preserves each hash's order. MD5 fills the ring (section 4.2), Riak's 160 bits are cut to the
+/// upper 128, and Cassandra's 64 bits become the upper 64.
 #[must_use]
 pub fn position_of(hash: KeyHash, name: &str) -> Position {
     match hash {
         KeyHash::Md5 => Position(u128::from_be_bytes(md5(name.as_bytes()))),
-        // Only a name of 4 gigabytes has no such term; names are far shorter.
+        // This only fails for names of 4 GB or more.
         KeyHash::Riak => {
             let place = riak::position(BUCKET, name.as_bytes()).unwrap_or_default();
             Position(riak::top_128(place))
@@ -41,35 +39,32 @@ pub fn position_of(hash: KeyHash, name: &str) -> Position {
     }
 }
 
-/// The place of a token of Cassandra: the smallest integer stands at zero.
+/// Converts a Cassandra token to a position. `i64::MIN` maps to zero.
 #[must_use]
 pub fn position_of_token(token: i64) -> Position {
     let from_the_smallest = token.cast_unsigned() ^ (1 << 63);
     Position(u128::from(from_the_smallest) << 64)
 }
 
-/// One place on the ring.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Token {
-    /// Where it is.
     pub position: Position,
-    /// Whose it is.
     pub owner: NodeId,
 }
 
-/// All tokens in ring order, and the walks that a scenario fixed by hand. Copies share both.
+/// All tokens in ring order, plus any walks that a scenario fixed. Clones share both.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Ring {
     tokens: Rc<Vec<Token>>,
     boundary: Boundary,
     fixed: Rc<BTreeMap<KeyId, Vec<NodeId>>>,
     fixed_for_all: Option<Vec<NodeId>>,
-    /// Whether every member keeps every key, however large N is.
+    /// Whether every member holds every key, regardless of N.
     is_full: bool,
 }
 
 impl Ring {
-    /// A ring of these tokens; of two tokens in one place the lower node keeps it.
+    /// Creates a ring. If two tokens have the same position, the lower node id wins.
     #[must_use]
     pub fn new(mut tokens: Vec<Token>) -> Self {
         tokens.sort_unstable();
@@ -77,29 +72,26 @@ impl Ring {
         Self { tokens: Rc::new(tokens), ..Self::default() }
     }
 
-    /// The ring with this rule of whose a key is that stands exactly on a token.
     #[must_use]
     pub fn with_boundary(self, boundary: Boundary) -> Self {
         Self { boundary, ..self }
     }
 
-    /// The ring on which every member keeps every key: where one leads all keys, the others copy its
-    /// whole data set (MySQL manual: replication without filters).
+    /// Makes every member hold every key, as a single leader's followers do (MySQL replication without
+    /// filters).
     #[must_use]
     pub fn with_full_replicas(self) -> Self {
         Self { is_full: true, ..self }
     }
 
-    /// True if every member keeps every key.
     #[must_use]
     pub fn has_full_replicas(&self) -> bool {
         self.is_full
     }
 
-    /// The ring cut into 2^`bits` equal partitions, each of which belongs to the first token met
-    /// clockwise from its end: every token moves back to the end of the last partition that is its
-    /// own. Tokens that then stand in one place keep their order, and all but the first of them
-    /// own nothing, but are still met on walks.
+    /// Splits the ring into 2^`bits` equal partitions by rounding each token down to a boundary. A partition
+    /// belongs to the first token clockwise from its end. Tokens that collide keep their order. Only the
+    /// first owns a range, but walks still visit the others.
     #[must_use]
     pub fn in_partitions(mut self, bits: u32) -> Self {
         let inside = u128::MAX.checked_shr(bits).unwrap_or(0);
@@ -109,13 +101,13 @@ impl Ring {
         self
     }
 
-    /// The tokens, clockwise from position zero: each is the end of the arc that it owns.
+    /// Returns the tokens clockwise from zero. Each marks the end of the range it owns.
     #[must_use]
     pub fn tokens(&self) -> &[Token] {
         &self.tokens
     }
 
-    /// Fixes the walk of one key, or of every key without a walk of its own.
+    /// Fixes the walk for one key, or the default walk if `key` is `None`.
     pub fn fix_walk(&mut self, key: Option<KeyId>, nodes: Vec<NodeId>) {
         match key {
             Some(key) => {
@@ -125,19 +117,17 @@ impl Ring {
         }
     }
 
-    /// The keys whose walks a scenario fixed.
+    /// Returns the keys that have their own fixed walk.
     pub fn fixed_keys(&self) -> impl Iterator<Item = Key> + '_ {
         self.fixed.keys().map(|id| Key { id: *id, position: Position::default() })
     }
 
-    /// The walk that a scenario fixed for this key, if it did.
     #[must_use]
     pub fn fixed_walk(&self, key: KeyId) -> Option<&[NodeId]> {
         self.fixed.get(&key).or(self.fixed_for_all.as_ref()).map(Vec::as_slice)
     }
 
-    /// The index of the first token met clockwise from this position. A key whose hash is exactly
-    /// a token belongs to the next one, or to that one, as the ring's rule says.
+    /// Returns the index of the first token clockwise from a position. [`Boundary`] decides exact matches.
     #[must_use]
     pub fn first_token(&self, position: Position) -> u32 {
         let at = self.tokens.partition_point(|token| match self.boundary {
@@ -148,18 +138,18 @@ impl Ring {
         u32::try_from(wrapped).unwrap_or(0)
     }
 
-    /// The owners of all tokens clockwise from this position, once round the ring.
-    fn env(&self, position: Position) -> impl Iterator<Item = NodeId> + '_ {
+    /// Returns the owner of every token, clockwise from a position.
+    fn owners_from(&self, position: Position) -> impl Iterator<Item = NodeId> + '_ {
         let first = self.first_token(position) as usize;
         let (before, after) = self.tokens.split_at(first.min(self.tokens.len()));
         after.iter().chain(before).map(|token| token.owner)
     }
 
-    /// The distinct nodes met clockwise from the key.
+    /// Returns the preference list: the distinct nodes clockwise from the key.
     pub fn walk(&self, key: Key) -> impl Iterator<Item = NodeId> + '_ {
         let fixed = self.fixed_walk(key.id).unwrap_or(&[]);
         let mut met: Vec<NodeId> = Vec::with_capacity(8);
-        fixed.iter().copied().chain(self.env(key.position)).filter(move |node| {
+        fixed.iter().copied().chain(self.owners_from(key.position)).filter(move |node| {
             let is_new = !met.contains(node);
             if is_new {
                 met.push(*node);
@@ -168,9 +158,9 @@ impl Ring {
         })
     }
 
-    /// Those who may stand in for the `n` primaries of a key, in the order in which they are asked:
-    /// the rest of the walk. Where repeats are kept it is the rest of the *tokens*, so that a node
-    /// may stand in for two primaries, or be one itself (`riak_core_apl:get_apl_ann`).
+    /// Returns the candidate stand-ins in order, normally the rest of the walk. With [`Repeats::Kept`], it
+    /// uses the remaining *tokens*, so a node can stand in twice or also be a primary
+    /// (`riak_core_apl:get_apl_ann`).
     pub fn stand_ins(
         &self,
         key: Key,
@@ -186,10 +176,10 @@ impl Ring {
         rest.chain(tokens).chain(turns.into_iter().flatten())
     }
 
-    /// The owners of the tokens past that of the last primary.
+    /// Returns the owners of the tokens after the last primary's.
     fn past_primaries(&self, key: Key, n: u8) -> impl Iterator<Item = NodeId> + '_ {
         let mut met: Vec<NodeId> = Vec::with_capacity(usize::from(n));
-        self.env(key.position).skip_while(move |node| {
+        self.owners_from(key.position).skip_while(move |node| {
             let is_looking = met.len() < usize::from(n);
             if is_looking && !met.contains(node) {
                 met.push(*node);
@@ -198,8 +188,7 @@ impl Ring {
         })
     }
 
-    /// A walk fixed by hand as a ring on which its nodes take turns, past the primaries, for as
-    /// many turns as there are primaries to stand in for.
+    /// Cycles through a fixed walk `n` times, starting after the primaries.
     fn turns_past_primaries(&self, key: Key, n: u8) -> impl Iterator<Item = NodeId> + use<> {
         let walk: Vec<NodeId> = self.walk(key).collect();
         let n = usize::from(n);
@@ -207,15 +196,14 @@ impl Ring {
         (n..n + length).map(move |place| walk[place % walk.len()])
     }
 
-    /// The primaries of a key: the first `n` nodes of its walk, or all where every member keeps
-    /// every key.
+    /// Returns the first `n` nodes of the key's walk, or all nodes with full replication.
     #[must_use]
     pub fn primaries(&self, key: Key, n: u8) -> Vec<NodeId> {
         let count = if self.is_full { usize::MAX } else { usize::from(n) };
-        // Every request comes here. Unlike `walk`, this needs no second list of the nodes it has met.
+        // This is a hot path. Unlike `walk`, it needs no second list of visited nodes.
         let mut primaries = Vec::with_capacity(usize::from(n));
         let fixed = self.fixed_walk(key.id).unwrap_or(&[]);
-        let mut nodes = fixed.iter().copied().chain(self.env(key.position));
+        let mut nodes = fixed.iter().copied().chain(self.owners_from(key.position));
         while primaries.len() < count
             && let Some(node) = nodes.next()
         {
@@ -226,24 +214,29 @@ impl Ring {
         primaries
     }
 
-    /// The nodes that hold some range together with this one, by number: those that are primaries
-    /// of one key beside it.
+    /// Returns the nodes that replicate at least one range together with `node`, sorted by id.
     #[must_use]
-    pub fn fellows(&self, node: NodeId, n: u8) -> Vec<NodeId> {
-        // No key has the number of these: each stands for all keys of a range.
+    pub fn replica_peers(&self, node: NodeId, n: u8) -> Vec<NodeId> {
+        // A placeholder key with an unused id represents each range.
         let range = |token: &Token| Key { id: KeyId(u32::MAX), position: token.position };
         let fixed = self.fixed.keys().map(|id| Key { id: *id, position: Position::default() });
-        let mut fellows = BTreeSet::new();
+        let mut peers = BTreeSet::new();
         for key in self.tokens.iter().map(range).chain(fixed) {
             let primaries = self.primaries(key, n);
             if primaries.contains(&node) {
-                fellows.extend(primaries.into_iter().filter(|other| *other != node));
+                peers.extend(primaries.into_iter().filter(|other| *other != node));
             }
         }
-        fellows.into_iter().collect()
+        peers.into_iter().collect()
     }
 
-    /// The share of the ring that each node owns, in thousandths, by node number.
+    /// Calls [`Self::replica_peers`]. Kept for compatibility.
+    #[must_use]
+    pub fn fellows(&self, node: NodeId, n: u8) -> Vec<NodeId> {
+        self.replica_peers(node, n)
+    }
+
+    /// Returns each node's share of the ring in thousandths, indexed by node id.
     #[must_use]
     pub fn shares_thousandths(&self, nodes: u16) -> Vec<u32> {
         let mut owned = vec![0_u128; usize::from(nodes)];
@@ -253,8 +246,8 @@ impl Ring {
             let length = token.position.0.wrapping_sub(before.0);
             before = token.position;
             if let Some(sum) = owned.get_mut(usize::from(token.owner.0)) {
-                // Where all tokens stand in one place the first owns the whole ring, and its
-                // length wraps to zero.
+                // If all tokens share one position, the first owns the whole ring and its length wraps to
+                // zero.
                 let whole = at == 0 && token.position == last;
                 let length = if whole { u128::MAX } else { length };
                 *sum = sum.saturating_add(length >> 32);

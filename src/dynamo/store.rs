@@ -1,7 +1,6 @@
-//! What a node keeps. Its own copies and the copies it keeps for others lie apart (section 4.6:
-//! hinted replicas stand "in a separate local database"), so that a stand-in never mistakes
-//! another's data for its own, and handoff knows what to bring home. Where hints stay with the
-//! coordinator (Cassandra) they lie apart again: they are messages to be sent, not copies.
+//! A node's storage. Stand-in copies are kept apart from the node's own ("in a separate local database",
+//! section 4.6), so the two never mix and handoff knows what to send. Coordinator hints (Cassandra) are
+//! separate too, because they're queued messages and not readable copies.
 
 mod hints;
 mod unacknowledged;
@@ -19,8 +18,7 @@ use crate::time::{SimDuration, SimTime};
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
-/// A copy, with the place of its key on the ring: who else should hold it is asked of what is
-/// stored, when nobody has named the key.
+/// A copy and its key's ring position, which background tasks need to find the other replicas.
 #[derive(Clone, Debug, PartialEq, Eq)]
 struct StoredCopy {
     position: Position,
@@ -34,14 +32,14 @@ pub struct Store {
     hinted: BTreeMap<(NodeId, KeyId), StoredCopy>,
     hints: Hints,
     unacknowledged: Unacknowledged,
-    /// The latest term that was promised of each key.
+    /// The latest promised term for each key.
     promised: BTreeMap<KeyId, Term>,
-    /// Before this time by the wall clock no value expires; none does where there is no time.
+    /// A lower bound on the next expiry, by the wall clock. `None` if nothing expires.
     expires_at: Option<SimTime>,
 }
 
 impl Store {
-    /// What the holder has of a key in this role.
+    /// Returns the copy held in the given role, as primary or stand-in.
     #[must_use]
     pub fn get(&self, key: KeyId, replica: Replica) -> Option<&Rc<Record>> {
         let kept = if replica.is_stand_in() {
@@ -52,15 +50,14 @@ impl Store {
         kept.map(|kept| &kept.record)
     }
 
-    /// What the holder shows of a key in this role: a leader does not show what it has written before
-    /// that has its acknowledgements.
+    /// Returns the copy that readers see, which excludes a leader's unacknowledged writes.
     #[must_use]
     pub fn shown(&self, key: KeyId, replica: Replica) -> Option<&Rc<Record>> {
         let withheld = self.unacknowledged.shown(key).filter(|_| !replica.is_stand_in());
         withheld.unwrap_or_else(|| self.get(key, replica))
     }
 
-    /// Replaces what the holder has of a key in this role.
+    /// Overwrites the copy held in the given role.
     pub fn put(&mut self, key: Key, replica: Replica, record: Rc<Record>) {
         self.replace(key, replica, record);
     }
@@ -82,7 +79,7 @@ impl Store {
         before.map(|kept| kept.record)
     }
 
-    /// Reconciles an incoming copy with what is here. Returns what was here and what is here then.
+    /// Merges an incoming copy into the store. Returns the stored copy before and after.
     pub fn absorb(
         &mut self,
         versioning: Versioning,
@@ -112,7 +109,6 @@ impl Store {
         (Some(before), now)
     }
 
-    /// Forgets a key in this role, and returns what was there.
     pub fn remove(&mut self, key: KeyId, replica: Replica) -> Option<Rc<Record>> {
         let kept = if replica.is_stand_in() {
             self.hinted.remove(&(replica.primary, key))
@@ -127,14 +123,14 @@ impl Store {
         self.expires_at = self.expires_at.into_iter().chain(record.expires_at()).min();
     }
 
-    /// Before this time by the wall clock no value expires.
+    /// Returns a lower bound on the next expiry, by the wall clock.
     #[must_use]
     pub fn expires_at(&self) -> Option<SimTime> {
         self.expires_at
     }
 
-    /// Values whose time is over by this wall clock are tombstones from now on, in every role.
-    /// Returns the copies that held one as they are now, each with the writes that these are of.
+    /// Turns expired values into tombstones, in both own and stand-in copies. Returns each updated copy with
+    /// the writes that expired.
     pub fn expire(&mut self, wall_clock: SimTime) -> Vec<(KeyId, Rc<Record>, BTreeSet<OpId>)> {
         let mut expired = Vec::new();
         let own = self.own.iter_mut().map(|(key, kept)| (*key, kept));
@@ -151,8 +147,7 @@ impl Store {
         expired
     }
 
-    /// Forgets what of the node's own copies is a tombstone that was made more than `grace` ago,
-    /// and returns the keys that held one.
+    /// Purges tombstones older than `grace` from the node's own copies, and returns the affected keys.
     pub fn purge(&mut self, now: SimTime, grace: SimDuration) -> Vec<KeyId> {
         let mut purged = Vec::new();
         for (key, record) in self.placed() {
@@ -174,7 +169,7 @@ impl Store {
         keys
     }
 
-    /// Forgets one key in every role, or everything.
+    /// Erases one key in every role, or everything if `key` is `None`.
     pub fn wipe(&mut self, key: Option<KeyId>) {
         self.own.retain(|stored, _| key.is_some_and(|key| *stored != key));
         self.hinted.retain(|(_, stored), _| key.is_some_and(|key| *stored != key));
@@ -183,7 +178,7 @@ impl Store {
         self.promised.retain(|promised, _| key.is_some_and(|key| *promised != key));
     }
 
-    /// Has one key in every role, or everything, as it was in this store.
+    /// Restores one key in every role, or everything if `key` is `None`.
     pub fn restore(&mut self, from: &Self, key: Option<KeyId>) {
         let is_meant = |of: KeyId| key.is_none_or(|key| key == of);
         self.wipe(key);
@@ -199,23 +194,23 @@ impl Store {
         self.promised.extend(promised.map(|(of, term)| (*of, *term)));
     }
 
-    /// The node's own copies, by key.
+    /// Returns the node's own copies, sorted by key.
     pub fn own(&self) -> impl Iterator<Item = (KeyId, &Rc<Record>)> {
         self.own.iter().map(|(key, kept)| (*key, &kept.record))
     }
 
-    /// The node's own copies, with the places of their keys, by key.
+    /// Returns the node's own copies with their ring positions, sorted by key.
     pub fn placed(&self) -> impl Iterator<Item = (Key, &Rc<Record>)> {
         self.own.iter().map(|(id, kept)| (Key { id: *id, position: kept.position }, &kept.record))
     }
 
-    /// How many writes are in the node's own copies and not in those of another.
+    /// Counts the writes in this node's own copies that `other` lacks.
     #[must_use]
     pub fn writes_beyond(&self, other: &Self) -> u32 {
         self.writes_beyond_copies(|key| other.own.get(&key).map(|kept| &kept.record))
     }
 
-    /// How many writes are in the node's own copies and not in these.
+    /// Counts the writes in this node's own copies that the given copies lack.
     pub fn writes_beyond_copies<'a>(
         &self,
         copy_of: impl Fn(KeyId) -> Option<&'a Rc<Record>>,
@@ -223,66 +218,63 @@ impl Store {
         self.own().map(|(key, record)| record.writes_beyond(copy_of(key).map(Rc::as_ref))).sum()
     }
 
-    /// The copies kept for others: for whom, which key, what.
+    /// Returns the stand-in copies, each with its primary and key.
     pub fn hinted(&self) -> impl Iterator<Item = (NodeId, KeyId, &Rc<Record>)> {
         self.hinted.iter().map(|((primary, key), kept)| (*primary, *key, &kept.record))
     }
 
-    /// The copies kept for one primary, with the places of their keys.
+    /// Returns the stand-in copies for one primary.
     pub fn hinted_for(&self, primary: NodeId) -> impl Iterator<Item = (Key, &Rc<Record>)> {
         let kept = self.hinted.iter().filter(move |((for_whom, _), _)| *for_whom == primary);
         kept.map(|((_, id), kept)| (Key { id: *id, position: kept.position }, &kept.record))
     }
 
-    /// The writes kept for others as messages to be sent.
+    /// Returns the hints that this node stored as a coordinator.
     #[must_use]
     pub fn hints(&self) -> &Hints {
         &self.hints
     }
 
-    /// The writes kept for others as messages to be sent.
     pub fn hints_mut(&mut self) -> &mut Hints {
         &mut self.hints
     }
 
-    /// The latest term of a key's leader that this node has promised or heard of: it acknowledges
-    /// nothing of an older one.
+    /// Returns the latest term that this node has promised or seen for a key. It doesn't acknowledge older
+    /// terms.
     #[must_use]
     pub fn promised(&self, key: KeyId) -> Term {
         self.promised.get(&key).copied().unwrap_or_default()
     }
 
-    /// Of how many keys a term was promised.
+    /// Counts the keys that have a promised term.
     #[must_use]
     pub fn promises(&self) -> usize {
         self.promised.len()
     }
 
-    /// Promises to acknowledge nothing of an older term than this.
+    /// Promises not to acknowledge writes from terms older than `term`.
     pub fn promise(&mut self, key: KeyId, term: Term) {
         if term > self.promised(key) {
             self.promised.insert(key, term);
         }
     }
 
-    /// What a leader has written and may not show yet.
     #[must_use]
     pub fn unacknowledged(&self) -> &Unacknowledged {
         &self.unacknowledged
     }
 
-    /// What a leader has written and may not show yet.
     pub fn unacknowledged_mut(&mut self) -> &mut Unacknowledged {
         &mut self.unacknowledged
     }
 
-    /// For whom something is kept, as a copy or as a message: one entry each.
+    /// Returns the target of every stand-in copy and hint. Nodes can repeat.
     pub fn kept_for(&self) -> impl Iterator<Item = NodeId> + '_ {
         let copies = self.hinted.keys().map(|(primary, _)| *primary);
         copies.chain(self.hints.iter().map(|hint| hint.target))
     }
 
-    /// True if something is kept for another node.
+    /// Returns true if the store holds any stand-in copy or hint.
     #[must_use]
     pub fn has_hints(&self) -> bool {
         !self.hinted.is_empty() || !self.hints.is_empty()
@@ -313,7 +305,7 @@ mod tests {
         other.put(key(3), own, Rc::default());
         other.restore(&store, Some(KeyId(2)));
         let left: Vec<u32> = other.own().map(|(key, _)| key.0).collect();
-        assert_eq!((left, other.hinted().count()), (vec![1, 2, 3], 2), "of one key alone");
+        assert_eq!((left, other.hinted().count()), (vec![1, 2, 3], 2), "restores one key");
         other.restore(&store, None);
         assert_eq!(other, store);
         store.wipe(None);

@@ -1,23 +1,20 @@
-//! A term of a leader (Ongaro 2014, section 3.3; the leases and log sequence of a replication group
-//! in Elhemali et al., USENIX ATC 2022): who leads a key does so in a term that a majority of the
-//! key's replicas has promised it. Terms are totally ordered, and no two nodes have one in common.
-//! A copy bears the term in which it was written, and of two copies the one of the later term is the
-//! newer, whatever their timestamps say.
+//! Leadership terms (Ongaro 2014, section 3.3; leases and log sequence in Elhemali et al., USENIX ATC 2022).
+//! A node leads a key once a majority of replicas has promised it a term. Terms are totally ordered, and each
+//! belongs to one node. Every copy records the term it was written in, and the later term wins regardless of
+//! timestamps.
 
 use super::ids::NodeId;
 use std::fmt;
 
-/// A term. The first is nobody's: in it nothing was written by a leader.
+/// A leader's term. The default value marks copies that no leader wrote.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Term {
-    /// One more than the last that its leader had heard of.
+    /// One more than the highest number that the leader had seen.
     pub number: u32,
-    /// Whose it is.
     pub leader: NodeId,
 }
 
 impl Term {
-    /// The next term of this node.
     #[must_use]
     pub const fn next(self, leader: NodeId) -> Self {
         Self { number: self.number.saturating_add(1), leader }

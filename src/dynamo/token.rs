@@ -1,4 +1,4 @@
-//! Where a key stands on the ring: one module for each hash a published system uses.
+//! The key hashes of real systems, one module per system.
 
 pub mod murmur3;
 pub mod riak;

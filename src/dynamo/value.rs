@@ -1,6 +1,6 @@
-//! What a key may hold: a plain text, a cart of items, or a row of cells. The store never looks
-//! inside a cart (section 4.4: only the application knows how to merge); it does look inside a
-//! row, because stores that resolve by timestamp do so cell by cell ([`super::cell`]).
+//! Stored values: plain text, a cart of items or a row of cells. Carts are opaque to the store, because only
+//! the application knows how to merge them (section 4.4). Rows aren't, because last-write-wins resolves each
+//! cell separately ([`super::cell`]).
 
 use std::borrow::Cow;
 use std::cmp::Ordering;
@@ -8,22 +8,19 @@ use std::collections::BTreeMap;
 use std::fmt;
 use std::rc::Rc;
 
-/// The value of one version. In what order a cart's items came is no difference: carts of the same
-/// items are equal.
+/// The value of one version. Carts with the same items are equal, regardless of order.
 #[derive(Clone, Debug)]
 pub enum Value {
-    /// A delete was written: the key is deliberately empty.
     Tombstone,
-    /// A plain text.
     Text(Rc<str>),
-    /// The items of a cart, each once, in the order in which they came.
+    /// Distinct items in insertion order.
     Cart(Rc<[Rc<str>]>),
-    /// A row: the texts of its cells by their names.
+    /// Cell values by name.
     Row(Rc<BTreeMap<Rc<str>, Rc<str>>>),
 }
 
 impl Value {
-    /// A cart of these items; an item that stands twice is kept once.
+    /// Creates a cart, dropping duplicate items.
     #[must_use]
     pub fn cart<'a>(items: impl IntoIterator<Item = &'a str>) -> Self {
         let mut kept: Vec<Rc<str>> = Vec::new();
@@ -35,20 +32,19 @@ impl Value {
         Self::Cart(kept.into())
     }
 
-    /// True for a tombstone.
     #[must_use]
     pub fn is_tombstone(&self) -> bool {
         matches!(self, Self::Tombstone)
     }
 
-    /// The value as a reader sees it: nothing where a delete was written.
+    /// Returns the value, or `None` for a tombstone.
     #[must_use]
     pub fn living(&self) -> Option<&Self> {
         (!self.is_tombstone()).then_some(self)
     }
 }
 
-/// The items of a cart in the order that carts are compared in.
+/// Sorts a cart's items for comparison.
 #[must_use]
 pub fn sorted(items: &[Rc<str>]) -> Cow<'_, [Rc<str>]> {
     if items.is_sorted() {

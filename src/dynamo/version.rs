@@ -1,9 +1,9 @@
-//! A version is one written value with what was known when it was written; a record is what a
-//! replica holds of one key: its siblings under one clock (as `riak_object` does). Where no two
-//! siblings exist, the record's clock is the version's clock of the paper.
+//! Versions and records. A version is one written value and its causal context. A record is a replica's copy
+//! of a key: its siblings under one clock, like a `riak_object`. With a single version, the record's clock is
+//! the version clock from the paper.
 //!
-//! Where the last write wins there are no clocks and no siblings, and a version is a row of cells
-//! that may come from several writes: each cell knows its own.
+//! Last-write-wins has no clocks or siblings. A version is then a row whose cells can come from different
+//! writes.
 
 use super::cell::{Row, Stamp};
 use super::clock::{Actor, Dot, Relation, VectorClock};
@@ -20,24 +20,22 @@ use std::rc::Rc;
 /// One written value.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Version {
-    /// The operation that wrote it: its identity. A row that several wrote is known by the newest.
+    /// The operation that wrote this version and identifies it. For a merged row, the newest one.
     pub origin: OpId,
-    /// What was written.
     pub value: Value,
-    /// The event of the write itself; none under policies without clocks.
+    /// `None` if the policy has no clocks.
     pub dot: Option<Dot>,
-    /// All that the writer had read: the versions that this one supersedes.
+    /// The events that the writer had seen, which this version supersedes.
     pub context: VectorClock,
     /// The writer's wall clock, in microseconds.
     pub timestamp_us: i64,
-    /// When it was written: tombstones are kept for a grace from here.
+    /// The start of the grace period, if the version is a tombstone.
     pub written_at: SimTime,
-    /// Its cells, where the last write wins.
+    /// The cells, with last-write-wins.
     pub row: Option<Rc<Row>>,
 }
 
 impl Version {
-    /// The version that a row makes.
     #[must_use]
     pub fn of_row(row: Row) -> Self {
         let Stamp { timestamp_us, written_at, origin } = row.newest();
@@ -52,26 +50,26 @@ impl Version {
         }
     }
 
-    /// Its cells; a version of another policy is a row that its one writer wrote.
+    /// Returns the cells. A version from another policy is converted to a row with one writer.
     fn to_row(&self) -> Row {
         let Self { timestamp_us, written_at, origin, .. } = *self;
         let plain = || Row::written(&self.value, Stamp { timestamp_us, written_at, origin });
         self.row.as_deref().map_or_else(plain, Row::clone)
     }
 
-    /// The operations of which it holds something.
+    /// Returns the operations that contributed to this version.
     #[must_use]
     pub fn writers(&self) -> Vec<OpId> {
         self.row.as_ref().map_or_else(|| vec![self.origin], |row| row.writers())
     }
 
-    /// Of these, the operations of which something is in force.
+    /// Returns the writers whose changes are still at least partly in effect.
     #[must_use]
     pub fn standing(&self) -> Vec<OpId> {
         self.row.as_ref().map_or_else(|| vec![self.origin], |row| row.standing())
     }
 
-    /// True if this is what is left of what one write wrote once all of it has expired that does.
+    /// Returns true if this version is what remains of `written` after its values expire.
     #[must_use]
     pub fn is_left_of(&self, written: &Self) -> bool {
         let (Some(row), Some(whole)) = (&self.row, &written.row) else { return false };
@@ -79,7 +77,7 @@ impl Version {
         !whole.expire(SimTime(u64::MAX)).is_empty() && whole == **row
     }
 
-    /// True if something of what a write wrote is still here, and in force.
+    /// Returns true if any part of `written` is still in effect in this version.
     #[must_use]
     pub fn holds_of(&self, written: &Self) -> bool {
         match (&self.row, &written.row) {
@@ -88,10 +86,9 @@ impl Version {
         }
     }
 
-    /// True if no store can tell the two apart. Versions with clocks are one event and one value:
-    /// a number that was counted twice may bear two values, and a value that was written again under
-    /// the same number is the same version. Rows are what their cells are, and plain values what was
-    /// written when, whoever wrote them.
+    /// Returns true if a real store would treat the versions as equal, regardless of their writers. Versions
+    /// with clocks compare by dot and value, because a reused dot can have two values. Rows compare by cells,
+    /// and plain values by value and timestamp.
     #[must_use]
     pub fn same_as(&self, other: &Self) -> bool {
         if self.dot != other.dot {
@@ -105,23 +102,22 @@ impl Version {
         }
     }
 
-    /// True if the other's own event is in what this one's writer had seen, and not the other way
-    /// round too (as where numbers were counted twice). Under dots no copy and no answer holds a
-    /// version together with one that supersedes it.
+    /// Returns true if this version's writer had seen `other` but not vice versa. Reused dots can make both
+    /// true. With dots, no copy or reply contains a version along with one that supersedes it.
     #[must_use]
     pub fn supersedes(&self, other: &Self) -> bool {
         self.has_seen(other) && !other.has_seen(self)
     }
 
-    /// True if the other's own event is in what this one's writer had seen.
+    /// Returns true if this version's context contains `other`'s dot.
     #[must_use]
     pub fn has_seen(&self, other: &Self) -> bool {
         other.dot.is_some_and(|dot| self.context.contains(dot))
     }
 
-    /// How this version stands to another of its key: the one judge of that, for what is drawn,
-    /// said and expected. With dots by their events. Without them by their clocks as the paper
-    /// orders them, which may claim more than was seen; `None` where there are no clocks.
+    /// Returns the causal order of two versions, or `None` without clocks. The stage, the log and
+    /// expectations all use this. Without dots it compares clocks as the paper does, which can overstate what
+    /// a writer saw.
     #[must_use]
     pub fn relation(&self, other: &Self, versioning: Versioning) -> Option<Relation> {
         let (Some(mine), Some(theirs)) = (self.dot, other.dot) else { return None };
@@ -137,28 +133,28 @@ impl Version {
         })
     }
 
-    /// What its writer had seen: every event of an actor up to the number that stands here.
+    /// Returns the writer's context.
     #[must_use]
     pub fn past(&self) -> &VectorClock {
         &self.context
     }
 
-    /// True if its own event follows directly on what its writer had seen of that actor: then one
-    /// list of counters, as the paper writes a clock, says exactly what it knows. Else the list would
-    /// claim events that its writer never saw, and the event is to be shown apart from the past.
+    /// Returns true if the dot directly follows the context, so that a plain vector clock describes the
+    /// version exactly. Otherwise the dot must be shown separately, or the clock would include events that
+    /// the writer never saw.
     #[must_use]
     pub fn is_contiguous(&self) -> bool {
         self.dot.is_none_or(|dot| dot.counter == self.context.counter(dot.actor) + 1)
     }
 
-    /// Where it stands among siblings: in the order of writes.
+    /// Compares siblings by write order.
     #[must_use]
     pub fn cmp_place(&self, other: &Self) -> Ordering {
         let place = |version: &Self| (version.origin, version.dot);
         place(self).cmp(&place(other)).then_with(|| self.value.cmp(&other.value))
     }
 
-    /// The version's clock: its context and its own event.
+    /// Returns the context plus the version's own dot.
     #[must_use]
     pub fn clock(&self) -> VectorClock {
         let mut clock = self.context.clone();
@@ -169,43 +165,41 @@ impl Version {
     }
 }
 
-/// How many writes of a key its leaders remember as taken. A request that comes again after so many
-/// others is taken for a new one, as an idempotency token of DynamoDB is after ten minutes.
+/// How many writes per key leaders remember for deduplication. An older request is treated as new, like a
+/// DynamoDB idempotency token after ten minutes.
 pub const TAKEN_MAX: usize = 64;
 
-/// What a replica holds of a key.
+/// A replica's copy of one key.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Record {
-    /// Every event that the record knows of: the context it gives to readers.
+    /// All events that the record has seen. Readers get this as their context.
     pub clock: VectorClock,
-    /// The versions none of which supersedes another, in the order of their writes.
+    /// The concurrent versions, in write order.
     pub siblings: Vec<Rc<Version>>,
-    /// The term of the leader that wrote it, where a leader did.
+    /// The term of the leader that wrote the record, if any.
     pub term: Term,
-    /// The writes that leaders have taken up to this copy, the last [`TAKEN_MAX`] of them: none is
-    /// taken twice, whoever leads, though its request come twice (Ongaro 2014, section 6.3).
+    /// The last [`TAKEN_MAX`] writes that leaders applied. Used to ignore duplicate requests, even across
+    /// leaders (Ongaro 2014, section 6.3).
     pub taken: Option<Rc<Vec<OpId>>>,
 }
 
 impl Record {
-    /// A record of one version.
     #[must_use]
     pub fn single(version: Version) -> Self {
         Self { clock: version.clock(), siblings: vec![Rc::new(version)], ..Self::default() }
     }
 
-    /// True if a leader has taken this write up to this copy, and remembers it.
+    /// Returns true if `op` is among the recently applied writes.
     #[must_use]
     pub fn has_taken(&self, op: OpId) -> bool {
         self.taken.as_ref().is_some_and(|taken| taken.contains(&op))
     }
 
-    /// How many writes are in this copy and not in the other, by what leaders have taken up to each. What
-    /// the other has forgotten for its age is in it. A version that no leader wrote counts as one, where
-    /// the other holds nothing of it.
+    /// Counts the applied writes that `other` lacks. Writes too old for its list are assumed to be present. A
+    /// version that no leader wrote counts as one write if `other` hasn't seen it.
     #[must_use]
     pub fn writes_beyond(&self, other: Option<&Self>) -> u32 {
-        // Of a deletion that is forgotten elsewhere nothing is left to be lost.
+        // A tombstone that the other side has purged isn't a missing write.
         if other.map_or(self.is_deleted(), |other| other.same_as(self)) {
             return 0;
         }
@@ -222,14 +216,13 @@ impl Record {
         u32::try_from(beyond.max(usize::from(is_alone))).unwrap_or(u32::MAX)
     }
 
-    /// How many writes it remembers as taken.
     #[must_use]
     pub fn taken_count(&self) -> usize {
         self.taken.as_ref().map_or(0, |taken| taken.len())
     }
 
-    /// Notes that leaders have taken what they had up to another copy, what they had up to this one,
-    /// and these writes, in this order. The oldest are forgotten.
+    /// Combines the applied writes of `before`, this record and `ops`, in that order, and keeps the last
+    /// [`TAKEN_MAX`].
     pub fn take_besides(&mut self, before: Option<&Self>, ops: impl IntoIterator<Item = OpId>) {
         let mut taken: Vec<OpId> = Vec::new();
         let known = before.into_iter().chain([&*self]);
@@ -243,10 +236,9 @@ impl Record {
         self.taken = (!taken.is_empty()).then(|| Rc::new(taken));
     }
 
-    /// Drops the oldest entries of its clock beyond a limit (section 4.4), and from what the writer
-    /// of a version had seen that is new here: it is stored with a truncated clock, and knows no
-    /// more than that. Under dots the actors of the siblings' own events stay: a reader could else
-    /// never name what it replaces.
+    /// Drops the oldest clock entries beyond `limit` (section 4.4), from both the record and the new
+    /// version's context. With dots, the siblings' own actors are kept, or no context could ever supersede
+    /// those siblings.
     pub fn truncate_clock(&mut self, limit: u16, versioning: Versioning, written_by: OpId) {
         let spares = |actor: Actor| {
             let mut dots = self.siblings.iter().filter_map(|version| version.dot);
@@ -263,8 +255,8 @@ impl Record {
         }
     }
 
-    /// What leaders have taken up to either of two copies of one term. Of the copies of one leader
-    /// the later remembers all that the earlier does, but what is forgotten.
+    /// Merges the applied writes of two copies from the same term. The later copy's list already includes the
+    /// earlier one's, apart from entries that aged out.
     #[must_use]
     pub fn taken_with(&self, other: &Self) -> Option<Rc<Vec<OpId>>> {
         let (Some(mine), Some(theirs)) = (&self.taken, &other.taken) else {
@@ -282,13 +274,12 @@ impl Record {
         both.taken
     }
 
-    /// A record of one row.
     #[must_use]
     pub fn of_row(row: Row) -> Self {
         Self::single(Version::of_row(row))
     }
 
-    /// All its versions as one row.
+    /// Merges all siblings into one row.
     #[must_use]
     pub fn to_row(&self) -> Row {
         let mut versions = self.siblings.iter().map(|version| version.to_row());
@@ -297,8 +288,7 @@ impl Record {
         row
     }
 
-    /// What is left where only some cells are asked for, and the deletion of the row; `None` where
-    /// that is nothing.
+    /// Returns a record with only the named cells and the row deletion, or `None` if it would be empty.
     #[must_use]
     pub fn of_cells(&self, names: &[Rc<str>]) -> Option<Rc<Self>> {
         let mut row = self.to_row();
@@ -306,8 +296,8 @@ impl Record {
         (!row.is_empty()).then(|| Rc::new(Self { term: self.term, ..Self::of_row(row) }))
     }
 
-    /// What is left without the tombstones that were made more than `grace` ago: it itself where
-    /// it has none, and nothing where it is nothing else.
+    /// Returns the record without tombstones older than `grace`. Returns the same `Rc` if nothing changes,
+    /// and `None` if nothing is left.
     #[must_use]
     pub fn purged(self: &Rc<Self>, now: SimTime, grace: SimDuration) -> Option<Rc<Self>> {
         let [version] = self.siblings.as_slice() else {
@@ -325,14 +315,15 @@ impl Record {
         }
     }
 
-    /// When the first of its values expires.
+    /// Returns the time when the next value expires.
     #[must_use]
     pub fn expires_at(&self) -> Option<SimTime> {
         let rows = self.siblings.iter().filter_map(|version| version.row.as_ref());
         rows.filter_map(|row| row.expires_at()).min()
     }
 
-    /// What it is by this wall clock, if values have expired by it, and the writes that these are of.
+    /// Returns the record with expired values turned into tombstones, and the affected writes. Returns `None`
+    /// if nothing has expired.
     #[must_use]
     pub fn expired(&self, wall_clock: SimTime) -> Option<(Self, BTreeSet<OpId>)> {
         self.expires_at().filter(|at| *at <= wall_clock)?;
@@ -342,25 +333,24 @@ impl Record {
         Some((Self { term, taken, ..Self::of_row(row) }, writes))
     }
 
-    /// The values that a reader sees: tombstones are not among them.
+    /// Returns the siblings' values, excluding tombstones.
     pub fn values(&self) -> impl Iterator<Item = &Value> {
         self.siblings.iter().filter_map(|version| version.value.living())
     }
 
-    /// True if all that is here is deleted.
+    /// Returns true if all siblings are tombstones.
     #[must_use]
     pub fn is_deleted(&self) -> bool {
         self.siblings.iter().all(|version| version.value.is_tombstone())
     }
 
-    /// True if a tombstone is among the siblings.
     #[must_use]
     pub fn has_tombstone(&self) -> bool {
         self.siblings.iter().any(|version| version.value.is_tombstone())
     }
 
-    /// True if both know the same events and hold the same versions. A request that was
-    /// coordinated twice has written two versions, with an event each.
+    /// Returns true if both records have the same clock and versions. A request that was coordinated twice
+    /// counts as two versions with different dots.
     #[must_use]
     pub fn same_as(&self, other: &Self) -> bool {
         let holds = |record: &Self, version: &Version| {
@@ -373,7 +363,7 @@ impl Record {
             && other.clock.descends(&self.clock)
     }
 
-    /// True if both are the same, and remember the same writers of it.
+    /// Returns true if the records are the same and also list the same writers.
     #[must_use]
     pub fn is_remembered_as(&self, other: &Self) -> bool {
         let writers = |record: &Self| {
@@ -397,7 +387,7 @@ impl fmt::Display for Record {
     }
 }
 
-/// A version without a clock for tests, written when the universe began.
+/// Creates a test version without a clock, written at time zero.
 #[cfg(test)]
 pub(super) fn plain(origin: u32, value: Value) -> Version {
     let (context, written_at) = (VectorClock::new(), SimTime::ZERO);
@@ -412,7 +402,7 @@ mod tests {
     use crate::dynamo::ids::NodeId;
 
     #[test]
-    fn the_last_writes_that_were_taken_are_remembered_in_their_order() {
+    fn recent_writes_are_remembered_in_order() {
         let of = |ops: std::ops::Range<u32>| {
             let mut record = Record::default();
             ops.for_each(|op| {
@@ -435,7 +425,7 @@ mod tests {
     }
 
     #[test]
-    fn a_version_knows_its_own_event_besides_those_it_has_read() {
+    fn a_versions_clock_includes_its_dot_and_context() {
         let actor = |node| Actor::Node(NodeId(node), 0);
         let entry = |node, counter| Entry { actor: actor(node), counter, stamp: SimTime::ZERO };
         let version = Version {

@@ -1,9 +1,9 @@
-//! The laws of rows: whatever the order in which they meet, all replicas come to the same.
+//! Tests that rows converge regardless of merge order.
 
 use super::*;
 use proptest::prelude::*;
 
-/// The value that a read sees then; none where it is deleted or has expired.
+/// Returns the value a read sees at `now`, or `None` if it's deleted or expired.
 fn value_at(cell: &Cell, now: SimTime) -> Option<&Value> {
     match &cell.content {
         Content::Live(value) => Some(value),
@@ -34,7 +34,7 @@ fn cells() -> impl Strategy<Value = Cell> {
 }
 
 #[test]
-fn a_row_that_nobody_wrote_is_not_one_that_somebody_deleted() {
+fn an_empty_row_is_not_a_tombstone() {
     let row = Row::default();
     assert_eq!(row.value(), Value::Row(Rc::default()));
     let deleted = Row { deletion: Some(Stamp::default()), ..row };
@@ -85,14 +85,14 @@ proptest! {
     }
 
     #[test]
-    fn a_merged_row_is_known_by_one_of_its_writers(a in rows(), b in rows()) {
+    fn a_merged_row_is_identified_by_one_of_its_writers(a in rows(), b in rows()) {
         let row = merged(a, &b);
         prop_assert!(row.is_empty() || row.writers().contains(&row.newest().origin));
     }
 
-    /// What is purged is a tombstone and old; what a reader sees does not change.
+    /// Checks that purging removes only old tombstones and doesn't change what readers see.
     #[test]
-    fn purging_takes_old_tombstones_alone(row in rows(), now in 0u64..6, grace in 0u64..3) {
+    fn purging_removes_only_old_tombstones(row in rows(), now in 0u64..6, grace in 0u64..3) {
         let (now, grace) = (SimTime(now), SimDuration::from_us(grace));
         let is_old = |at: SimTime| at + grace < now;
         let mut purged = row.clone();
@@ -142,14 +142,14 @@ fn a_deletion_of_the_row_swallows_cells_up_to_its_own_timestamp() {
     assert_eq!(row.newest().timestamp_us, 6);
     let of = |stamp| Row::written(&Value::Tombstone, stamp);
     let other = Stamp { origin: OpId(7), ..deletion };
-    assert!(!row.holds_of(&of(deletion)) && row.standing() == [OpId(0)], "a cell stands");
+    assert!(!row.holds_of(&of(deletion)) && row.standing() == [OpId(0)], "a cell survives");
     row.delete(Stamp { timestamp_us: 6, ..other });
     assert!(row.holds_of(&of(Stamp { timestamp_us: 6, ..deletion })));
     assert!(!row.holds_of(&of(deletion)) && row.standing() == [OpId(7)]);
 }
 
 #[test]
-fn a_plain_value_over_a_row_stands_beside_its_cells() {
+fn a_plain_value_coexists_with_named_cells() {
     let stamp = |timestamp_us| Stamp { timestamp_us, ..Stamp::default() };
     let mut row = Row::written(&text(7), stamp(2));
     assert_eq!(row.value(), text(7));

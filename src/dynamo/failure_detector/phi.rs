@@ -1,16 +1,15 @@
-//! Cassandra's failure detector: suspicion that grows with silence (phi accrual; Hayashibara et
-//! al. 2004; Cassandra `FailureDetector.java`, `ArrivalWindow`).
+//! Cassandra's phi accrual failure detector (Hayashibara et al. 2004; `FailureDetector.java`,
+//! `ArrivalWindow`).
 //!
-//! A fixed timeout is wrong on every network but one. This detector learns how often a peer's
-//! heartbeats arrive and measures the present silence in units of their mean interval. Each node
-//! has its own verdict and does not gossip it, as in the Dynamo paper, where failure detection is
-//! local too (section 4.8.3). If the detector errs, a healthy node gets no requests, or a dead one
-//! costs every request a timeout.
+//! No fixed time-out suits every network. This detector learns how often a peer's heartbeats arrive and
+//! measures the current silence in mean intervals. Each node decides for itself and doesn't gossip the
+//! result, as in the Dynamo paper (section 4.8.3). If the detector is wrong, a healthy node gets no requests,
+//! or a dead one costs every request a time-out.
 //!
-//! `phi = silence / mean`. The peer is convicted when `phi * log10(e) > threshold`, with 8 as the
-//! usual threshold: after a silence of `8 * ln 10 = 18.42` mean intervals. Leaving out the factor
-//! convicts more than twice too early. Everything here is whole numbers; the mean is kept as sum
-//! and count, so that nothing is rounded before the comparison.
+//! `phi = silence / mean`. A peer is convicted when `phi * log10(e) > threshold`. With the usual threshold of
+//! 8, that takes `8 * ln 10 = 18.42` mean intervals. Omitting the factor would convict in less than half that
+//! time. All math uses integers, and the mean is stored as a sum and a count to avoid rounding before the
+//! comparison.
 
 use std::collections::VecDeque;
 use std::rc::Rc;
@@ -23,31 +22,31 @@ const NANO: u128 = 1_000_000_000;
 
 /// How many intervals Cassandra remembers.
 pub const WINDOW: u16 = 1000;
-/// Longer intervals are not remembered, so that an outage does not teach the detector patience.
-/// It is also the interval assumed at the first heartbeat, before any was measured: that errs on
-/// the long side, since a false suspicion costs more than a late one.
+/// Longer intervals are ignored, so that an outage doesn't inflate the mean. This is also the interval
+/// assumed at the first heartbeat. It errs on the long side, because a false suspicion costs more than a late
+/// one.
 pub const LONGEST_INTERVAL: SimDuration = SimDuration::from_ms(2000);
-/// `phi_convict_threshold` of `cassandra.yaml`.
+/// `phi_convict_threshold` in `cassandra.yaml`.
 pub const THRESHOLD: u16 = 8;
-/// A node that has not run for longer than this has no verdict until it has run that long again.
+/// After a longer pause than this, a node must run this long again before it convicts a peer.
 pub const LONGEST_LOCAL_PAUSE: SimDuration = SimDuration::from_s(5);
 
-/// So many intervals are a piece of a window, which its copies share.
+/// The number of intervals in a shared piece of a window.
 const PIECE: usize = 64;
-/// Words of eight bytes of a window besides its intervals.
+/// The size of a window without its intervals, in 8-byte words.
 const OWN_WORDS: usize = 16;
 
-/// The recent intervals between one peer's heartbeats. A run keeps many copies of one window, of
-/// which most intervals are the same: full pieces are shared, and only the newest is copied.
+/// The recent intervals between one peer's heartbeats. A run keeps many nearly identical clones of a window,
+/// so full pieces are shared and only the newest one is copied.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ArrivalWindow {
-    /// The oldest first.
+    /// Full pieces, oldest first.
     pieces: VecDeque<Rc<Vec<u64>>>,
-    /// The intervals after those.
+    /// The piece that is being filled.
     newest: Vec<u64>,
-    /// So many of the first no longer count.
+    /// The number of leading intervals that have left the window.
     gone: u16,
-    /// How many do.
+    /// The number of intervals in the window.
     count: u16,
     sum_us: u128,
     capacity: u16,
@@ -62,14 +61,14 @@ impl Default for ArrivalWindow {
 }
 
 impl ArrivalWindow {
-    /// A window of at most `capacity` intervals (at least one), with no heartbeat yet.
+    /// Creates an empty window for `capacity` intervals (at least one).
     #[must_use]
     pub fn new(capacity: u16) -> Self {
         Self::with_longest(capacity, LONGEST_INTERVAL)
     }
 
-    /// A window for heartbeats of another period than a second: `longest` is both the interval
-    /// assumed at the first and the longest that is remembered.
+    /// Creates a window for a heartbeat period other than one second. `longest` replaces
+    /// [`LONGEST_INTERVAL`].
     #[must_use]
     pub fn with_longest(capacity: u16, longest: SimDuration) -> Self {
         let capacity = capacity.max(1);
@@ -77,7 +76,7 @@ impl ArrivalWindow {
         Self { pieces, newest, gone: 0, count: 0, sum_us: 0, capacity, longest, last: None }
     }
 
-    /// How much of it an earlier copy does not hold, in words of eight bytes.
+    /// Returns the memory not shared with an earlier clone, in 8-byte words.
     #[must_use]
     pub fn words_beside(&self, earlier: &Self) -> usize {
         let last = earlier.pieces.back();
@@ -86,7 +85,7 @@ impl ArrivalWindow {
         OWN_WORDS + self.pieces.len() + (1 + later) * PIECE
     }
 
-    /// Takes note of a heartbeat that arrived at `now`.
+    /// Records a heartbeat that arrived at `now`.
     pub fn heartbeat(&mut self, now: SimTime) {
         let interval = match self.last {
             None => self.longest,
@@ -119,8 +118,8 @@ impl ArrivalWindow {
         }
     }
 
-    /// Phi at `now` in thousandths, rounded down, to be shown; `None` before the first heartbeat.
-    /// Not yet multiplied by `log10(e)`. The largest `u64` if the mean interval is zero.
+    /// Returns phi in thousandths, rounded down and not yet multiplied by `log10(e)`. Returns `None` before
+    /// the first heartbeat, and `u64::MAX` if the mean interval is zero.
     #[must_use]
     pub fn phi_milli(&self, now: SimTime) -> Option<u64> {
         let silence_us = u128::from(now.since(self.last?).as_us());
@@ -128,16 +127,16 @@ impl ArrivalWindow {
         Some(phi.map_or(u64::MAX, saturated))
     }
 
-    /// What is held against the threshold, phi times `log10(e)`, in thousandths and rounded down;
-    /// `None` before the first heartbeat.
+    /// Returns `phi * log10(e)`, the value compared with the threshold, in thousandths and rounded down.
+    /// Returns `None` before the first heartbeat.
     #[must_use]
     pub fn suspicion_milli(&self, now: SimTime) -> Option<u64> {
         let phi = u128::from(self.phi_milli(now)?);
         Some(saturated(phi * LOG10_E_NANO / NANO))
     }
 
-    /// Whether the silence at `now` is longer than `threshold` allows. Never before the first
-    /// heartbeat: whoever counts the silence of a peer that was never heard of says since when.
+    /// Returns true if the silence exceeds the threshold. Always false before the first heartbeat, so the
+    /// caller has to handle peers that never sent one.
     #[must_use]
     pub fn convicts(&self, now: SimTime, threshold: u16) -> bool {
         let Some(last) = self.last else {
@@ -156,19 +155,18 @@ fn saturated(number: u128) -> u64 {
     u64::try_from(number).unwrap_or(u64::MAX)
 }
 
-/// The longest silence that is still forgiven when heartbeats come every `mean`:
-/// `threshold * ln 10` means, rounded down to microseconds. 18.42 s for 1 s and threshold 8.
+/// Returns the longest tolerated silence: `threshold * ln 10 * mean`, rounded down to microseconds. That's
+/// 18.42 s for a mean of 1 s and a threshold of 8.
 #[must_use]
 pub fn convict_after(mean: SimDuration, threshold: u16) -> SimDuration {
     let scaled = u128::from(threshold) * u128::from(mean.as_us()) * NANO;
     SimDuration::from_us(saturated(scaled / LOG10_E_NANO))
 }
 
-/// Notices that this node itself stood still, by how rarely it asks for verdicts.
+/// A detector for pauses of the local node, based on the gaps between its checks.
 ///
-/// After a long pause of its own, a node finds everybody silent and would suspect them all. So it
-/// passes no verdict until it has been running again for as long as a pause may be at most: for
-/// [`LONGEST_LOCAL_PAUSE`], and where it asks less often than that, for two of its rounds.
+/// After a long pause, every peer looks silent. The node therefore convicts no peers until it has run again
+/// for [`LONGEST_LOCAL_PAUSE`] or two rounds, whichever is longer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct LocalPause {
     last_asked: SimTime,
@@ -176,14 +174,13 @@ pub struct LocalPause {
 }
 
 impl LocalPause {
-    /// A node that runs since `now` and has not paused.
     #[must_use]
     pub const fn new(now: SimTime) -> Self {
         Self { last_asked: now, last_pause: None }
     }
 
-    /// Whether a verdict may be passed at `now`. To be asked each time before verdicts are passed,
-    /// once `every` so long where nothing stands still.
+    /// Returns true if the node may convict peers now. Call it once per round. `every` is the normal time
+    /// between rounds.
     pub fn allows_verdict(&mut self, now: SimTime, every: SimDuration) -> bool {
         let longest = LONGEST_LOCAL_PAUSE.max(every + every);
         let silence = now.since(self.last_asked);
@@ -219,13 +216,13 @@ mod tests {
         for ms in [1000, 2000, 3000] {
             window.heartbeat(at_ms(ms));
         }
-        // Ten seconds where the mean is four thirds, the first interval being assumed.
+        // 10 s of silence with a mean of 4/3 s, including the assumed first interval.
         assert_eq!(window.phi_milli(at_ms(13_000)), Some(7_500));
         assert_eq!(window.suspicion_milli(at_ms(13_000)), Some(3_257));
     }
 
     #[test]
-    fn an_outage_does_not_teach_patience() {
+    fn an_outage_does_not_inflate_the_mean() {
         let mut window = ArrivalWindow::new(4);
         for ms in [1000, 2000, 3000, 4000, 5000, 60_000] {
             window.heartbeat(at_ms(ms));
@@ -256,8 +253,8 @@ mod tests {
     }
 
     #[test]
-    fn a_silence_that_is_just_as_long_as_allowed_is_forgiven() {
-        // A mean of log10(e) thousands of seconds, so that a thousand seconds are phi 1.
+    fn silence_exactly_at_the_threshold_is_tolerated() {
+        // With a mean of 1000 * log10(e) seconds, 1000 seconds of silence reach threshold 1.
         let mut window =
             ArrivalWindow::with_longest(1, SimDuration::from_us(saturated(LOG10_E_NANO)));
         window.heartbeat(SimTime::ZERO);
@@ -266,23 +263,23 @@ mod tests {
     }
 
     #[test]
-    fn a_node_that_stood_still_suspects_nobody_for_five_seconds() {
+    fn a_paused_node_convicts_no_peers_for_five_seconds() {
         let mut pause = LocalPause::new(SimTime::ZERO);
         let mut allows = |ms: u64| pause.allows_verdict(at_ms(ms), SimDuration::from_s(1));
         assert!(allows(1000));
         assert!(!allows(7000));
         assert!(!allows(11_999));
         assert!(allows(12_000));
-        assert!(allows(17_000), "five seconds are no pause yet");
+        assert!(allows(17_000), "five seconds isn't a pause");
         assert!(!allows(22_001));
     }
 
     #[test]
-    fn a_slow_round_is_no_pause() {
+    fn a_slow_round_is_not_a_pause() {
         let mut pause = LocalPause::new(SimTime::ZERO);
         let mut allows = |ms: u64| pause.allows_verdict(at_ms(ms), SimDuration::from_s(30));
         assert!((1..10).all(|round| allows(round * 30_000)));
-        assert!(!allows(9 * 30_000 + 60_001), "it stood still for a round");
+        assert!(!allows(9 * 30_000 + 60_001), "the node missed a round");
     }
 
     proptest! {

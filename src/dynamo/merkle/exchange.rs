@@ -1,9 +1,8 @@
-//! Two replicas comparing their trees, one question at a time.
+//! Compares the trees of two replicas, one question at a time.
 //!
-//! The one that started asks; the other answers from its own tree with [`MerkleTree::answer`].
-//! Nothing is compared that is not asked for, so every hash that crosses the network can be seen
-//! on its way. No values travel: what is found to differ is mended afterwards, in Riak by an
-//! ordinary read.
+//! The initiator asks, and its peer replies with [`MerkleTree::answer`]. Each hash is requested separately,
+//! so the user can watch it cross the network. No values are sent. Differing keys are repaired afterward,
+//! which Riak does with an ordinary read.
 
 use super::MerkleTree;
 use crate::dynamo::ids::Key;
@@ -13,30 +12,26 @@ use std::rc::Rc;
 /// A question to the other replica.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum TreeQuestion {
-    /// What is the hash of this node of your tree?
+    /// Asks for the hash of a tree node.
     Hash {
         /// 0 for the root.
         level: u8,
-        /// The node's place on its level, from 0.
+        /// The zero-based index within the level.
         index: u32,
     },
-    /// Which keys are in this leaf, with which hashes?
-    Keys {
-        /// The leaf's place among the leaves, from 0.
-        leaf: u32,
-    },
+    /// Asks for the keys in a leaf and their hashes.
+    Keys { leaf: u32 },
 }
 
-/// The answer to an [`TreeQuestion`] of the same kind.
+/// The answer to a [`TreeQuestion`] of the same kind.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Answer {
-    /// The hash of the node.
     Hash(u64),
-    /// The keys of the leaf, ascending, each with the hash of its object.
+    /// The leaf's keys in ascending order, each with its object hash.
     Keys(Rc<[(Key, u64)]>),
 }
 
-/// A key in which the two replicas differ, seen from the one that asked.
+/// A key that differs between two replicas, from the initiator's point of view.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Difference {
     /// This replica lacks the key.
@@ -48,7 +43,6 @@ pub enum Difference {
 }
 
 impl Difference {
-    /// The key.
     #[must_use]
     pub const fn key(self) -> Key {
         match self {
@@ -58,7 +52,6 @@ impl Difference {
 }
 
 impl MerkleTree {
-    /// This tree's answer to a question of another replica.
     #[must_use]
     pub fn answer(&self, ask: TreeQuestion) -> Answer {
         match ask {
@@ -68,22 +61,22 @@ impl MerkleTree {
     }
 }
 
-/// A node of the tree whose hashes were compared.
+/// A tree node whose hashes have been compared.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Compared {
     /// 0 for the root.
     pub level: u8,
-    /// The node's place on its level, from 0.
+    /// The zero-based index within the level.
     pub index: u32,
     /// The hash in the other replica's tree.
     pub remote: u64,
 }
 
-/// A comparison under way, at the replica that started it.
+/// The initiator's state of a tree comparison.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Exchange {
     local: Rc<MerkleTree>,
-    /// Questions still to ask; the last is the one now asked.
+    /// A stack of pending questions, with the current one on top.
     open: Vec<TreeQuestion>,
     compared: Vec<Compared>,
     differences: Vec<Difference>,
@@ -98,21 +91,20 @@ impl Exchange {
         Self { local, open: vec![root], compared: Vec::new(), differences: Vec::new() }
     }
 
-    /// The tree of the replica that started.
     #[must_use]
     pub fn local(&self) -> &MerkleTree {
         &self.local
     }
 
-    /// The question to ask now; `None` when the comparison is finished. The tree is searched depth
-    /// first, from left to right.
+    /// Returns the current question, or `None` when the comparison is finished. The search is depth-first,
+    /// from left to right.
     #[must_use]
     pub fn ask(&self) -> Option<TreeQuestion> {
         self.open.last().copied()
     }
 
-    /// Takes the other replica's answer to `ask`. Returns `false`, and changes nothing, if `ask` is
-    /// not the question now asked or the answer is of the other kind: a late or doubled message.
+    /// Records the answer to `ask`. Returns false and changes nothing if it doesn't match the current
+    /// question, as with a late or duplicate message.
     pub fn take(&mut self, ask: TreeQuestion, answer: &Answer) -> bool {
         if self.ask() != Some(ask) {
             return false;
@@ -135,13 +127,13 @@ impl Exchange {
         }
     }
 
-    /// The nodes whose hashes were compared so far, in the order of the questions.
+    /// Returns the tree nodes compared so far, in order.
     #[must_use]
     pub fn compared(&self) -> &[Compared] {
         &self.compared
     }
 
-    /// The keys that were found to differ so far, leaf by leaf, within a leaf by key.
+    /// Returns the differences found so far, ordered by leaf and then by key.
     #[must_use]
     pub fn differences(&self) -> &[Difference] {
         &self.differences
@@ -197,7 +189,7 @@ mod tests {
         MerkleTree::of(shape, keys.iter().map(|(number, hash)| (key(*number), *hash)))
     }
 
-    /// The differences in order of the keys, and the number of questions asked.
+    /// Returns the sorted differences and the number of questions asked.
     fn compared(levels: u8, here: &Keys, there: &Keys) -> (Vec<Difference>, u32) {
         let remote = tree(levels, there);
         let mut exchange = Exchange::new(tree(levels, here));
@@ -247,7 +239,7 @@ mod tests {
     }
 
     #[test]
-    fn late_and_doubled_answers_change_nothing() {
+    fn late_and_duplicate_answers_are_ignored() {
         let (here, there) = (Keys::from([(1, 1)]), Keys::new());
         let (local, remote) = (tree(3, &here), tree(3, &there));
         let mut exchange = Exchange::new(local);

@@ -1,11 +1,10 @@
-//! What the hash of an object covers: the clock, and of every sibling what tells it from others: its
-//! event and its value; of a row its cells with their timestamps; of a plain value its timestamp.
+//! Hashes an object's clock and siblings. For each sibling, the hash covers its dot and value, its cells and
+//! their timestamps, or its plain value and timestamp.
 //!
-//! A Riak tree of version 0 covers the vector clock alone (`riak_kv_index_hashtree:hash_object/3`
-//! takes `phash2` of the sorted clock). Two copies with one clock and other values look equal to
-//! it, and are never mended: a clock that was counted twice after a restore, or a bit that flipped
-//! on a disk. Here equal hashes mean copies that [`Record::same_as`] calls the same, and the other
-//! way round: a difference that no merge could remove would be found anew in every round.
+//! Riak's version 0 trees hash only the vector clock (`riak_kv_index_hashtree:hash_object/3` takes `phash2`
+//! of the sorted clock). They never repair copies with equal clocks and different values, caused for example
+//! by a counter reused after a restore, or by a flipped bit. Here, hashes are equal exactly when
+//! [`Record::same_as`] is true. Otherwise every round would find a difference that no merge can remove.
 
 use super::cut;
 use crate::dynamo::cell::{Cell, Content, Row};
@@ -13,22 +12,21 @@ use crate::dynamo::value::{Value, sorted};
 use crate::dynamo::version::{Record, Version};
 use std::fmt::Write;
 
-/// The hash of a copy.
 #[must_use]
 pub fn object_hash(record: &Record) -> u64 {
     let mut text = String::new();
-    // Writing to a text cannot fail. When an entry was last incremented is no part of a clock.
+    // Writing to a `String` can't fail. Increment times don't affect clock equality, so skip them.
     for entry in record.clock.entries() {
         let _ = write!(text, "{}:{};", entry.actor, entry.counter);
     }
-    // Who remembers other writers may hold the same siblings in another order.
+    // Replicas that recorded different writers may order the same siblings differently.
     let mut siblings: Vec<String> = record.siblings.iter().map(|one| identity(one)).collect();
     siblings.sort_unstable();
     siblings.iter().for_each(|sibling| put(&mut text, sibling));
     cut(text.as_bytes())
 }
 
-/// What of a version [`Version::same_as`] compares.
+/// Serializes the parts of a version that [`Version::same_as`] compares.
 fn identity(version: &Version) -> String {
     let mut text = String::new();
     if let Some(dot) = version.dot {
@@ -63,8 +61,7 @@ fn put_row(text: &mut String, row: &Row) {
     }
 }
 
-/// Puts a value into the text so that no other value reads alike: what is free text follows its
-/// length.
+/// Appends an unambiguous encoding of the value. Free text is prefixed with its length.
 fn put_value(text: &mut String, value: &Value) {
     match value {
         Value::Tombstone => text.push('-'),
@@ -116,7 +113,7 @@ mod tests {
     }
 
     #[test]
-    fn one_clock_over_two_values_is_a_difference() {
+    fn equal_clocks_with_different_values_hash_differently() {
         let milk = record("milk", SimTime(5), 0);
         assert_ne!(object_hash(&milk), object_hash(&record("eggs", SimTime(5), 0)));
         assert_eq!(object_hash(&milk), object_hash(&record("milk", SimTime(5), 1)));
@@ -124,14 +121,14 @@ mod tests {
     }
 
     #[test]
-    fn carts_of_the_same_items_read_alike() {
+    fn cart_order_does_not_affect_the_hash() {
         let hash = |items: [&str; 2]| object_hash(&holding(Value::cart(items), SimTime(5), 0));
         assert_eq!(hash(["a", "b"]), hash(["b", "a"]));
         assert_ne!(hash(["a", "b"]), hash(["a", "c"]));
     }
 
     #[test]
-    fn no_two_values_read_alike() {
+    fn different_values_hash_differently() {
         let values = [
             Value::Tombstone,
             Value::Text(Rc::from("-")),

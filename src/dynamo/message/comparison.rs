@@ -1,4 +1,4 @@
-//! What two nodes say to each other while they compare their copies (section 4.7).
+//! The messages of an anti-entropy exchange (section 4.7).
 
 use super::MessageKind;
 use crate::dynamo::ids::Key;
@@ -6,22 +6,19 @@ use crate::dynamo::merkle::{Answer, TreeQuestion};
 use crate::dynamo::version::Record;
 use std::rc::Rc;
 
-/// A step of an exchange.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ExchangeStep {
-    /// The one that began asks for a hash, or for the keys of a leaf.
+    /// The initiator asks for a hash or for the keys in a leaf.
     Ask(TreeQuestion),
-    /// The other answers from its tree.
+    /// The peer answers from its tree.
     Answer(TreeQuestion, Answer),
-    /// The one that began sends its copy of a key in which they differ, or says that it has none:
-    /// make one of it and of yours.
+    /// The initiator sends its copy of a differing key, if it has one, for the peer to merge.
     Copy(Key, Option<Rc<Record>>),
-    /// The other has done so, and sends what came of it where that is not what was sent.
+    /// The peer has merged the copy. It returns the result if that differs from what it received.
     CopyDone(Key, Option<Rc<Record>>),
 }
 
 impl ExchangeStep {
-    /// Its kind.
     #[must_use]
     pub const fn kind(&self) -> MessageKind {
         match self {
@@ -34,7 +31,6 @@ impl ExchangeStep {
         }
     }
 
-    /// The key it is about.
     #[must_use]
     pub const fn key(&self) -> Option<Key> {
         match self {
@@ -43,7 +39,6 @@ impl ExchangeStep {
         }
     }
 
-    /// The copy it carries.
     #[must_use]
     pub const fn record(&self) -> Option<&Rc<Record>> {
         match self {

@@ -1,5 +1,5 @@
-//! What nodes tell each other about members (sections 4.8.1 and 4.8.2; the three messages of
-//! Cassandra's `Gossiper`). Who is up or down is never among it: that is each node's own verdict.
+//! Membership messages (sections 4.8.1 and 4.8.2; the three messages of Cassandra's `Gossiper`). They never
+//! say which nodes are down, because each node decides that for itself.
 
 use super::super::ids::{Key, NodeId, OpId};
 use super::super::membership::{MembershipView, RingVersion};
@@ -7,58 +7,51 @@ use super::super::quorum::plan::Replica;
 use super::MessageKind;
 use std::rc::Rc;
 
-/// How alive a node was when somebody last heard of it, however indirectly: larger is newer.
+/// A node's latest known heartbeat, possibly relayed by other nodes. Larger is newer.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Heartbeat {
-    /// How often the node was started.
+    /// The number of times the node has started.
     pub generation: u32,
-    /// How often it has gossiped since.
+    /// The number of gossip rounds since the last start.
     pub beat: u32,
 }
 
-/// A heartbeat with its node.
 pub type EndpointState = (NodeId, Heartbeat);
 
-/// What a node knows of the ring, in short: the version, and a hash of those waited for.
+/// A summary of a view: its version and a hash of the nodes it's waiting for.
 pub type RingDigest = (RingVersion, u32);
 
-/// News of members.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum GossipMessage {
-    /// "This is how far I know everybody, and the ring."
+    /// Opens a round with a summary of what the sender knows.
     Syn {
-        /// Of every member the newest heartbeat known.
+        /// The newest known heartbeat of each member.
         digest: Vec<EndpointState>,
-        /// The ring known.
         ring: RingDigest,
     },
-    /// "This you did not know, and this I want from you."
+    /// Sends the state that the initiator lacks, and requests the state that the sender lacks.
     Ack {
-        /// Heartbeats that are newer here.
+        /// Heartbeats that are newer than the initiator's.
         newer: Vec<EndpointState>,
-        /// Members of whom the other knows more.
+        /// Members for which the initiator has newer heartbeats.
         wanted: Vec<NodeId>,
-        /// The ring that the other said it knew.
+        /// The digest from the `Syn`.
         ring: RingDigest,
-        /// The ring, where the other's differed.
+        /// The sender's view, if the receiver's differs.
         view: Option<Rc<MembershipView>>,
     },
-    /// "This is what you wanted."
+    /// Sends the state that the `Ack` requested.
     Ack2 {
-        /// Heartbeats that were wanted.
         newer: Vec<EndpointState>,
-        /// The ring, where the other's differed.
+        /// The sender's view, if the receiver's differs.
         view: Option<Rc<MembershipView>>,
     },
-    /// The ring has changed: told to everybody at once.
+    /// Broadcasts a ring change.
     Ring(Rc<MembershipView>),
-    /// A replica refuses a request of a coordinator whose view of the ring is too old.
+    /// Refuses a request because the coordinator's view of the ring is too old.
     StaleRing {
-        /// The operation, if one caused the request.
         op: Option<OpId>,
-        /// The key.
         key: Key,
-        /// In which role it was asked.
         replica: Replica,
         /// The newer view.
         view: Rc<MembershipView>,
@@ -66,7 +59,6 @@ pub enum GossipMessage {
 }
 
 impl GossipMessage {
-    /// The kind of its message.
     #[must_use]
     pub const fn kind(&self) -> MessageKind {
         match self {
@@ -78,7 +70,7 @@ impl GossipMessage {
         }
     }
 
-    /// How many heartbeats it carries.
+    /// Counts the heartbeats in the message.
     #[must_use]
     pub fn beats(&self) -> usize {
         match self {
@@ -89,7 +81,6 @@ impl GossipMessage {
         }
     }
 
-    /// The operation it belongs to.
     #[must_use]
     pub const fn op(&self) -> Option<OpId> {
         match self {
@@ -98,7 +89,6 @@ impl GossipMessage {
         }
     }
 
-    /// The key it is about, if it is about one.
     #[must_use]
     pub const fn key(&self) -> Option<Key> {
         match self {

@@ -1,17 +1,16 @@
 //! The table of message kinds, with every name that files, the log and the stage give them.
 
-/// What a message is for. The picture picks color and dash by it.
+/// The purpose of a message. Determines its color and dash pattern on the stage.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum MessageRole {
     /// A request, from client to coordinator or from coordinator to replica.
     Request,
-    /// An answer on its way back.
     Reply,
-    /// A write that carries a hint, or a hint on its way home.
+    /// A write that carries a hint, or a hinted handoff.
     Hint,
-    /// A repair: of a read, or of anti-entropy.
+    /// Read repair or anti-entropy.
     Repair,
-    /// Gossip and other talk about members.
+    /// Gossip and other membership traffic.
     Gossip,
 }
 
@@ -19,12 +18,11 @@ pub enum MessageRole {
 /// Without a label, the stage shows the noun.
 macro_rules! message_kinds {
     ($($(#[$doc:meta])* $kind:ident: $role:ident, $name:literal, $noun:literal $(, $label:literal)?;)+) => {
-        /// Kinds of messages, as faults and counts name them.
+        /// The type of a message, as used in faults and counts.
         #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
         pub enum MessageKind { $($(#[$doc])* $kind,)+ }
 
         impl MessageKind {
-            /// All kinds.
             pub const ALL: [Self; [$($name),+].len()] = [$(Self::$kind),+];
 
             /// Returns the name that scenarios, counts and the trace use.
@@ -64,79 +62,58 @@ message_kinds! {
     Reply: Reply, "reply", "reply";
     /// A write to a replica.
     Put: Request, "put", "write", "put";
-    /// A replica has stored a write.
     PutAck: Reply, "put-done", "acknowledgement", "stored";
-    /// A read of a replica.
+    /// A read from a replica.
     Get: Request, "get", "read", "get";
-    /// A replica's copy.
     GetReply: Reply, "get-done", "copy";
-    /// A read of a replica that needs only a digest.
     Digest: Request, "digest", "digest request";
-    /// The digest of a replica's copy.
     DigestReply: Reply, "digest-done", "digest";
     /// A read repair.
     Repair: Repair, "repair", "repair";
-    /// A replica has stored a repair.
     RepairAck: Repair, "repair-done", "repair's acknowledgement", "stored";
-    /// A hinted copy on its way home.
     Handoff: Hint, "handoff", "hinted copy", "handoff";
-    /// A hinted copy is home.
     HandoffAck: Hint, "handoff-done", "handoff's acknowledgement", "stored";
-    /// A tombstone is forgotten.
+    /// A request to remove a tombstone.
     Reap: Repair, "reap", "forget";
-    /// A request that was handed on has been taken up.
     ForwardAck: Reply, "heard", "heard";
-    /// A leader's word, and its copies.
+    /// The leader's identity and data.
     LeaderAnnounce: Request, "lead", "leader's copies";
-    /// Who leads is known.
     LeaderAnnounceAck: Reply, "lead-done", "confirmation";
     /// A node asks to follow.
     FollowRequest: Request, "follow", "follow";
-    /// A node is to lead a key, and asks for a promise.
+    /// A node starts a term and asks for a promise.
     TakeOver: Request, "take-over", "new term";
-    /// The promise, with a copy.
     Promise: Reply, "promise", "promise";
     /// A later term was promised.
     Deposed: Reply, "deposed", "deposed";
-    /// Does this leader's term still stand?
+    /// A leader checks that its term is still current.
     Confirm: Request, "confirm", "still leader?";
-    /// It stands.
     Confirmed: Reply, "confirmed", "still leader";
-    /// A new leader's copy, for one that lacks it.
+    /// A new leader's copy, sent to a replica that lacks it.
     CatchUp: Repair, "catch-up", "catch-up";
-    /// A new leader's copy is stored.
     CatchUpAck: Repair, "catch-up-done", "catch-up's acknowledgement", "stored";
-    /// What is the hash of this node of your tree?
     TreeHash: Repair, "tree-hash", "question for a hash";
-    /// The hash of a node of a tree.
     TreeHashReply: Repair, "tree-hash-done", "hash";
-    /// Which keys are in this leaf of your tree?
     TreeKeys: Repair, "tree-keys", "question for keys";
-    /// The keys of a leaf with the hashes of their objects.
     TreeKeysReply: Repair, "tree-keys-done", "list of keys";
-    /// A copy of a key in which two trees differ.
+    /// A copy of a key that differs between two Merkle trees.
     AntiEntropy: Repair, "anti-entropy", "copy to compare";
-    /// What the other made of it.
     AntiEntropyReply: Repair, "anti-entropy-done", "answer to a compared copy";
-    /// A key on its way to the node that gains it.
+    /// A key streamed to its new owner.
     Transfer: Repair, "transfer", "transfer";
-    /// A key has arrived where it belongs from now on.
     TransferAck: Repair, "transfer-done", "transfer's acknowledgement", "stored";
     /// A coordinator's view of the ring is too old.
     StaleRing: Reply, "refused", "refusal";
     /// The ring has changed.
     Ring: Gossip, "ring", "new ring";
-    /// How far a node knows the others.
     GossipSyn: Gossip, "gossip-syn", "gossip";
-    /// What the other did not know.
     GossipAck: Gossip, "gossip-ack", "gossip's answer";
-    /// What the first had to add.
     GossipAck2: Gossip, "gossip-ack2", "gossip's end";
 }
 
 impl MessageKind {
-    /// True for what arrives at once where a script delivers: requests and their answers, and who
-    /// leads a key.
+    /// Returns true if this kind arrives immediately even with manual delivery: requests, replies and per-key
+    /// leadership messages.
     #[must_use]
     pub const fn is_at_once_by_hand(self) -> bool {
         matches!(
@@ -153,7 +130,7 @@ impl MessageKind {
         )
     }
 
-    /// True for the talk of nodes that never ends: nothing waits for it.
+    /// Returns true for periodic gossip, which never ends and so is never waited for.
     #[must_use]
     pub const fn is_background(self) -> bool {
         matches!(self, Self::GossipSyn | Self::GossipAck | Self::GossipAck2)

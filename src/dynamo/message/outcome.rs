@@ -13,15 +13,15 @@ use serde::{Deserialize, Serialize};
 #[serde(rename_all = "kebab-case")]
 #[strum(serialize_all = "kebab-case")]
 pub enum RequestOutcome {
-    /// It was done.
+    /// The operation succeeded.
     Ok,
-    /// It was refused before anything was sent.
+    /// The operation was refused before anything was sent.
     Unavailable,
-    /// It was given up with too few answers: what was stored stays stored.
+    /// Too few replicas answered. Anything already stored stays stored.
     Unknown,
-    /// It has not ended.
+    /// The operation hasn't finished.
     Pending,
-    /// The node that was asked does not lead.
+    /// The contacted node isn't the leader.
     NotLeader,
 }
 

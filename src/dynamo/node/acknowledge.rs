@@ -1,6 +1,6 @@
-//! A leader shows what is acknowledged ([`super::super::store::Unacknowledged`]): a write that it
-//! took is open until so many hold it as its client asked for, however late they answer, and reads
-//! find the copy before it. A follower shows what it has stored.
+//! Hides a leader's writes until they're acknowledged ([`super::super::store::Unacknowledged`]). A write
+//! stays open until as many nodes hold it as the client asked for, however late they answer. Until then,
+//! reads return the previous copy. Followers serve whatever they have stored.
 
 use super::{Coordination, Effects, Env, Node};
 use crate::dynamo::ids::{KeyId, NodeId, OpId};
@@ -12,9 +12,9 @@ use crate::dynamo::version::Record;
 use std::rc::Rc;
 
 impl Node {
-    /// A leader is about to store a write. Where its own copy is enough, and nothing before it is
-    /// open, readers see it at once.
-    pub(super) fn write_is_open(
+    /// Opens a write that the leader is about to store. It's visible immediately if the leader's copy is
+    /// enough and no earlier write is open.
+    pub(super) fn open_write(
         &mut self,
         env: Env<'_>,
         request: &ClientRequest,
@@ -34,8 +34,8 @@ impl Node {
         self.store.unacknowledged_mut().begin(key, before, write);
     }
 
-    /// One of those asked has stored the leader's copy with a write in it.
-    pub(super) fn write_is_held(
+    /// Records a replica's acknowledgement of an open write.
+    pub(super) fn record_write_ack(
         &mut self,
         key: KeyId,
         op: OpId,
@@ -44,12 +44,12 @@ impl Node {
     ) {
         if !replica.is_stand_in() {
             let shown = self.store.unacknowledged_mut().holds(key, op, replica.holder);
-            self.remark_on_shown(key, shown, effects);
+            self.note_visible(key, shown, effects);
         }
     }
 
-    /// Another holds this copy of a key, which this node may have made as a leader.
-    pub(super) fn copy_is_held(
+    /// Records that a peer holds this copy, which may acknowledge an open write.
+    pub(super) fn record_copy_ack(
         &mut self,
         key: KeyId,
         copy: &Record,
@@ -57,11 +57,11 @@ impl Node {
         effects: &mut Effects,
     ) {
         let shown = self.store.unacknowledged_mut().holds_copy(key, copy, node);
-        self.remark_on_shown(key, shown, effects);
+        self.note_visible(key, shown, effects);
     }
 
-    /// While a write is under way the account tells that it is acknowledged.
-    fn remark_on_shown(&self, key: KeyId, shown: Option<OpId>, effects: &mut Effects) {
+    /// Logs that a write became visible. Skips writes still in flight, which log their quorum instead.
+    fn note_visible(&self, key: KeyId, shown: Option<OpId>, effects: &mut Effects) {
         let Some(op) = shown else { return };
         let waits = self.work.get(&op).is_some_and(|work| {
             !work.replied && matches!(work.coordination, Coordination::Put { .. })

@@ -1,7 +1,6 @@
-//! Under which name a node counts a write. A clock tells versions apart only while no name counts
-//! the same number twice (section 4.4 of the paper); a node that has lost what it counted therefore
-//! counts on under a new epoch, as Riak's do. Without it a write of a node that was wiped would
-//! carry a number that readers have seen, and vanish.
+//! Chooses the vector clock actor for a write. Clocks only work if no actor reuses a counter (section 4.4),
+//! so a node that has lost its history starts a new epoch, as in Riak. Otherwise a write from a wiped node
+//! would carry a dot that readers have already seen, and would be dropped.
 
 use super::Node;
 use crate::dynamo::clock::{Actor, Dot, VectorClock};
@@ -12,20 +11,20 @@ use crate::dynamo::quorum::plan::Replica;
 use crate::dynamo::version::Record;
 use crate::time::SimTime;
 
-/// How far a node has counted its writes of a key under one name.
+/// A node's write counter for one key and epoch.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct ActorCounter {
     pub(super) epoch: u16,
     pub(super) counter: u64,
 }
 
-/// What a node has counted of a key that it has passed on: more than any copy that comes back can
-/// show, so that it counts under a new name then.
+/// The counter for a key that was transferred away. It exceeds the counter in any copy, which forces a new
+/// epoch if the key comes back.
 pub(super) const FORGOTTEN: u64 = u64::MAX;
 
 impl Node {
-    /// Others hold copies whose clock this node has counted in, as a scenario says of its beginning.
-    /// If it has none of them it has lost its own.
+    /// Records this node's counter from a clock in a scenario's initial data. If the node appears in the
+    /// clock but has no copy, it has lost its history.
     pub fn has_counted(&mut self, key: KeyId, clock: &VectorClock) {
         let role = Replica::own(self.id);
         let own = clock.entries().iter().filter_map(|entry| {
@@ -37,7 +36,6 @@ impl Node {
         }
     }
 
-    /// Under which name this node counts a write of a key in a role.
     pub(super) fn actor(
         &self,
         rule: ActorRule,
@@ -54,7 +52,7 @@ impl Node {
             return Actor::Node(self.id, self.fresh_epoch(key));
         };
         let actor = Actor::Node(self.id, epoch);
-        // A leader may have dropped its own writes to follow another.
+        // A former leader may have discarded its writes to follow another node.
         let has_dropped =
             counter == FORGOTTEN || self.leadership.asked() > 0 || self.leadership.term() > 0;
         let may_renew = rule == ActorRule::NodeEpoch || role.is_stand_in() || has_dropped;
@@ -64,8 +62,8 @@ impl Node {
         actor
     }
 
-    /// The copy that this node writes over, with what it has itself counted of the key, where a
-    /// clock was truncated: it may have forgotten that, and would give out a number again.
+    /// Returns the local copy with this node's counter restored. Truncation may have dropped the entry, which
+    /// would make the node reuse a dot.
     pub(super) fn with_own_count(
         &self,
         key: KeyId,
@@ -84,17 +82,16 @@ impl Node {
         local
     }
 
-    /// An epoch of a key that this node has not counted in, in any role.
+    /// Returns an epoch that this node hasn't used for the key, in any role.
     fn fresh_epoch(&self, key: KeyId) -> u16 {
         let roles = self.counted.iter().filter(|((counted, _), _)| *counted == key);
         roles.map(|(_, counted)| counted.epoch.saturating_add(1)).max().unwrap_or(0)
     }
 }
 
-/// Riak's key epochs (`maybe_new_key_epoch`): a node that finds less of its own writes of a key
-/// than it has made, or than others know of, has lost its history: it was wiped, or forgot a
-/// tombstone, or stood in for another and has brought that copy home. Counting on under the old
-/// name would reuse numbers, and readers would drop the new write.
+/// Returns true if the local copy has fewer of this node's writes than the node made or the client saw
+/// (Riak's `maybe_new_key_epoch`). That happens after a wipe, a reaped tombstone or a handoff. Keeping the
+/// old epoch would reuse dots, and readers would drop the new write.
 fn has_lost(request: &ClientRequest, local: Option<&Record>, actor: Actor, counter: u64) -> bool {
     let here = local.map_or(0, |record| record.clock.counter(actor));
     let claimed = match &request.ask {

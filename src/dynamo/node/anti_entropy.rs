@@ -1,20 +1,16 @@
-//! Anti-entropy (section 4.7): two nodes find the keys in which they differ by comparing Merkle
-//! trees, a hash a message, and mend them. Hints mend short outages and read repair mends what is
-//! read; a cold key that missed a write is mended by nothing else, and without this is lost with
-//! the replicas that took it.
+//! Anti-entropy (section 4.7). Two nodes compare Merkle trees, one hash per message, and repair the keys that
+//! differ. This covers cold keys that hints and read repair miss.
 //!
-//! As in Riak (`riak_kv_exchange_fsm`, `riak_kv_entropy_manager`) the exchanges take turns through
-//! the nodes that hold a range together, each side compares a snapshot, so that a write made since
-//! is not seen, and an exchange whose other end falls silent is given up: the next one begins anew.
-//! Riak then reads each differing key, and leaves the mending to read repair. Here the one that
-//! began sends its copy, and the other answers with what came of the two; both are reconciled, and
-//! neither is overwritten. Tombstones travel like values.
+//! As in Riak (`riak_kv_exchange_fsm`, `riak_kv_entropy_manager`), a node cycles through the peers it shares
+//! a range with. Each side compares a snapshot, so later writes aren't seen. If the peer stops answering, the
+//! exchange is abandoned and the next one starts from scratch. Riak reads each differing key and relies on
+//! read repair. Here the initiator sends its copy, and the peer returns the merged result. Tombstones are
+//! sent like values.
 //!
-//! A tombstone past its grace takes no part in the comparison where the policy purges such
-//! tombstones: a validation compaction of Cassandra leaves them out too, since a replica that has
-//! purged one would otherwise be handed it back for ever. Where the key differs all the same, the
-//! tombstone travels and wins as long as somebody holds it. Once all have purged it, an old value
-//! that outlived it is compared, and comes back: that is what the grace is about.
+//! If the policy purges tombstones, those past their grace period are left out of the tree, as in Cassandra's
+//! validation compaction. Otherwise a replica that had purged one would keep getting it back. If the key
+//! differs anyway, the tombstone is sent and wins. Once all replicas have purged it, a surviving old value is
+//! resurrected, which is why the grace period matters.
 
 mod answer;
 
@@ -29,72 +25,63 @@ use crate::time::SimTime;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-/// How far an exchange is, at the node that began it.
+/// The state of an exchange at its initiator.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Progress {
-    /// Hashes are compared.
     Comparing,
-    /// The keys that differ are mended.
+    /// The differing keys are being repaired.
     Mending,
-    /// Both held the same, or do now.
+    /// The replicas are in sync.
     Done,
-    /// The peer was silent.
+    /// The peer timed out.
     GivenUp,
 }
 
-/// An exchange, at the node that began it.
+/// An exchange, as seen by its initiator.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Comparison {
-    /// With whom.
     pub peer: NodeId,
-    /// When it began.
     pub begun_at: SimTime,
-    /// The trees, as far as they were compared.
     pub exchange: Exchange,
-    /// How far it is.
     pub progress: Progress,
-    /// The keys that are not mended yet.
+    /// The keys that still need repair.
     open: Vec<KeyId>,
-    /// When it is given up unless the peer answers.
+    /// When the exchange is abandoned unless the peer answers.
     deadline: SimTime,
 }
 
 impl Comparison {
-    /// True while an answer is awaited.
     #[must_use]
     pub const fn is_under_way(&self) -> bool {
         matches!(self.progress, Progress::Comparing | Progress::Mending)
     }
 }
 
-/// What a node compares, and with whom.
+/// A node's anti-entropy state.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct AntiEntropy {
-    /// Exchanges begun so far: the number of the last. It outlives a crash, so that no old answer
-    /// is taken for a new one.
+    /// The number of the latest exchange. It survives a crash, so that old answers aren't mistaken for new
+    /// ones.
     begun: u32,
-    /// The peer of the last exchange: the next round is its successor's.
+    /// The previous peer, for round-robin selection.
     turn: Option<NodeId>,
-    /// The last exchange.
     last: Option<Comparison>,
-    /// The trees that this node answers from, each with the number of its exchange, by who asks.
+    /// The exchange number and tree snapshot used to answer each initiator.
     answering: BTreeMap<NodeId, (u32, Rc<MerkleTree>)>,
 }
 
 impl AntiEntropy {
-    /// The exchange that this node began last, whether it is under way or over.
+    /// Returns the latest exchange that this node started, finished or not.
     #[must_use]
     pub fn last(&self) -> Option<&Comparison> {
         self.last.as_ref()
     }
 
-    /// Forgets what a crash takes.
     pub(super) fn crash(&mut self) {
         self.last = None;
         self.answering.clear();
     }
 
-    /// True while this exchange awaits an answer.
     pub(super) fn awaits(&self, exchange: u32) -> bool {
         exchange == self.begun && self.is_under_way()
     }
@@ -103,7 +90,7 @@ impl AntiEntropy {
         self.last.as_ref().is_some_and(Comparison::is_under_way)
     }
 
-    /// The exchange of this number with this peer, while it is under way.
+    /// Returns the running exchange if it matches the peer and number.
     fn current(&mut self, peer: NodeId, exchange: u32) -> Option<&mut Comparison> {
         let is_last = exchange == self.begun;
         self.last.as_mut().filter(|one| is_last && one.peer == peer && one.is_under_way())
@@ -111,36 +98,35 @@ impl AntiEntropy {
 }
 
 impl Node {
-    /// What it compares with others.
     #[must_use]
     pub fn anti_entropy(&self) -> &AntiEntropy {
         &self.anti_entropy
     }
 
-    /// Sees to it that the first round is due after a start.
+    /// Schedules the next anti-entropy round.
     pub(super) fn arm_rounds(&self, env: Env<'_>, effects: &mut Effects) {
         if let Some(every) = env.cluster.policy.anti_entropy {
             effects.timer(Timer::AntiEntropy, every);
         }
     }
 
-    /// It is time to compare with the next of those that hold a range together with this node and
-    /// are believed to be up. While an exchange is under way the turn passes.
+    /// Starts an exchange with the next trusted peer that shares a range. Skips the round if an exchange is
+    /// still running.
     pub(super) fn anti_entropy_round(&mut self, env: Env<'_>, effects: &mut Effects) {
         self.arm_rounds(env, effects);
         if env.cluster.policy.anti_entropy.is_none() || self.anti_entropy.is_under_way() {
             return;
         }
-        let mut fellows = self.view.ring.fellows(self.id, env.cluster.policy.quorum.n);
-        fellows.retain(|peer| self.failure_detector.trusts(*peer, env.now));
+        let mut peers = self.view.ring.replica_peers(self.id, env.cluster.policy.quorum.n);
+        peers.retain(|peer| self.failure_detector.trusts(*peer, env.now));
         let last = self.anti_entropy.turn;
-        let next = fellows.iter().find(|peer| Some(**peer) > last).or(fellows.first());
+        let next = peers.iter().find(|peer| Some(**peer) > last).or(peers.first());
         if let Some(peer) = next.copied() {
             self.begin_exchange(env, peer, effects);
         }
     }
 
-    /// Begins to compare with a peer. What was being compared before is given up.
+    /// Starts an exchange with a peer, abandoning any previous one.
     pub(super) fn begin_exchange(&mut self, env: Env<'_>, peer: NodeId, effects: &mut Effects) {
         if peer == self.id {
             return;
@@ -164,7 +150,7 @@ impl Node {
         self.go_on(effects);
     }
 
-    /// Asks the next question, or mends what was found to differ once there is none left.
+    /// Asks the next question, or starts the repairs if there are no more questions.
     fn go_on(&mut self, effects: &mut Effects) {
         let state = Rc::make_mut(&mut self.anti_entropy);
         let exchange = state.begun;
@@ -189,7 +175,7 @@ impl Node {
         }
     }
 
-    /// A message of an exchange has come.
+    /// Handles an anti-entropy message.
     pub(super) fn compare(
         &mut self,
         env: Env<'_>,
@@ -254,14 +240,14 @@ impl Node {
         one.deadline = env.now + env.cluster.policy.request_timeout;
         let is_last = one.open.is_empty();
         if let Some(record) = record {
-            self.mend(env, key, record, effects);
+            self.merge_peer_copy(env, key, record, effects);
         }
         if is_last {
             self.end_exchange(Progress::Done, effects);
         }
     }
 
-    /// The peer may have been silent for too long.
+    /// Abandons the exchange if its deadline has passed, and otherwise restarts the timer.
     pub(super) fn exchange_overdue(&mut self, env: Env<'_>, effects: &mut Effects) {
         let state = &self.anti_entropy;
         let Some(one) = state.last.as_ref().filter(|one| one.is_under_way()) else { return };

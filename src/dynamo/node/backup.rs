@@ -1,12 +1,11 @@
-//! What a node keeps through a crash, taken at one time and brought back at another. An operator who
-//! restores one replica from a backup sets it back behind its peers, and behind what it has itself
-//! told them: it may count numbers again that readers have seen (the paper's section 4.4 takes a
-//! node's history for granted), or bring back what was deleted and forgotten since.
+//! Backup and restore of a node's disk. A restored replica falls behind its peers and its own earlier writes.
+//! It may reuse dots that readers have seen (section 4.4 assumes that nodes keep their history), or resurrect
+//! data whose tombstones are gone.
 //!
-//! A follower of one leader knows from its own disk how far it had come, even if that is empty, and has
-//! the leader send what came since (MySQL: `gtid_executed` and `SOURCE_AUTO_POSITION`): nothing else would bring it, since
-//! the leader believes that it has it. Nobody does that for a leader that is set back: it lacks for good
-//! what its followers still have, until an operator promotes one of them or has them follow it anew.
+//! A single leader's follower knows its position from its disk, even an empty one, and asks for everything
+//! since (MySQL's `gtid_executed` and `SOURCE_AUTO_POSITION`). The leader wouldn't resend those writes
+//! otherwise. A restored leader has no such source. It stays behind its followers until an operator promotes
+//! one of them or tells them to follow it again.
 
 use super::Node;
 use super::actor::ActorCounter;
@@ -16,7 +15,7 @@ use crate::dynamo::store::Store;
 use crate::time::SimTime;
 use std::collections::BTreeMap;
 
-/// A node's disk at one time: copies, hints, and how far it had counted.
+/// A snapshot of a node's disk: copies, hints and write counters.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Backup {
     store: Store,
@@ -24,7 +23,7 @@ pub struct Backup {
 }
 
 impl Backup {
-    /// How many copies are in it, hints among them.
+    /// Counts the copies, including hinted ones.
     #[must_use]
     pub fn copies(&self) -> usize {
         self.store.own().count() + self.store.hinted().count()
@@ -32,7 +31,7 @@ impl Backup {
 }
 
 impl Node {
-    /// What would be on the disk of this node if it crashed now.
+    /// Returns what would be on disk if the node crashed now.
     #[must_use]
     pub fn backup(&self, now: SimTime, policy: &Policy) -> Backup {
         let mut node = self.clone();
@@ -40,24 +39,25 @@ impl Node {
         Backup { store: node.store, counted: node.counted }
     }
 
-    /// A node that is down has its disk back as it was: of one key, or all of it.
+    /// Restores one key or the whole disk. The node must be down.
     pub fn restore(&mut self, backup: &Backup, key: Option<KeyId>, policy: &Policy) {
         self.store.restore(&backup.store, key);
         let is_meant = |of: KeyId| key.is_none_or(|key| key == of);
         self.counted.retain(|(of, _), _| !is_meant(*of));
         let counted = backup.counted.iter().filter(|((of, _), _)| is_meant(*of));
         self.counted.extend(counted.map(|(role, counter)| (*role, *counter)));
-        self.forget_what_is_sent();
+        self.mark_hints_unsent();
         self.ask_for_what_is_missing(policy);
     }
 
-    /// What this node keeps of one key, or of all, is lost.
+    /// Erases one key, or all keys if `key` is `None`.
     pub fn wipe(&mut self, key: Option<KeyId>, policy: &Policy) {
         self.store.wipe(key);
         self.ask_for_what_is_missing(policy);
     }
 
-    /// Once it runs, a follower asks its leader for what its disk lacks. A detached server stays detached.
+    /// Makes a follower fetch its missing data from the leader once it's running. A detached server stays
+    /// detached.
     pub fn ask_for_what_is_missing(&mut self, policy: &Policy) {
         let is_follower = !self.leads() && !self.leadership.is_detached();
         if policy.topology == Topology::SingleLeader && is_follower {

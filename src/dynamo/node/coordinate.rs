@@ -1,6 +1,6 @@
-//! The coordinator's side of every request (section 4.5): whom to ask, when to answer the client,
-//! and what to do about those who stay silent (section 4.6: the walk goes on to the next healthy
-//! node). Without it one slow replica would stop every key it holds.
+//! Coordinator logic shared by reads and writes (section 4.5): choosing replicas, replying to the client and
+//! handling time-outs. A silent replica is replaced by the next healthy node (section 4.6), so one slow node
+//! doesn't block all of its keys.
 
 use super::{Coordination, Effects, Env, Node, RequestInFlight, Timer};
 use crate::dynamo::ids::{Endpoint, Key, NodeId, OpId};
@@ -16,9 +16,8 @@ use crate::dynamo::version::Record;
 use crate::time::SimTime;
 use std::rc::Rc;
 
-/// Returns a request with the N, R and W that hold for it from now on: those under which it was taken
-/// up, here or by a node that handed it on.
-fn taken_up(request: &Rc<ClientRequest>, policy: &Policy) -> Rc<ClientRequest> {
+/// Pins the current N, R and W on a request, unless a forwarding node already did.
+fn pin_quorum(request: &Rc<ClientRequest>, policy: &Policy) -> Rc<ClientRequest> {
     let mut request = Rc::clone(request);
     if request.quorum.is_none() {
         Rc::make_mut(&mut request).quorum = Some(policy.quorum);
@@ -27,19 +26,19 @@ fn taken_up(request: &Rc<ClientRequest>, policy: &Policy) -> Rc<ClientRequest> {
 }
 
 impl Node {
-    /// Whom this node would ask for a key now.
+    /// Returns the replicas that this node would contact for a key now.
     #[must_use]
     pub fn plan(&self, now: SimTime, cluster: &super::Cluster, key: Key) -> Vec<Replica> {
         self.plan_without((now, &cluster.policy), key, cluster.policy.quorum.n, &[])
     }
 
-    /// Whom this node would ask now for what a request is about, under the N of that request.
+    /// Returns the replicas to contact, using the request's N.
     pub(super) fn plan_of(&self, env: Env<'_>, request: &ClientRequest) -> Vec<Replica> {
         let policy = &env.cluster.policy;
         self.plan_without((env.now, policy), request.key, request.counts_by(policy).n, &[])
     }
 
-    /// Whom this node would ask now for a key with `n` replicas, if these could not be asked.
+    /// Returns the replicas to contact, treating the nodes in `but` as down.
     fn plan_without(
         &self,
         (now, policy): (SimTime, &Policy),
@@ -52,8 +51,8 @@ impl Node {
         };
         let mut plan = plan::plan(&self.view.ring, key, n, policy.stand_ins(), trusts);
         if self.leads() && policy.topology == Topology::SingleLeader {
-            // Who has not confirmed that this node leads may hold another order of writes: it is
-            // sent none before it has this node's copies.
+            // A node that hasn't confirmed this leader may have a different write history. It gets no writes
+            // until it has the leader's data.
             plan.retain(|replica| {
                 replica.holder != self.id && !self.leadership().leaves_out(replica.holder)
             });
@@ -62,7 +61,7 @@ impl Node {
         plan
     }
 
-    /// Why a request is refused before anything is sent, if it is: of those it would ask, `able` can
+    /// Returns the reason to refuse a request up front, if any. `able` is the number of replicas that can
     /// answer.
     pub(super) fn refusal(
         &self,
@@ -75,7 +74,6 @@ impl Node {
         required.refusal(n, able, primaries)
     }
 
-    /// Whom this node takes for the leader of a key, given whom it would ask.
     fn leader_of(&self, topology: Topology, plan: &[Replica]) -> Option<NodeId> {
         match topology {
             Topology::Masterless => None,
@@ -95,7 +93,7 @@ impl Node {
         effects: &mut Effects,
     ) {
         let policy = &env.cluster.policy;
-        let request = &taken_up(request, policy);
+        let request = &pin_quorum(request, policy);
         let n = request.counts_by(policy).n;
         let mut plan = self.plan_without((env.now, policy), request.key, n, tried);
         if Self::has_terms(env) && request.is_for_leader(policy) {
@@ -109,8 +107,7 @@ impl Node {
                 self.read_first(env, from, request, plan, effects);
             }
             RequestBody::Put { .. } => match leader.filter(|leader| *leader != self.id) {
-                // A leader takes a request once, as a connection would bring it once: a second time
-                // it would be written over what came after it.
+                // Ignore duplicates, as a TCP connection would. Applying one could overwrite later writes.
                 None if policy.has_leaders() && !self.applied_requests.insert(request.op) => {
                     self.confirm_request(env, from, request, effects);
                 }
@@ -130,7 +127,7 @@ impl Node {
         }
     }
 
-    /// Announces the work, sets its timers and keeps it.
+    /// Registers a request, logs it and starts its timer.
     pub(super) fn begin(
         &mut self,
         env: Env<'_>,
@@ -149,7 +146,7 @@ impl Node {
             request: Rc::clone(request),
             part,
             coordination,
-            // Nobody waits for what a delete reads back.
+            // The client doesn't wait for a delete's read-back.
             replied: part == Part::ReadsBack,
             deadline: env.now + policy.request_timeout,
             view: Rc::clone(&self.view),
@@ -188,13 +185,12 @@ impl Node {
         ClientReply { op, key, outcome, record, leader, attempt }
     }
 
-    /// Those who should have answered did not: they are suspected, and others are asked in their
-    /// stead where the policy has stand-ins.
+    /// Suspects the replicas that timed out, and contacts replacements if the policy allows it.
     pub(super) fn replicas_overdue(&mut self, env: Env<'_>, op: OpId, effects: &mut Effects) {
         let Some(mut work) = self.work.remove(&op) else { return };
-        let patience = env.cluster.policy.replica_timeout;
+        let timeout = env.cluster.policy.replica_timeout;
         let asked_by = match env.now < work.deadline {
-            true => SimTime(env.now.as_us().saturating_sub(patience.as_us())),
+            true => SimTime(env.now.as_us().saturating_sub(timeout.as_us())),
             false => env.now,
         };
         let silent = match &mut work.coordination {
@@ -208,7 +204,7 @@ impl Node {
             }
             self.ask_another(env, &mut work, *replica, effects);
         }
-        self.mend_another(env, &mut work, effects);
+        self.send_extra_repair(env, &mut work, effects);
         let left = work.deadline.since(env.now);
         if work.awaits_replicas() {
             effects.timer(Timer::Replicas(op), env.cluster.policy.replica_timeout.min(left));
@@ -241,7 +237,7 @@ impl Node {
             Coordination::Get { get, .. } => get.asked(),
         };
         let asked = |peer: NodeId| all_asked.iter().any(|one| one.replica.holder == peer);
-        // Who was silent to this request is not asked for it again, whatever is believed of it.
+        // Don't retry a node that already timed out on this request, even if it's trusted again.
         let is_silent = |peer: NodeId| {
             all_asked.iter().any(|one| one.replica.holder == peer && one.state == Asked::Silent)
         };
@@ -253,7 +249,7 @@ impl Node {
         let next = if let Some(repeats) = cluster.policy.stand_ins() {
             plan::next_stand_in(ring, key, n, (silent.primary, repeats), all_asked, trusts)
         } else if work.request.reads_from_leader(&cluster.policy) {
-            // Nobody answers in the leader's stead, but another may lead by now.
+            // Only the leader can answer, but the leader may have changed.
             let plan = self.plan_of(env, &work.request);
             let leader = self.leader_of(cluster.policy.topology, &plan);
             leader.filter(|leader| !asked(*leader)).map(Replica::own)
@@ -294,7 +290,7 @@ impl Node {
         effects.send(self.id, Endpoint::Node(replica.holder), message);
     }
 
-    /// The request has lasted as long as it may.
+    /// Ends a request that has timed out.
     pub(super) fn request_overdue(&mut self, env: Env<'_>, op: OpId, effects: &mut Effects) {
         let manual = env.cluster.manual;
         if !manual && self.work.get(&op).is_some_and(|work| env.now < work.deadline) {
@@ -309,7 +305,7 @@ impl Node {
         }
     }
 
-    /// Tells the client that there was no quorum, if it has no answer yet.
+    /// Tells the client that the quorum wasn't reached, unless it already has a reply.
     pub(super) fn give_up(&mut self, op: OpId, effects: &mut Effects) {
         let Some(work) = self.work.get_mut(&op).filter(|work| !work.replied) else { return };
         work.replied = true;
@@ -324,7 +320,7 @@ impl Node {
         self.reply(&request, outcome, record, effects);
     }
 
-    /// Ends the work once the client has its answer and nobody is waited for.
+    /// Finishes a request once the client has its reply and no answers are outstanding.
     pub(super) fn settle(&mut self, env: Env<'_>, op: OpId, effects: &mut Effects) {
         let done = self.work.get(&op).is_some_and(|work| work.replied && !work.awaits_replicas());
         if done && !env.cluster.manual && !self.read_back(env, op, effects) {

@@ -1,7 +1,6 @@
-//! Coordinating a read (sections 4.5 and 5): ask the replicas, answer the client when R have
-//! replied with all versions that none supersedes, then wait for the stragglers and mend what is
-//! stale. With blocking repair (Cassandra) mending comes first: a version that a quorum read has
-//! returned can then not disappear from the next one.
+//! Coordinates a read (sections 4.5 and 5). After R replies, the coordinator returns all versions that aren't
+//! superseded. It then waits for the stragglers and repairs stale copies. Blocking read repair (Cassandra)
+//! runs before the reply, so a version returned by one quorum read can't be missing from the next.
 
 use super::in_flight::Repairing;
 use super::{Coordination, Effects, Env, Node, RequestInFlight, Timer};
@@ -16,7 +15,7 @@ use crate::dynamo::version::Record;
 use std::iter::{once, repeat};
 use std::rc::Rc;
 
-/// The message that asks a replica for what a client reads, under this N and this view of the ring.
+/// Builds the read message for one replica.
 pub(super) fn read_of(
     request: &ClientRequest,
     part: Part,
@@ -80,7 +79,7 @@ impl Node {
         }
     }
 
-    /// Those of the plan that this read asks.
+    /// Selects the replicas in the plan that this read contacts.
     pub(super) fn contacts(
         &self,
         policy: &Policy,
@@ -93,13 +92,13 @@ impl Node {
             return plan;
         }
         if policy.read_contacts == ReadContacts::Needed {
-            // Where it has none, followers take turns: else the leader would answer every read,
-            // and none would ever be late.
+            // Rotate through the replicas. Otherwise the leader would answer every read and none would ever
+            // be stale.
             if policy.has_leaders() && !plan.is_empty() {
                 let turn = request.op.0 as usize % plan.len();
                 plan.rotate_left(turn);
             }
-            // The nearest replica is the coordinator's own.
+            // Prefer the coordinator's own copy, which is the closest.
             if let Some(own) = plan.iter().position(|replica| replica.holder == self.id) {
                 plan[..=own].rotate_right(1);
             }
@@ -151,7 +150,7 @@ impl Node {
         self.settle(env, op, effects);
     }
 
-    /// A digest differs: all who were asked are asked again, for their copies.
+    /// Requests full copies after a digest mismatch.
     fn read_again(&mut self, env: Env<'_>, op: OpId, effects: &mut Effects) {
         let Some(work) = self.work.get_mut(&op) else { return };
         let Coordination::Get { get, .. } = &mut work.coordination else { return };
@@ -223,9 +222,9 @@ impl Node {
         }
     }
 
-    /// A repair that the reply waits for is not acknowledged: what is read is written to one more
-    /// replica, whose word is as good (Cassandra's `additional_write_policy`).
-    pub(super) fn mend_another(
+    /// Sends an overdue blocking repair to one more replica, whose acknowledgement also counts (Cassandra's
+    /// `additional_write_policy`).
+    pub(super) fn send_extra_repair(
         &self,
         env: Env<'_>,
         work: &mut RequestInFlight,
@@ -238,8 +237,8 @@ impl Node {
         let Coordination::Get { get, repairing: Some(repairing) } = &mut work.coordination else {
             return;
         };
-        let patience = env.cluster.policy.replica_timeout;
-        let is_early = env.now < repairing.sent_at + patience;
+        let timeout = env.cluster.policy.replica_timeout;
+        let is_early = env.now < repairing.sent_at + timeout;
         if work.replied || is_over || is_early || repairing.open.is_empty() {
             return;
         }
@@ -255,11 +254,11 @@ impl Node {
         let repair = Repair { replica, record: Rc::clone(&repairing.record) };
         repairing.open.push(repair.clone());
         repairing.sent_at = env.now;
-        effects.timer(Timer::Replicas(op), patience.min(work.deadline.since(env.now)));
+        effects.timer(Timer::Replicas(op), timeout.min(work.deadline.since(env.now)));
         self.send_repairs(op, key, &[repair], (Some(repairing.current), true), effects);
     }
 
-    /// A stale replica has stored a repair.
+    /// Handles the acknowledgement of a blocking repair.
     pub(super) fn repair_answered(
         &mut self,
         env: Env<'_>,
@@ -287,8 +286,7 @@ impl Node {
         self.settle(env, op, effects);
     }
 
-    /// What follows a read once nobody is waited for: stale copies are mended, and a tombstone that
-    /// is everywhere is to be forgotten.
+    /// Repairs stale copies after a read, or reaps a tombstone that all replicas hold.
     pub(super) fn repair_after_read(&mut self, env: Env<'_>, op: OpId, effects: &mut Effects) {
         let Some(work) = self.work.get(&op) else { return };
         let Coordination::Get { get, .. } = &work.coordination else { return };

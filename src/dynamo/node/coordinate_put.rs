@@ -1,7 +1,6 @@
-//! Coordinating a write (section 4.5): make the new clock, store locally, send to the others of
-//! the preference list, answer when W have stored. A node that does not hold the key itself hands
-//! the request on: its own copy is where the clock is incremented, and an increment that is not
-//! stored first could be given out twice.
+//! Coordinates a write (section 4.5): increments the clock, stores locally, sends to the rest of the
+//! preference list and replies after W acknowledgements. A node that doesn't hold the key forwards the
+//! request, because an increment that isn't stored first could be issued twice.
 
 use super::semi_sync::replicas_of_write;
 use super::{ActorCounter, Coordination, Effects, Env, Node};
@@ -21,7 +20,7 @@ use crate::dynamo::version::Record;
 use std::borrow::Cow;
 use std::rc::Rc;
 
-/// The message that asks a replica to store a client's write.
+/// Builds the write message for one replica.
 pub(super) fn write_to(
     op: OpId,
     key: Key,
@@ -34,8 +33,8 @@ pub(super) fn write_to(
     Message::ReplicaPut { op, key, replica, record, purpose, version, leader_term }
 }
 
-/// A leader's write comes after all that the leader holds, whatever its client had read and
-/// whatever its wall clock shows: that is what makes one order of all writes.
+/// Orders a leader's write after everything it holds, regardless of the client's context and the wall clock.
+/// This gives writes a total order.
 fn supersede(local: &Record, context: &mut VectorClock, timestamp_us: &mut i64) {
     context.merge(&local.clock);
     for version in &local.siblings {
@@ -59,13 +58,13 @@ impl Node {
         required.hint_is_enough &= policy.keeps_hints();
         let counts = policy.hints_count || policy.hint_holder == HintHolder::Coordinator;
         let able = plan.iter().filter(|replica| counts || !replica.is_stand_in()).count();
-        // While members change, those who gain the key or lose it are written to as well, and as
-        // many more have to answer.
+        // During a membership change, also write to the nodes that gain or lose the key, and raise the quorum
+        // to match.
         let besides = self.view.besides(request.key, n);
         let more = u8::try_from(besides.len()).unwrap_or(u8::MAX);
         let is_down = |peer: &&NodeId| !self.failure_detector.trusts(**peer, env.now);
         let able = able.saturating_sub(besides.iter().filter(is_down).count());
-        // The one leader of all keys writes to its log before it looks for followers.
+        // A single leader writes to its log before it checks for followers.
         let may_wait = |shortfall: &Shortfall| {
             *shortfall == Shortfall::Answers && policy.topology == Topology::SingleLeader
         };
@@ -78,7 +77,7 @@ impl Node {
         if own.is_none() && policy.stores_first() {
             let why = (Outcome::Unavailable, required.answers, Shortfall::Answers);
             return match plan.first() {
-                Some(first) => self.hand_on(env, from, request, first.holder, tried, effects),
+                Some(first) => self.forward(env, from, request, first.holder, tried, effects),
                 None => self.refuse(env, from, request, why, effects),
             };
         }
@@ -99,9 +98,9 @@ impl Node {
         self.keep_hints_for_absent(env, request, &plan, effects);
         self.answer_put_if_met(env, request.op, effects);
         if let Some(own) = own {
-            self.write_is_open(env, request, needed, &record);
+            self.open_write(env, request, needed, &record);
             self.time_semi_sync(env, effects);
-            // By timestamps a write is of some cells, and what it leaves out stays.
+            // With last-write-wins, a write may cover only some cells, so merge it.
             if policy.versioning_of_copies() == Versioning::LastWriteWins {
                 self.keep(env, Some(request.op), request.key, own, &record, effects);
             } else {
@@ -115,12 +114,12 @@ impl Node {
                 write_to(request.op, request.key, *replica, &record, version, leader_term);
             effects.send(self.id, Endpoint::Node(replica.holder), message);
         }
-        // Where hints alone were enough nobody was asked, and no answer will end it.
+        // If hints alone met the quorum, no replica will answer and finish the request.
         self.settle(env, request.op, effects);
     }
 
-    /// Stores what was made of the own copy in its place. To reconcile the two once more would
-    /// bring back what the write superseded, where a clock was truncated in between.
+    /// Overwrites the local copy. Merging again could resurrect superseded versions if the clock was
+    /// truncated.
     fn replace(
         &mut self,
         env: Env<'_>,
@@ -136,7 +135,7 @@ impl Node {
         if own.is_stand_in() {
             self.arm_handoff(env, effects);
         } else {
-            self.move_again(env, key, effects);
+            self.requeue_transfer(env, key, effects);
         }
     }
 
@@ -182,14 +181,14 @@ impl Node {
         if policy.has_leaders() {
             record.take_besides(local, [request.op]);
         }
-        // A leader sends its whole copy: whoever has stored it holds every write before it too.
+        // A leader sends its whole copy, so a replica that stores it also has all earlier writes.
         if let Some(local) = local.filter(|_| is_by_time && policy.has_leaders()) {
             record = reconcile::merge(Versioning::LastWriteWins, local, &record);
         }
         Rc::new(record)
     }
 
-    /// One of those asked to write has stored.
+    /// Handles a replica's acknowledgement of a write.
     pub(super) fn put_answered(
         &mut self,
         env: Env<'_>,
@@ -210,7 +209,7 @@ impl Node {
         self.resume_semi_sync(env, effects);
     }
 
-    /// Tells the client that its write is stored, once that can be said.
+    /// Replies to the client once the quorum is met or has become impossible.
     pub(super) fn answer_put_if_met(&mut self, env: Env<'_>, op: OpId, effects: &mut Effects) {
         let Some(work) = self.work.get_mut(&op).filter(|work| !work.replied) else { return };
         let Coordination::Put { put, record } = &work.coordination else { return };
@@ -226,8 +225,8 @@ impl Node {
         }
     }
 
-    /// The coordinator's copy with a write in it. By timestamps the write alone does not say what
-    /// became of it: a later one may stand in its place.
+    /// Returns the coordinator's copy after a write. With last-write-wins, the write may have lost to a later
+    /// timestamp.
     fn copy_after(&self, env: Env<'_>, key: KeyId, record: Rc<Record>) -> Rc<Record> {
         let versioning = env.cluster.policy.versioning;
         if versioning == Versioning::LastWriteWins

@@ -1,13 +1,11 @@
-//! Deleting where a tombstone is forgotten (Riak's `riak_kv_delete`, `delete_mode`). A delete writes
-//! a tombstone, which has to supersede what is stored: a client that knows no context has one read
-//! for it first, or its tombstone would only be a sibling, and the key would go on existing. Once it
-//! is written the delete reads it back, and any read that finds it on every primary tells them to
-//! forget it: after a grace (three seconds in Riak), and only what holds the same tombstone still.
-//! Without that a tombstone would be kept for ever; without the grace it would be gone before what
-//! is under way has met it.
+//! Deletes and tombstone reaping (Riak's `riak_kv_delete`, `delete_mode`). If the client has no context, the
+//! coordinator reads one first. Otherwise the tombstone would only be a sibling, and the key would still
+//! exist. After writing, the coordinator reads the tombstone back.
 //!
-//! The grace is a timer in memory at each replica: one that crashes keeps its tombstone until the
-//! next read finds it, and so does one that the message does not reach.
+//! Any read that finds the tombstone on every primary tells them to remove it. Each waits for a grace period
+//! (three seconds in Riak) to let in-flight writes arrive, then removes the tombstone if it's unchanged. The
+//! timer lives in memory. A replica that crashes or misses the message keeps its tombstone until the next
+//! read.
 
 use super::in_flight::required_of;
 use super::{Coordination, Effects, Env, Node, Timer};
@@ -20,16 +18,15 @@ use crate::dynamo::version::Record;
 use crate::time::SimTime;
 use std::rc::Rc;
 
-/// A tombstone that is to be forgotten.
+/// A tombstone scheduled for removal.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) struct Doomed {
+pub(super) struct PendingReap {
     at: SimTime,
     record: Rc<Record>,
 }
 
 impl Node {
-    /// Reads what a delete is to supersede, as a get would (`riak_kv_delete:delete/8` without a
-    /// vector clock).
+    /// Reads the context for a delete (`riak_kv_delete:delete/8` without a vector clock).
     pub(super) fn read_first(
         &mut self,
         env: Env<'_>,
@@ -42,7 +39,7 @@ impl Node {
         let n = request.counts_by(policy).n;
         let required = required_of(request, Part::ReadsFirst, policy);
         let (needed, writes) = (required.answers, request.required(policy));
-        // What cannot be written in the end is not begun.
+        // Don't start the read if the write can't succeed.
         let shortfall = writes.exceeds(n);
         if let Some(shortfall) = shortfall.or_else(|| self.refusal(n, required, &plan, plan.len()))
         {
@@ -73,8 +70,8 @@ impl Node {
         self.ask_for_copies(env, (request, part), plan, false, effects);
     }
 
-    /// The delete goes on with what it has read. Where that is nothing, or deleted already, there is
-    /// nothing to delete: nothing is written, and the client is told so.
+    /// Continues a delete with the context it read. If the key is missing or already deleted, replies without
+    /// writing.
     pub(super) fn has_read_first(
         &mut self,
         env: Env<'_>,
@@ -98,13 +95,13 @@ impl Node {
         let delete = Rc::new(ClientRequest { ask, ..ClientRequest::clone(&request) });
         let from = Endpoint::Client(request.client);
         self.coordinate(env, from, &delete, &[], effects);
-        // Where this node writes itself, all of it lasts no longer than a request may.
+        // If this node also coordinates the write, both phases share one deadline.
         if let Some(work) = self.work.get_mut(&op) {
             work.deadline = deadline;
         }
     }
 
-    /// A delete that is done reads whether its tombstone is everywhere. False if this is none.
+    /// Starts the read-back after a successful delete. Returns false if no read-back is needed.
     pub(super) fn read_back(&mut self, env: Env<'_>, op: OpId, effects: &mut Effects) -> bool {
         let policy = &env.cluster.policy;
         let Some(work) = self.work.get(&op) else { return false };
@@ -117,16 +114,15 @@ impl Node {
         let request = Rc::clone(&work.request);
         let plan = self.plan_of(env, &request);
         if plan.is_empty() {
-            // It has left meanwhile, and trusts nobody: there is none to be read from.
+            // The node has left the cluster and suspects all replicas.
             return false;
         }
         self.read_for_delete(env, &request, Part::ReadsBack, &plan, effects);
         true
     }
 
-    /// Every primary is told to forget a tombstone that all of them hold and nothing else. While
-    /// members change, an older copy may still be on its way to one of them; and where N has become
-    /// larger since the read began, one that it did not ask may hold one.
+    /// Tells the primaries to remove a tombstone if it's all they hold. Does nothing during a membership
+    /// change, when an older copy may be in flight, or if N has grown and a replica wasn't asked.
     pub(super) fn reap(&self, env: Env<'_>, op: OpId, effects: &mut Effects) {
         let policy = &env.cluster.policy;
         let forgets = policy.forgets_tombstones() && self.view.is_settled();
@@ -145,7 +141,7 @@ impl Node {
         }
     }
 
-    /// Forgets a tombstone when its grace is over; by hand at once, since no timer fires.
+    /// Schedules a tombstone's removal. With manual delivery no timers fire, so it's removed immediately.
     pub(super) fn serve_reap(
         &mut self,
         env: Env<'_>,
@@ -159,24 +155,24 @@ impl Node {
             return;
         }
         let known = self.reaping.get(&key.id);
-        if known.is_some_and(|doomed| doomed.record.same_as(found)) {
+        if known.is_some_and(|pending| pending.record.same_as(found)) {
             return;
         }
         let at = if env.cluster.manual { env.now } else { env.now + grace };
-        self.reaping.insert(key.id, Doomed { at, record: Rc::clone(found) });
+        self.reaping.insert(key.id, PendingReap { at, record: Rc::clone(found) });
         if at <= env.now {
             return self.reap_if_due(env, key.id, effects);
         }
         effects.timer(Timer::Reap(key.id), grace);
     }
 
-    /// The grace of a tombstone may be over. It is forgotten unless something was written over it.
+    /// Removes a tombstone after its grace period, unless it was overwritten.
     pub(super) fn reap_if_due(&mut self, env: Env<'_>, key: KeyId, effects: &mut Effects) {
-        // Of two timers of one key the earlier was set for a tombstone that is no more.
-        if self.reaping.get(&key).is_none_or(|doomed| env.now < doomed.at) {
+        // This timer may belong to an earlier tombstone for the same key.
+        if self.reaping.get(&key).is_none_or(|pending| env.now < pending.at) {
             return;
         }
-        let Some(Doomed { record, .. }) = self.reaping.remove(&key) else { return };
+        let Some(PendingReap { record, .. }) = self.reaping.remove(&key) else { return };
         if self.holds_to_reap(key, &record) {
             let replica = Replica::own(self.id);
             self.store.remove(key, replica);
@@ -184,7 +180,7 @@ impl Node {
         }
     }
 
-    /// True if this node holds a tombstone as it was found, and no change of members is under way.
+    /// Returns true if the tombstone is unchanged and no membership change is in progress.
     fn holds_to_reap(&self, key: KeyId, found: &Record) -> bool {
         let here = self.store.get(key, Replica::own(self.id));
         self.view.is_settled() && here.is_some_and(|here| here.same_as(found))

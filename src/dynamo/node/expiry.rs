@@ -1,18 +1,17 @@
-//! Values with a time to live (Cassandra's `USING TTL`): from its time-stamp plus that a value is a
-//! tombstone, on each replica by that replica's own wall clock. Nothing is sent for it: a replica
-//! whose clock is fast deletes early, and its tombstone, which has the time-stamp of the value and
-//! wins at equal ones, spreads to the others as any newer copy does. Without the tombstone a replica
-//! that was away would bring an expired value back.
+//! Values with a time to live (Cassandra's `USING TTL`). Each replica turns a value into a tombstone when its
+//! own wall clock reaches the timestamp plus the TTL. No messages are sent. A replica with a fast clock
+//! deletes early, and its tombstone spreads like any newer copy, because it has the value's timestamp and
+//! wins ties. Without the tombstone, a replica that was down could resurrect the value.
 
 use super::{Effects, Env, Node, Timer};
 use crate::dynamo::note::Note;
 use crate::time::{SimDuration, SimTime};
 
 impl Node {
-    /// What has expired by now is deleted before anything else happens here.
+    /// Turns expired values into tombstones. Runs before the node handles an input.
     pub(super) fn expire(&mut self, env: Env<'_>, effects: &mut Effects) {
         let Some(first) = self.store.expires_at() else { return };
-        let shown = self.shown_time(env.now);
+        let shown = self.wall_clock(env.now);
         if shown < first {
             return;
         }
@@ -21,12 +20,12 @@ impl Node {
         }
     }
 
-    /// Has this node look again once the next value expires.
+    /// Sets a timer for the next expiry.
     pub(super) fn arm_expiry(&mut self, env: Env<'_>, effects: &mut Effects) {
         self.expire(env, effects);
         let Some(next) = self.store.expires_at() else { return };
-        // A timer whose time is over is gone where something else was done first at that time.
-        let now = self.shown_time(env.now);
+        // A due timer may have been dropped if another input came first at the same instant.
+        let now = self.wall_clock(env.now);
         if self.expires_next.is_some_and(|armed| now < armed && armed <= next) {
             return;
         }
@@ -36,13 +35,12 @@ impl Node {
         effects.timer(Timer::Expiry, SimDuration::from_us(u64::try_from(left).unwrap_or(0)));
     }
 
-    /// The wall clock was set.
-    pub(super) fn clock_is_set(&mut self) {
+    /// Invalidates the expiry timer so that it's set again.
+    pub(super) fn reset_expiry_timer(&mut self) {
         self.expires_next = None;
     }
 
-    /// The time as its wall clock shows it.
-    pub(super) fn shown_time(&self, now: SimTime) -> SimTime {
+    pub(super) fn wall_clock(&self, now: SimTime) -> SimTime {
         SimTime(u64::try_from(self.wall_clock_us(now)).unwrap_or(0))
     }
 }

@@ -1,4 +1,4 @@
-//! Following one leader (semantics 1.15): a node copies all data of its leader once, and then each write.
+//! Following one leader: a node copies all data of its leader once, and then each write.
 //! Only an operator can make it discard a write. If its new leader lacks one of its writes, the node keeps
 //! the write and detaches itself, as Orchestrator detaches such a replica. Otherwise a promotion could
 //! delete acknowledged writes.
@@ -13,7 +13,7 @@ use crate::dynamo::quorum::plan::Replica;
 use crate::dynamo::version::{Record, TAKEN_MAX};
 use std::rc::Rc;
 
-/// A message that says who leads, with the sender's copies.
+/// The leader's identity and the sender's copies.
 struct LeaderAnnouncement<'a> {
     leader: NodeId,
     term: u32,
@@ -31,8 +31,8 @@ impl LeaderAnnouncement<'_> {
 }
 
 impl Node {
-    /// Reads the messages by which servers follow one leader.
-    pub(super) fn hear_of_following(
+    /// Handles leader announcements, their acknowledgements and follow requests.
+    pub(super) fn on_leader_message(
         &mut self,
         env: Env<'_>,
         from: Endpoint,
@@ -44,10 +44,10 @@ impl Node {
                 let (leader, term) = (*leader, *term);
                 let (leader_term, asked) = (*leader_term, *asked);
                 let word = LeaderAnnouncement { leader, term, leader_term, asked, copies };
-                self.hear_of_leader(env, from, &word, effects);
+                self.on_leader_announce(env, from, &word, effects);
             }
             Message::LeaderAnnounceAck { term, follows, asked } => {
-                self.leadership_is_known(env, from, (*term, *follows, *asked), effects);
+                self.on_leader_announce_ack(env, from, (*term, *follows, *asked), effects);
             }
             Message::FollowRequest { number } => self.serve_follow(from, *number, effects),
             _ => {}
@@ -67,7 +67,7 @@ impl Node {
         self.arm_handoff(env, effects);
     }
 
-    /// Marks this node as one that needs its leader's copies. It asks for them while it runs.
+    /// Marks this node as needing the leader's copies. It requests them once it's running.
     pub(super) fn ask_for_copies_of_leader(&mut self, discards: bool) {
         self.leadership.asked += 1;
         self.leadership.following = Following::Asks { discards };
@@ -82,25 +82,20 @@ impl Node {
         }
     }
 
-    /// Answers a node that wants to follow this one with all copies. If this node has a leader itself, the
-    /// asker follows that leader too, and so gets all later writes, as a replica of a replica does in MySQL
-    /// (`log_replica_updates`). This node doesn't answer while it waits for its own leader's copies, or
-    /// before it knows the asker as a member: it sends later writes to members only.
+    /// Answers a follow request with all copies. If this node is a follower, the requester follows the same
+    /// leader and gets all later writes, like a chained replica in MySQL (`log_replica_updates`). Doesn't
+    /// answer while waiting for the leader's copies, or before the requester is a known member, because later
+    /// writes only go to members.
     fn serve_follow(&mut self, from: Endpoint, number: u32, effects: &mut Effects) {
         let Endpoint::Node(node) = from else { return };
         if !self.leadership.is_awaiting() && self.view.members.binary_search(&node).is_ok() {
             self.leadership.detached.retain(|other| *other != node);
             self.leadership.served.insert(node, number);
-            self.tell_of_leadership(node, Some(number), effects);
+            self.announce_leader(node, Some(number), effects);
         }
     }
 
-    pub(super) fn tell_of_leadership(
-        &self,
-        node: NodeId,
-        asked: Option<u32>,
-        effects: &mut Effects,
-    ) {
+    pub(super) fn announce_leader(&self, node: NodeId, asked: Option<u32>, effects: &mut Effects) {
         let copy = |(key, record): (Key, &Rc<Record>)| {
             // A copy remembers only its last writes, so a node that has missed more can't tell whether its
             // own are in it. It gets the first copy that it missed, and the others from the log.
@@ -121,9 +116,9 @@ impl Node {
         );
     }
 
-    /// Hears who leads, with the sender's copies. A leader that wasn't fenced ignores the message. A node
-    /// that follows already ignores the copies: by now they may be older than its own.
-    fn hear_of_leader(
+    /// Handles a leader announcement. An unfenced leader ignores it. An existing follower ignores the copies,
+    /// which may be older than its own by now.
+    fn on_leader_announce(
         &mut self,
         env: Env<'_>,
         from: Endpoint,
@@ -170,7 +165,7 @@ impl Node {
         let discards = self.leadership.following == Following::Asks { discards: true };
         self.take_copies(word, discards, effects);
         if from != Endpoint::Node(word.leader) && !self.leadership.is_detached() {
-            // The sender may lack writes that the leader believes this node to have.
+            // The sender may lack writes that the leader thinks this node has.
             self.ask_for_copies_of_leader(false);
             self.ask_leader_for_copy(effects);
         }
@@ -190,7 +185,7 @@ impl Node {
             true => Following::Detached,
             false => Following::Follows,
         };
-        // The number of a promotion is never used again.
+        // Term numbers are never reused.
         let (asked, term) = (self.leadership.asked, term.max(self.leadership.term));
         self.leadership = Leadership {
             leader: Some(leader),
@@ -226,7 +221,7 @@ impl Node {
         }
         let Some(own) = self.store.get(key.id, Replica::own(self.id)) else { return false };
         let writes = own.writes_beyond(Some(copy));
-        // A copy that has nothing new is only late.
+        // A copy with no new writes is just a delayed message.
         if writes == 0 || copy.writes_beyond(Some(own)) == 0 {
             return false;
         }
@@ -237,7 +232,7 @@ impl Node {
         true
     }
 
-    /// How many of this node's copies differ from the sender's.
+    /// Counts the local copies that differ from the sender's.
     fn replaced_by(&self, word: &LeaderAnnouncement<'_>) -> u32 {
         let is_other = |(key, record): &(Key, &Rc<Record>)| {
             !word.copy_of(key.id).is_some_and(|copy| copy.same_as(record))
@@ -259,8 +254,8 @@ impl Node {
         }
     }
 
-    /// Hears from a node that it knows who leads, and whether it follows.
-    fn leadership_is_known(
+    /// Handles the acknowledgement of a leader announcement.
+    fn on_leader_announce_ack(
         &mut self,
         env: Env<'_>,
         from: Endpoint,
@@ -272,11 +267,11 @@ impl Node {
             return;
         }
         self.leadership.unconfirmed.retain(|other| *other != node);
-        // It may have said so before it asked to follow and got its answer.
+        // The acknowledgement may predate a follow request that was already answered.
         let is_late = self.leadership.served.get(&node).is_some_and(|served| asked < *served);
         if !follows && !is_late && !self.leadership.detached.contains(&node) {
             self.leadership.detached.push(node);
-            // If it is told to follow again, it gets all copies.
+            // The node gets a full copy if it follows again.
             self.store.hints_mut().take_where(|hint| hint.target == node);
         }
         if follows && !self.leadership.leaves_out(node) && self.view.members.contains(&node) {
@@ -285,10 +280,10 @@ impl Node {
         self.resume_semi_sync(env, effects);
     }
 
-    /// Repeats the messages that weren't answered.
-    pub(super) fn repeat_errands(&mut self, effects: &mut Effects) {
+    /// Resends unanswered announcements and follow requests.
+    pub(super) fn resend_leader_messages(&mut self, effects: &mut Effects) {
         for node in self.leadership.unconfirmed.clone() {
-            self.tell_of_leadership(node, None, effects);
+            self.announce_leader(node, None, effects);
         }
         self.ask_leader_for_copy(effects);
     }

@@ -1,11 +1,10 @@
-//! Handing a request on to a node that may coordinate it: a replica of the key, since the clock is
-//! incremented in its own copy (section 4.5), or the leader of the key's partition. Whoever hands on
-//! waits for a sign that the other has begun, as Riak's put coordinator does (`riak_kv_put_fsm`, the
-//! option `ack_execute`), and else leaves that one out and chooses again. Without it one dead node
-//! would swallow every write that comes in through those who hold no copy.
+//! Forwards a request to a node that can coordinate it: a replica of the key, which increments the clock in
+//! its own copy (section 4.5), or the partition's leader. The forwarder waits for an acknowledgement and
+//! tries another node if none arrives (`ack_execute` in Riak's `riak_kv_put_fsm`). Otherwise one dead node
+//! would swallow every forwarded write.
 //!
-//! Where no connection comes about nothing was sent, and nothing can happen twice. One that accepted
-//! the request and is silent may still carry it out, and so may the next.
+//! If the connection fails, nothing was sent and a retry is safe. A node that accepted the request but hasn't
+//! answered may still execute it, so it can run twice.
 
 use super::{Effect, Effects, Env, Node};
 use crate::dynamo::ids::{Endpoint, NodeId, OpId};
@@ -16,31 +15,31 @@ use crate::dynamo::quorum::level::Shortfall;
 use crate::time::SimTime;
 use std::rc::Rc;
 
-/// A request that was handed on, until there is a sign that it was taken up.
+/// A forwarded request that hasn't been acknowledged yet.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Forwarded {
     request: Rc<ClientRequest>,
-    /// To whom it was handed on last.
+    /// The current target.
     to: NodeId,
-    /// To whom it was handed on before, in vain.
+    /// Earlier targets that failed.
     tried: Vec<NodeId>,
-    /// When that one counts as silent, if it could be connected.
+    /// When the current target times out, assuming the connection succeeded.
     until: SimTime,
 }
 
 impl Forwarded {
-    /// To whom it was handed on last.
+    /// Returns the current target.
     #[must_use]
     pub fn to(&self) -> NodeId {
         self.to
     }
 
-    /// Everyone to whom it was handed on.
+    /// Returns all targets so far, including the current one.
     pub fn tried(&self) -> impl Iterator<Item = NodeId> + '_ {
         self.tried.iter().copied().chain([self.to])
     }
 
-    /// When the last one counts as silent, if it could be connected.
+    /// Returns when the current target times out, assuming the connection succeeded.
     #[must_use]
     pub fn until(&self) -> SimTime {
         self.until
@@ -48,12 +47,12 @@ impl Forwarded {
 }
 
 impl Node {
-    /// The requests that it handed on and that nobody has taken up yet.
+    /// Returns the forwarded requests that haven't been acknowledged yet.
     pub fn forwarded_under(&self) -> impl Iterator<Item = (OpId, &Forwarded)> {
         self.forwarded.iter().map(|(op, forwarded)| (*op, forwarded))
     }
 
-    /// A request arrives. One that this node is handing on already came twice.
+    /// Handles an incoming request. Ignores a client's duplicate of one that's already being forwarded.
     pub(super) fn take_request(
         &mut self,
         env: Env<'_>,
@@ -68,10 +67,9 @@ impl Node {
         }
     }
 
-    /// Hands a request on to one that may coordinate it. Whoever was handed it in vain tells its view
-    /// of the ring, since the two differ, and hands it on once under each ring: two that take each
-    /// other for the replica would else send it to and fro until they agree.
-    pub(super) fn hand_on(
+    /// Forwards a request. If it came from another node, their views differ, so this node sends back its own.
+    /// It forwards only once per ring version, to keep the request from bouncing between the two.
+    pub(super) fn forward(
         &mut self,
         env: Env<'_>,
         from: Endpoint,
@@ -82,7 +80,7 @@ impl Node {
     ) {
         let (op, version) = (request.op, self.view.version);
         if matches!(from, Endpoint::Node(_)) && version > RingVersion::default() {
-            // No sign that it was taken up: whoever sent it tries another.
+            // Don't acknowledge, so that the sender tries another node.
             if self.passed_on_under.insert(op, version) == Some(version) {
                 return;
             }
@@ -95,15 +93,15 @@ impl Node {
             let message = Message::Request(Rc::clone(request));
             return effects.send(self.id, Endpoint::Node(to), message);
         }
-        let patience = env.cluster.policy.replica_timeout;
-        let (until, tried) = (env.now + patience, tried.to_vec());
+        let timeout = env.cluster.policy.replica_timeout;
+        let (until, tried) = (env.now + timeout, tried.to_vec());
         let forwarded = Forwarded { request: Self::accepted(from, request), to, tried, until };
         self.forwarded.insert(op, forwarded);
-        effects.0.push(Effect::HandOn(Rc::clone(request), to, patience));
+        effects.0.push(Effect::HandOn(Rc::clone(request), to, timeout));
     }
 
-    /// A request as this node sees to it from now on. Whoever handed it on may not hear that it was
-    /// taken up, and have another do it: from then on nobody here can say that it was not done.
+    /// Marks a forwarded request as possibly started. The forwarder may miss the acknowledgement and retry
+    /// elsewhere, so this node can no longer guarantee that nothing happened.
     pub(super) fn accepted(from: Endpoint, request: &Rc<ClientRequest>) -> Rc<ClientRequest> {
         let mut request = Rc::clone(request);
         if matches!(from, Endpoint::Node(_)) && !request.may_have_begun {
@@ -112,7 +110,7 @@ impl Node {
         request
     }
 
-    /// Tells a node that handed a request on to this one that it was taken up.
+    /// Acknowledges a request if another node forwarded it.
     pub(super) fn confirm_request(
         &self,
         env: Env<'_>,
@@ -125,16 +123,15 @@ impl Node {
         }
     }
 
-    /// A request that this node handed on was taken up.
-    pub(super) fn request_is_heard(&mut self, from: Endpoint, op: OpId) {
+    pub(super) fn on_forward_ack(&mut self, from: Endpoint, op: OpId) {
         if self.forwarded.get(&op).is_some_and(|known| Endpoint::Node(known.to) == from) {
             self.forwarded.remove(&op);
         }
     }
 
-    /// One to whom this node handed a request on refuses it. The word of one that was left out since
-    /// then says nothing, nor does a refusal where another may have begun.
-    pub(super) fn request_is_refused(
+    /// Relays a refusal to the client, unless it comes from an earlier target or another node may have
+    /// started the request.
+    pub(super) fn on_forward_refused(
         &mut self,
         from: Endpoint,
         reply: &Rc<ClientReply>,
@@ -150,9 +147,9 @@ impl Node {
         }
     }
 
-    /// The node to which a request was handed on took it, and has not been heard of.
+    /// Tries another node after the target accepted the connection but timed out.
     pub(super) fn forward_overdue(&mut self, env: Env<'_>, op: OpId, effects: &mut Effects) {
-        // A timer of an earlier try says nothing of this one.
+        // Ignore timers from earlier attempts.
         if self.forwarded.get(&op).is_none_or(|known| env.now < known.until) {
             return;
         }
@@ -162,7 +159,7 @@ impl Node {
         self.choose_again(env, known, effects);
     }
 
-    /// No connection with the node came about to which a request was to be handed on.
+    /// Tries another node after the connection to the target failed.
     pub(super) fn not_connected(
         &mut self,
         env: Env<'_>,
@@ -178,8 +175,8 @@ impl Node {
         }
     }
 
-    /// Whoever was tried in vain is suspected and left out. Who brought the request knows that this
-    /// node has it, and so it is this node's to see to, as if its client had brought it.
+    /// Suspects the failed target and retries without it. This node is now responsible for the request, so it
+    /// treats it as coming straight from the client.
     fn choose_again(&mut self, env: Env<'_>, known: Forwarded, effects: &mut Effects) {
         let tried: Vec<NodeId> = known.tried().collect();
         let client = Endpoint::Client(known.request.client);
@@ -187,9 +184,8 @@ impl Node {
         self.coordinate(env, client, &known.request, &tried, effects);
     }
 
-    /// Refuses a request: nothing of it was done here. Where another may have begun it, nobody can say
-    /// that it was not done, and the answer is left to that other one. Whoever handed it on hears the
-    /// refusal first.
+    /// Refuses a request without executing it. A forwarded request's refusal goes to the forwarder. If
+    /// another node may have started the request, the outcome is unknown and that node answers the client.
     pub(super) fn refuse(
         &self,
         env: Env<'_>,

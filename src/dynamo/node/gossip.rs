@@ -1,11 +1,10 @@
-//! Gossip (sections 4.8.1 and 4.8.3): every period a node tells one random peer how far it knows
-//! all others and the ring, and both end up with the newer of what either knew (Cassandra's SYN,
-//! ACK and ACK2). Now and then it tries one that it believes down, and a seed, without which two
-//! halves that believe each other down would never meet again.
+//! Gossip (sections 4.8.1 and 4.8.3). In each round, a node exchanges heartbeats and its ring view with a
+//! random peer, and both keep the newer state (Cassandra's SYN, ACK and ACK2). It sometimes also contacts a
+//! suspected node and a seed, so that two halves that suspect each other can reconnect.
 //!
-//! With the accrual detector each heartbeat heard, however indirectly, feeds a window of its node,
-//! and every period each node passes its own verdict ([`super::super::failure_detector::phi`]). Verdicts are never
-//! gossiped: one node's broken link must not take a peer away from all.
+//! With the accrual detector, every new heartbeat feeds that peer's arrival window, and each node checks its
+//! peers once per round ([`super::super::failure_detector::phi`]). Suspicions are never gossiped, so one
+//! broken link can't make the whole cluster avoid a node.
 
 use super::{Effects, Env, Node, Timer};
 use crate::dynamo::failure_detector::phi::{
@@ -19,32 +18,31 @@ use crate::time::{SimDuration, SimTime};
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-/// The seed: the member of the lowest number.
+/// The number of seeds. The only seed is the member with the lowest id.
 const SEEDS: u64 = 1;
 
-/// What is known of a peer.
+/// A peer's latest heartbeat and arrival history.
 #[derive(Clone, Debug, PartialEq, Eq)]
 struct Heard {
     beat: Heartbeat,
     window: Rc<ArrivalWindow>,
 }
 
-/// What a node has heard of its peers.
+/// A node's gossip state.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Gossip {
     own: Heartbeat,
     heard: BTreeMap<NodeId, Heard>,
     pause: LocalPause,
-    /// The members as they were, each list since when: whoever was not heard of is silent since the
-    /// first that names it.
+    /// Each member list with the time it was first seen. A peer that never sent a heartbeat counts as silent
+    /// from its first appearance.
     awaited: Vec<(SimTime, Rc<[NodeId]>)>,
-    /// The interval that is assumed before any was measured.
+    /// The interval to assume until one is measured.
     longest: SimDuration,
 }
 
 impl Gossip {
-    /// Phi of a peer times log10 e, as its threshold counts it, in thousandths; `None` before this
-    /// node has listened for it.
+    /// Returns a peer's `phi * log10(e)` in thousandths, or `None` if this node isn't tracking it yet.
     #[must_use]
     pub fn suspicion_milli(&self, peer: NodeId, now: SimTime) -> Option<u64> {
         if let Some(heard) = self.heard.get(&peer) {
@@ -55,8 +53,8 @@ impl Gossip {
         window.suspicion_milli(now)
     }
 
-    /// Since when this peer is awaited: from then on its silence counts, also where it was never
-    /// heard of. What Cassandra assumes at the first heartbeat is assumed here before it.
+    /// Returns when this node started expecting heartbeats from a peer. Silence counts from then, whereas
+    /// Cassandra only starts at the first heartbeat.
     fn awaited_since(&self, peer: NodeId) -> Option<SimTime> {
         let names = |members: &[NodeId]| members.binary_search(&peer).is_ok();
         self.awaited.iter().find(|(_, members)| names(members)).map(|(since, _)| *since)
@@ -66,11 +64,11 @@ impl Gossip {
         if let Some(heard) = self.heard.get(&peer) {
             return heard.window.convicts(now, THRESHOLD);
         }
-        let patience = convict_after(self.longest, THRESHOLD);
-        self.awaited_since(peer).is_some_and(|since| now.since(since) > patience)
+        let timeout = convict_after(self.longest, THRESHOLD);
+        self.awaited_since(peer).is_some_and(|since| now.since(since) > timeout)
     }
 
-    /// Begins to count the silence of those who are new among the members.
+    /// Starts tracking new members.
     fn listen_for(&mut self, now: SimTime, every: SimDuration, members: &Rc<[NodeId]>) {
         self.longest = every + every;
         if self.awaited.last().is_none_or(|(_, last)| last != members) {
@@ -78,8 +76,7 @@ impl Gossip {
         }
     }
 
-    /// How much it remembers of intervals between heartbeats that it does not share with the other, in
-    /// words of eight bytes.
+    /// Returns the size of the arrival windows not shared with `other`, in 8-byte words.
     #[must_use]
     pub fn words_beside(&self, other: Option<&Self>) -> usize {
         let own = |(peer, heard): (&NodeId, &Heard)| match other
@@ -92,13 +89,13 @@ impl Gossip {
         self.heard.iter().map(own).sum()
     }
 
-    /// How many peers it has heard of.
+    /// Counts the peers with a known heartbeat.
     #[must_use]
     pub fn peers(&self) -> usize {
         self.heard.len()
     }
 
-    /// All heartbeats known, the node's own among them.
+    /// Returns all known heartbeats, including this node's.
     fn digest(&self, own: NodeId) -> Vec<EndpointState> {
         let heard = self.heard.iter().map(|(peer, heard)| (*peer, heard.beat));
         heard.chain([(own, self.own)]).collect()
@@ -111,7 +108,7 @@ impl Gossip {
         self.heard.get(&peer).map(|heard| heard.beat).unwrap_or_default()
     }
 
-    /// Those of these heartbeats that are newer than what the digest says.
+    /// Returns the heartbeats that are newer than those in `digest`.
     fn newer_than(&self, own: NodeId, digest: &[EndpointState]) -> Vec<EndpointState> {
         let told = |peer: NodeId| digest.iter().find(|(of, _)| *of == peer).map(|(_, beat)| *beat);
         let all = self.digest(own).into_iter();
@@ -120,13 +117,13 @@ impl Gossip {
 }
 
 impl Node {
-    /// What it has heard of its peers; `None` where it does not gossip.
+    /// Returns the gossip state, or `None` if the node isn't gossiping.
     #[must_use]
     pub fn gossip(&self) -> Option<&Gossip> {
         self.gossip.as_deref()
     }
 
-    /// Begins to gossip: under a new generation, so that nobody takes it for its earlier life.
+    /// Starts gossiping with a new generation, so that peers can tell that the node restarted.
     pub fn begin_gossip(&mut self, now: SimTime) {
         self.generation += 1;
         let own = Heartbeat { generation: self.generation, beat: 0 };
@@ -139,14 +136,14 @@ impl Node {
         }));
     }
 
-    /// Heartbeats are judged no longer: who was convicted by them is tried again, or would be asked
-    /// by nobody until it speaks by itself.
+    /// Switches to lazy failure detection. Convicted peers get a retry time, or they would stay suspected
+    /// until they sent a message.
     pub fn judge_by_silence(&mut self, now: SimTime, policy: &Policy) {
         self.failure_detector.reconsider(now + policy.suspicion);
     }
 
-    /// One that has left, and had fallen silent, keeps something for another: it gossips again, since
-    /// nobody would tell it that the other has left as well.
+    /// Resumes gossip on a departed node that holds hints. Otherwise it wouldn't find out if their target
+    /// leaves too.
     pub(super) fn gossip_for_hints(&mut self, env: Env<'_>, effects: &mut Effects) {
         let Some(every) = env.cluster.policy.gossip else { return };
         let is_silent = self.has_left() && self.gossip.is_none() && !env.cluster.manual;
@@ -156,7 +153,7 @@ impl Node {
         }
     }
 
-    /// One period is over: verdicts are passed, and somebody is told.
+    /// Runs one round: checks for failed peers, then gossips with up to three nodes.
     pub(super) fn gossip_round(&mut self, env: Env<'_>, draw: u128, effects: &mut Effects) {
         let Some(every) = env.cluster.policy.gossip else {
             self.gossip = None;
@@ -167,7 +164,7 @@ impl Node {
         gossip.own.beat += 1;
         gossip.listen_for(env.now, every, &self.view.members);
         if gossip.pause.allows_verdict(env.now, every) {
-            self.pass_verdicts(env, effects);
+            self.convict_silent_peers(env, effects);
         }
         effects.timer(Timer::Gossip, every);
         let now = env.now;
@@ -198,8 +195,8 @@ impl Node {
         effects.send(self.id, Endpoint::Node(peer), Message::Gossip(Rc::new(news)));
     }
 
-    /// Convicts those who have been silent for too long.
-    fn pass_verdicts(&mut self, env: Env<'_>, effects: &mut Effects) {
+    /// Convicts peers that have been silent for too long.
+    fn convict_silent_peers(&mut self, env: Env<'_>, effects: &mut Effects) {
         if !uses_phi(env) {
             return;
         }
@@ -214,7 +211,7 @@ impl Node {
         }
     }
 
-    pub(super) fn hear_news(
+    pub(super) fn on_gossip(
         &mut self,
         env: Env<'_>,
         from: Endpoint,
@@ -227,20 +224,19 @@ impl Node {
                 self.learn(env, view, effects);
                 match op {
                     Some(op) => self.refused(env, *op, *replica, view.version, effects),
-                    // What was sent to one that is no replica any more goes to those who are.
-                    None => self.forget_what_is_sent(),
+                    // The target is no longer a replica, so resend to the current ones.
+                    None => self.mark_hints_unsent(),
                 }
             }
             GossipMessage::Syn { digest, ring } => self.answer_digest(from, digest, *ring, effects),
             GossipMessage::Ack { newer, wanted, ring, view } => {
-                self.hear_beats(env, newer, effects);
+                self.record_heartbeats(env, newer, effects);
                 let theirs = view.as_ref().map(|view| digest_of(view));
                 if let Some(view) = view {
                     self.learn(env, view, effects);
                 }
-                // One that has left is silent once another knows the ring as well as it does. An
-                // answer to what it asked before it left says nothing of the ring without it. As
-                // long as it keeps something for another it goes on: that one may leave as well.
+                // A departed node stops gossiping once a peer confirms its current view. Replies to older
+                // digests don't count. It continues while it holds hints, because their target may leave too.
                 let is_known = view.is_none() && *ring == digest_of(&self.view);
                 if is_known && self.has_left() && !self.store.has_hints() {
                     self.gossip = None;
@@ -253,7 +249,7 @@ impl Node {
                 effects.send(self.id, from, Message::Gossip(Rc::new(news)));
             }
             GossipMessage::Ack2 { newer, view } => {
-                self.hear_beats(env, newer, effects);
+                self.record_heartbeats(env, newer, effects);
                 if let Some(view) = view {
                     self.learn(env, view, effects);
                 }
@@ -269,7 +265,7 @@ impl Node {
         effects: &mut Effects,
     ) {
         let Some(gossip) = &self.gossip else {
-            // One that has left is silent. But who asks it may know nobody else to learn the ring from.
+            // A departed node doesn't gossip, but the sender may have no other way to learn the new ring.
             if self.has_left() && ring.0 < self.view.version {
                 let news = GossipMessage::Ring(Rc::clone(&self.view));
                 effects.send(self.id, from, Message::Gossip(Rc::new(news)));
@@ -289,7 +285,7 @@ impl Node {
         effects.send(self.id, from, Message::Gossip(Rc::new(news)));
     }
 
-    fn hear_beats(&mut self, env: Env<'_>, newer: &[EndpointState], effects: &mut Effects) {
+    fn record_heartbeats(&mut self, env: Env<'_>, newer: &[EndpointState], effects: &mut Effects) {
         let longest = env.cluster.policy.gossip.map(|every| every + every);
         let (Some(gossip), Some(longest)) = (&mut self.gossip, longest) else { return };
         let gossip = Rc::make_mut(gossip);
@@ -315,8 +311,8 @@ impl Node {
         }
     }
 
-    /// Forgets peers that are no members any more.
-    pub(super) fn forget_strangers(&mut self) {
+    /// Forgets peers that are no longer members.
+    pub(super) fn forget_non_members(&mut self) {
         let members = &self.view.members;
         let Some(gossip) = &mut self.gossip else { return };
         if gossip.heard.keys().any(|peer| members.binary_search(peer).is_err()) {
@@ -325,12 +321,11 @@ impl Node {
     }
 }
 
-/// True where silence is judged by heartbeats, and time passes.
+/// Returns true if the accrual detector is active. It's off with manual delivery.
 pub(super) fn uses_phi(env: Env<'_>) -> bool {
     env.cluster.policy.judges_by_heartbeats() && !env.cluster.manual
 }
 
-/// A view in short.
 fn digest_of(view: &MembershipView) -> RingDigest {
     let awaited = view.change.iter().flat_map(|change| &change.awaited);
     let hash = awaited

@@ -1,7 +1,6 @@
-//! Hinted handoff (section 4.6): a node that keeps copies for another scans them periodically,
-//! sends them home when that node answers again, and forgets them once they are stored there.
-//! Without it a write that a stand-in took would stay where nobody looks for it once the primary
-//! is back.
+//! Hinted handoff (section 4.6). A stand-in periodically sends its hinted copies to their primaries, and
+//! drops them once they're acknowledged. Otherwise reads wouldn't find those writes after the primary
+//! recovers.
 
 use super::{Effects, Env, Node, Timer};
 use crate::dynamo::ids::{Endpoint, Key, NodeId};
@@ -12,73 +11,72 @@ use crate::dynamo::version::Record;
 use crate::time::SimDuration;
 use std::rc::Rc;
 
-/// Rounds that brought nothing home lengthen the wait, up to this many doublings.
+/// The maximum number of times the retry interval doubles after rounds without progress.
 const DOUBLINGS_MAX: u8 = 2;
 
 impl Node {
-    /// Sees to it that a round is due while there are hints.
+    /// Schedules a handoff round if there's anything to send.
     pub(super) fn arm_handoff(&mut self, env: Env<'_>, effects: &mut Effects) {
         self.gossip_for_hints(env, effects);
-        if self.has_errands() && self.handoff_rounds.is_none() {
+        if self.has_pending_sends() && self.handoff_rounds.is_none() {
             self.handoff_rounds = Some(0);
             effects.timer(Timer::Handoff, env.cluster.policy.handoff_every);
         }
     }
 
-    /// Sees to what was left to be asked for or brought while this node did not run.
-    pub(super) fn see_to_errands(&mut self, env: Env<'_>, effects: &mut Effects) {
+    /// Resumes the handoffs and leader requests that were pending while the node wasn't running.
+    pub(super) fn resume_pending_sends(&mut self, env: Env<'_>, effects: &mut Effects) {
         if env.cluster.manual {
-            // No round comes in which the leader would be asked.
+            // No timer fires with manual delivery, so ask now.
             self.ask_leader_for_copy(effects);
         }
         self.arm_handoff(env, effects);
     }
 
-    /// True if something is to be sent until it is answered.
-    fn has_errands(&self) -> bool {
-        self.store.has_hints() || self.leadership.has_errands()
+    fn has_pending_sends(&self) -> bool {
+        self.store.has_hints() || self.leadership.has_pending_sends()
     }
 
-    /// Sends every hinted copy towards its primary.
+    /// Resends all hints and unanswered leadership messages, then schedules the next round.
     pub(super) fn handoff_round(&mut self, env: Env<'_>, effects: &mut Effects) {
         let rounds = self.handoff_rounds.take().unwrap_or(0);
         self.drop_expired_hints(env, effects);
         self.rehome(env, effects);
-        // A round that finds nothing left to bring home is the last.
-        if !self.has_errands() {
+        // Stop the rounds once there's nothing left to send.
+        if !self.has_pending_sends() {
             return;
         }
-        self.forget_what_is_sent();
+        self.mark_hints_unsent();
         let mut primaries: Vec<NodeId> =
             self.store.hinted().map(|(primary, _, _)| primary).collect();
         primaries.dedup();
         for primary in primaries {
             self.hand_off_copies(primary, effects);
         }
-        self.repeat_errands(effects);
+        self.resend_leader_messages(effects);
         self.replay_all_hints(env, effects);
-        self.entrust(env, effects);
+        self.transfer_hints(env, effects);
         let every = env.cluster.policy.handoff_every.as_us();
         let doublings = rounds.saturating_add(1).min(DOUBLINGS_MAX);
         self.handoff_rounds = Some(doublings);
         effects.timer(Timer::Handoff, SimDuration::from_us(every << doublings));
     }
 
-    /// Sends what is kept for one primary, except what is on its way already.
+    /// Sends the hints for one primary, except those already in flight.
     pub(super) fn hand_off_to(&mut self, env: Env<'_>, primary: NodeId, effects: &mut Effects) {
         self.hand_off_copies(primary, effects);
         self.replay_hints(env, primary, effects);
     }
 
-    /// By hand: what is kept for one primary goes to it now; and to those who are replicas in its
-    /// stead, where it is none any more.
-    pub(super) fn hand_off_by_hand(
+    /// Sends the hints for one primary on command. If it's no longer a replica, they go to the current
+    /// replicas.
+    pub(super) fn hand_off_manually(
         &mut self,
         env: Env<'_>,
         primary: NodeId,
         effects: &mut Effects,
     ) {
-        self.forget_what_is_sent();
+        self.mark_hints_unsent();
         let mut targets = self.rehome(env, effects);
         targets.retain(|target| self.failure_detector.trusts(*target, env.now));
         targets.insert(0, primary);
@@ -87,17 +85,16 @@ impl Node {
         }
     }
 
-    /// True if something may be kept for this node: it is a replica of the key; or the members
-    /// change, so that this is not known.
-    pub(super) fn may_be_kept_for(&self, env: Env<'_>, primary: NodeId, key: Key) -> bool {
+    /// Returns true if `primary` is a valid hint target: it's a replica of the key, or the ring is changing
+    /// and it might be one.
+    pub(super) fn is_valid_hint_target(&self, env: Env<'_>, primary: NodeId, key: Key) -> bool {
         let n = env.cluster.policy.quorum.n;
         !self.knows_the_ring() || self.view.ring.primaries(key, n).contains(&primary)
     }
 
-    /// What is kept for one that is no replica of its key any more, because it has left, or has
-    /// lost the key to another, or because N is smaller now, goes to those who are: nobody sends it
-    /// for ever, and it is not lost where it is the only copy. Returns those for whom something is
-    /// kept that was meant for another.
+    /// Readdresses hints whose target is no longer a replica, because it left, lost the range or N shrank.
+    /// They go to the current replicas, since a hint may be the only copy of a write. Returns the new
+    /// targets.
     pub(super) fn rehome(&mut self, env: Env<'_>, effects: &mut Effects) -> Vec<NodeId> {
         if !self.knows_the_ring() {
             return Vec::new();
@@ -136,8 +133,8 @@ impl Node {
         }
     }
 
-    /// What was sent may never have arrived: all is to be sent again.
-    pub(super) fn forget_what_is_sent(&mut self) {
+    /// Marks all hints as unsent, because the messages may have been lost.
+    pub(super) fn mark_hints_unsent(&mut self) {
         self.handing_off.clear();
         self.store.hints_mut().send_again();
     }
@@ -168,9 +165,9 @@ impl Node {
         }
     }
 
-    /// A copy is stored at its primary. It is forgotten here, unless it has grown since that copy
-    /// was sent: an answer may be late, or come twice, and be about an older one.
-    pub(super) fn hint_is_home(
+    /// Drops a hinted copy that its primary has acknowledged. Keeps it if it has changed, because a late or
+    /// duplicate acknowledgement may refer to an older copy.
+    pub(super) fn on_handoff_ack(
         &mut self,
         key: Key,
         replica: Replica,
@@ -182,7 +179,7 @@ impl Node {
             self.store.remove(key.id, replica);
             effects.note(Note::HintDelivered { key: key.id, replica });
         }
-        self.hint_is_delivered(key.id, replica.primary, home, effects);
+        self.drop_delivered_hint(key.id, replica.primary, home, effects);
         if self.handoff_rounds.is_some() {
             self.handoff_rounds = Some(0);
         }

@@ -1,7 +1,7 @@
-//! Hints at the coordinator (Cassandra `StorageProxy.shouldHint`, `HintsDispatcher`): when a write
-//! begins, every replica that is believed down gets one; when it is given up, every replica that
-//! was asked in vain. They go out, with their original timestamps, once the target is believed up.
-//! A write that was refused leaves none: nothing was sent, so nobody missed anything.
+//! Hints at the coordinator (Cassandra's `StorageProxy.shouldHint`, `HintsDispatcher`). The coordinator
+//! stores a hint for each replica that is suspected when a write starts, and for each one that times out. It
+//! replays them with their original timestamps once the target is back. A refused write leaves no hints,
+//! because nothing was sent.
 
 use super::{Coordination, Effects, Env, Node};
 use crate::dynamo::ids::{Endpoint, Key, KeyId, NodeId, OpId, by_number};
@@ -13,8 +13,8 @@ use crate::dynamo::version::Record;
 use std::rc::Rc;
 
 impl Node {
-    /// A replica has missed this write, as far as this node knows: it keeps a hint where the
-    /// policy keeps any and the window allows one. True if it does.
+    /// Stores a hint for a replica that missed a write, if the policy and the hint window allow it. Returns
+    /// true if it was stored.
     pub(super) fn keep_hint(
         &mut self,
         env: Env<'_>,
@@ -25,7 +25,7 @@ impl Node {
         let policy = &env.cluster.policy;
         let Some(work) = self.work.get(&op) else { return false };
         let Coordination::Put { record, .. } = &work.coordination else { return false };
-        // Who follows nobody is sent everything once it does.
+        // A detached node gets a full copy when it follows again.
         let is_detached = self.leadership.detached.contains(&target);
         if !policy.keeps_hints() || target == self.id || is_detached {
             return false;
@@ -44,15 +44,15 @@ impl Node {
         let life = HintLife { kept_at: now, grace: policy.hint_grace() };
         let record = Rc::clone(record);
         self.store.hints_mut().keep(Hint { target, key, record, life, is_sent: false });
-        if !self.may_be_kept_for(env, target, key) {
+        if !self.is_valid_hint_target(env, target, key) {
             self.rehome(env, effects);
         }
         self.arm_handoff(env, effects);
         true
     }
 
-    /// Hints for the primaries that are believed down, and so were not asked. They alone are enough
-    /// for W = `any`: a hint for one that was asked in vain comes too late to be an answer.
+    /// Stores hints for suspected primaries, which the write skips. Only these hints satisfy W = `any`. A
+    /// hint after a time-out comes too late to count.
     pub(super) fn keep_hints_for_absent(
         &mut self,
         env: Env<'_>,
@@ -78,7 +78,7 @@ impl Node {
         }
     }
 
-    /// Hints for those who were asked and are given up.
+    /// Stops waiting for outstanding replicas and stores hints for them.
     pub(super) fn keep_hints_for_silent(&mut self, env: Env<'_>, op: OpId, effects: &mut Effects) {
         let Some(work) = self.work.get_mut(&op) else { return };
         let Coordination::Put { put, .. } = &mut work.coordination else { return };
@@ -92,7 +92,7 @@ impl Node {
         }
     }
 
-    /// Sends the hints for one target, except those that are on their way already.
+    /// Sends the hints for one target, except those already in flight.
     pub(super) fn replay_hints(&mut self, env: Env<'_>, target: NodeId, effects: &mut Effects) {
         self.drop_expired_hints(env, effects);
         if self.leadership.unconfirmed().contains(&target) {
@@ -115,8 +115,8 @@ impl Node {
         }
     }
 
-    /// Sends the hints for all who are believed to be up. Nobody tells a node that has left who is
-    /// up again, so that it tries all of them.
+    /// Sends hints to all trusted targets. A departed node isn't told about recoveries, so it tries every
+    /// target.
     pub(super) fn replay_all_hints(&mut self, env: Env<'_>, effects: &mut Effects) {
         let mut targets = by_number(self.store.hints().iter().map(|hint| hint.target).collect());
         targets.retain(|target| self.has_left() || self.failure_detector.trusts(*target, env.now));
@@ -133,9 +133,9 @@ impl Node {
         }
     }
 
-    /// Hints for one that is no replica of their key any more are kept for all who are (Cassandra
-    /// `HintsDispatchExecutor.convert`, `writeForAllReplicas`): which of them took its place is
-    /// not known here, and a hint may hold the only copy of its write. They are not made longer.
+    /// Readdresses hints for a former replica to all current replicas (Cassandra's
+    /// `HintsDispatchExecutor.convert`, `writeForAllReplicas`). The node doesn't know which one took over,
+    /// and a hint may be the only copy of a write. Expiry times don't change.
     pub(super) fn readdress_hints(&mut self, env: Env<'_>, effects: &mut Effects) {
         let n = env.cluster.policy.quorum.n;
         let ring = Rc::clone(&self.view.ring);
@@ -155,8 +155,8 @@ impl Node {
         }
     }
 
-    /// True if a hint has reached this node after its end. It is left out, and its sender finds
-    /// out by itself that its time is over.
+    /// Returns true if a hint arrived after it expired. No reply is needed, because the sender expires it
+    /// too.
     pub(super) fn is_late(
         &self,
         env: Env<'_>,
@@ -173,8 +173,8 @@ impl Node {
         is_late
     }
 
-    /// The target of hints has stored this one.
-    pub(super) fn hint_is_delivered(
+    /// Drops a hint that its target has acknowledged.
+    pub(super) fn drop_delivered_hint(
         &mut self,
         key: KeyId,
         target: NodeId,

@@ -1,4 +1,4 @@
-//! A request under way at its coordinator.
+//! The coordinator's state for a request in flight.
 
 use crate::dynamo::membership::MembershipView;
 use crate::dynamo::message::{ClientRequest, Part};
@@ -10,26 +10,20 @@ use crate::dynamo::version::Record;
 use crate::time::SimTime;
 use std::rc::Rc;
 
-/// A request under way.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct RequestInFlight {
-    /// What was asked.
     pub request: Rc<ClientRequest>,
-    /// Which part of it is under way.
     pub part: Part,
-    /// How far it is.
     pub coordination: Coordination,
     /// Whether the client has its answer.
     pub replied: bool,
-    /// When it is given up.
     pub deadline: SimTime,
-    /// The members as the coordinator knew them when it asked. Answers count under one ring: of two
-    /// rings a quorum would be of neither, since who gains a key has the copy of who loses it.
+    /// The view that the coordinator used to choose replicas. All answers must count under one ring.
+    /// Otherwise a key's old and new owner could both count for the same copy.
     pub view: Rc<MembershipView>,
 }
 
-/// Returns what a part of a request waits for. What a delete reads is read as the cluster reads, whatever
-/// is asked of its write.
+/// Returns the quorum for one phase of a request. A delete's reads ignore its write overrides.
 pub(super) fn required_of(request: &ClientRequest, part: Part, policy: &Policy) -> Required {
     let quorum = request.counts_by(policy);
     match part {
@@ -39,46 +33,41 @@ pub(super) fn required_of(request: &ClientRequest, part: Part, policy: &Policy) 
     }
 }
 
-/// How far a request is.
+/// The quorum state of a read or a write.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Coordination {
-    /// A write.
     Put {
-        /// Who answered.
         put: PutQuorum,
-        /// What is written.
         record: Rc<Record>,
     },
-    /// A read.
     Get {
-        /// Who answered, and what.
         get: GetQuorum,
         /// The blocking repair that the reply waits for.
         repairing: Option<Repairing>,
     },
 }
 
-/// A read that answers only when enough of those contacted hold the newest.
+/// A blocking read repair. The reply waits until enough replicas hold the result.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Repairing {
-    /// What the read answers with.
+    /// The result of the read.
     pub record: Rc<Record>,
-    /// Contacted replicas that hold it.
+    /// The number of contacted replicas that hold the result.
     pub current: u8,
-    /// Repairs not acknowledged yet.
+    /// Unacknowledged repairs.
     pub open: Vec<Repair>,
-    /// When the last of them was sent.
+    /// When the latest repair was sent.
     pub sent_at: SimTime,
 }
 
 impl RequestInFlight {
-    /// Returns what the part under way waits for.
+    /// Returns the quorum for the current phase.
     #[must_use]
     pub fn required(&self, policy: &Policy) -> Required {
         required_of(&self.request, self.part, policy)
     }
 
-    /// True while an answer may come that nobody has given up on.
+    /// Returns true if a replica has neither answered nor timed out.
     #[must_use]
     pub fn awaits_replicas(&self) -> bool {
         match &self.coordination {
@@ -87,8 +76,8 @@ impl RequestInFlight {
         }
     }
 
-    /// Answers needed, and answers that count so far. Where the reply waits for repairs, those count
-    /// that hold what it answers with.
+    /// Returns the answers needed and the answers counted so far. During a blocking repair, only up-to-date
+    /// replicas count.
     #[must_use]
     pub fn progress(&self) -> (u8, u8) {
         match &self.coordination {
@@ -100,7 +89,6 @@ impl RequestInFlight {
         }
     }
 
-    /// What it lacks.
     #[must_use]
     pub fn shortfall(&self) -> Shortfall {
         match &self.coordination {
@@ -110,7 +98,7 @@ impl RequestInFlight {
         }
     }
 
-    /// Those asked, and how each stands.
+    /// Returns the contacted replicas and their states.
     #[must_use]
     pub fn asked(&self) -> &[AskedReplica] {
         match &self.coordination {

@@ -1,4 +1,4 @@
-//! What happens to a node, and what it asks for in turn: all that passes between it and the world.
+//! A node's whole interface to the simulator: inputs, timers and effects.
 
 use crate::dynamo::ids::{Endpoint, KeyId, NodeId, OpId};
 use crate::dynamo::membership::MembershipView;
@@ -8,32 +8,29 @@ use crate::time::SimDuration;
 use std::fmt;
 use std::rc::Rc;
 
-/// What a node is waiting for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Timer {
-    /// The replicas asked for this operation should have answered by now.
+    /// The replica time-out for an operation.
     Replicas(OpId),
-    /// This operation has lasted as long as it may.
+    /// The deadline for an operation.
     Request(OpId),
-    /// Hints are to be brought home.
+    /// The next hinted handoff round.
     Handoff,
-    /// The node to which this request was handed on should have been heard of by now.
+    /// The time-out for a forwarded request.
     Forward(OpId),
-    /// It is time to compare with a peer.
     AntiEntropy,
-    /// The peer of this exchange should have answered by now.
+    /// The time-out for an anti-entropy exchange.
     Exchange(u32),
-    /// What was streamed should have arrived by now.
+    /// The next retry of range transfers.
     Transfer,
-    /// A period of gossip is over.
     Gossip,
-    /// Requests have waited for a while until this node leads their key.
+    /// The next check on requests that are waiting for this node to lead the key.
     Term(KeyId),
-    /// The grace of a tombstone that was found everywhere is over.
+    /// The end of the grace period before a tombstone is reaped.
     Reap(KeyId),
-    /// By its wall clock the time of a value is over.
+    /// The end of a value's time to live, by the node's wall clock.
     Expiry,
-    /// The one leader has waited long enough for acknowledgements.
+    /// The single leader's time-out for acknowledgements.
     SemiSync,
 }
 
@@ -56,62 +53,58 @@ impl fmt::Display for Timer {
     }
 }
 
-/// What happens to a node.
+/// An event that a node handles.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Input<'a> {
-    /// It runs, for the first time or again.
+    /// The node started or restarted.
     Started,
-    /// It goes on after a stall: the members may have changed meanwhile.
+    /// The node resumed after a pause. Membership may have changed in the meantime.
     Resumed,
-    /// A period of gossip is over; with chance for whom it tells.
+    /// A gossip round is due. The random bits choose the peers.
     Gossip(u128),
-    /// The members have changed.
+    /// The membership changed.
     Learn(&'a Rc<MembershipView>),
-    /// This change of the members is to be begun.
+    /// Starts a membership change.
     Begin(&'a Rc<MembershipView>),
-    /// A message arrived.
     Delivered(&'a Envelope),
-    /// A timer that it set has fired.
     Fired(Timer),
-    /// No connection with this node came about, to which this request was to be handed on.
+    /// The connection for forwarding a request to this peer failed.
     NoConnection(OpId, NodeId),
-    /// By hand: what follows a read is to happen now.
+    /// Runs read repair or a delete's read-back (manual delivery).
     Finish(OpId),
-    /// By hand: hints for this node are to be brought home now.
+    /// Hands off the hints for this peer (manual delivery).
     HandOff(NodeId),
-    /// Compare what is held with this peer now.
+    /// Starts an anti-entropy exchange with this peer.
     Compare(NodeId),
-    /// What it kept was lost while it ran.
+    /// The node lost its data while running.
     Wiped,
-    /// Its wall clock was set.
+    /// The node's wall clock was changed.
     ClockSet,
-    /// Tombstones whose grace is over are to be forgotten.
+    /// Purges tombstones whose grace period has passed.
     Compact,
-    /// By hand: believe this peer to be down.
+    /// Marks a peer as down (manual delivery).
     Suspect(NodeId),
-    /// By hand: believe this peer to be up.
+    /// Marks a peer as up (manual delivery).
     Trust(NodeId),
-    /// Lead from now on, by the promotion of this number.
+    /// Makes the node the leader for this term.
     Promote(u32),
-    /// Lead no longer: that one does.
+    /// Makes the node step down in favor of this peer.
     StepDown(NodeId),
-    /// Forget what is held, and take what that one holds.
+    /// Makes the node follow this peer and replace its data with the peer's.
     Follow(NodeId),
 }
 
-/// What a node asks for.
+/// An action that a node asks the simulator to perform.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Effect {
-    /// Send this.
     Send(Envelope),
-    /// Connect with the node that this is for, and send it. Once connected, fire the timer of what
-    /// is handed on after this long; where no connection comes about, say so.
+    /// Connects to a node and forwards the request. Sets [`Timer::Forward`] once connected, or reports
+    /// [`Input::NoConnection`].
     HandOn(Rc<ClientRequest>, NodeId, SimDuration),
-    /// Fire this timer after this long.
     SetTimer(Timer, SimDuration),
-    /// Let every node know of this view at once: nobody gossips.
+    /// Gives every node this view immediately. Used when there is no gossip.
     Publish(Rc<MembershipView>),
-    /// For the account.
+    /// Adds an entry to the trace.
     Note(Note),
 }
 

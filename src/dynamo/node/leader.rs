@@ -1,8 +1,8 @@
-//! One leader for all keys (semantics 1.15; MySQL replication): it alone takes writes, and so gives
-//! them one order without conflicts, at a price: while nobody leads, nobody can write. Who leads is
-//! each node's own belief. A promotion is an operator's act, numbered by a term. A leader that is
-//! fenced takes no more writes and keeps all that it has; one that is not goes on, and two nodes then
-//! acknowledge what cannot be merged. How the others follow stands in [`super::follow`].
+//! A single leader for all keys (MySQL replication). Only the leader accepts writes, so they
+//! never conflict, but writes are unavailable without it. Each node has its own idea of who leads. An
+//! operator promotes a node, and each promotion gets a term number. A fenced leader stops accepting writes
+//! and keeps its data. An unfenced one continues, so two nodes acknowledge writes that can't be merged. See
+//! [`super::follow`] for the followers.
 
 use super::{Coordination, Effects, Env, Node};
 use crate::dynamo::ids::{Endpoint, NodeId, OpId};
@@ -14,142 +14,136 @@ use crate::time::SimTime;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-/// Who leads, as one node believes. It is written to disk: a node that comes back believes what it
-/// believed before.
+/// One node's view of who leads. It's stored on disk and survives a crash.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Leadership {
     pub(super) leader: Option<NodeId>,
     /// The last promotion that this node knows of.
     pub(super) term: u32,
-    /// The promotion by which the leader began to lead, without a break since.
+    /// The term since which the leader has led without interruption.
     pub(super) leader_term: u32,
-    /// How it stands to that leader, where it is another node.
     pub(super) following: Following,
-    /// How often it has asked for a leader's copies: the number of the last request.
+    /// The number of this node's latest follow request.
     pub(super) asked: u32,
     /// Nodes that haven't confirmed that this node leads.
     pub(super) unconfirmed: Vec<NodeId>,
-    /// Nodes that know this leader and don't follow it. It sends them nothing.
+    /// Nodes that know this leader but don't follow it. They get no writes.
     pub(super) detached: Vec<NodeId>,
-    /// For each node, the number of its last request to follow that was answered with copies.
+    /// The number of the last follow request answered for each node.
     pub(super) served: BTreeMap<NodeId, u32>,
 }
 
-/// How a node stands to the leader that it knows.
+/// A follower's replication state.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Following {
-    /// It stores what the leader sends.
+    /// Stores the leader's writes.
     #[default]
     Follows,
-    /// It asks for the leader's copies until they come, and stores nothing before that.
+    /// Keeps requesting the leader's copies, and stores no writes until they arrive.
     Asks {
         /// True if an operator told it to discard the writes that the leader lacks.
         discards: bool,
     },
-    /// It was to ask a node that no longer leads. The next leader sends it its copies.
+    /// Waits for the next leader's copies, because the node it was asking no longer leads.
     Waits,
-    /// It keeps its copies and follows nobody until an operator says so. It was fenced, or it holds writes
-    /// that the leader lacks (Orchestrator detaches such replicas).
+    /// Keeps its data and follows no leader until an operator intervenes. The node was fenced, or holds
+    /// writes that the leader lacks (Orchestrator detaches such replicas).
     Detached,
 }
 
 impl Leadership {
-    /// Whom this node takes for the leader.
     #[must_use]
     pub fn leader(&self) -> Option<NodeId> {
         self.leader
     }
 
-    /// The last promotion that this node knows of.
+    /// Returns the latest term that this node knows about.
     #[must_use]
     pub fn term(&self) -> u32 {
         self.term
     }
 
-    /// The promotion by which the leader began to lead, without a break since.
+    /// Returns the term since which the leader has led without interruption.
     #[must_use]
     pub fn since(&self) -> u32 {
         self.leader_term
     }
 
-    /// How often this node has asked to follow another.
+    /// Returns the number of this node's latest follow request.
     #[must_use]
     pub fn asked(&self) -> u32 {
         self.asked
     }
 
-    /// Whether a leader's copies are awaited: until then it stores nothing of what is sent.
+    /// Returns true if the node is waiting for a leader's copies. It stores no writes until they arrive.
     #[must_use]
     pub fn is_awaiting(&self) -> bool {
         matches!(self.following, Following::Asks { .. } | Following::Waits)
     }
 
-    /// Whether it asks for its leader's copies until they come.
+    /// Returns true if the node is actively requesting the leader's copies.
     #[must_use]
     pub fn is_asking(&self) -> bool {
         matches!(self.following, Following::Asks { .. })
     }
 
-    /// Whether it keeps what it has and follows nobody until an operator says so.
     #[must_use]
     pub fn is_detached(&self) -> bool {
         self.following == Following::Detached
     }
 
-    /// Whether it stores what this node sends as a leader.
     #[must_use]
     pub fn follows(&self, leader: NodeId) -> bool {
         self.leader == Some(leader) && self.following == Following::Follows
     }
 
-    /// Nodes that haven't confirmed that this node leads.
+    /// Returns the nodes that haven't confirmed this node as leader.
     #[must_use]
     pub fn unconfirmed(&self) -> &[NodeId] {
         &self.unconfirmed
     }
 
-    /// True of a node that this one sends no writes: it has not confirmed, or does not follow.
+    /// Returns true if `node` gets no writes, because it's unconfirmed or detached.
     #[must_use]
     pub fn leaves_out(&self, node: NodeId) -> bool {
         self.unconfirmed.contains(&node) || self.detached.contains(&node)
     }
 
     /// Forgets nodes that are no longer members.
-    pub(super) fn forget_strangers(&mut self, members: &[NodeId]) {
+    pub(super) fn forget_non_members(&mut self, members: &[NodeId]) {
         self.unconfirmed.retain(|node| members.contains(node));
         self.detached.retain(|node| members.contains(node));
         self.served.retain(|node, _| members.contains(node));
     }
 
-    /// True if there is something to be sent until it is answered.
-    pub(super) fn has_errands(&self) -> bool {
+    /// Returns true if an announcement or follow request is still unanswered.
+    pub(super) fn has_pending_sends(&self) -> bool {
         !self.unconfirmed.is_empty() || self.is_asking()
     }
 }
 
 impl Node {
-    /// Who leads, as this node believes.
     #[must_use]
     pub fn leadership(&self) -> &Leadership {
         &self.leadership
     }
 
-    /// True if this node believes that it leads all keys.
+    /// Returns true if this node believes it's the single leader.
     #[must_use]
     pub fn leads(&self) -> bool {
         self.leadership.leader == Some(self.id)
     }
 
-    /// Whom this node follows from the start, and since which promotion that one leads.
+    /// Sets the initial leader and its term.
     pub fn set_leader(&mut self, leader: NodeId, since: u32) {
         let (term, leader_term) = (since, since);
         self.leadership =
             Leadership { leader: Some(leader), term, leader_term, ..Leadership::default() };
     }
 
-    /// True if a copy from this end may be stored. A follower takes copies from its leader alone:
-    /// what another sends belongs to another order of writes, and so does what the same node sent
-    /// when it led before, and has perhaps discarded to follow another meanwhile.
+    /// Returns true if a copy from this sender may be stored. A follower only accepts copies from its
+    /// leader's current tenure. Anything else belongs to a different write history, which the sender may
+    /// since have discarded.
     pub(super) fn accepts_from(
         &self,
         env: Env<'_>,
@@ -166,7 +160,7 @@ impl Node {
                 && self.leadership.leader_term == leader_term)
     }
 
-    /// Makes this node the leader, as an operator wants it.
+    /// Makes this node the leader and announces it to all peers.
     pub(super) fn promote(&mut self, env: Env<'_>, term: u32, effects: &mut Effects) {
         let unconfirmed: Vec<NodeId> = self.peers().collect();
         let leader_term = if self.leads() { self.leadership.leader_term } else { term };
@@ -180,15 +174,15 @@ impl Node {
         };
         effects.note(Note::Leads { term });
         for node in unconfirmed {
-            self.tell_of_leadership(node, None, effects);
+            self.announce_leader(node, None, effects);
         }
         self.arm_handoff(env, effects);
     }
 
-    /// Stops this node from leading. It keeps its copies, since no other node may have all of them.
+    /// Stops leading. The node keeps its copies, because it may be the only one that has them all.
     pub(super) fn step_down(&mut self, leader: NodeId, effects: &mut Effects) {
         if !self.leads() {
-            // The answer could make it the leader again.
+            // The answer could make this node the leader again.
             if self.leadership.is_asking() {
                 self.leadership.following = Following::Waits;
             }
@@ -199,7 +193,7 @@ impl Node {
         self.leadership =
             Leadership { leader: Some(leader), term, following, asked, ..Leadership::default() };
         effects.note(Note::StepsDown { leader });
-        // Nobody needs its log any more: its copies hold all of it.
+        // The log is no longer needed, because the copies contain all of its writes.
         self.store.hints_mut().wipe(None);
         self.semi_sync = super::SemiSync::default();
         let writes = |(op, work): (&OpId, &super::RequestInFlight)| {

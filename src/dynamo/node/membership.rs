@@ -1,6 +1,6 @@
-//! How a node learns of a change of members (section 4.8.1), and what it does then: it streams what
-//! it loses, says when it is done, and begins anew what it coordinates with replicas that refuse.
-//! Without the refusals a coordinator that has not heard would count copies that nobody reads.
+//! Handles membership changes on a node (section 4.8.1). The node streams the ranges it loses, announces when
+//! it's done, and retries requests that replicas refused. Without those refusals, a coordinator with an old
+//! view would count copies that are no longer read.
 
 use super::coordinate_put::write_to;
 use super::semi_sync::replicas_of_write;
@@ -13,7 +13,7 @@ use crate::dynamo::quorum::plan::Replica;
 use std::rc::Rc;
 
 impl Node {
-    /// Takes over a view without doing anything about it yet: the node is down, or stalls.
+    /// Merges a view without acting on it, for a node that is down or paused.
     pub fn learn_silently(&mut self, view: &Rc<MembershipView>, n: u8) {
         if let Some(merged) = self.view.merged(view, n) {
             self.take_over(Rc::new(merged));
@@ -25,7 +25,7 @@ impl Node {
         self.view = view;
     }
 
-    /// Takes note of somebody's view of the ring.
+    /// Merges a peer's view and acts on it if the version is newer.
     pub(super) fn learn(&mut self, env: Env<'_>, view: &Rc<MembershipView>, effects: &mut Effects) {
         let n = env.cluster.policy.quorum.n;
         let Some(merged) = self.view.merged(view, n) else { return };
@@ -39,7 +39,7 @@ impl Node {
         }
     }
 
-    /// Finds out what there is to do under the ring as this node knows it now.
+    /// Starts the cleanup and transfers that the current view requires.
     pub(super) fn reconsider(&mut self, env: Env<'_>, effects: &mut Effects) {
         if self.view.version == RingVersion::default() {
             return;
@@ -47,18 +47,18 @@ impl Node {
         if self.view.is_settled() {
             let members = Rc::clone(&self.view.members);
             self.failure_detector.retain(|peer| members.binary_search(&peer).is_ok());
-            self.forget_strangers();
-            self.leadership.forget_strangers(&members);
+            self.forget_non_members();
+            self.leadership.forget_non_members(&members);
             self.rehome(env, effects);
-            self.entrust(env, effects);
+            self.transfer_hints(env, effects);
         }
-        // Its leader answers only members.
+        // The leader only answers members, so ask again.
         self.ask_leader_for_copy(effects);
         self.plan_moves(env, effects);
-        self.move_on(env, effects);
+        self.stream_next_keys(env, effects);
     }
 
-    /// Tells everybody that this node has done its part of the change.
+    /// Announces that this node has finished its part of the change.
     pub(super) fn announce(&mut self, env: Env<'_>, effects: &mut Effects) {
         let n = env.cluster.policy.quorum.n;
         let Some(view) = self.view.without(self.id, n) else { return };
@@ -73,7 +73,7 @@ impl Node {
         }
     }
 
-    /// Tells everybody this node's view of the ring: Riak's tree, without its branches.
+    /// Broadcasts this node's view. Riak uses a broadcast tree, but here it goes directly to each peer.
     pub(super) fn spread(&self, env: Env<'_>, effects: &mut Effects) {
         if env.cluster.policy.gossip.is_none() || env.cluster.manual {
             effects.0.push(Effect::Publish(Rc::clone(&self.view)));
@@ -98,8 +98,8 @@ impl Node {
         effects.send(self.id, from, Message::Gossip(Rc::new(news)));
     }
 
-    /// A replica refused: the request goes on under the ring as it is known now. What was refused
-    /// under an older ring than that under which it goes on already is no news.
+    /// Retries a refused request with the current ring. Ignores the refusal if the request already uses a
+    /// ring at least that new.
     pub(super) fn refused(
         &mut self,
         env: Env<'_>,
@@ -118,27 +118,27 @@ impl Node {
         if is_news {
             effects.note(Note::Refused { op, replica });
         }
-        // A write goes on though its client knows already: those who hold the key now are to have it.
+        // Continue a write even after the reply, because the new replicas still need it.
         let goes_on = !work.replied || matches!(work.coordination, Coordination::Put { .. });
         if is_news && goes_on {
             work.view = Rc::clone(&self.view);
-            self.ask_anew(env, &mut work, effects);
+            self.retry_on_new_ring(env, &mut work, effects);
             let left = work.deadline.since(now);
             effects.timer(Timer::Replicas(op), env.cluster.policy.replica_timeout.min(left));
         }
         self.work.insert(op, work);
-        // Under the newer ring those who have stored it may be enough, or too few replicas be left.
+        // With the new ring, the quorum may already be met or may be impossible.
         self.answer_put_if_met(env, op, effects);
         self.decide(env, op, effects);
         self.settle(env, op, effects);
     }
 
-    /// Goes on with a request under the ring as it is known now. A read begins anew. A write asks
-    /// those who were not asked; who has stored it already counts on where it is a replica still.
+    /// Continues a request with the current ring. A read starts over. A write contacts the new replicas and
+    /// keeps the acknowledgements from nodes that are still replicas.
     ///
-    /// Its N, R and W stay, all three. Only where N has become smaller do those of now take their place,
-    /// again all three: the newer ring was filled under them, and brings a copy to no more replicas.
-    fn ask_anew(&self, env: Env<'_>, work: &mut RequestInFlight, effects: &mut Effects) {
+    /// The request keeps its N, R and W unless N has shrunk. In that case it takes all three from the current
+    /// policy, because data was only streamed to the smaller replica set.
+    fn retry_on_new_ring(&self, env: Env<'_>, work: &mut RequestInFlight, effects: &mut Effects) {
         let (now, policy) = (env.now, &env.cluster.policy);
         if policy.quorum.n < work.request.counts_by(policy).n {
             Rc::make_mut(&mut work.request).quorum = Some(policy.quorum);
@@ -185,19 +185,18 @@ impl Node {
         }
     }
 
-    /// True once it has left for good: while it leaves it is a member still. One that is to join and
-    /// has not heard of it has not left.
+    /// Returns true if the node has finished leaving. A node that hasn't joined yet doesn't count.
     #[must_use]
     pub fn has_left(&self) -> bool {
         self.was_member && self.view.members.binary_search(&self.id).is_err()
     }
 
-    /// True where what has arrived elsewhere may be forgotten.
+    /// Returns true if transferred copies may be deleted locally.
     pub(super) fn may_forget(&self) -> bool {
         self.view.is_settled() || self.has_left()
     }
 
-    /// The members, itself left out.
+    /// Returns all members except this node.
     pub(super) fn peers(&self) -> impl Iterator<Item = NodeId> + '_ {
         self.view.members.iter().copied().filter(|peer| *peer != self.id)
     }

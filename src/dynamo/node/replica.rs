@@ -1,5 +1,5 @@
-//! The replica's side: store what comes in, reconciled with what is here, and answer. It never
-//! refuses a write (section 2.3: "always writeable"); conflicts are for readers.
+//! The replica side of a request: merges incoming copies into the store and answers. A conflict never causes
+//! a refusal ("always writeable", section 2.3), because readers resolve conflicts.
 
 use super::{Effects, Env, Node};
 use crate::dynamo::ids::{Endpoint, Key, OpId};
@@ -13,7 +13,7 @@ use crate::dynamo::term::Term;
 use crate::dynamo::version::Record;
 use std::rc::Rc;
 
-/// A copy that came in.
+/// The fields of a `ReplicaPut`.
 pub(super) struct Incoming<'a> {
     pub op: Option<OpId>,
     pub key: Key,
@@ -23,7 +23,7 @@ pub(super) struct Incoming<'a> {
     pub leader_term: u32,
 }
 
-/// What a read asks.
+/// The fields of a `ReplicaGet`.
 pub(super) struct Question<'a> {
     pub op: OpId,
     pub key: Key,
@@ -34,7 +34,7 @@ pub(super) struct Question<'a> {
     pub n: u8,
 }
 
-/// A copy that another has stored.
+/// A copy that a peer has acknowledged.
 pub(super) struct Stored<'a> {
     pub key: Key,
     pub replica: Replica,
@@ -42,7 +42,7 @@ pub(super) struct Stored<'a> {
 }
 
 impl Node {
-    /// True if the sender's view of the ring is too old for what it asks.
+    /// Returns true if the sender's view of the ring is too old for this write.
     pub(super) fn refuses_put(
         &self,
         env: Env<'_>,
@@ -55,8 +55,8 @@ impl Node {
                 let is_own = !put.replica.is_stand_in();
                 is_own && self.view.refuses_write(self.id, put.key, n, version)
             }
-            // Which of the replicas took its place only the sender can see to: it keeps the copy
-            // until it has brought it to all of them.
+            // A former replica refuses, so that the sender keeps the hint and delivers it to all current
+            // replicas.
             Purpose::Handoff | Purpose::Replay(_) => {
                 self.view.refuses_read(self.id, put.key, n, version)
             }
@@ -84,24 +84,24 @@ impl Node {
         if self.is_late(env, key, purpose, effects) {
             return;
         }
-        // What a leader wrote is acknowledged to it alone, and in its term. A copy that comes by another
-        // way is kept where there is none of a later term. It acknowledges only if it comes from the
-        // log of the leader, and no later term was promised (`copy_is_stored`).
+        // A leader's write is acknowledged only to that leader and in its term. A copy from any other source
+        // is stored unless there's one from a later term. It counts as an acknowledgement only if it came
+        // from the leader's log and no later term was promised (`on_copy_ack`).
         let counts = matches!(purpose, Purpose::Write | Purpose::CatchUp);
-        if Self::has_terms(env) && counts && !self.hear_of_term(env, key, record.term, effects) {
+        if Self::has_terms(env) && counts && !self.observe_term(env, key, record.term, effects) {
             return self.refuse_term(from, op, key, effects);
         }
         if let Purpose::Entrust(life) = purpose {
             if self.has_left() {
-                // It has nothing to do with it either: its silence sends the other on.
+                // This node has left too. Stay silent so that the sender tries another one.
                 return;
             }
-            self.keep_entrusted(env, (key, replica.primary, life), record, effects);
+            self.store_transferred_hint(env, (key, replica.primary, life), record, effects);
             let (home, term) = (Some(Rc::clone(record)), self.store.promised(key.id));
             let message = Message::ReplicaPutDone { op, key, replica, purpose, home, term };
             return effects.send(self.id, from, message);
         }
-        // A hinted copy that comes home is this node's own from now on, and so is a streamed one.
+        // A handed-off or streamed copy becomes this node's own.
         let is_home = matches!(
             purpose,
             Purpose::Handoff | Purpose::Replay(_) | Purpose::Transfer | Purpose::CatchUp
@@ -114,8 +114,8 @@ impl Node {
         effects.send(self.id, from, message);
     }
 
-    /// Answers a read with a copy, or a digest of it. It is a replica for this read where it is one under
-    /// the smaller of two Ns: that of the read, and that of now.
+    /// Answers a read with a copy or a digest. Uses the smaller of the read's N and the current N to decide
+    /// whether this node is a replica.
     pub(super) fn serve_get(
         &self,
         env: Env<'_>,
@@ -142,7 +142,7 @@ impl Node {
         effects.send(self.id, from, answer);
     }
 
-    /// What this node answers to a read: its copy, or only the cells that are asked for.
+    /// Returns the visible copy, limited to the requested cells.
     fn read(
         &self,
         env: Env<'_>,
@@ -153,7 +153,7 @@ impl Node {
         let policy = &env.cluster.policy;
         let record = self.store.shown(key.id, replica)?;
         let record = match policy.tombstone_grace.filter(|_| policy.tombstones_expire) {
-            Some(grace) => record.purged(self.shown_time(env.now), grace)?,
+            Some(grace) => record.purged(self.wall_clock(env.now), grace)?,
             None => Rc::clone(record),
         };
         match cells {
@@ -162,7 +162,7 @@ impl Node {
         }
     }
 
-    /// Reconciles a copy with what is here, and remarks on it where that changed something.
+    /// Merges a copy into the store and logs any change.
     pub(super) fn keep(
         &mut self,
         env: Env<'_>,
@@ -174,16 +174,16 @@ impl Node {
     ) {
         let policy = &env.cluster.policy;
         let (versioning, term) = (policy.versioning_of_copies(), record.term);
-        // What was written in a term was written by one whom a majority had promised it.
+        // A copy written in a term proves that a majority promised that term.
         if Self::has_terms(env) && !replica.is_stand_in() {
-            self.hear_of_term(env, key, term, effects);
+            self.observe_term(env, key, term, effects);
         }
         let (before, mut record) = self.store.absorb(versioning, key, replica, record);
         if policy.has_leaders() && record.siblings.len() > 1 {
             record = Rc::new(reconcile::one_version(&record));
             self.store.put(key, replica, Rc::clone(&record));
         }
-        // A later term alone is no change of what is held.
+        // A newer term alone doesn't count as a change.
         let is_same = |before: &Rc<Record>| {
             let is_later = before.term < record.term;
             Rc::ptr_eq(before, &record) || (is_later && before.same_as(&record))
@@ -191,12 +191,12 @@ impl Node {
         if !before.as_ref().is_some_and(is_same) {
             effects.note(Note::Stored { op, key: key.id, replica, before, record });
             if !replica.is_stand_in() {
-                self.move_again(env, key, effects);
-                self.learns_of_copy(env, key, term, effects);
+                self.requeue_transfer(env, key, effects);
+                self.on_copy_changed(env, key, term, effects);
             }
         }
         if replica.is_stand_in() {
-            if !self.may_be_kept_for(env, replica.primary, key) {
+            if !self.is_valid_hint_target(env, replica.primary, key) {
                 self.rehome(env, effects);
             }
             self.arm_handoff(env, effects);
@@ -214,7 +214,7 @@ impl Node {
     ) {
         match purpose {
             Purpose::Write => {
-                self.write_is_held(key.id, op, replica, effects);
+                self.record_write_ack(key.id, op, replica, effects);
                 self.put_answered(env, op, replica, effects);
             }
             Purpose::Repair => self.repair_answered(env, op, replica, effects),
@@ -226,9 +226,9 @@ impl Node {
         }
     }
 
-    /// Another has stored a copy that this node sent, and no operation caused it. Where a later term
-    /// was promised there, that is no acknowledgement.
-    pub(super) fn copy_is_stored(
+    /// Handles the acknowledgement of a copy sent outside a client request. It doesn't count toward a write
+    /// if the peer has promised a later term.
+    pub(super) fn on_copy_ack(
         &mut self,
         env: Env<'_>,
         stored: &Stored<'_>,
@@ -238,21 +238,21 @@ impl Node {
     ) {
         let Stored { key, replica, home } = *stored;
         match purpose {
-            Purpose::Entrust(_) => self.forget_entrusted(key, replica, home, effects),
-            Purpose::Transfer => self.has_moved(env, key, replica.primary, home, effects),
+            Purpose::Entrust(_) => self.on_hint_transfer_ack(key, replica, home, effects),
+            Purpose::Transfer => self.on_transfer_ack(env, key, replica.primary, home, effects),
             Purpose::CatchUp => {
-                self.hint_is_delivered(key.id, replica.primary, home, effects);
-                self.copy_is_spread(env, replica.primary, (key, term), home, effects);
+                self.drop_delivered_hint(key.id, replica.primary, home, effects);
+                self.on_catch_up_ack(env, replica.primary, (key, term), home, effects);
             }
             Purpose::Handoff | Purpose::Replay(_) | Purpose::Write | Purpose::Repair => {
-                self.hint_is_home(key, replica, home, effects);
+                self.on_handoff_ack(key, replica, home, effects);
                 if term <= home.term {
-                    self.copy_is_held(key.id, home, replica.primary, effects);
+                    self.record_copy_ack(key.id, home, replica.primary, effects);
                     self.acknowledge_from_log(env, replica.primary, home, effects);
                 }
                 self.resume_semi_sync(env, effects);
             }
         }
-        self.hear_of_term(env, key, term, effects);
+        self.observe_term(env, key, term, effects);
     }
 }

@@ -1,8 +1,8 @@
 //! Semi-synchronous replication and its time-out (MySQL manual, `rpl_semi_sync_source_timeout`). A leader
-//! that has waited too long for acknowledgements answers without them. It doesn't wait for later writes
-//! either, until enough followers have caught up. The leader measures one time, not one per request. Without
-//! the time-out, one dead follower would stop all writes. With it, an acknowledged write can be lost with
-//! its leader.
+//! that has waited too long for acknowledgements answers without them. It doesn't wait on later writes
+//! either, until enough followers have caught up. There is one timer per leader, not one per request. Without
+//! the time-out, one dead follower would stop all writes. With it, an acknowledged write can be lost with its
+//! leader.
 
 use super::{Coordination, Effects, Env, Node, Timer};
 use crate::dynamo::ids::{NodeId, OpId};
@@ -25,7 +25,7 @@ pub struct SemiSync {
 }
 
 impl SemiSync {
-    /// True while the leader answers without acknowledgements.
+    /// Returns true if the leader has fallen back to asynchronous replication.
     #[must_use]
     pub fn is_off(self) -> bool {
         self.is_off
@@ -36,8 +36,8 @@ impl SemiSync {
     }
 }
 
-/// Returns how many replicas a write can wait for. If fewer than W servers are left, the leader waits for
-/// the missing ones as for dead ones, and then goes on alone.
+/// Returns how many replicas a write can wait for. If fewer than W servers are left, the leader treats the
+/// missing ones as down and continues after the time-out.
 pub(super) fn replicas_of_write(request: &ClientRequest, policy: &Policy) -> u8 {
     let quorum = request.counts_by(policy);
     match (policy.topology, policy.semi_sync_timeout) {
@@ -47,13 +47,12 @@ pub(super) fn replicas_of_write(request: &ClientRequest, policy: &Policy) -> u8 
 }
 
 impl Node {
-    /// Whether this node waits for acknowledgements, as the leader of all keys.
     #[must_use]
     pub fn semi_sync(&self) -> SemiSync {
         self.semi_sync
     }
 
-    /// What a write waits for, given what its client asks for.
+    /// Lowers a write's quorum to 1 while semi-sync is off.
     pub(super) fn required_now(&self, required: Required) -> Required {
         match self.semi_sync.is_off {
             true => Required { answers: 1, primaries: required.primaries.min(1), ..required },
@@ -61,8 +60,8 @@ impl Node {
         }
     }
 
-    /// Returns when the oldest write began that lacks acknowledgements. A later write with a smaller W can
-    /// make it visible while its client still waits.
+    /// Returns the start time of the oldest unacknowledged write. A later write with a smaller W can make it
+    /// visible while its client is still waiting.
     fn waits_since(&self) -> Option<SimTime> {
         let begun = self.work.values().filter_map(|work| match &work.coordination {
             Coordination::Put { put, .. } if !work.replied && put.needed() > 1 => {
@@ -133,7 +132,7 @@ impl Node {
         }
     }
 
-    /// Goes on without acknowledgements, if the oldest write that waits for some has waited too long.
+    /// Turns semi-sync off if the oldest unacknowledged write has timed out.
     pub(super) fn semi_sync_overdue(&mut self, env: Env<'_>, effects: &mut Effects) {
         self.semi_sync.is_armed = false;
         let (timeout, oldest) = (env.cluster.policy.semi_sync_timeout, self.waits_since());
@@ -156,7 +155,7 @@ impl Node {
         }
     }
 
-    /// Waits for acknowledgements again, once enough followers hold all that this leader does.
+    /// Turns semi-sync back on once enough followers have caught up.
     pub(super) fn resume_semi_sync(&mut self, env: Env<'_>, effects: &mut Effects) {
         if !self.semi_sync.is_off {
             return;
@@ -169,7 +168,7 @@ impl Node {
         }
     }
 
-    /// True if a follower lacks nothing of this leader's log, as far as this leader knows.
+    /// Returns true if the follower has the whole log, as far as this leader knows.
     fn has_caught_up(&self, env: Env<'_>, peer: NodeId) -> bool {
         let is_awaited = |work: &super::RequestInFlight| {
             let is_write = matches!(work.coordination, Coordination::Put { .. });

@@ -1,21 +1,17 @@
-//! Who leads a key, where every partition has a leader (semantics 1.16; Elhemali et al., USENIX ATC
-//! 2022, section 3; Ongaro 2014). The first of the preference list that is up leads, once it has
-//! begun a term: a majority of the key's replicas sends what it holds and promises to acknowledge
-//! nothing of an older term. The new leader makes one of these copies, the latest there is of all
-//! that was acknowledged, and brings a majority to hold it before anybody is shown it: else a read
-//! could show what the next leader does not find. Until then requests wait. A strongly consistent
-//! read waits besides until a majority says that the term still stands.
+//! Per-partition leadership (Elhemali et al., USENIX ATC 2022, section 3; Ongaro 2014). The
+//! first live node in the preference list leads, but it must start a term first. A majority of replicas send
+//! their copies and promise to reject older terms. The new leader merges the copies and replicates the result
+//! to a majority before it serves requests. Otherwise a read could return data that the next leader won't
+//! find. A strongly consistent read also waits for a majority to confirm the term.
 //!
-//! A term is one key's: what two keys of one preference list have in common is only who would lead
-//! them, and so neither has to wait for the other. It holds under one version of the ring: when the
-//! members change, a leader begins a new term with those who hold the key then.
+//! Terms are per key, so keys with the same preference list never wait for each other. A term is valid for
+//! one ring version. After a membership change, the leader starts a new term with the new replicas.
 //!
-//! Promises and copies are on disk and outlive a crash; that a node leads does not. A wiped disk
-//! forgets both: its node may acknowledge what it had promised to refuse, and promise without what it
-//! had acknowledged, so that a write on a bare majority is lost with it.
+//! Promises and copies survive a crash, but leadership doesn't. A wiped node loses both promises and copies.
+//! It may then break a promise or omit a write it acknowledged, so a write held by a bare majority can be
+//! lost.
 //!
-//! Without terms a node leads with what it happens to hold, and one that was cut off goes on to
-//! answer as if nobody else led.
+//! Without terms, a node could lead with stale data, and a partitioned leader would keep answering.
 
 mod promise;
 
@@ -34,13 +30,13 @@ use crate::time::SimDuration;
 use std::rc::Rc;
 
 impl Node {
-    /// The keys that it leads, is to lead, or has requests for that wait for a leader.
+    /// Returns the per-key leadership state.
     #[must_use]
     pub fn seats(&self) -> &Seats {
         &self.seats
     }
 
-    /// The term in which this node leads a key, if it does.
+    /// Returns the term in which this node leads the key, if it does.
     #[must_use]
     pub fn leads_in(&self, key: KeyId) -> Option<Term> {
         let seat = self.seats.get(key).filter(|seat| seat.stage == TermPhase::Leads)?;
@@ -48,8 +44,7 @@ impl Node {
         stands.then_some(seat.term)
     }
 
-    /// Those whose word a strongly consistent read of this leader still waits for: that its term
-    /// stands.
+    /// Returns the replicas that haven't yet confirmed the term for a strongly consistent read.
     #[must_use]
     pub fn unconfirmed(&self, op: OpId, key: Key, n: u8) -> Vec<NodeId> {
         let confirmed = self.seats.get(key.id).and_then(|seat| seat.reads.get(&op));
@@ -57,8 +52,7 @@ impl Node {
         group.into_iter().filter(|node| !confirmed.is_some_and(|by| by.contains(node))).collect()
     }
 
-    /// A request that only the leader of its key can take: this node does, waits until it may, or
-    /// hands it on.
+    /// Executes, queues or forwards a request that needs the key's leader.
     pub(super) fn take_as_leader(
         &mut self,
         env: Env<'_>,
@@ -76,10 +70,9 @@ impl Node {
             return self.refuse(env, from, request, refused, effects);
         };
         if leader != self.id {
-            return self.hand_on(env, from, request, leader, tried, effects);
+            return self.forward(env, from, request, leader, tried, effects);
         }
-        // A leader takes a write once, as a connection would bring it once: a second time it would be
-        // written over what came after it.
+        // Ignore duplicates, as a TCP connection would. Applying one could overwrite later writes.
         if is_put && !self.applied_requests.insert(request.op) {
             return self.confirm_request(env, from, request, effects);
         }
@@ -107,7 +100,7 @@ impl Node {
         self.confirm_term(env, request, effects);
     }
 
-    /// A request waits until this node leads its key.
+    /// Queues a request until this node leads its key.
     fn wait_for_term(&mut self, env: Env<'_>, waiting: Waiting, effects: &mut Effects) {
         let key = waiting.request.key;
         let seat = self.seats.of(key);
@@ -124,19 +117,19 @@ impl Node {
         self.arm_term(env, key, effects);
     }
 
-    /// Sees to it that those who wait are not forgotten.
+    /// Sets the retry timer if requests are queued.
     pub(super) fn arm_term(&mut self, env: Env<'_>, key: Key, effects: &mut Effects) {
-        let patience = env.cluster.policy.replica_timeout;
+        let timeout = env.cluster.policy.replica_timeout;
         let Some(seat) = self.seats.get_mut(key.id) else { return };
         let next = seat.waiting.iter().map(|waiting| waiting.until.since(env.now)).min();
         if let Some(left) = next.filter(|_| !seat.is_armed) {
             seat.is_armed = true;
-            effects.timer(Timer::Term(key.id), patience.min(left).max(SimDuration::from_us(1)));
+            effects.timer(Timer::Term(key.id), timeout.min(left).max(SimDuration::from_us(1)));
         }
     }
 
-    /// Some have waited for a while: those who have for too long are told, those whom another leads
-    /// by now are handed on, and for the others the silent are asked again.
+    /// Fails queued requests that are past their deadline. Forwards the rest if another node leads now, and
+    /// otherwise retries the silent replicas.
     pub(super) fn term_overdue(&mut self, env: Env<'_>, key: KeyId, effects: &mut Effects) {
         let Some(seat) = self.seats.get_mut(key) else { return };
         let key = seat.key;
@@ -148,11 +141,11 @@ impl Node {
             effects.note(Note::NoTerm { op });
             self.reply(&request, outcome, None, effects);
         }
-        self.hand_on_waiting(env, key, effects);
+        self.forward_waiting(env, key, effects);
         let ring = self.view.version;
         let Some(seat) = self.seats.get_mut(key.id) else { return };
         if seat.waiting.is_empty() {
-            // Nobody asks any more: whoever asks next begins a new term.
+            // No requests are left. The next one will start a new term.
             if seat.stage != TermPhase::Leads {
                 self.give_up_spreading(env, key, effects);
             }
@@ -166,8 +159,8 @@ impl Node {
         self.arm_term(env, key, effects);
     }
 
-    /// Those who wait here for another's word go to the other.
-    fn hand_on_waiting(&mut self, env: Env<'_>, key: Key, effects: &mut Effects) {
+    /// Forwards the queued requests if another node should lead the key.
+    fn forward_waiting(&mut self, env: Env<'_>, key: Key, effects: &mut Effects) {
         let plan = self.plan(env.now, env.cluster, key);
         if plan.first().is_none_or(|first| first.holder == self.id) {
             return;
@@ -175,7 +168,7 @@ impl Node {
         self.begin_waiting(env, key, effects);
     }
 
-    /// Those who wait begin, here or elsewhere.
+    /// Dispatches the queued requests again.
     pub(super) fn begin_waiting(&mut self, env: Env<'_>, key: Key, effects: &mut Effects) {
         let Some(seat) = self.seats.get_mut(key.id) else { return };
         for Waiting { request, until } in std::mem::take(&mut seat.waiting) {
@@ -188,8 +181,8 @@ impl Node {
         }
     }
 
-    /// A strongly consistent read is answered once a majority says that the term still stands: what
-    /// its leader held when the read came is then what any later leader will find.
+    /// Asks a majority to confirm the term before answering a strongly consistent read. This guarantees that
+    /// any later leader will find the data that the read returns.
     fn confirm_term(&mut self, env: Env<'_>, request: &ClientRequest, effects: &mut Effects) {
         let (op, key) = (request.op, request.key);
         let Some(term) = self.leads_in(key.id) else { return };
@@ -205,8 +198,8 @@ impl Node {
         self.read_is_confirmed(env, op, key, effects);
     }
 
-    /// Hears of who leads a key.
-    pub(super) fn hear_of_lead(
+    /// Handles the messages of the term protocol.
+    pub(super) fn on_term_message(
         &mut self,
         env: Env<'_>,
         from: Endpoint,
@@ -223,7 +216,7 @@ impl Node {
                 }
             }
             Message::Deposed { op, key, term } => {
-                self.hear_of_term(env, *key, *term, effects);
+                self.observe_term(env, *key, *term, effects);
                 if let (Some(op), true) = (op, term.leader == self.id) {
                     self.write_in_newer_term(*op, *key, *term, from, effects);
                 }
@@ -236,14 +229,14 @@ impl Node {
                 self.serve_confirm(env, from, *op, (*key, *term), effects);
             }
             Message::Confirmed { op, key, term } => {
-                self.term_stands(env, from, *op, (*key, *term), effects);
+                self.on_term_confirmed(env, from, *op, (*key, *term), effects);
             }
             _ => {}
         }
     }
 
-    /// A write of this node was refused for a later term of its own: what it holds by now has the
-    /// write in it.
+    /// Resends a write that was refused because this node has since started a newer term. The current copy
+    /// includes the write.
     fn write_in_newer_term(
         &self,
         op: OpId,
@@ -261,7 +254,7 @@ impl Node {
         }
     }
 
-    /// A leader asks whether its term still stands.
+    /// Tells a leader whether its term is still current.
     fn serve_confirm(
         &mut self,
         env: Env<'_>,
@@ -270,15 +263,15 @@ impl Node {
         (key, term): (Key, Term),
         effects: &mut Effects,
     ) {
-        if self.hear_of_term(env, key, term, effects) {
+        if self.observe_term(env, key, term, effects) {
             effects.send(self.id, from, Message::Confirmed { op, key, term });
         } else {
             self.refuse_term(from, Some(op), key, effects);
         }
     }
 
-    /// One more says that the term of this read still stands.
-    fn term_stands(
+    /// Records a replica's confirmation of the term for a read.
+    fn on_term_confirmed(
         &mut self,
         env: Env<'_>,
         from: Endpoint,
@@ -312,9 +305,9 @@ impl Node {
         }
     }
 
-    /// Ends what this node began as the leader of a key. Its requests begin anew in the next term: a
-    /// write that this has in its copy already is not written a second time. By hand a write ends:
-    /// whoever delivers has its messages in hand, and they are of the old term.
+    /// Stops leading a key and requeues its requests for the next term. Writes already in the copy aren't
+    /// applied twice. With manual delivery, writes end instead, because their held messages belong to the old
+    /// term.
     pub(super) fn leave_seat(&mut self, env: Env<'_>, key: Key, effects: &mut Effects) {
         let Some(seat) = self.seats.get_mut(key.id) else { return };
         seat.stage = TermPhase::Idle;
@@ -329,7 +322,7 @@ impl Node {
             let (is_put, replied) =
                 (matches!(work.coordination, Coordination::Put { .. }), work.replied);
             if is_put {
-                // Others may have stored it: from now on nobody can say that it was not done.
+                // Replicas may have stored the write, so it can no longer be reported as refused.
                 Rc::make_mut(&mut request).may_have_begun = true;
                 self.keep_hints_for_silent(env, op, effects);
             }
@@ -340,21 +333,20 @@ impl Node {
             }
             self.work.remove(&op);
         }
-        self.hand_on_waiting(env, key, effects);
+        self.forward_waiting(env, key, effects);
         let is_awaited = self.seats.get(key.id).is_some_and(|seat| !seat.waiting.is_empty());
         if env.cluster.manual && is_awaited {
-            // No timer sees to those who wait: they do so for the next term, which begins now.
+            // No timer fires with manual delivery, so start the next term now.
             self.begin_term(env, key, effects);
         }
         self.arm_term(env, key, effects);
     }
 
-    /// True where keys have leaders of their own.
     pub(super) fn has_terms(env: Env<'_>) -> bool {
         env.cluster.policy.topology == Topology::LeaderPerPartition
     }
 
-    /// The others that hold a key: its replicas, and while members change those who come or go.
+    /// Returns the key's other replicas, including nodes that are gaining or losing it.
     #[must_use]
     pub fn group(&self, key: Key, n: u8) -> Vec<NodeId> {
         let mut group = self.view.ring.primaries(key, n);
@@ -363,8 +355,8 @@ impl Node {
         group
     }
 
-    /// True if these are a majority of a key's replicas, while members change under both rings: a
-    /// majority under either then has one in common with them.
+    /// Returns true if `nodes` are a majority of the key's replicas. During a membership change they must be
+    /// a majority on both rings, so that they overlap any majority on either.
     pub(super) fn is_majority(&self, key: Key, n: u8, nodes: &[NodeId]) -> bool {
         let other = self.view.change.as_ref().map(|change| &change.other);
         [Some(&self.view.ring), other].into_iter().flatten().all(|ring| {

@@ -1,8 +1,7 @@
-//! The transfer of ranges when members change (section 4.9): a node that loses a key streams it to
-//! the one that gains it, key by key, and forgets it only once it has arrived and is not asked for
-//! any more. What comes in late, from a coordinator that had not heard of the change, is passed on
-//! in the same way. Without the transfer a joining node would answer "nothing" for every key that
-//! it has taken over.
+//! Range transfers during a membership change (section 4.9). The old owner streams each key to the new owner,
+//! and deletes it only after it has arrived and reads have moved over. Late writes from coordinators with an
+//! old view are passed on the same way. Without transfers, a new node would answer "not found" for every key
+//! it took over.
 
 use super::{Effects, Env, FORGOTTEN, Node, Timer};
 use crate::dynamo::ids::{Endpoint, Key, KeyId, NodeId};
@@ -15,32 +14,32 @@ use crate::time::SimDuration;
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
-/// Keys under way at one time.
+/// The maximum number of keys in flight.
 const AT_ONCE: usize = 4;
-/// Rounds in which nothing arrived lengthen the wait, up to this many doublings.
+/// The maximum number of times the retry interval doubles after rounds without progress.
 const DOUBLINGS_MAX: u8 = 5;
 
-/// What a node has to pass on.
+/// The state of a node's outgoing transfers.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Moves {
-    /// Keys to be streamed, each to one that gains it.
+    /// Keys still to be streamed, with their new owners.
     owed: BTreeMap<(KeyId, NodeId), Key>,
-    /// Keys that have arrived as they are here.
+    /// Keys whose current copy has been acknowledged.
     moved: BTreeSet<(KeyId, NodeId)>,
-    /// Keys on their way.
+    /// Keys in flight.
     flying: BTreeSet<(KeyId, NodeId)>,
-    /// Rounds in a row in which nothing arrived; `None`: no round is due.
+    /// The number of consecutive rounds without progress. `None` if no round is scheduled.
     rounds: Option<u8>,
 }
 
 impl Moves {
-    /// How many copies have been passed on, and how many are to be.
+    /// Returns the number of finished and remaining transfers.
     #[must_use]
     pub fn progress(&self) -> (usize, usize) {
         (self.moved.len(), self.owed.len())
     }
 
-    /// The nodes that something is streamed to.
+    /// Returns the target of each remaining transfer.
     pub fn heirs(&self) -> impl Iterator<Item = NodeId> + '_ {
         self.owed.keys().map(|(_, heir)| *heir)
     }
@@ -49,20 +48,19 @@ impl Moves {
         self.rounds.is_some()
     }
 
-    /// True of a key that all who gain it have.
+    /// Returns true if all new owners have received the key.
     fn has_all_of(&self, key: KeyId) -> bool {
         let of_key = |at: &(KeyId, NodeId)| at.0 == key;
         self.moved.iter().any(of_key) && !self.owed.keys().any(of_key)
     }
 
-    /// Forgets what is on its way: the node has crashed.
     pub(super) fn crash(&mut self) {
         *self = Self::default();
     }
 }
 
 impl Node {
-    /// Looks through all that is held for what has to go, and forgets what has arrived elsewhere.
+    /// Scans the store for keys to transfer, and deletes those that are safely transferred.
     pub(super) fn plan_moves(&mut self, env: Env<'_>, effects: &mut Effects) {
         let n = env.cluster.policy.quorum.n;
         if !self.knows_what_is_stray() {
@@ -102,22 +100,21 @@ impl Node {
         flying.retain(|at| owed.contains_key(at));
     }
 
-    /// Others know of a newer ring, under which what is stray by this node's own may be where it
-    /// belongs: it waits until it has heard of that ring, also in the midst of an older change. Else
-    /// it would send back what was streamed to it, and each of the two would forget the key because
-    /// the other has it. To one that has left everything is stray.
+    /// Returns false if peers use a newer ring, on which a seemingly stray copy may belong here. The node
+    /// then waits for that ring, even during an older change. Otherwise it would send streamed keys back, and
+    /// both nodes would delete them. On a departed node, every copy is stray.
     fn knows_what_is_stray(&self) -> bool {
         self.view.version >= self.heard_of || self.has_left()
     }
 
-    /// True where no change is under way, and none is known that this node has not heard of.
+    /// Returns true if no change is in progress and no peer is known to have a newer ring.
     pub(super) fn knows_the_ring(&self) -> bool {
         self.view.is_settled() && self.knows_what_is_stray()
     }
 
-    /// A copy of the node's own has changed: if it is to go, it has to go again, perhaps only once
-    /// the node has heard of a newer ring.
-    pub(super) fn move_again(&mut self, env: Env<'_>, key: Key, effects: &mut Effects) {
+    /// Requeues a key's transfer after the local copy changed. The transfer waits if this node's ring is out
+    /// of date.
+    pub(super) fn requeue_transfer(&mut self, env: Env<'_>, key: Key, effects: &mut Effects) {
         if self.view.version == RingVersion::default() {
             return;
         }
@@ -131,11 +128,11 @@ impl Node {
             return;
         }
         moves.owed.extend(heirs.into_iter().map(|heir| ((key.id, heir), key)));
-        self.move_on(env, effects);
+        self.stream_next_keys(env, effects);
     }
 
-    /// Streams what comes next, and says so when there is nothing left.
-    pub(super) fn move_on(&mut self, env: Env<'_>, effects: &mut Effects) {
+    /// Streams the next keys, or announces that the transfer is complete.
+    pub(super) fn stream_next_keys(&mut self, env: Env<'_>, effects: &mut Effects) {
         if self.moves.owed.is_empty() {
             return self.announce(env, effects);
         }
@@ -175,7 +172,7 @@ impl Node {
         }
     }
 
-    /// What has not arrived by now is sent again; by hand once somebody can be reached again.
+    /// Resends unacknowledged keys. With manual delivery, this runs when a peer becomes reachable again.
     pub(super) fn transfer_round(&mut self, env: Env<'_>, effects: &mut Effects) {
         let moves = Rc::make_mut(&mut self.moves);
         let rounds = moves.rounds.take();
@@ -183,16 +180,16 @@ impl Node {
             return;
         }
         moves.flying.clear();
-        let Some(rounds) = rounds else { return self.move_on(env, effects) };
+        let Some(rounds) = rounds else { return self.stream_next_keys(env, effects) };
         let every = env.cluster.policy.handoff_every.as_us();
         let doublings = rounds.saturating_add(1).min(DOUBLINGS_MAX);
         moves.rounds = Some(doublings);
         effects.timer(Timer::Transfer, SimDuration::from_us(every << doublings));
-        self.move_on(env, effects);
+        self.stream_next_keys(env, effects);
     }
 
-    /// A key has arrived. If it has changed here since, it goes again.
-    pub(super) fn has_moved(
+    /// Marks a key as transferred, unless the local copy has changed since it was sent.
+    pub(super) fn on_transfer_ack(
         &mut self,
         env: Env<'_>,
         key: Key,
@@ -216,6 +213,6 @@ impl Node {
         if self.may_forget() {
             self.plan_moves(env, effects);
         }
-        self.move_on(env, effects);
+        self.stream_next_keys(env, effects);
     }
 }

@@ -1,29 +1,28 @@
-//! How many answers a cluster asks for, count by count, as things that can be read, listed and changed
-//! one by one.
+//! Lets the page list, read and change each quorum setting.
 
 use super::{Policy, Quorum, Topology};
 use crate::dynamo::quorum::level::Level;
 
-/// One of the counts besides N.
+/// A quorum setting other than N.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum QuorumCount {
     /// Acknowledgements that a put waits for.
     W,
     /// Replies that a get waits for.
     R,
-    /// Primaries among those who acknowledge a put.
+    /// Primaries that must acknowledge a put.
     Pw,
-    /// Primaries among those who reply to a get.
+    /// Primaries that must reply to a get.
     Pr,
-    /// Replicas that have stored a put.
+    /// Replicas that must durably store a put.
     Dw,
 }
 
 impl QuorumCount {
-    /// All of them, in the order in which they are shown.
+    /// All settings, in display order.
     pub const ALL: [Self; 5] = [Self::W, Self::R, Self::Pw, Self::Pr, Self::Dw];
 
-    /// What a quorum asks for; `None`: nothing of the kind.
+    /// Returns the setting's value, or `None` if it isn't set.
     #[must_use]
     pub const fn level(self, quorum: Quorum) -> Option<Level> {
         match self {
@@ -35,7 +34,7 @@ impl QuorumCount {
         }
     }
 
-    /// What it can be made to ask for: a number, or a word that means one once N is known.
+    /// Returns the numbers and named levels that the user can choose from.
     #[must_use]
     pub fn choices(self, policy: &Policy) -> Vec<Option<Level>> {
         let (quorum, now) = (policy.quorum, self.level(policy.quorum));
@@ -47,7 +46,7 @@ impl QuorumCount {
         };
         let words = Level::WORDS.into_iter().map(|(_, level)| level).filter(|level| is_own(*level));
         let numbers = match self {
-            // The steppers beside it set the number.
+            // Returns and W have separate steppers for the number.
             Self::W | Self::R => vec![now.map(|level| Level::Count(level.of(quorum.n)))],
             _ => {
                 let counts = (1..=quorum.n).map(|count| Some(Level::Count(count)));
@@ -61,7 +60,7 @@ impl QuorumCount {
         choices
     }
 
-    /// Has a quorum ask for this. W and R are always asked for.
+    /// Changes the setting. R and W can't be unset.
     pub fn set(self, quorum: &mut Quorum, level: Option<Level>) {
         match (self, level) {
             (Self::W, Some(level)) => quorum.w = level,
@@ -80,7 +79,7 @@ mod tests {
     use crate::dynamo::policy::PRESETS;
 
     #[test]
-    fn what_is_chosen_is_read_again() {
+    fn every_choice_round_trips() {
         for preset in &PRESETS {
             for count in QuorumCount::ALL {
                 for choice in count.choices(&preset.policy) {

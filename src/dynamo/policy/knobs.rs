@@ -5,20 +5,18 @@ use super::fields::*;
 use super::text::Words;
 use crate::time::SimDuration;
 
-/// What a rule says.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum KnobValue {
-    /// One of a few words, as a scenario file spells it.
+    /// An enum value, spelled as in scenario files.
     Word(&'static str),
-    /// Whether it is so.
     Flag(bool),
-    /// A length of time; `None`: never, or for ever.
+    /// `None` means never or forever, depending on the knob.
     Duration(Option<SimDuration>),
-    /// A number; `None`: no bound.
+    /// `None` means no limit.
     Count(Option<u16>),
 }
 
-/// Makes a knob of each field, and says how it is read, written and listed.
+/// Generates `Knob` and its accessors from the table of fields.
 macro_rules! knobs {
     ($($section:ident {$(
         $(#[$doc:meta])* $field:ident: $type:ty = $default:expr, trace $trace:tt
@@ -28,7 +26,7 @@ macro_rules! knobs {
         knobs!(@define $($($($knob $position $kind $field [$($choice)*] $type;)?)+)+);
     };
     (@define $($knob:ident $position:literal $kind:ident $field:ident $choices:tt $type:ty;)+) => {
-        /// A rule of a policy, besides N, R and W.
+        /// A policy setting other than N, R and W.
         #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
         pub enum Knob {$(
             #[doc = concat!("The field `", stringify!($field), "` of a [`Policy`].")]
@@ -36,7 +34,7 @@ macro_rules! knobs {
         )+}
 
         impl Knob {
-            /// All rules, in the order in which they are shown.
+            /// All knobs, in display order.
             pub const ALL: &'static [Self] = &{
                 // A position that is skipped or used twice doesn't compile.
                 let mut all = [$(Self::$knob),+];
@@ -44,24 +42,23 @@ macro_rules! knobs {
                 all
             };
 
-            /// The name of its field in scenario files.
+            /// Returns the field's name in scenario files.
             #[must_use]
             pub const fn name(self) -> &'static str {
                 match self { $(Self::$knob => stringify!($field),)+ }
             }
 
-            /// What a policy says.
             #[must_use]
             pub fn value(self, policy: &Policy) -> KnobValue {
                 match self { $(Self::$knob => knobs!(@read $kind policy $field),)+ }
             }
 
-            /// What it is commonly set to.
+            /// Returns the knob's typical values.
             fn common(self) -> Vec<KnobValue> {
                 match self { $(Self::$knob => knobs!(@common $kind $choices $type),)+ }
             }
 
-            /// Makes a policy say this. A value of another kind changes nothing.
+            /// Sets the field. Ignores a value of the wrong kind.
             fn write(self, policy: &mut Policy, value: KnobValue) {
                 match self { $(Self::$knob => knobs!(@write $kind policy $field value $type),)+ }
             }
@@ -109,7 +106,7 @@ macro_rules! knobs {
 policy_fields!(knobs);
 
 impl Knob {
-    /// What it can be set to, and what it is set to now. Nodes of one leader compare nothing.
+    /// Returns the values to offer, including the current one. A single leader rules out anti-entropy.
     #[must_use]
     pub fn choices(self, policy: &Policy) -> Vec<KnobValue> {
         let mut choices = self.common();
@@ -123,7 +120,7 @@ impl Knob {
         choices
     }
 
-    /// Makes a policy say this.
+    /// Sets the field, and turns off anti-entropy if the topology doesn't allow it.
     pub fn set(self, policy: &mut Policy, value: KnobValue) {
         self.write(policy, value);
         if !policy.compares_copies() {
@@ -131,7 +128,8 @@ impl Knob {
         }
     }
 
-    /// True where a cluster that runs cannot change it: keys would have to move, or who leads.
+    /// Returns true if the knob can't change in a running cluster, because keys or leadership would have to
+    /// move.
     #[must_use]
     pub const fn is_fixed(self) -> bool {
         matches!(self, Self::Hash | Self::Boundary | Self::Placement | Self::Topology)
@@ -144,7 +142,7 @@ mod tests {
     use crate::dynamo::policy::PRESETS;
 
     #[test]
-    fn what_is_set_is_read_again_and_nothing_else_changes() {
+    fn knobs_round_trip_without_changing_other_knobs() {
         for preset in &PRESETS {
             for knob in Knob::ALL {
                 for choice in knob.choices(&preset.policy) {

@@ -1,4 +1,4 @@
-//! The presets: the rows of the comparison that an engineer of Riak or Cassandra would check first.
+//! Preset policies for the Dynamo paper, Riak, Cassandra, DynamoDB and MySQL.
 
 use super::fields::DYNAMO;
 use super::{
@@ -7,15 +7,12 @@ use super::{
 };
 use crate::time::SimDuration;
 
-/// A policy with the name that a scenario gives it.
+/// A policy and its name in scenario files.
 pub struct Preset {
-    /// The name.
     pub name: &'static str,
-    /// The policy.
     pub policy: Policy,
 }
 
-/// All presets.
 pub const PRESETS: [Preset; 5] = [
     Preset { name: "dynamo", policy: DYNAMO },
     Preset { name: "riak", policy: RIAK },
@@ -24,10 +21,10 @@ pub const PRESETS: [Preset; 5] = [
     Preset { name: "mysql", policy: MYSQL },
 ];
 
-/// Riak 2.1 and later, a bucket of a type with siblings. Its active anti-entropy is on unless an
-/// operator turns it off, and starts an exchange every 15 seconds (`riak_kv.schema`: `anti_entropy`
-/// is `active`; `anti_entropy_tick`). The paper names no period, and
-/// Cassandra's `nodetool repair` is an operator's act: both begin no exchange by themselves.
+/// Riak 2.1 and later, with a bucket type that allows siblings. Active anti-entropy is on by default and
+/// starts an exchange every 15 seconds (`anti_entropy` and `anti_entropy_tick` in `riak_kv.schema`). The
+/// other presets have no automatic exchanges: the paper gives no interval, and Cassandra's `nodetool repair`
+/// is manual.
 const RIAK: Policy = Policy {
     hash: KeyHash::Riak,
     repeats: Repeats::Kept,
@@ -40,7 +37,7 @@ const RIAK: Policy = Policy {
     ..DYNAMO
 };
 
-/// Cassandra at QUORUM, writes by timestamp, strict replicas, hints at the coordinator.
+/// Cassandra at QUORUM: last-write-wins, strict quorums and hints at the coordinator.
 const CASSANDRA: Policy = Policy {
     hash: KeyHash::Murmur3,
     boundary: Boundary::Own,
@@ -60,9 +57,9 @@ const CASSANDRA: Policy = Policy {
     ..DYNAMO
 };
 
-/// Today's service, not the paper's store: a leader per partition, whose log orders all writes. Here the
-/// leader gives each write a later time-stamp than the one before, whatever its clock shows. What a
-/// follower missed waits in that log.
+/// The AWS service, not the paper's store. Each partition has a leader whose log orders all writes and holds
+/// those that a follower missed. Here the leader assigns strictly increasing timestamps, regardless of its
+/// clock.
 const DYNAMODB: Policy = Policy {
     quorum: Quorum::of(3, 1, 2),
     quorum_mode: QuorumMode::Strict,
@@ -75,8 +72,8 @@ const DYNAMODB: Policy = Policy {
     ..DYNAMO
 };
 
-/// One leader for all keys, asynchronous replication. A clock says of how many writes of which
-/// leader a copy is made, as a set of global transaction identifiers does.
+/// A single leader with asynchronous replication. The vector clock counts each leader's writes, like a GTID
+/// set.
 const MYSQL: Policy = Policy {
     quorum: Quorum::of(3, 1, 1),
     quorum_mode: QuorumMode::Strict,
@@ -90,27 +87,27 @@ const MYSQL: Policy = Policy {
 };
 
 impl Policy {
-    /// The policy of the preset of this name, if there is one.
+    /// Looks up a preset by name.
     #[must_use]
     pub fn named(name: &str) -> Option<Self> {
         PRESETS.into_iter().find(|preset| preset.name == name).map(|preset| preset.policy)
     }
 
-    /// The policy of a new cluster of this preset that people watch. A file that names a preset keeps to
-    /// the preset; a new cluster names in its own file what it has otherwise.
+    /// Returns the policy for a new interactive cluster. Scenario files use the unmodified preset, so a saved
+    /// cluster lists these differences explicitly.
     #[must_use]
     pub fn of_new_cluster(name: &str) -> Self {
         let mut policy = Self::named(name).unwrap_or_default();
         if name == "dynamo" {
-            // Sections 4.7 and 4.8.1: both are in the paper. It has nodes gossip every second, and gives no
-            // period for the comparison of replicas: Riak's is taken.
+            // The paper has both (sections 4.7 and 4.8.1). It gossips every second but gives no anti-entropy
+            // interval, so use Riak's.
             policy.gossip = Some(SimDuration::from_s(1));
             policy.anti_entropy = RIAK.anti_entropy;
         }
         policy.watchable()
     }
 
-    /// The same with time to see one leader give up waiting for its followers, which takes ten seconds.
+    /// Extends a single leader's request time-out, so that users can see the ten-second semi-sync time-out.
     #[must_use]
     pub fn watchable(self) -> Self {
         match self.topology {

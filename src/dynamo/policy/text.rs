@@ -1,6 +1,5 @@
-//! A policy in the words of scenario files: what the trace writes of a change of rules. Only fields
-//! that differ from the paper's store are written, so that a field that comes later moves no
-//! fingerprint of a run that does not use it.
+//! Formats a policy for the trace, using the names from scenario files. Fields with default values are
+//! omitted, so adding a field doesn't change the fingerprints of existing runs.
 
 use super::fields::{DYNAMO, policy_fields};
 use super::{Placement, Policy, Quorum};
@@ -89,12 +88,11 @@ impl Display for Placement {
     }
 }
 
-/// A rule of a few words.
+/// A setting with a fixed set of named values.
 pub(super) trait Words: Sized + 'static {
-    /// All that it can say.
     const ALL: &'static [Self];
 
-    /// How a scenario file spells it.
+    /// Returns the value's name in scenario files.
     fn word(&self) -> &'static str;
 }
 
@@ -126,8 +124,7 @@ macro_rules! words {
 pub(super) use words;
 
 impl Words for Placement {
-    // How many partitions are claimed follows from the number of nodes: a file says it in words of
-    // its own.
+    // Omits `Claim`: its partition count depends on the number of nodes, and files specify it separately.
     const ALL: &'static [Self] =
         &[Self::RandomTokens, Self::RandomTokensEqualPartitions, Self::EqualPartitions];
 

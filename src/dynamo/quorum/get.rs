@@ -1,14 +1,12 @@
-//! The read as an accumulator (section 4.5 and 5; `riak_kv_get_core`): it collects copies, says
-//! when enough came, what they make together, and, when nobody is waited for any more, which
-//! copies are stale. Read repair is a value returned, not a deed.
+//! Collects the answers to a read (sections 4.5 and 5; `riak_kv_get_core`). It decides when there are enough,
+//! reconciles them and finds the stale copies. The caller sends the repairs.
 //!
-//! With `notfound_ok` every "I have nothing" is a reply towards R; without it such answers only
-//! bring the read nearer to giving up, after N - R + 1 of them, or with `basic_quorum` after a
-//! majority.
+//! With `notfound_ok`, "not found" counts toward R. Without it, the read ends after N - R + 1 such answers,
+//! or after a majority with `basic_quorum`.
 //!
-//! To save bandwidth a read of Cassandra asks one replica for its copy and the others for digests of
-//! theirs. Where all agree the copy is the answer; where one differs, in a timestamp or a tombstone
-//! alone, all are asked again for what they have (`AbstractReadExecutor`, `DigestResolver`).
+//! To save bandwidth, Cassandra asks one replica for its copy and the others for digests. If any digest
+//! differs, even by just a timestamp or a tombstone, it requests full copies from all of them
+//! (`AbstractReadExecutor`, `DigestResolver`).
 
 use super::level::{Required, Shortfall};
 use super::plan::Replica;
@@ -20,32 +18,28 @@ use crate::dynamo::version::Record;
 use crate::time::SimTime;
 use std::rc::Rc;
 
-/// What a read says so far.
+/// The state of a read, given the answers so far.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Decision {
-    /// Too few answers.
     Waiting,
-    /// Enough: answer with what came.
+    /// The quorum is met.
     Enough,
-    /// Enough, but a digest is not that of the copy: all are to be asked for their copies.
+    /// The quorum is met, but a digest differs, so full copies are needed.
     Mismatch,
-    /// So many have nothing that the answer is "nothing".
+    /// Enough replicas lack the key to answer "not found".
     NotFound,
-    /// So many have nothing that R cannot be reached, and yet some have something
-    /// (`r_val_unsatisfied`): "nothing" would be a lie, and what came is no quorum.
+    /// Returns can't be reached, but "not found" would be wrong too (`r_val_unsatisfied`).
     Hopeless,
 }
 
-/// A stale copy and what it should be.
+/// A stale replica and the reconciled record to send to it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Repair {
-    /// The stale replica.
     pub replica: Replica,
-    /// The reconciled record.
     pub record: Rc<Record>,
 }
 
-/// A read under way.
+/// The quorum state of one read.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct GetQuorum {
     n: u8,
@@ -62,7 +56,7 @@ pub struct GetQuorum {
 }
 
 impl GetQuorum {
-    /// A read that waits for `needed` replies.
+    /// Creates a read that waits for `needed` replies.
     #[must_use]
     pub fn new(policy: &Policy, needed: u8, plan: &[Replica], now: SimTime) -> Self {
         Self {
@@ -80,19 +74,19 @@ impl GetQuorum {
         }
     }
 
-    /// The read of which so many primaries have to answer (Riak's `pr`).
+    /// Sets how many primaries must answer (Riak's `pr`).
     #[must_use]
     pub fn with_primaries(self, primaries_needed: u8) -> Self {
         Self { primaries_needed, ..self }
     }
 
-    /// The read of a key that has so many replicas.
+    /// Overrides the policy's N.
     #[must_use]
     pub fn of_replicas(self, n: u8) -> Self {
         Self { n, ..self }
     }
 
-    /// Begins anew, with copies alone, of a key that has `n` replicas. How answers count stays.
+    /// Restarts the read with a new plan and quorum, without digests. The counting rules don't change.
     pub fn begin_anew(&mut self, n: u8, required: Required, plan: &[Replica], now: SimTime) {
         (self.n, self.needed, self.primaries_needed) = (n, required.answers, required.primaries);
         self.asked = plan.iter().map(|replica| AskedReplica::new(*replica, now)).collect();
@@ -101,36 +95,35 @@ impl GetQuorum {
         self.copies.clear();
     }
 
-    /// Where every copy is delivered by hand, all are asked for theirs at once.
+    /// Requests full copies from the start, as manual delivery requires.
     #[must_use]
     pub fn without_digests(self) -> Self {
         Self { wants_digests: false, ..self }
     }
 
-    /// True while digests are enough of those who are asked besides one.
+    /// Returns true if all but one replica only need to send a digest.
     #[must_use]
     pub fn wants_digests(&self) -> bool {
         self.wants_digests
     }
 
-    /// Replies needed.
     #[must_use]
     pub fn needed(&self) -> u8 {
         self.needed
     }
 
-    /// The copies that came, in the order in which they did.
+    /// Returns the received copies, in arrival order.
     #[must_use]
     pub fn copies(&self) -> &[(Replica, Option<Rc<Record>>)] {
         &self.copies
     }
 
-    /// Asks one more.
+    /// Records that another replica was contacted.
     pub fn ask(&mut self, replica: Replica, now: SimTime) {
         self.asked.push(AskedReplica::new(replica, now));
     }
 
-    /// A copy came. False if its holder was not asked, or had answered.
+    /// Records a copy. Returns false if the replica wasn't asked or has already answered.
     pub fn add_copy(&mut self, replica: Replica, record: Option<Rc<Record>>, now: SimTime) -> bool {
         let is_open = note_answer(&mut self.asked, replica, Asked::Answered, now);
         if is_open {
@@ -139,7 +132,7 @@ impl GetQuorum {
         is_open
     }
 
-    /// A digest came. False if it is not wanted any more, or its holder was not asked.
+    /// Records a digest. Returns false if it's unexpected or no longer needed.
     pub fn add_digest(&mut self, replica: Replica, digest: Option<u64>, now: SimTime) -> bool {
         let is_open =
             self.wants_digests && note_answer(&mut self.asked, replica, Asked::Answered, now);
@@ -149,7 +142,7 @@ impl GetQuorum {
         is_open
     }
 
-    /// Begins anew with copies alone, of all who were asked and are not silent; returns them.
+    /// Restarts the read without digests. Returns the replicas to ask again, skipping those that timed out.
     pub fn ask_again(&mut self, now: SimTime) -> Vec<Replica> {
         self.wants_digests = false;
         self.digests.clear();
@@ -162,36 +155,36 @@ impl GetQuorum {
         again
     }
 
-    /// Those who were asked by then and have not answered are silent; returns them.
+    /// Times out the pending replicas that were contacted by `asked_by`, and returns them.
     pub fn give_up_on_waiting(&mut self, asked_by: SimTime) -> Vec<Replica> {
         silence(&mut self.asked, asked_by)
     }
 
-    /// One of those asked refused. False if it was not asked, or had answered.
+    /// Records a refusal. Returns false if the replica wasn't asked or has already answered.
     pub fn refuse(&mut self, replica: Replica, now: SimTime) -> bool {
         note_answer(&mut self.asked, replica, Asked::Refused, now)
     }
 
-    /// Those asked, and how each stands.
+    /// Returns the contacted replicas and their states.
     #[must_use]
     pub fn asked(&self) -> &[AskedReplica] {
         &self.asked
     }
 
-    /// Whether this replica's reply counts, given whether it has something.
+    /// Returns true if this reply counts toward R.
     #[must_use]
     pub fn counts(&self, replica: Replica, found: bool) -> bool {
         (self.notfound_ok || found) && (self.stand_ins_count || !replica.is_stand_in())
     }
 
-    /// Replies that count, so far.
+    /// Returns the number of replies that count toward R.
     #[must_use]
     pub fn filled(&self) -> u8 {
         let counts = |(replica, found): &(Replica, bool)| self.counts(*replica, *found);
         u8::try_from(self.answers().filter(counts).count()).unwrap_or(u8::MAX)
     }
 
-    /// Primaries among the replies that count.
+    /// Returns the number of replies that count toward PR.
     #[must_use]
     pub fn primaries(&self) -> u8 {
         let counts = |(replica, found): &(Replica, bool)| {
@@ -200,13 +193,12 @@ impl GetQuorum {
         u8::try_from(self.answers().filter(counts).count()).unwrap_or(u8::MAX)
     }
 
-    /// How many primaries have to be among the replies.
     #[must_use]
     pub fn primaries_needed(&self) -> u8 {
         self.primaries_needed
     }
 
-    /// What it lacks: primaries, where enough have answered or no more were needed
+    /// Returns why the read failed. Reports missing primaries if R is met or PR is at least R
     /// (`riak_kv_get_core:response`).
     #[must_use]
     pub fn shortfall(&self) -> Shortfall {
@@ -218,15 +210,14 @@ impl GetQuorum {
         }
     }
 
-    /// What can be said now.
     #[must_use]
     pub fn decision(&self) -> Decision {
-        // So many replicas were there when it began.
+        // N may have shrunk since the read started.
         if self.needed.max(self.primaries_needed) > self.n {
             return Decision::Hopeless;
         }
         if self.filled() >= self.needed && self.primaries() >= self.primaries_needed {
-            // Digests alone are no answer: the copy may still come.
+            // Digests alone aren't enough. Wait for the full copy.
             return match self.copies.is_empty() {
                 true => Decision::Waiting,
                 false if self.digests_agree() => Decision::Enough,
@@ -234,25 +225,25 @@ impl GetQuorum {
             };
         }
         let nothing = self.answers().filter(|(_, found)| !found).count();
-        let too_few = !self.notfound_ok && nothing >= usize::from(self.nothing_most());
+        let too_few = !self.notfound_ok && nothing >= usize::from(self.not_found_limit());
         let heard = self.answers().count();
         if too_few || heard >= usize::from(self.n).max(self.asked.len()) {
             let mut found = self.copies.iter().filter_map(|(_, record)| record.as_ref());
             let is_nothing = found.all(|record| record.is_deleted());
-            // Where it counts as an answer to have nothing, that it counted is no absence.
+            // If "not found" already counted and the quorum still failed, report a failure.
             let is_absence = is_nothing && !(self.notfound_ok && nothing > 0);
             return if is_absence { Decision::NotFound } else { Decision::Hopeless };
         }
         Decision::Waiting
     }
 
-    /// Who answered, with a copy or a digest, and whether it has something.
+    /// Returns each replica that sent a copy or a digest, and whether it has the key.
     pub fn answers(&self) -> impl Iterator<Item = (Replica, bool)> + '_ {
         let copies = self.copies.iter().map(|(replica, copy)| (*replica, copy.is_some()));
         copies.chain(self.digests.iter().map(|(replica, digest)| (*replica, digest.is_some())))
     }
 
-    /// True if every digest is that of what the copies make together.
+    /// Returns true if every digest matches the reconciled copies.
     fn digests_agree(&self) -> bool {
         if self.digests.is_empty() {
             return true;
@@ -261,21 +252,21 @@ impl GetQuorum {
         self.digests.iter().all(|(_, digest)| *digest == whole)
     }
 
-    /// How many "I have nothing" end the read.
-    fn nothing_most(&self) -> u8 {
+    /// Returns how many "not found" answers end the read.
+    fn not_found_limit(&self) -> u8 {
         let most = self.needed.max(self.primaries_needed);
         let unreachable = (self.n + 1).saturating_sub(most).max(1);
         if self.basic_quorum { unreachable.min(self.n / 2 + 1) } else { unreachable }
     }
 
-    /// What the copies make together; `None` where nobody had anything.
+    /// Merges the received copies. Returns `None` if no replica had the key.
     #[must_use]
     pub fn reconciled(&self) -> Option<Rc<Record>> {
         let found = self.copies.iter().filter_map(|(_, record)| record.as_ref());
         reconcile::of_answers(self.versioning, found)
     }
 
-    /// The copies that are stale against what all copies make together.
+    /// Returns a repair for each copy that differs from the reconciled result.
     #[must_use]
     pub fn repairs(&self) -> Vec<Repair> {
         let Some(whole) = self.reconciled() else { return Vec::new() };
@@ -286,8 +277,8 @@ impl GetQuorum {
             .collect()
     }
 
-    /// The tombstone that all N primaries hold and nothing else, if they do: only then can it be
-    /// forgotten without an older copy coming back.
+    /// Returns the tombstone if all N primaries hold it and nothing else. Only then can it be removed without
+    /// resurrecting an older copy.
     #[must_use]
     pub fn reapable(&self) -> Option<Rc<Record>> {
         let whole = self.reconciled()?;
@@ -298,7 +289,7 @@ impl GetQuorum {
         (everywhere && whole.is_deleted()).then_some(whole)
     }
 
-    /// True while an answer may come that nobody has given up on.
+    /// Returns true if a replica has neither answered nor timed out.
     #[must_use]
     pub fn is_waiting(&self) -> bool {
         self.asked.iter().any(|asked| asked.state == Asked::Waiting)
@@ -320,7 +311,7 @@ mod tests {
         Policy::named(name).expect("a preset")
     }
 
-    /// A read of three in the way of Riak's that got these copies.
+    /// Builds a Riak read that has received these three copies.
     fn read(copies: [(Replica, Option<Rc<Record>>); 3]) -> GetQuorum {
         let mut get = GetQuorum::new(
             &policy("riak"),
@@ -335,7 +326,7 @@ mod tests {
     }
 
     #[test]
-    fn a_tombstone_is_forgotten_only_where_every_primary_holds_it_and_nothing_else() {
+    fn a_tombstone_is_reapable_only_if_all_primaries_agree() {
         let own = |node| Replica::own(NodeId(node));
         let dead = || record(Value::Tombstone);
         let whole = read([(own(0), dead()), (own(1), dead()), (own(2), dead())]);
@@ -353,7 +344,7 @@ mod tests {
     }
 
     #[test]
-    fn a_digest_counts_once_and_only_of_those_asked() {
+    fn duplicate_and_unrequested_digests_are_ignored() {
         let own = |node| Replica::own(NodeId(node));
         let mut get = GetQuorum::new(&policy("cassandra"), 2, &[own(0), own(1)], SimTime::ZERO);
         assert!(get.wants_digests());

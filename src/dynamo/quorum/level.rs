@@ -1,38 +1,30 @@
-//! How many answers a request waits for, as its client asks for them: a number, or one of the words of
-//! Cassandra (`ConsistencyLevel`) and Riak (`quorum`, `all`), which mean a number once N is known. The
-//! words are kept until a request begins, because N may be another one by then; and what exceeds N
-//! is refused then, before anything is sent. Without that check a request that cannot succeed would leave its
-//! value on some replicas.
+//! Consistency levels: a number, or a name from Cassandra (`ConsistencyLevel`) or Riak (`quorum`, `all`).
+//! Names are resolved when a request starts, because N can change. A level above N is refused before anything
+//! is sent. Otherwise a write that can't succeed would still reach some replicas.
 //!
-//! Riak asks besides for so many *primaries* (`pr`, `pw`), and for so many replicas that have stored
-//! and not only received (`dw`; `riak_kv_put_core`). A replica of this store answers when it has
-//! stored, so the larger of W and DW is what a write waits for.
+//! Riak can also require a number of *primaries* (`pr`, `pw`) and of durable writes (`dw`;
+//! `riak_kv_put_core`). Replicas here only answer after storing, so a write waits for the larger of W and DW.
 
 use crate::dynamo::policy::Quorum;
 
-/// How many answers.
+/// The number of answers that a request waits for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Level {
-    /// So many.
     Count(u8),
-    /// One.
     One,
-    /// Two.
     Two,
-    /// Three.
     Three,
     /// More than half of N.
     Quorum,
-    /// N.
     All,
-    /// A write: one acknowledgement, or one hint in its stead (Cassandra's `ANY`).
+    /// For writes: one acknowledgement or one hint (Cassandra's `ANY`).
     Any,
-    /// A read: the leader's.
+    /// For reads: only the leader answers.
     Leader,
 }
 
 impl Level {
-    /// The words, and what each means.
+    /// The named levels.
     pub const WORDS: [(&'static str, Self); 7] = [
         ("one", Self::One),
         ("two", Self::Two),
@@ -43,19 +35,18 @@ impl Level {
         ("leader", Self::Leader),
     ];
 
-    /// The level of this word.
     #[must_use]
     pub fn named(word: &str) -> Option<Self> {
         Self::WORDS.into_iter().find(|(name, _)| *name == word).map(|(_, level)| level)
     }
 
-    /// Its word, if it is no number.
+    /// Returns the level's name, or `None` for a plain number.
     #[must_use]
     pub fn word(self) -> Option<&'static str> {
         Self::WORDS.into_iter().find(|(_, level)| *level == self).map(|(name, _)| name)
     }
 
-    /// As a number of answers of `n` replicas; it may be more than there are.
+    /// Resolves the level for `n` replicas. The result may exceed `n`.
     #[must_use]
     pub const fn of(self, n: u8) -> u8 {
         match self {
@@ -69,38 +60,35 @@ impl Level {
     }
 }
 
-/// What a request asks for itself, where that differs from what the cluster does.
+/// A request's overrides of the cluster's quorum settings.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Needed {
     /// R or W.
     pub answers: Option<Level>,
-    /// PR or PW: primaries among those who answer.
+    /// PR or PW.
     pub primaries: Option<Level>,
-    /// DW, of a write: replicas that have stored.
+    /// DW, for writes only.
     pub stored: Option<Level>,
 }
 
 impl Needed {
-    /// As the cluster does it, but for R or W.
+    /// Overrides only R or W.
     #[must_use]
     pub const fn answers(level: Level) -> Self {
         Self { answers: Some(level), primaries: None, stored: None }
     }
 }
 
-/// What a request waits for, once N is known.
+/// A request's quorum, resolved to numbers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Required {
-    /// Answers.
     pub answers: u8,
-    /// Primaries among them.
+    /// How many of the answers must come from primaries.
     pub primaries: u8,
-    /// Whether a hint is as good as an answer.
     pub hint_is_enough: bool,
 }
 
 impl Required {
-    /// What a read waits for.
     #[must_use]
     pub fn of_read(needed: Needed, quorum: impl Into<Quorum>) -> Self {
         let quorum = quorum.into();
@@ -109,7 +97,6 @@ impl Required {
         Self { answers, primaries, hint_is_enough: false }
     }
 
-    /// What a write waits for.
     #[must_use]
     pub fn of_write(needed: Needed, quorum: impl Into<Quorum>) -> Self {
         let quorum = quorum.into();
@@ -118,26 +105,25 @@ impl Required {
         let (stored, primaries) =
             (number(needed.stored.or(quorum.dw)), number(needed.primaries.or(quorum.pw)));
         let answers = level.of(quorum.n).max(stored);
-        // Nothing is stored by a hint, and by no primary.
+        // A hint satisfies neither DW nor PW.
         let hint_is_enough = level == Level::Any && stored == 0 && primaries == 0;
         Self { answers, primaries, hint_is_enough }
     }
 
-    /// So many answers, of anyone.
+    /// Requires a number of answers from any replicas.
     #[must_use]
     pub const fn number(answers: u8) -> Self {
         Self { answers, primaries: 0, hint_is_enough: false }
     }
 
-    /// That it asks for more than there are replicas, if it does.
+    /// Returns a shortfall if the quorum is larger than `n`.
     #[must_use]
     pub fn exceeds(self, n: u8) -> Option<Shortfall> {
         let asked = self.answers.max(self.primaries);
         (asked > n).then_some(Shortfall::MoreThanN { n, asked })
     }
 
-    /// Of `more` replicas than N, as many more: while members change, those count too who gain a key
-    /// or lose it.
+    /// Raises the quorum for the `more` nodes that gain or lose the key during a membership change.
     #[must_use]
     pub fn with_more(self, more: u8) -> Self {
         let primaries = match self.primaries {
@@ -147,8 +133,8 @@ impl Required {
         Self { answers: self.answers.saturating_add(more), primaries, ..self }
     }
 
-    /// Why a request is refused before anything is sent, if it is: `able` can answer, among them
-    /// `primaries` primaries. Where a hint is enough nobody needs to be able to.
+    /// Returns the reason to refuse a request up front, if any. `able` nodes can answer, and `primaries` of
+    /// them are primaries. If a hint is enough, no replica needs to be up.
     #[must_use]
     pub fn refusal(self, n: u8, able: usize, primaries: usize) -> Option<Shortfall> {
         if let Some(exceeds) = self.exceeds(n) {
@@ -164,25 +150,19 @@ impl Required {
     }
 }
 
-/// What a request that failed lacked.
+/// The reason a request missed its quorum.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Shortfall {
-    /// Answers.
+    /// Too few answers.
     Answers,
-    /// A majority of the replicas, without which nobody leads a key.
+    /// Too few replicas are up for the key to have a leader.
     Majority,
-    /// Primaries among them.
+    /// Too few primaries.
     Primaries {
-        /// Those that were there.
         filled: u8,
         /// PR or PW.
         needed: u8,
     },
-    /// It asks for more than there are replicas.
-    MoreThanN {
-        /// Replicas of a key.
-        n: u8,
-        /// What it asks for.
-        asked: u8,
-    },
+    /// The request needs more answers than there are replicas.
+    MoreThanN { n: u8, asked: u8 },
 }

@@ -1,8 +1,7 @@
-//! Whom a coordinator asks (sections 4.3 and 4.6): the key's primaries, and for each primary it
-//! believes down the next healthy node of the walk, which then keeps the copy with a hint that
-//! names the primary. As in `riak_core_apl.erl` the primaries that are up come first, in order,
-//! and then the stand-ins, in the order of the primaries they serve. Under Riak's rule a node may
-//! be asked more than once, for itself and for others: two copies then die with one machine.
+//! Chooses the nodes that a coordinator contacts (sections 4.3 and 4.6). Each suspected primary is replaced
+//! by the next healthy node on the ring, which stores the copy with a hint naming the primary. As in
+//! `riak_core_apl.erl`, live primaries come first, followed by stand-ins in the order of their primaries.
+//! Riak can pick the same node twice, so losing one machine can lose two copies.
 
 use crate::dynamo::ids::{Key, NodeId};
 use crate::dynamo::policy::Repeats;
@@ -14,27 +13,25 @@ use crate::dynamo::ring::Ring;
 pub struct Replica {
     /// The node that holds the copy.
     pub holder: NodeId,
-    /// The primary whose copy it is.
+    /// The primary that the copy belongs to.
     pub primary: NodeId,
 }
 
 impl Replica {
-    /// A primary's own copy.
+    /// Returns the role of a primary that holds its own copy.
     #[must_use]
     pub const fn own(node: NodeId) -> Self {
         Self { holder: node, primary: node }
     }
 
-    /// True if the copy is kept for another node.
     #[must_use]
     pub fn is_stand_in(self) -> bool {
         self.holder != self.primary
     }
 }
 
-/// Those to ask. `trusts` is what the coordinator believes; `stand_ins` says whether one node may
-/// stand in more than once. Without it a primary that is believed down is simply missing from the
-/// plan.
+/// Returns the replicas to contact. `trusts` is the coordinator's failure detector. If `stand_ins` is `None`,
+/// suspected primaries are left out instead of replaced.
 #[must_use]
 pub fn plan(
     ring: &Ring,
@@ -60,9 +57,8 @@ pub fn plan(
     plan
 }
 
-/// The next node that could stand in for `primary`, which was asked in vain: the next one of the walk
-/// that is trusted and was not asked yet, or, where one node may do so more than once, the one that
-/// would have been asked if it had been known before.
+/// Returns a stand-in for a primary that timed out: the next trusted node that hasn't been asked. If repeats
+/// are allowed, it's the node that a fresh plan would choose.
 #[must_use]
 pub fn next_stand_in(
     ring: &Ring,

@@ -1,20 +1,17 @@
-//! Copies whose versions know their own events (dotted version vectors; `riak_object:merge/2` with
-//! `dvv_enabled`). A copy's clock is the set of events that it has heard of, its siblings are those
-//! of them that nothing superseded: an event that one copy has heard of and does not hold is over,
-//! wherever else its version is held.
+//! Merges dotted version vectors (`riak_object:merge/2` with `dvv_enabled`). A copy's clock lists the events
+//! it has seen, and its siblings are those not yet superseded. If any copy has seen an event but no longer
+//! holds its version, that version is obsolete.
 //!
-//! That holds while no event is given out twice. A node that was restored from a backup counts a
-//! number again (riak_kv pull request 814), and then two values bear one event. Both are kept where
-//! they meet, since no clock can tell which of them is over; and a copy whose clock another
-//! dominates is set aside whole before its versions are looked at (`syntactic_merge/2`). What comes
-//! of several copies then depends on which of them met first, but not for ever: clocks only grow,
-//! and copies of one clock only gather versions, so that all that go on exchanging agree.
+//! This assumes that dots are unique. A node restored from a backup can reuse one (riak_kv pull request 814),
+//! so two values share a dot. Merging keeps both, because clocks can't order them. However, a dominated copy
+//! is discarded before its versions are examined (`syntactic_merge/2`), so the result can depend on merge
+//! order. Replicas still converge, because clocks only grow and copies with equal clocks only gain versions.
 
 use crate::dynamo::clock::{Relation, VectorClock};
 use crate::dynamo::version::{Record, Version};
 use std::rc::Rc;
 
-/// What these copies make together, in whatever order they stand.
+/// Merges the copies. Their order doesn't matter.
 pub(super) fn join(copies: &[&Record]) -> Record {
     let has_heir = |one: &Record| copies.iter().any(|other| other.clock.dominates(&one.clock));
     let newest: Vec<&Record> = copies.iter().copied().filter(|copy| !has_heir(copy)).collect();
@@ -22,13 +19,13 @@ pub(super) fn join(copies: &[&Record]) -> Record {
     newest.iter().for_each(|copy| clock.merge(&copy.clock));
     let mut siblings = siblings(&newest, is_open);
     if siblings.is_empty() {
-        // Each claims to have seen the end of what the other holds: numbers were given out twice.
+        // Each copy claims to supersede the other's versions, so dots were reused.
         siblings = self::siblings(&newest, |_, _| true);
     }
     Record { clock, siblings: unsuperseded(siblings), ..Record::default() }
 }
 
-/// The versions of these copies for which `is_kept` holds against every copy, each once.
+/// Returns the distinct versions that pass `is_kept` against every copy.
 fn siblings(
     copies: &[&Record],
     is_kept: impl Fn((&Record, &Version), &Record) -> bool,
@@ -44,9 +41,8 @@ fn siblings(
     kept
 }
 
-/// True unless `other` has heard of the event of a version that `copy` holds, and holds none of
-/// that event any more. Copies of equal clocks that hold other versions count a number twice: none
-/// is older.
+/// Returns false if `other` has seen the version's dot but no longer holds it. Equal clocks with different
+/// versions indicate a reused dot, so neither copy supersedes the other.
 fn is_open((copy, version): (&Record, &Version), other: &Record) -> bool {
     let Some(dot) = version.dot else { return true };
     !other.clock.contains(dot)
@@ -54,10 +50,8 @@ fn is_open((copy, version): (&Record, &Version), other: &Record) -> bool {
         || copy.clock.relation(&other.clock) == Relation::Equal
 }
 
-/// The versions without those that another of them supersedes. A copy has heard of all that its
-/// versions supersede, so there are such only where a number was counted twice or a clock was
-/// truncated. The older go first, so that something stays even where all supersede each other in a
-/// ring.
+/// Removes versions that a sibling supersedes, which only happens with reused dots or truncated clocks.
+/// Removes the oldest first, so that one survives even if they form a cycle.
 fn unsuperseded(mut siblings: Vec<Rc<Version>>) -> Vec<Rc<Version>> {
     let mut at = 0;
     while at < siblings.len() {
@@ -70,8 +64,8 @@ fn unsuperseded(mut siblings: Vec<Rc<Version>>) -> Vec<Rc<Version>> {
     siblings
 }
 
-/// Adds a version in the order of writes, once. Where one value was written twice under one event
-/// the earlier of the two writes is remembered, wherever they meet.
+/// Inserts a version in write order, without duplicates. If two writes have the same dot and value, every
+/// replica keeps the earlier one.
 fn insert(siblings: &mut Vec<Rc<Version>>, version: &Rc<Version>) {
     let order = |version: &Version| (version.origin, version.timestamp_us);
     let mut kept = Rc::clone(version);
@@ -100,15 +94,14 @@ mod tests {
     const NODES: u16 = 3;
     const DOTS: Versioning = Versioning::DottedVersionVector;
 
-    /// What happens to the copies of a key on a few nodes.
+    /// One step in a generated history of a key.
     #[derive(Clone, Debug)]
     enum CopyAct {
-        /// A client that has read these nodes writes through one; a few values, so that one may be
-        /// written twice.
+        /// A client reads the nodes in the `read` bitmask and writes through `via`. Values can repeat.
         Write { via: u16, read: u8, value: u8 },
-        /// One node takes what another holds.
+        /// One node merges another's copy.
         Send { from: u16, to: u16 },
-        /// A node is restored as it was before this act.
+        /// A node is restored to its state before step `act`.
         Restore { node: u16, act: usize },
     }
 
@@ -132,7 +125,7 @@ mod tests {
 
     type Copies = Vec<Rc<Record>>;
 
-    /// All copies that there were after each act.
+    /// Runs the steps and returns all copies after each one.
     fn lived(acts: &[CopyAct], clock_limit: Option<u16>) -> Vec<Copies> {
         let mut states = vec![vec![Rc::new(Record::default()); usize::from(NODES)]];
         for (number, act) in (0u32..).zip(acts) {
@@ -174,7 +167,7 @@ mod tests {
         Rc::new(join(&[a, b]))
     }
 
-    /// That no version of this record is superseded by another of it, and none is there twice.
+    /// Returns true if the record has no duplicate or superseded siblings.
     fn is_sound(record: &Record) -> bool {
         let mut pairs =
             record.siblings.iter().enumerate().flat_map(|(at, one)| {
@@ -191,7 +184,7 @@ mod tests {
             .all(|pair| pair[0].same_as(&pair[1]) && object_hash(&pair[0]) == object_hash(&pair[1]))
     }
 
-    /// Every node exchanges its copy with every other, both ways, as often as there are nodes.
+    /// Exchanges copies between all pairs of nodes, for enough rounds to converge.
     fn exchange(mut copies: Copies) -> Copies {
         for _ in 0..=copies.len() {
             for one in 0..copies.len() {
@@ -207,9 +200,9 @@ mod tests {
     proptest! {
         #![proptest_config(ProptestConfig::with_cases(1_500))]
 
-        /// Where no number is counted twice, copies agree whatever came first, and however often.
+        /// Checks that merging is commutative, associative and idempotent when dots are unique.
         #[test]
-        fn copies_agree_whatever_came_first(
+        fn copies_converge_in_any_order(
             acts in prop::collection::vec(writes_and_sends(), 1..14),
         ) {
             for copies in lived(&acts, None) {
@@ -222,11 +215,10 @@ mod tests {
             }
         }
 
-        /// Where numbers were counted twice or clocks truncated: the order of the copies makes no
-        /// difference to what a reader gets, nothing stands beside what supersedes it, nothing is
-        /// lost altogether, and all that exchange their copies agree.
+        /// Checks reused dots and truncated clocks: reads don't depend on order, no sibling is superseded, at
+        /// least one version survives, and replicas converge.
         #[test]
-        fn whatever_numbers_were_counted_twice_all_agree_in_the_end(
+        fn copies_converge_despite_reused_dots(
             acts in prop::collection::vec(with_restored(), 1..16),
             clock_limit in prop::option::weighted(0.3, 1u16..3),
         ) {
@@ -238,7 +230,7 @@ mod tests {
                 for order in [[a, c, b], [b, a, c], [b, c, a], [c, a, b], [c, b, a]] {
                     let other = of_answers(DOTS, order).expect("three answered");
                     prop_assert!(answer.same_as(&other));
-                    prop_assert_eq!(&answer.siblings, &other.siblings, "and its writers");
+                    prop_assert_eq!(&answer.siblings, &other.siblings, "writers match too");
                 }
                 prop_assert!(is_sound(&answer));
                 prop_assert_eq!(two(a, b), two(b, a));

@@ -1,17 +1,14 @@
-//! The ring after a node has joined or left (sections 4.8.1 and 6.2). A change of members must move
-//! few keys: that is what the ring is for.
+//! Computes the ring after a node joins or leaves, moving few keys (sections 4.8.1 and 6.2).
 //!
-//! Under strategies 1 and 2 a joining node puts its own random tokens on the ring and cuts into
-//! its neighbors' ranges, and a leaving one takes its tokens away. Under strategy 3 the
-//! partitions stay as they are and change hands: a joining node steals tokens from those that have
-//! the most, the tokens of a leaving one are spread over the others at random. Riak's claim does
-//! the same without chance, and keeps the copies of a key on distinct machines where it can.
+//! With strategies 1 and 2, a joining node adds random tokens that split its neighbors' ranges, and a leaving
+//! node removes its tokens. With strategy 3, the partitions only change owners. A joining node steals tokens
+//! from the nodes that have the most, and a leaving node's tokens are spread randomly over the rest. Riak's
+//! claim does the same deterministically, and keeps a key's copies on distinct machines if possible.
 //!
-//! Where there are more members than partitions some have none. They are members all the same, and
-//! the first to be given one: if they were passed over, a cluster of enough members could be left
-//! with too few owners for the N copies of a key.
+//! If there are more members than partitions, some own none. They get the next free partitions. Otherwise a
+//! large enough cluster could still end up with fewer than N owners.
 //!
-//! A walk that a scenario fixed by hand gets a joining node at its end and loses a leaving one.
+//! Joining nodes are appended to fixed walks, and leaving nodes are removed from them.
 
 use super::placement::{PARTITIONS, place};
 use super::{Ring, Token, claim};
@@ -19,7 +16,7 @@ use crate::dynamo::ids::NodeId;
 use crate::dynamo::policy::{Placement, Policy};
 use std::rc::Rc;
 
-/// The ring once this node has joined these members. `draw` gives 128 random bits at a time.
+/// Returns the ring after `node` joins. `draw` supplies 128 random bits per call.
 #[must_use]
 pub fn joined(
     policy: &Policy,
@@ -41,7 +38,7 @@ pub fn joined(
             let bits = if is_cut { partitions.ilog2() } else { u128::BITS };
             for _ in 0..policy.virtual_nodes {
                 let position = place(policy.hash, bits, draw());
-                // Of tokens in one place the one that was there first stays the first.
+                // On a collision, the existing token stays first.
                 let at = tokens.partition_point(|token| token.position <= position);
                 tokens.insert(at, Token { position, owner: node });
             }
@@ -52,7 +49,7 @@ pub fn joined(
     after
 }
 
-/// The ring once this node has left these members. `draw` gives 128 random bits at a time.
+/// Returns the ring after `node` leaves. `draw` supplies 128 random bits per call.
 #[must_use]
 pub fn left(
     policy: &Policy,
@@ -77,8 +74,8 @@ pub fn left(
     after
 }
 
-/// The ring once a node has taken over all tokens of another (Riak's `cluster replace`, Cassandra's
-/// `replace_address`): nothing else moves, whatever the placement.
+/// Returns the ring after `new` takes over all of `old`'s tokens (Riak's `cluster replace`, Cassandra's
+/// `replace_address`). Nothing else moves.
 #[must_use]
 pub fn replaced(ring: &Ring, old: NodeId, new: NodeId) -> Ring {
     let mut after = ring.clone();
@@ -91,18 +88,18 @@ pub fn replaced(ring: &Ring, old: NodeId, new: NodeId) -> Ring {
     after
 }
 
-/// How many partitions in a row should have distinct owners.
+/// Returns how many consecutive partitions should have distinct owners.
 fn apart(policy: &Policy) -> usize {
     usize::from(u16::from(policy.quorum.n).max(claim::COPIES_APART))
 }
 
-/// How many tokens each of these members has.
+/// Counts each member's tokens.
 fn counts(tokens: &[Token], members: &[NodeId]) -> Vec<(NodeId, u32)> {
     let count = |node| tokens.iter().filter(|token| token.owner == node).count() as u32;
     members.iter().map(|node| (*node, count(*node))).collect()
 }
 
-/// How many of the tokens near a place, fewer than `apart` away, belong to a node.
+/// Counts the node's tokens that are fewer than `apart` positions from `at`.
 fn crowd(tokens: &[Token], at: usize, apart: usize, node: NodeId) -> usize {
     let count = tokens.len();
     let reach = apart.saturating_sub(1).min(count.saturating_sub(1) / 2);
@@ -110,13 +107,13 @@ fn crowd(tokens: &[Token], at: usize, apart: usize, node: NodeId) -> usize {
     near.filter(|place| tokens[*place].owner == node).count()
 }
 
-/// One of these, by the upper half of a draw.
+/// Picks an element using the upper 64 bits of `draw`.
 fn pick(draw: u128, from: &[usize]) -> Option<usize> {
     let place = usize::try_from(((draw >> 64) * from.len() as u128) >> 64);
     from.get(place.unwrap_or(0)).copied()
 }
 
-/// Takes a fair share of the tokens from those that have the most.
+/// Takes a fair share of tokens from the nodes that have the most.
 fn steal(
     tokens: &mut [Token],
     members: &[NodeId],
@@ -143,7 +140,7 @@ fn steal(
     }
 }
 
-/// Gives the tokens of a node away to those that have the fewest.
+/// Gives a node's tokens to the nodes that have the fewest.
 fn spread(
     tokens: &mut [Token],
     members: &[NodeId],
@@ -175,7 +172,7 @@ mod tests {
     use crate::dynamo::ring::placement;
     use proptest::prelude::*;
 
-    /// Draws that differ, from a number.
+    /// Returns a seeded pseudorandom generator.
     fn draws(seed: u64) -> impl FnMut() -> u128 {
         let mut state = u128::from(seed) | 1;
         move || {
@@ -202,7 +199,7 @@ mod tests {
         })
     }
 
-    /// The primaries of keys all round the ring, under both.
+    /// Returns the primaries on both rings for evenly spaced keys.
     fn primaries<'a>(
         one: &'a Ring,
         other: &'a Ring,
@@ -224,7 +221,7 @@ mod tests {
             let before = placement::ring(&policy, nodes, draws(seed));
             let node = NodeId(nodes);
             let after = joined(&policy, &before, &members(nodes), node, draws(!seed));
-            // A first owner that changes is the one that joined.
+            // A key can only move to the new node.
             for (old, new) in primaries(&before, &after, 1) {
                 prop_assert!(new == old || new == [node]);
             }
@@ -253,10 +250,10 @@ mod tests {
             }
         }
 
-        /// Found by the swarm: who joined a ring of as many partitions as members got none, and was
-        /// passed over when others left.
+        /// Covers a bug that the swarm tests found: a node that joined without getting a partition was
+        /// skipped when others left.
         #[test]
-        fn as_many_own_something_as_there_are_members_or_partitions(
+        fn every_member_owns_a_partition_if_there_are_enough(
             policy in any_policy(),
             nodes in 3_u16..6,
             changes in prop::collection::vec(0_usize..12, 0..12),
@@ -281,7 +278,7 @@ mod tests {
         }
 
         #[test]
-        fn who_joins_and_leaves_again_under_strategies_1_and_2_leaves_no_trace(
+        fn joining_then_leaving_restores_a_random_token_ring(
             two: bool,
             nodes in 3_u16..12,
             seed: u64,

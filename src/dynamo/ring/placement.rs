@@ -1,29 +1,25 @@
-//! Where tokens stand: the three partitioning strategies that section 6.2 of the Dynamo paper
-//! compares, and Riak's form of the third.
+//! Token placement: the three partitioning strategies from section 6.2 of the Dynamo paper.
 //!
-//! 1. *T random tokens a node, partition by token value.* A token owns the range up to it. Ranges
-//!    differ in size, and a node that joins cuts into its neighbors' ranges, which have to be
-//!    scanned for what is now its own.
-//! 2. *T random tokens a node, equal partitions.* Tokens only choose the owners: a partition's
-//!    nodes are the first N distinct ones clockwise from its *end*. What a partition holds no
-//!    longer depends on the members.
-//! 3. *Q / S tokens a node, equal partitions.* As many tokens as partitions, each on a partition's
-//!    end, in an order left to chance. The paper found it the most even (figure 8). An order in
-//!    turns would be perfectly even and draw the figure as a flat line.
+//! - Strategy 1, *T random tokens per node, partition by token value.* Each token owns the range before it.
+//!   Ranges vary in size, and a new node's neighbors must scan their data for the keys it takes over.
+//! - Strategy 2, *T random tokens per node, equal partitions.* Tokens only choose the owners: the first N
+//!   distinct nodes clockwise from a partition's *end*. Partition contents don't depend on membership.
+//! - Strategy 3, *Q / S tokens per node, equal partitions.* Each partition has one token at its end, and
+//!   owners are shuffled. The paper found this the most balanced (figure 8). Round-robin order would be
+//!   perfectly balanced and turn that figure into a flat line.
 //!
-//! Riak has the third with Q a power of two and an order in turns ([`super::claim`]).
+//! Riak uses strategy 3 in round-robin order, with Q a power of two ([`super::claim`]).
 
 use super::{Ring, Token, claim};
 use crate::dynamo::ids::{NodeId, Position};
 use crate::dynamo::policy::{KeyHash, Placement, Policy, Topology};
 
-/// Partitions of strategy 2, unless there are more tokens than that. The paper asks for "Q much
-/// larger than" the number of tokens and gives no number; with this one its figure 8 comes out.
+/// The minimum partition count for strategy 2. The paper only says that Q is much larger than the number of
+/// tokens. This value reproduces its figure 8.
 pub const PARTITIONS: u32 = 1_024;
 
-/// The ring of a cluster that begins with so many nodes. `draw` gives 128 random bits at a time,
-/// one draw a token in the order of the nodes, so that one node more leaves the others' random
-/// tokens where they are.
+/// Builds a cluster's initial ring. `draw` supplies 128 random bits per token, in node order, so adding a
+/// node doesn't move the other nodes' random tokens.
 #[must_use]
 pub fn ring(policy: &Policy, nodes: u16, draw: impl FnMut() -> u128) -> Ring {
     let each = policy.virtual_nodes;
@@ -48,19 +44,19 @@ pub fn ring(policy: &Policy, nodes: u16, draw: impl FnMut() -> u128) -> Ring {
     if policy.topology == Topology::SingleLeader { ring.with_full_replicas() } else { ring }
 }
 
-/// Every node as often as it has tokens.
+/// Yields each node once per token.
 fn owners(nodes: u16, each: u16) -> impl Iterator<Item = NodeId> {
     (0..nodes).flat_map(move |node| (0..each).map(move |_| NodeId(node)))
 }
 
-/// Tokens anywhere on the ring where a key's hash can be.
+/// Creates random tokens within the hash's range.
 fn random(hash: KeyHash, nodes: u16, each: u16, mut draw: impl FnMut() -> u128) -> Vec<Token> {
     owners(nodes, each)
         .map(|owner| Token { position: place(hash, u128::BITS, draw()), owner })
         .collect()
 }
 
-/// A place where a key's hash can be, cut to so many bits.
+/// Converts random bits to a position that the hash can produce, keeping only the top `bits`.
 pub(super) fn place(hash: KeyHash, bits: u32, draw: u128) -> Position {
     let possible = match hash {
         KeyHash::Md5 | KeyHash::Riak => u128::MAX,
@@ -69,23 +65,23 @@ pub(super) fn place(hash: KeyHash, bits: u32, draw: u128) -> Position {
     Position(draw & possible & !u128::MAX.checked_shr(bits).unwrap_or(0))
 }
 
-/// A token at the start of each of as many equal partitions as there are owners. The partition
-/// that the token *ends* is the one before its own number, which is how Riak counts as well: a key
-/// in partition i is first kept by the owner of i + 1.
+/// Creates one equal partition per owner, with a token at its start. Each token owns the *preceding*
+/// partition, as in Riak: a key in partition i goes first to the owner of i + 1.
 fn equal(owners: &[NodeId]) -> Vec<Token> {
     let count = owners.len() as u128;
     let starts = (0..count).map(|partition| Position(start(partition, count)));
     starts.zip(owners).map(|(position, owner)| Token { position, owner: *owner }).collect()
 }
 
-/// `partition * 2^128 / count`, rounded down; both are far below 2^64, and `count` is not zero.
+/// Computes `partition * 2^128 / count`, rounded down. Both must be far below 2^64, and `count` can't be
+/// zero.
 fn start(partition: u128, count: u128) -> u128 {
-    // 2^128 is one more than fits, so it is taken apart as quotient and rest.
+    // 2^128 overflows, so split it into quotient and remainder.
     let (quotient, rest) = (u128::MAX / count, u128::MAX % count + 1);
     partition * quotient + partition * rest / count
 }
 
-/// Puts the owners into an order left to chance (Fisher and Yates; Knuth, volume 2, algorithm P).
+/// Performs a Fisher-Yates shuffle (Knuth, volume 2, algorithm P).
 fn shuffle(owners: &mut [NodeId], mut draw: impl FnMut() -> u128) {
     for left in (1..owners.len()).rev() {
         let choices = left as u128 + 1;
@@ -112,7 +108,7 @@ mod tests {
     }
 
     #[test]
-    fn where_the_partitions_are_a_power_of_two_each_begins_exactly() {
+    fn power_of_two_partitions_have_exact_boundaries() {
         assert_eq!(
             (0..4).map(|partition| start(partition, 4) >> 126).collect::<Vec<_>>(),
             [0, 1, 2, 3]
@@ -132,7 +128,7 @@ mod tests {
             state = state.wrapping_mul(0x2360_ed05_1fc6_5da4_4385_df64_9fcc_f645) | 1;
             state
         });
-        // Sixteen hundred tokens: two thousand and forty-eight partitions.
+        // 1,600 tokens need 2,048 partitions.
         let zeros = |token: &Token| token.position.0.trailing_zeros();
         assert_eq!(ring.tokens().iter().map(zeros).min(), Some(128 - 11));
     }

@@ -1,41 +1,36 @@
-//! Hints at the coordinator (Cassandra's hinted handoff; `HintsService`, `StorageProxy`): a write
-//! that its target missed is kept by the node that coordinated it, as a message to be sent later.
-//! It is no copy of the key: nobody reads it, and it counts for no quorum. Without it every write
-//! during a short outage would wait for a read or for anti-entropy to reach the replica.
+//! Storage for coordinator hints (Cassandra's `HintsService`, `StorageProxy`). A hint is a missed write,
+//! queued for later delivery. It isn't a copy: reads can't see it, and it doesn't count as a replica. Without
+//! hints, writes during a short outage would have to wait for read repair or anti-entropy.
 
 use crate::dynamo::ids::{Key, KeyId, NodeId};
 use crate::dynamo::version::Record;
 use crate::time::{SimDuration, SimTime};
 use std::rc::Rc;
 
-/// A write kept for its target.
+/// A write queued for a replica that missed it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Hint {
-    /// Who missed it.
     pub target: NodeId,
-    /// Of which key.
     pub key: Key,
-    /// What was written, under its original timestamp.
+    /// The write, with its original timestamp.
     pub record: Rc<Record>,
-    /// How long it is worth something.
     pub life: HintLife,
-    /// Whether it is on its way.
+    /// Whether the hint is in flight.
     pub is_sent: bool,
 }
 
-/// How long a hint is worth something: a delete that was forgotten everywhere must not be met by
-/// the write that it deleted. So its life is the smaller of two graces, that when it was made and
-/// that when it is delivered (Cassandra `Hint.isLive`); an operator may have lowered the second.
+/// The lifetime of a hint. A hint that outlived a tombstone could resurrect deleted data. An operator may
+/// lower the grace period, so the smaller of its values at creation and at delivery applies (Cassandra's
+/// `Hint.isLive`).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct HintLife {
-    /// Since when the hint is kept.
     pub kept_at: SimTime,
-    /// For how long tombstones were kept then; `None`: always.
+    /// The tombstone grace period when the hint was created. `None` means forever.
     pub grace: Option<SimDuration>,
 }
 
 impl HintLife {
-    /// True while the hint may still be delivered, where tombstones are kept for this long now.
+    /// Returns true if the hint hasn't expired. `grace` is the current tombstone grace period.
     #[must_use]
     pub fn lasts(self, now: SimTime, grace: Option<SimDuration>) -> bool {
         let graces = [self.grace, grace].into_iter().flatten();
@@ -43,36 +38,33 @@ impl HintLife {
     }
 }
 
-/// The hints of one node, the oldest first.
+/// One node's hints, oldest first.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Hints(Vec<Hint>);
 
 impl Hints {
-    /// Keeps one more.
     pub fn keep(&mut self, hint: Hint) {
         self.0.push(hint);
     }
 
-    /// All of them.
     pub fn iter(&self) -> impl Iterator<Item = &Hint> {
         self.0.iter()
     }
 
-    /// True if there is none.
     #[must_use]
     pub fn is_empty(&self) -> bool {
         self.0.is_empty()
     }
 
-    /// True if a hint for this target has been here for longer than the window (CASSANDRA-14309:
-    /// whoever could not be reached for that long needs a repair, not more hints).
+    /// Returns true if a hint for this target is older than the window. A node that has been unreachable that
+    /// long needs a repair instead of more hints (CASSANDRA-14309).
     #[must_use]
     pub fn is_overdue(&self, target: NodeId, now: SimTime, window: SimDuration) -> bool {
         let is_old = |hint: &Hint| now.since(hint.life.kept_at) > window;
         self.0.iter().any(|hint| hint.target == target && is_old(hint))
     }
 
-    /// Takes out those of which this is true.
+    /// Removes and returns the matching hints.
     pub fn take_where(&mut self, is_taken: impl Fn(&Hint) -> bool) -> Vec<Hint> {
         if !self.0.iter().any(&is_taken) {
             return Vec::new();
@@ -82,7 +74,6 @@ impl Hints {
         taken
     }
 
-    /// True if this write is kept for this target.
     #[must_use]
     pub fn has(&self, target: NodeId, key: KeyId, record: &Record) -> bool {
         let is_it = |hint: &Hint| {
@@ -91,7 +82,7 @@ impl Hints {
         self.0.iter().any(is_it)
     }
 
-    /// Marks those for one target as sent, and returns those that were not on their way.
+    /// Returns the target's unsent hints and marks them as sent.
     pub fn send(&mut self, target: NodeId) -> Vec<(Key, Rc<Record>, HintLife)> {
         let due = self.0.iter_mut().filter(|hint| hint.target == target && !hint.is_sent);
         due.map(|hint| {
@@ -101,14 +92,14 @@ impl Hints {
         .collect()
     }
 
-    /// What was sent may have been lost: all are to be sent again.
+    /// Marks all hints as unsent, because the messages may have been lost.
     pub fn send_again(&mut self) {
         for hint in &mut self.0 {
             hint.is_sent = false;
         }
     }
 
-    /// Forgets what the target has acknowledged; true if something was kept.
+    /// Removes an acknowledged hint. Returns true if it existed.
     pub fn delivered(&mut self, target: NodeId, key: KeyId, record: &Record) -> bool {
         let before = self.0.len();
         self.0.retain(|hint| {
@@ -117,7 +108,7 @@ impl Hints {
         self.0.len() < before
     }
 
-    /// Forgets those of one key, or all.
+    /// Removes the hints for one key, or all hints if `key` is `None`.
     pub fn wipe(&mut self, key: Option<KeyId>) {
         self.0.retain(|hint| key.is_some_and(|key| hint.key.id != key));
     }
@@ -139,7 +130,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_wiped_or_acknowledged_is_one_key_of_one_target() {
+    fn wipe_and_delivery_remove_only_matching_hints() {
         let mut hints = Hints::default();
         for (target, key) in [(1, 1), (1, 2), (2, 1)] {
             hints.keep(hint(target, key));
@@ -164,7 +155,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_taken_is_what_was_asked_for() {
+    fn take_where_removes_only_matching_hints() {
         let mut hints = Hints::default();
         for (target, key) in [(1, 1), (2, 1)] {
             hints.keep(hint(target, key));
@@ -178,7 +169,7 @@ mod tests {
     }
 
     #[test]
-    fn a_hint_lasts_for_the_smaller_of_two_graces() {
+    fn a_hint_expires_after_the_shorter_grace_period() {
         let (short, long) = (Some(SimDuration::from_us(5)), Some(SimDuration::from_us(9)));
         let ends = |then, now| {
             let life = HintLife { kept_at: SimTime(10), grace: then };

@@ -1,12 +1,10 @@
-//! What a leader has written and may not show yet (semi-synchronous replication, `AFTER_SYNC` of
-//! `rpl_semi_sync_source_wait_point`): a write stands in the leader's log before its followers have
-//! it, and who reads the leader is shown the last copy that has its acknowledgements. Without this a
-//! reader sees what a failover loses.
+//! A leader's writes that aren't visible yet (semi-synchronous replication with
+//! `rpl_semi_sync_source_wait_point = AFTER_SYNC`). The leader logs a write before its followers have it, but
+//! serves the last acknowledged copy. Otherwise readers could see data that a failover loses.
 //!
-//! A leader's copies of a key come one after the other, and each holds what those before it hold: an
-//! acknowledgement of one is one of all before it. A write that the leader gave up stays open until
-//! followers have it after all, or until the leader comes back from a crash: recovery commits what
-//! stands in the log (MySQL bug 99370).
+//! Each copy includes all earlier writes to its key, so acknowledging it acknowledges them too. A write that
+//! timed out stays open until the followers get it or the leader restarts. Crash recovery commits everything
+//! in the log (MySQL bug 99370).
 
 use crate::dynamo::ids::{KeyId, NodeId, OpId};
 use crate::dynamo::version::Record;
@@ -14,18 +12,16 @@ use crate::time::SimTime;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-/// A copy that a leader made and that waits for acknowledgements.
+/// A leader's write that is waiting for acknowledgements.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct OpenWrite {
-    /// The write that made it.
     pub op: OpId,
-    /// The leader's copy with that write in it.
+    /// The leader's copy after the write.
     pub record: Rc<Record>,
-    /// How many have to hold it before it is shown.
+    /// How many nodes must hold the write before it becomes visible.
     pub needed: u8,
-    /// Who holds it, each once.
+    /// The distinct nodes that hold the write.
     pub holders: Vec<NodeId>,
-    /// Since when it waits.
     pub since: SimTime,
 }
 
@@ -35,49 +31,49 @@ impl OpenWrite {
     }
 }
 
-/// The open writes of a key, the oldest first, and what is shown meanwhile.
+/// A key's open writes, oldest first, and the copy that readers see in the meantime.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 struct OpenWrites {
     shown: Option<Rc<Record>>,
     writes: Vec<OpenWrite>,
 }
 
-/// Keys whose newest copy may not be shown yet.
+/// The keys whose newest copy isn't visible yet.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Unacknowledged(BTreeMap<KeyId, OpenWrites>);
 
 impl Unacknowledged {
-    /// True where the newest copy of a key may not be shown.
+    /// Returns true if the key's newest copy is hidden from readers.
     #[must_use]
     pub fn withholds(&self, key: KeyId) -> bool {
         self.0.contains_key(&key)
     }
 
-    /// What is shown of a key whose newest copy may not be: `None` inside where that is nothing.
+    /// Returns the visible copy if the key has open writes. `Some(None)` means that readers see no copy.
     #[must_use]
     pub fn shown(&self, key: KeyId) -> Option<Option<&Rc<Record>>> {
         self.0.get(&key).map(|open| open.shown.as_ref())
     }
 
-    /// The open writes of a key, the oldest first.
+    /// Returns a key's open writes, oldest first.
     #[must_use]
     pub fn writes(&self, key: KeyId) -> &[OpenWrite] {
         self.0.get(&key).map_or(&[], |open| &open.writes)
     }
 
-    /// Since when the oldest open write waits.
+    /// Returns the start time of the oldest open write.
     #[must_use]
     pub fn oldest(&self) -> Option<SimTime> {
         self.0.values().filter_map(|open| open.writes.first()).map(|write| write.since).min()
     }
 
-    /// How many writes are open.
+    /// Counts the open writes.
     #[must_use]
     pub fn count(&self) -> usize {
         self.0.values().map(|open| open.writes.len()).sum()
     }
 
-    /// A leader has made a copy over `before`. One that needs nobody else is shown at once.
+    /// Opens a write on top of `before`. If it needs no followers, it's visible immediately.
     pub fn begin(&mut self, key: KeyId, before: Option<Rc<Record>>, write: OpenWrite) {
         let op = write.op;
         let open =
@@ -86,7 +82,7 @@ impl Unacknowledged {
         self.show_if_met(key, op);
     }
 
-    /// Another holds the copy that this write made.
+    /// Records that `node` holds this write. Returns the newest write that became visible, if any.
     pub fn holds(&mut self, key: KeyId, op: OpId, node: NodeId) -> Option<OpId> {
         let open = self.0.get_mut(&key)?;
         let at = open.writes.iter().position(|write| write.op == op)?;
@@ -98,14 +94,14 @@ impl Unacknowledged {
         self.show_if_met(key, op)
     }
 
-    /// Another holds this copy, whichever write made it.
+    /// Works like [`Self::holds`], but finds the write by its copy.
     pub fn holds_copy(&mut self, key: KeyId, copy: &Record, node: NodeId) -> Option<OpId> {
         let made = self.writes(key).iter().rfind(|write| write.record.same_as(copy));
         let op = made.map(|write| write.op)?;
         self.holds(key, op, node)
     }
 
-    /// The copy that this write made is shown from now on, and all before it are history.
+    /// Makes a write visible and closes all earlier ones.
     pub fn show(&mut self, key: KeyId, op: OpId) {
         let Some(open) = self.0.get_mut(&key) else { return };
         let Some(at) = open.writes.iter().position(|write| write.op == op) else { return };
@@ -115,8 +111,7 @@ impl Unacknowledged {
         }
     }
 
-    /// Shows the newest that has its acknowledgements, if one up to this write has them. Returns its
-    /// write.
+    /// Finds the newest fully acknowledged write up to `up_to`, makes it visible and returns it.
     fn show_if_met(&mut self, key: KeyId, up_to: OpId) -> Option<OpId> {
         let writes = self.writes(key);
         let end = writes.iter().position(|write| write.op == up_to)?;
@@ -125,13 +120,13 @@ impl Unacknowledged {
         Some(met)
     }
 
-    /// Has those of some keys as they were.
+    /// Restores the open writes of the selected keys from a backup.
     pub fn restore(&mut self, from: &Self, is_meant: impl Fn(KeyId) -> bool) {
         let open = from.0.iter().filter(|(key, _)| is_meant(**key));
         self.0.extend(open.map(|(key, open)| (*key, open.clone())));
     }
 
-    /// Forgets the open writes of one key, or all: the copies stand for themselves.
+    /// Clears the open writes for one key or all keys, which makes the stored copies visible.
     pub fn forget(&mut self, key: Option<KeyId>) {
         self.0.retain(|held, _| key.is_some_and(|key| *held != key));
     }
@@ -155,7 +150,7 @@ mod tests {
         OpenWrite { op: OpId(number), record: copy(number), needed, holders, since: SimTime::ZERO }
     }
 
-    /// What a reader is shown, by the number of the write; the newest copy is the last begun.
+    /// Returns the number of the write that readers see after `begun` writes.
     fn shown(open: &Unacknowledged, begun: u32) -> Option<u32> {
         match open.shown(KEY) {
             None => begun.checked_sub(1),
@@ -164,7 +159,7 @@ mod tests {
     }
 
     #[test]
-    fn an_acknowledgement_of_the_later_is_one_of_the_earlier() {
+    fn acknowledging_a_write_acknowledges_earlier_ones() {
         let mut open = Unacknowledged::default();
         open.begin(KEY, None, write(0, 2));
         open.begin(KEY, Some(copy(0)), write(1, 3));
@@ -176,7 +171,7 @@ mod tests {
     }
 
     #[test]
-    fn a_write_that_needs_nobody_shows_what_it_was_written_over() {
+    fn a_local_write_makes_earlier_writes_visible() {
         let mut open = Unacknowledged::default();
         open.begin(KEY, None, write(0, 2));
         open.begin(KEY, Some(copy(0)), write(1, 1));
@@ -187,10 +182,10 @@ mod tests {
     }
 
     proptest! {
-        /// Whatever comes in whatever order, what is shown is the newest write that it and those
-        /// after it have acknowledgements enough for, and is never taken back.
+        /// Checks that readers see the newest fully acknowledged write and never go back, in any message
+        /// order.
         #[test]
-        fn the_last_with_its_acknowledgements_is_shown(
+        fn the_newest_acknowledged_write_is_visible(
             acts in prop::collection::vec((0u32..8, 1u16..4, any::<bool>()), 1..40),
             needed in prop::collection::vec(1u8..4, 8),
         ) {

@@ -1,22 +1,20 @@
-//! The token of a partition key in Cassandra's `Murmur3Partitioner`.
+//! Computes partition key tokens like Cassandra's `Murmur3Partitioner`.
 //!
-//! A token decides which nodes keep a key, so every node and every driver must compute the same
-//! one. It is the first half of Murmur3 x64-128 with seed 0, read as a signed 64-bit integer, with
-//! two deviations that plain Murmur3 libraries do not have (Cassandra `MurmurHash.hash3_x64_128`
-//! and `Murmur3Partitioner.getToken`): the bytes of the tail are sign-extended, and the smallest
-//! integer is kept free as the ring's lower bound. A node that skips the first sends every key
-//! with a byte above 127 in its tail to the wrong replicas, and tests with ASCII keys do not
-//! notice.
+//! The token determines a key's replicas, so every node and driver must agree on it. It's the first half of
+//! Murmur3 x64-128 with seed 0, as a signed 64-bit integer. Cassandra differs from standard Murmur3 in two
+//! ways (`MurmurHash.hash3_x64_128`, `Murmur3Partitioner.getToken`): tail bytes are sign-extended, and the
+//! smallest integer is reserved as the ring's lower bound. Without the sign extension, keys with a tail byte
+//! above 127 go to the wrong replicas, which tests with ASCII keys don't catch.
 
 const C1: u64 = 0x87c3_7b91_1142_53d5;
 const C2: u64 = 0x4cf5_ad43_2745_937f;
 
-/// The lower bound of the ring. No key has it, except the empty one.
+/// The lower bound of the ring. Only the empty key has this token.
 pub const MINIMUM: i64 = i64::MIN;
 
-/// The token of a serialized partition key.
+/// Returns the token of a serialized partition key.
 ///
-/// The empty key gets [`MINIMUM`]; a hash equal to `MINIMUM` becomes `i64::MAX`
+/// The empty key gets [`MINIMUM`]. A hash equal to `MINIMUM` becomes `i64::MAX`
 /// (`Murmur3Partitioner.normalize`).
 #[must_use]
 pub fn token(key: &[u8]) -> i64 {
@@ -27,7 +25,7 @@ pub fn token(key: &[u8]) -> i64 {
     if hash == MINIMUM { i64::MAX } else { hash }
 }
 
-/// The first 64 of the 128 bits of Cassandra's Murmur3 with seed 0.
+/// Computes the first 64 bits of Cassandra's Murmur3 with seed 0.
 fn first_half(key: &[u8]) -> u64 {
     let (mut h1, mut h2) = (0u64, 0u64);
     let mut blocks = key.chunks_exact(16);
@@ -65,8 +63,8 @@ fn little_endian(bytes: &[u8]) -> u64 {
     shifted.fold(0, |word, byte| (word << 8) | u64::from(*byte))
 }
 
-/// Java's bytes are signed, and Cassandra widens them before it shifts: a byte above 127 flips
-/// every bit above its own place. Kept upstream for ever, because changing it would move data.
+/// Packs bytes the way Cassandra does. Java sign-extends them before shifting, so a byte above 127 flips all
+/// higher bits. Cassandra can't fix this without moving data.
 fn sign_extended(bytes: &[u8]) -> u64 {
     let widened = bytes.iter().map(|byte| i64::from(byte.cast_signed()));
     widened.enumerate().fold(0, |word, (place, byte)| word ^ (byte.cast_unsigned() << (8 * place)))

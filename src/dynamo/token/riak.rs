@@ -1,16 +1,14 @@
-//! Where a key stands on Riak's ring: 160 bits of SHA-1 (riak_core `chash.erl`).
+//! Computes a key's 160-bit SHA-1 position on Riak's ring (riak_core `chash.erl`).
 //!
-//! The Dynamo paper hashes the bare key with MD5 (section 4.2); Riak hashes the Erlang external
-//! term of `{Bucket, Key}`, so that two buckets do not share their keys' replicas, and prints the
-//! position as a whole number of up to 49 decimal digits. A node that hashes other bytes asks the
-//! wrong vnodes and reports keys as not found.
+//! The Dynamo paper hashes the bare key with MD5 (section 4.2). Riak hashes `{Bucket, Key}` in Erlang's
+//! external term format, so equal keys in different buckets are placed independently. It prints positions as
+//! integers of up to 49 digits. Hashing any other bytes would select the wrong vnodes.
 
 use crate::dynamo::hash::sha1;
 
-/// The position of a key of a bucket without a type: `SHA1(term_to_binary({Bucket, Key}))`.
+/// Computes `SHA1(term_to_binary({Bucket, Key}))`, the position of a key in an untyped bucket.
 ///
-/// Returns `None` if the bucket or the key is longer than 2^32 - 1 bytes, which the external term
-/// format cannot express.
+/// Returns `None` if the bucket or key is longer than the format's limit of 2^32 - 1 bytes.
 #[must_use]
 pub fn position(bucket: &[u8], key: &[u8]) -> Option<[u8; 20]> {
     let mut term = vec![VERSION];
@@ -20,10 +18,10 @@ pub fn position(bucket: &[u8], key: &[u8]) -> Option<[u8; 20]> {
     Some(sha1(&term))
 }
 
-/// The place on a ring of 2^128: the first 128 bits.
+/// Returns the first 128 bits of a position.
 ///
-/// A partition of a ring of Q = 2^k begins at a multiple of 2^(160 - k), so for k up to 128
-/// which partition a position lies in can still be told.
+/// With Q = 2^k partitions, each starts at a multiple of 2^(160 - k), so this preserves the partition for k
+/// up to 128.
 #[must_use]
 pub fn top_128(position: [u8; 20]) -> u128 {
     position.iter().take(16).fold(0, |number, byte| (number << 8) | u128::from(*byte))

@@ -1,5 +1,4 @@
-//! The side of an exchange that answers: it has a tree of its own, and makes one of both copies of
-//! a key that differs.
+//! The responding side of an exchange: answers from a tree snapshot and merges differing copies.
 
 use super::{Effects, Env, Node};
 use crate::dynamo::ids::{Endpoint, Key, NodeId};
@@ -13,11 +12,11 @@ use crate::dynamo::version::Record;
 use crate::time::SimTime;
 use std::rc::Rc;
 
-/// The shape of every tree. Riak's has a million leaves for millions of keys; with the keys of a
-/// lesson a descent to one of sixteen leaves can be followed by eye.
+/// The shape of every tree. Riak uses a million leaves, but 16 are enough for a lesson and are easy to follow
+/// on screen.
 const SHAPE: Shape = Shape::SMALL;
 
-/// What counts of a copy: not the tombstones that whoever holds it is free to purge.
+/// Returns the copy without its purgeable tombstones.
 fn lasting(policy: &Policy, record: &Rc<Record>, now: SimTime) -> Option<Rc<Record>> {
     match policy.tombstone_grace.filter(|_| !policy.reaps_tombstones) {
         Some(grace) => record.purged(now, grace),
@@ -26,7 +25,7 @@ fn lasting(policy: &Policy, record: &Rc<Record>, now: SimTime) -> Option<Rc<Reco
 }
 
 impl Node {
-    /// The tree over the copies of which this node and a peer are both primaries.
+    /// Builds the tree over the keys for which both this node and the peer are primaries.
     #[must_use]
     pub fn tree_with(&self, now: SimTime, cluster: &Cluster, peer: NodeId) -> MerkleTree {
         let (policy, ring) = (&cluster.policy, &self.view.ring);
@@ -41,8 +40,8 @@ impl Node {
         MerkleTree::of(SHAPE, hashes)
     }
 
-    /// Answers from the tree as it was when the exchange began. One that asks about an older
-    /// exchange than the last has given that one up itself.
+    /// Answers from the snapshot taken when the exchange started. Ignores older exchanges, which the
+    /// initiator has already abandoned.
     pub(super) fn serve_ask(
         &mut self,
         env: Env<'_>,
@@ -67,7 +66,7 @@ impl Node {
         effects.send(self.id, Endpoint::Node(peer), Message::Compare { exchange, step });
     }
 
-    /// Makes one of the peer's copy and of what is here, and says what came of it.
+    /// Merges the peer's copy and replies with the result.
     pub(super) fn serve_copy(
         &mut self,
         env: Env<'_>,
@@ -79,7 +78,7 @@ impl Node {
     ) {
         let own = Replica::own(self.id);
         if let Some(record) = sent {
-            self.mend(env, key, record, effects);
+            self.merge_peer_copy(env, key, record, effects);
         }
         let here = self.store.get(key.id, own);
         let here = here.filter(|here| !sent.is_some_and(|sent| here.same_as(sent)));
@@ -87,9 +86,9 @@ impl Node {
         effects.send(self.id, Endpoint::Node(peer), Message::Compare { exchange, step });
     }
 
-    /// Makes one of a peer's copy and of what is here, as a reader of both would: where replicas
-    /// keep whatever arrives last, two that exchanged their copies would only have swapped them.
-    pub(super) fn mend(
+    /// Merges a peer's copy using the rules for reads. With last-arrival-wins, the rules for writes would
+    /// just swap the two copies.
+    pub(super) fn merge_peer_copy(
         &mut self,
         env: Env<'_>,
         key: Key,

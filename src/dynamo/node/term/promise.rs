@@ -1,5 +1,5 @@
-//! How a term begins: the promises that are asked for and given, and what the new leader brings to
-//! those who lack it. A node that hears of a later term than its own leads no longer.
+//! Starts a term: collects promises and brings lagging replicas up to date. A leader steps down when it
+//! learns of a later term.
 
 use super::super::{Effects, Env, Node};
 use crate::dynamo::ids::{Endpoint, Key, KeyId, NodeId, OpId};
@@ -15,60 +15,55 @@ use crate::time::SimTime;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-/// A request that waits for its leader.
+/// A request that is waiting for a leader.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Waiting {
-    /// The request.
     pub request: Rc<ClientRequest>,
-    /// How long it waits.
+    /// The request's deadline.
     pub until: SimTime,
 }
 
-/// How far a node is with a term of its own.
+/// A node's progress toward leading a key.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub enum TermPhase {
-    /// It does not lead, and asks nobody.
     #[default]
     Idle,
-    /// It asks for promises: these have come, each with a copy.
+    /// Collecting promises. Holds the nodes that have promised and their copies.
     Asks(Vec<(NodeId, Option<Rc<Record>>)>),
-    /// It brings its copy to the others: these hold it.
+    /// Replicating the merged copy. Holds the copy and the nodes that have stored it.
     Spreads(Rc<Record>, Vec<NodeId>),
-    /// It leads.
     Leads,
 }
 
-/// What a node has to do with the lead of a key. A crash takes it.
+/// A node's leadership state for one key. Lost in a crash.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Seat {
-    /// The key.
     pub key: Key,
-    /// Its last term.
+    /// The last term that this node started.
     pub term: Term,
-    /// The ring under which that began.
+    /// The ring version at the start of that term.
     pub ring: RingVersion,
-    /// How far it is.
     pub stage: TermPhase,
-    /// The requests that wait until it leads.
+    /// Requests queued until this node leads.
     pub waiting: Vec<Waiting>,
-    /// Its reads, each with those who say that the term still stands.
+    /// Pending reads, each with the nodes that have confirmed the term.
     pub reads: BTreeMap<OpId, Vec<NodeId>>,
-    /// Whether a timer sees to those who wait.
+    /// Whether the retry timer is set.
     pub(in crate::dynamo::node) is_armed: bool,
 }
 
-/// The seats of a node, by key.
+/// A node's leadership state, by key.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Seats(BTreeMap<KeyId, Seat>);
 
 impl Seat {
-    /// True while a timer sees to those who wait.
+    /// Returns true if the retry timer is set.
     #[must_use]
     pub fn is_armed(&self) -> bool {
         self.is_armed
     }
 
-    /// Those of the others who have done what the term waits for: they promised, or hold the copy.
+    /// Returns the nodes that have responded in the current phase.
     #[must_use]
     pub fn have_spoken(&self) -> Vec<NodeId> {
         match &self.stage {
@@ -78,7 +73,7 @@ impl Seat {
         }
     }
 
-    /// The copy that the node brings to the others, and who holds it.
+    /// Returns the copy being replicated and the nodes that hold it.
     fn spread(&self) -> Option<(Rc<Record>, Vec<NodeId>)> {
         match &self.stage {
             TermPhase::Spreads(record, holders) => Some((Rc::clone(record), holders.clone())),
@@ -88,13 +83,12 @@ impl Seat {
 }
 
 impl Seats {
-    /// The seat of a key, if the node has to do with it.
     #[must_use]
     pub fn get(&self, key: KeyId) -> Option<&Seat> {
         self.0.get(&key)
     }
 
-    /// The request of this operation that waits for a leader, with its seat.
+    /// Finds an operation's queued request and its seat.
     #[must_use]
     pub fn waiting(&self, op: OpId) -> Option<(&Seat, &Waiting)> {
         self.0.values().find_map(|seat| {
@@ -103,7 +97,7 @@ impl Seats {
         })
     }
 
-    /// How many entries they have: seats, those who wait, reads, and promises that came.
+    /// Counts seats, queued requests, reads and promises, as a measure of memory use.
     #[must_use]
     pub fn entries(&self) -> usize {
         let of = |seat: &Seat| {
@@ -112,19 +106,18 @@ impl Seats {
                 TermPhase::Spreads(_, holders) => holders.len(),
                 TermPhase::Idle | TermPhase::Leads => 0,
             };
-            // A seat itself is as long as two.
+            // A seat is the size of two entries.
             2 + seat.waiting.len() + seat.reads.len() * 2 + came
         };
         self.0.values().map(of).sum()
     }
 
-    /// True if a request waits for a leader.
     #[must_use]
     pub fn have_waiting(&self) -> bool {
         self.0.values().any(|seat| !seat.waiting.is_empty())
     }
 
-    /// True while a read waits for a majority to confirm its leader's term.
+    /// Returns true if the read is waiting for a majority to confirm the term.
     pub(in crate::dynamo::node) fn await_confirmation(&self, op: OpId, key: KeyId) -> bool {
         self.get(key).is_some_and(|seat| seat.reads.contains_key(&op))
     }
@@ -147,7 +140,7 @@ impl Seats {
 }
 
 impl Node {
-    /// The others whom a term waits for: who has not promised, or does not hold the copy.
+    /// Returns the replicas that haven't responded in the current phase.
     #[must_use]
     pub fn awaited_by(&self, seat: &Seat, n: u8) -> Vec<NodeId> {
         let have_spoken = seat.have_spoken();
@@ -156,7 +149,7 @@ impl Node {
         group
     }
 
-    /// Begins a term, later than all that this node has heard of.
+    /// Starts a term higher than any this node has seen.
     pub(super) fn begin_term(&mut self, env: Env<'_>, key: Key, effects: &mut Effects) {
         let term = self.store.promised(key.id).next(self.id);
         self.store.promise(key.id, term);
@@ -169,7 +162,7 @@ impl Node {
         self.add_promise(env, self.id, (key, term), own, effects);
     }
 
-    /// Asks those who have not answered.
+    /// Sends the current phase's message to the replicas that haven't responded.
     pub(super) fn ask_silent(&mut self, env: Env<'_>, key: Key, effects: &mut Effects) {
         let Some(seat) = self.seats.get(key.id) else { return };
         let (term, version) = (seat.term, seat.ring);
@@ -197,7 +190,7 @@ impl Node {
         effects.send(self.id, Endpoint::Node(to), message);
     }
 
-    /// Another is to lead a key.
+    /// Answers a `TakeOver` with a promise or a refusal.
     pub(in crate::dynamo::node) fn serve_take_over(
         &mut self,
         env: Env<'_>,
@@ -211,15 +204,15 @@ impl Node {
         if self.view.refuses_write(self.id, key, env.cluster.policy.quorum.n, version) {
             return self.refuse_old(from, None, key, own, effects);
         }
-        if !self.hear_of_term(env, key, term, effects) {
+        if !self.observe_term(env, key, term, effects) {
             return self.refuse_term(from, None, key, effects);
         }
         let record = self.store.get(key.id, own).cloned();
         effects.send(self.id, from, Message::Promise { key, term, record });
     }
 
-    /// Takes note of another's term. False if a later one was promised.
-    pub(in crate::dynamo::node) fn hear_of_term(
+    /// Records a term and steps down if it's newer. Returns false if a later term was already promised.
+    pub(in crate::dynamo::node) fn observe_term(
         &mut self,
         env: Env<'_>,
         key: Key,
@@ -238,7 +231,7 @@ impl Node {
         true
     }
 
-    /// Refuses what is of an older term than was promised.
+    /// Refuses a message from an outdated term.
     pub(in crate::dynamo::node) fn refuse_term(
         &self,
         to: Endpoint,
@@ -250,16 +243,15 @@ impl Node {
         effects.send(self.id, to, Message::Deposed { op, key, term });
     }
 
-    /// By hand, who can be reached again hears at once of the terms in which this node leads.
-    pub(in crate::dynamo::node) fn tell_of_terms(&self, peer: NodeId, effects: &mut Effects) {
+    /// Sends this leader's terms to a peer that is reachable again (manual delivery).
+    pub(in crate::dynamo::node) fn announce_terms(&self, peer: NodeId, effects: &mut Effects) {
         let keys = self.seats.0.values().map(|seat| seat.key);
         for key in keys.filter(|key| self.leads_in(key.id).is_some()) {
             self.refuse_term(Endpoint::Node(peer), None, key, effects);
         }
     }
 
-    /// A promise has come. Once a majority has promised, what their copies make together is the copy
-    /// of the new term.
+    /// Records a promise. Once a majority has promised, merges their copies for the new term.
     pub(in crate::dynamo::node) fn add_promise(
         &mut self,
         env: Env<'_>,
@@ -290,8 +282,8 @@ impl Node {
         }
     }
 
-    /// Stores the copy of the new term, and brings it to the others, to those too who hold the same of
-    /// an older one: what comes late of that would else change it.
+    /// Stores and replicates the new term's copy. Replicas with the same data from an older term get it too,
+    /// or a late write from that term could change it.
     fn spread_copy(&mut self, env: Env<'_>, key: Key, whole: &Record, effects: &mut Effects) {
         let whole = match whole.siblings.len() {
             0 | 1 => whole.clone(),
@@ -306,14 +298,14 @@ impl Node {
         if !before.as_ref().is_some_and(|before| before.same_as(&record)) {
             let (op, of, key, record) = (None, key, key.id, Rc::clone(&record));
             effects.note(Note::Stored { op, key, replica, before, record });
-            self.move_again(env, of, effects);
+            self.requeue_transfer(env, of, effects);
         }
         self.ask_silent(env, key, effects);
         self.lead_if_spread(env, key, effects);
     }
 
-    /// A replica holds the copy of the new term.
-    pub(in crate::dynamo::node) fn copy_is_spread(
+    /// Records that a replica has stored the new term's copy.
+    pub(in crate::dynamo::node) fn on_catch_up_ack(
         &mut self,
         env: Env<'_>,
         node: NodeId,
@@ -341,8 +333,7 @@ impl Node {
         }
     }
 
-    /// Nobody waits any more for a term that is not spread: what it found goes on its way all the
-    /// same.
+    /// Abandons an unfinished term that no request needs. Its merged copy is still delivered through hints.
     pub(super) fn give_up_spreading(&mut self, env: Env<'_>, key: Key, effects: &mut Effects) {
         if let Some((record, holders)) = self.seats.get(key.id).and_then(Seat::spread) {
             self.keep_copy_for_lacking(env, key, &record, &holders, effects);
@@ -350,7 +341,7 @@ impl Node {
         self.seats.remove(key.id);
     }
 
-    /// The copy of a new term is in its leader's log, and survives a crash.
+    /// Saves the copies of new terms in the leader's log, so that they survive a crash.
     pub(in crate::dynamo::node) fn keep_log_of_new_terms(&mut self, now: SimTime, n: u8) {
         let spread = self.seats.0.iter();
         let spread: Vec<_> =
@@ -375,7 +366,7 @@ impl Node {
         self.store.hints_mut().keep(hint);
     }
 
-    /// A majority has promised and holds the copy: whoever waited begins.
+    /// Starts leading and dispatches the queued requests.
     fn begin_to_lead(&mut self, env: Env<'_>, key: Key, effects: &mut Effects) {
         let Some(seat) = self.seats.get_mut(key.id) else { return };
         seat.stage = TermPhase::Leads;
@@ -384,8 +375,7 @@ impl Node {
         self.begin_waiting(env, key, effects);
     }
 
-    /// Those who do not hold the copy yet get it once they answer, unless a write that began
-    /// meanwhile brings them all that is in it.
+    /// Stores hints for the replicas that lack the copy, unless a newer write already carries its contents.
     fn keep_copy_for_lacking(
         &mut self,
         env: Env<'_>,
@@ -408,9 +398,9 @@ impl Node {
         self.arm_handoff(env, effects);
     }
 
-    /// A copy of this term was news. If it is not of its own term, the leader of its key has not known
-    /// all, and begins anew.
-    pub(in crate::dynamo::node) fn learns_of_copy(
+    /// Ends the current term if a copy from another term changed the store, because the leader started with
+    /// incomplete data.
+    pub(in crate::dynamo::node) fn on_copy_changed(
         &mut self,
         env: Env<'_>,
         key: Key,

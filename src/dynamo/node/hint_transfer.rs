@@ -1,6 +1,6 @@
-//! What a node keeps for others when it leaves: hints, or copies for which it stood in. It entrusts them to
-//! one that stays, and that one brings them home (Cassandra `HintsService.transferHints`, which a
-//! decommission waits for). Without it a write that its replica has missed would be gone with the node.
+//! Transfers a departing node's hints and stand-in copies to a remaining member, which delivers them later
+//! (Cassandra's `HintsService.transferHints`, part of a decommission). Otherwise those writes would be lost
+//! with the node.
 
 use super::{Effects, Env, Node};
 use crate::dynamo::ids::{Endpoint, Key, NodeId};
@@ -13,25 +13,24 @@ use std::collections::BTreeSet;
 use std::rc::Rc;
 
 impl Node {
-    /// Hands all that is kept for others to the first who stays and is believed up. Who has said nothing
-    /// to that in time is believed down.
-    pub(super) fn entrust(&mut self, env: Env<'_>, effects: &mut Effects) {
+    /// Sends all hints to the first trusted member. Suspects the previous target if it didn't answer in time.
+    pub(super) fn transfer_hints(&mut self, env: Env<'_>, effects: &mut Effects) {
         // Followers ask their leader for what they missed.
         if !self.has_left() || env.cluster.policy.has_leaders() || !self.store.has_hints() {
             return;
         }
-        if let Some((silent, sent_at)) = self.entrusted_to.filter(|_| !env.cluster.manual) {
+        if let Some((silent, sent_at)) = self.hint_transfer.filter(|_| !env.cluster.manual) {
             if env.now < sent_at + env.cluster.policy.replica_timeout {
                 return;
             }
-            self.entrusted_to = None;
+            self.hint_transfer = None;
             self.suspect(env, silent, effects);
         }
-        let Some(heir) = self.peers().find(|peer| self.failure_detector.trusts(*peer, env.now))
+        let Some(receiver) = self.peers().find(|peer| self.failure_detector.trusts(*peer, env.now))
         else {
             return;
         };
-        self.entrusted_to = Some((heir, env.now));
+        self.hint_transfer = Some((receiver, env.now));
         let unlimited = HintLife { kept_at: env.now, grace: None };
         let kept = self.store.kept_for().collect::<BTreeSet<_>>();
         let copies = kept.iter().flat_map(|primary| {
@@ -44,18 +43,18 @@ impl Node {
             let message = Message::ReplicaPut {
                 op: None,
                 key,
-                replica: Replica { holder: heir, primary },
+                replica: Replica { holder: receiver, primary },
                 record,
                 purpose: Purpose::Entrust(life),
                 version: self.view.version,
                 leader_term: self.leadership.since(),
             };
-            effects.send(self.id, Endpoint::Node(heir), message);
+            effects.send(self.id, Endpoint::Node(receiver), message);
         }
     }
 
-    /// Keeps what another has kept for a replica, as this node would have kept it itself.
-    pub(super) fn keep_entrusted(
+    /// Stores a transferred hint as if this node had created it.
+    pub(super) fn store_transferred_hint(
         &mut self,
         env: Env<'_>,
         (key, target, life): (Key, NodeId, HintLife),
@@ -74,22 +73,22 @@ impl Node {
             self.store.hints_mut().keep(hint);
             effects.note(Note::Hint { op: None, key: key.id, target, fate: HintFate::Kept });
         }
-        if !self.may_be_kept_for(env, target, key) {
+        if !self.is_valid_hint_target(env, target, key) {
             self.rehome(env, effects);
         }
         self.arm_handoff(env, effects);
     }
 
-    /// Another has this now: the replica itself, or one that keeps it for the replica.
-    pub(super) fn forget_entrusted(
+    /// Drops a hint once its transfer is acknowledged.
+    pub(super) fn on_hint_transfer_ack(
         &mut self,
         key: Key,
-        entrusted: Replica,
+        receiver: Replica,
         record: &Record,
         effects: &mut Effects,
     ) {
-        self.entrusted_to = None;
-        let target = entrusted.primary;
+        self.hint_transfer = None;
+        let target = receiver.primary;
         let own = Replica { holder: self.id, primary: target };
         let is_kept = self.store.get(key.id, own).is_some_and(|kept| kept.same_as(record));
         if is_kept {
@@ -97,7 +96,7 @@ impl Node {
             effects.note(Note::Forgot { key: key.id, replica: own });
         }
         if self.store.hints_mut().delivered(target, key.id, record) || is_kept {
-            let fate = match entrusted.is_stand_in() {
+            let fate = match receiver.is_stand_in() {
                 true => HintFate::Entrusted,
                 false => HintFate::Delivered,
             };
