@@ -96,7 +96,7 @@ fn cause(trace: &[TraceEvent], names: &Names, sent: &TraceEvent) -> Option<Messa
             log::wish_of(names.client(request.client))
         }
         TraceKind::Fired(node, _) => log::timer_of(names.node(*node)),
-        TraceKind::Commanded(command) => log::deed(names, command, None),
+        TraceKind::Commanded(command) => log::command_name(names, command, None),
         TraceKind::Handled(flight, _) => log::the_message(names, flight),
         _ => return None,
     };

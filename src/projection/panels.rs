@@ -198,7 +198,7 @@ pub fn node(world: &World, key: Key, node: u16) -> Option<NodePanel> {
         role: leader_role(world, host, key),
         leader: host.node.leadership().leader().map(|leader| Rc::clone(names.node(leader))),
         clients: clients(world, id),
-        fellows: fellows(world, id),
+        fellows: peers(world, id),
         tree: tree(world, id),
     })
 }
@@ -222,12 +222,12 @@ fn clients(world: &World, node: NodeId) -> Vec<(u16, Rc<str>)> {
 const CLIENTS_MAX: usize = 4;
 const PEERS_MAX: usize = 12;
 
-fn fellows(world: &World, node: NodeId) -> Vec<(u16, Rc<str>)> {
+fn peers(world: &World, node: NodeId) -> Vec<(u16, Rc<str>)> {
     let cluster = world.cluster();
     if !cluster.policy.compares_copies() {
         return Vec::new();
     }
-    let mut fellows = cluster.view.ring.fellows(node, cluster.policy.quorum.n);
-    fellows.truncate(PEERS_MAX);
-    fellows.into_iter().map(|peer| (peer.0, Rc::clone(world.names().node(peer)))).collect()
+    let mut peers = cluster.view.ring.replica_peers(node, cluster.policy.quorum.n);
+    peers.truncate(PEERS_MAX);
+    peers.into_iter().map(|peer| (peer.0, Rc::clone(world.names().node(peer)))).collect()
 }

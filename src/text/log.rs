@@ -18,6 +18,8 @@ mod reasons;
 mod shortfall;
 
 pub use actions::*;
+// The released name.
+pub use actions::command_name as deed;
 pub use answers::*;
 pub use cells::*;
 pub use comparison::*;

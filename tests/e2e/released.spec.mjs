@@ -9,7 +9,7 @@ import { press } from './runs.mjs';
 const FOLDER = new URL('../released/storage/', import.meta.url);
 
 /** Returns the action names in a run's script. */
-function deeds(run) {
+function actions(run) {
   const names = run.script.flatMap((step) => Object.keys(step));
   return names.filter((name) => !['at', 'after', 'run_until'].includes(name));
 }
@@ -64,7 +64,7 @@ for (const file of readdirSync(FOLDER)) {
     // A key that was switched off does nothing.
     for (const key of shows.keys_off) await page.keyboard.press(key.toLowerCase());
     const run = local['quorumscope.run'];
-    expect(deeds(await savedRun(page))).toEqual(deeds(JSON.parse(run.slice(run.indexOf('{')))));
+    expect(actions(await savedRun(page))).toEqual(actions(JSON.parse(run.slice(run.indexOf('{')))));
     expect(await takeBackAll(page)).toBe(shows.undone);
 
     await page.getByTestId('tab-lessons').click();

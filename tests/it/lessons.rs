@@ -2,7 +2,7 @@
 //! successful and failed attempts at its puzzle.
 
 use crate::scenarios::{files_of, read};
-use quorumscope::lesson::{self, Act, Lesson, Stand};
+use quorumscope::lesson::{self, Act, Lesson, LessonRun};
 use quorumscope::scenario::Problem;
 use quorumscope::sim::history::History;
 use quorumscope::time::SimTime;
@@ -54,19 +54,19 @@ fn the_example_for_authors_is_sound() {
 fn a_link_to_a_step_matches_playing_up_to_it() {
     for (path, text) in lessons() {
         let lesson = parsed(&path, &text);
-        let mut stand = lesson.begin(0);
+        let mut run = lesson.begin(0);
         for (at, step) in lesson.steps().iter().enumerate() {
             if let Some(setup) = step.setup.as_ref().filter(|_| at > 0) {
-                stand.play(&lesson, setup);
+                run.play(&lesson, setup);
             }
             let linked = lesson.begin(at);
             let place = format!("{}: step {at}", path.display());
-            assert_eq!(linked.history.fingerprint(), stand.history.fingerprint(), "{place}");
-            assert_eq!((linked.at, &linked.operations), (stand.at, &stand.operations), "{place}");
+            assert_eq!(linked.history.fingerprint(), run.history.fingerprint(), "{place}");
+            assert_eq!((linked.at, &linked.operations), (run.at, &run.operations), "{place}");
             match &step.act {
-                Act::You(task) => drop(stand.play(&lesson, &task.show)),
+                Act::You(task) => drop(run.play(&lesson, &task.show)),
                 _ => step.script().into_iter().for_each(|script| {
-                    let Stand { history, at, operations } = &mut stand;
+                    let LessonRun { history, at, operations } = &mut run;
                     (*at, *operations) = shown(&lesson, script, history, *at, operations);
                 }),
             }

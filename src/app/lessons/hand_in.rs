@@ -5,7 +5,7 @@ use super::open::Part;
 use super::receipt::Receipt;
 use super::{Awaited, OpenLesson, revisions};
 use crate::app::{Model, Request, Tone};
-use crate::lesson::Stand;
+use crate::lesson::LessonRun;
 use crate::limits::LESSON_STEPS_MAX;
 use crate::scenario;
 use crate::sim::world::World;
@@ -81,6 +81,6 @@ impl Model {
         let operations = open.operations.clone();
         let Some(first) = history.commands().get(first_move).cloned() else { return };
         history.seek(first.after);
-        self.load_run(Stand { history, at: first.at, operations });
+        self.load_run(LessonRun { history, at: first.at, operations });
     }
 }

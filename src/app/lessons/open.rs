@@ -6,7 +6,7 @@ use super::receipt::Receipt;
 use crate::app::LessonMsg;
 use crate::app::state::run::Shelved;
 use crate::dynamo::ids::OpId;
-use crate::lesson::{self, Act, Answer, Lesson, Prediction, Stand, Step};
+use crate::lesson::{self, Act, Answer, Lesson, LessonRun, Prediction, Step};
 use crate::scenario::{self, Performance, Problem, Script};
 use crate::scene::{LessonPanel, LessonReview, Onward};
 use crate::sim::history::{BranchId, Cursor, History};
@@ -25,7 +25,7 @@ pub(super) struct OpenLesson {
     /// The part at which the lesson was opened.
     pub came_by_link: usize,
     /// A snapshot of the run at the start of each visited part.
-    pub begun: BTreeMap<usize, Stand>,
+    pub begun: BTreeMap<usize, LessonRun>,
     /// Maps the file's named operations to their IDs in the run.
     pub operations: Vec<OpId>,
     pub script_state: ScriptState,
@@ -92,7 +92,7 @@ impl OpenLesson {
     /// Parses a lesson and creates its initial run.
     pub(super) fn read(name: &str, text: &str) -> Result<(Self, Shelved), Problem> {
         let lesson = Rc::new(lesson::parse(text)?);
-        let Stand { history, at, operations } = lesson.begin(0);
+        let LessonRun { history, at, operations } = lesson.begin(0);
         let run = Shelved::new(scenario::parse(text)?, history, at);
         let open = Self {
             name: name.into(),

@@ -2,7 +2,7 @@
 
 use super::open::{OpenLesson, Part};
 use crate::dynamo::policy::Policy;
-use crate::lesson::{Act, Look, Stand, Step, move_of};
+use crate::lesson::{Act, LessonRun, Look, Step, move_of};
 use crate::scenario::format::MoveWord;
 use crate::scene::LessonPanel;
 use crate::sim::command::Command;
@@ -10,7 +10,7 @@ use crate::sim::world::World;
 
 impl OpenLesson {
     /// Finds the panels the current part needs and opens one. `trial` is a disposable copy of the run.
-    pub(super) fn choose_panels(&mut self, mut trial: Stand) {
+    pub(super) fn choose_panels(&mut self, mut trial: LessonRun) {
         let world = std::rc::Rc::clone(trial.history.world());
         let looks = |step: &Step| -> Vec<LessonPanel> {
             step.look.iter().copied().filter_map(panel).collect()

@@ -5,7 +5,7 @@ mod edit;
 mod menu;
 
 use crate::app::RecordField;
-use crate::app::time_travel::branches::deed;
+use crate::app::time_travel::branches::command_name;
 use crate::lesson;
 use crate::scenario::format::{
     Action, FactWord, File, Lesson, LessonStep, OtherAnswer, Prediction, Step,
@@ -38,7 +38,7 @@ pub(super) struct Recording {
 /// One lesson step: the commands between two idle periods, and the teacher's text.
 #[derive(Debug, Default)]
 struct Beat {
-    deed: String,
+    action: String,
     script: Vec<Step>,
     /// The question this step can ask, and the ID of its operation.
     asks: Option<(RecordedQuestion, String)>,
@@ -69,15 +69,15 @@ impl Recording {
             let gap = logged.at.since(last);
             step.after = (!is_new && gap > SimDuration::ZERO).then_some(gap);
             last = logged.at;
-            let done = deed(history, logged);
-            beat.deed = words::and(&beat.deed, &done);
+            let done = command_name(history, logged);
+            beat.action = words::and(&beat.action, &done);
             if let Some(asks) = asked(&mut step.action, number) {
                 beat.asks = Some(asks);
             }
             beat.script.push(step);
         }
         for beat in &mut beats {
-            beat.say = words::say(&beat.deed);
+            beat.say = words::say(&beat.action);
         }
         let left_out = beats.len().saturating_sub(STEPS_MAX);
         beats.truncate(STEPS_MAX);
@@ -155,7 +155,7 @@ impl Recording {
 
     pub(super) fn panel(&self) -> RecordingPanel {
         let step = |beat: &Beat| RecordedStep {
-            deed: beat.deed.as_str().into(),
+            deed: beat.action.as_str().into(),
             asks: beat.asks.as_ref().map(|(question, _)| *question),
             say: beat.say.as_str().into(),
             ask: beat.ask.as_str().into(),

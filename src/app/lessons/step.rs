@@ -2,7 +2,7 @@
 
 use super::open::{Answered, Part, ScriptState};
 use crate::app::{LessonMsg, Model, Playback, Request};
-use crate::lesson::{Act, Stand, Step};
+use crate::lesson::{Act, LessonRun, Step};
 use crate::link;
 use crate::scenario::Moment;
 use crate::scene::Onward;
@@ -34,8 +34,8 @@ impl Model {
         let at = usize::try_from(step.saturating_sub(1)).unwrap_or(usize::MAX).min(open.parts());
         open.begun.clear();
         open.came_by_link = at;
-        let stand = open.lesson.begin(at);
-        self.load_run(stand);
+        let run = open.lesson.begin(at);
+        self.load_run(run);
         self.enter(at);
     }
 
@@ -129,8 +129,8 @@ impl Model {
 
     fn begin_part(&mut self, at: usize) {
         let Some(open) = &mut self.lessons.open else { return };
-        let stand = open.begun.remove(&at).unwrap_or_else(|| open.lesson.begin(at));
-        self.load_run(stand);
+        let run = open.begun.remove(&at).unwrap_or_else(|| open.lesson.begin(at));
+        self.load_run(run);
         self.enter(at);
     }
 
@@ -145,9 +145,9 @@ impl Model {
             if !self.history.is_at_edge() {
                 self.jump_to_end();
             }
-            let mut stand = Stand { history: self.history.aside(), at: self.time, operations };
-            stand.play(&lesson, setup);
-            self.load_run(stand);
+            let mut run = LessonRun { history: self.history.aside(), at: self.time, operations };
+            run.play(&lesson, setup);
+            self.load_run(run);
         }
         self.enter(at + 1);
         self.autoplay();
@@ -161,8 +161,8 @@ impl Model {
     }
 
     /// Replaces the current run and pauses.
-    pub(super) fn load_run(&mut self, stand: Stand) {
-        let Stand { history, at, operations } = stand;
+    pub(super) fn load_run(&mut self, run: LessonRun) {
+        let LessonRun { history, at, operations } = run;
         (self.history, self.time) = (history, at);
         self.pause();
         self.carry = 0;
@@ -195,7 +195,7 @@ impl Model {
         self.follow_clients();
         if let Some(open) = &mut self.lessons.open {
             let operations = open.operations.clone();
-            let copy = || Stand {
+            let copy = || LessonRun {
                 history: self.history.aside(),
                 at: self.time,
                 operations: operations.clone(),
@@ -341,7 +341,7 @@ impl Model {
             let acts = self.history.done().len();
             if let Some(open) = &mut self.lessons.open {
                 let before =
-                    open.begun.get(&open.at).map_or(acts, |stand| stand.history.done().len());
+                    open.begun.get(&open.at).map_or(acts, |stand| run.history.done().len());
                 open.has_missed = acts > before;
             }
             return;

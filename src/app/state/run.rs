@@ -67,7 +67,7 @@ pub(in crate::app) struct Undone {
     /// The playhead before the undo.
     pub time: SimTime,
     /// The command's display name.
-    pub deed: Rc<str>,
+    pub action: Rc<str>,
 }
 
 /// A long run that is simulated over several frames before it is shown.

@@ -12,7 +12,7 @@ use std::rc::Rc;
 
 /// Returns the undo label of the command at this index.
 fn command_name(model: &Model, place: usize) -> String {
-    log::deed(model.history.world().names(), &model.history.commands()[place].command, None)
+    log::command_name(model.history.world().names(), &model.history.commands()[place].command, None)
 }
 
 /// Returns the run's branch, fingerprint and position.

@@ -29,9 +29,9 @@ impl Model {
                 .history
                 .last_done()
                 .filter(|_| self.may_undo())
-                .map(|last| deed(&self.history, last).into())
+                .map(|last| command_name(&self.history, last).into())
                 .or_else(|| self.has_replaced_run().then(|| log::new_run().into())),
-            redo: self.undone.last().map(|undone| Rc::clone(&undone.deed)),
+            redo: self.undone.last().map(|undone| Rc::clone(&undone.action)),
         }
     }
 
@@ -44,7 +44,7 @@ impl Model {
             self.notify(Tone::Information, log::nothing_to_undo());
             return false;
         };
-        let (at, deed) = (last.at, deed(&self.history, last));
+        let (at, action) = (last.at, command_name(&self.history, last));
         let time = self.time;
         let Some(taken) = self.history.take_back() else {
             self.notify(Tone::Warning, log::no_more_branches(BRANCHES_MAX));
@@ -53,11 +53,11 @@ impl Model {
         self.pause();
         self.time = at;
         if self.history.branch_name().is_empty() {
-            self.name_branch(&log::branch_without(&deed));
+            self.name_branch(&log::branch_without(&action));
         }
         let with = self.history.name_of(taken.branch()).unwrap_or_default();
-        self.notify_of_branch(log::undone(&deed, &page::time(at), &with));
-        self.undone.push(Undone { taken, time, deed: Rc::from(deed) });
+        self.notify_of_branch(log::undone(&action, &page::time(at), &with));
+        self.undone.push(Undone { taken, time, action: Rc::from(action) });
         true
     }
 
@@ -75,10 +75,10 @@ impl Model {
         self.pause();
         self.time = undone.time;
         if let (true, Some(next)) = (self.history.branch_name().is_empty(), self.undone.last()) {
-            let name = log::branch_without(&next.deed);
+            let name = log::branch_without(&next.action);
             self.name_branch(&name);
         }
-        self.notify_of_branch(log::redone(&undone.deed));
+        self.notify_of_branch(log::redone(&undone.action));
         true
     }
 
@@ -163,14 +163,14 @@ impl Model {
 
     /// Describes the last command as a noun phrase.
     pub(in crate::app) fn last_command_name(&self) -> String {
-        self.history.last_done().map(|last| deed(&self.history, last)).unwrap_or_default()
+        self.history.last_done().map(|last| command_name(&self.history, last)).unwrap_or_default()
     }
 }
 
 /// Describes a command as a noun phrase.
-pub(in crate::app) fn deed(history: &History, logged: &Logged) -> String {
+pub(in crate::app) fn command_name(history: &History, logged: &Logged) -> String {
     let flight = message_of(history, logged);
-    log::deed(history.edge_world().names(), &logged.command, flight)
+    log::command_name(history.edge_world().names(), &logged.command, flight)
 }
 
 /// Returns the message a command acted on, taken from the next trace event.

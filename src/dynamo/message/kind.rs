@@ -70,45 +70,45 @@ message_kinds! {
     DigestReply: Reply, "digest-done", "digest";
     /// A read repair.
     Repair: Repair, "repair", "repair";
-    RepairAck: Repair, "repair-done", "repair's acknowledgement", "stored";
+    RepairAck: Repair, "repair-done", "repair acknowledgement", "stored";
     Handoff: Hint, "handoff", "hinted copy", "handoff";
-    HandoffAck: Hint, "handoff-done", "handoff's acknowledgement", "stored";
+    HandoffAck: Hint, "handoff-done", "handoff acknowledgement", "stored";
     /// A request to remove a tombstone.
-    Reap: Repair, "reap", "forget";
-    ForwardAck: Reply, "heard", "heard";
+    Reap: Repair, "reap", "purge request", "purge";
+    ForwardAck: Reply, "heard", "receipt";
     /// The leader's identity and data.
     LeaderAnnounce: Request, "lead", "leader's copies";
     LeaderAnnounceAck: Reply, "lead-done", "confirmation";
     /// A node asks to follow.
-    FollowRequest: Request, "follow", "follow";
+    FollowRequest: Request, "follow", "follow request", "follow";
     /// A node starts a term and asks for a promise.
     TakeOver: Request, "take-over", "new term";
     Promise: Reply, "promise", "promise";
     /// A later term was promised.
-    Deposed: Reply, "deposed", "deposed";
+    Deposed: Reply, "deposed", "term rejection", "deposed";
     /// A leader checks that its term is still current.
-    Confirm: Request, "confirm", "still leader?";
-    Confirmed: Reply, "confirmed", "still leader";
+    Confirm: Request, "confirm", "leader check", "still leader?";
+    Confirmed: Reply, "confirmed", "leader confirmation", "still leader";
     /// A new leader's copy, sent to a replica that lacks it.
     CatchUp: Repair, "catch-up", "catch-up";
-    CatchUpAck: Repair, "catch-up-done", "catch-up's acknowledgement", "stored";
-    TreeHash: Repair, "tree-hash", "question for a hash";
+    CatchUpAck: Repair, "catch-up-done", "catch-up acknowledgement", "stored";
+    TreeHash: Repair, "tree-hash", "hash request";
     TreeHashReply: Repair, "tree-hash-done", "hash";
-    TreeKeys: Repair, "tree-keys", "question for keys";
-    TreeKeysReply: Repair, "tree-keys-done", "list of keys";
+    TreeKeys: Repair, "tree-keys", "key list request";
+    TreeKeysReply: Repair, "tree-keys-done", "key list";
     /// A copy of a key that differs between two Merkle trees.
     AntiEntropy: Repair, "anti-entropy", "copy to compare";
-    AntiEntropyReply: Repair, "anti-entropy-done", "answer to a compared copy";
+    AntiEntropyReply: Repair, "anti-entropy-done", "comparison reply";
     /// A key streamed to its new owner.
     Transfer: Repair, "transfer", "transfer";
-    TransferAck: Repair, "transfer-done", "transfer's acknowledgement", "stored";
+    TransferAck: Repair, "transfer-done", "transfer acknowledgement", "stored";
     /// A coordinator's view of the ring is too old.
     StaleRing: Reply, "refused", "refusal";
     /// The ring has changed.
     Ring: Gossip, "ring", "new ring";
     GossipSyn: Gossip, "gossip-syn", "gossip";
-    GossipAck: Gossip, "gossip-ack", "gossip's answer";
-    GossipAck2: Gossip, "gossip-ack2", "gossip's end";
+    GossipAck: Gossip, "gossip-ack", "gossip reply";
+    GossipAck2: Gossip, "gossip-ack2", "gossip ack";
 }
 
 impl MessageKind {

@@ -8,7 +8,7 @@ use crate::sim::names::Names;
 
 /// Names a command with a noun phrase, such as "B's crash". `flight` is the message it acts on, if any.
 #[must_use]
-pub fn deed(names: &Names, command: &Command, flight: Option<&Flight>) -> String {
+pub fn command_name(names: &Names, command: &Command, flight: Option<&Flight>) -> String {
     let name = |end: Endpoint| names.endpoint(end);
     let node = |node: NodeId| names.node(node);
     let nodes = |nodes: &[NodeId]| list(&nodes.iter().map(|one| node(*one)).collect::<Vec<_>>());

@@ -59,8 +59,8 @@ fn listed(texts: impl Iterator<Item = String>, none: &'static str) -> Html {
 fn node_card(node: &NodePanel, props: &NodeInspectorProps, link: &AppLink) -> Html {
     let class = if node.state == NodeState::Up { "tag tag-good" } else { "tag tag-wait" };
     let NodePanel { id, ref name, offset_us, state, member_status, role, .. } = *node;
-    let (clients, fellows) = (&node.clients, &node.fellows);
-    let target = Target { id, name, offset_us, state, member_status, role, clients, fellows };
+    let (clients, peers) = (&node.clients, &node.fellows);
+    let target = Target { id, name, offset_us, state, member_status, role, clients, peers };
     html! {
         <section key={id} id="inspected-node" class="card node-card" data-testid="node-inspector">
             <div class="card-head">

@@ -25,7 +25,7 @@ pub(crate) struct Target<'a> {
     /// The clients that can use it as a coordinator.
     pub clients: &'a [(u16, Rc<str>)],
     /// The peers it can run anti-entropy with.
-    pub fellows: &'a [(u16, Rc<str>)],
+    pub peers: &'a [(u16, Rc<str>)],
 }
 
 struct NodeAction {
@@ -46,7 +46,7 @@ pub(crate) fn node_actions(target: &Target<'_>, is_partitioned: bool, link: &App
         .chain([network_action(target.id, is_partitioned), wipe(target.id)])
         .chain(leader_actions(target))
         .chain(target.member_status.may_leave().then(|| leave(target.id)));
-    let can_compare = target.state == NodeState::Up && !target.fellows.is_empty();
+    let can_compare = target.state == NodeState::Up && !target.peers.is_empty();
     html! {
         <>
             { for actions.map(|action| button(target.id, action, link)) }
@@ -230,7 +230,7 @@ fn comparisons(target: &Target<'_>, link: &AppLink) -> Html {
     html! {
         <key="compare">
             <span class="node-menu-title" title={labels::COMPARE_WITH_TIP}>{ labels::COMPARE_WITH }</span>
-            <div class="row">{ for target.fellows.iter().map(peer) }</div>
+            <div class="row">{ for target.peers.iter().map(peer) }</div>
         </>
     }
 }

@@ -4,8 +4,8 @@ use super::clock::pip_button;
 use super::data::variant;
 use super::stale::stale_note;
 use crate::scene::{
-    AskedPart, CoordinationPanel, Hop, HopEnd, ReplicaAnswer, ReplicaProgress, RequestOutcome,
-    RequestPanel, Wait, Way,
+    AskedPart, CoordinationPanel, Hop, HopChain, HopEnd, ReplicaAnswer, ReplicaProgress,
+    RequestOutcome, RequestPanel, Wait,
 };
 use crate::text::page::{self, labels};
 use crate::ui::link::{AppLink, use_link};
@@ -87,7 +87,7 @@ fn wait((number, wait): (usize, &Wait)) -> Html {
 }
 
 /// Renders one forwarding path.
-fn path(number: usize, way: &Way, link: &AppLink) -> Html {
+fn path(number: usize, way: &HopChain, link: &AppLink) -> Html {
     html! {
         <li key={number} class="way" data-coordinates={way.coordinates.then_some("")}>
             <span class="way-from">{ way.from.clone() }</span>

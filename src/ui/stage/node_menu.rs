@@ -33,9 +33,9 @@ pub(crate) fn NodeMenu(props: &NodeMenuProps) -> Html {
     let class = classes!("node-menu", is_left.then_some("is-left"));
     let panel = props.panel.as_deref();
     let clients = panel.map_or(&[][..], |panel| &panel.clients);
-    let fellows = panel.map_or(&[][..], |panel| &panel.fellows);
+    let peers = panel.map_or(&[][..], |panel| &panel.fellows);
     let NodeGlyph { id, ref name, offset_us, state, member_status, role, .. } = **glyph;
-    let target = Target { id, name, offset_us, state, member_status, role, clients, fellows };
+    let target = Target { id, name, offset_us, state, member_status, role, clients, peers };
     html! {
         <div ref={menu.clone()} id={NODE_ACTIONS} {class} ~style={over(glyph.area)} role="group"
             aria-label={title.clone()} data-testid="node-menu"

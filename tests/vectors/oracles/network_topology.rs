@@ -71,12 +71,12 @@ impl<T: Copy + Ord, H: Copy + Ord> TokenRing<T, H> {
         copies: &BTreeMap<u16, u16>,
     ) -> Vec<H> {
         let hosts: BTreeSet<H> = self.tokens.iter().map(|(_, host)| *host).collect();
-        let mut wanted: BTreeMap<u16, ChangeRequest> = copies
+        let mut wanted: BTreeMap<u16, DataCenterNeeds> = copies
             .iter()
             .map(|(data_center, number)| {
                 let within = hosts.iter().filter_map(|host| locations.get(host));
                 let within = within.filter(|location| location.data_center == *data_center);
-                (*data_center, ChangeRequest::new(*number, within))
+                (*data_center, DataCenterNeeds::new(*number, within))
             })
             .collect();
         let mut replicas = Vec::new();
@@ -98,13 +98,13 @@ impl<T: Copy + Ord, H: Copy + Ord> TokenRing<T, H> {
 }
 
 /// What one data center still needs (Cassandra `NetworkTopologyStrategy.DatacenterEndpoints`).
-struct ChangeRequest {
+struct DataCenterNeeds {
     copies_left: u16,
     rack_repeats_left: u16,
     racks_used: BTreeSet<u16>,
 }
 
-impl ChangeRequest {
+impl DataCenterNeeds {
     fn new<'a>(copies: u16, hosts: impl Iterator<Item = &'a Location>) -> Self {
         let mut racks = BTreeSet::new();
         let mut hosts_total = 0u16;

@@ -62,7 +62,6 @@ pub struct Puzzle {
 )]
 #[serde(rename_all = "snake_case")]
 #[strum(serialize_all = "snake_case")]
-#[allow(missing_docs)]
 pub enum MoveWord {
     Put,
     Delete,
