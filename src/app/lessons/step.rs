@@ -341,7 +341,7 @@ impl Model {
             let acts = self.history.done().len();
             if let Some(open) = &mut self.lessons.open {
                 let before =
-                    open.begun.get(&open.at).map_or(acts, |stand| run.history.done().len());
+                    open.begun.get(&open.at).map_or(acts, |run| run.history.done().len());
                 open.has_missed = acts > before;
             }
             return;
