@@ -18,7 +18,7 @@ mod reasons;
 mod shortfall;
 
 pub use actions::*;
-// The released name.
+// Alias kept for API compatibility.
 pub use actions::command_name as deed;
 pub use answers::*;
 pub use cells::*;
@@ -366,7 +366,7 @@ pub fn mended_before_reply(
     ask: RequestSubject<'_>,
     tally: Tally,
 ) -> String {
-    format!("{node} hears that {replica} is repaired: {}.", tally.of(ask.letter(tally)))
+    format!("{node} learns that {replica} is repaired: {}.", tally.of(ask.letter(tally)))
 }
 
 #[must_use]
@@ -409,7 +409,7 @@ pub const fn message(kind: MessageKind) -> &'static str {
     kind.noun()
 }
 
-/// Returns the alt text of an exported picture.
+/// Returns the alt text of an exported image.
 #[must_use]
 pub fn picture(at: &str) -> String {
     format!("The cluster at {at}")

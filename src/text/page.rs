@@ -221,7 +221,7 @@ pub fn client_news(siblings: usize, is_stale: bool) -> String {
 
 pub const LEADER: &str = "leader";
 
-/// Names the targets of hints. Kept for API compatibility; the page doesn't use it.
+/// Lists hint targets. Kept for API compatibility; the page doesn't use it.
 #[must_use]
 pub fn hint_for(primaries: &[Rc<str>]) -> String {
     format!("hint for {}", primaries.join(", "))

@@ -13,7 +13,7 @@ pub const CHECK: &str =
     "Report every error in scenario files, and play lessons through to test them";
 pub const FILES: &str = "Scenario files, links to runs, or - for standard input";
 pub const CHECK_JSON: &str = "Print the problems as a JSON list, with one object per file";
-pub const STRICT: &str = "Exit with 1 if there are warnings but no errors";
+pub const STRICT: &str = "Exit with code 1 if there are warnings but no errors";
 pub const SEED: &str = "Play lessons with this random seed instead of their own";
 pub const LINK: &str =
     "Print the URL fragment (the part after #) that opens a scenario in the browser";
@@ -100,7 +100,7 @@ pub fn run_ended(at: &str, steps: u64, fingerprint: u64) -> String {
     format!("The run ended at {at} after {steps} steps; its fingerprint is {fingerprint:016x}.")
 }
 
-/// Says that the output is missing or incomplete, as on a full disk.
+/// Reports a failure to write the output, for example because the disk is full.
 #[must_use]
 pub fn unwritten(reason: &str) -> String {
     format!("couldn't write the output: {reason}")

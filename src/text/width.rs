@@ -1,5 +1,5 @@
 //! Text measurement. The bundled font has no kerning or ligatures, so a string's width is the sum of its
-//! characters' widths.
+//! glyph widths.
 
 use std::borrow::Cow;
 
@@ -46,7 +46,7 @@ pub fn shortened(text: &str, size: f32, weight: Weight, room: f32) -> Cow<'_, st
     Cow::Owned(kept.trim_end_matches([' ', ',']).to_string() + ELLIPSIS)
 }
 
-/// Replaces the middle of `text` with an ellipsis to fit `room`. Keeps at least one letter and the ellipsis.
+/// Replaces the middle of `text` with an ellipsis to fit `room`. Keeps the ellipsis and at least one grapheme.
 pub fn without_middle(text: &str, size: f32, weight: Weight, room: f32) -> Cow<'_, str> {
     if width(text, size, weight) <= room {
         return Cow::Borrowed(text);
@@ -143,7 +143,7 @@ mod tests {
     fn letters_of_other_fonts_count_once_with_their_marks() {
         assert_eq!(regular("牛乳"), 2.0 * SIZE);
         assert!(regular("молоко") > regular("moloko"));
-        // One e with an acute, one family, one flag.
+        // Each is a single grapheme: an accented e, a family emoji and a flag.
         assert_eq!(regular("e\u{301}"), 0.8 * SIZE);
         assert_eq!(regular("👨‍👩‍👧"), 1.3 * SIZE);
         assert_eq!(regular("🇦🇹"), 1.3 * SIZE);
@@ -166,7 +166,7 @@ mod tests {
             assert!(width(&short, SIZE, Weight::BOLD) <= room, "{short} in {room}");
             let kept = short.strip_suffix(ELLIPSIS).expect("an ellipsis");
             let count = kept.graphemes(true).count();
-            assert_eq!(kept, letters[..count].concat(), "cut at a letter");
+            assert_eq!(kept, letters[..count].concat(), "cut at a grapheme boundary");
             let longer = letters[..(count + 3).min(letters.len())].concat() + ELLIPSIS;
             assert!(width(&longer, SIZE, Weight::BOLD) > room, "{short} in {room}");
         }
@@ -192,7 +192,7 @@ mod tests {
             }
             return;
         }
-        let text = fs::read_to_string(path).expect("a readable text");
+        let text = fs::read_to_string(path).expect("a UTF-8 file");
         let said = text.split("#[cfg(test)]").next().unwrap_or_default();
         let is_unknown = |c: &char| !c.is_control() && advance(*c, Weight::REGULAR).is_none();
         unknown.extend(said.chars().filter(is_unknown).map(|c| (path.to_path_buf(), c)));

@@ -142,20 +142,20 @@ pub fn conflict_with_delete(node: &str) -> String {
     )
 }
 
-/// Adds that a stand-in counted toward the quorum.
+/// Appends a note that a stand-in counted toward the quorum.
 #[must_use]
 pub fn with_stand_in(text: &str, holder: &str, primary: &str) -> String {
     format!("{text} {holder} stood in for {primary}.")
 }
 
-/// Says which replicas are down, as the cause of a time-out.
+/// Explains a time-out caused by replicas being down.
 #[must_use]
 pub fn down_without_stand_in<T: AsRef<str>>(down: &[T]) -> String {
     let are = if down.len() == 1 { "is" } else { "are" };
     format!("{} {are} down, and no stand-in counts.", list(down))
 }
 
-/// Says what a partition dropped, as the cause of a time-out.
+/// Explains a time-out caused by a partition.
 #[must_use]
 pub const fn dropped_by_partition(is_reply: bool) -> &'static str {
     if is_reply { "The partition dropped replies." } else { "The partition dropped messages." }

@@ -15,7 +15,7 @@ pub fn tree_node(level: u8, index: u32) -> String {
 #[must_use]
 pub fn hashes_differ(node: &str, peer: &str, level: u8, index: u32) -> String {
     let place = tree_node(level, index);
-    format!("{node} and {peer} have different hashes for {place}, so {node} looks inside it.")
+    format!("{node} and {peer} have different hashes for {place}, so {node} goes one level down.")
 }
 
 #[must_use]

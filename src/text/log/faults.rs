@@ -15,7 +15,7 @@ pub fn crashed<T: AsRef<str>>(nodes: &[T]) -> String {
 #[must_use]
 pub fn restarted<T: AsRef<str>>(nodes: &[T]) -> String {
     let are = if nodes.len() == 1 { "is" } else { "are" };
-    format!("{} {are} back, with the data on disk.", list(nodes))
+    format!("{} {are} back up, using the data on disk.", list(nodes))
 }
 
 #[must_use]

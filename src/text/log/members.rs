@@ -24,7 +24,7 @@ pub fn is_removed<T: AsRef<str>>(nodes: &[T]) -> String {
 
 #[must_use]
 pub fn replaces(old: &str, new: &str) -> String {
-    format!("A new, empty {new} replaces {old}. Other replicas send it the data.")
+    format!("{new} replaces {old} and starts empty. Other replicas send it the data.")
 }
 
 #[must_use]

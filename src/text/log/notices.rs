@@ -36,7 +36,7 @@ pub const fn emptied() -> &'static str {
 
 #[must_use]
 pub const fn started_over() -> &'static str {
-    "This is the run as you opened it. Undo brings back what you did."
+    "The run is back to its original state. Undo restores your changes."
 }
 
 /// Returns a reason to pass to [`not_begun`].

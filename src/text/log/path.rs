@@ -10,11 +10,7 @@ pub fn forwards(node: &str, ask: RequestSubject<'_>, to: &str) -> String {
 
 #[must_use]
 pub fn routes(node: &str, ask: RequestSubject<'_>, to: &str) -> String {
-    format!(
-        "{node} forwards {} to {to}, the last leader of {} that {node} knows about.",
-        ask.of(),
-        ask.key
-    )
+    format!("{node} forwards {} to {to}, its last known leader for {}.", ask.of(), ask.key)
 }
 
 #[must_use]

@@ -1,7 +1,7 @@
 //! The help dialog: legend, glossary and shortcuts.
 
 pub const TITLE: &str = "Reading the picture";
-pub const INTRODUCTION: &str = "A whole key-value cluster runs in this page. Clients put and get shopping carts, and you \
+pub const INTRODUCTION: &str = "A whole key-value cluster runs on this page. Clients put and get shopping carts, and you \
     see exactly what the nodes do.";
 pub const MARKS: &str = "Marks";
 pub const SHORTCUTS: &str = "Shortcuts";
@@ -9,7 +9,7 @@ pub const SINGLE_KEYS: &str = "Single-key shortcuts";
 pub const SINGLE_KEYS_MEANING: &str =
     "Turn these off if you use voice input. To turn off just one, click it in this list.";
 pub const DOTS_STEP: &str = "Comma and period step back and forward";
-pub const DOTS_STEP_MEANING: &str = "Works like a video player. Leave it off with a clicker: many send a period to blank the screen.";
+pub const DOTS_STEP_MEANING: &str = "Works like a video player. Leave it off if you use a clicker: many send a period to blank the screen.";
 
 /// A symbol in the legend.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -40,10 +40,10 @@ pub const MARK_MEANINGS: [(PictureMark, &str); 10] = [
         PictureMark::Skipped,
         "Hatched when you point at the ring: skipped, because its node is already a replica.",
     ),
-    (PictureMark::Keeper, "A filled name: this node keeps the key."),
+    (PictureMark::Keeper, "A filled name: this node stores the key."),
     (
         PictureMark::Other,
-        "An outlined name: this node doesn't keep the key, but can handle requests.",
+        "An outlined name: this node doesn't store the key, but can handle requests.",
     ),
     (PictureMark::Leader, "A crown: this node is the key's leader."),
     (PictureMark::Down, "A dashed card: the node is down. The data on its disk is safe."),
@@ -83,7 +83,7 @@ pub const WORD_MEANINGS: [(&str, &str); 10] = [
     ("Stale", "A read is stale if it misses a write acknowledged before the read began."),
     (
         "Speed 1\u{d7}",
-        "One second on screen is 10 ms of the run, about one network hop. Idle time passes faster.",
+        "One second on screen is 10 ms of simulated time, about one network hop. Idle time passes faster.",
     ),
 ];
 

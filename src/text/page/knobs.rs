@@ -122,11 +122,11 @@ pub const fn knob(knob: Knob) -> (&'static str, &'static str) {
         ),
         Knob::Boundary => (
             "A key on a token",
-            "A key that lands exactly on a token belongs to the next one (Dynamo, Riak) or to that one (Cassandra).",
+            "A key that lands exactly on a token belongs to that token (Cassandra) or the next (Dynamo, Riak).",
         ),
         Knob::Repeats => (
             "A repeated node",
-            "A node that comes up twice on the ring is skipped (Dynamo) or can stand in again (Riak).",
+            "A node that appears twice on the ring is skipped (Dynamo) or can stand in again (Riak).",
         ),
         Knob::Placement => (
             "Token placement",
@@ -152,7 +152,7 @@ pub fn knob_value(knob: Knob, value: KnobValue) -> Cow<'static, str> {
     }
 }
 
-/// Returns a menu label for values whose spelling in files would be unclear.
+/// Returns a menu label for values whose serialized name would be unclear.
 fn choice(knob: Knob, word: &str) -> Option<&'static str> {
     Some(match (knob, word) {
         (Knob::ReadContacts, "needed") => "as many as needed",
@@ -251,7 +251,7 @@ pub fn preset(name: &str) -> (&'static str, &'static str) {
         _ => (
             "Dynamo",
             "Any node coordinates, stand-ins count, and siblings are kept. Clocks here are dotted and \
-             unlimited; the paper's can lose writes or create false conflicts.",
+             never truncated; the paper's can lose writes or create false conflicts.",
         ),
     }
 }

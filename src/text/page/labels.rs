@@ -2,13 +2,13 @@
 
 pub const PRODUCT: &str = "Quorumscope";
 pub const SHARE: &str = "Share";
-pub const SHARE_TIP: &str = "Copy a link to this run and moment";
+pub const SHARE_TIP: &str = "Copy a link to this point in the run";
 pub const SAVE: &str = "Save";
 pub const SAVE_TIP: &str = "Save this run as a file";
 pub const OPEN: &str = "Open a file";
 pub const OPEN_TIP: &str = "Open a saved run";
 pub const DISPLAY: &str = "Display";
-pub const DISPLAY_TIP: &str = "Light, dark and projector display";
+pub const DISPLAY_TIP: &str = "Theme and projector mode";
 pub const THEME_SYSTEM: &str = "Match system";
 pub const THEME_LIGHT: &str = "Light";
 pub const THEME_DARK: &str = "Dark";
@@ -42,7 +42,7 @@ pub const PUT: &str = "Put";
 pub const ASK_TIP: &str = "Click, or drag onto a node to send the request there";
 /// Shown on a request while it's being dragged.
 pub const DRAG_ONTO: &str = "through a node";
-/// Heads the list of clients in a node's menu.
+/// Heading for the list of clients in a node's menu.
 pub const ASKED_BY: &str = "Ask this node";
 pub const DELETE: &str = "Delete";
 pub const DELETE_TIP: &str = "Delete the cart: writes a tombstone";
@@ -110,7 +110,7 @@ pub const IN_FLIGHT: &str = "In flight";
 pub const IN_FLIGHT_EMPTY: &str = "No messages in flight.";
 pub const ACCOUNT: &str = "Log";
 pub const ACCOUNT_TAB: &str = "Log";
-pub const ACCOUNT_EMPTY: &str = "What happens will be listed here.";
+pub const ACCOUNT_EMPTY: &str = "Events will appear here.";
 pub const ACCOUNT_DETAILS: &str = "every message";
 
 pub const KILL: &str = "Kill";
@@ -170,7 +170,7 @@ pub const TO_END: &str = "To the end";
 pub const SPEED: &str = "Speed";
 pub const IN_PAST: &str = "You're in the past. Any change starts a new branch.";
 pub const IN_PAST_SHORT: &str = "in the past";
-/// Appended to [`IN_PAST_SHORT`] if there's room.
+/// Appended to [`IN_PAST_SHORT`] if it fits.
 pub const IN_PAST_MORE: &str = ": edits start a branch";
 pub const SCRUBBER: &str = "Playback position";
 pub const LANDMARKS: &str = "Key moments";
@@ -198,7 +198,7 @@ pub const BUILD_CLUSTER: &str = "Start a new run";
 pub const BEGINS_ANEW: &str = "starts a new run";
 pub const START_OVER: &str = "Start over";
 pub const REPLAY: &str = "Replay";
-pub const REPLAY_TIP: &str = "Goes back to the run as you opened it";
+pub const REPLAY_TIP: &str = "Resets the run to how it was when you opened it";
 pub const START_OVER_TIP: &str = "An empty cluster, with your rules (R)";
 pub const RULES: &str = "Rules";
 pub const NETWORK_TAB: &str = "Network";

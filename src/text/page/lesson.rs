@@ -24,10 +24,10 @@ pub const AGAIN: &str = "Again";
 pub const AGAIN_TIP: &str = "Starts this step again (R)";
 pub const GO_FREELY: &str = "Explore";
 pub const GO_FREELY_TIP: &str =
-    "Copies this run into the workbench. The lesson stays under Lessons.";
+    "Copies this run into the workbench. You can resume the lesson from the Lessons tab.";
 pub const NOTE: &str = "Speaker notes:";
 pub const SPEAK: &str = "Notes";
-pub const SPEAK_TIP: &str = "Speaker notes, and a count of raised hands";
+pub const SPEAK_TIP: &str = "Speaker notes and a vote counter";
 
 /// Shown when the learner tries to continue without answering.
 const NUDGE_ANSWER: &str = "Guess first, or press again to see the answer.";
@@ -192,14 +192,14 @@ pub fn quorum((n, r, w): (u8, Level, Level)) -> String {
 
 #[must_use]
 pub fn hand(option: &str, is_more: bool) -> String {
-    format!("{option}: one {} hand", if is_more { "more" } else { "less" })
+    format!("{option}: {} a vote", if is_more { "add" } else { "remove" })
 }
 
 #[must_use]
 pub fn hands(count: u32) -> String {
     match count {
-        1 => "1 hand".to_owned(),
-        _ => format!("{count} hands"),
+        1 => "1 vote".to_owned(),
+        _ => format!("{count} votes"),
     }
 }
 

@@ -25,7 +25,7 @@ pub fn go(progress: LessonProgress, number: usize) -> String {
     }
 }
 
-/// Returns the address of the step where the learner left a lesson.
+/// Returns the URL fragment of the step where the learner left off.
 #[must_use]
 pub fn resume_address(name: &str, progress: LessonProgress) -> String {
     let step = if let LessonProgress::Begun(step) = progress { step } else { 1 };

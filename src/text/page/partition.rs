@@ -75,7 +75,7 @@ pub fn drawn_cut(sides: &[Vec<&str>; 2]) -> String {
         [one, other] if one.is_empty() || other.is_empty() => {
             "Draw the line between nodes to separate them.".to_owned()
         }
-        [one, other] => format!("Let go to cut {one} off from {other}."),
+        [one, other] => format!("Release to cut {one} off from {other}."),
     }
 }
 

@@ -1,8 +1,7 @@
 //! Labels for the editor that turns a run into a lesson.
 
 pub const BEGIN: &str = "Turn your run into a lesson";
-pub const BEGIN_MEANING: &str =
-    "What you did in the workbench becomes the steps. You add the words.";
+pub const BEGIN_MEANING: &str = "Your actions in the workbench become the steps. You add the text.";
 pub const HEADING: &str = "Your lesson";
 pub const ABOUT: &str = "Describe each step, and choose where learners guess first. The run supplies the right answers.";
 pub const TITLE: &str = "Title";

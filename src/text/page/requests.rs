@@ -68,7 +68,7 @@ pub fn outcome_meaning(
         }
         (_, RequestEnding::TooFew) if is_get => "Timed out: too few replicas answered.",
         (_, RequestEnding::TooFew) => {
-            "Timed out with too few answers. Nodes that stored it keep it."
+            "Timed out: too few answers. Nodes that stored the write keep it."
         }
         (_, RequestEnding::NotMended) => "Timed out: too few replicas were repaired.",
         (_, RequestEnding::AnswerMissed) => {

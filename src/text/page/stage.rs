@@ -13,7 +13,7 @@ use std::rc::Rc;
 /// Alternative wordings, longest first.
 pub type Texts = Vec<String>;
 
-/// Follows the number of items that a card leaves out, if there is room.
+/// Suffix for a card's count of hidden items, shown if it fits.
 pub const MORE: &str = " more";
 
 fn texts<T: Into<String>, const N: usize>(texts: [T; N]) -> Texts {

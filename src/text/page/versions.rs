@@ -27,7 +27,7 @@ pub fn versions_meaning(live: u32, known: u32, order: Order) -> &'static str {
         (Order::Events, _) => {
             "Their clocks are concurrent, so they all stay until a client merges them."
         }
-        (Order::Clocks, _) => "These siblings share one clock, so it can't tell which came first.",
+        (Order::Clocks, _) => "These siblings share one clock, so their order is unknown.",
     }
 }
 

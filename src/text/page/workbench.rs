@@ -40,7 +40,7 @@ pub fn network(panel: &NetworkPanel, is_partitioned: bool) -> String {
     format!("Network: {}", state.to_ascii_lowercase())
 }
 
-/// Returns each number with the words before and after it.
+/// Returns each fault tolerance figure with its prefix and suffix.
 #[must_use]
 pub const fn tolerance(tolerance: Tolerance) -> [(usize, &'static str, &'static str); 3] {
     [
@@ -64,13 +64,13 @@ pub const fn promises(is_sloppy: bool) -> &'static str {
     }
 }
 
-/// Names the button that opens a client's panel.
+/// Returns the accessible name of the button that opens a client's panel.
 #[must_use]
 pub fn client_panel(name: &str) -> String {
     format!("{name}: key, coordinator and context")
 }
 
-/// Names the button for the items that don't fit on a client's card.
+/// Returns the accessible name of the button that reveals items that don't fit on a client's card.
 #[must_use]
 pub fn more_items(count: usize) -> String {
     format!("+{count}: show the whole cart")
