@@ -80,7 +80,7 @@ def table(font):
         "/// Font units per em.",
         f"pub const UNITS_PER_EM: u16 = {font['head'].unitsPerEm};",
         "",
-        f"/// Each character with its width in these units, at weight {REGULAR} and at weight {BOLD}.",
+        f"/// Each character's advance width in font units, at weights {REGULAR} and {BOLD}.",
         f"pub const ADVANCES: [(u16, u16, u16); {len(rows)}] = [",
         *rows,
         "];",
