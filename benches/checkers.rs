@@ -29,7 +29,7 @@ struct Plan {
     values: Option<u32>,
 }
 
-/// Little overlap: a client is idle for most of the time.
+/// Low-concurrency histories, in which clients are mostly idle.
 const SIDE_BY_SIDE: [Plan; 2] = [
     Plan {
         name: "1000 operations, distinct values",

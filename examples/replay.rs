@@ -1,7 +1,7 @@
 //! Runs a scenario file and prints one JSON object, like `quorumscope run FILE --json`.
 //!
-//! Exits with 0 if every expectation holds, 1 if any fails, and 2 if the file is malformed or unreadable.
-//! Errors go to stderr with their location.
+//! Exits with code 0 if every expectation holds, 1 if any fails, and 2 if the file is malformed or
+//! unreadable. Errors go to stderr with their location.
 
 use std::process::ExitCode;
 

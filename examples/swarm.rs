@@ -1,4 +1,4 @@
-//! Runs swarm tests over many seeds: `cargo xtask swarm`. Exits with 1 if a seed fails.
+//! Runs swarm tests over many seeds: `cargo xtask swarm`. Exits with code 1 if a seed fails.
 //!
 //! - `--seeds N`, `--from S`, `--threads T`: run N seeds starting at S, on T threads.
 //! - `--seed N`: run a single seed.

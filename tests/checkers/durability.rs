@@ -180,7 +180,7 @@ fn lost_by_definition(
 }
 
 proptest! {
-    /// Holds however the writes overlap, and in whatever order their versions were created.
+    /// The property holds regardless of how the writes overlap or when their versions were created.
     #[test]
     fn lost_writes_match_the_definition(history in overlapping(), held in any::<u8>()) {
         let surviving = (0..8).filter(|name| held >> name & 1 == 1).map(OperationId).collect();

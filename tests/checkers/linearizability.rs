@@ -66,7 +66,7 @@ fn published(case: &Value) -> KeyHistory {
     KeyHistory::new(initial, operations).expect("a well-formed history")
 }
 
-/// Name, initial value, history, expected order, and the first operation that doesn't fit.
+/// Name, initial value, history, expected order, and the first operation that can't be linearized.
 type Case = (&'static str, Option<u32>, &'static str, &'static [u32], Option<u32>);
 
 const CASES: &[Case] = &[
@@ -174,7 +174,7 @@ fn agrees_with_every_order(history: &KeyHistory) {
     assert_eq!(judged.cannot_fit, misfit, "{history:#?}");
     assert_eq!(judged.holds(), misfit.is_none(), "{history:#?}");
     assert!(is_legal_order(history, &judged.order), "{:?} of {history:#?}", judged.order);
-    // The order includes every operation that completed before the misfit, but not the misfit itself.
+    // The order includes every operation that completed before the offending one, which is excluded.
     let until = history
         .operations()
         .iter()

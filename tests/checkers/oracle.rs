@@ -45,7 +45,7 @@ pub fn first_misfit(history: &KeyHistory) -> Option<OperationId> {
         .map(|answered| replies[answered - 1].2.id)
 }
 
-/// Returns the reads that fit no order of the writes. Each read is checked separately.
+/// Returns the reads that no write order can explain. Each read is checked separately.
 pub fn irregular_reads(history: &KeyHistory) -> Vec<OperationId> {
     history
         .operations()

@@ -82,7 +82,7 @@ fn the_page_opens_every_link_as_the_same_run_and_shares_it_again() {
         let file = path.to_str().expect("a name in ASCII");
         let link = link_of(file);
         let plain = percent_decode_str(&link).decode_utf8().expect("a text");
-        // A different fingerprint would raise a notice.
+        // A fingerprint mismatch would show a notice.
         let mut model = opened(&plain);
         let Some(Request::CopyLink(shared)) = update(&mut model, FileMsg::Share).pop() else {
             panic!("{file}: no link")

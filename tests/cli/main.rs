@@ -22,12 +22,12 @@ struct Ended {
     complaints: String,
 }
 
-/// Runs the program in the repository root.
+/// Runs the CLI in the repository root.
 fn quorumscope(arguments: &[&str]) -> Ended {
     piped(arguments, "")
 }
 
-/// Runs the program with `input` on standard input.
+/// Runs the CLI with `input` on standard input.
 fn piped(arguments: &[&str], input: &str) -> Ended {
     let mut program = Command::new(env!("CARGO_BIN_EXE_quorumscope"))
         .args(arguments)

@@ -1,4 +1,4 @@
-//! The program when its output can't be written.
+//! How the CLI handles errors when writing its output.
 
 use std::process::{Command, Output, Stdio};
 

@@ -1,4 +1,4 @@
-//! What each option does, on small files.
+//! Tests each CLI option on small files.
 
 use crate::mistakes::has_place;
 use crate::{piped, quorumscope, sentences};

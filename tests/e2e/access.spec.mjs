@@ -26,10 +26,10 @@ for (const viewport of ['desk', 'phone']) {
         await steps(page);
         await axe(page);
         await fits(page, isPhone ? 44 : 24);
-        // A theme changes only colors, and a projector only sizes.
+        // Switching themes only affects colors, and switching to a projector only affects sizes.
         await page.emulateMedia({ colorScheme: 'dark' });
         await axe(page, ['color-contrast', 'link-in-text-block']);
-        // A crashed program doesn't redo its layout.
+        // The app doesn't update its layout after a crash.
         if (!isPhone && !fails) {
           await page.setViewportSize(VIEWPORTS.projector);
           await started(page);

@@ -16,7 +16,7 @@ const ADDRESSES = [pageAddress(), ...process.argv.slice(2)];
 const SLOW = { cpu: 4, latency: 150, bitsPerSecond: 1_600_000 };
 const READY_MARK = 'quorumscope-ready';
 const READY_BUDGET_MS = 3_000;
-// The workbench, links and lessons wait for the program's second part.
+// The workbench, links and lessons need the second part of the Wasm binary.
 const LOADED_BUDGET_MS = 7_000;
 const AGAIN_BUDGET_MS = 1_200;
 const READY_RUNS = 5;
@@ -113,7 +113,7 @@ async function visits(address) {
   await page.locator('.loading-status').waitFor({ state: 'detached' });
   const loaded = await page.evaluate(() => performance.getEntriesByName('quorumscope-loaded')[0]?.startTime);
   await protocol.send('Emulation.setCPUThrottlingRate', { rate: 1 });
-  // Skip the first minute, if this build has one.
+  // Skip the intro, if this build has one.
   for (const skip of await page.getByTestId('skip').all()) await skip.click();
   await page.getByTestId('put-0').click();
   await page.waitForTimeout(VISIT_MS);

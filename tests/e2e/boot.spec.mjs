@@ -1,4 +1,4 @@
-// If the program fails to start, the page shows an error instead of staying blank.
+// If the app fails to start, the page shows an error instead of staying blank.
 
 import { chromium, expect, test } from '@playwright/test';
 import { launchOptions, pageAddress } from './browser.mjs';
@@ -6,7 +6,7 @@ import { axe, started, VIEWPORTS } from './helpers.mjs';
 import { hold, says } from './sentences.mjs';
 import { stateOf } from './states.mjs';
 
-/** Compares the alert without the browser's own error, which follows in parentheses. */
+/** Checks the alert text, ignoring the browser's error message in parentheses. */
 async function explains(page, cause) {
   await expect(page.locator('[data-boot] [role=alert]')).toBeVisible();
   const text = await page.locator('[data-boot] [role=alert]').textContent();
@@ -69,7 +69,7 @@ test('draws nothing before its styles are there', async ({ page }) => {
     await route.continue();
   });
   await page.goto(`#${stateOf('two-leaders').fragment}`, { waitUntil: 'commit' });
-  // Allow enough time for the program to draw if it weren't waiting for the styles.
+  // Give the app enough time to render, in case it doesn't wait for the styles.
   await page.waitForResponse('**/*.wasm').then((response) => response.finished());
   await page.waitForTimeout(1_000);
   expect(await page.evaluate(() => document.querySelectorAll('.page').length)).toBe(0);

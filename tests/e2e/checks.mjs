@@ -1,4 +1,4 @@
-// Reads the engine's state from classes and data attributes, whatever the page calls it.
+// Reads engine state from classes and data attributes, so tests don't depend on the page's wording.
 
 import { expect } from '@playwright/test';
 
@@ -28,7 +28,7 @@ export const requestIs = (page, kind) => expect(page.getByTestId('request-outcom
 export const clientIs = (page, client, activity) =>
   expect(page.getByTestId(`activity-${client}`)).toHaveAttribute('data-activity', activity);
 
-/** Asserts the selected message's `MessageEnd`, and the cause if it's lost or doomed. */
+/** Asserts the selected message's `MessageEnd`, and the cause if it was or will be lost. */
 export async function messageIs(page, end, loss) {
   await expect(page.getByTestId('message-end')).toHaveAttribute('data-end', end);
   if (loss) await expect(page.getByTestId('message-end')).toHaveAttribute('data-loss', loss);
@@ -48,7 +48,7 @@ export async function stores(page, node, carts) {
   await expect(row.locator('.sibling-items')).toHaveText(carts);
 }
 
-/** Finds the listed puts from a coordinator to a replica; `way` is written `C → F`. */
+/** Finds the listed puts from a coordinator to a replica; `way` has the form `C → F`. */
 export const putsInFlight = (page, way) => page.getByTestId('flights').locator('[data-kind=replica-put]', { hasText: way });
 
 export const logLines = (page) => page.locator('.account-text');

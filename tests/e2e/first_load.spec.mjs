@@ -1,4 +1,4 @@
-// The seconds until both parts of the program have loaded. See docs/first-load.md.
+// Page behavior while the two parts of the Wasm binary load. See docs/first-load.md.
 
 import { readFileSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
@@ -13,7 +13,7 @@ const status = (page) => page.locator('.loading-status');
 const click = (page, name) => page.getByTestId(name).click();
 const isAt = (page, beat) => expect(page.getByTestId('first-minute')).toHaveAttribute('data-beat', beat);
 
-/** Opens the first minute without the second part, and returns a function that lets it load. */
+/** Opens the intro with the second Wasm part blocked. Returns a function that unblocks it. */
 async function openEarly(page, options) {
   const asked = new Promise((resolve) => page.route(SECOND_PART, resolve, { times: 1 }));
   await open(page, { bare: true, early: true, ...options });
@@ -21,7 +21,7 @@ async function openEarly(page, options) {
   return () => route.continue();
 }
 
-/** Opens the page without any wasm, and returns a function that lets it load. */
+/** Opens the page with all Wasm downloads blocked. Returns a function that unblocks them. */
 async function openPicture(page) {
   const asked = new Promise((resolve) => page.route('**/*_bg.wasm', resolve));
   await page.goto('');
@@ -130,7 +130,7 @@ test.describe('without a freeze @split', () => {
   test('leaving early stores nothing, and the next visit starts over', async ({ page }) => {
     await openEarly(page);
     await click(page, 'node-1');
-    // This is what a page sees before it returns from the back/forward cache.
+    // Simulate the page entering the back/forward cache.
     await page.evaluate(() => dispatchEvent(new PageTransitionEvent('pagehide', { persisted: true })));
     await click(page, 'first-onward');
     await isAt(page, 'saved');

@@ -5,7 +5,7 @@ import { axe, errorsOf, open, ownClock, reload, targets } from './helpers.mjs';
 
 const CONTROLS_MOST = 3;
 const WORDS_MOST = 40;
-/** The beats at which the story waits, after the first. */
+/** The beats where the intro waits for input, excluding the first. */
 const BEATS = ['saved', 'returned', 'conflict', 'merged'];
 
 let errors;

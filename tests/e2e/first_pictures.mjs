@@ -1,8 +1,8 @@
-// Copies the first minute's opening picture from the running program, for www/split/picture.js.
+// Captures the intro's first frame from the running app, as a placeholder for www/split/picture.js.
 
 import { pageAddress, VIEWPORTS, SCREENS } from './browser.mjs';
 
-/** The stage's layout depends on the window, so each common shape gets its own picture. */
+/** The stage layout depends on the viewport, so each common size gets its own placeholder. */
 const WINDOWS = [...Object.values(VIEWPORTS), SCREENS.sideways, { width: 390, height: 664 }, { width: 820, height: 1100 }];
 
 async function copyPage() {
@@ -21,7 +21,7 @@ async function copyPage() {
   return `<script type="text/html" data-width="${innerWidth}" data-height="${innerHeight}">${html}</script>\n`;
 }
 
-/** Returns the HTML of all pictures. */
+/** Returns the HTML for all placeholders. */
 export async function firstPictures(browser) {
   const page = await browser.newPage();
   await page.goto(pageAddress());

@@ -1,4 +1,4 @@
-// The bundled font renders all text, whichever fonts are installed, at the widths that the layout assumes.
+// All text uses the bundled font, regardless of installed fonts, and glyph widths match the layout's.
 
 import { readFileSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
@@ -8,7 +8,7 @@ import { stateOf } from './states.mjs';
 
 const WIDTHS = JSON.parse(readFileSync(new URL('./widths.json', import.meta.url), 'utf8'));
 
-/** Returns the texts that use a fallback font, each with that font. */
+/** Returns each string rendered in a fallback font, along with the font's name. */
 async function inOtherFonts(page) {
   const protocol = await page.context().newCDPSession(page);
   await protocol.send('DOM.enable');
@@ -63,7 +63,7 @@ test('the program waits for the font, so that no text moves when it comes', asyn
 
 test('the program starts even if the font never loads', async ({ page }) => {
   await page.route(/\.woff2$/, () => {});
-  // The load event waits for the font, but the program doesn't.
+  // The load event waits for the font, but the app doesn't.
   await page.goto(`${pageAddress()}#workbench`, { waitUntil: 'commit' });
   await expect(page.getByTestId('put-0')).toBeVisible();
 });

@@ -40,7 +40,7 @@ const MOST_STOPS = 250;
 
 /** Returns a driver for an input method: 'pointer', 'keys' or 'touch'. */
 export function handOf(page, way) {
-  /** Returns a locator as it is, or the first visible control with this test id. */
+  /** Resolves a test id to the first visible match. Returns locators unchanged. */
   const find = (target, within = page) =>
     typeof target === 'string' ? within.getByTestId(target).filter({ visible: true }).first() : target;
 

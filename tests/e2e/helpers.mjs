@@ -13,9 +13,9 @@ const axeSource = readFileSync(createRequire(import.meta.url).resolve('axe-core/
 const clocked = new WeakSet();
 
 /**
- * Opens the page and waits for the program to start.
+ * Opens the page and waits for the app to start.
  * `viewport` is a key of SCREENS and `theme` one of THEMES. `fragment` defaults to the workbench; `bare`
- * omits it, which shows a new visitor the first minute.
+ * omits it, which shows the intro to a new visitor.
  * Replicas, log, messages and timeline are unfolded, because tests read them; `calm` leaves them folded.
  * Playback is frozen, so the run moves only by steps and jumps, however slow the machine is. To test
  * playback, use a fake clock (`ownClock`) or real time (`plays`).
@@ -31,9 +31,9 @@ export async function open(page, options = {}) {
   const address = options.address ?? pageAddress();
   await page.goto(fragment ? `${address}#${fragment}` : address);
   await started(page);
-  // A first visit holds most input back until the program's second part has loaded.
+  // On a first visit, most input is deferred until the second part of the Wasm binary has loaded.
   if (!options.early) await expect(page.locator('.loading-status')).toHaveCount(0);
-  // The lesson loads after the program starts, and keys don't advance it until then.
+  // The lesson loads after the app starts, and keys don't advance it until then.
   if (fragment.startsWith('lesson=')) await expect(page.getByTestId('lesson')).toBeAttached();
 }
 
@@ -48,14 +48,14 @@ export async function unfold(page, lanes = true) {
   }, `replicas messages log ${lanes ? 'timeline' : ''}`);
 }
 
-/** Waits for the program to replace the loading text. */
+/** Waits for the app to replace the loading text. */
 export async function started(page) {
   await expect(page.locator('[data-boot]'), 'the program should replace the loading text').toHaveCount(0);
-  // The stage's size decides where the clients' buttons are, and the page learns it in its first frame.
+  // The client buttons' positions depend on the stage size, which is measured in the first frame.
   await page.evaluate(() => new Promise((done) => new ResizeObserver(() => done()).observe(document.body)));
 }
 
-/** Reloads the page and waits for the program to start. */
+/** Reloads the page and waits for the app to start. */
 export async function reload(page) {
   await page.reload();
   await started(page);
@@ -117,7 +117,7 @@ export async function axe(page, rules) {
     const result = await window.axe.run(document, {
       runOnly: only ?? { type: 'tag', values: tags },
       resultTypes: ['violations'],
-      // axe ships this one switched off.
+      // axe disables this rule by default.
       rules: { 'target-size': { enabled: true } },
     });
     document.adoptedStyleSheets = document.adoptedStyleSheets.filter((sheet) => sheet !== still);

@@ -6,7 +6,7 @@ import { errorsOf, open, reload } from './helpers.mjs';
 import { reveal } from './places.mjs';
 import { finish, primaries } from './runs.mjs';
 
-/** Moves the focus with Tab until it is on this control. */
+/** Presses Tab until the named control has focus. */
 async function tabTo(page, name) {
   for (let count = 0; count < 160; count += 1) {
     await page.keyboard.press('Tab');

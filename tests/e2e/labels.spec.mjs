@@ -1,4 +1,4 @@
-// The roles and names of the controls. Other specs find controls by test id, so only this one sees their labels.
+// Checks the controls' roles and accessible names. Other specs use test ids and don't depend on labels.
 
 import { expect, test } from '@playwright/test';
 import { open } from './helpers.mjs';
@@ -6,7 +6,7 @@ import { reveal } from './places.mjs';
 import { branches, midPut, openMenu, part, showSystem, siblings } from './runs.mjs';
 import { hold } from './sentences.mjs';
 
-/** Compares the controls and headings that a screen reader finds in a part of the page. */
+/** Checks the controls and headings that `area` exposes to screen readers. */
 async function offers(page, name, area = page.getByTestId(name)) {
   await expect(area).toBeVisible();
   const lines = (await area.ariaSnapshot()).matchAll(/^ *- '?(\w+ "(?:\\.|[^"\\])*")/gm);

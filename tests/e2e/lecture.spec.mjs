@@ -7,9 +7,9 @@ import { errorsOf, open, ownClock } from './helpers.mjs';
 import { reveal } from './places.mjs';
 import { finish, primaries } from './runs.mjs';
 
-/** The most actions allowed to start a scene. */
+/** The maximum number of actions to start a scene. */
 const BEGIN_MOST = 3;
-/** How long a person takes for an action. */
+/** The time a person takes per action. */
 const PACE_MS = 1_500;
 /** The longest wait for an expected result. */
 const WAIT_MOST_MS = 60_000;
@@ -46,7 +46,7 @@ class Lecturer {
     await this.page.clock.runFor(PACE_MS);
   }
 
-  /** Finds a control. Opening its panel is an action. */
+  /** Finds a control. Opening its panel counts as an action. */
   find(name) {
     return reveal(this.page, name, (button) => this.act(button.click()));
   }
@@ -55,7 +55,7 @@ class Lecturer {
     await this.act((await this.find(name)).click());
   }
 
-  /** Goes to the moment of the last landmark with this icon. */
+  /** Seeks to the last landmark marked with `icon`. */
   async goTo(icon) {
     await this.act(this.page.locator(`.landmark:has([data-icon=${icon}])`).last().click());
   }

@@ -1,4 +1,4 @@
-// The list of lessons with its pictures and its path, and the editor for your own lessons.
+// The lesson list, including thumbnails and learning paths, and the lesson editor.
 
 import { readFileSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
@@ -17,7 +17,7 @@ test.afterEach(() => {
 const rows = (page) => page.getByTestId('lesson-row');
 const scrollsSideways = (page) => page.getByTestId('lessons').evaluate((list) => list.scrollWidth > list.clientWidth);
 
-/** Presses the clicker until the lesson shows this part. */
+/** Presses the clicker until the lesson shows `part`. */
 async function clickOnTo(page, part) {
   const card = page.getByTestId('lesson');
   for (let press = 0; press < 80 && (await card.getAttribute('data-part')) !== part; press += 1) await page.keyboard.press('PageDown');
@@ -53,7 +53,7 @@ test('the path starts at the first lesson, and moves on when that is done', asyn
   await expect(rows(page).first()).toHaveClass(/is-done/);
   await expect(rows(page).nth(1)).toHaveAttribute('aria-current', 'step');
   await axe(page);
-  // The shortest path is the tour alone, so nothing is left on it.
+  // The shortest path contains only the tour, so it is already complete.
   await page.locator('.path-bar .segment').first().click();
   await expect(rows(page)).toHaveCount(1);
   await expect(page.getByTestId('path-next')).toBeHidden();

@@ -47,7 +47,7 @@ test('a packed link, as the program prints it, opens as the same run', async ({ 
   const [, fingerprint] = /^at=230000&fp=([0-9a-f]{16})&z=/.exec(fragment);
   const errors = errorsOf(page);
   await open(page, { fragment });
-  // A run with another fingerprint would leave a notice.
+  // A fingerprint mismatch would show a notice.
   await expect(notices(page)).toHaveCount(0);
   await expect(page.getByTestId('now')).toHaveText('0.230 s');
   await isPaused(page);
@@ -122,7 +122,7 @@ for (const [what, fragment, ...names] of BAD) {
     await open(page, { fragment });
     await expect(notices(page)).toHaveCount(1);
     await says(notices(page), `notices: a link with ${what}`, ...names);
-    // Without a run there is no part to name, and opening fails.
+    // A link with no run fails to open, so the notice doesn't name a specific part.
     if (names.length === 0) await expect(notices(page)).toContainClass('is-error');
     await isPaused(page);
     await press(page, 'put-0');

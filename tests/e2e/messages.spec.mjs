@@ -51,7 +51,7 @@ test('a message can be held, released, delayed, duplicated and delivered', async
   await page.getByTestId('deliver').click();
   await expect(end(page)).toHaveText(/^\d+\.\d{3} s$/);
   await expect(page.getByTestId('deliver')).toBeHidden();
-  // The button that had the focus is gone, and the focus stays with the card.
+  // The focused button was removed, so focus moves to the card.
   await expect(card(page)).toBeFocused();
 });
 

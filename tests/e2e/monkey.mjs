@@ -146,7 +146,7 @@ export class Monkey {
   async resize() {
     const name = this.draw(Object.keys(VIEWPORTS));
     this.note(`the window is a ${name}`);
-    // A full screen can't be resized.
+    // The window can't be resized in fullscreen mode.
     await this.page.evaluate(() => document.fullscreenElement && document.exitFullscreen());
     await this.page.setViewportSize(VIEWPORTS[name]);
   }

@@ -6,7 +6,7 @@ const MORE = /^(help|open|start-over|replay|present|save-file)$/;
 const CLIENT = /^(?:put|get|delete|merge|add-item|key|coordinator|context|siblings|client|clock(?:-faster|-slower)?-client)-(\d+)$/;
 const CARDS = /^(hold-all|request|versions|replicas|account|flights|waiting)$/;
 
-/** Returns the buttons that lead to a control. A screen has at most one of them. */
+/** Returns the buttons that reveal a control. Each layout has at most one of them. */
 function openers(name) {
   const client = CLIENT.exec(name)?.[1];
   if (client) return [`open-client-${client}`, `panel-client-${client}`];
@@ -16,7 +16,7 @@ function openers(name) {
   return MORE.test(name) ? ['more'] : [];
 }
 
-/** Opens the panel, menu or fold that holds a control, unless it's visible. Returns the control. */
+/** Returns a control, first opening its panel, menu or collapsed section if it's hidden. */
 export async function reveal(page, name, press = (button) => button.click()) {
   const control = page.getByTestId(name);
   const ways = name === 'sloppy' ? ['unfold-promises'] : openers(name);

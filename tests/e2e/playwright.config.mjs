@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs';
 import { defineConfig } from '@playwright/test';
 import { launchOptions, pageAddress, SLOWDOWN, VIEWPORTS } from './browser.mjs';
 
-// The full browser draws its own toolbar for every test, even headless. Its shell saves over a second each.
+// Full Chromium renders its toolbar even when headless. The headless shell saves over a second per test.
 const options = launchOptions();
 const shell = `${options.executablePath}-headless-shell`;
 if (existsSync(shell)) options.executablePath = shell;

@@ -64,7 +64,7 @@ test('Share leads to the code, and Escape gives the focus back', async ({ page }
   await page.keyboard.press('Escape');
   await expect(code(page)).toHaveCount(0);
   await expect(page.getByTestId('share')).toBeFocused();
-  // The button was clicked, so Space plays, and does not share again.
+  // After a mouse click, Space starts playback instead of pressing Share again.
   await page.keyboard.press('Space');
   await expect(page.getByTestId('share-menu')).toBeHidden();
   // A clicker's Next also closes the QR code, without stepping.

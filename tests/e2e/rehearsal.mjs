@@ -46,7 +46,7 @@ function installClock() {
   };
 }
 
-/** Presses early buttons, from the one at `start`, until none is left. Returns how many there were at first. */
+/** Clicks `data-early` buttons, starting at index `start`, until none remain. Returns the initial count. */
 async function clickThrough([start, ticks, most]) {
   const buttons = () => [...document.querySelectorAll('[data-early] button:not([hidden])')];
   await window.advance(ticks);
@@ -91,7 +91,7 @@ for (const [index, { screen, ticks, reducedMotion = null }] of MANNERS.entries()
     await page.goto(pageAddress());
     await page.locator('[data-boot]').waitFor({ state: 'detached' });
     choices = await page.evaluate(clickThrough, [start, ticks, CLICKS_MOST]);
-    // The gate can't hold these two changes back.
+    // Unlike user input, these two changes can't be deferred during loading.
     await page.setViewportSize(ODD_SIZES[start % ODD_SIZES.length]);
     await page.emulateMedia({ reducedMotion: reducedMotion ? null : 'reduce' });
     await page.evaluate(() => window.advance(1));

@@ -14,7 +14,7 @@ function actions(run) {
   return names.filter((name) => !['at', 'after', 'run_until'].includes(name));
 }
 
-/** Saves the run that is shown, and reads the file. */
+/** Saves the current run and reads the file back. */
 async function savedRun(page) {
   const [download] = await Promise.all([page.waitForEvent('download'), page.getByTestId('save').click()]);
   return JSON.parse(readFileSync(await download.path(), 'utf8'));
@@ -61,7 +61,7 @@ for (const file of readdirSync(FOLDER)) {
       const cart = page.getByRole('group').filter({ has: page.getByTestId(`add-item-${client}`) }).last();
       for (const item of items) await expect(cart).toContainText(item);
     }
-    // A key that was switched off does nothing.
+    // Disabled shortcuts do nothing.
     for (const key of shows.keys_off) await page.keyboard.press(key.toLowerCase());
     const run = local['quorumscope.run'];
     expect(actions(await savedRun(page))).toEqual(actions(JSON.parse(run.slice(run.indexOf('{')))));

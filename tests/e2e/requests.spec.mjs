@@ -157,7 +157,7 @@ test('what a partition will stop is not in flight', async ({ page }) => {
   await expect(page.getByTestId('drop')).toBeHidden();
 });
 
-/** A read that got two of three, one of them from a stand-in. */
+/** A read that got two of three replies, including one from a stand-in. */
 const SLOPPY = {
   version: 1,
   cluster: {

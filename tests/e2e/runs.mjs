@@ -92,13 +92,13 @@ export async function restart(page, node) {
   await page.getByTestId('node-menu').getByTestId(`restart-${node}`).click();
 }
 
-/** Captures the page's text and pictures, for comparing two moments. */
+/** Captures the page's text and SVG, for comparing two moments. */
 export async function moment(page) {
   const said = {};
   for (const name of ['account', 'now', 'caption', 'request', 'versions', 'replicas', 'open-rules', 'flights']) {
     said[name] = await page.getByTestId(name).allInnerTexts();
   }
-  // Compare the pictures as markup, which is accurate to a tenth of a pixel.
+  // Compare the SVG markup, which is accurate to a tenth of a pixel.
   said.stage = await page.locator('.stage-picture').innerHTML();
   said.lanes = await page.locator('.timeline-picture').first().innerHTML();
   return said;
@@ -142,11 +142,11 @@ export async function refuseToDraw(page) {
   });
 }
 
-/** Overwrites the program's memory, so that the next action traps without a panic message. */
+/** Overwrites Wasm memory, so that the next action traps without a panic message. */
 export async function overwriteMemory(page) {
   await page.evaluate(async () => {
     const program = await import(document.getElementById('program-glue').href);
-    // Once the program has started, `initSync` just returns its exports.
+    // Once the module is initialized, `initSync` just returns its exports.
     const { memory } = program.initSync();
     new Uint32Array(memory.buffer).fill(0xfffffff0, 1_024);
   });

@@ -45,7 +45,7 @@ const POINTS = {
   ],
 };
 
-/** Returns the visible texts that are smaller than 2.6 % of the picture's height. */
+/** Returns any visible text smaller than 2.6% of the screen height. */
 const tooSmall = (page) =>
   page.locator('.page *').evaluateAll((all) =>
     all

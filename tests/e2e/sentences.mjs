@@ -1,4 +1,4 @@
-// Compares what the page says with the snapshot in tests/sentences. See docs/sentences.md.
+// Compares the page's text with the snapshot in tests/sentences. See docs/sentences.md.
 
 import { appendFileSync, existsSync, readFileSync } from 'node:fs';
 import { expect } from '@playwright/test';
@@ -6,12 +6,12 @@ import { expect } from '@playwright/test';
 /** The file that collects sentences while `cargo xtask sentences` runs. */
 const RECORDING = process.env.QUORUMSCOPE_RECORD_SENTENCES;
 
-/** Compares a text with the entry `id`, written `topic: name`. */
+/** Compares `text` with the snapshot entry `id`, which has the form `topic: name`. */
 export function hold(id, text) {
   expect(text, id).toMatch(/\S/);
   const found = text.split('\n').filter(Boolean).map((line) => `  ${line}\n`).join('');
   if (RECORDING) {
-    // One write, so that parallel tests don't mix their lines.
+    // Use a single write so that output from parallel tests doesn't interleave.
     appendFileSync(RECORDING, `${id}\n${found}`);
     return;
   }
@@ -21,7 +21,7 @@ export function hold(id, text) {
   expect(found, `${id}: to accept the new wording, run cargo xtask sentences`).toBe(entry.slice(id.length + 1));
 }
 
-/** Waits for texts that contain `data`. It never waits for a wording, because a recording couldn't. */
+/** Waits until the text contains `data`. The exact wording isn't known while recording. */
 async function holdWhenReady(read, id, data) {
   let text;
   const isReady = () => text.trim() && data.every((part) => text.includes(part));
@@ -33,7 +33,7 @@ async function holdWhenReady(read, id, data) {
   hold(id, text);
 }
 
-/** Compares the texts of all matches, one line each. `data` lists what every wording must contain. */
+/** Compares the text of all matches with the snapshot, one per line. `data` lists required substrings. */
 export function says(locator, id, ...data) {
   return holdWhenReady(() => locator.allTextContents(), id, data);
 }
@@ -43,7 +43,7 @@ export function isLabeled(locator, id, ...data) {
   return holdWhenReady(() => locator.evaluateAll((all) => all.map((one) => one.ariaLabel ?? '')), id, data);
 }
 
-/** Like `says`, for the newest notice of a tone: information, warning or error. */
+/** Like `says`, for the newest notice with the given `tone` (information, warning or error). */
 export function notifies(page, tone, name, ...data) {
   return says(page.locator(`.notice.is-${tone} .notice-text`).last(), `notices: ${name}`, ...data);
 }

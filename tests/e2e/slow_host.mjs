@@ -1,4 +1,4 @@
-// A proxy that delays one part of the program, for use with any browser.
+// A proxy that delays one part of the Wasm binary. Works with any browser.
 
 import { once } from 'node:events';
 import { createServer, get } from 'node:http';
@@ -15,7 +15,8 @@ export async function slowHost(file = 'second-part') {
   });
   let requests = 0;
   const server = createServer(async (request, response) => {
-    // A second request is a blocking one. Answering it lets the test fail with its reason.
+    // A repeat request is synchronous. Serve it immediately, so the test reports the cause instead of
+    // hanging.
     if (request.url.includes(file) && ++requests === 1) await Promise.all([sleep(DELAY_MS), released]);
     get(pageAddress(), { path: request.url }, (answer) => answer.pipe(response.writeHead(answer.statusCode, answer.headers)));
   });
@@ -23,5 +24,5 @@ export async function slowHost(file = 'second-part') {
   return { address: `http://127.0.0.1:${server.address().port}/`, release, stop: () => server.close() };
 }
 
-/** Runs in the page, and returns the table slots of the calls that froze it. */
+/** Returns the function table indexes of calls that blocked the main thread. Runs in the page. */
 export const blockedCalls = () => performance.getEntriesByName('quorumscope-blocked').map((mark) => mark.detail);

@@ -1,4 +1,4 @@
-// The stage has the sizes at which the native test looks for overlap (tests/it/stage_boxes.rs).
+// The actual stage sizes match those used by the native overlap test (tests/it/stage_boxes.rs).
 
 import { readFileSync } from 'node:fs';
 import { expect, test } from '@playwright/test';

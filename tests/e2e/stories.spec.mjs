@@ -110,7 +110,7 @@ test('two clients conflict, and one merges both carts into one', async ({ page }
   await expect(page.getByTestId('replicas').locator('.sibling-items').first()).toHaveText('milk, bread');
   await hasConverged(page);
   await expect(page.getByTestId('siblings-0')).toHaveCount(0);
-  // The merge carried the context of both: the next read finds one cart, and adopts it.
+  // The merge's context covered both siblings, so the next read returns a single cart.
   await press(page, 'get-1');
   await finish(page);
   await says(logOutcomes(page).last(), 'log: a merged cart is read', 'Bob', 'cart:42', 'milk, bread');

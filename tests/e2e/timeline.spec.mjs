@@ -33,7 +33,7 @@ const length = async (page) => {
   return to - from;
 };
 
-/** Presses Tab until this control has the focus. */
+/** Presses Tab until the named control has focus. */
 async function tabTo(page, name) {
   const has = () => page.evaluate((wanted) => document.activeElement?.dataset.testid === wanted, name);
   for (let count = 0; count < 150 && !(await has()); count += 1) await page.keyboard.press('Tab');

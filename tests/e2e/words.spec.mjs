@@ -5,7 +5,7 @@ import { open, ownClock, started } from './helpers.mjs';
 import { account, finish, kill, press, primaries, siblings } from './runs.mjs';
 import { hold } from './sentences.mjs';
 
-/** Records each text of the live region with its time on the page's clock. */
+/** Records each live region announcement with a timestamp from the page's clock. */
 async function listen(page) {
   await page.evaluate(() => {
     const region = document.querySelector('[data-testid=announcer]');

@@ -28,7 +28,7 @@ const STEPS_MAX: u64 = 100_000;
 static ALONE: RwLock<()> = RwLock::new(());
 const CHANGES_MAX: usize = 6;
 
-/// Parses and runs a text like `replay`, with a report if `reports` is set. Returns whether it was valid.
+/// Parses and runs `text` as `replay` does, with a report if `reports` is set. Returns whether it was valid.
 fn try_out(text: &str, reports: bool) -> Result<bool, String> {
     let among_others = ALONE.read();
     let (accepted, peak) = run(text, reports)?;
@@ -65,7 +65,7 @@ fn run(text: &str, reports: bool) -> Result<(bool, usize), String> {
     Ok((accepted, ALLOCATOR.peak_usage()))
 }
 
-/// Runs one share of the cases, and returns how many of them were accepted.
+/// Runs one shard of the cases and returns how many were accepted.
 fn run_share(share: u32, shares: u32, files: &[Value]) -> Result<u32, String> {
     let config = Config {
         cases: CASES.div_ceil(shares),

@@ -13,7 +13,7 @@ pub fn files() -> Vec<Value> {
     paths.iter().map(read).collect()
 }
 
-/// A description of the extreme, and the file's text.
+/// An edge case's description and file contents.
 type Extreme = (&'static str, String);
 
 fn scenario(head: &str, steps: impl IntoIterator<Item = String>) -> String {

@@ -143,7 +143,7 @@ fn every_lesson_is_gone_through_with_right_answers_and_with_wrong_ones() {
     }
 }
 
-/// Questions about a second put's clock: the start of the file, the answer's fields, and the answer.
+/// Questions about a second put's clock, as (file prefix, answer fields, answer).
 const CLOCKS: [(&str, &[&str], &str); 5] = [
     (r#""script": []"#, &["A", "B", "C"], "A:2"),
     (

@@ -13,7 +13,7 @@ fn run(model: &mut Model, msg: Msg) {
     play(model);
 }
 
-/// Returns the time and importance of the log's lines from this one on, and the panels' state.
+/// Formats the panel state, and the time and importance of each log line starting at index `from`.
 fn text(scene: &Scene, from: usize) -> String {
     let mut out = String::new();
     for line in &scene.account[from..] {

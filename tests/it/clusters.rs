@@ -1,4 +1,4 @@
-//! Clusters of other sizes, built as the page's form builds them.
+//! Builds clusters of different sizes the same way the settings form does.
 
 use quorumscope::app::{ClusterDraft, FileMsg};
 

@@ -26,7 +26,7 @@ const BUSY: &str = r#"{
   ]
 }"#;
 
-/// The most messages that are drawn with labels.
+/// The maximum number of messages drawn with labels.
 const WITH_WORDS: usize = 80;
 
 fn is_right(stage: &Stage, selected: Option<u64>) {

@@ -1,4 +1,4 @@
-//! The scenarios and lessons that `docs/facts.md` names exist.
+//! Checks that every scenario and lesson referenced in `docs/facts.md` exists.
 
 use std::path::Path;
 

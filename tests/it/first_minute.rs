@@ -1,4 +1,4 @@
-//! Every beat of the first minute is true of the run, whichever replica the visitor kills.
+//! Every beat of the intro describes the run correctly, whichever replica the visitor kills.
 
 use quorumscope::app::{ClientMsg, FileMsg, FirstMinuteMsg, Model, Msg, Request, TimeMsg, update};
 use quorumscope::scene::{Activity, Beat, NodeGlyph, NodeState, RequestKind, RequestOutcome};
@@ -40,7 +40,7 @@ fn names(model: &Model, node: &NodeGlyph) -> bool {
     detail.split(|letter: char| !letter.is_alphanumeric()).any(|word| *word == *node.name)
 }
 
-/// Acts, and plays until the story waits again. No beat may take more than ten seconds of frames.
+/// Sends `act` and plays until the intro waits for input. Each beat must finish within ten seconds.
 fn play(model: &mut Model, act: FirstMinuteMsg, clock: &Msg) -> Beat {
     update(model, act);
     for _ in 0..10_000_000 / FRAME_US {

@@ -5,7 +5,7 @@ use crate::stage_boxes::faults;
 use quorumscope::app::{ClientMsg, ClusterMsg, FileMsg, Model, Msg, TimeMsg, ViewMsg, update};
 use quorumscope::scene::{End, Size};
 
-/// Plays each action to its end. In the default cluster, B, C and F keep the cart.
+/// Runs each action to completion. In the default cluster, B, C and F are the cart's replicas.
 fn after(actions: &[Msg]) -> Model {
     let mut model = Model::new();
     for action in actions {

@@ -116,7 +116,7 @@ fn every_module_uses_only_the_layers_above_it() {
     assert!(seen > 500, "only {seen} imports were found");
 }
 
-/// Each such branch is protocol code that a run on a network never exercises.
+/// Branches for manual delivery add protocol code that automatic delivery never exercises.
 #[test]
 fn the_protocol_gains_no_branches_for_manual_delivery() {
     let files = rust_files(&Path::new(env!("CARGO_MANIFEST_DIR")).join("src/dynamo"));

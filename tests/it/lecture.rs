@@ -1,4 +1,4 @@
-//! The six scenes: each file shows what it claims, and the page stops where that can be seen.
+//! Each of the six lecture scenes demonstrates its point and pauses while the result is visible.
 
 use crate::stage_boxes::faults;
 use quorumscope::app::examples::SCENES;

@@ -1,4 +1,4 @@
-//! Each step of each lesson has one thing to look at.
+//! Every lesson step has a single visual focus.
 
 use crate::scenarios::{files_of, read};
 use quorumscope::app::{FileMsg, LessonMsg, Model, TimeMsg, update};

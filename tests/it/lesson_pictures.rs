@@ -1,7 +1,7 @@
-//! Draws `www/lesson-pictures.svg`: for each lesson, a close-up of the stage after one of its steps.
+//! Generates `www/lesson-pictures.svg`. Each lesson's thumbnail is a close-up of the stage after one step.
 //!
-//! `lesson_pictures.json` chooses the step and places the parts. Their contents and the arrows between them
-//! come from the run. Colors are the page's tokens, which the symbols inherit through `<use>`.
+//! `lesson_pictures.json` selects the step and positions the parts. Their contents and the arrows between
+//! them come from the run. Colors use the page's design tokens, inherited through `<use>`.
 
 use crate::app_lessons::{card, open};
 use crate::pinned;
@@ -21,7 +21,7 @@ const ARROWHEAD: &str = "M-8 -5L0 0L-8 5";
 #[derive(Deserialize)]
 struct Recipes {
     pictures: BTreeMap<String, Recipe>,
-    /// SVG attributes for the roles of marks. The page's security policy forbids inline styles.
+    /// SVG attributes by mark role. The content security policy forbids inline styles.
     paints: BTreeMap<String, BTreeMap<String, String>>,
 }
 
@@ -30,7 +30,7 @@ struct Recipe {
     step: u32,
     /// The size of the stage that the parts are taken from, in pixels.
     stage: Option<[i32; 2]>,
-    /// A node, a client, `ring` or `versions`: its center and width in a picture of 400 by 220.
+    /// The center and width of each part (a node, a client, `ring` or `versions`) on a 400 by 220 canvas.
     parts: BTreeMap<String, [i32; 3]>,
 }
 
@@ -144,7 +144,7 @@ impl Recipes {
         (Area::around(band.center, size, size), out)
     }
 
-    /// Draws the clocks of the live versions, below those that they replaced.
+    /// Draws each live version's clock below the versions it superseded.
     fn versions(&self, panel: &VersionsPanel) -> (Area, String) {
         let is_live = |id: u32| panel.versions.iter().any(|one| one.id == id && one.live);
         let edges: Vec<_> = panel.edges.iter().filter(|(_, to, _)| is_live(*to)).collect();
@@ -184,7 +184,7 @@ impl Recipes {
         (whole, out)
     }
 
-    /// Returns a part's box in its own coordinates, and its drawing.
+    /// Returns a part's bounding box in local coordinates, and its SVG markup.
     fn part(&self, name: &str, scene: &Scene) -> (Area, String) {
         let stage = &scene.stage;
         if let Some(node) = stage.nodes.iter().find(|node| *node.name == *name) {

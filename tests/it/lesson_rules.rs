@@ -45,8 +45,8 @@ fn a_lesson_opens_on_its_clients_whatever_was_open() {
     }
 }
 
-/// Plays on and checks the puzzle card in every frame. It must show one status at a time, and never change
-/// from unsolved to solved without a move.
+/// Continues playback and checks the puzzle card in every frame. The card must show one status at a time, and
+/// never change from unsolved to solved without a move.
 fn watch_puzzle(model: &mut Model) {
     let mut was_missed = false;
     loop {
@@ -218,7 +218,7 @@ fn a_receipt_sums_up_and_replays_the_puzzle() {
             asked_at = step;
             questions += 1;
             match form {
-                // The first question is answered right, the next wrong, and the last not at all.
+                // Answer the first question correctly and the second incorrectly, and skip the last.
                 AnswerForm::Clock(_) if questions < 3 => {
                     let counter = if questions == 1 { 1 } else { 9 };
                     update(&mut model, LessonMsg::SetCounter { actor: "Sx".into(), counter });

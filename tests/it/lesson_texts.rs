@@ -1,4 +1,4 @@
-//! The page's lessons fit its layout, and no question changes unnoticed.
+//! Checks that lesson text fits the layout, and detects changes to questions.
 
 use crate::pinned;
 use crate::scenarios::{files_of, read};

@@ -1,4 +1,4 @@
-//! Tests of the layers together. Most are data: a scenario file or a text, and what it must say.
+//! Integration tests. Most are data-driven, pairing a scenario file or string with its expected output.
 
 mod app_lessons;
 mod app_open;

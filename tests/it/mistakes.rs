@@ -332,7 +332,7 @@ fn problems(bytes: &[u8]) -> Vec<Problem> {
     }
 }
 
-/// Returns all cases: the mistake, its topic in the snapshot of sentences, and the file.
+/// Returns all cases as (mistake, snapshot topic, file contents).
 fn cases() -> Vec<(&'static str, &'static str, Vec<u8>)> {
     let texts = OF_THE_TEXT.iter().map(|(what, bytes)| (*what, "syntax-errors", bytes.to_vec()));
     let files = OF_OTHER_FILES
@@ -416,7 +416,7 @@ fn each_mistake_is_reported_with_its_line_and_without_rust_terms() {
     }
 }
 
-/// Returns a complaint if the problem has no location or its message uses a Rust term.
+/// Returns a failure message if `problem` has no location or uses a Rust term.
 pub fn unplain(problem: &Problem) -> Option<String> {
     if problem.line() == 0 || problem.column() == 0 {
         return Some(format!("without a line: {problem}"));

@@ -160,7 +160,7 @@ fn invalid_lessons_are_rejected_with_a_specific_error() {
         });
         let found = lesson::check(&mistaken, None);
         hold_problems(&format!("lesson-errors: {what}"), &found);
-        // No lines or columns: they move whenever someone edits the example.
+        // Omit line and column numbers, which change whenever the example is edited.
         for problem in found {
             places += &format!("{what}: {:?} {}\n", problem.kind(), problem.place());
         }

@@ -156,7 +156,7 @@ fn links(model: &Model) -> Vec<String> {
     panel(model).links.iter().map(row).collect()
 }
 
-/// Checks that the link from A to B has this one effect.
+/// Checks that `change` is the only effect on the link from A to B.
 fn hold_link(model: &Model, change: LinkChange, amount: &str) {
     let rows = panel(model).links;
     assert!(rows.len() == 1 && rows[0].effects.len() == 1, "{rows:?}");

@@ -215,7 +215,7 @@ fn a_solved_board_never_says_not_yet_and_a_missed_one_says_why() {
     assert!(puzzles > 0);
 }
 
-/// The test above plays each file's own solution. These reach the goal by other moves.
+/// Covers alternative solutions. The test above plays the one in each lesson file.
 #[test]
 fn puzzles_have_more_than_one_solution() {
     let put =

@@ -1,4 +1,4 @@
-//! Receipts that were handed in before a lesson changed, or come from another version.
+//! Receipts that were submitted before a lesson changed, or that come from another version.
 
 use crate::app_lessons::{card, onward, open, reveal};
 use quorumscope::app::{LessonMsg, Model, Request, update};
@@ -103,7 +103,7 @@ fn answers_that_no_longer_fit_are_shown_and_not_judged() {
         assert!(outdated.contains("Yan") && outdated.contains("12"), "{outdated}");
         let LessonPart::Ends(end) = &card(&model).part else { panic!("the end") };
         assert_eq!((card(&model).step as usize, end.predictions), (STEPS + 1, 0));
-        // The address still holds the whole receipt.
+        // The URL still contains the whole receipt.
         assert!(update(&mut model, LessonMsg::Back).contains(&Request::ShowAddress(link)));
     }
 }

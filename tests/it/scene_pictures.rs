@@ -68,7 +68,7 @@ fn the_exported_stage_is_known_to_the_byte() {
         update(&mut model, TimeMsg::Frame(16_667));
     }
     let found = svg(&model.scene());
-    // The picture contains sentences, and their widths size its labels.
+    // The SVG depends on the wording, because labels are sized to fit their text.
     if sentences::recording().is_some() {
         let path = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/it/stage.svg");
         return std::fs::write(path, found).expect("a writable file");

@@ -18,7 +18,7 @@ fn put(preset: &str, timestamp: Option<i64>) -> Value {
 fn every_write_is_newer_than_a_seed() {
     for preset in ["dynamo", "riak", "cassandra", "dynamodb", "mysql"] {
         for timestamp in [None, Some(0), Some(-1), Some(i64::MIN + 1)] {
-            // The greater value wins a timestamp tie, so the write would lose one.
+            // The greater value wins a timestamp tie, so the write would lose if the timestamps were equal.
             let mut scenario = json!({
                 "version": 1, "title": "A seed", "seed": 1, "clients": ["Ann"],
                 "cluster": {"preset": preset, "nodes": ["A", "B", "C"]},

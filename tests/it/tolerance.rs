@@ -15,7 +15,7 @@ fn cluster(preset: &'static str, count: u8, is_sloppy: bool) -> Model {
     model
 }
 
-/// Kills the leader first, then replicas, then the rest. Returns true if a retry gets through.
+/// Kills `failures` nodes, starting with the leader and the replicas. Returns true if a retry succeeds.
 fn works(mut model: Model, failures: usize, request: &ClientMsg) -> bool {
     let mut nodes = model.scene().stage.nodes.to_vec();
     nodes.sort_by_key(|node| (!node.role.leads, node.replica.unwrap_or(u8::MAX)));
@@ -24,7 +24,7 @@ fn works(mut model: Model, failures: usize, request: &ClientMsg) -> bool {
     }
     let survivor = nodes.get(failures).map(|node| node.id);
     update(&mut model, Msg::Client(0, ClientMsg::ChooseCoordinator(survivor)));
-    // Gossip needs this long to notice.
+    // Give gossip time to detect the failures.
     update(&mut model, TimeMsg::LetPass(SimDuration::from_ms(60_000)));
     while model.is_moving() {
         update(&mut model, TimeMsg::Tick);

@@ -1,4 +1,4 @@
-//! Reads facts out of sentences without depending on their wording.
+//! Helpers for checking messages without depending on their wording.
 
 use crate::sentences;
 use quorumscope::scenario::Problem;
@@ -29,7 +29,7 @@ pub fn hold_values(id: &str, texts: &[impl AsRef<str>], values: &[&str]) {
     sentences::hold(id, &texts.join("\n"), &[]);
 }
 
-/// Compares the sentences of `problems` with the snapshot. The caller checks their places.
+/// Compares the messages in `problems` with the snapshot. The caller checks their locations.
 #[track_caller]
 pub fn hold_problems(id: &str, problems: &[Problem]) {
     let texts: Vec<&str> = problems.iter().map(Problem::sentence).collect();

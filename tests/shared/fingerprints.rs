@@ -6,7 +6,7 @@ use quorumscope::scenario;
 /// A run with crashes, losses, duplicates, a pause, a partition and concurrent writers.
 const BUSY: &str = include_str!("busy.json");
 
-/// The fingerprints of all seeds, as they were computed natively.
+/// The expected fingerprint for each seed, computed by a native build.
 pub const EXPECTED: &str = include_str!("fingerprints.txt");
 
 pub const SEEDS: u64 = 32;

@@ -9,9 +9,9 @@ pub fn recording() -> Option<PathBuf> {
     std::env::var_os("QUORUMSCOPE_RECORD_SENTENCES").map(PathBuf::from)
 }
 
-/// Compares `text` with the entry `id`, written `topic: name`.
+/// Compares `text` with the snapshot entry `id`, which has the form `topic: name`.
 ///
-/// `data` lists the names and numbers that every wording must contain.
+/// `data` lists the names and numbers that `text` must contain, however it is worded.
 #[track_caller]
 pub fn hold(id: &str, text: &str, data: &[&str]) {
     assert!(!text.trim().is_empty(), "{id}: the text is empty");
@@ -22,7 +22,7 @@ pub fn hold(id: &str, text: &str, data: &[&str]) {
         text.lines().filter(|line| !line.is_empty()).map(|line| format!("  {line}")).collect();
     if let Some(path) = recording() {
         let mut file = OpenOptions::new().append(true).open(path).expect("the recording");
-        // One write, so that parallel tests don't mix their lines.
+        // Use a single write so that output from parallel tests doesn't interleave.
         let entry = format!("{id}\n{}\n", found.join("\n"));
         return file.write_all(entry.as_bytes()).expect("a writable recording");
     }

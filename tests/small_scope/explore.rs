@@ -51,7 +51,7 @@ pub struct Explored {
 struct State {
     world: World,
     observer: Observer,
-    /// How many operations of each client have begun.
+    /// The number of operations each client has started.
     begun: [usize; 2],
     has_crashed: bool,
     /// Which writes were acknowledged when the read began.
@@ -64,7 +64,7 @@ struct State {
     messages: BTreeMap<FlightId, u64>,
 }
 
-/// The commands that led to a state, the last one first.
+/// The commands that led to a state, newest first.
 struct Path {
     command: Rc<Command>,
     before: Option<Rc<Path>>,

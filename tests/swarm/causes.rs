@@ -1,4 +1,4 @@
-//! Further causes: runs whose causes are known by construction, and rules for every seed.
+//! Tests events' secondary causes, using runs with known causes and invariants that hold for every seed.
 
 use quorumscope::dynamo::note::Note;
 use quorumscope::lab::swarm;

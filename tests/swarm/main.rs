@@ -12,8 +12,8 @@ use std::sync::atomic::{AtomicU64, Ordering};
 
 /// The default number of seeds. The environment variable `SWARM_SEEDS` overrides it.
 const SEEDS: u64 = 2_000;
-/// The number of seeds with extra faults. They follow the first range, so a run is new even if it draws no
-/// extra fault.
+/// The number of seeds with extra faults. They start after the regular seeds, so no run is repeated even if
+/// it gets no extra fault.
 const FURTHER_SEEDS: u64 = 2_000;
 
 /// Regression seeds for cases that occur a few times per million seeds.
@@ -79,7 +79,7 @@ fn asked_for() -> Option<u64> {
     asked.map(|asked| asked.parse().expect("a count of seeds"))
 }
 
-/// Runs these seeds on all processors.
+/// Runs `seeds` in parallel on all cores.
 fn hold(seeds: Range<u64>, run: fn(u64) -> Result<u64, Box<Failure>>) {
     let next = AtomicU64::new(seeds.start);
     let work = || {

@@ -32,7 +32,7 @@ pub fn each(kind: &str, mut check: impl FnMut(&Case)) {
 const REMARKS: [&str; 7] =
     ["group", "id", "printed_in_paper", "published_in", "source", "src", "test"];
 
-/// One case; printed whole when a check fails.
+/// A test case, printed in full when a check fails.
 pub struct Case {
     fields: Value,
     read: RefCell<BTreeSet<String>>,
@@ -91,7 +91,7 @@ impl Case {
         list(self.get(field))
     }
 
-    /// Fails on a case of a kind that the tests do not know.
+    /// Panics to report an unsupported kind of case.
     pub fn unknown(&self) -> ! {
         panic!("no test for this case: {self:?}")
     }

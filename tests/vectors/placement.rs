@@ -1,4 +1,4 @@
-//! Where keys go: tokens, rings and replicas.
+//! Key placement: tokens, rings and replicas.
 
 use std::collections::{BTreeMap, BTreeSet};
 

@@ -50,7 +50,7 @@ fn compared(here: &Value, there: &Value) -> Vec<Value> {
     differences
 }
 
-/// The upstream tests cut the ring into eight, and call its two ends -1.
+/// The upstream tests split the ring into eight ranges and use -1 for both ends.
 const RING: TokenRange = TokenRange { left: 0, right: 8 };
 
 fn split(case: &Case) {

@@ -6,8 +6,8 @@ use std::fs;
 use std::io::Write;
 use std::path::Path;
 
-/// The budget in bytes for the wasm that the first action waits for. On the benchmark's slow line,
-/// every 20,000 bytes cost 0.1 s.
+/// The size budget in bytes for the wasm needed before the first interaction. On the benchmark's slow
+/// connection, every 20,000 bytes add 0.1 s.
 const FIRST_PART: usize = 360_000;
 
 /// The limit for wasm, JavaScript, styles, HTML and the font combined. Opening a link or a saved run needs

@@ -1,4 +1,4 @@
-//! `cargo xtask sentences`: rewrites the snapshot in `tests/sentences` from what the tests see.
+//! `cargo xtask sentences`: regenerates the snapshot in `tests/sentences` by running the tests.
 
 use crate::{dist, e2e, rust, workspace};
 use anyhow::{Context, Result, ensure};
@@ -8,7 +8,7 @@ use std::ffi::OsString;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-/// Names the file that tests append their sentences to, instead of comparing them.
+/// If this environment variable is set, tests append their sentences to that file instead of comparing them.
 const RECORD: &str = "QUORUMSCOPE_RECORD_SENTENCES";
 
 /// Indented text, keyed by id.
@@ -38,7 +38,7 @@ pub fn run(options: &Options) -> Result<()> {
     let outcome = record(options, &recording);
     let recorded = fs::read_to_string(&recording)?;
     fs::remove_file(&recording)?;
-    // A failed test stops early, so its remaining entries only look unused.
+    // A failed test stops early, so its remaining entries would be mistaken for unused ones.
     let is_complete = outcome.is_ok() && !options.native && options.filters.is_empty();
     rewrite(&workspace::root().join("tests/sentences"), &recorded, is_complete)?;
     println!("Rewrote the sentences. Review them with `git diff tests`.");

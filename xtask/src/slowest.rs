@@ -7,7 +7,7 @@ const SHOWN: usize = 20;
 
 #[derive(Default)]
 pub struct Slowest {
-    /// The Rust test program that is running.
+    /// The Rust test binary that is currently running.
     program: String,
     times: Vec<(Duration, String)>,
 }

@@ -1,5 +1,4 @@
-//! Splits the built program in two: the functions that run in the first minute, and the rest.
-//! See docs/first-load.md.
+//! Splits the Wasm binary in two: the functions that the intro needs, and the rest. See docs/first-load.md.
 
 mod binaryen;
 mod page;
@@ -23,7 +22,7 @@ impl Splitter {
     /// Finds or installs the tools.
     ///
     /// # Errors
-    /// wasm-split, Node or Chromium is missing.
+    /// Fails if wasm-split, Node or Chromium is missing.
     pub fn ready() -> Result<Self> {
         let binaryen = Binaryen::ready()?;
         Node::find()?;
@@ -31,11 +30,11 @@ impl Splitter {
         Ok(Self { binaryen, folder: workspace::scratch()?.join("split") })
     }
 
-    /// Splits the page in `dist/`. It must not have been through wasm-opt, which inlines rarely used
-    /// functions into their callers.
+    /// Splits the Wasm binary in `dist/`. Run this before wasm-opt, which inlines rarely used functions into
+    /// their callers.
     ///
     /// # Errors
-    /// A tool or the rehearsal fails.
+    /// Fails if a tool or the profiling run fails.
     pub fn split(&self) -> Result<()> {
         if self.folder.exists() {
             fs::remove_dir_all(&self.folder)?;
@@ -52,7 +51,7 @@ impl Splitter {
         page::install(&workspace::dist(), &first, &second)
     }
 
-    /// Records the functions that the rehearsal calls, in the file `merged`.
+    /// Runs `rehearsal.mjs` and writes a profile of the called functions to the file `merged`.
     fn profile(&self) -> Result<()> {
         let served = page::wasm(&workspace::dist())?;
         fs::copy(&served, self.folder.join("whole.wasm"))?;

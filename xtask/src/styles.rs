@@ -1,15 +1,15 @@
-//! Joins the built page's style sheets. A browser opens six connections to a host, and a dozen sheets
-//! would occupy them while the program waits.
+//! Concatenates the built page's style sheets. Browsers open only six connections per host, so a dozen sheets
+//! would delay the Wasm download.
 
 use crate::hashed;
 use anyhow::Result;
 use std::fs;
 use std::path::Path;
 
-/// Replaces the style sheets of the page in `folder` with one, in the same order.
+/// Concatenates the style sheets in `folder` into one, preserving their order.
 ///
 /// # Errors
-/// A file cannot be read or written.
+/// Fails if a file can't be read or written.
 pub fn join(folder: &Path) -> Result<()> {
     let index = folder.join("index.html");
     let (mut page, mut styles) = (String::new(), String::new());

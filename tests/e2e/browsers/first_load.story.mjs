@@ -1,4 +1,5 @@
-// A first visit while the program's second part is late. first_load.spec.mjs has more cases in Chromium.
+// A first visit with the second part of the Wasm binary delayed. first_load.spec.mjs covers more cases in
+// Chromium.
 
 import { expect } from '@playwright/test';
 import { PAUSED } from '../checks.mjs';

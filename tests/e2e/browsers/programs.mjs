@@ -1,4 +1,4 @@
-// The programs that `cargo xtask` found.
+// Paths to the executables that `cargo xtask` found.
 
 /** Returns the executable path in the environment variable `name`. */
 export function program(name) {

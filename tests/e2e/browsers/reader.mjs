@@ -21,7 +21,7 @@ class Reader {
     await this.visit.goTo(`${pageAddress()}#${fragment || 'workbench'}`);
     await this.sees(named('play'));
     await this.watchForFaults();
-    // The stories read these cards from the start, before the page offers their buttons.
+    // Expand the cards from a script, because the tests need them before their buttons appear.
     await this.visit.read(() => {
       for (const fold of document.querySelectorAll('[data-testid^=unfold-]:is([aria-pressed=false], [aria-expanded=false])')) fold.click();
     });

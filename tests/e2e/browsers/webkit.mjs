@@ -11,7 +11,7 @@ import { program } from './programs.mjs';
 
 const START_MS = 40_000;
 
-/** MiniBrowser sometimes hangs while it starts, before any page loads. It then gets a new driver, once. */
+/** MiniBrowser sometimes hangs on startup, before any page loads. If so, retries once with a new driver. */
 export async function start() {
   let driver = await startDriver();
   return {

@@ -6,7 +6,7 @@ use quorumscope::lesson::{self, Act, Lesson};
 use quorumscope::scenario::ProblemKind;
 use serde_json::{Value, json};
 
-/// Returns the right answer of each question, with the number of its step.
+/// Returns each question's step number and correct answer.
 fn answers(lesson: &Lesson) -> Value {
     let steps = lesson.steps().iter().enumerate();
     let answer = |(at, step): (usize, &lesson::Step)| {

@@ -60,7 +60,7 @@ fn a_run_is_stepped_branched_and_walked_back() -> Result<(), Box<dyn Error>> {
     }
     assert_eq!(history.world().now(), end);
 
-    // Acting in the past makes a branch, and the old future stays.
+    // Acting in the past creates a new branch and keeps the old one.
     let commands = history.commands().len();
     history.seek_time(SimTime(0));
     let first: BranchId = history.current();

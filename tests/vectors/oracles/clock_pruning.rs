@@ -4,8 +4,8 @@
 use quorumscope::dynamo::clock::VectorClock;
 use quorumscope::time::{SimDuration, SimTime};
 
-/// When a clock is pruned (the bucket properties `small_vclock`, `big_vclock`, `young_vclock` and
-/// `old_vclock` of Riak).
+/// Pruning thresholds (Riak's bucket properties `small_vclock`, `big_vclock`, `young_vclock` and
+/// `old_vclock`).
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct PruneRule {
     /// Clocks with at most this many entries are never pruned.

@@ -8,10 +8,10 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-/// The tokens of a cluster, ascending, each with the host that chose it.
+/// A cluster's tokens and their hosts, in ascending token order.
 ///
-/// `T` is the token (an `i64` with Murmur3, an `i128` with the older partitioner), `H` names a
-/// host. A host may have many tokens: its virtual nodes.
+/// `T` is the token type (`i64` with Murmur3, `i128` with the older partitioner), and `H` identifies a host.
+/// A host has one token per virtual node.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct TokenRing<T, H> {
     tokens: Vec<(T, H)>,

@@ -10,7 +10,7 @@ pub struct Position160 {
     limbs: [u32; 5],
 }
 
-/// Text that is not a whole decimal number below 2^160.
+/// The input isn't a decimal integer below 2^160.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct NotAPosition;
 

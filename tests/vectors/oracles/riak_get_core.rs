@@ -84,7 +84,7 @@ pub enum GetFailure {
 /// What the coordinator should do now.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum GetDecision {
-    /// Wait for more answers, or for the timeout.
+    /// Wait for more answers, or for the time-out.
     Wait,
     /// Merge the answers and return the result, which may be "not found".
     Met,
@@ -172,7 +172,7 @@ pub enum GetAnswer {
     Failed,
 }
 
-/// Counts the answers to one get. `P` names a partition, `N` a machine.
+/// Counts the answers to one get. `P` identifies a partition and `N` a machine.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct GetCore<P, N> {
     tally: GetTally,

@@ -82,7 +82,7 @@ pub enum PutFailure {
 /// What the coordinator should do now.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum PutDecision {
-    /// Wait for more answers, or for the timeout.
+    /// Wait for more answers, or for the time-out.
     Wait,
     /// Report success to the client.
     Met,
@@ -167,15 +167,15 @@ impl PutTally {
 /// A replica's response to a put. `Received` precedes the other two.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum PutAnswer {
-    /// It has the message (`w`); the object is not stored yet.
+    /// The replica received the object but hasn't stored it yet (`w`).
     Received,
     /// The object is stored (`dw`).
     Stored,
-    /// It could not store the object (`fail`).
+    /// The replica couldn't store the object (`fail`).
     Failed,
 }
 
-/// Counts the answers to one put. `P` names a partition, `N` a machine.
+/// Counts the answers to one put. `P` identifies a partition and `N` a machine.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct PutCore<P, N> {
     tally: PutTally,

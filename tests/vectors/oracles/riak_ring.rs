@@ -43,7 +43,7 @@ pub enum RingError {
 /// The smallest ring accepted. Riak's own lower bound is 8; smaller ones fit on a blackboard.
 pub const SMALLEST_RING: u16 = 2;
 
-/// A ring of Q equal partitions, Q a power of two, and the owner of each.
+/// A ring of Q equal partitions and their owners. Q is a power of two.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct RiakRing<N> {
     owners: Vec<N>,

@@ -137,7 +137,7 @@ impl XorTree {
     }
 }
 
-/// Calls `act` with the leaf below `root` that holds `token`, its range and its depth.
+/// Finds the leaf under `root` that contains `token`, and calls `act` with the leaf, its range and its depth.
 fn at_leaf<R>(
     root: &mut Node,
     whole: TokenRange,

@@ -22,10 +22,10 @@ pub struct Binaryen {
 }
 
 impl Binaryen {
-    /// Finds it in the cache, or installs it there.
+    /// Finds Binaryen in the cache, installing it if needed.
     ///
     /// # Errors
-    /// micromamba is missing or fails.
+    /// Fails if micromamba is missing or the installation fails.
     pub fn ready() -> Result<Self> {
         let programs = if cfg!(windows) { "env/Library/bin" } else { "env/bin" };
         let root = cache::folder(
@@ -36,10 +36,10 @@ impl Binaryen {
         Ok(Self { programs: root.join(programs) })
     }
 
-    /// Runs one of its programs in `folder`.
+    /// Runs a Binaryen tool in `folder`.
     ///
     /// # Errors
-    /// The program fails.
+    /// Fails if the tool does.
     pub fn run(&self, program: &str, folder: &Path, words: &[&str]) -> Result<()> {
         cmd(self.programs.join(program), FEATURES.iter().chain(words)).dir(folder).run()?;
         Ok(())

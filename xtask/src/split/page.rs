@@ -1,15 +1,15 @@
-//! Replaces the program in the folder that Trunk has built.
+//! Replaces the Wasm binary and its loader in Trunk's output folder.
 
 use crate::{hashed, workspace};
 use anyhow::{Context, Result};
 use std::fs;
 use std::path::{Path, PathBuf};
 
-/// The start of the second part's file name.
+/// The second part's filename prefix.
 pub const SECOND_PART: &str = "second-part";
 const PROGRAM: &str = "quorumscope";
 
-/// Returns true if the page in `folder` comes in two parts.
+/// Returns true if `folder` contains a split build.
 pub fn is_split(folder: &Path) -> bool {
     find(folder, SECOND_PART, ".wasm").is_ok()
 }
@@ -31,7 +31,7 @@ pub fn install(folder: &Path, first: &[u8], second: &[u8]) -> Result<()> {
     replace(folder, "_bg.wasm", first)
 }
 
-/// Replaces a file of the program. It gets a new name, because browsers keep hashed files forever.
+/// Replaces a build artifact and renames it, because browsers cache hashed files forever.
 fn replace(folder: &Path, ending: &str, content: &[u8]) -> Result<()> {
     let old = find(folder, PROGRAM, ending)?;
     fs::remove_file(folder.join(&old))?;
@@ -39,7 +39,7 @@ fn replace(folder: &Path, ending: &str, content: &[u8]) -> Result<()> {
     edit_index(folder, &old, &new)
 }
 
-/// Adds the pictures that the page shows while the first part loads.
+/// Adds the placeholders that the page shows while the first part loads.
 pub fn add_pictures(folder: &Path, pictures: &str) -> Result<()> {
     edit_index(folder, "</body>", &format!("{pictures}</body>"))
 }

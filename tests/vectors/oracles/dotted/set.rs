@@ -31,7 +31,7 @@ impl<V> Entry<V> {
     }
 }
 
-/// The siblings of a key and their clock. `A` names a node, `V` is a value.
+/// The siblings of a key and their clock. `A` identifies a node, and `V` is a value.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct DottedSet<A, V> {
     entries: BTreeMap<A, Entry<V>>,
