@@ -72,7 +72,7 @@ pub struct NodeName {
 /// Everything the page draws at one moment.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Scene {
-    /// The simulated time of the picture.
+    /// The scene's simulated time.
     pub now: SimTime,
     /// The ring, nodes, clients and messages.
     pub stage: Stage,

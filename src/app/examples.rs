@@ -35,7 +35,7 @@ pub fn example(name: &str) -> Option<&'static Example> {
 pub struct LectureScene {
     pub example: Example,
     pub(super) labels: &'static [&'static str],
-    /// The `at` of the step that each cue starts with.
+    /// Each cue's start time, matching the `at` field of its first step.
     pub(super) cues_ms: &'static [u64],
 }
 

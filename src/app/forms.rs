@@ -1,4 +1,4 @@
-//! Forms that are filled in but not applied yet.
+//! Form state that hasn't been submitted yet.
 
 pub(super) mod cluster;
 pub(super) mod link;

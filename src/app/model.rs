@@ -71,7 +71,7 @@ pub struct Playhead {
     pub at_edge: bool,
     /// True if the run is idle.
     pub quiet: bool,
-    /// True if acting here makes a new branch.
+    /// True if acting here creates a branch.
     pub in_past: bool,
 }
 

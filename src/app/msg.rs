@@ -224,13 +224,13 @@ pub enum FileMsg {
     BuildCluster(ClusterDraft),
     /// Starts an empty run with the current policy.
     StartOver,
-    /// Resets the run to how it was when opened.
+    /// Resets the run to the state it was opened in.
     Replay,
     /// Restores the playhead and drafts saved by `Model::place`.
     ReturnTo(String),
-    /// Copies a link to this run and moment.
+    /// Copies a link to this run at the current playhead position.
     Share,
-    /// Shows a link to this run and moment as a QR code.
+    /// Shows the share link as a QR code.
     ShowCode,
     /// Downloads the run as a file.
     Save,
@@ -294,7 +294,7 @@ pub enum RecordMsg {
     Begin,
     Close,
     Type(RecordField, String),
-    /// Turns the question of this step on or off.
+    /// Enables or disables a step's question.
     SetAsking(usize, bool),
     /// Downloads the lesson if it is valid.
     Save,
@@ -377,14 +377,14 @@ impl From<FirstMinuteMsg> for Msg {
     }
 }
 
-/// A visitor's action during the first minute.
+/// A user action in the first-minute intro.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum FirstMinuteMsg {
-    /// Starts the story for a new visitor, who keeps its run afterwards.
+    /// Starts the intro for a new visitor. The run carries over to the workbench.
     Begin,
-    /// Replays the story, then restores the workbench.
+    /// Replays the intro, then restores the workbench.
     Replay,
-    /// Kills this node, if it has a copy.
+    /// Kills the node if it is a replica.
     Kill(u16),
     /// Presses the main button.
     Onward,

@@ -105,8 +105,8 @@ pub struct KeyChoice {
     off: BTreeSet<&'static str>,
     /// Whether all character keys are disabled.
     pub all_off: bool,
-    /// Whether comma and period step, as in video players. Optional because clickers send a period to blank
-    /// the screen.
+    /// Whether the comma and period keys step through the run, as in video players. Optional because clickers
+    /// send a period to blank the screen.
     pub dots_step: bool,
 }
 

@@ -1,4 +1,4 @@
-//! The guided runs besides lessons: the first minute, and the scenes of a lecture.
+//! Guided runs other than lessons: the first-minute intro and the lecture scenes.
 
 mod first_minute;
 mod lecture;

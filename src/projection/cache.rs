@@ -59,7 +59,7 @@ fn layout_key(world: &World, selection: &Selection) -> LayoutKey {
 struct BandKey {
     layout: LayoutKey,
     ring: Rc<Ring>,
-    /// On two branches different nodes may have joined with the same tokens.
+    /// Tokens alone aren't enough, since different nodes can have the same tokens on different branches.
     owners: Vec<Rc<str>>,
     key: Rc<str>,
     n: u8,
@@ -74,7 +74,7 @@ struct StepPicture {
     cursor: Cursor,
     edge: Cursor,
     selection: Selection,
-    /// When this expires without a new event, for example because a suspicion ends.
+    /// When this entry expires even if no event occurs, for example because a node is no longer suspected.
     until: Option<SimTime>,
     prepared: Vec<Prepared>,
     scene: Scene,

@@ -75,7 +75,7 @@ impl ClientCards<'_> {
         until.is_some_and(|until| self.now < until)
     }
 
-    /// Returns the marks of a client's card, and its tone.
+    /// Returns the drawing primitives and tone for a client's card.
     #[must_use]
     pub fn draw(&self, client: &Client, activity: Activity, area: Area) -> (Vec<Mark>, CardTone) {
         let content = self.content(client, activity);
@@ -124,7 +124,7 @@ impl ClientCards<'_> {
         }
     }
 
-    /// Returns the versions in the answer to a read.
+    /// Returns the versions in a read response.
     fn read(&self, client: &Client, ended: Ended) -> Vec<HeldValue> {
         let none = LiveVersions::default();
         let live = if ended.key == self.key { self.live } else { &none };

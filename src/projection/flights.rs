@@ -222,7 +222,7 @@ impl Prepared {
         self.status.is_in_flight()
     }
 
-    /// True if a node sent it to itself.
+    /// Returns true if the sender is also the recipient.
     #[must_use]
     pub fn is_still(&self) -> bool {
         self.flight.envelope.from == self.flight.envelope.to
@@ -258,7 +258,7 @@ pub fn make_room(
         return;
     }
     let mut pills: Vec<Area> = Vec::new();
-    // The newest is drawn over the others.
+    // The newest message is drawn on top.
     for (at, this) in prepared.iter().enumerate().rev() {
         let (pill, part) = (this.pill_at(places[at]), this.part(time));
         let is_clear = this.clear.is_some_and(|(first, last)| (first..=last).contains(&part))

@@ -12,7 +12,7 @@ use crate::sim::trace::{TraceKind, find};
 use crate::sim::world::{Health, World};
 use crate::text::{log, page};
 
-/// Returns the headline at the cursor. `lost` are the lost writes of the key on the stage.
+/// Returns the headline at the cursor. `lost` lists the selected key's lost writes.
 pub fn headline(index: &TraceIndex, history: &History, lost: &[LostWrite]) -> Option<Headline> {
     let world = history.world();
     let happened = world.trace_length();
@@ -55,7 +55,7 @@ fn too_few_up(index: &TraceIndex, world: &World, op: OpId) -> Option<String> {
     (up < needed).then(|| log::too_few_up(operation.ask(world.names()), needed, up))
 }
 
-/// Describes the fault behind the time-out that the client saw at event `until`.
+/// Describes the fault that caused the client's time-out at event `until`.
 fn cause_of_time_out(
     index: &TraceIndex,
     history: &History,

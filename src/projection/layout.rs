@@ -23,7 +23,7 @@ pub struct Layout {
     pub size: Size,
     /// Scale factor for cards and their text.
     pub scale: f64,
-    /// The smallest text allowed, in CSS pixels.
+    /// Minimum font size, in CSS pixels.
     pub least_letters: f64,
     pub form: CardForm,
     /// Indexed by node ID.
@@ -48,7 +48,7 @@ const ORDINARY_WITH_CONTROLS: (f64, f64) = (860.0, 470.0);
 const ORDINARY_IN_ROOM: (f64, f64) = (500.0, 340.0);
 /// Maximum scale, except when presenting.
 const SCALE_MAX: f64 = 1.6;
-/// The smallest text of a full card at scale 1, in tenths of a CSS pixel.
+/// The smallest font size on a full card at scale 1, in tenths of a CSS pixel.
 const SMALLEST_LETTERS: f64 = 120.0;
 
 impl Layout {

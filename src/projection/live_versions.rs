@@ -16,7 +16,7 @@ pub struct LiveVersions {
     whole: Option<Rc<Record>>,
     /// Siblings in order of first appearance. Empty unless there are at least two.
     lettered: Vec<Rc<Version>>,
-    /// The items that every stored copy has. A card with little room leaves these out first.
+    /// Items common to all stored copies. Cards omit these first when space is tight.
     common: Vec<Rc<str>>,
 }
 
@@ -66,7 +66,7 @@ impl LiveVersions {
         self.letter(self.lettered.iter().find(|live| live.origin == op)?)
     }
 
-    /// Returns versions as a card shows them, in the order of their letters.
+    /// Formats versions for a card, sorted by letter.
     #[must_use]
     pub fn values(&self, versions: &[Rc<Version>]) -> Vec<HeldValue> {
         let mut values: Vec<HeldValue> = versions.iter().map(|one| self.value(one)).collect();

@@ -165,7 +165,7 @@ impl NodesDrawing<'_> {
             more,
             status: status.as_ref(),
             place: match self.world.cluster().policy.topology {
-                // Every node keeps every key, so their order means nothing.
+                // Every node stores every key, so replica order is irrelevant.
                 Topology::SingleLeader => role.leads.then(|| page::leader(is_up).to_owned()),
                 _ => replica.map(page::ordinal),
             },

@@ -28,7 +28,7 @@ struct Passed {
     from: Endpoint,
     to: NodeId,
     at: SimTime,
-    /// Its message, once there is a connection.
+    /// The hop's message, once a connection is established.
     flight: Option<Rc<Flight>>,
     end: HopEnd,
     left_out: bool,

@@ -4,7 +4,7 @@ use super::layout::Layout;
 use super::typeset::Font;
 use crate::scene::{Anchor, Area, Mark, Point, VersionLetter};
 
-/// A card that is being drawn.
+/// The drawing context for one card.
 pub struct Pen<'a> {
     pub layout: &'a Layout,
     pub area: Area,

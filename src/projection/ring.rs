@@ -18,7 +18,7 @@ use std::rc::Rc;
 const HUES: u16 = 8;
 /// Half the gap between two arcs, in turns.
 const GAP: f64 = 0.0016;
-/// The smallest ring with room for numbers, as a radius in CSS pixels.
+/// Minimum ring radius for showing replica numbers, in CSS pixels.
 const NUMBERED: f64 = 34.0;
 
 #[derive(Clone, Debug)]
@@ -149,7 +149,7 @@ pub fn band(
     }
 }
 
-/// Returns the name of an arc's owner, on a free part of the arc, if it has room.
+/// Labels an arc with its owner's name, if there is enough free space.
 fn owner(
     ring: &Ring,
     names: &Names,

@@ -8,7 +8,7 @@ use crate::scene::{Area, CardForm, Point};
 const ASIDE: f64 = 5.0;
 /// Gap between a card and the end of a route.
 const PADDING: f64 = 4.0;
-/// Distance from its card at which a detour starts.
+/// Distance between a card and the start of a detour.
 const PORT: f64 = 18.0;
 /// Minimum length between nodes for a message's movement to be visible.
 const SHORTEST: f64 = 28.0;

@@ -25,7 +25,7 @@ pub fn tolerance(policy: &Policy, members: usize) -> Tolerance {
     let reads = spare(quorum.reads(), is_sloppy, quorum.pr);
     let with_leader = match policy.topology {
         Topology::Masterless => usize::MAX,
-        // Only an operator promotes a follower.
+        // Failover is manual.
         Topology::SingleLeader => 0,
         // An election needs a majority.
         Topology::LeaderPerPartition => n.saturating_sub(1) / 2,

@@ -57,7 +57,7 @@ pub struct Outage {
 #[derive(Debug)]
 pub struct TraceIndex {
     branch: BranchId,
-    /// The number of events read, and the start of the unthinned part of the trace at that time.
+    /// The number of events indexed, and where the unpruned part of the trace began at that time.
     read: u32,
     whole_from: u32,
     policy: Policy,
@@ -188,7 +188,7 @@ impl TraceIndex {
         }
     }
 
-    /// Drops entries for events that have been thinned out of the trace.
+    /// Drops entries for events that were pruned from the trace.
     fn forget(&mut self, trace: &[TraceEvent], whole_from: u32) {
         if whole_from == self.whole_from {
             return;
@@ -256,7 +256,7 @@ impl<'a> EventContext<'a> {
         self.of().cause.and_then(|cause| find(self.read, cause))
     }
 
-    /// Returns the following events, up to the first gap left by thinning.
+    /// Returns the following events, up to the first gap left by pruning.
     fn next(&self) -> impl Iterator<Item = &'a TraceEvent> + use<'a> {
         let numbers = self.event..;
         self.rest.iter().zip(numbers).skip(1).map_while(|(event, number)| {
@@ -265,7 +265,7 @@ impl<'a> EventContext<'a> {
         })
     }
 
-    /// Returns the previous event, unless it was thinned out.
+    /// Returns the previous event, unless it was pruned.
     fn previous(&self) -> Option<&'a TraceEvent> {
         self.read.last().filter(|event| event.number + 1 == self.event)
     }

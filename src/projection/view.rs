@@ -29,7 +29,7 @@ pub struct Selection {
     pub client_keys: Vec<Rc<str>>,
     /// Clients that discarded their context, so their next put is blind.
     pub blind_clients: Vec<u16>,
-    /// Whether background messages (gossip, comparisons) are drawn too.
+    /// Whether to draw background traffic, such as gossip and anti-entropy.
     pub show_background: bool,
     pub stage: Size,
     /// Whether to use large text for presenting.

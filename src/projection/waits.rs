@@ -1,4 +1,4 @@
-//! Reads pending waits and their deadlines from the engine.
+//! Reads from the engine which clients and nodes are waiting, and their deadlines.
 
 use super::nodes::state;
 use crate::dynamo::ids::{Endpoint, NodeId, OpId};
@@ -22,7 +22,7 @@ pub fn of_clients(world: &World) -> Vec<Wait> {
     waits.into_iter().map(|(_, wait)| wait).collect()
 }
 
-/// Returns every wait for a request: by its client, forwarders, leader candidates and coordinators.
+/// Returns a `Wait` for each client, forwarder, leader candidate and coordinator waiting on a request.
 #[must_use]
 pub fn of_request(world: &World, op: OpId) -> Vec<Wait> {
     let ahead = &world.ahead();
@@ -47,7 +47,7 @@ fn of_client(world: &World, ahead: &Ahead, client: &Client, op: OpId) -> Option<
     })
 }
 
-/// Returns the wait of a node whose forwarded request hasn't been acknowledged.
+/// Returns a `Wait` if the node's forwarded request hasn't been acknowledged.
 fn of_forwarder(world: &World, ahead: &Ahead, host: &Host, op: OpId) -> Option<Wait> {
     let (_, forwarded) = host.node.forwarded_under().find(|(other, _)| *other == op)?;
     let id = host.node.id();
@@ -60,7 +60,7 @@ fn of_forwarder(world: &World, ahead: &Ahead, host: &Host, op: OpId) -> Option<W
     })
 }
 
-/// Returns the wait of a node that must become the key's leader first.
+/// Returns a `Wait` if the node must first become the key's leader.
 fn of_seat(world: &World, host: &Host, op: OpId) -> Option<Wait> {
     let (seat, waiting) = host.node.seats().waiting(op)?;
     let whom = host.node.awaited_by(seat, world.cluster().policy.quorum.n).into_iter();

@@ -153,7 +153,7 @@ pub struct ClientGlyph {
     pub offset_us: i64,
 }
 
-/// How a client's last request went.
+/// The status of a client's last request, used for styling.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum CardTone {
     /// No request yet.

@@ -1,38 +1,38 @@
-//! What a first-time visitor sees around the stage.
+//! The text and controls of the first-minute intro.
 
 use super::Spotlight;
 use std::rc::Rc;
 
-/// A step in the first-minute story.
+/// A step in the intro.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, strum::IntoStaticStr)]
 #[strum(serialize_all = "kebab-case")]
 pub enum Beat {
     /// The visitor is asked to kill a replica.
     Invite,
-    /// Alice writes while it is down.
+    /// Alice writes while the replica is down.
     Saving,
-    /// Her write succeeded, and a stand-in keeps a copy.
+    /// Alice's write succeeded, and a stand-in holds a copy.
     Saved,
-    /// The replica restarts, and the stand-in hands the copy over.
+    /// The replica restarts and receives the copy through hinted handoff.
     Returning,
     /// The replica has the write.
     Returned,
     /// Bob reads the cart.
     Opening,
-    /// Both write at once.
+    /// Alice and Bob write concurrently.
     Editing,
     /// Alice reads.
     Reading,
-    /// She has two siblings.
+    /// Alice's read returned two siblings.
     Conflict,
-    /// She writes their union.
+    /// Alice writes the union of the siblings.
     Merging,
-    /// One cart is left.
+    /// The conflict is resolved.
     Merged,
 }
 
 impl Beat {
-    /// Returns true if the story waits for the visitor here.
+    /// Returns true if this step waits for user input.
     #[must_use]
     pub const fn waits(self) -> bool {
         matches!(self, Self::Invite | Self::Saved | Self::Returned | Self::Conflict | Self::Merged)

@@ -44,7 +44,7 @@ pub enum FlightLabel {
     ReplicaPut,
     /// A write to a stand-in for the named replica.
     HintedPut(Rc<str>),
-    /// A replica's acknowledgement.
+    /// A replica's acknowledgment.
     Stored,
     ReplicaGet,
     /// A replica's read response, with its number of siblings (0 if not found).
@@ -60,7 +60,7 @@ pub enum FlightLabel {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct FlightGlyph {
     pub id: u64,
-    /// The name of the node or client that sent it.
+    /// The sender's name.
     pub from: Rc<str>,
     /// The recipient's name.
     pub to: Rc<str>,

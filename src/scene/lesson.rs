@@ -48,7 +48,7 @@ pub struct RecordedStep {
     pub wrong_answers: Vec<RecordedAnswer>,
     /// The `value` of the chosen wrong answer.
     pub wrong: Rc<str>,
-    /// The explanation for a learner who picks it.
+    /// The explanation shown for the wrong answer.
     pub because: Rc<str>,
 }
 
@@ -120,7 +120,7 @@ pub struct LessonScene {
     pub has_diagram: bool,
 }
 
-/// The highlighted elements. Nothing else is dimmed.
+/// The highlighted elements. The rest of the page isn't dimmed.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Spotlight {
     pub nodes: Vec<u16>,
@@ -170,7 +170,7 @@ pub enum LessonPanel {
 }
 
 impl LessonPanel {
-    /// Returns true if it opens beside the stage.
+    /// Returns true if this is a side panel.
     #[must_use]
     pub const fn is_card(self) -> bool {
         !matches!(self, Self::Key | Self::Diagram)
@@ -271,7 +271,7 @@ pub enum AnswerForm {
 pub struct AnswerOption {
     pub text: Rc<str>,
     pub is_chosen: bool,
-    /// Audience votes, if the speaker is counting hands.
+    /// Audience votes, if the speaker is taking a poll.
     pub hands: Option<u32>,
 }
 

@@ -45,7 +45,7 @@ pub struct StaleReadPanel {
     pub missed: u32,
     /// The write's author and value.
     pub what: Rc<str>,
-    /// Time from the write's acknowledgement to the start of the read.
+    /// Time from the write's acknowledgment to the start of the read.
     pub before: SimDuration,
     /// The ID, name and color of each replica whose response was used.
     pub answered: Vec<(u16, Rc<str>, NodeColor)>,
@@ -75,7 +75,7 @@ pub struct QuorumPanel {
     pub n: u8,
     /// Replies a get waits for.
     pub r: u8,
-    /// Acknowledgements a put waits for.
+    /// Acknowledgments a put waits for.
     pub w: u8,
     /// Minimum number of replicas that hold an acknowledged put.
     pub stored: u8,
@@ -126,7 +126,7 @@ pub struct CountRow {
 }
 
 impl CountRow {
-    /// Returns true if the setting goes beyond numeric R and W.
+    /// Returns true for any setting other than a plain numeric R or W.
     #[must_use]
     pub fn is_special(&self) -> bool {
         let is_number = matches!(self.level, Some(Level::Count(_)));
@@ -340,7 +340,7 @@ pub enum ReplicaAnswer {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ReplicasPanel {
     pub key: Rc<str>,
-    /// Whether all primaries that are up hold the same.
+    /// Whether all running primaries hold the same versions.
     pub agreement: Agreement,
     /// Running replicas that are out of date.
     pub behind: Vec<Rc<str>>,

@@ -11,7 +11,7 @@ pub use crate::dynamo::message::RequestOutcome;
 /// One frame of the stage. Static parts are shared between frames, so they can be compared by pointer.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Stage {
-    /// The size the layout was made for.
+    /// The stage size used for layout.
     pub size: Size,
     /// Whether the clients' cards leave room for their carts and buttons.
     pub has_controls: bool,

@@ -240,7 +240,7 @@ impl Component for App {
             PageMsg::LinkFollowed(address) => {
                 match browser::fragment_of(&address) {
                     Some(text) => self.open(text, context),
-                    // Back from the lessons.
+                    // The user navigated back from the lessons.
                     None if self.model.tab() == Tab::Lessons => {
                         self.apply(LessonMsg::ShowTab(Tab::Sandbox), context);
                     }
@@ -300,7 +300,7 @@ impl App {
         let msg = msg.into();
         let opens = matches!(msg, Msg::File(FileMsg::OpenText(_) | FileMsg::OpenFile(_)));
         if matches!(msg, Msg::File(_) | Msg::Lesson(_) | Msg::FirstMinute(_)) {
-            // The run may change, and its nodes with it.
+            // The menu's node may not exist in the next run.
             self.menu = None;
         }
         let (was_in_first_minute, had_onward) =
@@ -342,7 +342,7 @@ impl App {
         self.announce(context);
     }
 
-    /// Returns true if the page shows the main button of a lesson or the first minute.
+    /// Returns true if a lesson or the intro is showing its main button.
     fn has_onward(&self) -> bool {
         self.model.is_in_lesson() || self.model.is_in_first_minute()
     }

@@ -411,7 +411,7 @@ pub(crate) fn tenths(pixels: f64) -> i32 {
 pub(crate) fn mark_ready() {
     let performance = window().and_then(|window| window.performance());
     if let Some(performance) = performance {
-        // Only a reserved name can fail.
+        // This fails only for reserved names.
         let _ = performance.mark("quorumscope-ready");
     }
 }

@@ -103,7 +103,7 @@ impl Keyboard {
             if key != "Escape" {
                 return None;
             }
-            // Escape leaves a field, so that shortcuts work again.
+            // Escape blurs the field so that shortcuts work again.
             let _ = field.unchecked_ref::<HtmlElement>().blur();
         }
         let act = self.choice.borrow().act_of(&name_of(event), event.shift_key())?;
@@ -136,7 +136,7 @@ impl Keyboard {
     }
 }
 
-/// Returns true if Escape has a menu or a dialog to close.
+/// Returns true if a menu or dialog is open.
 fn has_open_layer() -> bool {
     let open =
         super::browser::document().map(|page| page.query_selector(":popover-open, dialog[open]"));

@@ -52,22 +52,23 @@ use trails::TrailLayer;
 
 type Clients = (Vec<Rc<ClientPanel>>, Vec<Rc<Draft>>);
 
-/// Matches screens that fit the clients' buttons on the stage. Touch and small screens use a panel instead.
+/// Matches screens large enough to show client buttons on the stage. Touchscreens and small screens use a
+/// panel instead.
 const DESK: &str = "(not (pointer: coarse)) and (height >= 30rem) and ((width >= 60rem) or ((width >= 45rem) and (orientation: landscape)))";
-/// An element as high as the presenter view's smallest text.
+/// The ID of an element whose height equals the presenter view's minimum font size.
 const LEAST_LETTERS: &str = "least-letters";
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct StageProps {
     pub stage: scene::Stage,
-    /// The clients and their carts, in the workbench.
+    /// The clients and their carts. Set only in the workbench.
     pub clients: Option<Clients>,
     pub presents: bool,
     /// The selected node's panel, which lists its anti-entropy peers.
     pub inspected: Option<Rc<NodePanel>>,
     /// The node whose menu is open.
     pub menu: Option<u16>,
-    /// Opens the menu of a node, or closes the open one.
+    /// Opens a node's menu. `None` closes it.
     pub on_menu: Callback<Option<u16>>,
     pub on_show: Callback<Shown>,
     /// The lesson's highlights.
@@ -128,7 +129,7 @@ pub(crate) fn PlainStage(props: &PlainStageProps) -> Html {
     }
 }
 
-/// Returns the reference for the stage's element, and tells the model its size.
+/// Returns a ref for the stage element and reports the element's size to the model.
 #[hook]
 fn use_room(controls: bool, presents: bool) -> NodeRef {
     let room = use_node_ref();

@@ -32,7 +32,7 @@ impl Model {
             let selected = &mut self.selection.message;
             *selected = selected.filter(|message| *message < next_message);
             self.name_branch(&log::branch_with(&self.last_command_name()));
-            // The parent is removed if other branches already contain all of it.
+            // The parent branch is removed if other branches already contain its entire history.
             let stays = self.history.branches().any(|branch| branch.name == parent);
             let parent = stays.then_some(&*parent);
             self.notify_of_branch(log::branched(self.history.branch_name(), parent));
@@ -163,7 +163,7 @@ impl Model {
         }
     }
 
-    /// Applies `command` to a node if `applies` accepts its current health.
+    /// Applies `command` to a node if its current health satisfies the `applies` predicate.
     pub(in crate::app) fn set_health(
         &mut self,
         node: u16,

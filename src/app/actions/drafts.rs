@@ -142,7 +142,7 @@ impl Model {
         }
     }
 
-    /// Fills each cart with what its client last wrote, so that an opened run's cards agree with it.
+    /// Fills each cart with its client's last write, so that the cards match a newly opened run.
     pub(in crate::app) fn recall_carts(&mut self) {
         for logged in self.history.commands().iter().filter(|logged| logged.at <= self.time) {
             if let Command::Invoke(Invocation { client, key, operation, .. }) = &*logged.command
@@ -155,7 +155,7 @@ impl Model {
         }
     }
 
-    /// Syncs each draft with the key and cart its client is using while a script drives the clients.
+    /// Syncs each draft with its client's key and cart during scripted playback.
     pub(in crate::app) fn follow_clients(&mut self) {
         let world = Rc::clone(self.history.world());
         for (place, client) in world.clients().iter().enumerate().take(self.drafts.len()) {

@@ -15,7 +15,7 @@ impl Model {
         }
     }
 
-    /// Returns the kind of message that the stage and the timeline leave out.
+    /// Returns the message role that is hidden on the stage and the timeline.
     #[must_use]
     pub fn hidden_messages(&self) -> Option<FlightRole> {
         self.selection.hidden

@@ -107,7 +107,7 @@ impl Model {
         self.header.has_script && !self.is_in_lesson()
     }
 
-    /// Resets the run to how it was when opened.
+    /// Resets the run to the state it was opened in.
     pub(in crate::app) fn replay(&mut self) -> bool {
         if !self.can_replay() {
             return false;

@@ -30,8 +30,8 @@ impl LinkDraft {
         Self { to, ..self.clone() }
     }
 
-    /// Returns a copy with this change. Resets the text to the change's example if that differs from the
-    /// previous one.
+    /// Returns a copy with `change` selected. Resets the text to the new example value if the example
+    /// changed.
     #[must_use]
     pub fn change(&self, change: LinkChange) -> Self {
         let example = change.example().unwrap_or_default();

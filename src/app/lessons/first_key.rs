@@ -1,11 +1,11 @@
-//! The key that a lesson shows before any of its steps has used one.
+//! Chooses the key to display when a lesson opens.
 
 use crate::app::Model;
 use crate::lesson::Lesson;
 use std::rc::Rc;
 
 impl Model {
-    /// Puts the lesson's first key on the ring and into every client's field.
+    /// Shows the lesson's first key on the ring and in every client's key field.
     pub(super) fn show_first_key(&mut self) {
         let open = self.lessons.open.as_ref();
         let Some(key) = open.and_then(|open| first_key(&open.lesson)) else { return };
@@ -19,7 +19,7 @@ impl Model {
 fn first_key(lesson: &Lesson) -> Option<Rc<str>> {
     let mut stand = lesson.begin(0);
     let mut scripts = lesson.steps().iter().enumerate().flat_map(|(at, step)| {
-        // The first step's setup is done already.
+        // The first step's setup has already run.
         step.setup.iter().filter(move |_| at > 0).chain(step.script())
     });
     loop {

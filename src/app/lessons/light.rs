@@ -14,7 +14,7 @@ impl Model {
         }
         let mut light = Spotlight::default();
         let Part::Step(step) = open.part() else {
-            // Keep the key highlighted during the puzzle if most steps were about the ring.
+            // Keep the key highlighted during the puzzle if most steps focused on the ring.
             let steps = open.lesson.steps();
             let about_ring = steps.iter().filter(|step| step.look.contains(&Look::Key)).count();
             light.panels.extend((2 * about_ring > steps.len()).then_some(LessonPanel::Key));
@@ -56,8 +56,8 @@ impl Model {
     }
 }
 
-/// Returns true if a text has this name as a whole word. An "A" that starts a sentence may be the
-/// article: it counts only in a list, or if the step was about that node already.
+/// Returns true if `text` contains `name` as a whole word. An "A" at the start of a sentence could be the
+/// article, so it matches only in a list or if the step already refers to that node.
 fn mentions(text: &str, name: &str, is_expected: bool) -> bool {
     text.match_indices(name).any(|(at, _)| {
         let (before, after) = (&text[..at], &text[at + name.len()..]);

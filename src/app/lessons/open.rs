@@ -38,7 +38,7 @@ pub(super) struct OpenLesson {
     pub solution: Option<String>,
     /// The receipt under review, if any.
     pub receipt: Option<Receipt>,
-    /// Receipt answers that don't fit this part. They are shown but not graded.
+    /// Receipt answers that no longer match this part. They are shown but not graded.
     pub outdated: Vec<Answer>,
     /// The receipt's summary, while it is shown.
     pub review: Option<LessonReview>,
@@ -145,7 +145,8 @@ impl OpenLesson {
         self.lesson.steps().len() + usize::from(self.lesson.puzzle().is_some())
     }
 
-    /// Returns true if the learner solved the puzzle, if any, and didn't just follow a link to the end.
+    /// Returns true if the learner completed the lesson and any puzzle. Following a link to the end doesn't
+    /// count.
     pub(super) fn has_finished(&self) -> bool {
         let has_solved = self.lesson.puzzle().is_none() || self.solution.is_some();
         self.came_by_link < self.parts() && has_solved
@@ -173,7 +174,7 @@ impl OpenLesson {
         }
     }
 
-    /// Returns true if the learner has done what this part asks. Speakers don't have to answer.
+    /// Returns true if the learner has completed this part. Speaker mode doesn't require an answer.
     pub(super) fn is_ready(&self) -> bool {
         match self.onward() {
             Onward::Reveal => self.is_speaking || self.draft.is_given(self.prediction.as_ref()),

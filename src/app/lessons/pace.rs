@@ -1,5 +1,5 @@
-//! Controls playback speed in lessons and the first minute. Messages move slowly enough to follow. Idle
-//! stretches are fast-forwarded, with a caption saying how much time passes.
+//! Controls playback speed in lessons and the first-minute intro. Messages move slowly enough to follow. Idle
+//! stretches are fast-forwarded, with a caption showing the time skipped.
 
 use super::open::{Part, ScriptState};
 use super::state::Stretch;
@@ -11,13 +11,13 @@ use crate::text::page::lesson as words;
 use crate::time::{SimDuration, SimTime};
 use std::rc::Rc;
 
-/// The longest real time an idle stretch may take.
+/// The maximum real time spent playing an idle stretch.
 const IDLE_US_MAX: u64 = 1_200_000;
 /// A lone slow message is sped up to look as if it had this latency.
 const HOP: SimDuration = SimDuration::from_ms(15);
 /// The shortest stretch that gets a "time passes" caption.
 const CAPTION_MIN: SimDuration = SimDuration::from_ms(100);
-/// After `SPEED_UP_AFTER` stretches, the speed doubles each time this many more have played.
+/// The number of stretches between speed doublings, once `SPEED_UP_AFTER` is reached.
 const TWICE_AS_FAST_EVERY: u32 = 5;
 const SPEED_UP_AFTER: u32 = 12;
 /// The look-ahead limit, in simulation steps.
@@ -30,7 +30,7 @@ impl Stretch {
 }
 
 impl Model {
-    /// Returns the speed multiplier at the playhead. Outside lessons and the first minute, this is `usual`.
+    /// Returns the speed multiplier at the playhead, or `usual` outside lessons and the intro.
     pub(in crate::app) fn lesson_pace(&mut self, usual: u64) -> u64 {
         if !self.is_in_lesson() && !self.is_in_first_minute() {
             return usual;

@@ -64,7 +64,7 @@ fn controls_of_command(command: &Command, world: &World) -> Vec<LessonPanel> {
     }
 }
 
-/// Returns the panels with the controls for a move. Moves on a node need none: it has a menu.
+/// Returns the panels needed to make a move. Node actions use the node's menu instead.
 fn controls(word: MoveWord, world: &World) -> Vec<LessonPanel> {
     use MoveWord as Move;
     match word {
@@ -80,7 +80,7 @@ fn controls(word: MoveWord, world: &World) -> Vec<LessonPanel> {
     }
 }
 
-/// Returns the part of the page that a word in `look` means.
+/// Maps a `look` target to its panel.
 pub(super) fn panel(look: Look) -> Option<LessonPanel> {
     match look {
         Look::Key => Some(LessonPanel::Key),

@@ -22,13 +22,13 @@ pub(in crate::app) struct Receipt {
     /// The run in which the puzzle was solved, as a scenario.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub solution: Option<String>,
-    /// Answers to questions that the lesson no longer asks. They are shown, but never judged.
+    /// Answers to questions that were removed. They are shown but not graded.
     #[serde(skip)]
     pub retired: Vec<Answer>,
-    /// Whether it came with a solution to a puzzle that has changed since.
+    /// Whether the receipt's solution is for an older version of the puzzle.
     #[serde(skip)]
     pub has_retired_solution: bool,
-    /// The code it was read from.
+    /// The original encoded receipt.
     #[serde(skip)]
     pub code: Option<String>,
 }
@@ -57,7 +57,7 @@ impl Receipt {
         Some(receipt)
     }
 
-    /// Moves each answer to the step that asks its question now, and retires the rest.
+    /// Maps answers to their current step numbers and retires those whose question was removed.
     pub(super) fn migrate(&mut self) {
         for (step, answer) in std::mem::take(&mut self.answers) {
             if let Some(step) = revisions::current_step(&self.lesson, self.edition, step) {

@@ -175,7 +175,7 @@ impl Recording {
 }
 
 impl Beat {
-    /// Says what the teacher still has to fill in.
+    /// Returns an error message if a required field is empty.
     fn missing(&self) -> Option<&'static str> {
         if !self.is_asking {
             self.say.trim().is_empty().then_some(words::NO_TEXT)
@@ -198,7 +198,7 @@ impl Beat {
         self.step_with(&self.say, &self.ask, wrong, &self.because)
     }
 
-    /// Returns the step with placeholder texts, and with a question if it can have one.
+    /// Builds the step with placeholder text, including a question if the step supports one.
     fn draft_step(&self) -> LessonStep {
         let wrong = self.asks.as_ref().map(|(question, _)| match question {
             RecordedQuestion::Outcome => json!("unknown"),
@@ -207,7 +207,7 @@ impl Beat {
         self.step_with(words::QUESTION, words::QUESTION, wrong, words::QUESTION)
     }
 
-    /// Returns the step with these texts. Without a wrong answer, it asks nothing.
+    /// Builds the step from the given text. Omits the question if `wrong` is `None`.
     fn step_with(&self, say: &str, ask: &str, wrong: Option<Value>, because: &str) -> LessonStep {
         let written = |text: &str| (!text.trim().is_empty()).then(|| text.trim().to_owned());
         let script = Some(self.script.clone());

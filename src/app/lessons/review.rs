@@ -76,7 +76,7 @@ fn row(lesson: &Lesson, receipt: &Receipt, at: usize, question: &Question) -> Re
     }
 }
 
-/// Returns the row for a solution to an earlier puzzle of the lesson.
+/// Returns the row for a solution to an older version of the puzzle.
 fn retired_puzzle(at: usize) -> ReviewRow {
     ReviewRow {
         step: u32::try_from(at + 1).unwrap_or(u32::MAX),

@@ -1,12 +1,12 @@
-//! How the page's lessons have changed since receipts were first issued.
+//! The revision history of the built-in lessons, used to migrate old receipts.
 //!
-//! A receipt stores answers by step number, together with the lesson's edition: the number of its revisions
-//! at that time. Add a revision whenever a question moves or changes its answers, or a puzzle changes.
+//! A receipt stores answers by step number, along with the lesson's edition (its revision count at the time).
+//! Add a revision whenever you move a question, change its answers or change a puzzle.
 
 /// One change to a lesson.
 struct Revision {
     lesson: &'static str,
-    /// The questions that survived it: their step numbers before and after.
+    /// The old and new step numbers of each question that was kept.
     kept: &'static [(usize, usize)],
     keeps_puzzle: bool,
 }
@@ -40,8 +40,8 @@ pub(super) fn edition(lesson: &str) -> usize {
     revisions(lesson).count()
 }
 
-/// Returns the step that now asks a question of edition `from`. `None` if the question is gone, or the
-/// edition is newer than this page.
+/// Maps a question's step number in edition `from` to the current edition. Returns `None` if the question was
+/// removed or `from` is newer than this build.
 pub(super) fn current_step(lesson: &str, from: usize, step: usize) -> Option<usize> {
     let follow = |step: usize, revision: &Revision| {
         revision.kept.iter().find(|(before, _)| *before == step).map(|(_, after)| *after)
@@ -49,7 +49,7 @@ pub(super) fn current_step(lesson: &str, from: usize, step: usize) -> Option<usi
     revisions(lesson).skip(from).try_fold(step, follow).filter(|_| from <= edition(lesson))
 }
 
-/// Returns true if the puzzle is still the one of edition `from`.
+/// Returns true if the puzzle hasn't changed since edition `from`.
 pub(super) fn keeps_puzzle(lesson: &str, from: usize) -> bool {
     from <= edition(lesson) && revisions(lesson).skip(from).all(|revision| revision.keeps_puzzle)
 }

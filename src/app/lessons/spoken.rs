@@ -31,7 +31,7 @@ pub(super) fn spoken(answer: &Answer, prediction: &Prediction, world: &World) ->
     words::outcome(outcome, kind, world.names().client(client)).into()
 }
 
-/// Orders a cart's items as the cards on the stage do, with new ones last. Answers keep them sorted.
+/// Reorders a cart's sorted items to match the cards on the stage, with new items last.
 fn in_stored_order(mut value: Value, world: &World) -> Value {
     let place = |item: &String| {
         let copies = world.hosts().iter().flat_map(|host| host.node.store().own());

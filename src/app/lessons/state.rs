@@ -39,9 +39,9 @@ pub(in crate::app) struct Lessons {
     pub(super) open: Option<Box<OpenLesson>>,
     /// The inactive run: the sandbox during a lesson, and vice versa.
     pub(super) shelf: Option<Box<Shelved>>,
-    /// The stretch currently playing.
+    /// The idle period currently playing.
     pub(super) stretch: Option<Stretch>,
-    /// The number of stretches played since the last user action.
+    /// The number of idle periods played since the last user action.
     pub(super) stretches: u32,
     pub(super) drawn: RefCell<Option<Rc<LessonScene>>>,
     /// The lesson being recorded from the sandbox run.

@@ -252,7 +252,7 @@ impl Model {
         )
     }
 
-    /// Returns the time of the playing script's next event.
+    /// Returns the time of the next event in the running script.
     pub(in crate::app) fn next_performed(&self) -> Option<SimTime> {
         match &self.lessons.open.as_ref()?.script_state {
             ScriptState::Plays(performance, _) => performance.next_at(&self.history),

@@ -45,6 +45,6 @@ pub enum WindowMove {
     /// Pans so that the range starts at this time.
     Begin(SimTime),
     Span(SimTime, SimTime),
-    /// Fits the selected request, or the whole run if the request is already fitted.
+    /// Zooms to fit the selected request. If already zoomed to it, shows the whole run.
     Fit,
 }

@@ -50,7 +50,7 @@ impl Model {
         link.theme.map(Request::ShowTheme).into_iter().chain(presents).collect()
     }
 
-    /// Opens the bytes of a file: a run, a lesson, or the part of a link after its `#`.
+    /// Opens a file containing a run, a lesson or a URL fragment.
     pub(in crate::app) fn open_file(&mut self, bytes: &[u8]) -> Vec<Request> {
         self.forget_errors();
         match scenario::text_of(bytes) {
@@ -168,14 +168,14 @@ pub(in crate::app) fn played(scenario: &Scenario) -> History {
 }
 
 impl Model {
-    /// Returns the run on the stage as it is now.
+    /// Returns a snapshot of the current run.
     #[must_use]
     pub fn snapshot(&self) -> Snapshot {
         let header = Rc::clone(&self.header);
         Snapshot { header, log: CommandLog::of(&self.history), time: self.time }
     }
 
-    /// Asks the browser to store the run as it is now.
+    /// Asks the browser to store the current run.
     pub(in crate::app) fn remember(&mut self) {
         self.to_store = Some(self.snapshot());
     }

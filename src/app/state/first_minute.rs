@@ -1,4 +1,4 @@
-//! The state of the first-minute story.
+//! The state of the first-minute intro.
 
 use crate::app::state::run::Shelved;
 use crate::dynamo::ids::NodeId;
@@ -9,10 +9,10 @@ pub(in crate::app) struct FirstMinute {
     pub beat: Beat,
     /// The cart's replicas.
     pub replicas: Vec<NodeId>,
-    /// The node that the visitor pressed last.
+    /// The most recently clicked node.
     pub pressed: Option<NodeId>,
     pub stand_in: Option<NodeId>,
-    /// The workbench as it was before.
+    /// The workbench state from before the intro.
     pub before: Box<Shelved>,
     pub is_replay: bool,
 }

@@ -10,15 +10,15 @@ use crate::sim::setup::{Network, Probability, Setup};
 use crate::time::SimDuration;
 use std::cell::OnceCell;
 
-/// The title and the cluster that a run began with.
+/// A run's title and initial cluster configuration.
 #[derive(Debug)]
 pub(in crate::app) struct Header {
     pub title: String,
     pub preset: &'static str,
     pub setup: Setup,
-    /// True if the run was opened with steps in it.
+    /// True if the run was opened with a script.
     pub has_script: bool,
-    /// Empty only for the default cluster, until its file is needed.
+    /// Initialized lazily for the default cluster, and eagerly for all others.
     source: OnceCell<Scenario>,
 }
 

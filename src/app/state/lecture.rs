@@ -7,7 +7,7 @@ use std::rc::Rc;
 pub(in crate::app) struct Lecture {
     pub number: usize,
     pub watch: Rc<str>,
-    /// The number of commands in the file. Any beyond that are the lecturer's.
+    /// The number of scripted commands. Any further commands were issued by the lecturer.
     pub commands: usize,
     /// Where playback stops: right before each cue, and at the end.
     pub stops: Vec<SimTime>,

@@ -39,7 +39,7 @@ impl Shelved {
         Self::with_header(Header::of(scenario), history, time)
     }
 
-    /// Returns the default cluster before anything has happened.
+    /// Returns the default cluster in its initial state.
     pub(in crate::app) fn of_default_cluster() -> Self {
         let header = Header::of_default_cluster();
         let history = History::new(&header.setup);
@@ -54,7 +54,7 @@ impl Shelved {
 
     /// Returns true if the run has commands or branches worth keeping.
     pub(in crate::app) fn has_commands(&self) -> bool {
-        // A scene can be opened again, so it must not push the user's own run off the shelf.
+        // A lecture scene can be reopened, so it must not evict the user's shelved run.
         let scripted = self.lecture.as_ref().map_or(0, |lecture| lecture.commands);
         self.history.branches().count() > 1 || self.history.commands().len() > scripted
     }

@@ -1,12 +1,12 @@
-//! A run that waits to be stored. Taking a snapshot copies pointers; the JSON is written only when
-//! the browser stores it, or after a panic.
+//! Snapshots of a run for deferred storage. Taking one only copies pointers. It is serialized when the
+//! browser stores it, or after a panic.
 
 use crate::app::state::header::Header;
 use crate::scenario::CommandLog;
 use crate::time::SimTime;
 use std::rc::Rc;
 
-/// A run and its playhead, independent of what happens to the model afterwards.
+/// A copy of a run and its playhead, unaffected by later changes to the model.
 #[derive(Debug)]
 pub struct Snapshot {
     pub(in crate::app) header: Rc<Header>,
@@ -15,7 +15,7 @@ pub struct Snapshot {
 }
 
 impl Snapshot {
-    /// Returns the text that `FileMsg::OpenText` opens at the same moment.
+    /// Serializes the run and playhead in the format that `FileMsg::OpenText` accepts.
     #[must_use]
     pub fn text(&self) -> String {
         format!("at={}&run={}", self.time.as_us(), self.log.text(self.header.scenario()))

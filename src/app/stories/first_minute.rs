@@ -1,5 +1,5 @@
-//! The first minute: a short story on the default cluster. It acts as a user of the workbench would, so
-//! the workbench can open around the same run. It reads no file and no lesson.
+//! The first-minute intro, a short guided story on the default cluster. It uses ordinary user actions, so the
+//! run can continue in the workbench. It doesn't load any scenario or lesson files.
 
 use crate::app::model::Model;
 use crate::app::state::first_minute::FirstMinute;
@@ -14,7 +14,7 @@ const ALICE: u16 = 0;
 const BOB: u16 = 1;
 
 impl Model {
-    /// Returns the words and highlights of the first minute, while it runs.
+    /// Returns the intro's text and highlights while it is active.
     #[must_use]
     pub fn first_minute(&self) -> Option<FirstMinuteScene> {
         let FirstMinute { beat, ref replicas, pressed, stand_in, is_replay, .. } =
@@ -46,7 +46,7 @@ impl Model {
         Some(FirstMinuteScene { beat, headline, detail, onward, light })
     }
 
-    /// Returns true while the first minute runs.
+    /// Returns true while the intro is active.
     #[must_use]
     pub fn is_in_first_minute(&self) -> bool {
         self.first_minute.is_some()
@@ -84,7 +84,7 @@ impl Model {
         }
     }
 
-    /// Ends the story. Its run stays, and is remembered, if a new visitor has done something in it.
+    /// Ends the intro. Keeps and stores the run if a new visitor has interacted with it.
     pub(in crate::app) fn leave_first_minute(&mut self) {
         match self.first_minute.take() {
             Some(mut story) if story.is_replay || story.beat == Beat::Invite => {
@@ -119,7 +119,7 @@ impl Model {
         });
     }
 
-    /// Kills a node if it has a copy. A clicker can't choose one, and gets the first.
+    /// Kills `node` if it is a replica. Defaults to the first replica, since a clicker can't select one.
     fn kill_replica(&mut self, node: Option<NodeId>) {
         let Some(story) = &mut self.first_minute else { return };
         let node = node.or(story.replicas.first().copied());
@@ -178,8 +178,9 @@ impl Model {
         self.reset_pace();
     }
 
-    /// Sends a request straight to a replica, which saves a hop. The first survivor coordinates while the
-    /// victim is down. It still suspects the victim afterwards, so the clients then use the other two.
+    /// Sends a request directly to a replica to save a hop. The first surviving replica coordinates while the
+    /// killed node is down. It still suspects that node after the restart, so clients then use the other two
+    /// replicas.
     fn ask_replica(&mut self, story: &FirstMinute, client: u16, ask: fn(&mut Self, u16) -> bool) {
         let mut survivors =
             story.replicas.iter().copied().filter(|node| Some(*node) != story.pressed);

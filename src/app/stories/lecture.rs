@@ -1,5 +1,5 @@
-//! The six scenes of a lecture. Each is an example file that opens right before its key moment. A cue
-//! plays the file on to the next cue, or to its end.
+//! The six lecture scenes. Each is an example file that opens just before its key moment. Triggering a cue
+//! resumes playback until the next cue or the end of the scene.
 
 use crate::app::Playback;
 use crate::app::examples::SCENES;
@@ -10,7 +10,7 @@ use crate::time::SimTime;
 use std::rc::Rc;
 
 impl Model {
-    /// Goes to the key moment of the example that was just opened, if it is a scene.
+    /// Seeks to the key moment if the newly opened example is a lecture scene.
     pub(in crate::app) fn begin_scene(&mut self, name: &str, watch: Rc<str>) {
         let Some(number) = SCENES.iter().position(|scene| scene.example.name == name) else {
             return;
@@ -25,7 +25,7 @@ impl Model {
         self.follow_clients();
     }
 
-    /// Returns the card of the scene on the stage.
+    /// Returns the current lecture scene's card.
     #[must_use]
     pub fn lecture(&self) -> Option<LectureCard> {
         let lecture = self.lecture.as_ref()?;
@@ -40,7 +40,7 @@ impl Model {
         })
     }
 
-    /// Returns the first cue that isn't over, as long as the run is still the file's.
+    /// Returns the first unfinished cue, or `None` if the run has diverged from the file.
     fn next_cue(&self, lecture: &Lecture) -> Option<usize> {
         let cue = lecture.stops[1..].iter().position(|stop| self.time < *stop);
         cue.filter(|_| self.is_as_written(lecture))
@@ -65,7 +65,7 @@ impl Model {
         }
     }
 
-    /// Stops playback at the next cue, and keeps the clients' carts in step with the file.
+    /// Stops playback at the next cue and keeps the clients' carts in sync with the script.
     pub(in crate::app) fn follow_lecture(&mut self) {
         let Some(mut lecture) = self.lecture.take() else { return };
         if let Some(until) = lecture.until.filter(|_| self.is_as_written(&lecture)) {

@@ -7,7 +7,7 @@ use crate::time::SimTime;
 
 /// The zoom ratio per button press.
 const STEP: (u32, u32) = (2, 3);
-/// The margin on each side of a fitted request, in percent of its length.
+/// The margin on each side when zooming to a request, as a percentage of its duration.
 const MARGIN: u64 = 12;
 
 impl Model {

@@ -18,7 +18,8 @@ pub(super) fn marks(
     pen.ground(if area.height > layout.units(40.0) { 12.0 } else { 7.0 });
     match layout.client_form {
         ClientForm::Controls => {
-            // Two icon buttons end the first line. The cart and its buttons come between name and result.
+            // The first line ends with two icon buttons. The cart and its buttons go between the name and the
+            // result.
             let first = pen.line(17.0);
             pen.head(Line { width: first.width - layout.units(50.0), ..first }, name, skew_us);
             let (line, button) = (pen.line(107.0), if can_merge { layout.units(54.0) } else { 0 });
@@ -50,7 +51,7 @@ pub(super) fn marks(
     pen.marks
 }
 
-/// The free part of a line of text.
+/// The remaining space on a line of text.
 #[derive(Clone, Copy)]
 struct Line {
     start: Point,

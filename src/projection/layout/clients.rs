@@ -19,8 +19,8 @@ const ABOVE: (f64, f64) = (236.0, 62.0);
 const SHORT: (f64, f64) = (236.0, 44.0);
 const ROW: (f64, f64) = (176.0, 26.0);
 const NAME: (f64, f64) = (72.0, 22.0);
-/// A card with a cart and buttons, and the narrowest stage that has such cards. `www/workbench.css` places
-/// the controls in it.
+/// The size of a card with a cart and buttons, and the minimum stage width for using it. `www/workbench.css`
+/// positions the controls within the card.
 const CONTROLS: (f64, f64) = (188.0, 140.0);
 const CONTROLS_STAGE: f64 = 560.0;
 /// Minimum width of a card above the cluster.

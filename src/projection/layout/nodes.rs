@@ -1,4 +1,4 @@
-//! The nodes around the hash ring: cards in ring order along the edges of a rectangle, or dots on circles.
+//! Places nodes around the hash ring, either as cards in ring order along a rectangle or as dots on circles.
 
 use super::{PointF, tenths, units};
 use crate::scene::{Area, CardForm, Point};
@@ -178,7 +178,7 @@ fn place(
 /// Maximum ring radius, in unscaled CSS pixels.
 const RADIUS_MAX: f64 = 125.0;
 
-/// Returns the radius of the largest ring that, with its walk, stays in the region and clear of the cards.
+/// Returns the largest radius that keeps the ring and its walk arrow inside `region` and clear of the cards.
 fn radius_among(cards: &[Area], center: Point, region: Area, scale: f64) -> f64 {
     let edges = [
         center.x - region.left,

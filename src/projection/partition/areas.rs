@@ -15,7 +15,7 @@ use crate::text::page::labels;
 use std::fmt::Write;
 use std::rc::Rc;
 
-/// The largest margin of an area around its cards, in tenths of a CSS pixel.
+/// Maximum margin around a group's cards, in tenths of a CSS pixel.
 const MARGIN: i32 = 60;
 /// Corner radius, in the same unit.
 const CORNER: i32 = 130;
@@ -31,7 +31,7 @@ struct Run {
     nodes: Vec<usize>,
 }
 
-/// Returns the areas of the groups: one behind each run of neighbors, and one behind each client.
+/// Returns the shaded group areas: one per sequence of adjacent nodes and one per client.
 #[must_use]
 pub fn areas(world: &World, layout: &Layout, groups: &Groups) -> Vec<GroupArea> {
     if groups.groups.is_empty() {
@@ -45,7 +45,7 @@ pub fn areas(world: &World, layout: &Layout, groups: &Groups) -> Vec<GroupArea> 
         cards().for_each(|card| push_box(&mut path, card.grown(margin)));
         for (one, next) in cards().zip(cards().skip(1)) {
             let between = PointF::from(one.middle()).towards(next.middle().into(), 0.5);
-            // Across a narrow stage, the strip would run under the ring.
+            // On a narrow stage, the strip would pass under the ring.
             if between.distance(layout.center) > layout.walk_radius() + f64::from(one.height) / 40.0
             {
                 push_link(&mut path, *one, *next);

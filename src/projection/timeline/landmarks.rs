@@ -10,7 +10,7 @@ pub const BUTTON_ROOM: i32 = 300;
 /// Maximum number of log lines shown for a merged landmark.
 const LINES_MAX: usize = 4;
 
-/// Returns the visible landmarks, merging any less than `room` apart.
+/// Returns the visible landmarks, merging those that are less than `room` apart.
 pub fn landmarks(viewport: &Viewport<'_>, room: i32) -> Vec<Landmark> {
     let moments = &viewport.index.moments;
     let (from, to) = viewport.edges();

@@ -6,7 +6,7 @@ use crate::projection::trace_index::{Activity, TraceIndex};
 use crate::scene::{Bar, IdleGap, Knot, Tick, TimeScale};
 use crate::time::{SimDuration, SimTime};
 
-/// With more folds than this, they aren't drawn and the scale is sampled instead.
+/// Maximum number of folds drawn. Above this, folds are hidden and the scale is sampled instead.
 const FOLDS_SEEN_MAX: usize = 40;
 /// The sampling interval, in tenths of a pixel.
 const MEASURED_EVERY: usize = 40;
@@ -104,7 +104,7 @@ impl Viewport<'_> {
         (gaps, ticks.collect())
     }
 
-    /// Returns round times outside the folds, spaced so their labels fit.
+    /// Returns round-numbered tick times outside the folds, spaced so their labels fit.
     fn round_times(&self, folds: &[Fold], edge: SimTime) -> Vec<SimTime> {
         let width = u64::from(self.width.max(1).unsigned_abs());
         let step =

@@ -15,7 +15,7 @@ pub struct RequestRecord {
     /// The invocation event.
     pub event: u32,
     pub invoked: SimTime,
-    /// The nodes that the client asked, in order.
+    /// The nodes that the client contacted, in order.
     pub asked: Vec<NodeId>,
     /// Forwarding hops as (from, to), in order.
     pub path: Vec<(NodeId, NodeId)>,
@@ -30,7 +30,7 @@ pub struct RequestRecord {
     pub tally: log::Tally,
     /// Whether it timed out waiting for a leader.
     pub found_no_leader: bool,
-    /// Whether it failed for lack of primaries.
+    /// Whether it failed because too few primaries were available.
     pub lacks_primaries: bool,
     /// The tally when the coordinator reported the outcome.
     pub final_tally: Option<log::Tally>,

@@ -6,11 +6,11 @@ use crate::dynamo::message::Outcome;
 use crate::scene::CardTone;
 use std::rc::Rc;
 
-/// A refusal, a time-out, a stale read, a lost write, a conflict, its merge, or a delete.
+/// A pinned log line for a refusal, time-out, stale read, lost write, conflict, merge or delete.
 #[derive(Clone, Debug)]
 pub struct Pin {
     pub event: u32,
-    /// The next command's event, which ends the pin.
+    /// The event number of the next command, which unpins the line.
     pub until: Option<u32>,
     pub op: Option<OpId>,
     pub text: Rc<str>,

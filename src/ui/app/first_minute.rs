@@ -1,4 +1,4 @@
-//! The page that a first-time visitor sees: the stage, two lines and one thing to do.
+//! The intro page for first-time visitors. It shows the stage, two lines of text and a single action.
 
 use super::App;
 use crate::app::{FirstMinuteMsg, LessonMsg, Tab};
@@ -25,7 +25,7 @@ impl App {
         let link = &self.callbacks.link;
         let on_node = (beat == Beat::Invite)
             .then(|| link.reads(|node| Some(FirstMinuteMsg::Kill(node).into())));
-        // These buttons work before the program's second part has loaded. The last one opens the workbench.
+        // These buttons work before the second Wasm module loads, except the last, which opens the workbench.
         let is_early = beat != Beat::Merged;
         html! {
             <div key="first-minute" class="page first-minute" data-testid="first-minute" data-beat={<&str>::from(beat)}>

@@ -47,7 +47,7 @@ impl App {
         }
     }
 
-    /// Draws the step's panel. A message that the learner has picked takes its place.
+    /// Renders the step's panel, or the message inspector if a message is selected.
     fn side_panel(&self, scene: &Scene, lesson: &LessonScene) -> Html {
         let has_message = scene.message.is_some();
         let tab = |panel: &LessonPanel| {
@@ -104,7 +104,7 @@ impl App {
     }
 }
 
-/// Returns a panel's test id and the label of its tab.
+/// Returns a panel's test ID and tab label.
 fn name(panel: LessonPanel, scene: &Scene) -> (String, AttrValue) {
     let (id, title) = match panel {
         LessonPanel::Client(id) => {

@@ -1,4 +1,4 @@
-//! The presenter view: the stage, the versions and N, R and W, large enough for a room.
+//! The presenter view, which shows the stage, versions and quorum settings at projector size.
 
 use super::App;
 use crate::ui::browser;

@@ -116,7 +116,7 @@ impl App {
         self.apply(bytes.map_or(failed, FileMsg::OpenFile), context);
     }
 
-    /// Stores the run after a pause, unless a newer one replaces it.
+    /// Schedules a debounced save of the run.
     pub(super) fn remember_soon(&mut self, run: Snapshot, context: &Context<Self>) {
         let run = Rc::new(run);
         crash::note_run(Rc::clone(&run));

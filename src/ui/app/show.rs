@@ -76,7 +76,7 @@ impl App {
         Timeout::new(0, move || browser::reveal(title)).forget();
     }
 
-    /// Opens or closes a node's actions: a menu in a lesson, its panel in the workbench.
+    /// Shows or hides a node's actions. Lessons use a menu, and the workbench uses a panel.
     pub(super) fn open_menu(&mut self, node: Option<u16>, context: &Context<Self>) {
         let is_in_lesson = self.model.is_in_lesson();
         let closed = match is_in_lesson {

@@ -1,4 +1,4 @@
-//! Chooses the page to draw, and draws the parts that pages share.
+//! Selects the current page and renders the shared layout.
 
 use super::App;
 use crate::app::{ClusterMsg, FileMsg, PageView, Tab};

@@ -120,7 +120,7 @@ struct BranchNameProps {
     name: Rc<str>,
 }
 
-/// Renders the name field. It is a separate component so that unrelated renders don't discard typing.
+/// Renders the name field. It is a separate component so that unrelated renders don't discard typed input.
 #[component]
 fn BranchName(props: &BranchNameProps) -> Html {
     let link = use_link();

@@ -1,4 +1,4 @@
-//! The headline above the stage. Screen readers hear the announcer, so it isn't a live region.
+//! The headline above the stage. It isn't a live region, because the announcer handles screen readers.
 
 use crate::scene::Headline;
 use crate::text::page::{labels, workbench};
@@ -11,9 +11,9 @@ const LONG: usize = 58;
 #[derive(Properties, PartialEq)]
 pub(crate) struct CaptionProps {
     pub headline: Option<Headline>,
-    /// What to watch in a scene that hasn't started, or in a system that was just chosen.
+    /// A tip on what to watch for, shown before a scene starts or after choosing a preset.
     pub watch: Option<Rc<str>>,
-    /// Whether acting now makes a new branch.
+    /// Whether acting now creates a branch.
     pub in_past: bool,
 }
 

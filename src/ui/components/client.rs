@@ -26,7 +26,7 @@ pub(crate) struct ClientCardProps {
     pub draft: Rc<Draft>,
     pub coordinators: Rc<[NodeName]>,
     pub is_shown: bool,
-    /// Whether its buttons are on the stage, so that this card leaves them out.
+    /// Whether the client's buttons are on the stage. If so, this card omits them.
     pub is_on_stage: bool,
 }
 

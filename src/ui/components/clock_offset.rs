@@ -26,7 +26,7 @@ pub(crate) fn end_handle(name: &str, end: End) -> String {
     }
 }
 
-/// Re-renders only when its props change, which preserves typing. Clicks don't close the enclosing menu.
+/// Re-renders only when its props change, so typed input isn't lost. Clicks don't close the enclosing menu.
 #[component]
 pub(crate) fn ClockOffset(props: &ClockOffsetProps) -> Html {
     let link = use_link();

@@ -48,7 +48,7 @@ pub(crate) fn LinkCode(props: &LinkCodeProps) -> Html {
     }
 }
 
-/// Draws the code dark on white in every theme.
+/// Draws the QR code dark on white, regardless of the theme.
 fn drawing(picture: &QrPicture) -> Html {
     let side = picture.side.to_string();
     html! {

@@ -132,7 +132,7 @@ struct DelayFormProps {
     id: u64,
 }
 
-/// Renders the delay form. It re-renders only for a different message, which preserves typing.
+/// Renders the delay form. It re-renders only when the message changes, so typed input isn't lost.
 #[component]
 fn DelayForm(props: &DelayFormProps) -> Html {
     let link = use_link();

@@ -18,7 +18,7 @@ pub(super) struct MoreMenuProps {
     pub on_present: Callback<bool>,
     pub on_file: Callback<File>,
     pub on_help: Callback<()>,
-    /// The items that concern the run.
+    /// Menu items for the current run.
     pub children: Html,
 }
 

@@ -11,7 +11,7 @@ use std::borrow::Cow;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// The id of the element around the buttons.
+/// The ID of the button container.
 pub(crate) const NODE_ACTIONS: &str = "node-menu";
 
 /// The node that the actions apply to.

@@ -178,7 +178,7 @@ fn sloppy_switch(is_sloppy: bool, link: &AppLink) -> Html {
     }
 }
 
-/// Width of one replica in the overlap picture, in the picture's own units.
+/// The width of one replica in the overlap diagram, in SVG user units.
 const CELL: i32 = 100;
 /// Height of a replica's box in the same units.
 const CELL_HEIGHT: i32 = 56;

@@ -11,7 +11,7 @@ use yew::prelude::*;
 
 const MENU: &str = "scenes-menu";
 
-/// Puts a scene's link into the address bar, and returns the message that opens it.
+/// Sets the URL to a scene's link and returns the message that opens the scene.
 pub(crate) fn open_scene(number: usize) -> Msg {
     let link = format!("example={}", SCENES[number].example.name);
     browser::set_fragment(&link);

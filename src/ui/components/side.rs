@@ -1,4 +1,4 @@
-//! The workbench's column of cards, and the buttons that unfold more of them.
+//! The workbench's sidebar, with buttons to expand additional cards.
 
 use super::icons::{Icon, icon};
 use crate::app::Panel;

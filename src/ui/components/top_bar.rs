@@ -91,7 +91,7 @@ fn run_items(bar: &WorkbenchBar, link: &AppLink) -> Html {
 
 fn panel_buttons(bar: &WorkbenchBar, on_panel: &Callback<Panel>) -> Html {
     let SystemPanel { preset, quorum, changes, .. } = *bar.system;
-    // A scene's file made those changes, not the user.
+    // Don't count changes made by a lecture scene as user changes.
     let changes = if bar.scene.is_some() { 0 } else { changes };
     html! {
         <>
@@ -101,7 +101,7 @@ fn panel_buttons(bar: &WorkbenchBar, on_panel: &Callback<Panel>) -> Html {
     }
 }
 
-/// Draws a button that opens a panel beside the stage, or closes it.
+/// Renders a button that toggles a side panel.
 pub(crate) fn panel_button(
     panel: Panel,
     label: String,
@@ -162,7 +162,7 @@ struct BarButtonProps {
     /// The test ID.
     name: &'static str,
     picture: Icon,
-    /// The id of the menu that it opens.
+    /// The ID of the menu that the button opens.
     #[prop_or_default]
     opens: Option<&'static str>,
     on_press: Callback<MouseEvent>,

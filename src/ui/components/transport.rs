@@ -51,7 +51,7 @@ pub(crate) fn Transport(props: &TransportProps) -> Html {
 pub(crate) struct ThinTransportProps {
     pub position: Playhead,
     pub picture: Rc<Timeline>,
-    /// Whether the lanes of the timeline are shown too.
+    /// Whether the timeline is expanded.
     pub is_unfolded: bool,
 }
 

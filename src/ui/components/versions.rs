@@ -41,7 +41,8 @@ pub(crate) fn VersionsCard(props: &VersionsCardProps) -> Html {
         <section class="card versions-card" aria-labelledby="versions-title" data-testid="versions"
             data-order={variant(panel.order)} data-live={panel.live.to_string()}>
             { card_head("versions-title", labels::VERSIONS, &panel.key, live_tag(panel.live)) }
-            // The graph's height follows from its width, so measuring the graph itself would loop.
+            // The graph's height depends on its width, so observing the graph itself would cause a resize
+            // loop.
             <div ref={room} class="versions-width"></div>
             <div class="versions-room">
                 <p class="empty" hidden={!panel.versions.is_empty()}>{ labels::VERSIONS_EMPTY }</p>
@@ -111,7 +112,7 @@ fn lost(lost: &LostWrite) -> Html {
     }
 }
 
-/// Renders an accessible button over a version's box that selects the request that wrote it.
+/// Renders an accessible button over a version's box. Clicking it selects the originating request.
 fn in_words(version: &VersionGlyph, drawing: Size, link: &AppLink) -> Html {
     let words = page::version(version);
     let Some(op) = version.op else {

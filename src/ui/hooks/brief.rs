@@ -6,10 +6,10 @@ use yew::prelude::*;
 
 /// Long enough to read three short sentences.
 const OPEN_MS: u32 = 8_000;
-/// Closing must not move anything under the pointer, or take the focus away.
+/// Matches while collapsing would shift content under the pointer or lose focus.
 const IN_USE: &str = ":focus-within, .right:hover *";
 
-/// Returns the reference for a `details` element. One that the user opened stays open.
+/// Returns a ref to attach to a `details` element. The element stays open if the user opened it.
 #[hook]
 pub(crate) fn use_brief_opening<T: Clone + PartialEq + 'static>(value: T) -> NodeRef {
     let fold = use_node_ref();

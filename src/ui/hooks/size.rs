@@ -1,4 +1,4 @@
-//! The size of an element.
+//! Observes an element's size.
 
 use crate::scene::Size;
 use crate::ui::browser;

@@ -1,4 +1,4 @@
-//! The ring: the band of virtual nodes.
+//! Draws the hash ring as a band of virtual nodes.
 
 use super::marks::label;
 use super::press::to_node;

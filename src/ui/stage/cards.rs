@@ -1,4 +1,4 @@
-//! The cards of nodes and clients.
+//! Node and client cards.
 
 use super::cuts::group_class;
 use super::marks::marks;

@@ -1,5 +1,5 @@
-//! The partitions: an area behind each group, a line between neighbors that cannot reach each other, and the
-//! tag in the middle of the ring.
+//! Draws partitions: a shaded area behind each group, lines between disconnected neighbors, and a tag in the
+//! middle of the ring.
 
 use super::marks::marks;
 use crate::scene::{CutLine, GroupArea, PartitionTag};

@@ -22,7 +22,7 @@ impl FlightPositions {
         for ((_, known, element), (_, place)) in self.known.iter_mut().zip(apart()) {
             if *known != Some(*place) {
                 *known = Some(*place);
-                // The name of the attribute is valid, so this cannot fail.
+                // The attribute name is valid, so this can't fail.
                 let _ = element.set_attribute("transform", &translate(*place));
             }
         }

@@ -1,4 +1,4 @@
-//! Draws messages and their wires. Both re-render only when a message is sent or ends.
+//! Draws messages and their paths. Both re-render only when a message appears or disappears.
 
 use super::flight_positions::FlightPositions;
 use crate::app::ViewMsg;

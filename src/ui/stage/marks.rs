@@ -3,7 +3,7 @@
 use crate::scene::{Label, Mark, px};
 use yew::prelude::*;
 
-/// Draws the parts of a card or a badge, each with its role as its class.
+/// Renders a card's or badge's marks, using each mark's role as its CSS class.
 pub(super) fn marks(marks: &[Mark]) -> Html {
     html! { <>{ for marks.iter().map(mark) }</> }
 }

@@ -35,7 +35,7 @@ pub(crate) fn NodeButtons(props: &NodeButtonsProps) -> Html {
     }
 }
 
-/// Returns buttons that only report a press.
+/// Renders node buttons that call `on_press` instead of opening a menu.
 pub(super) fn plain_buttons(nodes: &[Rc<NodeGlyph>], on_press: &Callback<u16>) -> Html {
     let item = |glyph: &Rc<NodeGlyph>| {
         let id = glyph.id;

@@ -1,4 +1,4 @@
-//! A list of the nodes, for stages where they are dots too small to read or tap.
+//! A fallback node list, shown when the nodes on the stage are too small to read or tap.
 
 use crate::scene::NodeGlyph;
 use crate::text::page::{self, labels};
@@ -6,10 +6,9 @@ use crate::ui::components::choice::{Choice, SelectOption};
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// The smallest target that WCAG 2.5.8 allows, in tenths of a pixel.
+/// The minimum target size from WCAG 2.5.8, in tenths of a pixel.
 const TARGET: i32 = 240;
 
-/// Returns true if the nodes need a list.
 pub(super) fn is_needed(nodes: &[Rc<NodeGlyph>]) -> bool {
     nodes.first().is_some_and(|node| node.area.height < TARGET)
 }

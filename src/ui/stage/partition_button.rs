@@ -1,4 +1,4 @@
-//! An invisible button over the partition tag that opens the controls for healing it.
+//! An invisible button over the partition tag. It opens the controls for healing the partition.
 
 use super::node_button::over;
 use crate::scene::PartitionTag;

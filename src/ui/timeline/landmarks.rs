@@ -1,4 +1,4 @@
-//! Moments worth jumping to, as buttons above the lanes.
+//! Buttons above the lanes for jumping to notable events.
 
 use crate::app::TimeMsg;
 use crate::scene::{Landmark, LandmarkKind, px};

@@ -24,7 +24,7 @@ pub(super) struct Menu {
     pub wrong: Vec<(RecordedAnswer, serde_json::Value)>,
 }
 
-/// Plays a lesson and returns a menu for each step. `written` are the values that its puts write.
+/// Plays a lesson and returns an answer menu per step. `written` lists the values the lesson writes.
 pub(super) fn menus(lesson: &Lesson, written: &[Value]) -> Vec<Menu> {
     let mut stand = lesson.begin(0);
     let mut menus = Vec::new();
@@ -64,11 +64,11 @@ fn menu(prediction: &Prediction, written: &[Value], world: &World) -> Option<Men
     })
 }
 
-/// Returns what a learner might expect a get to read: one value, all carts merged, or nothing.
+/// Returns plausible read results: a single value, the union of all carts, or nothing.
 fn reads(right: &BTreeSet<Value>, written: &[Value]) -> impl Iterator<Item = BTreeSet<Value>> {
     let mut values: Vec<Value> = right.iter().chain(written).cloned().collect();
     let mut merged: BTreeSet<String> = values.iter().flat_map(items).cloned().collect();
-    // With nothing in the run, any cart is a wrong answer.
+    // If the run has no values, any cart works as a wrong answer.
     if values.is_empty() {
         merged.insert(words::SOME_ITEM.to_owned());
     }

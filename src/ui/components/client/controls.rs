@@ -22,7 +22,7 @@ pub(crate) struct ClientControlsProps {
     pub style: String,
     /// Whether the nodes still have siblings. Another client may have merged them.
     pub has_conflict: bool,
-    /// Closes the panel of a node that was clicked.
+    /// Closes the selected node's panel.
     pub on_menu: Option<Callback<Option<u16>>>,
     pub on_show: Callback<Shown>,
 }

@@ -9,7 +9,7 @@ use crate::ui::link::AppLink;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// The values in the menu that turns a question on or off.
+/// Option values for the dropdown that enables or disables a question.
 const ASKS: &str = "asks";
 const TELLS: &str = "tells";
 
@@ -51,7 +51,7 @@ fn step((place, step): (usize, &RecordedStep), link: &AppLink) -> Html {
     }
 }
 
-/// Draws the menu that turns a step's question on, and the question's fields.
+/// Renders a step's question toggle and question fields.
 fn question(place: usize, step: &RecordedStep, asks: RecordedQuestion, link: &AppLink) -> Html {
     let (ask, wrong) = match asks {
         RecordedQuestion::Outcome => (words::ASK_OUTCOME, words::WRONG_OUTCOME),
