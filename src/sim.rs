@@ -18,5 +18,5 @@ pub mod trace;
 pub mod weather;
 pub mod world;
 
-// Released code imports it from here.
+// Re-exported for backward compatibility.
 pub use crate::lab::pbs;

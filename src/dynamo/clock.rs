@@ -143,8 +143,8 @@ impl VectorClock {
         }
     }
 
-    /// Drops the oldest entries until `limit` are left, but never drops a spared actor. Returns the number of
-    /// entries dropped.
+    /// Drops the oldest entries until `limit` are left, skipping actors for which `spares` returns true.
+    /// Returns the number of entries dropped.
     pub fn truncate_sparing(&mut self, limit: u16, spares: impl Fn(Actor) -> bool) -> u32 {
         let mut dropped = 0;
         while self.entries().len() > usize::from(limit) {

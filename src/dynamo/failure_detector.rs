@@ -57,7 +57,7 @@ impl Beliefs {
         }
     }
 
-    /// Clears the suspicion of a peer and returns true if there was one.
+    /// Stops suspecting `peer`. Returns true if it was suspected.
     pub fn trust(&mut self, peer: NodeId) -> bool {
         !self.suspicions.is_empty() && self.suspicions.remove(&peer).is_some()
     }

@@ -44,7 +44,7 @@ pub enum ChangePhase {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Change {
     pub stage: ChangePhase,
-    /// The ring that reads don't use: first the new one, then the old one.
+    /// The inactive ring for reads: the new ring while transferring, and the old ring while handing over.
     pub other: Rc<Ring>,
     pub joins: Rc<[NodeId]>,
     pub leaves: Rc<[NodeId]>,
@@ -309,8 +309,8 @@ impl MembershipView {
         })
     }
 
-    /// Applies `of` to the primaries on both rings, at every token and for every fixed walk. Returns the
-    /// distinct results, sorted by id.
+    /// Applies `of` to the primaries on both rings, at every token and for every pinned preference list.
+    /// Returns the distinct results, sorted by id.
     fn everywhere(&self, n: u8, of: &Found<'_>) -> Vec<NodeId> {
         let Some(change) = &self.change else { return Vec::new() };
         let (read, other) = (&self.ring, &change.other);
@@ -352,7 +352,7 @@ impl MembershipView {
     }
 }
 
-/// Pairs each node that loses a key with the node that gains its copy.
+/// Pairs each of a key's outgoing replicas with its replacement.
 fn pairs<'a>(old: &'a [NodeId], new: &'a [NodeId]) -> impl Iterator<Item = (NodeId, NodeId)> + 'a {
     let losers = old.iter().filter(|node| !new.contains(node));
     losers.copied().zip(new.iter().filter(|node| !old.contains(node)).copied())

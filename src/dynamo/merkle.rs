@@ -22,7 +22,7 @@ use super::hash::md5;
 use super::ids::Key;
 use std::collections::BTreeMap;
 
-/// The hash of a subtree without keys.
+/// The hash of an empty subtree.
 pub const EMPTY: u64 = 0;
 
 /// The fan-out and height of a tree. Only trees of the same shape can be compared.
@@ -33,7 +33,7 @@ pub struct Shape {
 }
 
 impl Shape {
-    /// A shape for small data sets: 4 * 4 leaves, so finding one key takes ten questions.
+    /// A shape for small data sets: 4 * 4 leaves, so finding one key takes ten queries.
     pub const SMALL: Self = Self::new(4, 3).unwrap();
 
     /// Creates a shape with `width` children per node and `levels` levels, including the root and the leaves.

@@ -81,11 +81,11 @@ impl Part {
 /// The result that a coordinator reports for a request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Outcome {
-    /// The quorum answered.
+    /// The quorum was reached.
     Ok,
     /// Refused before anything was sent.
     Unavailable,
-    /// Too few replicas answered. Anything already stored stays stored.
+    /// Too few replicas answered. Partial writes aren't rolled back.
     Unknown,
     /// Refused: this node is not the leader.
     NotLeader,
@@ -110,7 +110,7 @@ pub struct ClientReply {
 pub enum Purpose {
     /// A client's write.
     Write,
-    /// A read found this replica stale.
+    /// A read repair of a stale replica.
     Repair,
     /// A stand-in hands a copy back to its primary.
     Handoff,
@@ -118,7 +118,7 @@ pub enum Purpose {
     Replay(HintLife),
     /// A departing node transfers a hint to a remaining member.
     Entrust(HintLife),
-    /// A node that loses a key streams it to the one that gains it.
+    /// A key's old owner streams it to the new owner.
     Transfer,
     /// A key's new leader brings a replica up to date.
     CatchUp,
@@ -140,7 +140,7 @@ pub enum Message {
         purpose: Purpose,
         /// The sender's view of the ring.
         version: RingVersion,
-        /// The term in which the sender became the single leader, if it is one.
+        /// The term in which the sender became leader, in a single-leader cluster.
         leader_term: u32,
     },
     /// Acknowledges a `ReplicaPut`.
@@ -233,11 +233,11 @@ pub enum Message {
     /// Names the single leader and carries the sender's data. Sent by the leader or one of its followers.
     LeaderAnnounce {
         leader: NodeId,
-        /// The number of the latest promotion.
+        /// The term of the latest promotion.
         term: u32,
-        /// The term since which the leader has led without interruption.
+        /// The term in which the leader's current tenure began.
         leader_term: u32,
-        /// The number of the `FollowRequest` that this answers, if any.
+        /// The sequence number of the `FollowRequest` being answered, if any.
         asked: Option<u32>,
         copies: Vec<(Key, Rc<Record>)>,
     },

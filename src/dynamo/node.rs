@@ -257,7 +257,7 @@ impl Node {
         effects: &mut Effects,
     ) {
         let env = Env { now, cluster };
-        // Most runs have no value with a time to live, and shouldn't pay for these calls.
+        // Skip these calls in the common case where no value has a TTL.
         if self.store.expires_at().is_some() {
             self.expire(env, effects);
         }

@@ -309,7 +309,7 @@ pub enum Note {
     },
     /// The node finished its part in the current stage of a membership change.
     MovesDone(RingVersion),
-    /// The node deleted a copy that it had passed on.
+    /// The node deleted a copy after transferring it.
     Forgot {
         key: KeyId,
         replica: Replica,

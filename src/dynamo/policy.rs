@@ -129,7 +129,7 @@ impl Policy {
         }
     }
 
-    /// Returns the smallest cluster size that gives every key its replicas.
+    /// Returns the minimum cluster size needed to fully replicate every key.
     #[must_use]
     pub fn members_min(&self) -> u8 {
         if self.topology == Topology::SingleLeader { 1 } else { self.quorum.n }

@@ -256,7 +256,7 @@ fn merge_by_timestamp(mine: &Record, theirs: &Record) -> Record {
 /// Inserts a version in write order, without duplicates. If two nodes coordinated the same request, the
 /// smaller dot wins on every replica. Otherwise their Merkle trees would never match.
 fn insert(siblings: &mut Vec<Rc<Version>>, version: Rc<Version>) {
-    // The same dot and value make the same version, regardless of the recorded writer.
+    // Versions with the same dot and value are equal, regardless of the recorded writer.
     if let Some(at) = siblings.iter().position(|sibling| sibling.same_as(&version)) {
         if siblings[at].origin <= version.origin {
             return;
@@ -376,7 +376,7 @@ mod tests {
         assert_eq!(one_version(&both).siblings, late.siblings);
     }
 
-    /// Covers a bug that the swarm tests found with duplicated messages.
+    /// Regression test for a duplicate-message bug that the swarm tests found.
     #[test]
     fn a_request_coordinated_twice_does_not_supersede_itself() {
         let dots =

@@ -52,7 +52,7 @@ pub struct Token {
     pub owner: NodeId,
 }
 
-/// All tokens in ring order, plus any walks that a scenario fixed. Clones share both.
+/// All tokens in ring order, plus any preference lists that a scenario pinned. Clones share both.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Ring {
     tokens: Rc<Vec<Token>>,
@@ -107,7 +107,7 @@ impl Ring {
         &self.tokens
     }
 
-    /// Fixes the walk for one key, or the default walk if `key` is `None`.
+    /// Pins the preference list for `key`, or the default list if `key` is `None`.
     pub fn fix_walk(&mut self, key: Option<KeyId>, nodes: Vec<NodeId>) {
         match key {
             Some(key) => {
@@ -117,7 +117,7 @@ impl Ring {
         }
     }
 
-    /// Returns the keys that have their own fixed walk.
+    /// Returns the keys that have their own pinned preference list.
     pub fn fixed_keys(&self) -> impl Iterator<Item = Key> + '_ {
         self.fixed.keys().map(|id| Key { id: *id, position: Position::default() })
     }
@@ -176,7 +176,7 @@ impl Ring {
         rest.chain(tokens).chain(turns.into_iter().flatten())
     }
 
-    /// Returns the owners of the tokens after the last primary's.
+    /// Returns the token owners that follow the last primary on the ring.
     fn past_primaries(&self, key: Key, n: u8) -> impl Iterator<Item = NodeId> + '_ {
         let mut met: Vec<NodeId> = Vec::with_capacity(usize::from(n));
         self.owners_from(key.position).skip_while(move |node| {
@@ -188,7 +188,7 @@ impl Ring {
         })
     }
 
-    /// Cycles through a fixed walk `n` times, starting after the primaries.
+    /// Cycles through a pinned preference list `n` times, starting after the primaries.
     fn turns_past_primaries(&self, key: Key, n: u8) -> impl Iterator<Item = NodeId> + use<> {
         let walk: Vec<NodeId> = self.walk(key).collect();
         let n = usize::from(n);
@@ -196,7 +196,7 @@ impl Ring {
         (n..n + length).map(move |place| walk[place % walk.len()])
     }
 
-    /// Returns the first `n` nodes of the key's walk, or all nodes with full replication.
+    /// Returns the first `n` nodes of the key's preference list, or all nodes with full replication.
     #[must_use]
     pub fn primaries(&self, key: Key, n: u8) -> Vec<NodeId> {
         let count = if self.is_full { usize::MAX } else { usize::from(n) };
@@ -214,7 +214,7 @@ impl Ring {
         primaries
     }
 
-    /// Returns the nodes that replicate at least one range together with `node`, sorted by id.
+    /// Returns the nodes that share at least one range with `node`, sorted by id.
     #[must_use]
     pub fn replica_peers(&self, node: NodeId, n: u8) -> Vec<NodeId> {
         // A placeholder key with an unused id represents each range.

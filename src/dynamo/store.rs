@@ -129,8 +129,8 @@ impl Store {
         self.expires_at
     }
 
-    /// Turns expired values into tombstones, in both own and stand-in copies. Returns each updated copy with
-    /// the writes that expired.
+    /// Turns expired values into tombstones, in both primary and stand-in copies. Returns each updated copy
+    /// with the writes that expired.
     pub fn expire(&mut self, wall_clock: SimTime) -> Vec<(KeyId, Rc<Record>, BTreeSet<OpId>)> {
         let mut expired = Vec::new();
         let own = self.own.iter_mut().map(|(key, kept)| (*key, kept));
@@ -169,7 +169,7 @@ impl Store {
         keys
     }
 
-    /// Erases one key in every role, or everything if `key` is `None`.
+    /// Erases all copies and hints for `key`, or everything if `key` is `None`.
     pub fn wipe(&mut self, key: Option<KeyId>) {
         self.own.retain(|stored, _| key.is_some_and(|key| *stored != key));
         self.hinted.retain(|(_, stored), _| key.is_some_and(|key| *stored != key));
@@ -178,7 +178,7 @@ impl Store {
         self.promised.retain(|promised, _| key.is_some_and(|key| *promised != key));
     }
 
-    /// Restores one key in every role, or everything if `key` is `None`.
+    /// Restores all copies and hints for `key`, or everything if `key` is `None`.
     pub fn restore(&mut self, from: &Self, key: Option<KeyId>) {
         let is_meant = |of: KeyId| key.is_none_or(|key| key == of);
         self.wipe(key);
@@ -268,7 +268,7 @@ impl Store {
         &mut self.unacknowledged
     }
 
-    /// Returns the target of every stand-in copy and hint. Nodes can repeat.
+    /// Returns the target of every stand-in copy and hint. May contain duplicates.
     pub fn kept_for(&self) -> impl Iterator<Item = NodeId> + '_ {
         let copies = self.hinted.keys().map(|(primary, _)| *primary);
         copies.chain(self.hints.iter().map(|hint| hint.target))

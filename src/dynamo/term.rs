@@ -6,7 +6,7 @@
 use super::ids::NodeId;
 use std::fmt;
 
-/// A leader's term. The default value marks copies that no leader wrote.
+/// A leader's term. The default value marks copies written without a leader.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Term {
     /// One more than the highest number that the leader had seen.

@@ -55,7 +55,7 @@ pub fn sorted(items: &[Rc<str>]) -> Cow<'_, [Rc<str>]> {
     Cow::Owned(sorted)
 }
 
-/// Tombstones first, then texts, carts and rows.
+/// Orders tombstones first, then text values, carts and rows.
 impl Ord for Value {
     fn cmp(&self, other: &Self) -> Ordering {
         let kind = |value: &Self| match value {

@@ -20,7 +20,8 @@ use std::rc::Rc;
 /// One written value.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Version {
-    /// The operation that wrote this version and identifies it. For a merged row, the newest one.
+    /// The operation that wrote this version, which also serves as its ID. A merged row uses the newest
+    /// operation.
     pub origin: OpId,
     pub value: Value,
     /// `None` if the policy has no clocks.
@@ -31,7 +32,7 @@ pub struct Version {
     pub timestamp_us: i64,
     /// The start of the grace period, if the version is a tombstone.
     pub written_at: SimTime,
-    /// The cells, with last-write-wins.
+    /// The row's cells. Only set with last-write-wins.
     pub row: Option<Rc<Row>>,
 }
 
@@ -165,8 +166,8 @@ impl Version {
     }
 }
 
-/// How many writes per key leaders remember for deduplication. An older request is treated as new, like a
-/// DynamoDB idempotency token after ten minutes.
+/// The number of recent writes that a leader tracks per key for deduplication. An older request is treated as
+/// new, like a DynamoDB idempotency token after ten minutes.
 pub const TAKEN_MAX: usize = 64;
 
 /// A replica's copy of one key.
@@ -195,8 +196,9 @@ impl Record {
         self.taken.as_ref().is_some_and(|taken| taken.contains(&op))
     }
 
-    /// Counts the applied writes that `other` lacks. Writes too old for its list are assumed to be present. A
-    /// version that no leader wrote counts as one write if `other` hasn't seen it.
+    /// Counts the applied writes that are missing from `other`. Writes that have aged out of `other`'s list
+    /// are assumed to be present. A version written without a leader counts as one write if `other` hasn't
+    /// seen it.
     #[must_use]
     pub fn writes_beyond(&self, other: Option<&Self>) -> u32 {
         // A tombstone that the other side has purged isn't a missing write.

@@ -1,5 +1,5 @@
-//! An event's further causes. `TraceEvent::cause` names its trigger, such as the last answer of a
-//! quorum. The others are read from the trace on demand, so they cost a run neither time nor memory.
+//! An event's secondary causes. `TraceEvent::cause` only records the trigger, such as the reply that
+//! completed a quorum. Other causes are derived from the trace on demand, so they add no overhead to a run.
 
 use super::trace::{TraceEvent, TraceKind, find, place};
 use crate::dynamo::ids::{Endpoint, KeyId, NodeId, OpId};
@@ -9,16 +9,16 @@ use crate::dynamo::note::{HintFate, Note};
 use crate::dynamo::version::Record;
 
 impl TraceEvent {
-    /// Returns the numbers of the events that this one followed from besides `cause`, oldest first.
-    /// `trace` is the trace that holds this event.
+    /// Returns the event numbers of all causes other than `cause`, oldest first.
+    /// `trace` must contain this event.
     ///
     /// | event | further causes |
     /// |---|---|
     /// | a quorum is met | the answers, repairs and confirmations that counted |
-    /// | a quorum fails | the answers, refusals and silences |
+    /// | a quorum fails | the answers, refusals and time-outs |
     /// | a read repairs, finds that digests differ, or serves a delete | the answers it compared |
-    /// | a peer is silent | where the request or its answer was last seen |
-    /// | a peer is suspected | its silence, or the last gossip with it unless that was thinned out |
+    /// | a peer times out | where the request or its answer was last seen |
+    /// | a peer is suspected | its time-out, or the last gossip with it unless that was thinned out |
     /// | a stored copy is sent or replaced | the event that stored it |
     #[must_use]
     pub fn further_causes(&self, trace: &[Self]) -> Vec<u32> {
@@ -89,7 +89,7 @@ impl TraceEvent {
     }
 }
 
-/// Returns what a coordinator based a decision on, oldest first.
+/// Returns the events that led to a coordinator's decision, oldest first.
 fn answers(past: &[TraceEvent], node: NodeId, request: OpId, decision: &Note) -> Vec<u32> {
     let is_start = |event: &TraceEvent| match &event.kind {
         TraceKind::Invoked(asked, _) => asked.op == request,
@@ -100,7 +100,8 @@ fn answers(past: &[TraceEvent], node: NodeId, request: OpId, decision: &Note) ->
     };
     let is_met = matches!(decision, Note::QuorumMet { .. });
     let has_failed = matches!(decision, Note::QuorumFailed { .. });
-    // A hint can satisfy a write at ANY, and "not found" can end a read, though neither counts.
+    // A hint can satisfy a write at ANY, and "not found" can end a read, though neither counts toward the
+    // quorum.
     let none_counted = matches!(decision, Note::QuorumMet { filled: 0, .. });
     let mut causes = Vec::new();
     for event in &past[past.iter().rposition(is_start).unwrap_or(0)..] {
@@ -120,7 +121,8 @@ fn answers(past: &[TraceEvent], node: NodeId, request: OpId, decision: &Note) ->
                 }
                 Note::SettlesFor { op, .. } => (op, None, is_met),
                 Note::Hint { op: Some(op), fate: HintFate::Kept, .. } => (op, None, none_counted),
-                // The coordinator asks again, or under a newer ring, and drops earlier answers.
+                // The coordinator discards earlier replies when it retries after a digest mismatch or a ring
+                // change.
                 Note::DigestsDiffer { op } if *op == request => {
                     causes.clear();
                     continue;
@@ -140,7 +142,7 @@ fn answers(past: &[TraceEvent], node: NodeId, request: OpId, decision: &Note) ->
     causes.into_iter().map(|(number, _)| number).collect()
 }
 
-/// Returns the last event of a matching message between two nodes, in either direction.
+/// Returns the latest event for a matching message between two nodes, in either direction.
 fn last_message(
     past: &[TraceEvent],
     one: NodeId,

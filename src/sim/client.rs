@@ -60,7 +60,7 @@ pub struct Client {
     pub pending: BTreeMap<OpId, Pending>,
     /// The last reply per key. The record is empty if the key wasn't found.
     pub held: BTreeMap<KeyId, Rc<Record>>,
-    /// How its last request ended.
+    /// The result of the client's last request.
     pub ended: Option<Ended>,
     /// Tracks the nodes that timed out.
     pub failure_detector: Beliefs,

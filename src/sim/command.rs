@@ -33,7 +33,7 @@ pub enum WriteContext {
 /// How a client merges siblings into one value.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum MergeRule {
-    /// All items of all siblings.
+    /// The union of the siblings' items.
     Union,
     Keep(Value),
 }

@@ -110,7 +110,7 @@ pub struct Faults {
 }
 
 impl Faults {
-    /// Returns true if such a message should be held.
+    /// Returns true if a message of this kind on this link should be held.
     #[must_use]
     pub fn holds(&self, from: Endpoint, to: Endpoint, kind: MessageKind) -> bool {
         let is_between_nodes = matches!((from, to), (Endpoint::Node(_), Endpoint::Node(_)));
@@ -143,7 +143,7 @@ impl Faults {
         }
     }
 
-    /// Returns the effect that delays, drops or holds such a message, if any.
+    /// Returns the delay, drop or hold effect for this link and message kind, if any.
     #[must_use]
     pub fn effect(&self, from: Endpoint, to: Endpoint, kind: MessageKind) -> Option<&LinkEffect> {
         let rules = self.rules.iter().filter(|rule| rule.fits(from, to, kind));

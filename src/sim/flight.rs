@@ -34,13 +34,13 @@ impl fmt::Display for Loss {
 /// A manual action on one outstanding message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Handling {
-    /// Holds it until it is released or delivered, even if link rules change.
+    /// Holds the message until it's released or delivered, even if link rules change.
     Hold,
-    /// Lets it arrive at its original time, or immediately if that has passed.
+    /// Lets the message arrive at its original time, or immediately if that has passed.
     Release,
     /// Adds a second copy at the same position.
     Duplicate,
-    /// Moves its arrival to this time.
+    /// Reschedules the message to arrive at this time.
     Delay(SimTime),
 }
 
@@ -61,15 +61,15 @@ pub struct Flight {
     pub id: FlightId,
     pub envelope: Envelope,
     pub sent_at: SimTime,
-    /// When it arrives or is lost. `None` while it is held.
+    /// When the message arrives or is lost. `None` while it's held.
     pub ends_at: Option<SimTime>,
     /// The original `ends_at` of an individually held message.
     pub due_at: Option<SimTime>,
-    /// When it was last held, released or delayed, and its progress at that time in thousandths.
+    /// When the message was last held, released or delayed, and its progress at that time in thousandths.
     pub resumed: Option<(SimTime, u16)>,
-    /// Why it will be lost, if that is already decided.
+    /// Why the message will be lost, if that is already decided.
     pub drop_reason: Option<Loss>,
-    /// The number of its `Sent` event.
+    /// The sequence number of the message's `Sent` event.
     pub event: u32,
 }
 
@@ -83,16 +83,16 @@ impl Flight {
     /// The full distance from sender to receiver, in thousandths.
     pub const WHOLE_WAY: u16 = 1_000;
     const HALF_WAY: u16 = 500;
-    /// Where to draw a message that was held on sending, so that it is visible.
+    /// The display position of a message that was held as soon as it was sent, chosen to keep it visible.
     const HELD: u16 = 420;
 
-    /// Returns how far it travels before it arrives or is lost, in thousandths.
+    /// Returns how far the message travels before it arrives or is lost, in thousandths.
     #[must_use]
     pub fn way(&self) -> u16 {
         if self.drop_reason.is_some() { Self::HALF_WAY } else { Self::WHOLE_WAY }
     }
 
-    /// Returns its progress at time `at`, in thousandths.
+    /// Returns the message's progress at time `at`, in thousandths.
     #[must_use]
     pub fn gone_at(&self, at: SimTime) -> u16 {
         let Some(ends) = self.ends_at else {

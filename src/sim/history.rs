@@ -124,7 +124,7 @@ impl History {
         self.cursor
     }
 
-    /// Returns the live edge: the last step simulated on the current branch.
+    /// Returns the live edge, which is the last step simulated on the current branch.
     #[must_use]
     pub fn edge(&self) -> Cursor {
         Cursor(self.branch().steps)
@@ -140,7 +140,7 @@ impl History {
         self.branch().id
     }
 
-    /// Returns the fingerprint the branch will have once all events due at the edge's time have run.
+    /// Returns the branch's fingerprint after running all remaining events at its latest timestamp.
     #[must_use]
     pub fn fingerprint_when_over(&self) -> u64 {
         let mut world = World::clone(self.edge_world());
@@ -236,8 +236,8 @@ impl History {
         self.branch().checkpoints.len()
     }
 
-    /// Advances one step, replaying in the past or simulating at the edge. Returns false if no event is
-    /// queued or the run is full.
+    /// Advances one step. Replays it if the cursor is in the past, and simulates it otherwise. Returns false
+    /// if no event is queued or the run has hit a limit.
     pub fn step(&mut self) -> bool {
         if !self.is_at_edge() {
             self.seek(Cursor(self.cursor.0 + 1));
@@ -255,8 +255,8 @@ impl History {
         true
     }
 
-    /// Applies a command at time `at`, after all events due by then. In the past this creates a branch, and
-    /// later commands stay on the old one. Returns false if a limit prevents it.
+    /// Applies a command at time `at`, after all events due by then. If the cursor is in the past, this
+    /// creates a branch and leaves later commands on the old one. Returns false if a limit prevents it.
     pub fn act(&mut self, at: SimTime, command: Command) -> bool {
         while self.next_at().is_some_and(|next| next <= at) {
             let has_gone_on = if self.is_command_next() { self.fork() } else { self.step() };
@@ -353,7 +353,7 @@ impl History {
         true
     }
 
-    /// Extends the branch by the step just simulated, and thins it if that is due.
+    /// Appends the step just simulated to the branch, and thins the branch if needed.
     fn advanced(&mut self) {
         self.cursor = Cursor(self.here.steps());
         let checkpoint_budget = self.max_bytes / CHECKPOINTS_SHARE;

@@ -11,7 +11,7 @@ pub enum Latency {
     Fixed(SimDuration),
     /// Uniform between two inclusive bounds.
     Uniform(SimDuration, SimDuration),
-    /// At least `min`, and on average `mean`.
+    /// An exponential distribution, shifted by `min`.
     Exponential {
         min: SimDuration,
         /// The mean delay, including `min`.
@@ -21,7 +21,7 @@ pub enum Latency {
     Table(DelayTable),
 }
 
-/// A kind of distribution, without its parameters.
+/// The distribution type, without its parameters.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum LatencyLaw {
     Fixed,

@@ -32,13 +32,13 @@ pub struct OpRecord {
     pub dot: Option<Dot>,
     /// The write's version, once a coordinator has created it.
     pub written: Option<Rc<Version>>,
-    /// The time and trace event at which a coordinator created the version, which fixes what it replaces. If
-    /// several coordinators did, the first counts. If leaders order the writes, it is the last one before the
-    /// write reached a quorum or another write built on it.
+    /// The time and trace event at which a coordinator created the version. This determines which versions it
+    /// replaces. If it was created more than once, the first time is used. With leaders, the last time before
+    /// the write reached a quorum or another write built on it is used instead.
     pub made: Option<(SimTime, u32)>,
     /// The writes its leader accepted earlier. Used when leaders order writes without clocks.
     pub follows: Vec<OpId>,
-    /// True for a delete that read first and found nothing to delete: it wrote nothing.
+    /// True if a delete's initial read found nothing, so no tombstone was written.
     pub found_nothing: bool,
     /// The nodes the client tried, in order.
     pub asked: Vec<NodeId>,
@@ -63,7 +63,7 @@ pub struct OpRecord {
     pub answered: Vec<Replica>,
     /// The replicas that had answered when the coordinator replied. The reply is based only on these.
     pub told_by: Vec<Replica>,
-    /// The answers at every coordinator, as (coordinator, replica).
+    /// The replies received by all coordinators, as (coordinator, replica).
     heard: Vec<(NodeId, Replica)>,
     /// Whether any coordinator reached a quorum.
     is_met: bool,
@@ -309,7 +309,8 @@ impl Ledger {
                         let written =
                             stored.siblings.iter().find(|version| version.origin == record.op);
                         record.dot = written.and_then(|version| version.dot);
-                        // A leader's write supersedes what the leader held, read or not.
+                        // A leader's write supersedes the leader's stored versions, even if the client never
+                        // read them.
                         if let Some(version) = written {
                             record.context = version.context.clone();
                         }

@@ -10,11 +10,11 @@ use std::borrow::Cow;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-/// Returns a name in Unicode's composed form (NFC), so that a name is the same however its accents are stored.
-/// macOS stores them as separate characters.
+/// Normalizes `name` to Unicode NFC, so that composed and decomposed accents compare equal. macOS uses the
+/// decomposed form.
 #[must_use]
 pub fn composed(name: &str) -> Cow<'_, str> {
-    // Below U+0300 the two forms are the same.
+    // Text with only code points below U+0300 is already normalized.
     if name.chars().all(|letter| letter < '\u{300}') {
         return Cow::Borrowed(name);
     }

@@ -5,12 +5,12 @@
 use rand_core::RngCore;
 use rand_pcg::Pcg32;
 
-/// What a stream is for.
+/// The purpose of a random stream.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum StreamPurpose {
     /// Initial token positions on the ring.
     Tokens,
-    /// Which coordinator a client picks.
+    /// A client's choice of coordinators.
     Coordinators(u16),
     /// Token positions for a joining node.
     Joins(u16),

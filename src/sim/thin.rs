@@ -92,7 +92,7 @@ fn is_quiet(event: &TraceEvent) -> bool {
     match &event.kind {
         TraceKind::Fired(_, Timer::Exchange(_)) => true,
         TraceKind::Fired(..) => starts_round(event),
-        // A message is judged on delivery.
+        // The delivery event determines whether a message is quiet.
         TraceKind::Sent(_) => event.cause.is_some(),
         TraceKind::Lost(_, loss) => *loss != Loss::Dropped,
         TraceKind::Delivered(flight) => says_nothing_new(&flight.envelope.message),

@@ -55,7 +55,7 @@ pub struct TraceEvent {
     /// The sequence number, starting at 0. It equals the event's index until the trace is thinned.
     pub number: u32,
     pub at: SimTime,
-    /// The event that triggered it. [`Self::further_causes`] names the others.
+    /// The triggering event. See [`Self::further_causes`] for secondary causes.
     pub cause: Option<u32>,
     pub kind: TraceKind,
 }
@@ -325,7 +325,7 @@ fn write_hint(formatter: &mut fmt::Formatter<'_>, node: NodeId, note: &Note) -> 
     }
 }
 
-/// Returns the trace's verb for this part of a request.
+/// Returns the verb that the trace prints for this request phase.
 const fn coordinates(part: Part) -> &'static str {
     match part {
         Part::Request | Part::Writes => "coordinates",

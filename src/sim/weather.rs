@@ -4,12 +4,12 @@ use super::latency::Latency;
 use super::setup::{Network, Probability};
 use crate::time::SimDuration;
 
-/// How rough a network is.
+/// A network quality preset.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Weather {
     /// Low, steady latency and no loss.
     Calm,
-    /// Some delays are long.
+    /// Occasional latency spikes.
     Breeze,
     /// Higher latency, with occasional loss and duplication.
     Rain,
@@ -18,7 +18,7 @@ pub enum Weather {
 }
 
 impl Weather {
-    /// From the calmest to the roughest.
+    /// All presets, from best to worst.
     pub const ALL: [Self; 4] = [Self::Calm, Self::Breeze, Self::Rain, Self::Storm];
 
     #[must_use]

@@ -196,7 +196,7 @@ impl World {
         self.hosts.get(usize::from(node.0)).map(|host| &host.node)
     }
 
-    /// Returns the most recently promoted node, other than `node`, that believes it leads all keys.
+    /// Returns the most recently promoted node, other than `node`, that believes it's the single leader.
     #[must_use]
     pub fn leader_besides(&self, node: NodeId) -> Option<NodeId> {
         self.last_promoted(|other| other.id() != node)
@@ -334,7 +334,7 @@ impl World {
         }
     }
 
-    /// Returns true for a timer or time-out that its owner no longer waits for.
+    /// Returns true if `event` is a timer or time-out that is no longer needed.
     fn is_canceled(&self, event: &Event) -> bool {
         match event {
             Event::Flight(_) => false,
@@ -445,8 +445,8 @@ impl World {
     }
 
     fn schedule(&mut self, after: SimDuration, event: Event) {
-        // With manual delivery no timer fires, so nodes needn't check before they set one. Clocks
-        // still run, and values still expire.
+        // With manual delivery, timers are dropped here so that nodes don't have to check the mode. Expiry
+        // timers are the exception, because clocks still run.
         if !self.is_by_hand() || matches!(event, Event::Timer { timer: Timer::Expiry, .. }) {
             self.queue.insert(self.now + after, event);
         }

@@ -20,7 +20,7 @@ use crate::time::{SimDuration, SimTime};
 const LOG10_E_NANO: u128 = 434_294_482;
 const NANO: u128 = 1_000_000_000;
 
-/// How many intervals Cassandra remembers.
+/// Cassandra's window size, in intervals.
 pub const WINDOW: u16 = 1000;
 /// Longer intervals are ignored, so that an outage doesn't inflate the mean. This is also the interval
 /// assumed at the first heartbeat. It errs on the long side, because a false suspicion costs more than a late
@@ -28,23 +28,24 @@ pub const WINDOW: u16 = 1000;
 pub const LONGEST_INTERVAL: SimDuration = SimDuration::from_ms(2000);
 /// `phi_convict_threshold` in `cassandra.yaml`.
 pub const THRESHOLD: u16 = 8;
-/// After a longer pause than this, a node must run this long again before it convicts a peer.
+/// A node that pauses for longer than this can't convict peers until it has been running for the same
+/// duration.
 pub const LONGEST_LOCAL_PAUSE: SimDuration = SimDuration::from_s(5);
 
-/// The number of intervals in a shared piece of a window.
+/// The number of intervals per shared chunk.
 const PIECE: usize = 64;
-/// The size of a window without its intervals, in 8-byte words.
+/// A window's fixed overhead, in 8-byte words.
 const OWN_WORDS: usize = 16;
 
 /// The recent intervals between one peer's heartbeats. A run keeps many nearly identical clones of a window,
-/// so full pieces are shared and only the newest one is copied.
+/// so full chunks are shared and only the newest one is copied.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ArrivalWindow {
-    /// Full pieces, oldest first.
+    /// Full chunks, oldest first.
     pieces: VecDeque<Rc<Vec<u64>>>,
-    /// The piece that is being filled.
+    /// The chunk being filled.
     newest: Vec<u64>,
-    /// The number of leading intervals that have left the window.
+    /// The number of intervals evicted from the front of the window.
     gone: u16,
     /// The number of intervals in the window.
     count: u16,

@@ -1,15 +1,15 @@
-//! Compares the trees of two replicas, one question at a time.
+//! Compares two replicas' trees, one query at a time.
 //!
-//! The initiator asks, and its peer replies with [`MerkleTree::answer`]. Each hash is requested separately,
-//! so the user can watch it cross the network. No values are sent. Differing keys are repaired afterward,
-//! which Riak does with an ordinary read.
+//! The initiator sends a query, and its peer replies with [`MerkleTree::answer`]. Each hash is requested
+//! separately, so the user can watch it cross the network. No values are sent. Differing keys are repaired
+//! afterward, which Riak does with an ordinary read.
 
 use super::MerkleTree;
 use crate::dynamo::ids::Key;
 use std::cmp::Ordering;
 use std::rc::Rc;
 
-/// A question to the other replica.
+/// A query about the other replica's tree.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum TreeQuestion {
     /// Asks for the hash of a tree node.
@@ -72,11 +72,11 @@ pub struct Compared {
     pub remote: u64,
 }
 
-/// The initiator's state of a tree comparison.
+/// The initiator's side of a tree comparison.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Exchange {
     local: Rc<MerkleTree>,
-    /// A stack of pending questions, with the current one on top.
+    /// A stack of pending queries, with the current one on top.
     open: Vec<TreeQuestion>,
     compared: Vec<Compared>,
     differences: Vec<Difference>,
@@ -96,15 +96,15 @@ impl Exchange {
         &self.local
     }
 
-    /// Returns the current question, or `None` when the comparison is finished. The search is depth-first,
-    /// from left to right.
+    /// Returns the current query, or `None` when the comparison is finished. The search is depth-first, from
+    /// left to right.
     #[must_use]
     pub fn ask(&self) -> Option<TreeQuestion> {
         self.open.last().copied()
     }
 
-    /// Records the answer to `ask`. Returns false and changes nothing if it doesn't match the current
-    /// question, as with a late or duplicate message.
+    /// Records the answer to `ask`. Returns false and changes nothing if it doesn't match the current query,
+    /// as with a late or duplicate message.
     pub fn take(&mut self, ask: TreeQuestion, answer: &Answer) -> bool {
         if self.ask() != Some(ask) {
             return false;
@@ -189,7 +189,7 @@ mod tests {
         MerkleTree::of(shape, keys.iter().map(|(number, hash)| (key(*number), *hash)))
     }
 
-    /// Returns the sorted differences and the number of questions asked.
+    /// Returns the sorted differences and the number of queries sent.
     fn compared(levels: u8, here: &Keys, there: &Keys) -> (Vec<Difference>, u32) {
         let remote = tree(levels, there);
         let mut exchange = Exchange::new(tree(levels, here));

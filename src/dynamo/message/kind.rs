@@ -1,4 +1,4 @@
-//! The table of message kinds, with every name that files, the log and the stage give them.
+//! The table of message kinds and their serialized and display names.
 
 /// The purpose of a message. Determines its color and dash pattern on the stage.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -14,8 +14,8 @@ pub enum MessageRole {
     Gossip,
 }
 
-/// Declares the kinds. A row is `Kind: role, name in files, noun in the log, label on the stage`.
-/// Without a label, the stage shows the noun.
+/// Declares the message kinds. Each row is `Kind: role, serialized name, log noun, stage label`. The label
+/// defaults to the noun.
 macro_rules! message_kinds {
     ($($(#[$doc:meta])* $kind:ident: $role:ident, $name:literal, $noun:literal $(, $label:literal)?;)+) => {
         /// The type of a message, as used in faults and counts.
@@ -31,13 +31,13 @@ macro_rules! message_kinds {
                 match self { $(Self::$kind => $name,)+ }
             }
 
-            /// Returns the noun that sentences use.
+            /// Returns the noun used in log entries and other prose.
             #[must_use]
             pub const fn noun(self) -> &'static str {
                 match self { $(Self::$kind => $noun,)+ }
             }
 
-            /// Returns the label on the stage, for messages that don't show their content there.
+            /// Returns the stage label, used when the message's payload isn't shown.
             #[must_use]
             pub const fn label(self) -> &'static str {
                 match self {
@@ -46,7 +46,7 @@ macro_rules! message_kinds {
                 }
             }
 
-            /// Returns what messages of this kind are usually for.
+            /// Returns the default role for this message kind.
             #[must_use]
             pub const fn role(self) -> MessageRole {
                 match self { $(Self::$kind => MessageRole::$role,)+ }
@@ -130,7 +130,7 @@ impl MessageKind {
         )
     }
 
-    /// Returns true for periodic gossip, which never ends and so is never waited for.
+    /// Returns true for periodic gossip. It runs forever, so nothing waits for it to finish.
     #[must_use]
     pub const fn is_background(self) -> bool {
         matches!(self, Self::GossipSyn | Self::GossipAck | Self::GossipAck2)

@@ -1,6 +1,6 @@
-//! The names of a request's outcomes, for files, reports, the trace and the page.
+//! Request outcome names for files, reports, the trace and the UI.
 //!
-//! The protocol's own [`Outcome`] has no `Pending`, because a reply can't say that.
+//! The protocol's [`Outcome`] has no `Pending` variant, because a reply is always final.
 
 use super::Outcome;
 use schemars::JsonSchema;
@@ -26,7 +26,7 @@ pub enum RequestOutcome {
 }
 
 impl RequestOutcome {
-    /// Returns the outcome of a request that has ended.
+    /// Returns the outcome of a completed request.
     #[must_use]
     pub const fn of(outcome: Outcome) -> Self {
         match outcome {
@@ -37,7 +37,7 @@ impl RequestOutcome {
         }
     }
 
-    /// Returns the name in files and the trace, and the label on the page.
+    /// Returns the serialized name and the UI label.
     const fn words(self) -> (&'static str, &'static str) {
         match self {
             Self::Ok => ("ok", "ok"),
@@ -48,13 +48,13 @@ impl RequestOutcome {
         }
     }
 
-    /// Returns the name in files, reports and the trace.
+    /// Returns the name used in files, reports and the trace.
     #[must_use]
     pub const fn name(self) -> &'static str {
         self.words().0
     }
 
-    /// Returns the label on the page.
+    /// Returns the UI label.
     #[must_use]
     pub const fn label(self) -> &'static str {
         self.words().1

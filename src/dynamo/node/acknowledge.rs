@@ -1,6 +1,6 @@
 //! Hides a leader's writes until they're acknowledged ([`super::super::store::Unacknowledged`]). A write
-//! stays open until as many nodes hold it as the client asked for, however late they answer. Until then,
-//! reads return the previous copy. Followers serve whatever they have stored.
+//! stays open until it reaches the requested quorum, no matter how long that takes. Until then, reads return
+//! the previous copy. Followers serve whatever they have stored.
 
 use super::{Coordination, Effects, Env, Node};
 use crate::dynamo::ids::{KeyId, NodeId, OpId};

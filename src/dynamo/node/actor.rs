@@ -89,9 +89,9 @@ impl Node {
     }
 }
 
-/// Returns true if the local copy has fewer of this node's writes than the node made or the client saw
-/// (Riak's `maybe_new_key_epoch`). That happens after a wipe, a reaped tombstone or a handoff. Keeping the
-/// old epoch would reuse dots, and readers would drop the new write.
+/// Returns true if this node's counter in the local copy is behind `counter` or the client's context (Riak's
+/// `maybe_new_key_epoch`). That happens after a wipe, a reaped tombstone or a handoff. Keeping the old epoch
+/// would reuse dots, and readers would drop the new write.
 fn has_lost(request: &ClientRequest, local: Option<&Record>, actor: Actor, counter: u64) -> bool {
     let here = local.map_or(0, |record| record.clock.counter(actor));
     let claimed = match &request.ask {

@@ -60,8 +60,8 @@ impl Comparison {
 /// A node's anti-entropy state.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct AntiEntropy {
-    /// The number of the latest exchange. It survives a crash, so that old answers aren't mistaken for new
-    /// ones.
+    /// The sequence number of the latest exchange. It survives a crash, so that stale replies aren't mistaken
+    /// for new ones.
     begun: u32,
     /// The previous peer, for round-robin selection.
     turn: Option<NodeId>,
@@ -150,7 +150,7 @@ impl Node {
         self.go_on(effects);
     }
 
-    /// Asks the next question, or starts the repairs if there are no more questions.
+    /// Sends the next tree query, or starts the repairs if the comparison is finished.
     fn go_on(&mut self, effects: &mut Effects) {
         let state = Rc::make_mut(&mut self.anti_entropy);
         let exchange = state.begun;

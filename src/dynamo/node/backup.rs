@@ -1,11 +1,11 @@
-//! Backup and restore of a node's disk. A restored replica falls behind its peers and its own earlier writes.
+//! Backup and restore of a node's disk. A restored replica is stale and has forgotten some of its own writes.
 //! It may reuse dots that readers have seen (section 4.4 assumes that nodes keep their history), or resurrect
 //! data whose tombstones are gone.
 //!
-//! A single leader's follower knows its position from its disk, even an empty one, and asks for everything
-//! since (MySQL's `gtid_executed` and `SOURCE_AUTO_POSITION`). The leader wouldn't resend those writes
-//! otherwise. A restored leader has no such source. It stays behind its followers until an operator promotes
-//! one of them or tells them to follow it again.
+//! With a single leader, a follower derives its replication position from its disk, even an empty one, and
+//! requests all later writes (MySQL's `gtid_executed` and `SOURCE_AUTO_POSITION`). The leader wouldn't resend
+//! those writes otherwise. A restored leader has no node to catch up from. It lags its followers until an
+//! operator promotes one of them or tells them to follow it again.
 
 use super::Node;
 use super::actor::ActorCounter;

@@ -61,8 +61,7 @@ impl Node {
         plan
     }
 
-    /// Returns the reason to refuse a request up front, if any. `able` is the number of replicas that can
-    /// answer.
+    /// Returns the reason to refuse a request up front, if any. `able` is the number of available replicas.
     pub(super) fn refusal(
         &self,
         n: u8,

@@ -1,7 +1,7 @@
-//! Following one leader: a node copies all data of its leader once, and then each write.
-//! Only an operator can make it discard a write. If its new leader lacks one of its writes, the node keeps
-//! the write and detaches itself, as Orchestrator detaches such a replica. Otherwise a promotion could
-//! delete acknowledged writes.
+//! The follower side of single-leader replication: a full sync from the leader, then each new write. Only an
+//! operator can make a follower discard a write. If a new leader is missing one of the follower's writes, the
+//! follower keeps the write and detaches, as it would under Orchestrator. Otherwise a promotion could delete
+//! acknowledged writes.
 
 use super::leader::Following;
 use super::{Effects, Env, Leadership, Node};
@@ -54,8 +54,8 @@ impl Node {
         }
     }
 
-    /// Follows this leader on an operator's order, and discards the writes that the leader lacks as soon
-    /// as its copies arrive.
+    /// Follows `leader` at an operator's request. Once the leader's copies arrive, discards any writes that
+    /// the leader doesn't have.
     pub(super) fn follow(&mut self, env: Env<'_>, leader: NodeId, effects: &mut Effects) {
         if leader == self.id {
             return;
@@ -67,7 +67,7 @@ impl Node {
         self.arm_handoff(env, effects);
     }
 
-    /// Marks this node as needing the leader's copies. It requests them once it's running.
+    /// Flags this node for a resync from the leader. The request goes out once the node is running.
     pub(super) fn ask_for_copies_of_leader(&mut self, discards: bool) {
         self.leadership.asked += 1;
         self.leadership.following = Following::Asks { discards };
@@ -97,8 +97,9 @@ impl Node {
 
     pub(super) fn announce_leader(&self, node: NodeId, asked: Option<u32>, effects: &mut Effects) {
         let copy = |(key, record): (Key, &Rc<Record>)| {
-            // A copy remembers only its last writes, so a node that has missed more can't tell whether its
-            // own are in it. It gets the first copy that it missed, and the others from the log.
+            // A copy only lists its most recent writes, so a node that is further behind can't tell whether
+            // the copy includes its writes. Send the first copy that the node missed, and replay the rest
+            // from the log.
             let has_forgotten = asked.is_none() && record.taken_count() == TAKEN_MAX;
             let mut log = self.store.hints().iter();
             let missed =
@@ -131,7 +132,7 @@ impl Node {
         let is_newer =
             from == Endpoint::Node(leader) && (word.term, Some(leader)) > (mine.term, mine.leader);
         let is_known = mine.follows(leader) && mine.leader_term == word.leader_term;
-        // A node that has asked this leader waits for the answer. This message may be an older one.
+        // If a follow request to this leader is pending, wait for its reply. This message may be stale.
         let is_asked = mine.leader == Some(leader) && mine.is_asking();
         if is_answer {
             self.take_leaders_answer(env, from, word, effects);
@@ -158,7 +159,7 @@ impl Node {
         effects: &mut Effects,
     ) {
         if word.leader == self.id {
-            // It was told to follow its own follower, so it stays leader and keeps its data.
+            // This node was told to follow its own follower, so it stays leader and keeps its data.
             effects.note(Note::Follows { leader: self.id, dropped: 0 });
             return self.promote(env, word.term.max(self.leadership.term) + 1, effects);
         }
@@ -171,8 +172,8 @@ impl Node {
         }
     }
 
-    /// Replaces this node's copies with the sender's and follows the sender's leader. If the sender lacks
-    /// one of this node's writes, the node keeps its copies and detaches itself, unless it `discards`.
+    /// Replaces this node's copies with the sender's and follows the sender's leader. If the sender is
+    /// missing one of this node's writes, the node keeps its copies and detaches, unless `discards` is set.
     fn take_copies(
         &mut self,
         word: &LeaderAnnouncement<'_>,
@@ -205,8 +206,8 @@ impl Node {
         self.replace_copies(word, effects);
     }
 
-    /// Detaches this node if it holds writes that its leader lacked when it wrote this copy: the leader has
-    /// lost them, for example because an old disk was restored. MySQL also stops a replica that has more
+    /// Detaches this node if it holds writes that are missing from the leader's copy. That means the leader
+    /// has lost them, for example in a restore from an old backup. MySQL also stops a replica that has more
     /// transactions than its source.
     pub(super) fn has_more_than_leader(
         &mut self,

@@ -67,8 +67,8 @@ impl Node {
         }
     }
 
-    /// Forwards a request. If it came from another node, their views differ, so this node sends back its own.
-    /// It forwards only once per ring version, to keep the request from bouncing between the two.
+    /// Forwards a request. If another node forwarded it here, the two nodes disagree about the ring, so this
+    /// node sends back its view. Each request is forwarded only once per ring version, to prevent loops.
     pub(super) fn forward(
         &mut self,
         env: Env<'_>,
@@ -175,8 +175,8 @@ impl Node {
         }
     }
 
-    /// Suspects the failed target and retries without it. This node is now responsible for the request, so it
-    /// treats it as coming straight from the client.
+    /// Suspects the failed target and retries on another node. This node now owns the request and handles it
+    /// as if it came straight from the client.
     fn choose_again(&mut self, env: Env<'_>, known: Forwarded, effects: &mut Effects) {
         let tried: Vec<NodeId> = known.tried().collect();
         let client = Endpoint::Client(known.request.client);

@@ -53,8 +53,8 @@ impl Gossip {
         window.suspicion_milli(now)
     }
 
-    /// Returns when this node started expecting heartbeats from a peer. Silence counts from then, whereas
-    /// Cassandra only starts at the first heartbeat.
+    /// Returns when this node started expecting heartbeats from `peer`. Silence is measured from that time,
+    /// whereas Cassandra waits for the first heartbeat.
     fn awaited_since(&self, peer: NodeId) -> Option<SimTime> {
         let names = |members: &[NodeId]| members.binary_search(&peer).is_ok();
         self.awaited.iter().find(|(_, members)| names(members)).map(|(since, _)| *since)

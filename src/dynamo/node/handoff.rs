@@ -27,7 +27,7 @@ impl Node {
     /// Resumes the handoffs and leader requests that were pending while the node wasn't running.
     pub(super) fn resume_pending_sends(&mut self, env: Env<'_>, effects: &mut Effects) {
         if env.cluster.manual {
-            // No timer fires with manual delivery, so ask now.
+            // Timers don't fire with manual delivery, so send the request now.
             self.ask_leader_for_copy(effects);
         }
         self.arm_handoff(env, effects);

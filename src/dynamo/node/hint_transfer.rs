@@ -15,7 +15,7 @@ use std::rc::Rc;
 impl Node {
     /// Sends all hints to the first trusted member. Suspects the previous target if it didn't answer in time.
     pub(super) fn transfer_hints(&mut self, env: Env<'_>, effects: &mut Effects) {
-        // Followers ask their leader for what they missed.
+        // Followers fetch missed writes from their leader.
         if !self.has_left() || env.cluster.policy.has_leaders() || !self.store.has_hints() {
             return;
         }

@@ -51,8 +51,8 @@ impl Node {
         true
     }
 
-    /// Stores hints for suspected primaries, which the write skips. Only these hints satisfy W = `any`. A
-    /// hint after a time-out comes too late to count.
+    /// Stores hints for the suspected primaries that the write skips. Only these hints satisfy W = `any`.
+    /// Hints stored after a time-out don't count.
     pub(super) fn keep_hints_for_absent(
         &mut self,
         env: Env<'_>,

@@ -15,11 +15,11 @@ pub struct RequestInFlight {
     pub request: Rc<ClientRequest>,
     pub part: Part,
     pub coordination: Coordination,
-    /// Whether the client has its answer.
+    /// Whether the reply has been sent to the client.
     pub replied: bool,
     pub deadline: SimTime,
-    /// The view that the coordinator used to choose replicas. All answers must count under one ring.
-    /// Otherwise a key's old and new owner could both count for the same copy.
+    /// The view that the coordinator used to choose replicas. All replies must be counted against the same
+    /// ring, or one copy could count twice: on the key's old owner and on its new one.
     pub view: Rc<MembershipView>,
 }
 
@@ -76,8 +76,8 @@ impl RequestInFlight {
         }
     }
 
-    /// Returns the answers needed and the answers counted so far. During a blocking repair, only up-to-date
-    /// replicas count.
+    /// Returns the number of replies required and the number counted so far. During a blocking repair, only
+    /// up-to-date replicas count.
     #[must_use]
     pub fn progress(&self) -> (u8, u8) {
         match &self.coordination {

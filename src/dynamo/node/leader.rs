@@ -14,22 +14,22 @@ use crate::time::SimTime;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-/// One node's view of who leads. It's stored on disk and survives a crash.
+/// One node's view of the current leader. It's persisted and survives a crash.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Leadership {
     pub(super) leader: Option<NodeId>,
-    /// The last promotion that this node knows of.
+    /// The term of the latest known promotion.
     pub(super) term: u32,
-    /// The term since which the leader has led without interruption.
+    /// The term in which the leader's current tenure began.
     pub(super) leader_term: u32,
     pub(super) following: Following,
-    /// The number of this node's latest follow request.
+    /// The sequence number of this node's latest follow request.
     pub(super) asked: u32,
-    /// Nodes that haven't confirmed that this node leads.
+    /// Nodes that haven't confirmed this node as leader.
     pub(super) unconfirmed: Vec<NodeId>,
     /// Nodes that know this leader but don't follow it. They get no writes.
     pub(super) detached: Vec<NodeId>,
-    /// The number of the last follow request answered for each node.
+    /// The sequence number of the last follow request served, per node.
     pub(super) served: BTreeMap<NodeId, u32>,
 }
 
@@ -41,10 +41,10 @@ pub enum Following {
     Follows,
     /// Keeps requesting the leader's copies, and stores no writes until they arrive.
     Asks {
-        /// True if an operator told it to discard the writes that the leader lacks.
+        /// Whether an operator told the node to discard writes that the leader doesn't have.
         discards: bool,
     },
-    /// Waits for the next leader's copies, because the node it was asking no longer leads.
+    /// Waits to sync from the next leader, because the previous source is no longer the leader.
     Waits,
     /// Keeps its data and follows no leader until an operator intervenes. The node was fenced, or holds
     /// writes that the leader lacks (Orchestrator detaches such replicas).
@@ -63,13 +63,13 @@ impl Leadership {
         self.term
     }
 
-    /// Returns the term since which the leader has led without interruption.
+    /// Returns the term in which the leader's current tenure began.
     #[must_use]
     pub fn since(&self) -> u32 {
         self.leader_term
     }
 
-    /// Returns the number of this node's latest follow request.
+    /// Returns the sequence number of this node's latest follow request.
     #[must_use]
     pub fn asked(&self) -> u32 {
         self.asked
@@ -179,10 +179,10 @@ impl Node {
         self.arm_handoff(env, effects);
     }
 
-    /// Stops leading. The node keeps its copies, because it may be the only one that has them all.
+    /// Steps down as leader. The node keeps its data, because it may have the only full copy.
     pub(super) fn step_down(&mut self, leader: NodeId, effects: &mut Effects) {
         if !self.leads() {
-            // The answer could make this node the leader again.
+            // A reply to the pending follow request could make this node the leader again.
             if self.leadership.is_asking() {
                 self.leadership.following = Following::Waits;
             }

@@ -93,7 +93,7 @@ impl Node {
         }
         if let Purpose::Entrust(life) = purpose {
             if self.has_left() {
-                // This node has left too. Stay silent so that the sender tries another one.
+                // This node has left too. Don't reply, so that the sender tries another node.
                 return;
             }
             self.store_transferred_hint(env, (key, replica.primary, life), record, effects);
@@ -101,7 +101,7 @@ impl Node {
             let message = Message::ReplicaPutDone { op, key, replica, purpose, home, term };
             return effects.send(self.id, from, message);
         }
-        // A handed-off or streamed copy becomes this node's own.
+        // A handed-off or streamed copy is stored as a primary copy.
         let is_home = matches!(
             purpose,
             Purpose::Handoff | Purpose::Replay(_) | Purpose::Transfer | Purpose::CatchUp

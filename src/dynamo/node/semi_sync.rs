@@ -17,7 +17,7 @@ use crate::dynamo::version::Record;
 use crate::time::{SimDuration, SimTime};
 use std::rc::Rc;
 
-/// Whether the leader of all keys waits for acknowledgements.
+/// Whether the single leader waits for acknowledgements.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct SemiSync {
     is_off: bool,
@@ -60,8 +60,8 @@ impl Node {
         }
     }
 
-    /// Returns the start time of the oldest unacknowledged write. A later write with a smaller W can make it
-    /// visible while its client is still waiting.
+    /// Returns the start time of the oldest unacknowledged write. That write may already be visible while its
+    /// client is still waiting, if a later write had a smaller W.
     fn waits_since(&self) -> Option<SimTime> {
         let begun = self.work.values().filter_map(|work| match &work.coordination {
             Coordination::Put { put, .. } if !work.replied && put.needed() > 1 => {
@@ -72,7 +72,7 @@ impl Node {
         begun.chain(self.store.unacknowledged().oldest()).min()
     }
 
-    /// Counts a copy that a follower got from the log as its acknowledgement of the writes in that copy.
+    /// Counts a follower's receipt of a log entry as an acknowledgement of the writes in that entry.
     pub(super) fn acknowledge_from_log(
         &mut self,
         env: Env<'_>,
@@ -96,7 +96,7 @@ impl Node {
         }
     }
 
-    /// Sends a new follower the writes that lack acknowledgements, so that it can acknowledge them.
+    /// Sends the pending writes to a new follower, so that it can acknowledge them.
     pub(super) fn send_open_writes(&mut self, env: Env<'_>, target: NodeId, effects: &mut Effects) {
         let life = HintLife { kept_at: env.now, grace: None };
         let mut open = Vec::new();

@@ -36,7 +36,7 @@ impl Node {
         &self.seats
     }
 
-    /// Returns the term in which this node leads the key, if it does.
+    /// Returns this node's term for `key`, or `None` if it isn't the key's leader.
     #[must_use]
     pub fn leads_in(&self, key: KeyId) -> Option<Term> {
         let seat = self.seats.get(key).filter(|seat| seat.stage == TermPhase::Leads)?;
@@ -100,7 +100,7 @@ impl Node {
         self.confirm_term(env, request, effects);
     }
 
-    /// Queues a request until this node leads its key.
+    /// Queues a request until this node becomes the key's leader.
     fn wait_for_term(&mut self, env: Env<'_>, waiting: Waiting, effects: &mut Effects) {
         let key = waiting.request.key;
         let seat = self.seats.of(key);

@@ -100,9 +100,9 @@ impl Node {
         flying.retain(|at| owed.contains_key(at));
     }
 
-    /// Returns false if peers use a newer ring, on which a seemingly stray copy may belong here. The node
-    /// then waits for that ring, even during an older change. Otherwise it would send streamed keys back, and
-    /// both nodes would delete them. On a departed node, every copy is stray.
+    /// Returns false if peers use a newer ring, because a copy that looks stray may belong here on that ring.
+    /// The node then waits for the newer ring, even during an older change. Otherwise it would send streamed
+    /// keys back, and both nodes would delete them. On a departed node, every copy is stray.
     fn knows_what_is_stray(&self) -> bool {
         self.view.version >= self.heard_of || self.has_left()
     }

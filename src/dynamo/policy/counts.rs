@@ -1,4 +1,4 @@
-//! Lets the page list, read and change each quorum setting.
+//! Generic access to the quorum settings, for the UI.
 
 use super::{Policy, Quorum, Topology};
 use crate::dynamo::quorum::level::Level;
@@ -46,7 +46,7 @@ impl QuorumCount {
         };
         let words = Level::WORDS.into_iter().map(|(_, level)| level).filter(|level| is_own(*level));
         let numbers = match self {
-            // Returns and W have separate steppers for the number.
+            // R and W have separate steppers for numeric values.
             Self::W | Self::R => vec![now.map(|level| Level::Count(level.of(quorum.n)))],
             _ => {
                 let counts = (1..=quorum.n).map(|count| Some(Level::Count(count)));

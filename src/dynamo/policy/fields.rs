@@ -1,5 +1,5 @@
-//! Declares each field of a policy once. `Policy`, its defaults, its text in the trace, its knobs on
-//! the page and its form in scenario files are all generated from this table.
+//! The table of policy fields. It generates the `Policy` struct, the defaults, the trace formatting, the UI
+//! knobs and the scenario file serialization.
 
 use super::text::words;
 use super::{Placement, Quorum};
@@ -11,7 +11,7 @@ use crate::time::SimDuration;
 /// - `trace(position)`. Fingerprints depend on this order, so a new field takes the next number.
 /// - `knob(Name = position, kind choices)` is its row on the page. The kind is `word`, `flag`,
 ///   `length` (milliseconds), `bound` (milliseconds or never) or `limit` (a number or no limit).
-///   Its label and sentence go into `text/page/knobs.rs`.
+///   Its label and help text go in `text/page/knobs.rs`.
 /// - `file(Type, "description in the schema")`. The type is resolved in
 ///   `scenario/format/cluster.rs`. Saved files list the fields in the order of the rows.
 /// - `check(position, function)` is for durations with limits. The function is in
@@ -67,7 +67,7 @@ macro_rules! policy_fields {
                 notfound_ok: bool = true, trace(13),
                     knob(NotfoundOk = 6, flag),
                     file(bool, "Whether \"not found\" counts toward R.");
-                /// Whether a majority of "not found" ends a read early.
+                /// Whether a read ends early if a majority replies "not found".
                 basic_quorum: bool = false, trace(14),
                     knob(BasicQuorum = 7, flag),
                     file(bool, "Whether a majority of \"not found\" ends a read.");
@@ -83,7 +83,7 @@ macro_rules! policy_fields {
                     knob(HandoffEvery = 12, length 100 1_000 10_000),
                     file(SimDuration, "How often a node tries to deliver its hints."),
                     check(2, period);
-                /// How long new hints are stored for a silent primary. `None` means no limit.
+                /// How long to keep creating hints for an unresponsive primary. `None` means no limit.
                 max_hint_window: Option<SimDuration> = None, trace(18),
                     knob(MaxHintWindow = 11, bound 10_000 600_000 10_800_000),
                     file(Nullable<SimDuration>,

@@ -1,4 +1,4 @@
-//! Lets the page list, read and change the fields of a policy without knowing any of them.
+//! Generic access to policy fields, so that the UI doesn't hard-code them.
 
 use super::Placement;
 use super::fields::*;
@@ -36,7 +36,7 @@ macro_rules! knobs {
         impl Knob {
             /// All knobs, in display order.
             pub const ALL: &'static [Self] = &{
-                // A position that is skipped or used twice doesn't compile.
+                // A skipped or duplicate position is a compile error.
                 let mut all = [$(Self::$knob),+];
                 $(all[$position] = Self::$knob;)+
                 all

@@ -57,9 +57,9 @@ const CASSANDRA: Policy = Policy {
     ..DYNAMO
 };
 
-/// The AWS service, not the paper's store. Each partition has a leader whose log orders all writes and holds
-/// those that a follower missed. Here the leader assigns strictly increasing timestamps, regardless of its
-/// clock.
+/// The AWS service, not the system in the Dynamo paper. Each partition has a leader whose log orders all
+/// writes and holds those that a follower missed. Here the leader assigns strictly increasing timestamps,
+/// regardless of its clock.
 const DYNAMODB: Policy = Policy {
     quorum: Quorum::of(3, 1, 2),
     quorum_mode: QuorumMode::Strict,

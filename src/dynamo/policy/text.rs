@@ -12,7 +12,8 @@ macro_rules! changed_field {
         $(#[$doc:meta])* $field:ident: $type:ty = $default:expr, trace($position:literal)
         $(, $part:ident $details:tt)*;
     )+})+) => {
-        /// Returns the name and value of the field at this position, unless it has its default.
+        /// Returns the name and value of the field at the given trace position, or `None` if it has the
+        /// default value.
         #[deny(unreachable_patterns, reason = "a position used twice would hide a field")]
         fn changed_field(policy: &Policy, position: u8) -> Option<(&'static str, &dyn Display)> {
             match position {
@@ -36,7 +37,7 @@ impl Display for Policy {
     }
 }
 
-/// A field's value that the trace prints as it is.
+/// A field value that the trace prints with `Display`.
 trait Plain: Display + Sized {
     fn traced(&self) -> &dyn Display {
         self
@@ -49,7 +50,7 @@ impl Plain for u16 {}
 impl Plain for SimDuration {}
 impl Plain for Quorum {}
 
-/// A field's value that may be missing. The trace then prints `null`, as files do.
+/// An optional field value. `None` prints as `null`, as in scenario files.
 trait OrNull {
     fn traced(&self) -> &dyn Display;
 }
@@ -96,7 +97,7 @@ pub(super) trait Words: Sized + 'static {
     fn word(&self) -> &'static str;
 }
 
-/// Declares enums that files, the trace and the page all spell in kebab-case.
+/// Declares enums whose variants use kebab-case names in scenario files, the trace and the UI.
 macro_rules! words {
     ($($(#[$attribute:meta])* pub enum $name:ident $variants:tt)+) => {$(
         $(#[$attribute])*

@@ -28,7 +28,7 @@ pub enum Decision {
     Mismatch,
     /// Enough replicas lack the key to answer "not found".
     NotFound,
-    /// Returns can't be reached, but "not found" would be wrong too (`r_val_unsatisfied`).
+    /// R can't be reached, but "not found" would be wrong too (`r_val_unsatisfied`).
     Hopeless,
 }
 
@@ -101,7 +101,7 @@ impl GetQuorum {
         Self { wants_digests: false, ..self }
     }
 
-    /// Returns true if all but one replica only need to send a digest.
+    /// Returns true for a digest read, in which only one replica sends a full copy.
     #[must_use]
     pub fn wants_digests(&self) -> bool {
         self.wants_digests
@@ -155,7 +155,7 @@ impl GetQuorum {
         again
     }
 
-    /// Times out the pending replicas that were contacted by `asked_by`, and returns them.
+    /// Times out and returns the pending replicas that were contacted at or before `asked_by`.
     pub fn give_up_on_waiting(&mut self, asked_by: SimTime) -> Vec<Replica> {
         silence(&mut self.asked, asked_by)
     }

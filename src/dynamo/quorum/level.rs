@@ -123,7 +123,7 @@ impl Required {
         (asked > n).then_some(Shortfall::MoreThanN { n, asked })
     }
 
-    /// Raises the quorum for the `more` nodes that gain or lose the key during a membership change.
+    /// Raises the quorum during a membership change. `more` is the number of nodes that gain or lose the key.
     #[must_use]
     pub fn with_more(self, more: u8) -> Self {
         let primaries = match self.primaries {
@@ -133,8 +133,8 @@ impl Required {
         Self { answers: self.answers.saturating_add(more), primaries, ..self }
     }
 
-    /// Returns the reason to refuse a request up front, if any. `able` nodes can answer, and `primaries` of
-    /// them are primaries. If a hint is enough, no replica needs to be up.
+    /// Returns the reason to refuse a request up front, if any. `able` is the number of available nodes, and
+    /// `primaries` is the number of primaries among them. If a hint is enough, no replica needs to be up.
     #[must_use]
     pub fn refusal(self, n: u8, able: usize, primaries: usize) -> Option<Shortfall> {
         if let Some(exceeds) = self.exceeds(n) {

@@ -8,7 +8,7 @@ use crate::dynamo::policy::Repeats;
 use crate::dynamo::quorum::put::AskedReplica;
 use crate::dynamo::ring::Ring;
 
-/// A node asked for a copy of a key: the primary itself, or a node that stands in for it.
+/// The target of a replica request: either a primary or its stand-in.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Replica {
     /// The node that holds the copy.
@@ -18,7 +18,7 @@ pub struct Replica {
 }
 
 impl Replica {
-    /// Returns the role of a primary that holds its own copy.
+    /// Creates a replica whose holder is the primary itself.
     #[must_use]
     pub const fn own(node: NodeId) -> Self {
         Self { holder: node, primary: node }

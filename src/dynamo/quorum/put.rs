@@ -102,7 +102,7 @@ impl PutQuorum {
         note_answer(&mut self.asked, replica, state, now)
     }
 
-    /// Times out the pending replicas that were contacted by `asked_by`, and returns them.
+    /// Times out and returns the pending replicas that were contacted at or before `asked_by`.
     pub fn give_up_on_waiting(&mut self, asked_by: SimTime) -> Vec<Replica> {
         silence(&mut self.asked, asked_by)
     }
@@ -135,8 +135,8 @@ impl PutQuorum {
         u8::try_from(primaries.count()).unwrap_or(u8::MAX)
     }
 
-    /// Returns why the write failed. Reports missing primaries if W is met, or if PW is unreachable and at
-    /// least W (`riak_kv_put_core:response`).
+    /// Returns why the write failed. Reports missing primaries if W is met, or if PW can't be met and PW >= W
+    /// (`riak_kv_put_core:response`).
     #[must_use]
     pub fn shortfall(&self) -> Shortfall {
         let (filled, needed) = (self.primaries(), self.primaries_needed);
@@ -194,7 +194,7 @@ pub(super) fn note_answer(
     })
 }
 
-/// Times out the pending replicas that were contacted by `asked_by`, and returns them.
+/// Times out and returns the pending replicas that were contacted at or before `asked_by`.
 pub(super) fn silence(asked: &mut [AskedReplica], asked_by: SimTime) -> Vec<Replica> {
     let mut silent = Vec::new();
     let is_overdue =

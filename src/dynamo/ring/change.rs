@@ -250,8 +250,8 @@ mod tests {
             }
         }
 
-        /// Covers a bug that the swarm tests found: a node that joined without getting a partition was
-        /// skipped when others left.
+        /// Regression test from the swarm tests: a node that joined without getting a partition was skipped
+        /// when others left.
         #[test]
         fn every_member_owns_a_partition_if_there_are_enough(
             policy in any_policy(),

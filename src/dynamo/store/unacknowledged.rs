@@ -182,7 +182,7 @@ mod tests {
     }
 
     proptest! {
-        /// Checks that readers see the newest fully acknowledged write and never go back, in any message
+        /// Checks that reads are monotonic and return the newest fully acknowledged write, in any message
         /// order.
         #[test]
         fn the_newest_acknowledged_write_is_visible(

@@ -1,4 +1,4 @@
-//! One branch of a run: its commands, its trace, and replay to any of its steps.
+//! One branch of a run. It stores its commands and trace, and can replay to any step.
 
 use super::checkpoints::Checkpoints;
 use super::{BranchId, Cursor, Logged};
@@ -26,7 +26,7 @@ pub(super) struct Branch {
     pub last_at: SimTime,
     pub checkpoints: Checkpoints,
     pub trace: Trace,
-    /// The world at the edge, kept while the cursor is elsewhere.
+    /// The branch's latest world, cached while the cursor is elsewhere.
     pub edge: Option<Rc<World>>,
     /// The number of trace events already included in the memory estimate.
     counted: usize,
@@ -82,7 +82,7 @@ impl Branch {
         self.parent.is_some() && !self.is_kept && self.steps == self.forked.0
     }
 
-    /// Returns true if the branch forked from `parent` at `forked` and has no commands since.
+    /// Returns true if the branch forked from `parent` at `forked` and has no new commands.
     pub fn is_unchanged_fork(&self, parent: BranchId, forked: Cursor) -> bool {
         self.parent == Some(parent)
             && self.forked == forked
@@ -205,7 +205,7 @@ impl Branch {
         }
     }
 
-    /// Replays steps while `keep_going` accepts the world and the time of the next step.
+    /// Replays steps while `keep_going` returns true for the current world and the next step's time.
     fn replay(
         &self,
         world: &mut Rc<World>,

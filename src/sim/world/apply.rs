@@ -127,7 +127,7 @@ impl World {
         }
     }
 
-    /// Looks up or adds a key. Only adding one clones the name table, which snapshots share.
+    /// Looks up or adds a key. Snapshots share the name table, so it's cloned only for a new key.
     pub(super) fn key(&mut self, name: &str) -> Key {
         let known = self.names.find_key(name);
         known.unwrap_or_else(|| Rc::make_mut(&mut self.names).add_key(name))
@@ -287,14 +287,14 @@ impl World {
         }
     }
 
-    /// Removes all rules of a link.
+    /// Removes all rules from a link.
     fn clear_link(&mut self, from: Endpoint, to: Endpoint) {
         let faults = Rc::make_mut(&mut self.faults);
         faults.rules.retain(|rule| rule.from != from || rule.to != to);
         self.release_link(from, to);
     }
 
-    /// Releases the link's messages that no rule holds any longer. Individually held messages stay held.
+    /// Releases the link's messages that no longer match a hold rule. Individually held messages stay held.
     fn release_link(&mut self, from: Endpoint, to: Endpoint) {
         if self.is_by_hand() {
             return;

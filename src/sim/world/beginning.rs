@@ -12,7 +12,7 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 
 impl Host {
-    /// Creates a running, empty node. `leader` is the leader to follow and its promotion number.
+    /// Creates a running, empty node. `leader` is the leader to follow and its term.
     pub(super) fn new(
         id: NodeId,
         seed: u64,

@@ -7,14 +7,14 @@ use crate::dynamo::node::{Input, Timer};
 use crate::sim::trace::Trace;
 
 impl World {
-    /// Delivers the messages from number `first` on, if delivery is manual.
+    /// Delivers the messages starting at ID `first`, if delivery is manual.
     pub(super) fn deliver_if_manual(&mut self, first: u64, trace: &mut Trace) {
         if self.is_by_hand() {
             self.deliver_held_from(first, trace);
         }
     }
 
-    /// Delivers the held messages from number `first` on, in order, including any they trigger.
+    /// Delivers the held messages in order, starting at ID `first` and including any messages they trigger.
     pub(super) fn deliver_held_from(&mut self, first: u64, trace: &mut Trace) {
         while let Some(flight) = self.held.keys().find(|id| id.0 >= first).copied() {
             if let Some(flight) = self.held.remove(&flight) {

@@ -32,7 +32,7 @@ impl World {
         let Some(flight) = self.in_hand(id).cloned() else { return };
         match handling {
             Handling::Duplicate => self.duplicate_flight(&flight, cause, trace),
-            // A message that is already held now needs an explicit release.
+            // If the message was already held, it will now need an explicit release.
             Handling::Hold => {
                 let due_at = flight.due_at.or(flight.ends_at).or(Some(now));
                 self.reschedule(&flight, (None, due_at), handling, cause, trace);

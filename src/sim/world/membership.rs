@@ -29,7 +29,7 @@ impl World {
         let is_renamed = self.names.node(old) != name;
         let Some(node) = Rc::make_mut(&mut self.names).replace_node(old, name) else { return };
         if !is_renamed {
-            // The same name means the same address, so it inherits the network faults.
+            // Reusing the name means reusing the address, so the new node inherits the network faults.
             let (old, new) = (Endpoint::Node(old), Endpoint::Node(node));
             Rc::make_mut(&mut self.faults).take_place(old, new);
         }
@@ -52,7 +52,7 @@ impl World {
         self.introduce(node, cause, trace);
     }
 
-    /// Returns the most recently promoted leader of all keys, with its promotion number.
+    /// Returns the most recently promoted single leader and its term.
     fn leader(&self) -> Option<(NodeId, u32)> {
         let leader = self.last_promoted(|_| true)?;
         Some((leader, self.node(leader)?.leadership().since()))
@@ -106,7 +106,8 @@ impl World {
         self.transfer_if_manual(cause, trace);
     }
 
-    /// Returns the nodes that were down when told to leave and still are. Changes don't wait for them.
+    /// Returns the nodes that were removed while down and are still down. Membership changes don't wait for
+    /// them.
     fn gone(&self) -> Vec<NodeId> {
         let dead = self.waiting.iter().flat_map(|change| &change.dead).copied();
         dead.filter(|node| self.is_down(*node)).collect()
@@ -306,7 +307,7 @@ impl World {
         }
     }
 
-    /// Adopts the node's membership view as the cluster's if it is newer.
+    /// Updates the cluster's membership view if `node` has a newer one.
     pub(super) fn notice_view(&mut self, node: NodeId, cause: u32, trace: &mut Trace) {
         let seen = self.hosts[usize::from(node.0)].node.view();
         if Rc::ptr_eq(seen, &self.cluster.view) || !seen.is_newer_than(&self.cluster.view) {

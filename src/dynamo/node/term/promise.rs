@@ -23,7 +23,7 @@ pub struct Waiting {
     pub until: SimTime,
 }
 
-/// A node's progress toward leading a key.
+/// A node's progress toward becoming a key's leader.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub enum TermPhase {
     #[default]
@@ -44,7 +44,7 @@ pub struct Seat {
     /// The ring version at the start of that term.
     pub ring: RingVersion,
     pub stage: TermPhase,
-    /// Requests queued until this node leads.
+    /// Requests queued until this node becomes the leader.
     pub waiting: Vec<Waiting>,
     /// Pending reads, each with the nodes that have confirmed the term.
     pub reads: BTreeMap<OpId, Vec<NodeId>>,
@@ -88,7 +88,7 @@ impl Seats {
         self.0.get(&key)
     }
 
-    /// Finds an operation's queued request and its seat.
+    /// Finds an operation's queued request and the leadership state for its key.
     #[must_use]
     pub fn waiting(&self, op: OpId) -> Option<(&Seat, &Waiting)> {
         self.0.values().find_map(|seat| {
@@ -341,7 +341,7 @@ impl Node {
         self.seats.remove(key.id);
     }
 
-    /// Saves the copies of new terms in the leader's log, so that they survive a crash.
+    /// Saves each new term's merged copy in the leader's log, so that it survives a crash.
     pub(in crate::dynamo::node) fn keep_log_of_new_terms(&mut self, now: SimTime, n: u8) {
         let spread = self.seats.0.iter();
         let spread: Vec<_> =
