@@ -41,16 +41,16 @@ pub struct Ending {
     pub surviving: BTreeSet<OperationId>,
     /// Whether all replicas hold equal copies.
     pub has_converged: bool,
-    /// When a write may replace another.
+    /// The rule for when one write may replace another.
     pub order: VersionOrder,
 }
 
 /// The results of all checkers for one key.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Verdict {
-    /// Whether all operations fit one order.
+    /// Whether the operations have a valid total order.
     pub linearizability: Linearizability,
-    /// Whether every read fits some order of the writes.
+    /// Whether every read is consistent with some order of the writes.
     pub regularity: Regularity,
     /// The reads that missed an acknowledged write.
     pub stale_reads: Vec<StaleRead>,

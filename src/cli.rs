@@ -1,5 +1,5 @@
-//! The command-line program: runs scenario files, checks them and turns them into links. Exits with 0 on
-//! success, 1 if an expectation or a strict check fails, and 2 if something can't be read, run or written.
+//! The CLI, which runs scenario files, checks them and turns them into links. The exit code is 0 on success,
+//! 1 if an expectation or a strict check fails, and 2 if something can't be read, run or written.
 
 mod check;
 mod link;
@@ -91,7 +91,7 @@ pub fn replay(file: &str) -> ExitCode {
 }
 
 impl CommandOutput {
-    /// Replaces the output with a value as JSON, or fails if the value can't be serialized.
+    /// Replaces the output with `value` serialized as JSON, or fails if it can't be serialized.
     fn with_json(self, value: &impl Serialize) -> Self {
         match serde_json::to_string_pretty(value) {
             Ok(json) => Self { output: json + "\n", ..self },
@@ -106,14 +106,14 @@ impl CommandOutput {
     }
 
     fn print(mut self) -> ExitCode {
-        // A closed pipe is fine: `head` closes it once it has its lines.
+        // Ignore a broken pipe, which is normal when piping to `head`.
         if let Err(error) =
             stdout().write_all(self.output.as_bytes()).and_then(|()| stdout().flush())
             && error.kind() != ErrorKind::BrokenPipe
         {
             self = self.unwritten(&error);
         }
-        // If this fails too, only the exit code is left to report with.
+        // Ignore errors on stderr, since there is nowhere left to report them.
         let _ = stderr().write_all(self.diagnostics.as_bytes());
         ExitCode::from(self.code)
     }

@@ -31,7 +31,7 @@ pub use predict::{Choice, Prediction};
 pub(crate) use puzzle::move_of;
 pub use puzzle::{Judgment, Missing};
 pub use run::LessonRun;
-/// The released name of [`LessonRun`].
+/// A backward-compatible alias for [`LessonRun`].
 pub use run::LessonRun as Stand;
 pub use text::Text;
 
@@ -72,7 +72,7 @@ pub struct Step {
     pub act: Act,
     /// The text shown when the step has finished.
     pub after: Option<Text>,
-    /// The reason, if this step only works with the file's seed.
+    /// If set, explains why this step only works with the file's seed.
     pub fixed_seed: Option<String>,
 }
 
@@ -139,7 +139,7 @@ pub struct Puzzle {
     /// Hints, revealed one at a time.
     pub hints: Vec<Text>,
     pub solution: Script,
-    /// The reason, if the puzzle only works with the file's seed.
+    /// If set, explains why the puzzle only works with the file's seed.
     pub fixed_seed: Option<String>,
     board: Script,
     expect: Claims,

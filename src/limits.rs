@@ -36,10 +36,10 @@ pub const RUN_EVENTS_MAX: u32 = 4_000_000_000;
 pub const RUN_STEPS_MAX: u64 = 100_000_000;
 /// Steps per lesson. A lesson's run is replayed whenever a learner starts one of its parts.
 pub const LESSON_STEPS_MAX: u64 = 200_000;
-/// The approximate memory for a run's traces and checkpoints. This fits several hundred thousand active
-/// steps. Idle steps are eventually thinned out.
+/// The approximate memory budget for a run's traces and checkpoints, enough for several hundred thousand
+/// active steps. Idle steps are eventually pruned.
 pub const RUN_BYTES_MAX: u64 = 256 << 20;
-/// The memory for a scenario file that is played to the end non-interactively.
+/// The memory budget for playing a scenario file to the end non-interactively.
 pub const PLAYED_BYTES_MAX: u64 = 48 << 20;
 /// Old and recent checkpoints may each use `1 / CHECKPOINTS_SHARE` of a run's memory.
 pub const CHECKPOINTS_SHARE: u64 = 4;

@@ -33,7 +33,7 @@ const EFFORT: u8 = 9;
 const LEFT_OUT_MAX: usize = 8;
 const LETTERS_MAX: usize = 60;
 
-/// Mail programs and chats may append or drop the padding.
+/// Padding is optional, because email clients and chat apps may add or strip it.
 const BASE64: GeneralPurpose = GeneralPurpose::new(
     &URL_SAFE,
     GeneralPurposeConfig::new()
@@ -149,7 +149,7 @@ impl PageLink {
 /// Parses a URL fragment or a bare scenario.
 ///
 /// # Errors
-/// If it has nothing to open, or its compressed run is damaged or too large.
+/// Fails if there is nothing to open, or the compressed run is corrupt or too large.
 pub fn read(text: &str) -> Result<PageLink, LinkFault> {
     let text = text.trim().trim_start_matches('#');
     let mut reader = PartReader::default();
@@ -179,7 +179,7 @@ const PARTS: [&str; 12] = [
     WORKBENCH,
 ];
 
-/// Returns true if a text is the part of a link after its `#`, rather than a scenario.
+/// Returns true if `text` is a URL fragment rather than a scenario.
 #[must_use]
 pub fn is_meant(text: &str) -> bool {
     let text = text.trim().trim_start_matches('#');
@@ -260,7 +260,7 @@ pub fn pack(run: &str) -> String {
 /// Reverses [`pack`], stopping at the scenario size limit.
 ///
 /// # Errors
-/// If the data is damaged or exceeds the limit.
+/// Fails if the data is corrupt or exceeds the limit.
 pub fn unpack(packed: &str) -> Result<String, LinkFault> {
     if packed.len() > PACKED_MAX {
         return Err(LinkFault::TooLarge);
@@ -274,7 +274,7 @@ pub fn unpack(packed: &str) -> Result<String, LinkFault> {
     String::from_utf8(run).map_err(|_| LinkFault::Damaged)
 }
 
-/// The parts that were read so far.
+/// The parts parsed so far.
 #[derive(Default)]
 struct PartReader {
     opens: Option<Opens>,
@@ -289,7 +289,7 @@ struct PartReader {
 }
 
 impl PartReader {
-    /// Reads one part. The first valid value of each option wins, as does the first thing to open.
+    /// Parses one part. If an option or link target is repeated, the first valid value wins.
     fn take(&mut self, part: &str) -> Result<(), LinkFault> {
         let (name, value) = part.split_once('=').unwrap_or((part, ""));
         let is_taken = match name {

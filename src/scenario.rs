@@ -1,10 +1,9 @@
-//! Scenarios: a cluster, a network, clients and a script in one JSON file. Teachers write them, tests run
-//! them and links carry them. A file is fully validated before anything runs, and every problem has a
-//! location.
+//! Scenarios: a cluster, a network, clients and a script in one JSON file. They're used for teaching, tests
+//! and shared links. A file is fully validated before anything runs, and every problem has a location.
 //!
-//! `document` decodes the bytes and turns loosely typed text into JSON. `read` deserializes each part into
-//! the types in [`format`], with `words` accepting other spellings. `compile` resolves names to ids. `play`
-//! runs the result, `report` summarizes the run, and `save` turns its commands back into a file.
+//! `document` decodes the bytes and repairs malformed JSON. `read` deserializes each part into the types in
+//! [`format`], using `words` to match alternative spellings. `compile` resolves names to ids. `play` runs the
+//! result, `report` summarizes the run, and `save` turns its commands back into a file.
 
 mod blank;
 mod compile;
@@ -27,7 +26,7 @@ mod wording;
 mod words;
 mod written;
 
-/// The released name of [`blank_from`].
+/// A backward-compatible alias for [`blank_from`].
 pub use blank::blank_from as anew;
 pub use blank::{Changes, blank_from};
 pub use compile::{Scope, letter_name};
@@ -56,10 +55,10 @@ use serde::de::DeserializeOwned;
 use std::borrow::Cow;
 use written::WrittenValue;
 
-/// Reads and checks a scenario.
+/// Parses and validates a scenario.
 ///
 /// # Errors
-/// The first problem found, with its place.
+/// Returns the first problem found, with its location.
 pub fn parse(text: &str) -> Result<Scenario, Problem> {
     let (mut scenario, _, mut problems) = read_and_compile(text, |_, _| ())?;
     match problems.iter().position(|problem| problem.kind() == ProblemKind::Error) {
@@ -93,11 +92,11 @@ pub fn read_lesson<T>(
     read_and_compile(text, compile_lesson)
 }
 
-/// Returns a file as valid JSON in the schema's spelling, for links and saved lessons. A file that is valid
-/// already stays unchanged.
+/// Normalizes a file to schema-compliant JSON, for links and saved lessons. A file that is already valid is
+/// returned unchanged.
 ///
 /// # Errors
-/// The first part of the text that could mean two things.
+/// Reports the first ambiguity in `text`.
 pub fn as_json(text: &str) -> Result<Cow<'_, str>, Problem> {
     let json = WrittenText::read(text)?.into_json();
     let read = |is_strict| {
@@ -114,14 +113,14 @@ pub fn as_json(text: &str) -> Result<Cow<'_, str>, Problem> {
     Ok(respelled.map_or(json, Cow::Owned))
 }
 
-/// Returns true if the file has a top-level field of this name that isn't null.
+/// Returns true if the file has a non-null top-level field called `name`.
 #[must_use]
 pub fn has_field(text: &str, name: &str) -> bool {
     let text = WrittenText::read(text);
     text.is_ok_and(|text| text.document().field(name).is_some_and(|value| value != "null"))
 }
 
-/// Reads a value as if a file had it in this field.
+/// Deserializes `value` as if it appeared under `field` in a file.
 #[must_use]
 pub fn read_value<T: DeserializeOwned>(value: &serde_json::Value, field: &str) -> Option<T> {
     let text = value.to_string();

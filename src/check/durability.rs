@@ -112,7 +112,7 @@ impl Survivors<'_> {
         reached
     }
 
-    /// Returns the writes that replace a write still held.
+    /// Returns the writes that replace a write that is still stored.
     fn over_held(&self) -> BTreeSet<OpId> {
         let (mut over, mut of_held) = (BTreeSet::new(), BTreeSet::new());
         let mut least: BTreeMap<Actor, u64> = BTreeMap::new();

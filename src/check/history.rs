@@ -80,13 +80,13 @@ pub struct Operation {
     /// When the reply arrived, or the client gave up.
     pub completed: Option<Moment>,
     pub outcome: OperationOutcome,
-    /// When the write's context became final, at the latest when it was coordinated. The coordinator may know
-    /// more than the client: it reads before a delete, and a leader orders each write after all those it has
-    /// accepted. A write can't replace one created later.
+    /// When the write's context became final, which is no later than when it was coordinated. The coordinator
+    /// may know more than the client: it reads before a delete, and a leader orders each write after the ones
+    /// it has already accepted. A write can't replace one created later.
     pub made: Moment,
     /// For a write, the earlier writes that its client or coordinator had read, or that its leader had
-    /// accepted. Indirectly covered writes may be omitted. This isn't taken from the store's later clock,
-    /// because a store that reuses a dot appears to cover the write it lost.
+    /// accepted. Indirectly covered writes may be omitted. This isn't derived from the stored vector clock,
+    /// because a reused dot would make a lost write look superseded.
     pub context: Vec<OperationId>,
 }
 

@@ -33,10 +33,10 @@ pub fn judge(
     try_judge(ledger, world, at, key, initial).ok()
 }
 
-/// Judges a key as [`judge`] does.
+/// Works like [`judge`], but returns the error.
 ///
 /// # Errors
-/// If the ledger contradicts itself, which is a bug in the simulator.
+/// Fails if the ledger is inconsistent, which would be a simulator bug.
 pub fn try_judge(
     ledger: &Ledger,
     world: &World,

@@ -35,7 +35,7 @@ pub struct Linearizability {
     /// An order for the longest linearizable prefix. It contains every operation completed in that prefix and
     /// some still running, including any write that a read returned.
     pub order: Vec<OperationId>,
-    /// The first operation whose reply fits no order, if any.
+    /// The first operation that can't be linearized, if any.
     pub cannot_fit: Option<OperationId>,
 }
 
@@ -89,7 +89,7 @@ pub(super) enum Access {
 /// The write that a read got its value from, as far as regularity determines it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Attribution {
-    /// No write is possible, so the read fits no order.
+    /// No write could have produced the value, so the read can't be linearized.
     Impossible,
     To(usize),
     Ambiguous,

@@ -62,8 +62,8 @@ struct Arc {
 }
 
 impl Arc {
-    /// Returns a sample key with no explicit preference list. It sits just after the starting token, so it is
-    /// in this arc however the ring treats keys exactly on a token.
+    /// Returns a sample key with no explicit preference list. The key is just past the starting token, so it
+    /// falls in this arc regardless of the ring's boundary rule.
     fn key(&self) -> Key {
         Key { id: KeyId(u32::MAX), position: Position(self.after.wrapping_add(1)) }
     }

@@ -85,7 +85,7 @@ pub fn resurrected_deletes(history: &KeyHistory, order: VersionOrder) -> Vec<Res
     found
 }
 
-/// Returns true if `write` replaced every write that could have given the read this content.
+/// Returns true if `write` replaced every write that the read could have gotten `content` from.
 pub(super) fn replaces_every_source(
     table: &Table<'_>,
     relation: &Supersession,

@@ -26,7 +26,7 @@ const WORDS: usize = 4;
 pub(super) enum Searched {
     /// A linearization of the whole history.
     Ordered(Vec<Access>),
-    /// `order` covers the first `answered` replies, and no order fits the next one.
+    /// `order` covers the first `answered` replies. The next reply can't be linearized.
     Stuck { order: Vec<Access>, answered: usize },
     /// The search hit its step or concurrency limit. `order` is the partial result.
     GaveUp { order: Vec<Access> },
@@ -53,7 +53,7 @@ impl PlacedOperations {
 /// The register's content number, or `None` if no later read returns that content.
 type Holding = Option<u32>;
 
-/// A state the history allows so far, with the last link of an order that reaches it.
+/// A state consistent with the history so far, plus the tail of the linked list of operations that led to it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 struct Configuration {
     holding: Holding,
@@ -61,7 +61,7 @@ struct Configuration {
     link: u32,
 }
 
-/// An operation that has begun and not ended.
+/// An operation in progress.
 #[derive(Clone, Copy, Debug)]
 struct Running {
     event: Access,
@@ -137,7 +137,7 @@ impl<'table> Search<'table> {
         }
     }
 
-    /// Processes replies in order until one doesn't fit.
+    /// Processes replies in order until one can't be linearized.
     pub(super) fn run(mut self) -> Searched {
         for answered in 0..self.replies.in_order.len() {
             if answered == self.replies.possible {
@@ -234,7 +234,7 @@ impl<'table> Search<'table> {
                 }
             }
         }
-        // Try the write that completes earliest first.
+        // Try writes in completion order.
         self.running.sort_by_key(|running| (running.completed, running.event));
         Ok(())
     }

@@ -79,7 +79,7 @@ pub fn session_guarantees(history: &KeyHistory, order: VersionOrder) -> SessionG
     found
 }
 
-/// Something a session knows: a reply must reflect one of these writes.
+/// A session constraint: a reply must reflect one of these writes.
 #[derive(Clone, Debug)]
 struct Known {
     any_of: Vec<usize>,

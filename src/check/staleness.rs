@@ -1,12 +1,11 @@
-//! Stale reads: a read with R answers looks as good as any, even if all R replicas were behind.
+//! Detects stale reads. A read that gets R replies succeeds even if all R replicas are out of date.
 //!
-//! `missed_write` is the rule. Two callers look up the writes for it: [`stale_reads`] in the indexed
-//! history of a finished run, and [`missed_by`] in the ledger, because indexing the history again
-//! after every read would slow the page down. Both compare values as the client sees them, so a
-//! retry doesn't count as another write.
+//! `missed_write` defines staleness and has two callers. [`stale_reads`] uses the indexed history of a
+//! finished run. [`missed_by`] uses the ledger, because reindexing the history after every read would slow
+//! the page down. Both compare values as the client sees them, so a retry doesn't count as another write.
 //!
-//! A read that is stale when it ends stays stale. More reads can turn out stale later: a pending
-//! write that explained one may be refused, or be a delete that finds nothing.
+//! A read that is stale on completion stays stale. Other reads can be reclassified as stale later, if the
+//! pending write that explained their result is refused, or is a delete that finds nothing.
 
 use super::history::{KeyHistory, OperationId};
 use super::judge::was_refused;
@@ -18,21 +17,21 @@ use crate::sim::ledger::{Ledger, OpRecord};
 use crate::time::SimDuration;
 use std::collections::BTreeMap;
 
-/// A write's interval in the run. The write that began later is the greater one.
+/// A write's interval in the run. Writes are ordered by start time.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 struct Write<Id> {
     began: u64,
-    /// [`NEVER`] unless acknowledged: such a write may take effect at any later time.
+    /// [`NEVER`] if the write is unacknowledged, since it may take effect at any later time.
     ended: u64,
     id: Id,
 }
 
 /// Returns the write that a read missed, or `None` if the read isn't stale.
 ///
-/// `sources` are the writes that the answer can have come from. Of the writes acknowledged before
-/// the read began, `newest` is the latest, and `seen_by` finds the latest that had seen a source.
-/// The read is stale if every source was replaced: it ended before `newest` began, or it was seen.
-/// An answer without a source is wrong, but not stale.
+/// `sources` are the writes that the result could have come from. Among the writes acknowledged before the
+/// read began, `newest` is the latest, and `seen_by` finds the latest that had seen a given source. The read
+/// is stale if every source either ended before `newest` began or was seen by one of those writes. A result
+/// with no source is wrong, but not stale.
 fn missed_write<Id: Copy + Ord>(
     newest: Write<Id>,
     sources: impl Iterator<Item = Write<Id>>,
@@ -48,9 +47,9 @@ fn missed_write<Id: Copy + Ord>(
     has_source.then_some(replacement.unwrap_or(newest).id)
 }
 
-/// A read that returned only values already replaced by acknowledged writes when it began. A write replaces
-/// another if it started after the other ended, or has it in its context. The second case is stricter than a
-/// register, which may order overlapping writes either way.
+/// A read whose values had all been replaced by acknowledged writes before it began. Write B replaces write A
+/// if B started after A ended, or if B's context includes A. The second condition is stricter than register
+/// semantics, which allow overlapping writes in either order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct StaleRead {
     pub read: OperationId,
@@ -85,7 +84,7 @@ pub fn stale_reads(history: &KeyHistory) -> Vec<StaleRead> {
     table.reads.iter().filter_map(judge).collect()
 }
 
-/// Lists for each write the writes that name it in their context, in invocation order.
+/// Maps each write to the writes whose context includes it, in invocation order.
 fn named_by(history: &KeyHistory, table: &Table<'_>) -> Vec<Vec<usize>> {
     let numbers: BTreeMap<OperationId, usize> =
         table.writes.iter().enumerate().map(|(number, write)| (write.id, number)).collect();
@@ -124,7 +123,7 @@ pub fn missed_by(ledger: &Ledger, read: OpId, initial: Option<&Value>) -> Option
     let in_time = |moment: Option<(_, u32)>| moment.is_some_and(|(_, event)| event <= answered);
     let written =
         writes().filter(|op| in_time(op.sent) && !was_refused(op) && shows(op.value.as_ref()));
-    // Each replica expires a value by its own clock, so an expiry is a delete that never ends.
+    // Each replica expires values using its own clock, so model expiry as a delete that never completes.
     let has_expired = shows(None) && writes().any(|op| in_time(op.expired));
     let expiry = has_expired.then_some(Write { began: 0, ended: NEVER, id: None });
     let initial = shows(initial).then_some(Write { began: 0, ended: 0, id: None });

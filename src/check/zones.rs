@@ -90,7 +90,7 @@ fn clusters(table: &Table<'_>, replies: &Replies, answered: usize) -> Vec<ZoneCl
             }
         }
     }
-    // A write still running that no read has seen need not have taken effect.
+    // A pending write that no read has seen may not have taken effect yet.
     let mut clusters: Vec<ZoneCluster> =
         of_write.into_iter().filter(|cluster| cluster.earliest_end != NEVER).collect();
     // On a tie, requests come before replies. A backward zone that starts together with a forward zone is

@@ -16,7 +16,7 @@ struct FileReport {
 #[derive(Serialize)]
 struct FoundProblem {
     is_error: bool,
-    /// As in `script[3].put.client`; empty for the file as a whole.
+    /// A path such as `script[3].put.client`, or empty for the whole file.
     place: String,
     /// Line and column are 1-based, or 0 if the problem concerns the whole file.
     line: usize,

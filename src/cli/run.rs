@@ -10,7 +10,7 @@ use crate::text::log::{left_out, made_by_another_version};
 use crate::text::{page, program};
 use crate::time::SimTime;
 
-/// Plays a file to its end, or to a time.
+/// Plays a file to the end, or up to `until` if given.
 pub(super) fn run(file: &str, json: bool, until: Option<SimTime>) -> CommandOutput {
     played(file, json, until).unwrap_or_else(CommandOutput::from)
 }

@@ -123,7 +123,7 @@ fn is_link(argument: &str) -> bool {
 /// The file size limit: two bytes per character for UTF-16, plus three for a byte order mark.
 const FILE_BYTES_MAX: u32 = 2 * SCENARIO_BYTES_MAX + 3;
 
-/// Reads one byte more than a file may have, to notice that it's too large.
+/// Reads up to one byte past the size limit, so that oversized files can be detected.
 fn limited(from: impl Read) -> io::Result<Vec<u8>> {
     let mut bytes = Vec::new();
     from.take(u64::from(FILE_BYTES_MAX) + 1).read_to_end(&mut bytes)?;

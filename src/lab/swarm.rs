@@ -66,8 +66,8 @@ struct Harness {
     /// Nodes that never restart, because they were replaced under the same name while down. Other replaced
     /// nodes restart and discover that they are no longer members.
     retired: BTreeSet<NodeId>,
-    /// Restored nodes that need an operator to catch up: single leaders, and replicas in leader-per-partition
-    /// clusters without anti-entropy.
+    /// Restored nodes that can't catch up without an operator: single leaders, and replicas in
+    /// leader-per-partition clusters without anti-entropy.
     restored_nodes: BTreeSet<NodeId>,
     told_to_follow: ToldToFollow,
 }

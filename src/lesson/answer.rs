@@ -64,7 +64,7 @@ pub(super) enum Measure {
     /// The number of nodes that store a write.
     Holders(OpIndex),
     Verdict(Rc<str>, FactWord),
-    /// A node's share, or the largest share over the mean. The flag counts all N replicas.
+    /// A node's share, or the largest share divided by the mean. If the flag is set, all N replicas count.
     Ring(Option<NodeId>, bool),
     Moved(bool),
     Holds(Claims),

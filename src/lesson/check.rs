@@ -1,4 +1,4 @@
-//! Plays a lesson to find problems that compiling can't, such as a solution that doesn't solve its puzzle.
+//! Plays a lesson to find problems that compilation misses, such as a solution that doesn't solve its puzzle.
 
 mod question;
 

@@ -14,10 +14,10 @@ use measure::{literal, measure};
 const HIGHLIGHTS_MAX: usize = 3;
 const MINUTES_MAX: u8 = 60;
 
-/// Reads and checks a lesson, without playing it.
+/// Parses and validates a lesson without playing it.
 ///
 /// # Errors
-/// The first problem found, with its place.
+/// Returns the first problem found, with its location.
 pub fn parse(text: &str) -> Result<Lesson, Problem> {
     let (lesson, mut problems) = read(text)?;
     match problems.iter().position(|problem| problem.kind() == ProblemKind::Error) {

@@ -47,7 +47,8 @@ impl Puzzle {
         Judgment { is_solved: still.is_empty(), still }
     }
 
-    /// Runs a copy until it's idle and judges that, which gives the result if the learner stops now.
+    /// Predicts the result if the learner stops now, by advancing a copy of the run until it's idle and
+    /// judging it.
     #[must_use]
     pub fn foresee(&self, lesson: &Lesson, moment: &Moment<'_>) -> Judgment {
         let LessonRun { mut history, mut at, operations } = LessonRun::aside(moment);

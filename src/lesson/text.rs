@@ -1,4 +1,4 @@
-//! Lesson texts and their placeholders.
+//! Text templates for lessons.
 
 use super::answer::{Answer, Beginning, Measure};
 use crate::scenario::format::{FactWord, Value};
@@ -15,7 +15,7 @@ const ABBREVIATIONS: [&str; 14] = [
     "Dr", "Mr", "Mrs", "Ms", "Prof", "St", "al", "approx", "cf", "e.g", "etc", "i.e", "resp", "vs",
 ];
 
-/// A text with placeholders that are filled from the run.
+/// A text template whose placeholders are filled in from the run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Text(Vec<Part>);
 
@@ -53,7 +53,7 @@ const OF_OPERATION: [(&str, OfOperation); 8] = [
 ];
 
 impl Text {
-    /// Parses a text and enforces the length limits.
+    /// Parses `text` and enforces the length limits.
     pub(super) fn brief(text: &str, scope: &mut Scope<'_>, place: &Place<'_>) -> Self {
         let letters = text.chars().count();
         if letters > LETTERS_MAX {
@@ -77,7 +77,7 @@ impl Text {
         Self::read(text, scope, place)
     }
 
-    /// Reads a text of any length.
+    /// Parses `text` with no length limit.
     pub(super) fn read(text: &str, scope: &mut Scope<'_>, place: &Place<'_>) -> Self {
         let (mut parts, mut rest) = (Vec::new(), text);
         while let Some((before, after)) = rest.split_once('{') {

@@ -63,7 +63,7 @@ pub fn blank_from(scenario: &Scenario, changes: Changes<'_>) -> Result<Scenario,
     let seed = changes.seed.or(head.seed);
     let mut file = File { cluster: Some(cluster), clients, seed, script: None, ..head.clone() };
     if !scenario.is_blank() {
-        // The title and description were about the old script.
+        // The title and description applied to the old script.
         (file.title, file.about) = (None, None);
     }
     parse(&json::compact(&file)?)

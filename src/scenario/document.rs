@@ -1,4 +1,4 @@
-//! Reads the text of a file as JSON, refuses duplicate fields, and finds the line and column of each value.
+//! Parses a file as JSON, rejects duplicate fields, and finds the line and column of each value.
 
 mod encoding;
 mod syntax;
@@ -35,7 +35,7 @@ pub(super) struct Document<'a> {
 }
 
 impl<'a> WrittenText<'a> {
-    /// Reads the whole text as JSON. Valid JSON is borrowed unchanged; any other text is tidied first.
+    /// Parses `written` as JSON. Valid JSON is borrowed unchanged; anything else is repaired first.
     pub fn read(written: &'a str) -> Result<Self, Problem> {
         if written.len() > SCENARIO_BYTES_MAX as usize {
             let sentence =
@@ -74,7 +74,7 @@ impl<'a> WrittenText<'a> {
         Problem::new(ProblemKind::Error, Path::default(), sentence).at(self.position(offset))
     }
 
-    /// Returns the line and column in the text as typed, for an offset in the JSON.
+    /// Maps an offset in the JSON to a line and column in the original text.
     fn position(&self, offset: usize) -> (usize, usize) {
         let next = self.moved.partition_point(|(json, _)| *json <= offset);
         let (json, written) = match next.checked_sub(1) {
@@ -86,9 +86,9 @@ impl<'a> WrittenText<'a> {
     }
 }
 
-/// Why a text isn't valid JSON.
+/// Why the input isn't valid JSON.
 enum Fault {
-    /// A duplicate field: its offset, and the message.
+    /// The offset and error message for a duplicate field.
     Duplicate(usize, String),
     Syntax(serde_json::Error),
 }
@@ -180,7 +180,7 @@ fn field<'a>(text: &'a str, wanted: &str) -> Option<(&'a str, &'a str)> {
     named(&|name| name == wanted).or_else(|| named(&|name| is_named(name, wanted)))
 }
 
-/// Returns true if a field's name is `wanted` in any spelling.
+/// Returns true if `name` matches `wanted`, either exactly or after normalization.
 pub(super) fn is_named(name: &str, wanted: &str) -> bool {
     name == wanted || field_name(name) == wanted || composed(name) == wanted
 }
@@ -215,7 +215,7 @@ fn offset_of(text: &str, part: &str) -> usize {
     (part.as_ptr() as usize).saturating_sub(text.as_ptr() as usize).min(text.len())
 }
 
-/// Returns the line and the column (in characters) of an offset, both from 1. Lines end with LF, CRLF or CR.
+/// Returns the 1-based line and column (in characters) of `offset`. Lines end with LF, CRLF or CR.
 fn line_and_column(text: &str, offset: usize) -> (usize, usize) {
     let before = text.get(..offset).unwrap_or(text);
     let before = before.strip_prefix('\u{feff}').unwrap_or(before);

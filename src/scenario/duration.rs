@@ -73,8 +73,8 @@ fn parse_signed_us(text: &str) -> Option<i64> {
     parse_us(rest).and_then(|us| i64::try_from(us).ok()).map(|us| sign * us)
 }
 
-/// Parses a typed duration into microseconds. Accepts a sign, a fraction and a space before the unit. Only
-/// zero may omit the unit.
+/// Parses a user-entered duration into microseconds. Accepts a sign, a fraction and a space before the unit.
+/// Only zero may omit the unit.
 #[must_use]
 pub fn read_signed_us(text: &str) -> Option<i64> {
     let text = text.trim().replace('\u{2212}', "-");
@@ -99,7 +99,7 @@ fn parse_share(text: &str) -> Option<Probability> {
     (share.out_of > 0 && share.of <= share.out_of).then_some(share)
 }
 
-/// Parses a typed probability: a fraction such as `1/100`, or a percentage with an optional `%`.
+/// Parses a user-entered probability: a fraction such as `1/100`, or a percentage with an optional `%`.
 #[must_use]
 pub fn read_share(text: &str) -> Option<Probability> {
     let text = text.trim();
@@ -166,7 +166,7 @@ pub(super) fn suggest_share(text: &str) -> Option<String> {
     parse_share(&share).map(|_| share)
 }
 
-/// Parses a loosely spelled duration, unless its decimal point could be a thousands separator.
+/// Parses a duration leniently, unless its decimal point could be a thousands separator.
 fn spelled_us(text: &str) -> Option<i64> {
     let text = seen(text);
     read_signed_us(&text).filter(|_| !is_grouped(&text))

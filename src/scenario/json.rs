@@ -1,17 +1,17 @@
-//! Writes the parts of a scenario as JSON. Only a bug can make that fail, such as a map whose keys
-//! aren't text. Even then, no caller gets an empty text that it could store over a good one.
+//! Serializes the parts of a scenario as JSON. This can only fail because of a bug, such as a map with
+//! non-string keys. A failure never yields an empty string, which a caller might save over good data.
 
 use super::error::{Problem, ProblemKind};
 use super::place::Place;
 use serde::Serialize;
 use std::fmt::Display;
 
-/// Returns the value as JSON on one line.
+/// Serializes `value` as single-line JSON.
 pub(crate) fn compact(value: &impl Serialize) -> Result<String, Problem> {
     serde_json::to_string(value).map_err(|error| unwritten(&error))
 }
 
-/// Panics with the problem, for functions whose signature can't return it.
+/// Unwraps the result or panics. Used by functions that can't return an error.
 pub(crate) fn or_panic<T>(written: Result<T, Problem>) -> T {
     written.unwrap_or_else(|problem| panic!("{problem}"))
 }

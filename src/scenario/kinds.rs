@@ -30,7 +30,7 @@ pub(super) trait FromJson<'de>: Sized {
         None
     }
 
-    /// Parses a string or number in a spelling that the schema doesn't allow.
+    /// Parses a string or number in a nonstandard format that the schema doesn't allow.
     fn from_spelling(_: &str) -> Option<Self> {
         None
     }

@@ -275,7 +275,7 @@ impl Runner<'_> {
     }
 
     fn command(&mut self, command: Command) {
-        // Process due events one by one first, so that the watches see each.
+        // Process due events one at a time first, so that the watches see every event.
         while self.history.next_at().is_some_and(|next| next <= self.script.at) && self.step() {}
         self.history.act(self.script.at, command);
         self.watch();

@@ -16,7 +16,7 @@ use crate::time::{SimDuration, SimTime};
 use operations::Operations;
 use std::rc::Rc;
 
-/// Returns the current branch of a run, up to its edge, as the text of a scenario.
+/// Serializes the run's current branch, up to its live edge, as scenario JSON.
 ///
 /// # Errors
 /// If serializing fails, which is a bug.
@@ -24,7 +24,7 @@ pub fn try_save(scenario: &Scenario, history: &History) -> Result<String, Proble
     json::compact(&saved(scenario, history))
 }
 
-/// Returns the text of [`try_save`].
+/// Calls [`try_save`] and unwraps the result.
 ///
 /// # Panics
 /// If serializing fails, which is a bug.
@@ -33,7 +33,7 @@ pub fn save(scenario: &Scenario, history: &History) -> String {
     json::or_panic(try_save(scenario, history))
 }
 
-/// Returns a file as text for people to edit, with a line for each field.
+/// Pretty-prints a file with one field per line.
 ///
 /// # Errors
 /// If serializing fails, which is a bug.
@@ -43,11 +43,11 @@ pub fn try_written_for_people(file: &File) -> Result<String, Problem> {
     let mut reader = serde_json::Deserializer::from_str(&compact);
     let copied =
         serde_transcode::transcode(&mut reader, &mut serde_json::Serializer::pretty(&mut lines));
-    // A file that is nested too deep for the reader stays on one line, and loses nothing.
+    // Fall back to compact JSON if the file is nested too deeply to parse.
     Ok(copied.ok().and_then(|()| String::from_utf8(lines).ok()).unwrap_or(compact))
 }
 
-/// Returns the text of [`try_written_for_people`].
+/// Calls [`try_written_for_people`] and unwraps the result.
 ///
 /// # Panics
 /// If serializing fails, which is a bug.
@@ -56,13 +56,13 @@ pub fn written_for_people(file: &File) -> String {
     json::or_panic(try_written_for_people(file))
 }
 
-/// Returns the current branch of a run, up to its edge, as a file.
+/// Converts the run's current branch, up to its live edge, to a scenario file.
 #[must_use]
 pub fn saved(scenario: &Scenario, history: &History) -> File {
     CommandLog::of(history).file(scenario)
 }
 
-/// The part of a run that its file records.
+/// The part of a run that gets saved.
 #[derive(Debug)]
 pub(crate) struct CommandLog {
     commands: Vec<Logged>,
@@ -71,7 +71,7 @@ pub(crate) struct CommandLog {
 }
 
 impl CommandLog {
-    /// Copies the current branch, up to its edge.
+    /// Copies the current branch up to its live edge.
     pub(crate) fn of(history: &History) -> Self {
         let world = history.edge_world();
         Self {
@@ -81,7 +81,7 @@ impl CommandLog {
         }
     }
 
-    /// Returns the text of a scenario with these commands as its script.
+    /// Serializes `scenario` with these commands as its script.
     pub(crate) fn text(&self, scenario: &Scenario) -> String {
         json::or_panic(json::compact(&self.file(scenario)))
     }

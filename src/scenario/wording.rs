@@ -16,7 +16,7 @@ use serde_json::{Map, Value};
 /// The maximum number of characters quoted from a value.
 const LETTERS_SHOWN: usize = 60;
 
-/// An error message, plus the field if the error is about its name.
+/// An error message, plus the field name if the name itself is invalid.
 pub(super) struct Wording {
     pub sentence: String,
     pub field: Option<String>,
@@ -48,7 +48,7 @@ pub(super) fn of(reason: Reason, written: &str, field: Option<&str>) -> Wording 
 
 fn about_name(name: String, known: &[&str]) -> Wording {
     let lower = name.to_lowercase();
-    // A field that's only in the wrong case isn't misplaced.
+    // Don't report a field as misplaced if only its capitalization is wrong.
     let is_at_home = known.contains(&&*lower);
     let place = if is_at_home { None } else { place_of_field(&lower, known) };
     let sentence = if let Some(place) = place {
@@ -109,7 +109,7 @@ fn shown(value: &Value, written: &str) -> String {
 
 /// Suggests each duration that `text` could mean.
 fn advise_duration(text: &str, is_signed: bool) -> Option<String> {
-    // A comma or a point could be either a decimal mark or a thousands separator.
+    // A comma or a period could be either a decimal mark or a thousands separator.
     let pointed = text.replace(',', ".");
     let plain = Some(pointed.replace('.', "")).filter(|_| is_grouped(&pointed));
     let meant = [Some(pointed), plain].into_iter().flatten();
@@ -193,7 +193,7 @@ fn advice(expected: &str, (value, written): (&Value, &str), field: Option<&str>)
     })
 }
 
-/// Returns true if `text` has only digits, commas and points.
+/// Returns true if `text` contains only digits, commas and periods.
 fn is_digits(text: &str) -> bool {
     text.bytes().all(|byte| byte.is_ascii_digit() || b",.".contains(&byte))
 }

@@ -4,7 +4,7 @@
 use serde::{Deserialize, Deserializer};
 use std::borrow::Cow;
 
-/// Returns the ASCII character for a full-width one, which Chinese and Japanese keyboards type.
+/// Converts a full-width character, as produced by Chinese and Japanese input methods, to ASCII.
 pub(super) fn narrow(letter: char) -> char {
     match letter {
         '\u{ff01}'..='\u{ff5e}' => char::from_u32(u32::from(letter) - 0xfee0).unwrap_or(letter),
@@ -13,12 +13,12 @@ pub(super) fn narrow(letter: char) -> char {
     }
 }
 
-/// Returns true for a character without width.
+/// Returns true for a zero-width character.
 pub(super) fn is_invisible(letter: char) -> bool {
     matches!(letter, '\u{ad}' | '\u{200b}'..='\u{200f}' | '\u{2060}'..='\u{2064}' | '\u{feff}')
 }
 
-/// Returns true for a space of any kind, and for a character without width.
+/// Returns true for whitespace and zero-width characters.
 pub(super) fn is_blank(letter: char) -> bool {
     letter.is_whitespace() || is_invisible(letter)
 }
@@ -28,7 +28,7 @@ pub(super) fn seen(text: &str) -> String {
     text.chars().filter(|letter| !is_invisible(*letter)).map(narrow).collect()
 }
 
-/// Returns true if two words differ only in capitals, spaces, hyphens and punctuation.
+/// Returns true if two words are equal, ignoring case, spaces, hyphens and punctuation.
 pub(super) fn is_same_word(one: &str, other: &str) -> bool {
     let letters = |word: &str| -> String {
         let letters = word.chars().map(narrow).filter(|letter| letter.is_alphanumeric());
@@ -37,13 +37,13 @@ pub(super) fn is_same_word(one: &str, other: &str) -> bool {
     letters(one) == letters(other)
 }
 
-/// Returns the known word that `word` spells.
+/// Returns the entry in `known` that matches `word`.
 pub(super) fn known_word<'k>(word: &str, known: &[&'k str]) -> Option<&'k str> {
     let exact = known.iter().find(|known| **known == word);
     exact.or_else(|| known.iter().find(|known| is_same_word(known, word))).copied()
 }
 
-/// Returns a field's name in the schema's spelling: `quorum_mode` for `quorumMode` and `Quorum mode`.
+/// Normalizes a field name to snake case: `quorumMode` and `Quorum mode` become `quorum_mode`.
 pub(super) fn field_name(name: &str) -> Cow<'_, str> {
     let is_usual = |letter: char| letter.is_ascii_lowercase() || letter == '_' || letter == '$';
     if name.chars().all(is_usual) {
@@ -64,7 +64,7 @@ pub(super) fn field_name(name: &str) -> Cow<'_, str> {
     Cow::Owned(field)
 }
 
-/// The name of a field in the schema's spelling, for types that read their fields themselves.
+/// A normalized field name, for types with custom deserializers.
 pub(super) struct FieldName(pub String);
 
 impl<'de> Deserialize<'de> for FieldName {
@@ -85,7 +85,7 @@ impl<'de> Deserialize<'de> for FieldName {
     }
 }
 
-/// Reads a field that takes one of the `known` words. Keeps any other word, for the error message.
+/// Deserializes one of the `known` keywords. An unknown word is preserved for the error message.
 pub(super) fn given_word<'de, D: Deserializer<'de>>(
     deserializer: D,
     known: &[&str],
@@ -96,12 +96,12 @@ pub(super) fn given_word<'de, D: Deserializer<'de>>(
     Ok(Some(word.map_or(given, str::to_owned)))
 }
 
-/// Returns true if a text is a single name rather than a list of names.
+/// Returns true if `text` is a single name rather than a list of names.
 pub(super) fn is_one_name(text: &str) -> bool {
     !text.is_empty() && !text.contains([',', ';', '[', ' ', '\n'])
 }
 
-/// Reads a word such as `"true"`, `"yes"` or `"off"`.
+/// Parses a boolean from a word such as `"true"`, `"yes"` or `"off"`.
 pub(super) fn truth(word: &str) -> Option<bool> {
     match known_word(word, &["true", "yes", "on", "false", "no", "off"])? {
         "true" | "yes" | "on" => Some(true),
@@ -109,14 +109,14 @@ pub(super) fn truth(word: &str) -> Option<bool> {
     }
 }
 
-/// A number by its value: `6`, `"6"`, `6.0` and `6e0` are all `Whole(6)`.
+/// A normalized number: `6`, `"6"`, `6.0` and `6e0` are all `Whole(6)`.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(super) enum Number {
     Whole(i128),
     Fraction(f64),
 }
 
-/// Reads a number. Refuses `1.000` (one, or a thousand in half of the world) and `1,5`.
+/// Parses a number. Rejects locale-dependent forms such as `1.000` (1 or 1000) and `1,5`.
 pub(super) fn number(text: &str) -> Option<Number> {
     let text: String = text.trim().chars().map(narrow).collect();
     let text = text.replace('\u{2212}', "-");
@@ -131,12 +131,12 @@ pub(super) fn number(text: &str) -> Option<Number> {
         return text[..text.len() - rest.len()].parse().ok().map(Number::Whole);
     }
     let number: f64 = text.parse().ok().filter(|number: &f64| number.is_finite())?;
-    // Above 2^53 (9e15) a float can't hold every whole number.
+    // Above 2^53 (9e15), a float can't represent every integer.
     let is_whole = number.fract() == 0.0 && number.abs() < 9e15;
     Some(if is_whole { Number::Whole(number as i128) } else { Number::Fraction(number) })
 }
 
-/// Returns true if the point of a number could separate thousands, as in `1.000` or `12.500`.
+/// Returns true if the period in `number` could be a thousands separator, as in `1.000` or `12.500`.
 pub(super) fn is_grouped(number: &str) -> bool {
     let digits = number.trim().trim_start_matches(['-', '+']);
     let Some((whole, rest)) = digits.split_once('.') else { return false };

@@ -26,10 +26,10 @@ pub(super) struct WrittenValue<'a, 'p> {
     pub is_strict: bool,
 }
 
-/// Fields that hold stored data. Its bytes are part of a run's fingerprint, so they stay as typed.
+/// Fields that hold stored data. They aren't normalized, because their bytes affect the run's fingerprint.
 const DATA: [&str; 5] = ["value", "values", "cells", "initial", "answer"];
 
-/// Returns true for a place inside a field that holds stored data.
+/// Returns true if `place` is inside a field that holds stored data.
 fn is_data(place: &Place<'_>) -> bool {
     match place {
         Place::Root => false,
@@ -170,7 +170,7 @@ impl<'a> WrittenValue<'a, '_> {
         visited.map_err(|error| error.within(&place))
     }
 
-    /// Reads a whole number: `6`, `"6"` or `6.0`.
+    /// Reads an integer, such as `6`, `"6"` or `6.0`.
     fn visit_whole<'de, V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, ReadError> {
         let opened = self.open();
         let written = match &opened {
@@ -234,8 +234,8 @@ impl<'de> Deserializer<'de> for WrittenValue<'_, '_> {
         visitor.visit_newtype_struct(self)
     }
 
-    /// Tells the types of `kinds` whether they may accept other spellings. A number like `1.500` never
-    /// has one: it could be 1.5 or 1500.
+    /// Tells the types in `kinds` whether to parse leniently. Always false for a number like `1.500`, which
+    /// could be 1.5 or 1500.
     fn is_human_readable(&self) -> bool {
         !self.is_strict && !is_grouped(self.text)
     }

@@ -43,7 +43,7 @@ impl LatencyFit {
         pareto_shape_milli: 1_510,
         exponential_mean_ns: 5_464_481,
     };
-    /// Yammer: the leg of the write request.
+    /// Yammer: the write request.
     pub const YAMMER_WRITE: Self = Self {
         pareto_ppm: 939_000,
         pareto_scale_ns: 3_000_000,

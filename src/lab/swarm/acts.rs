@@ -31,7 +31,7 @@ pub struct Workload {
     pub wipes: bool,
     /// Whether old copies may be restored.
     pub restores: bool,
-    /// Whether reads ask the leader.
+    /// Whether reads go to the leader.
     pub reads_leader: bool,
     /// A bit mask of the enabled fault kinds. Omitting some lets the others reach deeper states (Groce et
     /// al., "Swarm testing", 2012).
@@ -51,7 +51,7 @@ impl Workload {
     }
 }
 
-/// How many kinds of fault there are.
+/// The number of fault kinds.
 const KINDS: u64 = 16;
 /// The maximum number of nodes in a run, including those that left.
 pub const NODES_MAX: usize = 12;
@@ -159,7 +159,7 @@ fn operation(workload: &Workload, world: &World, dice: &mut Dice) -> Command {
     let by_majority =
         workload.reads_leader && world.cluster().policy.topology == Topology::LeaderPerPartition;
     let needed = needed.filter(|_| asks_leader || !by_majority);
-    // A merge takes the cluster's W.
+    // A merge uses the cluster's W.
     let needed = needed.filter(|_| !matches!(operation, ClientOp::Merge(_)));
     let needed = needed.map_or_else(Needed::default, Needed::answers);
     Command::Invoke(Invocation { client, key, via, operation, needed })

@@ -19,8 +19,8 @@ use std::rc::Rc;
 
 /// Long enough for every suspicion to expire.
 const SUSPICION: SimDuration = SimDuration::from_s(1);
-/// The attempts allowed for an undisturbed delete. Some generated networks cause time-outs or duplicates even
-/// when healed.
+/// The maximum number of attempts to get a delete through without time-outs or duplicates. Some generated
+/// networks cause these even when healed.
 const DELETES_MAX: u32 = 3;
 
 impl Harness {

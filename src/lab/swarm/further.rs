@@ -32,8 +32,8 @@ pub struct Further {
     levels_percent: u64,
     /// The percentage of writes with a TTL, in clusters that support it.
     expiring_percent: u64,
-    /// Whether to configure stand-in hints on a cluster with leaders. It has no stand-ins, so the leader must
-    /// still keep its log.
+    /// Whether to configure stand-in hints on a cluster with leaders. Such a cluster has no stand-ins, so the
+    /// leader must still keep its log.
     says_stand_in: bool,
 }
 
@@ -207,8 +207,8 @@ fn handling(world: &World, dice: &mut Dice) -> Option<Command> {
     Some(Command::Handle(flight, handling))
 }
 
-/// Crashes a node and restores an earlier disk. If leader reads are being checked, only a single leader's
-/// followers are eligible.
+/// Crashes a node and restores its disk from a snapshot. If leader reads are being checked, only a single
+/// leader's followers are eligible.
 fn disk(
     workload: &Workload,
     world: &World,

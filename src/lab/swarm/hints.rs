@@ -88,8 +88,8 @@ impl Harness {
         self.act(self.world.now(), Command::Set(Box::new(policy)))
     }
 
-    /// Crashes all nodes and restarts all but one, so that none has a heartbeat from it. Checks that they
-    /// suspect it, and trust it again after it restarts.
+    /// Crashes all nodes and restarts all but one, so that the others have no heartbeat from that node.
+    /// Checks that they suspect it, and that they trust it again after it restarts.
     pub(super) fn check_silence(&mut self) -> CheckResult {
         let policy = &self.world.cluster().policy;
         let Some(every) = policy.gossip.filter(|_| policy.detector == Detector::Phi) else {

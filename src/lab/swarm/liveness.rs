@@ -17,11 +17,11 @@ use crate::sim::world::Host;
 use crate::time::SimDuration;
 use std::rc::Rc;
 
-/// The time a healed cluster has to go idle.
+/// The time allowed for a healed cluster to go idle.
 const REST: SimDuration = SimDuration::from_s(30);
 /// The gossip rounds allowed for all nodes to learn the ring.
 const ROUNDS_MAX: u64 = 200;
-/// The steps a healed cluster has to go idle.
+/// The number of steps allowed for a healed cluster to go idle.
 const REST_STEPS: u64 = 20_000;
 /// Long enough for every suspicion to expire.
 const SUSPICION: SimDuration = SimDuration::from_s(1);
@@ -38,7 +38,8 @@ impl Harness {
         // An announcement from a former leader may still have been in flight.
         self.agree_on_a_leader()?;
         self.rest()?;
-        // So may the join of a node that left and shut down before the others heard of it.
+        // A join may also have been in flight, from a node that left and shut down before the others learned
+        // about it.
         self.heal()?;
         self.settle()?;
         self.rest()?;

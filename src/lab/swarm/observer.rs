@@ -51,7 +51,7 @@ struct Operation {
     past: Versions,
     invoked: u32,
     needed: u8,
-    /// The largest N it ran under.
+    /// The largest N in effect during the operation.
     n: u8,
     /// How many answers must come from primaries.
     primaries: u8,
@@ -89,7 +89,7 @@ pub struct Observer {
     wiped: bool,
     /// Whether copies were restored. If so, counters may repeat and dots are no longer unique.
     restored: bool,
-    /// Whether sole copies may be unreachable, because a crashed node was replaced or N was lowered.
+    /// Whether a write's only copy may be unreachable, because a crashed node was replaced or N was lowered.
     thinned: bool,
     n: u8,
 }
@@ -104,7 +104,8 @@ impl Observer {
                 self.thinned |= policy.quorum.n < self.n || replaces_crashed_node(command, world);
                 self.n = policy.quorum.n;
                 if self.n == 1 && replaces_crashed_node(command, world) {
-                    // A dead sole replica streams nothing, however many copies an earlier N made.
+                    // If the only replica is dead, nothing is streamed, even if copies remain from an
+                    // earlier, larger N.
                     for key in self.pasts.keys().copied().collect::<Vec<_>>() {
                         self.leave_copies(key, 1);
                     }

@@ -20,9 +20,9 @@ use std::rc::Rc;
 struct Asking {
     request: Rc<ClientRequest>,
     part: Part,
-    /// The rules consistent with its behavior so far.
+    /// The rules consistent with the request's behavior so far.
     rules: Vec<Quorum>,
-    /// The replicas of its key under its N.
+    /// The key's replicas under the request's N.
     primaries: Rc<[NodeId]>,
     /// The extra nodes that receive a write during a membership change.
     besides: Vec<NodeId>,
@@ -101,7 +101,8 @@ impl OneRule {
                 let Some(asking) = self.asking.get(&(*op, node)) else { return Ok(()) };
                 let stands_in = replica.is_stand_in() && policy.repeats == Repeats::Skipped;
                 let is_replica = asking.primaries.contains(&replica.holder);
-                // With one leader, a server that has joined since is a replica too.
+                // In a single-leader cluster, a server that joined after the request started is also a
+                // replica.
                 let has_joined = policy.topology == Topology::SingleLeader && asking.is_write();
                 if (asking.is_for(replica) || has_joined) && !(stands_in && is_replica) {
                     return Ok(());

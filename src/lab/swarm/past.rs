@@ -54,7 +54,8 @@ pub struct Past {
 
 impl Past {
     /// Registers a version, or extends its past if it is already known. A duplicated request can create a
-    /// second version that is never stored. The surviving version also supersedes what that one had read.
+    /// second version that is never stored. The surviving version also supersedes everything the duplicate
+    /// had read.
     ///
     /// # Errors
     /// Fails if another operation has the same dot, or the key has more than 128 versions.

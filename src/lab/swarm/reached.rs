@@ -26,7 +26,7 @@ use crate::time::{SimDuration, SimTime};
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
-/// A coordinator's replicas, the answers it needs, and whether it is only reading so far.
+/// A coordinator's target replicas, its required reply count, and whether it is still in the read phase.
 #[derive(Clone, Debug)]
 struct Plan {
     replicas: Vec<Replica>,
@@ -41,7 +41,7 @@ struct Open {
     asked: Vec<NodeId>,
     /// Whether the command named the coordinator.
     is_named: bool,
-    /// Whether a node refused it because it suspected too many replicas.
+    /// Whether a node refused the request because too many replicas were suspected.
     is_refused: bool,
     /// Whether a replica timed out during a read phase.
     has_read_slowly: bool,
@@ -49,13 +49,13 @@ struct Open {
     plans: BTreeMap<NodeId, Plan>,
     /// The nodes that accepted the forwarded request. They may still be waiting for a term.
     takers: BTreeSet<NodeId>,
-    /// How many times it was forwarded.
+    /// How many times the request was forwarded.
     forwards: u64,
     /// The nodes that were down or paused at any point during the request.
     failed: BTreeSet<NodeId>,
     /// Endpoint pairs that were partitioned at any point, in either direction.
     cut: BTreeSet<(Endpoint, Endpoint)>,
-    /// Endpoint pairs between which one of its messages was lost, held or slow.
+    /// Endpoint pairs where one of the request's messages was lost, held or slow.
     troubled: BTreeSet<(Endpoint, Endpoint)>,
     /// The number of terms started for its key during the request.
     terms: u32,
@@ -430,7 +430,7 @@ fn quick(policy: &Policy) -> SimDuration {
     SimDuration::from_us(request.min(policy.replica_timeout.as_us() / 2))
 }
 
-/// Returns true if the forwarding hops fit in the client's wait, which is twice the request time-out.
+/// Returns true if the forwarding hops fit within the client time-out, which is twice the request time-out.
 fn outwaits(policy: &Policy, forwards: u64) -> bool {
     let each = policy.connect_timeout().max(policy.replica_timeout).as_us();
     forwards * each <= policy.request_timeout.as_us() / 2

@@ -9,7 +9,7 @@ use crate::sim::trace::{TraceEvent, TraceKind};
 use crate::sim::world::World;
 use std::rc::Rc;
 
-/// Builds a command that gives a node back a random version it stored earlier.
+/// Builds a command that restores a random earlier version on the node that stored it.
 pub fn restore(world: &World, past: &[TraceEvent], dice: &mut Dice) -> Option<Command> {
     let copies = past.iter().filter_map(|event| match &event.kind {
         TraceKind::Noted(node, Note::Stored { key, replica, record, .. })

@@ -6,8 +6,8 @@ use super::observer::{CheckResult, Violation};
 use crate::dynamo::ids::NodeId;
 use crate::time::SimDuration;
 
-/// The sweeps allowed for convergence. In a sweep, each node compares with every other. One is enough unless
-/// an exchange is abandoned, or skipped behind a slow one.
+/// The maximum number of sweeps to converge. In a sweep, each node compares trees with every other node. One
+/// sweep is enough unless an exchange is abandoned, or is skipped because a slow one is still running.
 const SWEEPS_MAX: u32 = 8;
 
 impl Harness {

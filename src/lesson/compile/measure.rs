@@ -68,7 +68,7 @@ pub(super) fn measure(
     })
 }
 
-/// Checks that the fields describe exactly one kind of prediction, and returns its head.
+/// Checks that the fields describe exactly one kind of prediction, and returns the field that identifies it.
 fn one_form(
     scope: &mut Scope<'_>,
     given: &format::Prediction,

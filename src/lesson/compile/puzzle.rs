@@ -71,7 +71,7 @@ pub(super) fn puzzle(
     })
 }
 
-/// Compiles the feedback texts and checks that there is one per finding.
+/// Compiles the feedback messages and checks that there is one per finding.
 fn not_yet(scope: &mut Scope<'_>, given: &format::Puzzle, place: &Place<'_>) -> Vec<Text> {
     let Some(sentences) = &given.not_yet else { return Vec::new() };
     let (list, findings) = match &given.against {
@@ -128,7 +128,7 @@ fn name_of(form: &Expect) -> String {
     let fields = format::field_names(form);
     let head = Expect::FORMS.iter().find(|form| fields.iter().any(|field| field == form.head));
     let name = head.map(|form| form.head.replace('_', " ")).unwrap_or_default();
-    // "once", "always" and "not" say little alone, so add the inner label.
+    // "once", "always" and "not" aren't descriptive enough, so append the inner label.
     let within = [&form.once, &form.always, &form.not].into_iter().flatten().next();
     within.map_or(name.clone(), |within| format!("{name} {}", name_of(within)))
 }

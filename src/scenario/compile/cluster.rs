@@ -200,7 +200,7 @@ macro_rules! set_rules {
             })+
         }
 
-        /// Returns the check at this position, with the field's name and the duration, if given.
+        /// Returns the check at index `position`, with the field's name and duration, if the field is set.
         #[deny(unreachable_patterns, reason = "a position used twice would skip a check")]
         fn check_at(position: u8, cluster: &Cluster) -> Option<(Check, &'static str, SimDuration)> {
             match position {
@@ -245,7 +245,7 @@ fn timeout(length: SimDuration, place: &Place<'_>, problems: &mut Problems) {
     }
 }
 
-/// Refuses a period so short that its rounds would crowd out everything else.
+/// Rejects an out-of-range period. A very short one would flood the run with background traffic.
 fn period(length: SimDuration, place: &Place<'_>, problems: &mut Problems) {
     if !(PERIOD_US_MIN..=RUN_US_MAX).contains(&length.as_us()) {
         problems.error(

@@ -45,7 +45,8 @@ pub(super) fn quorum(
     let before = [Some(before.r), Some(before.w), before.pr, before.pw, before.dw];
     for ((name, level, least), before) in fields.into_iter().zip(before) {
         match level {
-            // N shrinks when servers leave. The counts stay, and a saved run repeats them in each `set`.
+            // N shrinks when servers leave, but the quorum sizes don't, and a saved run repeats them in each
+            // `set`.
             _ if policy.topology == Topology::SingleLeader && level == before => {}
             Some(Level::Count(count)) if count < least || count > n.min(REPLICAS_MAX) => {
                 let most =

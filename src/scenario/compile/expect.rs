@@ -57,11 +57,12 @@ pub(super) fn claim(scope: &mut Scope<'_>, given: &Expect, place: &Place<'_>) ->
     }
 }
 
-/// Checks that the fields describe exactly one kind of expectation and assert something. Returns its head.
+/// Checks that the fields describe exactly one kind of expectation and assert something. Returns the field
+/// that identifies the kind.
 fn one_form(scope: &mut Scope<'_>, given: &Expect, place: &Place<'_>) -> Option<&'static str> {
     let fields = field_names(given);
     if fields.is_empty() && json::compact(given).is_ok_and(|written| written != "{}") {
-        // Short forms, such as one item in place of a list, nest deeper than the file's text does.
+        // Expanding shorthand, such as a single item instead of a list, can add levels of nesting.
         scope.error(place, "lists and objects are nested too deeply");
         return None;
     }

@@ -1,4 +1,4 @@
-//! Decodes the bytes of a file: UTF-8 and UTF-16, with a byte order mark or without.
+//! Decodes UTF-8 and UTF-16 files, with or without a byte order mark.
 
 use super::super::error::{Problem, ProblemKind};
 use super::super::place::Path;
@@ -17,10 +17,10 @@ const BINARY_FORMATS: [(&[u8], &str); 6] = [
     (b"\xD0\xCF\x11\xE0", "this is an old Word or Excel file"),
 ];
 
-/// Returns the text of a file, without its byte order mark.
+/// Decodes a file and strips its byte order mark.
 ///
 /// # Errors
-/// Names the encoding, or the kind of file, and the place of the first byte that can't be read.
+/// Reports the detected encoding or file type, and the location of the first invalid byte.
 pub fn text_of(bytes: &[u8]) -> Result<Cow<'_, str>, Problem> {
     if let Some((_, kind)) =
         BINARY_FORMATS.iter().find(|(beginning, _)| bytes.starts_with(beginning))
@@ -45,10 +45,10 @@ pub fn text_of(bytes: &[u8]) -> Result<Cow<'_, str>, Problem> {
     from_utf16(bytes, if behind > before { u16::from_le_bytes } else { u16::from_be_bytes })
 }
 
-/// Returns the text of a file that is UTF-8.
+/// Decodes a UTF-8 file.
 ///
 /// # Errors
-/// Names the encoding that the file has instead, and the place of the first byte that isn't UTF-8.
+/// Reports the detected encoding and the location of the first invalid byte.
 pub fn decode(bytes: &[u8]) -> Result<&str, Problem> {
     match text_of(bytes)? {
         Cow::Borrowed(text) => Ok(text),
@@ -60,7 +60,7 @@ fn from_utf8(bytes: &[u8]) -> Result<&str, Problem> {
     std::str::from_utf8(bytes).map_err(|error| {
         let (good, rest) = bytes.split_at(error.valid_up_to());
         let byte = rest.first().copied().unwrap_or_default();
-        // Latin-1 and Windows-1252 differ from 0x80 to 0x9F.
+        // Latin-1 and Windows-1252 differ in the range 0x80 to 0x9F.
         let letter = match byte {
             0x80..=0x9F => String::new(),
             _ => format!(", where it would be \"{}\"", char::from(byte)),
@@ -95,7 +95,7 @@ fn from_utf16(bytes: &[u8], unit: fn([u8; 2]) -> u16) -> Result<Cow<'_, str>, Pr
     Ok(Cow::Owned(text))
 }
 
-/// Returns a problem at the end of this text.
+/// Creates an error located at the end of `before`.
 fn at(before: &str, sentence: String) -> Problem {
     Problem::new(ProblemKind::Error, Path::default(), sentence)
         .at(line_and_column(before, before.len()))

@@ -53,8 +53,8 @@ pub(super) fn explain(text: &str, error: &serde_json::Error) -> (usize, String) 
     (offset, sentence)
 }
 
-/// Returns the byte offset of the error. serde_json's column counts consumed bytes, which include the bad
-/// byte unless it only peeked at it.
+/// Returns the byte offset of the error. serde_json's column counts consumed bytes, so it includes the bad
+/// byte unless the parser only peeked at that byte.
 fn error_offset(text: &str, error: &serde_json::Error, message: &str) -> usize {
     if error.classify() == Category::Eof {
         return text.trim_end().len();

@@ -10,11 +10,11 @@ use literal::{bare, with_unit};
 /// Repaired JSON with a map back to the original text.
 pub(super) struct Tidied {
     pub json: String,
-    /// Pairs of offsets, in the JSON and in the text, wherever the distance between the two changes.
+    /// (JSON offset, source offset) pairs, recorded whenever the difference between the two changes.
     pub moved: Vec<(usize, usize)>,
 }
 
-/// What the JSON needs next.
+/// The token expected next.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Next {
     Name,
@@ -32,14 +32,14 @@ struct Tidier<'t> {
     /// The read offset in `text`.
     at: usize,
     tidied: Tidied,
-    /// The objects (true) and lists (false) that are open, the innermost last.
+    /// The stack of open objects (true) and lists (false).
     open: Vec<bool>,
     next: Next,
-    /// The offset in the JSON of a comma that nothing follows yet.
+    /// The JSON offset of the trailing comma, if any.
     comma: Option<usize>,
 }
 
-/// Turns a text into JSON as far as its meaning is clear.
+/// Converts `text` to JSON, up to the first ambiguity.
 pub(super) fn tidied(text: &str) -> Tidied {
     let mut tidier = Tidier {
         text,
@@ -67,7 +67,7 @@ pub(super) fn tidied(text: &str) -> Tidied {
     tidier.tidied
 }
 
-/// Returns the start and end of the only Markdown code block, in a text that doesn't begin with JSON.
+/// Returns the start and end of the only Markdown code block in `text`, unless `text` starts with JSON.
 fn fenced(text: &str) -> Option<(usize, usize)> {
     let fence = "```";
     let begins = text.find(fence)?;
@@ -84,7 +84,7 @@ impl<'t> Tidier<'t> {
         &self.text[self.at..]
     }
 
-    /// Records that the next part of the JSON comes from here in the text.
+    /// Maps the current output offset to the current input offset.
     fn mark(&mut self) {
         let Tidied { json, moved } = &mut self.tidied;
         let (from, to) = moved.last().copied().unwrap_or_default();
@@ -98,13 +98,13 @@ impl<'t> Tidier<'t> {
         self.tidied.json.push_str(json);
     }
 
-    /// Appends this to the JSON in place of the text up to `end`.
+    /// Consumes the input up to `end` and emits `json` instead.
     fn replace(&mut self, end: usize, json: &str) {
         self.write(json);
         self.at = end;
     }
 
-    /// Replaces the text up to `end` with spaces, and keeps its line ends.
+    /// Replaces the text up to `end` with spaces, preserving line breaks.
     fn blank_to(&mut self, end: usize) {
         self.mark();
         let blanks = self.text[self.at..end].bytes();
@@ -136,7 +136,7 @@ impl<'t> Tidier<'t> {
         let end = self.at + letter.len_utf8();
         let is_over = self.open.is_empty() && self.next == Next::Comma;
         match narrow(letter) {
-            // After the whole value a comma or semicolon is left over from a larger text.
+            // A comma or semicolon after the top-level value is a copy-paste leftover.
             ',' | ';' if is_over && self.comma.is_none() => {
                 self.comma = Some(self.tidied.json.len());
                 self.replace(end, ",");

@@ -30,7 +30,7 @@ pub struct Observed<'a> {
     pub(in crate::scenario) chosen: &'a [OpId],
     /// The expectations that are tracked over the whole run.
     pub(in crate::scenario) watches: &'a Watches,
-    /// True if a watch is checking after an event, rather than the script at a step.
+    /// True if the check comes from a watch rather than a script step.
     pub(in crate::scenario) is_moment: bool,
     /// The budget of the expectation being checked, if any.
     pub(in crate::scenario) work: Option<&'a Work>,

@@ -157,7 +157,7 @@ fn record(
     comparison.of("clock", &clock, claim.clock.as_ref());
 }
 
-/// Returns a copy's values in file form.
+/// Returns a copy's values in serializable form.
 pub(super) fn values(record: Option<&Record>) -> BTreeSet<Value> {
     let values = record.into_iter().flat_map(Record::values).filter_map(Value::of);
     values.map(Value::sorted).collect()

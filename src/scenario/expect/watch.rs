@@ -12,9 +12,9 @@ use std::rc::Rc;
 
 #[derive(Clone, Debug)]
 pub(in crate::scenario) enum Watched {
-    /// Whether this held after some event.
+    /// Whether the expectation held after at least one event.
     Once(Expected),
-    /// Whether this held after every event.
+    /// Whether the expectation held after every event.
     Always(Expected),
     /// The key's peak number of siblings.
     MostSiblings(Rc<str>),

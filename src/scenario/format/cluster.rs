@@ -69,7 +69,7 @@ macro_rules! cluster {
                 }
             }
 
-            /// Replaces the policy fields with those where `policy` differs from `preset`.
+            /// Replaces the policy fields with the differences between `policy` and `preset`.
             pub(in crate::scenario) fn set_difference(&mut self, policy: &Policy, preset: &Policy) {
                 let (new, usual) = (Self::of(policy), Self::of(preset));
                 self.placement = changed(new.placement, usual.placement);
@@ -114,7 +114,7 @@ fn changed<T: PartialEq>(value: Option<T>, usual: Option<T>) -> Option<T> {
     if value == usual { None } else { value }
 }
 
-/// The form that a policy's value of type `T` has in a file.
+/// The serialized representation of a policy value of type `T`.
 pub(in crate::scenario) trait FileForm<T> {
     fn from_policy(value: T) -> Self;
     fn into_policy(self) -> T;

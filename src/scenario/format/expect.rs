@@ -134,7 +134,7 @@ impl Expect {
         json!(self)
     }
 
-    /// Every kind of expectation. If a kind has no claims, its head is the assertion.
+    /// Every kind of expectation. If `claims` is empty, the `head` field is the assertion.
     pub const FORMS: &[Form] = &[
         Form { head: "op", about: &[], claims: &["outcome", "values", "clock", "acks"] },
         Form {

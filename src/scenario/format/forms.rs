@@ -7,13 +7,13 @@ use serde::de::value::{MapAccessDeserializer, StringDeserializer};
 use serde::de::{DeserializeSeed, Error, IntoDeserializer, MapAccess};
 use serde_json::{Map, Value};
 
-/// Returns the names of an object's fields in JSON, or no names if it is nested too deep to read.
+/// Returns an object's JSON field names, or an empty list if it is nested too deeply to parse.
 ///
 /// # Panics
 /// If serializing fails, which is a bug.
 #[must_use]
 pub fn field_names(object: &impl Serialize) -> Vec<String> {
-    // Going through text spares the page a second serializer for each type.
+    // Round-tripping through a string keeps a second serializer per type out of the Wasm binary.
     let written = json::or_panic(json::compact(object));
     let written: Map<String, Value> = serde_json::from_str(&written).unwrap_or_default();
     written.into_iter().map(|(name, _)| name).collect()
@@ -45,7 +45,7 @@ pub(super) fn variant<'a, 'de, M: MapAccess<'de>>(
     MapAccessDeserializer::new(FirstField { name: Some(name), map })
 }
 
-/// A map of one field, whose name was read from another map.
+/// A single-entry map whose key was already read from the underlying map.
 pub(super) struct FirstField<'a, M> {
     name: Option<String>,
     map: &'a mut M,

@@ -49,7 +49,7 @@ impl<'de> FromJson<'de> for Value {
 kinds::deserialize!(Value);
 
 impl Value {
-    /// Converts a stored value to its file form. Returns `None` for a tombstone.
+    /// Converts a stored value for serialization. Returns `None` for a tombstone.
     #[must_use]
     pub fn of(value: &dynamo::value::Value) -> Option<Self> {
         let texts =

@@ -49,7 +49,7 @@ impl<'a> Moment<'a> {
         self.script.observed(self.history)
     }
 
-    /// Checks the expectations and returns one finding each, or a single finding if they use `as` bindings.
+    /// Returns one finding per expectation, or a single finding if the expectations use `as` bindings.
     #[must_use]
     pub fn findings(&self, claims: &Claims) -> Vec<Finding> {
         claims.0.iter().map(|form| form.finding(self.observed()).0).collect()

@@ -1,4 +1,4 @@
-//! Converts network settings to their file form.
+//! Converts network settings for serialization.
 
 use crate::scenario::format::{self, Conditions, Exponential};
 use crate::sim::latency::Latency;

@@ -7,7 +7,7 @@ use serde::de::{DeserializeOwned, IgnoredAny};
 
 /// The correct location for a group of misplaced fields.
 struct Home {
-    /// A field that identifies the object where they were found.
+    /// A field that identifies the object containing the misplaced fields.
     stray_in: &'static str,
     /// The fields that belong elsewhere.
     fields: fn() -> Vec<&'static str>,
@@ -47,7 +47,7 @@ fn beside_an_action() -> Vec<&'static str> {
     vec!["at", "after", "comment"]
 }
 
-/// Lists a type's fields by provoking serde's unknown-field error.
+/// Lists a type's fields by triggering serde's unknown-field error.
 fn fields_of<T: DeserializeOwned>() -> Vec<&'static str> {
     let stranger = WrittenValue { text: "{\"\": null}", place: Place::Root, is_strict: true };
     match T::deserialize(stranger).map_err(ReadError::into_parts) {

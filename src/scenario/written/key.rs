@@ -1,4 +1,4 @@
-//! Reads the names in an object: fields in any spelling, or the keys of a map.
+//! Deserializes object keys, which are either leniently matched field names or map keys.
 
 use super::super::place::Place;
 use super::super::words::field_name;
@@ -7,7 +7,7 @@ use crate::sim::names::composed;
 use serde::de::{Deserializer, Visitor};
 use serde::forward_to_deserialize_any;
 
-/// A name in the object at `place`.
+/// A key of the object at `place`.
 pub(super) struct WrittenKey<'k, 'p> {
     pub name: &'k str,
     pub place: &'k Place<'p>,
@@ -17,7 +17,7 @@ pub(super) struct WrittenKey<'k, 'p> {
 impl<'de> Deserializer<'de> for WrittenKey<'_, '_> {
     type Error = ReadError;
 
-    /// Reads the key of a map, which the author of the file chose.
+    /// Reads a user-defined map key.
     fn deserialize_any<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, ReadError> {
         match is_data(self.place) {
             true => visitor.visit_str(self.name),
@@ -25,7 +25,7 @@ impl<'de> Deserializer<'de> for WrittenKey<'_, '_> {
         }
     }
 
-    /// Reads the name of a field of a type.
+    /// Reads a struct field name.
     fn deserialize_identifier<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, ReadError> {
         match self.is_strict {
             true => visitor.visit_str(self.name),

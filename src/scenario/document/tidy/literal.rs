@@ -13,7 +13,7 @@ const QUOTES: [(&str, &str); 4] = [
     ("`", "`"),
 ];
 
-/// Characters allowed in a word without quotes, besides letters and digits.
+/// Characters allowed in an unquoted word, besides letters and digits.
 const IN_WORDS: &str = "_-./%$@#*+~\u{b5}\u{2212}";
 
 /// Reads the quoted string at the start of `text` and returns its length and JSON, or `Some(None)` if its end
@@ -50,7 +50,7 @@ fn unquoted(
             _ if closing.contains(letter) => {
                 let end = at + letter.len_utf8();
                 json.push('"');
-                // Other quotes also occur inside a text, such as the apostrophe in 'It's'.
+                // Other quote characters can appear inside a string, such as the apostrophe in 'It's'.
                 return (first == '"' || is_end(&text[end..])).then_some((end, json));
             }
             '"' => json.push_str("\\\""),
@@ -60,7 +60,7 @@ fn unquoted(
     None
 }
 
-/// Returns the length of the word without quotes at the start of a text.
+/// Returns the length of the unquoted word at the start of `text`.
 pub(super) fn word_length(text: &str) -> usize {
     let is_part = |letter: char| {
         let letter = narrow(letter);
@@ -72,7 +72,7 @@ pub(super) fn word_length(text: &str) -> usize {
     comment.unwrap_or(length)
 }
 
-/// Reads a duration with a space before its unit, such as `10 ms`: its length and its JSON.
+/// Parses a duration with a space before its unit, such as `10 ms`. Returns the token length and its JSON.
 pub(super) fn with_unit(text: &str, length: usize) -> Option<(usize, String)> {
     let behind = &text[length..];
     let unit = behind.trim_start_matches([' ', '\u{a0}', '\u{202f}']);
@@ -83,7 +83,7 @@ pub(super) fn with_unit(text: &str, length: usize) -> Option<(usize, String)> {
         .then(|| (end, in_quotes(&text[..end])))
 }
 
-/// Returns the JSON of a word without quotes.
+/// Converts an unquoted word to JSON.
 pub(super) fn bare(word: &str, is_name: bool) -> Option<String> {
     let word = seen(word);
     if !word.contains(char::is_alphanumeric) && word != "*" {
@@ -106,13 +106,14 @@ pub(super) fn bare(word: &str, is_name: bool) -> Option<String> {
         return (!word.contains("..")).then(|| in_quotes(&word));
     }
     number(&word).or_else(|| {
-        // A duration, a share, or a name such as `3rd`. Digits alone, such as `007`, stay an error.
+        // A duration, a probability, or a name such as `3rd`. A digit-only word such as `007` is still an
+        // error.
         let is_word = word.contains(|letter: char| letter.is_alphabetic() || "/%".contains(letter));
         (is_word && !word.contains("..") && !word.starts_with("0x")).then(|| in_quotes(&word))
     })
 }
 
-/// Returns the JSON of a number such as `+5`, `.5`, `0x10` or `1_000`.
+/// Converts a number such as `+5`, `.5`, `0x10` or `1_000` to JSON.
 fn number(word: &str) -> Option<String> {
     let (sign, digits) = match word.strip_prefix('-') {
         Some(digits) => ("-", digits),
@@ -123,7 +124,7 @@ fn number(word: &str) -> Option<String> {
     }
     let zero = if digits.starts_with('.') { "0" } else { "" };
     let digits = digits.strip_suffix('.').unwrap_or(digits);
-    // Many programming languages group thousands this way.
+    // Many programming languages use `_` as a thousands separator.
     let groups: Vec<&str> = digits.split('_').collect();
     let are_thousands = groups.iter().skip(1).all(|group| group.len() == 3);
     let written = format!("{sign}{zero}{}", groups.concat());
