@@ -380,9 +380,9 @@ impl From<FirstMinuteMsg> for Msg {
 /// A user action in the first-minute intro.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum FirstMinuteMsg {
-    /// Starts the intro for a new visitor. The run carries over to the workbench.
+    /// Starts the first minute for a new visitor. The run carries over to the workbench.
     Begin,
-    /// Replays the intro, then restores the workbench.
+    /// Replays the first minute, then restores the workbench.
     Replay,
     /// Kills the node if it is a replica.
     Kill(u16),

@@ -211,7 +211,7 @@ fn look(model: &mut Model, msg: ViewMsg) {
 
 fn open_or_save(model: &mut Model, msg: FileMsg) -> Vec<Request> {
     if matches!(msg, FileMsg::OpenText(_) | FileMsg::OpenFile(_)) {
-        // Don't store the intro's run, since it is about to be replaced.
+        // Don't store the first minute's run, since it is about to be replaced.
         model.leave_first_minute();
         model.to_store = None;
     }

@@ -3,7 +3,7 @@
 use super::Spotlight;
 use std::rc::Rc;
 
-/// A step in the intro.
+/// A step in the first minute.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, strum::IntoStaticStr)]
 #[strum(serialize_all = "kebab-case")]
 pub enum Beat {

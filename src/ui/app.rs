@@ -342,7 +342,7 @@ impl App {
         self.announce(context);
     }
 
-    /// Returns true if a lesson or the intro is showing its main button.
+    /// Returns true if a lesson or the first minute is showing its main button.
     fn has_onward(&self) -> bool {
         self.model.is_in_lesson() || self.model.is_in_first_minute()
     }

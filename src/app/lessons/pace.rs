@@ -30,7 +30,7 @@ impl Stretch {
 }
 
 impl Model {
-    /// Returns the speed multiplier at the playhead, or `usual` outside lessons and the intro.
+    /// Returns the speed multiplier at the playhead, or `usual` outside lessons and the first minute.
     pub(in crate::app) fn lesson_pace(&mut self, usual: u64) -> u64 {
         if !self.is_in_lesson() && !self.is_in_first_minute() {
             return usual;

@@ -12,7 +12,7 @@ pub(in crate::app) struct FirstMinute {
     /// The most recently clicked node.
     pub pressed: Option<NodeId>,
     pub stand_in: Option<NodeId>,
-    /// The workbench state from before the intro.
+    /// The workbench state from before the first minute.
     pub before: Box<Shelved>,
     pub is_replay: bool,
 }

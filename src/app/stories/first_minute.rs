@@ -14,7 +14,7 @@ const ALICE: u16 = 0;
 const BOB: u16 = 1;
 
 impl Model {
-    /// Returns the intro's text and highlights while it is active.
+    /// Returns the first minute's text and highlights while it is active.
     #[must_use]
     pub fn first_minute(&self) -> Option<FirstMinuteScene> {
         let FirstMinute { beat, ref replicas, pressed, stand_in, is_replay, .. } =
@@ -46,7 +46,7 @@ impl Model {
         Some(FirstMinuteScene { beat, headline, detail, onward, light })
     }
 
-    /// Returns true while the intro is active.
+    /// Returns true while the first minute is active.
     #[must_use]
     pub fn is_in_first_minute(&self) -> bool {
         self.first_minute.is_some()
@@ -84,7 +84,7 @@ impl Model {
         }
     }
 
-    /// Ends the intro. Keeps and stores the run if a new visitor has interacted with it.
+    /// Ends the first minute. Keeps and stores the run if a new visitor has interacted with it.
     pub(in crate::app) fn leave_first_minute(&mut self) {
         match self.first_minute.take() {
             Some(mut story) if story.is_replay || story.beat == Beat::Invite => {

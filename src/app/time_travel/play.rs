@@ -12,7 +12,7 @@ use crate::time::{SimDuration, SimTime};
 const GAP_US_MAX: u64 = 100_000;
 /// The speed multiplier while no messages are in flight.
 const WAITING: u64 = 20;
-/// Twice the default speed, so that the intro fits in a minute.
+/// Twice the default speed, so that the first minute fits in a minute.
 const FIRST_MINUTE: Speed = Speed(Speed::COMMON.0 + 1);
 /// The maximum number of steps per frame.
 const STEPS_MAX: u32 = 2_000;

@@ -1,4 +1,4 @@
-//! The intro page for first-time visitors. It shows the stage, two lines of text and a single action.
+//! The first minute page for first-time visitors. It shows the stage, two lines of text and a single action.
 
 use super::App;
 use crate::app::{FirstMinuteMsg, LessonMsg, Tab};

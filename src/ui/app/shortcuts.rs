@@ -30,7 +30,7 @@ impl App {
             {
                 Some(FirstMinuteMsg::Onward.into())
             }
-            // Any other change to the run would contradict the intro's narration.
+            // Any other change to the run would contradict the first minute's narration.
             _ if self.model.is_in_first_minute() && !is_about_screen => None,
             ShortcutAction::StepForward if key == "PageDown" => Some(self.onward()),
             ShortcutAction::StepBack if is_in_lesson && key == "PageUp" => {
@@ -102,7 +102,7 @@ impl App {
     /// Blanks the screen and returns the message that pauses the run.
     fn go_blank(&mut self, blank: Blank) -> Option<Msg> {
         self.blank = Some(blank);
-        // The intro has no Play button and pauses automatically.
+        // The first minute has no Play button and pauses automatically.
         (!self.model.is_in_first_minute()).then_some(TimeMsg::Pause.into())
     }
 

@@ -1,4 +1,4 @@
-//! Draws halos behind the cards highlighted by a lesson or the intro. Other cards aren't dimmed.
+//! Draws halos behind the cards highlighted by a lesson or the first minute. Other cards aren't dimmed.
 
 use super::press::{to_client, to_node};
 use crate::scene::{Area, ClientGlyph, NodeGlyph, Spotlight, px};
