@@ -34,7 +34,7 @@ pub use lessons::state::{LessonFile, Tab};
 pub use model::{Model, PageView, Playhead};
 pub use msg::{
     BranchMsg, BrowserFailure, ClientMsg, ClusterMsg, FileMsg, FirstMinuteMsg, LessonMsg,
-    MergeChoice, MessageMsg, Msg, RecordField, RecordMsg, TimeMsg, ViewMsg, WindowMove,
+    MergeChoice, MessageMsg, Msg, RecordField, RecordMsg, TimeMsg, ViewMsg, WhyMsg, WindowMove,
 };
 pub use playback::{Playback, Speed};
 pub use runs::open::{keeps_sandbox, opens_lessons};

@@ -18,6 +18,7 @@ mod search;
 mod session;
 pub mod staleness;
 mod table;
+pub mod why;
 mod zones;
 
 pub use history::{

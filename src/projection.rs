@@ -37,6 +37,7 @@ mod typeset;
 mod version_graph;
 mod view;
 mod waits;
+pub(crate) mod why;
 
 pub use cache::{SceneCache, scene, whole_account};
 pub use clocks::clock_entry;

@@ -22,6 +22,7 @@ mod system;
 mod time_scale;
 mod timeline;
 mod tree;
+mod why;
 
 pub use branches::{BranchPanel, BranchRow};
 pub use cards::*;
@@ -40,6 +41,7 @@ pub use system::{KnobRow, SystemPanel};
 pub use time_scale::{Knot, TimeScale};
 pub use timeline::*;
 pub use tree::{TreeCell, TreeFound, TreePanel};
+pub use why::*;
 
 use crate::time::SimTime;
 use std::rc::Rc;

@@ -5,4 +5,5 @@ pub mod log;
 pub mod page;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod program;
+pub mod why;
 pub mod width;

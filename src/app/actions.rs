@@ -7,3 +7,4 @@ mod messages;
 mod network;
 mod panels;
 mod system;
+mod why;

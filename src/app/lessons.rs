@@ -78,6 +78,7 @@ impl Model {
         match msg {
             LessonMsg::ShowTab(Tab::Sandbox) => self.show_sandbox(),
             LessonMsg::ShowTab(Tab::Lessons) => self.show_lessons(),
+            LessonMsg::Why => self.toggle_why(),
             LessonMsg::TryAgain => self.try_again(),
             LessonMsg::ChoosePath(path) => self.lessons.path = path,
             LessonMsg::RecallProgress(text) => self.lessons.progress = Progress::read(&text),

@@ -7,6 +7,7 @@ use crate::app::state::header::Header;
 use crate::app::state::lecture::Lecture;
 use crate::app::state::panel::Panel;
 use crate::app::state::run::{Opening, PendingRead, ReplacedRun, Shelved, Undone};
+use crate::app::state::why::Why;
 use crate::dynamo::ids::NodeId;
 use crate::dynamo::policy::Policy;
 use crate::projection::{SceneCache, Selection, View};
@@ -31,6 +32,7 @@ pub struct Model {
     pub(super) page_view: PageView,
     pub(super) selection: Selection,
     pub(super) panel: Panel,
+    pub(super) why: Option<Box<Why>>,
     pub(super) lecture: Option<Lecture>,
     pub(super) drafts: Vec<Rc<Draft>>,
     /// Overrides the draft's coordinator for the current request.
@@ -103,6 +105,7 @@ impl Model {
             selection: Selection::default(),
             panel: Panel::default(),
             lecture: None,
+            why: None,
             drafts: Vec::new(),
             coordinator_override: None,
             readings: Vec::new(),
@@ -170,7 +173,9 @@ impl Model {
     /// Returns true while the model needs animation frames, for playback or loading.
     #[must_use]
     pub fn is_moving(&self) -> bool {
-        self.playback != Playback::Paused || self.is_opening()
+        self.playback != Playback::Paused
+            || self.is_opening()
+            || self.comparison().is_some_and(|it| it.is_playing)
     }
 
     /// Returns true while a long run is loading.
@@ -213,6 +218,7 @@ impl Model {
     /// Clears the caches after switching runs.
     pub(super) fn clear_caches(&mut self) {
         *self.cache.get_mut() = SceneCache::default();
+        self.why = None;
         *self.system.get_mut() = None;
         self.changed();
     }

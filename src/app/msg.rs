@@ -2,8 +2,10 @@
 //! unhandled message is a compile error.
 
 mod view;
+mod why;
 
 pub use view::{ViewMsg, WindowMove};
+pub use why::WhyMsg;
 
 use super::{ClusterDraft, LessonFile, Tab};
 use crate::dynamo::policy::{Knob, KnobValue, QuorumCount};
@@ -28,6 +30,7 @@ pub enum Msg {
     File(FileMsg),
     Lesson(LessonMsg),
     FirstMinute(FirstMinuteMsg),
+    Why(WhyMsg),
 }
 
 /// A playback or seek action.

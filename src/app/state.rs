@@ -6,3 +6,4 @@ pub(super) mod lecture;
 pub(super) mod panel;
 pub(super) mod run;
 pub(super) mod snapshot;
+pub(super) mod why;

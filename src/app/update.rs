@@ -24,6 +24,19 @@ pub fn update_lazily(model: &mut Model, msg: Msg) -> (Vec<Request>, Option<Snaps
 }
 
 fn take(model: &mut Model, msg: Msg) -> Vec<Request> {
+    if let (Msg::Time(msg), Some(_)) = (&msg, model.comparison()) {
+        model.move_shared_clock(*msg);
+        return Vec::new();
+    }
+    let moves_on = matches!(
+        msg,
+        Msg::View(ViewMsg::OpenPanel(_))
+            | Msg::Time(TimeMsg::Cue)
+            | Msg::Lesson(
+                LessonMsg::Onward | LessonMsg::Back | LessonMsg::Again | LessonMsg::ShowTab(_)
+            )
+    );
+    model.why.take_if(|_| moves_on);
     // Fast path: frames are frequent and usually change nothing while paused.
     if let Msg::Time(TimeMsg::Frame(passed_us)) = msg {
         let before = model.time;
@@ -47,6 +60,7 @@ fn take(model: &mut Model, msg: Msg) -> Vec<Request> {
         Msg::Message(id, msg) => remember_if(model, |model| model.change_message(id, &msg)),
         Msg::Branch(msg) => remember_if(model, |model| change_branches(model, &msg)),
         Msg::View(msg) => look(model, msg),
+        Msg::Why(msg) => model.update_why(msg),
         Msg::FirstMinute(msg) => model.update_first_minute(msg),
         Msg::File(msg) => requests = open_or_save(model, msg),
         Msg::Lesson(msg) => {
@@ -64,6 +78,7 @@ fn take(model: &mut Model, msg: Msg) -> Vec<Request> {
         model.turn_page(None);
         model.reset_pace();
     }
+    model.follow_why();
     model.lesson_changed();
     model.changed();
     requests.extend(model.take_requests());

@@ -32,6 +32,7 @@ pub use observer::{CheckResult, Observer, Violation};
 use crate::dynamo::ids::NodeId;
 use crate::scenario::{self, Scenario};
 use crate::sim::command::Command;
+use crate::sim::history::History;
 use crate::sim::setup::Network;
 use crate::sim::trace::{Trace, fingerprint};
 use crate::sim::world::{Health, World};
@@ -97,6 +98,17 @@ pub fn fingerprint_of(seed: u64, further: bool) -> u64 {
 pub fn trace_of(seed: u64, further: bool) -> Trace {
     let further = if further { Further::draw(seed) } else { None };
     play(seed, further.as_ref()).1.trace
+}
+
+/// Returns a seed's run as a history, up to its last command.
+#[must_use]
+pub fn history_of(seed: u64) -> History {
+    let (scenario, harness, _) = play(seed, Further::draw(seed).as_ref());
+    let mut history = History::new(scenario.setup());
+    for (at, command) in harness.commands {
+        history.act(at, command);
+    }
+    history
 }
 
 fn run_with(seed: u64, further: Option<Further>) -> Result<u64, Box<Failure>> {

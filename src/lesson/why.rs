@@ -1,108 +1,67 @@
-//! Why an answer came: the events that led to it, by their causes.
+//! Translates a lesson's question into one that `check::why` can explain.
 
 use super::Question;
 use super::answer::Measure;
 use super::predict::Prediction;
-use crate::dynamo::ids::OpId;
-use crate::dynamo::message::MessageKind;
-use crate::scenario::{Moment, OpIndex};
-use crate::sim::trace::{TraceEvent, TraceKind, place};
-use std::collections::BTreeSet;
+use crate::check::why::{self, Inquiry};
+use crate::dynamo::message::Outcome;
+use crate::scenario::Moment;
+use crate::scenario::format::FactWord;
+use crate::sim::ledger::Ledger;
 
 impl Question {
-    /// The numbers of the events that led to what came, in their order: how the operation that was
-    /// asked about ended, the answers that it had by then, and all that these followed from. Of a read
-    /// the writes are part of it whose values it returned. None where nothing happened for it.
-    #[must_use]
-    pub fn story(&self, prediction: &Prediction, moment: &Moment<'_>) -> Vec<u32> {
-        let events = moment.observed().history().trace();
-        let mut ops: BTreeSet<OpId> =
-            self.measure.operations().into_iter().filter_map(|op| op_of(moment, op)).collect();
-        if ops.is_empty() {
-            // What is asked of a key or of a node is what the steps have made of it.
-            let begun = &events[place(events, prediction.began.event)..];
-            ops.extend(begun.iter().filter_map(invoked));
-        }
-        let written: Vec<OpId> = events.iter().flat_map(|event| returned(event, &ops)).collect();
-        ops.extend(written);
-        let mut story = BTreeSet::new();
-        if ops.is_empty() {
-            // Nobody asked for anything: it was brought, as a hint is.
-            let begun = &events[place(events, prediction.began.event)..];
-            story.extend(begun.iter().filter(|event| is_brought(event)).map(|event| event.number));
-        }
-        for op in ops {
-            let end = events.iter().position(|event| ends(event, op));
-            let until = end.map_or(events.len(), |end| end + 1);
-            let parts = events[..until].iter().filter(|event| is_answer(event, op));
-            story.extend(parts.chain(end.map(|end| &events[end])).map(|event| event.number));
-        }
-        for event in events.iter().rev() {
-            if story.contains(&event.number) {
-                story.extend(event.cause);
+    /// Returns what "Why?" asks after this question. Counts and verdicts ask about the last request.
+    pub fn why(&self, moment: &Moment<'_>) -> Option<why::Question> {
+        let history = moment.observed().history();
+        let (world, ledger) = (history.world(), Ledger::of(history.trace()));
+        let key = |name: &str| world.names().key_or_unused(name);
+        let request = match &self.measure {
+            Measure::Node(node, name, _) => {
+                return Some(why::Question::Copy { node: *node, key: key(name) });
             }
-        }
-        story.into_iter().collect()
+            Measure::PreferenceList(name) => return Some(why::Question::Replicas(key(name))),
+            Measure::Relation(a, b) => {
+                return Some(why::Question::Clock(
+                    moment.operation(*a)?.op.max(moment.operation(*b)?.op),
+                ));
+            }
+            other => other
+                .operation()
+                .and_then(|op| moment.operation(op))
+                .or(ledger.iter().next_back())?,
+        };
+        Some(match self.measure {
+            Measure::Operation(_, FactWord::Clock) if request.dot.is_some() => {
+                why::Question::Clock(request.op)
+            }
+            Measure::Operation(_, FactWord::Holders) | Measure::Holders(_) | Measure::Holds(_) => {
+                let key = key(world.names().key(request.key));
+                let replicas =
+                    world.cluster().view.ring.primaries(key, world.cluster().policy.quorum.n);
+                let mut missing = replicas
+                    .into_iter()
+                    .map(|node| why::Question::Missing { node, write: request.op });
+                let is_so = |it: &why::Question| {
+                    it.answer(&ledger, world, world.now()) == why::Answer::Holds(true)
+                };
+                match request.outcome {
+                    Some(Outcome::Unavailable | Outcome::NotLeader) => {
+                        why::Question::Reply(request.op)
+                    }
+                    _ if !request.is_write() => why::Question::Reply(request.op),
+                    _ => missing.find(is_so).unwrap_or(why::Question::Replicas(key)),
+                }
+            }
+            _ => why::Question::Reply(request.op),
+        })
     }
-}
 
-impl Measure {
-    /// The operations that it is about.
-    fn operations(&self) -> Vec<OpIndex> {
-        match self {
-            Self::Operation(op, _) | Self::Holders(op) | Self::Messages(Some(op), _) => vec![*op],
-            Self::Relation(a, b) => vec![*a, *b],
-            _ => Vec::new(),
-        }
-    }
-}
-
-fn op_of(moment: &Moment<'_>, op: OpIndex) -> Option<OpId> {
-    moment.operation(op).map(|record| record.op)
-}
-
-fn invoked(event: &TraceEvent) -> Option<OpId> {
-    match &event.kind {
-        TraceKind::Invoked(request, _) => Some(request.op),
-        _ => None,
-    }
-}
-
-/// The writes whose values this event returned to one of these reads.
-fn returned(event: &TraceEvent, ops: &BTreeSet<OpId>) -> Vec<OpId> {
-    match &event.kind {
-        TraceKind::Answered(_, reply, _) if ops.contains(&reply.op) => {
-            let versions = reply.record.iter().flat_map(|record| &record.siblings);
-            versions.map(|version| version.origin).collect()
-        }
-        _ => Vec::new(),
-    }
-}
-
-/// Whether this brought a node something, gossip left aside.
-fn is_brought(event: &TraceEvent) -> bool {
-    let TraceKind::Delivered(flight) = &event.kind else { return false };
-    !flight.envelope.message.kind().is_background()
-}
-
-/// Whether this is how an operation ended for its client.
-fn ends(event: &TraceEvent, op: OpId) -> bool {
-    match &event.kind {
-        TraceKind::Answered(_, reply, _) => reply.op == op,
-        TraceKind::GaveUp(_, given_up, _) => *given_up == op,
-        _ => false,
-    }
-}
-
-/// Whether this brought the coordinator of an operation an answer, or took one from it.
-fn is_answer(event: &TraceEvent, op: OpId) -> bool {
-    match &event.kind {
-        TraceKind::Delivered(flight) => {
-            let message = &flight.envelope.message;
-            let answers = [MessageKind::PutAck, MessageKind::GetReply, MessageKind::DigestReply];
-            message.op() == Some(op) && answers.contains(&message.kind())
-        }
-        TraceKind::Lost(flight, _) => flight.envelope.message.op() == Some(op),
-        _ => false,
+    /// Returns the trace events of the explanation, in order.
+    #[must_use]
+    pub fn story(&self, _: &Prediction, moment: &Moment<'_>) -> Vec<u32> {
+        let history = moment.observed().history();
+        let inquiry =
+            self.why(moment).and_then(|it| Inquiry::explain(history, history.world().now(), it));
+        inquiry.iter().filter_map(Inquiry::steps).flatten().map(|step| step.event).collect()
     }
 }

@@ -18,12 +18,13 @@ use super::view::{Selection, View};
 use super::{
     client_card, clients, message_panel, network, panels, partition, ring, version_graph, waits,
 };
-use crate::dynamo::ids::{Key, KeyId, NodeId, OpId};
+use crate::dynamo::ids::{Key, NodeId, OpId};
 use crate::dynamo::ring::Ring;
 use crate::scene::{
     ClientForm, FlightGlyph, LogLine, Point, RequestPanel, Scene, Size, Stage, StageNeeds, Timeline,
 };
 use crate::sim::history::{BranchId, Cursor, History};
+use crate::sim::ledger::Ledger;
 use crate::sim::world::{Health, World};
 use crate::time::SimTime;
 use std::rc::Rc;
@@ -144,7 +145,7 @@ impl SceneCache {
         let (world, trace) = (history.world(), history.trace());
         let index = self.take_index(history);
         let layout = self.layout(world, selection);
-        let key = find_key(world, &selection.key);
+        let key = world.names().key_or_unused(&selection.key);
         let request_view = RequestView::of(&index, trace, selection.request);
         let stand_ins =
             request_view.as_ref().map_or_else(Vec::new, |request_view| request_view.stand_ins(key));
@@ -298,6 +299,12 @@ impl SceneCache {
         times_of(self.index.insert(index), history, request)
     }
 
+    /// Returns the requests of the whole branch, including those after the cursor.
+    pub fn ledger(&mut self, history: &History) -> &Ledger {
+        let index = self.take_index(history);
+        &self.index.insert(index).ledger
+    }
+
     /// Reuses equal parts of the previous scene, so they can be compared by pointer.
     fn share(&self, mut scene: Scene) -> Scene {
         let Some(before) = self.step.as_ref().map(|step| &step.scene) else { return scene };
@@ -380,12 +387,6 @@ fn request(index: &TraceIndex, world: &World, request_view: &RequestView<'_>) ->
     let panel = request_view.panel(world);
     let stale = stale_read(index, world, OpId(panel.op));
     Rc::new(RequestPanel { stale, ..panel })
-}
-
-/// Looks up a key by name. An unused key still gets a ring position.
-pub(super) fn find_key(world: &World, name: &str) -> Key {
-    let unused = || Key { id: KeyId(u32::MAX), position: world.names().position_of(name) };
-    world.names().find_key(name).unwrap_or_else(unused)
 }
 
 fn next_trial(world: &World, time: SimTime) -> Option<SimTime> {

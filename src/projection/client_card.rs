@@ -3,7 +3,6 @@
 
 mod drawing;
 
-use super::cache::find_key;
 use super::layout::Layout;
 use super::live_versions::{LiveVersions, items};
 use super::node_status::reachable;
@@ -181,7 +180,7 @@ impl ClientCards<'_> {
         let host = self.world.hosts().get(usize::from(node.0));
         match outcome {
             RequestOutcome::Unavailable => {
-                let key = find_key(self.world, self.world.names().key(ended.key));
+                let key = self.world.names().key_or_unused(self.world.names().key(ended.key));
                 let cluster = self.world.cluster();
                 let primaries = cluster.view.ring.primaries(key, cluster.policy.quorum.n);
                 let up = host.map(|host| reachable(self.world, host, &primaries));

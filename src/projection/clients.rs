@@ -1,6 +1,5 @@
 //! Client panels. Each one shows the key entered for that client.
 
-use super::cache::find_key;
 use super::clocks::clock;
 use super::nodes::activity;
 use super::panels::siblings;
@@ -25,7 +24,7 @@ fn card(index: &TraceIndex, world: &World, selection: &Selection, client: &Clien
     let names = world.names();
     let own_key = selection.client_keys.get(usize::from(client.id.0));
     let name = own_key.unwrap_or(&selection.key);
-    let key = find_key(world, name);
+    let key = world.names().key_or_unused(name);
     let held = client.held.get(&key.id);
     let ended = client.ended.filter(|ended| ended.key == key.id && client.pending.is_empty());
     let has_forgotten = selection.blind_clients.contains(&client.id.0);

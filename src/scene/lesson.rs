@@ -126,9 +126,11 @@ pub struct Spotlight {
     pub nodes: Vec<u16>,
     pub clients: Vec<u16>,
     pub panels: Vec<LessonPanel>,
-    /// The messages that led to an answer, in order. Set while the learner asks why.
+    /// The steps of the open explanation.
+    pub causes: Vec<super::Cause>,
+    /// Its messages that didn't arrive.
     pub story: Vec<StoryMessage>,
-    /// The trace events for `story`.
+    /// Its trace events.
     pub events: Rc<[u32]>,
 }
 

@@ -66,7 +66,10 @@ pub struct History {
 impl History {
     #[must_use]
     pub fn new(setup: &Setup) -> Self {
-        let world = Rc::new(World::new(setup));
+        Self::starting_from(Rc::new(World::new(setup)))
+    }
+
+    fn starting_from(world: Rc<World>) -> Self {
         let beginning = Branch::new(&world);
         Self {
             branches: vec![beginning],

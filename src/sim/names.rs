@@ -132,6 +132,13 @@ impl Names {
         self.key_by_name.get(&*composed(name)).copied()
     }
 
+    /// Returns the key with this name. A key that isn't in use has a ring position but no valid id.
+    #[must_use]
+    pub fn key_or_unused(&self, name: &str) -> Key {
+        self.find_key(name)
+            .unwrap_or_else(|| Key { id: KeyId(u32::MAX), position: self.position_of(name) })
+    }
+
     /// Returns a key's ring position, even if the key isn't in use.
     #[must_use]
     pub fn position_of(&self, name: &str) -> Position {

@@ -313,7 +313,9 @@ impl App {
             browser::keep_focus();
         }
         let message = if let Msg::Message(id, _) = msg { Some(id) } else { None };
+        let why_focus = self.why_focus();
         let (requests, changed_run) = app::update_lazily(&mut self.model, msg);
+        self.follow_why(why_focus);
         if let Some(run) = changed_run {
             self.remember_soon(run, context);
         }

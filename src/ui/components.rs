@@ -42,6 +42,7 @@ mod undo;
 mod version_list;
 mod versions;
 mod wait;
+mod why;
 
 pub(crate) use announcer::LiveRegion;
 pub(crate) use blank::{Blank, BlankScreen};
@@ -71,3 +72,4 @@ pub(crate) use transport::{ThinTransport, Transport};
 pub(crate) use version_list::VersionList;
 pub(crate) use versions::VersionsCard;
 pub(crate) use wait::WaitCard;
+pub(crate) use why::{COMPARISON_TITLE, ComparisonView, WHY_BUTTON, WHY_TITLE, WhyCard};

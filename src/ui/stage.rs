@@ -9,13 +9,14 @@ use super::components::ClientControls;
 use super::hooks::{use_media, use_size};
 use super::link::use_link;
 use super::shown::Shown;
-use crate::app::{Draft, ViewMsg};
+use crate::app::{Draft, ViewMsg, WhyMsg};
 use crate::scene::{self, ClientPanel, LessonPanel, NodePanel, Size, Spotlight, StageNeeds, px};
 use std::rc::Rc;
 use yew::prelude::*;
 
 mod band;
 mod cards;
+mod causes;
 mod cut_drawing;
 mod cuts;
 mod dots;
@@ -30,7 +31,6 @@ mod node_list;
 mod node_menu;
 mod partition_button;
 mod press;
-mod story;
 mod trails;
 
 use band::BandLayer;
@@ -47,7 +47,7 @@ pub(crate) use node_button::button_id;
 use node_list::NodeList;
 use node_menu::NodeMenu;
 use partition_button::PartitionButton;
-use story::StoryLayer;
+
 use trails::TrailLayer;
 
 type Clients = (Vec<Rc<ClientPanel>>, Vec<Rc<Draft>>);
@@ -84,7 +84,7 @@ pub(crate) fn Stage(props: &StageProps) -> Html {
     let link = use_link();
     let is_workbench = props.clients.is_some();
     let is_desk = use_media(DESK);
-    let room = use_room(is_workbench && is_desk, is_workbench && props.presents);
+    let room = use_room(is_workbench && is_desk, is_workbench && props.presents, false);
     let open = if is_workbench { props.inspected.as_ref().map(|node| node.id) } else { props.menu };
     let on_press = use_callback((link, props.on_show.clone()), |event, (link, on_show)| {
         press::follow(&event, link, on_show);
@@ -120,7 +120,7 @@ pub(crate) struct PlainStageProps {
 /// Renders the stage without menus, inspectors or partition drawing.
 #[component]
 pub(crate) fn PlainStage(props: &PlainStageProps) -> Html {
-    let room = use_room(false, false);
+    let room = use_room(false, false, false);
     html! {
         <div ref={room} class="stage is-plain" data-testid="stage">
             { picture(&props.stage, &props.light, None) }
@@ -131,26 +131,44 @@ pub(crate) fn PlainStage(props: &PlainStageProps) -> Html {
 
 /// Returns a ref for the stage element and reports the element's size to the model.
 #[hook]
-fn use_room(controls: bool, presents: bool) -> NodeRef {
+fn use_room(controls: bool, presents: bool, is_fork: bool) -> NodeRef {
     let room = use_node_ref();
     let link = use_link();
     let on_size =
-        use_callback((link, controls, presents), |size: Size, (link, controls, presents)| {
+        use_callback((link, controls, presents), move |size: Size, (link, controls, presents)| {
             let probe = browser::element(LEAST_LETTERS).filter(|_| *presents);
             let least_letters =
                 probe.map_or(0, |probe| browser::tenths(probe.get_bounding_client_rect().height()));
-            link.send(ViewMsg::FitStage(size, StageNeeds { controls: *controls, least_letters }));
+            let needs = StageNeeds { controls: *controls, least_letters };
+            if is_fork {
+                link.send(WhyMsg::FitStages(size, needs));
+            } else {
+                link.send(ViewMsg::FitStage(size, needs));
+            }
         });
     use_size(&room, on_size);
     room
 }
 
+#[derive(Properties, PartialEq)]
+pub(crate) struct ForkStageProps {
+    pub stage: scene::Stage,
+    pub light: Spotlight,
+}
+
+/// One of the two stages of a comparison.
+#[component]
+pub(crate) fn ForkStage(props: &ForkStageProps) -> Html {
+    let room = use_room(false, false, true);
+    html! { <div ref={room} class="stage">{ picture(&props.stage, &props.light, None) }</div> }
+}
+
 fn picture(stage: &scene::Stage, light: &Spotlight, onclick: Option<Callback<MouseEvent>>) -> Html {
-    let band = &stage.band;
+    let (band, has_causes) = (&stage.band, !light.causes.is_empty());
     let class = classes!(
         "stage-picture",
         stage.is_crowded.then_some("is-crowded"),
-        (!light.story.is_empty()).then_some("has-story"),
+        has_causes.then_some("has-causes"),
         light.panels.contains(&LessonPanel::Messages).then_some("lights-messages")
     );
     html! {
@@ -167,13 +185,13 @@ fn picture(stage: &scene::Stage, light: &Spotlight, onclick: Option<Callback<Mou
                 <LinkLayer links={stage.links.clone()} />
                 <KeyLayer mark={stage.key.clone()} band={band.clone()} middle={stage.middle.clone()} />
             </g>
+            <g>{ for has_causes.then(|| causes::arrows(stage, light)) }</g>
             <TagLayer tag={stage.partition_tag.clone()} />
             <g>{ for stage.is_crowded.then(|| html! { <DotLayer flights={stage.flights.clone()} places={stage.places.clone()} /> }) }</g>
             <FlightLayer letters={stage.letters} flights={stage.flights.clone()} places={stage.places.clone()} />
             <NodeLayer nodes={stage.nodes.clone()} />
             <ClientLayer clients={stage.clients.clone()} />
-            <StoryLayer story={light.story.clone()} nodes={stage.nodes.clone()}
-                clients={stage.clients.clone()} />
+            <g>{ for has_causes.then(|| causes::numbers(stage, light)) }</g>
         </svg>
     }
 }

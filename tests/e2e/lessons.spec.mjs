@@ -181,8 +181,8 @@ test('a choice works by keyboard, and the prediction is shown next to the result
   await isRight(page);
   await expect(was(page)).toHaveText(right);
   await page.getByTestId('lesson-why').click();
-  await expect(page.locator('.story-message').first()).toBeVisible();
-  await expect(page.getByTestId('lesson-causes').getByRole('listitem').first()).toBeVisible();
+  await expect(page.locator('.cause-mark').first()).toBeVisible();
+  await expect(page.getByTestId('causes').getByRole('listitem').first()).toBeVisible();
 });
 
 test('by touch on a phone, nodes are pressed on the ring', async ({ browser }) => {

@@ -122,6 +122,17 @@ fn go_through(name: &str, is_right: bool) {
                 assert_eq!(told.was.as_ref(), Some(&was), "{name}, step {}", before.step);
                 assert_eq!(told.is_same, is_right, "{name}, step {}", before.step);
                 update(&mut model, LessonMsg::Why);
+                while model.has_forks_to_run() {
+                    update(&mut model, quorumscope::app::WhyMsg::Work);
+                }
+                let why = model.why().expect("an explanation");
+                let lines = why.light.causes.iter().map(|cause| &*cause.text);
+                let text = Vec::from_iter([&*why.asked.text].into_iter().chain(lines)).join("\n");
+                crate::sentences::hold(
+                    &format!("why-lessons: {name}, step {}", before.step),
+                    &text,
+                    &[],
+                );
                 let light = model.lesson().expect("a lesson").light.clone();
                 assert!(
                     !light.events.is_empty(),

@@ -14,8 +14,8 @@ const LAYERS: [(&str, &[&str]); 16] = [
     ("scenario", &["time", "limits", "dynamo", "sim", "check"]),
     ("lab", &["time", "limits", "dynamo", "sim", "check", "scenario"]),
     ("lesson", &["time", "limits", "dynamo", "sim", "check", "scenario"]),
-    ("scene", &["time", "limits", "dynamo", "sim"]),
-    ("text", &["time", "limits", "dynamo", "sim", "scene"]),
+    ("scene", &["time", "limits", "dynamo", "sim", "check"]),
+    ("text", &["time", "limits", "dynamo", "sim", "check", "scene"]),
     ("projection", &["time", "limits", "dynamo", "sim", "check", "scene", "text"]),
     ("export", &["time", "dynamo", "sim", "scene", "text", "projection"]),
     (

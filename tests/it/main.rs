@@ -69,4 +69,5 @@ mod tolerance;
 mod tree_inspector;
 mod versions_seen;
 mod waiting;
+mod why_cases;
 mod wording;

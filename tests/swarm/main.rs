@@ -4,6 +4,9 @@ mod causes;
 mod one_leader;
 #[path = "../shared/pinned.rs"]
 mod pinned;
+#[path = "../shared/scenarios.rs"]
+mod scenarios;
+mod why;
 
 use quorumscope::lab::swarm::{self, Failure};
 use quorumscope::sim::trace::fingerprint;

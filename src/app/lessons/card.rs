@@ -146,7 +146,7 @@ impl Model {
             is_same: was.is_some() && given.as_ref() == was,
             because: because.map(fill),
             after: step.after.as_ref().map(fill),
-            is_asking_why: open.is_asking_why,
+            is_asking_why: self.why.is_some(),
             hands: counted.map(hands_row).collect(),
         })
     }

@@ -9,8 +9,8 @@ use std::rc::Rc;
 
 impl Model {
     pub(super) fn spotlight(&self, open: &OpenLesson, part: &LessonPart) -> Spotlight {
-        if open.is_asking_why {
-            return self.story(open);
+        if let Some(why) = self.why() {
+            return why.light.clone();
         }
         let mut light = Spotlight::default();
         let Part::Step(step) = open.part() else {

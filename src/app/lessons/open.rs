@@ -58,8 +58,6 @@ pub(super) struct OpenLesson {
     pub has_missed: bool,
     /// The number of hints requested in this part.
     pub hints: usize,
-    /// Whether the events that led to the answer are highlighted.
-    pub is_asking_why: bool,
     /// The run's position at the last evaluation, and whether it was idle.
     pub judged: Option<((BranchId, Cursor), bool)>,
 }
@@ -120,7 +118,6 @@ impl OpenLesson {
             hands: Vec::new(),
             is_nudged: false,
             hints: 0,
-            is_asking_why: false,
             judged: None,
         };
         Ok((open, run))
@@ -212,7 +209,6 @@ impl OpenLesson {
                 }
             }
             LessonMsg::Speak(is_speaking) => self.is_speaking = is_speaking,
-            LessonMsg::Why => self.is_asking_why = !self.is_asking_why,
             LessonMsg::OpenPanel(panel) if panel.is_card() => {
                 if let Err(place) = self.panels.binary_search(&panel) {
                     self.panels.insert(place, panel);
@@ -235,7 +231,7 @@ impl OpenLesson {
         self.outdated = Vec::new();
         self.review = None;
         self.is_shown = false;
-        (self.is_nudged, self.is_asking_why) = (false, false);
+        self.is_nudged = false;
         (self.hints, self.judged, self.has_missed) = (0, None, false);
     }
 }

@@ -340,8 +340,7 @@ impl Model {
         if !is_done {
             let acts = self.history.done().len();
             if let Some(open) = &mut self.lessons.open {
-                let before =
-                    open.begun.get(&open.at).map_or(acts, |run| run.history.done().len());
+                let before = open.begun.get(&open.at).map_or(acts, |run| run.history.done().len());
                 open.has_missed = acts > before;
             }
             return;

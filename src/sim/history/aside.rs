@@ -6,6 +6,21 @@ use crate::time::SimTime;
 use std::rc::Rc;
 
 impl History {
+    /// Returns the first world of the current branch that has at least `count` trace events.
+    #[must_use]
+    pub fn world_with_events(&self, count: u32) -> Rc<World> {
+        match count.checked_sub(1) {
+            Some(last) => self.branch().world_after(last, &self.here),
+            None => Rc::clone(self.beginning()),
+        }
+    }
+
+    /// Returns an empty run with the same setup.
+    #[must_use]
+    pub fn restarted(&self) -> Self {
+        Self::starting_from(Rc::clone(self.beginning()))
+    }
+
     /// Returns an independent copy of the run up to the cursor.
     #[must_use]
     pub fn aside(&self) -> Self {

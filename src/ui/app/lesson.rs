@@ -8,23 +8,23 @@ use crate::text::page::{labels, lesson as words};
 use crate::ui::attributes::aria_bool;
 use crate::ui::components::{
     ClientCard, DeliveryBar, LessonCard, LessonNav, MessageInspector, Notices, QuorumCard,
-    ReplicasCard, RequestCard, ThinTransport, VersionsCard, WaitingList, part_name,
+    ReplicasCard, RequestCard, ThinTransport, VersionsCard, WaitingList, WhyCard, part_name,
 };
-use std::rc::Rc;
+
 use yew::prelude::*;
 
 impl App {
     pub(super) fn lesson_page(&self, lesson: &LessonScene) -> Html {
         let scene = &*self.model.scene();
         let is_question = matches!(lesson.card.part, LessonPart::Asks(_) | LessonPart::Reveals(_));
-        let lines = scene.account.iter().filter(|line| lesson.light.events.contains(&line.event));
-        let causes: Vec<Rc<str>> = lines.map(|line| line.text.clone()).collect();
+
         html! {
             <div key="lesson" class="page lesson-page" data-lesson={part_name(&lesson.card.part)}
                 data-presents={self.presents.then_some("")} data-has-panel={lesson.panel.map(|_| "")}>
                 { self.top_bar() }
                 <div class="lesson-side">
-                    <LessonCard card={lesson.card.clone()} {causes} />
+                    <LessonCard card={lesson.card.clone()} />
+                    <div class="lesson-why-slot">{ for self.model.why().map(|panel| html! { <WhyCard {panel} /> }) }</div>
                     { self.side_panel(scene, lesson) }
                 </div>
                 <LessonNav card={lesson.card.clone()} />
@@ -62,7 +62,10 @@ impl App {
             true => {
                 Some(html! { <MessageInspector key="message" panel={scene.message.clone()} /> })
             }
-            false => lesson.panel.map(|panel| self.panel_card(panel, scene)),
+            false => lesson
+                .panel
+                .filter(|_| self.model.why().is_none())
+                .map(|panel| self.panel_card(panel, scene)),
         };
         html! {
             <aside class="lesson-panel" tabindex="0" hidden={card.is_none()} aria-label={labels::PANELS} data-testid="lesson-panel">

@@ -4,7 +4,7 @@ use super::App;
 use crate::app::examples::SCENES;
 use crate::app::{
     BranchMsg, ClientMsg, ClusterMsg, FileMsg, FirstMinuteMsg, LessonMsg, Msg, Panel, TimeMsg,
-    ViewMsg, WindowMove,
+    ViewMsg, WhyMsg, WindowMove,
 };
 use crate::scene::NodeState;
 use crate::text::page::help::ShortcutAction;
@@ -151,7 +151,9 @@ impl App {
     /// Closes the selected message, or else the selected node, or else the open panel.
     fn close_topmost(&mut self, context: &Context<Self>) {
         let scene = self.model.scene();
-        if scene.message.is_some() {
+        if self.model.why().is_some() {
+            self.apply(WhyMsg::Close, context);
+        } else if scene.message.is_some() {
             self.apply(ViewMsg::SelectMessage(None), context);
         } else if scene.node.is_some() {
             self.open_menu(None, context);

@@ -2,9 +2,11 @@
 
 use super::App;
 use crate::app::{LessonMsg, Panel, ViewMsg};
-use crate::scene::LessonPanel;
+use crate::scene::{LessonPanel, Question};
 use crate::ui::browser;
-use crate::ui::components::{HEAL_ALL, MESSAGE_CARD, NODE_ACTIONS};
+use crate::ui::components::{
+    COMPARISON_TITLE, HEAL_ALL, MESSAGE_CARD, NODE_ACTIONS, WHY_BUTTON, WHY_TITLE,
+};
 use crate::ui::folds::Fold;
 use crate::ui::shown::Shown;
 use crate::ui::stage::button_id;
@@ -12,6 +14,24 @@ use gloo_timers::callback::Timeout;
 use yew::Context;
 
 impl App {
+    /// Returns the element that should have the focus at this stage of asking why, and the question.
+    pub(super) fn why_focus(&self) -> Option<(&'static str, Question)> {
+        let title = if self.model.comparison().is_some() { COMPARISON_TITLE } else { WHY_TITLE };
+        Some((title, self.model.why()?.asked.question))
+    }
+
+    /// Moves the focus into an explanation or comparison that has opened, and back when it closes.
+    pub(super) fn follow_why(&self, before: Option<(&'static str, Question)>) {
+        let now = self.why_focus();
+        if now != before {
+            Timeout::new(0, move || match now {
+                Some((title, _)) => browser::reveal_and_focus(title),
+                None => browser::focus_if_lost(WHY_BUTTON),
+            })
+            .forget();
+        }
+    }
+
     /// Opens a card's panel and focuses the card after it renders.
     pub(super) fn show(&mut self, shown: Shown, context: &Context<Self>) {
         if self.model.is_in_lesson() {

@@ -6,8 +6,8 @@ use crate::scene::{LessonList, LessonScene, Scene};
 use crate::text::page::{labels, link_code};
 use crate::ui::components::icons::{Icon, icon};
 use crate::ui::components::{
-    Blank, BlankScreen, FlightList, Help, Lessons, LinkCode, LiveRegion, NetworkCard, Notices,
-    PartitionCard, RulesCard, TopBar, WaitCard,
+    Blank, BlankScreen, ComparisonView, FlightList, Help, Lessons, LinkCode, LiveRegion,
+    NetworkCard, Notices, PartitionCard, RulesCard, TopBar, WaitCard,
 };
 use crate::ui::link::AppLink;
 use crate::ui::motion::Motion;
@@ -22,6 +22,8 @@ impl App {
             self.first_minute_page(scene)
         } else if let Some(list) = self.model.lesson_list() {
             self.lesson_list(list)
+        } else if let Some(comparison) = self.model.comparison() {
+            html! { <ComparisonView key="comparison" {comparison} presents={self.presents} /> }
         } else if let Some(lesson) = self.model.lesson() {
             self.lesson_page(&lesson)
         } else {
@@ -36,7 +38,8 @@ impl App {
                     { for self.blank.map(|blank| self.blank(blank)) }
                     { for self.code.iter().map(|link| self.code(link)) }
                 </div>
-                <Motion is_moving={self.model.is_moving() && !self.model.shows_list()} />
+                <Motion has_forks={self.model.has_forks_to_run()}
+                    is_moving={self.model.is_moving() && !self.model.shows_list()} />
             </ContextProvider<AppLink>>
         }
     }
@@ -85,7 +88,7 @@ impl App {
                 <Stage stage={scene.stage.clone()} inspected={scene.node.clone()} menu={self.menu}
                     clients={lesson.is_none().then(|| (scene.clients.clone(), self.model.drafts().to_vec()))}
                     presents={self.presents}
-                    light={lesson.map(|lesson| lesson.light.clone()).unwrap_or_default()}
+                    light={lesson.map(|lesson| lesson.light.clone()).or_else(|| Some(self.model.why()?.light.clone())).unwrap_or_default()}
                     chosen={lesson.and_then(|lesson| lesson.card.chosen_nodes())}
                     passing={lesson.and_then(|lesson| lesson.passing.clone())}
                     on_menu={&self.callbacks.on_menu} on_show={&self.callbacks.on_show} />

@@ -2,14 +2,15 @@
 //! the stage doesn't shift when a card appears.
 
 use super::App;
-use crate::app::{Draft, Panel};
+use crate::app::{Draft, Panel, WhyMsg};
 use crate::scene::{ClientPanel, Scene};
 use crate::text::page::{self, labels};
+use crate::text::why;
 use crate::ui::components::{
     Caption, ClientCard, ClientName, ClusterCard, DeliveryBar, EventLog, FoldButtons,
     MessageInspector, NodeInspector, Notices, PanelSwitch, QuorumCard, ReplicasCard, RequestCard,
-    SceneCard, SceneMenu, Side, SystemCard, Transport, VersionList, VersionsCard, WaitingList,
-    WorkbenchBar, panel_button,
+    SceneCard, SceneMenu, Side, SystemCard, Transport, VersionList, VersionsCard, WHY_BUTTON,
+    WaitingList, WhyCard, WorkbenchBar, panel_button,
 };
 use crate::ui::folds::Fold;
 use std::rc::Rc;
@@ -24,16 +25,20 @@ impl App {
         let watch = watch.or_else(|| {
             is_new_system.then(|| page::workbench::system(self.model.system().preset).into())
         });
-        let in_past = position.in_past && lecture.as_ref().is_none_or(|card| card.cue.is_none());
+        let in_past = position.in_past
+            && self.model.why().is_none()
+            && lecture.as_ref().is_none_or(|card| card.cue.is_none());
         let has_timeline = self.unfolded.has(Fold::Timeline) && !self.presents;
         html! {
             <div key="workbench" class="page workbench" data-panel={panel.name()} data-presents={self.presents.then_some("")}
                 data-in-scene={lecture.as_ref().map(|_| "")} data-tone={scene.headline.as_ref().map(|headline| headline.tone.class())}
+                data-explains={self.model.why().map(|_| "")}
                 data-blank={self.is_blank().then_some("")}>
                 { if self.presents { self.presenter_bar() } else { self.top_bar() } }
                 <main class="middle" aria-label={labels::STAGE}>
                     <div class="caption-row">
                         <Caption key="caption" headline={scene.headline.clone()} {watch} {in_past} />
+                        { self.why_button(scene) }
                         { for scene.stage.partition_tag.as_ref().map(|_| self.heal_all()) }
                         <DeliveryBar key="hand" flights={scene.stage.flights.clone()} is_yours={scene.network.is_yours} />
                     </div>
@@ -60,6 +65,14 @@ impl App {
     fn is_blank(&self) -> bool {
         let position = self.model.position();
         position.at_start && position.at_edge && self.model.branches().branches.len() == 1
+    }
+
+    fn why_button(&self, scene: &Scene) -> Html {
+        let has_reply = scene.request.as_ref().is_some_and(|request| request.completed.is_some());
+        html! {
+            <button key="why" id={WHY_BUTTON} class="button ask-why" disabled={!has_reply} data-testid="ask-why"
+                onclick={self.callbacks.link.sends(WhyMsg::AskAboutStage)}>{ why::WHY }</button>
+        }
     }
 
     fn shown_panel(&self, scene: &Scene) -> Panel {
@@ -99,6 +112,9 @@ impl App {
     }
 
     fn side(&self, scene: &Scene, panel: Panel) -> Html {
+        if let Some(panel) = self.model.why() {
+            return html! { <div class="right"><WhyCard {panel} /></div> };
+        }
         let is_on_stage = scene.stage.has_controls;
         let client = |(client, draft): (&Rc<ClientPanel>, &Rc<Draft>)| {
             html! {
@@ -117,7 +133,9 @@ impl App {
                 <Side {panel} can_close={is_on_stage && panel != Panel::Cards && scene.node.is_none() && scene.message.is_none()}
                     step={(scene.request.clone(), scene.versions.clone(), scene.clients.clone())}
                     is_empty={self.is_blank() && panel == Panel::Cards} on_panel={&self.callbacks.on_panel}>
-                    <NodeInspector panel={scene.node.clone()} is_partitioned={scene.stage.partition_tag.is_some()}
+                    <NodeInspector panel={scene.node.clone()}
+                        prompts={scene.node.as_ref().map(|node| self.model.prompts(node.id)).unwrap_or_default()}
+                        is_partitioned={scene.stage.partition_tag.is_some()}
                         on_menu={&self.callbacks.on_menu} />
                     <MessageInspector panel={scene.message.clone()} />
                     <div class="cards">{ for scene.clients.iter().zip(self.model.drafts()).map(client) }</div>

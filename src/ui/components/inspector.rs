@@ -4,8 +4,9 @@ use super::clock::pip;
 use super::icons::{Icon, icon};
 use super::node_actions::{NODE_ACTIONS, Target, node_actions};
 use super::trees::tree;
+use super::why::prompts;
 use crate::app::ViewMsg;
-use crate::scene::{NodePanel, NodeState};
+use crate::scene::{NodePanel, NodeState, Prompt};
 use crate::text::page::{self, labels};
 use crate::ui::link::{AppLink, use_link};
 use crate::ui::menu;
@@ -15,6 +16,7 @@ use yew::prelude::*;
 #[derive(Properties, PartialEq)]
 pub(crate) struct NodeInspectorProps {
     pub panel: Option<Rc<NodePanel>>,
+    pub prompts: Vec<Prompt>,
     pub is_partitioned: bool,
     /// Closes the panel.
     pub on_menu: Callback<Option<u16>>,
@@ -74,6 +76,7 @@ fn node_card(node: &NodePanel, props: &NodeInspectorProps, link: &AppLink) -> Ht
                 onkeydown={|event| menu::on_key(&event)}>
                 { node_actions(&target, props.is_partitioned, link) }
             </div>
+            { prompts(&props.prompts, link) }
             <dl class="facts">
                 { node_facts(node) }
                 { for rare_node_facts(node) }

@@ -30,9 +30,6 @@ pub(crate) const ONWARD: &str = "lesson-onward";
 #[derive(Properties, PartialEq)]
 pub(crate) struct LessonCardProps {
     pub card: Rc<Card>,
-    /// The log lines that explain the answer. Empty unless the learner asked why.
-    #[prop_or_default]
-    pub causes: Vec<Rc<str>>,
 }
 
 #[component]
@@ -54,9 +51,6 @@ pub(crate) fn LessonCard(props: &LessonCardProps) -> Html {
             <p class="lesson-asks" hidden={card.asks.is_none()} data-testid="lesson-asks">{ card.asks.as_deref().map(words::unbroken) }</p>
             <p class="lesson-outdated" hidden={card.outdated.is_none()} data-testid="lesson-outdated">{ card.outdated.clone() }</p>
             <div class="lesson-part">{ part(card, &link) }</div>
-            <ul class="lesson-causes" hidden={props.causes.is_empty()} data-testid="lesson-causes">
-                { for props.causes.iter().enumerate().map(|(key, text)| html! { <li {key}>{ text.clone() }</li> }) }
-            </ul>
             <p class="lesson-note" hidden={card.note.is_none()} data-testid="lesson-note">
                 <b>{ words::NOTE }</b>{ " " }{ card.note.clone() }
             </p>

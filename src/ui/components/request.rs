@@ -3,6 +3,7 @@
 use super::clock::pip_button;
 use super::data::variant;
 use super::stale::stale_note;
+use super::why::why_button;
 use crate::scene::{
     AskedPart, CoordinationPanel, Hop, HopChain, HopEnd, ReplicaAnswer, ReplicaProgress,
     RequestOutcome, RequestPanel, Wait,
@@ -53,7 +54,11 @@ fn request(panel: &RequestPanel, link: &AppLink) -> Html {
             <ul class="request-waits" data-testid="request-waits">
                 { for panel.waits.iter().enumerate().map(wait) }
             </ul>
-            <p class="muted request-times">{ times }</p>
+            <div class="row request-end">
+                <p class="muted request-times">{ times }</p>
+                <span class="spring"></span>
+                <span hidden={panel.completed.is_none()}>{ why_button(panel.op, link) }</span>
+            </div>
             <p class="request-meaning" hidden={meaning.is_empty()}>{ meaning }</p>
             { for panel.stale.iter().map(|stale| stale_note(stale, link)) }
         </div>

@@ -4,6 +4,7 @@ use crate::app::LessonMsg;
 use crate::scene::{HandsRow, Reveal};
 use crate::text::page::lesson as words;
 use crate::ui::attributes::aria_bool;
+use crate::ui::components::WHY_BUTTON;
 use crate::ui::link::AppLink;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -21,7 +22,7 @@ pub(super) fn reveal(told: &Reveal, link: &AppLink) -> Html {
             <p class="lesson-after" hidden={!is_over}>
                 <span hidden={told.because.is_none()} data-testid="lesson-because">{ told.because.clone() }{ " " }</span>
                 <span hidden={told.after.is_none()} data-testid="lesson-after">{ told.after.clone() }{ " " }</span>
-                <button class="text-button lesson-why" title={words::WHY_TIP}
+                <button id={WHY_BUTTON} class="text-button lesson-why" title={words::WHY_TIP}
                     aria-pressed={aria_bool(told.is_asking_why)} data-testid="lesson-why"
                     onclick={link.sends(LessonMsg::Why)}>
                     { words::WHY }

@@ -1,0 +1,156 @@
+//! Opens explanations, runs their forks between frames, and compares a fork with the run.
+
+use crate::app::model::Model;
+use crate::app::state::why::{Comparison, Why};
+use crate::app::{TimeMsg, Tone, WhyMsg};
+use crate::check::why::{Inquiry, Question};
+use crate::dynamo::ids::{NodeId, OpId};
+use crate::projection::{Selection, why};
+use crate::scene::{self, CardTone, Prompt, RequestKind, RequestOutcome, WhyPanel};
+use crate::sim::history::BranchId;
+use crate::text::why as words;
+use crate::time::{SimDuration, SimTime};
+use std::rc::Rc;
+
+/// A frame runs this many slices, so that several short forks can finish in it.
+const SLICES: u32 = 12;
+const SLICE_STEPS: u32 = 250;
+
+impl Model {
+    pub fn why(&self) -> Option<Rc<WhyPanel>> {
+        self.why.as_ref().map(|why| Rc::clone(&why.panel))
+    }
+
+    pub fn comparison(&self) -> Option<Rc<scene::Comparison>> {
+        self.why.as_ref()?.comparison.as_ref()?.scene.clone()
+    }
+
+    /// Returns true while [`WhyMsg::Work`] has something to do.
+    pub fn has_forks_to_run(&self) -> bool {
+        self.why.as_ref().is_some_and(|why| {
+            !why.inquiry.is_done() || why.comparison.as_ref().is_some_and(|it| it.scene.is_none())
+        })
+    }
+
+    /// Lists the questions about a node and the key on the stage.
+    pub fn prompts(&self, node: u16) -> Vec<Prompt> {
+        let (world, mut cache) = (self.history.world(), self.cache.borrow_mut());
+        let key = world.names().key_or_unused(&self.selection.key);
+        why::prompts(NodeId(node), key, cache.ledger(&self.history), world, self.time)
+    }
+
+    pub(in crate::app) fn update_why(&mut self, msg: WhyMsg) {
+        match msg {
+            WhyMsg::Ask(question) => self.ask_why(Some(question)),
+            WhyMsg::AskAbout(op) => self.ask_why(Some(self.question_about(op))),
+            WhyMsg::AskAboutStage => self.ask_why(self.surprise()),
+            WhyMsg::Work => self.run_forks(),
+            WhyMsg::Compare(index) => _ = self.open_fork(index),
+            WhyMsg::Close => _ = self.why.take_if(|why| why.comparison.take().is_none()),
+            WhyMsg::FitStages(size, needs) => {
+                self.change_comparison(|it| {
+                    (it.selection.stage, it.selection.needs) = (size, needs)
+                });
+            }
+            WhyMsg::Seek(time) => {
+                self.change_comparison(|it| (it.now, it.is_playing) = (time, false))
+            }
+        }
+    }
+
+    pub(in crate::app) fn ask_why(&mut self, question: Option<Question>) {
+        self.pause();
+        let Some(inquiry) = question.and_then(|it| Inquiry::new(&self.history, self.time, it))
+        else {
+            return self.notify(Tone::Information, words::NOT_NOW);
+        };
+        (self.selection.node, self.selection.message) = (None, None);
+        let panel = Rc::new(why::panel(&inquiry, &self.history));
+        self.why = Some(Box::new(Why { inquiry, run: self.run_stamp(), panel, comparison: None }));
+        self.run_forks();
+    }
+
+    /// Closes the explanation if the run has changed, or an inspector has opened.
+    pub(in crate::app) fn follow_why(&mut self) {
+        let is_inspecting = self.selection.node.is_some() || self.selection.message.is_some();
+        let stamp = self.run_stamp();
+        self.why.take_if(|why| is_inspecting || why.run != stamp);
+    }
+
+    /// Applies the transport's keys and frames to the comparison's clock.
+    #[inline(never)] // Keeps it out of the page's first part.
+    pub(in crate::app) fn move_shared_clock(&mut self, msg: TimeMsg) {
+        let us_per_second = self.speed.us_a_second();
+        self.change_comparison(|it| match msg {
+            TimeMsg::Frame(us) => it.pass(SimDuration::from_us(us * us_per_second / 1_000_000)),
+            TimeMsg::Tick | TimeMsg::StepForward => it.now = it.next_event(),
+            TimeMsg::TogglePlay => it.toggle(),
+            TimeMsg::JumpToStart => it.now = SimTime::ZERO,
+            TimeMsg::JumpToEnd => it.now = SimTime(u64::MAX),
+            _ => it.is_playing = false,
+        });
+    }
+
+    fn run_stamp(&self) -> (BranchId, usize) {
+        (self.history.current(), self.history.commands().len())
+    }
+
+    fn question_about(&self, op: u32) -> Question {
+        let is_lost = self.scene().versions.lost.iter().any(|lost| lost.op == op);
+        if is_lost { Question::LostWrite(OpId(op)) } else { Question::Reply(OpId(op)) }
+    }
+
+    /// Picks a lost write, a replica that a finished write left behind, or else the last reply.
+    fn surprise(&self) -> Option<Question> {
+        let (scene, world) = (self.scene(), self.history.world());
+        let request = scene.request.as_ref()?;
+        if request.outcome != RequestOutcome::Ok || request.kind == RequestKind::Get {
+            return Some(Question::Reply(OpId(request.op)));
+        }
+        let is_news = scene.headline.as_ref().is_some_and(|line| line.tone == CardTone::Bad);
+        if let Some(lost) = scene.versions.lost.last().filter(|it| is_news || it.op == request.op) {
+            return Some(Question::LostWrite(OpId(lost.op)));
+        }
+        let key = world.names().key_or_unused(&self.selection.key);
+        let replicas = world.cluster().view.ring.primaries(key, world.cluster().policy.quorum.n);
+        let prompts =
+            replicas.into_iter().filter(|_| world.is_quiet()).flat_map(|node| self.prompts(node.0));
+        let missing =
+            prompts.map(|it| it.question).find(|it| matches!(it, Question::Missing { .. }));
+        missing.or(Some(Question::Reply(OpId(request.op))))
+    }
+
+    fn run_forks(&mut self) {
+        let Some(why) = self.why.as_deref_mut() else { return };
+        if let Some(comparison) = why.comparison.as_mut().filter(|it| it.scene.is_none()) {
+            comparison.build(&why.inquiry, SLICE_STEPS);
+            return comparison.draw();
+        }
+        (0..SLICES).for_each(|_| why.inquiry.advance(&self.history, SLICE_STEPS));
+        why.panel = Rc::new(why::panel(&why.inquiry, &self.history));
+    }
+
+    fn open_fork(&mut self, index: usize) -> Option<()> {
+        self.pause();
+        let why = self.why.as_deref_mut()?;
+        let trial = why.inquiry.alternatives().nth(index)?.1?.clone();
+        let change = Rc::clone(&why.panel.alternatives[index].change);
+        let selection = Selection { request: None, ..self.selection.clone() };
+        why.comparison = Some(Comparison::new(
+            &self.history,
+            why.inquiry.answered_at(),
+            trial,
+            change,
+            selection,
+        ));
+        self.run_forks();
+        Some(())
+    }
+
+    fn change_comparison(&mut self, change: impl FnOnce(&mut Comparison)) {
+        if let Some(comparison) = self.why.as_mut().and_then(|why| why.comparison.as_mut()) {
+            change(comparison);
+            comparison.draw();
+        }
+    }
+}

@@ -1,0 +1,28 @@
+//! Messages about explanations and their forks.
+
+use super::Msg;
+use crate::scene::{Question, Size, StageNeeds};
+use crate::time::SimTime;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum WhyMsg {
+    Ask(Question),
+    /// Asks about the request with this number: why it was lost if it was, or else about its reply.
+    AskAbout(u32),
+    /// Asks about the most surprising thing on the stage.
+    AskAboutStage,
+    /// Runs the next slice of the forks.
+    Work,
+    /// Shows the alternative with this index next to the run.
+    Compare(usize),
+    /// Closes the comparison, or else the explanation.
+    Close,
+    FitStages(Size, StageNeeds),
+    Seek(SimTime),
+}
+
+impl From<WhyMsg> for Msg {
+    fn from(msg: WhyMsg) -> Self {
+        Self::Why(msg)
+    }
+}

@@ -1,0 +1,134 @@
+//! The ways in which a fork can differ from its run.
+
+use crate::dynamo::clock::VectorClock;
+use crate::dynamo::ids::{NodeId, OpId};
+use crate::dynamo::policy::{Policy, QuorumMode, ReadRepair, Versioning};
+use crate::dynamo::quorum::level::Level;
+use crate::dynamo::value::Value;
+use crate::sim::command::{ClientOp, Command, WriteContext};
+use crate::sim::flight::Flight;
+use crate::time::SimDuration;
+use std::rc::Rc;
+
+/// One change to a run. Commands are named by their trace events.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Change {
+    Skip(Vec<u32>),
+    /// These crashes or pauses spare these nodes.
+    KeepUp(Vec<(u32, NodeId)>),
+    /// Lost messages arrive after their usual latency, late and held ones at once.
+    Deliver(Vec<Rc<Flight>>),
+    Drop(Rc<Flight>),
+    /// One request has this R or W. Commands that came after its reply still wait for it.
+    Quorum(OpId, u8),
+    Via(OpId, NodeId),
+    /// A writer has seen another version, and applies its edit to that.
+    ReadFirst {
+        write: OpId,
+        other: OpId,
+        context: VectorClock,
+        value: Value,
+    },
+    CorrectClocks,
+    /// No crashes, pauses, partitions, link rules or message loss.
+    NoFaults,
+    /// A rule is in force from the start.
+    Rule(Rule),
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Rule {
+    Strict,
+    Sloppy,
+    ReadRepair,
+    BlockingRepair,
+    Hints,
+    NoHintWindow,
+    /// Replicas compare their copies this often.
+    AntiEntropy(SimDuration),
+    KeepTombstones,
+    VectorClocks,
+}
+
+impl Rule {
+    pub(super) fn applied_to(self, policy: &Policy) -> Policy {
+        let mut policy = policy.clone();
+        match self {
+            Self::Strict => policy.quorum_mode = QuorumMode::Strict,
+            Self::Sloppy => policy.quorum_mode = QuorumMode::Sloppy,
+            Self::ReadRepair => policy.read_repair = ReadRepair::Async,
+            Self::BlockingRepair => policy.read_repair = ReadRepair::Blocking,
+            Self::Hints => policy.hinted_handoff = true,
+            Self::NoHintWindow => policy.max_hint_window = None,
+            Self::AntiEntropy(every) => policy.anti_entropy = Some(every),
+            Self::KeepTombstones => policy.tombstone_grace = None,
+            Self::VectorClocks => {
+                (policy.versioning, policy.clock_limit) = (Versioning::DottedVersionVector, None);
+            }
+        }
+        policy
+    }
+}
+
+impl Change {
+    /// Adds another change of the same kind, for a step that happened at several places.
+    pub(super) fn merge(&mut self, other: Self) {
+        fn add<T: PartialEq>(all: &mut Vec<T>, mut more: Vec<T>) {
+            more.retain(|one| !all.contains(one));
+            all.extend(more);
+        }
+        match (self, other) {
+            (Self::Skip(all), Self::Skip(more)) => add(all, more),
+            (Self::KeepUp(all), Self::KeepUp(more)) => add(all, more),
+            (Self::Deliver(all), Self::Deliver(more)) => add(all, more),
+            _ => {}
+        }
+    }
+
+    /// Returns the fork's version of the command at `event`, or `None` to leave it out.
+    pub(super) fn edit(&self, event: u32, op: Option<OpId>, command: &Command) -> Option<Command> {
+        let mut command = command.clone();
+        match (self, &mut command) {
+            (Self::Skip(events), _) if events.contains(&event) => return None,
+            (Self::CorrectClocks, Command::Skew(..)) => return None,
+            (
+                Self::NoFaults,
+                Command::Crash(_)
+                | Command::Pause(_)
+                | Command::Partition(_)
+                | Command::Cut(..)
+                | Command::Link(_)
+                | Command::Suspect(..)
+                | Command::Network(_),
+            ) => return None,
+            (Self::NoFaults, Command::Drop(id)) => return Some(Command::Deliver(*id)),
+            (Self::CorrectClocks, Command::Invoke(request)) => {
+                if let ClientOp::Put { timestamp_us, .. } = &mut request.operation {
+                    *timestamp_us = None;
+                }
+            }
+            (Self::KeepUp(spared), Command::Crash(nodes) | Command::Pause(nodes)) => {
+                nodes.retain(|node| !spared.contains(&(event, *node)));
+                nodes.first()?;
+            }
+            (Self::Quorum(of, count), Command::Invoke(request)) if op == Some(*of) => {
+                request.needed.answers = Some(Level::Count(*count));
+                if let ClientOp::Get { contact, .. } = &mut request.operation {
+                    contact.take_if(|nodes| nodes.len() < usize::from(*count));
+                }
+            }
+            (Self::Via(of, node), Command::Invoke(request)) if op == Some(*of) => {
+                request.via = Some(*node);
+            }
+            (Self::ReadFirst { write, context, value, .. }, Command::Invoke(request))
+                if op == Some(*write) =>
+            {
+                let (value, context) = (value.clone(), WriteContext::Given(context.clone()));
+                request.operation = ClientOp::Put { value, context, timestamp_us: None, ttl: None };
+            }
+            (Self::Rule(rule), Command::Set(policy)) => **policy = rule.applied_to(policy),
+            _ => {}
+        }
+        Some(command)
+    }
+}

@@ -1,0 +1,138 @@
+//! What an inquiry remembers of the run at the moment of the question.
+
+use super::{Answer, Question};
+use crate::dynamo::ids::{Key, KeyId, OpId};
+use crate::dynamo::message::Outcome;
+use crate::dynamo::value::Value;
+use crate::dynamo::version::Record;
+use crate::sim::command::Command;
+use crate::sim::flight::Flight;
+use crate::sim::history::History;
+use crate::sim::ledger::{Ledger, OpRecord};
+use crate::sim::trace::{Trace, TraceEvent, TraceKind};
+use crate::sim::world::World;
+use crate::time::SimTime;
+use std::rc::Rc;
+
+#[derive(Debug)]
+pub(super) struct Evidence {
+    pub question: Question,
+    pub key: Option<Key>,
+    pub now: SimTime,
+    pub world: Rc<World>,
+    pub ledger: Ledger,
+    pub script: Vec<Scripted>,
+    pub answer: Answer,
+    /// The answer after all events due at `now`. The cursor can stop between them, but a fork can't.
+    pub final_answer: Answer,
+}
+
+/// A command of the run.
+#[derive(Debug)]
+pub(super) struct Scripted {
+    pub event: u32,
+    pub at: SimTime,
+    pub command: Rc<Command>,
+    /// The request or the initial value that it created.
+    pub op: Option<OpId>,
+    /// The message that it delivered, dropped or held.
+    pub flight: Option<Rc<Flight>>,
+}
+
+impl Evidence {
+    pub fn new(history: &History, now: SimTime, question: Question) -> Option<Self> {
+        let (world, ledger) = (Rc::clone(history.world()), Ledger::of(history.trace()));
+        let answer = question.answer(&ledger, &world, now);
+        if matches!(answer, Answer::Absent | Answer::Holds(false)) {
+            return None;
+        }
+        let mut final_answer = answer.clone();
+        let is_due = |world: &World| world.next_event_at().is_some_and(|next| next <= now);
+        if is_due(&world) {
+            let (mut world, mut ledger, mut rest) =
+                ((*world).clone(), ledger.clone(), Trace::new());
+            while is_due(&world) {
+                world.step(&mut rest);
+            }
+            ledger.catch_up(rest.events());
+            final_answer = question.answer(&ledger, &world, now);
+        }
+        let (key, script) = (question.key(&ledger, &world), script(history.trace()));
+        Some(Self { question, key, now, world, ledger, script, answer, final_answer })
+    }
+
+    pub fn command_of(&self, op: OpId) -> Option<&Scripted> {
+        self.script.iter().rfind(|scripted| scripted.op == Some(op))
+    }
+
+    /// Returns the commands up to an event, the newest first.
+    pub fn commands_until(&self, event: u32) -> impl Iterator<Item = &Scripted> {
+        self.script[..self.script.partition_point(|scripted| scripted.event <= event)].iter().rev()
+    }
+}
+
+fn script(trace: &[TraceEvent]) -> Vec<Scripted> {
+    let mut ops = (0..).map(OpId);
+    let mut script = Vec::new();
+    for (place, event) in trace.iter().enumerate() {
+        let TraceKind::Commanded(command) = &event.kind else { continue };
+        let (op, flight) = match **command {
+            Command::Invoke(_) | Command::Seed(_) => (ops.next(), None),
+            Command::Deliver(id) | Command::Drop(id) | Command::Handle(id, _) => {
+                let mut flights = trace[..place].iter().filter_map(TraceEvent::flight);
+                (None, flights.rfind(|flight| flight.id == id).cloned())
+            }
+            _ => (None, None),
+        };
+        let command = Rc::clone(command);
+        script.push(Scripted { event: event.number, at: event.at, command, op, flight });
+    }
+    script
+}
+
+pub(super) fn key_of(world: &World, id: KeyId) -> Option<Key> {
+    world.names().find_key(world.names().key(id))
+}
+
+/// Returns true if a copy holds a write, or a later write that was entitled to replace it.
+pub(super) fn includes(ledger: &Ledger, copy: &Record, write: &OpRecord) -> bool {
+    let replaces = |other: &OpRecord| {
+        let is_later = write.completed_event.is_some_and(|end| end < other.invoked_event);
+        other.covers(write) || (write.dot.is_none() && is_later)
+    };
+    let mut writers = copy.siblings.iter().flat_map(|version| version.standing());
+    writers.any(|op| op == write.op || ledger.get(op).is_some_and(replaces))
+}
+
+/// Returns the last reply for the key that a writer had received when it wrote.
+pub(super) fn basis<'a>(ledger: &'a Ledger, write: &OpRecord) -> Option<&'a Rc<Record>> {
+    let is_basis = |op: &&OpRecord| {
+        (op.client, op.key, op.outcome) == (write.client, write.key, Some(Outcome::Ok))
+            && op.completed_event < Some(write.invoked_event)
+    };
+    ledger.iter().rfind(is_basis)?.record.as_ref()
+}
+
+pub(super) fn items(value: &Value) -> &[Rc<str>] {
+    if let Value::Cart(items) = value { items } else { &[] }
+}
+
+/// Returns the items that a write took out of the cart that its client had seen.
+pub fn removed_items(ledger: &Ledger, write: &OpRecord) -> Vec<Rc<str>> {
+    let kept = write.value.as_ref().map_or(&[][..], items);
+    let seen = basis(ledger, write).into_iter().flat_map(|copy| copy.values()).flat_map(items);
+    items(&Value::cart(seen.filter(|item| !kept.contains(item)).map(AsRef::as_ref))).to_vec()
+}
+
+/// Returns the items that a merge brought back after one sibling had removed them (section 4.4 of
+/// the Dynamo paper).
+pub fn returned_items(ledger: &Ledger, merge: &OpRecord) -> Vec<Rc<str>> {
+    let Some(seen) = basis(ledger, merge).filter(|copy| copy.siblings.len() > 1) else {
+        return Vec::new();
+    };
+    let writes = seen.siblings.iter().filter_map(|version| ledger.get(version.origin));
+    let removed: Vec<_> = writes.flat_map(|write| removed_items(ledger, write)).collect();
+    let survived = |item: &&Rc<str>| seen.values().any(|value| items(value).contains(item));
+    let merged = merge.value.iter().flat_map(items).filter(survived);
+    merged.filter(|item| removed.contains(item)).cloned().collect()
+}

@@ -1,0 +1,286 @@
+//! Replays a run with one change, from the last moment that the change leaves alone.
+
+use super::evidence::{Evidence, Scripted};
+use super::{Answer, Change, Question, Rule};
+use crate::dynamo::ids::OpId;
+use crate::dynamo::message::Outcome;
+use crate::sim::command::Command;
+use crate::sim::flight::{Flight, Handling};
+use crate::sim::history::History;
+use crate::sim::ledger::Ledger;
+use crate::sim::setup::{Network, Probability};
+use crate::sim::trace::{Trace, place};
+use crate::sim::world::World;
+use crate::time::{SimDuration, SimTime};
+use std::collections::BTreeMap;
+use std::rc::Rc;
+
+/// A fork gives up after this many steps more than twice the run's. A change can start retries
+/// that never end.
+const EXTRA_STEPS_MAX: u64 = 50_000;
+/// Reading an event into the ledger costs about a tenth of a step.
+const EVENTS_PER_STEP: u32 = 10;
+
+/// A finished fork.
+#[derive(Clone, Debug)]
+pub struct Trial {
+    pub change: Change,
+    /// `None` if the fork gave up.
+    pub answer: Option<Answer>,
+    pub differs: bool,
+    /// The question with the fork's numbers, unless its subject is absent there.
+    pub question: Option<Question>,
+    /// The fork's whole script. Played from the start until `end`, it gives `answer`.
+    pub commands: Vec<(SimTime, Rc<Command>)>,
+    pub end: SimTime,
+    /// The fork's number for each request of the run.
+    pub ops: BTreeMap<OpId, OpId>,
+    /// The requests that had succeeded by `end` in the run, but not in the fork.
+    pub failed: Vec<OpId>,
+}
+
+#[derive(Debug)]
+pub(super) struct Fork {
+    change: Change,
+    world: World,
+    ledger: Ledger,
+    /// The shared events that the ledger still has to read.
+    unread: std::ops::Range<u32>,
+    /// The place of the next command in the run's script.
+    next: usize,
+    commands: Vec<(SimTime, Rc<Command>)>,
+    ops: BTreeMap<OpId, OpId>,
+    /// How much later than in the run commands come, after waiting for a slower request.
+    delay: SimDuration,
+    /// The messages that the change has yet to deliver or drop.
+    awaited: Vec<Rc<Flight>>,
+}
+
+impl Fork {
+    pub fn new(history: &History, run: &Evidence, change: Change) -> Self {
+        let awaited = match &change {
+            Change::Deliver(flights) => flights.clone(),
+            Change::Drop(flight) => vec![Rc::clone(flight)],
+            _ => Vec::new(),
+        };
+        let is_edited = |one: &&Scripted| {
+            change.edit(one.event, one.op, &one.command).as_ref() != Some(&one.command)
+        };
+        let first = match change {
+            Change::Rule(_) | Change::NoFaults => None,
+            Change::Deliver(_) | Change::Drop(_) => awaited.iter().map(|one| one.event + 1).min(),
+            _ => run.script.iter().find(is_edited).map(|one| one.event),
+        };
+        let world = World::clone(&history.world_with_events(first.unwrap_or(0)));
+        let next = run.script.partition_point(|one| one.event < world.trace_length());
+        let shared = &run.script[..next];
+        let mut fork = Self {
+            unread: 0..world.trace_length(),
+            commands: shared.iter().map(|one| (one.at, Rc::clone(&one.command))).collect(),
+            ops: shared.iter().filter_map(|one| one.op.zip(one.op)).collect(),
+            ledger: Ledger::default(),
+            delay: SimDuration::ZERO,
+            change,
+            world,
+            next,
+            awaited,
+        };
+        if let Change::Rule(rule) = fork.change {
+            let policy = rule.applied_to(&fork.world.cluster().policy);
+            fork.apply_now(Command::Set(Box::new(policy)));
+        } else if let (Change::NoFaults, Some(network)) = (&fork.change, fork.world.network()) {
+            let lossless = Network { loss: Probability::NONE, ..network.clone() };
+            fork.apply_now(Command::Network(Box::new(lossless)));
+        }
+        fork
+    }
+
+    /// Takes at most `steps` steps, and returns the result if the fork is over.
+    pub fn advance(&mut self, history: &History, run: &Evidence, steps: u32) -> Option<Trial> {
+        if !self.unread.is_empty() {
+            let until = self.unread.start.saturating_add(steps.saturating_mul(EVENTS_PER_STEP));
+            self.unread.start = until.min(self.unread.end);
+            let trace = history.whole_trace();
+            self.ledger.catch_up(&trace[..place(trace, self.unread.start)]);
+            return None;
+        }
+        for _ in 0..steps {
+            let gives_up = self.world.steps() > 2 * run.world.steps() + EXTRA_STEPS_MAX;
+            if gives_up || !self.go_on(run) {
+                return Some(self.finish(run, gives_up));
+            }
+        }
+        None
+    }
+
+    /// Takes one step. Returns false if the fork is over.
+    fn go_on(&mut self, run: &Evidence) -> bool {
+        if self.step_until(self.world.now()) || self.handle_awaited() {
+            return true;
+        }
+        let asked = run.question.op().filter(|_| matches!(run.question, Question::Reply(_)));
+        if asked.is_some_and(|op| self.outcome(op).is_some()) {
+            return false;
+        }
+        let next = run.script.get(self.next);
+        let (event, at) = next.map_or((u32::MAX, run.now), |next| (next.event, next.at));
+        if self.step_until(at + self.delay) {
+            return true;
+        }
+        let had_ended = |op| {
+            run.ledger.get(op).and_then(|op| op.completed_event).is_some_and(|end| end < event)
+        };
+        if let Change::Quorum(op, _) = self.change
+            && had_ended(op)
+            && self.wait_for(op, run)
+        {
+            self.delay = self.delay.max(self.world.now().since(at));
+            return true;
+        }
+        match (next, asked) {
+            (Some(next), _) => self.replay(next),
+            (None, Some(op)) => return had_ended(op) && self.wait_for(op, run),
+            (None, None) => return self.settle(run),
+        }
+        true
+    }
+
+    /// Lets work in progress finish, if the run's had. Suspicions expire, so they can't wait.
+    fn settle(&mut self, run: &Evidence) -> bool {
+        let mut end = run.now + self.delay;
+        if let Change::Rule(Rule::AntiEntropy(every)) = self.change {
+            // A quiet run stops at once, but every node needs a round with each of its peers.
+            end += SimDuration::from_us(every.as_us() * (self.world.hosts().len() as u64 + 1));
+        }
+        let limit = end + self.world.cluster().policy.request_timeout;
+        !matches!(run.question, Question::Suspicion { .. })
+            && run.world.is_quiet()
+            && (self.step_until(end) || !self.world.is_quiet() && self.step_until(limit))
+    }
+
+    /// Takes a step toward the end of a request. Returns false if it has ended, or can't.
+    fn wait_for(&mut self, op: OpId, run: &Evidence) -> bool {
+        let Some(&own) = self.ops.get(&op).filter(|_| self.outcome(op).is_none()) else {
+            return false;
+        };
+        // With manual delivery, the script delivers only the messages that the run needed.
+        let is_manual = self.world.is_by_hand() || run.world.faults().holds_all;
+        let held = self.world.held().find(|flight| flight.envelope.message.op() == Some(own));
+        match held.filter(|_| is_manual).map(|flight| flight.id) {
+            Some(id) => self.apply_now(Command::Deliver(id)),
+            None => return !self.world.is_by_hand() && self.step_until(SimTime(u64::MAX)),
+        }
+        true
+    }
+
+    fn replay(&mut self, scripted: &Scripted) {
+        self.next += 1;
+        if let Some(command) = self.translate(scripted) {
+            self.ops.extend(scripted.op.map(|op| (op, self.world.next_op())));
+            self.apply(scripted.at + self.delay, command);
+        }
+    }
+
+    /// Returns a command of the run with the fork's numbers, unless its subject is absent here.
+    fn translate(&self, scripted: &Scripted) -> Option<Command> {
+        let mut command = self.change.edit(scripted.event, scripted.op, &scripted.command)?;
+        match &mut command {
+            Command::TimeOut(op) | Command::Finish(op) => *op = *self.ops.get(op)?,
+            Command::Deliver(id) | Command::Drop(id) | Command::Handle(id, _) => {
+                *id = self.counterpart(scripted.flight.as_ref()?)?.id;
+            }
+            _ => {}
+        }
+        Some(command)
+    }
+
+    /// Delivers or drops one of the change's messages, if it's on its way.
+    fn handle_awaited(&mut self) -> bool {
+        let found = self.awaited.iter().enumerate().find_map(|(place, flight)| {
+            let is_sent =
+                flight.envelope.message.op().is_some() || flight.sent_at <= self.world.now();
+            Some((place, self.counterpart(flight).filter(|_| is_sent)?))
+        });
+        let Some((place, flight)) = found else { return false };
+        self.awaited.remove(place);
+        let first_new = self.world.next_flight();
+        self.apply_now(match (&self.change, flight.drop_reason.and(flight.ends_at)) {
+            (Change::Drop(_), _) => Command::Drop(flight.id),
+            // Messages are lost halfway.
+            (_, Some(lost)) => {
+                Command::Handle(flight.id, Handling::Delay(lost + lost.since(flight.sent_at)))
+            }
+            (_, None) => Command::Deliver(flight.id),
+        });
+        // With manual delivery, the script knows nothing of the answer to this message.
+        let is_answer =
+            |one: &&Rc<Flight>| one.id >= first_new && one.envelope.to == flight.envelope.from;
+        self.awaited.extend(self.world.held().filter(is_answer).cloned());
+        true
+    }
+
+    /// Finds the fork's message for one of the run's. Their numbers drift apart after the change.
+    fn counterpart(&self, original: &Flight) -> Option<Rc<Flight>> {
+        let route = |flight: &Flight| {
+            (flight.envelope.from, flight.envelope.to, flight.envelope.message.kind())
+        };
+        let op = match original.envelope.message.op() {
+            Some(op) => Some(*self.ops.get(&op)?),
+            None => None,
+        };
+        let all = self.world.flights().chain(self.world.held());
+        all.filter(|flight| route(flight) == route(original) && flight.envelope.message.op() == op)
+            .min_by_key(|flight| flight.id.0.abs_diff(original.id.0))
+            .cloned()
+    }
+
+    fn outcome(&self, op: OpId) -> Option<Outcome> {
+        self.ledger.get(*self.ops.get(&op)?)?.outcome
+    }
+
+    fn step_until(&mut self, limit: SimTime) -> bool {
+        let is_due = self.world.next_event_at().is_some_and(|next| next <= limit);
+        if is_due {
+            let mut trace = Trace::new();
+            self.world.step(&mut trace);
+            self.ledger.catch_up(trace.events());
+        }
+        is_due
+    }
+
+    fn apply_now(&mut self, command: Command) {
+        while self.step_until(self.world.now()) {}
+        self.apply(self.world.now(), command);
+    }
+
+    fn apply(&mut self, at: SimTime, command: Command) {
+        let (command, mut trace) = (Rc::new(command), Trace::new());
+        self.world.apply(at, &command, &mut trace);
+        self.ledger.catch_up(trace.events());
+        self.commands.push((self.world.now(), command));
+    }
+
+    fn finish(&mut self, run: &Evidence, gave_up: bool) -> Trial {
+        let op = run.question.op().and_then(|op| self.ops.get(&op).copied());
+        let question = run.question.in_fork(&self.world, op);
+        let end = match run.question {
+            Question::Reply(_) => self.world.now(),
+            _ => self.world.now().max(run.now + self.delay),
+        };
+        let answer =
+            question.map_or(Answer::Absent, |it| it.answer(&self.ledger, &self.world, end));
+        let succeeded = run.ledger.iter().filter(|op| op.outcome == Some(Outcome::Ok));
+        let succeeded = succeeded.filter(|op| op.completed_at <= Some(end));
+        let fails = |op: &OpId| self.outcome(*op) != Some(Outcome::Ok);
+        Trial {
+            change: self.change.clone(),
+            differs: !gave_up && answer != run.answer && answer != run.final_answer,
+            answer: (!gave_up).then_some(answer),
+            failed: succeeded.map(|op| op.op).filter(fails).collect(),
+            commands: std::mem::take(&mut self.commands),
+            ops: std::mem::take(&mut self.ops),
+            question,
+            end,
+        }
+    }
+}

@@ -1,0 +1,175 @@
+//! What people can ask about, and the answer that a run gives.
+
+use super::evidence::{includes, key_of};
+use crate::check::durability::lost_writes;
+use crate::dynamo::ids::{Key, NodeId, OpId};
+use crate::dynamo::message::Outcome;
+use crate::dynamo::quorum::plan::Replica;
+use crate::dynamo::value::Value;
+use crate::dynamo::version::Record;
+use crate::sim::client::OpKind;
+use crate::sim::ledger::Ledger;
+use crate::sim::world::World;
+use crate::time::SimTime;
+use std::rc::Rc;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, strum::IntoStaticStr)]
+#[strum(serialize_all = "kebab-case")]
+pub enum Question {
+    /// Why did this request end as it did?
+    Reply(OpId),
+    /// Why is this acknowledged write gone?
+    LostWrite(OpId),
+    /// Why does this node hold this value, or these siblings?
+    Copy {
+        node: NodeId,
+        key: Key,
+    },
+    /// Why doesn't this node have this write?
+    Missing {
+        node: NodeId,
+        write: OpId,
+    },
+    Hint {
+        holder: NodeId,
+        target: NodeId,
+        key: Key,
+    },
+    Suspicion {
+        node: NodeId,
+        peer: NodeId,
+    },
+    /// Why did this write get this clock?
+    Clock(OpId),
+    /// Why are these nodes the replicas of this key?
+    Replicas(Key),
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Answer {
+    /// What a read returned or a node holds, sorted.
+    Values(Vec<Value>),
+    /// How a request ended, or `None` while it's waiting.
+    Outcome(Option<Outcome>),
+    /// Whether the write is lost or missing, the hint is kept, or the peer is suspected.
+    Holds(bool),
+    Clock(Vec<(Rc<str>, u64)>),
+    Nodes(Vec<NodeId>),
+    /// The request or the node doesn't exist in this run.
+    Absent,
+}
+
+impl Question {
+    /// Lists what can be asked about a node, the most surprising first.
+    pub fn about(
+        node: NodeId,
+        key: Key,
+        ledger: &Ledger,
+        world: &World,
+        now: SimTime,
+    ) -> Vec<Self> {
+        let Some(state) = world.node(node) else { return Vec::new() };
+        let newest = ledger.iter().rev().find(|op| {
+            op.key == key.id && op.made.is_some_and(|(_, event)| event < world.trace_length())
+        });
+        let missing = newest.map(|write| Self::Missing { node, write: write.op });
+        let copy = own_copy(world, node, key).map(|_| Self::Copy { node, key });
+        let peers = world.hosts().iter().map(|host| host.node.id());
+        let hints = peers.map(|target| Self::Hint { holder: node, target, key });
+        let suspects = state.failure_detector().suspected(now);
+        let suspicions = suspects.map(|peer| Self::Suspicion { node, peer });
+        let all = missing.into_iter().chain(hints).chain(copy).chain(suspicions);
+        all.filter(|question| question.answer(ledger, world, now) != Answer::Holds(false)).collect()
+    }
+
+    pub fn op(self) -> Option<OpId> {
+        match self {
+            Self::Reply(op)
+            | Self::Clock(op)
+            | Self::LostWrite(op)
+            | Self::Missing { write: op, .. } => Some(op),
+            Self::Copy { .. } | Self::Hint { .. } | Self::Replicas(_) | Self::Suspicion { .. } => {
+                None
+            }
+        }
+    }
+
+    pub(super) fn key(self, ledger: &Ledger, world: &World) -> Option<Key> {
+        match self {
+            Self::Copy { key, .. } | Self::Replicas(key) | Self::Hint { key, .. } => Some(key),
+            _ => key_of(world, ledger.get(self.op()?)?.key),
+        }
+    }
+
+    /// Returns the same question in a fork, which may number its requests and keys differently.
+    pub(super) fn in_fork(mut self, world: &World, op: Option<OpId>) -> Option<Self> {
+        match &mut self {
+            Self::Reply(own)
+            | Self::Clock(own)
+            | Self::LostWrite(own)
+            | Self::Missing { write: own, .. } => *own = op?,
+            Self::Copy { key, .. } | Self::Hint { key, .. } => {
+                *key = world.names().keys().find(|(_, known)| known.position == key.position)?.1;
+            }
+            Self::Replicas(_) | Self::Suspicion { .. } => {}
+        }
+        Some(self)
+    }
+
+    pub fn answer(self, ledger: &Ledger, world: &World, now: SimTime) -> Answer {
+        self.try_answer(ledger, world, now).unwrap_or(Answer::Absent)
+    }
+
+    fn try_answer(self, ledger: &Ledger, world: &World, now: SimTime) -> Option<Answer> {
+        let request = self.op().and_then(|op| ledger.get(op));
+        let is_ok = request.is_some_and(|request| request.outcome == Some(Outcome::Ok));
+        Some(match self {
+            Self::Reply(_) if is_ok && request?.kind == OpKind::Get => {
+                values(request?.record.as_ref())
+            }
+            Self::LostWrite(write) if is_ok => {
+                let lost = lost_writes(ledger, world, now, self.key(ledger, world)?);
+                Answer::Holds(lost.contains(&write))
+            }
+            Self::Reply(_) | Self::LostWrite(_) => Answer::Outcome(request?.outcome),
+            Self::Clock(_) => {
+                Answer::Clock(world.names().clock(&request?.written.as_ref()?.clock()))
+            }
+            Self::Replicas(key) => Answer::Nodes(
+                world.cluster().view.ring.primaries(key, world.cluster().policy.quorum.n),
+            ),
+            Self::Copy { node, key } => values(own_copy(world, node, key)),
+            Self::Missing { node, .. } => {
+                let (store, write) = (world.node(node)?.store(), request?);
+                let hinted = store.hinted().filter(|(_, key, _)| *key == write.key);
+                let own = store.get(write.key, Replica::own(node));
+                let mut copies = hinted.map(|(_, _, copy)| copy).chain(own);
+                Answer::Holds(!copies.any(|copy| includes(ledger, copy, write)))
+            }
+            Self::Hint { holder, target, key } => {
+                Answer::Holds(hint(world, holder, target, key).is_some())
+            }
+            Self::Suspicion { node, peer } => {
+                Answer::Holds(!world.node(node)?.failure_detector().trusts(peer, now))
+            }
+        })
+    }
+}
+
+fn values(record: Option<&Rc<Record>>) -> Answer {
+    let mut values: Vec<Value> = record.iter().flat_map(|copy| copy.values()).cloned().collect();
+    values.sort();
+    Answer::Values(values)
+}
+
+pub(super) fn own_copy(world: &World, node: NodeId, key: Key) -> Option<&Rc<Record>> {
+    world.node(node)?.store().get(key.id, Replica::own(node))
+}
+
+/// Returns the copy that `holder` keeps for `target`, as a stand-in or as a coordinator.
+pub(super) fn hint(world: &World, holder: NodeId, target: NodeId, key: Key) -> Option<&Rc<Record>> {
+    let store = world.node(holder)?.store();
+    let copies = store.hinted_for(target).filter(|(of, _)| *of == key).map(|(_, copy)| copy);
+    let hints = store.hints().iter().filter(|hint| (hint.target, hint.key) == (target, key));
+    copies.chain(hints.map(|hint| &hint.record)).last()
+}

@@ -1,0 +1,211 @@
+//! Turns an inquiry into its card, and compares a fork with its run.
+
+use crate::check::why::{Cargo, Fact, Inquiry, Question, Step, Trial};
+use crate::dynamo::ids::{Endpoint, Key, NodeId, OpId};
+use crate::dynamo::message::MessageKind;
+use crate::dynamo::note::Note;
+use crate::dynamo::value::Value;
+use crate::scene::{
+    Alternative, Cause, Difference, End, FlightRole, LessonPanel, OutcomeRow, Prompt, Spotlight,
+    StoryMessage, WhyPanel,
+};
+use crate::sim::command::Command;
+use crate::sim::history::History;
+use crate::sim::ledger::Ledger;
+use crate::sim::trace::{TraceEvent, TraceKind};
+use crate::sim::world::World;
+use crate::text::why::{self as words, Wording};
+use crate::time::SimTime;
+
+const RELATED_MAX: usize = 2;
+const OUTCOME_ROWS_MAX: usize = 3;
+
+pub fn panel(inquiry: &Inquiry, history: &History) -> WhyPanel {
+    let (question, world) = (inquiry.question(), inquiry.world());
+    let words = Wording { names: world.names(), ledger: inquiry.ledger() };
+    let steps = inquiry.steps().unwrap_or_default();
+    let cause = |(number, step): (u8, &Step)| Cause {
+        number,
+        event: step.event,
+        at: step.at,
+        places: step.places.iter().copied().map(end).collect(),
+        text: words.step(step).into(),
+        is_background: step.proof.is_none(),
+    };
+    let causes: Vec<Cause> = (1..).zip(steps).map(cause).collect();
+    let story: Vec<StoryMessage> = steps.iter().flat_map(undelivered).collect();
+    let subject = match question {
+        Question::Copy { node, .. } | Question::Missing { node, .. } => Some(End::Node(node.0)),
+        _ => question.op().and_then(|op| words.ledger.get(op)).map(|op| End::Client(op.client.0)),
+    };
+    let ends = story.iter().flat_map(|message| [message.from, message.to]).chain(subject);
+    let mut light = spotlight(causes.iter().flat_map(|cause| cause.places.clone()).chain(ends));
+    light.panels.extend(matches!(question, Question::Replicas(_)).then_some(LessonPanel::Key));
+    let alternatives = inquiry.alternatives().map(|(change, trial)| Alternative {
+        change: words.change(change, history.whole_trace()).into(),
+        result: trial.map(|trial| words.result(inquiry, trial).into()),
+        differs: trial.is_some_and(|trial| trial.differs),
+        can_open: trial.is_some_and(|trial| trial.answer.is_some()),
+    });
+    WhyPanel {
+        asked: Prompt { question, text: words.question(question, inquiry.answer()).into() },
+        light: Spotlight {
+            events: steps.iter().map(|step| step.event).collect(),
+            causes,
+            story,
+            ..light
+        },
+        alternatives: alternatives.collect(),
+        related: inquiry.key().map(|key| related(inquiry, key)).unwrap_or_default(),
+    }
+}
+
+/// Asks about replicas that are behind, unless the explanation is about one already.
+fn related(inquiry: &Inquiry, key: Key) -> Vec<Prompt> {
+    let (world, steps) = (inquiry.world(), inquiry.steps().unwrap_or_default());
+    let mut replicas = world.cluster().view.ring.primaries(key, world.cluster().policy.quorum.n);
+    replicas.retain(|node| !steps.iter().any(|step| step.places.contains(&(*node).into())));
+    let all = replicas
+        .into_iter()
+        .flat_map(|node| prompts(node, key, inquiry.ledger(), world, world.now()));
+    all.filter(|prompt| matches!(prompt.question, Question::Missing { .. }))
+        .take(RELATED_MAX)
+        .collect()
+}
+
+/// Lists the questions about a node.
+pub fn prompts(
+    node: NodeId,
+    key: Key,
+    ledger: &Ledger,
+    world: &World,
+    now: SimTime,
+) -> Vec<Prompt> {
+    let words = Wording { names: world.names(), ledger };
+    let prompt = |question: Question| {
+        let text = words.question(question, &question.answer(ledger, world, now)).into();
+        Prompt { question, text }
+    };
+    Question::about(node, key, ledger, world, now).into_iter().map(prompt).collect()
+}
+
+fn undelivered(step: &Step) -> Vec<StoryMessage> {
+    let Fact::Unreached { peer, cargo, .. } = step.fact else { return Vec::new() };
+    let message = |place: &Endpoint| match cargo {
+        Cargo::Answer => StoryMessage { from: end(*place), to: end(peer), role: FlightRole::Reply },
+        Cargo::Hint => StoryMessage { from: end(peer), to: end(*place), role: FlightRole::Hint },
+        _ => StoryMessage { from: end(peer), to: end(*place), role: FlightRole::Request },
+    };
+    step.places.iter().filter(|place| **place != peer).map(message).collect()
+}
+
+fn end(endpoint: Endpoint) -> End {
+    match endpoint {
+        Endpoint::Node(node) => End::Node(node.0),
+        Endpoint::Client(client) => End::Client(client.0),
+    }
+}
+
+fn spotlight(ends: impl IntoIterator<Item = End>) -> Spotlight {
+    let mut light = Spotlight::default();
+    for end in ends {
+        match end {
+            End::Node(id) => light.nodes.push(id),
+            End::Client(id) => light.clients.push(id),
+        }
+    }
+    light
+}
+
+/// Lists the question's answer in both runs, after the last requests that lead up to it.
+pub fn outcomes(
+    inquiry: &Inquiry,
+    trial: &Trial,
+    fork: &World,
+    ledger: &Ledger,
+) -> Vec<OutcomeRow> {
+    let (question, run) = (inquiry.question(), inquiry.world());
+    let words = Wording { names: run.names(), ledger: inquiry.ledger() };
+    let row = |op: OpId| {
+        let answers = [(op, words.ledger, run), (*trial.ops.get(&op)?, ledger, fork)];
+        let answers = answers
+            .map(|(op, ledger, world)| Wording { ledger, ..words }.outcome(op, world).into());
+        Some(OutcomeRow { subject: words.request(op).into(), answers })
+    };
+    let last = if let Question::Reply(op) = question { Some(op) } else { None };
+    let result = trial.answer.as_ref().filter(|_| last.is_none()).map(|answer| OutcomeRow {
+        subject: words::RESULT.into(),
+        answers: [inquiry.answer(), answer].map(|answer| words.answer(question, answer).into()),
+    });
+    let requests = words.ledger.iter().rev().filter(|op| {
+        inquiry.key().is_some_and(|key| key.id == op.key) && last.is_none_or(|last| op.op <= last)
+    });
+    let rows = result.into_iter().chain(requests.filter_map(|request| row(request.op)));
+    let mut rows: Vec<_> = rows.take(OUTCOME_ROWS_MAX).collect();
+    rows.reverse();
+    rows
+}
+
+/// What an event looks like on the stage. Message and event numbers would differ without meaning.
+#[derive(Clone, Copy, PartialEq)]
+enum Visible<'a> {
+    Sends(Endpoint, Endpoint, MessageKind),
+    Receives(Endpoint, Endpoint, MessageKind),
+    Stores(NodeId, usize, Option<&'a Value>),
+    Wiped(NodeId),
+    Purges(NodeId),
+}
+
+fn visible(event: &TraceEvent) -> Option<(SimTime, Visible<'_>)> {
+    let route = event.flight().map(|flight| &flight.envelope);
+    let route = route.filter(|it| it.from != it.to && !it.message.kind().is_background());
+    let what = match &event.kind {
+        TraceKind::Sent(_) => route.map(|it| Visible::Sends(it.from, it.to, it.message.kind()))?,
+        TraceKind::Delivered(_) => {
+            route.map(|it| Visible::Receives(it.from, it.to, it.message.kind()))?
+        }
+        TraceKind::Noted(node, Note::Stored { record, .. }) => {
+            Visible::Stores(*node, record.siblings.len(), record.values().last())
+        }
+        TraceKind::Noted(node, Note::Purged { .. } | Note::Reaped { .. }) => Visible::Purges(*node),
+        TraceKind::Commanded(command) => match &**command {
+            Command::Wipe(nodes, _) => Visible::Wiped(*nodes.first()?),
+            Command::Restore(disks) => Visible::Wiped(*disks.nodes().first()?),
+            _ => return None,
+        },
+        _ => return None,
+    };
+    Some((event.at, what))
+}
+
+/// Finds the first event that only one run has. Order within one instant doesn't count.
+pub fn first_difference(run: &History, fork: &History) -> Option<Difference> {
+    let mut traces = [run, fork].map(|it| it.whole_trace().iter().filter_map(visible).peekable());
+    let (at, what, is_in_fork) = loop {
+        let at = traces.iter_mut().filter_map(|trace| Some(trace.peek()?.0)).min()?;
+        let [original, changed] = traces.each_mut().map(|trace| {
+            Vec::from_iter(std::iter::from_fn(|| Some(trace.next_if(|event| event.0 == at)?.1)))
+        });
+        if let Some(what) = changed.iter().find(|what| !original.contains(what)) {
+            break (at, *what, true);
+        }
+        if let Some(what) = original.iter().find(|what| !changed.contains(what)) {
+            break (at, *what, false);
+        }
+    };
+    let name = |end| &**fork.edge_world().names().endpoint(end);
+    let (place, text) = match what {
+        Visible::Sends(from, to, kind) => (from, words::sends(name(from), kind, name(to))),
+        Visible::Receives(from, to, kind) => (to, words::receives(name(to), kind, name(from))),
+        Visible::Stores(node, siblings, value) => {
+            (node.into(), words::stores(name(node.into()), siblings, value))
+        }
+        Visible::Wiped(node) => (node.into(), words::loses_data(name(node.into()))),
+        Visible::Purges(node) => (node.into(), words::purges(name(node.into()))),
+    };
+    Some(Difference {
+        at,
+        text: words::only_in(is_in_fork, &text).into(),
+        light: spotlight([end(place)]),
+    })
+}

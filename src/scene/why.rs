@@ -1,0 +1,70 @@
+//! An explanation, and a fork next to its run.
+
+use super::{End, Headline, Spotlight, Stage};
+pub use crate::check::why::Question;
+use crate::time::SimTime;
+use std::rc::Rc;
+
+/// A question that the page offers.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Prompt {
+    pub question: Question,
+    pub text: Rc<str>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct WhyPanel {
+    pub asked: Prompt,
+    /// The causes and what they highlight. Empty while they're being tested.
+    pub light: Spotlight,
+    pub alternatives: Vec<Alternative>,
+    /// Related questions about the same key.
+    pub related: Vec<Prompt>,
+}
+
+/// A step of an explanation.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Cause {
+    /// Counts from 1.
+    pub number: u8,
+    pub event: u32,
+    pub at: SimTime,
+    pub places: Vec<End>,
+    pub text: Rc<str>,
+    pub is_background: bool,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Alternative {
+    pub change: Rc<str>,
+    /// `None` until the fork has run.
+    pub result: Option<Rc<str>>,
+    pub differs: bool,
+    pub can_open: bool,
+}
+
+/// A run and its fork on one clock. In each pair, the run comes first.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Comparison {
+    pub change: Rc<str>,
+    pub stages: [(Stage, Option<Headline>); 2],
+    pub now: SimTime,
+    pub end: SimTime,
+    pub is_playing: bool,
+    pub difference: Option<Difference>,
+    pub outcomes: Vec<OutcomeRow>,
+}
+
+/// The first event that only one of two runs has.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Difference {
+    pub at: SimTime,
+    pub text: Rc<str>,
+    pub light: Spotlight,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct OutcomeRow {
+    pub subject: Rc<str>,
+    pub answers: [Rc<str>; 2],
+}

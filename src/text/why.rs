@@ -1,0 +1,223 @@
+//! The words of "Why?": questions, the steps of an explanation, changes and their results.
+
+mod changes;
+mod steps;
+
+use super::log;
+use crate::check::why::{Answer, Question, returned_items};
+use crate::dynamo::ids::{Endpoint, NodeId, OpId};
+use crate::dynamo::message::{MessageKind, Outcome};
+use crate::dynamo::value::Value;
+use crate::sim::client::OpKind;
+use crate::sim::ledger::Ledger;
+use crate::sim::names::Names;
+use crate::sim::world::World;
+use crate::time::{SimDuration, SimTime};
+use std::rc::Rc;
+
+pub const WHY: &str = "Why?";
+
+pub const BACKGROUND_TIP: &str =
+    "Part of the story, but no single change to it gave another answer";
+pub const SEARCHING: &str = "Looking for the causes…";
+pub const WHAT_IF: &str = "What would have changed it?";
+pub const WHAT_IF_HELP: &str = "Each line replays this run with one change. Pick one to compare.";
+pub const TRYING: &str = "trying…";
+pub const UNDECIDED: &str = "too long to replay";
+pub const THIS_RUN: &str = "This run";
+pub const THE_FORK: &str = "With the change";
+pub const BACK: &str = "Back to why";
+pub const PLAY_BOTH: &str = "Play both";
+pub const PAUSE: &str = "Pause";
+pub const SHARED_CLOCK: &str = "Time in both runs";
+pub const OUTCOMES: &str = "Outcomes";
+pub const RESULT: &str = "Result";
+pub const NO_DIFFERENCE: &str = "Both runs send and store the same.";
+pub const NOT_NOW: &str = "That hasn't happened at this point in the run.";
+
+pub fn moment(at: SimTime) -> String {
+    match at.as_us() {
+        us @ ..1_000_000 => format!("{} ms", us / 1_000),
+        ..60_000_000 => super::page::time(at),
+        us => log::length(SimDuration::from_us(us)),
+    }
+}
+
+pub fn first_difference(at: SimTime) -> String {
+    format!("First difference at {}", moment(at))
+}
+
+pub fn only_in(is_fork: bool, event: &str) -> String {
+    format!("{}, {event}.", if is_fork { "With the change" } else { "Without the change" })
+}
+
+pub fn sends(from: &str, kind: MessageKind, to: &str) -> String {
+    format!("{from} sends its {} to {to}", kind.noun())
+}
+
+pub fn receives(to: &str, kind: MessageKind, from: &str) -> String {
+    format!("{to} receives the {} from {from}", kind.noun())
+}
+
+pub fn stores(node: &str, siblings: usize, value: Option<&Value>) -> String {
+    match (siblings, value) {
+        (2.., _) => format!("{node} stores {siblings} siblings"),
+        (_, Some(value)) => format!("{node} stores {}", quoted(value)),
+        (_, None) => format!("{node} stores a tombstone"),
+    }
+}
+
+pub fn loses_data(node: &str) -> String {
+    format!("{node} loses data")
+}
+
+pub fn purges(node: &str) -> String {
+    format!("{node} purges the tombstone")
+}
+
+pub fn what_if(change: &str) -> String {
+    format!("What if: {change}")
+}
+
+pub fn footnote(at: SimTime, is_background: bool) -> String {
+    moment(at).replace(' ', "\u{a0}") + if is_background { " · background" } else { "" }
+}
+
+/// Names the things of one run.
+#[derive(Clone, Copy)]
+pub struct Wording<'a> {
+    pub names: &'a Names,
+    pub ledger: &'a Ledger,
+}
+
+impl<'a> Wording<'a> {
+    pub fn question(self, question: Question, answer: &Answer) -> String {
+        let node = |node| self.names.node(node);
+        match (question, answer) {
+            (Question::Reply(op), Answer::Values(all)) => {
+                format!("Why did {} get {}?", self.client(op), values(all))
+            }
+            (Question::Reply(op), Answer::Outcome(Some(Outcome::Ok))) => {
+                let merge = self.ledger.get(op).map(|write| returned_items(self.ledger, write));
+                match merge.filter(|items| !items.is_empty()) {
+                    Some(items) => format!("Why is “{}” back in the cart?", items.join(", ")),
+                    None => format!("Why did {} succeed?", self.request(op)),
+                }
+            }
+            (Question::Reply(op), Answer::Outcome(Some(Outcome::Unknown))) => {
+                format!("Why did {} time out?", self.request(op))
+            }
+            (Question::Reply(op), Answer::Outcome(Some(_))) => {
+                format!("Why was {} refused?", self.request(op))
+            }
+            (Question::Reply(op), _) => format!("Why is {} still waiting?", self.client(op)),
+            (Question::Clock(op), _) => format!(
+                "Why did {} get the clock {}?",
+                self.request(op),
+                self.answer(question, answer)
+            ),
+            (Question::Replicas(_), _) => {
+                format!("Why is the key stored on {}?", self.answer(question, answer))
+            }
+            (Question::LostWrite(op), _) => format!("Why was {} lost?", self.written(op)),
+            (Question::Copy { node: of, .. }, _) => {
+                format!("Why does {} have {}?", node(of), self.answer(question, answer))
+            }
+            (Question::Missing { node: of, write }, _) => {
+                format!("Why doesn't {} have {}?", node(of), self.written(write))
+            }
+            (Question::Hint { holder, target, .. }, _) => {
+                format!("Why does {} have a hint for {}?", node(holder), node(target))
+            }
+            (Question::Suspicion { node: of, peer }, _) => {
+                format!("Why does {} suspect {}?", node(of), node(peer))
+            }
+        }
+    }
+
+    pub fn answer(self, question: Question, answer: &Answer) -> String {
+        let word = match (question, answer) {
+            (_, Answer::Values(all)) => return values(all),
+            (_, Answer::Clock(entries)) => return clock(entries),
+            (_, Answer::Nodes(nodes)) => return self.nodes(nodes),
+            (_, Answer::Absent) => "doesn't happen",
+            (Question::LostWrite(_), Answer::Outcome(_)) => "not acknowledged",
+            (_, Answer::Outcome(None)) => "waiting",
+            (_, Answer::Outcome(Some(Outcome::Ok))) => "succeeds",
+            (_, Answer::Outcome(Some(Outcome::Unknown))) => "times out",
+            (_, Answer::Outcome(Some(_))) => "refused",
+            (Question::Missing { .. }, Answer::Holds(true)) => "missing",
+            (Question::Missing { node, .. }, _) => {
+                return format!("{} has it", self.names.node(node));
+            }
+            (Question::Hint { .. }, Answer::Holds(true)) => "a hint",
+            (Question::Hint { .. }, _) => "no hint",
+            (Question::Suspicion { .. }, Answer::Holds(true)) => "suspected",
+            (Question::Suspicion { .. }, _) => "not suspected",
+            (_, Answer::Holds(true)) => "lost",
+            (_, Answer::Holds(false)) => "not lost",
+        };
+        word.to_owned()
+    }
+
+    pub fn outcome(self, op: OpId, world: &World) -> String {
+        let question = Question::Reply(op);
+        self.answer(question, &question.answer(self.ledger, world, world.now()))
+    }
+
+    /// Names a request, as in "Bob's get".
+    pub fn request(self, op: OpId) -> String {
+        let verb = match self.ledger.get(op).map(|request| request.kind) {
+            Some(OpKind::Get) => "get",
+            Some(OpKind::Put) => "put",
+            Some(OpKind::Delete) => "delete",
+            None => return "the initial value".to_owned(),
+        };
+        format!("{}'s {verb}", self.client(op))
+    }
+
+    /// Names a put by its value, as in "Alice's “milk”", and any other request by its kind.
+    pub fn written(self, op: OpId) -> String {
+        let value = self.ledger.get(op).and_then(|write| write.value.as_ref()?.living());
+        value.map_or_else(
+            || self.request(op),
+            |value| format!("{}'s {}", self.client(op), quoted(value)),
+        )
+    }
+
+    fn client(self, op: OpId) -> &'a str {
+        self.ledger.get(op).map_or("", |request| self.names.client(request.client))
+    }
+
+    fn letter(self, op: OpId) -> char {
+        if self.ledger.get(op).is_some_and(|request| request.kind == OpKind::Get) {
+            'R'
+        } else {
+            'W'
+        }
+    }
+
+    fn ends(self, ends: &[Endpoint]) -> String {
+        log::list(&ends.iter().map(|end| self.names.endpoint(*end)).collect::<Vec<_>>())
+    }
+
+    fn nodes(self, nodes: &[NodeId]) -> String {
+        log::list(&nodes.iter().map(|node| self.names.node(*node)).collect::<Vec<_>>())
+    }
+}
+
+fn clock(entries: &[(Rc<str>, u64)]) -> String {
+    entries.iter().map(|(actor, count)| format!("{actor}:{count}")).collect::<Vec<_>>().join(" ")
+}
+
+fn quoted(value: &Value) -> String {
+    format!("“{}”", log::value(value))
+}
+
+fn values(values: &[Value]) -> String {
+    match values {
+        [] => "nothing".to_owned(),
+        [only] => quoted(only),
+        _ => format!("{} siblings", values.len()),
+    }
+}

@@ -1,0 +1,58 @@
+//! An explanation on the stage: numbers on the cards, and arrows for messages that didn't arrive.
+
+use crate::scene::{Area, Cause, End, Point, Spotlight, Stage, StoryMessage, px};
+use crate::ui::attributes::{line, translate};
+use yew::prelude::*;
+
+fn cards(stage: &Stage) -> impl Iterator<Item = (End, Area)> {
+    let nodes = stage.nodes.iter().map(|node| (End::Node(node.id), node.area));
+    nodes.chain(stage.clients.iter().map(|client| (End::Client(client.id), client.area)))
+}
+
+/// Draws the arrows. They go behind the cards, so they never cross text.
+#[inline(never)] // Keeps it out of the page's first part.
+pub(super) fn arrows(stage: &Stage, light: &Spotlight) -> Html {
+    let area = |end| Some(cards(stage).find(|(card, _)| *card == end)?.1.grown(stage.letters / 4));
+    let arrow = |(key, message): (usize, &StoryMessage)| {
+        let (from, to) = (area(message.from)?, area(message.to)?);
+        let mut d = String::new();
+        line(&mut d, from.edge_towards(to.middle()), to.edge_towards(from.middle()));
+        Some(html! { <path {key} class="undelivered" {d} marker-end="url(#story-arrow)" /> })
+    };
+    light.story.iter().enumerate().filter_map(arrow).collect()
+}
+
+/// Numbers the cards that take part, and dims the others.
+#[inline(never)] // Keeps it out of the page's first part.
+pub(super) fn numbers(stage: &Stage, light: &Spotlight) -> Html {
+    let radius = stage.letters * 4 / 5;
+    let card = |(key, (end, area)): (usize, (End, Area))| {
+        let is_lit = match end {
+            End::Node(id) => light.nodes.contains(&id),
+            End::Client(id) => light.clients.contains(&id),
+        };
+        if !is_lit {
+            let Area { left, top, width, height } = area.grown(radius / 4);
+            return html! { <rect {key} class="veil" x={px(left)} y={px(top)} width={px(width)} height={px(height)} rx={px(radius)} /> };
+        }
+        let own: Vec<&Cause> = light.causes.iter().filter(|it| it.places.contains(&end)).collect();
+        let (gap, count) = (radius * 9 / 4, i32::try_from(own.len()).unwrap_or(1));
+        // The discs overlap the card's padding, at its top if there's space above it.
+        let y = if area.top > radius * 3 / 2 {
+            area.top - radius / 2
+        } else {
+            area.top + area.height + radius / 2
+        };
+        let disc = |(index, cause): (i32, &Cause)| {
+            let at = Point { x: area.middle().x + gap * index - gap * (count - 1) / 2, y };
+            html! {
+                <g key={cause.number} class={classes!("cause-mark", cause.is_background.then_some("is-background"))}
+                    transform={translate(at)}>
+                    <circle r={px(radius)} /><text dy="0.36em" font-size={px(stage.letters)}>{ cause.number }</text>
+                </g>
+            }
+        };
+        html! { <g {key}>{ for (0..).zip(own).map(disc) }</g> }
+    };
+    cards(stage).enumerate().map(card).collect()
+}

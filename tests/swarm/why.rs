@@ -1,0 +1,122 @@
+//! Every answer has a short explanation, and taking away any of its causes changes the answer.
+//! Each proof is replayed from the start in a plain world, without the fork's shortcuts.
+
+use crate::scenarios;
+use quorumscope::check::durability::lost_writes;
+use quorumscope::check::why::{Answer, Change, Fact, Inquiry, Question, Trial};
+use quorumscope::lab::swarm;
+use quorumscope::scenario;
+use quorumscope::sim::history::History;
+use quorumscope::sim::ledger::Ledger;
+use quorumscope::sim::trace::Trace;
+use quorumscope::sim::world::World;
+use quorumscope::text::why::Wording;
+
+#[derive(Debug, Default)]
+struct Tally {
+    questions: u64,
+    causes: u64,
+    background: u64,
+    without_cause: u64,
+    overlapping: u64,
+}
+
+/// Returns every reply and lost write, and all questions about the first key's nodes.
+fn questions(history: &History) -> Vec<Question> {
+    let (world, ledger) = (history.world(), Ledger::of(history.trace()));
+    let mut all: Vec<_> = ledger.iter().map(|request| Question::Reply(request.op)).collect();
+    for (_, key) in world.names().keys() {
+        all.extend(
+            lost_writes(&ledger, world, world.now(), key).into_iter().map(Question::LostWrite),
+        );
+    }
+    for (_, key) in world.names().keys().take(1) {
+        for host in world.hosts() {
+            all.extend(Question::about(host.node.id(), key, &ledger, world, world.now()));
+        }
+    }
+    all
+}
+
+fn replay(history: &History, trial: &Trial) -> Answer {
+    let (mut world, mut trace) = (World::clone(history.beginning()), Trace::new());
+    let commands = trial.commands.iter().map(|(at, command)| (*at, Some(command)));
+    for (at, command) in commands.chain([(trial.end, None)]) {
+        while world.next_event_at().is_some_and(|next| next <= at) {
+            world.step(&mut trace);
+        }
+        if let Some(command) = command {
+            world.apply(at, command, &mut trace);
+        }
+    }
+    let ledger = Ledger::of(trace.events());
+    trial.question.map_or(Answer::Absent, |question| question.answer(&ledger, &world, trial.end))
+}
+
+fn check(name: &str, history: &History, tally: &mut Tally) {
+    let world = history.world();
+    for (number, question) in questions(history).into_iter().enumerate() {
+        let place = format!("{name}, {question:?}");
+        let mut inquiry = Inquiry::explain(history, world.now(), question).expect(&place);
+        let steps = inquiry.steps().unwrap();
+        let background = steps.iter().filter(|step| step.proof.is_none()).count();
+        assert!((1..=5).contains(&steps.len()) && background <= 2, "{place}: {steps:#?}");
+        for step in steps {
+            let sentence = Wording { names: world.names(), ledger: inquiry.ledger() }.step(step);
+            assert!(sentence.ends_with('.') && !step.places.is_empty(), "{place}: {step:?}");
+            let Some(proof) = &step.proof else { continue };
+            let trial = inquiry.trial(proof).unwrap();
+            let answer = replay(history, trial);
+            assert_ne!(answer, *inquiry.answer(), "{place}: {sentence}");
+            assert_eq!(Some(answer), trial.answer, "{place}: {sentence}");
+            if let Fact::Without(rule) = step.fact {
+                assert_eq!(*proof, Change::Rule(rule), "{place}");
+            }
+            tally.causes += 1;
+            tally.overlapping += u64::from(step.fact == Fact::OverlappingFaults);
+        }
+        tally.questions += 1;
+        tally.background += background as u64;
+        tally.without_cause += u64::from(background == steps.len());
+        // A fork that drifted from its run by itself would confirm anything.
+        if number % 8 == 0 {
+            let nothing = Change::Skip(Vec::new());
+            inquiry.suggest(nothing.clone());
+            while !inquiry.is_done() {
+                inquiry.advance(history, u32::MAX);
+            }
+            assert!(
+                !inquiry.trial(&nothing).unwrap().differs,
+                "{place}: an unchanged fork differs"
+            );
+        }
+    }
+}
+
+/// Background steps are allowed, but must not be the way that explanations pass.
+fn assert_mostly_confirmed(tally: &Tally) {
+    println!("{tally:?}");
+    assert!(
+        tally.causes > tally.background && 5 * tally.without_cause < tally.questions,
+        "{tally:?}"
+    );
+}
+
+#[test]
+fn every_answer_of_every_file_is_explained() {
+    let mut tally = Tally::default();
+    for path in scenarios::files() {
+        let played = scenario::play(&scenario::parse(&scenarios::read(&path)).unwrap());
+        check(&path.display().to_string(), &played.history, &mut tally);
+    }
+    assert_mostly_confirmed(&tally);
+}
+
+#[test]
+fn every_answer_of_every_seed_is_explained() {
+    let mut tally = Tally::default();
+    for seed in 0..crate::asked_for().unwrap_or(300) {
+        check(&format!("seed {seed}"), &swarm::history_of(seed), &mut tally);
+    }
+    assert_mostly_confirmed(&tally);
+}
