@@ -130,7 +130,7 @@ pub fn outcomes(
         let answers = [(op, words.ledger, run), (*trial.ops.get(&op)?, ledger, fork)];
         let answers = answers
             .map(|(op, ledger, world)| Wording { ledger, ..words }.outcome(op, world).into());
-        Some(OutcomeRow { subject: words.request(op).into(), answers })
+        Some(OutcomeRow { subject: words.detailed(op).into(), answers })
     };
     let last = if let Question::Reply(op) = question { Some(op) } else { None };
     let result = trial.answer.as_ref().filter(|_| last.is_none()).map(|answer| OutcomeRow {

@@ -21,7 +21,7 @@ pub const BACKGROUND_TIP: &str =
     "Part of the story, but no single change to it gave another answer";
 pub const SEARCHING: &str = "Looking for the causes…";
 pub const WHAT_IF: &str = "What would have changed it?";
-pub const WHAT_IF_HELP: &str = "Each line replays this run with one change. Pick one to compare.";
+pub const WHAT_IF_HELP: &str = "Pick one to see it next to this run.";
 pub const TRYING: &str = "trying…";
 pub const UNDECIDED: &str = "too long to replay";
 pub const THIS_RUN: &str = "This run";
@@ -174,6 +174,12 @@ impl<'a> Wording<'a> {
             None => return "the initial value".to_owned(),
         };
         format!("{}'s {verb}", self.client(op))
+    }
+
+    /// Names a request with its value, as in "Alice's put of “milk”".
+    pub fn detailed(self, op: OpId) -> String {
+        let value = self.ledger.get(op).and_then(|write| write.value.as_ref()?.living());
+        self.request(op) + &value.map(|value| format!(" of {}", quoted(value))).unwrap_or_default()
     }
 
     /// Names a put by its value, as in "Alice's “milk”", and any other request by its kind.

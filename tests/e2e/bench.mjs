@@ -260,10 +260,49 @@ async function measureLongRun(browser) {
   ];
 }
 
+/** Times "Why?" from the click to the frame with its causes, and the frames in which its forks run. */
+async function measureWhy(browser) {
+  // The first command is the cause, so the forks replay all of the run's 10,000 events.
+  const { fragment } = busy('', 0, 10_000_000, {
+    cluster: { nodes: 3, quorum: { n: 3, r: 1, w: 1 } },
+    clients: clients(2),
+    script: [
+      { partition: [['A', 'B'], ['C']] },
+      put('0ms', 'Client 1', 'cart', via(0)),
+      ...Array.from({ length: 600 }, (_, place) => put(`${10 + place * 5}ms`, 'Client 1', `other ${place % 20}`, via(0))),
+      get('3100ms', 'Client 2', 'cart', via(2)),
+      { advance: '1s' },
+    ],
+  });
+  const page = await browser.newPage({ viewport: VIEWPORTS.desk });
+  await page.goto(`${pageAddress()}#${fragment}`);
+  await page.getByTestId('ask-why').waitFor();
+  await browser.startTracing(page, { categories: ['devtools.timeline'] });
+  const times = await page.evaluate(async (count) => {
+    const frame = () => new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)));
+    const find = (selector) => document.querySelector(selector);
+    const measured = [];
+    while (measured.length < count) {
+      const begin = performance.now();
+      find('#ask-why').click();
+      do await frame(); while (!find('.cause'));
+      measured.push(performance.now() - begin);
+      while (find('.alternative:disabled')) await frame();
+      find('[data-testid=close-why]').click();
+      await frame();
+    }
+    return measured;
+  }, STEPS);
+  const frames = framesOf(JSON.parse(await browser.stopTracing()).traceEvents);
+  await page.close();
+  return [['an explanation in 10,000 events, ms', times, 200], ['script per frame while forks run, ms', frames, STEP_BUDGET_MS]]
+    .map(([what, all, budget]) => ({ ...byMedian(what, 0, all, budget), judged: percentile(all, 95), by: 'p95' }));
+}
+
 const browser = await chromium.launch(launchOptions());
 let failed = false;
 const rows = [];
-for (const measure of [measureVisits, measureSixNodes, measureFrames, measureLongRun]) {
+for (const measure of [measureVisits, measureSixNodes, measureFrames, measureLongRun, measureWhy]) {
   try {
     rows.push(...(await measure(browser)));
   } catch (error) {

@@ -10,7 +10,7 @@ use crate::sim::history::History;
 use crate::sim::ledger::Ledger;
 use crate::sim::setup::{Network, Probability};
 use crate::sim::trace::{Trace, place};
-use crate::sim::world::World;
+use crate::sim::world::{Health, World};
 use crate::time::{SimDuration, SimTime};
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -185,6 +185,13 @@ impl Fork {
     fn translate(&self, scripted: &Scripted) -> Option<Command> {
         let mut command = self.change.edit(scripted.event, scripted.op, &scripted.command)?;
         match &mut command {
+            Command::Restart(nodes) => {
+                let hosts = self.world.hosts();
+                nodes.retain(|node| {
+                    hosts.get(usize::from(node.0)).is_some_and(|it| it.health == Health::Down)
+                });
+                nodes.first()?;
+            }
             Command::TimeOut(op) | Command::Finish(op) => *op = *self.ops.get(op)?,
             Command::Deliver(id) | Command::Drop(id) | Command::Handle(id, _) => {
                 *id = self.counterpart(scripted.flight.as_ref()?)?.id;

@@ -35,16 +35,11 @@ pub(super) fn numbers(stage: &Stage, light: &Spotlight) -> Html {
             let Area { left, top, width, height } = area.grown(radius / 4);
             return html! { <rect {key} class="veil" x={px(left)} y={px(top)} width={px(width)} height={px(height)} rx={px(radius)} /> };
         }
-        let own: Vec<&Cause> = light.causes.iter().filter(|it| it.places.contains(&end)).collect();
-        let (gap, count) = (radius * 9 / 4, i32::try_from(own.len()).unwrap_or(1));
-        // The discs overlap the card's padding, at its top if there's space above it.
-        let y = if area.top > radius * 3 / 2 {
-            area.top - radius / 2
-        } else {
-            area.top + area.height + radius / 2
-        };
+        let own = light.causes.iter().filter(|it| it.places.contains(&end));
+        // The discs overlap only the padding at the top of the card.
+        let (left, y) = (area.left + (2 * radius).min(area.width / 2), area.top - radius / 2);
         let disc = |(index, cause): (i32, &Cause)| {
-            let at = Point { x: area.middle().x + gap * index - gap * (count - 1) / 2, y };
+            let at = Point { x: left + index * radius * 9 / 4, y };
             html! {
                 <g key={cause.number} class={classes!("cause-mark", cause.is_background.then_some("is-background"))}
                     transform={translate(at)}>

@@ -1,0 +1,27 @@
+//! Times explanations in runs of at least 10,000 events: `cargo bench --bench why`.
+
+use quorumscope::check::why::{Inquiry, Question};
+use quorumscope::lab::swarm;
+use quorumscope::sim::ledger::Ledger;
+use std::hint::black_box;
+use std::time::Instant;
+
+const EVENTS: std::ops::Range<u32> = 10_000..15_000;
+const RUNS: usize = 20;
+
+fn main() {
+    let runs =
+        (0..).map(swarm::history_of).filter(|run| EVENTS.contains(&run.world().trace_length()));
+    let mut times = Vec::new();
+    for run in runs.take(RUNS) {
+        for request in Ledger::of(run.trace()).iter() {
+            let start = Instant::now();
+            black_box(Inquiry::explain(&run, run.world().now(), Question::Reply(request.op)));
+            times.push(start.elapsed());
+        }
+    }
+    times.sort();
+    let [median, p95, worst] = [50, 95, 100].map(|rank| times[(times.len() - 1) * rank / 100]);
+    println!("{} explanations in {RUNS} random runs of {EVENTS:?} events", times.len());
+    println!("median {median:.1?}, 95th percentile {p95:.1?}, worst {worst:.1?}");
+}
