@@ -419,7 +419,7 @@ pub fn picture(at: &str) -> String {
 pub fn lost(kind: MessageKind, from: &str, to: &str, loss: Loss) -> String {
     let what = message(kind);
     match loss {
-        Loss::Chance => format!("The network loses the {what} from {from} to {to}."),
+        Loss::Chance => format!("The network drops the {what} from {from} to {to}."),
         Loss::Partition => format!("The partition blocks the {what} from {from} to {to}."),
         Loss::Down => format!("The {what} from {from} to {to} is lost: one of them is down."),
         Loss::Dropped => format!("The {what} from {from} to {to} is dropped."),

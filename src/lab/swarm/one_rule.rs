@@ -65,7 +65,7 @@ impl OneRule {
         Ok(())
     }
 
-    /// Returns the request's candidate rules at all its coordinators.
+    /// Returns the quorum rules that any of the request's coordinators could be using.
     fn rules_of(&self, op: OpId) -> impl Iterator<Item = Quorum> {
         let asking = self.asking.iter().filter(move |((asked, _), _)| *asked == op);
         asking.flat_map(|(_, asking)| asking.rules.iter().copied())

@@ -145,7 +145,7 @@ impl TraceIndex {
                 |record: &Rc<Record>| record.siblings.len() > 1 && !record.is_deleted();
             if self.stale.contains_key(&reply.op) || reply.record.as_ref().is_some_and(is_conflict)
             {
-                // Pin the missed write, so the headline can explain if it was lost.
+                // Attach the missed write to the headline, which reports whether it was lost.
                 self.pin(
                     self.stale.get(&reply.op).map(|stale| stale.missed.write),
                     CardTone::Warning,

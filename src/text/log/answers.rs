@@ -152,7 +152,7 @@ pub fn with_stand_in(text: &str, holder: &str, primary: &str) -> String {
 #[must_use]
 pub fn down_without_stand_in<T: AsRef<str>>(down: &[T]) -> String {
     let are = if down.len() == 1 { "is" } else { "are" };
-    format!("{} {are} down, and no stand-in counts.", list(down))
+    format!("{} {are} down, and stand-ins don't count.", list(down))
 }
 
 /// Explains a time-out caused by a partition.

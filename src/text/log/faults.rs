@@ -36,7 +36,7 @@ pub fn restored<T: AsRef<str>>(nodes: &[T], as_of: SimTime, key: Option<&str>) -
 #[must_use]
 pub fn paused<T: AsRef<str>>(nodes: &[T]) -> String {
     let verb = if nodes.len() == 1 { "is" } else { "are" };
-    format!("{} {verb} paused. Nothing is lost, but answers will be late.", list(nodes))
+    format!("{} {verb} paused. Nothing is lost, but replies will be delayed.", list(nodes))
 }
 
 #[must_use]
@@ -65,7 +65,7 @@ pub fn partitioned<T: AsRef<str>>(groups: &[String], bridges: &[T], is_further: 
 #[must_use]
 pub fn cut<T: AsRef<str>>(from: &[T], to: &[T]) -> String {
     format!(
-        "One-way partition: no message gets from {} to {}. Messages the other way arrive, but \
+        "One-way partition: no messages get from {} to {}. Messages the other way arrive, but \
          their replies are lost.",
         list(from),
         list(to)
@@ -158,7 +158,7 @@ pub fn handed_off(from: &str, to: &str) -> String {
 
 #[must_use]
 pub fn cannot_be_told(node: &str) -> String {
-    format!("{node} isn't running, so it can't change its leader.")
+    format!("{node} isn't running, so it can't switch leaders.")
 }
 
 #[must_use]

@@ -34,7 +34,7 @@ pub fn leads(node: &str) -> String {
 
 #[must_use]
 pub fn steps_down(node: &str) -> String {
-    format!("{node} is no longer the leader. It keeps its data until you tell it to follow.")
+    format!("{node} is no longer the leader. It keeps its data until you make it a follower.")
 }
 
 #[must_use]
@@ -54,7 +54,7 @@ pub fn follows(node: &str, leader: &str, discarded: u32) -> String {
 pub fn detaches(node: &str, leader: &str, writes: u32) -> String {
     let what = writes_counted(writes);
     format!(
-        "{node} has {what} that {leader} doesn't have. It keeps them until you tell it to follow."
+        "{node} has {what} that {leader} doesn't have. It keeps them until you make it a follower."
     )
 }
 

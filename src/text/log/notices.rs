@@ -59,12 +59,12 @@ pub const fn full() -> &'static str {
 
 #[must_use]
 pub const fn opening() -> &'static str {
-    "Opening a long run, which may take a while. Using the current run will cancel it."
+    "Opening a long run, which may take a while. Using the current run will cancel loading."
 }
 
 #[must_use]
 pub const fn not_opened_after_all() -> &'static str {
-    "Stopped opening the long run because you continued with this one."
+    "Stopped opening the long run because you kept using this one."
 }
 
 #[must_use]

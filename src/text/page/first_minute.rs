@@ -76,7 +76,7 @@ pub fn lines(beat: Beat, facts: &Facts<'_>) -> [String; 2] {
         Beat::Merged => [
             "One cart again, and nothing was lost.".to_owned(),
             match facts.is_replay {
-                true => "Your own run is waiting in the workbench.".to_owned(),
+                true => "Your own run is still in the workbench.".to_owned(),
                 false => "The cluster is yours now. Rewind it, change the rules, or take a lesson."
                     .to_owned(),
             },

@@ -1,6 +1,6 @@
 //! The help dialog: legend, glossary and shortcuts.
 
-pub const TITLE: &str = "Reading the picture";
+pub const TITLE: &str = "Reading the diagram";
 pub const INTRODUCTION: &str = "A whole key-value cluster runs on this page. Clients put and get shopping carts, and you \
     see exactly what the nodes do.";
 pub const MARKS: &str = "Marks";
@@ -38,7 +38,7 @@ pub const MARK_MEANINGS: [(PictureMark, &str); 10] = [
     ),
     (
         PictureMark::Skipped,
-        "Hatched when you point at the ring: skipped, because its node is already a replica.",
+        "Hatched when you hover over the ring: skipped, because its node is already a replica.",
     ),
     (PictureMark::Keeper, "A filled name: this node stores the key."),
     (

@@ -84,7 +84,7 @@ pub const fn knob(knob: Knob) -> (&'static str, &'static str) {
         ),
         Knob::DeleteReads => (
             "A delete reads first",
-            "Lets the tombstone replace versions that the client hasn't read (Riak).",
+            "Lets the tombstone replace versions the client hasn't read (Riak).",
         ),
         Knob::ReapsTombstones => (
             "Reads purge tombstones",
@@ -125,7 +125,7 @@ pub const fn knob(knob: Knob) -> (&'static str, &'static str) {
             "A key that lands exactly on a token belongs to that token (Cassandra) or the next (Dynamo, Riak).",
         ),
         Knob::Repeats => (
-            "A repeated node",
+            "Repeated nodes",
             "A node that appears twice on the ring is skipped (Dynamo) or can stand in again (Riak).",
         ),
         Knob::Placement => (

@@ -21,7 +21,7 @@ pub const CARD: &str = "Lesson";
 pub const BACK: &str = "Back";
 pub const BACK_TIP: &str = "Previous step (PageUp)";
 pub const AGAIN: &str = "Again";
-pub const AGAIN_TIP: &str = "Starts this step again (R)";
+pub const AGAIN_TIP: &str = "Restarts this step (R)";
 pub const GO_FREELY: &str = "Explore";
 pub const GO_FREELY_TIP: &str =
     "Copies this run into the workbench. You can resume the lesson from the Lessons tab.";
@@ -42,7 +42,7 @@ pub const WHY: &str = "Why?";
 pub const WHY_TIP: &str = "Highlights the events that led to this answer";
 pub const NUMBER: &str = "Your number";
 pub const CLOCK: &str = "Set a counter for each node";
-pub const NODES: &str = "Pick them here, or click them in the picture";
+pub const NODES: &str = "Pick them here, or click them on the ring";
 pub const ANSWERS_GIVEN: &str = "Answers";
 pub const ANSWERS: &str = "Your answer";
 
@@ -73,7 +73,7 @@ pub const ENDED: &str = "Done!";
 pub const RECEIPT: &str = "Copy a link to your results";
 pub const RECEIPT_OPEN: &str = "receipt";
 pub const RECEIPT_TIP: &str =
-    "A link that shows your answers and your solution. Nothing is sent anywhere.";
+    "The link shows your answers and your solution. Nothing is sent anywhere.";
 
 pub const NO_RECEIPT: &str =
     "Can't read this receipt: part of the link is missing. Copy the whole link again.";

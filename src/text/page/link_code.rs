@@ -1,7 +1,7 @@
 //! Labels for the QR code dialog.
 
 pub const THIS_MOMENT: &str = "This run, at this moment";
-pub const SCAN: &str = "Point a phone's camera at the code, or open the link.";
+pub const SCAN: &str = "Scan the code with your phone, or open the link.";
 pub const ONLY_HERE: &str = "This page is served locally, so phones can't open the link. Open the page at its public address first.";
 pub const TOO_LONG: &str =
     "This run is too long for a readable QR code. Share the link or a saved file instead.";

@@ -24,7 +24,7 @@ pub const YOUR_NETWORK: &str = "You are the network";
 pub const YOUR_NETWORK_MEANING: &str = "every message between nodes waits until you deliver it";
 pub const DELIVER_NEXT: &str = "Deliver the next one";
 const NONE_WAITS: &str = "No messages are waiting. Try a put or a get";
-pub const GIVE_BACK: &str = "Let go of all messages";
+pub const GIVE_BACK: &str = "Release all messages";
 pub const GIVE_BACK_SHORT: &str = "Let go";
 pub const GIVE_BACK_TIP: &str =
     "Messages are delivered automatically again, including the held ones (N)";

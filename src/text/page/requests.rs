@@ -272,7 +272,7 @@ pub fn request_outcome(request: &RequestPanel) -> Cow<'static, str> {
 #[must_use]
 pub fn drop_reason(loss: Loss, to: &str) -> String {
     match loss {
-        Loss::Chance => "never: the network loses it".to_owned(),
+        Loss::Chance => "never: dropped in transit".to_owned(),
         Loss::Partition => "never: a partition blocks it".to_owned(),
         Loss::Down => format!("never: {to} is down"),
         Loss::Dropped => "never: this link drops it".to_owned(),
@@ -295,7 +295,7 @@ pub fn message_end(end: MessageEnd, to: &str) -> (&'static str, String) {
 
 fn lost(loss: Loss) -> &'static str {
     match loss {
-        Loss::Chance => "lost by the network, never arrives",
+        Loss::Chance => "dropped in transit, never arrives",
         Loss::Partition => "blocked by a partition, never arrives",
         Loss::Down => "lost in a crash, never arrives",
         Loss::Dropped => "dropped, never arrives",

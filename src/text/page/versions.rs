@@ -48,8 +48,11 @@ pub fn lost_write(lost: &LostWrite) -> String {
         Some(by) => {
             let (winner, loser) = (time_stamp(by.stamp_us), time_stamp(by.lost_stamp_us));
             let LostTo { author, value: instead, .. } = by;
-            let order =
-                if by.stamp_us == by.lost_stamp_us { "wins the tie with" } else { "wins over" };
+            let order = if by.stamp_us == by.lost_stamp_us {
+                "wins the tiebreak against"
+            } else {
+                "wins over"
+            };
             format!("{author}'s {instead} ({winner}) {order} {client}'s {value} ({loser}).")
         }
     }
