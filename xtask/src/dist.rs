@@ -3,7 +3,7 @@
 use crate::progress::Progress;
 use crate::split::Splitter;
 use crate::tools::{self, Tool};
-use crate::{node, process, rust, styles, workspace};
+use crate::{node, process, rust, styles, systems_page, workspace};
 use anyhow::{Context, Result};
 use clap::Args;
 use duct::{Expression, cmd};
@@ -12,10 +12,9 @@ use std::path::PathBuf;
 use std::thread::{self, ScopedJoinHandle};
 use std::time::Instant;
 
-/// What the progress calls the page.
+/// The page's label in the progress display.
 const PAGE: &str = "the page";
 
-/// How the page is built.
 #[derive(Args, Default)]
 pub struct Options {
     /// Build the program in one piece, which needs neither wasm-split nor a browser
@@ -26,7 +25,7 @@ pub struct Options {
     quick: bool,
 }
 
-/// Builds the page and, beside it, the schema of scenario files.
+/// Builds the page and the JSON Schema for scenario files.
 ///
 /// # Errors
 /// A tool cannot be installed, or the build fails.
@@ -44,7 +43,7 @@ pub fn run(options: &Options) -> Result<()> {
     fs::write(&file, schema + "\n").with_context(|| format!("cannot write {}", file.display()))
 }
 
-/// Installs what the build needs, and builds the page: in two parts if the tools for that are available.
+/// Installs missing tools and builds the page, split in two if possible.
 ///
 /// # Errors
 /// A tool cannot be installed, or the build fails.
@@ -58,7 +57,7 @@ pub fn build() -> Result<()> {
             Ok(())
         }
         Err(reason) if workspace::in_continuous_integration() => {
-            Err(reason.context("the page must be split where CI is set"))
+            Err(reason.context("the page must be split when CI is set"))
         }
         Err(reason) => {
             println!("Building the page in one piece, so a first visit takes longer: {reason:#}.");
@@ -75,7 +74,7 @@ pub fn build_unsplit() -> Result<()> {
     run_trunk(node::wasm_opt()?)
 }
 
-/// Fills `dist/`. The program is optimized only if the folder of a wasm-opt is given.
+/// Builds `dist/`. Runs wasm-opt only if its folder is given.
 fn run_trunk(wasm_opt: Option<PathBuf>) -> Result<()> {
     let start = Instant::now();
     rust::ready_for_wasm()?;
@@ -89,15 +88,21 @@ fn run_trunk(wasm_opt: Option<PathBuf>) -> Result<()> {
     cmd!(trunk.join("trunk"), "build", "--release", "--offline=true", &page.file)
         .dir(workspace::root())
         .env("PATH", process::path_with(&folders)?)
-        // Trunk 0.21 ends with a usage error where NO_COLOR is 1.
+        // Trunk 0.21 exits with a usage error if NO_COLOR is 1.
         .env_remove("NO_COLOR")
         .run()?;
     styles::join(&workspace::dist()).context("cannot join the style sheets")?;
+    write_systems_page().context("cannot render docs/systems.md")?;
     println!("Built {} in {:.1} s.", workspace::dist().display(), start.elapsed().as_secs_f64());
     Ok(())
 }
 
-/// Has everything compiled that the build needs, and shows nothing of the page's own.
+fn write_systems_page() -> Result<()> {
+    let markdown = fs::read_to_string(workspace::root().join("docs/systems.md"))?;
+    Ok(fs::write(workspace::dist().join("systems.html"), systems_page::render(&markdown))?)
+}
+
+/// Compiles the tools and the page ahead of time, hiding the page's compiler output.
 ///
 /// # Errors
 /// A tool cannot be installed, or the program does not compile.
@@ -108,8 +113,7 @@ pub fn prepare() -> Result<()> {
     Ok(())
 }
 
-/// Fetches the page's crates, because Trunk is told to stay off the network: it would download tools of
-/// its own choice.
+/// Fetches the page's crates. Trunk runs offline so that it can't download unpinned tools.
 fn fetch() -> Result<()> {
     rust::cargo(["fetch", "--quiet", "--target", rust::WASM]).run()?;
     Ok(())
@@ -126,7 +130,7 @@ fn set_up() -> Result<()> {
     if missing.is_empty() {
         return Ok(());
     }
-    println!("Some tools are missing; the page is compiled while they are.");
+    println!("Installing missing tools while the page compiles.");
     let names = missing.iter().map(|tool| tool.name());
     let progress = Progress::of(names.chain([PAGE.to_owned()]));
     thread::scope(|scope| {
@@ -144,13 +148,13 @@ fn joined(thread: ScopedJoinHandle<'_, Result<()>>) -> Result<()> {
     thread.join().unwrap_or_else(|panic| std::panic::resume_unwind(panic))
 }
 
-/// Compiles what Trunk will ask cargo for, so that it is there when Trunk is.
+/// Returns the cargo command that Trunk will run, for warming the build cache.
 fn program() -> Expression {
     let words = ["build", "--target", rust::WASM, "--profile", "page", "--bin", "quorumscope"];
     rust::cargo(words)
 }
 
-/// The page that Trunk reads; where it is a copy, the copy goes when the build ends.
+/// Trunk's input HTML file. A temporary copy is deleted on drop.
 struct SourcePage {
     file: PathBuf,
     is_copy: bool,
@@ -161,11 +165,11 @@ impl SourcePage {
         Self { file: workspace::root().join("index.html"), is_copy: false }
     }
 
-    /// A copy that asks for no wasm-opt: Trunk has no switch for that, only the page has.
+    /// Writes a copy with wasm-opt turned off, because Trunk has no flag for that.
     fn not_optimized() -> Result<Self> {
         let root = workspace::root();
         let page = fs::read_to_string(root.join("index.html")).context("cannot read index.html")?;
-        // Beside the page, because Trunk reads the addresses in it from there.
+        // Trunk resolves paths relative to this file, so keep it next to the original.
         let file = root.join(".index-without-wasm-opt.html");
         fs::write(&file, without_wasm_opt(&page))
             .with_context(|| format!("cannot write {}", file.display()))?;
@@ -196,8 +200,8 @@ mod tests {
     use crate::workspace;
 
     #[test]
-    fn the_page_without_wasm_opt_differs_in_that_alone() {
-        let page = std::fs::read_to_string(workspace::root().join("index.html")).expect("reads");
+    fn disabling_wasm_opt_changes_nothing_else() {
+        let page = std::fs::read_to_string(workspace::root().join("index.html")).unwrap();
         let changed = without_wasm_opt(&page);
         assert!(changed.contains("data-wasm-opt=\"0\""));
         assert_eq!(changed.replace("data-wasm-opt=\"0\"", "data-wasm-opt=\"s\""), page);

@@ -1,4 +1,4 @@
-//! The commands of this project: `cargo xtask COMMAND`.
+//! Development tasks: `cargo xtask COMMAND`.
 
 mod bench;
 mod browser;
@@ -26,6 +26,7 @@ mod split;
 mod stages;
 mod styles;
 mod swarm;
+mod systems_page;
 mod test;
 mod tools;
 mod workspace;
@@ -33,7 +34,7 @@ mod workspace;
 use clap::{Parser, Subcommand};
 use std::process::ExitCode;
 
-/// The commands of this project.
+/// Build, test and benchmark Quorumscope
 #[derive(Parser)]
 #[command(bin_name = "cargo xtask")]
 struct Arguments {
@@ -41,28 +42,28 @@ struct Arguments {
     command: Command,
 }
 
-/// Every command. To add one, write its module and add it here and in [`run`].
+/// To add a task, write its module and list it here and in [`run`].
 #[derive(Subcommand)]
 enum Command {
-    /// Build the page and serve it on this machine; installs what it needs, once
+    /// Build the page and serve it locally, installing any missing tools
     Serve(serve::Options),
     /// Run every check and every test, natively and in a browser
     Test(test::Options),
-    /// Run the end-to-end tests alone, against dist/ as it stands
+    /// Run the end-to-end tests against the existing dist/
     E2e(e2e::Options),
-    /// Rewrite the snapshot of sentences after a change of wording
+    /// Update the sentence snapshot after a wording change
     Sentences(sentences::Options),
-    /// Live through the main stories in Firefox and WebKit, against dist/ as it stands
+    /// Test the main flows in Firefox and WebKit against the existing dist/
     Browsers(browsers::Options),
-    /// Let a reader without a plan loose on the page in dist/
+    /// Test the page in dist/ with random input
     Monkey(monkey::Options),
     /// Build the folder dist/, ready for any static host
     Dist(dist::Options),
     /// Measure the engine natively and as wasm, and the page in a browser
     Bench(bench::Options),
-    /// Run simulated clusters drawn by seeds, and stop at the first broken promise
+    /// Simulate random clusters and stop at the first invariant violation
     Swarm(swarm::Options),
-    /// Break each rule on purpose, and count how many breaks the tests notice (hours)
+    /// Run mutation tests on the protocol and checkers (takes hours)
     Mutants(mutants::Options),
     /// Take screenshots of the page in every size and theme
     Screens(screens::Options),
@@ -78,7 +79,7 @@ fn main() -> ExitCode {
     }
 }
 
-/// Runs the command; false where it failed and has said so itself.
+/// Runs the command. Returns false if it failed and has already reported why.
 fn run(command: Command) -> anyhow::Result<bool> {
     match command {
         Command::Serve(options) => serve::run(&options)?,
@@ -102,25 +103,25 @@ mod tests {
     use clap::{CommandFactory, Parser};
 
     #[test]
-    fn the_commands_hold_together() {
+    fn clap_definition_is_valid() {
         Arguments::command().debug_assert();
     }
 
     #[test]
-    fn what_follows_e2e_and_swarm_is_passed_on() {
+    fn e2e_and_swarm_forward_their_arguments() {
         let given = |words: &[&str]| Arguments::parse_from([&["xtask"], words].concat()).command;
         let Command::E2e(options) = given(&["e2e", "--grep", "boot", "--workers=1"]) else {
-            panic!("is another command");
+            panic!("parsed as the wrong command");
         };
         assert_eq!(options.arguments, ["--grep", "boot", "--workers=1"]);
         let Command::Swarm(options) = given(&["swarm", "--seeds", "100"]) else {
-            panic!("is another command");
+            panic!("parsed as the wrong command");
         };
         assert_eq!(options.arguments, ["--seeds", "100"]);
     }
 
     #[test]
-    fn what_a_command_does_not_know_is_refused() {
+    fn invalid_arguments_are_rejected() {
         for words in [&["dist", "--fast"][..], &["serve", "--port"], &["serve", "--port", "x"]] {
             assert!(Arguments::try_parse_from([&["xtask"], words].concat()).is_err(), "{words:?}");
         }

@@ -1,0 +1,90 @@
+//! Runs the `quorumscope` commands in the docs. Cargo commands take too long to run, so only their
+//! tasks, flags and targets are checked.
+
+use crate::pages::{Page, ROOT, check, exists, read, sources};
+use std::process::Command;
+
+/// Substituted for `FILE` in a command.
+const SAMPLE: &str = "runs/quorum.json";
+
+#[test]
+fn commands_work() {
+    let bad = [
+        "`quorumscope run FILE --missing`",
+        "`cargo xtask missing`",
+        "`cargo xtask dist --missing`",
+        "`cargo test --test missing`",
+        "`cargo test --test it no_such_test`",
+        "```sh\nmissing\n```",
+    ];
+    check(&bad, |page| {
+        let errors = commands(page).filter_map(|line| Some((line, verify(line).err()?)));
+        errors.map(|(line, error)| format!("{line}: {error}")).collect()
+    });
+}
+
+fn commands(page: &Page) -> impl Iterator<Item = &str> {
+    let starts = ["cargo ", "quorumscope ", "UPDATE_EXPECTED=1 "];
+    let spans = page.spans.iter().map(|span| span.code.as_str());
+    let inline = spans.filter(move |code| starts.iter().any(|start| code.starts_with(start)));
+    let blocks = page.blocks.iter().filter(|block| block.language == "sh");
+    inline.chain(blocks.flat_map(|block| block.code.lines()))
+}
+
+fn verify(line: &str) -> Result<(), String> {
+    let line = line.replace("FILE...", SAMPLE).replace("FILE", SAMPLE);
+    let words = line.split_whitespace().skip_while(|word| word.contains('='));
+    let words: Vec<&str> = words.take_while(|word| *word != "#").collect();
+    let is_known = match words.as_slice() {
+        ["quorumscope", arguments @ ..] => return quorumscope(arguments),
+        ["cargo", "xtask", task, arguments @ ..] => is_task(task, arguments),
+        ["cargo", "test" | "bench" | "run", arguments @ ..] => targets_exist(arguments, ""),
+        [] | ["cargo", "install", "--path", "."] => true,
+        _ => false,
+    };
+    if is_known { Ok(()) } else { Err("unknown command, flag or target".to_owned()) }
+}
+
+/// Runs the program. If it fails, returns its output as the error.
+pub fn quorumscope(arguments: &[&str]) -> Result<(), String> {
+    let mut program = Command::new(env!("CARGO_BIN_EXE_quorumscope"));
+    let output = program.args(arguments).current_dir(ROOT).output().unwrap();
+    if output.status.success() {
+        return Ok(());
+    }
+    Err(String::from_utf8_lossy(&[output.stdout, output.stderr].concat()).into_owned())
+}
+
+/// Returns true if the task exists and each flag is one of its options or appears in their help.
+fn is_task(task: &str, arguments: &[&str]) -> bool {
+    if !read("xtask/src/main.rs").contains(&format!("({task}::Options)")) {
+        return false;
+    }
+    let source = read(&format!("xtask/src/{task}.rs"));
+    let (_, options) = source.split_once("struct Options").unwrap();
+    let (options, _) = options.split_once("\n}").unwrap();
+    arguments.iter().filter_map(|word| word.strip_prefix("--")).all(|flag| {
+        options.contains(&format!(" {}:", flag.replace('-', "_")))
+            || options
+                .split([' ', ',', '`', '\n'])
+                .any(|word| word.strip_prefix("--") == Some(flag))
+    })
+}
+
+/// Checks Cargo's arguments. A test filter must be the start of a module or function in `target`.
+fn targets_exist(arguments: &[&str], target: &str) -> bool {
+    let (target, rest) = match arguments {
+        [] | ["--", ..] => return true,
+        ["--release" | "--workspace", rest @ ..] => return targets_exist(rest, target),
+        ["--test", name, rest @ ..] => (format!("tests/{name}"), rest),
+        ["--bench", name, rest @ ..] => (format!("benches/{name}"), rest),
+        ["--example", name, rest @ ..] => (format!("examples/{name}"), rest),
+        [filter, rest @ ..] => {
+            let code = sources(target);
+            return ["mod", "fn"].iter().any(|item| code.contains(&format!("{item} {filter}")))
+                && targets_exist(rest, target);
+        }
+    };
+    [".rs", "/main.rs", "/Cargo.toml"].iter().any(|end| exists(&format!("{target}{end}")))
+        && targets_exist(rest, &target)
+}

@@ -1,0 +1,9 @@
+//! Checks the README, ARCHITECTURE.md and `docs/` against the code.
+
+mod commands;
+mod examples;
+mod pages;
+mod references;
+#[path = "../../xtask/src/systems_page.rs"]
+mod systems_page;
+mod tables;
