@@ -1,4 +1,4 @@
-// The core user flows, run by pointer against the production build.
+// The core user flows, tested with pointer input against the production build.
 
 import { expect, test } from '@playwright/test';
 import {

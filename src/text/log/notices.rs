@@ -64,7 +64,7 @@ pub const fn opening() -> &'static str {
 
 #[must_use]
 pub const fn not_opened_after_all() -> &'static str {
-    "Stopped opening the long run because you kept using this one."
+    "Canceled loading the other run because you continued with this one."
 }
 
 #[must_use]

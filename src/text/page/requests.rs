@@ -295,7 +295,7 @@ pub fn message_end(end: MessageEnd, to: &str) -> (&'static str, String) {
 
 fn lost(loss: Loss) -> &'static str {
     match loss {
-        Loss::Chance => "dropped in transit, never arrives",
+        Loss::Chance => "dropped in transit, won't arrive",
         Loss::Partition => "blocked by a partition, never arrives",
         Loss::Down => "lost in a crash, never arrives",
         Loss::Dropped => "dropped, never arrives",
