@@ -39,6 +39,7 @@ pub use msg::{
 pub use playback::{Playback, Speed};
 pub use runs::open::{keeps_sandbox, opens_lessons};
 pub use shortcuts::{KeyChoice, SHORTCUTS};
+pub use state::export::{ExportChoice, ExportedFile};
 pub use state::panel::Panel;
 pub use state::snapshot::Snapshot;
 pub use update::{update, update_lazily};
@@ -52,6 +53,10 @@ pub enum Request {
     Present,
     /// Shows the link with this fragment as a full-screen QR code.
     ShowCode(String),
+    /// Previews a file and offers to download it.
+    ShowExport(Rc<ExportedFile>),
+    /// Shows the HTML that embeds the link with this fragment.
+    ShowEmbed(String),
     SaveFile {
         name: String,
         text: String,

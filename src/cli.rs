@@ -2,6 +2,7 @@
 //! 1 if an expectation or a strict check fails, and 2 if something can't be read, run or written.
 
 mod check;
+mod export;
 mod link;
 mod needs;
 mod run;
@@ -45,6 +46,8 @@ enum CliCommand {
         #[arg(long, value_name = "N", help = program::SEED)]
         seed: Option<u64>,
     },
+    #[command(about = program::EXPORT)]
+    Export(export::Options),
     #[command(about = program::LINK)]
     Link {
         #[arg(help = program::FILE)]
@@ -75,6 +78,7 @@ pub fn main() -> ExitCode {
     let answer = match Arguments::parse().command {
         CliCommand::Run { file, json, until } => run::run(&file, json, until),
         CliCommand::Check { files, json, strict, seed } => check::check(&files, json, strict, seed),
+        CliCommand::Export(options) => export::export(&options),
         CliCommand::Link { file, at, base } => link::link(&file, at, base.as_deref()),
         CliCommand::Schema => CommandOutput {
             output: format!("{:#}\n", scenario::schema()),

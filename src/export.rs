@@ -1,7 +1,75 @@
-//! Exports to external formats, one module per format.
+//! Exports to external formats. The page's dialog and the command line both offer every row of `FORMATS`.
 
+mod log;
+mod palette;
+mod picture;
+#[cfg(not(target_arch = "wasm32"))]
+mod png;
 mod qr;
+mod stage;
 mod svg;
+mod timeline;
 
+pub use palette::{Color, Look};
+pub use picture::{Figure, Paint, Picture};
 pub use qr::{QrPicture, qr};
-pub use svg::svg;
+pub use svg::embed_code;
+
+use crate::projection::View;
+use crate::scene::Scene;
+use crate::text::page::export as words;
+
+/// One kind of exported file.
+#[derive(Debug)]
+pub struct Format {
+    /// The value of `--to`, and the end of a download's file name.
+    pub name: &'static str,
+    pub label: &'static str,
+    pub render: fn(&View<'_>, Look) -> Content,
+}
+
+pub const FORMATS: &[Format] = &[
+    Format {
+        name: "stage.png",
+        label: words::STAGE_PNG,
+        render: |view, look| Content::Png(stage::for_slide(view, look)),
+    },
+    Format {
+        name: "stage.svg",
+        label: words::STAGE_SVG,
+        render: |view, look| Content::Svg(stage::for_slide(view, look)),
+    },
+    Format {
+        name: "timeline.png",
+        label: words::TIMELINE_PNG,
+        render: |view, look| Content::Png(timeline::for_slide(view, look)),
+    },
+    Format {
+        name: "timeline.svg",
+        label: words::TIMELINE_SVG,
+        render: |view, look| Content::Svg(timeline::for_slide(view, look)),
+    },
+    Format { name: "log.txt", label: words::LOG, render: |view, _| Content::Text(log::log(view)) },
+];
+
+/// A file's contents. Pictures aren't encoded yet, because the page paints them on a canvas.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Content {
+    Text(String),
+    Svg(Picture),
+    Png(Picture),
+}
+
+/// Renders the scene's stage as an SVG document, at the scene's size and on white.
+#[must_use]
+pub fn svg(scene: &Scene) -> String {
+    stage::draw(scene, Look::White).svg()
+}
+
+/// Replaces characters that XML forbids, or that would break a line or control a terminal, with spaces.
+fn printable(text: &str) -> String {
+    let is_unprintable = |letter: char| {
+        letter.is_control() || matches!(letter, '\u{2028}' | '\u{2029}' | '\u{fffe}' | '\u{ffff}')
+    };
+    text.replace(is_unprintable, " ")
+}

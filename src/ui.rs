@@ -7,6 +7,7 @@
 mod app;
 mod attributes;
 mod browser;
+mod canvas;
 mod components;
 mod crash;
 mod folds;

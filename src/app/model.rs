@@ -1,6 +1,6 @@
 //! Application state: the run, playhead, selection and drafts. The page changes it only through `update`.
 
-use super::{Draft, Notice, Playback, Snapshot, Speed, Tone};
+use super::{Draft, ExportChoice, Notice, Playback, Snapshot, Speed, Tone};
 use crate::app::lessons::state::Lessons;
 use crate::app::state::first_minute::FirstMinute;
 use crate::app::state::header::Header;
@@ -55,6 +55,7 @@ pub struct Model {
     pub(super) opening: Option<Box<Opening>>,
     /// The run that this update asks the browser to store.
     pub(super) to_store: Option<Snapshot>,
+    pub(super) export_choice: ExportChoice,
     pub(super) lessons: Lessons,
     pub(super) first_minute: Option<FirstMinute>,
     pub(super) cache: RefCell<SceneCache>,
@@ -118,6 +119,7 @@ impl Model {
             waits_until: None,
             opening: None,
             to_store: None,
+            export_choice: ExportChoice::default(),
             lessons: Lessons::default(),
             first_minute: None,
             cache: RefCell::default(),

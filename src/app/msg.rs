@@ -235,6 +235,11 @@ pub enum FileMsg {
     Share,
     /// Shows the share link as a QR code.
     ShowCode,
+    /// Opens the export dialog with the previous choice.
+    Export,
+    ChooseExport(super::ExportChoice),
+    /// Shows the HTML that embeds the share link.
+    Embed,
     /// Downloads the run as a file.
     Save,
     LinkCopied,

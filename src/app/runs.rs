@@ -1,5 +1,6 @@
 //! Opening, sharing and storing runs, and swapping one for another.
 
+mod export;
 pub(super) mod open;
 mod place;
 mod shelf;

@@ -1,5 +1,6 @@
 //! Data types stored in the model. None of them depends on `Model`.
 
+pub(super) mod export;
 pub(super) mod first_minute;
 pub(super) mod header;
 pub(super) mod lecture;

@@ -8,6 +8,7 @@ use std::borrow::Cow;
 use std::rc::Rc;
 
 mod branches;
+pub mod export;
 pub mod first_minute;
 pub mod help;
 mod knobs;

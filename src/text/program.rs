@@ -19,6 +19,14 @@ pub const LINK: &str =
     "Print the URL fragment (the part after #) that opens a scenario in the browser";
 pub const AT: &str = "Open the run at this simulated time, such as 250ms";
 pub const BASE: &str = "Print a full link, using this URL for the page";
+pub const EXPORT: &str = "Export a picture or the log of a run";
+pub const EXPORT_TO: &str = "What to export";
+pub const EXPORT_AT: &str =
+    "Export the run at this simulated time, such as 120ms, instead of its end";
+pub const EXPORT_COLORS: &str = "Draw for a white or black slide, or for printing without color";
+pub const EXPORT_KEY: &str = "Show this key on the stage instead of the run's first key";
+pub const EXPORT_OUTPUT: &str = "Write to this file instead of standard output";
+pub const PNG_IN_TERMINAL: &str = "a terminal can't show a PNG; add --output picture.png";
 pub const SCHEMA: &str = "Print the JSON Schema of scenario files, for editors";
 
 pub const NO_RUN_BUT_A_LESSON: &str = "this link opens a lesson in the browser; pass the lesson's \

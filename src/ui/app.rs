@@ -2,7 +2,7 @@
 //! down as props.
 
 use super::components::announcer::{self, Announcer};
-use super::components::{Blank, DELIVER_NEXT, DIALOG, MESSAGE_CARD, ONWARD, SHARE_BUTTON};
+use super::components::{Blank, DELIVER_NEXT, DIALOG, MESSAGE_CARD, ONWARD, SHARE_BUTTON, Shared};
 use super::folds::{Fold, Unfolded};
 use super::keyboard::Keyboard;
 use super::link::AppLink;
@@ -51,7 +51,7 @@ pub(crate) enum PageMsg {
     PartitionDraft(PartitionDraft),
     /// Turns the presenter view on or off.
     Present(bool),
-    /// Closes the QR code.
+    /// Closes the QR code or another dialog under Share.
     CloseCode,
     /// Sets whether the log lists every message.
     Details(bool),
@@ -136,6 +136,7 @@ pub(crate) struct App {
     wants_help: bool,
     /// The link currently shown as a QR code.
     code: Option<String>,
+    shared: Option<Shared>,
     blank: Option<Blank>,
     has_details: bool,
     announcer: Announcer,
@@ -167,6 +168,7 @@ impl Component for App {
             presents: false,
             wants_help: false,
             code: None,
+            shared: None,
             blank: None,
             has_details: false,
             announcer: Announcer::default(),
@@ -208,6 +210,7 @@ impl Component for App {
             PageMsg::Present(presents) => self.present(presents),
             PageMsg::CloseCode => {
                 self.code = None;
+                self.shared = None;
                 // The menu that had focus is closed by now.
                 Timeout::new(0, || browser::focus_if_lost(SHARE_BUTTON)).forget();
             }

@@ -202,14 +202,20 @@ fn text_address(text: &str) -> Option<String> {
     Url::create_object_url_with_blob(&blob).ok()
 }
 
+/// Saves the contents of a blob or data URL as a file.
+pub(crate) fn download(name: &str, address: &str) -> Option<()> {
+    let link: HtmlAnchorElement = document()?.create_element("a").ok()?.unchecked_into();
+    link.set_href(address);
+    link.set_download(name);
+    link.click();
+    Some(())
+}
+
 /// Downloads text as a file. Returns true on success.
 pub(crate) fn save_file(name: &str, text: &str) -> bool {
     let attempt = || -> Option<()> {
         let address = text_address(text)?;
-        let link: HtmlAnchorElement = document()?.create_element("a").ok()?.unchecked_into();
-        link.set_href(&address);
-        link.set_download(name);
-        link.click();
+        download(name, &address)?;
         // Safari reads the blob after the click has returned.
         Timeout::new(FILE_TAKEN_MS, move || drop(Url::revoke_object_url(&address))).forget();
         Some(())

@@ -29,7 +29,7 @@ DIGITS = "zero one two three four five six seven eight nine".split()
 INTER = files("fontpkg_inter")
 ROOT = Path(__file__).resolve().parents[2]
 FONTS = ROOT / "www/fonts"
-PAGE = [ROOT / "index.html", ROOT / "www/tokens.css"]
+PAGE = [ROOT / "index.html", ROOT / "www/tokens.css", ROOT / "src/export/png.rs"]
 TABLE = ROOT / "src/text/width/advances.rs"
 
 

@@ -2,6 +2,7 @@
 
 use super::{App, PageMsg, RUN};
 use crate::app::{self, BrowserFailure, FileMsg, LessonFile, LessonMsg, Request, Snapshot, Tab};
+use crate::ui::components::Shared;
 use crate::ui::settings::Settings;
 use crate::ui::{browser, crash};
 use gloo_timers::callback::Timeout;
@@ -57,6 +58,10 @@ impl App {
             Request::CopyLink(fragment) => self.copy_link(&fragment, context),
             Request::Present => self.show_presenter_view(),
             Request::ShowCode(fragment) => self.code = browser::whole_link(&fragment),
+            Request::ShowExport(file) => self.shared = Some(Shared::Export(file)),
+            Request::ShowEmbed(fragment) => {
+                self.shared = browser::whole_link(&fragment).map(Shared::Embed)
+            }
             Request::SaveFile { name, text } => {
                 if !browser::save_file(&name, &text) {
                     self.apply(FileMsg::BrowserFailed(BrowserFailure::File), context);

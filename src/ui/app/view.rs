@@ -7,7 +7,7 @@ use crate::text::page::{labels, link_code};
 use crate::ui::components::icons::{Icon, icon};
 use crate::ui::components::{
     Blank, BlankScreen, ComparisonView, FlightList, Help, Lessons, LinkCode, LiveRegion,
-    NetworkCard, Notices, PartitionCard, RulesCard, TopBar, WaitCard,
+    NetworkCard, Notices, PartitionCard, RulesCard, ShareDialog, TopBar, WaitCard,
 };
 use crate::ui::link::AppLink;
 use crate::ui::motion::Motion;
@@ -37,6 +37,7 @@ impl App {
                 <div class="covers">
                     { for self.blank.map(|blank| self.blank(blank)) }
                     { for self.code.iter().map(|link| self.code(link)) }
+                    { for self.shared.clone().map(|shared| html! { <ShareDialog {shared} on_close={&self.callbacks.on_code_close} /> }) }
                 </div>
                 <Motion has_forks={self.model.has_forks_to_run()}
                     is_moving={self.model.is_moving() && !self.model.shows_list()} />

@@ -6,7 +6,7 @@ use super::scenes::SceneMenu;
 use super::undo::Undo;
 use crate::app::{FileMsg, LessonMsg, Panel, Tab};
 use crate::scene::{BranchPanel, NetworkPanel, SystemPanel};
-use crate::text::page::{self, labels, lesson, link_code, workbench};
+use crate::text::page::{self, export, labels, lesson, link_code, workbench};
 use crate::ui::attributes::aria_bool;
 use crate::ui::link::{AppLink, use_link};
 use crate::ui::settings::Settings;
@@ -202,12 +202,17 @@ pub(crate) const SHARE_BUTTON: &str = "bar-share";
 const SHARE_MENU: &str = "share-menu";
 
 fn share_menu(link: &AppLink) -> Html {
+    let item = |name: &'static str, label: &'static str, msg: FileMsg| {
+        html! {
+            <button class="menu-item" popovertarget={SHARE_MENU} popovertargetaction="hide"
+                data-testid={name} onclick={link.sends(msg)}>{ label }</button>
+        }
+    };
     html! {
         <div id={SHARE_MENU} popover="auto" class="menu menu-share" data-testid="share-menu">
-            <button class="menu-item" popovertarget={SHARE_MENU} popovertargetaction="hide"
-                data-testid="show-code" onclick={link.sends(FileMsg::ShowCode)}>
-                { link_code::SHOW }
-            </button>
+            { item("show-code", link_code::SHOW, FileMsg::ShowCode) }
+            { item("export", export::OPEN, FileMsg::Export) }
+            { item("embed", export::EMBED, FileMsg::Embed) }
         </div>
     }
 }

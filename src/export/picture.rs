@@ -1,0 +1,142 @@
+//! A picture as a flat list of paths and texts, which both SVG and a canvas can draw. Lengths are tenths of a
+//! pixel, as in a scene.
+
+use super::{Color, printable};
+use crate::scene::{Anchor, Area, Label, Point, Size, point_attr, push_point, px};
+use crate::text::width::{Weight, width};
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Picture {
+    pub size: Size,
+    /// The alternative text.
+    pub title: String,
+    /// In paint order, starting with the background.
+    pub figures: Vec<Figure>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Figure {
+    /// An SVG path in pixels.
+    Path(String, Paint),
+    Text(Label, Color),
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Paint {
+    pub fill: Option<Color>,
+    /// The outline's color and width.
+    pub stroke: Option<(Color, i32)>,
+    /// Alternating dash and gap lengths in pixels. Empty for a solid line.
+    pub dashes: &'static [u8],
+}
+
+impl Paint {
+    pub(super) fn solid(color: Color) -> Self {
+        Self { fill: Some(color), stroke: None, dashes: &[] }
+    }
+
+    pub(super) fn line(color: Color, width: i32) -> Self {
+        Self { fill: None, stroke: Some((color, width)), dashes: &[] }
+    }
+
+    pub(super) fn filled(self, color: Color) -> Self {
+        Self { fill: Some(color), ..self }
+    }
+
+    pub(super) fn dashed(self, dashes: &'static [u8]) -> Self {
+        Self { dashes, ..self }
+    }
+}
+
+impl Picture {
+    /// The number of PNG pixels per picture pixel, along each side.
+    pub const PNG_SCALE: u8 = 2;
+
+    pub(super) fn new(size: Size, title: String, ground: Color) -> Self {
+        let mut picture = Self { size, title, figures: Vec::new() };
+        let whole = Area { left: 0, top: 0, width: size.width, height: size.height };
+        picture.rectangle(whole, 0, Paint::solid(ground));
+        picture
+    }
+
+    /// Returns the PNG's width and height in pixels.
+    #[must_use]
+    pub fn png_size(&self) -> [u32; 2] {
+        [self.size.width, self.size.height]
+            .map(|side| side.unsigned_abs() * u32::from(Self::PNG_SCALE) / 10)
+    }
+
+    pub(super) fn path(&mut self, path: &str, paint: Paint) {
+        if !path.is_empty() {
+            self.figures.push(Figure::Path(path.to_owned(), paint));
+        }
+    }
+
+    pub(super) fn text(&mut self, label: &Label, color: Color) {
+        let text = printable(&label.text).into();
+        self.figures.push(Figure::Text(Label { text, ..label.clone() }, color));
+    }
+
+    pub(super) fn line(&mut self, points: &[Point], paint: Paint) {
+        let mut path = String::new();
+        for point in points {
+            path.push(if path.is_empty() { 'M' } else { 'L' });
+            push_point(&mut path, *point);
+        }
+        self.path(&path, paint);
+    }
+
+    pub(super) fn rectangle(&mut self, area: Area, corner: i32, paint: Paint) {
+        let corner = corner.min(area.width / 2).min(area.height / 2);
+        let (width, height) = (area.width - 2 * corner, area.height - 2 * corner);
+        let mut path = format!("M{}", point_attr(Point { x: area.left + corner, y: area.top }));
+        for (side, length, x, y) in
+            [('h', width, 1, 1), ('v', height, -1, 1), ('h', -width, -1, -1), ('v', -height, 1, -1)]
+        {
+            path.push(side);
+            path += &px(length);
+            if corner > 0 {
+                path += &format!("a{0} {0} 0 0 1 ", px(corner));
+                push_point(&mut path, Point { x: x * corner, y: y * corner });
+            }
+        }
+        self.path(&(path + "Z"), paint);
+    }
+
+    pub(super) fn disc(&mut self, center: Point, radius: i32, paint: Paint) {
+        self.rectangle(Area::around(center, 2 * radius, 2 * radius), radius, paint);
+    }
+
+    pub(super) fn cross(&mut self, Point { x, y }: Point, color: Color) {
+        for rise in [-55, 55] {
+            let ends = [Point { x: x - 55, y: y - rise }, Point { x: x + 55, y: y + rise }];
+            self.line(&ends, Paint::line(color, 28));
+        }
+    }
+
+    /// Draws an arrowhead at `tip` that points away from `from`.
+    pub(super) fn arrowhead(&mut self, from: Point, tip: Point, color: Color) {
+        let (x, y) = (f64::from(tip.x - from.x), f64::from(tip.y - from.y));
+        let length = (x * x + y * y).sqrt().max(1.0);
+        let barb = |aside: f64| Point {
+            x: tip.x - ((100.0 * x + aside * y) / length) as i32,
+            y: tip.y - ((100.0 * y - aside * x) / length) as i32,
+        };
+        self.line(&[barb(42.0), tip, barb(-42.0)], Paint::solid(color));
+    }
+}
+
+pub(super) const WEIGHT: Weight = Weight(600);
+
+/// Lays out a line of text, centered vertically on `at`.
+pub(super) fn label(text: &str, at: Point, anchor: Anchor, size: i32) -> Label {
+    let width = width(text, size as f32, WEIGHT) as i32;
+    let x = match anchor {
+        Anchor::Start => at.x + width / 2,
+        Anchor::Middle => at.x,
+        Anchor::End => at.x - width / 2,
+    };
+    let area = Area::around(Point { x, ..at }, width, size);
+    let place = Point { y: at.y + size * 35 / 100, ..at };
+    Label { text: text.into(), place, anchor, size, weight: WEIGHT.0, area, role: "" }
+}

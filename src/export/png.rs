@@ -1,0 +1,51 @@
+//! Encodes pictures as PNG outside the browser.
+
+use super::Picture;
+use resvg::tiny_skia::{Pixmap, Transform};
+use resvg::usvg::fontdb::{Database, FaceInfo, ID, Language, Source, Stretch, Style, Weight};
+use resvg::usvg::{FontdbResolver, Options, Resolvers, Tree};
+use std::error::Error;
+use std::sync::Arc;
+
+const FONT: &[u8] = include_bytes!("../../www/fonts/inter-c6f234d75f231f7e.woff2");
+const FAMILY: &str = "Quorumscope";
+
+impl Picture {
+    /// Returns a PNG file in the page's font. The system's fonts draw characters that it lacks.
+    ///
+    /// # Errors
+    /// Fails if the picture has no area or can't be encoded.
+    pub fn png(&self) -> Result<Vec<u8>, Box<dyn Error>> {
+        let font = wuff::decompress_woff2(FONT)?;
+        let fonts = FontdbResolver::new(|| with_system_fonts(font));
+        let style_sheet = Some(format!("text {{ font-family: {FAMILY} }}"));
+        let options = Options { style_sheet, ..Options::default() };
+        let tree = Tree::from_str(
+            &self.svg(),
+            &options,
+            &Resolvers { font: &fonts, ..Resolvers::default() },
+        )?;
+        let ([width, height], scale) = (self.png_size(), f32::from(Self::PNG_SCALE));
+        let mut pixels = Pixmap::new(width, height).ok_or(resvg::usvg::Error::InvalidSize)?;
+        resvg::render(&tree, Transform::from_scale(scale, scale), &mut pixels.as_mut());
+        Ok(pixels.encode_png()?)
+    }
+}
+
+fn with_system_fonts(font: Vec<u8>) -> Database {
+    let mut fonts = Database::new();
+    // Describe the face here, because the subset lacks the PostScript name that `load_font_data` requires.
+    fonts.push_face_info(FaceInfo {
+        id: ID::dummy(),
+        source: Source::Binary(Arc::new(font)),
+        index: 0,
+        families: vec![(FAMILY.to_owned(), Language::English_UnitedStates)],
+        post_script_name: FAMILY.to_owned(),
+        style: Style::Normal,
+        weight: Weight::NORMAL,
+        stretch: Stretch::Normal,
+        monospaced: false,
+    });
+    fonts.load_system_fonts();
+    fonts
+}

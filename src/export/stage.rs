@@ -1,0 +1,187 @@
+//! Draws the stage: partitions, ring, links, messages and cards.
+
+mod cards;
+
+use super::palette::Palette;
+use super::picture::label;
+use super::{Look, Paint, Picture};
+use crate::projection::{self, Selection, View};
+use crate::scene::{
+    Anchor, ArcPart, Area, FlightGlyph, FlightShape, FlightStatus, KeyMark, LinkFate, NodeColor,
+    Point, Scene, Size, Stage, StageNeeds,
+};
+use crate::text::{log, page};
+use crate::time::SimTime;
+use cards::Card;
+
+/// Draws the stage at 16:9 and without controls, whatever the size of the window.
+pub(super) fn for_slide(view: &View<'_>, look: Look) -> Picture {
+    let unit = if view.history.world().hosts().len() <= 8 { 600 } else { 900 };
+    let selection = Selection {
+        stage: Size { width: 16 * unit, height: 9 * unit },
+        is_large: false,
+        needs: StageNeeds::default(),
+        node: None,
+        message: None,
+        ..view.selection.clone()
+    };
+    draw(&projection::scene(&View { selection: &selection, ..*view }), look)
+}
+
+pub(super) fn draw(scene: &Scene, look: Look) -> Picture {
+    let (stage, colors) = (&scene.stage, look.palette());
+    let title = log::picture(&log::length(scene.now.since(SimTime::ZERO)));
+    let mut drawing =
+        Drawing { out: Picture::new(stage.size, title, colors.ground), stage, colors };
+    drawing.partition();
+    drawing.ring(look == Look::Print);
+    stage.key.iter().for_each(|key| drawing.key(key));
+    drawing.links();
+    drawing.wires();
+    drawing.tags();
+    for (flight, place) in stage.flights.iter().zip(&*stage.places) {
+        drawing.flight(flight, *place);
+    }
+    let mut out = drawing.out;
+    stage.nodes.iter().for_each(|node| Card::node(node, colors).draw(&node.marks, &mut out));
+    stage
+        .clients
+        .iter()
+        .for_each(|client| Card::toned(client.tone, colors).draw(&client.marks, &mut out));
+    out
+}
+
+struct Drawing<'a> {
+    out: Picture,
+    stage: &'a Stage,
+    colors: &'static Palette,
+}
+
+impl Drawing<'_> {
+    fn partition(&mut self) {
+        let Self { out, stage, colors } = self;
+        for group in stage.groups.iter() {
+            let (color, dashes): (_, &[u8]) = match group.number % 3 {
+                1 => (colors.warn_line, &[]),
+                2 => (colors.node(NodeColor(6)), &[7, 4]),
+                _ => (colors.repair, &[2, 3]),
+            };
+            // Fill over the outline to hide the inner edges of overlapping boxes.
+            out.path(&group.path, Paint::line(color, 30).dashed(dashes));
+            out.path(&group.path, Paint::solid(colors.tint(color, 22)));
+        }
+        for cut in stage.cuts.iter() {
+            out.path(&cut.path, Paint::line(colors.warn_line, 20).dashed(&[8, 6]));
+            out.path(&cut.arrows, Paint::line(colors.warn, 30));
+        }
+    }
+
+    fn ring(&mut self, names_owners: bool) {
+        let (out, band, colors) = (&mut self.out, &self.stage.band, self.colors);
+        for (arc, owner) in band.arcs.iter().zip(&band.owners) {
+            let (strength, ink) = match arc.part {
+                ArcPart::Replica(_) if !arc.is_broken => (100, colors.ground),
+                ArcPart::Replica(_) | ArcPart::StandIn => (60, colors.ink),
+                ArcPart::Outside | ArcPart::Skipped => (30, colors.ink),
+            };
+            let (hue, dashes): (_, &[u8]) =
+                if arc.is_broken { (colors.muted, &[5, 4]) } else { (colors.node(arc.color), &[]) };
+            out.path(
+                &arc.path,
+                Paint::line(colors.tint(hue, strength), band.thickness).dashed(dashes),
+            );
+            owner.iter().filter(|_| names_owners).for_each(|owner| out.text(owner, ink));
+        }
+    }
+
+    fn key(&mut self, key: &KeyMark) {
+        let (out, band, colors) = (&mut self.out, &self.stage.band, self.colors);
+        out.path(&key.walk, Paint::line(colors.accent, 20));
+        if let Some(end) = end_of(&key.walk) {
+            // Continue 6 pixels along the clockwise tangent.
+            let step = |offset: i32| offset * 60 / band.radius.max(1);
+            let tip = Point {
+                x: end.x - step(end.y - band.center.y),
+                y: end.y + step(end.x - band.center.x),
+            };
+            out.arrowhead(end, tip, colors.accent);
+        }
+        let rim = Paint::line(colors.ground, 15);
+        for number in &band.numbers {
+            let is_down = band.arcs.iter().any(|arc| arc.node == number.node && arc.is_broken);
+            let hue = if is_down { colors.muted } else { colors.node(number.color) };
+            out.disc(number.area.middle(), number.area.width / 2, rim.filled(hue));
+            out.text(&number.label, colors.ground);
+        }
+        out.disc(key.place, (band.thickness * 6 / 10).max(45), rim.filled(colors.accent));
+    }
+
+    fn links(&mut self) {
+        let Self { out, stage, colors } = self;
+        for link in stage.links.iter() {
+            let (color, dashes): (_, &[u8]) = match link.fate {
+                LinkFate::Twice => (colors.warn_line, &[]),
+                LinkFate::Slow => (colors.warn_line, &[12, 4]),
+                LinkFate::Lossy => (colors.warn_line, &[2, 3]),
+                LinkFate::Held => (colors.warn_line, &[9, 3, 2, 3]),
+                LinkFate::Silent => (colors.bad, &[7, 7]),
+            };
+            out.path(&link.path, Paint::line(color, 20).dashed(dashes));
+        }
+    }
+
+    /// Draws each message's route with an arrowhead, since a still picture has no motion to show direction.
+    fn wires(&mut self) {
+        let Self { out, stage, colors } = self;
+        for route in stage.flight_paths.iter().filter(|_| !stage.is_crowded) {
+            let (color, dashes) = colors.message(route.role);
+            let (color, [start, end]) = (colors.tint(color, 70), route.ends);
+            out.path(&route.wire(), Paint::line(color, 15).dashed(dashes));
+            out.arrowhead(if route.to == end { start } else { route.to }, end, color);
+        }
+    }
+
+    /// Labels the ring, the links and the partition.
+    fn tags(&mut self) {
+        let Self { out, stage, colors } = self;
+        let card = Card::tag(colors);
+        let words = || stage.ring_words().filter(|label| label.role != "key-hash");
+        words()
+            .for_each(|label| out.rectangle(label.area.grown(20), 40, Paint::solid(colors.ground)));
+        words().for_each(|label| out.text(label, card.ink(label.role)));
+        stage.links.iter().for_each(|link| card.draw(&link.word, out));
+        stage.partition_tag.iter().for_each(|tag| card.draw(&tag.marks, out));
+    }
+
+    fn flight(&mut self, flight: &FlightGlyph, place: Point) {
+        let Self { out, stage, colors } = self;
+        let (color, _) = colors.message(flight.role);
+        let outline = match flight.status {
+            FlightStatus::Lost => return out.cross(place, colors.bad),
+            FlightStatus::Flying => Paint::line(color, 20),
+            FlightStatus::Doomed => Paint::line(colors.muted, 20).dashed(&[2, 3]),
+            FlightStatus::Held | FlightStatus::Waiting => Paint::line(color, 20).dashed(&[2, 3]),
+        };
+        let paint = outline.filled(colors.ground);
+        if flight.shape != FlightShape::Pill {
+            return out.disc(place, 50, paint);
+        }
+        out.rectangle(
+            Area::around(place, flight.width, stage.letters * 19 / 10),
+            stage.letters,
+            paint,
+        );
+        let mut text = page::pill(&flight.label, flight.status).to_string();
+        text.extend(flight.versions.iter().map(|version| format!(" {}", version.letter())));
+        out.text(&label(&text, place, Anchor::Middle, stage.letters), colors.ink);
+    }
+}
+
+/// Returns the last point of a path with absolute coordinates.
+fn end_of(path: &str) -> Option<Point> {
+    let mut tenths = path.rsplit(' ').map(|number| {
+        let (whole, tenth) = number.split_once('.').unwrap_or((number, "0"));
+        [whole, tenth].concat().parse().ok()
+    });
+    Some(Point { y: tenths.next()??, x: tenths.next()?? })
+}

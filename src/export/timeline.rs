@@ -1,0 +1,214 @@
+//! Draws the timeline. Labels and a legend replace the page's icons and tooltips.
+
+use super::palette::Palette;
+use super::picture::{WEIGHT, label};
+use super::{Color, Look, Paint, Picture};
+use crate::projection::{SceneCache, Selection, Stretch, TimeWindow, View};
+use crate::scene::{
+    Anchor, Area, Label, LandmarkKind, Lane, Point, Size, Stroke, Timeline, stroke_at,
+};
+use crate::text::page::{self, export, timeline};
+use crate::text::width::shortened;
+use crate::time::SimTime;
+
+/// The picture's width and the margins around the lanes, in tenths of a pixel.
+const WIDTH: i32 = 9_600;
+const LEFT: i32 = 900;
+const RIGHT: i32 = 300;
+const TOP: i32 = 520;
+const BOTTOM: i32 = 680;
+const LETTERS: i32 = 130;
+/// With more messages than this, labels would hide the arrows.
+const LABELED_MAX: usize = 24;
+
+/// Draws the run up to the playhead, or the visible range if the user has zoomed or panned.
+pub(super) fn for_slide(view: &View<'_>, look: Look) -> Picture {
+    let world = view.history.edge_world();
+    let lanes = i32::try_from(world.clients().len() + world.hosts().len()).unwrap_or(0);
+    let size = Size { width: WIDTH - LEFT - RIGHT, height: (lanes * 200).max(4_200) };
+    let mut cache = SceneCache::default();
+    let time = cache.folded_time(view);
+    let Selection { window, timeline: on_page, .. } = *view.selection;
+    let (stretch, until) = if window == Selection::default().window {
+        (Stretch::around(0, time.place_of(view.time).max(10_000), 2), view.time)
+    } else {
+        (window.stretch(&time, on_page.width, view.time, world.now()), view.time.max(world.now()))
+    };
+    let window = TimeWindow::of(stretch, &time, size.width);
+    let selection = Selection { timeline: size, window, ..view.selection.clone() };
+    draw(&cache.scene(&View { selection: &selection, ..*view }).timeline, until, look.palette())
+}
+
+fn draw(timeline: &Timeline, until: SimTime, colors: &'static Palette) -> Picture {
+    let size = Size { width: WIDTH, height: TOP + timeline.size.height + BOTTOM };
+    let out = Picture::new(size, page::lesson::TIMELINE.to_owned(), colors.ground);
+    let end = timeline.scale.x_of(until);
+    let mut drawing = Drawing { out, timeline, colors, until, end, labels: Vec::new() };
+    drawing.axis();
+    drawing.landmarks();
+    timeline.lanes.iter().for_each(|lane| drawing.lane(lane));
+    let is_visible =
+        |stroke: &&Stroke| stroke.times.0 < until && stroke.from.x <= end && stroke.to.x >= 0;
+    let strokes: Vec<&Stroke> = timeline.strokes.iter().filter(is_visible).collect();
+    strokes.iter().for_each(|stroke| drawing.message(stroke, strokes.len() <= LABELED_MAX));
+    drawing.legend(&strokes);
+    for (label, color) in &drawing.labels {
+        drawing.out.rectangle(label.area.grown(15), 40, Paint::solid(colors.ground));
+        drawing.out.text(label, *color);
+    }
+    drawing.out
+}
+
+/// Converts a position in the lanes to a position in the picture.
+fn at(x: i32, y: i32) -> Point {
+    Point { x: LEFT + x, y: TOP + y }
+}
+
+struct Drawing<'a> {
+    out: Picture,
+    timeline: &'a Timeline,
+    colors: &'static Palette,
+    /// The last time to draw, and its position in the lanes.
+    until: SimTime,
+    end: i32,
+    /// Texts to draw last, on top of the lines.
+    labels: Vec<(Label, Color)>,
+}
+
+impl Drawing<'_> {
+    /// Adds a centered label, moved inside the picture if necessary. Returns false if another is in the way.
+    fn try_label(&mut self, text: &str, place: Point, color: Color) -> bool {
+        let reach = label(text, place, Anchor::Middle, LETTERS).area.width / 2 + 80;
+        let place = Point { x: place.x.max(reach).min(WIDTH - reach), ..place };
+        let new = label(text, place, Anchor::Middle, LETTERS);
+        let has_room = !self.labels.iter().any(|(other, _)| other.area.grown(60).meets(new.area));
+        self.labels.extend(has_room.then_some((new, color)));
+        has_room
+    }
+
+    /// Labels a line at a spot that is clear of all messages except `own`, if there is one.
+    fn label_along(&mut self, text: &str, [from, to]: [Point; 2], own: Option<u64>) {
+        for percent in [50, 30, 70, 80] {
+            let along = |from: i32, to: i32| from + (to - from) * percent / 100;
+            let spot = Point { x: along(from.x, to.x) - LEFT, y: along(from.y, to.y) - TOP };
+            let mut others = self.timeline.strokes.iter().filter(|other| Some(other.id) != own);
+            let is_clear =
+                others.all(|other| stroke_at(std::slice::from_ref(other), spot, 180).is_none());
+            if is_clear && self.try_label(text, at(spot.x, spot.y), self.colors.ink) {
+                return;
+            }
+        }
+    }
+
+    fn axis(&mut self) {
+        let Self { timeline, colors, end, .. } = *self;
+        let height = timeline.size.height;
+        for gap in timeline.gaps.iter().filter(|gap| (0..=end).contains(&gap.x)) {
+            self.out.line(
+                &[at(gap.x, 0), at(gap.x, height)],
+                Paint::line(colors.tint(colors.muted, 14), 80),
+            );
+            self.try_label(&timeline::idle(gap.length), at(gap.x, height + 140), colors.muted);
+        }
+        for tick in timeline.ticks.iter() {
+            if self.try_label(&page::time(tick.at), at(tick.x, height + 140), colors.muted) {
+                self.out.line(
+                    &[at(tick.x, height - 40), at(tick.x, height + 30)],
+                    Paint::line(colors.muted, 10),
+                );
+            }
+        }
+    }
+
+    /// Names the landmarks in two rows above the lanes. The most severe get room first.
+    fn landmarks(&mut self) {
+        let Self { timeline, colors, until, .. } = *self;
+        for gravity in (0..LandmarkKind::GRAVITIES).rev() {
+            for mark in timeline
+                .landmarks
+                .iter()
+                .filter(|mark| mark.kind.gravity() == gravity && mark.at <= until)
+            {
+                let (x, text) = (timeline.scale.x_of(mark.at), timeline::landmark(mark.kind));
+                if let Some(y) =
+                    [-120, -330].into_iter().find(|y| self.try_label(text, at(x, *y), colors.ink))
+                {
+                    let paint = Paint::line(colors.tint(colors.muted, 45), 8);
+                    self.out.line(&[at(x, y), at(x, timeline.size.height)], paint);
+                }
+            }
+        }
+    }
+
+    fn lane(&mut self, lane: &Lane) {
+        let Self { timeline, colors, end, .. } = *self;
+        let (y, hue) = (lane.y, lane.color.map_or(colors.ink, |color| colors.node(color)));
+        let name = shortened(&lane.name, 150.0, WEIGHT, (LEFT - 160) as f32);
+        self.labels.push((label(&name, at(-100, y), Anchor::End, 150), hue));
+        self.out
+            .line(&[at(0, y), at(timeline.size.width, y)], Paint::line(colors.tint(hue, 55), 15));
+        for &(left, right, state) in lane.outages.iter().filter(|(left, ..)| *left < end) {
+            let (left, right) = (left.max(0), right.min(end));
+            let area = Area::around(at(left.midpoint(right), y), (right - left).max(10), 180);
+            self.out.rectangle(
+                area,
+                30,
+                Paint::line(colors.warn_line, 12).filled(colors.ground).dashed(&[5, 4]),
+            );
+            if area.width > 4 * LETTERS {
+                self.label_along(page::node_state(state), [at(left, y), at(right, y)], None);
+            }
+        }
+        for bar in lane.bars.iter().filter(|bar| bar.x <= end) {
+            let reach = 10 + bar.height * 80 / 1_000;
+            self.out.line(&[at(bar.x, y - reach), at(bar.x, y + reach)], Paint::line(hue, 20));
+        }
+    }
+
+    fn message(&mut self, stroke: &Stroke, has_label: bool) {
+        let (color, dashes) = self.colors.message(stroke.role);
+        let [from, to] = [stroke.from, stroke.to].map(|point| clipped(stroke, point, self.end));
+        self.out.line(&[from, to], Paint::line(color, 16).dashed(dashes));
+        if stroke.lost && stroke.to.x <= self.end {
+            self.out.cross(to, self.colors.bad);
+        } else {
+            self.out.arrowhead(from, to, color);
+        }
+        let is_long = (to.x - from.x).abs() > 8 * LETTERS || (to.y - from.y).abs() > 3 * LETTERS;
+        if has_label && is_long {
+            self.label_along(stroke.kind.label(), [from, to], Some(stroke.id));
+        }
+    }
+
+    fn legend(&mut self, strokes: &[&Stroke]) {
+        let Self { out, timeline, colors, until, .. } = self;
+        let (mut x, y) = (0, timeline.size.height + 450);
+        let range = export::range(
+            timeline.shown.0,
+            timeline.scale.time_at(timeline.size.width).min(*until),
+        );
+        out.text(&label(&range, at(timeline.size.width, y), Anchor::End, LETTERS), colors.muted);
+        if timeline.crowd > 0 {
+            out.text(
+                &label(&export::crowd(timeline.crowd), at(x, y), Anchor::Start, LETTERS),
+                colors.ink,
+            );
+        }
+        for (role, name) in export::ROLES {
+            if strokes.iter().any(|stroke| stroke.role == role) {
+                let (color, dashes) = colors.message(role);
+                let name = label(name, at(x + 510, y), Anchor::Start, LETTERS);
+                out.line(&[at(x, y), at(x + 440, y)], Paint::line(color, 16).dashed(dashes));
+                out.text(&name, colors.ink);
+                x += name.area.width + 800;
+            }
+        }
+    }
+}
+
+/// Slides an end of a stroke along it until it's between 0 and `end`, and returns its position in the picture.
+fn clipped(Stroke { from, to, .. }: &Stroke, point: Point, end: i32) -> Point {
+    let x = point.x.min(end).max(0);
+    let rise = i64::from(to.y - from.y) * i64::from(x - point.x) / i64::from(to.x - from.x).max(1);
+    at(x, point.y + i32::try_from(rise).unwrap_or(0))
+}

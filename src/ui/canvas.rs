@@ -1,0 +1,54 @@
+//! Paints exported pictures on a canvas. Unlike an SVG image, a canvas can use the page's font and loads
+//! nothing, so no content security policy blocks it.
+
+use crate::export::{Figure, Paint, Picture};
+use crate::scene::{Anchor, px};
+use js_sys::Array;
+use wasm_bindgen::prelude::*;
+use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement, Path2d};
+
+/// Resizes the canvas to the size of the picture's PNG and paints it.
+pub(crate) fn paint(canvas: &HtmlCanvasElement, picture: &Picture) -> Result<(), JsValue> {
+    let ([width, height], scale) = (picture.png_size(), f64::from(Picture::PNG_SCALE));
+    canvas.set_attribute("width", &width.to_string())?;
+    canvas.set_attribute("height", &height.to_string())?;
+    let context: CanvasRenderingContext2d =
+        canvas.get_context("2d")?.ok_or(JsValue::NULL)?.unchecked_into();
+    context.scale(scale, scale)?;
+    picture.figures.iter().try_for_each(|figure| match figure {
+        Figure::Path(path, paint) => shape(&context, &Path2d::new_with_path_string(path)?, paint),
+        Figure::Text(label, color) => {
+            context.set_font(&format!(
+                "{} {}px 'Inter Subset',Arial,sans-serif",
+                label.weight,
+                px(label.size)
+            ));
+            context.set_text_align(if label.anchor == Anchor::Middle {
+                "center"
+            } else {
+                label.anchor.word()
+            });
+            context.set_fill_style_str(&color.to_string());
+            context.fill_text(&label.text, pixels(label.place.x), pixels(label.place.y))
+        }
+    })
+}
+
+fn shape(context: &CanvasRenderingContext2d, path: &Path2d, paint: &Paint) -> Result<(), JsValue> {
+    if let Some(color) = paint.fill {
+        context.set_fill_style_str(&color.to_string());
+        context.fill_with_path_2d(path);
+    }
+    if let Some((color, width)) = paint.stroke {
+        let dashes: Array = paint.dashes.iter().copied().map(JsValue::from).collect();
+        context.set_line_dash(&dashes)?;
+        context.set_line_width(pixels(width));
+        context.set_stroke_style_str(&color.to_string());
+        context.stroke_with_path(path);
+    }
+    Ok(())
+}
+
+fn pixels(tenths: i32) -> f64 {
+    f64::from(tenths) / 10.0
+}
