@@ -1,5 +1,6 @@
 //! Exports to external formats. The page's dialog and the command line both offer every row of `FORMATS`.
 
+mod csv;
 mod log;
 mod palette;
 mod picture;
@@ -50,6 +51,7 @@ pub const FORMATS: &[Format] = &[
         render: |view, look| Content::Svg(timeline::for_slide(view, look)),
     },
     Format { name: "log.txt", label: words::LOG, render: |view, _| Content::Text(log::log(view)) },
+    Format { name: "log.csv", label: words::CSV, render: |view, _| Content::Text(csv::log(view)) },
 ];
 
 /// A file's contents. Pictures aren't encoded yet, because the page paints them on a canvas.

@@ -9,6 +9,7 @@ pub const STAGE_SVG: &str = "Cluster (SVG)";
 pub const TIMELINE_PNG: &str = "Timeline (PNG)";
 pub const TIMELINE_SVG: &str = "Timeline (SVG)";
 pub const LOG: &str = "Log (text)";
+pub const CSV: &str = "Log (CSV)";
 
 pub const OPEN: &str = "Export…";
 pub const FORMAT: &str = "What to export";
