@@ -1,0 +1,92 @@
+//! Reads the exports with XML, CSV and PNG readers.
+
+use crate::{piped, written};
+use resvg::tiny_skia::Pixmap;
+use roxmltree::{Document, Node};
+
+const ODD_NAMES: &str = r#"{
+  "version": 1,
+  "network": {"latency": {"fixed": "10ms"}, "client_latency": {"fixed": "10ms"}},
+  "clients": ["=1+1", "<b>", "\"]"],
+  "script": [
+    {"put": {"client": "=1+1", "key": "=1+1", "value": ["<b>", "\"]"]}},
+    {"at": "100ms", "put": {"client": "<b>", "key": "<b>", "value": ["\u001b\n\uffff&", ";=1+1;"]}},
+    {"at": "200ms", "get": {"client": "\"]", "key": "\"]"}},
+    {"run_until": "idle"}
+  ]
+}"#;
+const NAMES: [&str; 3] = ["=1+1", "<b>", "\"]"];
+
+fn export(format: &str, options: &[&str]) -> String {
+    let ended = piped(&[&["export", "-", "--to", format], options].concat(), ODD_NAMES);
+    assert_eq!((ended.code, ended.complaints.as_str()), (0, ""));
+    ended.output
+}
+
+#[test]
+fn svg_keeps_names_as_text_and_needs_no_css() {
+    for format in ["stage.svg", "timeline.svg"] {
+        let svg = export(format, &["--key", "<b>"]);
+        let document = Document::parse(&svg).expect("XML");
+        for element in document.descendants().filter(Node::is_element) {
+            assert!(["svg", "title", "g", "path", "text"].contains(&element.tag_name().name()));
+            assert!(!element.has_attribute("style") && !element.has_attribute("class"));
+        }
+        for name in NAMES {
+            assert!(
+                document.descendants().any(|node| node.text() == Some(name)),
+                "{format}: {name}"
+            );
+        }
+    }
+}
+
+#[test]
+fn png_has_the_chosen_background_and_print_has_no_color() {
+    for (format, colors, ground) in
+        [("stage.png", "black", 0), ("stage.png", "print", 255), ("timeline.png", "white", 255)]
+    {
+        let path = written(&format!("{colors}-{format}"), "");
+        export(format, &["--colors", colors, "--output", path.to_str().expect("a path")]);
+        let image = Pixmap::load_png(path).expect("a PNG");
+        assert_eq!((image.width(), image.height(), image.pixels()[0].red()), (1920, 1080, ground));
+        let is_gray =
+            image.pixels().iter().all(|it| it.red() == it.green() && it.red() == it.blue());
+        assert_eq!(is_gray, colors == "print");
+        if format == "timeline.png" {
+            let mut left_margin = image.pixels().chunks(1920).flat_map(|row| &row[..160]);
+            assert!(left_margin.any(|it| it.red() != ground), "the font draws the lanes' names");
+        }
+    }
+}
+
+#[test]
+fn the_log_has_one_line_per_event_up_to_the_given_time() {
+    let (early, whole) = (export("log.txt", &["--at", "99ms"]), export("log.txt", &[]));
+    assert!(whole.strip_prefix(&early).expect("the same start").starts_with("0.100 s"));
+    assert!(whole.lines().all(|line| line.starts_with("0.") && !line.contains(char::is_control)));
+    assert_eq!(export("log.txt", &["--at", "1h"]), whole);
+}
+
+#[test]
+fn an_unknown_format_or_an_unwritable_path_is_reported() {
+    for (options, named) in
+        [(["pdf", "--at", "1s"], "stage.svg"), (["log.txt", "-o", "runs"], "runs")]
+    {
+        let ended = piped(&[&["export", "-", "--to"], &options[..]].concat(), ODD_NAMES);
+        assert!(ended.code == 2 && ended.complaints.contains(named), "{ended:?}");
+    }
+}
+
+#[test]
+fn no_csv_cell_is_a_formula() {
+    let table = export("log.csv", &[]);
+    let mut reader = csv::Reader::from_reader(table.as_bytes());
+    assert_eq!(reader.headers().expect("a header"), vec!["time_us", "event", "level", "text"]);
+    let texts: Vec<String> =
+        reader.records().map(|row| row.expect("four cells")[3].to_owned()).collect();
+    for start in ["'=1+1", "<b>", "\"]"] {
+        assert!(texts.iter().any(|text| text.starts_with(start)), "{start}");
+    }
+    assert!(!texts.iter().flat_map(|text| text.split(';')).any(|cell| cell.starts_with('=')));
+}

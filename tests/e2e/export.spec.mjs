@@ -1,0 +1,67 @@
+// The dialogs under Share. tests/cli/export.rs checks the files' contents.
+import { readFile } from 'node:fs/promises';
+import { expect, test } from '@playwright/test';
+import { storyEveryWay } from './hand.mjs';
+import { axe, errorsOf, open, targets } from './helpers.mjs';
+
+const RUN = { fragment: 'example=quorum&at=120000', calm: true };
+
+async function download(page, press = (id) => page.getByTestId(id).click()) {
+  const [file] = await Promise.all([page.waitForEvent('download'), press('share-action')]);
+  return { name: file.suggestedFilename(), bytes: await readFile(await file.path()) };
+}
+
+async function share(page, entry) {
+  await page.getByTestId('share').click();
+  await page.getByTestId(entry).click();
+  await expect(page.getByTestId('share-dialog')).toBeVisible();
+}
+
+storyEveryWay('the stage is downloaded as a PNG for a slide', async (hand, page) => {
+  await hand.open(RUN);
+  await hand.press('share');
+  await hand.press('export');
+  await expect(page.getByTestId('share-dialog').getByRole('img')).toBeInViewport({ ratio: 0.99 });
+  await axe(page);
+  await targets(page, hand.way === 'touch' ? 44 : 24);
+  const { name, bytes } = await download(page, (id) => hand.press(id));
+  expect([name, bytes.readUInt32BE(16), bytes.readUInt32BE(20)]).toEqual(['quorumscope-120ms-stage.png', 1920, 1080]);
+  await hand.press('share-close');
+  await expect(page.getByTestId('share')).toBeFocused();
+});
+
+test('every format downloads, and the dialog keeps its size and the last choice', async ({ page }) => {
+  const errors = errorsOf(page);
+  await open(page, RUN);
+  await share(page, 'export');
+  const [dialog, formats] = [page.getByTestId('share-dialog'), page.getByTestId('export-format')];
+  const box = await dialog.boundingBox();
+  await page.getByTestId('export-look').selectOption({ index: 1 });
+  const corner = (canvas) => [...canvas.getContext('2d').getImageData(0, 0, 1, 1).data];
+  await expect.poll(() => dialog.getByRole('img').evaluate(corner)).toEqual([0, 0, 0, 255]);
+  const count = await formats.locator('option').count();
+  for (let index = 0; index < count; index += 1) {
+    await formats.selectOption({ index });
+    const { name, bytes } = await download(page);
+    expect(bytes.includes(name.endsWith('.png') ? 'IDAT' : 'Alice'), name).toBe(true);
+    expect(await dialog.boundingBox()).toEqual(box);
+  }
+  await page.keyboard.press('Escape');
+  await expect(dialog).toHaveCount(0);
+  await share(page, 'export');
+  await expect(formats).toHaveValue(String(count - 1));
+  expect(errors).toEqual([]);
+});
+
+test('the copied iframe opens the run at this moment', async ({ page, context }) => {
+  await context.grantPermissions(['clipboard-read', 'clipboard-write']);
+  await open(page, RUN);
+  await share(page, 'embed');
+  await axe(page);
+  await page.getByTestId('share-action').click();
+  const html = await page.locator('.share-preview').textContent();
+  await expect.poll(() => page.evaluate(() => navigator.clipboard.readText())).toBe(html);
+  const host = await context.newPage();
+  await host.setContent(html);
+  await expect(host.frameLocator('iframe').getByTestId('now')).toContainText('0.120 s');
+});
