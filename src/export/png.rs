@@ -46,6 +46,16 @@ fn with_system_fonts(font: Vec<u8>) -> Database {
         stretch: Stretch::Normal,
         monospaced: false,
     });
-    fonts.load_system_fonts();
+    let mut system = Database::new();
+    system.load_system_fonts();
+    // resvg falls back on the first face that has a character, so put the closest matches first.
+    let mut faces: Vec<&FaceInfo> = system.faces().collect();
+    faces.sort_by_key(|face| {
+        let is_arial = ["ArialMT", "LiberationSans"].contains(&&*face.post_script_name);
+        (!is_arial, face.style != Style::Normal, face.monospaced)
+    });
+    for face in faces {
+        fonts.push_face_info(face.clone());
+    }
     fonts
 }
