@@ -31,7 +31,7 @@ fn resolves(page: &Page, link: &str) -> bool {
 
 #[test]
 fn named_files_exist() {
-    check(&["`missing.rs`", "`sim/missing/`", "`dist/missing.html`", "lesson `missing`"], |page| {
+    check(&["`no_such.rs`", "`sim/missing/`", "`dist/missing.html`", "lesson `missing`"], |page| {
         page.spans.iter().filter(|span| is_missing(span)).map(|span| span.code.clone()).collect()
     });
 }
