@@ -10,7 +10,6 @@ mod crowds;
 mod digests;
 mod exchanges;
 mod expectations;
-mod facts;
 mod faults_by_hand;
 mod file_forms;
 mod file_tokens;
