@@ -23,6 +23,7 @@ mod stories;
 mod tests;
 mod time_travel;
 mod update;
+pub mod verdicts;
 
 pub use drafts::Draft;
 pub use examples::Example;

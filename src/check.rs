@@ -7,6 +7,7 @@
 use std::collections::BTreeSet;
 
 pub mod durability;
+pub mod findings;
 mod history;
 pub mod judge;
 mod linearizable;

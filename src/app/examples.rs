@@ -1,5 +1,6 @@
 //! Built-in example scenarios.
 
+use crate::scene::QuorumVerdict;
 use crate::text::page::lecture::{self as words, SceneWords};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -21,11 +22,36 @@ pub const EXAMPLES: [Example; 1] = [Example {
     text: include_str!("../../runs/two-carts.json"),
 }];
 
+/// The runs that show what R + W > N doesn't promise.
+pub(super) static QUORUM_LIMITS: [Example; 2] = [
+    Example {
+        name: "sloppy-read",
+        title: "Stale despite R + W > N",
+        text: include_str!("../../runs/sloppy-read.json"),
+    },
+    Example {
+        name: "new-then-old",
+        title: "New, then old",
+        text: include_str!("../../runs/new-then-old.json"),
+    },
+];
+
+/// Returns a link to the moment at which a quorum of this kind gives a surprising answer.
+#[must_use]
+pub const fn quorum_limit(verdict: QuorumVerdict) -> &'static str {
+    match verdict {
+        QuorumVerdict::Overlap { .. } => "example=new-then-old&at=156000",
+        QuorumVerdict::SloppyOverlap { .. } => "example=sloppy-read&at=248000",
+        QuorumVerdict::Gap => "example=stale-read&at=145000",
+    }
+}
+
 /// Looks up an example or lecture scene by name.
 #[must_use]
 pub fn example(name: &str) -> Option<&'static Example> {
     EXAMPLES
         .iter()
+        .chain(&QUORUM_LIMITS)
         .chain(SCENES.iter().map(|scene| &scene.example))
         .find(|example| example.name == name)
 }

@@ -8,6 +8,7 @@ use crate::app::state::lecture::Lecture;
 use crate::app::state::panel::Panel;
 use crate::app::state::run::{Opening, PendingRead, ReplacedRun, Shelved, Undone};
 use crate::app::state::why::Why;
+use crate::check::findings::Findings;
 use crate::dynamo::ids::NodeId;
 use crate::dynamo::policy::Policy;
 use crate::projection::{SceneCache, Selection, View};
@@ -59,6 +60,7 @@ pub struct Model {
     pub(super) first_minute: Option<FirstMinute>,
     pub(super) cache: RefCell<SceneCache>,
     pub(super) system: RefCell<Option<(Policy, Rc<SystemPanel>)>>,
+    pub(super) findings: RefCell<Findings>,
     drawn: RefCell<Option<Rc<Scene>>>,
 }
 
@@ -122,6 +124,7 @@ impl Model {
             first_minute: None,
             cache: RefCell::default(),
             system: RefCell::default(),
+            findings: RefCell::default(),
             drawn: RefCell::default(),
         };
         model.name_branch(log::first_branch());
@@ -218,6 +221,7 @@ impl Model {
     /// Clears the caches after switching runs.
     pub(super) fn clear_caches(&mut self) {
         *self.cache.get_mut() = SceneCache::default();
+        *self.findings.get_mut() = Findings::default();
         self.why = None;
         *self.system.get_mut() = None;
         self.changed();

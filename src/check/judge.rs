@@ -44,8 +44,6 @@ pub fn try_judge(
     key: Key,
     initial: Option<&Value>,
 ) -> Result<Verdict, HistoryError> {
-    let mut values = Values::default();
-    let initial = initial.and_then(|value| values.number(value));
     let mut ops: Vec<&OpRecord> =
         ledger.iter().filter(|op| op.key == key.id && !op.is_partial && may_count(op)).collect();
     ops.sort_by_key(|op| op.began().1);
@@ -55,18 +53,33 @@ pub fn try_judge(
         Some((name, _)) if !held.holds_seed() => ledger.seeds(name).collect(),
         _ => held.seeds,
     };
-    let asked = ops.iter().map(|op| operation(op, (&ops, &seeds), &mut values));
+    let history = key_history(&ops, &seeds, initial)?;
+    let order = version_order(world);
+    let has_converged = has_converged(world, key);
+    Ok(check::verdict(&history, &Ending { surviving: held.writes, has_converged, order }))
+}
+
+/// Converts one key's requests into the checkers' input.
+pub(super) fn key_history(
+    ops: &[&OpRecord],
+    seeds: &[Dot],
+    initial: Option<&Value>,
+) -> Result<KeyHistory, HistoryError> {
+    let mut values = Values::default();
+    let initial = initial.and_then(|value| values.number(value));
+    let asked = ops.iter().map(|op| operation(op, (ops, seeds), &mut values));
     let mut operations: Vec<Operation> = asked.collect();
     operations.extend(ops.iter().filter_map(|op| expiry(op)));
     operations.sort_by_key(|operation| operation.invoked.sequence);
-    let history = KeyHistory::new(initial, operations)?;
-    let order = if world.cluster().policy.has_clocks() {
+    KeyHistory::new(initial, operations)
+}
+
+pub(super) fn version_order(world: &World) -> VersionOrder {
+    if world.cluster().policy.has_clocks() {
         VersionOrder::Causal
     } else {
         VersionOrder::LastWriteWins
-    };
-    let has_converged = has_converged(world, key);
-    Ok(check::verdict(&history, &Ending { surviving: held.writes, has_converged, order }))
+    }
 }
 
 /// Returns a key's initial value: the newest seed before its first operation. Later seeds count as restored

@@ -67,6 +67,7 @@ mod system;
 mod timeline;
 mod tolerance;
 mod tree_inspector;
+mod verdicts;
 mod versions_seen;
 mod waiting;
 mod why_cases;

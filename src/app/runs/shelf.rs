@@ -1,6 +1,7 @@
 //! Swaps the current run with a shelved one. This is used to switch between a lesson and the sandbox, and to
 //! undo starting over, changing the preset or opening a file.
 
+use crate::app::examples::QUORUM_LIMITS;
 use crate::app::model::Model;
 use crate::app::state::run::{ReplacedRun, Shelved};
 use crate::app::{Playback, Tone};
@@ -39,7 +40,14 @@ impl Model {
     /// Keeps a replaced run for undo if the user acted in it. `begun_with` is the new run's initial command
     /// count.
     pub(in crate::app) fn keep_replaced(&mut self, run: Box<Shelved>, begun_with: usize) {
-        if run.has_commands() {
+        // An unchanged example from the quorum card must not evict the user's run.
+        let is_example = QUORUM_LIMITS.iter().any(|example| example.title == run.header.title)
+            && run.history.branches().count() == 1
+            && self
+                .replaced
+                .as_ref()
+                .is_some_and(|it| it.begun_with == run.history.commands().len());
+        if run.has_commands() && !is_example {
             self.replaced = Some(ReplacedRun { run, begun_with });
         } else if let Some(earlier) = &mut self.replaced {
             earlier.begun_with = begun_with;

@@ -1,7 +1,13 @@
 //! Text for the workbench's header, headline and panels.
 
 use super::weather;
-use crate::scene::{FlightRole, NetworkPanel, Tolerance};
+use crate::check::findings::Finding;
+use crate::dynamo::ids::OpId;
+use crate::scene::{FlightRole, NetworkPanel, QuorumVerdict, Tolerance};
+use crate::sim::ledger::OpRecord;
+use crate::sim::world::World;
+use crate::text::log;
+use crate::text::why::Wording;
 
 pub const FIRST_STEP: &str = "Put a cart, or click a node to break it.";
 pub const MORE: &str = "More";
@@ -86,4 +92,77 @@ pub fn stamped(us: i64) -> String {
 pub fn system(preset: &str) -> String {
     let (name, about) = super::preset(preset);
     format!("This cluster works like {name}. {about}")
+}
+
+pub const VERDICTS: &str = "Verdicts";
+pub const CANNOT_FIT: &str = ": can't fit";
+pub const INTERVALS_HELP: &str =
+    "Bars run from request to reply. One machine never returns to a value it has replaced.";
+pub const EXPLAIN_MISFIT: &str = "How did it happen?";
+
+pub fn newest_finding(title: &str, others: usize) -> String {
+    if others == 0 { title.to_owned() } else { format!("{title} +{others}") }
+}
+
+/// Returns a verdict's title and sentence.
+pub fn finding(
+    op: OpId,
+    finding: &Finding,
+    words: Wording<'_>,
+    world: &World,
+) -> (&'static str, String) {
+    let act = |op| interval(op, true, words, world);
+    match finding {
+        Finding::StaleRead { missed } => {
+            ("Stale read", format!("{} missed {}.", words.request(op), words.written(*missed)))
+        }
+        Finding::LostWrite => {
+            ("Lost write", format!("{} was acknowledged, but it's gone.", words.written(op)))
+        }
+        Finding::BackwardRead { earlier } => {
+            ("Back in time", format!("{}, then {}.", act(*earlier), result(op, words, world)))
+        }
+        Finding::ReturnedKey { delete } => {
+            ("Deleted, but back", format!("{} after {}.", act(op), words.request(*delete)))
+        }
+        Finding::ReturnedItems(items) => (
+            "Deleted, but back",
+            format!("{}'s merge brought back “{}”.", client_of(op, words), items.join(", ")),
+        ),
+        Finding::ImpossibleOrder(_) => {
+            ("Impossible order", format!("{}. No single machine would do that.", act(op)))
+        }
+    }
+}
+
+/// Says what a request did, as in "Bob got “milk”".
+pub fn interval(op: OpId, has_ended: bool, words: Wording<'_>, world: &World) -> String {
+    let (client, note) = (client_of(op, words), if has_ended { "" } else { " (unconfirmed)" });
+    let write = words.ledger.get(op).filter(|request| request.is_write());
+    match write.map(|write| write.value.as_ref()?.living()) {
+        Some(Some(value)) => format!("{client} put “{}”{note}", log::value(value)),
+        Some(None) => format!("{client} deleted the key{note}"),
+        None => format!("{client} got {}", result(op, words, world)),
+    }
+}
+
+fn client_of(op: OpId, words: Wording<'_>) -> &str {
+    words.ledger.get(op).map_or("", |request| words.names.client(request.client))
+}
+
+/// Names what a read returned. A delete counts as a read if it found nothing.
+fn result(op: OpId, words: Wording<'_>, world: &World) -> String {
+    let is_delete = words.ledger.get(op).is_some_and(OpRecord::is_delete);
+    if is_delete { "nothing".to_owned() } else { words.outcome(op, world) }
+}
+
+pub const EXAMPLE_TIP: &str = "Opens an example. Undo brings your run back";
+
+/// Labels the button that shows where a quorum's promise ends.
+pub const fn see_limit(verdict: QuorumVerdict) -> &'static str {
+    match verdict {
+        QuorumVerdict::Overlap { .. } => "See two reads disagree in Dynamo",
+        QuorumVerdict::SloppyOverlap { .. } => "See a stale read despite R + W > N",
+        QuorumVerdict::Gap => "See a stale read",
+    }
 }

@@ -1,6 +1,8 @@
 //! The workbench: headline, stage, side column and timeline. The column keeps its width when empty so that
 //! the stage doesn't shift when a card appears.
 
+mod verdicts;
+
 use super::App;
 use crate::app::{Draft, Panel, WhyMsg};
 use crate::scene::{ClientPanel, Scene};
@@ -14,6 +16,7 @@ use crate::ui::components::{
 };
 use crate::ui::folds::Fold;
 use std::rc::Rc;
+use verdicts::VerdictsCard;
 use yew::prelude::*;
 
 impl App {
@@ -56,6 +59,8 @@ impl App {
                     <div>{ for (!scene.stage.has_controls).then(|| self.panel_switch(scene, panel)) }</div>
                     { self.side(scene, panel) }
                     <Notices notices={self.model.notices().to_vec()} />
+                    <VerdictsCard lines={self.model.verdicts()} {panel}
+                        has_room={scene.stage.has_controls && scene.node.is_none() && scene.message.is_none() && !self.presents} />
                 </aside>
             </div>
         }

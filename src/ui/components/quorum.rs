@@ -2,7 +2,8 @@
 
 use super::choice::{Choice, SelectOption};
 use super::icons::{Icon, icon};
-use crate::app::ClusterMsg;
+use crate::app::examples::quorum_limit;
+use crate::app::{ClusterMsg, FileMsg, Panel, ViewMsg};
 use crate::scene::{CountRow, QuorumPanel, QuorumVerdict};
 use crate::text::page::{self, labels, workbench};
 use crate::ui::attributes::{aria_bool, number};
@@ -34,6 +35,7 @@ pub(crate) fn QuorumCard(props: &QuorumCardProps) -> Html {
                 <details ref={fold} class="counts" data-testid="promises">
                     <summary data-testid="unfold-promises">{ workbench::promises(panel.sloppy) }</summary>
                     { promises }
+                    { see_limit(panel.verdict, &link) }
                 </details>
                 { counts(panel, &link) }
             </>
@@ -55,6 +57,19 @@ pub(super) fn add_node(link: &AppLink) -> Html {
         <button class="button is-small" data-testid="add-node" onclick={link.sends(ClusterMsg::AddNode)}>
             { icon(Icon::Plus) }{ labels::ADD_NODE }
         </button>
+    }
+}
+
+/// Renders the button that opens an example of what the quorum doesn't promise.
+fn see_limit(verdict: QuorumVerdict, link: &AppLink) -> Html {
+    let link = link.clone();
+    let onclick = move |_| {
+        link.send(FileMsg::OpenText(quorum_limit(verdict).to_owned()));
+        link.send(ViewMsg::OpenPanel(Panel::Cards));
+    };
+    html! {
+        <button class="text-button see-limit" title={workbench::EXAMPLE_TIP} data-testid="see-limit"
+            {onclick}>{ workbench::see_limit(verdict) }</button>
     }
 }
 

@@ -1,0 +1,75 @@
+//! The data of the verdicts card: what the checkers found for the key on the stage.
+
+use crate::app::model::Model;
+use crate::check::findings::Finding;
+use crate::check::why::Question;
+use crate::dynamo::ids::OpId;
+use crate::dynamo::message::Outcome;
+use crate::sim::ledger::OpRecord;
+use crate::sim::world::World;
+use crate::text::page::workbench as words;
+use crate::text::why::Wording;
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct VerdictLine {
+    pub op: u32,
+    /// Identifies the kind of finding in tests.
+    pub kind: &'static str,
+    pub title: &'static str,
+    pub text: String,
+    pub question: Question,
+    /// The requests of an impossible order. Empty for other findings.
+    pub intervals: Vec<Interval>,
+}
+
+/// A request from start to reply. Positions are percentages that show order, not duration.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Interval {
+    pub op: u32,
+    pub label: String,
+    pub start: usize,
+    /// `None` for a write that wasn't acknowledged when the last read ended.
+    pub end: Option<usize>,
+}
+
+impl Model {
+    /// Returns the last few findings up to the cursor, newest first.
+    #[must_use]
+    pub fn verdicts(&self) -> Vec<VerdictLine> {
+        let world = self.history.world();
+        let Some(key) = world.names().find_key(&self.selection.key) else { return Vec::new() };
+        let lost: Vec<_> = self.scene().versions.lost.iter().map(|lost| OpId(lost.op)).collect();
+        let mut cache = self.cache.borrow_mut();
+        let wording = Wording { names: world.names(), ledger: cache.ledger(&self.history) };
+        let found = self.findings.borrow_mut().newest(&self.history, wording.ledger, key.id, &lost);
+        found.iter().map(|(op, finding)| line(*op, finding, wording, world)).collect()
+    }
+}
+
+fn line(op: OpId, finding: &Finding, wording: Wording<'_>, world: &World) -> VerdictLine {
+    let (title, text) = words::finding(op, finding, wording, world);
+    let (question, intervals) = match finding {
+        Finding::LostWrite => (Question::LostWrite(op), Vec::new()),
+        Finding::ImpossibleOrder(ops) => (Question::Reply(op), intervals(ops, op, wording, world)),
+        _ => (Question::Reply(op), Vec::new()),
+    };
+    VerdictLine { op: op.0, kind: finding.into(), title, text, question, intervals }
+}
+
+fn intervals(ops: &[OpId], misfit: OpId, wording: Wording<'_>, world: &World) -> Vec<Interval> {
+    let last = wording.ledger.get(misfit).and_then(|read| read.completed_event);
+    let end = |op: &OpRecord| {
+        op.completed_event.filter(|end| Some(*end) <= last && op.outcome == Some(Outcome::Ok))
+    };
+    let ops = || ops.iter().filter_map(|op| wording.ledger.get(*op));
+    let events: Vec<u32> = ops().map(|op| op.began().1).chain(ops().filter_map(end)).collect();
+    let percent =
+        |event| 100 * events.iter().filter(|other| **other < event).count() / events.len();
+    let interval = |op: &OpRecord| Interval {
+        op: op.op.0,
+        label: words::interval(op.op, end(op).is_some(), wording, world),
+        start: percent(op.began().1),
+        end: end(op).map(percent),
+    };
+    ops().map(interval).collect()
+}

@@ -1,0 +1,101 @@
+//! Follows a run and keeps the newest things that went wrong with one key.
+//!
+//! Each reply is checked once, against a bounded excerpt of the history before it. `docs/verdicts.md` lists
+//! the bounds.
+
+mod excerpt;
+
+use super::judge::initial;
+use super::why::returned_items;
+use crate::dynamo::ids::{KeyId, OpId};
+use crate::dynamo::message::Outcome;
+use crate::sim::history::{BranchId, History};
+use crate::sim::ledger::{Ledger, OpRecord};
+use std::cmp::Reverse;
+use std::collections::BTreeMap;
+use std::rc::Rc;
+
+const FINDINGS_MAX: usize = 3;
+/// Replies older than this many aren't checked.
+const REPLIES_MAX: usize = 64;
+
+/// What is wrong with a request. A read gets only the first variant that applies.
+#[derive(Clone, Debug, PartialEq, Eq, strum::IntoStaticStr)]
+#[strum(serialize_all = "kebab-case")]
+pub enum Finding {
+    ReturnedKey {
+        delete: OpId,
+    },
+    BackwardRead {
+        earlier: OpId,
+    },
+    StaleRead {
+        missed: OpId,
+    },
+    /// Holds the requests that contradict each other, in the order they began.
+    ImpossibleOrder(Vec<OpId>),
+    ReturnedItems(Vec<Rc<str>>),
+    LostWrite,
+}
+
+/// The results for one run's recent replies.
+#[derive(Debug, Default)]
+pub struct Findings {
+    /// The branch, key and trace length at the last call.
+    position: Option<(BranchId, KeyId, u32)>,
+    /// Keyed by the reply's trace event and its request.
+    checked: BTreeMap<(u32, OpId), Option<Finding>>,
+}
+
+impl Findings {
+    /// Returns the last few findings up to the cursor, newest first. The last of the `lost` writes is always
+    /// among them, because a write can be lost long after its reply.
+    pub fn newest(
+        &mut self,
+        history: &History,
+        ledger: &Ledger,
+        key: KeyId,
+        lost: &[OpId],
+    ) -> Vec<(OpId, Finding)> {
+        self.catch_up(history, ledger, key);
+        let replies = self.checked.iter().rev().filter(|((_, op), _)| !lost.contains(op));
+        let replies = replies.filter_map(|((_, op), finding)| Some((*op, finding.clone()?)));
+        let mut found: Vec<_> = replies.take(FINDINGS_MAX - lost.len().min(1)).collect();
+        found.extend(lost.iter().rev().take(FINDINGS_MAX).map(|op| (*op, Finding::LostWrite)));
+        found.sort_by_key(|(op, _)| Reverse(ledger.get(*op).and_then(|op| op.completed_event)));
+        found.truncate(FINDINGS_MAX);
+        found
+    }
+
+    fn catch_up(&mut self, history: &History, ledger: &Ledger, key: KeyId) {
+        let (branch, until) = (history.current(), history.world().trace_length());
+        let before = self.position.replace((branch, key, until));
+        if before == self.position {
+            return;
+        }
+        let mut known = std::mem::take(&mut self.checked);
+        if before.is_some_and(|(other, ..)| other != branch) {
+            known.clear();
+        }
+        let ops = ledger.iter().rev().filter(|op| op.key == key && !op.is_partial);
+        let replies = ops.filter_map(|op| Some((success(op).filter(|end| *end < until)?, op)));
+        for (end, op) in replies.take(REPLIES_MAX) {
+            let finding = known.remove(&(end, op.op)).unwrap_or_else(|| check(history, ledger, op));
+            self.checked.insert((end, op.op), finding);
+        }
+    }
+}
+
+/// Returns the trace event of the reply, if the request succeeded.
+fn success(op: &OpRecord) -> Option<u32> {
+    op.completed_event.filter(|_| op.outcome == Some(Outcome::Ok))
+}
+
+fn check(history: &History, ledger: &Ledger, op: &OpRecord) -> Option<Finding> {
+    if op.is_write() {
+        let items = returned_items(ledger, op);
+        return (!items.is_empty()).then_some(Finding::ReturnedItems(items));
+    }
+    let key = history.world().names().key(op.key);
+    excerpt::check_read(ledger, history.world(), op, initial(history.commands(), key).as_ref())
+}

@@ -1,0 +1,137 @@
+//! Runs the checkers on one read and the requests shortly before it.
+//!
+//! An excerpt keeps every write that its reads could have returned. Otherwise a correct read would look wrong.
+
+use super::{Finding, success};
+use crate::check::judge::{key_history, version_order, was_refused};
+use crate::check::staleness::missed_by;
+use crate::check::{
+    KeyHistory, VersionOrder, linearizable_within, resurrected_deletes, session_guarantees,
+};
+use crate::dynamo::clock::Dot;
+use crate::dynamo::ids::OpId;
+use crate::dynamo::value::Value;
+use crate::sim::ledger::{Ledger, OpRecord};
+use crate::sim::world::World;
+
+/// An excerpt starts from this many reads and this many writes.
+const RECENT: usize = 12;
+/// A read that needs more writes than this is only checked for staleness.
+const WRITES_MAX: usize = 64;
+const SEARCH_STEPS: u32 = 1_000;
+
+pub(super) fn check_read(
+    ledger: &Ledger,
+    world: &World,
+    read: &OpRecord,
+    initial: Option<&Value>,
+) -> Option<Finding> {
+    let stale =
+        || missed_by(ledger, read.op, initial).map(|by| Finding::StaleRead { missed: by.write });
+    let Some(ops) = select(ledger, read) else { return stale() };
+    let seeds = ledger.seeds(world.names().key(read.key)).collect();
+    let excerpt = Excerpt { read: read.op, ops, seeds, initial };
+    excerpt.regression(version_order(world)).or_else(stale).or_else(|| excerpt.impossible_order())
+}
+
+/// Picks the requests in the order they began, or returns `None` if there are too many.
+fn select<'a>(ledger: &'a Ledger, read: &'a OpRecord) -> Option<Vec<&'a OpRecord>> {
+    let end = read.completed_event?;
+    let all = || ledger.iter().rev().filter(|op| op.key == read.key && !op.is_partial);
+    let earlier = all().filter(|op| !op.is_write() && success(op).is_some_and(|at| at < end));
+    let mut ops: Vec<_> = earlier.take(RECENT).chain([read]).collect();
+    let is_needed = |(age, write): &(usize, &OpRecord)| {
+        *age < RECENT || removes(write) || ops.iter().any(|read| is_source(write, read))
+    };
+    let sent = all().filter(|op| op.sent.is_some_and(|(_, at)| at < end));
+    let writes = sent.filter(|op| op.is_write() && !was_refused(op)).enumerate().filter(is_needed);
+    let writes: Vec<_> = writes.map(|(_, write)| write).take(WRITES_MAX + 1).collect();
+    ops.extend(&writes);
+    ops.sort_by_key(|op| op.began().1);
+    (writes.len() <= WRITES_MAX).then_some(ops)
+}
+
+fn written(write: &OpRecord) -> Option<&Value> {
+    write.value.as_ref()?.living()
+}
+
+fn removes(write: &OpRecord) -> bool {
+    written(write).is_none() || write.expired.is_some()
+}
+
+fn returned(read: &OpRecord) -> impl Iterator<Item = &Value> {
+    read.record.iter().flat_map(|record| record.values())
+}
+
+/// Returns true if `write` could explain what `read` returned.
+fn is_source(write: &OpRecord, read: &OpRecord) -> bool {
+    returned(read).any(|value| Some(value) == written(write))
+        || (removes(write) && returned(read).next().is_none())
+}
+
+struct Excerpt<'a> {
+    read: OpId,
+    ops: Vec<&'a OpRecord>,
+    seeds: Vec<Dot>,
+    initial: Option<&'a Value>,
+}
+
+impl Excerpt<'_> {
+    fn history(&self) -> Option<KeyHistory> {
+        key_history(&self.ops, &self.seeds, self.initial).ok()
+    }
+
+    /// Checks whether the read undoes a delete, or something its client had already read.
+    fn regression(&self, order: VersionOrder) -> Option<Finding> {
+        let history = self.history()?;
+        let deletes = resurrected_deletes(&history, order);
+        if let Some(found) = deletes.iter().find(|found| found.read.0 == self.read.0) {
+            return Some(Finding::ReturnedKey { delete: OpId(found.delete.0) });
+        }
+        let reads = session_guarantees(&history, order).monotonic_reads;
+        let found = reads.iter().find(|found| found.later.0 == self.read.0)?;
+        Some(Finding::BackwardRead { earlier: OpId(found.earlier.0) })
+    }
+
+    fn misfit(&self) -> Option<OpId> {
+        Some(OpId(linearizable_within(&self.history()?, SEARCH_STEPS).cannot_fit?.0))
+    }
+
+    fn impossible_order(mut self) -> Option<Finding> {
+        // Siblings are never linearizable, but the store returns them on purpose.
+        self.ops.retain(|op| op.is_write() || returned(op).count() <= 1);
+        // The checker stops at the first misfit, so remove the earlier ones.
+        loop {
+            let misfit = self.misfit()?;
+            if misfit == self.read {
+                break;
+            }
+            self.ops.remove(self.ops.iter().position(|op| op.op == misfit && !op.is_write())?);
+        }
+        self.shrink(|op| !op.is_write());
+        let reads: Vec<_> = self.ops.iter().copied().filter(|op| !op.is_write()).collect();
+        self.shrink(|op| op.is_write() && !reads.iter().any(|read| is_source(op, read)));
+        self.drop_overwritten(reads.first()?.invoked_event);
+        // A lone read returned a seeded copy or a mixed row, which isn't a matter of order.
+        let ops: Vec<_> = self.ops.iter().map(|op| op.op).collect();
+        (ops.len() > 1).then_some(Finding::ImpossibleOrder(ops))
+    }
+
+    /// Removes each optional request that the contradiction doesn't need.
+    fn shrink(&mut self, is_optional: impl Fn(&OpRecord) -> bool) {
+        for index in (0..self.ops.len()).rev() {
+            let op = self.ops.remove(index);
+            if !is_optional(op) || self.misfit() != Some(self.read) {
+                self.ops.insert(index, op);
+            }
+        }
+    }
+
+    /// Removes the writes that a later write had replaced before `event`.
+    fn drop_overwritten(&mut self, event: u32) {
+        let ends_before = |op: &OpRecord, event| success(op).is_some_and(|end| end < event);
+        if let Some(last) = self.ops.iter().copied().rfind(|op| ends_before(op, event)) {
+            self.ops.retain(|op| !ends_before(op, last.began().1));
+        }
+    }
+}

@@ -1,0 +1,92 @@
+//! The verdicts card agrees with the full checkers, and follows the cursor.
+
+use crate::scenarios;
+use quorumscope::app::examples::quorum_limit;
+use quorumscope::app::{BranchMsg, ClientMsg, FileMsg, Model, Msg, TimeMsg, update};
+use quorumscope::check::findings::{Finding, Findings};
+use quorumscope::check::judge::{initial, judge};
+use quorumscope::scenario;
+use quorumscope::scene::QuorumVerdict;
+use quorumscope::sim::ledger::Ledger;
+use std::collections::BTreeSet;
+
+fn kinds(model: &Model) -> Vec<&'static str> {
+    model.verdicts().iter().map(|line| line.kind).collect()
+}
+
+fn at_end(text: &str) -> Model {
+    let mut model = Model::new();
+    update(&mut model, FileMsg::OpenText(text.to_owned()));
+    update(&mut model, TimeMsg::JumpToEnd);
+    model
+}
+
+#[test]
+fn the_full_checkers_confirm_every_finding() {
+    let mut seen = BTreeSet::<&str>::new();
+    for path in scenarios::files_of(scenarios::SCHEDULES) {
+        let scenario = scenario::parse(&scenarios::read(&path)).expect("a valid file");
+        let history = scenario::play(&scenario).history;
+        let (ledger, world) = (Ledger::of(history.trace()), history.world());
+        for (name, key) in world.names().keys() {
+            let initial = initial(history.commands(), name);
+            let full =
+                judge(&ledger, world, world.now(), key, initial.as_ref()).expect("a verdict");
+            let found = Findings::default().newest(&history, &ledger, key.id, &[]);
+            assert!(full.stale_reads.is_empty() || !found.is_empty(), "{}", path.display());
+            for (op, finding) in found {
+                let is_confirmed = match finding {
+                    Finding::StaleRead { .. } => {
+                        full.stale_reads.iter().any(|it| it.read.0 == op.0)
+                    }
+                    Finding::BackwardRead { .. } => {
+                        full.sessions.monotonic_reads.iter().any(|it| it.later.0 == op.0)
+                    }
+                    Finding::ReturnedKey { .. } => {
+                        full.resurrected_deletes.iter().any(|it| it.read.0 == op.0)
+                    }
+                    Finding::ImpossibleOrder(_) => !full.linearizability.holds(),
+                    Finding::ReturnedItems(_) | Finding::LostWrite => continue,
+                };
+                assert!(is_confirmed, "{}: {finding:?}", path.display());
+                seen.insert(finding.into());
+            }
+        }
+    }
+    assert!(seen.is_superset(&["stale-read", "backward-read", "returned-key"].into()), "{seen:?}");
+}
+
+#[test]
+fn each_quorum_example_shows_its_finding_and_undo_restores_the_run() {
+    let mut model = Model::new();
+    update(&mut model, Msg::Client(0, ClientMsg::Put));
+    let own = model.saved_run();
+    for (verdict, kind) in [
+        (QuorumVerdict::Gap, "stale-read"),
+        (QuorumVerdict::Overlap { by: 1 }, "impossible-order"),
+        (QuorumVerdict::SloppyOverlap { by: 1 }, "stale-read"),
+    ] {
+        update(&mut model, FileMsg::OpenText(quorum_limit(verdict).to_owned()));
+        assert_eq!(kinds(&model), [kind]);
+        update(&mut model, TimeMsg::StepBack);
+        assert!(kinds(&model).is_empty());
+    }
+    update(&mut model, BranchMsg::Undo);
+    assert_eq!(model.saved_run(), own);
+}
+
+#[test]
+fn an_impossible_order_draws_only_the_requests_that_matter() {
+    let lines = at_end("example=new-then-old").verdicts();
+    let bars: Vec<_> = lines[0].intervals.iter().map(|bar| (bar.start, bar.end)).collect();
+    assert_eq!(bars, [(0, Some(14)), (28, None), (42, Some(57)), (71, Some(85))]);
+    assert_eq!(lines[0].intervals[3].op, lines[0].op);
+}
+
+#[test]
+fn lost_writes_and_returned_items_are_findings_but_siblings_are_not() {
+    let carts = include_str!("../../runs/two-carts.json");
+    assert!(kinds(&at_end(carts)).is_empty());
+    assert_eq!(kinds(&at_end(&carts.replace(r#""milk", "jam""#, r#""jam""#))), ["returned-items"]);
+    assert!(kinds(&at_end("example=fast-clock")).contains(&"lost-write"));
+}
