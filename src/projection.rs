@@ -45,5 +45,6 @@ pub use flights::CROSS;
 pub use messages::role;
 pub use ring::color;
 pub use system::system;
+pub(crate) use timeline::{Focus, OverlayDrawing, times_of_steps};
 pub use timeline::{FoldedTime, Stretch, TimeWindow, Zoom};
 pub use view::{Selection, View};

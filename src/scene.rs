@@ -21,6 +21,7 @@ mod stroke;
 mod system;
 mod time_scale;
 mod timeline;
+mod timeline_overlay;
 mod tree;
 mod why;
 
@@ -40,6 +41,7 @@ pub use stroke::{Stroke, StrokePart, stroke_at};
 pub use system::{KnobRow, SystemPanel};
 pub use time_scale::{Knot, TimeScale};
 pub use timeline::*;
+pub use timeline_overlay::*;
 pub use tree::{TreeCell, TreeFound, TreePanel};
 pub use why::*;
 

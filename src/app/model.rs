@@ -7,6 +7,7 @@ use crate::app::state::header::Header;
 use crate::app::state::lecture::Lecture;
 use crate::app::state::panel::Panel;
 use crate::app::state::run::{Opening, PendingRead, ReplacedRun, Shelved, Undone};
+use crate::app::state::timeline::TimelineState;
 use crate::app::state::why::Why;
 use crate::dynamo::ids::NodeId;
 use crate::dynamo::policy::Policy;
@@ -31,6 +32,7 @@ pub struct Model {
     pub(super) carry: u64,
     pub(super) page_view: PageView,
     pub(super) selection: Selection,
+    pub(super) timeline: TimelineState,
     pub(super) panel: Panel,
     pub(super) why: Option<Box<Why>>,
     pub(super) lecture: Option<Lecture>,
@@ -103,6 +105,7 @@ impl Model {
             carry: 0,
             page_view: PageView::default(),
             selection: Selection::default(),
+            timeline: TimelineState::default(),
             panel: Panel::default(),
             lecture: None,
             why: None,
@@ -218,6 +221,7 @@ impl Model {
     /// Clears the caches after switching runs.
     pub(super) fn clear_caches(&mut self) {
         *self.cache.get_mut() = SceneCache::default();
+        self.timeline = TimelineState::default();
         self.why = None;
         *self.system.get_mut() = None;
         self.changed();

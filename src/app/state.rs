@@ -6,4 +6,5 @@ pub(super) mod lecture;
 pub(super) mod panel;
 pub(super) mod run;
 pub(super) mod snapshot;
+pub(super) mod timeline;
 pub(super) mod why;

@@ -52,6 +52,7 @@ fn take(model: &mut Model, msg: Msg) -> Vec<Request> {
     let before = (model.time, model.playback);
     // Actions happen at the playhead, so the timeline should show it afterward.
     let acts = matches!(msg, Msg::Client(..) | Msg::Cluster(_));
+    model.timeline.span.take_if(|_| acts);
     let mut requests = Vec::new();
     match msg {
         Msg::Time(msg) => move_playhead(model, msg),
@@ -79,6 +80,7 @@ fn take(model: &mut Model, msg: Msg) -> Vec<Request> {
         model.reset_pace();
     }
     model.follow_why();
+    model.follow_steps();
     model.lesson_changed();
     model.changed();
     requests.extend(model.take_requests());
@@ -220,6 +222,11 @@ fn look(model: &mut Model, msg: ViewMsg) {
         ViewMsg::ResizeTimeline(size) => model.selection.timeline = size,
         ViewMsg::ResizeVersions(size) => model.selection.versions = size,
         ViewMsg::MoveWindow(change) => model.move_window(change),
+        ViewMsg::OrderByEvent(is_by_event) => model.order_by_event(is_by_event),
+        ViewMsg::PointAtMessage(message) => model.timeline.pointed = message,
+        ViewMsg::SelectSpan(span) => {
+            model.timeline.span = span.map(|(from, to)| (from.min(to), from.max(to)))
+        }
         ViewMsg::DismissNotice(id) => model.notices.retain(|notice| notice.id != id),
     }
 }

@@ -290,7 +290,7 @@ impl SceneCache {
     pub fn folded_time(&mut self, view: &View<'_>) -> FoldedTime<'_> {
         let index = self.take_index(view.history);
         let activity = self.index.insert(index).activity(view.selection.show_background);
-        activity.folded_time(view.history.edge_world().now())
+        activity.folded_time(view.history.edge_world().now(), view.selection.is_by_event)
     }
 
     /// Returns the times of a request's first and last events.
@@ -301,8 +301,12 @@ impl SceneCache {
 
     /// Returns the requests of the whole branch, including those after the cursor.
     pub fn ledger(&mut self, history: &History) -> &Ledger {
+        &self.index(history).ledger
+    }
+
+    pub(crate) fn index(&mut self, history: &History) -> &TraceIndex {
         let index = self.take_index(history);
-        &self.index.insert(index).ledger
+        self.index.insert(index)
     }
 
     /// Reuses equal parts of the previous scene, so they can be compared by pointer.

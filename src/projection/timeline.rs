@@ -2,13 +2,18 @@
 //! overview shows all of it, including events after the cursor. Visible items are found by binary search and
 //! dense messages become a histogram, so drawing never scans the whole run.
 
+mod event_order;
 mod folded_time;
 mod landmarks;
 mod lanes;
+mod lineage;
+mod overlay;
 mod viewport;
 mod window;
 
 pub use folded_time::{Fold, FoldedTime};
+pub use lineage::times_of_steps;
+pub use overlay::{Focus, OverlayDrawing};
 pub use window::{Stretch, TimeWindow, Zoom};
 
 use super::trace_index::{Activity, End, TraceIndex, Track};
@@ -34,6 +39,7 @@ pub struct TimelineKey {
     edge: Cursor,
     size: Size,
     has_background: bool,
+    is_by_event: bool,
     hidden: Option<FlightRole>,
     whole: Stretch,
     /// The range shown in the lanes. It doesn't affect the overview.
@@ -56,12 +62,13 @@ impl<'a> TimelineDrawing<'a> {
         let Selection { timeline: size, show_background, window, .. } = *selection;
         let activity = index.activity(show_background);
         let edge = history.edge_world().now();
-        let time = activity.folded_time(edge);
+        let time = activity.folded_time(edge, selection.is_by_event);
         let key = TimelineKey {
             branch: history.current(),
             edge: history.edge(),
             size,
             has_background: show_background,
+            is_by_event: selection.is_by_event,
             hidden: selection.hidden,
             whole: Stretch::whole(&time, edge.max(now)),
             shown: window.stretch(&time, size.width, now, edge),
@@ -89,6 +96,7 @@ impl<'a> TimelineDrawing<'a> {
         Timeline {
             size: self.size,
             scale: viewport.scale(),
+            is_by_event: self.key.is_by_event,
             shown,
             edge,
             strokes: strokes.collect(),

@@ -40,6 +40,8 @@ pub struct Selection {
     /// The size of the timeline's lanes.
     pub timeline: Size,
     pub window: TimeWindow,
+    /// Whether the timeline spaces events evenly instead of by time.
+    pub is_by_event: bool,
     /// The size of the version graph. The height is ignored and computed from the content.
     pub versions: Size,
 }
@@ -59,6 +61,7 @@ impl Default for Selection {
             is_large: false,
             needs: StageNeeds::default(),
             hidden: None,
+            is_by_event: false,
             key: Rc::from(""),
             node: None,
             message: None,

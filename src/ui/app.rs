@@ -28,6 +28,7 @@ mod present;
 mod requests;
 mod shortcuts;
 mod show;
+mod timeline;
 mod view;
 mod workbench;
 
@@ -194,12 +195,15 @@ impl Component for App {
         match msg {
             PageMsg::App(msg) => self.apply(msg, context),
             PageMsg::Inspect(msg) => {
+                if matches!(msg, Msg::View(ViewMsg::SelectSpan(_))) {
+                    self.unfolded.set(Fold::Log, true);
+                }
                 self.apply(ViewMsg::OpenPanel(Panel::Cards), context);
                 self.apply(msg, context);
             }
             PageMsg::Act(act, key) => self.act(act, &key, context),
             PageMsg::Panel(panel) => self.open_panel(panel, context),
-            PageMsg::Toggle(fold) => self.toggle(fold),
+            PageMsg::Toggle(fold) => self.toggle(fold, context),
             PageMsg::Help(is_open) => self.show_help(is_open),
             PageMsg::Menu(node) => self.open_menu(node, context),
             PageMsg::Show(shown) => self.show(shown, context),

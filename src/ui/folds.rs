@@ -10,19 +10,22 @@ pub(crate) enum Fold {
     Messages,
     Log,
     Timeline,
+    /// The timeline takes the stage's space.
+    TimelineOnly,
 }
 
 impl Fold {
-    const ALL: [Self; 4] = [Self::Replicas, Self::Messages, Self::Log, Self::Timeline];
+    const ALL: [Self; 5] =
+        [Self::Replicas, Self::Messages, Self::Log, Self::Timeline, Self::TimelineOnly];
 
     pub(crate) fn name(self) -> &'static str {
-        ["replicas", "messages", "log", "timeline"][self as usize]
+        ["replicas", "messages", "log", "timeline", "timeline-only"][self as usize]
     }
 }
 
 /// The set of expanded sections.
 #[derive(Clone, Copy, Default, PartialEq, Eq)]
-pub(crate) struct Unfolded([bool; 4]);
+pub(crate) struct Unfolded([bool; 5]);
 
 impl Unfolded {
     pub(crate) fn stored() -> Self {

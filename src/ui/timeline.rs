@@ -12,19 +12,23 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 mod axis;
+mod bar;
 mod head;
 mod landmarks;
 mod lanes;
 mod messages;
+mod overlay;
 mod overview;
 mod pointers;
 mod scrubber;
 mod tools;
 
 use axis::Axis;
+pub(crate) use bar::bar;
 use head::Head;
 use landmarks::Landmarks;
 use lanes::{Gaps, LaneNames, Lanes, Strokes};
+use overlay::Overlay;
 use overview::Overview;
 use scrubber::Scrubber;
 use tools::Tools;
@@ -33,6 +37,9 @@ use tools::Tools;
 pub(crate) struct TimelineProps {
     pub picture: Rc<scene::Timeline>,
     pub now: SimTime,
+    pub overlay: Rc<scene::TimelineOverlay>,
+    /// Whether the timeline has the stage's space.
+    pub is_main: bool,
     /// The selected message.
     pub message: Option<u64>,
 }
@@ -48,7 +55,7 @@ pub(crate) fn Timeline(props: &TimelineProps) -> Html {
     use_wheel_zoom(&all, &room, on_zoom);
     let (picture, now) = (&props.picture, props.now);
     html! {
-        <div ref={all} class="timeline" data-testid="timeline">
+        <div ref={all} class="timeline" data-testid="timeline" data-dimmed={props.overlay.lit.as_ref().map(|_| "")}>
             <LaneNames lanes={picture.lanes.clone()} />
             <div class="timeline-track">
                 <Landmarks landmarks={picture.landmarks.clone()} />
@@ -60,7 +67,8 @@ pub(crate) fn Timeline(props: &TimelineProps) -> Html {
                     <p class="timeline-crowd" data-testid="crowd" hidden={picture.crowd == 0}>
                         { timeline::crowd(picture.crowd) }
                     </p>
-                    <Scrubber picture={picture.clone()} {now} message={props.message} />
+                    <Scrubber picture={picture.clone()} {now} message={props.message} selects={props.is_main} />
+                    <Overlay picture={picture.clone()} overlay={props.overlay.clone()} />
                 </div>
                 <Axis ticks={picture.ticks.clone()} gaps={picture.gaps.clone()} />
                 <Overview picture={picture.clone()} {now} />

@@ -217,7 +217,20 @@ async function framesIn(browser, run) {
   };
 }
 
-/** Times a step back and a timeline pan in a run of 100,000 events. */
+/** Moves the mouse back and forth over an element, and returns each frame's script time. */
+async function sweep(browser, page, name, drags) {
+  const box = await page.getByTestId(name).boundingBox();
+  const at = (share) => [box.x + box.width * share, box.y + box.height / 2];
+  await page.mouse.move(...at(0.2));
+  if (drags) await page.mouse.down();
+  await browser.startTracing(page, { categories: ['devtools.timeline'] });
+  for (const share of [0.8, 0.2, 0.8, 0.2]) await page.mouse.move(...at(share), { steps: 40 });
+  const trace = JSON.parse(await browser.stopTracing());
+  if (drags) await page.mouse.up();
+  return framesOf(trace.traceEvents);
+}
+
+/** Times a step back, and panning and pointing on the timeline, in a run of 100,000 events. */
 async function measureLongRun(browser) {
   const page = await browser.newPage({ viewport: VIEWPORTS.desk });
   await unfold(page);
@@ -237,26 +250,25 @@ async function measureLongRun(browser) {
     return times;
   }, STEPS);
   for (let zoom = 0; zoom < 4; zoom += 1) await page.getByTestId('zoom-in').click();
-  const axis = await page.locator('.axis').boundingBox();
-  const at = (share) => [axis.x + axis.width * share, axis.y + axis.height / 2];
   // Frames are detected by their callbacks, and a paused page requests none.
   await page.evaluate(() => {
     const frame = () => requestAnimationFrame(frame);
     frame();
   });
-  await page.mouse.move(...at(0.2));
-  await page.mouse.down();
-  await browser.startTracing(page, { categories: ['devtools.timeline'] });
-  for (const share of [0.8, 0.2, 0.8, 0.2]) await page.mouse.move(...at(share), { steps: 40 });
-  const trace = JSON.parse(await browser.stopTracing());
+  const sweeps = [['its timeline is panned', await sweep(browser, page, 'axis', true)]];
+  await page.getByTestId('toggle-stage').click();
+  sweeps.push(['messages are traced in the main view', await sweep(browser, page, 'scrubber', false)]);
+  await page.getByTestId('by-event').click();
+  await page.getByTestId('select-span').click();
+  sweeps.push(['the main view is panned by event, with a span', await sweep(browser, page, 'axis', true)]);
   await page.close();
-  const frames = framesOf(trace.traceEvents);
   const row = (what, times, judged, by, budget) => ({
     what, median: percentile(times, 50), worst: Math.max(...times), judged, by, budget,
   });
   return [
     row('a step back from the end of 100,000 events, ms of script', steps, percentile(steps, 50), 'median', STEP_BUDGET_MS),
-    row(`script a frame while its timeline is panned, ms (${frames.length} frames)`, frames, percentile(frames, 95), 'p95', FRAME_BUDGET_MS),
+    ...sweeps.map(([what, frames]) =>
+      row(`script a frame while ${what}, ms (${frames.length} frames)`, frames, percentile(frames, 95), 'p95', FRAME_BUDGET_MS)),
   ];
 }
 

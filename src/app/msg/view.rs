@@ -25,6 +25,12 @@ pub enum ViewMsg {
     ResizeVersions(Size),
     /// Pans or zooms the timeline.
     MoveWindow(WindowMove),
+    /// Spaces the timeline's events evenly (true) or by time.
+    OrderByEvent(bool),
+    /// Highlights a message's causes and effects on the timeline.
+    PointAtMessage(Option<u64>),
+    /// Restricts the log and the counters to the range between two times.
+    SelectSpan(Option<(SimTime, SimTime)>),
     DismissNotice(u32),
 }
 
@@ -47,4 +53,6 @@ pub enum WindowMove {
     Span(SimTime, SimTime),
     /// Zooms to fit the selected request. If already zoomed to it, shows the whole run.
     Fit,
+    /// Zooms so that the visible messages fill the width.
+    Fill,
 }

@@ -35,6 +35,7 @@ impl Model {
                 let (from, to) = (time.place_of(from.min(to)), time.place_of(from.max(to)));
                 Stretch { from, length: (to - from).max(1) }
             }
+            WindowMove::Fill => return self.fill_window(),
             WindowMove::Fit => match fit {
                 Some((from, to)) => Stretch::around(time.place_of(from), time.place_of(to), MARGIN),
                 None => Stretch::whole(&time, edge.max(self.time)),
@@ -55,6 +56,24 @@ impl Model {
         };
     }
 
+    fn fill_window(&mut self) {
+        let picture = &self.scene().timeline;
+        let times = || picture.strokes.iter().flat_map(|stroke| [stroke.times.0, stroke.times.1]);
+        let is_fitted = matches!(self.selection.window, TimeWindow::Around(..));
+        if let Some((from, to)) = times().min().zip(times().max()).filter(|_| !is_fitted) {
+            self.selection.window =
+                TimeWindow::Around(from.max(picture.shown.0), to.min(picture.shown.1));
+        }
+    }
+
+    /// Switches the axis, keeping the same messages in view.
+    pub(in crate::app) fn order_by_event(&mut self, is_by_event: bool) {
+        if self.selection.is_by_event != is_by_event {
+            self.fill_window();
+            self.selection.is_by_event = is_by_event;
+        }
+    }
+
     /// Returns the times of the selected request's first and last events.
     fn selected_times(&mut self) -> Option<(SimTime, SimTime)> {
         let request = self.scene().request.as_ref()?.op;
@@ -64,7 +83,7 @@ impl Model {
     /// Switches the timeline to paging when the playhead leaves the zoomed range. During playback,
     /// `moved_from` is the previous position, and the timeline follows only if that was visible.
     pub(in crate::app) fn turn_page(&mut self, moved_from: Option<SimTime>) {
-        if !matches!(self.selection.window, TimeWindow::From(..)) {
+        if !matches!(self.selection.window, TimeWindow::From(..) | TimeWindow::Around(..)) {
             return;
         }
         let edge = self.history.edge_world().now();
@@ -74,7 +93,11 @@ impl Model {
         let shown = self.selection.window.stretch(&time, width, self.time, edge);
         let was_seen = moved_from.is_none_or(|before| shown.shows(time.place_of(before)));
         if was_seen && !shown.shows(time.place_of(self.time)) {
-            self.selection.window = self.selection.window.pages();
+            let window = match self.selection.window {
+                TimeWindow::Around(..) => TimeWindow::of(shown, &time, width),
+                window => window,
+            };
+            self.selection.window = window.pages();
         }
     }
 }

@@ -1,5 +1,6 @@
 //! Folded time is the timeline's axis: simulated time with long idle periods compressed to a fixed length.
 
+use super::event_order::EventOrder;
 use crate::time::{SimDuration, SimTime};
 
 /// Longer idle periods are compressed to this length.
@@ -66,6 +67,8 @@ pub struct FoldedTime<'a> {
     last: Option<Fold>,
     /// Where folded time stops advancing while the run is idle.
     stop: Option<u64>,
+    /// Replaces the folds when events are spaced evenly.
+    pub(super) order: Option<EventOrder<'a>>,
 }
 
 impl<'a> FoldedTime<'a> {
@@ -73,10 +76,16 @@ impl<'a> FoldedTime<'a> {
     /// last activity.
     #[must_use]
     pub fn new(folds: &'a [Fold], idle_since: Option<SimTime>, edge: SimTime) -> Self {
-        let time = Self { folds, last: None, stop: None };
+        let time = Self { folds, last: None, stop: None, order: None };
         let Some(since) = idle_since else { return time };
         let stop = time.place_of(since).saturating_add(IDLE_SHOWN_MAX.as_us());
-        Self { folds, last: Fold::after(folds, since, edge), stop: Some(stop) }
+        Self { folds, last: Fold::after(folds, since, edge), stop: Some(stop), order: None }
+    }
+
+    /// Creates a mapping that spaces `instants` evenly. They must ascend from zero.
+    pub(crate) fn by_event(instants: &'a [SimTime], edge: SimTime) -> Self {
+        let order = EventOrder { instants, edge };
+        Self { folds: &[], last: None, stop: Some(order.end()), order: Some(order) }
     }
 
     /// Returns the upper bound of folded time, if the run is idle.
@@ -88,6 +97,9 @@ impl<'a> FoldedTime<'a> {
     /// Converts to folded time, in microseconds.
     #[must_use]
     pub fn place_of(&self, time: SimTime) -> u64 {
+        if let Some(order) = &self.order {
+            return order.place_of(time);
+        }
         let fold = self.last_where(|fold| fold.from < time);
         let place = fold.map_or(time.as_us(), |fold| fold.place_of(time));
         place.min(self.stop.unwrap_or(u64::MAX))
@@ -96,6 +108,9 @@ impl<'a> FoldedTime<'a> {
     /// Returns the earliest time that maps to `place`.
     #[must_use]
     pub fn time_at(&self, place: u64) -> SimTime {
+        if let Some(order) = &self.order {
+            return order.time_at(place);
+        }
         let place = place.min(self.stop.unwrap_or(u64::MAX));
         let fold = self.last_where(|fold| fold.place < place);
         fold.map_or(SimTime(place), |fold| fold.time_at(place))

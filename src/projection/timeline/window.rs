@@ -5,6 +5,9 @@ use crate::time::SimTime;
 
 /// Minimum length of the whole-run view, in microseconds.
 const WHOLE_MIN: u64 = 100_000;
+/// Minimum length of a fitted range in microseconds, and its margin in percent.
+const AROUND_MIN: u64 = 10_000;
+const AROUND_MARGIN: u64 = 10;
 
 /// Nanoseconds of folded time per pixel.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -30,6 +33,8 @@ pub enum TimeWindow {
     Page(Zoom),
     /// A range with a fixed start.
     From(SimTime, Zoom),
+    /// A range with a margin, at any width and in either order.
+    Around(SimTime, SimTime),
 }
 
 /// A range of folded time, in microseconds.
@@ -51,6 +56,10 @@ impl TimeWindow {
     ) -> Stretch {
         match self {
             Self::Whole => Stretch::whole(time, now.max(edge)),
+            Self::Around(from, to) => {
+                let from = time.place_of(from);
+                Stretch::around(from, time.place_of(to).max(from + AROUND_MIN), AROUND_MARGIN)
+            }
             Self::Page(zoom) => Stretch::page(zoom.length(width), time.place_of(now)),
             Self::From(from, zoom) => {
                 Stretch { from: time.place_of(from), length: zoom.length(width) }
@@ -72,6 +81,7 @@ impl TimeWindow {
     pub fn pages(self) -> Self {
         match self {
             Self::From(_, zoom) => Self::Page(zoom),
+            Self::Around(..) => Self::Page(Zoom::COMMON),
             Self::Whole | Self::Page(_) => self,
         }
     }

@@ -25,6 +25,8 @@ pub struct Activity {
     /// The time of the latest activity.
     last: SimTime,
     folds: Vec<Fold>,
+    /// The distinct times of all activity, including scheduled arrivals, in ascending order.
+    instants: Vec<SimTime>,
     /// The times at which each endpoint sent or received a message.
     touched: BTreeMap<Endpoint, Vec<SimTime>>,
 }
@@ -32,7 +34,7 @@ pub struct Activity {
 impl Activity {
     #[must_use]
     pub fn new(has_background: bool) -> Self {
-        Self { has_background, ..Self::default() }
+        Self { has_background, instants: vec![SimTime::ZERO], ..Self::default() }
     }
 
     pub(super) fn take(&mut self, event: &TraceEvent, is_landmark: bool) {
@@ -44,6 +46,11 @@ impl Activity {
             Fold::push(&mut self.folds, self.last, event.at);
         }
         self.last = event.at;
+        for at in [event.at].into_iter().chain(flight.and_then(|flight| flight.ends_at)) {
+            if let Err(place) = self.instants.binary_search(&at) {
+                self.instants.insert(place, at);
+            }
+        }
         let Some(flight) = flight else { return };
         match &event.kind {
             TraceKind::Sent(_) => self.begin(flight, event.at),
@@ -83,7 +90,10 @@ impl Activity {
     }
 
     #[must_use]
-    pub fn folded_time(&self, edge: SimTime) -> FoldedTime<'_> {
+    pub fn folded_time(&self, edge: SimTime, is_by_event: bool) -> FoldedTime<'_> {
+        if is_by_event {
+            return FoldedTime::by_event(&self.instants, edge);
+        }
         FoldedTime::new(&self.folds, (self.moving == 0).then_some(self.last), edge)
     }
 

@@ -174,7 +174,7 @@ pub const IN_PAST_SHORT: &str = "in the past";
 pub const IN_PAST_MORE: &str = ": edits start a branch";
 pub const SCRUBBER: &str = "Playback position";
 pub const LANDMARKS: &str = "Key moments";
-pub const TIMELINE_EMPTY: &str = "Each message becomes a line here, from sender to receiver. Click to go back in time; drag to zoom in.";
+pub const TIMELINE_EMPTY: &str = "Each message becomes a line here, from sender to receiver. Click to go back in time; drag to look at a span.";
 
 pub const LEFT_TABS: &str = "Left column tabs";
 pub const CLIENTS_TAB: &str = "Clients";

@@ -2,7 +2,7 @@
 
 use super::time;
 use crate::dynamo::message::MessageKind;
-use crate::scene::{Landmark, LandmarkKind, StrokePart};
+use crate::scene::{Landmark, LandmarkKind, StrokePart, TrafficCounts};
 use crate::text::log;
 use crate::time::{SimDuration, SimTime};
 
@@ -15,6 +15,42 @@ pub const FURTHER: &str = "Zoom out (Ctrl + scroll)";
 pub const FIT: &str = "Zoom to the selected request or the whole run (F)";
 pub const EARLIER: &str = "Earlier";
 pub const LATER: &str = "Later";
+pub const HIDE_STAGE: &str = "Hide stage";
+pub const SHOW_STAGE: &str = "Show stage";
+pub const ORDER: &str = "Order";
+pub const BY_TIME: &str = "By time";
+pub const BY_EVENT: &str = "By event";
+pub const SELECT: &str = "Select visible span";
+pub const CLEAR: &str = "Clear selection";
+pub const HINT: &str = "Point at a message to trace it. Drag to select.";
+pub const SPAN_EMPTY: &str = "Nothing was logged in this span.";
+
+fn counted(count: usize, noun: &str) -> String {
+    format!("{count} {noun}{}", if count == 1 { "" } else { "s" })
+}
+
+#[must_use]
+pub fn causes(count: usize) -> String {
+    counted(count, "cause") + " in view"
+}
+
+#[must_use]
+pub fn effects(count: usize) -> String {
+    counted(count, "effect") + " in view"
+}
+
+#[must_use]
+pub fn span((from, to): (SimTime, SimTime)) -> String {
+    format!("{} to {}", time(from), time(to))
+}
+
+#[must_use]
+pub fn traffic(selected: Option<(SimTime, SimTime)>, counts: TrafficCounts) -> String {
+    let range = selected.map_or_else(|| "Whole run".to_owned(), span);
+    let (requests, messages) =
+        (counted(counts.requests, "request"), counted(counts.messages, "message"));
+    format!("{range}: {requests}, {messages}, {} lost", counts.lost)
+}
 
 #[must_use]
 pub fn landmark(kind: LandmarkKind) -> &'static str {

@@ -39,7 +39,7 @@ impl App {
                     <Notices notices={self.model.notices().to_vec()} />
                 </main>
                 <section class="lesson-time" aria-label={labels::TIME}>
-                    <div>{ for lesson.has_diagram.then(|| Self::timeline(scene)) }</div>
+                    <div>{ for lesson.has_diagram.then(|| self.timeline(scene)) }</div>
                     <ThinTransport position={self.model.position()} picture={scene.timeline.clone()}
                         is_unfolded={lesson.has_diagram} />
                 </section>

@@ -85,13 +85,14 @@ impl App {
         .forget();
     }
 
-    pub(super) fn toggle(&mut self, fold: Fold) {
+    pub(super) fn toggle(&mut self, fold: Fold, context: &Context<Self>) {
         self.unfolded.set(fold, !self.unfolded.has(fold));
         let title = match fold {
             Fold::Replicas => "replicas-title",
             Fold::Messages => "flights-title",
             Fold::Log => "account-title",
-            Fold::Timeline => return,
+            Fold::Timeline => return self.set_timeline_main(false, context),
+            Fold::TimelineOnly => return self.set_timeline_main(self.unfolded.has(fold), context),
         };
         Timeout::new(0, move || browser::reveal(title)).forget();
     }
@@ -123,6 +124,7 @@ pub(super) fn reveal(msg: &ViewMsg) {
         ViewMsg::SelectNode(Some(_)) => "inspected-node",
         ViewMsg::SelectMessage(Some(_)) => MESSAGE_CARD,
         ViewMsg::SelectRequest(_) => "inspected-request",
+        ViewMsg::SelectSpan(Some(_)) => "account",
         _ => return,
     };
     Timeout::new(0, move || browser::reveal(card)).forget();

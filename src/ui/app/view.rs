@@ -12,7 +12,6 @@ use crate::ui::components::{
 use crate::ui::link::AppLink;
 use crate::ui::motion::Motion;
 use crate::ui::stage::Stage;
-use crate::ui::timeline::Timeline;
 use yew::prelude::*;
 
 impl App {
@@ -84,6 +83,7 @@ impl App {
 
     pub(super) fn page_view(&self, scene: &Scene, lesson: Option<&LessonScene>) -> Html {
         match self.model.page_view() {
+            PageView::Ring if self.is_timeline_main() => self.main_timeline(scene),
             PageView::Ring => html! {
                 <Stage stage={scene.stage.clone()} inspected={scene.node.clone()} menu={self.menu}
                     clients={lesson.is_none().then(|| (scene.clients.clone(), self.model.drafts().to_vec()))}
@@ -126,13 +126,6 @@ impl App {
                 { button("present-blank", labels::BLANK_BEGIN, Icon::Blank, on_blank) }
                 { button("present-end", labels::PRESENT_END, Icon::Close, on_end) }
             </>
-        }
-    }
-
-    pub(super) fn timeline(scene: &Scene) -> Html {
-        html! {
-            <Timeline picture={scene.timeline.clone()} now={scene.now}
-                message={scene.message.as_ref().map(|message| message.id)} />
         }
     }
 

@@ -7,10 +7,10 @@ use crate::scene::{ClientPanel, Scene};
 use crate::text::page::{self, labels};
 use crate::text::why;
 use crate::ui::components::{
-    Caption, ClientCard, ClientName, ClusterCard, DeliveryBar, EventLog, FoldButtons,
-    MessageInspector, NodeInspector, Notices, PanelSwitch, QuorumCard, ReplicasCard, RequestCard,
-    SceneCard, SceneMenu, Side, SystemCard, Transport, VersionList, VersionsCard, WHY_BUTTON,
-    WaitingList, WhyCard, WorkbenchBar, panel_button,
+    Caption, ClientCard, ClientName, ClusterCard, DeliveryBar, FoldButtons, MessageInspector,
+    NodeInspector, Notices, PanelSwitch, QuorumCard, ReplicasCard, RequestCard, SceneCard,
+    SceneMenu, Side, SystemCard, Transport, VersionList, VersionsCard, WHY_BUTTON, WaitingList,
+    WhyCard, WorkbenchBar, panel_button,
 };
 use crate::ui::folds::Fold;
 use std::rc::Rc;
@@ -28,6 +28,7 @@ impl App {
         let in_past = position.in_past
             && self.model.why().is_none()
             && lecture.as_ref().is_none_or(|card| card.cue.is_none());
+        let has_stage = !self.is_timeline_main();
         let has_timeline = self.unfolded.has(Fold::Timeline) && !self.presents;
         html! {
             <div key="workbench" class="page workbench" data-panel={panel.name()} data-presents={self.presents.then_some("")}
@@ -48,12 +49,12 @@ impl App {
                 <section class="time" aria-label={labels::TIME}>
                     <Transport {position} picture={scene.timeline.clone()} waits={(scene.in_flight == 0).then(|| scene.waits.clone())}
                         branches={Rc::new(self.model.branches())} hidden={self.model.hidden_messages()}
-                        is_unfolded={has_timeline} on_fold={&self.callbacks.on_fold} />
-                    <div class="time-lanes">{ for has_timeline.then(|| Self::timeline(scene)) }</div>
+                        is_unfolded={has_timeline} {has_stage} on_fold={&self.callbacks.on_fold} />
+                    <div class="time-lanes">{ for (has_timeline && has_stage).then(|| self.timeline(scene)) }</div>
                 </section>
                 <aside class="side" aria-label={labels::RIGHT}>
                     <div>{ for lecture.map(|card| html! { <SceneCard {card} /> }) }</div>
-                    <div>{ for (!scene.stage.has_controls).then(|| self.panel_switch(scene, panel)) }</div>
+                    <div>{ for (!scene.stage.has_controls || !has_stage).then(|| self.panel_switch(scene, panel)) }</div>
                     { self.side(scene, panel) }
                     <Notices notices={self.model.notices().to_vec()} />
                 </aside>
@@ -115,7 +116,7 @@ impl App {
         if let Some(panel) = self.model.why() {
             return html! { <div class="right"><WhyCard {panel} /></div> };
         }
-        let is_on_stage = scene.stage.has_controls;
+        let is_on_stage = scene.stage.has_controls && !self.is_timeline_main();
         let client = |(client, draft): (&Rc<ClientPanel>, &Rc<Draft>)| {
             html! {
                 <ClientCard key={client.name.clone()} panel={client.clone()} draft={draft.clone()} {is_on_stage}
@@ -178,9 +179,7 @@ impl App {
             scene.request.as_ref().map(|panel| html! { <RequestCard panel={panel.clone()} /> }),
             (has_versions && !is_scene).then(|| html! { <VersionsCard panel={scene.versions.clone()} is_projected={self.settings.is_projected} /> }),
             is_open(Fold::Replicas).then(|| html! { <ReplicasCard panel={scene.replicas.clone()} /> }),
-            is_open(Fold::Log).then(|| html! {
-                <EventLog lines={scene.account.clone()} has_details={self.has_details} on_details={&self.callbacks.on_details} />
-            }),
+            is_open(Fold::Log).then(|| self.event_log(scene)),
             // Last, because its height changes with every message.
             is_open(Fold::Messages).then(|| Self::flight_list(scene)),
         ];

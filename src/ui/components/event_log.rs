@@ -1,8 +1,9 @@
 //! The event log, newest line last. Clicking a line seeks to its event.
 
-use crate::app::TimeMsg;
+use crate::app::{TimeMsg, ViewMsg};
 use crate::scene::{Importance, LogLine};
-use crate::text::page::{self, labels};
+use crate::text::page::{self, labels, timeline};
+use crate::time::SimTime;
 use crate::ui::browser;
 use crate::ui::link::use_link;
 use std::rc::Rc;
@@ -14,6 +15,8 @@ const SHOWN_MAX: usize = 200;
 #[derive(Properties, PartialEq)]
 pub(crate) struct EventLogProps {
     pub lines: Rc<Vec<LogLine>>,
+    /// The range selected on the timeline.
+    pub span: Option<(SimTime, SimTime)>,
     /// Whether to list every message as well as the main steps.
     pub has_details: bool,
     pub on_details: Callback<bool>,
@@ -22,14 +25,24 @@ pub(crate) struct EventLogProps {
 #[component]
 pub(crate) fn EventLog(props: &EventLogProps) -> Html {
     let link = use_link();
+    let span = props.span.map(|span| {
+        html! {
+            <p class="account-span">
+                { timeline::span(span) }
+                <button class="button is-quiet" data-testid="clear-span" onclick={link.sends(ViewMsg::SelectSpan(None))}>{ timeline::CLEAR }</button>
+            </p>
+        }
+});
+    let empty = if span.is_some() { timeline::SPAN_EMPTY } else { labels::ACCOUNT_EMPTY };
     let on_seek = use_callback(link, |event, link| link.send(TimeMsg::InspectEvent(event)));
     let least = if props.has_details { Importance::Detail } else { Importance::Step };
     let wanted = || props.lines.iter().filter(|line| line.importance >= least);
     let older = wanted().count().saturating_sub(SHOWN_MAX);
     html! {
-        <section class="card account" aria-labelledby="account-title" data-testid="account">
+        <section id="account" class="card account" aria-labelledby="account-title" data-testid="account">
             { head(props) }
-            <p class="empty" hidden={wanted().next().is_some()}>{ labels::ACCOUNT_EMPTY }</p>
+            <div>{ for span }</div>
+            <p class="empty" hidden={wanted().next().is_some()}>{ empty }</p>
             // The style sheet keeps this scrolled to the newest line.
             <div class="account-lines" tabindex="0" role="group" aria-labelledby="account-title">
                 <ol>{ for rows(wanted().skip(older), &on_seek) }</ol>

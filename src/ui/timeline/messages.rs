@@ -1,6 +1,7 @@
 //! Highlights the hovered and selected messages, with a tooltip on the hovered one. For keyboard users, the
 //! visible messages form a listbox that renders only its active option.
 
+use super::overlay::LEGEND;
 use super::scrubber::open;
 use crate::scene::{Stroke, StrokePart, Timeline, px};
 use crate::text::page::timeline;
@@ -80,7 +81,7 @@ pub(crate) fn Messages(props: &MessagesProps) -> Html {
             </svg>
             <ul class="messages" role="listbox" tabindex="0" aria-label={timeline::MESSAGES}
                 aria-activedescendant={ENTRY} hidden={strokes.is_empty()} data-testid="messages"
-                {onfocus} {onblur} {onkeydown}>
+                aria-describedby={LEGEND} {onfocus} {onblur} {onkeydown}>
                 { for entry }
             </ul>
         </>

@@ -1,5 +1,5 @@
 //! The slider over the lanes. Clicking a message selects it, clicking one of its ends seeks to that event,
-//! and clicking elsewhere moves the playhead. Dragging or pinching zooms.
+//! and clicking elsewhere moves the playhead. Pinching zooms. Dragging zooms too, or selects in the main view.
 
 use super::messages::{Messages, Pointed};
 use super::pointers::{Gesture, Pointers};
@@ -24,6 +24,8 @@ pub(crate) struct ScrubberProps {
     pub picture: Rc<Timeline>,
     pub now: SimTime,
     pub message: Option<u64>,
+    /// Whether a drag selects a span instead of zooming to it.
+    pub selects: bool,
 }
 
 #[component]
@@ -33,7 +35,11 @@ pub(crate) fn Scrubber(props: &ScrubberProps) -> Html {
     let pointers = use_mut_ref(Pointers::default);
     let pointed = use_state_eq(|| None::<Pointed>);
     let span = use_state_eq(|| None::<(i32, i32)>);
+    use_effect_with((pointed.map(|it| it.message), link.clone()), |(message, link)| {
+        link.send(ViewMsg::PointAtMessage(*message))
+    });
     let surface = Surface {
+        selects: props.selects,
         room: room.clone(),
         picture: props.picture.clone(),
         now: props.now,
@@ -82,6 +88,7 @@ pub(crate) fn Scrubber(props: &ScrubberProps) -> Html {
 /// State shared by the pointer handlers.
 #[derive(Clone)]
 struct Surface {
+    selects: bool,
     room: NodeRef,
     picture: Rc<Timeline>,
     now: SimTime,
@@ -114,6 +121,9 @@ impl Surface {
         self.span.set(None);
         if let Some((from, to)) = span.filter(|(from, to)| (to - from).abs() >= SPAN_LEAST) {
             let [from, to] = [from, to].map(|x| self.picture.scale.time_at(x));
+            if self.selects {
+                return self.link.inspect(ViewMsg::SelectSpan(Some((from, to))));
+            }
             return self.link.send(ViewMsg::MoveWindow(WindowMove::Span(from, to)));
         }
         if !is_press && span.is_none() {
