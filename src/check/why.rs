@@ -110,7 +110,8 @@ impl Inquiry {
         self.candidates.is_empty().then_some(&self.steps)
     }
 
-    /// Returns the obvious changes, each with its result once it has been tried.
+    /// Returns the obvious changes, each with its result once it has been tried. When all have,
+    /// those that change the answer come first.
     pub fn alternatives(&self) -> impl Iterator<Item = (&Change, Option<&Trial>)> {
         self.alternatives.iter().map(|change| (change, self.trial(change)))
     }
@@ -142,6 +143,12 @@ impl Inquiry {
             self.trials.push(trial);
             self.running = None;
             self.next_test();
+            if self.is_done() {
+                let trials = &self.trials;
+                let is_futile =
+                    |it: &Change| trials.iter().any(|trial| trial.change == *it && !trial.differs);
+                self.alternatives.sort_by_key(is_futile);
+            }
         }
     }
 

@@ -17,8 +17,8 @@ use std::rc::Rc;
 
 pub const WHY: &str = "Why?";
 
-pub const BACKGROUND_TIP: &str =
-    "Part of the story, but no single change to it gave another answer";
+pub const BACKGROUND_TIP: &str = "Hollow numbers are background, not confirmed causes.";
+pub const BACKGROUND: &str = "background";
 pub const SEARCHING: &str = "Looking for the causes…";
 pub const WHAT_IF: &str = "What would have changed it?";
 pub const WHAT_IF_HELP: &str = "Pick one to see it next to this run.";
@@ -77,10 +77,6 @@ pub fn purges(node: &str) -> String {
 
 pub fn what_if(change: &str) -> String {
     format!("What if: {change}")
-}
-
-pub fn footnote(at: SimTime, is_background: bool) -> String {
-    moment(at).replace(' ', "\u{a0}") + if is_background { " · background" } else { "" }
 }
 
 /// Names the things of one run.
@@ -222,7 +218,7 @@ fn quoted(value: &Value) -> String {
 
 fn values(values: &[Value]) -> String {
     match values {
-        [] => "nothing".to_owned(),
+        [] => "no value".to_owned(),
         [only] => quoted(only),
         _ => format!("{} siblings", values.len()),
     }

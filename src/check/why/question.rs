@@ -2,6 +2,7 @@
 
 use super::evidence::{includes, key_of};
 use crate::check::durability::lost_writes;
+use crate::check::judge::was_refused;
 use crate::dynamo::ids::{Key, NodeId, OpId};
 use crate::dynamo::message::Outcome;
 use crate::dynamo::quorum::plan::Replica;
@@ -70,7 +71,9 @@ impl Question {
     ) -> Vec<Self> {
         let Some(state) = world.node(node) else { return Vec::new() };
         let newest = ledger.iter().rev().find(|op| {
-            op.key == key.id && op.made.is_some_and(|(_, event)| event < world.trace_length())
+            op.key == key.id
+                && !was_refused(op)
+                && op.made.is_some_and(|(_, event)| event < world.trace_length())
         });
         let missing = newest.map(|write| Self::Missing { node, write: write.op });
         let copy = own_copy(world, node, key).map(|_| Self::Copy { node, key });

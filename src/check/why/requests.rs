@@ -79,6 +79,9 @@ impl<'a> Candidates<'a> {
                 self.missing(replica.holder, write, self.read_at(read, replica.holder));
             }
             self.purges(write);
+            if write.is_delete() {
+                self.survivors(read);
+            }
         } else if let Some(copy) = read.record.as_ref().filter(|copy| !copy.siblings.is_empty()) {
             self.origins(copy);
             for (_, _, note) in self.notes(read.invoked_event..event) {
@@ -89,6 +92,13 @@ impl<'a> Candidates<'a> {
             }
             behind = crate::dynamo::ids::by_number(behind);
             tests = self.smaller(read);
+            if let Some(source) = read
+                .told_by
+                .iter()
+                .find(|it| !behind.contains(&it.holder) && copy.siblings.len() == 1)
+            {
+                self.received(source.holder, 0..read.invoked_event);
+            }
         } else {
             self.nothing(Endpoint::Client(read.client), read.invoked_event);
         }
@@ -97,6 +107,18 @@ impl<'a> Candidates<'a> {
         for replica in &read.told_by {
             let fact = Fact::Answered { needed, behind: behind.clone() };
             self.add(event, replica.holder, fact, tests.clone()).is_essential = is_essential;
+        }
+    }
+
+    /// Adds the nodes that answered a read with a value that had been deleted.
+    fn survivors(&mut self, read: &OpRecord) {
+        for (event, _, note) in self.notes(read.invoked_event..self.quorum_event(read)) {
+            if let Note::Answered { op, replica, record: Some(copy), .. } = note
+                && *op == read.op
+                && !copy.is_deleted()
+            {
+                self.add(event, replica.holder, Fact::Survived, []);
+            }
         }
     }
 

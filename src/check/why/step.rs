@@ -92,6 +92,8 @@ pub enum Fact {
     },
     Ignored,
     Purged,
+    /// The places answered a read with a deleted value.
+    Survived,
     Expired,
     Suspected(NodeId),
     /// A fault, an operator's action or an initial value.

@@ -3,7 +3,9 @@
 use super::candidates::Candidates;
 use super::evidence::{basis, includes, items, removed_items};
 use super::{Change, Fact, Question, Rule};
+use crate::check::judge::was_refused;
 use crate::dynamo::ids::{Endpoint, NodeId, OpId};
+use crate::dynamo::message::MessageKind;
 use crate::dynamo::note::Note;
 use crate::dynamo::value::Value;
 use crate::dynamo::version::{Record, Version};
@@ -33,9 +35,9 @@ impl<'a> Candidates<'a> {
 
     pub fn newest_write(&self, until: u32) -> Option<&'a OpRecord> {
         let key = self.run.key?.id;
-        self.ledger
-            .iter()
-            .rfind(|op| op.key == key && op.made.is_some() && op.invoked_event < until)
+        self.ledger.iter().rfind(|op| {
+            op.key == key && op.made.is_some() && !was_refused(op) && op.invoked_event < until
+        })
     }
 
     /// Explains an empty answer that missed no client's write.
@@ -87,7 +89,8 @@ impl<'a> Candidates<'a> {
         seen.filter(|it| version.has_seen(it)).for_each(|it| self.wrote(it.origin));
     }
 
-    /// Adds the message that last changed a node's copy.
+    /// Adds the message that last changed a node's copy. An ordinary write matters only if the
+    /// question is about that copy.
     pub fn received(&mut self, node: NodeId, span: Range<u32>) -> Option<()> {
         let (trace, of) = (self.history.trace(), self.run.key?.id);
         let (event, ..) = self.notes(span).rfind(|(_, by, note)| {
@@ -96,8 +99,12 @@ impl<'a> Candidates<'a> {
         let flight = find(trace, find(trace, event)?.cause?).and_then(TraceEvent::flight)?;
         let fact =
             Fact::Received { from: flight.envelope.from, kind: flight.envelope.message.kind() };
-        let is_essential = matches!(self.run.question, Question::Copy { .. });
-        self.add(event, node, fact, [Change::Drop(Rc::clone(flight))]).is_essential = is_essential;
+        let is_routine =
+            matches!(flight.envelope.message.kind(), MessageKind::Put | MessageKind::Request);
+        if is_routine && !matches!(self.run.question, Question::Copy { .. }) {
+            return None;
+        }
+        self.add(event, node, fact, [Change::Drop(Rc::clone(flight))]);
         Some(())
     }
 

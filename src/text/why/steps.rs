@@ -68,6 +68,7 @@ impl Wording<'_> {
             Fact::Overwritten { write, winner } => self.discarded(&who, *write, *winner, false),
             Fact::Ignored => format!("{who} received the write, but didn't accept it."),
             Fact::Purged => format!("{who} purged the tombstone, the only record of the delete."),
+            Fact::Survived => format!("{who} still had the old value, and no tombstone hid it."),
             Fact::Expired => format!("The value's time to live ran out on {who}."),
             Fact::Suspected(peer) => format!("{who} heard nothing from {} in time.", node(*peer)),
             Fact::Commanded(command) => self.commanded(&who, command),
@@ -123,7 +124,7 @@ impl Wording<'_> {
         let (dot, client) = (clock(dot.as_slice()), self.client(op));
         match version.filter(|it| !it.context.is_empty()) {
             Some(it) => format!(
-                "{who} took {client}'s context, {}, and counted up to {dot}.",
+                "{who} took {client}'s context, {}, and added its own count, {dot}.",
                 clock(&self.names.clock(&it.context))
             ),
             None => format!("{client} sent no context, so {who} wrote only {dot}."),

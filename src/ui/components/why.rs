@@ -36,6 +36,7 @@ pub(crate) fn WhyCard(props: &WhyCardProps) -> Html {
             </div>
             <p class="muted" hidden={!causes.is_empty()}>{ words::SEARCHING }</p>
             <ol data-testid="causes">{ for causes.iter().map(|one| cause(one, &link)) }</ol>
+            <p class="muted why-legend" hidden={causes.iter().all(|one| !one.is_background)}>{ words::BACKGROUND_TIP }</p>
             <div class="what-if" hidden={causes.is_empty() || panel.alternatives.is_empty()}>
                 <h3>{ words::WHAT_IF }</h3>
                 <p class="muted">{ words::WHAT_IF_HELP }</p>
@@ -54,9 +55,10 @@ fn cause(cause: &Cause, link: &AppLink) -> Html {
                 <span class="cause-number">{ cause.number }</span>
                 <span>
                     { cause.text.clone() }{ " " }
-                    <small title={cause.is_background.then_some(words::BACKGROUND_TIP)}>
-                        { words::footnote(cause.at, cause.is_background) }
+                    <small>
+                        { words::moment(cause.at) }
                     </small>
+                    <span class="visually-hidden">{ cause.is_background.then_some(words::BACKGROUND) }</span>
                 </span>
             </button>
         </li>
