@@ -7,7 +7,9 @@ use crate::app::state::header::Header;
 use crate::app::state::lecture::Lecture;
 use crate::app::state::panel::Panel;
 use crate::app::state::run::{Opening, PendingRead, ReplacedRun, Shelved, Undone};
+use crate::app::state::timeline::TimelineState;
 use crate::app::state::why::Why;
+use crate::check::findings::Findings;
 use crate::dynamo::ids::NodeId;
 use crate::dynamo::policy::Policy;
 use crate::projection::{SceneCache, Selection, View};
@@ -31,6 +33,7 @@ pub struct Model {
     pub(super) carry: u64,
     pub(super) page_view: PageView,
     pub(super) selection: Selection,
+    pub(super) timeline: TimelineState,
     pub(super) panel: Panel,
     pub(super) why: Option<Box<Why>>,
     pub(super) lecture: Option<Lecture>,
@@ -60,6 +63,7 @@ pub struct Model {
     pub(super) first_minute: Option<FirstMinute>,
     pub(super) cache: RefCell<SceneCache>,
     pub(super) system: RefCell<Option<(Policy, Rc<SystemPanel>)>>,
+    pub(super) findings: RefCell<Findings>,
     drawn: RefCell<Option<Rc<Scene>>>,
 }
 
@@ -104,6 +108,7 @@ impl Model {
             carry: 0,
             page_view: PageView::default(),
             selection: Selection::default(),
+            timeline: TimelineState::default(),
             panel: Panel::default(),
             lecture: None,
             why: None,
@@ -124,6 +129,7 @@ impl Model {
             first_minute: None,
             cache: RefCell::default(),
             system: RefCell::default(),
+            findings: RefCell::default(),
             drawn: RefCell::default(),
         };
         model.name_branch(log::first_branch());
@@ -220,6 +226,8 @@ impl Model {
     /// Clears the caches after switching runs.
     pub(super) fn clear_caches(&mut self) {
         *self.cache.get_mut() = SceneCache::default();
+        *self.findings.get_mut() = Findings::default();
+        self.timeline = TimelineState::default();
         self.why = None;
         *self.system.get_mut() = None;
         self.changed();
