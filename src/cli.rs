@@ -1,14 +1,15 @@
-//! The CLI, which runs scenario files, checks them and turns them into links. The exit code is 0 on success,
+//! The CLI, which serves the page and runs, checks and links scenario files. The exit code is 0 on success,
 //! 1 if an expectation or a strict check fails, and 2 if something can't be read, run or written.
 
 mod check;
 mod link;
 mod needs;
 mod run;
+mod serve;
 mod source;
 
 use crate::scenario::{self, parse_time};
-use crate::text::program;
+use crate::text::{self, program};
 use crate::time::SimTime;
 use clap::{Parser, Subcommand};
 use serde::Serialize;
@@ -25,6 +26,15 @@ struct Arguments {
 
 #[derive(Debug, Subcommand)]
 enum CliCommand {
+    #[command(about = text::serve::SERVE)]
+    Serve(serve::Options),
+    #[command(about = text::serve::OPEN)]
+    Open {
+        #[arg(help = program::FILE)]
+        file: String,
+        #[command(flatten)]
+        options: serve::Options,
+    },
     #[command(about = program::RUN)]
     Run {
         #[arg(help = program::FILE)]
@@ -72,7 +82,12 @@ const FAULT: u8 = 2;
 /// Parses the arguments and runs the command.
 #[must_use]
 pub fn main() -> ExitCode {
+    if serve::is_implied() {
+        return serve::serve("", &serve::Options::default()).print();
+    }
     let answer = match Arguments::parse().command {
+        CliCommand::Serve(options) => serve::serve("", &options),
+        CliCommand::Open { file, options } => serve::open(&file, &options),
         CliCommand::Run { file, json, until } => run::run(&file, json, until),
         CliCommand::Check { files, json, strict, seed } => check::check(&files, json, strict, seed),
         CliCommand::Link { file, at, base } => link::link(&file, at, base.as_deref()),

@@ -5,5 +5,6 @@ pub mod log;
 pub mod page;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod program;
+pub mod serve;
 pub mod why;
 pub mod width;

@@ -4,7 +4,7 @@ pub const ABOUT: &str = "Run, check and share scenarios for a simulated Dynamo-s
 pub const AFTER_HELP: &str = "\
 Exit codes: 0 success; 1 an expectation failed, or check --strict found a warning; \
 2 invalid input or an I/O error.\n\
-To use the simulator in a browser, run cargo xtask serve.";
+In a terminal, quorumscope without a command opens the simulator in your browser.";
 pub const RUN: &str = "Run a scenario and report its events and failed expectations";
 pub const FILE: &str = "A scenario file, a link to a run, or - for standard input";
 pub const RUN_JSON: &str = "Print the full results as one JSON object";

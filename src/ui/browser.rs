@@ -177,9 +177,14 @@ pub(crate) fn has_other_tabs() -> bool {
     root.is_some_and(|root| root.has_attribute("data-other-tabs"))
 }
 
+/// Returns the URL of one of the page's files. The single-file page has its own copies (`build/assemble.rs`).
+pub(crate) fn address_of(path: &str) -> String {
+    element(path).and_then(|link| link.get_attribute("href")).unwrap_or_else(|| path.to_owned())
+}
+
 /// Fetches a text file relative to the page. Returns `None` on any failure.
 pub(crate) async fn fetch(path: &str) -> Option<String> {
-    let response = JsFuture::from(window()?.fetch_with_str(path)).await.ok()?;
+    let response = JsFuture::from(window()?.fetch_with_str(&address_of(path))).await.ok()?;
     let response: Response = response.unchecked_into();
     let text = response.text().ok().filter(|_| response.ok())?;
     JsFuture::from(text).await.ok()?.as_string()

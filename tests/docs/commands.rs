@@ -36,9 +36,20 @@ fn verify(line: &str) -> Result<(), String> {
     let words = line.split_whitespace().skip_while(|word| word.contains('='));
     let words: Vec<&str> = words.take_while(|word| *word != "#").collect();
     let is_known = match words.as_slice() {
+        // A server never exits, so check only its arguments.
+        ["quorumscope", "serve" | "open", ..] => {
+            return quorumscope(&[&words[1..], &["--help"]].concat());
+        }
         ["quorumscope", arguments @ ..] => return quorumscope(arguments),
         ["cargo", "xtask", task, arguments @ ..] => is_task(task, arguments),
         ["cargo", "test" | "bench" | "run", arguments @ ..] => targets_exist(arguments, ""),
+        ["cargo", "install", "--path", ".", "--features", name] => {
+            read("Cargo.toml").contains(&format!("\n{name} = ["))
+        }
+        // `cargo xtask installed` runs these.
+        ["cargo", "install", "--git", "URL"]
+        | ["cargo", "package"]
+        | ["rustup", "target", "add", "wasm32-unknown-unknown"] => true,
         [] | ["cargo", "install", "--path", "."] => true,
         _ => false,
     };

@@ -4,6 +4,6 @@ mod commands;
 mod examples;
 mod pages;
 mod references;
-#[path = "../../xtask/src/systems_page.rs"]
+#[path = "../../build/systems_page.rs"]
 mod systems_page;
 mod tables;

@@ -33,6 +33,9 @@ export const pageAddress = () => required('QUORUMSCOPE_URL');
 /** Returns the URL of the same page, served under a subpath. */
 export const subPathAddress = () => required('QUORUMSCOPE_SUB_PATH_URL');
 
+/** Returns the path of the single-file page. */
+export const singleFile = () => required('QUORUMSCOPE_FILE');
+
 /** Returns Playwright's launch options for the local browser. */
 export const launchOptions = () => ({
   executablePath: required('CHROMIUM_PATH'),

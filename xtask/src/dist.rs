@@ -3,12 +3,12 @@
 use crate::progress::Progress;
 use crate::split::Splitter;
 use crate::tools::{self, Tool};
-use crate::{node, process, rust, styles, systems_page, workspace};
+use crate::{assemble, node, process, rust, styles, systems_page, workspace};
 use anyhow::{Context, Result};
 use clap::Args;
 use duct::{Expression, cmd};
 use std::fs;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 use std::thread::{self, ScopedJoinHandle};
 use std::time::Instant;
 
@@ -23,6 +23,9 @@ pub struct Options {
     /// Build only the page, in one piece and without wasm-opt, to try a change
     #[arg(long)]
     quick: bool,
+    /// Build dist/quorumscope.html, one file that runs without a server
+    #[arg(long, conflicts_with_all = ["quick", "unsplit"])]
+    single_file: bool,
 }
 
 /// Builds the page and the JSON Schema for scenario files.
@@ -30,6 +33,11 @@ pub struct Options {
 /// # Errors
 /// A tool cannot be installed, or the build fails.
 pub fn run(options: &Options) -> Result<()> {
+    if options.single_file {
+        run_trunk(None)?;
+        println!("Wrote {}.", write_single_file(&workspace::dist())?.display());
+        return Ok(());
+    }
     if options.quick {
         return run_trunk(None);
     }
@@ -95,6 +103,18 @@ fn run_trunk(wasm_opt: Option<PathBuf>) -> Result<()> {
     write_systems_page().context("cannot render docs/systems.md")?;
     println!("Built {} in {:.1} s.", workspace::dist().display(), start.elapsed().as_secs_f64());
     Ok(())
+}
+
+/// Writes the single-file page into `folder` and returns its path. Reuses the unsplit wasm of Trunk's last
+/// build.
+///
+/// # Errors
+/// The page hasn't been built, or the file cannot be written.
+pub fn write_single_file(folder: &Path) -> Result<PathBuf> {
+    let bindings = workspace::scratch()?.with_file_name("wasm-bindgen").join("release");
+    let file = std::path::absolute(folder.join("quorumscope.html"))?;
+    fs::write(&file, assemble::page(&workspace::root(), &bindings)?)?;
+    Ok(file)
 }
 
 fn write_systems_page() -> Result<()> {

@@ -4,7 +4,7 @@ use crate::counts::Counts;
 use crate::node::Node;
 use crate::server::{Server, Site};
 use crate::slowest::Slowest;
-use crate::{browser, process, split, workspace};
+use crate::{browser, dist, process, split, workspace};
 use anyhow::Result;
 use clap::Args;
 use duct::Expression;
@@ -72,10 +72,13 @@ pub fn script(
     }
     let site = Site { folder: workspace::dist(), mounts: vec!["/", SUB_PATH], compress };
     let server = Server::start(site, 0..=0)?;
-    let command = node
+    let mut command = node
         .script(script, arguments)
         .env("CHROMIUM_PATH", browser)
         .env("QUORUMSCOPE_URL", server.address("/"))
         .env("QUORUMSCOPE_SUB_PATH_URL", server.address(SUB_PATH));
+    if script == PLAYWRIGHT {
+        command = command.env("QUORUMSCOPE_FILE", dist::write_single_file(&workspace::scratch()?)?);
+    }
     Ok((command, server))
 }

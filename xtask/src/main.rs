@@ -1,5 +1,7 @@
 //! Development tasks: `cargo xtask COMMAND`.
 
+#[path = "../../build/assemble.rs"]
+mod assemble;
 mod bench;
 mod browser;
 mod browsers;
@@ -9,6 +11,7 @@ mod counts;
 mod dist;
 mod e2e;
 mod hashed;
+mod installed;
 mod monkey;
 mod mutants;
 mod node;
@@ -26,6 +29,7 @@ mod split;
 mod stages;
 mod styles;
 mod swarm;
+#[path = "../../build/systems_page.rs"]
 mod systems_page;
 mod test;
 mod tools;
@@ -55,6 +59,8 @@ enum Command {
     Sentences(sentences::Options),
     /// Test the main flows in Firefox and WebKit against the existing dist/
     Browsers(browsers::Options),
+    /// Install the program from a git URL and from its package, and test both
+    Installed(installed::Options),
     /// Test the page in dist/ with random input
     Monkey(monkey::Options),
     /// Build the folder dist/, ready for any static host
@@ -87,6 +93,7 @@ fn run(command: Command) -> anyhow::Result<bool> {
         Command::E2e(options) => e2e::run(&options)?,
         Command::Sentences(options) => sentences::run(&options)?,
         Command::Browsers(options) => browsers::run(&options)?,
+        Command::Installed(options) => installed::run(&options, &mut counts::Counts::default())?,
         Command::Monkey(options) => monkey::run(&options)?,
         Command::Dist(options) => dist::run(&options)?,
         Command::Bench(options) => bench::run(&options)?,

@@ -3,7 +3,7 @@
 use crate::counts::Counts;
 use crate::slowest::Slowest;
 use crate::stages::{Finding, Report};
-use crate::{browser, browsers, budget, dist, e2e, process, rust, tools, workspace};
+use crate::{browser, browsers, budget, dist, e2e, installed, process, rust, tools, workspace};
 use anyhow::{Context, Result, bail};
 use clap::Args;
 use duct::Expression;
@@ -39,7 +39,7 @@ pub fn run(options: &Options) -> Result<bool> {
         let _ = page.join();
     }
     if options.native {
-        let stages = [BROWSER_TESTS, "page", "page size", END_TO_END, OTHER_BROWSERS];
+        let stages = [BROWSER_TESTS, "page", "page size", END_TO_END, OTHER_BROWSERS, INSTALLED];
         for stage in ["clippy, wasm32"].into_iter().chain(stages) {
             report.leave_out(stage, "--native");
         }
@@ -56,6 +56,7 @@ const BROWSER_TEST_WORDS: [&str; 7] =
 const BROWSER_TESTS: &str = "tests in the browser";
 const END_TO_END: &str = "end-to-end tests";
 const OTHER_BROWSERS: &str = "Firefox and WebKit";
+const INSTALLED: &str = "installed program";
 
 /// Builds the page and its tools in parallel with the native stages. The last crate of each build uses only
 /// one core for minutes.
@@ -103,6 +104,7 @@ fn run_page(report: &mut Report, slowest: &mut Slowest, skip_browser: bool) {
     if skip_browser {
         report.leave_out(END_TO_END, "--skip-browser");
         report.leave_out(OTHER_BROWSERS, "--skip-browser");
+        report.leave_out(INSTALLED, "--skip-browser");
     } else {
         report.stage(END_TO_END, || {
             let mut counts = Counts::default();
@@ -112,6 +114,11 @@ fn run_page(report: &mut Report, slowest: &mut Slowest, skip_browser: bool) {
         report.stage(OTHER_BROWSERS, || {
             let mut counts = Counts::default();
             let outcome = if_built(built).and_then(|()| browsers::count(&mut counts));
+            Finding::tests(counts, outcome)
+        });
+        report.stage(INSTALLED, || {
+            let mut counts = Counts::default();
+            let outcome = installed::run(&installed::Options::default(), &mut counts);
             Finding::tests(counts, outcome)
         });
     }

@@ -80,7 +80,10 @@ pub fn why_entrust(from: &str, to: &str) -> String {
 
 #[must_use]
 pub fn why_reap(node: &str, ask: RequestSubject<'_>) -> String {
-    format!("{}'s get showed {node} that {} had been deleted from every replica.", ask.client, ask.key)
+    format!(
+        "{}'s get showed {node} that {} had been deleted from every replica.",
+        ask.client, ask.key
+    )
 }
 
 #[must_use]

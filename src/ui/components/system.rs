@@ -7,6 +7,7 @@ use crate::app::{ClusterMsg, FileMsg};
 use crate::scene::{KnobRow, SystemPanel};
 use crate::text::page::{self, labels};
 use crate::ui::attributes::aria_bool;
+use crate::ui::browser::address_of;
 use crate::ui::link::{AppLink, use_link};
 use std::rc::Rc;
 use yew::prelude::*;
@@ -30,7 +31,7 @@ pub(crate) fn SystemCard(props: &SystemCardProps) -> Html {
             </div>
             <div class="row system-nodes">
                 { add_node(&link) }
-                <a class="text-button systems-link" href="systems.html" target="_blank" rel="noopener"
+                <a class="text-button systems-link" href={address_of("systems.html")} target="_blank" rel="noopener"
                     data-testid="systems-link">{ labels::SYSTEMS_LINK }</a>
             </div>
         </section>

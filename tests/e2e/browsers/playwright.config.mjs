@@ -17,5 +17,6 @@ export default defineConfig({
   projects: [
     { name: 'Firefox', use: { engine: 'firefox' } },
     { name: 'WebKit', use: { engine: 'webkit' } },
+    { name: 'Chromium', use: { engine: 'chromium' }, testMatch: 'single_file.story.mjs' },
   ],
 });

@@ -3,10 +3,11 @@
 import { expect, test as base } from '@playwright/test';
 import { pageAddress, VIEWPORTS } from '../browser.mjs';
 import { PRIMARIES } from '../checks.mjs';
+import * as chromium from './chromium.mjs';
 import * as firefox from './firefox.mjs';
 import * as webkit from './webkit.mjs';
 
-const ENGINES = { firefox, webkit };
+const ENGINES = { chromium, firefox, webkit };
 
 /** Returns the selector for a test id. */
 export const named = (name) => `[data-testid="${name}"]`;

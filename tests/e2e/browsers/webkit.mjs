@@ -71,12 +71,16 @@ class Visit {
     return this.driver.get(address);
   }
 
+  enterFrame() {
+    return this.driver.switchTo().frame(0);
+  }
+
   click(selector) {
     return this.driver.findElement(By.css(selector)).click();
   }
 
   press(key) {
-    const named = { ArrowLeft: Key.ARROW_LEFT, ArrowRight: Key.ARROW_RIGHT, End: Key.END, Escape: Key.ESCAPE, Home: Key.HOME };
+    const named = { ArrowLeft: Key.ARROW_LEFT, ArrowRight: Key.ARROW_RIGHT, End: Key.END, Escape: Key.ESCAPE, Home: Key.HOME, PageDown: Key.PAGE_DOWN };
     return this.driver.actions().sendKeys(named[key] ?? key).perform();
   }
 

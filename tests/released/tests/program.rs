@@ -5,6 +5,22 @@ use crate::{path, read, read_json};
 use serde_json::Value;
 use std::io::Write;
 use std::process::{Command, Stdio};
+use std::sync::LazyLock;
+
+/// Cargo's messages about the programs, which `cargo test --workspace` has already built. This package
+/// can't have binaries of its own, because `cargo install --git` would find two candidates.
+static BUILT: LazyLock<Vec<Value>> = LazyLock::new(|| {
+    let build = ["build", "--workspace", "--profile=test", "--message-format=json"];
+    let words = [&build[..], &["--bin=quorumscope", "--example=replay"]].concat();
+    let cargo = ended(env!("CARGO"), &words, "");
+    assert_eq!(cargo.code, 0, "{}", cargo.complaints);
+    cargo.output.lines().map(|line| serde_json::from_str(line).expect("JSON")).collect()
+});
+
+fn executable(name: &str) -> &'static str {
+    let mut targets = BUILT.iter().filter(|message| message["target"]["name"] == name);
+    targets.find_map(|message| message["executable"].as_str()).expect("a built program")
+}
 
 pub struct Ended {
     pub code: i32,
@@ -21,7 +37,7 @@ impl Ended {
 
 /// Runs `quorumscope` in this package's folder with `input` on standard input.
 pub fn quorumscope(words: &[&str], input: &str) -> Ended {
-    ended(env!("CARGO_BIN_EXE_released-quorumscope"), words, input)
+    ended(executable("quorumscope"), words, input)
 }
 
 fn ended(program: &str, words: &[&str], input: &str) -> Ended {
@@ -69,7 +85,7 @@ fn each_command_ends_and_prints_as_it_did() {
 
 #[test]
 fn the_example_prints_what_run_does() {
-    let replay = env!("CARGO_BIN_EXE_released-replay");
+    let replay = executable("replay");
     let carts = "two-carts-at-a-fixed-pace.json";
     let ended_well = ended(replay, &[&format!("scenarios/{carts}")], "");
     hold("replay", &read_json(&format!("results/{carts}")), &ended_well.json());

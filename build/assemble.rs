@@ -1,0 +1,110 @@
+//! Assembles the whole page as one HTML file, for the installed program and `cargo xtask dist --single-file`.
+//!
+//! Each file that the app loads becomes a `link` with the file's path as its ID. `address_of` in
+//! `src/ui/browser.rs` looks them up.
+
+use crate::systems_page;
+use anyhow::{Context, Result, bail};
+use base64::prelude::{BASE64_STANDARD, Engine};
+use std::fs;
+use std::path::Path;
+
+/// Returns `index.html` with everything inlined. `bindings` is wasm-bindgen's output folder.
+pub fn page(root: &Path, bindings: &Path) -> Result<String> {
+    let mut page = String::new();
+    for line in read(&root.join("index.html"))?.lines() {
+        let file = || root.join(attribute(line, "href").or(attribute(line, "src")).unwrap_or(""));
+        page += &match attribute(line, "rel") {
+            Some("manifest" | "preload" | "copy-file" | "copy-dir" | "rust") => continue,
+            Some("icon") => with_icon(root, line)?,
+            Some("css") => format!("<style>{}</style>", with_fonts(root, read(&file())?)?),
+            None if line.contains("<script") => format!("<script>{}</script>", read(&file())?),
+            // The large parts come last, so that the loading text shows early.
+            None if line == "</body>" => assets(root)? + &program(bindings)? + line,
+            None => line.to_owned(),
+            Some(other) => bail!("cannot inline rel=\"{other}\" in index.html"),
+        };
+        page.push('\n');
+    }
+    Ok(page)
+}
+
+/// Returns the two tags that `www/boot.js` starts the program from.
+fn program(bindings: &Path) -> Result<String> {
+    let glue = link("program-glue", &data("text/javascript", &bindings.join("quorumscope.js"))?);
+    let wasm = data("application/wasm", &bindings.join("quorumscope_bg.wasm"))?;
+    Ok(format!("{glue}<meta name=\"program-wasm\" content=\"{wasm}\">\n"))
+}
+
+fn assets(root: &Path) -> Result<String> {
+    let json = |path: &str| data("application/json", &root.join(path));
+    let mut html = link("lessons.json", &json("www/lessons.json")?);
+    for name in names(&root.join("lessons"), ".json")? {
+        let path = format!("lessons/{name}");
+        html += &link(&path, &json(&path)?);
+    }
+    // SVG's `use` rejects data URLs. The prefix keeps the symbols' IDs apart from the app's.
+    let pictures = read(&root.join("www/lesson-pictures.svg"))?.replace(" id='", " id='picture-");
+    html += &link("lesson-pictures.svg#", "#picture-");
+    let license = escape(&read(&root.join("www/fonts/LICENSE.txt"))?);
+    html += &format!("<div hidden>{pictures}<pre id=\"font-license\">{license}</pre></div>\n");
+    Ok(html + &systems(root)?)
+}
+
+/// Embeds the systems page as a blob, because browsers refuse to navigate to a data URL.
+fn systems(root: &Path) -> Result<String> {
+    let page = systems_page::render(&read(&root.join("docs/systems.md"))?);
+    // A relative link back to the app wouldn't resolve from a blob.
+    let lines: Vec<&str> = page.lines().filter(|line| !line.starts_with("<nav>")).collect();
+    let page = escape(&with_icon(root, &lines.join("\n"))?);
+    Ok(format!(
+        "<link id=\"systems.html\" data-page=\"{page}\"><script>{{
+  const link = document.getElementById('systems.html');
+  link.href = URL.createObjectURL(new Blob([link.dataset.page], {{ type: 'text/html' }}));
+}}</script>\n"
+    ))
+}
+
+fn with_icon(root: &Path, html: &str) -> Result<String> {
+    Ok(html.replace("icon.svg", &data("image/svg+xml", &root.join("www/icon.svg"))?))
+}
+
+fn with_fonts(root: &Path, mut css: String) -> Result<String> {
+    let folder = root.join("www/fonts");
+    for name in names(&folder, ".woff2")? {
+        css = css.replace(&name, &data("font/woff2", &folder.join(&name))?);
+    }
+    Ok(css)
+}
+
+fn attribute<'a>(tag: &'a str, name: &str) -> Option<&'a str> {
+    tag.split_once(&format!(" {name}=\""))?.1.split('"').next()
+}
+
+fn link(id: &str, address: &str) -> String {
+    format!("<link id=\"{id}\" href=\"{address}\">\n")
+}
+
+fn escape(text: &str) -> String {
+    text.replace('&', "&amp;").replace('<', "&lt;").replace('"', "&quot;")
+}
+
+/// Returns a file as a data URL.
+fn data(media_type: &str, file: &Path) -> Result<String> {
+    let bytes = fs::read(file).with_context(|| format!("cannot read {}", file.display()))?;
+    Ok(format!("data:{media_type};base64,{}", BASE64_STANDARD.encode(bytes)))
+}
+
+fn read(file: &Path) -> Result<String> {
+    fs::read_to_string(file).with_context(|| format!("cannot read {}", file.display()))
+}
+
+/// Lists matching file names, sorted so that builds are reproducible.
+fn names(folder: &Path, ending: &str) -> Result<Vec<String>> {
+    let mut names = Vec::new();
+    for entry in fs::read_dir(folder)? {
+        names.extend(entry?.file_name().into_string().ok().filter(|name| name.ends_with(ending)));
+    }
+    names.sort();
+    Ok(names)
+}

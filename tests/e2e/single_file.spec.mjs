@@ -1,0 +1,27 @@
+// Downloads and popups of the single-file page. browsers/single_file.story.mjs has the main flows.
+
+import { pathToFileURL } from 'node:url';
+import { expect, test } from '@playwright/test';
+import { singleFile } from './browser.mjs';
+import { outcomeIs } from './checks.mjs';
+import { axe, errorsOf, open } from './helpers.mjs';
+import { openFile, showSystem } from './runs.mjs';
+
+test('the single file saves a run and shows the systems page without loading anything else', async ({ page, context }) => {
+  const address = pathToFileURL(singleFile()).href;
+  const [errors, requests] = [errorsOf(page), []];
+  context.on('request', (request) => requests.push(request.url()));
+  await open(page, { address });
+  await page.getByTestId('put-0').click();
+  await page.getByTestId('to-end').click();
+  await outcomeIs(page, 'ok');
+  await axe(page);
+  const [download] = await Promise.all([page.waitForEvent('download'), page.getByTestId('save').click()]);
+  await openFile(page, await download.path());
+
+  await showSystem(page);
+  const [systems] = await Promise.all([context.waitForEvent('page'), page.getByTestId('systems-link').click()]);
+  await expect(systems.getByRole('table').first()).toBeVisible();
+  expect(requests.filter((url) => !/^(blob|data):/.test(url))).toEqual([address]);
+  expect(errors).toEqual([]);
+});
