@@ -12,6 +12,16 @@ const isFirstVisit = () => {
   }
 };
 
+// A sandboxed frame may not navigate to a local file, not even within itself. Pass such links to the app.
+if (location.protocol === 'file:' && window !== parent) {
+  addEventListener('click', (event) => {
+    const link = event.target.closest?.('a[href^="#"]');
+    if (!link || event.defaultPrevented) return;
+    event.preventDefault();
+    dispatchEvent(new HashChangeEvent('hashchange', { newURL: link.href }));
+  });
+}
+
 const boot = () => {
   const notice = document.querySelector('[data-boot]');
   const message = document.querySelector('[data-boot-message]');

@@ -36,12 +36,12 @@ for (const [place, open] of Object.entries(PLACES)) {
     await expect.poll(() => visit.read(() => Array.from(document.fonts, (font) => font.status))).toContain('loaded');
     await reader.click('put-0');
     await reader.finish();
-    await reader.sees('.is-outcome .account-text', 'Alice');
+    await reader.sees(`${named('request-outcome')}[data-outcome=ok]`);
 
     await visit.read(chooseFile, named('open-field'), SAVED);
     await reader.sees(named('client-0'), 'Carol');
 
-    await visit.read(() => location.assign('#lessons'));
+    await reader.click('tab-lessons');
     const pictureWidth = () => document.querySelector('.path-picture use')?.getBBox().width ?? 0;
     await expect.poll(() => visit.read(pictureWidth)).toBeGreaterThan(100);
     await reader.click('path-next');
