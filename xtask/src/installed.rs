@@ -39,8 +39,8 @@ pub fn run(options: &Options, counts: &mut Counts) -> Result<()> {
     let sources = folder.join("sources");
     let url = format!("file://{}", snapshot(&sources)?.display());
     let package = unpacked(&sources)?.display().to_string();
-    // Cargo tells the two sources apart only by file times. Git goes last, because its fresh checkout forces
-    // a rebuild. In the other order, the package would never be compiled.
+    // Cargo reuses the first install's build for the second. The package goes first, because it has fewer
+    // files. The git install then shows that Cargo finds and resolves exactly one package.
     for (name, flag, source) in [("package", "--path", package), ("git", "--git", url)] {
         let start = Instant::now();
         let install = cmd!("cargo", "install", "--locked", flag, source, "--root", name)
