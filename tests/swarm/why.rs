@@ -114,6 +114,14 @@ fn every_answer_of_every_seed_is_explained() {
     let mut tally = Tally::default();
     for seed in 0..crate::asked_for().unwrap_or(300) {
         check(&format!("seed {seed}"), &swarm::history_of(seed), &mut tally);
+        if seed % 500 == 499 {
+            println!("{} seeds passed: {tally:?}", seed + 1);
+        }
     }
     assert_mostly_confirmed(&tally);
+}
+
+#[test]
+fn a_fork_repeats_commands_on_messages_that_were_pruned_from_the_trace() {
+    check("seed 771", &swarm::history_of(771), &mut Tally::default());
 }

@@ -7,9 +7,9 @@ use crate::dynamo::value::Value;
 use crate::dynamo::version::Record;
 use crate::sim::command::Command;
 use crate::sim::flight::Flight;
-use crate::sim::history::History;
+use crate::sim::history::{History, Logged};
 use crate::sim::ledger::{Ledger, OpRecord};
-use crate::sim::trace::{Trace, TraceEvent, TraceKind};
+use crate::sim::trace::{Trace, TraceKind};
 use crate::sim::world::World;
 use crate::time::SimTime;
 use std::rc::Rc;
@@ -57,7 +57,7 @@ impl Evidence {
             ledger.catch_up(rest.events());
             final_answer = question.answer(&ledger, &world, now);
         }
-        let (key, script) = (question.key(&ledger, &world), script(history.trace()));
+        let (key, script) = (question.key(&ledger, &world), script(history));
         Some(Self { question, key, now, world, ledger, script, answer, final_answer })
     }
 
@@ -71,16 +71,16 @@ impl Evidence {
     }
 }
 
-fn script(trace: &[TraceEvent]) -> Vec<Scripted> {
+fn script(history: &History) -> Vec<Scripted> {
     let mut ops = (0..).map(OpId);
     let mut script = Vec::new();
-    for (place, event) in trace.iter().enumerate() {
-        let TraceKind::Commanded(command) = &event.kind else { continue };
+    let events = history.trace().iter().filter(|it| matches!(it.kind, TraceKind::Commanded(_)));
+    for (event, Logged { command, after, .. }) in events.zip(history.commands()) {
         let (op, flight) = match **command {
             Command::Invoke(_) | Command::Seed(_) => (ops.next(), None),
             Command::Deliver(id) | Command::Drop(id) | Command::Handle(id, _) => {
-                let mut flights = trace[..place].iter().filter_map(TraceEvent::flight);
-                (None, flights.rfind(|flight| flight.id == id).cloned())
+                // Old background messages are pruned from the trace, so ask the world.
+                (None, history.world_at(*after).in_hand(id).cloned())
             }
             _ => (None, None),
         };

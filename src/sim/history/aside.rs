@@ -1,6 +1,6 @@
 //! Independent copies of a run, and access to its past states.
 
-use super::{BranchId, History};
+use super::{BranchId, Cursor, History};
 use crate::sim::world::World;
 use crate::time::SimTime;
 use std::rc::Rc;
@@ -13,6 +13,11 @@ impl History {
             Some(last) => self.branch().world_after(last, &self.here),
             None => Rc::clone(self.beginning()),
         }
+    }
+
+    #[must_use]
+    pub fn world_at(&self, cursor: Cursor) -> Rc<World> {
+        self.branch().world_at(cursor, &self.here)
     }
 
     /// Returns an empty run with the same setup.

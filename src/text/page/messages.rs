@@ -25,7 +25,7 @@ pub const YOUR_NETWORK_MEANING: &str = "every message between nodes waits until 
 pub const DELIVER_NEXT: &str = "Deliver the next one";
 const NONE_WAITS: &str = "No messages are waiting. Try a put or a get";
 pub const GIVE_BACK: &str = "Release all messages";
-pub const GIVE_BACK_SHORT: &str = "Let go";
+pub const GIVE_BACK_SHORT: &str = "Release";
 pub const GIVE_BACK_TIP: &str =
     "Messages are delivered automatically again, including the held ones (N)";
 pub const WAITING: &str = "Waiting for you";
