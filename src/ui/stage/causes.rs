@@ -36,8 +36,11 @@ pub(super) fn numbers(stage: &Stage, light: &Spotlight) -> Html {
             return html! { <rect {key} class="veil" x={px(left)} y={px(top)} width={px(width)} height={px(height)} rx={px(radius)} /> };
         }
         let own = light.causes.iter().filter(|it| it.places.contains(&end));
-        // The discs overlap only the padding at the top of the card.
-        let (left, y) = (area.left + (2 * radius).min(area.width / 2), area.top - radius / 2);
+        // The discs overlap only the card's padding, at its top if the stage has space there.
+        let has_space = area.top > radius * 3 / 2;
+        let y =
+            if has_space { area.top - radius / 2 } else { area.top + area.height + radius * 2 / 3 };
+        let left = area.left + (2 * radius).min(area.width / 2);
         let disc = |(index, cause): (i32, &Cause)| {
             let at = Point { x: left + index * radius * 9 / 4, y };
             html! {
