@@ -22,7 +22,7 @@ pub const EXAMPLES: [Example; 1] = [Example {
     text: include_str!("../../runs/two-carts.json"),
 }];
 
-/// The runs that show what R + W > N doesn't promise.
+/// The runs that show what R + W > N doesn't guarantee.
 pub(super) static QUORUM_LIMITS: [Example; 2] = [
     Example {
         name: "sloppy-read",

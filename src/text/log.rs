@@ -62,13 +62,13 @@ pub struct Tally {
 }
 
 impl Tally {
-    /// Formats the tally as "1 of W = 2", or "3 so far, W = 2" once it exceeds the quorum.
+    /// Formats the tally as "1 of 2 (W = 2)", or "3 so far (W = 2)" once it exceeds the quorum.
     fn of(self, letter: char) -> String {
         let Self { filled, needed, .. } = self;
         if filled > needed {
-            format!("{filled} so far, {letter} = {needed}")
+            format!("{filled} so far ({letter} = {needed})")
         } else {
-            format!("{filled} of {letter} = {needed}")
+            format!("{filled} of {needed} ({letter} = {needed})")
         }
     }
 
@@ -304,7 +304,7 @@ pub fn quorum_met(node: &str, ask: RequestSubject<'_>, tally: Tally) -> String {
     if filled < needed && ask.kind != RequestKind::Get {
         return format!("At level ANY, a hint is enough: {node} can answer {}.", ask.client);
     }
-    format!("{filled} of {letter} = {needed} {done}: {node} can answer {}.", ask.client)
+    format!("{filled} of {needed} {done} ({letter} = {needed}): {node} can answer {}.", ask.client)
 }
 
 #[must_use]
@@ -338,7 +338,7 @@ pub fn quorum_failed(
         (RequestOutcome::NotLeader, _) => {
             format!("{node} refuses {}: it isn't the leader.", ask.of())
         }
-        _ => format!("{node} gives up on {}: {filled} of {letter} = {needed} {done}.", ask.of()),
+        _ => format!("{node} gives up on {}: {filled} of {needed} {done} ({letter} = {needed}).", ask.of()),
     }
 }
 

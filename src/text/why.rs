@@ -17,7 +17,7 @@ use std::rc::Rc;
 
 pub const WHY: &str = "Why?";
 
-pub const BACKGROUND_TIP: &str = "Hollow numbers are background, not confirmed causes.";
+pub const BACKGROUND_TIP: &str = "Steps with an outlined number only give context.";
 pub const BACKGROUND: &str = "background";
 pub const SEARCHING: &str = "Looking for the causes…";
 pub const WHAT_IF: &str = "What would have changed it?";

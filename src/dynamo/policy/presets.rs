@@ -99,8 +99,8 @@ impl Policy {
     pub fn of_new_cluster(name: &str) -> Self {
         let mut policy = Self::named(name).unwrap_or_default();
         if name == "dynamo" {
-            // The paper has both (sections 4.7 and 4.8.1). It gossips every second but gives no anti-entropy
-            // interval, so use Riak's.
+            // The paper has both (sections 4.7 and 4.8.1). It specifies gossip once a second but no
+            // anti-entropy interval, so use Riak's.
             policy.gossip = Some(SimDuration::from_s(1));
             policy.anti_entropy = RIAK.anti_entropy;
         }

@@ -41,7 +41,7 @@ macro_rules! cluster {
             pub partitions: Option<u16>,
             /// The hash function that maps keys to the ring.
             pub hash: Option<KeyHash>,
-            /// Which token gets a key that hashes exactly onto a token: the `next` one, or its `own`.
+            /// Who owns a key whose hash equals a token: that token (`own`) or the one after it (`next`).
             pub boundary: Option<Boundary>,
             /// Whether the search for stand-ins passes over nodes it has already seen (`skipped`) or reuses
             /// them (`kept`).

@@ -15,8 +15,8 @@ pub fn more_than_n(node: &str, ask: RequestSubject<'_>, n: u8, asked: u8) -> Str
 pub fn too_few_primaries(node: &str, ask: RequestSubject<'_>, filled: u8, needed: u8) -> String {
     let letter = quorum_letter(ask.kind);
     format!(
-        "{node} refuses {}: it sees {filled} of P{letter} = {needed} primaries up. Stand-ins \
-         don't count, so nothing was sent.",
+        "{node} refuses {}: it sees only {filled} of {needed} primaries up (P{letter} = {needed}). \
+         Stand-ins don't count, so nothing was sent.",
         ask.of()
     )
 }
@@ -25,7 +25,7 @@ pub fn too_few_primaries(node: &str, ask: RequestSubject<'_>, filled: u8, needed
 pub fn primaries_missing(node: &str, ask: RequestSubject<'_>, filled: u8, needed: u8) -> String {
     let letter = quorum_letter(ask.kind);
     format!(
-        "{node} gives up on {}: {filled} of P{letter} = {needed} primaries answered. Stand-ins don't count.",
+        "{node} gives up on {}: {filled} of {needed} primaries answered (P{letter} = {needed}). Stand-ins don't count.",
         ask.of()
     )
 }

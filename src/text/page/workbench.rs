@@ -158,7 +158,7 @@ fn result(op: OpId, words: Wording<'_>, world: &World) -> String {
 
 pub const EXAMPLE_TIP: &str = "Opens an example. Undo brings your run back";
 
-/// Labels the button that shows where a quorum's promise ends.
+/// Labels the button that shows the limits of the quorum's guarantee.
 pub const fn see_limit(verdict: QuorumVerdict) -> &'static str {
     match verdict {
         QuorumVerdict::Overlap { .. } => "See two reads disagree in Dynamo",

@@ -60,7 +60,7 @@ pub(super) fn add_node(link: &AppLink) -> Html {
     }
 }
 
-/// Renders the button that opens an example of what the quorum doesn't promise.
+/// Renders the button that opens an example of what the quorum doesn't guarantee.
 fn see_limit(verdict: QuorumVerdict, link: &AppLink) -> Html {
     let link = link.clone();
     let onclick = move |_| {
