@@ -27,6 +27,15 @@ class Reader {
       for (const fold of document.querySelectorAll('[data-testid^=unfold-]:is([aria-pressed=false], [aria-expanded=false])')) fold.click();
     });
     await this.sees(named('controls-0'));
+    await this.settle();
+  }
+
+  /**
+   * Waits until the layout is final. The stage learns its new size in one frame and redraws for the next,
+   * and WebKit's first frames can come long after its scripts run.
+   */
+  settle() {
+    return this.visit.read(() => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(() => done(true)))));
   }
 
   async watchForFaults() {
@@ -58,11 +67,13 @@ class Reader {
       return Boolean(element) && getComputedStyle(element).pointerEvents !== 'none';
     };
     await expect.poll(() => this.visit.read(takesClicks, selector), `${selector} should take clicks`).toBe(true);
+    await this.settle();
     await this.visit.click(selector);
   }
 
   async press(key, times = 1) {
     for (let count = 0; count < times; count += 1) await this.visit.press(key);
+    await this.settle();
   }
 
   choose(name, value) {
