@@ -258,3 +258,22 @@ fn a_receipt_sums_up_and_replays_the_puzzle() {
     update(&mut other, LessonMsg::Back);
     assert_eq!(review(&other).rows, rows);
 }
+
+#[test]
+fn playing_ahead_changes_neither_a_question_nor_its_answer() {
+    for path in files_of("lessons") {
+        let link = format!("lesson={}&step=1", path.file_stem().unwrap().to_string_lossy());
+        let (mut patient, mut hasty) = (Model::new(), Model::new());
+        open(&mut patient, &link);
+        open(&mut hasty, &link);
+        while !matches!(card(&patient).part, LessonPart::Puzzles(_) | LessonPart::Ends(_)) {
+            if matches!(card(&hasty).part, LessonPart::Asks(_) | LessonPart::Reveals(_)) {
+                update(&mut hasty, TimeMsg::JumpToEnd);
+                assert_eq!(card(&hasty).part, card(&patient).part, "{link}");
+            }
+            onward(&mut patient);
+            onward(&mut hasty);
+            assert_eq!(card(&hasty).part, card(&patient).part, "{link}");
+        }
+    }
+}

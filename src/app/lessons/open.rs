@@ -26,6 +26,8 @@ pub(super) struct OpenLesson {
     pub came_by_link: usize,
     /// A snapshot of the run at the start of each visited part.
     pub begun: BTreeMap<usize, LessonRun>,
+    /// The run at the moment that the step's text describes. `None` while the learner is in control.
+    pub described: Option<LessonRun>,
     /// Maps the file's named operations to their IDs in the run.
     pub operations: Vec<OpId>,
     pub script_state: ScriptState,
@@ -99,6 +101,7 @@ impl OpenLesson {
             at: 0,
             came_by_link: 0,
             begun: BTreeMap::new(),
+            described: None,
             has_missed: false,
             operations,
             script_state: ScriptState::Ready,

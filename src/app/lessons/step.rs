@@ -135,6 +135,7 @@ impl Model {
     }
 
     fn go_on(&mut self) {
+        self.return_to_described();
         let Some(open) = &self.lessons.open else { return };
         if open.review.is_some() {
             return self.begin_at(1);
@@ -151,6 +152,24 @@ impl Model {
         }
         self.enter(at + 1);
         self.autoplay();
+    }
+
+    /// Returns true if the learner has played past the moment that the text describes, without acting.
+    fn has_played_past_described(&self) -> bool {
+        let described = self.lessons.open.as_ref().and_then(|open| open.described.as_ref());
+        described.is_some_and(|run| {
+            self.history.edge() > run.history.edge()
+                && self.history.commands().len() == run.history.commands().len()
+        })
+    }
+
+    /// Undoes any playback since that moment. It could deliver a message that the lesson says is late.
+    fn return_to_described(&mut self) {
+        if self.has_played_past_described()
+            && let Some(run) = self.lessons.open.as_mut().and_then(|open| open.described.take())
+        {
+            self.load_run(run);
+        }
     }
 
     /// Starts the step's script if it needs no input.
@@ -200,6 +219,9 @@ impl Model {
                 at: self.time,
                 operations: operations.clone(),
             };
+            let is_scripted =
+                matches!(open.part(), Part::Step(step) if !matches!(step.act, Act::You(_)));
+            open.described = is_scripted.then(copy);
             open.begun.insert(at, copy());
             open.choose_panels(copy());
         }
@@ -229,6 +251,7 @@ impl Model {
     /// Starts the part's script at the live edge.
     fn perform(&mut self) {
         self.pause();
+        self.return_to_described();
         if !self.history.is_at_edge() {
             self.jump_to_end();
         }
@@ -291,6 +314,8 @@ impl Model {
         self.playback = Playback::Paused;
         let Some(open) = &mut self.lessons.open else { return };
         open.script_state = ScriptState::Over;
+        let (history, operations) = (self.history.aside(), open.operations.clone());
+        open.described = Some(LessonRun { history, at: self.time, operations });
         let world = self.history.world();
         if let Part::Step(Step { act: Act::Ask(question), .. }) = open.part()
             && let Some(prediction) = &open.prediction
@@ -310,7 +335,7 @@ impl Model {
             return;
         }
         let now = (self.history.current(), self.history.cursor());
-        let is_quiet = self.is_quiet();
+        let (is_quiet, is_past) = (self.is_quiet(), self.has_played_past_described());
         let Some(open) = &mut self.lessons.open else { return };
         match open.script_state {
             // Branching abandons the script.
@@ -323,7 +348,7 @@ impl Model {
         }
         open.judged = Some((now, is_quiet));
         match open.part() {
-            Part::Step(Step { act: Act::Ask(_), .. }) => self.predict(),
+            Part::Step(Step { act: Act::Ask(_), .. }) if !is_past => self.predict(),
             Part::Step(Step { act: Act::You(_), .. }) if is_quiet => self.judge_task(),
             Part::Puzzle(_) => self.judge_moves(is_quiet),
             _ => return,
