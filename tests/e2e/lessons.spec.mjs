@@ -270,3 +270,17 @@ test('a lesson is left for the sandbox, and is found again as it was', async ({ 
   await open(page, { fragment: address.hash.slice(1) });
   await expect(card(page)).toHaveAttribute('data-step', here);
 });
+
+test("a node's menu covers neither the node nor the time bar", async ({ page }) => {
+  await open(page, { viewport: 'projector', fragment: 'lesson=vector-clocks&step=8' });
+  const stage = await page.getByTestId('stage').boundingBox();
+  for (const node of [0, 1, 2]) {
+    const button = page.getByTestId(`node-${node}`);
+    await button.click();
+    const [own, menu] = [await button.boundingBox(), await page.getByTestId('node-menu').boundingBox()];
+    expect(menu.x >= own.x + own.width || menu.x + menu.width <= own.x).toBe(true);
+    expect(menu.x).toBeGreaterThanOrEqual(0);
+    expect(menu.y + menu.height).toBeLessThanOrEqual(stage.y + stage.height);
+    await page.keyboard.press('Escape');
+  }
+});
