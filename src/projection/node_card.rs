@@ -61,9 +61,13 @@ impl Pen<'_> {
     /// Draws the name badge and returns the x coordinate where free space starts.
     fn name(&mut self, name: &str, y: i32, (size, letters): (f64, f64), leads: bool) -> i32 {
         let (font, height) = (self.font(letters, 700), self.units(size));
-        let most = self.area.width * 38 / 100;
-        let name = font.fitted_name(name, most - self.units(10.0));
-        let width = (font.width(&name) + self.units(10.0)).max(height);
+        // The name may take more of a card that shows only a count beside it.
+        let (percent, margins) = match self.layout.form {
+            CardForm::Count => (56, self.units(6.0)),
+            _ => (38, self.units(10.0)),
+        };
+        let name = font.fitted_name(name, self.area.width * percent / 100 - margins);
+        let width = (font.width(&name) + margins).max(height);
         let padding = self.units(if self.layout.form == CardForm::Card { 7.0 } else { 3.5 });
         let left = self.area.left + padding + self.units(1.0);
         let back = Area { left, top: y - height / 2, width, height };

@@ -91,3 +91,21 @@ fn a_reason_stays_when_the_coordinator_dies_later() {
     update(&mut model, ClusterMsg::Crash(0));
     assert_eq!(said(&model.scene().stage.clients[0].marks, "why"), why);
 }
+
+#[test]
+fn every_card_of_a_growing_cluster_shows_its_name() {
+    let mut model = Model::new();
+    while model.scene().stage.nodes.len() < 64 {
+        update(&mut model, ClusterMsg::AddNode);
+        update(&mut model, TimeMsg::JumpToEnd);
+        for &(size, is_large, needs) in &*STAGES {
+            update(&mut model, ViewMsg::FitStage(size, needs));
+            update(&mut model, ViewMsg::Enlarge(is_large));
+            let scene = model.scene();
+            // Dots are round, and may be too small for a name.
+            for node in scene.stage.nodes.iter().filter(|node| node.area.width > node.area.height) {
+                assert_eq!(said(&node.marks, "name"), [&*node.name], "{size:?}");
+            }
+        }
+    }
+}
