@@ -260,3 +260,10 @@ fn a_link_to_a_moment_fills_the_carts_with_what_was_written() {
     let carts: Vec<String> = model.drafts().iter().map(|draft| draft.items.join(" ")).collect();
     assert_eq!(carts, ["milk eggs", "milk jam"]);
 }
+
+#[test]
+fn a_link_to_a_moment_fills_a_cart_with_what_was_read() {
+    let mut model = Model::new();
+    update(&mut model, FileMsg::OpenText("example=sloppy-read&at=100000000".to_owned()));
+    assert_eq!(model.drafts()[1].items.join(" "), "milk");
+}

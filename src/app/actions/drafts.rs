@@ -7,6 +7,7 @@ use crate::dynamo::ids::{KeyId, NodeId};
 use crate::dynamo::message::{Outcome, RequestBody};
 use crate::dynamo::value::Value;
 use crate::limits::{ITEMS_MAX, NAME_BYTES_MAX, VALUE_BYTES_MAX};
+use crate::sim::client::OpKind;
 use crate::sim::command::{ClientOp, Command, Invocation};
 use crate::text::log;
 use std::rc::Rc;
@@ -142,7 +143,7 @@ impl Model {
         }
     }
 
-    /// Fills each cart with its client's last write, so that the cards match a newly opened run.
+    /// Fills each cart with what its client last wrote or read, so that the cards match a newly opened run.
     pub(in crate::app) fn recall_carts(&mut self) {
         for logged in self.history.commands().iter().filter(|logged| logged.at <= self.time) {
             if let Command::Invoke(Invocation { client, key, operation, .. }) = &*logged.command
@@ -151,6 +152,16 @@ impl Model {
                     self.drafts.get_mut(usize::from(client.0)).filter(|draft| draft.key == *key)
             {
                 Rc::make_mut(draft).items = items.to_vec();
+            }
+        }
+        let world = self.history.world();
+        for (client, draft) in world.clients().iter().zip(&mut self.drafts) {
+            if let Some(ended) = client.ended.filter(|_| client.pending.is_empty())
+                && (ended.kind, ended.outcome) == (OpKind::Get, Outcome::Ok)
+                && *world.names().key(ended.key) == draft.key
+                && let Some(items) = one_cart(client, ended.key)
+            {
+                Rc::make_mut(draft).items = items;
             }
         }
     }
