@@ -105,7 +105,7 @@ impl ClientCards<'_> {
         let cart = self.written(ended.op);
         let (result, tone) = match outcome {
             _ if self.lost.iter().any(|lost| lost.op == ended.op.0) => {
-                (ClientResult::Lost, CardTone::Bad)
+                (ClientResult::Lost(kind), CardTone::Bad)
             }
             RequestOutcome::Ok | RequestOutcome::Pending => {
                 (ClientResult::Ended(kind, outcome), CardTone::Good)

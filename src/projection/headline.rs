@@ -6,6 +6,7 @@ use super::trace_index::TraceIndex;
 use crate::dynamo::ids::{Endpoint, OpId};
 use crate::dynamo::message::Outcome;
 use crate::scene::{CardTone, FlightRole, Headline, LostWrite};
+use crate::sim::command::Command;
 use crate::sim::flight::Loss;
 use crate::sim::history::History;
 use crate::sim::trace::{TraceKind, find};
@@ -20,7 +21,13 @@ pub fn headline(index: &TraceIndex, history: &History, lost: &[LostWrite]) -> Op
     let standing = pins.last().filter(|one| one.until.is_none_or(|until| until >= happened));
     let Some(pin) = standing else {
         let steps = &index.steps[..index.steps.partition_point(|line| line.event < happened)];
-        return steps.last().map(|line| Headline { text: line.text.clone(), tone: CardTone::Idle });
+        let line = steps.last()?;
+        return Some(match crashed_leader(history, line.event) {
+            Some(leader) => {
+                Headline { text: log::leader_crashed(leader).into(), tone: CardTone::Warning }
+            }
+            None => Headline { text: line.text.clone(), tone: CardTone::Idle },
+        });
     };
     let reason = pin.op.and_then(|op| match lost.iter().find(|lost| lost.op == op.0) {
         Some(lost) => page::lost_to_timestamp(lost, worst_clock(world)),
@@ -32,6 +39,18 @@ pub fn headline(index: &TraceIndex, history: &History, lost: &[LostWrite]) -> Op
     });
     let text = reason.map_or_else(|| pin.text.clone(), Into::into);
     Some(Headline { text, tone: pin.tone })
+}
+
+/// Returns the single leader's name if `event` crashed it and no other node takes writes.
+fn crashed_leader(history: &History, event: u32) -> Option<&str> {
+    let TraceKind::Commanded(command) = &find(history.trace(), event)?.kind else { return None };
+    let Command::Crash(nodes) = &**command else { return None };
+    let world = history.world();
+    if world.hosts().iter().any(|host| host.node.leads() && host.health != Health::Down) {
+        return None;
+    }
+    let leader = nodes.iter().find(|node| world.node(**node).is_some_and(|node| node.leads()))?;
+    Some(world.names().node(*leader))
 }
 
 /// Returns the node or client with the largest clock skew, and the skew in microseconds.

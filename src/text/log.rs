@@ -131,6 +131,11 @@ pub fn length(length: SimDuration) -> String {
 }
 
 #[must_use]
+pub fn quoted(value: &Value) -> String {
+    format!("“{}”", self::value(value))
+}
+
+#[must_use]
 pub fn value(value: &Value) -> String {
     match value {
         Value::Tombstone => deleted().to_owned(),
@@ -338,7 +343,10 @@ pub fn quorum_failed(
         (RequestOutcome::NotLeader, _) => {
             format!("{node} refuses {}: it isn't the leader.", ask.of())
         }
-        _ => format!("{node} gives up on {}: {filled} of {needed} {done} ({letter} = {needed}).", ask.of()),
+        _ => format!(
+            "{node} gives up on {}: {filled} of {needed} {done} ({letter} = {needed}).",
+            ask.of()
+        ),
     }
 }
 
@@ -401,7 +409,7 @@ pub fn conflict_born(node: &str, key: &str, siblings: u32, share_clock: bool) ->
 
 #[must_use]
 pub fn conflict_merged(node: &str, ask: RequestSubject<'_>, siblings: u32) -> String {
-    format!("Merged: {node} has one version again. {} replaces {siblings} siblings.", ask.of())
+    format!("Resolved: {node} has one version again. {} replaces {siblings} siblings.", ask.of())
 }
 
 #[must_use]

@@ -3,7 +3,7 @@
 mod changes;
 mod steps;
 
-use super::log;
+use super::log::{self, quoted};
 use crate::check::why::{Answer, Question, returned_items};
 use crate::dynamo::ids::{Endpoint, NodeId, OpId};
 use crate::dynamo::message::{MessageKind, Outcome};
@@ -210,10 +210,6 @@ impl<'a> Wording<'a> {
 
 fn clock(entries: &[(Rc<str>, u64)]) -> String {
     entries.iter().map(|(actor, count)| format!("{actor}:{count}")).collect::<Vec<_>>().join(" ")
-}
-
-fn quoted(value: &Value) -> String {
-    format!("“{}”", log::value(value))
 }
 
 fn values(values: &[Value]) -> String {

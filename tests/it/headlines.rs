@@ -27,7 +27,24 @@ fn outcomes_name_their_causes() {
         rules.map(Msg::from).into_iter().chain([put()]).collect()
     };
     let groups = vec![[0, 1, 3, 4, 5].map(End::Node).to_vec(), vec![End::Node(2), End::Client(0)]];
+    let mysql = |faults: &[ClusterMsg]| {
+        let start = [FileMsg::ChoosePreset("mysql").into(), Msg::Client(0, ClientMsg::Put)];
+        start.into_iter().chain(faults.iter().cloned().map(Msg::from)).collect::<Vec<_>>()
+    };
+    let write = || vec![Msg::Client(0, ClientMsg::Put)];
+    let (kill, promote) = (ClusterMsg::Crash(0), ClusterMsg::Promote { node: 1, fence: true });
+    let lonely_write = [mysql(&[ClusterMsg::Crash(1)]), write()].concat();
+    let failover = [ClusterMsg::Restart(1), promote.clone()].map(Msg::from).to_vec();
     let cases = [
+        ("a dead leader", mysql(std::slice::from_ref(&kill)), "leader"),
+        ("a promotion", mysql(&[kill.clone(), promote]), "leader"),
+        ("a dead follower", lonely_write.clone(), "log"),
+        (
+            "a discarded write",
+            [lonely_write, vec![kill.into()], failover, vec![ClusterMsg::Follow(2).into()]]
+                .concat(),
+            "1 write",
+        ),
         ("a stand-in", all_copies(true), " B"),
         ("no stand-in", all_copies(false), " B"),
         (

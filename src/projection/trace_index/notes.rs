@@ -4,7 +4,7 @@ use super::{EventContext, TraceIndex};
 use crate::dynamo::ids::{Endpoint, KeyId, NodeId, OpId};
 use crate::dynamo::message::{self, ClientRequest, Part};
 use crate::dynamo::note::{HintFate, Note};
-use crate::dynamo::policy::Versioning;
+use crate::dynamo::policy::{Topology, Versioning};
 use crate::dynamo::quorum::level::Shortfall;
 use crate::dynamo::quorum::plan::Replica;
 use crate::dynamo::version::Record;
@@ -210,6 +210,11 @@ impl TraceIndex {
             _ => return self.on_members(context, by, note),
         };
         self.push_line(context, importance, text);
+        match note {
+            Note::Leads { .. } => self.pin_quietly(),
+            Note::Detaches { .. } | Note::DiscardsLog { .. } => self.pin(None, CardTone::Warning),
+            _ => {}
+        }
     }
 
     /// Logs a change to a hint stored on the coordinator.
@@ -220,7 +225,14 @@ impl TraceIndex {
         }
         let (node, target) = (context.node(node), context.node(*target));
         let key = context.names.key(*key);
+        let uses_log = self.policy.topology == Topology::SingleLeader;
         let (importance, mark, text) = match fate {
+            HintFate::Kept if uses_log => {
+                (Importance::Step, None, log::kept_in_log(node, key, target))
+            }
+            HintFate::Delivered if uses_log => {
+                (Importance::Outcome, None, log::caught_up_from_log(node, key, target))
+            }
             HintFate::Kept => {
                 let text = log::hint_kept(node, key, target);
                 (Importance::Step, Some(LandmarkKind::HintStored), text)
@@ -267,6 +279,7 @@ impl TraceIndex {
                     LandmarkKind::Repaired,
                     log::repaired(node, name),
                 );
+                self.pin_quietly();
             }
             (_, true) => {
                 let text = log::hint_stored(node, name, context.node(replica.primary));

@@ -6,7 +6,8 @@ use crate::dynamo::message::Outcome;
 use crate::scene::CardTone;
 use std::rc::Rc;
 
-/// A pinned log line for a refusal, time-out, stale read, lost write, conflict, merge or delete.
+/// A pinned log line for a refusal, time-out, stale read, lost write, conflict, merge, repair, delete or
+/// failover.
 #[derive(Clone, Debug)]
 pub struct Pin {
     pub event: u32,

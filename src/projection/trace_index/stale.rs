@@ -37,7 +37,7 @@ impl TraceIndex {
         let client = names.client(operation.request.client);
         let value = self.ledger.get(missed.write).and_then(|write| write.value.as_ref());
         match (operation.kind(), value) {
-            (RequestKind::Put, Some(value)) => log::whose(client, &log::value(value)),
+            (RequestKind::Put, Some(value)) => log::whose(client, &log::quoted(value)),
             _ => log::whose(client, log::verb(operation.kind())),
         }
     }

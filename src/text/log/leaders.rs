@@ -114,3 +114,18 @@ pub fn shows(node: &str, ask: RequestSubject<'_>) -> String {
 pub fn ignores(node: &str, key: &str, from: &str) -> String {
     format!("{node} ignores {from}'s write to {key}: {from} isn't its leader.")
 }
+
+#[must_use]
+pub fn leader_crashed(leader: &str) -> String {
+    format!("The leader, {leader}, is down. Writes stop until it's back or you promote a follower.")
+}
+
+#[must_use]
+pub fn kept_in_log(leader: &str, key: &str, follower: &str) -> String {
+    format!("{follower} missed a write to {key}. It can catch up from {leader}'s log later.")
+}
+
+#[must_use]
+pub fn caught_up_from_log(leader: &str, key: &str, follower: &str) -> String {
+    format!("{follower} has caught up on {key} from {leader}'s log.")
+}

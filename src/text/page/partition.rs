@@ -53,7 +53,9 @@ pub const fn partition_problem(problem: PartitionProblem) -> &'static str {
     match problem {
         PartitionProblem::OneGroup => "Put at least one node into another group.",
         PartitionProblem::OneWayOfMany => "A one-way partition needs exactly two groups.",
-        PartitionProblem::ApartAlready => "These groups are already separated.",
+        PartitionProblem::ApartAlready => {
+            "These groups are already separated. Heal them to change the cut."
+        }
     }
 }
 

@@ -159,14 +159,14 @@ pub fn asked_part(part: &AskedPart, counts: bool) -> String {
 pub fn answer(answer: ReplicaAnswer) -> Cow<'static, str> {
     match answer {
         ReplicaAnswer::Awaited => Cow::Borrowed("not yet"),
-        ReplicaAnswer::Stored(us) => Cow::Owned(format!("stored {}", milliseconds(us))),
-        ReplicaAnswer::KeptItsOwn(us) => Cow::Owned(format!("kept its own {}", milliseconds(us))),
-        ReplicaAnswer::Sent(0, us) => Cow::Owned(format!("no copy {}", milliseconds(us))),
-        ReplicaAnswer::Sent(1, us) => Cow::Owned(format!("sent {}", milliseconds(us))),
+        ReplicaAnswer::Stored(us) => Cow::Owned(format!("stored, {}", milliseconds(us))),
+        ReplicaAnswer::KeptItsOwn(us) => Cow::Owned(format!("kept its own, {}", milliseconds(us))),
+        ReplicaAnswer::Sent(0, us) => Cow::Owned(format!("no copy, {}", milliseconds(us))),
+        ReplicaAnswer::Sent(1, us) => Cow::Owned(format!("sent, {}", milliseconds(us))),
         ReplicaAnswer::Sent(count, us) => {
-            Cow::Owned(format!("{count} siblings {}", milliseconds(us)))
+            Cow::Owned(format!("{count} siblings, {}", milliseconds(us)))
         }
-        ReplicaAnswer::Digest(us) => Cow::Owned(format!("digest {}", milliseconds(us))),
+        ReplicaAnswer::Digest(us) => Cow::Owned(format!("digest, {}", milliseconds(us))),
         ReplicaAnswer::Silent => Cow::Borrowed("no answer"),
         ReplicaAnswer::Refused => Cow::Borrowed("refused"),
     }

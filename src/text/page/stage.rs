@@ -141,7 +141,7 @@ pub enum ClientResult {
     Waiting(RequestKind),
     Stale,
     /// The write was acknowledged, but no node has it anymore.
-    Lost,
+    Lost(RequestKind),
     /// The read returned this many versions.
     Found(usize),
     Ended(RequestKind, RequestOutcome),
@@ -162,7 +162,10 @@ pub fn client_result(result: &ClientResult, what: &str) -> Texts {
         }
         ClientResult::Found(0) => texts(["finds nothing", "nothing"]),
         ClientResult::Found(1) => texts(["reads"]),
-        ClientResult::Lost => texts(["told “saved”, but lost", "saved, but lost", "lost"]),
+        ClientResult::Lost(RequestKind::Delete) => {
+            texts(["deleted, but it's back", "delete lost", "lost"])
+        }
+        ClientResult::Lost(_) => texts(["told “saved”, but lost", "saved, but lost", "lost"]),
         ClientResult::Found(count) => {
             texts([format!("reads {count} versions"), format!("{count} versions")])
         }

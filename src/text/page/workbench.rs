@@ -18,7 +18,7 @@ pub const MERGE: &str = "Merge";
 pub const CLUSTER: &str = "Cluster";
 pub const VERSIONS: &str = "Versions and clocks";
 pub const LINKS: &str = "Delays and losses";
-pub const CAN_FAIL: &str = "How many nodes can fail?";
+pub const CAN_FAIL: &str = "Worst case: how many can fail?";
 pub const HIDE: &str = "Hide one kind of message";
 pub const HIDDEN: [(Option<FlightRole>, &str); 6] = [
     (None, "All messages"),

@@ -98,15 +98,18 @@ impl Wording<'_> {
     }
 
     fn concurrent(self, who: &str, other: OpId) -> String {
-        match self.client(other) == who {
-            true => format!(
+        let client = self.client(other);
+        if client == who {
+            return format!(
                 "{who} didn't send the earlier write's context, so both versions were kept."
-            ),
-            false => format!(
-                "{who} wrote without having seen {}, so both were kept as siblings.",
-                self.written(other)
-            ),
+            );
         }
+        let put = self.ledger.get(other).filter(|write| !write.is_delete());
+        let unseen = match &put.map(|put| removed_items(self.ledger, put)).unwrap_or_default()[..] {
+            [] => self.written(other),
+            removed => format!("{client} remove “{}”", removed.join(", ")),
+        };
+        format!("{who} wrote without having seen {unseen}, so both versions were kept as siblings.")
     }
 
     fn discarded(self, who: &str, write: OpId, winner: OpId, by_timestamp: bool) -> String {
@@ -137,7 +140,7 @@ impl Wording<'_> {
         match &by[..] {
             [] => format!("{what} was acknowledged with only a hint stored."),
             _ => format!(
-                "With W = {needed}, {what} was acknowledged once {} had it.",
+                "With W = {needed}, {what} was acknowledged once {} confirmed it.",
                 self.nodes(&by)
             ),
         }
@@ -216,7 +219,7 @@ impl Wording<'_> {
             Obstacle::Paused => format!("{who} {was} paused and {missed}."),
             Obstacle::PeerDown => format!("{peer} went down, so the {message} never arrived."),
             Obstacle::PeerPaused => format!("{peer} was paused, so the {message} had to wait."),
-            Obstacle::Partition => format!("A partition blocked the {message}."),
+            Obstacle::Partition => format!("The partition blocked the {message}."),
             Obstacle::Lost => format!("The {message} {was} lost."),
             Obstacle::Late => format!("The {message} {was} still on the way."),
             Obstacle::Held => format!("The {message} {was} held back."),
@@ -244,7 +247,7 @@ impl Wording<'_> {
             Command::Wipe(..) => format!("{who} lost the write in a disk wipe."),
             Command::Restore(_) => format!("{who} went back to a backup from before the write."),
             Command::Partition(_) | Command::Cut(..) => {
-                format!("A partition separated the coordinators {who}.")
+                format!("The partition separated the coordinators {who}.")
             }
             Command::Skew(_, us) => {
                 let by = log::length(SimDuration::from_us(us.unsigned_abs()));
