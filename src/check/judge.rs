@@ -149,13 +149,14 @@ fn operation(
 /// completes, because each replica uses its own clock and no client is notified.
 fn expiry(op: &OpRecord) -> Option<Operation> {
     const EXPIRY_BIT: u32 = 1 << 31;
-    let began = moment(op.expired.filter(|_| !was_refused(op))?);
+    let expired = op.expired.filter(|_| !was_refused(op))?;
     Some(Operation {
         id: OperationId(EXPIRY_BIT | op.op.0),
         client: EXPIRY_BIT | op.op.0,
         kind: OperationKind::Write { value: None },
-        invoked: began,
-        made: began,
+        invoked: moment(expired),
+        // A leader can create the write again in a later term, after its first copy has expired.
+        made: moment(expired.max(op.place())),
         completed: None,
         outcome: check::OperationOutcome::ByItself,
         context: vec![OperationId(op.op.0)],
