@@ -13,8 +13,10 @@ use crate::time::{SimDuration, SimTime};
 use std::rc::Rc;
 
 /// A frame runs this many slices, so that several short forks can finish in it.
-const SLICES: u32 = 12;
+const SLICES: u32 = 8;
 const SLICE_STEPS: u32 = 250;
+/// In a run with more events, collecting the candidates fills the first frame, so forks start in the next.
+const SHORT_RUN_EVENTS: u32 = 2_000;
 
 impl Model {
     pub fn why(&self) -> Option<Rc<WhyPanel>> {
@@ -67,7 +69,9 @@ impl Model {
         (self.selection.node, self.selection.message) = (None, None);
         let panel = Rc::new(why::panel(&inquiry, &self.history));
         self.why = Some(Box::new(Why { inquiry, run: self.run_stamp(), panel, comparison: None }));
-        self.run_forks();
+        if self.history.world().trace_length() <= SHORT_RUN_EVENTS {
+            self.run_forks();
+        }
     }
 
     /// Closes the explanation if the run has changed, or an inspector has opened.
