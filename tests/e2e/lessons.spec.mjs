@@ -272,7 +272,7 @@ test('a lesson is left for the sandbox, and is found again as it was', async ({ 
 });
 
 test("a node's menu covers neither the node nor the time bar", async ({ page }) => {
-  await open(page, { viewport: 'projector', fragment: 'lesson=vector-clocks&step=8' });
+  await open(page, { viewport: 'projector', fragment: 'lesson=vector-clocks&step=9' });
   const stage = await page.getByTestId('stage').boundingBox();
   for (const node of [0, 1, 2]) {
     const button = page.getByTestId(`node-${node}`);
