@@ -143,7 +143,7 @@ pub fn quorum_count(kind: RequestKind, filled: u8, needed: u8) -> String {
 #[must_use]
 pub fn asked_part(part: &AskedPart, counts: bool) -> String {
     let mut text = match part {
-        AskedPart::OwnCopy => "coordinator, own copy".to_owned(),
+        AskedPart::OwnCopy => "coordinator".to_owned(),
         AskedPart::Replica { place, still: true } => format!("{} replica", ordinal(*place)),
         AskedPart::Replica { place, still: false } => format!("was {} replica", ordinal(*place)),
         AskedPart::Change => "for a ring change".to_owned(),
