@@ -13,7 +13,7 @@ use crate::time::{SimDuration, SimTime};
 use std::rc::Rc;
 
 /// A frame runs this many slices, so that several short forks can finish in it.
-const SLICES: u32 = 8;
+const SLICES: u32 = 6;
 const SLICE_STEPS: u32 = 250;
 /// In a run with more events, collecting the candidates fills the first frame, so forks start in the next.
 const SHORT_RUN_EVENTS: u32 = 2_000;
