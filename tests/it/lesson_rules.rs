@@ -260,15 +260,21 @@ fn a_receipt_sums_up_and_replays_the_puzzle() {
 }
 
 #[test]
-fn playing_ahead_changes_neither_a_question_nor_its_answer() {
-    for path in files_of("lessons") {
+fn moving_in_time_changes_neither_a_question_nor_its_answer() {
+    let ahead: fn(&mut Model) = |model| _ = update(model, TimeMsg::JumpToEnd);
+    let back: fn(&mut Model) = |model| {
+        if matches!(card(model).part, LessonPart::Reveals(_)) {
+            (0..6).for_each(|_| _ = update(model, TimeMsg::StepBack));
+        }
+    };
+    for (path, wander) in files_of("lessons").iter().flat_map(|it| [(it, ahead), (it, back)]) {
         let link = format!("lesson={}&step=1", path.file_stem().unwrap().to_string_lossy());
         let (mut patient, mut hasty) = (Model::new(), Model::new());
         open(&mut patient, &link);
         open(&mut hasty, &link);
         while !matches!(card(&patient).part, LessonPart::Puzzles(_) | LessonPart::Ends(_)) {
             if matches!(card(&hasty).part, LessonPart::Asks(_) | LessonPart::Reveals(_)) {
-                update(&mut hasty, TimeMsg::JumpToEnd);
+                wander(&mut hasty);
                 assert_eq!(card(&hasty).part, card(&patient).part, "{link}");
             }
             onward(&mut patient);

@@ -15,7 +15,7 @@ use std::rc::Rc;
 
 impl Model {
     pub(super) fn lesson_scene(&self, open: &OpenLesson) -> LessonScene {
-        let moment = open.lesson.moment(&self.history, self.time, &open.operations);
+        let moment = self.described_moment(open);
         let fill = |text: &Text| Rc::from(text.fill(&moment));
         let (say, asks): (Option<Rc<str>>, Option<Rc<str>>) = match open.part() {
             Part::Step(step) => {

@@ -22,7 +22,7 @@ pub(super) struct OpenLesson {
     pub lesson: Rc<Lesson>,
     /// The index of the current part. The steps come first, then the puzzle, then the ending.
     pub at: usize,
-    /// The part at which the lesson was opened.
+    /// The index of the part that a link opened.
     pub came_by_link: usize,
     /// A snapshot of the run at the start of each visited part.
     pub begun: BTreeMap<usize, LessonRun>,

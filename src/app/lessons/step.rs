@@ -1,6 +1,6 @@
 //! Navigates between lesson steps and plays their scripts on the stage.
 
-use super::open::{Answered, Part, ScriptState};
+use super::open::{Answered, OpenLesson, Part, ScriptState};
 use crate::app::{LessonMsg, Model, Playback, Request};
 use crate::lesson::{Act, LessonRun, Step};
 use crate::link;
@@ -136,6 +136,9 @@ impl Model {
 
     fn go_on(&mut self) {
         self.return_to_described();
+        if !self.history.is_at_edge() {
+            self.jump_to_end();
+        }
         let Some(open) = &self.lessons.open else { return };
         if open.review.is_some() {
             return self.begin_at(1);
@@ -143,9 +146,6 @@ impl Model {
         let at = open.at;
         let (lesson, operations) = (Rc::clone(&open.lesson), open.operations.clone());
         if let Some(setup) = lesson.steps().get(at + 1).and_then(|step| step.setup.as_ref()) {
-            if !self.history.is_at_edge() {
-                self.jump_to_end();
-            }
             let mut run = LessonRun { history: self.history.aside(), at: self.time, operations };
             run.play(&lesson, setup);
             self.load_run(run);
@@ -154,18 +154,27 @@ impl Model {
         self.autoplay();
     }
 
-    /// Returns true if the learner has played past the moment that the text describes, without acting.
-    fn has_played_past_described(&self) -> bool {
-        let described = self.lessons.open.as_ref().and_then(|open| open.described.as_ref());
-        described.is_some_and(|run| {
-            self.history.edge() > run.history.edge()
-                && self.history.commands().len() == run.history.commands().len()
-        })
+    /// Returns the run as the step's text describes it, unless a script is playing or the learner has acted.
+    fn described<'a>(&self, open: &'a OpenLesson) -> Option<&'a LessonRun> {
+        let is_playing = matches!(open.script_state, ScriptState::Plays(..));
+        let commands = self.history.commands().len();
+        open.described
+            .as_ref()
+            .filter(|run| !is_playing && run.history.commands().len() == commands)
     }
 
-    /// Undoes any playback since that moment. It could deliver a message that the lesson says is late.
+    /// Returns the moment for the step's text and question. Moving in time doesn't change it.
+    pub(super) fn described_moment<'a>(&'a self, open: &'a OpenLesson) -> Moment<'a> {
+        match self.described(open) {
+            Some(run) => run.moment(&open.lesson),
+            None => open.lesson.moment(&self.history, self.time, &open.operations),
+        }
+    }
+
+    /// Undoes any playback past that moment. It could deliver a message that the lesson says is late.
     fn return_to_described(&mut self) {
-        if self.has_played_past_described()
+        let described = self.lessons.open.as_ref().and_then(|open| self.described(open));
+        if described.is_some_and(|run| self.history.edge() > run.history.edge())
             && let Some(run) = self.lessons.open.as_mut().and_then(|open| open.described.take())
         {
             self.load_run(run);
@@ -238,11 +247,11 @@ impl Model {
         Some(open.lesson.moment(&self.history, self.time, &open.operations))
     }
 
-    /// Computes the question's answers from the current state of the run.
+    /// Computes the question's answers from the moment at which its script would start.
     fn predict(&mut self) {
         let Some(open) = &self.lessons.open else { return };
         let Part::Step(Step { act: Act::Ask(question), .. }) = open.part() else { return };
-        let prediction = self.moment().map(|moment| open.lesson.predict(question, &moment));
+        let prediction = Some(open.lesson.predict(question, &self.described_moment(open)));
         if let Some(open) = &mut self.lessons.open {
             open.prediction = prediction;
         }
@@ -335,7 +344,7 @@ impl Model {
             return;
         }
         let now = (self.history.current(), self.history.cursor());
-        let (is_quiet, is_past) = (self.is_quiet(), self.has_played_past_described());
+        let is_quiet = self.is_quiet();
         let Some(open) = &mut self.lessons.open else { return };
         match open.script_state {
             // Branching abandons the script.
@@ -348,7 +357,7 @@ impl Model {
         }
         open.judged = Some((now, is_quiet));
         match open.part() {
-            Part::Step(Step { act: Act::Ask(_), .. }) if !is_past => self.predict(),
+            Part::Step(Step { act: Act::Ask(_), .. }) => self.predict(),
             Part::Step(Step { act: Act::You(_), .. }) if is_quiet => self.judge_task(),
             Part::Puzzle(_) => self.judge_moves(is_quiet),
             _ => return,
