@@ -7,7 +7,6 @@ use crate::dynamo::ids::{KeyId, NodeId};
 use crate::dynamo::message::{Outcome, RequestBody};
 use crate::dynamo::value::Value;
 use crate::limits::{ITEMS_MAX, NAME_BYTES_MAX, VALUE_BYTES_MAX};
-use crate::sim::client::OpKind;
 use crate::sim::command::{ClientOp, Command, Invocation};
 use crate::text::log;
 use std::rc::Rc;
@@ -145,21 +144,23 @@ impl Model {
 
     /// Fills each cart with what its client last wrote or read, so that the cards match a newly opened run.
     pub(in crate::app) fn recall_carts(&mut self) {
-        for logged in self.history.commands().iter().filter(|logged| logged.at <= self.time) {
-            if let Command::Invoke(Invocation { client, key, operation, .. }) = &*logged.command
-                && let ClientOp::Put { value: Value::Cart(items), .. } = operation
-                && let Some(draft) =
-                    self.drafts.get_mut(usize::from(client.0)).filter(|draft| draft.key == *key)
-            {
-                Rc::make_mut(draft).items = items.to_vec();
-            }
-        }
         let world = self.history.world();
-        for (client, draft) in world.clients().iter().zip(&mut self.drafts) {
-            if let Some(ended) = client.ended.filter(|_| client.pending.is_empty())
-                && (ended.kind, ended.outcome) == (OpKind::Get, Outcome::Ok)
-                && *world.names().key(ended.key) == draft.key
-                && let Some(items) = one_cart(client, ended.key)
+        for logged in self.history.commands().iter().filter(|logged| logged.at <= self.time) {
+            let Command::Invoke(Invocation { client, key, operation, .. }) = &*logged.command
+            else {
+                continue;
+            };
+            let place = usize::from(client.0);
+            let items = match operation {
+                ClientOp::Put { value: Value::Cart(items), .. } => Some(items.to_vec()),
+                ClientOp::Get { .. } => {
+                    let held = world.clients().get(place).zip(world.names().find_key(key));
+                    held.and_then(|(client, key)| one_cart(client, key.id))
+                }
+                _ => None,
+            };
+            if let Some(items) = items
+                && let Some(draft) = self.drafts.get_mut(place).filter(|draft| draft.key == *key)
             {
                 Rc::make_mut(draft).items = items;
             }
