@@ -5,6 +5,7 @@ use super::node_status::reachable;
 use super::trace_index::TraceIndex;
 use crate::dynamo::ids::{Endpoint, OpId};
 use crate::dynamo::message::Outcome;
+use crate::dynamo::policy::QuorumMode;
 use crate::scene::{CardTone, FlightRole, Headline, LostWrite};
 use crate::sim::command::Command;
 use crate::sim::flight::Loss;
@@ -71,7 +72,8 @@ fn too_few_up(index: &TraceIndex, world: &World, op: OpId) -> Option<String> {
     let cluster = world.cluster();
     let primaries = cluster.view.ring.primaries(operation.request.key, cluster.policy.quorum.n);
     let (needed, up) = (operation.final_tally?.needed, reachable(world, coordinator, &primaries));
-    (up < needed).then(|| log::too_few_up(operation.ask(world.names()), needed, up))
+    let is_sloppy = cluster.policy.quorum_mode == QuorumMode::Sloppy;
+    (up < needed).then(|| log::too_few_up(operation.ask(world.names()), needed, up, is_sloppy))
 }
 
 /// Describes the fault that caused the client's time-out at event `until`.

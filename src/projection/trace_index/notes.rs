@@ -231,7 +231,7 @@ impl TraceIndex {
                 (Importance::Step, None, log::kept_in_log(node, key, target))
             }
             HintFate::Delivered if uses_log => {
-                (Importance::Outcome, None, log::caught_up_from_log(node, key, target))
+                (Importance::Outcome, None, log::got_from_log(node, key, target))
             }
             HintFate::Kept => {
                 let text = log::hint_kept(node, key, target);

@@ -124,8 +124,9 @@ pub fn too_late(ask: RequestSubject<'_>) -> String {
 
 /// Explains a refusal. `up` is the number of nodes the coordinator considers up.
 #[must_use]
-pub fn too_few_up(ask: RequestSubject<'_>, needed: u8, up: u8) -> String {
-    let (needed, up) = (counted(needed, "copy", "copies"), counted(up, "replica", "replicas"));
+pub fn too_few_up(ask: RequestSubject<'_>, needed: u8, up: u8, is_sloppy: bool) -> String {
+    let (one, many) = if is_sloppy { ("node", "nodes") } else { ("replica", "replicas") };
+    let (needed, up) = (counted(needed, "copy", "copies"), counted(up, one, many));
     format!("Refused: {needed} needed, only {up} up. {} changed nothing.", ask.of())
 }
 

@@ -126,6 +126,6 @@ pub fn kept_in_log(leader: &str, key: &str, follower: &str) -> String {
 }
 
 #[must_use]
-pub fn caught_up_from_log(leader: &str, key: &str, follower: &str) -> String {
-    format!("{follower} has caught up on {key} from {leader}'s log.")
+pub fn got_from_log(leader: &str, key: &str, follower: &str) -> String {
+    format!("{follower} gets a missed write to {key} from {leader}'s log.")
 }
