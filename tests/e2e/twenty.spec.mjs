@@ -114,7 +114,7 @@ storyEveryWay('the notice of a file that does not open covers no story, and goes
   const [told, said] = [await page.getByTestId('caption').boundingBox(), await notice.boundingBox()];
   expect(said.y).toBeGreaterThan(told.y + told.height);
   await openFile('{ "version": 1, "clients": ["Carol"] }');
-  await expect(page.locator('.client-name')).toHaveText('Carol');
+  await expect(page.locator('.client-name')).toHaveText(['Carol']);
   await expect(notice).toHaveCount(0);
 });
 
