@@ -7,6 +7,7 @@
 //! comparison alternates between the two, so machine load affects both equally.
 
 mod hosts;
+#[path = "../../examples/engine_rate/puts.rs"]
 mod puts;
 
 use std::hint::black_box;

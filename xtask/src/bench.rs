@@ -31,7 +31,7 @@ pub fn run(options: &Options) -> Result<()> {
     let all = !(options.engine || options.rate || options.page);
     if options.engine || all {
         println!("=== Engine");
-        rust::cargo(["bench", "--package", "quorumscope"]).run()?;
+        rust::cargo(["bench", "--package", "benches"]).run()?;
     }
     if options.rate || all {
         println!("=== Engine, natively and as wasm");

@@ -1,7 +1,6 @@
 //! Measures engine throughput on the `benches/engine` workload. `cargo xtask bench --rate` builds this
 //! natively and as wasm (with the page's settings), then runs the two alternately.
 
-#[path = "../benches/engine/puts.rs"]
 mod puts;
 
 use puts::{Engine, MESSAGES_PER_PUT};
