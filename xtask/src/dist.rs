@@ -46,7 +46,15 @@ pub fn run(options: &Options) -> Result<()> {
     } else {
         build()?
     }
-    let schema = rust::cargo(["run", "--quiet", "--bin", "quorumscope", "--", "schema"]).read()?;
+    write_schema(&rust::cargo(["run", "--quiet", "--bin", "quorumscope", "--", "schema"]))
+}
+
+/// Adds the JSON Schema that `command` prints to `dist/`.
+///
+/// # Errors
+/// The command fails, or the file cannot be written.
+pub fn write_schema(command: &Expression) -> Result<()> {
+    let schema = command.read()?;
     let file = workspace::dist().join("scenario.schema.json");
     fs::write(&file, schema + "\n").with_context(|| format!("cannot write {}", file.display()))
 }

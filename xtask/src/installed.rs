@@ -4,9 +4,10 @@
 use crate::counts::Counts;
 use crate::node::Node;
 use crate::{browser, e2e, process, rust, workspace};
-use anyhow::{Context, Result};
+use anyhow::{Context, Result, ensure};
 use clap::Args;
 use duct::cmd;
+use std::fmt::Write;
 use std::path::{self, Path, PathBuf};
 use std::time::Instant;
 use std::{env, fs};
@@ -27,18 +28,35 @@ pub struct Options {
     optimized: bool,
 }
 
-/// Installs from a git URL and from the package, tests both, and adds the results to `counts`.
+/// Installs from a git URL and from the package, and tests both.
 ///
 /// # Errors
-/// Fails if an install or a test does. The files are then kept for inspection.
-pub fn run(options: &Options, counts: &mut Counts) -> Result<()> {
+/// Fails if an install or a test does.
+pub fn run(options: &Options) -> Result<()> {
     rust::ready_for_wasm()?;
+    println!("Installing, which takes a few minutes.");
+    install(options)?.test(&mut Counts::default())
+}
+
+/// The two installed programs.
+pub struct Installs {
+    folder: PathBuf,
+    /// How long each install took, in sentences.
+    times: String,
+}
+
+/// Installs from a git URL and from the package. Shows Cargo's output only if it fails.
+///
+/// # Errors
+/// Fails if an install does. The files are then kept for inspection.
+pub fn install(options: &Options) -> Result<Installs> {
     let folder = env::temp_dir().join(format!("quorumscope-installed-{}", std::process::id()));
     fs::create_dir(&folder)?;
     let target = path::absolute(workspace::scratch()?)?.join("installed");
     let sources = folder.join("sources");
     let url = format!("file://{}", snapshot(&sources)?.display());
     let package = unpacked(&sources)?.display().to_string();
+    let mut times = String::new();
     // Cargo reuses the first install's build for the second. The package goes first, because it has fewer
     // files. The git install then shows that Cargo finds and resolves exactly one package.
     for (name, flag, source) in [("package", "--path", package), ("git", "--git", url)] {
@@ -48,13 +66,34 @@ pub fn run(options: &Options, counts: &mut Counts) -> Result<()> {
             .env("CARGO_TARGET_DIR", &target)
             .env_remove("QUORUMSCOPE_NO_PAGE");
         let settings = UNOPTIMIZED.iter().filter(|_| !options.optimized);
-        settings.fold(install, |command, (name, value)| command.env(name, value)).run()?;
-        println!("The {name} install took {:.0} s.", start.elapsed().as_secs_f64());
+        let install = settings.fold(install, |command, (name, value)| command.env(name, value));
+        let ended = install.stderr_to_stdout().stdout_capture().unchecked().run()?;
+        let output = String::from_utf8_lossy(&ended.stdout);
+        ensure!(ended.status.success(), "the {name} install failed:\n{output}");
+        writeln!(times, "The {name} install took {:.0} s.", start.elapsed().as_secs_f64())?;
     }
     fs::remove_dir_all(sources)?;
-    test(&folder, counts)?;
     fs::remove_dir_all(target)?;
-    Ok(fs::remove_dir_all(folder)?)
+    Ok(Installs { folder, times })
+}
+
+impl Installs {
+    /// Tests both programs in a browser, adds the results to `counts`, and removes the programs.
+    ///
+    /// # Errors
+    /// Fails if a test does. The programs are then kept for inspection.
+    pub fn test(self, counts: &mut Counts) -> Result<()> {
+        print!("{}", self.times);
+        let node = Node::find()?;
+        node.packages()?;
+        let words = ["test", "--config", "installed/playwright.config.mjs"];
+        let playwright = node
+            .script(e2e::PLAYWRIGHT, words.map(Into::into).into())
+            .env("CHROMIUM_PATH", browser::program()?)
+            .env("QUORUMSCOPE_INSTALLS", &self.folder);
+        process::run_reading(&playwright, |line| counts.read_playwright(line))?;
+        Ok(fs::remove_dir_all(self.folder)?)
+    }
 }
 
 /// Commits the working tree to a new repository, so that uncommitted changes are tested too.
@@ -73,7 +112,7 @@ fn snapshot(sources: &Path) -> Result<PathBuf> {
 
 /// Runs `cargo package` and returns the folder that it's unpacked in.
 fn unpacked(sources: &Path) -> Result<PathBuf> {
-    let words = ["package", "--quiet", "--no-verify", "--allow-dirty"];
+    let words = ["package", "--package=quorumscope", "--quiet", "--no-verify", "--allow-dirty"];
     rust::cargo(words).env("CARGO_TARGET_DIR", sources).run()?;
     let mut files = fs::read_dir(sources.join("package"))?.flatten().map(|entry| entry.path());
     let archive = files.find(|file| file.extension().is_some_and(|ending| ending == "crate"));
@@ -81,15 +120,4 @@ fn unpacked(sources: &Path) -> Result<PathBuf> {
     // `-m` replaces the archive's fixed file times, which would make a cached build look fresh.
     cmd!("tar", "-xzmf", &archive).dir(sources.join("package")).run()?;
     Ok(archive.with_extension(""))
-}
-
-fn test(folder: &Path, counts: &mut Counts) -> Result<()> {
-    let node = Node::find()?;
-    node.packages()?;
-    let words = ["test", "--config", "installed/playwright.config.mjs"];
-    let playwright = node
-        .script(e2e::PLAYWRIGHT, words.map(Into::into).into())
-        .env("CHROMIUM_PATH", browser::program()?)
-        .env("QUORUMSCOPE_INSTALLS", folder);
-    process::run_reading(&playwright, |line| counts.read_playwright(line))
 }

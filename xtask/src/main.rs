@@ -93,7 +93,7 @@ fn run(command: Command) -> anyhow::Result<bool> {
         Command::E2e(options) => e2e::run(&options)?,
         Command::Sentences(options) => sentences::run(&options)?,
         Command::Browsers(options) => browsers::run(&options)?,
-        Command::Installed(options) => installed::run(&options, &mut counts::Counts::default())?,
+        Command::Installed(options) => installed::run(&options)?,
         Command::Monkey(options) => monkey::run(&options)?,
         Command::Dist(options) => dist::run(&options)?,
         Command::Bench(options) => bench::run(&options)?,

@@ -6,7 +6,7 @@ use crate::stages::{Finding, Report};
 use crate::{browser, browsers, budget, dist, e2e, installed, process, rust, tools, workspace};
 use anyhow::{Context, Result, bail};
 use clap::Args;
-use duct::Expression;
+use duct::{Expression, cmd};
 use std::fs;
 use std::path::PathBuf;
 use std::thread::{self, JoinHandle};
@@ -31,97 +31,130 @@ pub fn run(options: &Options) -> Result<bool> {
         bail!("--skip-browser is not allowed when CI is set");
     }
     let mut report = Report::new(strict);
-    let page = (!options.native).then(|| prepare_page(options.skip_browser));
     let mut slowest = Slowest::default();
-    run_native(&mut report, &mut slowest);
-    if let Some(page) = page {
-        // Any build error is reported by the stage that needs the build.
-        let _ = page.join();
-    }
     if options.native {
-        let stages = [BROWSER_TESTS, "page", "page size", END_TO_END, OTHER_BROWSERS, INSTALLED];
-        for stage in ["clippy, wasm32"].into_iter().chain(stages) {
-            report.leave_out(stage, "--native");
-        }
+        lint_native(&mut report);
+        test_native(&mut report, &mut slowest);
+        leave_out(&mut report, &[PAGE_STAGES.as_slice(), &BROWSER_STAGES].concat(), "--native");
     } else {
-        run_page(&mut report, &mut slowest, options.skip_browser);
+        run_all(&mut report, &mut slowest, options.skip_browser);
     }
     println!("\n=== slowest tests\n{}", slowest.table());
     Ok(report.close())
 }
 
-/// Cargo arguments for the browser tests.
-const BROWSER_TEST_WORDS: [&str; 7] =
-    ["test", "--package", "quorumscope", "--target", rust::WASM, "--test", "browser"];
+const PAGE: &str = "page";
+const PAGE_SIZE: &str = "page size";
+const CLIPPY_WASM: &str = "clippy, wasm32";
+const SCHEMA: &str = "schema";
+const PAGE_STAGES: [&str; 4] = [PAGE, PAGE_SIZE, CLIPPY_WASM, SCHEMA];
+
 const BROWSER_TESTS: &str = "tests in the browser";
+const INSTALLED: &str = "installed program";
 const END_TO_END: &str = "end-to-end tests";
 const OTHER_BROWSERS: &str = "Firefox and WebKit";
-const INSTALLED: &str = "installed program";
+const BROWSER_STAGES: [&str; 4] = [BROWSER_TESTS, INSTALLED, END_TO_END, OTHER_BROWSERS];
 
-/// Builds the page and its tools in parallel with the native stages. The last crate of each build uses only
-/// one core for minutes.
-fn prepare_page(skip_browser: bool) -> JoinHandle<()> {
+/// Cargo arguments for the native tests. The ones with `--workspace` share their dependencies.
+const INTEGRATION_TESTS: &[&str] = &["--workspace", "--bins", "--test=*"];
+const NATIVE_TESTS: [&[&str]; 4] = [
+    INTEGRATION_TESTS,
+    // Unit tests compile the library a second time. They're short, so optimizing it doesn't pay.
+    &["--workspace", "--lib", "--config=profile.test.package.quorumscope.opt-level=0"],
+    &["--workspace", "--doc"],
+    // This is how `cargo xtask` itself was just built.
+    &["--package=xtask", "--profile=dev"],
+];
+
+/// Cargo arguments for `tests/browser`. The page's profile reuses its build, and tests the code as shipped.
+const WASM_TESTS: &[&str] =
+    &["--package=quorumscope", "--test=browser", "--profile=page", "--target", rust::WASM];
+
+/// Many stages keep only one core busy, so later stages are compiled in the background. If such a build fails,
+/// its stage repeats it and reports the error.
+fn run_all(report: &mut Report, slowest: &mut Slowest, skip_browser: bool) {
     // Run these first, because concurrent rustup calls conflict.
     let ready = rust::ready_for_lints().and_then(|()| rust::ready_for_wasm());
-    thread::spawn(move || {
-        let browser_tests =
-            rust::cargo(BROWSER_TEST_WORDS.into_iter().chain(["--no-run", "--quiet"]));
-        let page = ready.and_then(|()| dist::prepare());
-        let _ = page.and_then(|()| if skip_browser { Ok(()) } else { checked(&browser_tests) });
-    })
+    let page = thread::spawn(move || {
+        if ready.and_then(|()| dist::prepare()).is_ok() && !skip_browser {
+            compile(WASM_TESTS);
+        }
+    });
+    lint_native(report);
+    let installs = thread::spawn(move || {
+        compile(INTEGRATION_TESTS);
+        (!skip_browser).then(|| installed::install(&installed::Options::default()))
+    });
+    let built = report.stage(PAGE, || {
+        joined(page);
+        Finding::check(dist::build())
+    });
+    report.stage(PAGE_SIZE, || {
+        Finding::check(if_built(built).and_then(|()| budget::check(&workspace::dist())))
+    });
+    report.stage(CLIPPY_WASM, || {
+        let words = [&["clippy", "--lib", "--bins"], WASM_TESTS, &["--", "-D", "warnings"]];
+        Finding::check(checked(&rust::cargo(words.concat())))
+    });
+    test_native(report, slowest);
+    report.stage(SCHEMA, || Finding::check(if_built(built).and_then(|()| write_schema())));
+    if skip_browser {
+        return leave_out(report, &BROWSER_STAGES, "--skip-browser");
+    }
+    report.stage(BROWSER_TESTS, || match browser_tests() {
+        Ok(command) => rust_tests(&[command], slowest),
+        Err(error) => Finding::check(Err(error)),
+    });
+    report.stage(INSTALLED, || {
+        counted(|counts| joined(installs).context("nothing was installed")??.test(counts))
+    });
+    report.stage(END_TO_END, || {
+        counted(|counts| if_built(built).and_then(|()| e2e::count(counts, slowest)))
+    });
+    report.stage(OTHER_BROWSERS, || {
+        counted(|counts| if_built(built).and_then(|()| browsers::count(counts)))
+    });
 }
 
-fn run_native(report: &mut Report, slowest: &mut Slowest) {
+fn lint_native(report: &mut Report) {
     report.stage("format", || Finding::check(format()));
     report.stage("clippy, native", || {
         let words = ["clippy", "--workspace", "--all-targets", "--", "-D", "warnings"];
         Finding::check(checked(&rust::cargo(words)))
     });
-    report.stage("tests, native", || {
-        rust_tests(&rust::cargo(["test", "--workspace", "--no-fail-fast"]), slowest)
-    });
 }
 
-fn run_page(report: &mut Report, slowest: &mut Slowest, skip_browser: bool) {
-    report.stage("clippy, wasm32", || {
-        let package = ["clippy", "--package", "quorumscope", "--target", rust::WASM, "--lib"];
-        let rest = ["--bins", "--test", "browser", "--", "-D", "warnings"];
-        let clippy = rust::cargo(package.into_iter().chain(rest));
-        Finding::check(rust::ready_for_wasm().and_then(|()| checked(&clippy)))
-    });
-    if skip_browser {
-        report.leave_out(BROWSER_TESTS, "--skip-browser");
-    } else {
-        report.stage(BROWSER_TESTS, || match browser_tests() {
-            Ok(command) => rust_tests(&command, slowest),
-            Err(error) => Finding::check(Err(error)),
-        });
-    }
-    let built = report.stage("page", || Finding::check(dist::run(&dist::Options::default())));
-    report.stage("page size", || {
-        Finding::check(if_built(built).and_then(|()| budget::check(&workspace::dist())))
-    });
-    if skip_browser {
-        report.leave_out(END_TO_END, "--skip-browser");
-        report.leave_out(OTHER_BROWSERS, "--skip-browser");
-        report.leave_out(INSTALLED, "--skip-browser");
-    } else {
-        report.stage(END_TO_END, || {
-            let mut counts = Counts::default();
-            let outcome = if_built(built).and_then(|()| e2e::count(&mut counts, slowest));
-            Finding::tests(counts, outcome)
-        });
-        report.stage(OTHER_BROWSERS, || {
-            let mut counts = Counts::default();
-            let outcome = if_built(built).and_then(|()| browsers::count(&mut counts));
-            Finding::tests(counts, outcome)
-        });
-        report.stage(INSTALLED, || {
-            let mut counts = Counts::default();
-            let outcome = installed::run(&installed::Options::default(), &mut counts);
-            Finding::tests(counts, outcome)
-        });
-    }
+fn test_native(report: &mut Report, slowest: &mut Slowest) {
+    report.stage("tests, native", || rust_tests(&NATIVE_TESTS.map(cargo_test), slowest));
+}
+
+fn leave_out(report: &mut Report, stages: &[&'static str], switch: &'static str) {
+    stages.iter().for_each(|stage| report.leave_out(stage, switch));
+}
+
+fn cargo_test(words: &[&str]) -> Expression {
+    rust::cargo([&["test", "--no-fail-fast"], words].concat())
+}
+
+/// Builds tests silently, without running them.
+fn compile(words: &[&str]) {
+    let _ = cargo_test(&[words, &["--no-run"]].concat()).stdout_null().stderr_null().run();
+}
+
+/// Takes the schema from the program that the native tests built. `cargo run` would build it again.
+fn write_schema() -> Result<()> {
+    let program = workspace::scratch()?.with_file_name("debug").join("quorumscope");
+    dist::write_schema(&cmd!(program, "schema"))
+}
+
+fn joined<T>(thread: JoinHandle<T>) -> T {
+    thread.join().unwrap_or_else(|panic| std::panic::resume_unwind(panic))
+}
+
+fn counted(run: impl FnOnce(&mut Counts) -> Result<()>) -> Finding {
+    let mut counts = Counts::default();
+    let outcome = run(&mut counts);
+    Finding::tests(counts, outcome)
 }
 
 fn format() -> Result<()> {
@@ -139,13 +172,18 @@ fn if_built(built: bool) -> Result<()> {
     if built { Ok(()) } else { bail!("not run, because the page was not built") }
 }
 
-fn rust_tests(command: &Expression, slowest: &mut Slowest) -> Finding {
-    let mut counts = Counts::default();
-    let outcome = process::run_reading(&command.stderr_to_stdout(), |line| {
-        counts.read_rust(line);
-        slowest.read(line);
-    });
-    Finding::tests(counts, outcome)
+/// Runs every command, even after one has failed.
+fn rust_tests(commands: &[Expression], slowest: &mut Slowest) -> Finding {
+    counted(|counts| {
+        let mut outcome = Ok(());
+        for command in commands {
+            outcome = outcome.and(process::run_reading(&command.stderr_to_stdout(), |line| {
+                counts.read_rust(line);
+                slowest.read(line);
+            }));
+        }
+        outcome
+    })
 }
 
 /// Returns the command that runs `tests/browser`. The runner is set here rather than in Cargo's config, so
@@ -154,7 +192,7 @@ fn browser_tests() -> Result<Expression> {
     rust::ready_for_wasm()?;
     let runner = tools::WASM_BINDGEN.ready()?.join("wasm-bindgen-test-runner");
     let browser = browser::with_driver()?;
-    Ok(rust::cargo(BROWSER_TEST_WORDS)
+    Ok(cargo_test(WASM_TESTS)
         .env("CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUNNER", runner)
         .env("CHROMEDRIVER", &browser.driver)
         .env("WASM_BINDGEN_TEST_TIMEOUT", "300")
