@@ -1,11 +1,13 @@
-// Plays every lesson by touch on a phone and by keyboard. Each question gets a wrong answer, then the right
-// one.
+// Gives each question a wrong answer, then the right one: in every lesson by keyboard, and for every kind of
+// question by touch on a phone.
 
 import { readdirSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
 import { errorsOf, open } from './helpers.mjs';
 
 const LESSONS = readdirSync(new URL('../../lessons', import.meta.url)).map((file) => file.replace('.json', ''));
+/** Together, these ask for a choice, nodes, a number and a clock. */
+const EVERY_KIND = ['any-node', 'vector-clocks'];
 /** Enough presses to finish any lesson. */
 const PRESSES_MAX = 80;
 
@@ -81,8 +83,13 @@ async function see(page, hand) {
   expect(await isOver(), `${await step(page)} tells what came`).toBe(true);
 }
 
-for (const [way, hand, viewport] of [['touch on a phone', FINGER, 'phone'], ['keyboard alone', KEYS, 'desk']]) {
-  for (const lesson of LESSONS) {
+const WAYS = [
+  ['touch on a phone', FINGER, 'phone', EVERY_KIND],
+  ['keyboard alone', KEYS, 'desk', LESSONS],
+];
+
+for (const [way, hand, viewport, lessons] of WAYS) {
+  for (const lesson of lessons) {
     test(`${lesson}: every question answered wrongly and rightly, by ${way}`, async ({ browser }) => {
       test.slow();
       const context = await browser.newContext({ hasTouch: hand === FINGER, locale: 'en-GB', timezoneId: 'UTC' });

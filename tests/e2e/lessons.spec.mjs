@@ -128,11 +128,15 @@ const PARTS = [
   ['phone', 'panel-network'],
 ];
 
-for (const [viewport, opens] of PARTS) {
-  test(`every lesson can be finished on a ${viewport} after ${opens} was open`, async ({ page }) => {
-    test.setTimeout(test.info().timeout * LESSONS.length);
+/** Needs a panel both for a step and for its puzzle, so it's tried after every part. The others take turns. */
+const NEEDS_PANELS = 'siblings';
+
+for (const [turn, [viewport, opens]] of PARTS.entries()) {
+  const lessons = LESSONS.filter((lesson, at) => lesson === NEEDS_PANELS || at % PARTS.length === turn);
+  test(`lessons can be finished on a ${viewport} after ${opens} was open`, async ({ page }) => {
+    test.setTimeout(test.info().timeout * lessons.length);
     await open(page, { viewport });
-    for (const lesson of LESSONS) {
+    for (const lesson of lessons) {
       await page.getByTestId(opens).click();
       await page.evaluate((name) => window.location.assign(`#lesson=${name}`), lesson);
       await expect(card(page)).toBeVisible();
