@@ -1,4 +1,4 @@
-// Seeded random input causes no errors and no leaks.
+// Seeded random input causes no errors. The test also prints counts that would reveal a leak.
 // For a longer run, use `cargo xtask monkey --minutes 10 --seed 7`.
 
 import { expect, test } from '@playwright/test';
@@ -9,11 +9,11 @@ import { STATES } from './states.mjs';
 
 const MINUTES = Number(process.env.QUORUMSCOPE_MONKEY_MINUTES ?? 1);
 const SEED = Number(process.env.QUORUMSCOPE_MONKEY_SEED ?? 1);
-/** Actions per round. After each round the test opens another run and checks for leaks. */
+/** Actions per round. After each round the test takes the counts and opens another run. */
 const ROUND = 150;
 const SAID = 25;
 
-test(`for ${MINUTES} min, seed ${SEED}: no error, and nothing piles up`, async ({ page }) => {
+test(`for ${MINUTES} min, seed ${SEED}: random input causes no error`, async ({ page }) => {
   test.setTimeout((MINUTES + 2) * 60_000);
   const errors = errorsOf(page);
   page.on('dialog', (dialog) => dialog.accept());
