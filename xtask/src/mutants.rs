@@ -14,10 +14,13 @@ const RULES: [&str; 4] =
 /// The tests run on each mutant: the fast suites and the pinned swarm seeds.
 const TESTS: [&str; 5] =
     ["--lib", "--test=it", "--test=checkers", "--test=vectors", "--test=swarm"];
-/// Statistical tests, which take longer than all the others combined.
-const LEFT_OUT: [&str; 2] = ["balance", "staleness"];
+/// The statistical tests, and two exhaustive tests of error messages and layout. They take longer than all
+/// the others combined.
+const LEFT_OUT: [&str; 4] = ["balance", "staleness", "mistakes_anywhere", "stage_boxes"];
 /// Number of swarm seeds to run in addition to the pinned ones.
 const SEEDS: &str = "10";
+/// The size of a main thread's stack. Unoptimized, parsing the deepest allowed file overflows a test thread's.
+const STACK_BYTES: &str = "8388608";
 /// Minimum percentage of mutants that must be caught.
 const MIN_CAUGHT: u32 = 90;
 /// The file that records the latest result.
@@ -114,7 +117,8 @@ pub fn run(options: &Options) -> Result<()> {
 /// Builds the cargo-mutants command.
 fn tool(folder: &Path, shard: Option<&str>) -> Expression {
     let mut words = vec!["mutants", "--package", "quorumscope", "--jobs", "2"];
-    words.extend(["--timeout", "120", "--exclude-re", "fmt"]);
+    // A time-out counts as caught, so it must grow with the tests.
+    words.extend(["--timeout-multiplier", "3", "--exclude-re", "fmt"]);
     // Each mutant runs only once, so build time matters more than run time.
     words.extend(["--profile", "dev"]);
     words.extend(RULES.iter().flat_map(|file| ["--file", file]));
@@ -124,7 +128,10 @@ fn tool(folder: &Path, shard: Option<&str>) -> Expression {
     let mut words: Vec<OsString> = words.into_iter().map(OsString::from).collect();
     words.extend(["--output".into(), folder.as_os_str().to_owned(), "--".into(), "--".into()]);
     words.extend(LEFT_OUT.iter().flat_map(|test| ["--skip", test]).map(OsString::from));
-    rust::cargo(words).env("CARGO_PROFILE_DEV_DEBUG", "none").env("SWARM_SEEDS", SEEDS)
+    rust::cargo(words)
+        .env("CARGO_PROFILE_DEV_DEBUG", "none")
+        .env("SWARM_SEEDS", SEEDS)
+        .env("RUST_MIN_STACK", STACK_BYTES)
 }
 
 /// Records the result and the command that produced it.
@@ -146,8 +153,8 @@ fn page(counts: Counts, shard: Option<&str>) -> String {
         "# Mutants\n\n\
          `cargo xtask mutants` mutates the rules in `src/dynamo` and `src/check` one at a time \
          (cargo-mutants), and counts how many of the mutants the tests catch. Each runs against the \
-         unit tests, `tests/it`, `tests/checkers`, `tests/vectors` (except the statistical tests) and \
-         the pinned seeds in `tests/swarm`. `fmt` functions are excluded. At least \
+         unit tests, `tests/it`, `tests/checkers`, `tests/vectors` and the pinned seeds in \
+         `tests/swarm`, except for the slowest tests. `fmt` functions are excluded. At least \
          {MIN_CAUGHT} % must be caught.\n\n\
          Latest result, from `{command}`:\n\n{which}: {}.\n",
         counts.sentence()
