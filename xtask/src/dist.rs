@@ -1,5 +1,6 @@
 //! `cargo xtask dist`: builds the folder that a static host serves.
 
+use crate::process::joined;
 use crate::progress::Progress;
 use crate::split::Splitter;
 use crate::tools::{self, Tool};
@@ -9,7 +10,7 @@ use clap::Args;
 use duct::{Expression, cmd};
 use std::fs;
 use std::path::{Path, PathBuf};
-use std::thread::{self, ScopedJoinHandle};
+use std::thread;
 use std::time::Instant;
 
 /// The page's label in the progress display.
@@ -170,10 +171,6 @@ fn set_up() -> Result<()> {
 
 fn install(missing: &[&Tool], progress: &Progress) -> Result<()> {
     missing.iter().try_for_each(|tool| tool.install(progress).map(drop))
-}
-
-fn joined(thread: ScopedJoinHandle<'_, Result<()>>) -> Result<()> {
-    thread.join().unwrap_or_else(|panic| std::panic::resume_unwind(panic))
 }
 
 /// Returns the cargo command that Trunk will run, for warming the build cache.

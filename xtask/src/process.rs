@@ -6,6 +6,7 @@ use std::env;
 use std::ffi::OsString;
 use std::io::{BufRead, BufReader};
 use std::path::{Path, PathBuf};
+use std::thread::ScopedJoinHandle;
 
 /// Looks up `program` on PATH.
 pub fn find(program: &str) -> Option<PathBuf> {
@@ -37,6 +38,11 @@ pub fn run_reading(command: &Expression, mut read: impl FnMut(&str)) -> Result<(
         line.clear();
     }
     Ok(())
+}
+
+/// Waits for a thread's result, and passes on its panic.
+pub fn joined<T>(thread: ScopedJoinHandle<'_, T>) -> T {
+    thread.join().unwrap_or_else(|panic| std::panic::resume_unwind(panic))
 }
 
 #[cfg(test)]

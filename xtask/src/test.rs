@@ -1,6 +1,7 @@
 //! `cargo xtask test`: runs all checks and tests.
 
 use crate::counts::Counts;
+use crate::process::joined;
 use crate::slowest::Slowest;
 use crate::stages::{Finding, Report};
 use crate::{browser, browsers, budget, dist, e2e, installed, process, rust, tools, workspace};
@@ -9,7 +10,7 @@ use clap::Args;
 use duct::{Expression, cmd};
 use std::fs;
 use std::path::PathBuf;
-use std::thread::{self, JoinHandle};
+use std::thread::{self, Scope};
 
 #[derive(Args)]
 pub struct Options {
@@ -37,7 +38,7 @@ pub fn run(options: &Options) -> Result<bool> {
         test_native(&mut report, &mut slowest);
         leave_out(&mut report, &[PAGE_STAGES.as_slice(), &BROWSER_STAGES].concat(), "--native");
     } else {
-        run_all(&mut report, &mut slowest, options.skip_browser);
+        thread::scope(|scope| run_all(scope, &mut report, &mut slowest, options.skip_browser));
     }
     println!("\n=== slowest tests\n{}", slowest.table());
     Ok(report.close())
@@ -72,16 +73,21 @@ const WASM_TESTS: &[&str] =
 
 /// Many stages keep only one core busy, so later stages are compiled in the background. If such a build fails,
 /// its stage repeats it and reports the error.
-fn run_all(report: &mut Report, slowest: &mut Slowest, skip_browser: bool) {
+fn run_all<'scope>(
+    scope: &'scope Scope<'scope, '_>,
+    report: &mut Report,
+    slowest: &mut Slowest,
+    skip_browser: bool,
+) {
     // Run these first, because concurrent rustup calls conflict.
     let ready = rust::ready_for_lints().and_then(|()| rust::ready_for_wasm());
-    let page = thread::spawn(move || {
+    let page = scope.spawn(move || {
         if ready.and_then(|()| dist::prepare()).is_ok() && !skip_browser {
             compile(WASM_TESTS);
         }
     });
     lint_native(report);
-    let installs = thread::spawn(move || {
+    let installs = scope.spawn(move || {
         compile(INTEGRATION_TESTS);
         (!skip_browser).then(|| installed::install(&installed::Options::default()))
     });
@@ -145,10 +151,6 @@ fn compile(words: &[&str]) {
 fn write_schema() -> Result<()> {
     let program = workspace::scratch()?.with_file_name("debug").join("quorumscope");
     dist::write_schema(&cmd!(program, "schema"))
-}
-
-fn joined<T>(thread: JoinHandle<T>) -> T {
-    thread.join().unwrap_or_else(|panic| std::panic::resume_unwind(panic))
 }
 
 fn counted(run: impl FnOnce(&mut Counts) -> Result<()>) -> Finding {
