@@ -1,4 +1,4 @@
-// Browser storage from the first release still loads. `tests/released` checks the same files without a
+// Browser storage from the releases still loads. `tests/released` checks the same files without a
 // browser.
 
 import { readdirSync, readFileSync } from 'node:fs';
@@ -50,6 +50,9 @@ for (const file of readdirSync(FOLDER)) {
     }
     await expect(root).toHaveAttribute('data-theme', local['quorumscope.theme'] ?? 'system');
     await expect(root).toHaveAttribute('data-size', local['quorumscope.size'] ?? '');
+    for (const fold of session['quorumscope.unfolded']?.split(' ') ?? []) {
+      await expect(page.getByTestId(`unfold-${fold}`)).toHaveAttribute('aria-pressed', 'true');
+    }
     await press(page, 'help');
     await expect(page.getByTestId('dots-step')).toBeChecked({ checked: shows.dots_step });
     await page.keyboard.press('Escape');

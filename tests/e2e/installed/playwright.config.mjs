@@ -5,7 +5,7 @@ import { launchOptions } from '../browser.mjs';
 
 export default defineConfig({
   testDir: '.',
-  testMatch: 'program.mjs',
+  testMatch: ['program.mjs', 'released.mjs'],
   outputDir: '../../../test-results/installed',
   workers: 2,
   timeout: 120_000,

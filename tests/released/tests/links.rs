@@ -2,7 +2,7 @@
 
 use crate::held::hold;
 use crate::program::quorumscope;
-use crate::{path, read, read_json};
+use crate::{entries_of, path, read, read_json};
 use percent_encoding::percent_decode_str;
 use quorumscope::app::{FileMsg, LessonFile, LessonMsg, Model, Request, TimeMsg, Tone, update};
 use quorumscope::link::{self, Opens};
@@ -42,7 +42,7 @@ pub fn shown(model: &Model) -> Value {
     })
 }
 
-fn card(model: &Model) -> Rc<LessonCard> {
+pub fn card(model: &Model) -> Rc<LessonCard> {
     Rc::clone(&model.lesson().expect("a lesson").card)
 }
 
@@ -76,7 +76,7 @@ fn gone_through(model: &mut Model) -> Value {
 
 #[test]
 fn a_link_opens_what_it_opened() {
-    for recorded in read_json("links.json").as_array().expect("a list") {
+    for recorded in entries_of("links.json") {
         let link = recorded["link"].as_str().expect("a link");
         // The page receives the link percent-decoded.
         let plain = percent_decode_str(link).decode_utf8().expect("a text");

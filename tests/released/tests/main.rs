@@ -1,25 +1,21 @@
-//! Tests compatibility with the first release, commit 6fadd13: its scenario files, lessons, links, receipts,
-//! stored runs, CLI and library API.
+//! Tests compatibility with the releases, commits 6fadd13 and 006572b: their scenario files, lessons, links,
+//! receipts, stored runs, CLI and library API.
 //!
-//! The fixtures in this package were written by or for that commit and must not change. Later versions may
-//! add fields and reword sentences, but must keep every recorded field and value (`held.rs`).
+//! The fixtures in this package were written by or for those commits and must not change. Those of the second
+//! release have its commit in their path. Later versions may add fields and reword sentences, but must keep
+//! every recorded field and value (`held.rs`).
 //!
-//! Run the tests with `cargo test --workspace --test released`. To run them against the release itself:
-//!
-//! ```text
-//! git worktree add ../first 6fadd13
-//! cp -r tests/released ../first/tests
-//! cd ../first
-//! sed -i 's/^members = .*/members = ["tests\/released", "xtask"]/' Cargo.toml
-//! cargo test --workspace --test released
-//! ```
+//! Run the tests with `cargo test --workspace --test released`. `cargo xtask api` checks `api.txt`, and
+//! `tests/e2e/installed/released.mjs` runs `serve` and `open`.
 
+mod export;
 mod files;
 mod held;
 mod lessons;
 mod library;
 mod links;
 mod program;
+mod receipts;
 mod storage;
 
 use serde_json::Value;
@@ -37,6 +33,13 @@ fn read(name: &str) -> String {
 
 fn read_json(name: &str) -> Value {
     serde_json::from_str(&read(name)).unwrap_or_else(|error| panic!("{name}: {error}"))
+}
+
+/// Returns the entries in both releases' versions of a list.
+fn entries_of(name: &str) -> Vec<Value> {
+    let entries = |name: String| serde_json::from_value::<Vec<Value>>(read_json(&name));
+    let lists = [name.to_owned(), format!("006572b/{name}")];
+    lists.into_iter().flat_map(|name| entries(name).expect("a list")).collect()
 }
 
 /// Returns a fixture folder's files as sorted `folder/name.json` paths.

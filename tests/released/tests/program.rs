@@ -1,7 +1,7 @@
 //! Runs the commands in `commands.json`, and the example, as a script would.
 
 use crate::held::hold;
-use crate::{path, read, read_json};
+use crate::{entries_of, path, read, read_json};
 use serde_json::Value;
 use std::io::Write;
 use std::process::{Command, Stdio};
@@ -66,7 +66,7 @@ fn recorded(value: &Value) -> Value {
 
 #[test]
 fn each_command_ends_and_prints_as_it_did() {
-    for command in read_json("commands.json").as_array().expect("a list") {
+    for command in entries_of("commands.json") {
         let words: Vec<&str> = command["words"].as_str().expect("words").split(' ').collect();
         let words = if words == [""] { &[][..] } else { &words[..] };
         let input = command["input"].as_str().map(read).unwrap_or_default();
@@ -80,6 +80,14 @@ fn each_command_ends_and_prints_as_it_did() {
         }
         let complains = command["complains"].as_bool().unwrap_or_default();
         assert_eq!(!ended.complaints.is_empty(), complains, "{what}: {}", ended.complaints);
+    }
+}
+
+/// Browsers store runs and progress per port, so another default would hide them.
+#[test]
+fn the_default_port_stays_the_same() {
+    for command in ["serve", "open"] {
+        assert!(quorumscope(&[command, "--help"], "").output.contains("8321"), "{command}");
     }
 }
 

@@ -1,4 +1,4 @@
-//! Browser storage from the release still loads. `tests/e2e/released.spec.mjs` checks the same in a browser.
+//! Browser storage from the releases still loads. `tests/e2e/released.spec.mjs` checks the same in a browser.
 
 use crate::held::hold;
 use crate::links::{open, shown};

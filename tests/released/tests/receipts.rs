@@ -1,0 +1,30 @@
+//! Receipts for the built-in lessons and for a custom one still open with every answer and the same grade.
+
+use crate::held::hold;
+use crate::links::{card, open};
+use crate::read_json;
+use quorumscope::app::Model;
+use quorumscope::scene::LessonPart;
+use serde_json::{Value, json};
+
+/// Opens a receipt and returns its summary.
+fn review(link: &str) -> Value {
+    let mut model = Model::new();
+    open(&mut model, link);
+    let card = card(&model);
+    let LessonPart::Reviews(review) = &card.part else { panic!("no summary: {link}") };
+    // A lesson may gain questions and renumber its steps.
+    let answered = review.rows.iter().filter(|row| row.said.is_some());
+    json!({
+        "right": answered.map(|row| row.is_right).collect::<Vec<_>>(),
+        "solved": review.total.is_solved,
+    })
+}
+
+#[test]
+fn a_receipt_keeps_its_answers_and_its_grade() {
+    for recorded in read_json("006572b/receipts.json").as_array().expect("a list") {
+        let now = review(recorded["link"].as_str().expect("a link"));
+        hold(recorded["lesson"].as_str().expect("a name"), &recorded["shows"], &now);
+    }
+}
