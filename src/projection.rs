@@ -42,6 +42,9 @@ pub(crate) mod why;
 pub use cache::{SceneCache, scene, whole_account};
 pub use clocks::clock_entry;
 pub use flights::CROSS;
+#[expect(deprecated, reason = "a released path")]
+#[doc(hidden)]
+pub use flights::pill_width;
 pub use messages::role;
 pub use ring::color;
 pub use system::system;

@@ -1,7 +1,7 @@
 //! In-flight messages. Routes and labels are prepared once per step, so each frame only has to interpolate
 //! positions.
 
-use super::layout::Layout;
+use super::layout::{Layout, tenths};
 use super::live_versions::LiveVersions;
 use super::messages::{label, role};
 use super::route::{Route, area};
@@ -29,6 +29,7 @@ pub const CROSS: SimDuration = SimDuration::from_ms(15);
 const LETTERS: f64 = 12.0;
 const PILL_HEIGHT: f64 = 24.0;
 const PILL_PADDING: f64 = 9.0;
+const PILL_WEIGHT: u16 = 600;
 /// Maximum number of version letters on a pill.
 const VERSIONS_MAX: usize = 4;
 /// Above this many messages, pills become unreadable.
@@ -289,7 +290,7 @@ pub fn covers_ring_words(stage: &Stage) -> bool {
 
 #[must_use]
 pub fn pill_font(layout: &Layout) -> Font {
-    Font { size: LETTERS * layout.scale, weight: 600 }
+    Font { size: LETTERS * layout.scale, weight: PILL_WEIGHT }
 }
 
 /// Returns the width and height of a pill with this text, in tenths of a CSS pixel.
@@ -297,6 +298,14 @@ pub fn pill_font(layout: &Layout) -> Font {
 pub fn pill_size(layout: &Layout, text: &str) -> (i32, i32) {
     let width = pill_font(layout).width(text) + layout.units(2.0 * PILL_PADDING);
     (width, layout.units(PILL_HEIGHT))
+}
+
+/// Returns the width of an unscaled pill with this text, in tenths of a CSS pixel.
+#[deprecated(note = "the stage scales its pills; use their sizes from the scene")]
+#[doc(hidden)]
+#[must_use]
+pub fn pill_width(text: &str) -> i32 {
+    Font { size: LETTERS, weight: PILL_WEIGHT }.width(text) + tenths(2.0 * PILL_PADDING)
 }
 
 fn is_background(flight: &sim::Flight) -> bool {

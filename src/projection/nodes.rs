@@ -16,7 +16,7 @@ use crate::dynamo::quorum::plan::Replica;
 use crate::dynamo::value::Value;
 use crate::scene::{
     Activity, ClientGlyph, HeldValue, LeaderRole, MemberStatus, NodeGlyph, NodeName, NodeState,
-    RequestKind,
+    RequestKind, Size,
 };
 use crate::sim::client::{Ended, OpKind};
 use crate::sim::flight::Flight;
@@ -143,6 +143,7 @@ impl NodesDrawing<'_> {
         })
     }
 
+    #[expect(deprecated, reason = "fills in released fields")]
     fn glyph(&self, host: &Host, view: &StatusView<'_>, groups: &Groups) -> NodeGlyph {
         let id = host.node.id();
         let names = self.world.names();
@@ -192,6 +193,9 @@ impl NodesDrawing<'_> {
             hints_for,
             role,
             selected: self.selected == Some(id.0),
+            place: area.middle(),
+            radius: area.width.min(area.height) / 2,
+            room: area.width,
         }
     }
 
@@ -256,6 +260,7 @@ pub fn coordinators(world: &World) -> Rc<[NodeName]> {
 }
 
 #[must_use]
+#[expect(deprecated, reason = "fills in released fields")]
 pub fn clients(cards: &ClientCards<'_>, groups: &Groups) -> Rc<[Rc<ClientGlyph>]> {
     let glyphs = cards.world.clients().iter().zip(&cards.layout.clients).map(|(client, area)| {
         let activity = cards.activity(client);
@@ -269,6 +274,8 @@ pub fn clients(cards: &ClientCards<'_>, groups: &Groups) -> Rc<[Rc<ClientGlyph>]
             tone,
             activity,
             offset_us: client.skew_us,
+            place: area.middle(),
+            size: Size { width: area.width, height: area.height },
         })
     });
     glyphs.collect()

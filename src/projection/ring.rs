@@ -107,6 +107,7 @@ pub fn walk(ring: &Ring, layout: &Layout, key: Key, n: u8, stand_ins: &[NodeId])
 
 /// Draws the band, highlighting the walk. Nodes that are down get broken arcs.
 #[must_use]
+#[expect(deprecated, reason = "fills in released fields")]
 pub fn band(
     ring: &Ring,
     names: &Names,
@@ -127,6 +128,7 @@ pub fn band(
             path: Rc::from(arc(layout, from + gap, to - gap, layout.radius)),
             part: met.map_or(ArcPart::Outside, |met| met.part),
             is_broken: down.contains(&owner),
+            middle: layout.at((from + to) / 2.0, layout.radius).point(),
         }
     };
     let (radius, thickness) = (tenths(layout.radius), tenths(layout.thickness));
@@ -193,17 +195,22 @@ fn number(ring: &Ring, layout: &Layout, met: &Visited) -> Option<ArcNumber> {
 }
 
 #[must_use]
+#[expect(deprecated, reason = "fills in released fields")]
 pub fn key_mark(name: &Rc<str>, key: Key, layout: &Layout, walk: &Walk, band: &Band) -> KeyMark {
     let hash = format!("{:04x}", key.position.0 >> 112);
     let path = walk.ends.map(|ends| {
         let from = walk.begins + 0.004;
         arc(layout, from, ends.max(from + 0.01), layout.walk_radius())
     });
+    let place = layout.at(walk.begins, layout.radius).point();
+    let labels = key_labels(name, &page::hash(&hash), walk.begins, layout, band);
     KeyMark {
         name: Rc::clone(name),
-        labels: key_labels(name, &page::hash(&hash), walk.begins, layout, band),
+        label: labels.first().map_or(place, |label| label.place),
+        anchor: Anchor::Middle,
+        labels,
         hash: Rc::from(hash),
-        place: layout.at(walk.begins, layout.radius).point(),
+        place,
         walk: Rc::from(path.unwrap_or_default()),
     }
 }

@@ -1,6 +1,8 @@
 //! Node and client cards on the stage.
 
-use super::{Area, Gauge, Mark, MemberStatus, NodeColor, NodeState, RequestKind, RequestOutcome};
+use super::{
+    Area, Gauge, Mark, MemberStatus, NodeColor, NodeState, Point, RequestKind, RequestOutcome, Size,
+};
 use std::rc::Rc;
 
 /// A node card's level of detail.
@@ -100,6 +102,16 @@ pub struct NodeGlyph {
     pub hints_for: Vec<Rc<str>>,
     pub role: LeaderRole,
     pub selected: bool,
+    #[deprecated(note = "use `area.middle()`")]
+    #[doc(hidden)]
+    pub place: Point,
+    /// The radius of the largest disc inside the card.
+    #[deprecated(note = "use `area`")]
+    #[doc(hidden)]
+    pub radius: i32,
+    #[deprecated(note = "use `area.width`")]
+    #[doc(hidden)]
+    pub room: i32,
 }
 
 /// A stored value, formatted for a card.
@@ -151,6 +163,12 @@ pub struct ClientGlyph {
     pub activity: Activity,
     /// Clock skew in microseconds.
     pub offset_us: i64,
+    #[deprecated(note = "use `area.middle()`")]
+    #[doc(hidden)]
+    pub place: Point,
+    #[deprecated(note = "use `area`")]
+    #[doc(hidden)]
+    pub size: Size,
 }
 
 /// The status of a client's last request, used for styling.

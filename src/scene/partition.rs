@@ -1,6 +1,6 @@
 //! Network partitions, in the panel and on the stage.
 
-use super::{Area, Mark};
+use super::{Area, Mark, Point};
 use std::rc::Rc;
 
 /// A message endpoint: a node or client ID.
@@ -64,6 +64,14 @@ pub struct GroupArea {
     pub number: u16,
     /// Overlapping boxes as one SVG path.
     pub path: Rc<str>,
+    /// A place for a label, on the top edge.
+    #[deprecated(note = "the partition tag lists the groups")]
+    #[doc(hidden)]
+    pub label: Option<Point>,
+    /// Whether the label has room only for the number.
+    #[deprecated(note = "the partition tag lists the groups")]
+    #[doc(hidden)]
+    pub is_short: bool,
 }
 
 /// The tag in the middle of the ring that opens the controls for healing a partition.
@@ -72,6 +80,13 @@ pub struct PartitionTag {
     pub area: Area,
     /// The tag's contents, including the groups if they fit.
     pub marks: Vec<Mark>,
+    #[deprecated(note = "use `area.middle()`")]
+    #[doc(hidden)]
+    pub place: Point,
+    /// Whether the tag shows a cross instead of text.
+    #[deprecated(note = "use `marks`")]
+    #[doc(hidden)]
+    pub is_short: bool,
 }
 
 /// A partition drawn across the ring.

@@ -1,7 +1,7 @@
 //! The stage: the hash ring, the selected key, nodes, clients and in-flight messages.
 
 use super::{
-    Area, ClientGlyph, CutLine, End, FlightGlyph, FlightPath, GroupArea, Label, LinkMark,
+    Anchor, Area, ClientGlyph, CutLine, End, FlightGlyph, FlightPath, GroupArea, Label, LinkMark,
     NodeColor, NodeGlyph, PartitionTag, Point, Size,
 };
 use std::rc::Rc;
@@ -120,6 +120,9 @@ pub struct Arc {
     pub part: ArcPart,
     /// Whether its owner is down.
     pub is_broken: bool,
+    #[deprecated(note = "use `Band::numbers` to place badges")]
+    #[doc(hidden)]
+    pub middle: Point,
 }
 
 /// An arc's role in the walk that builds the preference list.
@@ -146,6 +149,12 @@ pub struct KeyMark {
     pub labels: Vec<Label>,
     /// The clockwise walk as an SVG path with an arrow at its end.
     pub walk: Rc<str>,
+    #[deprecated(note = "use `labels`")]
+    #[doc(hidden)]
+    pub label: Point,
+    #[deprecated(note = "use `labels`")]
+    #[doc(hidden)]
+    pub anchor: Anchor,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -19,6 +19,8 @@ use std::rc::Rc;
 const MARGIN: i32 = 60;
 /// Corner radius, in the same unit.
 const CORNER: i32 = 130;
+/// The width that a label such as "Group 1" needs, in the same unit.
+const LABEL_WIDTH: i32 = 600;
 /// Minimum distance a cut line extends past the ring, in CSS pixels.
 const CUT: f64 = 30.0;
 /// Half the maximum arrow length, in CSS pixels.
@@ -52,7 +54,7 @@ pub fn areas(world: &World, layout: &Layout, groups: &Groups) -> Vec<GroupArea> 
             }
         }
         let id = run.nodes.first().and_then(|node| u32::try_from(*node).ok()).unwrap_or(u32::MAX);
-        areas.push(GroupArea { id, number: run.number, path: Rc::from(path) });
+        areas.push(group_area(id, run.number, path, cards().next().map(|card| card.grown(margin))));
     }
     let (nodes, margin) = (world.hosts().len(), self::margin(&layout.clients));
     for ((client, area), at) in world.clients().iter().zip(&layout.clients).zip(nodes..) {
@@ -60,10 +62,21 @@ pub fn areas(world: &World, layout: &Layout, groups: &Groups) -> Vec<GroupArea> 
             let mut path = String::new();
             push_box(&mut path, area.grown(margin));
             let id = u32::try_from(at).unwrap_or(u32::MAX);
-            areas.push(GroupArea { id, number, path: Rc::from(path) });
+            areas.push(group_area(id, number, path, Some(area.grown(margin))));
         }
     }
     areas
+}
+
+#[expect(deprecated, reason = "fills in released fields")]
+fn group_area(id: u32, number: u16, path: String, first_box: Option<Area>) -> GroupArea {
+    GroupArea {
+        id,
+        number,
+        path: Rc::from(path),
+        label: first_box.map(|area| Point { y: area.top, ..area.middle() }),
+        is_short: first_box.is_none_or(|area| area.width < LABEL_WIDTH),
+    }
 }
 
 /// Returns a margin small enough that adjacent areas don't touch.
@@ -130,6 +143,7 @@ fn push_link(path: &mut String, one: Area, next: Area) {
 /// Returns the partition tag for the middle of the ring, listing the groups if they fit. It avoids the
 /// replica numbers but may cover the key's name.
 #[must_use]
+#[expect(deprecated, reason = "fills in released fields")]
 pub fn tag(
     world: &World,
     layout: &Layout,
@@ -174,7 +188,7 @@ pub fn tag(
             marks.push(Mark::Path { path: Rc::from(path), role: "tag-cross" });
         }
     }
-    Some(PartitionTag { area, marks })
+    Some(PartitionTag { area, marks, place: center, is_short: found.is_none() })
 }
 
 /// Returns the lines between disconnected neighbors. One-way cuts get an arrow in the direction that still

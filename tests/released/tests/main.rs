@@ -8,6 +8,7 @@
 //! Run the tests with `cargo test --workspace --test released`. `cargo xtask api` checks `api.txt`, and
 //! `tests/e2e/installed/released.mjs` runs `serve` and `open`.
 
+mod deprecated;
 mod export;
 mod files;
 mod held;

@@ -9,19 +9,24 @@ pub(super) fn picture(mark: PictureMark) -> Html {
     }
 }
 
+#[expect(deprecated, reason = "the match must name the released variants")]
 fn drawing(mark: PictureMark) -> Html {
     match mark {
         PictureMark::Band => arc("arc part-replica hue-0"),
         PictureMark::Skipped => {
             html! { <>{ arc("arc part-skipped hue-0") }{ arc("arc-hatch") }</> }
         }
-        PictureMark::Place => html! {
+        PictureMark::Place | PictureMark::Replica => html! {
             <g class="number hue-2" transform="translate(20 20)">
                 <circle r="10" /><text dy="0.35em">{ "1" }</text>
             </g>
         },
         PictureMark::Keeper => card("node is-keeper hue-1", html! {}),
-        PictureMark::Other => card("node hue-1", html! {}),
+        PictureMark::Other
+        | PictureMark::Gauge
+        | PictureMark::Hint
+        | PictureMark::Paused
+        | PictureMark::Suspected => card("node hue-1", html! {}),
         PictureMark::Leader => card(
             "node is-keeper hue-0",
             html! { <path class="crown" d="M25 25L24 16L28 19L31 14L34 19L38 16L37 25z" /> },
