@@ -1,5 +1,6 @@
 //! Development tasks: `cargo xtask COMMAND`.
 
+mod api;
 #[path = "../../build/assemble.rs"]
 mod assemble;
 mod bench;
@@ -57,6 +58,8 @@ enum Command {
     E2e(e2e::Options),
     /// Update the sentence snapshot after a wording change
     Sentences(sentences::Options),
+    /// Compare the library's public paths with their list
+    Api(api::Options),
     /// Test the main flows in Firefox and WebKit against the existing dist/
     Browsers(browsers::Options),
     /// Install the program from a git URL and from its package, and test both
@@ -76,7 +79,7 @@ enum Command {
 }
 
 fn main() -> ExitCode {
-    match run(Arguments::parse().command) {
+    match api::rustdoc::run_as_wrapper().unwrap_or_else(|| run(Arguments::parse().command)) {
         Ok(passed) => ExitCode::from(u8::from(!passed)),
         Err(error) => {
             eprintln!("error: {error:#}");
@@ -92,6 +95,7 @@ fn run(command: Command) -> anyhow::Result<bool> {
         Command::Test(options) => return test::run(&options),
         Command::E2e(options) => e2e::run(&options)?,
         Command::Sentences(options) => sentences::run(&options)?,
+        Command::Api(options) => api::run(&options)?,
         Command::Browsers(options) => browsers::run(&options)?,
         Command::Installed(options) => installed::run(&options)?,
         Command::Monkey(options) => monkey::run(&options)?,

@@ -4,7 +4,9 @@ use crate::counts::Counts;
 use crate::process::joined;
 use crate::slowest::Slowest;
 use crate::stages::{Finding, Report};
-use crate::{browser, browsers, budget, dist, e2e, installed, process, rust, tools, workspace};
+use crate::{
+    api, browser, browsers, budget, dist, e2e, installed, process, rust, tools, workspace,
+};
 use anyhow::{Context, Result, bail};
 use clap::Args;
 use duct::{Expression, cmd};
@@ -131,6 +133,7 @@ fn lint_native(report: &mut Report) {
 }
 
 fn test_native(report: &mut Report, slowest: &mut Slowest) {
+    report.stage("public paths", || Finding::check(api::run(&api::Options::default())));
     report.stage("tests, native", || rust_tests(&NATIVE_TESTS.map(cargo_test), slowest));
 }
 

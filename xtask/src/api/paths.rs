@@ -1,0 +1,157 @@
+//! Lists the public paths in rustdoc's JSON: items, fields, variants and inherent methods, under every name
+//! that reaches them.
+//!
+//! The format changes with most Rust versions, and the `rustdoc-types` crate accepts only one. This reads
+//! just the few fields it needs, which rarely change. Its test runs the installed rustdoc.
+
+use super::Paths;
+use anyhow::{Context, Result};
+use serde_json::Value;
+
+/// Returns the paths of a crate that was documented without its private items.
+pub fn of(library: &Value) -> Result<Paths> {
+    let mut walk = Walk { index: &library["index"], paths: Paths::new(), ancestors: Vec::new() };
+    let root = walk.item(&library["root"]).context("the root module is missing")?;
+    walk.add_members(name(root)?, root)?;
+    Ok(walk.paths)
+}
+
+struct Walk<'a> {
+    index: &'a Value,
+    paths: Paths,
+    /// The ids of the items being visited. Modules may re-export each other in a cycle.
+    ancestors: Vec<&'a Value>,
+}
+
+impl<'a> Walk<'a> {
+    /// Returns `None` for private items and for those of other crates.
+    fn item(&self, id: &Value) -> Option<&'a Value> {
+        self.index.get(id.to_string())
+    }
+
+    fn add(&mut self, path: String, item: &'a Value) -> Result<()> {
+        self.add_members(&path, item)?;
+        self.paths.insert(path);
+        Ok(())
+    }
+
+    fn add_members(&mut self, path: &str, item: &'a Value) -> Result<()> {
+        if self.ancestors.contains(&&item["id"]) {
+            return Ok(());
+        }
+        self.ancestors.push(&item["id"]);
+        for member in self.members(item)? {
+            match member["inner"].get("use") {
+                Some(reexport) => self.add_reexport(path, reexport)?,
+                None => self.add(format!("{path}::{}", name(member)?), member)?,
+            }
+        }
+        self.ancestors.pop();
+        Ok(())
+    }
+
+    fn add_reexport(&mut self, parent: &str, reexport: &Value) -> Result<()> {
+        let is_glob = reexport["is_glob"].as_bool().context("a re-export has no `is_glob`")?;
+        let path = format!("{parent}::{}", name(reexport)?);
+        match self.item(&reexport["id"]) {
+            Some(target) if is_glob => self.add_members(parent, target),
+            Some(target) => self.add(path, target),
+            None => {
+                self.paths.insert(if is_glob { path + "::*" } else { path });
+                Ok(())
+            }
+        }
+    }
+
+    fn members(&self, item: &'a Value) -> Result<Vec<&'a Value>> {
+        let inner = item["inner"].as_object().and_then(|inner| inner.iter().next());
+        // Kinds without details are plain strings.
+        let Some((kind, details)) = inner else { return Ok(Vec::new()) };
+        let mut members = match kind.as_str() {
+            "module" | "trait" => self.items(&details["items"])?,
+            "enum" => self.items(&details["variants"])?,
+            "union" => self.items(&details["fields"])?,
+            "struct" | "variant" => self.fields(&details["kind"])?,
+            "type_alias" => match self.item(&details["type"]["resolved_path"]["id"]) {
+                Some(target) => self.members(target)?,
+                None => Vec::new(),
+            },
+            _ => Vec::new(),
+        };
+        if matches!(kind.as_str(), "struct" | "enum" | "union") {
+            for block in self.items(&details["impls"])? {
+                let block = &block["inner"]["impl"];
+                if block["trait"].is_null() {
+                    members.extend(self.items(&block["items"])?);
+                }
+            }
+        }
+        Ok(members)
+    }
+
+    fn fields(&self, shape: &Value) -> Result<Vec<&'a Value>> {
+        if shape.is_string() {
+            return Ok(Vec::new());
+        }
+        let named = shape.get("plain").or(shape.get("struct"));
+        self.items(named.map_or(&shape["tuple"], |named| &named["fields"]))
+    }
+
+    fn items(&self, ids: &Value) -> Result<Vec<&'a Value>> {
+        let ids = ids.as_array().with_context(|| format!("expected a list of ids, found {ids}"))?;
+        Ok(ids.iter().filter_map(|id| self.item(id)).collect())
+    }
+}
+
+fn name(item: &Value) -> Result<&str> {
+    item["name"].as_str().with_context(|| format!("an item has no name: {item}"))
+}
+
+#[cfg(test)]
+mod tests {
+    use duct::cmd;
+
+    const SOURCE: &str = "
+        mod private {
+            #[derive(Clone)]
+            pub struct Named { pub open: u8, closed: u8, #[doc(hidden)] pub hidden: u8 }
+            impl Named { pub fn method() {} pub(crate) fn internal() {} }
+            pub struct Unreachable;
+        }
+        mod globbed { pub const ONE: u8 = 1; pub(crate) const TWO: u8 = 2; }
+        pub mod cycle { pub use crate::cycle as again; }
+        pub use globbed::*;
+        pub use private::Named as Renamed;
+        pub use std::rc::Rc;
+        pub struct Tuple(u8, pub u8);
+        pub type Alias = Tuple;
+        pub enum Choice { Unit, #[doc(hidden)] Hidden(u8), Fields { x: u8 } }
+        pub trait Trait { fn required(); }
+        macro_rules! generate { () => { #[doc(hidden)] pub fn generated() {} } }
+        generate!();
+    ";
+    const EXPECTED: &str = "
+        Alias Alias::1 Choice Choice::Fields Choice::Fields::x Choice::Hidden Choice::Hidden::0
+        Choice::Unit ONE Rc Renamed Renamed::hidden Renamed::method Renamed::open Trait
+        Trait::required Tuple Tuple::1 cycle cycle::again generated
+    ";
+
+    #[test]
+    fn finds_hidden_items_and_reexports_but_nothing_private() {
+        let words = ["-", "--crate-name=q", "--edition=2024", "--output=-"];
+        let json = cmd("rustdoc", [&words[..], &crate::api::rustdoc::FLAGS].concat())
+            .env("RUSTC_BOOTSTRAP", "q")
+            .stdin_bytes(SOURCE)
+            .read()
+            .unwrap();
+        let paths = super::of(&serde_json::from_str(&json).unwrap()).unwrap();
+        let found: Vec<&str> = paths.iter().filter_map(|path| path.strip_prefix("q::")).collect();
+        assert_eq!(found, EXPECTED.split_whitespace().collect::<Vec<_>>());
+    }
+
+    #[test]
+    fn an_unknown_format_is_an_error() {
+        let module = serde_json::json!({"id": 0, "name": "q", "inner": {"module": {"parts": []}}});
+        assert!(super::of(&serde_json::json!({"root": 0, "index": {"0": module}})).is_err());
+    }
+}
