@@ -13,8 +13,10 @@ pub mod judge;
 mod linearizable;
 pub mod load;
 mod lost;
+pub(crate) mod lost_updates;
 mod order;
 mod regular;
+mod returned;
 mod search;
 mod session;
 pub mod staleness;
@@ -71,7 +73,7 @@ pub fn verdict(history: &KeyHistory, ending: &Ending) -> Verdict {
     Verdict {
         linearizability: linearizable(history),
         regularity: regular(history),
-        stale_reads: stale_reads(history),
+        stale_reads: staleness::siblings::stale_reads(history, ending.order),
         sessions: session_guarantees(history, ending.order),
         lost_acknowledged_writes: lost_acknowledged_writes(
             history,

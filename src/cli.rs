@@ -8,6 +8,7 @@ mod needs;
 mod run;
 mod serve;
 mod source;
+mod why;
 
 use crate::scenario::{self, parse_time};
 use crate::text::{self, program};
@@ -45,6 +46,8 @@ enum CliCommand {
         #[arg(long, value_name = "T", value_parser = parse_time, help = program::UNTIL)]
         until: Option<SimTime>,
     },
+    #[command(about = text::why::program::ABOUT)]
+    Why(why::Options),
     #[command(about = program::CHECK)]
     Check {
         #[arg(required = true, value_name = "FILE|LINK", help = program::FILES)]
@@ -93,6 +96,7 @@ pub fn main() -> ExitCode {
         CliCommand::Open { file, options } => serve::open(&file, &options),
         CliCommand::Run { file, json, until } => run::run(&file, json, until),
         CliCommand::Check { files, json, strict, seed } => check::check(&files, json, strict, seed),
+        CliCommand::Why(options) => why::why(&options),
         CliCommand::Export(options) => export::export(&options),
         CliCommand::Link { file, at, base } => link::link(&file, at, base.as_deref()),
         CliCommand::Schema => CommandOutput {

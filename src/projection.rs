@@ -9,7 +9,7 @@ mod client_card;
 mod clients;
 mod clocks;
 mod flights;
-mod headline;
+pub(crate) mod headline;
 mod labels;
 mod layout;
 mod links;

@@ -6,5 +6,6 @@ pub mod page;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod program;
 pub mod serve;
+pub(crate) mod terms;
 pub mod why;
 pub mod width;

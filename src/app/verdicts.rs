@@ -1,11 +1,13 @@
 //! The data of the verdicts card: what the checkers found for the key on the stage.
 
 use crate::app::model::Model;
-use crate::check::findings::Finding;
+use crate::check::findings::{Finding, Findings};
 use crate::check::why::Question;
-use crate::dynamo::ids::OpId;
+use crate::dynamo::ids::{KeyId, OpId};
 use crate::dynamo::message::Outcome;
-use crate::sim::ledger::OpRecord;
+use crate::scene::LostWrite;
+use crate::sim::history::History;
+use crate::sim::ledger::{Ledger, OpRecord};
 use crate::sim::world::World;
 use crate::text::page::workbench as words;
 use crate::text::why::Wording;
@@ -36,20 +38,32 @@ impl Model {
     /// Returns the last few findings up to the cursor, newest first.
     #[must_use]
     pub fn verdicts(&self) -> Vec<VerdictLine> {
-        let world = self.history.world();
-        let Some(key) = world.names().find_key(&self.selection.key) else { return Vec::new() };
-        let lost: Vec<_> = self.scene().versions.lost.iter().map(|lost| OpId(lost.op)).collect();
-        let mut cache = self.cache.borrow_mut();
-        let wording = Wording { names: world.names(), ledger: cache.ledger(&self.history) };
-        let found = self.findings.borrow_mut().newest(&self.history, wording.ledger, key.id, &lost);
-        found.iter().map(|(op, finding)| line(*op, finding, wording, world)).collect()
+        let (scene, names) = (self.scene(), self.history.world().names());
+        let Some(key) = names.find_key(&self.selection.key) else { return Vec::new() };
+        let (mut cache, findings) = (self.cache.borrow_mut(), &mut self.findings.borrow_mut());
+        lines(&self.history, cache.ledger(&self.history), findings, key.id, &scene.versions.lost)
     }
+}
+
+/// Returns a key's last few findings. `lost` lists its lost writes.
+pub(crate) fn lines(
+    history: &History,
+    ledger: &Ledger,
+    findings: &mut Findings,
+    key: KeyId,
+    lost: &[LostWrite],
+) -> Vec<VerdictLine> {
+    let lost: Vec<_> = lost.iter().map(|lost| OpId(lost.op)).collect();
+    let wording = Wording { names: history.world().names(), ledger };
+    let found = findings.newest(history, ledger, key, &lost);
+    found.iter().map(|(op, finding)| line(*op, finding, wording, history.world())).collect()
 }
 
 fn line(op: OpId, finding: &Finding, wording: Wording<'_>, world: &World) -> VerdictLine {
     let (title, text) = words::finding(op, finding, wording, world);
     let (question, intervals) = match finding {
         Finding::LostWrite => (Question::LostWrite(op), Vec::new()),
+        Finding::LostUpdate { write, .. } => (Question::LostUpdate(*write), Vec::new()),
         Finding::ImpossibleOrder(ops) => (Question::Reply(op), intervals(ops, op, wording, world)),
         _ => (Question::Reply(op), Vec::new()),
     };

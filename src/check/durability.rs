@@ -100,8 +100,10 @@ impl Survivors<'_> {
                 let latest = latest.filter(|_| self.by_time);
                 acknowledged.zip(latest).is_some_and(|(end, latest)| end < latest)
             };
-            let is_covered =
-                op.dot.map_or_else(|| followed.contains(&op.op), |dot| covered.contains(dot));
+            let is_covered = match op.dot {
+                Some(_) => op.dots().any(|dot| covered.contains(dot)),
+                None => followed.contains(&op.op),
+            };
             if self.held.contains(&op.op) || is_effective || is_covered || is_older() {
                 covered.merge(&op.context);
                 followed.extend(op.follows.iter().copied());
@@ -131,7 +133,7 @@ impl Survivors<'_> {
             }
             if is_over || self.held.contains(&op.op) {
                 of_held.insert(op.op);
-                if let Some(dot) = op.dot {
+                for dot in op.dots() {
                     let least = least.entry(dot.actor).or_insert(dot.counter);
                     *least = dot.counter.min(*least);
                 }

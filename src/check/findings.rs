@@ -6,6 +6,7 @@
 mod excerpt;
 
 use super::judge::initial;
+use super::lost_updates::recent_lost_updates;
 use super::why::returned_items;
 use crate::dynamo::ids::{KeyId, OpId};
 use crate::dynamo::message::Outcome;
@@ -36,6 +37,11 @@ pub enum Finding {
     ImpossibleOrder(Vec<OpId>),
     ReturnedItems(Vec<Rc<str>>),
     LostWrite,
+    /// The request is a put that dropped these items of an acknowledged write.
+    LostUpdate {
+        write: OpId,
+        items: Vec<Rc<str>>,
+    },
 }
 
 /// The results for one run's recent replies.
@@ -58,13 +64,24 @@ impl Findings {
         lost: &[OpId],
     ) -> Vec<(OpId, Finding)> {
         self.catch_up(history, ledger, key);
+        let updates = recent_lost_updates(ledger, key, 0..history.world().trace_length());
+        let updates: Vec<_> = updates.take(FINDINGS_MAX).collect();
+        // A lost update says more than the lost write that it causes.
+        let is_overwritten = |op: &&OpId| updates.iter().any(|update| update.write == **op);
+        let lost: Vec<OpId> = lost.iter().filter(|op| !is_overwritten(op)).copied().collect();
         let replies = self.checked.iter().rev().filter(|((_, op), _)| !lost.contains(op));
-        let replies = replies.filter_map(|((_, op), finding)| Some((*op, finding.clone()?)));
-        let mut found: Vec<_> = replies.take(FINDINGS_MAX - lost.len().min(1)).collect();
-        found.extend(lost.iter().rev().take(FINDINGS_MAX).map(|op| (*op, Finding::LostWrite)));
-        found.sort_by_key(|(op, _)| Reverse(ledger.get(*op).and_then(|op| op.completed_event)));
-        found.truncate(FINDINGS_MAX);
-        found
+        let replies =
+            replies.filter_map(|((end, op), finding)| Some((*end, *op, finding.clone()?)));
+        let updates = updates
+            .into_iter()
+            .map(|it| (it.event, it.put, Finding::LostUpdate { write: it.write, items: it.items }));
+        let mut found: Vec<_> = replies.take(FINDINGS_MAX).chain(updates).collect();
+        found.sort_by_key(|(event, ..)| Reverse(*event));
+        found.truncate(FINDINGS_MAX - lost.len().min(1));
+        let lost = lost.iter().rev().take(FINDINGS_MAX).filter_map(|op| ledger.get(*op));
+        found.extend(lost.filter_map(|op| Some((success(op)?, op.op, Finding::LostWrite))));
+        found.sort_by_key(|(event, ..)| Reverse(*event));
+        found.into_iter().take(FINDINGS_MAX).map(|(_, op, finding)| (op, finding)).collect()
     }
 
     fn catch_up(&mut self, history: &History, ledger: &Ledger, key: KeyId) {

@@ -11,6 +11,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::error::Error;
 use std::fmt;
 
+use super::returned::Returned;
 use crate::time::SimTime;
 
 /// An operation's ID, unique within its history.
@@ -148,6 +149,8 @@ impl Error for HistoryError {}
 pub struct KeyHistory {
     initial: Option<ValueId>,
     operations: Vec<Operation>,
+    /// What the reads of a store with siblings returned. `None` if only their values are known.
+    returned: Option<BTreeMap<OperationId, Returned<OperationId>>>,
 }
 
 impl KeyHistory {
@@ -181,7 +184,19 @@ impl KeyHistory {
                 }
             }
         }
-        Ok(Self { initial, operations })
+        Ok(Self { initial, operations, returned: None })
+    }
+
+    pub(super) fn with_versions(self, of: BTreeMap<OperationId, Returned<OperationId>>) -> Self {
+        Self { returned: Some(of), ..self }
+    }
+
+    pub(super) fn knows_versions(&self) -> bool {
+        self.returned.is_some()
+    }
+
+    pub(super) fn returned(&self, read: OperationId) -> Option<&Returned<OperationId>> {
+        self.returned.as_ref()?.get(&read)
     }
 
     #[must_use]

@@ -1,6 +1,7 @@
 //! Connects a run to the checkers: builds a key's history from the ledger, and its final state from the
 //! world.
 
+use super::returned::returned;
 use crate::check::{
     self, Ending, HistoryError, KeyHistory, Moment, Operation, OperationId, OperationKind, ValueId,
     Verdict, VersionOrder,
@@ -53,7 +54,7 @@ pub fn try_judge(
         Some((name, _)) if !held.holds_seed() => ledger.seeds(name).collect(),
         _ => held.seeds,
     };
-    let history = key_history(&ops, &seeds, initial)?;
+    let history = key_history(ledger, &ops, &seeds, initial)?;
     let order = version_order(world);
     let has_converged = has_converged(world, key);
     Ok(check::verdict(&history, &Ending { surviving: held.writes, has_converged, order }))
@@ -61,6 +62,7 @@ pub fn try_judge(
 
 /// Converts one key's requests into the checkers' input.
 pub(super) fn key_history(
+    ledger: &Ledger,
     ops: &[&OpRecord],
     seeds: &[Dot],
     initial: Option<&Value>,
@@ -71,7 +73,12 @@ pub(super) fn key_history(
     let mut operations: Vec<Operation> = asked.collect();
     operations.extend(ops.iter().filter_map(|op| expiry(op)));
     operations.sort_by_key(|operation| operation.invoked.sequence);
-    KeyHistory::new(initial, operations)
+    let reads = ops.iter().filter(|op| !op.is_write() && op.outcome == Some(Outcome::Ok));
+    let versions = reads.filter_map(|read| {
+        let writes = returned(ledger, read)?.filter_map(|write| Some(OperationId(write.0)));
+        Some((OperationId(read.op.0), writes))
+    });
+    Ok(KeyHistory::new(initial, operations)?.with_versions(versions.collect()))
 }
 
 pub(super) fn version_order(world: &World) -> VersionOrder {

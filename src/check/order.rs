@@ -74,7 +74,9 @@ impl Supersession {
     pub(super) fn reach_of(&self, writes: impl Iterator<Item = usize>) -> impl Fn(usize) -> bool {
         let mut reach = vec![0; self.words];
         for write in writes {
-            self.add_with_replaced(&mut reach, write);
+            if reach[write / 64] >> (write % 64) & 1 == 0 {
+                self.add_with_replaced(&mut reach, write);
+            }
         }
         move |write| reach[write / 64] >> (write % 64) & 1 == 1
     }

@@ -5,8 +5,9 @@
 //! Terry defines the guarantees over a server's writes, but a client sees only replies. Here a read
 //! *reflects* a write if its reply could have come from a replica that had the write:
 //! - With [`VersionOrder::Causal`], replicas keep siblings, so the reply must show the write or one that
-//!   replaces it. Tombstone siblings are invisible, so reflecting a delete that replaces the write also
-//!   counts.
+//!   replaces it. In a run, that's the rule for stale reads: the reply's versions are known, tombstones
+//!   included. In a history of values, tombstones are invisible, so reflecting a delete that replaces the
+//!   write also counts.
 //! - With [`VersionOrder::LastWriteWins`], only one write is visible, and it must not be one that the write
 //!   in question replaces.
 //! - A delete is reflected unless it replaces every write of some returned value.
@@ -112,6 +113,13 @@ impl<'table> Judge<'table> {
             .collect();
         let mut shown_by: BTreeMap<usize, Vec<usize>> = BTreeMap::new();
         for (number, read) in table.reads.iter().enumerate() {
+            if let Some(returned) = &read.returned {
+                returned
+                    .versions
+                    .iter()
+                    .for_each(|it| shown_by.entry(*it).or_default().push(number));
+                continue;
+            }
             for content in read.shown() {
                 let mut sources = table.sources(read, content);
                 if let (Some(write), None) = (sources.next(), sources.next()) {
@@ -196,6 +204,9 @@ impl<'table> Judge<'table> {
     }
 
     fn reflects(&self, read: &Read<'_>, write: usize) -> bool {
+        if let Some(returned) = &read.returned {
+            return returned.all().any(|shown| self.relation.is_or_replaces(shown, write));
+        }
         if self.table.writes[write].content.is_none() {
             return self.reflects_delete(read, write);
         }
@@ -228,6 +239,10 @@ impl<'table> Judge<'table> {
     /// Returns what a session learns from a read: the possible sources of each value. Values that may be
     /// initial or were never written add no constraint.
     fn shown(&self, read: &Read<'_>) -> Vec<Known> {
+        if let Some(returned) = read.returned.as_ref().filter(|it| !it.versions.is_empty()) {
+            let known = |write: &usize| Known { any_of: vec![*write], from: read.id };
+            return returned.versions.iter().map(known).collect();
+        }
         let oblige = |content: RegisterContent| {
             let any_of: Vec<usize> = self.table.sources(read, content).collect();
             let is_known = any_of.first().is_some_and(|&write| write != INITIAL);

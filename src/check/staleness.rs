@@ -1,14 +1,18 @@
 //! Detects stale reads. A read that gets R replies succeeds even if all R replicas are out of date.
 //!
-//! `missed_write` defines staleness and has two callers. [`stale_reads`] uses the indexed history of a
-//! finished run. [`missed_by`] uses the ledger, because reindexing the history after every read would slow
-//! the page down. Both compare values as the client sees them, so a retry doesn't count as another write.
+//! This file has the rule for a register, which holds one value; `siblings` has the rule for vector clocks.
+//! Each rule has two callers. The verdict uses the indexed history of a finished run. [`missed_by`] uses the
+//! ledger, because reindexing the history after every read would slow the page down. The register rule
+//! compares values as the client sees them, so a retry doesn't count as another write.
 //!
 //! A read that is stale on completion stays stale. Other reads can be reclassified as stale later, if the
 //! pending write that explained their result is refused, or is a delete that finds nothing.
 
+pub(super) mod siblings;
+
 use super::history::{KeyHistory, OperationId};
 use super::judge::was_refused;
+use super::returned::returned;
 use super::table::{NEVER, Read, Table, position};
 use crate::dynamo::ids::OpId;
 use crate::dynamo::message::Outcome;
@@ -47,29 +51,37 @@ fn missed_write<Id: Copy + Ord>(
     has_source.then_some(replacement.unwrap_or(newest).id)
 }
 
-/// A read whose values had all been replaced by acknowledged writes before it began. Write B replaces write A
-/// if B started after A ended, or if B's context includes A. The second condition is stricter than register
-/// semantics, which allow overlapping writes in either order.
+/// A read that missed an acknowledged write. In a register, write B replaces write A if B started after A
+/// ended, or if B's context includes A. The second condition is stricter than regularity, which allows
+/// overlapping writes in either order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct StaleRead {
     pub read: OperationId,
     /// The newest write completed before the read began. If that alone doesn't make the read stale, the
-    /// newest write whose context covers the returned value.
+    /// newest write whose context covers the returned value. With siblings, the newest write that is missing.
     pub missed: OperationId,
 }
 
-/// Lists the reads that missed a write acknowledged before they began. A read with siblings is stale only if
-/// all of them are.
+/// Lists the reads of a register that missed a write acknowledged before they began. For a store with
+/// siblings, use [`super::verdict`].
 #[must_use]
 pub fn stale_reads(history: &KeyHistory) -> Vec<StaleRead> {
     let table = Table::new(history);
-    let named_by = named_by(history, &table);
+    table.reads.iter().filter_map(register(history, &table)).collect()
+}
+
+/// Returns the function that judges one read of a register.
+fn register<'a>(
+    history: &KeyHistory,
+    table: &'a Table<'_>,
+) -> impl Fn(&Read<'_>) -> Option<StaleRead> + 'a {
+    let named_by = named_by(history, table);
     let write = |id: usize| Write {
         began: table.writes[id].invoked,
         ended: table.writes[id].completed,
         id,
     };
-    let judge = |read: &Read<'_>| {
+    move |read: &Read<'_>| {
         // Checking one overwritten source is enough, so skip the rest.
         let sources = read.shown().into_iter().flat_map(|content| {
             table.current_sources(read, content).chain(table.sources(read, content).next())
@@ -80,8 +92,7 @@ pub fn stale_reads(history: &KeyHistory) -> Vec<StaleRead> {
         let newest = write(table.newest_complete_before(read.invoked));
         let missed = missed_write(newest, sources.map(write), seen_by)?;
         Some(StaleRead { read: read.id, missed: table.writes[missed].id })
-    };
-    table.reads.iter().filter_map(judge).collect()
+    }
 }
 
 /// Maps each write to the writes whose context includes it, in invocation order.
@@ -115,6 +126,19 @@ pub fn missed_by(ledger: &Ledger, read: OpId, initial: Option<&Value>) -> Option
     if read.is_write() || read.is_partial {
         return None;
     }
+    let write = match returned(ledger, read) {
+        Some(returned) => siblings::missed_write(ledger, read, &returned),
+        None => missed_in_register(ledger, read, answered, initial),
+    }?;
+    Some(Missed { write, before: read.invoked_at.since(ledger.get(write)?.completed_at?) })
+}
+
+fn missed_in_register(
+    ledger: &Ledger,
+    read: &OpRecord,
+    answered: u32,
+    initial: Option<&Value>,
+) -> Option<OpId> {
     let writes = || ledger.iter().rev().filter(|op| op.key == read.key && op.is_write());
     let known = || writes().filter(|op| interval(op).ended < position(read.invoked_event.into()));
     let newest = known().map(interval).max()?;
@@ -132,8 +156,7 @@ pub fn missed_by(ledger: &Ledger, read: OpId, initial: Option<&Value>) -> Option
         known().filter(|write| write.covers(source)).map(interval).max()
     };
     let sources = expiry.into_iter().chain(initial).chain(written.map(interval));
-    let write = missed_write(newest, sources, seen_by).flatten()?;
-    Some(Missed { write, before: read.invoked_at.since(ledger.get(write)?.completed_at?) })
+    missed_write(newest, sources, seen_by).flatten()
 }
 
 /// Returns the read's values, or a single `None` if it found nothing.

@@ -11,6 +11,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::history::{
     KeyHistory, Operation, OperationId, OperationKind, OperationOutcome, ValueId,
 };
+use super::returned::Returned;
 
 /// The completion position of a write that never completes.
 pub(super) const NEVER: u64 = u64::MAX;
@@ -45,6 +46,8 @@ pub(super) struct Read<'history> {
     pub id: OperationId,
     pub client: u32,
     pub values: &'history BTreeSet<ValueId>,
+    /// The returned writes, if the store keeps siblings and the history records them.
+    pub returned: Option<Returned<usize>>,
     pub invoked: u64,
     pub completed: u64,
 }
@@ -103,6 +106,11 @@ impl<'history> Table<'history> {
                 OperationKind::Write { value } => writes.extend(row_of_write(operation, *value)),
                 OperationKind::Read { values } => reads.extend(row_of_read(operation, values)),
             }
+        }
+        let numbers: BTreeMap<_, _> = writes.iter().map(|write| write.id).zip(0..).collect();
+        for read in &mut reads {
+            let returned = history.returned(read.id);
+            read.returned = returned.map(|it| it.filter_map(|id| numbers.get(&id).copied()));
         }
         let by_content = sources_by_content(&writes);
         let newest_by_completion = newest_by_completion(&writes);
@@ -180,6 +188,7 @@ fn row_of_read<'history>(
         id: operation.id,
         client: operation.client,
         values,
+        returned: None,
         invoked: position(operation.invoked.sequence),
         completed: position(completed.sequence),
     })

@@ -1,25 +1,34 @@
 //! Answers "Why did I get this?" and "What would have changed it?".
 //!
-//! The trace suggests causes, and forks test them: a cause counts if the run gives another answer
-//! without it (Lewis, "Causation", 1973). Two faults that are each enough both fail that test, so an
-//! explanation may also keep a few unconfirmed steps, marked as background.
+//! The trace proves the facts of an explanation, and forks rank them: a fact is a cause if the run gives
+//! another answer without it (Lewis, "Causation", 1973). Two faults that are each enough both fail that
+//! test, so a fact that no fork confirms is still told.
 
+mod aftermath;
 mod alternatives;
 mod candidates;
 mod change;
+mod conflicts;
 mod evidence;
+mod failures;
 mod fork;
+mod hints;
 mod missing;
 mod obstacle;
+mod overwrites;
+mod placement;
 mod question;
 mod requests;
+mod setting;
 mod step;
 mod versions;
 
 pub use change::{Change, Rule};
+pub(crate) use evidence::has_received;
 pub use evidence::{removed_items, returned_items};
 pub use fork::Trial;
 pub use question::{Answer, Question};
+pub use setting::Setting;
 pub use step::{Cargo, Fact, Obstacle, Step};
 
 use crate::dynamo::ids::{Key, OpId};
@@ -27,12 +36,13 @@ use crate::sim::history::History;
 use crate::sim::ledger::Ledger;
 use crate::sim::world::World;
 use crate::time::SimTime;
+use alternatives::{Listing, Suggestion};
 use candidates::{Candidate, Candidates};
 use evidence::Evidence;
 use fork::Fork;
-use std::collections::VecDeque;
 
 pub const STEPS_MAX: usize = 5;
+/// The most steps that are neither a cause nor a fault.
 pub const BACKGROUND_MAX: usize = 2;
 
 /// One question about a run. [`Self::advance`] works on it in slices, so the page can keep drawing.
@@ -41,10 +51,11 @@ pub struct Inquiry {
     evidence: Evidence,
     /// The write that the explanation is mostly about.
     write: Option<OpId>,
-    /// Causes still to test, the most telling first.
-    candidates: VecDeque<Candidate>,
-    steps: Vec<Step>,
-    alternatives: Vec<Change>,
+    setting: Option<Setting>,
+    candidates: Vec<Candidate>,
+    /// `None` until every candidate has been tested.
+    steps: Option<Vec<Step>>,
+    suggestions: Vec<Suggestion>,
     trials: Vec<Trial>,
     running: Option<Fork>,
 }
@@ -55,11 +66,12 @@ impl Inquiry {
         let evidence = Evidence::new(history, now, question)?;
         let candidates = Candidates::find(history, &evidence)?;
         Some(Self {
-            alternatives: candidates.alternatives(),
+            suggestions: candidates.suggestions(),
+            setting: candidates.setting(),
             write: candidates.write,
-            candidates: candidates.list.into(),
+            candidates: candidates.list,
             evidence,
-            steps: Vec::new(),
+            steps: None,
             trials: Vec::new(),
             running: None,
         })
@@ -74,6 +86,8 @@ impl Inquiry {
         Some(inquiry)
     }
 
+    /// Returns what is being explained. The reply to a merge that restores items becomes a
+    /// [`Question::Merge`].
     pub fn question(&self) -> Question {
         self.evidence.question
     }
@@ -105,15 +119,23 @@ impl Inquiry {
         &self.evidence.ledger
     }
 
-    /// Returns the explanation in the order of time, once it's complete.
-    pub fn steps(&self) -> Option<&[Step]> {
-        self.candidates.is_empty().then_some(&self.steps)
+    /// Returns the key's replicas and their faults, once the explanation is complete. It leaves out the
+    /// faults that a step tells.
+    pub fn setting(&self) -> Option<Setting> {
+        Some(self.setting.as_ref()?.besides(self.steps()?))
     }
 
-    /// Returns the obvious changes, each with its result once it has been tried. When all have,
-    /// those that change the answer come first.
+    /// Returns the explanation in the order of time, once it's complete.
+    pub fn steps(&self) -> Option<&[Step]> {
+        self.steps.as_deref()
+    }
+
+    /// Returns the changes worth showing with their results, once all have been tried. Those that change
+    /// the answer come first.
     pub fn alternatives(&self) -> impl Iterator<Item = (&Change, Option<&Trial>)> {
-        self.alternatives.iter().map(|change| (change, self.trial(change)))
+        let suggestions = if self.is_done() { &self.suggestions[..] } else { &[] };
+        let listed = alternatives::listed(suggestions, &self.trials);
+        listed.into_iter().map(|trial| (&trial.change, Some(trial)))
     }
 
     pub fn trial(&self, change: &Change) -> Option<&Trial> {
@@ -121,62 +143,54 @@ impl Inquiry {
     }
 
     pub fn is_done(&self) -> bool {
-        self.steps().is_some() && self.alternatives().all(|(_, trial)| trial.is_some())
+        self.steps.is_some() && self.untried_suggestion().is_none()
     }
 
     /// Adds a change to the alternatives.
     pub fn suggest(&mut self, change: Change) {
-        self.alternatives.push(change);
+        self.suggestions.push(Suggestion { change, listing: Listing::Always });
     }
 
     /// Runs one fork for at most `steps` steps of the simulator. `history` must still be on the
     /// branch that was asked about; its cursor may have moved.
     pub fn advance(&mut self, history: &History, steps: u32) {
         if self.running.is_none() {
-            let next = self.next_test().or_else(|| {
-                Some(self.alternatives().find(|(_, trial)| trial.is_none())?.0.clone())
-            });
+            let next = self.untried_test().or(self.untried_suggestion()).cloned();
             self.running = next.map(|change| Fork::new(history, &self.evidence, change));
         }
-        let Some(fork) = &mut self.running else { return };
-        if let Some(trial) = fork.advance(history, &self.evidence, steps) {
+        let fork = self.running.as_mut();
+        if let Some(trial) = fork.and_then(|fork| fork.advance(history, &self.evidence, steps)) {
             self.trials.push(trial);
             self.running = None;
-            self.next_test();
-            if self.is_done() {
-                let trials = &self.trials;
-                let is_futile =
-                    |it: &Change| trials.iter().any(|trial| trial.change == *it && !trial.differs);
-                self.alternatives.sort_by_key(is_futile);
-            }
+        }
+        if self.steps.is_none() && self.untried_test().is_none() {
+            self.choose_steps();
         }
     }
 
-    /// Decides the candidates whose tests have run, and returns the next test to run.
-    fn next_test(&mut self) -> Option<Change> {
-        while let Some(candidate) = self.candidates.front().filter(|_| self.steps.len() < STEPS_MAX)
-        {
-            if candidate.step.fact == Fact::OverlappingFaults {
-                if self.steps.iter().any(|step| step.proof.is_some()) {
-                    break;
-                }
-                if !self.alternatives.contains(&Change::NoFaults) {
-                    self.alternatives.push(Change::NoFaults);
-                }
-            }
-            let is_open = |test: &&Change| self.trial(test).is_none_or(|trial| trial.differs);
-            let proof = candidate.tests.iter().find(is_open).cloned();
-            if proof.as_ref().is_some_and(|test| self.trial(test).is_none()) {
-                return proof;
-            }
-            let candidate = self.candidates.pop_front()?;
-            let background = self.steps.iter().filter(|step| step.proof.is_none()).count();
-            if proof.is_some() || (candidate.is_essential && background < BACKGROUND_MAX) {
-                self.steps.push(Step { proof, ..candidate.step });
-            }
+    /// Returns a candidate's first test that hasn't failed: its proof, or the one to run next.
+    fn open_test<'a>(&self, candidate: &'a Candidate) -> Option<&'a Change> {
+        candidate.tests.iter().find(|test| self.trial(test).is_none_or(|trial| trial.differs))
+    }
+
+    fn untried_test(&self) -> Option<&Change> {
+        let mut open = self.candidates.iter().filter_map(|candidate| self.open_test(candidate));
+        open.find(|test| self.trial(test).is_none())
+    }
+
+    fn untried_suggestion(&self) -> Option<&Change> {
+        self.suggestions.iter().map(|it| &it.change).find(|change| self.trial(change).is_none())
+    }
+
+    fn choose_steps(&mut self) {
+        let tested = std::mem::take(&mut self.candidates).into_iter().map(|mut candidate| {
+            candidate.step.proof = self.open_test(&candidate).cloned();
+            candidate
+        });
+        let steps = candidates::most_telling(tested.collect());
+        if steps.iter().any(|step| step.fact == Fact::OverlappingFaults) {
+            self.suggest(Change::NoFaults);
         }
-        self.candidates.clear();
-        self.steps.sort_by_key(|step| step.event);
-        None
+        self.steps = Some(steps);
     }
 }

@@ -117,6 +117,11 @@ impl Ring {
         }
     }
 
+    /// Returns true if a scenario pinned the key's preference list.
+    pub(crate) fn is_fixed(&self, key: Key) -> bool {
+        self.fixed.contains_key(&key.id) || self.fixed_for_all.is_some()
+    }
+
     /// Returns the keys that have their own pinned preference list.
     pub fn fixed_keys(&self) -> impl Iterator<Item = Key> + '_ {
         self.fixed.keys().map(|id| Key { id: *id, position: Position::default() })

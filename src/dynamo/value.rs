@@ -37,6 +37,11 @@ impl Value {
         matches!(self, Self::Tombstone)
     }
 
+    /// Returns a cart's items. Other values have none.
+    pub(crate) fn items(&self) -> &[Rc<str>] {
+        if let Self::Cart(items) = self { items } else { &[] }
+    }
+
     /// Returns the value, or `None` for a tombstone.
     #[must_use]
     pub fn living(&self) -> Option<&Self> {

@@ -3,7 +3,7 @@
 
 use super::client_card::ClientCards;
 use super::flights::{Prepared, Preparing, covers_ring_words, is_crowd, make_room, pill_font};
-use super::headline::headline;
+use super::headline::Headlines;
 use super::labels::Labels;
 use super::layout::{Layout, tenths};
 use super::live_versions::LiveVersions;
@@ -197,7 +197,7 @@ impl SceneCache {
             network: Rc::new(network::panel(world, Rc::clone(&ends))),
             partition: Rc::new(partition::panel(world, &groups, ends)),
             request: request_view.as_ref().map(|request_view| request(&index, world, request_view)),
-            headline: headline(&index, history, lost),
+            headline: Headlines { index: &index, history, key, lost }.current(),
             versions: Rc::new(versions),
             replicas: Rc::new(panels::replicas(&index, world, name, (key, live))),
             node: selection.node.and_then(|node| panels::node(world, key, node)).map(Rc::new),

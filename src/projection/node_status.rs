@@ -5,7 +5,6 @@ use super::nodes::{member_status, ring_is_old};
 use super::request::Coordinator;
 use crate::dynamo::ids::{Endpoint, Key, NodeId};
 use crate::dynamo::message::Message;
-use crate::dynamo::policy::QuorumMode;
 use crate::dynamo::quorum::plan::Replica;
 use crate::scene::{MemberStatus, NodeStatus, RequestOutcome};
 use crate::sim::world::{Health, Host, World};
@@ -109,7 +108,7 @@ impl StatusView<'_> {
 /// Counts the nodes that the coordinator may use for the key and believes are up.
 #[must_use]
 pub fn reachable(world: &World, coordinator: &Host, primaries: &[NodeId]) -> u8 {
-    let is_sloppy = world.cluster().policy.quorum_mode == QuorumMode::Sloppy;
+    let is_sloppy = world.cluster().policy.uses_stand_ins();
     let members = &world.cluster().view.members;
     let asked = if is_sloppy { &members[..] } else { primaries };
     let suspected: Vec<NodeId> =

@@ -3,6 +3,7 @@
 
 mod activity;
 mod answers;
+mod conflicts;
 mod deletes;
 mod exchanges;
 mod faults;
@@ -12,12 +13,14 @@ mod notes;
 mod operations;
 mod path;
 mod pins;
+mod results;
 mod stale;
 mod tracks;
 mod versions;
 
 pub use activity::Activity;
 pub use operations::RequestRecord;
+pub use pins::{Pin, Subject};
 pub use stale::Stale;
 pub use tracks::{End, Track};
 pub use versions::WrittenVersion;
@@ -79,11 +82,8 @@ pub struct TraceIndex {
     pub lines: Vec<LogLine>,
     /// `lines` without the per-message details.
     pub steps: Vec<LogLine>,
-    pub pins: Vec<pins::Pin>,
-    /// Text to log when the pending membership changes finish. Overlapping changes get a generic line.
-    changes: Vec<String>,
-    /// The log line for the last key moved in this change.
-    last_move: Option<String>,
+    pub pins: pins::Pins,
+    pub members: members::MemberChanges,
     pub moments: Vec<LandmarkEvent>,
     /// Indexes into `moments`, grouped by severity.
     pub by_gravity: [Vec<usize>; LandmarkKind::GRAVITIES],
@@ -136,9 +136,8 @@ impl TraceIndex {
             seeds: BTreeMap::new(),
             stale: BTreeMap::new(),
             tracks: Vec::new(),
-            changes: Vec::new(),
-            last_move: None,
-            pins: Vec::new(),
+            members: members::MemberChanges::default(),
+            pins: pins::Pins::default(),
             is_cut: false,
             losses: Vec::new(),
             lines: Vec::new(),

@@ -14,6 +14,7 @@ use crate::sim::history::History;
 use crate::sim::ledger::Ledger;
 use crate::sim::trace::{TraceEvent, TraceKind};
 use crate::sim::world::World;
+use crate::text::terms::Terms;
 use crate::text::why::{self as words, Wording};
 use crate::time::SimTime;
 
@@ -30,17 +31,23 @@ pub fn panel(inquiry: &Inquiry, history: &History) -> WhyPanel {
         at: step.at,
         places: step.places.iter().copied().map(end).collect(),
         text: words.step(step).into(),
-        is_background: step.proof.is_none(),
+        is_background: step.is_background(),
     };
     let causes: Vec<Cause> = (1..).zip(steps).map(cause).collect();
     let story: Vec<StoryMessage> = steps.iter().flat_map(undelivered).collect();
     let subject = match question {
-        Question::Copy { node, .. } | Question::Missing { node, .. } => Some(End::Node(node.0)),
+        Question::Copy { node, .. }
+        | Question::Missing { node, .. }
+        | Question::CatchUp { node, .. }
+        | Question::Replica { node, .. } => Some(End::Node(node.0)),
         _ => question.op().and_then(|op| words.ledger.get(op)).map(|op| End::Client(op.client.0)),
     };
     let ends = story.iter().flat_map(|message| [message.from, message.to]).chain(subject);
     let mut light = spotlight(causes.iter().flat_map(|cause| cause.places.clone()).chain(ends));
-    light.panels.extend(matches!(question, Question::Replicas(_)).then_some(LessonPanel::Key));
+    light.panels.extend(
+        matches!(question, Question::Replicas(_) | Question::Replica { .. })
+            .then_some(LessonPanel::Key),
+    );
     let alternatives = inquiry.alternatives().map(|(change, trial)| Alternative {
         change: words.change(change, history.whole_trace()).into(),
         result: trial.map(|trial| words.result(inquiry, trial).into()),
@@ -49,6 +56,8 @@ pub fn panel(inquiry: &Inquiry, history: &History) -> WhyPanel {
     });
     WhyPanel {
         asked: Prompt { question, text: words.question(question, inquiry.answer()).into() },
+        setting: inquiry.setting().map(|setting| words.setting(&setting).into()),
+        is_trying: !inquiry.is_done(),
         light: Spotlight {
             events: steps.iter().map(|step| step.event).collect(),
             causes,
@@ -128,9 +137,17 @@ pub fn outcomes(
     let words = Wording { names: run.names(), ledger: inquiry.ledger() };
     let row = |op: OpId| {
         let answers = [(op, words.ledger, run), (*trial.ops.get(&op)?, ledger, fork)];
-        let answers = answers
-            .map(|(op, ledger, world)| Wording { ledger, ..words }.outcome(op, world).into());
-        Some(OutcomeRow { subject: words.detailed(op).into(), answers })
+        let values = answers.map(|(op, ledger, _)| ledger.get(op).and_then(|it| it.value.as_ref()));
+        let is_same = values[0] == values[1];
+        let answers = answers.map(|(op, ledger, world)| {
+            let outcome = Wording { ledger, ..words }.outcome(op, world);
+            let value = ledger.get(op).and_then(|it| it.value.as_ref()).filter(|_| !is_same);
+            value
+                .map_or_else(|| outcome.clone(), |value| words::outcome_with(&outcome, value))
+                .into()
+        });
+        let subject = if is_same { words.detailed(op) } else { words.request(op) };
+        Some(OutcomeRow { subject: subject.into(), answers })
     };
     let last = if let Question::Reply(op) = question { Some(op) } else { None };
     let result = trial.answer.as_ref().filter(|_| last.is_none()).map(|answer| OutcomeRow {
@@ -194,9 +211,14 @@ pub fn first_difference(run: &History, fork: &History) -> Option<Difference> {
         }
     };
     let name = |end| &**fork.edge_world().names().endpoint(end);
+    let terms = Terms::of_policy(&fork.edge_world().cluster().policy);
     let (place, text) = match what {
-        Visible::Sends(from, to, kind) => (from, words::sends(name(from), kind, name(to))),
-        Visible::Receives(from, to, kind) => (to, words::receives(name(to), kind, name(from))),
+        Visible::Sends(from, to, kind) => {
+            (from, words::sends_named(name(from), terms.message(kind), name(to)))
+        }
+        Visible::Receives(from, to, kind) => {
+            (to, words::receives_named(name(to), terms.message(kind), name(from)))
+        }
         Visible::Stores(node, siblings, value) => {
             (node.into(), words::stores(name(node.into()), siblings, value))
         }

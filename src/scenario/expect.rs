@@ -188,6 +188,7 @@ pub(super) struct VerdictClaim {
     pub regular: Option<bool>,
     pub stale_reads: Option<Amount>,
     pub lost_acknowledged_writes: Option<Amount>,
+    pub lost_updates: Option<Amount>,
 }
 
 impl VerdictClaim {
@@ -196,6 +197,7 @@ impl VerdictClaim {
             || self.regular.is_some()
             || self.stale_reads.is_some()
             || self.lost_acknowledged_writes.is_some()
+            || self.lost_updates.is_some()
     }
 }
 

@@ -3,6 +3,7 @@
 use super::format::{Clock, Expect, Value};
 use super::play::Played;
 use crate::check::judge;
+use crate::check::lost_updates::count_lost_updates;
 use crate::dynamo::cell::{Cell, Row};
 use crate::dynamo::clock::VectorClock;
 use crate::dynamo::ids::{NodeId, OpId};
@@ -89,6 +90,7 @@ struct VerdictReport {
     regular: bool,
     stale_reads: u32,
     lost_acknowledged_writes: u32,
+    lost_updates: usize,
     read_your_writes: u32,
     monotonic_reads: u32,
     monotonic_writes: u32,
@@ -152,7 +154,8 @@ fn op_report(played: &Played, op: &OpRecord) -> OpReport {
     }
 }
 
-fn op_name(played: &Played, op: OpId) -> String {
+/// Returns the id that a request has in its file, or else "o" and its number.
+pub(crate) fn op_name(played: &Played, op: OpId) -> String {
     let named = played.op_names.get(&op).cloned();
     named.unwrap_or_else(|| format!("o{}", op.0))
 }
@@ -229,6 +232,7 @@ fn verdicts(
             regular: verdict.regularity.holds(),
             stale_reads: counts.stale_reads,
             lost_acknowledged_writes: counts.lost_acknowledged_writes,
+            lost_updates: count_lost_updates(ledger, key.id, world.trace_length()),
             read_your_writes: counts.read_your_writes,
             monotonic_reads: counts.monotonic_reads,
             monotonic_writes: counts.monotonic_writes,

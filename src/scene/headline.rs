@@ -1,6 +1,6 @@
 //! The headline and the lecture card around the workbench's stage.
 
-use super::CardTone;
+use super::{CardTone, Question};
 use std::rc::Rc;
 
 /// A summary of the latest event. Problems stay visible until the next command.
@@ -10,6 +10,8 @@ pub struct Headline {
     pub text: Rc<str>,
     /// `Idle` unless something went wrong.
     pub tone: CardTone,
+    /// What **Why?** asks. `None` if the headline needs no explanation, such as a crash that the user caused.
+    pub question: Option<Question>,
 }
 
 /// The presenter's position in the prepared lecture.

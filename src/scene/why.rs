@@ -15,9 +15,13 @@ pub struct Prompt {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct WhyPanel {
     pub asked: Prompt,
+    /// The key's replicas and their faults. `None` while the causes are being tested.
+    pub setting: Option<Rc<str>>,
     /// The causes and what they highlight. Empty while they're being tested.
     pub light: Spotlight,
     pub alternatives: Vec<Alternative>,
+    /// Whether the changes are still being tried. `alternatives` is empty until then.
+    pub is_trying: bool,
     /// Related questions about the same key.
     pub related: Vec<Prompt>,
 }

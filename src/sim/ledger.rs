@@ -1,6 +1,10 @@
 //! The ledger: one record per operation, built from the trace. Exports, expectations and checkers all read
 //! it, so they see the same history.
 
+mod resolution;
+
+pub(crate) use resolution::Resolution;
+
 use super::client::OpKind;
 use super::command::Command;
 use super::trace::{TraceEvent, TraceKind, place};
@@ -11,8 +15,9 @@ use crate::dynamo::note::{HintFate, Note};
 use crate::dynamo::quorum::plan::Replica;
 use crate::dynamo::value::Value;
 use crate::dynamo::version::{Record, Version};
-use crate::time::SimTime;
+use crate::time::{SimDuration, SimTime};
 use std::collections::BTreeMap;
+use std::ops::Range;
 use std::rc::Rc;
 
 /// Everything the trace records about one operation.
@@ -71,6 +76,22 @@ pub struct OpRecord {
     is_followed: bool,
     /// The nodes for which the coordinator stored a hint.
     pub hinted: Vec<NodeId>,
+    /// The rule under which the write's version was created.
+    pub(crate) resolution: Option<Resolution>,
+    pub(crate) ttl: Option<SimDuration>,
+    /// Each time that a node's copy gained the write, in order.
+    pub(crate) stores: Vec<Store>,
+    /// A request that is coordinated twice gets two dots.
+    dots: Vec<Dot>,
+}
+
+/// A node storing a write.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct Store {
+    pub node: NodeId,
+    pub event: u32,
+    /// False if the write came by a hint, a repair, a transfer or along with another write.
+    pub is_direct: bool,
 }
 
 impl OpRecord {
@@ -110,9 +131,27 @@ impl OpRecord {
     pub fn covers(&self, other: &Self) -> bool {
         self.place().1 > other.place().1
             && match other.dot {
-                Some(dot) => self.context.contains(dot),
+                Some(_) => other.dots().any(|dot| self.context.contains(dot)),
                 None => self.follows.contains(&other.op),
             }
+    }
+
+    /// Returns true if the client was told that the request succeeded.
+    pub(crate) fn is_acknowledged(&self) -> bool {
+        self.outcome == Some(Outcome::Ok)
+    }
+
+    pub(crate) fn dots(&self) -> impl Iterator<Item = Dot> {
+        self.dots.iter().copied()
+    }
+
+    pub(crate) fn stores_before(&self, until: u32) -> impl Iterator<Item = &Store> {
+        self.stores.iter().take_while(move |store| store.event < until)
+    }
+
+    /// Returns true if `node` stored the write before trace event `until`.
+    pub(crate) fn was_stored_on(&self, node: NodeId, until: u32) -> bool {
+        self.stores_before(until).any(|store| store.node == node)
     }
 
     /// Records that a coordinator created `copy`. Returns the writes ordered before this one.
@@ -131,9 +170,10 @@ impl OpRecord {
     }
 
     fn writes(&mut self, record: &Record) {
-        if self.written.is_none() {
-            let mut siblings = record.siblings.iter();
-            self.written = siblings.find(|version| version.origin == self.op).cloned();
+        for version in record.siblings.iter().filter(|version| version.origin == self.op) {
+            self.written.get_or_insert_with(|| Rc::clone(version));
+            self.resolution.get_or_insert(Resolution::of_write(record, version));
+            self.dots.extend(version.dot.filter(|dot| !self.dots.contains(dot)));
         }
     }
 
@@ -159,6 +199,8 @@ pub struct Ledger {
     ops: BTreeMap<OpId, OpRecord>,
     /// The key and dot of each seeded version.
     seeds: Vec<(Rc<str>, Dot)>,
+    /// The key and trace event of each tombstone's removal from a node.
+    purges: Vec<(KeyId, u32)>,
     read: u32,
 }
 
@@ -186,6 +228,17 @@ impl Ledger {
     /// Returns all operations in invocation order.
     pub fn iter(&self) -> impl DoubleEndedIterator<Item = &OpRecord> {
         self.ops.values()
+    }
+
+    /// Returns the operations that were invoked before `op`.
+    pub(crate) fn before(&self, op: OpId) -> impl DoubleEndedIterator<Item = &OpRecord> {
+        self.ops.range(..op).map(|(_, record)| record)
+    }
+
+    pub(crate) fn has_purge(&self, key: KeyId, events: Range<u32>) -> bool {
+        let first = self.purges.partition_point(|(_, event)| *event < events.start);
+        let mut within = self.purges[first..].iter().take_while(|(_, event)| *event < events.end);
+        within.any(|(of, _)| *of == key)
     }
 
     /// Returns the dots of a key's seeded versions.
@@ -226,7 +279,15 @@ impl Ledger {
                     }
                 }
             }
-            TraceKind::Noted(node, note) => self.read_note(*node, (event.at, number), note),
+            TraceKind::Noted(_, Note::Purged { key } | Note::Reaped { key, .. }) => {
+                self.purges.push((*key, number));
+            }
+            TraceKind::Noted(node, note) => {
+                self.read_note(*node, (event.at, number), note);
+                if let Note::Stored { op, before, record, .. } = note {
+                    self.read_store((*node, number), *op, before.as_deref(), record);
+                }
+            }
             TraceKind::Commanded(command) => {
                 if let Command::Seed(seed) = command.as_ref() {
                     self.seeds.extend(seed.dot.map(|dot| (Rc::clone(&seed.key), dot)));
@@ -241,6 +302,27 @@ impl Ledger {
             record.completed_at = Some(at);
             record.completed_event = Some(event);
             record.outcome = Some(outcome);
+        }
+    }
+
+    fn read_store(
+        &mut self,
+        (node, event): (NodeId, u32),
+        op: Option<OpId>,
+        before: Option<&Record>,
+        record: &Record,
+    ) {
+        let writers = |copy: &Record| -> Vec<OpId> {
+            copy.siblings.iter().flat_map(|version| version.standing()).collect()
+        };
+        let mut known = before.map(writers).unwrap_or_default();
+        known.sort_unstable();
+        for writer in
+            writers(record).into_iter().filter(|writer| known.binary_search(writer).is_err())
+        {
+            if let Some(write) = self.ops.get_mut(&writer) {
+                write.stores.push(Store { node, event, is_direct: op == Some(writer) });
+            }
         }
     }
 
@@ -360,5 +442,9 @@ fn begin(request: &ClientRequest, number: u32, at: SimTime) -> OpRecord {
         is_met: false,
         is_followed: false,
         hinted: Vec::new(),
+        resolution: None,
+        ttl: if let RequestBody::Put { ttl, .. } = request.ask { ttl } else { None },
+        stores: Vec::new(),
+        dots: Vec::new(),
     }
 }

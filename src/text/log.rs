@@ -6,8 +6,10 @@ mod actions;
 mod answers;
 mod cells;
 mod comparison;
+mod conflicts;
 mod deletes;
 mod faults;
+mod followers;
 mod hints;
 mod leaders;
 mod members;
@@ -15,6 +17,7 @@ mod network;
 mod notices;
 mod path;
 mod reasons;
+mod results;
 mod shortfall;
 
 pub use actions::*;
@@ -23,8 +26,10 @@ pub use actions::command_name as deed;
 pub use answers::*;
 pub use cells::*;
 pub use comparison::*;
+pub use conflicts::*;
 pub use deletes::*;
 pub use faults::*;
+pub(crate) use followers::*;
 pub use hints::*;
 pub use leaders::*;
 pub use members::*;
@@ -32,6 +37,7 @@ pub use network::*;
 pub use notices::*;
 pub use path::*;
 pub use reasons::*;
+pub(crate) use results::*;
 pub use shortfall::*;
 
 use crate::dynamo::message::MessageKind;
@@ -384,7 +390,7 @@ pub fn refused(node: &str, replica: &str, ask: RequestSubject<'_>) -> String {
 
 #[must_use]
 pub fn repaired(node: &str, key: &str) -> String {
-    format!("Read repair: {node} now holds the newest versions of {key}.")
+    format!("Read repair: {node} gets what it had missed of {key}.")
 }
 
 #[must_use]
@@ -395,21 +401,6 @@ pub fn reaps(node: &str, key: &str) -> String {
 #[must_use]
 pub fn reaped(node: &str, key: &str) -> String {
     format!("{node} purges the tombstone for {key}.")
-}
-
-#[must_use]
-pub fn conflict_born(node: &str, key: &str, siblings: u32, share_clock: bool) -> String {
-    let why = match (share_clock, siblings) {
-        (true, _) => "one shared clock can't order the writes",
-        (false, 2) => "neither writer had seen the other's cart",
-        (false, _) => "no writer had seen the others' carts",
-    };
-    format!("Conflict: {why}. {node} keeps {siblings} siblings of {key}.")
-}
-
-#[must_use]
-pub fn conflict_merged(node: &str, ask: RequestSubject<'_>, siblings: u32) -> String {
-    format!("Resolved: {node} has one version again. {} replaces {siblings} siblings.", ask.of())
 }
 
 #[must_use]
@@ -425,7 +416,10 @@ pub fn picture(at: &str) -> String {
 
 #[must_use]
 pub fn lost(kind: MessageKind, from: &str, to: &str, loss: Loss) -> String {
-    let what = message(kind);
+    lost_named(message(kind), from, to, loss)
+}
+
+pub(crate) fn lost_named(what: &str, from: &str, to: &str, loss: Loss) -> String {
     match loss {
         Loss::Chance => format!("The network drops the {what} from {from} to {to}."),
         Loss::Partition => format!("The partition blocks the {what} from {from} to {to}."),

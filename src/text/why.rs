@@ -1,9 +1,15 @@
 //! The words of "Why?": questions, the steps of an explanation, changes and their results.
 
 mod changes;
+#[cfg(not(target_arch = "wasm32"))]
+pub(crate) mod program;
+mod quorums;
 mod steps;
+mod versions;
 
 use super::log::{self, quoted};
+use super::terms::Terms;
+use crate::check::lost_updates::lost_updates_of;
 use crate::check::why::{Answer, Question, returned_items};
 use crate::dynamo::ids::{Endpoint, NodeId, OpId};
 use crate::dynamo::message::{MessageKind, Outcome};
@@ -16,6 +22,9 @@ use crate::time::{SimDuration, SimTime};
 use std::rc::Rc;
 
 pub const WHY: &str = "Why?";
+
+/// A longer list of nodes ends in "and 12 more".
+const NAMES_MAX: usize = 8;
 
 pub const BACKGROUND_TIP: &str = "Steps with an outlined number only give context.";
 pub const BACKGROUND: &str = "background";
@@ -52,18 +61,31 @@ pub fn only_in(is_fork: bool, event: &str) -> String {
 }
 
 pub fn sends(from: &str, kind: MessageKind, to: &str) -> String {
-    format!("{from} sends its {} to {to}", kind.noun())
+    sends_named(from, kind.noun(), to)
+}
+
+pub(crate) fn sends_named(from: &str, message: &str, to: &str) -> String {
+    format!("{from} sends its {message} to {to}")
 }
 
 pub fn receives(to: &str, kind: MessageKind, from: &str) -> String {
-    format!("{to} receives the {} from {from}", kind.noun())
+    receives_named(to, kind.noun(), from)
+}
+
+pub(crate) fn receives_named(to: &str, message: &str, from: &str) -> String {
+    format!("{to} receives the {message} from {from}")
+}
+
+/// Fills a write's cell in the table of outcomes, if the two runs wrote different values.
+pub(crate) fn outcome_with(outcome: &str, value: &Value) -> String {
+    format!("{outcome} with {}", quoted(value))
 }
 
 pub fn stores(node: &str, siblings: usize, value: Option<&Value>) -> String {
     match (siblings, value) {
-        (2.., _) => format!("{node} stores {siblings} siblings"),
+        (2.., _) => format!("{node} stores {siblings} versions"),
         (_, Some(value)) => format!("{node} stores {}", quoted(value)),
-        (_, None) => format!("{node} stores a tombstone"),
+        (_, None) => format!("{node} stores the delete"),
     }
 }
 
@@ -91,14 +113,10 @@ impl<'a> Wording<'a> {
         let node = |node| self.names.node(node);
         match (question, answer) {
             (Question::Reply(op), Answer::Values(all)) => {
-                format!("Why did {} get {}?", self.client(op), values(all))
+                format!("Why did {} get {}?", self.client(op), self.values(all))
             }
             (Question::Reply(op), Answer::Outcome(Some(Outcome::Ok))) => {
-                let merge = self.ledger.get(op).map(|write| returned_items(self.ledger, write));
-                match merge.filter(|items| !items.is_empty()) {
-                    Some(items) => format!("Why is “{}” back in the cart?", items.join(", ")),
-                    None => format!("Why did {} succeed?", self.request(op)),
-                }
+                format!("Why did {} succeed?", self.request(op))
             }
             (Question::Reply(op), Answer::Outcome(Some(Outcome::Unknown))) => {
                 format!("Why did {} time out?", self.request(op))
@@ -112,6 +130,22 @@ impl<'a> Wording<'a> {
                 self.request(op),
                 self.answer(question, answer)
             ),
+            (Question::Merge(op), _) => match &self.restored(op)[..] {
+                [] => format!("Why did {} replace the siblings?", self.request(op)),
+                items => format!("Why is “{}” back in the cart?", items.join(", ")),
+            },
+            (Question::LostUpdate(op), _) => {
+                format!("Why did {} lose “{}”?", self.client(op), self.lost_items(op).join(", "))
+            }
+            (Question::CatchUp { node: of, write }, _) => {
+                format!("Why did {} get {} late?", node(of), self.written(write))
+            }
+            (Question::Replica { node: of, .. }, Answer::Nodes(all)) if all.contains(&of) => {
+                format!("Why is {} a replica of this key?", node(of))
+            }
+            (Question::Replica { node: of, .. }, _) => {
+                format!("Why isn't {} a replica of this key?", node(of))
+            }
             (Question::Replicas(_), _) => {
                 format!("Why is the key stored on {}?", self.answer(question, answer))
             }
@@ -123,7 +157,12 @@ impl<'a> Wording<'a> {
                 format!("Why doesn't {} have {}?", node(of), self.written(write))
             }
             (Question::Hint { holder, target, .. }, _) => {
-                format!("Why does {} have a hint for {}?", node(holder), node(target))
+                format!(
+                    "Why does {} keep a {} for {}?",
+                    node(holder),
+                    self.terms().backlog,
+                    node(target)
+                )
             }
             (Question::Suspicion { node: of, peer }, _) => {
                 format!("Why does {} suspect {}?", node(of), node(peer))
@@ -133,11 +172,14 @@ impl<'a> Wording<'a> {
 
     pub fn answer(self, question: Question, answer: &Answer) -> String {
         let word = match (question, answer) {
-            (_, Answer::Values(all)) => return values(all),
+            (_, Answer::Values(all)) => return self.values(all),
             (_, Answer::Clock(entries)) => return clock(entries),
             (_, Answer::Nodes(nodes)) => return self.nodes(nodes),
+            (Question::CatchUp { .. }, Answer::Absent) => "never gets it",
             (_, Answer::Absent) => "doesn't happen",
-            (Question::LostWrite(_), Answer::Outcome(_)) => "not acknowledged",
+            (Question::LostWrite(_) | Question::LostUpdate(_), Answer::Outcome(_)) => {
+                "not acknowledged"
+            }
             (_, Answer::Outcome(None)) => "waiting",
             (_, Answer::Outcome(Some(Outcome::Ok))) => "succeeds",
             (_, Answer::Outcome(Some(Outcome::Unknown))) => "times out",
@@ -146,8 +188,16 @@ impl<'a> Wording<'a> {
             (Question::Missing { node, .. }, _) => {
                 return format!("{} has it", self.names.node(node));
             }
-            (Question::Hint { .. }, Answer::Holds(true)) => "a hint",
-            (Question::Hint { .. }, _) => "no hint",
+            (Question::Hint { .. }, Answer::Holds(is_kept)) => {
+                return format!("{} {}", if *is_kept { "a" } else { "no" }, self.terms().backlog);
+            }
+            (Question::CatchUp { .. }, Answer::Holds(true)) => "late",
+            (Question::CatchUp { node, .. }, _) => {
+                return format!("{} gets it at once", self.names.node(node));
+            }
+            (Question::LostUpdate(op), Answer::Holds(false)) => {
+                return format!("“{}” would stay", self.lost_items(op).join(", "));
+            }
             (Question::Suspicion { .. }, Answer::Holds(true)) => "suspected",
             (Question::Suspicion { .. }, _) => "not suspected",
             (_, Answer::Holds(true)) => "lost",
@@ -187,6 +237,31 @@ impl<'a> Wording<'a> {
         )
     }
 
+    fn terms(self) -> &'static Terms {
+        Terms::of_ledger(self.ledger)
+    }
+
+    fn restored(self, merge: OpId) -> Vec<Rc<str>> {
+        self.ledger.get(merge).map(|merge| returned_items(self.ledger, merge)).unwrap_or_default()
+    }
+
+    fn lost_items(self, op: OpId) -> Vec<Rc<str>> {
+        let mut updates = self
+            .ledger
+            .get(op)
+            .into_iter()
+            .flat_map(|it| lost_updates_of(self.ledger, it, u32::MAX));
+        updates.find(|update| update.write == op).map(|update| update.items).unwrap_or_default()
+    }
+
+    fn values(self, values: &[Value]) -> String {
+        match values {
+            [] => "no value".to_owned(),
+            [only] => quoted(only),
+            _ => format!("{} {}", values.len(), self.terms().versions),
+        }
+    }
+
     fn client(self, op: OpId) -> &'a str {
         self.ledger.get(op).map_or("", |request| self.names.client(request.client))
     }
@@ -200,22 +275,17 @@ impl<'a> Wording<'a> {
     }
 
     fn ends(self, ends: &[Endpoint]) -> String {
-        log::list(&ends.iter().map(|end| self.names.endpoint(*end)).collect::<Vec<_>>())
+        let shown = if ends.len() > NAMES_MAX { NAMES_MAX - 1 } else { ends.len() };
+        let names = ends[..shown].iter().map(|end| self.names.endpoint(*end).to_string());
+        let rest = (shown < ends.len()).then(|| format!("{} more", ends.len() - shown));
+        log::list(&names.chain(rest).collect::<Vec<_>>())
     }
 
     fn nodes(self, nodes: &[NodeId]) -> String {
-        log::list(&nodes.iter().map(|node| self.names.node(*node)).collect::<Vec<_>>())
+        self.ends(&nodes.iter().copied().map(Endpoint::Node).collect::<Vec<_>>())
     }
 }
 
 fn clock(entries: &[(Rc<str>, u64)]) -> String {
     entries.iter().map(|(actor, count)| format!("{actor}:{count}")).collect::<Vec<_>>().join(" ")
-}
-
-fn values(values: &[Value]) -> String {
-    match values {
-        [] => "no value".to_owned(),
-        [only] => quoted(only),
-        _ => format!("{} siblings", values.len()),
-    }
 }

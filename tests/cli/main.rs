@@ -11,6 +11,7 @@ mod scenarios;
 #[path = "../shared/sentences.rs"]
 mod sentences;
 mod usage;
+mod why;
 
 use std::io::Write;
 use std::path::PathBuf;

@@ -46,7 +46,9 @@ fn the_full_checkers_confirm_every_finding() {
                         full.resurrected_deletes.iter().any(|it| it.read.0 == op.0)
                     }
                     Finding::ImpossibleOrder(_) => !full.linearizability.holds(),
-                    Finding::ReturnedItems(_) | Finding::LostWrite => continue,
+                    Finding::ReturnedItems(_) | Finding::LostWrite | Finding::LostUpdate { .. } => {
+                        continue;
+                    }
                 };
                 assert!(is_confirmed, "{}: {finding:?}", path.display());
                 seen.insert(finding.into());

@@ -6,6 +6,8 @@ mod one_leader;
 mod pinned;
 #[path = "../shared/scenarios.rs"]
 mod scenarios;
+mod stale_reads;
+mod truth;
 mod why;
 
 use quorumscope::lab::swarm::{self, Failure};

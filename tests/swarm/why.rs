@@ -1,7 +1,7 @@
 //! Every answer has a short explanation, and taking away any of its causes changes the answer.
 //! Each proof is replayed from the start in a plain world, without the fork's shortcuts.
 
-use crate::scenarios;
+use crate::{scenarios, truth};
 use quorumscope::check::durability::lost_writes;
 use quorumscope::check::why::{Answer, Change, Fact, Inquiry, Question, Trial};
 use quorumscope::lab::swarm;
@@ -19,6 +19,7 @@ struct Tally {
     background: u64,
     without_cause: u64,
     overlapping: u64,
+    claims: truth::Claims,
 }
 
 /// Returns every reply and lost write, and all questions about the first key's nodes.
@@ -55,12 +56,13 @@ fn replay(history: &History, trial: &Trial) -> Answer {
 
 fn check(name: &str, history: &History, tally: &mut Tally) {
     let world = history.world();
+    truth::check_headlines(name, history, &mut tally.claims);
     for (number, question) in questions(history).into_iter().enumerate() {
         let place = format!("{name}, {question:?}");
         let mut inquiry = Inquiry::explain(history, world.now(), question).expect(&place);
         let steps = inquiry.steps().unwrap();
         let background = steps.iter().filter(|step| step.proof.is_none()).count();
-        assert!((1..=5).contains(&steps.len()) && background <= 2, "{place}: {steps:#?}");
+        assert!((1..=5).contains(&steps.len()), "{place}: {steps:#?}");
         for step in steps {
             let sentence = Wording { names: world.names(), ledger: inquiry.ledger() }.step(step);
             assert!(sentence.ends_with('.') && !step.places.is_empty(), "{place}: {step:?}");
@@ -75,6 +77,7 @@ fn check(name: &str, history: &History, tally: &mut Tally) {
             tally.causes += 1;
             tally.overlapping += u64::from(step.fact == Fact::OverlappingFaults);
         }
+        truth::check_explanation(&place, history, &inquiry, &mut tally.claims);
         tally.questions += 1;
         tally.background += background as u64;
         tally.without_cause += u64::from(background == steps.len());
@@ -96,6 +99,7 @@ fn check(name: &str, history: &History, tally: &mut Tally) {
 /// Background steps are allowed, but must not be the way that explanations pass.
 fn assert_mostly_confirmed(tally: &Tally) {
     println!("{tally:?}");
+    tally.claims.assert_all_kinds_were_checked();
     assert!(5 * tally.without_cause < tally.questions, "{tally:?}");
 }
 

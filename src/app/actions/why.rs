@@ -6,7 +6,7 @@ use crate::app::{TimeMsg, Tone, WhyMsg};
 use crate::check::why::{Inquiry, Question};
 use crate::dynamo::ids::{NodeId, OpId};
 use crate::projection::{Selection, why};
-use crate::scene::{self, CardTone, Prompt, RequestKind, RequestOutcome, WhyPanel};
+use crate::scene::{self, Prompt, WhyPanel};
 use crate::sim::history::BranchId;
 use crate::text::why as words;
 use crate::time::{SimDuration, SimTime};
@@ -45,7 +45,9 @@ impl Model {
         match msg {
             WhyMsg::Ask(question) => self.ask_why(Some(question)),
             WhyMsg::AskAbout(op) => self.ask_why(Some(self.question_about(op))),
-            WhyMsg::AskAboutStage => self.ask_why(self.surprise()),
+            WhyMsg::AskAboutStage => {
+                self.ask_why(self.scene().headline.as_ref().and_then(|it| it.question))
+            }
             WhyMsg::Work => self.run_forks(),
             WhyMsg::Compare(index) => _ = self.open_fork(index),
             WhyMsg::Close => _ = self.why.take_if(|why| why.comparison.take().is_none()),
@@ -100,28 +102,8 @@ impl Model {
     }
 
     fn question_about(&self, op: u32) -> Question {
-        let is_lost = self.scene().versions.lost.iter().any(|lost| lost.op == op);
-        if is_lost { Question::LostWrite(OpId(op)) } else { Question::Reply(OpId(op)) }
-    }
-
-    /// Picks a lost write, a replica that a finished write left behind, or else the last reply.
-    fn surprise(&self) -> Option<Question> {
-        let (scene, world) = (self.scene(), self.history.world());
-        let request = scene.request.as_ref()?;
-        if request.outcome != RequestOutcome::Ok || request.kind == RequestKind::Get {
-            return Some(Question::Reply(OpId(request.op)));
-        }
-        let is_news = scene.headline.as_ref().is_some_and(|line| line.tone == CardTone::Bad);
-        if let Some(lost) = scene.versions.lost.last().filter(|it| is_news || it.op == request.op) {
-            return Some(Question::LostWrite(OpId(lost.op)));
-        }
-        let key = world.names().key_or_unused(&self.selection.key);
-        let replicas = world.cluster().view.ring.primaries(key, world.cluster().policy.quorum.n);
-        let prompts =
-            replicas.into_iter().filter(|_| world.is_quiet()).flat_map(|node| self.prompts(node.0));
-        let missing =
-            prompts.map(|it| it.question).find(|it| matches!(it, Question::Missing { .. }));
-        missing.or(Some(Question::Reply(OpId(request.op))))
+        let mut cache = self.cache.borrow_mut();
+        Question::about_request(OpId(op), cache.ledger(&self.history), self.history.world())
     }
 
     fn run_forks(&mut self) {

@@ -9,7 +9,7 @@ pub enum WhyMsg {
     Ask(Question),
     /// Asks about the request with this number: why it was lost if it was, or else about its reply.
     AskAbout(u32),
-    /// Asks about the most surprising thing on the stage.
+    /// Asks about the subject of the headline.
     AskAboutStage,
     /// Runs the next slice of the forks.
     Work,

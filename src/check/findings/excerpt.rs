@@ -30,7 +30,7 @@ pub(super) fn check_read(
         || missed_by(ledger, read.op, initial).map(|by| Finding::StaleRead { missed: by.write });
     let Some(ops) = select(ledger, read) else { return stale() };
     let seeds = ledger.seeds(world.names().key(read.key)).collect();
-    let excerpt = Excerpt { read: read.op, ops, seeds, initial };
+    let excerpt = Excerpt { ledger, read: read.op, ops, seeds, initial };
     excerpt.regression(version_order(world)).or_else(stale).or_else(|| excerpt.impossible_order())
 }
 
@@ -70,6 +70,7 @@ fn is_source(write: &OpRecord, read: &OpRecord) -> bool {
 }
 
 struct Excerpt<'a> {
+    ledger: &'a Ledger,
     read: OpId,
     ops: Vec<&'a OpRecord>,
     seeds: Vec<Dot>,
@@ -78,7 +79,7 @@ struct Excerpt<'a> {
 
 impl Excerpt<'_> {
     fn history(&self) -> Option<KeyHistory> {
-        key_history(&self.ops, &self.seeds, self.initial).ok()
+        key_history(self.ledger, &self.ops, &self.seeds, self.initial).ok()
     }
 
     /// Checks whether the read undoes a delete, or something its client had already read.
@@ -99,7 +100,9 @@ impl Excerpt<'_> {
 
     fn impossible_order(mut self) -> Option<Finding> {
         // Siblings are never linearizable, but the store returns them on purpose.
-        self.ops.retain(|op| op.is_write() || returned(op).count() <= 1);
+        let has_siblings =
+            |op: &OpRecord| op.record.as_ref().is_some_and(|it| it.siblings.len() > 1);
+        self.ops.retain(|op| op.is_write() || !has_siblings(op));
         // The checker stops at the first misfit, so remove the earlier ones.
         loop {
             let misfit = self.misfit()?;

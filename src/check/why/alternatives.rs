@@ -1,65 +1,176 @@
-//! Picks the obvious changes to try for a question.
+//! Picks the obvious changes to try for a question, and the ones worth showing afterward.
 
-use super::candidates::Candidates;
-use super::{Change, Fact, Question, Rule};
-use crate::dynamo::message::Outcome;
+use super::candidates::{Candidate, Candidates};
+use super::{Change, Fact, Question, Rule, Trial};
 use crate::dynamo::policy::ReadRepair;
-use crate::sim::client::OpKind;
 use crate::sim::command::Command;
 use crate::sim::ledger::OpRecord;
 use crate::time::SimDuration;
 
-const ALTERNATIVES_MAX: usize = 7;
+const TRIED_MAX: usize = 8;
+/// More than this wouldn't fit a projector.
+const LISTED_MAX: usize = 4;
 /// Anti-entropy runs about this often in a fork, however long the run is.
 const ROUNDS: u64 = 20;
 const SHORTEST_ROUND_MS: u64 = 200;
 
+#[derive(Debug)]
+pub(super) struct Suggestion {
+    pub change: Change,
+    pub listing: Listing,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Listing {
+    IfItDiffers,
+    /// A larger quorum is also worth showing for the time that it costs.
+    IfItDiffersOrDelays,
+    /// People expect the change to help, so it's also worth knowing that it doesn't.
+    Expected,
+    Always,
+}
+
+/// Returns the trials to show, those that change the answer first.
+pub(super) fn listed<'a>(suggestions: &[Suggestion], trials: &'a [Trial]) -> Vec<&'a Trial> {
+    let tried =
+        |it: &Suggestion| Some((trials.iter().find(|t| t.change == it.change)?, it.listing));
+    let all: Vec<(&Trial, Listing)> = suggestions.iter().filter_map(tried).collect();
+    let is_excessive = |trial: &Trial| {
+        all.iter().any(|(smaller, _)| {
+            smaller.differs
+                && smaller.answer == trial.answer
+                && smaller.change != trial.change
+                && trial.change.contains(&smaller.change)
+        })
+    };
+    let mut shown = all.clone();
+    shown.retain(|(trial, listing)| match listing {
+        Listing::IfItDiffers => trial.differs,
+        Listing::IfItDiffersOrDelays => trial.differs || trial.slower_by > SimDuration::ZERO,
+        Listing::Expected => !is_excessive(trial),
+        Listing::Always => true,
+    });
+    shown.sort_by_key(|(trial, _)| !trial.differs);
+    let fits =
+        |(place, it): &(usize, (&Trial, Listing))| *place < LISTED_MAX || it.1 == Listing::Always;
+    shown.into_iter().enumerate().filter(fits).map(|(_, (trial, _))| trial).collect()
+}
+
 impl Candidates<'_> {
-    pub fn alternatives(&self) -> Vec<Change> {
-        let question = self.run.question;
-        let request = question.op().filter(|_| matches!(question, Question::Reply(_)));
-        let request = request.and_then(|op| self.ledger.get(op));
-        let mut changes = Vec::new();
-        for op in request.into_iter().chain(self.write.and_then(|op| self.ledger.get(op))) {
-            let counts =
-                if op.outcome == Some(Outcome::Ok) { self.larger(op) } else { self.smaller(op) };
-            changes.extend(counts.into_iter().take(1));
+    pub fn suggestions(&self) -> Vec<Suggestion> {
+        let causes = self.list.iter().flat_map(|candidate| self.remedies(candidate));
+        let mut all: Vec<Suggestion> = Vec::new();
+        for (change, listing) in self.quorums().into_iter().chain(causes).chain(self.rules()) {
+            if all.len() < TRIED_MAX && all.iter().all(|known| known.change != change) {
+                all.push(Suggestion { change, listing });
+            }
         }
-        for candidate in &self.list {
-            changes.extend(match &candidate.step.fact {
-                Fact::Commanded(command) if matches!(**command, Command::Skew(..)) => {
-                    Some(Change::CorrectClocks)
-                }
-                Fact::Commanded(command) if matches!(**command, Command::Seed(_)) => None,
-                Fact::Answered { behind, .. } if behind.is_empty() => None,
-                Fact::OverlappingFaults | Fact::Wrote(_) | Fact::Overwritten { .. } => None,
-                _ => candidate.tests.first().cloned(),
-            });
-        }
-        let has = |fits: fn(&Fact) -> bool| self.list.iter().any(|known| fits(&known.step.fact));
-        let is_about_copies =
-            self.write.is_some() && request.is_none_or(|op| op.kind == OpKind::Get);
+        all
+    }
+
+    /// Returns the request whose reply is the question.
+    fn request(&self) -> Option<&OpRecord> {
+        let Question::Reply(op) = self.run.question else { return None };
+        self.ledger.get(op)
+    }
+
+    /// Returns true if the answer is one that people would like to avoid.
+    fn is_unwelcome(&self) -> bool {
+        self.missed.is_some() || self.request().is_none_or(|request| !request.is_acknowledged())
+    }
+
+    fn quorums(&self) -> Vec<(Change, Listing)> {
+        let write = self.write.and_then(|op| self.ledger.get(op));
+        let loses_write = self.missed.is_some()
+            || self.has(|fact| matches!(fact, Fact::Unseen { .. }))
+            || matches!(self.run.question, Question::LostWrite(_));
+        let write = write.filter(|write| loses_write && write.is_acknowledged());
+        let of_request = self.request().and_then(|request| match request.is_acknowledged() {
+            false => Some((self.smaller(request).into_iter().next()?, Listing::IfItDiffers)),
+            true if loses_write && self.missed.is_none() => None,
+            true => {
+                let listing = match self.has(|fact| matches!(fact, Fact::Concurrent { .. })) {
+                    _ if self.missed.is_some() => Listing::Expected,
+                    true => Listing::IfItDiffers,
+                    false => Listing::IfItDiffersOrDelays,
+                };
+                Some((self.larger(request).into_iter().next()?, listing))
+            }
+        });
+        let of_write = write.and_then(|write| self.larger(write).into_iter().next());
+        of_request.into_iter().chain(of_write.map(|change| (change, Listing::Expected))).collect()
+    }
+
+    /// Returns the changes that take a step away, if somebody could make them.
+    fn remedies(&self, candidate: &Candidate) -> Vec<(Change, Listing)> {
+        let listing = match &candidate.step.fact {
+            Fact::Commanded(command) => match **command {
+                Command::Skew(..) => return vec![(Change::CorrectClocks, Listing::IfItDiffers)],
+                Command::Seed(_) => return Vec::new(),
+                Command::Partition(_) | Command::Cut(..) => Listing::Expected,
+                _ => Listing::IfItDiffers,
+            },
+            Fact::LeaderOut(_) => {
+                return candidate.tests.iter().map(|it| (it.clone(), Listing::Expected)).collect();
+            }
+            Fact::Unreached { .. } if self.is_unwelcome() => Listing::Expected,
+            Fact::Concurrent { .. } | Fact::Unseen { .. } => Listing::Expected,
+            Fact::OverlappingFaults
+            | Fact::Wrote(_)
+            | Fact::Removed(_)
+            | Fact::Received { .. }
+            | Fact::Repaired(_)
+            | Fact::Overwritten { .. } => return Vec::new(),
+            _ => Listing::IfItDiffers,
+        };
+        let Some(test) = candidate.tests.first() else { return Vec::new() };
+        let smaller = test.for_one_node().map(|change| (change, Listing::IfItDiffers));
+        smaller.into_iter().chain([(test.clone(), listing)]).collect()
+    }
+
+    fn rules(&self) -> Vec<(Change, Listing)> {
         let mut rules = Vec::new();
-        if has(|fact| matches!(fact, Fact::Overwritten { .. })) {
+        if self.has(|fact| matches!(fact, Fact::Overwritten { .. })) {
             rules.push(Rule::VectorClocks);
         }
-        if is_about_copies && has(|fact| matches!(fact, Fact::Unreached { .. } | Fact::Purged)) {
+        let is_about_copies = self.missed.is_some()
+            || matches!(self.run.question, Question::Missing { .. } | Question::LostWrite(_));
+        if is_about_copies && self.has(|fact| matches!(fact, Fact::Unreached { .. } | Fact::Purged))
+        {
             let every_ms = (self.run.now.as_us() / 1_000 / ROUNDS).max(SHORTEST_ROUND_MS);
-            let is_reread = |read: &&OpRecord| self.was_read_before(read);
-            rules.extend(request.filter(is_reread).map(|_| Rule::BlockingRepair));
-            rules.extend([Rule::AntiEntropy(SimDuration::from_ms(every_ms)), Rule::Strict]);
+            let reread = self.request().filter(|read| self.was_read_before(read));
+            rules.extend(reread.map(|_| Rule::BlockingRepair));
+            rules.extend([Rule::Strict, Rule::AntiEntropy(SimDuration::from_ms(every_ms))]);
         }
-        changes
-            .extend(rules.into_iter().filter(|rule| self.could_switch_on(*rule)).map(Change::Rule));
-        let firsts =
-            changes.iter().enumerate().filter(|(at, change)| !changes[..*at].contains(change));
-        firsts.map(|(_, change)| change.clone()).take(ALTERNATIVES_MAX).collect()
+        rules.retain(|rule| self.could_switch_on(*rule));
+        rules.into_iter().map(|rule| (Change::Rule(rule), Listing::IfItDiffers)).collect()
+    }
+
+    /// Returns the changes that make a request wait for one more answer, and for all. Where there are
+    /// leaders, a read asks the leader instead.
+    pub fn larger(&self, request: &OpRecord) -> Vec<Change> {
+        if !request.is_write() && self.policy.has_leaders() {
+            let leaders = self.leaders(self.decided_at(request));
+            let asks_follower = request.told_by.iter().all(|it| !leaders.contains(&it.holder));
+            return asks_follower.then_some(Change::AskLeader(request.op)).into_iter().collect();
+        }
+        let (needed, n) = (self.needed(request).unwrap_or(u8::MAX), self.policy.quorum.n);
+        let counts =
+            (needed.saturating_add(1)..=n).filter(|count| *count == needed + 1 || *count == n);
+        counts.map(|count| Change::Quorum(request.op, count)).collect()
+    }
+
+    /// Returns the changes that make a request wait for one answer less, and for only one.
+    pub fn smaller(&self, request: &OpRecord) -> Vec<Change> {
+        let needed = self.needed(request).unwrap_or(0);
+        let counts = (1..needed).rev().filter(|count| count + 1 == needed || *count == 1);
+        counts.map(|count| Change::Quorum(request.op, count)).collect()
     }
 
     /// Returns true if another read came between the missed write and this read.
     fn was_read_before(&self, read: &OpRecord) -> bool {
-        let between = self.ledger.iter().filter(|op| Some(op.op) > self.write && op.op < read.op);
-        between.filter(|op| op.key == read.key).any(|op| op.kind == OpKind::Get)
+        let between = self.ledger.before(read.op).filter(|op| Some(op.op) > self.write);
+        between.filter(|op| op.key == read.key).any(|op| !op.is_write())
     }
 
     /// Returns true if a rule is off, and means something in this system.

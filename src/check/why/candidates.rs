@@ -1,12 +1,12 @@
-//! Collects possible causes from the trace, each with the changes that would test it.
+//! Collects the facts behind an answer from the trace, each with the changes that would test it.
 
 use super::evidence::{Evidence, Scripted};
-use super::question::{hint, own_copy};
-use super::{Cargo, Change, Fact, Question, Rule, Step};
+use super::question::{held_copy, hint};
+use super::{BACKGROUND_MAX, Change, Fact, Question, Rule, STEPS_MAX, Step};
+use crate::check::lost_updates::lost_updates_of;
 use crate::dynamo::ids::{Endpoint, NodeId, OpId};
 use crate::dynamo::note::Note;
 use crate::dynamo::policy::Policy;
-use crate::sim::command::Command;
 use crate::sim::history::History;
 use crate::sim::ledger::{Ledger, OpRecord};
 use crate::sim::trace::{TraceEvent, TraceKind, find, place};
@@ -21,8 +21,57 @@ pub(super) struct Candidate {
     pub step: Step,
     /// Ways to take the step away, the smallest first.
     pub tests: Vec<Change>,
-    /// Whether the story needs the step even if no test confirms it.
-    pub is_essential: bool,
+    pub relevance: Relevance,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Relevance {
+    /// The trace shows that the fact belongs to the story.
+    Shown,
+    /// Only a fork can show that, as for a rule that was off.
+    Guessed,
+}
+
+/// The order in which steps get room in an explanation.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+enum Rank {
+    Cause,
+    Fault,
+    ConfirmedGuess,
+    Background,
+}
+
+impl Candidate {
+    pub fn mark_as_guess(&mut self) {
+        self.relevance = Relevance::Guessed;
+    }
+
+    fn rank(&self) -> Option<Rank> {
+        match (self.relevance, &self.step.fact) {
+            (Relevance::Guessed, _) => self.step.proof.as_ref().map(|_| Rank::ConfirmedGuess),
+            _ if !self.step.is_background() => Some(Rank::Cause),
+            (_, Fact::Acknowledged { .. }) => Some(Rank::Cause),
+            (_, Fact::Unreached { .. } | Fact::Commanded(_)) => Some(Rank::Fault),
+            _ => Some(Rank::Background),
+        }
+    }
+}
+
+/// Picks the steps of an explanation from tested candidates, and puts them in the order of time.
+pub(super) fn most_telling(mut tested: Vec<Candidate>) -> Vec<Step> {
+    let has_one_fix = |it: &Candidate| {
+        it.step.proof.is_some() && !matches!(it.step.fact, Fact::OverlappingFaults | Fact::Wrote(_))
+    };
+    if tested.iter().any(has_one_fix) {
+        tested.retain(|it| it.step.fact != Fact::OverlappingFaults);
+    }
+    tested.retain(|it| it.rank().is_some());
+    tested.sort_by_key(Candidate::rank);
+    let telling = tested.partition_point(|it| it.rank() < Some(Rank::Background));
+    tested.truncate(STEPS_MAX.min(telling + BACKGROUND_MAX));
+    let mut steps: Vec<Step> = tested.into_iter().map(|it| it.step).collect();
+    steps.sort_by_key(|step| step.event);
+    steps
 }
 
 pub(super) struct Candidates<'a> {
@@ -34,6 +83,8 @@ pub(super) struct Candidates<'a> {
     /// The first event after the answer.
     pub end: u32,
     pub write: Option<OpId>,
+    /// The write that a read doesn't show.
+    pub missed: Option<&'a OpRecord>,
     pub list: Vec<Candidate>,
 }
 
@@ -45,37 +96,43 @@ impl<'a> Candidates<'a> {
         let end = replied.and_then(|op| op.completed_event);
         let end = end.map_or(run.world.trace_length(), |event| event + 1);
         let policy = history.world_with_events(end).cluster().policy.clone();
-        let mut found = Self { history, run, ledger, policy, end, write: None, list: Vec::new() };
+        let (write, missed, list) = (None, None, Vec::new());
+        let mut found = Self { history, run, ledger, policy, end, write, missed, list };
         match run.question {
-            Question::Reply(_) => found.reply(request?),
-            Question::Clock(_) => found.clock(request?),
-            Question::Replicas(_) => found.placement(),
-            Question::LostWrite(_) => found.lost_write(request?),
-            Question::Copy { node, key } => found.copy(node, own_copy(&run.world, node, key)),
-            Question::Missing { node, write } => {
-                found.wrote(write);
-                found.missing(node, request?, end);
+            Question::Reply(_) => found.explain_reply(request?),
+            Question::Clock(_) => found.explain_clock(request?),
+            Question::Merge(_) => found.explain_merge(request?),
+            Question::Replicas(_) | Question::Replica { .. } => found.explain_placement(),
+            Question::LostWrite(_) => found.explain_lost_write(request?),
+            Question::LostUpdate(write) => {
+                found.explain_lost_update(
+                    &lost_updates_of(ledger, request?, end).find(|it| it.write == write)?,
+                );
             }
+            Question::Copy { node, key } => {
+                found.explain_copy(node, held_copy(&run.world, node, key));
+            }
+            Question::Missing { node, write } => {
+                found.add_write(write);
+                found.explain_absence(node, request?, end);
+            }
+            Question::CatchUp { node, .. } => found.explain_catch_up(node, request?),
             Question::Hint { holder, target, key } => {
                 let write = hint(&run.world, holder, target, key)?.siblings.last()?.origin;
-                found.wrote(write);
+                found.add_write(write);
                 if let Some(write) = ledger.get(write) {
-                    found.not_delivered(target, write, end);
+                    found.explain_non_delivery(target, write, end);
                 }
             }
-            Question::Suspicion { node, peer } => found.suspicion(node, peer),
+            Question::Suspicion { node, peer } => found.explain_suspicion(node, peer),
         }
-        found.list.sort_by_key(|candidate| !candidate.is_essential);
+        found.list.sort_by_key(|candidate| candidate.relevance);
         found.list.truncate(CANDIDATES_MAX);
-        let blocked = found.list.iter().find(|it| matches!(it.step.fact, Fact::Unreached { .. }));
-        if let Some(place) = blocked.map(|it| it.step.places[0]) {
-            found.add(end - 1, place, Fact::OverlappingFaults, [Change::NoFaults]).is_essential =
-                false;
-        }
+        found.add_overlap();
         Some(found)
     }
 
-    /// Adds a step that the story needs. The same fact at another place joins the earlier step.
+    /// Adds a step. The same fact at another place joins the earlier step.
     pub fn add(
         &mut self,
         event: u32,
@@ -84,13 +141,13 @@ impl<'a> Candidates<'a> {
         tests: impl IntoIterator<Item = Change>,
     ) -> &mut Candidate {
         let (place, tests) = (place.into(), Vec::from_iter(tests));
-        let known = self.list.iter().position(|known| known.step.fact == fact);
-        let index = known.unwrap_or_else(|| {
+        let known = self.list.iter().position(|known| known.step.fact.says_same_as(&fact));
+        let index = known.unwrap_or(self.list.len());
+        if known.is_none() {
             let at = find(self.history.trace(), event).map_or(self.run.now, |event| event.at);
             let step = Step { event, at, places: Vec::new(), fact, proof: None };
-            self.list.push(Candidate { step, tests: tests.clone(), is_essential: true });
-            self.list.len() - 1
-        });
+            self.list.push(Candidate { step, tests: tests.clone(), relevance: Relevance::Shown });
+        }
         let candidate = &mut self.list[index];
         if let Err(index) = candidate.step.places.binary_search(&place) {
             candidate.step.places.insert(index, place);
@@ -99,16 +156,35 @@ impl<'a> Candidates<'a> {
         candidate
     }
 
-    pub fn commanded(&mut self, scripted: &Scripted, place: impl Into<Endpoint>) -> &mut Candidate {
+    pub fn add_command(
+        &mut self,
+        scripted: &Scripted,
+        place: impl Into<Endpoint>,
+    ) -> &mut Candidate {
         let fact = Fact::Commanded(Rc::clone(&scripted.command));
         self.add(scripted.event, place, fact, [Change::Skip(vec![scripted.event])])
     }
 
     /// Adds the absence of a rule, to be told only if the rule changes the answer.
-    pub fn without(&mut self, rule: Rule, event: u32, node: NodeId) {
+    pub fn add_missing_rule(&mut self, rule: Rule, event: u32, node: NodeId) {
         if self.could_switch_on(rule) {
-            self.add(event, node, Fact::Without(rule), [Change::Rule(rule)]).is_essential = false;
+            self.add(event, node, Fact::Without(rule), [Change::Rule(rule)]).mark_as_guess();
         }
+    }
+
+    /// Adds that faults overlapped, if there were several.
+    fn add_overlap(&mut self) {
+        let faults = self.list.iter().filter(|it| matches!(it.step.fact, Fact::Unreached { .. }));
+        let mut tests = faults.filter_map(|it| Some((it.step.places[0], it.tests.first()?)));
+        let Some((place, first)) = tests.next() else { return };
+        if tests.any(|(_, test)| test != first) {
+            self.add(self.end - 1, place, Fact::OverlappingFaults, [Change::NoFaults])
+                .mark_as_guess();
+        }
+    }
+
+    pub fn has(&self, fits: impl Fn(&Fact) -> bool) -> bool {
+        self.list.iter().any(|known| fits(&known.step.fact))
     }
 
     pub fn events(&self, range: Range<u32>) -> &'a [TraceEvent] {
@@ -140,57 +216,22 @@ impl<'a> Candidates<'a> {
             Note::Coordinates { request: of, part, needed, .. } if !part.is_read_of_delete() => {
                 (of.op == request.op).then_some(*needed)
             }
-            Note::QuorumFailed { op, needed, .. } | Note::SettlesFor { op, needed } => {
-                (*op == request.op).then_some(*needed)
-            }
+            Note::QuorumFailed { op, needed, .. }
+            | Note::SettlesFor { op, needed }
+            | Note::GoesOn { op, needed, .. } => (*op == request.op).then_some(*needed),
             _ => None,
         })
     }
 
-    /// Returns the event at which `node` began to suspect `peer`, unless it trusted it again since.
-    pub fn suspected_at(&self, node: NodeId, peer: NodeId, until: u32) -> Option<u32> {
-        let (event, _, note) = self.notes(0..until).rfind(|(_, by, note)| {
-            *by == node && matches!(note, Note::Suspects(of) | Note::Trusts(of) if *of == peer)
-        })?;
-        matches!(note, Note::Suspects(_)).then_some(event)
-    }
-
-    fn placement(&mut self) {
-        for node in self.replicas(self.end) {
-            self.add(self.end.saturating_sub(1), node, Fact::Placement, []);
-        }
-        let names = &self.run.world.names().nodes;
-        for scripted in self.run.commands_until(self.end) {
-            let nodes = match &*scripted.command {
-                Command::Leave(nodes) => nodes.clone(),
-                Command::Join(joined) => (0..)
-                    .map(NodeId)
-                    .zip(names)
-                    .filter(|(_, name)| joined.contains(name))
-                    .map(|(node, _)| node)
-                    .collect(),
-                _ => continue,
-            };
-            nodes.into_iter().for_each(|node| self.commanded(scripted, node).is_essential = false);
-        }
-    }
-
-    fn suspicion(&mut self, node: NodeId, peer: NodeId) {
-        let event = self.suspected_at(node, peer, self.end).unwrap_or(self.end);
-        let mut commands = self.run.commands_until(event).take(1);
-        if let Some(told) = commands.find(|one| *one.command == Command::Suspect(node, peer)) {
-            self.commanded(told, node);
-            return;
-        }
-        let trace = self.history.trace();
-        let cause = |event: &&'a TraceEvent| find(trace, *event.further_causes(trace).last()?);
-        let silence = std::iter::successors(find(trace, event), cause).find_map(TraceEvent::flight);
-        if !self.fault(node.into(), peer.into(), Cargo::Request, event)
-            && let Some(flight) = silence
-        {
-            let is_answer = flight.envelope.to == node.into();
-            self.undelivered(flight, if is_answer { Cargo::Answer } else { Cargo::Request }, event);
-        }
-        self.add(event, node, Fact::Suspected(peer), []);
+    /// Returns the event at which a coordinator decided a request, or else the answer's last event.
+    pub fn decided_at(&self, request: &OpRecord) -> u32 {
+        let decides = |note: &Note| match (note, request.is_acknowledged()) {
+            (Note::QuorumMet { op, .. }, true) | (Note::QuorumFailed { op, .. }, false) => {
+                *op == request.op
+            }
+            _ => false,
+        };
+        let decision = self.notes(request.invoked_event..self.end).find(|it| decides(it.2));
+        decision.map_or(self.end - 1, |(event, ..)| event)
     }
 }

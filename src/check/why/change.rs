@@ -14,7 +14,7 @@ use std::rc::Rc;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Change {
     Skip(Vec<u32>),
-    /// These crashes or pauses spare these nodes.
+    /// These crashes or pauses spare these nodes. What followed from them doesn't happen either.
     KeepUp(Vec<(u32, NodeId)>),
     /// Lost messages arrive after their usual latency, late and held ones at once.
     Deliver(Vec<Rc<Flight>>),
@@ -34,6 +34,12 @@ pub enum Change {
     NoFaults,
     /// A rule is in force from the start.
     Rule(Rule),
+    /// This read asks the leader instead of any replica.
+    AskLeader(OpId),
+    /// This write sends this value without a context.
+    Blind(OpId, Value),
+    /// An operator promotes this node just before this request.
+    Promote(OpId, NodeId),
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -85,6 +91,33 @@ impl Change {
         }
     }
 
+    /// Returns true if this change does all that `other` does.
+    pub(super) fn contains(&self, other: &Self) -> bool {
+        match (self, other) {
+            (Self::KeepUp(all), Self::KeepUp(some)) => some.iter().all(|one| all.contains(one)),
+            _ => self == other,
+        }
+    }
+
+    /// Returns the change that keeps only one node up, if this one keeps several up.
+    pub(super) fn for_one_node(&self) -> Option<Self> {
+        let Self::KeepUp(spared) = self else { return None };
+        let first = spared.iter().map(|(_, node)| *node).min()?;
+        let own: Vec<_> = spared.iter().copied().filter(|(_, node)| *node == first).collect();
+        (own.len() < spared.len()).then_some(Self::KeepUp(own))
+    }
+
+    /// Returns true if the crash or pause at `event` no longer hits `node`.
+    pub(super) fn spares(&self, event: u32, node: NodeId) -> bool {
+        matches!(self, Self::KeepUp(spared) if spared.contains(&(event, node)))
+            || *self == Self::NoFaults
+    }
+
+    /// Returns the request that commands wait for, because the change makes it slower.
+    pub(super) fn slowed_request(&self) -> Option<OpId> {
+        if let Self::Quorum(op, _) | Self::AskLeader(op) = self { Some(*op) } else { None }
+    }
+
     /// Returns the fork's version of the command at `event`, or `None` to leave it out.
     pub(super) fn edit(&self, event: u32, op: Option<OpId>, command: &Command) -> Option<Command> {
         let mut command = command.clone();
@@ -117,7 +150,19 @@ impl Change {
                     contact.take_if(|nodes| nodes.len() < usize::from(*count));
                 }
             }
-            (Self::Via(of, node), Command::Invoke(request)) if op == Some(*of) => {
+            (Self::AskLeader(of), Command::Invoke(request)) if op == Some(*of) => {
+                request.needed.answers = Some(Level::Leader);
+                if let ClientOp::Get { contact, .. } = &mut request.operation {
+                    *contact = None;
+                }
+            }
+            (Self::Blind(of, value), Command::Invoke(request)) if op == Some(*of) => {
+                let (value, context) = (value.clone(), WriteContext::Given(VectorClock::new()));
+                request.operation = ClientOp::Put { value, context, timestamp_us: None, ttl: None };
+            }
+            (Self::Via(of, node) | Self::Promote(of, node), Command::Invoke(request))
+                if op == Some(*of) =>
+            {
                 request.via = Some(*node);
             }
             (Self::ReadFirst { write, context, value, .. }, Command::Invoke(request))

@@ -24,7 +24,9 @@ pub(super) struct Evidence {
     pub script: Vec<Scripted>,
     pub answer: Answer,
     /// The answer after all events due at `now`. The cursor can stop between them, but a fork can't.
-    pub final_answer: Answer,
+    final_answer: Answer,
+    /// The items that the merge in question brought back.
+    restored: Vec<Rc<str>>,
 }
 
 /// A command of the run.
@@ -42,6 +44,17 @@ pub(super) struct Scripted {
 impl Evidence {
     pub fn new(history: &History, now: SimTime, question: Question) -> Option<Self> {
         let (world, ledger) = (Rc::clone(history.world()), Ledger::of(history.trace()));
+        let restored = match question {
+            Question::Reply(op) | Question::Merge(op) => {
+                let merge = ledger
+                    .get(op)
+                    .filter(|it| it.is_acknowledged() || question == Question::Merge(op));
+                merge.map(|merge| returned_items(&ledger, merge)).unwrap_or_default()
+            }
+            _ => Vec::new(),
+        };
+        let question =
+            question.op().filter(|_| !restored.is_empty()).map_or(question, Question::Merge);
         let answer = question.answer(&ledger, &world, now);
         if matches!(answer, Answer::Absent | Answer::Holds(false)) {
             return None;
@@ -58,7 +71,17 @@ impl Evidence {
             final_answer = question.answer(&ledger, &world, now);
         }
         let (key, script) = (question.key(&ledger, &world), script(history));
-        Some(Self { question, key, now, world, ledger, script, answer, final_answer })
+        Some(Self { question, key, now, world, ledger, script, answer, final_answer, restored })
+    }
+
+    /// Returns true if a fork's answer differs from the run's in the way that the question is about.
+    pub fn differs(&self, answer: &Answer) -> bool {
+        match answer {
+            Answer::Values(values) if !self.restored.is_empty() => {
+                !values.iter().flat_map(Value::items).any(|item| self.restored.contains(item))
+            }
+            _ => *answer != self.answer && *answer != self.final_answer,
+        }
     }
 
     pub fn command_of(&self, op: OpId) -> Option<&Scripted> {
@@ -113,15 +136,21 @@ pub(super) fn basis<'a>(ledger: &'a Ledger, write: &OpRecord) -> Option<&'a Rc<R
     ledger.iter().rfind(is_basis)?.record.as_ref()
 }
 
-pub(super) fn items(value: &Value) -> &[Rc<str>] {
-    if let Value::Cart(items) = value { items } else { &[] }
+/// Returns true if a reply had shown the write `other` to the client of `write`, before it wrote.
+pub(crate) fn has_received(ledger: &Ledger, write: &OpRecord, other: OpId) -> bool {
+    let own = ledger.before(write.op).filter(|op| (op.client, op.key) == (write.client, write.key));
+    let replies =
+        own.filter(|op| op.is_acknowledged() && op.completed_event < Some(write.invoked_event));
+    let mut versions = replies.flat_map(|op| op.record.iter().flat_map(|copy| &copy.siblings));
+    versions.any(|version| version.origin == other)
 }
 
 /// Returns the items that a write took out of the cart that its client had seen.
 pub fn removed_items(ledger: &Ledger, write: &OpRecord) -> Vec<Rc<str>> {
-    let kept = write.value.as_ref().map_or(&[][..], items);
-    let seen = basis(ledger, write).into_iter().flat_map(|copy| copy.values()).flat_map(items);
-    items(&Value::cart(seen.filter(|item| !kept.contains(item)).map(AsRef::as_ref))).to_vec()
+    let kept = write.value.as_ref().map_or(&[][..], Value::items);
+    let seen =
+        basis(ledger, write).into_iter().flat_map(|copy| copy.values()).flat_map(Value::items);
+    Value::cart(seen.filter(|item| !kept.contains(item)).map(AsRef::as_ref)).items().to_vec()
 }
 
 /// Returns the items that a merge brought back after one sibling had removed them (section 4.4 of
@@ -132,7 +161,7 @@ pub fn returned_items(ledger: &Ledger, merge: &OpRecord) -> Vec<Rc<str>> {
     };
     let writes = seen.siblings.iter().filter_map(|version| ledger.get(version.origin));
     let removed: Vec<_> = writes.flat_map(|write| removed_items(ledger, write)).collect();
-    let survived = |item: &&Rc<str>| seen.values().any(|value| items(value).contains(item));
-    let merged = merge.value.iter().flat_map(items).filter(survived);
+    let survived = |item: &&Rc<str>| seen.values().any(|value| value.items().contains(item));
+    let merged = merge.value.iter().flat_map(Value::items).filter(survived);
     merged.filter(|item| removed.contains(item)).cloned().collect()
 }

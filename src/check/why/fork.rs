@@ -1,13 +1,14 @@
 //! Replays a run with one change, from the last moment that the change leaves alone.
 
+use super::aftermath::Aftermath;
 use super::evidence::{Evidence, Scripted};
 use super::{Answer, Change, Question, Rule};
 use crate::dynamo::ids::OpId;
 use crate::dynamo::message::Outcome;
 use crate::sim::command::Command;
-use crate::sim::flight::{Flight, Handling};
+use crate::sim::flight::{Flight, FlightId, Handling};
 use crate::sim::history::History;
-use crate::sim::ledger::Ledger;
+use crate::sim::ledger::{Ledger, OpRecord};
 use crate::sim::setup::{Network, Probability};
 use crate::sim::trace::{Trace, place};
 use crate::sim::world::{Health, World};
@@ -37,11 +38,32 @@ pub struct Trial {
     pub ops: BTreeMap<OpId, OpId>,
     /// The requests that had succeeded by `end` in the run, but not in the fork.
     pub failed: Vec<OpId>,
+    /// How much longer the request in question took in the fork, if the change is about its quorum.
+    pub(crate) slower_by: SimDuration,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Progress {
+    Running,
+    Finished,
+    GaveUp,
+}
+
+/// What a fork does next.
+enum Move<'a> {
+    /// Runs the simulator's next event.
+    Step,
+    /// Delivers a message that the script would have delivered if the run had needed it.
+    Deliver(FlightId),
+    /// Delivers or drops the fork's counterpart of the awaited message with this index.
+    Handle(usize, Rc<Flight>),
+    Replay(&'a Scripted),
 }
 
 #[derive(Debug)]
 pub(super) struct Fork {
     change: Change,
+    aftermath: Aftermath,
     world: World,
     ledger: Ledger,
     /// The shared events that the ledger still has to read.
@@ -69,6 +91,7 @@ impl Fork {
         let first = match change {
             Change::Rule(_) | Change::NoFaults => None,
             Change::Deliver(_) | Change::Drop(_) => awaited.iter().map(|one| one.event + 1).min(),
+            Change::Promote(op, _) => run.command_of(op).map(|one| one.event),
             _ => run.script.iter().find(is_edited).map(|one| one.event),
         };
         let world = World::clone(&history.world_with_events(first.unwrap_or(0)));
@@ -80,6 +103,7 @@ impl Fork {
             ops: shared.iter().filter_map(|one| one.op.zip(one.op)).collect(),
             ledger: Ledger::default(),
             delay: SimDuration::ZERO,
+            aftermath: Aftermath::of(history, run, &change),
             change,
             world,
             next,
@@ -105,76 +129,93 @@ impl Fork {
             return None;
         }
         for _ in 0..steps {
-            let gives_up = self.world.steps() > 2 * run.world.steps() + EXTRA_STEPS_MAX;
-            if gives_up || !self.go_on(run) {
-                return Some(self.finish(run, gives_up));
+            match self.make_move(run) {
+                Progress::Running => {}
+                end => return Some(self.finish(run, end)),
             }
         }
         None
     }
 
-    /// Takes one step. Returns false if the fork is over.
-    fn go_on(&mut self, run: &Evidence) -> bool {
-        if self.step_until(self.world.now()) || self.handle_awaited() {
-            return true;
+    fn make_move(&mut self, run: &Evidence) -> Progress {
+        if self.world.steps() > 2 * run.world.steps() + EXTRA_STEPS_MAX {
+            return Progress::GaveUp;
+        }
+        let (next, delayed) = self.next_move(run);
+        match next {
+            Some(Move::Step) => self.step(),
+            Some(Move::Deliver(id)) => self.apply_now(Command::Deliver(id)),
+            Some(Move::Handle(place, flight)) => self.handle_awaited(place, &flight),
+            Some(Move::Replay(scripted)) => self.replay(scripted),
+            None => return Progress::Finished,
+        }
+        if let Some(due) = delayed {
+            self.delay = self.delay.max(self.world.now().since(due));
+        }
+        Progress::Running
+    }
+
+    /// Returns the next move. If it makes a command wait, also returns when that command was due in the run.
+    fn next_move<'a>(&self, run: &'a Evidence) -> (Option<Move<'a>>, Option<SimTime>) {
+        if let Some(now) = self.step_by(self.world.now()).or_else(|| self.awaited_move()) {
+            return (Some(now), None);
         }
         let asked = run.question.op().filter(|_| matches!(run.question, Question::Reply(_)));
         if asked.is_some_and(|op| self.outcome(op).is_some()) {
-            return false;
+            return (None, None);
         }
         let next = run.script.get(self.next);
         let (event, at) = next.map_or((u32::MAX, run.now), |next| (next.event, next.at));
-        if self.step_until(at + self.delay) {
-            return true;
+        if let Some(step) = self.step_by(at + self.delay) {
+            return (Some(step), None);
         }
-        let had_ended = |op| {
-            run.ledger.get(op).and_then(|op| op.completed_event).is_some_and(|end| end < event)
+        let had_ended = |op: &OpId| {
+            run.ledger.get(*op).and_then(|op| op.completed_event).is_some_and(|end| end < event)
         };
-        if let Change::Quorum(op, _) = self.change
-            && had_ended(op)
-            && self.wait_for(op, run)
-        {
-            self.delay = self.delay.max(self.world.now().since(at));
-            return true;
+        let slowed = self.change.slowed_request().filter(had_ended);
+        match (slowed.and_then(|op| self.move_toward_end(op, run)), next, asked) {
+            (Some(wait), ..) => (Some(wait), Some(at)),
+            (None, Some(next), _) => (Some(Move::Replay(next)), None),
+            (None, None, Some(op)) => {
+                (self.move_toward_end(op, run).filter(|_| had_ended(&op)), None)
+            }
+            (None, None, None) => (self.move_toward_quiet(run), None),
         }
-        match (next, asked) {
-            (Some(next), _) => self.replay(next),
-            (None, Some(op)) => return had_ended(op) && self.wait_for(op, run),
-            (None, None) => return self.settle(run),
-        }
-        true
     }
 
     /// Lets work in progress finish, if the run's had. Suspicions expire, so they can't wait.
-    fn settle(&mut self, run: &Evidence) -> bool {
+    fn move_toward_quiet(&self, run: &Evidence) -> Option<Move<'static>> {
+        if matches!(run.question, Question::Suspicion { .. }) || !run.world.is_quiet() {
+            return None;
+        }
         let mut end = run.now + self.delay;
         if let Change::Rule(Rule::AntiEntropy(every)) = self.change {
             // A quiet run stops at once, but every node needs a round with each of its peers.
             end += SimDuration::from_us(every.as_us() * (self.world.hosts().len() as u64 + 1));
         }
         let limit = end + self.world.cluster().policy.request_timeout;
-        !matches!(run.question, Question::Suspicion { .. })
-            && run.world.is_quiet()
-            && (self.step_until(end) || !self.world.is_quiet() && self.step_until(limit))
+        self.step_by(end).or_else(|| self.step_by(limit).filter(|_| !self.world.is_quiet()))
     }
 
-    /// Takes a step toward the end of a request. Returns false if it has ended, or can't.
-    fn wait_for(&mut self, op: OpId, run: &Evidence) -> bool {
-        let Some(&own) = self.ops.get(&op).filter(|_| self.outcome(op).is_none()) else {
-            return false;
-        };
-        // With manual delivery, the script delivers only the messages that the run needed.
+    /// Returns `None` if the request has ended, or can't.
+    fn move_toward_end(&self, op: OpId, run: &Evidence) -> Option<Move<'static>> {
+        let own = *self.ops.get(&op).filter(|_| self.outcome(op).is_none())?;
         let is_manual = self.world.is_by_hand() || run.world.faults().holds_all;
         let held = self.world.held().find(|flight| flight.envelope.message.op() == Some(own));
-        match held.filter(|_| is_manual).map(|flight| flight.id) {
-            Some(id) => self.apply_now(Command::Deliver(id)),
-            None => return !self.world.is_by_hand() && self.step_until(SimTime(u64::MAX)),
+        match held.filter(|_| is_manual) {
+            Some(flight) => Some(Move::Deliver(flight.id)),
+            None => self.step_by(SimTime(u64::MAX)).filter(|_| !self.world.is_by_hand()),
         }
-        true
     }
 
     fn replay(&mut self, scripted: &Scripted) {
         self.next += 1;
+        if let Change::Promote(op, node) = self.change
+            && scripted.op == Some(op)
+        {
+            self.apply(scripted.at + self.delay, Command::Promote(node, true));
+            self.run_due_events();
+        }
         if let Some(command) = self.translate(scripted) {
             self.ops.extend(scripted.op.map(|op| (op, self.world.next_op())));
             self.apply(scripted.at + self.delay, command);
@@ -183,7 +224,8 @@ impl Fork {
 
     /// Returns a command of the run with the fork's numbers, unless its subject is absent here.
     fn translate(&self, scripted: &Scripted) -> Option<Command> {
-        let mut command = self.change.edit(scripted.event, scripted.op, &scripted.command)?;
+        let command = self.change.edit(scripted.event, scripted.op, &scripted.command)?;
+        let mut command = self.aftermath.edit(scripted.event, command)?;
         match &mut command {
             Command::Restart(nodes) => {
                 let hosts = self.world.hosts();
@@ -201,14 +243,16 @@ impl Fork {
         Some(command)
     }
 
-    /// Delivers or drops one of the change's messages, if it's on its way.
-    fn handle_awaited(&mut self) -> bool {
-        let found = self.awaited.iter().enumerate().find_map(|(place, flight)| {
+    /// Finds one of the change's messages that is on its way.
+    fn awaited_move(&self) -> Option<Move<'static>> {
+        self.awaited.iter().enumerate().find_map(|(place, flight)| {
             let is_sent =
                 flight.envelope.message.op().is_some() || flight.sent_at <= self.world.now();
-            Some((place, self.counterpart(flight).filter(|_| is_sent)?))
-        });
-        let Some((place, flight)) = found else { return false };
+            Some(Move::Handle(place, self.counterpart(flight).filter(|_| is_sent)?))
+        })
+    }
+
+    fn handle_awaited(&mut self, place: usize, flight: &Flight) {
         self.awaited.remove(place);
         let first_new = self.world.next_flight();
         self.apply_now(match (&self.change, flight.drop_reason.and(flight.ends_at)) {
@@ -223,7 +267,6 @@ impl Fork {
         let is_answer =
             |one: &&Rc<Flight>| one.id >= first_new && one.envelope.to == flight.envelope.from;
         self.awaited.extend(self.world.held().filter(is_answer).cloned());
-        true
     }
 
     /// Finds the fork's message for one of the run's. Their numbers drift apart after the change.
@@ -245,18 +288,25 @@ impl Fork {
         self.ledger.get(*self.ops.get(&op)?)?.outcome
     }
 
-    fn step_until(&mut self, limit: SimTime) -> bool {
-        let is_due = self.world.next_event_at().is_some_and(|next| next <= limit);
-        if is_due {
-            let mut trace = Trace::new();
-            self.world.step(&mut trace);
-            self.ledger.catch_up(trace.events());
+    /// Returns a step if an event is due by `limit`.
+    fn step_by(&self, limit: SimTime) -> Option<Move<'static>> {
+        self.world.next_event_at().filter(|next| *next <= limit).map(|_| Move::Step)
+    }
+
+    fn step(&mut self) {
+        let mut trace = Trace::new();
+        self.world.step(&mut trace);
+        self.ledger.catch_up(trace.events());
+    }
+
+    fn run_due_events(&mut self) {
+        while self.step_by(self.world.now()).is_some() {
+            self.step();
         }
-        is_due
     }
 
     fn apply_now(&mut self, command: Command) {
-        while self.step_until(self.world.now()) {}
+        self.run_due_events();
         self.apply(self.world.now(), command);
     }
 
@@ -267,7 +317,7 @@ impl Fork {
         self.commands.push((self.world.now(), command));
     }
 
-    fn finish(&mut self, run: &Evidence, gave_up: bool) -> Trial {
+    fn finish(&mut self, run: &Evidence, progress: Progress) -> Trial {
         let op = run.question.op().and_then(|op| self.ops.get(&op).copied());
         let question = run.question.in_fork(&self.world, op);
         let end = match run.question {
@@ -279,10 +329,18 @@ impl Fork {
         let succeeded = run.ledger.iter().filter(|op| op.outcome == Some(Outcome::Ok));
         let succeeded = succeeded.filter(|op| op.completed_at <= Some(end));
         let fails = |op: &OpId| self.outcome(*op) != Some(Outcome::Ok);
+        let answer = (progress == Progress::Finished).then_some(answer);
+        let latency =
+            |request: &OpRecord| Some(request.completed_at?.since(request.invoked_at).as_us());
+        let slowed = self.change.slowed_request().filter(|op| run.question == Question::Reply(*op));
+        let slower_us = slowed.and_then(|slowed| {
+            latency(self.ledger.get(op?)?)?.checked_sub(latency(run.ledger.get(slowed)?)?)
+        });
         Trial {
             change: self.change.clone(),
-            differs: !gave_up && answer != run.answer && answer != run.final_answer,
-            answer: (!gave_up).then_some(answer),
+            differs: answer.as_ref().is_some_and(|answer| run.differs(answer)),
+            answer,
+            slower_by: slower_us.map_or(SimDuration::ZERO, SimDuration::from_us),
             failed: succeeded.map(|op| op.op).filter(fails).collect(),
             commands: std::mem::take(&mut self.commands),
             ops: std::mem::take(&mut self.ops),

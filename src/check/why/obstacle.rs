@@ -3,66 +3,142 @@
 use super::candidates::Candidates;
 use super::{Cargo, Change, Fact, Obstacle};
 use crate::dynamo::ids::{Endpoint, NodeId};
+use crate::dynamo::note::Note;
 use crate::sim::command::Command;
 use crate::sim::faults::{Cut, Faults};
 use crate::sim::flight::{Flight, Loss};
-use crate::sim::trace::TraceKind;
+use crate::sim::trace::{TraceEvent, TraceKind, find};
 use std::rc::Rc;
 
-impl Candidates<'_> {
-    /// Adds what kept a message from arriving before `until`. Returns false if it did arrive.
-    pub fn undelivered(&mut self, flight: &Rc<Flight>, cargo: Cargo, until: u32) -> bool {
+/// What kept a message from its place.
+pub(super) struct Blockage {
+    event: u32,
+    place: Endpoint,
+    fact: Fact,
+    test: Option<Change>,
+}
+
+impl<'a> Candidates<'a> {
+    pub fn add_blockage(&mut self, Blockage { event, place, fact, test }: Blockage) {
+        self.add(event, place, fact, test);
+    }
+
+    pub fn add_undelivered(&mut self, flight: &Rc<Flight>, cargo: Cargo, until: u32) {
+        self.undelivered(flight, cargo, until).into_iter().for_each(|it| self.add_blockage(it));
+    }
+
+    pub fn add_unsent(&mut self, from: NodeId, node: NodeId, cargo: Cargo, event: u32) {
+        self.unsent(from, node, cargo, event).into_iter().for_each(|it| self.add_blockage(it));
+    }
+
+    pub fn add_fault(&mut self, peer: Endpoint, place: Endpoint, cargo: Cargo, event: u32) {
+        self.fault(peer, place, cargo, event).into_iter().for_each(|it| self.add_blockage(it));
+    }
+
+    /// Adds the fault between two nodes, unless another step tells it already.
+    pub fn add_untold_fault(&mut self, peer: NodeId, node: NodeId, cargo: Cargo, event: u32) {
+        let fault = self.fault(peer.into(), node.into(), cargo, event);
+        fault.filter(|it| !self.is_told(it)).into_iter().for_each(|it| self.add_blockage(it));
+    }
+
+    pub fn is_told(&self, blockage: &Blockage) -> bool {
+        let mut known = self.list.iter().flat_map(|known| &known.tests);
+        blockage.test.as_ref().is_some_and(|test| known.any(|known| known.contains(test)))
+    }
+
+    pub fn explain_suspicion(&mut self, node: NodeId, peer: NodeId) {
+        let event = self.suspected_at(node, peer, self.end).unwrap_or(self.end);
+        let mut commands = self.run.commands_until(event).take(1);
+        if let Some(told) = commands.find(|one| *one.command == Command::Suspect(node, peer)) {
+            self.add_command(told, node);
+            return;
+        }
+        let trace = self.history.trace();
+        let cause = |event: &&'a TraceEvent| find(trace, *event.further_causes(trace).last()?);
+        let silence = std::iter::successors(find(trace, event), cause).find_map(TraceEvent::flight);
+        let blockage = self.fault(node.into(), peer.into(), Cargo::Request, event).or_else(|| {
+            let is_answer = silence?.envelope.to == node.into();
+            self.undelivered(
+                silence?,
+                if is_answer { Cargo::Answer } else { Cargo::Request },
+                event,
+            )
+        });
+        blockage.into_iter().for_each(|it| self.add_blockage(it));
+        self.add(event, node, Fact::Suspected(peer), []);
+    }
+
+    /// Returns the event at which `node` began to suspect `peer`, unless it trusted it again since.
+    fn suspected_at(&self, node: NodeId, peer: NodeId, until: u32) -> Option<u32> {
+        let (event, _, note) = self.notes(0..until).rfind(|(_, by, note)| {
+            *by == node && matches!(note, Note::Suspects(of) | Note::Trusts(of) if *of == peer)
+        })?;
+        matches!(note, Note::Suspects(_)).then_some(event)
+    }
+
+    /// Returns what kept a message from arriving before `until`, or `None` if it did arrive.
+    pub fn undelivered(&self, flight: &Rc<Flight>, cargo: Cargo, until: u32) -> Option<Blockage> {
         let (from, to) = (flight.envelope.from, flight.envelope.to);
         let (peer, place) = if cargo == Cargo::Answer { (to, from) } else { (from, to) };
         let mut events = self.events(flight.event..until).iter();
-        let last = events.rfind(|event| event.flight().is_some_and(|one| one.id == flight.id));
-        let Some(last) = last else { return false };
+        let last = events.rfind(|event| event.flight().is_some_and(|one| one.id == flight.id))?;
+        let fault_until = |end| {
+            self.fault(peer, place, cargo, flight.event)
+                .or_else(|| self.fault(peer, place, cargo, end))
+        };
         let obstacle = match &last.kind {
-            TraceKind::Delivered(_) => return false,
+            TraceKind::Delivered(_) => return None,
             TraceKind::Lost(_, Loss::Chance | Loss::Dropped) => Obstacle::Lost,
-            TraceKind::Lost(..) => {
-                return self.fault(peer, place, cargo, flight.event)
-                    || self.fault(peer, place, cargo, last.number);
-            }
+            TraceKind::Lost(..) => return fault_until(last.number),
             _ if self.outage(to, until - 1).is_some()
                 || flight.drop_reason == Some(Loss::Partition) =>
             {
-                return self.fault(peer, place, cargo, flight.event)
-                    || self.fault(peer, place, cargo, until - 1);
+                return fault_until(until - 1);
             }
             _ if last.flight().is_some_and(|flight| flight.ends_at.is_none()) => Obstacle::Held,
             _ if flight.drop_reason.is_some() => Obstacle::Lost,
             _ => Obstacle::Late,
         };
-        let test = Change::Deliver(vec![Rc::clone(flight)]);
-        self.add(last.number, place, Fact::Unreached { peer, cargo, obstacle }, [test]);
-        true
+        let test = Some(Change::Deliver(vec![Rc::clone(flight)]));
+        Some(Blockage {
+            event: last.number,
+            place,
+            fact: Fact::Unreached { peer, cargo, obstacle },
+            test,
+        })
     }
 
-    /// Adds why a coordinator sent nothing to a node at an event. Returns false if nothing explains it.
-    pub fn unsent(&mut self, from: NodeId, node: NodeId, cargo: Cargo, event: u32) -> bool {
-        if self.fault(from.into(), node.into(), cargo, event) {
-            return true;
+    /// Returns why a coordinator sent nothing to a node at an event.
+    pub fn unsent(&self, from: NodeId, node: NodeId, cargo: Cargo, event: u32) -> Option<Blockage> {
+        if let Some(fault) = self.fault(from.into(), node.into(), cargo, event) {
+            return Some(fault);
         }
         let world = self.history.world_with_events(event + 1);
-        if world.node(from).is_none_or(|it| it.failure_detector().trusts(node, world.now())) {
-            return false;
-        }
+        world.node(from).filter(|it| !it.failure_detector().trusts(node, world.now()))?;
         let since = self.suspected_at(from, node, event).unwrap_or(event);
         let mut commands = self.run.commands_until(event);
         let told = commands.find(|one| *one.command == Command::Suspect(from, node));
         let test = self.fault_at(from.into(), node.into(), since).map(|(_, test)| test);
         let test = test.or(told.map(|told| Change::Skip(vec![told.event])));
         let fact = Fact::Unreached { peer: from.into(), cargo, obstacle: Obstacle::Suspected };
-        self.add(event, node, fact, test);
-        true
+        Some(Blockage { event, place: node.into(), fact, test })
     }
 
-    /// Adds the fault between two ends at an event. Returns false if there was none.
-    pub fn fault(&mut self, peer: Endpoint, place: Endpoint, cargo: Cargo, event: u32) -> bool {
-        let Some((obstacle, test)) = self.fault_at(peer, place, event) else { return false };
-        self.add(event, place, Fact::Unreached { peer, cargo, obstacle }, [test]);
-        true
+    /// Returns the fault between two ends at an event.
+    pub fn fault(
+        &self,
+        peer: Endpoint,
+        place: Endpoint,
+        cargo: Cargo,
+        event: u32,
+    ) -> Option<Blockage> {
+        let (obstacle, test) = self.fault_at(peer, place, event)?;
+        Some(Blockage {
+            event,
+            place,
+            fact: Fact::Unreached { peer, cargo, obstacle },
+            test: Some(test),
+        })
     }
 
     pub fn fault_at(&self, peer: Endpoint, place: Endpoint, at: u32) -> Option<(Obstacle, Change)> {
@@ -77,7 +153,7 @@ impl Candidates<'_> {
     }
 
     /// Returns whether a node was down or paused at an event, and the change that keeps it up.
-    fn outage(&self, end: Endpoint, event: u32) -> Option<(Obstacle, Change)> {
+    pub fn outage(&self, end: Endpoint, event: u32) -> Option<(Obstacle, Change)> {
         let Endpoint::Node(node) = end else { return None };
         let (mut state, mut causes) = (None, Vec::new());
         for scripted in self.run.script.iter().take_while(|one| one.event <= event) {

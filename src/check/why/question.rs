@@ -3,6 +3,7 @@
 use super::evidence::{includes, key_of};
 use crate::check::durability::lost_writes;
 use crate::check::judge::was_refused;
+use crate::check::lost_updates::lost_updates_of;
 use crate::dynamo::ids::{Key, NodeId, OpId};
 use crate::dynamo::message::Outcome;
 use crate::dynamo::quorum::plan::Replica;
@@ -44,15 +45,29 @@ pub enum Question {
     Clock(OpId),
     /// Why are these nodes the replicas of this key?
     Replicas(Key),
+    /// Why did a put drop items of this acknowledged write?
+    LostUpdate(OpId),
+    /// Why did this write replace siblings, or bring back items that one of them had removed?
+    Merge(OpId),
+    /// Why did this node get this write late?
+    CatchUp {
+        node: NodeId,
+        write: OpId,
+    },
+    /// Why is this node a replica of this key after the last change of members, or why isn't it?
+    Replica {
+        node: NodeId,
+        key: Key,
+    },
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Answer {
-    /// What a read returned or a node holds, sorted.
+    /// What a read returned or a node holds, sorted. A tombstone counts only next to a value.
     Values(Vec<Value>),
     /// How a request ended, or `None` while it's waiting.
     Outcome(Option<Outcome>),
-    /// Whether the write is lost or missing, the hint is kept, or the peer is suspected.
+    /// Whether the write is lost, missing or late, the hint is kept, or the peer is suspected.
     Holds(bool),
     Clock(Vec<(Rc<str>, u64)>),
     Nodes(Vec<NodeId>),
@@ -85,21 +100,46 @@ impl Question {
         all.filter(|question| question.answer(ledger, world, now) != Answer::Holds(false)).collect()
     }
 
+    /// Picks what to ask about a request: why its write was lost if it was, or else why it ended as it did.
+    pub(crate) fn about_request(op: OpId, ledger: &Ledger, world: &World) -> Self {
+        let Some(request) = ledger.get(op).filter(|it| it.is_write()) else {
+            return Self::Reply(op);
+        };
+        let key = key_of(world, request.key);
+        match lost_updates_of(ledger, request, world.trace_length()).next() {
+            Some(update) => Self::LostUpdate(update.write),
+            None if key
+                .is_some_and(|key| lost_writes(ledger, world, world.now(), key).contains(&op)) =>
+            {
+                Self::LostWrite(op)
+            }
+            None => Self::Reply(op),
+        }
+    }
+
     pub fn op(self) -> Option<OpId> {
         match self {
             Self::Reply(op)
             | Self::Clock(op)
             | Self::LostWrite(op)
+            | Self::LostUpdate(op)
+            | Self::Merge(op)
+            | Self::CatchUp { write: op, .. }
             | Self::Missing { write: op, .. } => Some(op),
-            Self::Copy { .. } | Self::Hint { .. } | Self::Replicas(_) | Self::Suspicion { .. } => {
-                None
-            }
+            Self::Copy { .. }
+            | Self::Hint { .. }
+            | Self::Replicas(_)
+            | Self::Replica { .. }
+            | Self::Suspicion { .. } => None,
         }
     }
 
     pub(super) fn key(self, ledger: &Ledger, world: &World) -> Option<Key> {
         match self {
-            Self::Copy { key, .. } | Self::Replicas(key) | Self::Hint { key, .. } => Some(key),
+            Self::Copy { key, .. }
+            | Self::Replicas(key)
+            | Self::Replica { key, .. }
+            | Self::Hint { key, .. } => Some(key),
             _ => key_of(world, ledger.get(self.op()?)?.key),
         }
     }
@@ -110,11 +150,14 @@ impl Question {
             Self::Reply(own)
             | Self::Clock(own)
             | Self::LostWrite(own)
+            | Self::LostUpdate(own)
+            | Self::Merge(own)
+            | Self::CatchUp { write: own, .. }
             | Self::Missing { write: own, .. } => *own = op?,
             Self::Copy { key, .. } | Self::Hint { key, .. } => {
                 *key = world.names().keys().find(|(_, known)| known.position == key.position)?.1;
             }
-            Self::Replicas(_) | Self::Suspicion { .. } => {}
+            Self::Replicas(_) | Self::Replica { .. } | Self::Suspicion { .. } => {}
         }
         Some(self)
     }
@@ -134,14 +177,26 @@ impl Question {
                 let lost = lost_writes(ledger, world, now, self.key(ledger, world)?);
                 Answer::Holds(lost.contains(&write))
             }
-            Self::Reply(_) | Self::LostWrite(_) => Answer::Outcome(request?.outcome),
+            Self::LostUpdate(write) if is_ok => {
+                let mut lost = lost_updates_of(ledger, request?, world.trace_length());
+                Answer::Holds(lost.any(|update| update.write == write))
+            }
+            Self::Merge(_) if request?.made.is_some() && request?.record.is_some() => {
+                values(request?.record.as_ref())
+            }
+            Self::Reply(_) | Self::LostWrite(_) | Self::LostUpdate(_) | Self::Merge(_) => {
+                Answer::Outcome(request?.outcome)
+            }
+            Self::CatchUp { node, .. } => {
+                Answer::Holds(!request?.stores.iter().rfind(|store| store.node == node)?.is_direct)
+            }
             Self::Clock(_) => {
                 Answer::Clock(world.names().clock(&request?.written.as_ref()?.clock()))
             }
-            Self::Replicas(key) => Answer::Nodes(
+            Self::Replicas(key) | Self::Replica { key, .. } => Answer::Nodes(
                 world.cluster().view.ring.primaries(key, world.cluster().policy.quorum.n),
             ),
-            Self::Copy { node, key } => values(own_copy(world, node, key)),
+            Self::Copy { node, key } => values(held_copy(world, node, key)),
             Self::Missing { node, .. } => {
                 let (store, write) = (world.node(node)?.store(), request?);
                 let hinted = store.hinted().filter(|(_, key, _)| *key == write.key);
@@ -160,13 +215,20 @@ impl Question {
 }
 
 fn values(record: Option<&Rc<Record>>) -> Answer {
-    let mut values: Vec<Value> = record.iter().flat_map(|copy| copy.values()).cloned().collect();
+    let versions = record.filter(|copy| !copy.is_deleted()).into_iter().flat_map(|it| &it.siblings);
+    let mut values: Vec<Value> = versions.map(|version| version.value.clone()).collect();
     values.sort();
     Answer::Values(values)
 }
 
-pub(super) fn own_copy(world: &World, node: NodeId, key: Key) -> Option<&Rc<Record>> {
+fn own_copy(world: &World, node: NodeId, key: Key) -> Option<&Rc<Record>> {
     world.node(node)?.store().get(key.id, Replica::own(node))
+}
+
+/// Returns a node's own copy, or else one that it holds as a stand-in.
+pub(super) fn held_copy(world: &World, node: NodeId, key: Key) -> Option<&Rc<Record>> {
+    let mut hinted = world.node(node)?.store().hinted().filter(|(_, of, _)| *of == key.id);
+    own_copy(world, node, key).or(hinted.next().map(|(.., copy)| copy))
 }
 
 /// Returns the copy that `holder` keeps for `target`, as a stand-in or as a coordinator.

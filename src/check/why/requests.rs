@@ -1,121 +1,186 @@
-//! Possible causes of a request's outcome.
+//! The facts behind a successful request.
 
 use super::candidates::Candidates;
-use super::evidence::{basis, includes};
-use super::{Cargo, Change, Fact, Rule};
+use super::evidence::includes;
+use super::{Cargo, Fact, Rule};
 use crate::check::{judge, staleness};
-use crate::dynamo::ids::{Endpoint, NodeId};
-use crate::dynamo::message::{MessageRole, Outcome};
+use crate::dynamo::ids::{Endpoint, NodeId, by_number};
+use crate::dynamo::message::MessageRole;
 use crate::dynamo::note::Note;
-use crate::sim::client::OpKind;
+use crate::dynamo::version::Record;
 use crate::sim::ledger::OpRecord;
 use crate::sim::trace::TraceKind;
 
 impl<'a> Candidates<'a> {
-    pub fn reply(&mut self, request: &OpRecord) {
-        match (request.outcome, request.kind) {
-            (Some(Outcome::Ok), OpKind::Get) => self.read(request),
-            (Some(Outcome::Ok), _) => self.stored(request),
-            _ => self.failure(request),
+    pub fn explain_reply(&mut self, request: &OpRecord) {
+        match (request.is_acknowledged(), request.is_write()) {
+            (true, false) => self.explain_read(request),
+            (true, true) => self.explain_write(request),
+            (false, _) => self.explain_failure(request),
         }
+        self.add_election(request);
     }
 
     /// Adds a write together with the quorum that acknowledged it.
-    pub fn acknowledged(&mut self, write: &OpRecord) {
-        let is_ok = write.outcome == Some(Outcome::Ok) && write.completed_event < Some(self.end);
-        let Some(needed) = self.needed(write).filter(|_| is_ok) else {
-            return self.wrote(write.op);
-        };
+    pub fn add_acknowledgment(&mut self, write: &OpRecord) {
         self.write = Some(write.op);
+        let is_ok = write.is_acknowledged() && write.completed_event < Some(self.end);
+        let Some(needed) = self.needed(write).filter(|_| is_ok) else {
+            return self.add_write(write.op);
+        };
         let (fact, tests) = (Fact::Acknowledged { write: write.op, needed }, self.larger(write));
         self.add(write.invoked_event, Endpoint::Client(write.client), fact, tests);
+        self.add_semi_sync(write);
     }
 
-    /// Returns the changes that make a request wait for one more answer, and for all.
-    pub fn larger(&self, request: &OpRecord) -> Vec<Change> {
-        let (needed, n) = (self.needed(request).unwrap_or(u8::MAX), self.policy.quorum.n);
-        let counts =
-            (needed.saturating_add(1)..=n).filter(|count| *count == needed + 1 || *count == n);
-        counts.map(|count| Change::Quorum(request.op, count)).collect()
+    /// Adds that the leader had stopped waiting for followers when it acknowledged a write.
+    fn add_semi_sync(&mut self, write: &OpRecord) {
+        let last = self.notes(0..self.decided_at(write)).rfind(|(_, node, note)| {
+            Some(*node) == write.coordinator && matches!(note, Note::SemiSync { .. })
+        });
+        if let Some((event, node, Note::SemiSync { is_on: false })) = last {
+            self.add(event, node, Fact::StoppedWaiting, []);
+        }
     }
 
-    /// Returns the changes that make a request wait for one answer less, and for only one.
-    pub fn smaller(&self, request: &OpRecord) -> Vec<Change> {
-        let needed = self.needed(request).unwrap_or(0);
-        let counts = (1..needed).rev().filter(|count| count + 1 == needed || *count == 1);
-        counts.map(|count| Change::Quorum(request.op, count)).collect()
+    /// Adds a change of leader that a request had to wait for.
+    fn add_election(&mut self, request: &OpRecord) {
+        let last: Vec<(u32, NodeId)> = self.elections(self.end).rev().take(2).collect();
+        if let [(event, new), (_, old)] = last[..]
+            && new != old
+            && event > request.invoked_event
+        {
+            self.add_fault(new.into(), old.into(), Cargo::Request, event);
+            self.add(event, new, Fact::Elected { old }, []);
+        }
     }
 
-    fn quorum_event(&self, request: &OpRecord) -> u32 {
-        let is_met = |note: &Note| matches!(note, Note::QuorumMet { op, .. } if *op == request.op);
-        let met = self.notes(request.invoked_event..self.end).find(|(_, _, note)| is_met(note));
-        met.map_or(self.end - 1, |(event, ..)| event)
-    }
-
-    fn stored(&mut self, write: &OpRecord) {
-        self.wrote(write.op);
-        let (event, needed) = (self.quorum_event(write), self.needed(write).unwrap_or(1));
-        let merged = basis(self.ledger, write).filter(|copy| copy.siblings.len() > 1);
-        let siblings = merged.or(write.record.as_ref().filter(|copy| copy.siblings.len() > 1));
-        siblings.into_iter().for_each(|copy| self.origins(copy));
+    fn explain_write(&mut self, write: &OpRecord) {
+        let (event, needed) = (self.decided_at(write), self.needed(write).unwrap_or(1));
+        self.write = Some(write.op);
+        let copy = write.record.as_ref().filter(|copy| copy.siblings.len() > 1);
+        copy.into_iter().for_each(|copy| self.add_origins(copy));
+        if !self.has(|fact| matches!(fact, Fact::Concurrent { write: of, .. } if *of == write.op)) {
+            self.add_write(write.op);
+        }
+        self.add_semi_sync(write);
         for replica in &write.told_by {
-            self.add(event, replica.holder, Fact::Stored { needed }, self.larger(write))
-                .is_essential = merged.is_none();
+            let fact = match self.is_all_stored(write) {
+                true => Fact::Stored { needed },
+                false => Fact::Confirmed { needed },
+            };
+            self.add(event, replica.holder, fact, self.larger(write));
         }
+        self.add_overwrite(write, None);
         let stand_ins = write.told_by.iter().filter(|replica| replica.is_stand_in());
-        let only_hinted = write.hinted.iter().copied().filter(|_| write.told_by.is_empty());
-        for target in stand_ins.map(|replica| replica.primary).chain(only_hinted) {
-            self.first_copy(target, write, event);
-            self.hinted(target, write, event);
+        let mut skipped: Vec<NodeId> = stand_ins.map(|replica| replica.primary).collect();
+        let is_unreachable = |node: &NodeId| {
+            let from = write.coordinator.unwrap_or(*node).into();
+            self.fault_at(from, (*node).into(), write.place().1).is_some()
+                && !write.was_stored_on(*node, self.end)
+        };
+        skipped.extend(self.replicas(event).into_iter().filter(is_unreachable));
+        skipped.extend(write.hinted.iter().filter(|_| write.told_by.is_empty()));
+        for target in by_number(skipped) {
+            self.explain_first_copy(target, write, event);
+            self.add_hint(target, write, self.run.world.trace_length());
         }
     }
 
-    fn read(&mut self, read: &OpRecord) {
-        let (event, needed) = (self.quorum_event(read), self.needed(read).unwrap_or(1));
-        let (mut behind, mut tests) = (Vec::new(), self.larger(read));
-        if let Some(write) = self.missed_by(read) {
-            self.acknowledged(write);
-            for replica in &read.told_by {
-                self.missing(replica.holder, write, self.read_at(read, replica.holder));
+    /// Returns false if a node confirmed a write without keeping it, as it does for an older timestamp.
+    fn is_all_stored(&self, write: &OpRecord) -> bool {
+        write.told_by.iter().all(|replica| write.was_stored_on(replica.holder, self.end))
+    }
+
+    fn explain_read(&mut self, read: &OpRecord) {
+        let (event, needed) = (self.decided_at(read), self.needed(read).unwrap_or(1));
+        self.missed = self.missed_by(read);
+        let copy = read.record.as_ref().filter(|copy| !copy.siblings.is_empty());
+        let mut fact = Fact::Answered { needed, behind: Vec::new() };
+        let mut tests = self.larger(read);
+        match (self.missed, copy) {
+            (Some(write), _) => {
+                self.explain_miss(read, write);
+                fact = self.gap(read, write, needed).unwrap_or(fact);
             }
-            self.purges(write);
-            if write.is_delete() {
-                self.survivors(read);
+            (None, Some(copy)) => {
+                self.add_origins(copy);
+                let behind = self.behind(read, copy);
+                let source = read.told_by.iter().find(|it| !behind.contains(&it.holder));
+                if let Some(source) = source.filter(|_| copy.siblings.len() == 1) {
+                    self.add_arrival(source.holder, 0..read.invoked_event);
+                }
+                if !behind.is_empty() {
+                    tests = self.smaller(read);
+                }
+                fact = Fact::Answered { needed, behind };
             }
-        } else if let Some(copy) = read.record.as_ref().filter(|copy| !copy.siblings.is_empty()) {
-            self.origins(copy);
-            for (_, _, note) in self.notes(read.invoked_event..event) {
-                let Note::Answered { op, replica, record, .. } = note else { continue };
-                if *op == read.op && record.as_ref().is_none_or(|own| !own.same_as(copy)) {
-                    behind.push(replica.holder);
+            (None, None) => {
+                self.explain_emptiness(Endpoint::Client(read.client), read.invoked_event)
+            }
+        }
+        for replica in &read.told_by {
+            self.add(event, replica.holder, fact.clone(), tests.clone());
+        }
+    }
+
+    fn explain_miss(&mut self, read: &OpRecord, write: &OpRecord) {
+        let event = self.decided_at(read);
+        self.add_acknowledgment(write);
+        for replica in &read.told_by {
+            self.explain_absence(replica.holder, write, self.read_at(read, replica.holder));
+        }
+        let has_answered = |node| read.told_by.iter().any(|replica| replica.holder == node);
+        let holders = write.stores.iter().filter(|it| it.event < event && !has_answered(it.node));
+        for (store, coordinator) in holders.zip(read.coordinator.into_iter().cycle()) {
+            self.add_untold_fault(coordinator, store.node, Cargo::Request, event);
+        }
+        if write.is_delete() {
+            self.add_purges(write);
+            for replica in read.told_by.iter().filter(|it| write.was_stored_on(it.holder, event)) {
+                if !self.has(|fact| *fact == Fact::Purged) {
+                    self.add_missing_rule(Rule::KeepTombstones, event, replica.holder);
                 }
             }
-            behind = crate::dynamo::ids::by_number(behind);
-            tests = self.smaller(read);
-            if let Some(source) = read
-                .told_by
-                .iter()
-                .find(|it| !behind.contains(&it.holder) && copy.siblings.len() == 1)
-            {
-                self.received(source.holder, 0..read.invoked_event);
+            self.add_survivors(read);
+        }
+    }
+
+    /// Says why the quorums of a read and a write had no node in common, if they hadn't.
+    fn gap(&self, read: &OpRecord, write: &OpRecord, r: u8) -> Option<Fact> {
+        if self.policy.has_leaders() {
+            let leader = *self.leaders(self.decided_at(read)).first()?;
+            return (!self.larger(read).is_empty()).then_some(Fact::FromFollower { leader });
+        }
+        let (w, n) = (self.needed(write)?, self.policy.quorum.n);
+        let confirmed = |node| write.told_by.iter().any(|replica| replica.holder == node);
+        let has_stand_in = read.told_by.iter().chain(&write.told_by).any(|it| it.is_stand_in());
+        let is_gap = write.is_acknowledged()
+            && write.completed_event < Some(read.invoked_event)
+            && !write.told_by.is_empty()
+            && !read.told_by.iter().any(|replica| confirmed(replica.holder))
+            && (r.saturating_add(w) <= n || has_stand_in);
+        is_gap.then_some(Fact::NoOverlap { r, w, n })
+    }
+
+    /// Returns the nodes whose answers differed from a read's result.
+    fn behind(&self, read: &OpRecord, result: &Record) -> Vec<NodeId> {
+        let notes = self.notes(read.invoked_event..self.decided_at(read));
+        let behind = notes.filter_map(|(_, _, note)| match note {
+            Note::Answered { op, replica, record, .. } if *op == read.op => {
+                record.as_ref().is_none_or(|own| !own.same_as(result)).then_some(replica.holder)
             }
-        } else {
-            self.nothing(Endpoint::Client(read.client), read.invoked_event);
-        }
-        // The quorum is told only if it matters, or if the story would be a single step without it.
-        let is_essential = self.list.len() < 2 || !behind.is_empty();
-        for replica in &read.told_by {
-            let fact = Fact::Answered { needed, behind: behind.clone() };
-            self.add(event, replica.holder, fact, tests.clone()).is_essential = is_essential;
-        }
+            _ => None,
+        });
+        by_number(behind.collect())
     }
 
     /// Adds the nodes that answered a read with a value that had been deleted.
-    fn survivors(&mut self, read: &OpRecord) {
-        for (event, _, note) in self.notes(read.invoked_event..self.quorum_event(read)) {
+    fn add_survivors(&mut self, read: &OpRecord) {
+        for (event, _, note) in self.notes(read.invoked_event..self.decided_at(read)) {
             if let Note::Answered { op, replica, record: Some(copy), .. } = note
                 && *op == read.op
-                && !copy.is_deleted()
+                && !copy.has_tombstone()
             {
                 self.add(event, replica.holder, Fact::Survived, []);
             }
@@ -136,7 +201,7 @@ impl<'a> Candidates<'a> {
 
     /// Returns the event at which a node looked up its copy for a read.
     fn read_at(&self, read: &OpRecord, node: NodeId) -> u32 {
-        let mut events = self.events(read.invoked_event..self.quorum_event(read)).iter();
+        let mut events = self.events(read.invoked_event..self.decided_at(read)).iter();
         let asked = events.rfind(|event| match &event.kind {
             TraceKind::Delivered(flight) => {
                 let (to, message) = (flight.envelope.to, &flight.envelope.message);
@@ -146,59 +211,5 @@ impl<'a> Candidates<'a> {
             _ => false,
         });
         asked.map_or(self.end, |event| event.number)
-    }
-
-    fn failure(&mut self, request: &OpRecord) {
-        let span = request.invoked_event..self.end;
-        let failed = self.notes(span.clone()).rev().find_map(|(event, node, note)| match *note {
-            Note::QuorumFailed { op, filled, needed, shortfall, .. } if op == request.op => {
-                Some((event, node, Fact::TooFew { op, filled, needed, shortfall }))
-            }
-            _ => None,
-        });
-        let client = Endpoint::Client(request.client);
-        match failed.clone() {
-            Some((event, node, _)) if request.outcome == Some(Outcome::NotLeader) => {
-                let leader = self.history.world_with_events(event).leader_besides(node);
-                let test = leader.map(|leader| Change::Via(request.op, leader));
-                self.add(event, node, Fact::NotLeader, test);
-                return;
-            }
-            Some((event, node, fact)) => self.add(event, node, fact, self.smaller(request)),
-            None => self.add(self.end - 1, client, Fact::NoReply(request.op), []),
-        };
-        let until = failed.as_ref().map_or(self.end, |(event, ..)| *event);
-        let mut contacted = Vec::new();
-        for event in self.events(span.start..until) {
-            match &event.kind {
-                TraceKind::Sent(flight) if flight.envelope.message.op() == Some(request.op) => {
-                    let is_answer = flight.envelope.message.kind().role() == MessageRole::Reply;
-                    contacted.push(flight.envelope.to);
-                    self.undelivered(
-                        flight,
-                        if is_answer { Cargo::Answer } else { Cargo::Request },
-                        until,
-                    );
-                }
-                TraceKind::Connects(link) if link.op == request.op => {
-                    contacted.push(link.to.into());
-                    self.fault(link.from, link.to.into(), Cargo::Request, event.number);
-                }
-                _ => {}
-            }
-        }
-        let last = failed.map(|(_, node, _)| node).or(request.coordinator);
-        let Some(node) = last.or(request.asked.last().copied().filter(|_| self.list.len() == 1))
-        else {
-            return;
-        };
-        if !self.fault(client, node.into(), Cargo::Request, until - 1) {
-            for replica in
-                self.replicas(until).into_iter().filter(|it| !contacted.contains(&(*it).into()))
-            {
-                self.unsent(node, replica, Cargo::Request, until - 1);
-            }
-        }
-        self.without(Rule::Sloppy, until - 1, node);
     }
 }

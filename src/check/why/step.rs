@@ -17,8 +17,46 @@ pub struct Step {
     /// The nodes or the client that it happened to. Never empty.
     pub places: Vec<Endpoint>,
     pub fact: Fact,
-    /// A change that takes this step away and gives another answer. Without one, it's background.
+    /// A change that takes this step away and gives another answer.
     pub proof: Option<Change>,
+}
+
+impl Step {
+    /// Returns true if the step only gives context: no fork confirmed it, and it isn't the rule or the
+    /// decision that produced the answer.
+    pub(crate) fn is_background(&self) -> bool {
+        let is_context = match &self.fact {
+            Fact::Commanded(command) => {
+                matches!(**command, Command::Partition(_) | Command::Cut(..) | Command::Skew(..))
+            }
+            Fact::Answered { behind, .. } => behind.is_empty(),
+            Fact::Wrote(_)
+            | Fact::Acknowledged { .. }
+            | Fact::Unreached { .. }
+            | Fact::Received { .. }
+            | Fact::Hinted { .. }
+            | Fact::HintWaits { .. }
+            | Fact::OwnTimestamp(_)
+            | Fact::KeptAnyway => true,
+            _ => false,
+        };
+        is_context && self.proof.is_none()
+    }
+}
+
+impl Fact {
+    /// Returns true if both facts would read the same. A node that is down is down for every peer.
+    pub(super) fn says_same_as(&self, other: &Self) -> bool {
+        let outage = |fact: &Self| match *fact {
+            Self::Unreached {
+                cargo,
+                obstacle: obstacle @ (Obstacle::Down | Obstacle::Paused),
+                ..
+            } => Some((if cargo == Cargo::Answer { Cargo::Request } else { cargo }, obstacle)),
+            _ => None,
+        };
+        self == other || outage(self).is_some_and(|own| outage(other) == Some(own))
+    }
 }
 
 /// What happened, or didn't happen, at a step's places.
@@ -102,6 +140,75 @@ pub enum Fact {
     Without(Rule),
     /// The last resort, if no single step is confirmed.
     OverlappingFaults,
+    /// The places acknowledged a write, but some didn't keep it.
+    Confirmed {
+        needed: u8,
+    },
+    /// The places answered a read, and none of them had confirmed the write.
+    NoOverlap {
+        r: u8,
+        w: u8,
+        n: u8,
+    },
+    /// The places answered a read without the leader.
+    FromFollower {
+        leader: NodeId,
+    },
+    /// A sloppy quorum was refused.
+    TooFewStandIns {
+        op: OpId,
+        needed: u8,
+    },
+    /// The places stored a write that timed out.
+    KeptAnyway,
+    /// The single leader was down or paused.
+    LeaderOut(Obstacle),
+    Elected {
+        old: NodeId,
+    },
+    /// The place became the leader without having this write.
+    PromotedWithout(OpId),
+    /// The leader had given up on semi-synchronous replication.
+    StoppedWaiting,
+    /// The places both accepted writes as leader.
+    TwoLeaders,
+    /// This read repaired the places.
+    Repaired(OpId),
+    /// The places dropped their copy after handing it over.
+    PassedOn,
+    /// The places weren't replicas yet when the write was made.
+    NewReplica,
+    /// This put took out items that a merge brought back.
+    Removed(OpId),
+    /// This write replaced siblings.
+    Merged(OpId),
+    /// This write was coordinated twice.
+    Retried(OpId),
+    /// The client of `put` hadn't seen these items of `write`.
+    Unseen {
+        put: OpId,
+        write: OpId,
+        items: Vec<Rc<str>>,
+    },
+    /// The client chose this write's timestamp.
+    OwnTimestamp(OpId),
+    /// These cells expired, or the whole value if there are none.
+    TtlRanOut {
+        write: OpId,
+        cells: Vec<Rc<str>>,
+    },
+    /// A row has cells from several writes.
+    CellsCombined,
+    /// The places come first in a preference list that the scenario pinned.
+    FixedList,
+    /// Under a single leader, every node is a replica.
+    FullCopies,
+    /// A change of members left the key on the places.
+    Unmoved,
+    /// The places stay the replicas until a change of members has moved the data.
+    ChangeUnderWay,
+    /// A change of members waits for the places, which are down.
+    ChangeWaits,
 }
 
 /// What a message that didn't arrive was carrying.

@@ -1,13 +1,13 @@
-//! Possible causes of a value: who wrote it, how it got here, and why it has siblings.
+//! The facts behind a value: who wrote it, and how it got here.
 
 use super::candidates::Candidates;
-use super::evidence::{basis, includes, items, removed_items};
-use super::{Change, Fact, Question, Rule};
+use super::evidence::{basis, includes};
+use super::{Change, Fact, Question};
 use crate::check::judge::was_refused;
+use crate::dynamo::cell::{Cell, Content};
 use crate::dynamo::ids::{Endpoint, NodeId, OpId};
 use crate::dynamo::message::MessageKind;
 use crate::dynamo::note::Note;
-use crate::dynamo::value::Value;
 use crate::dynamo::version::{Record, Version};
 use crate::sim::command::Command;
 use crate::sim::ledger::OpRecord;
@@ -16,11 +16,11 @@ use std::ops::Range;
 use std::rc::Rc;
 
 /// An explanation has room for this many writers.
-const WRITERS_MAX: usize = 3;
+pub(super) const WRITERS_MAX: usize = 3;
 
 impl<'a> Candidates<'a> {
     /// Adds the write or the initial value behind a version.
-    pub fn wrote(&mut self, op: OpId) {
+    pub fn add_write(&mut self, op: OpId) {
         let Some(scripted) = self.run.command_of(op) else { return };
         if let Some(write) = self.ledger.get(op) {
             self.write.get_or_insert(op);
@@ -28,146 +28,144 @@ impl<'a> Candidates<'a> {
             self.add(write.invoked_event, Endpoint::Client(write.client), Fact::Wrote(op), [test]);
         } else if let Command::Seed(seed) = &*scripted.command {
             for node in seed.on.clone().unwrap_or_else(|| self.replicas(scripted.event)) {
-                self.commanded(scripted, node);
+                self.add_command(scripted, node);
             }
         }
+    }
+
+    /// Takes out the step about a write, because another step tells it in passing.
+    pub fn remove_write(&mut self, op: OpId) {
+        self.list.retain(|known| known.step.fact != Fact::Wrote(op));
     }
 
     pub fn newest_write(&self, until: u32) -> Option<&'a OpRecord> {
         let key = self.run.key?.id;
         self.ledger.iter().rfind(|op| {
-            op.key == key && op.made.is_some() && !was_refused(op) && op.invoked_event < until
+            let is_made = op.made.is_some_and(|(_, event)| event < self.end);
+            op.key == key && is_made && !was_refused(op) && op.invoked_event < until
         })
     }
 
     /// Explains an empty answer that missed no client's write.
-    pub fn nothing(&mut self, place: Endpoint, event: u32) {
+    pub fn explain_emptiness(&mut self, place: Endpoint, event: u32) {
         let names = self.run.world.names();
         let seed = self.run.commands_until(event).find(|one| {
             matches!(&*one.command, Command::Seed(seed) if names.find_key(&seed.key) == self.run.key)
         });
         match self.newest_write(event).map(|write| write.op).or(seed.and_then(|seed| seed.op)) {
-            Some(op) => self.wrote(op),
+            Some(op) => self.add_write(op),
             None => _ = self.add(event, place, Fact::NeverWritten, []),
         }
     }
 
-    pub fn copy(&mut self, node: NodeId, copy: Option<&Rc<Record>>) {
+    pub fn explain_copy(&mut self, node: NodeId, copy: Option<&Rc<Record>>) {
         let is_missed =
             |write: &&OpRecord| copy.is_none_or(|copy| !includes(self.ledger, copy, write));
         match (self.newest_write(self.end).filter(is_missed), copy) {
-            (Some(write), _) => {
-                self.wrote(write.op);
-                self.missing(node, write, self.end);
-                copy.into_iter().for_each(|copy| self.origins(copy));
+            (Some(write), _) if copy.is_none_or(|copy| copy.siblings.len() < 2) => {
+                self.add_write(write.op);
+                self.explain_absence(node, write, self.end);
+                let own = copy.into_iter().flat_map(|copy| &copy.siblings);
+                own.for_each(|version| self.add_write(version.origin));
             }
-            (None, Some(copy)) => {
-                self.origins(copy);
-                self.received(node, 0..self.end);
+            (_, Some(copy)) => {
+                self.add_origins(copy);
+                self.add_arrival(node, 0..self.end);
             }
-            (None, None) => self.nothing(node.into(), self.end),
+            (_, None) => self.explain_emptiness(node.into(), self.end),
         }
     }
 
     /// Adds the writes that a write's context came from, and the coordinator that extended it.
-    pub fn clock(&mut self, write: &OpRecord) {
+    pub fn explain_clock(&mut self, write: &OpRecord) {
         let Some((node, version)) = write.coordinator.zip(write.written.as_ref()) else { return };
         let other = self.replicas(write.place().1).into_iter().find(|other| *other != node);
-        self.add(
-            write.place().1,
-            node,
-            Fact::Clocked(write.op),
-            other.map(|it| Change::Via(write.op, it)),
-        );
-        self.wrote(write.op);
+        let test = other.map(|it| Change::Via(write.op, it));
+        self.add(write.place().1, node, Fact::Clocked(write.op), test);
+        self.add_write(write.op);
         let previous = self.newest_write(write.invoked_event).and_then(|it| it.written.as_ref());
         if let Some(unseen) = previous.filter(|it| !version.has_seen(it)) {
-            self.wrote(unseen.origin);
-            self.conflict(unseen, version);
+            self.add_write(unseen.origin);
+            self.add_conflict(unseen, version);
         }
         let seen = basis(self.ledger, write).into_iter().flat_map(|copy| &copy.siblings);
-        seen.filter(|it| version.has_seen(it)).for_each(|it| self.wrote(it.origin));
+        seen.filter(|it| version.has_seen(it)).for_each(|it| self.add_write(it.origin));
     }
 
     /// Adds the message that last changed a node's copy. An ordinary write matters only if the
     /// question is about that copy.
-    pub fn received(&mut self, node: NodeId, span: Range<u32>) -> Option<()> {
-        let (trace, of) = (self.history.trace(), self.run.key?.id);
-        let (event, ..) = self.notes(span).rfind(|(_, by, note)| {
-            *by == node && matches!(note, Note::Stored { key, .. } if *key == of)
-        })?;
-        let flight = find(trace, find(trace, event)?.cause?).and_then(TraceEvent::flight)?;
-        let fact =
-            Fact::Received { from: flight.envelope.from, kind: flight.envelope.message.kind() };
-        let is_routine =
-            matches!(flight.envelope.message.kind(), MessageKind::Put | MessageKind::Request);
-        if is_routine && !matches!(self.run.question, Question::Copy { .. }) {
-            return None;
-        }
-        self.add(event, node, fact, [Change::Drop(Rc::clone(flight))]);
-        Some(())
+    pub fn add_arrival(&mut self, node: NodeId, span: Range<u32>) {
+        let (trace, of) = (self.history.trace(), self.run.key.map(|key| key.id));
+        let stored = self.notes(span).rev().find_map(|(event, by, note)| match note {
+            Note::Stored { op, key, before, record, .. } if (by, Some(*key)) == (node, of) => {
+                let is_news = before.as_ref().is_none_or(|before| !before.same_as(record));
+                is_news.then_some((event, *op, record.siblings.len()))
+            }
+            _ => None,
+        });
+        let Some((event, op, siblings)) = stored else { return };
+        let cause = find(trace, event).and_then(|event| find(trace, event.cause?));
+        let flight = cause.and_then(TraceEvent::flight);
+        let fact = match (op.and_then(|op| self.ledger.get(op)), flight) {
+            (Some(read), _) if !read.is_write() => Fact::Repaired(read.op),
+            (Some(_), _)
+                if siblings > 1
+                    || !matches!(
+                        self.run.question,
+                        Question::Copy { .. } | Question::CatchUp { .. }
+                    ) =>
+            {
+                return;
+            }
+            (Some(write), _) => {
+                let from = write.coordinator.unwrap_or(node).into();
+                Fact::Received { from, kind: MessageKind::Put }
+            }
+            (None, Some(flight)) => {
+                Fact::Received { from: flight.envelope.from, kind: flight.envelope.message.kind() }
+            }
+            (None, None) => return,
+        };
+        self.add(event, node, fact, flight.map(|flight| Change::Drop(Rc::clone(flight))));
     }
 
-    /// Adds the writes that a copy consists of. After a merge, adds the conflict behind it too.
-    pub fn origins(&mut self, copy: &Record) {
-        let writers = copy.siblings.iter().rev().flat_map(|version| version.standing());
-        writers.take(WRITERS_MAX).for_each(|op| self.wrote(op));
+    /// Adds the writes that a copy consists of, and why they are what is left.
+    pub fn add_origins(&mut self, copy: &Record) {
         match &copy.siblings[..] {
-            [.., earlier, later] => self.conflict(earlier, later),
-            [only] => {
-                self.wrote(only.origin);
-                let Some(write) = self.ledger.get(only.origin) else { return };
-                if let Some(seen) = basis(self.ledger, write).filter(|it| it.siblings.len() > 1) {
-                    self.origins(seen);
-                }
-                if let Some((_, event)) = write.expired.filter(|_| only.value.is_tombstone()) {
-                    for (event, node, _) in self.notes(event..event + 1) {
-                        self.add(event, node, Fact::Expired, []);
-                    }
-                }
-            }
             [] => {}
+            [only] => self.add_version(copy, only),
+            siblings => self.add_siblings(siblings),
         }
     }
 
-    fn conflict(&mut self, earlier: &Version, later: &Version) {
-        let Some(write) = self.ledger.get(later.origin).filter(|it| it.op != earlier.origin) else {
-            return;
-        };
-        let (event, client) = (write.place().1, Endpoint::Client(write.client));
-        let seen = basis(self.ledger, write).filter(|_| !write.context.is_empty());
-        if later.has_seen(earlier)
-            || seen.is_some_and(|it| it.siblings.iter().any(|one| one.same_as(earlier)))
-        {
-            self.add(event, client, Fact::FalseConflict, [Change::Rule(Rule::VectorClocks)]);
-            return;
+    fn add_version(&mut self, copy: &Record, version: &Version) {
+        let writers = version.standing();
+        self.add_write(version.origin);
+        for write in writers.iter().rev().take(WRITERS_MAX) {
+            self.add_write(*write);
+            self.ledger.get(*write).into_iter().for_each(|write| self.add_expiry(write, copy));
         }
-        let other = self.ledger.get(earlier.origin);
-        let mut context = later.context.clone();
-        context.merge(&earlier.clock());
-        let value = match &later.value {
-            Value::Cart(own) => {
-                let writes = other.into_iter().chain([write]);
-                let removed: Vec<_> =
-                    writes.flat_map(|it| removed_items(self.ledger, it)).collect();
-                let all = items(&earlier.value).iter().chain(own.iter());
-                Value::cart(all.filter(|item| !removed.contains(item)).map(AsRef::as_ref))
-            }
-            value => value.clone(),
-        };
-        let test = Change::ReadFirst { write: write.op, other: earlier.origin, context, value };
-        self.add(
-            event,
-            client,
-            Fact::Concurrent { write: write.op, other: earlier.origin },
-            [test],
-        );
-        if let Some((here, there)) = write.coordinator.zip(other.and_then(|it| it.coordinator)) {
-            let cuts = self.partitions(here.into(), there.into(), event);
-            for cut in self.run.script.iter().filter(|one| cuts.contains(&one.event)) {
-                self.commanded(cut, here);
-                self.commanded(cut, there);
-            }
+        let Some(write) = self.ledger.get(version.origin) else { return };
+        if writers.len() > 1 {
+            let client = Endpoint::Client(write.client);
+            self.add(write.place().1, client, Fact::CellsCombined, []);
+        }
+        if let Some(seen) = basis(self.ledger, write).filter(|it| it.siblings.len() > 1) {
+            self.add_merge(write, seen);
+        }
+        self.add_overwrite(write, Some(&writers));
+    }
+
+    /// Adds that a write's cells in a copy have expired, if any have.
+    pub fn add_expiry(&mut self, write: &OpRecord, copy: &Record) {
+        let Some((_, event)) = write.expired.filter(|(_, event)| *event < self.end) else { return };
+        let is_over = |cell: &Cell| cell.origin == write.op && cell.content == Content::Tombstone;
+        let row = copy.to_row();
+        let cells: Vec<Rc<str>> =
+            row.cells().iter().filter(|it| is_over(it.1)).map(|it| Rc::clone(it.0)).collect();
+        for (_, node, _) in self.notes(event..event + 1).filter(|_| !cells.is_empty()) {
+            let cells = if copy.is_deleted() { Vec::new() } else { cells.clone() };
+            self.add(event, node, Fact::TtlRanOut { write: write.op, cells }, []);
         }
     }
 }

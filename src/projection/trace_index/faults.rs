@@ -1,5 +1,6 @@
 //! Logs injected faults and operator commands.
 
+use super::pins::Subject;
 use super::{EventContext, Outage, TraceIndex};
 use crate::dynamo::ids::{Endpoint, NodeId, OpId};
 use crate::dynamo::policy::{Knob, Policy};
@@ -8,6 +9,7 @@ use crate::sim::command::{Command, Seed};
 use crate::sim::faults::{self, LinkEffect, LinkRule};
 use crate::sim::trace::TraceKind;
 use crate::text::log;
+use crate::text::terms::Terms;
 use std::rc::Rc;
 
 /// Returns the log line and landmark kind for a new link rule.
@@ -90,6 +92,7 @@ impl TraceIndex {
             Some(kind) => self.push_landmark(context, Importance::Outcome, kind, text),
             None => self.push_line(context, Importance::Step, text),
         }
+        subject(command).into_iter().for_each(|subject| self.set_subject(subject));
     }
 
     /// Describes a manual intervention. Returns `None` if it's logged elsewhere.
@@ -102,7 +105,16 @@ impl TraceIndex {
             Command::Suspect(..) | Command::Trust(..) => (told(context, command), None),
             Command::Deliver(_) => match context.rest.get(1).map(|next| &next.kind) {
                 Some(TraceKind::Delivered(flight)) => {
-                    (log::delivered_by_hand(&log::the_message(context.names, flight)), None)
+                    let noun =
+                        Terms::of_policy(&self.policy).message(flight.envelope.message.kind());
+                    (
+                        log::delivered_by_hand(&log::the_named_message(
+                            context.names,
+                            flight,
+                            noun,
+                        )),
+                        None,
+                    )
                 }
                 _ => return None,
             },
@@ -113,7 +125,9 @@ impl TraceIndex {
                 None => return None,
             },
             Command::HandOff(from, to) => {
-                (log::handed_off(context.node(*from), context.node(*to)), None)
+                let say =
+                    if self.policy.has_leaders() { log::told_to_send_log } else { log::handed_off };
+                (say(context.node(*from), context.node(*to)), None)
             }
             Command::Promote(node, _) | Command::Follow(node, _)
                 if self.open_outage(*node).is_some() =>
@@ -216,6 +230,19 @@ impl TraceIndex {
         if let Some(outage) = self.open_outage(node).filter(|outage| outage.state == from) {
             outage.to = Some(context.at);
         }
+    }
+}
+
+/// Returns what people may ask after a command. Most commands need no explanation.
+fn subject(command: &Command) -> Option<Subject> {
+    match command {
+        Command::Restart(nodes) | Command::Resume(nodes) => {
+            nodes.first().copied().map(Subject::Standing)
+        }
+        Command::Wipe(nodes, _) => nodes.first().copied().map(Subject::Loss),
+        Command::Restore(disks) => disks.nodes().first().copied().map(Subject::Loss),
+        Command::Suspect(node, peer) => Some(Subject::Suspicion { node: *node, peer: *peer }),
+        _ => None,
     }
 }
 

@@ -1,17 +1,16 @@
 //! Dispatches each trace event to update the index and the log.
 
+use super::pins::Subject;
 use super::{End, EventContext, RequestRecord, TraceIndex};
+use crate::dynamo::cell::Content;
 use crate::dynamo::ids::{NodeId, OpId};
-use crate::dynamo::message::{
-    self, ClientReply, ClientRequest, Message, Part, ReadsFirst, RequestBody,
-};
+use crate::dynamo::message::{ClientRequest, Message, Part, ReadsFirst, RequestBody};
 use crate::dynamo::note::Note;
-use crate::dynamo::version::Record;
-use crate::projection::messages::outcome;
-use crate::scene::{CardTone, Importance, LandmarkKind, RequestKind};
+use crate::scene::{CardTone, Importance, LandmarkKind};
 use crate::sim::flight::{Flight, Handling, Loss};
 use crate::sim::trace::TraceKind;
 use crate::text::log;
+use crate::text::terms::Terms;
 use std::rc::Rc;
 
 /// The names and counts used in an operation's log lines.
@@ -24,7 +23,7 @@ impl TraceIndex {
     pub(super) fn take(&mut self, context: &EventContext<'_>) {
         match &context.of().kind {
             TraceKind::Commanded(command) => {
-                self.unpin(context.event);
+                self.pins.unpin(context.event);
                 self.on_command(context, command);
             }
             TraceKind::Invoked(request, node) => self.on_invoked(context, request, *node),
@@ -83,7 +82,7 @@ impl TraceIndex {
             begun_by: None,
             written_by: None,
             found_no_leader: false,
-            lacks_primaries: false,
+            shortfall: None,
             coordinator: None,
             planned: 0,
             // Counting starts once the request has a coordinator.
@@ -93,11 +92,14 @@ impl TraceIndex {
         };
         self.operations.insert(op, operation);
         if let Some(named) = self.attach_event(context, op) {
-            let cells = match &request.ask {
-                RequestBody::Get { cells: Some(cells), .. } => cells.as_slice(),
-                _ => &[],
+            let node = context.node(asked);
+            let text = match &request.ask {
+                RequestBody::Put { value, ttl, .. } if !value.is_tombstone() => {
+                    log::put_invoked(named.ask, node, value, *ttl)
+                }
+                RequestBody::Get { cells: Some(cells), .. } => log::invoked(named.ask, node, cells),
+                _ => log::invoked::<&str>(named.ask, node, &[]),
             };
-            let text = log::invoked(named.ask, context.node(asked), cells);
             self.push_line(context, Importance::Step, text);
         }
     }
@@ -114,7 +116,12 @@ impl TraceIndex {
         self.end_track(context, flight, End::Lost);
         let from = context.names.endpoint(flight.envelope.from);
         let to = context.names.endpoint(flight.envelope.to);
-        let text = log::lost(flight.envelope.message.kind(), from, to, loss);
+        let text = log::lost_named(
+            Terms::of_policy(&self.policy).message(flight.envelope.message.kind()),
+            from,
+            to,
+            loss,
+        );
         // Always show manual drops in the log.
         let importance =
             if loss == Loss::Dropped { Importance::Outcome } else { Importance::Detail };
@@ -127,65 +134,14 @@ impl TraceIndex {
         let from = context.names.endpoint(flight.envelope.from);
         let to = context.names.endpoint(flight.envelope.to);
         let until = flight.ends_at.map(|ends| ends.since(context.at));
-        let text = log::handled(flight.envelope.message.kind(), from, to, handling, until);
+        let text = log::handled_named(
+            Terms::of_policy(&self.policy).message(flight.envelope.message.kind()),
+            from,
+            to,
+            handling,
+            until,
+        );
         self.push_line(context, Importance::Outcome, text);
-    }
-
-    fn on_answered(&mut self, context: &EventContext<'_>, reply: &ClientReply, awaited: bool) {
-        let Some(named) = self.attach_event(context, reply.op) else { return };
-        if !awaited {
-            let text = log::too_late(named.ask);
-            self.push_line(context, Importance::Detail, text);
-            return;
-        }
-        if named.ask.kind == RequestKind::Get && reply.outcome == message::Outcome::Ok {
-            let found = read(named.ask, reply.record.as_deref());
-            self.on_read(context, reply.op, found);
-            let is_conflict =
-                |record: &Rc<Record>| record.siblings.len() > 1 && !record.is_deleted();
-            if self.stale.contains_key(&reply.op) || reply.record.as_ref().is_some_and(is_conflict)
-            {
-                // Attach the missed write to the headline, which reports whether it was lost.
-                self.pin(
-                    self.stale.get(&reply.op).map(|stale| stale.missed.write),
-                    CardTone::Warning,
-                );
-            }
-            return;
-        }
-        let operation = self.operations.get(&reply.op);
-        let tally = operation.and_then(|operation| operation.final_tally).unwrap_or(named.tally);
-        let has_no_leader = operation.is_some_and(|operation| operation.found_no_leader);
-        let lacks_primaries = operation.is_some_and(|operation| operation.lacks_primaries);
-        let has_found_nothing = self.ledger.get(reply.op).is_some_and(|op| op.found_nothing);
-        let text = match reply.leader {
-            Some(leader) => log::not_leader(named.ask, context.node(leader)),
-            None if has_found_nothing => log::nothing_to_delete(named.ask),
-            None if has_no_leader && reply.outcome == message::Outcome::Unknown => {
-                log::no_leader(named.ask)
-            }
-            None if lacks_primaries && reply.outcome == message::Outcome::Unknown => {
-                log::ended_without_primaries(named.ask, tally.filled)
-            }
-            None if lacks_primaries && reply.outcome == message::Outcome::Unavailable => {
-                log::refused_without_primaries(named.ask)
-            }
-            None => log::ended(named.ask, outcome(reply.outcome), tally),
-        };
-        let counted = self.ledger.get(reply.op).filter(|_| reply.outcome == message::Outcome::Ok);
-        let stand_ins =
-            counted.iter().flat_map(|op| &op.told_by).filter(|replica| replica.is_stand_in());
-        let text = stand_ins.fold(text, |text, replica| {
-            log::with_stand_in(&text, context.node(replica.holder), context.node(replica.primary))
-        });
-        self.push_line(context, Importance::Outcome, text);
-        self.pin_if_failed(reply.op, reply.outcome);
-        if reply.outcome == message::Outcome::Ok {
-            if named.ask.kind == RequestKind::Delete {
-                self.pin_quietly();
-            }
-            self.on_acknowledged(context, reply.op);
-        }
     }
 
     /// Counts an extra replica request. The time-out's log line already mentions it.
@@ -253,6 +209,7 @@ impl TraceIndex {
                 let (holder, primary) = (context.node(node), context.node(replica.primary));
                 let text = log::hint_delivered(holder, context.names.key(*key), primary);
                 self.push_landmark(context, Importance::Outcome, LandmarkKind::HintDelivered, text);
+                self.pin(Subject::CatchUp(replica.primary, *key), CardTone::Idle);
             }
             Note::Hint { .. } => self.on_hint(context, node, note),
             Note::Compares(peer)
@@ -275,9 +232,17 @@ impl TraceIndex {
     fn on_gone(&mut self, context: &EventContext<'_>, node: NodeId, note: &Note) {
         let node = context.node(node);
         match note {
-            Note::Expired { key, record, .. } => {
+            Note::Expired { key, record, writes } => {
                 self.on_record(context, *key, None, record);
-                let text = log::expired(node, context.names.key(*key));
+                let (key, row) = (context.names.key(*key), record.to_row());
+                let cells = row.cells().iter().filter(|(_, cell)| {
+                    cell.content == Content::Tombstone && writes.contains(&cell.origin)
+                });
+                let cells: Vec<_> = cells.map(|(name, _)| name).collect();
+                let text = match record.values().next() {
+                    Some(rest) => log::cells_expired(node, key, &cells, rest),
+                    None => log::expired(node, key),
+                };
                 self.push_line(context, Importance::Step, text);
             }
             Note::Purged { key } => {
@@ -287,17 +252,4 @@ impl TraceIndex {
             _ => {}
         }
     }
-}
-
-/// Describes a read's result.
-fn read(ask: log::RequestSubject<'_>, record: Option<&Record>) -> String {
-    let siblings = record.map_or(&[][..], |record| &record.siblings);
-    let values: Vec<String> = siblings.iter().map(|version| log::value(&version.value)).collect();
-    let found = match values.as_slice() {
-        [] => log::ReadResult::Nothing,
-        _ if record.is_some_and(Record::is_deleted) => log::ReadResult::Deleted,
-        [only] => log::ReadResult::One(only),
-        many => log::ReadResult::Siblings(many),
-    };
-    log::read(ask, found)
 }

@@ -1,38 +1,74 @@
 //! Logs membership changes.
 
 use super::notes::names;
+use super::pins::Subject;
 use super::{EventContext, TraceIndex};
-use crate::dynamo::ids::NodeId;
+use crate::dynamo::ids::{KeyId, NodeId};
 use crate::dynamo::note::Note;
-use crate::scene::{Importance, LandmarkKind};
+use crate::dynamo::policy::Topology;
+use crate::scene::{CardTone, Importance, LandmarkKind};
 use crate::sim::command::Command;
 use crate::text::log;
 
+#[derive(Debug, Default)]
+pub struct MemberChanges {
+    /// Text to log when the pending changes finish. Overlapping changes get a generic line.
+    endings: Vec<String>,
+    /// The log line for the last key moved in this change.
+    last_move: Option<String>,
+    /// The event of each command, and the node that it adds or removes.
+    commands: Vec<(u32, NodeId)>,
+    /// The event of each key's arrival at a new replica.
+    moves: Vec<(u32, KeyId, NodeId)>,
+}
+
+impl MemberChanges {
+    /// Returns the node that the last change moved a key to, or else the node that joined or left.
+    pub fn subject(&self, key: KeyId, happened: u32) -> Option<NodeId> {
+        let (since, node) = *self.commands.iter().rfind(|(event, _)| *event < happened)?;
+        let recent = self.moves.iter().rev().take_while(|(event, ..)| *event > since);
+        let mut moves = recent.filter(|(event, of, _)| *event < happened && *of == key);
+        Some(moves.next().map_or(node, |(.., to)| *to))
+    }
+}
+
 impl TraceIndex {
+    fn has_ring(&self) -> bool {
+        self.policy.topology != Topology::SingleLeader
+    }
+
     /// Logs a join, leave or replace command and ignores any other.
     pub(super) fn on_change(&mut self, context: &EventContext<'_>, command: &Command) {
-        let text = match command {
+        let next = NodeId(u16::try_from(self.outages.len()).unwrap_or(u16::MAX));
+        let (node, text, ending) = match command {
             Command::Join(names) => {
                 self.outages.resize_with(self.outages.len() + names.len(), Vec::new);
-                log::joins(names)
+                let text =
+                    if self.has_ring() { log::joins(names) } else { log::join_as_followers(names) };
+                (Some(next), text, log::has_joined(names))
             }
             Command::Replace(node, name) => {
                 self.outages.push(Vec::new());
-                log::replaces(context.node(*node), name)
+                let old = context.node(*node);
+                (Some(next), log::replaces(old, name), log::was_replaced(old))
             }
-            Command::Leave(nodes) if nodes.iter().all(|node| self.is_down(*node)) => {
-                log::is_removed(&context.nodes(nodes))
+            Command::Leave(nodes) => {
+                let (names, are_down) =
+                    (context.nodes(nodes), nodes.iter().all(|node| self.is_down(*node)));
+                let text = match (self.has_ring(), are_down) {
+                    (false, _) => log::leave_followers(&names),
+                    (true, true) => log::is_removed(&names),
+                    (true, false) => log::leaves(&names),
+                };
+                (nodes.first().copied(), text, log::has_left(&names))
             }
-            Command::Leave(nodes) => log::leaves(&context.nodes(nodes)),
             _ => return,
         };
-        self.changes.extend(match command {
-            Command::Join(names) => Some(log::has_joined(names)),
-            Command::Replace(node, _) => Some(log::was_replaced(context.node(*node))),
-            Command::Leave(nodes) => Some(log::has_left(&context.nodes(nodes))),
-            _ => None,
-        });
+        let node = node.filter(|node| usize::from(node.0) < context.names.nodes.len());
+        self.members.endings.push(ending);
+        self.members.commands.extend(node.map(|node| (context.event, node)));
         self.push_landmark(context, Importance::Outcome, LandmarkKind::Members, text);
+        self.set_subject(Subject::Members);
     }
 
     /// Logs a note about a membership change and ignores any other.
@@ -44,39 +80,50 @@ impl TraceIndex {
                 let (filled, needed) = (*filled, *needed);
                 operation.tally = log::Tally { filled, needed, mends: false, ..operation.tally };
                 let Some(named) = self.attach_event(context, *op) else { return };
-                let asked = names(context, asked.iter());
-                (Importance::Step, log::goes_on(name, named.ask, &asked, named.tally))
+                let text =
+                    log::goes_on(name, named.ask, &names(context, asked.iter()), named.tally);
+                return self.push_line(context, Importance::Step, text);
             }
             Note::Moved { key, to } => {
                 let text = log::moved(name, context.names.key(*key), context.node(*to));
-                self.last_move = Some(text.clone());
+                self.members.last_move = Some(text.clone());
+                self.members.moves.push((context.event, *key, *to));
                 (Importance::Step, text)
             }
             Note::MovesDone(_) => (Importance::Detail, log::moves_done(name)),
             Note::Forgot { key, .. } => {
                 (Importance::Detail, log::forgot(name, context.names.key(*key)))
             }
+            Note::LearnsRing { .. } if !self.has_ring() => {
+                (Importance::Detail, log::learns_members(name))
+            }
             Note::LearnsRing { version, is_settled } => {
                 (Importance::Detail, log::learns_ring(name, version.0, *is_settled))
             }
             Note::ChangeWaits(nodes) => {
-                (Importance::Outcome, log::change_waits(&context.nodes(nodes)))
+                let say = if self.has_ring() { log::change_waits } else { log::members_wait };
+                self.push_line(context, Importance::Outcome, say(&context.nodes(nodes)));
+                return self.pin(Subject::Members, CardTone::Idle);
             }
             Note::RingChanged { is_settled, .. } => {
-                let text = match (self.changes.len(), self.last_move.take()) {
-                    (1, _) if *is_settled => self.changes.remove(0),
-                    (_, Some(moved)) => format!("{moved} {}", log::ring_changed(*is_settled)),
-                    _ => log::ring_changed(*is_settled).to_owned(),
-                };
-                return self.push_landmark(
-                    context,
-                    Importance::Outcome,
-                    LandmarkKind::Members,
-                    text,
-                );
+                return self.on_ring_changed(context, *is_settled);
             }
             _ => return,
         };
         self.push_line(context, importance, text);
+        self.set_subject(Subject::Members);
+    }
+
+    fn on_ring_changed(&mut self, context: &EventContext<'_>, is_settled: bool) {
+        let endings =
+            if is_settled { std::mem::take(&mut self.members.endings) } else { Vec::new() };
+        let text = match (&endings[..], self.members.last_move.take()) {
+            _ if !self.has_ring() => log::members_changed(is_settled).to_owned(),
+            ([only], _) => only.clone(),
+            (_, Some(moved)) => format!("{moved} {}", log::ring_changed(is_settled)),
+            _ => log::ring_changed(is_settled).to_owned(),
+        };
+        self.push_landmark(context, Importance::Outcome, LandmarkKind::Members, text);
+        self.pin(Subject::Members, CardTone::Idle);
     }
 }

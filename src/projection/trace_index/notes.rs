@@ -1,15 +1,16 @@
 //! Logs the notes emitted by coordinators and replicas.
 
+use super::pins::Subject;
 use super::{EventContext, TraceIndex};
 use crate::dynamo::ids::{Endpoint, KeyId, NodeId, OpId};
 use crate::dynamo::message::{self, ClientRequest, Part};
 use crate::dynamo::note::{HintFate, Note};
-use crate::dynamo::policy::{Topology, Versioning};
 use crate::dynamo::quorum::level::Shortfall;
 use crate::dynamo::quorum::plan::Replica;
 use crate::dynamo::version::Record;
 use crate::projection::messages::outcome;
 use crate::scene::{CardTone, Importance, LandmarkKind, RequestKind};
+use crate::sim::ledger::Resolution;
 use crate::sim::trace::TraceKind;
 use crate::text::log;
 use std::rc::Rc;
@@ -44,6 +45,12 @@ impl TraceIndex {
         let n = request.counts_by(&self.policy).n;
         let node = context.node(node);
         let text = log::coordinates(node, named.ask, stores_first, &asked, needed, n);
+        let version = self
+            .made
+            .get(&op)
+            .filter(|_| Resolution::of_policy(&self.policy) == Resolution::Timestamp);
+        let text =
+            version.iter().fold(text, |text, it| log::with_timestamp(&text, it.timestamp_us));
         self.push_line(context, Importance::Step, text);
     }
 
@@ -103,6 +110,7 @@ impl TraceIndex {
         if !is_logged {
             let text = log::suspects(context.node(node), context.node(peer));
             self.push_line(context, Importance::Step, text);
+            self.set_subject(Subject::Suspicion { node, peer });
         }
     }
 
@@ -134,7 +142,7 @@ impl TraceIndex {
         if let Some(operation) = self.operations.get_mut(&op) {
             operation.coordinator = Some(node);
             operation.tally = log::Tally { filled, needed, ..operation.tally };
-            operation.lacks_primaries = matches!(shortfall, Shortfall::Primaries { .. });
+            operation.shortfall = Some(shortfall);
             operation.final_tally = Some(operation.tally);
         }
         let Some(named) = self.attach_event(context, op) else { return };
@@ -210,9 +218,12 @@ impl TraceIndex {
             _ => return self.on_members(context, by, note),
         };
         self.push_line(context, importance, text);
-        match note {
-            Note::Leads { .. } => self.pin_quietly(),
-            Note::Detaches { .. } | Note::DiscardsLog { .. } => self.pin(None, CardTone::Warning),
+        match *note {
+            Note::Leads { .. } => self.pin(Subject::Standing(by), CardTone::Idle),
+            Note::Detaches { leader, .. } => {
+                self.pin(Subject::Divergence { node: by, leader }, CardTone::Warning)
+            }
+            Note::DiscardsLog { .. } => self.pin(Subject::Loss(by), CardTone::Warning),
             _ => {}
         }
     }
@@ -223,9 +234,9 @@ impl TraceIndex {
         if let Some(op) = op {
             self.attach_event(context, *op);
         }
+        let subject = Subject::CatchUp(*target, *key);
         let (node, target) = (context.node(node), context.node(*target));
-        let key = context.names.key(*key);
-        let uses_log = self.policy.topology == Topology::SingleLeader;
+        let (key, uses_log) = (context.names.key(*key), self.policy.has_leaders());
         let (importance, mark, text) = match fate {
             HintFate::Kept if uses_log => {
                 (Importance::Step, None, log::kept_in_log(node, key, target))
@@ -233,6 +244,7 @@ impl TraceIndex {
             HintFate::Delivered if uses_log => {
                 (Importance::Outcome, None, log::got_from_log(node, key, target))
             }
+            _ if uses_log => (Importance::Step, None, log::log_redirected(node, key, target)),
             HintFate::Kept => {
                 let text = log::hint_kept(node, key, target);
                 (Importance::Step, Some(LandmarkKind::HintStored), text)
@@ -252,6 +264,9 @@ impl TraceIndex {
         match mark {
             Some(mark) => self.push_landmark(context, importance, mark, text),
             None => self.push_line(context, importance, text),
+        }
+        if *fate == HintFate::Delivered {
+            self.pin(subject, CardTone::Idle);
         }
     }
 
@@ -279,7 +294,7 @@ impl TraceIndex {
                     LandmarkKind::Repaired,
                     log::repaired(node, name),
                 );
-                self.pin_quietly();
+                self.pin(Subject::CatchUp(replica.holder, key), CardTone::Idle);
             }
             (_, true) => {
                 let text = log::hint_stored(node, name, context.node(replica.primary));
@@ -292,6 +307,7 @@ impl TraceIndex {
                     LandmarkKind::Repaired,
                     log::mended(node, name),
                 );
+                self.pin(Subject::CatchUp(replica.holder, key), CardTone::Idle);
             }
             (None, false) => {
                 self.push_line(context, Importance::Detail, log::hint_received(node, name));
@@ -301,47 +317,7 @@ impl TraceIndex {
                 self.push_line(context, Importance::Detail, log::stored(node, name, &what));
             }
         }
-        self.compare(context, op, key, node, before, record);
-    }
-
-    /// Logs new conflicts, resolved conflicts and rows merged from several writes.
-    fn compare(
-        &mut self,
-        context: &EventContext<'_>,
-        op: Option<OpId>,
-        key: KeyId,
-        node: &str,
-        before: Option<&Record>,
-        record: &Record,
-    ) {
-        let newest = self.versions.get(&key).and_then(|all| all.last());
-        if let Some(row) = newest.filter(|newest| newest.mixed && newest.event == context.event) {
-            let (key, value) = (context.names.key(key), log::value(&row.version.value));
-            let text = log::row_mixed(node, key, &value, &row.author);
-            self.push_line(context, Importance::Outcome, text);
-        }
-        let had = before.map_or(0, |before| before.siblings.len());
-        let has = record.siblings.len();
-        if has > 1 && has > had && self.conflicts.insert((key, fingerprint(record))) {
-            let siblings = u32::try_from(has).unwrap_or(u32::MAX);
-            let share_clock = self.policy.versioning == Versioning::VectorClock;
-            let has_delete = record.siblings.iter().any(|version| version.value.is_tombstone());
-            let text = match has == 2 && has_delete && !record.is_deleted() && !share_clock {
-                true => log::conflict_with_delete(node),
-                false => log::conflict_born(node, context.names.key(key), siblings, share_clock),
-            };
-            self.push_landmark(context, Importance::Outcome, LandmarkKind::ConflictBorn, text);
-            self.pin(None, CardTone::Warning);
-        }
-        let Some(op) = op.filter(|_| had > 1 && has == 1) else { return };
-        let is_write = self.operations.get(&op).is_some_and(|op| op.kind() != RequestKind::Get);
-        if is_write && self.mergers.insert(op) {
-            let Some(named) = self.attach_event(context, op) else { return };
-            let siblings = u32::try_from(had).unwrap_or(u32::MAX);
-            let text = log::conflict_merged(node, named.ask, siblings);
-            self.push_landmark(context, Importance::Outcome, LandmarkKind::ConflictMerged, text);
-            self.pin_quietly();
-        }
+        self.compare(context, (op, key, replica.holder), before, record);
     }
 
     fn newest(&self, key: KeyId, record: &Record) -> Rc<str> {
@@ -364,11 +340,4 @@ pub(super) fn names<'a>(
         }
     };
     replicas.map(name).collect()
-}
-
-/// Hashes a record's set of versions (FNV-1a over their operation IDs).
-fn fingerprint(record: &Record) -> u64 {
-    record.siblings.iter().fold(0xcbf2_9ce4_8422_2325, |hash, version| {
-        (hash ^ u64::from(version.origin.0)).wrapping_mul(0x0000_0100_0000_01b3)
-    })
 }

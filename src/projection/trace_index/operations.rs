@@ -2,6 +2,7 @@
 
 use crate::dynamo::ids::NodeId;
 use crate::dynamo::message::{ClientRequest, RequestBody};
+use crate::dynamo::quorum::level::Shortfall;
 use crate::scene::RequestKind;
 use crate::sim::names::Names;
 use crate::text::log;
@@ -30,8 +31,8 @@ pub struct RequestRecord {
     pub tally: log::Tally,
     /// Whether it timed out waiting for a leader.
     pub found_no_leader: bool,
-    /// Whether it failed because too few primaries were available.
-    pub lacks_primaries: bool,
+    /// Why the coordinator gave up or refused.
+    pub shortfall: Option<Shortfall>,
     /// The tally when the coordinator reported the outcome.
     pub final_tally: Option<log::Tally>,
     /// Related events, such as the coordinator's notes and the reply.

@@ -63,7 +63,7 @@ impl TraceIndex {
             log::gave_up(named.ask, node, context.at.since(operation.invoked))
         };
         self.push_landmark(context, Importance::Outcome, LandmarkKind::QuorumFailed, text);
-        self.pin_if_failed(op, outcome);
+        self.pin_result(op, outcome);
     }
 
     pub(super) fn on_forwards(

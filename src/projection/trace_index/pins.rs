@@ -1,49 +1,117 @@
-//! Important log lines that stay in the headline instead of being replaced by routine steps.
+//! The log lines that make the headline, and what **Why?** asks about each.
 
 use super::TraceIndex;
-use crate::dynamo::ids::OpId;
+use crate::dynamo::ids::{KeyId, NodeId, OpId};
 use crate::dynamo::message::Outcome;
 use crate::scene::CardTone;
 use std::rc::Rc;
 
-/// A pinned log line for a refusal, time-out, stale read, lost write, conflict, merge, repair, delete or
-/// failover.
+/// What a line is about.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Subject {
+    Request(OpId),
+    Merge(OpId),
+    LostWrite(OpId),
+    LostUpdate(OpId),
+    Siblings(NodeId, KeyId),
+    /// A node got a write that it had missed.
+    CatchUp(NodeId, KeyId),
+    /// A node is back or has a new role, and may lack a write.
+    Standing(NodeId),
+    /// A node gave up data.
+    Loss(NodeId),
+    /// A node has writes that its leader lacks.
+    Divergence {
+        node: NodeId,
+        leader: NodeId,
+    },
+    /// The last change of members.
+    Members,
+    Suspicion {
+        node: NodeId,
+        peer: NodeId,
+    },
+}
+
+/// A line that stays in the headline while routine steps go by: a request's result, a conflict, a repair, a
+/// change of members or leader, or lost data.
 #[derive(Clone, Debug)]
 pub struct Pin {
     pub event: u32,
     /// The event number of the next command, which unpins the line.
     pub until: Option<u32>,
-    pub op: Option<OpId>,
+    pub subject: Subject,
     pub text: Rc<str>,
+    /// `Idle` unless the line reports a problem.
     pub tone: CardTone,
 }
 
-impl TraceIndex {
-    /// Pins the last line.
-    pub(super) fn pin(&mut self, op: Option<OpId>, tone: CardTone) {
-        let Some(line) = self.lines.last() else { return };
-        let (event, text) = (line.event, Rc::clone(&line.text));
-        self.pins.push(Pin { event, until: None, op, text, tone });
+#[derive(Debug, Default)]
+pub struct Pins {
+    all: Vec<Pin>,
+    /// Every request's result, also if it never took the headline.
+    results: Vec<Pin>,
+    /// The subjects of lines that are the headline only until the next one.
+    passing: Vec<(u32, Subject)>,
+}
+
+impl Pins {
+    /// Returns the pin that stands after the first `happened` events.
+    pub fn standing(&self, happened: u32) -> Option<&Pin> {
+        let past = &self.all[..self.all.partition_point(|one| one.event < happened)];
+        past.last().filter(|one| one.until.is_none_or(|until| until >= happened))
     }
 
-    pub(super) fn pin_if_failed(&mut self, op: OpId, outcome: Outcome) {
-        match outcome {
-            Outcome::Ok => {}
-            Outcome::Unknown => self.pin(Some(op), CardTone::Warning),
-            _ => self.pin(Some(op), CardTone::Bad),
+    pub fn result_of(&self, op: OpId) -> Option<&Pin> {
+        self.results.iter().rfind(|pin| pin.subject == Subject::Request(op))
+    }
+
+    pub fn subject_at(&self, event: u32) -> Option<Subject> {
+        let place = self.passing.binary_search_by_key(&event, |(event, _)| *event).ok()?;
+        Some(self.passing[place].1)
+    }
+
+    /// A problem gives way only to another problem, and a merge not to its own acknowledgment.
+    fn add(&mut self, pin: Pin) {
+        let stays = |standing: &Pin| {
+            let is_own_merge = matches!((standing.subject, pin.subject),
+                (Subject::Merge(merge), Subject::Request(op)) if merge == op);
+            pin.tone == CardTone::Idle && (standing.tone != CardTone::Idle || is_own_merge)
+        };
+        if matches!(pin.subject, Subject::Request(_)) {
+            self.results.push(pin.clone());
         }
-    }
-
-    /// Pins the last line, unless another is pinned.
-    pub(super) fn pin_quietly(&mut self) {
-        if self.pins.last().is_none_or(|last| last.until.is_some()) {
-            self.pin(None, CardTone::Idle);
+        if !self.standing(u32::MAX).is_some_and(stays) {
+            self.all.push(pin);
         }
     }
 
     pub(super) fn unpin(&mut self, event: u32) {
-        if let Some(last) = self.pins.last_mut() {
+        if let Some(last) = self.all.last_mut() {
             last.until.get_or_insert(event);
         }
+    }
+}
+
+impl TraceIndex {
+    /// Pins the last line.
+    pub(super) fn pin(&mut self, subject: Subject, tone: CardTone) {
+        let Some(line) = self.lines.last() else { return };
+        let (event, text) = (line.event, Rc::clone(&line.text));
+        self.pins.add(Pin { event, until: None, subject, text, tone });
+    }
+
+    pub(super) fn pin_result(&mut self, op: OpId, outcome: Outcome) {
+        let tone = match outcome {
+            Outcome::Ok => CardTone::Idle,
+            Outcome::Unknown => CardTone::Warning,
+            Outcome::Unavailable | Outcome::NotLeader => CardTone::Bad,
+        };
+        self.pin(Subject::Request(op), tone);
+    }
+
+    /// Gives the last line a subject without pinning it.
+    pub(super) fn set_subject(&mut self, subject: Subject) {
+        self.pins.passing.extend(self.lines.last().map(|line| (line.event, subject)));
     }
 }

@@ -2,8 +2,9 @@
 
 use super::{EventContext, TraceIndex};
 use crate::check::staleness::{Missed, missed_by};
-use crate::dynamo::ids::OpId;
+use crate::dynamo::ids::{OpId, by_number};
 use crate::scene::{Importance, LandmarkKind, RequestKind};
+use crate::sim::ledger::OpRecord;
 use crate::text::log;
 
 /// A read that missed an acknowledged write.
@@ -22,11 +23,27 @@ impl TraceIndex {
         let Some(missed) = missed_by(&self.ledger, op, initial) else {
             return self.push_line(context, Importance::Outcome, found);
         };
-        let answered = self.ledger.get(op).map_or(&[][..], |read| &read.told_by);
-        let answered: Vec<_> =
-            answered.iter().map(|replica| context.node(replica.holder)).collect();
-        let what = self.missed(context.names, missed);
-        let text = log::stale_read(&found, &what, missed.before, &answered);
+        let Some((read, write)) = self.ledger.get(op).zip(self.ledger.get(missed.write)) else {
+            return;
+        };
+        let answered = || read.told_by.iter().map(|replica| replica.holder);
+        let is_newer = |other: &OpRecord| {
+            other.key == read.key
+                && other.is_write()
+                && other.is_acknowledged()
+                && other.op > write.op
+        };
+        // A node can have a write and still not return it, for example once its tombstone has expired.
+        let is_simple = !answered().any(|node| write.was_stored_on(node, read.invoked_event))
+            && !self.ledger.before(op).any(is_newer);
+        let (what, names) =
+            (self.missed(context.names, missed), context.nodes(&by_number(answered().collect())));
+        let text = match is_simple {
+            true => log::stale_read(&found, &what, missed.before, &names),
+            false => {
+                log::missed_write(context.names.client(read.client), &what, missed.before, &found)
+            }
+        };
         self.stale.insert(op, Stale { event: context.event, missed });
         self.push_landmark(context, Importance::Outcome, LandmarkKind::StaleRead, text);
     }

@@ -3,6 +3,7 @@
 //! With per-cell last-write-wins, a replica can hold a mixed row that no client wrote. Its parents are the
 //! writes that contributed cells, and it has no single author.
 
+use super::pins::Subject;
 use super::{EventContext, TraceIndex};
 use crate::dynamo::cell::{Row, Stamp};
 use crate::dynamo::clock::{Actor, VectorClock};
@@ -11,7 +12,7 @@ use crate::dynamo::message::RequestBody;
 use crate::dynamo::value::Value;
 use crate::dynamo::version::{Record, Version};
 use crate::scene::{CardTone, Importance, LandmarkKind};
-use crate::sim::ledger::OpRecord;
+use crate::sim::ledger::{OpRecord, Resolution};
 use crate::sim::names::Names;
 use crate::text::log;
 use crate::time::SimTime;
@@ -60,6 +61,12 @@ impl TraceIndex {
             self.on_version(context, key, None, &version);
             self.unkept.insert(op);
         }
+        let cart = self.ledger.get(op).filter(|write| matches!(write.value, Some(Value::Cart(_))));
+        if let Some(key) =
+            cart.filter(|it| it.resolution != Some(Resolution::Siblings)).map(|it| it.key)
+        {
+            self.log_lost_updates(context, key);
+        }
         self.log_if_lost(context, op);
     }
 
@@ -72,7 +79,7 @@ impl TraceIndex {
         if have_answered && self.unkept.remove(&op) {
             let text = log::lost_at_once(operation.ask(context.names));
             self.push_landmark(context, Importance::Outcome, LandmarkKind::LostWrite, text);
-            self.pin(Some(op), CardTone::Bad);
+            self.pin(Subject::LostWrite(op), CardTone::Bad);
         }
     }
 

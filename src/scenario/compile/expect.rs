@@ -188,10 +188,11 @@ fn verdict(scope: &mut Scope<'_>, given: &Verdict, place: &Place<'_>) -> Option<
         regular: given.regular,
         stale_reads: amount(scope, given.stale_reads, &place.field("stale_reads")),
         lost_acknowledged_writes: amount(scope, lost, &place.field("lost_acknowledged_writes")),
+        lost_updates: amount(scope, given.lost_updates, &place.field("lost_updates")),
     };
     if !verdict.can_fail() {
         let sentence = "this checks nothing; add at least one of linearizable, regular, \
-            stale_reads, lost_acknowledged_writes";
+            stale_reads, lost_acknowledged_writes, lost_updates";
         scope.error(place, sentence);
         return None;
     }

@@ -5,6 +5,7 @@ use super::{
     Expected, ExpectedRecord, Finding, Observed, Subject, VerdictClaim, Work, cluster, judged,
     nested, operations, ring,
 };
+use crate::check::lost_updates::count_lost_updates;
 use crate::dynamo::clock::Relation;
 use crate::dynamo::ids::NodeId;
 use crate::dynamo::quorum::plan::Replica;
@@ -178,6 +179,10 @@ fn verdict(run: Observed<'_>, key: &str, claim: &VerdictClaim, comparison: &mut 
     comparison.amount("stale_reads", counts.stale_reads.into(), claim.stale_reads);
     let lost = counts.lost_acknowledged_writes.into();
     comparison.amount("lost_acknowledged_writes", lost, claim.lost_acknowledged_writes);
+    if let Some(key) = run.world().names().find_key(key).filter(|_| claim.lost_updates.is_some()) {
+        let found = count_lost_updates(run.ledger, key.id, run.world().trace_length());
+        comparison.amount("lost_updates", found as u64, claim.lost_updates);
+    }
 }
 
 /// Returns the causal order of two writes' versions.

@@ -272,4 +272,6 @@ pub struct Verdict {
     pub stale_reads: Option<Amount>,
     /// The number of acknowledged writes that were lost.
     pub lost_acknowledged_writes: Option<Amount>,
+    /// The number of puts that dropped acknowledged items which their clients hadn't read or written.
+    pub lost_updates: Option<Amount>,
 }

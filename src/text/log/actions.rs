@@ -58,9 +58,13 @@ pub fn command_name(names: &Names, command: &Command, flight: Option<&Flight>) -
 
 #[must_use]
 pub fn the_message(names: &Names, flight: &Flight) -> String {
+    the_named_message(names, flight, message(flight.envelope.message.kind()))
+}
+
+pub(crate) fn the_named_message(names: &Names, flight: &Flight, noun: &str) -> String {
     let envelope = &flight.envelope;
     let (from, to) = (names.endpoint(envelope.from), names.endpoint(envelope.to));
-    format!("the {} from {from} to {to}", message(envelope.message.kind()))
+    format!("the {noun} from {from} to {to}")
 }
 
 fn request(names: &Names, invocation: &Invocation) -> String {

@@ -73,12 +73,6 @@ pub fn ended(ask: RequestSubject<'_>, outcome: RequestOutcome, tally: Tally) -> 
         (RequestOutcome::Ok, _) if filled < needed => {
             format!("Saved as a hint only. Nobody can read {of} yet.")
         }
-        (RequestOutcome::Ok, RequestKind::Delete) => {
-            format!(
-                "Delete saved as soon as {nodes} had it ({letter} = {needed}). A tombstone replaces the versions that {} had seen.",
-                ask.client
-            )
-        }
         (RequestOutcome::Ok, _) => {
             format!("Saved as soon as {nodes} had it ({letter} = {needed}). {of} is acknowledged.")
         }
@@ -136,13 +130,6 @@ pub fn refused_without_primaries(ask: RequestSubject<'_>) -> String {
     format!("Refused: too few primaries up. Stand-ins don't count for {}.", ask.of())
 }
 
-#[must_use]
-pub fn conflict_with_delete(node: &str) -> String {
-    format!(
-        "Conflict: a delete removes only what its client had seen. {node} keeps both the tombstone and the cart."
-    )
-}
-
 /// Appends a note that a stand-in counted toward the quorum.
 #[must_use]
 pub fn with_stand_in(text: &str, holder: &str, primary: &str) -> String {
@@ -153,7 +140,7 @@ pub fn with_stand_in(text: &str, holder: &str, primary: &str) -> String {
 #[must_use]
 pub fn down_without_stand_in<T: AsRef<str>>(down: &[T]) -> String {
     let are = if down.len() == 1 { "is" } else { "are" };
-    format!("{} {are} down, and stand-ins don't count.", list(down))
+    format!("{} {are} down, and only the key's replicas count.", list(down))
 }
 
 /// Explains a time-out caused by a partition.
@@ -162,6 +149,6 @@ pub const fn dropped_by_partition(is_reply: bool) -> &'static str {
     if is_reply { "The partition dropped replies." } else { "The partition dropped messages." }
 }
 
-fn counted(count: u8, one: &str, many: &str) -> String {
+pub(super) fn counted(count: u8, one: &str, many: &str) -> String {
     format!("{count} {}", if count == 1 { one } else { many })
 }

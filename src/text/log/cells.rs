@@ -11,12 +11,15 @@ pub fn mixed(value: &str) -> String {
 /// Returns the author shown for a mixed row.
 #[must_use]
 pub fn nobody<T: AsRef<str>>(clients: &[T]) -> String {
-    format!("a mix of {}", list(clients))
+    match clients {
+        [only] => only.as_ref().to_owned(),
+        _ => format!("a mix of {}", list(clients)),
+    }
 }
 
 #[must_use]
 pub fn row_mixed(node: &str, key: &str, value: &str, author: &str) -> String {
-    format!("{node} now holds a row for {key} that no single client wrote ({author}): {value}.")
+    format!("{node} combines the cells of several puts ({author}), so {key} is now {value}.")
 }
 
 #[must_use]
@@ -32,7 +35,7 @@ pub fn digests_differ(node: &str, ask: RequestSubject<'_>) -> String {
 
 #[must_use]
 pub fn expired(node: &str, key: &str) -> String {
-    format!("{key} has expired according to {node}'s clock, so that copy is now a tombstone.")
+    format!("{key} has expired by {node}'s clock, so {node} no longer returns it.")
 }
 
 #[must_use]

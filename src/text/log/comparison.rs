@@ -30,7 +30,7 @@ pub fn keys_differ<T: AsRef<str>>(node: &str, peer: &str, keys: &[T]) -> String 
 
 #[must_use]
 pub fn mended(node: &str, key: &str) -> String {
-    format!("Anti-entropy: {node} now holds the newest versions of {key}.")
+    format!("Anti-entropy: {node} gets what it had missed of {key}.")
 }
 
 #[must_use]

@@ -91,9 +91,9 @@ pub fn goes_on<T: AsRef<str>>(
 ) -> String {
     let (of, tally) = (ask.of(), tally.of(ask.letter(tally)));
     if asked.is_empty() {
-        return format!("{node} continues {of} on the newer ring: {tally}.");
+        return format!("{node} continues {of} with the new members: {tally}.");
     }
-    format!("{node} continues {of} on the newer ring and asks {}: {tally}.", list(asked))
+    format!("{node} continues {of} with the new members and asks {}: {tally}.", list(asked))
 }
 
 #[must_use]

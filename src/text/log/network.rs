@@ -101,7 +101,16 @@ pub fn handled(
     handling: Handling,
     until: Option<SimDuration>,
 ) -> String {
-    let what = message(kind);
+    handled_named(message(kind), from, to, handling, until)
+}
+
+pub(crate) fn handled_named(
+    what: &str,
+    from: &str,
+    to: &str,
+    handling: Handling,
+    until: Option<SimDuration>,
+) -> String {
     let when = match until {
         None | Some(SimDuration::ZERO) => "immediately".to_owned(),
         Some(until) => format!("in {}", length(until)),

@@ -237,7 +237,10 @@ pub fn lost_to_timestamp(lost: &LostWrite, wrong_clock: Option<(&str, i64)>) -> 
     let clock =
         wrong_clock.map(|(of, us)| format!("{of}'s clock is off by {}. ", clock_offset(us)));
     let (client, author, clock) = (&lost.client, &by.author, clock.unwrap_or_default());
+    let other = if client == author { "another write".to_owned() } else { format!("{author}'s") };
+    let (high, low) = (time_stamp(by.stamp_us), time_stamp(by.lost_stamp_us));
+    let why = if clock.is_empty() { format!("{high} beats {low}. ") } else { clock };
     Some(format!(
-        "{client}'s write is lost: {author}'s has a later timestamp. {clock}{client} was still told “saved”."
+        "{client}'s write is lost: {other} has a later timestamp. {why}{client} was still told “saved”."
     ))
 }

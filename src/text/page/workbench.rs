@@ -119,6 +119,7 @@ pub fn finding(
         Finding::LostWrite => {
             ("Lost write", format!("{} was acknowledged, but it's gone.", words.written(op)))
         }
+        Finding::LostUpdate { write, items } => ("Lost update", words.dropped(op, *write, items)),
         Finding::BackwardRead { earlier } => {
             ("Back in time", format!("{}, then {}.", act(*earlier), result(op, words, world)))
         }

@@ -1,15 +1,20 @@
 //! Labels for the changes that forks try, and for their results.
 
 use super::{UNDECIDED, Wording};
-use crate::check::why::{Cargo, Change, Inquiry, Question, Rule, Trial};
+use crate::check::staleness::missed_by;
+use crate::check::why::{Answer, Cargo, Change, Inquiry, Question, Rule, Trial};
 use crate::dynamo::ids::by_number;
 use crate::dynamo::message::{MessageKind, MessageRole};
 use crate::sim::command::Command;
 use crate::sim::flight::Flight;
+use crate::sim::ledger::Resolution;
 use crate::sim::trace::{TraceEvent, TraceKind, find};
 use crate::text::log;
+use crate::time::SimDuration;
 use std::collections::BTreeSet;
 use std::rc::Rc;
+
+const BOTH_KEPT: &str = "both are kept, as siblings";
 
 impl Wording<'_> {
     pub fn change(self, change: &Change, trace: &[TraceEvent]) -> String {
@@ -50,18 +55,30 @@ impl Wording<'_> {
                 format!("{} sees {} first", self.client(*write), self.request(*other))
             }
             Change::NoFaults => "No faults at all".to_owned(),
-            Change::CorrectClocks => "Correct clocks".to_owned(),
-            Change::Rule(Rule::AntiEntropy(every)) => {
-                format!("Anti-entropy every {}", log::length(*every))
+            Change::AskLeader(op) => format!("{} reads from the leader", self.client(*op)),
+            Change::Blind(op, _) => format!("{} sends no context", self.client(*op)),
+            Change::Promote(_, node) => format!("{} is promoted first", self.names.node(*node)),
+            Change::CorrectClocks if trace.iter().any(is_skew) => "Correct clocks".to_owned(),
+            Change::CorrectClocks => "Timestamps from the clock".to_owned(),
+            Change::Rule(rule) => self.rule(*rule),
+        }
+    }
+
+    fn rule(self, rule: Rule) -> String {
+        let has_clocks = self.ledger.iter().any(|op| op.resolution == Some(Resolution::Siblings));
+        match rule {
+            Rule::AntiEntropy(every) => {
+                format!("Anti-entropy every {}", log::length(every))
             }
-            Change::Rule(Rule::Strict) => "Strict quorum".to_owned(),
-            Change::Rule(Rule::Sloppy) => "Sloppy quorum".to_owned(),
-            Change::Rule(Rule::ReadRepair) => "Read repair on".to_owned(),
-            Change::Rule(Rule::BlockingRepair) => "Reads repair before they reply".to_owned(),
-            Change::Rule(Rule::Hints) => "Hinted handoff on".to_owned(),
-            Change::Rule(Rule::NoHintWindow) => "Hints for any length of outage".to_owned(),
-            Change::Rule(Rule::KeepTombstones) => "Tombstones and hints never expire".to_owned(),
-            Change::Rule(Rule::VectorClocks) => "Dotted vector clocks".to_owned(),
+            Rule::Strict => "Strict quorum".to_owned(),
+            Rule::Sloppy => "Sloppy quorum".to_owned(),
+            Rule::ReadRepair => "Read repair on".to_owned(),
+            Rule::BlockingRepair => "Reads repair before they reply".to_owned(),
+            Rule::Hints => "Hinted handoff on".to_owned(),
+            Rule::NoHintWindow => "Hints for any length of outage".to_owned(),
+            Rule::KeepTombstones => "Tombstones and hints never expire".to_owned(),
+            Rule::VectorClocks if has_clocks => "Dotted vector clocks".to_owned(),
+            Rule::VectorClocks => "Vector clocks".to_owned(),
         }
     }
 
@@ -70,14 +87,44 @@ impl Wording<'_> {
         let (question, Some(answer)) = (inquiry.question(), &trial.answer) else {
             return UNDECIDED.to_owned();
         };
-        let still = if answer == inquiry.answer() { "still " } else { "" };
-        let answer = self.answer(question, answer);
-        let is_told = |op| question == Question::Reply(op) || question == Question::LostWrite(op);
+        let result = self.verdict(inquiry, trial, answer);
+        let is_told =
+            |op| question.op() == Some(op) && !matches!(question, Question::Missing { .. });
+        let is_stale = question.op().is_some_and(|op| missed_by(self.ledger, op, None).is_some());
         match inquiry.write().filter(|write| trial.failed.contains(write) && !is_told(*write)) {
-            Some(write) => {
-                format!("{still}{answer}, but {} isn't acknowledged", self.request(write))
+            Some(write) => format!("{result}, but {} isn't acknowledged", self.request(write)),
+            None if !trial.differs && trial.slower_by > SimDuration::ZERO && !is_stale => {
+                format!("{result}, but later: +{}", log::length(trial.slower_by))
             }
-            None => format!("{still}{answer}"),
+            None => result,
+        }
+    }
+
+    /// Answers the inquiry's question for a fork.
+    fn verdict(self, inquiry: &Inquiry, trial: &Trial, answer: &Answer) -> String {
+        let question = inquiry.question();
+        let restored =
+            if let Question::Merge(op) = question { self.restored(op) } else { Vec::new() };
+        let has_clocks = trial.change == Change::Rule(Rule::VectorClocks);
+        match (answer, inquiry.answer()) {
+            (Answer::Values(_), _) if !restored.is_empty() => {
+                let does = if trial.differs { "would stay removed" } else { "still comes back" };
+                format!("“{}” {does}", restored.join(", "))
+            }
+            _ if answer == inquiry.answer() => format!("still {}", self.answer(question, answer)),
+            (Answer::Values(all), _) if has_clocks && all.len() == 2 => BOTH_KEPT.to_owned(),
+            (Answer::Values(all), _) if has_clocks && all.len() > 2 => {
+                format!("keeps {} siblings", all.len())
+            }
+            (Answer::Holds(false), _)
+                if has_clocks && matches!(question, Question::LostUpdate(_)) =>
+            {
+                BOTH_KEPT.to_owned()
+            }
+            (Answer::Values(_), Answer::Outcome(_)) => {
+                format!("succeeds with {}", self.answer(question, answer))
+            }
+            _ => self.answer(question, answer),
         }
     }
 
@@ -107,4 +154,8 @@ impl Wording<'_> {
             envelopes.map(|it| if cargo == Cargo::Answer { it.from } else { it.to }).collect();
         self.messages(&Vec::from_iter(ends), cargo)
     }
+}
+
+fn is_skew(event: &TraceEvent) -> bool {
+    matches!(&event.kind, TraceKind::Commanded(command) if matches!(**command, Command::Skew(..)))
 }

@@ -1,201 +1,126 @@
-//! One sentence for each step of an explanation.
+//! One text for each step of an explanation.
 
-use super::{Wording, clock, quoted};
-use crate::check::why::{Cargo, Fact, Obstacle, Rule, Step, removed_items, returned_items};
-use crate::dynamo::ids::{Endpoint, NodeId, OpId, by_number};
-use crate::dynamo::message::{MessageKind, Outcome};
+use super::quorums::no_overlap;
+use super::{Wording, quoted};
+use crate::check::why::{Cargo, Fact, Obstacle, Rule, Step};
+use crate::dynamo::ids::{Endpoint, OpId};
+use crate::dynamo::message::MessageKind;
 use crate::dynamo::note::HintFate;
-use crate::dynamo::quorum::level::Shortfall;
 use crate::sim::command::Command;
+use crate::sim::ledger::OpRecord;
 use crate::text::log;
 use crate::time::SimDuration;
 
 impl Wording<'_> {
     pub fn step(self, step: &Step) -> String {
-        let (who, node) = (self.ends(&step.places), |node| self.names.node(node));
-        let either = |one, many| if step.places.len() == 1 { one } else { many };
+        let who = self.ends(&step.places);
+        let of = |op: &OpId, say: &dyn Fn(&OpRecord) -> String| {
+            self.ledger.get(*op).map(say).unwrap_or_default()
+        };
         match &step.fact {
-            Fact::Wrote(op) => self.wrote(*op),
-            Fact::NeverWritten => "Nobody had written this key.".to_owned(),
+            Fact::Wrote(op) => of(op, &|write| self.wrote(write)),
+            Fact::Removed(op) => of(op, &|write| self.removed(write)),
+            Fact::Merged(op) => of(op, &|write| self.merged(write)),
+            Fact::Clocked(op) => of(op, &|write| self.clocked(&who, write)),
+            Fact::Concurrent { write, other } => of(write, &|write| self.concurrent(write, *other)),
+            Fact::Unseen { put, write, items } => of(put, &|put| self.unseen(put, *write, items)),
+            Fact::TtlRanOut { write, cells } => of(write, &|write| self.ttl_ran_out(write, cells)),
+            Fact::OlderTimestamp { write, winner } => self.outranked(&who, *write, *winner),
+            Fact::Overwritten { write, winner } => self.overwritten(&who, *write, *winner),
+            Fact::OwnTimestamp(op) => self.own_timestamp(*op),
             Fact::Acknowledged { write, needed } => self.acknowledged(*write, *needed),
-            Fact::Stored { needed } => {
-                format!("{who} stored it, which is enough for W = {needed}.")
-            }
             Fact::Answered { needed, behind } => self.answered(&step.places, *needed, behind),
+            Fact::NoOverlap { r, w, n } => no_overlap(&who, *r, *w, *n),
             Fact::TooFew { op, filled, needed, shortfall } => {
                 self.too_few(&who, *op, (*filled, *needed), *shortfall)
             }
-            Fact::NotLeader => {
-                format!("{who} wasn't the leader, and only the leader can take this request.")
-            }
-            Fact::NoReply(_) => format!("{who} got no confirmation from any node."),
             Fact::Unreached { peer, cargo, obstacle } => {
                 self.unreached(&step.places, *peer, *cargo, *obstacle)
             }
-            Fact::Received { from, kind } => received(&who, self.names.endpoint(*from), *kind),
-            Fact::NotReplica => {
-                format!("{who} {} this key's replicas.", either("isn't among", "aren't among"))
+            Fact::Received { from, kind } => self.received(&who, self.names.endpoint(*from), *kind),
+            Fact::Commanded(command) => self.commanded(&who, command),
+            Fact::Without(rule) => without(&who, *rule),
+            fact => self.plain(&who, step.places.len(), fact),
+        }
+    }
+
+    /// Returns the text of a fact that needs little more than the names of its `count` places.
+    #[expect(clippy::too_many_lines, reason = "a table with one entry for each fact")]
+    fn plain(self, who: &str, count: usize, fact: &Fact) -> String {
+        let (node, terms) = (|node| self.names.node(node), self.terms());
+        let either = |one, many| if count == 1 { one } else { many };
+        let (is, was) = (either("is", "are"), either("was", "were"));
+        match *fact {
+            Fact::NeverWritten => "Nobody had written this key.".to_owned(),
+            Fact::Stored { needed } => format!("{who} stored it, which is enough for W = {needed}."),
+            Fact::Confirmed { needed } => {
+                format!("{who} confirmed it, which is enough for W = {needed}. A node also confirms a write that loses.")
             }
-            Fact::EmptyStandIn => {
-                format!("{who} stood in for the read without ever seeing the write.")
-            }
-            Fact::Placement => format!(
-                "{who} {} first, going clockwise from the key's hash.",
-                either("comes", "come")
+            Fact::KeptAnyway => format!("{who} had stored the write. A time-out doesn't roll that back."),
+            Fact::TooFewStandIns { op, needed } => format!(
+                "{who} needed {} nodes, and saw fewer up even with stand-ins. So it didn't try.",
+                self.count(op, needed)
             ),
-            Fact::Clocked(op) => self.clocked(&who, *op),
+            Fact::NoReply(_) => format!("{who} got no reply."),
+            Fact::NotLeader => format!("{who} wasn't the leader, and only the leader takes writes."),
+            Fact::LeaderOut(obstacle) => format!(
+                "The leader, {who}, was {}, and nobody had promoted a follower.",
+                if obstacle == Obstacle::Paused { "paused" } else { "down" }
+            ),
+            Fact::FromFollower { leader } => format!(
+                "The read asked only {who}, not the leader, {}. A follower can lag behind.",
+                node(leader)
+            ),
+            Fact::Elected { old } => format!("A majority elected {who} as leader in place of {}.", node(old)),
+            Fact::PromotedWithout(op) => format!("{who} was promoted to leader without having {}.", self.written(op)),
+            Fact::StoppedWaiting => {
+                format!("No follower answered in time, so {who} stopped waiting for followers.")
+            }
+            Fact::TwoLeaders => format!("{who} each took a write as leader, without the other's."),
+            Fact::NotReplica => format!("{who} {} among this key's replicas.", either("isn't", "aren't")),
+            Fact::NewReplica => format!("{who} became {} only after the write.", either("a replica", "replicas")),
+            Fact::PassedOn => format!("{who} passed the write on and kept no copy."),
+            Fact::EmptyStandIn => format!("{who} stood in for the read, but had never received the write."),
+            Fact::Placement => {
+                format!("{who} {} first, going clockwise from the key's hash.", either("comes", "come"))
+            }
+            Fact::FixedList => format!("The scenario fixes this key's preference list, and {who} {} first.", either("comes", "come")),
+            Fact::FullCopies => "With one leader, every node stores every key.".to_owned(),
+            Fact::Unmoved => "That left this key's replicas as they were, so the key didn't move.".to_owned(),
+            Fact::ChangeUnderWay => format!("Reads stay with {who} until the data has moved."),
+            Fact::ChangeWaits => format!("The change can't finish while {who} {is} down."),
             Fact::OverlappingFaults => {
                 "Several faults overlapped, so fixing one wouldn't have been enough.".to_owned()
             }
             Fact::NotSent => format!("Nobody had sent the write to {who}."),
-            Fact::Hinted { targets } => {
-                format!("{who} kept the write as a hint for {}.", self.nodes(targets))
+            Fact::Hinted { ref targets } => {
+                let kept_as = if count == 1 { terms.kept_as } else { "as hints" };
+                format!("{who} kept the write {kept_as} for {}.", self.nodes(targets))
             }
             Fact::HintDropped { target, fate: HintFate::Refused } => {
-                format!("{who} kept no hint, because {} had been down too long.", node(*target))
+                format!("{who} kept no hint, because {} had been silent for longer than the hint window.", node(target))
             }
-            Fact::HintDropped { target, .. } => {
-                format!("The hint expired before it reached {}.", node(*target))
-            }
+            Fact::HintDropped { target, .. } => format!("The hint expired before it reached {}.", node(target)),
             Fact::HintWaits { target } => {
-                format!("{who} hadn't handed the hint to {} yet.", node(*target))
+                format!("{who} hadn't sent the {} to {} yet.", terms.backlog, node(target))
             }
-            Fact::Concurrent { other, .. } => self.concurrent(&who, *other),
+            Fact::Repaired(read) => {
+                format!("{} found {who} behind, so read repair sent the newest data there.", self.request(read))
+            }
+            Fact::Retried(op) => {
+                format!("{} ran twice, and each run made a version of its own.", self.detailed(op))
+            }
             Fact::FalseConflict => {
-                format!("{who} had seen the other version, but the clocks don't show that.")
+                "One write had seen the other, but without dots a node can't tell which siblings a put replaces.".to_owned()
             }
-            Fact::OlderTimestamp { write, winner } => self.discarded(&who, *write, *winner, true),
-            Fact::Overwritten { write, winner } => self.discarded(&who, *write, *winner, false),
-            Fact::Ignored => format!("{who} received the write, but didn't accept it."),
-            Fact::Purged => format!("{who} purged the tombstone, the only record of the delete."),
-            Fact::Survived => format!("{who} still had the old value, and no tombstone hid it."),
-            Fact::Expired => format!("The value's time to live ran out on {who}."),
-            Fact::Suspected(peer) => format!("{who} heard nothing from {} in time.", node(*peer)),
-            Fact::Commanded(command) => self.commanded(&who, command),
-            Fact::Without(rule) => without(&who, *rule),
-        }
-    }
-
-    fn wrote(self, op: OpId) -> String {
-        let (client, Some(write)) = (self.client(op), self.ledger.get(op)) else {
-            return String::new();
-        };
-        let Some(value) = write.value.as_ref().and_then(|value| value.living()).map(quoted) else {
-            return format!("{client} deleted the key “{}”.", self.names.key(write.key));
-        };
-        let (returned, removed) =
-            (returned_items(self.ledger, write), removed_items(self.ledger, write));
-        if !returned.is_empty() {
-            format!(
-                "{client} merged all items of the siblings, which brought “{}” back.",
-                returned.join(", ")
-            )
-        } else if !removed.is_empty() {
-            format!("{client} removed “{}” and put {value}.", removed.join(", "))
-        } else {
-            format!("{client} put {value}.")
-        }
-    }
-
-    fn concurrent(self, who: &str, other: OpId) -> String {
-        let client = self.client(other);
-        if client == who {
-            return format!(
-                "{who} didn't send the earlier write's context, so both versions were kept."
-            );
-        }
-        let put = self.ledger.get(other).filter(|write| !write.is_delete());
-        let unseen = match &put.map(|put| removed_items(self.ledger, put)).unwrap_or_default()[..] {
-            [] => self.written(other),
-            removed => format!("{client} remove “{}”", removed.join(", ")),
-        };
-        format!("{who} wrote without having seen {unseen}, so both versions were kept as siblings.")
-    }
-
-    fn discarded(self, who: &str, write: OpId, winner: OpId, by_timestamp: bool) -> String {
-        let (write, winner) = (self.written(write), self.written(winner));
-        match by_timestamp {
-            true => format!("{who} discarded {write}, because {winner} won by timestamp."),
-            false => format!("{who} kept {winner} and discarded {write}."),
-        }
-    }
-
-    fn clocked(self, who: &str, op: OpId) -> String {
-        let version = self.ledger.get(op).and_then(|write| write.written.as_ref());
-        let dot =
-            version.and_then(|it| it.dot).map(|dot| (self.names.actor(dot.actor), dot.counter));
-        let (dot, client) = (clock(dot.as_slice()), self.client(op));
-        match version.filter(|it| !it.context.is_empty()) {
-            Some(it) => format!(
-                "{who} took {client}'s context, {}, and added its own count, {dot}.",
-                clock(&self.names.clock(&it.context))
-            ),
-            None => format!("{client} sent no context, so {who} wrote only {dot}."),
-        }
-    }
-
-    fn acknowledged(self, write: OpId, needed: u8) -> String {
-        let replicas = self.ledger.get(write).into_iter().flat_map(|write| &write.told_by);
-        let (what, by) = (self.written(write), by_number(replicas.map(|it| it.holder).collect()));
-        match &by[..] {
-            [] => format!("{what} was acknowledged with only a hint stored."),
-            _ => format!(
-                "With W = {needed}, {what} was acknowledged once {} confirmed it.",
-                self.nodes(&by)
-            ),
-        }
-    }
-
-    fn answered(self, places: &[Endpoint], needed: u8, behind: &[NodeId]) -> String {
-        let who = self.ends(places);
-        let mut current = places.to_vec();
-        current.retain(|end| !behind.iter().any(|node| *end == (*node).into()));
-        match (places.len(), &current[..]) {
-            (1, _) => format!("With R = {needed}, {who}'s answer was enough."),
-            (_, []) => {
-                format!("With R = {needed}, the read combined the different answers of {who}.")
+            Fact::CellsCombined => {
+                "A put changes only the cells that it names, and each cell keeps its latest timestamp.".to_owned()
             }
-            _ if current == places => {
-                format!("With R = {needed}, the answers from {who} were enough.")
-            }
-            _ => format!(
-                "With R = {needed}, {who} answered, and {} had the newest version.",
-                self.ends(&current)
-            ),
-        }
-    }
-
-    fn too_few(
-        self,
-        who: &str,
-        op: OpId,
-        (filled, needed): (u8, u8),
-        shortfall: Shortfall,
-    ) -> String {
-        let letter = self.letter(op);
-        let is_refusal =
-            self.ledger.get(op).is_some_and(|it| it.outcome == Some(Outcome::Unavailable));
-        match shortfall {
-            Shortfall::MoreThanN { n, asked } => {
-                format!("The request needed {asked} replicas, but N is only {n}.")
-            }
-            Shortfall::Majority => {
-                format!("{who} couldn't reach a majority, so the key had no leader.")
-            }
-            Shortfall::Primaries { filled, needed } => {
-                format!(
-                    "P{letter} = {needed} doesn't count stand-ins, and {who} reached only {filled} of the replicas."
-                )
-            }
-            Shortfall::Answers if is_refusal => {
-                format!("{who} saw too few replicas up for {letter} = {needed}, so it didn't try.")
-            }
-            Shortfall::Answers if filled == 0 => {
-                format!("{who} got no answers, and needed {letter} = {needed}.")
-            }
-            Shortfall::Answers => {
-                format!("{who} needed {letter} = {needed} answers, and got only {filled}.")
-            }
+            Fact::Ignored => format!("{who} received the write, but {was} not ready to apply it."),
+            Fact::Purged => format!("{who} purged the {} after its grace period.", terms.deletion),
+            Fact::Survived => format!("{who} still had the old value, and no {} hid it there.", terms.deletion),
+            Fact::Suspected(peer) => format!("{who} heard nothing from {} in time.", node(peer)),
+            _ => format!("The value's TTL ran out on {who}."),
         }
     }
 
@@ -209,17 +134,22 @@ impl Wording<'_> {
         let (who, peer) = (self.ends(places), self.names.endpoint(peer));
         let (message, was) = self.messages(places, cargo);
         let missed = match cargo {
-            Cargo::Copy => "missed the write",
-            Cargo::Tombstone => "missed the delete",
-            Cargo::Hint => "couldn't take the hint",
-            Cargo::Request | Cargo::Answer => "couldn't answer",
+            Cargo::Copy => "missed the write".to_owned(),
+            Cargo::Tombstone => "missed the delete".to_owned(),
+            Cargo::Hint => format!("couldn't take the {}", self.terms().backlog),
+            Cargo::Request | Cargo::Answer => "couldn't answer".to_owned(),
         };
         match obstacle {
             Obstacle::Down => format!("{who} {was} down and {missed}."),
             Obstacle::Paused => format!("{who} {was} paused and {missed}."),
-            Obstacle::PeerDown => format!("{peer} went down, so the {message} never arrived."),
+            Obstacle::PeerDown => format!("{peer} went down before the {message} got through."),
             Obstacle::PeerPaused => format!("{peer} was paused, so the {message} had to wait."),
-            Obstacle::Partition => format!("The partition blocked the {message}."),
+            Obstacle::Partition if cargo == Cargo::Answer => {
+                format!("A partition blocked the {message} to {peer}.")
+            }
+            Obstacle::Partition => {
+                format!("{who} {was} cut off from {peer} by a partition, and {missed}.")
+            }
             Obstacle::Lost => format!("The {message} {was} lost."),
             Obstacle::Late => format!("The {message} {was} still on the way."),
             Obstacle::Held => format!("The {message} {was} held back."),
@@ -229,15 +159,17 @@ impl Wording<'_> {
 
     /// Returns a noun such as "copies for B and C", and the form of "was" that goes with it.
     pub(super) fn messages(self, places: &[Endpoint], cargo: Cargo) -> (String, &'static str) {
-        let (one, many) = match cargo {
-            Cargo::Copy => ("copy for", "copies for"),
-            Cargo::Tombstone => ("tombstone for", "tombstones for"),
-            Cargo::Hint => ("hint for", "hints for"),
-            Cargo::Request => ("request to", "requests to"),
-            Cargo::Answer => ("answer from", "answers from"),
+        let (noun, preposition) = match cargo {
+            Cargo::Copy => ("copy", "for"),
+            Cargo::Tombstone => (self.terms().deletion, "for"),
+            Cargo::Hint => (self.terms().backlog, "for"),
+            Cargo::Request => ("request", "to"),
+            Cargo::Answer => ("answer", "from"),
         };
-        let (noun, was) = if places.len() == 1 { (one, "was") } else { (many, "were") };
-        (format!("{noun} {}", self.ends(places)), was)
+        let plural =
+            noun.strip_suffix('y').map_or_else(|| format!("{noun}s"), |stem| format!("{stem}ies"));
+        let (noun, was) = if places.len() == 1 { (noun, "was") } else { (&*plural, "were") };
+        (format!("{noun} {preposition} {}", self.ends(places)), was)
     }
 
     fn commanded(self, who: &str, command: &Command) -> String {
@@ -247,23 +179,44 @@ impl Wording<'_> {
             Command::Wipe(..) => format!("{who} lost the write in a disk wipe."),
             Command::Restore(_) => format!("{who} went back to a backup from before the write."),
             Command::Partition(_) | Command::Cut(..) => {
-                format!("The partition separated the coordinators {who}.")
+                format!("A partition separated {who}, the nodes that took the two writes.")
             }
             Command::Skew(_, us) => {
                 let by = log::length(SimDuration::from_us(us.unsigned_abs()));
                 format!(
-                    "{who}'s clock, which sets timestamps, was {by} {}.",
+                    "{who}'s clock, which set the timestamp, was {by} {}.",
                     if us < 0 { "slow" } else { "fast" }
                 )
             }
             Command::Suspect(_, peer) => format!("{who} was told that {} is down.", node(peer)),
-            Command::Join(_) => format!("{who} joined the ring."),
-            Command::Leave(_) => format!("{who} left the ring."),
+            Command::Join(_) => format!("{who} joined the cluster."),
+            Command::Leave(_) => format!("{who} left the cluster."),
             Command::Promote(..) => format!("{who} became the leader."),
             Command::Follow(_, leader) => {
-                format!("{who} dropped its own writes to follow {}.", node(leader))
+                format!(
+                    "{who} was rebuilt from {}, which discarded {who}'s own data.",
+                    node(leader)
+                )
             }
             _ => format!("{who} was replaced by an empty node."),
+        }
+    }
+
+    fn received(self, who: &str, from: &str, kind: MessageKind) -> String {
+        match kind {
+            MessageKind::Put | MessageKind::Request if who == from => {
+                format!("{who} coordinated the write and stored it too.")
+            }
+            MessageKind::Put => format!("The coordinator, {from}, sent {who} a copy."),
+            MessageKind::Repair => format!("Read repair brought the value to {who}."),
+            MessageKind::Handoff => {
+                format!("{from} delivered its {} to {who}.", self.terms().backlog)
+            }
+            MessageKind::AntiEntropy | MessageKind::AntiEntropyReply => {
+                format!("Anti-entropy found the difference, and copied {from}'s data to {who}.")
+            }
+            MessageKind::Transfer => format!("{from} streamed its copy to {who}, a new replica."),
+            _ => format!("{from} passed its copy to {who}."),
         }
     }
 }
@@ -272,23 +225,9 @@ fn without(who: &str, rule: Rule) -> String {
     match rule {
         Rule::Sloppy => "The quorum was strict, so no other node could stand in.".to_owned(),
         Rule::Hints => format!("Hinted handoff was off, so nobody kept the write for {who}."),
-        Rule::KeepTombstones => "The tombstone had expired, so reads ignored it.".to_owned(),
+        Rule::KeepTombstones => {
+            format!("The tombstone on {who} had outlived its grace period, so the read ignored it.")
+        }
         _ => format!("Read repair was off, so earlier reads didn't update {who}."),
-    }
-}
-
-fn received(who: &str, from: &str, kind: MessageKind) -> String {
-    match kind {
-        MessageKind::Request => format!("{who} coordinated the write and stored it first."),
-        MessageKind::Put if who == from => {
-            format!("{who} coordinated the write and stored it too.")
-        }
-        MessageKind::Put => format!("The coordinator, {from}, sent {who} a copy."),
-        MessageKind::Repair => format!("Read repair brought the value to {who}."),
-        MessageKind::Handoff => format!("{from} handed its hint to {who}."),
-        MessageKind::AntiEntropy | MessageKind::AntiEntropyReply => {
-            format!("Anti-entropy copied {from}'s value to {who}.")
-        }
-        _ => format!("{from} passed its copy to {who}."),
     }
 }

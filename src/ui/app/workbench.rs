@@ -74,9 +74,9 @@ impl App {
     }
 
     fn why_button(&self, scene: &Scene) -> Html {
-        let has_reply = scene.request.as_ref().is_some_and(|request| request.completed.is_some());
+        let has_question = scene.headline.as_ref().is_some_and(|line| line.question.is_some());
         html! {
-            <button key="why" id={WHY_BUTTON} class="button ask-why" disabled={!has_reply} data-testid="ask-why"
+            <button key="why" id={WHY_BUTTON} class="button ask-why" disabled={!has_question} data-testid="ask-why"
                 onclick={self.callbacks.link.sends(WhyMsg::AskAboutStage)}>{ why::WHY }</button>
         }
     }

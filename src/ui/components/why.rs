@@ -35,11 +35,12 @@ pub(crate) fn WhyCard(props: &WhyCardProps) -> Html {
                     onclick={link.sends(WhyMsg::Close)}>{ icon(Icon::Close) }</button>
             </div>
             <p class="muted" hidden={!causes.is_empty()}>{ words::SEARCHING }</p>
+            <p class="why-setting" data-testid="why-setting" hidden={panel.setting.is_none()}>{ panel.setting.clone() }</p>
             <ol data-testid="causes">{ for causes.iter().map(|one| cause(one, &link)) }</ol>
             <p class="muted why-legend" hidden={causes.iter().all(|one| !one.is_background)}>{ words::BACKGROUND_TIP }</p>
-            <div class="what-if" hidden={causes.is_empty() || panel.alternatives.is_empty()}>
+            <div class="what-if" hidden={causes.is_empty() || panel.alternatives.is_empty() && !panel.is_trying}>
                 <h3>{ words::WHAT_IF }</h3>
-                <p class="muted">{ words::WHAT_IF_HELP }</p>
+                <p class="muted">{ if panel.is_trying { words::TRYING } else { words::WHAT_IF_HELP } }</p>
                 <ul>{ for panel.alternatives.iter().enumerate().map(|(index, one)| alternative(index, one, &link)) }</ul>
             </div>
             { prompts(&panel.related, &link) }

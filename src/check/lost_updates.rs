@@ -1,0 +1,153 @@
+//! Finds lost updates: a put dropped items of an acknowledged cart that its client had neither read nor
+//! written. Only a store that keeps one version does that; vector clocks would keep both carts (Dynamo
+//! section 4.4; Kingsbury, "Jepsen: Riak", 2013).
+//!
+//! The check walks a key's writes in the store's order and tracks the acknowledged items. A put drops an item
+//! once a node that had the item, or had confirmed it, stores that put. Until then both carts still exist.
+
+use crate::dynamo::ids::{KeyId, OpId};
+use crate::dynamo::value::Value;
+use crate::sim::ledger::{Ledger, OpRecord, Resolution};
+use std::ops::Range;
+use std::rc::Rc;
+
+/// The page looks this many writes back, so that a step takes no longer in a long run.
+const RECENT_WRITES: usize = 64;
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct LostUpdate {
+    pub put: OpId,
+    /// The acknowledged write that lost items first.
+    pub write: OpId,
+    /// The items that `write` lost.
+    pub items: Vec<Rc<str>>,
+    /// The trace event at which the first item was lost.
+    pub event: u32,
+}
+
+/// An item that a put took out of an acknowledged cart, whether or not its client knew it.
+#[derive(Clone, Copy)]
+struct Dropped<'a> {
+    item: &'a Rc<str>,
+    write: OpId,
+    event: u32,
+}
+
+/// Counts the puts that lost updates of a key before trace event `until`.
+pub(crate) fn count_lost_updates(ledger: &Ledger, key: KeyId, until: u32) -> usize {
+    drops(ledger, key, until, usize::MAX).into_iter().filter_map(|it| unseen(ledger, it)).count()
+}
+
+/// Lists the lost updates before trace event `until` in which `op` is the put or the write, the last first.
+pub(crate) fn lost_updates_of(
+    ledger: &Ledger,
+    op: &OpRecord,
+    until: u32,
+) -> impl Iterator<Item = LostUpdate> {
+    let (id, all) = (op.op, drops(ledger, op.key, until, usize::MAX).into_iter().rev());
+    let own = all.filter(move |(put, items)| put.op == id || items.iter().any(|it| it.write == id));
+    own.filter_map(|it| unseen(ledger, it)).filter(move |it| it.put == id || it.write == id)
+}
+
+/// Lists the lost updates in a range of trace events, the last first. It looks only at recent writes.
+pub(crate) fn recent_lost_updates(
+    ledger: &Ledger,
+    key: KeyId,
+    events: Range<u32>,
+) -> impl Iterator<Item = LostUpdate> {
+    let all = drops(ledger, key, events.end, RECENT_WRITES).into_iter().rev();
+    let within = all.filter(move |(_, items)| items.iter().any(|it| it.event >= events.start));
+    within.filter_map(|it| unseen(ledger, it))
+}
+
+/// Lists what each of a key's last `count` writes dropped, in the store's order.
+fn drops(
+    ledger: &Ledger,
+    key: KeyId,
+    until: u32,
+    count: usize,
+) -> Vec<(&OpRecord, Vec<Dropped<'_>>)> {
+    let is_made = |op: &&OpRecord| op.key == key && op.made.is_some_and(|(_, event)| event < until);
+    let mut writes: Vec<&OpRecord> = ledger.iter().rev().filter(is_made).take(count).collect();
+    writes.retain(|write| write.resolution != Some(Resolution::Siblings));
+    writes.sort_by_key(|write| rank(write));
+    let mut acknowledged: Vec<(&Rc<str>, &OpRecord)> = Vec::new();
+    let mut found = Vec::new();
+    for put in writes {
+        let kept = put.value.as_ref().map_or(&[][..], Value::items);
+        let mut dropped = Vec::new();
+        acknowledged.retain(|&(item, write)| {
+            let replaced = replaced_at(put, write).filter(|event| *event < until);
+            let Some(event) = replaced.filter(|_| !kept.contains(item)) else { return true };
+            if !put.is_delete() && !has_expired(write, event) {
+                dropped.push(Dropped { item, write: write.op, event });
+            }
+            false
+        });
+        found.extend((!dropped.is_empty()).then_some((put, dropped)));
+        if acknowledged_at(put).is_some_and(|event| event < until) {
+            acknowledged.retain(|(item, _)| !kept.contains(item));
+            acknowledged.extend(kept.iter().map(|item| (item, put)));
+        }
+    }
+    found
+}
+
+fn unseen(
+    ledger: &Ledger,
+    (put, mut dropped): (&OpRecord, Vec<Dropped<'_>>),
+) -> Option<LostUpdate> {
+    dropped.retain(|it| !had_seen(ledger, put, it.item));
+    let Dropped { write, event, .. } = *dropped.iter().rev().min_by_key(|it| it.event)?;
+    let items =
+        dropped.iter().filter(|it| it.write == write).map(|it| Rc::clone(it.item)).collect();
+    Some(LostUpdate { put: put.op, write, items, event })
+}
+
+/// Orders writes as the store does. Of equal timestamps, a tombstone wins, and then the larger value.
+fn rank(write: &OpRecord) -> (i64, bool, Option<&Value>, u32) {
+    match (write.resolution, &write.written) {
+        (Some(Resolution::Timestamp), Some(version)) => {
+            (version.timestamp_us, write.is_delete(), write.value.as_ref(), write.place().1)
+        }
+        _ => (i64::MAX, false, None, write.place().1),
+    }
+}
+
+fn acknowledged_at(write: &OpRecord) -> Option<u32> {
+    write.completed_event.filter(|_| write.is_acknowledged())
+}
+
+/// Returns the event from which `put` has replaced the acknowledged `write` on some node.
+fn replaced_at(put: &OpRecord, write: &OpRecord) -> Option<u32> {
+    // A put that had finished before the write began wins only by a wrong timestamp. That's a lost write.
+    let is_earlier = acknowledged_at(put).is_some_and(|end| end < write.invoked_event);
+    let is_other_history = put.resolution == Some(Resolution::Leader) && !put.covers(write);
+    let is_row = matches!(put.value, Some(Value::Row(_)));
+    if is_earlier || is_other_history || is_row {
+        return None;
+    }
+    let had = |node| {
+        write.told_by.iter().any(|replica| replica.holder == node)
+            || write.stores.iter().any(|store| store.node == node)
+    };
+    let store = put.stores.iter().find(|store| had(store.node))?;
+    Some(store.event.max(acknowledged_at(write)?))
+}
+
+fn has_expired(write: &OpRecord, event: u32) -> bool {
+    write.expired.is_some_and(|(_, expiry)| expiry < event)
+}
+
+/// Returns true if the client of `put` had read or written the item before.
+fn had_seen(ledger: &Ledger, put: &OpRecord, item: &Rc<str>) -> bool {
+    let earlier = ledger.before(put.op).rev();
+    earlier.filter(|op| (op.client, op.key) == (put.client, put.key)).any(|op| match &op.value {
+        Some(written) => written.items().contains(item),
+        None => {
+            let mut values = op.record.iter().flat_map(|copy| copy.values());
+            op.completed_event < Some(put.invoked_event)
+                && values.any(|value| value.items().contains(item))
+        }
+    })
+}

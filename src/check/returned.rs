@@ -1,0 +1,66 @@
+//! Lists the writes that a read returned, in a store that keeps siblings.
+//!
+//! Values alone can't say that: a tombstone next to a cart has no value, and two writes can have the same one.
+
+use super::judge::was_refused;
+use crate::dynamo::ids::OpId;
+use crate::sim::ledger::{Ledger, OpRecord, Resolution};
+
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(super) struct Returned<Id> {
+    /// The writers of the returned versions, tombstones included.
+    pub versions: Vec<Id>,
+    /// The writes that the reply satisfies without showing them, such as a delete if it's "not found".
+    pub implied: Vec<Id>,
+}
+
+impl<Id: Copy> Returned<Id> {
+    pub fn all(&self) -> impl Iterator<Item = Id> {
+        self.versions.iter().chain(&self.implied).copied()
+    }
+
+    pub fn filter_map<To>(&self, convert: impl Fn(Id) -> Option<To>) -> Returned<To> {
+        let list = |ids: &[Id]| ids.iter().filter_map(|id| convert(*id)).collect();
+        Returned { versions: list(&self.versions), implied: list(&self.implied) }
+    }
+}
+
+/// Returns `None` if the key behaved as a register at any time before the reply.
+pub(super) fn returned(ledger: &Ledger, read: &OpRecord) -> Option<Returned<OpId>> {
+    let end = read.completed_event?;
+    let versions = read.record.as_ref().map_or(&[][..], |copy| &copy.siblings);
+    let is_sent = |op: &&OpRecord| op.sent.is_some_and(|(_, event)| event < end);
+    let writes = || ledger.iter().filter(|op| op.key == read.key && op.is_write()).filter(is_sent);
+    let is_register = |op: &OpRecord| {
+        op.made.is_some_and(|(_, event)| event < end) && op.resolution != Some(Resolution::Siblings)
+    };
+    if versions.iter().any(|version| version.dot.is_none()) || writes().any(is_register) {
+        return None;
+    }
+    let values = || versions.iter().filter(|version| !version.value.is_tombstone());
+    let is_forgotten = |delete: &OpRecord| {
+        let undoes = |origin| ledger.get(origin).is_none_or(|write| delete.covers(write));
+        ledger.has_purge(read.key, delete.place().1..end)
+            && !values().any(|version| undoes(version.origin))
+    };
+    // Seeds and refused requests aren't part of a history, but their versions replace writes too.
+    let is_replaced_by_other = |write: &OpRecord| {
+        versions.iter().any(|version| {
+            ledger.get(version.origin).is_none_or(was_refused)
+                && write.dots().any(|dot| version.context.contains(dot))
+        })
+    };
+    // A delete that found nothing is acknowledged without a version. A duplicate may write one later.
+    let wrote_nothing = |write: &OpRecord| {
+        write.completed_event.is_some_and(|reply| write.made.is_none_or(|(_, made)| reply < made))
+    };
+    let implied = writes().filter(|write| !was_refused(write)).filter(|write| {
+        write.is_delete()
+            && (values().next().is_none() || wrote_nothing(write) || is_forgotten(write))
+            || is_replaced_by_other(write)
+    });
+    Some(Returned {
+        versions: versions.iter().map(|version| version.origin).collect(),
+        implied: implied.map(|write| write.op).collect(),
+    })
+}

@@ -1,0 +1,70 @@
+//! Stale reads in a store with siblings. Such a store promises every acknowledged write, not only the newest,
+//! so a read must return each of them or a version that replaces it. "Not found" satisfies a delete.
+
+use super::{StaleRead, register};
+use crate::check::history::KeyHistory;
+use crate::check::judge::was_refused;
+use crate::check::lost::replaces_every_source;
+use crate::check::order::{Supersession, VersionOrder};
+use crate::check::returned::Returned;
+use crate::check::table::{Read, Table};
+use crate::dynamo::clock::VectorClock;
+use crate::dynamo::ids::OpId;
+use crate::sim::ledger::{Ledger, OpRecord};
+
+/// Judges each read by the rule of the store that answered it.
+pub(in crate::check) fn stale_reads(history: &KeyHistory, order: VersionOrder) -> Vec<StaleRead> {
+    let table = Table::new(history);
+    let relation = Supersession::new(history, &table, VersionOrder::Causal);
+    let by_register = register(history, &table);
+    let judge = |read: &Read<'_>| {
+        let guessed = (order == VersionOrder::Causal && !history.knows_versions())
+            .then(|| by_value(&table, &relation, read));
+        let Some(returned) = read.returned.as_ref().or(guessed.as_ref()) else {
+            return by_register(read);
+        };
+        let is_shown = relation.reach_of(returned.all());
+        let missed = (1..table.writes.len())
+            .rfind(|&write| table.writes[write].completed < read.invoked && !is_shown(write))?;
+        Some(StaleRead { read: read.id, missed: table.writes[missed].id })
+    };
+    table.reads.iter().filter_map(judge).collect()
+}
+
+/// Credits a reply with every write that its values are consistent with.
+fn by_value(table: &Table<'_>, relation: &Supersession, read: &Read<'_>) -> Returned<usize> {
+    let is_undone = |delete: usize| {
+        let mut values = read.values.iter();
+        values.any(|value| replaces_every_source(table, relation, delete, read, Some(*value)))
+    };
+    let sources = read.values.iter().flat_map(|value| table.sources(read, Some(*value)).rev());
+    Returned {
+        versions: sources.collect(),
+        implied: table.sources(read, None).rev().filter(|delete| !is_undone(*delete)).collect(),
+    }
+}
+
+/// Returns the newest write that was acknowledged before `read` began and that its reply doesn't account for.
+/// It walks backward and collects the contexts of what is shown, as `durability` does.
+pub(super) fn missed_write(
+    ledger: &Ledger,
+    read: &OpRecord,
+    returned: &Returned<OpId>,
+) -> Option<OpId> {
+    let writes = ledger.iter().filter(|op| op.key == read.key && op.is_write() && !was_refused(op));
+    let mut writes: Vec<&OpRecord> = writes.collect();
+    writes.sort_by_key(|write| write.place().1);
+    let mut covered = VectorClock::new();
+    let mut missed = None;
+    for write in writes.into_iter().rev() {
+        if write.dots().any(|dot| covered.contains(dot))
+            || returned.versions.contains(&write.op)
+            || returned.implied.binary_search(&write.op).is_ok()
+        {
+            covered.merge(&write.context);
+        } else if write.is_acknowledged() && write.completed_event < Some(read.invoked_event) {
+            missed = missed.max(Some((write.began().1, write.op)));
+        }
+    }
+    missed.map(|(_, write)| write)
+}

@@ -1,0 +1,115 @@
+//! The facts behind siblings, and behind the put that merges them.
+
+use super::candidates::Candidates;
+use super::evidence::{basis, removed_items, returned_items};
+use super::versions::WRITERS_MAX;
+use super::{Change, Fact, Rule};
+use crate::dynamo::clock::VectorClock;
+use crate::dynamo::ids::Endpoint;
+use crate::dynamo::note::Note;
+use crate::dynamo::value::Value;
+use crate::dynamo::version::{Record, Version};
+use crate::sim::ledger::OpRecord;
+use std::rc::Rc;
+
+impl Candidates<'_> {
+    pub fn add_siblings(&mut self, siblings: &[Rc<Version>]) {
+        let newest = &siblings[siblings.len().saturating_sub(WRITERS_MAX)..];
+        newest.iter().rev().for_each(|version| self.add_write(version.origin));
+        newest.windows(2).for_each(|pair| self.add_conflict(&pair[0], &pair[1]));
+    }
+
+    pub fn explain_merge(&mut self, merge: &OpRecord) {
+        let replaced =
+            self.notes(merge.invoked_event..self.end).find_map(|(_, _, note)| match note {
+                Note::Stored { op, before: Some(before), .. } if *op == Some(merge.op) => {
+                    (before.siblings.len() > 1).then_some(before)
+                }
+                _ => None,
+            });
+        self.add_write(merge.op);
+        let seen = basis(self.ledger, merge).filter(|copy| copy.siblings.len() > 1);
+        if let Some(siblings) = seen.or(replaced) {
+            self.add_merge(merge, siblings);
+        }
+    }
+
+    /// Adds the conflict that a write resolved, and the removals that it undid.
+    pub fn add_merge(&mut self, merge: &OpRecord, copy: &Record) {
+        let Some(version) = merge.written.as_ref() else { return };
+        if !copy.siblings.iter().all(|sibling| version.has_seen(sibling)) {
+            return;
+        }
+        self.add_siblings(&copy.siblings);
+        let returned = returned_items(self.ledger, merge);
+        for write in copy.siblings.iter().filter_map(|version| self.ledger.get(version.origin)) {
+            if removed_items(self.ledger, write).iter().any(|item| returned.contains(item)) {
+                self.remove_write(write.op);
+                let test = self.run.command_of(write.op).map(|one| Change::Skip(vec![one.event]));
+                let client = Endpoint::Client(write.client);
+                self.add(write.invoked_event, client, Fact::Removed(write.op), test);
+            }
+        }
+        self.remove_write(merge.op);
+        let test = returned.is_empty().then(|| Change::Blind(merge.op, version.value.clone()));
+        self.add(merge.invoked_event, Endpoint::Client(merge.client), Fact::Merged(merge.op), test);
+    }
+
+    pub fn add_conflict(&mut self, earlier: &Version, later: &Version) {
+        let Some(write) = self.ledger.get(later.origin) else { return };
+        let (event, client) = (write.place().1, Endpoint::Client(write.client));
+        let other = self.ledger.get(earlier.origin);
+        let seen = basis(self.ledger, write).filter(|_| !write.context.is_empty());
+        let has_seen = seen.is_some_and(|it| it.siblings.iter().any(|one| one.same_as(earlier)));
+        if later.origin == earlier.origin {
+            self.add(event, client, Fact::Retried(write.op), []);
+        } else if self.policy.has_leaders() {
+            for leader in write.coordinator.into_iter().chain(other.and_then(|it| it.coordinator)) {
+                self.add(event, leader, Fact::TwoLeaders, []);
+            }
+        } else if later.has_seen(earlier) || earlier.has_seen(later) {
+            self.add(event, client, Fact::FalseConflict, [Change::Rule(Rule::VectorClocks)]);
+        } else {
+            let mut context = later.context.clone();
+            context.merge(&earlier.clock());
+            let read_first = self.read_first(write, earlier, context);
+            let dots = Some(Rule::VectorClocks).filter(|it| has_seen && self.could_switch_on(*it));
+            let tests = dots.map(Change::Rule).into_iter().chain([read_first]);
+            self.remove_write(write.op);
+            self.add(
+                event,
+                client,
+                Fact::Concurrent { write: write.op, other: earlier.origin },
+                tests,
+            );
+        }
+        other.into_iter().for_each(|other| self.add_separation(write, other));
+    }
+
+    /// Returns the change in which a writer has seen `earlier`, and applies its edit to that.
+    pub fn read_first(&self, write: &OpRecord, earlier: &Version, context: VectorClock) -> Change {
+        let value = match &write.value {
+            Some(Value::Cart(own)) => {
+                let writes = self.ledger.get(earlier.origin).into_iter().chain([write]);
+                let removed: Vec<_> =
+                    writes.flat_map(|it| removed_items(self.ledger, it)).collect();
+                let all = earlier.value.items().iter().chain(own.iter());
+                Value::cart(all.filter(|item| !removed.contains(item)).map(AsRef::as_ref))
+            }
+            value => value.clone().unwrap_or(Value::Tombstone),
+        };
+        Change::ReadFirst { write: write.op, other: earlier.origin, context, value }
+    }
+
+    /// Adds the partition that lay between the coordinators of two writes.
+    pub fn add_separation(&mut self, write: &OpRecord, other: &OpRecord) {
+        let Some((here, there)) = write.coordinator.zip(other.coordinator) else { return };
+        let cuts = self.partitions(here.into(), there.into(), write.place().1.max(other.place().1));
+        if let Some(cut) = self.run.script.iter().find(|one| cuts.contains(&one.event)) {
+            let fact = Fact::Commanded(Rc::clone(&cut.command));
+            for node in [here, there] {
+                self.add(cut.event, node, fact.clone(), [Change::Skip(cuts.clone())]);
+            }
+        }
+    }
+}

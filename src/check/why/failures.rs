@@ -1,0 +1,142 @@
+//! The facts behind a request that was refused, timed out or is still waiting.
+
+use super::candidates::Candidates;
+use super::{Cargo, Change, Fact, Obstacle, Rule};
+use crate::dynamo::ids::{Endpoint, NodeId};
+use crate::dynamo::message::{MessageRole, Outcome};
+use crate::dynamo::note::Note;
+use crate::dynamo::policy::Topology;
+use crate::dynamo::quorum::level::Shortfall;
+use crate::sim::ledger::OpRecord;
+use crate::sim::trace::TraceKind;
+use crate::sim::world::Health;
+
+impl Candidates<'_> {
+    pub fn explain_failure(&mut self, request: &OpRecord) {
+        let (client, decision) = (Endpoint::Client(request.client), self.decision(request));
+        let until = decision.as_ref().map_or(self.end, |(event, ..)| *event);
+        let lost_leader = self.add_lost_leader(request, until - 1);
+        match decision.clone() {
+            Some((event, node, Fact::NotLeader)) => {
+                let leader = self.history.world_with_events(event).leader_besides(node);
+                let leader = leader.filter(|leader| Some(*leader) != lost_leader);
+                self.add(
+                    event,
+                    node,
+                    Fact::NotLeader,
+                    leader.map(|it| Change::Via(request.op, it)),
+                );
+                return;
+            }
+            Some((event, node, fact)) => self.add(event, node, fact, self.smaller(request)),
+            None => self.add(self.end - 1, client, Fact::NoReply(request.op), []),
+        };
+        let contacted = self.add_undelivered_messages(request, until);
+        let last = decision.map(|(_, node, _)| node).or(request.coordinator);
+        if let Some(node) = last.or(request.asked.last().copied().filter(|_| self.list.len() == 1))
+        {
+            self.add_uncontacted(request, node, &contacted, until - 1);
+        }
+        for store in request.stores_before(self.end) {
+            if request.outcome == Some(Outcome::Unknown) {
+                self.add(self.end - 1, store.node, Fact::KeptAnyway, []);
+            }
+        }
+        // The step about the leader says all of this.
+        let repeats = |fact: &Fact| {
+            matches!(fact, Fact::Unreached { obstacle: Obstacle::Down | Obstacle::Paused, .. })
+        };
+        let leader = Vec::from_iter(lost_leader.map(Endpoint::Node));
+        self.list.retain(|it| !(repeats(&it.step.fact) && it.step.places == leader));
+    }
+
+    /// Returns when, where and how a node gave up on a request.
+    fn decision(&self, request: &OpRecord) -> Option<(u32, NodeId, Fact)> {
+        let is_refusal = request.outcome == Some(Outcome::Unavailable);
+        self.notes(request.invoked_event..self.end).rev().find_map(|(event, node, note)| {
+            let fact = match *note {
+                Note::QuorumFailed { op, .. } | Note::NoTerm { op } if op != request.op => {
+                    return None;
+                }
+                Note::QuorumFailed { outcome: Outcome::NotLeader, .. } => Fact::NotLeader,
+                Note::QuorumFailed { op, needed, shortfall: Shortfall::Answers, .. }
+                    if is_refusal && self.policy.uses_stand_ins() =>
+                {
+                    Fact::TooFewStandIns { op, needed }
+                }
+                Note::QuorumFailed { op, filled, needed, shortfall, .. } => {
+                    Fact::TooFew { op, filled, needed, shortfall }
+                }
+                Note::NoTerm { op } => {
+                    Fact::TooFew { op, filled: 0, needed: 0, shortfall: Shortfall::Majority }
+                }
+                _ => return None,
+            };
+            Some((event, node, fact))
+        })
+    }
+
+    /// Adds that the single leader was down or paused when a write needed it, and returns that leader.
+    fn add_lost_leader(&mut self, request: &OpRecord, event: u32) -> Option<NodeId> {
+        if self.policy.topology != Topology::SingleLeader || !request.is_write() {
+            return None;
+        }
+        let [leader] = self.leaders(event)[..] else { return None };
+        let (obstacle, keep_up) = self.outage(leader.into(), event)?;
+        let world = self.history.world_with_events(request.invoked_event);
+        let up = world.hosts().iter().filter(|host| host.health == Health::Up);
+        let mut up = up.map(|host| host.node.id()).filter(|node| *node != leader);
+        let heir = up.clone().find(|node| request.asked.contains(node)).or(up.next());
+        let heir = heir.filter(|_| request.made.is_none());
+        let since = if let Change::KeepUp(causes) = &keep_up { causes[0].0 } else { event };
+        let tests = [keep_up].into_iter().chain(heir.map(|node| Change::Promote(request.op, node)));
+        self.add(since, leader, Fact::LeaderOut(obstacle), tests);
+        Some(leader)
+    }
+
+    /// Adds the request's messages that didn't arrive before `until`. Returns everybody it tried to reach.
+    fn add_undelivered_messages(&mut self, request: &OpRecord, until: u32) -> Vec<Endpoint> {
+        let mut contacted = Vec::new();
+        for event in self.events(request.invoked_event..until) {
+            match &event.kind {
+                TraceKind::Sent(flight) if flight.envelope.message.op() == Some(request.op) => {
+                    let is_answer = flight.envelope.message.kind().role() == MessageRole::Reply;
+                    contacted.push(flight.envelope.to);
+                    let cargo = if is_answer { Cargo::Answer } else { Cargo::Request };
+                    self.add_undelivered(flight, cargo, until);
+                }
+                TraceKind::Connects(link) if link.op == request.op => {
+                    contacted.push(link.to.into());
+                    self.add_fault(link.from, link.to.into(), Cargo::Request, event.number);
+                }
+                _ => {}
+            }
+        }
+        contacted
+    }
+
+    /// Adds why the coordinator, `node`, asked no one else.
+    fn add_uncontacted(
+        &mut self,
+        request: &OpRecord,
+        node: NodeId,
+        contacted: &[Endpoint],
+        at: u32,
+    ) {
+        let client = Endpoint::Client(request.client);
+        if self.outage(node.into(), at).is_some() {
+            self.add_fault(client, node.into(), Cargo::Request, at);
+            return;
+        }
+        let usable = match self.policy.uses_stand_ins() {
+            true => self.history.world_with_events(at + 1).cluster().view.members.to_vec(),
+            false => self.replicas(at + 1),
+        };
+        for other in
+            usable.into_iter().filter(|it| *it != node && !contacted.contains(&(*it).into()))
+        {
+            self.add_unsent(node, other, Cargo::Request, at);
+        }
+        self.add_missing_rule(Rule::Sloppy, at, node);
+    }
+}

@@ -1,0 +1,98 @@
+//! The facts about a write that was kept for a replica: as a hint, or in a leader's log.
+
+use super::candidates::Candidates;
+use super::{Cargo, Change, Fact, Rule};
+use crate::dynamo::ids::{NodeId, by_number};
+use crate::dynamo::message::MessageKind;
+use crate::dynamo::note::{HintFate, Note};
+use crate::sim::flight::Flight;
+use crate::sim::ledger::OpRecord;
+use std::rc::Rc;
+
+impl Candidates<'_> {
+    /// Adds why neither a write's copy nor a hint reached a node.
+    pub fn explain_non_delivery(&mut self, node: NodeId, write: &OpRecord, until: u32) {
+        self.explain_first_copy(node, write, until);
+        self.add_missing_rule(Rule::Hints, until - 1, node);
+        self.add_hint(node, write, until);
+        if let Some((since, holder, HintFate::Kept)) = self.hint_for(node, write, until) {
+            self.explain_waiting_hint(holder, node, write, since..until);
+        }
+    }
+
+    fn explain_waiting_hint(
+        &mut self,
+        holder: NodeId,
+        target: NodeId,
+        write: &OpRecord,
+        span: std::ops::Range<u32>,
+    ) {
+        let (since, until) = (span.start, span.end);
+        let dropped = self.notes(span).find_map(|(event, by, note)| match *note {
+            Note::Hint {
+                key,
+                target: of,
+                fate: fate @ (HintFate::Expired | HintFate::TooLate),
+                ..
+            } => ((key, of) == (write.key, target)).then_some((event, by, fate)),
+            _ => None,
+        });
+        let is_hint = |flight: &&Rc<Flight>| flight.envelope.message.kind() == MessageKind::Handoff;
+        let last = self.copies(target, write, until).rfind(is_hint);
+        let blockage = self.fault(holder.into(), target.into(), Cargo::Hint, until - 1);
+        let blockage = blockage.or_else(|| self.undelivered(last?, Cargo::Hint, until));
+        if let Some((event, by, fate)) = dropped {
+            let test = Change::Rule(Rule::KeepTombstones);
+            self.add(event, by, Fact::HintDropped { target, fate }, [test]);
+        } else if let Some(event) = self.removal(holder, write, since, until) {
+            self.add_removal(holder, write, event, until);
+        } else {
+            match blockage {
+                // A fault that stopped the copy and still stops the hint is told once.
+                Some(blockage) if self.is_told(&blockage) => {}
+                Some(blockage) => self.add_blockage(blockage),
+                None if last.is_some() => {}
+                None => _ = self.add(until - 1, holder, Fact::HintWaits { target }, []),
+            }
+        }
+    }
+
+    /// Returns when and where a write left a hint for a node, or was refused one.
+    fn hint_for(
+        &self,
+        node: NodeId,
+        write: &OpRecord,
+        until: u32,
+    ) -> Option<(u32, NodeId, HintFate)> {
+        let fate = |note: &Note| match *note {
+            Note::Stored { op, replica, .. } if replica.is_stand_in() => {
+                ((op, replica.primary) == (Some(write.op), node)).then_some(HintFate::Kept)
+            }
+            Note::Hint { op, target, fate, .. } => {
+                ((op, target) == (Some(write.op), node)).then_some(fate)
+            }
+            _ => None,
+        };
+        let mut notes = self.notes(write.invoked_event..until);
+        notes.find_map(|(event, by, note)| Some((event, by, fate(note)?)))
+    }
+
+    pub fn add_hint(&mut self, node: NodeId, write: &OpRecord, until: u32) {
+        let Some((event, holder, fate)) = self.hint_for(node, write, until) else { return };
+        if fate == HintFate::Refused {
+            let test = Change::Rule(Rule::NoHintWindow);
+            self.add(event, holder, Fact::HintDropped { target: node, fate }, [test]);
+            return;
+        }
+        // All hints of a write share one step.
+        let mut all = vec![node];
+        for known in &mut self.list {
+            if let Fact::Hinted { targets } = &mut known.step.fact {
+                *targets = by_number([&targets[..], &[node]].concat());
+                all.clone_from(targets);
+            }
+        }
+        let test = self.could_switch_on(Rule::Strict).then_some(Change::Rule(Rule::Strict));
+        self.add(event, holder, Fact::Hinted { targets: all }, test);
+    }
+}

@@ -1,0 +1,125 @@
+//! The facts behind one write winning over another, in a store that keeps only one of them.
+
+use super::candidates::Candidates;
+use super::{Change, Fact, Rule};
+use crate::check::lost_updates::{LostUpdate, lost_updates_of};
+use crate::dynamo::clock::VectorClock;
+use crate::dynamo::ids::{Endpoint, NodeId, OpId};
+use crate::dynamo::message::RequestBody;
+use crate::dynamo::version::Record;
+use crate::sim::command::{ClientOp, Command};
+use crate::sim::ledger::{OpRecord, Resolution};
+use crate::sim::trace::{TraceKind, find};
+
+impl Candidates<'_> {
+    pub fn explain_lost_update(&mut self, update: &LostUpdate) {
+        let (write, put) = (self.ledger.get(update.write), self.ledger.get(update.put));
+        let Some((write, put)) = write.zip(put) else { return };
+        self.remove_write(put.op);
+        self.add_acknowledgment(write);
+        let test = write.written.as_ref().map(|it| self.read_first(put, it, VectorClock::new()));
+        let fact = Fact::Unseen { put: put.op, write: write.op, items: update.items.clone() };
+        self.add(put.invoked_event, Endpoint::Client(put.client), fact, test);
+        for store in put.stores_before(self.end) {
+            if write.was_stored_on(store.node, store.event)
+                || write.told_by.iter().any(|replica| replica.holder == store.node)
+            {
+                self.add_ranking(store.node, write.op, put.op, store.event.max(write.place().1));
+            }
+        }
+        self.add_separation(put, write);
+    }
+
+    /// Adds the write that `winner` replaced, if people may wonder why it did. `standing` lists the writes
+    /// that are still in the row.
+    pub fn add_overwrite(&mut self, winner: &OpRecord, standing: Option<&[OpId]>) {
+        if let Some(update) =
+            lost_updates_of(self.ledger, winner, self.end).find(|it| it.put == winner.op)
+        {
+            return self.explain_lost_update(&update);
+        }
+        let is_rival = |op: &&OpRecord| {
+            let is_made = op.made.is_some_and(|(_, event)| event < self.end);
+            op.key == winner.key && op.op != winner.op && is_made && timestamp(op).is_some()
+        };
+        let Some(rival) = self.ledger.iter().rfind(is_rival) else { return };
+        let is_gone = standing.map_or(winner.is_delete(), |all| !all.contains(&rival.op));
+        let is_plain = !winner.is_delete() && rival.client == winner.client && rival.op < winner.op;
+        if timestamp(rival) <= timestamp(winner) && is_gone && !is_plain {
+            for store in winner.stores_before(self.end) {
+                self.add_ranking(store.node, rival.op, winner.op, store.event.max(rival.place().1));
+            }
+        }
+        if standing.is_none() {
+            let end = self.end;
+            let ignoring = winner.told_by.iter().filter(|it| !winner.was_stored_on(it.holder, end));
+            for replica in ignoring.filter(|_| timestamp(winner).is_some()) {
+                self.explain_first_copy(replica.holder, winner, self.end);
+            }
+        }
+    }
+
+    /// Adds that a node preferred the copy `kept` to a write.
+    pub fn add_outranking(&mut self, node: NodeId, write: &OpRecord, kept: &Record, event: u32) {
+        let Some(winner) = kept.siblings.last().map(|version| version.origin) else { return };
+        self.add_write(winner);
+        self.add_ranking(node, write.op, winner, event);
+    }
+
+    /// Adds the rule by which a node put `winner` above `write`, and the clocks behind their timestamps.
+    fn add_ranking(&mut self, node: NodeId, write: OpId, winner: OpId, event: u32) {
+        let skip = self.run.command_of(winner).map(|one| Change::Skip(vec![one.event]));
+        let Some(loser) = self.ledger.get(write).filter(|it| timestamp(it).is_some()) else {
+            self.add(event, node, Fact::Overwritten { write, winner }, skip);
+            return;
+        };
+        let tests = [Change::Rule(Rule::VectorClocks)].into_iter().chain(skip);
+        self.add(event, node, Fact::OlderTimestamp { write, winner }, tests);
+        let winner = self.ledger.get(winner);
+        let is_reversed = winner.is_none_or(|winner| winner.place().1 < loser.place().1);
+        for (writer, has_won) in winner.map(|it| (it, true)).into_iter().chain([(loser, false)]) {
+            self.add_clock(writer, |offset_us| is_reversed && (offset_us > 0) == has_won);
+        }
+    }
+
+    /// Adds where a write's timestamp came from, unless that was a correct clock. `matters` says whether a
+    /// clock's offset is bound to be part of the story.
+    fn add_clock(&mut self, write: &OpRecord, matters: impl Fn(i64) -> bool) {
+        let (client, command) = (Endpoint::Client(write.client), self.run.command_of(write.op));
+        if let Some(Command::Invoke(request)) = command.map(|one| &*one.command)
+            && let ClientOp::Put { timestamp_us: Some(_), .. } = request.operation
+        {
+            self.add(
+                write.invoked_event,
+                client,
+                Fact::OwnTimestamp(write.op),
+                [Change::CorrectClocks],
+            );
+            return;
+        }
+        let is_from_client = find(self.history.trace(), write.invoked_event).is_some_and(|event| {
+            matches!(&event.kind, TraceKind::Invoked(request, _)
+                if matches!(request.ask, RequestBody::Put { timestamp_us: Some(_), .. }))
+        });
+        let clock =
+            if is_from_client { Some(client) } else { write.coordinator.map(Endpoint::Node) };
+        let stamped = if is_from_client { write.invoked_event } else { write.place().1 };
+        let set = self.run.commands_until(stamped).find_map(|one| match *one.command {
+            Command::Skew(of, offset_us) if Some(of) == clock => Some((one, of, offset_us)),
+            _ => None,
+        });
+        if let Some((scripted, clock, offset_us)) = set.filter(|(.., offset_us)| *offset_us != 0) {
+            let candidate = self.add_command(scripted, clock);
+            if !matters(offset_us) {
+                candidate.mark_as_guess();
+            }
+        }
+    }
+}
+
+/// Returns a write's timestamp if that is what orders it.
+fn timestamp(write: &OpRecord) -> Option<i64> {
+    let version =
+        write.written.as_ref().filter(|_| write.resolution == Some(Resolution::Timestamp));
+    version.map(|version| version.timestamp_us)
+}

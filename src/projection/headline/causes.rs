@@ -1,0 +1,161 @@
+//! Adds the fault behind a failed request or a stale read to its headline. No command has come since, so the fault still stands.
+
+use super::Headlines;
+use crate::dynamo::ids::{Endpoint, NodeId, OpId};
+use crate::dynamo::message::Outcome;
+use crate::dynamo::quorum::level::Shortfall;
+use crate::projection::messages::role;
+use crate::projection::node_status::reachable;
+use crate::projection::trace_index::{Pin, RequestRecord};
+use crate::scene::{FlightRole, LostWrite};
+use crate::sim::flight::Loss;
+use crate::sim::ledger::OpRecord;
+use crate::sim::trace::{TraceKind, find};
+use crate::sim::world::Health;
+use crate::text::{log, page};
+use std::rc::Rc;
+
+impl<'a> Headlines<'a> {
+    pub(super) fn with_cause(self, op: OpId, pin: &Pin) -> Option<String> {
+        let (operation, outcome) =
+            (self.index.operations.get(&op)?, self.index.ledger.get(op)?.outcome?);
+        let (text, cause) = match outcome {
+            Outcome::Ok => return self.with_unreachable_holders(operation, pin),
+            Outcome::Unknown => (None, self.cause_of_time_out(operation, pin.event)),
+            Outcome::Unavailable => (self.too_few_up(operation), self.cause_of_refusal(operation)),
+            Outcome::NotLeader => (None, None),
+        };
+        let text = text.as_deref().unwrap_or(&pin.text);
+        let (first, rest) = page::workbench::split(text);
+        let cause = self.dead_leader(operation).or(cause);
+        Some(cause.map_or_else(|| text.to_owned(), |cause| format!("{first} {cause}{rest}")))
+    }
+
+    /// Tells a stale read why the nodes with the write didn't answer.
+    fn with_unreachable_holders(self, read: &RequestRecord, pin: &Pin) -> Option<String> {
+        let write = self.index.ledger.get(self.index.stale.get(&read.request.op)?.missed.write)?;
+        let holders = write.stores_before(read.event).map(|store| store.node).collect();
+        let cause = self.faults_between(read.coordinator?.into(), holders)?;
+        let (first, rest) = page::workbench::split(&pin.text);
+        Some(format!("{first} {cause}{rest}"))
+    }
+
+    fn replicas(self, operation: &RequestRecord) -> Vec<NodeId> {
+        let cluster = self.history.world().cluster();
+        cluster.view.ring.primaries(operation.request.key, cluster.policy.quorum.n)
+    }
+
+    fn names(self, mut nodes: Vec<NodeId>, fits: impl Fn(NodeId) -> bool) -> Vec<&'a Rc<str>> {
+        nodes.sort_unstable();
+        nodes.dedup();
+        nodes
+            .into_iter()
+            .filter(|node| fits(*node))
+            .map(|node| self.history.world().names().node(node))
+            .collect()
+    }
+
+    fn is_down(self, node: NodeId) -> bool {
+        self.history.world().hosts()[usize::from(node.0)].health == Health::Down
+    }
+
+    fn dead_leader(self, operation: &RequestRecord) -> Option<String> {
+        let world = self.history.world();
+        let leaders =
+            || world.hosts().iter().filter(|host| host.node.leads()).map(|host| host.node.id());
+        let needs_one = operation.request.is_for_leader(&world.cluster().policy);
+        let leader =
+            leaders().next().filter(|_| needs_one && leaders().all(|node| self.is_down(node)))?;
+        Some(log::leader_is_down(world.names().node(leader)))
+    }
+
+    /// Says how many nodes the coordinator saw up, if that was too few.
+    fn too_few_up(self, operation: &RequestRecord) -> Option<String> {
+        let world = self.history.world();
+        let coordinator = world.hosts().get(usize::from(operation.coordinator?.0))?;
+        let (needed, up) = (
+            operation.final_tally?.needed,
+            reachable(world, coordinator, &self.replicas(operation)),
+        );
+        let is_sloppy = world.cluster().policy.uses_stand_ins();
+        let is_the_reason =
+            matches!(operation.shortfall, Some(Shortfall::Answers | Shortfall::Majority));
+        (is_the_reason && up < needed)
+            .then(|| log::too_few_up(operation.ask(world.names()), needed, up, is_sloppy))
+    }
+
+    fn cause_of_refusal(self, operation: &RequestRecord) -> Option<String> {
+        let (from, needed) = match (operation.shortfall, operation.coordinator) {
+            (Some(Shortfall::MoreThanN { .. }), _) => return None,
+            (Some(_), Some(node)) => (Endpoint::Node(node), self.replicas(operation)),
+            _ => (Endpoint::Client(operation.request.client), operation.asked.clone()),
+        };
+        self.faults_between(from, needed)
+    }
+
+    fn faults_between(self, from: Endpoint, needed: Vec<NodeId>) -> Option<String> {
+        let world = self.history.world();
+        let is_cut = |node: NodeId| {
+            !self.is_down(node)
+                && (world.faults().blocks(from, node.into())
+                    || world.faults().blocks(node.into(), from))
+        };
+        let (down, cut) =
+            (self.names(needed.clone(), |node| self.is_down(node)), self.names(needed, is_cut));
+        match (&down[..], &cut[..]) {
+            ([], []) => None,
+            (_, []) => Some(log::are_down(&down)),
+            _ => Some(log::are_cut_off(&cut, world.names().endpoint(from))),
+        }
+    }
+
+    /// Describes the fault that caused the client's time-out at event `until`.
+    fn cause_of_time_out(self, operation: &RequestRecord, until: u32) -> Option<String> {
+        let (policy, losses) = (&self.history.world().cluster().policy, &self.index.losses);
+        let down = self.names(self.replicas(operation), |node| self.is_down(node));
+        let up = usize::from(policy.quorum.n).saturating_sub(down.len());
+        if up < operation.tally.needed.into() && !down.is_empty() && !policy.uses_stand_ins() {
+            return Some(log::down_without_stand_in(&down));
+        }
+        let coordinator = Endpoint::Node(operation.coordinator?);
+        let since = &losses[losses.partition_point(|(event, _)| *event < operation.event)..];
+        since.iter().take_while(|(event, _)| *event < until).find_map(|(event, _)| {
+            let TraceKind::Lost(flight, Loss::Partition) =
+                &find(self.history.trace(), *event)?.kind
+            else {
+                return None;
+            };
+            let (envelope, role) = (&flight.envelope, role(&flight.envelope.message));
+            let matters = matches!(role, FlightRole::Request | FlightRole::Reply)
+                && envelope.message.op() == Some(operation.request.op)
+                && [envelope.from, envelope.to].contains(&coordinator);
+            matters.then(|| log::dropped_by_partition(role == FlightRole::Reply).to_owned())
+        })
+    }
+
+    /// Returns the clock that gave the winner a timestamp from the future, or the lost write one from the past,
+    /// with its offset in microseconds.
+    pub(super) fn wrong_clock(self, write: OpId, lost: &LostWrite) -> Option<(&'a str, i64)> {
+        let (world, stamp_us) = (self.history.world(), lost.by.as_ref()?.stamp_us);
+        let loser = self.index.ledger.get(write)?;
+        let has_stamp =
+            |op: &OpRecord, us| op.written.as_ref().is_some_and(|it| it.timestamp_us == us);
+        let winner =
+            self.index.ledger.iter().rfind(|op| op.key == loser.key && has_stamp(op, stamp_us));
+        let clock = |write: &OpRecord| {
+            let client = world.clients().get(usize::from(write.client.0))?;
+            let (name, offset_us, read_at) = match client.skew_us {
+                0 => {
+                    let node = write.coordinator?;
+                    (world.names().node(node), world.node(node)?.skew_us(), write.made?.0)
+                }
+                offset_us => (world.names().client(write.client), offset_us, write.invoked_at),
+            };
+            // The clock may have been set since, or the client may have chosen the timestamp.
+            let shown_us = i64::try_from(read_at.as_us()).ok()?.saturating_add(offset_us);
+            has_stamp(write, shown_us).then_some((&**name, offset_us))
+        };
+        let fast = winner.and_then(clock).filter(|(_, offset_us)| *offset_us > 0);
+        fast.or(clock(loser).filter(|(_, offset_us)| *offset_us < 0))
+    }
+}

@@ -1,0 +1,132 @@
+//! Logs new siblings, merges, rows combined from several writes, and lost updates.
+
+use super::pins::Subject;
+use super::{EventContext, TraceIndex};
+use crate::check::lost_updates::recent_lost_updates;
+use crate::check::why::{has_received, returned_items};
+use crate::dynamo::ids::{KeyId, NodeId, OpId};
+use crate::dynamo::policy::Versioning;
+use crate::dynamo::value::Value;
+use crate::dynamo::version::{Record, Version};
+use crate::scene::{CardTone, Importance, LandmarkKind};
+use crate::sim::ledger::Resolution;
+use crate::text::log::{self, ConflictCause};
+use crate::text::terms::noun;
+use crate::text::why::Wording;
+
+impl TraceIndex {
+    /// Compares a node's new copy with the one before.
+    pub(super) fn compare(
+        &mut self,
+        context: &EventContext<'_>,
+        (op, key, node): (Option<OpId>, KeyId, NodeId),
+        before: Option<&Record>,
+        record: &Record,
+    ) {
+        let newest = self.versions.get(&key).and_then(|all| all.last());
+        if let Some(row) = newest.filter(|newest| newest.mixed && newest.event == context.event) {
+            let (key, value) = (context.names.key(key), log::value(&row.version.value));
+            let text = log::row_mixed(context.node(node), key, &value, &row.author);
+            self.push_line(context, Importance::Outcome, text);
+        }
+        if Resolution::of_policy(&self.policy) != Resolution::Siblings {
+            let is_kept = |item| record.values().any(|value| value.items().contains(item));
+            if before.is_some_and(|it| !it.values().flat_map(Value::items).all(is_kept)) {
+                self.log_lost_updates(context, key);
+            }
+            return;
+        }
+        let (had, has) = (before.map_or(0, |before| before.siblings.len()), record.siblings.len());
+        let is_conflict = has > 1 && has > had && !record.is_deleted();
+        if is_conflict && self.conflicts.insert((key, fingerprint(record))) {
+            let text = self.conflict(context, node, key, record);
+            self.push_landmark(context, Importance::Outcome, LandmarkKind::ConflictBorn, text);
+            self.pin(Subject::Siblings(node, key), CardTone::Warning);
+        }
+        let merge = op.and_then(|op| self.ledger.get(op)).filter(|it| it.is_write());
+        let Some(merge) = merge.filter(|it| had > 1 && has == 1 && !self.mergers.contains(&it.op))
+        else {
+            return;
+        };
+        let (op, restored) = (merge.op, returned_items(&self.ledger, merge));
+        let Some(named) = self.attach_event(context, op) else { return };
+        let text = match restored.is_empty() {
+            true => log::conflict_merged(
+                context.node(node),
+                named.ask,
+                u32::try_from(had).unwrap_or(u32::MAX),
+            ),
+            false => log::merged_and_restored(named.ask, had, &restored),
+        };
+        self.mergers.insert(op);
+        self.push_landmark(context, Importance::Outcome, LandmarkKind::ConflictMerged, text);
+        self.pin(
+            Subject::Merge(op),
+            if restored.is_empty() { CardTone::Idle } else { CardTone::Warning },
+        );
+    }
+
+    fn conflict(
+        &self,
+        context: &EventContext<'_>,
+        node: NodeId,
+        key: KeyId,
+        record: &Record,
+    ) -> String {
+        let (node, name, siblings) = (context.node(node), context.names.key(key), &record.siblings);
+        let ask = |op: OpId| Some(self.operations.get(&op)?.ask(context.names));
+        // A writer that knew another sibling, and didn't replace it.
+        let careless = siblings.iter().rev().find_map(|version| {
+            let write = self.ledger.get(version.origin)?;
+            let knew = |other: &Version| {
+                let is_own =
+                    self.ledger.get(other.origin).is_some_and(|it| it.client == write.client);
+                other.origin < write.op
+                    && (is_own || has_received(&self.ledger, write, other.origin))
+            };
+            siblings.iter().any(|other| knew(other)).then_some(write)
+        });
+        let twice = siblings.windows(2).find(|pair| pair[0].origin == pair[1].origin);
+        let mut nouns = siblings.iter().map(|version| noun(&version.value));
+        let first = nouns.next().unwrap_or_default();
+        let cause = match (
+            twice.and_then(|it| ask(it[0].origin)),
+            careless.and_then(|it| Some((it, ask(it.op)?))),
+        ) {
+            (Some(ask), _) => ConflictCause::Retry(ask),
+            (_, Some((write, ask))) if write.context.is_empty() => ConflictCause::NoContext(ask),
+            _ if self.policy.versioning == Versioning::VectorClock => ConflictCause::SharedClock,
+            (_, Some((_, ask))) => ConflictCause::OldContext(ask),
+            _ if siblings.len() == 2 && siblings[1].value.is_tombstone() => {
+                return log::conflict_of_delete(node, first);
+            }
+            _ => {
+                ConflictCause::Unseen(if nouns.all(|noun| noun == first) { first } else { "write" })
+            }
+        };
+        log::conflict(node, name, siblings.len(), cause)
+    }
+
+    /// Logs the puts that have just dropped acknowledged items.
+    pub(super) fn log_lost_updates(&mut self, context: &EventContext<'_>, key: KeyId) {
+        let words = Wording { names: context.names, ledger: &self.ledger };
+        let now = context.event..context.event + 1;
+        let updates =
+            recent_lost_updates(&self.ledger, key, now).filter(|it| it.event == context.event);
+        let lines: Vec<_> =
+            updates.map(|it| (it.write, words.dropped(it.put, it.write, &it.items))).collect();
+        for (write, dropped) in lines {
+            let text = log::lost_update(&dropped);
+            self.unkept.remove(&write);
+            self.push_landmark(context, Importance::Outcome, LandmarkKind::LostWrite, text);
+            self.pin(Subject::LostUpdate(write), CardTone::Bad);
+        }
+    }
+}
+
+/// Hashes a record's set of versions (FNV-1a over their operation IDs).
+fn fingerprint(record: &Record) -> u64 {
+    record.siblings.iter().fold(0xcbf2_9ce4_8422_2325, |hash, version| {
+        (hash ^ u64::from(version.origin.0)).wrapping_mul(0x0000_0100_0000_01b3)
+    })
+}

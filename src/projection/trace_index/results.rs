@@ -1,0 +1,104 @@
+//! Logs the reply that a client gets.
+
+use super::lines::Named;
+use super::pins::Subject;
+use super::{EventContext, TraceIndex};
+use crate::dynamo::ids::by_number;
+use crate::dynamo::message::{ClientReply, Outcome};
+use crate::dynamo::quorum::level::Shortfall;
+use crate::dynamo::version::Record;
+use crate::projection::messages::outcome;
+use crate::scene::{CardTone, Importance, RequestKind};
+use crate::sim::ledger::OpRecord;
+use crate::text::log;
+use crate::text::terms::Terms;
+
+impl TraceIndex {
+    pub(super) fn on_answered(
+        &mut self,
+        context: &EventContext<'_>,
+        reply: &ClientReply,
+        awaited: bool,
+    ) {
+        let Some(named) = self.attach_event(context, reply.op) else { return };
+        if !awaited {
+            return self.push_line(context, Importance::Detail, log::too_late(named.ask));
+        }
+        if named.ask.kind == RequestKind::Get && reply.outcome == Outcome::Ok {
+            let record = reply.record.as_deref();
+            self.on_read(context, reply.op, self.read(named.ask, record));
+            let is_conflict = record.is_some_and(|it| it.siblings.len() > 1 && !it.is_deleted());
+            let is_problem = is_conflict || self.stale.contains_key(&reply.op);
+            let tone = if is_problem { CardTone::Warning } else { CardTone::Idle };
+            return self.pin(Subject::Request(reply.op), tone);
+        }
+        let text = match self.ledger.get(reply.op).filter(|op| op.is_acknowledged()) {
+            Some(write) => self.saved(context, write, &named),
+            None => self.failed(context, reply, &named),
+        };
+        self.push_line(context, Importance::Outcome, text);
+        self.pin_result(reply.op, reply.outcome);
+        if reply.outcome == Outcome::Ok {
+            self.on_acknowledged(context, reply.op);
+        }
+    }
+
+    fn saved(&self, context: &EventContext<'_>, write: &OpRecord, named: &Named<'_>) -> String {
+        let tally =
+            self.operations.get(&write.op).and_then(|it| it.final_tally).unwrap_or(named.tally);
+        let mut holders = by_number(write.told_by.iter().map(|replica| replica.holder).collect());
+        holders.retain(|node| write.was_stored_on(*node, context.event));
+        let text = match holders[..] {
+            _ if write.found_nothing => log::nothing_to_delete(named.ask),
+            _ if tally.filled < tally.needed => log::ended(named.ask, outcome(Outcome::Ok), tally),
+            _ if holders.len() < tally.filled.into() => log::confirmed(named.ask, tally),
+            _ if write.is_delete() => log::delete_saved(tally, Terms::of_policy(&self.policy)),
+            [leader] if self.policy.has_leaders() => {
+                log::saved_by_leader(named.ask, context.node(leader))
+            }
+            _ => log::ended(named.ask, outcome(Outcome::Ok), tally),
+        };
+        write.told_by.iter().filter(|replica| replica.is_stand_in()).fold(text, |text, replica| {
+            log::with_stand_in(&text, context.node(replica.holder), context.node(replica.primary))
+        })
+    }
+
+    fn failed(&self, context: &EventContext<'_>, reply: &ClientReply, named: &Named<'_>) -> String {
+        let operation = self.operations.get(&reply.op);
+        let tally = operation.and_then(|operation| operation.final_tally).unwrap_or(named.tally);
+        let has_no_leader = operation.is_some_and(|operation| operation.found_no_leader);
+        match (reply.leader, reply.outcome, operation.and_then(|operation| operation.shortfall)) {
+            (Some(leader), ..) => log::not_leader(named.ask, context.node(leader)),
+            (_, Outcome::Unknown, _) if has_no_leader => log::no_leader(named.ask),
+            (_, Outcome::Unknown, Some(Shortfall::Primaries { .. })) => {
+                log::ended_without_primaries(named.ask, tally.filled)
+            }
+            (_, Outcome::Unavailable, Some(Shortfall::Primaries { .. })) => {
+                log::refused_without_primaries(named.ask)
+            }
+            (_, Outcome::Unavailable, Some(Shortfall::MoreThanN { n, asked })) => {
+                log::refused_above_n(named.ask, n, asked)
+            }
+            _ => log::ended(named.ask, outcome(reply.outcome), tally),
+        }
+    }
+
+    /// Describes a read's result.
+    fn read(&self, ask: log::RequestSubject<'_>, record: Option<&Record>) -> String {
+        let siblings = record.map_or(&[][..], |record| &record.siblings);
+        let values: Vec<String> =
+            siblings.iter().map(|version| log::value(&version.value)).collect();
+        let mut writes = siblings.iter().filter_map(|version| self.ledger.get(version.origin));
+        let found = match values.as_slice() {
+            [] => log::ReadResult::Nothing,
+            _ if record.is_some_and(Record::is_deleted) => match writes.any(|it| !it.is_delete()) {
+                true => return log::read_expired(ask),
+                false => log::ReadResult::Deleted,
+            },
+            [only] => log::ReadResult::One(only),
+            many if self.policy.has_leaders() => return log::diverged(ask, many),
+            many => log::ReadResult::Siblings(many),
+        };
+        log::read(ask, found)
+    }
+}

@@ -1,0 +1,36 @@
+//! How a store decides between two writes to one key.
+
+use crate::dynamo::policy::{Policy, Versioning};
+use crate::dynamo::version::{Record, Version};
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Resolution {
+    /// Vector clocks keep concurrent writes as siblings.
+    Siblings,
+    Timestamp,
+    /// Each replica keeps the write that reaches it last.
+    Arrival,
+    /// A leader puts the writes in order, whatever its copies carry.
+    Leader,
+}
+
+impl Resolution {
+    pub(crate) fn of_policy(policy: &Policy) -> Self {
+        match policy.versioning {
+            _ if policy.has_leaders() => Self::Leader,
+            Versioning::VectorClock | Versioning::DottedVersionVector => Self::Siblings,
+            Versioning::LastWriteWins => Self::Timestamp,
+            Versioning::LastArrivalWins => Self::Arrival,
+        }
+    }
+
+    /// Reads the rule off the copy that a coordinator created, because the policy can change during a run.
+    pub(super) fn of_write(copy: &Record, version: &Version) -> Self {
+        match version {
+            _ if copy.taken.is_some() => Self::Leader,
+            Version { dot: Some(_), .. } => Self::Siblings,
+            Version { row: Some(_), .. } => Self::Timestamp,
+            _ => Self::Arrival,
+        }
+    }
+}

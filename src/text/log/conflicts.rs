@@ -1,0 +1,73 @@
+//! Log lines for writes that collide: siblings, merges and lost updates.
+
+use super::{RequestSubject, list};
+use std::rc::Rc;
+
+/// Why a node has to keep a version next to another.
+#[derive(Clone, Copy, Debug)]
+pub(crate) enum ConflictCause<'a> {
+    SharedClock,
+    /// One request was coordinated twice.
+    Retry(RequestSubject<'a>),
+    NoContext(RequestSubject<'a>),
+    OldContext(RequestSubject<'a>),
+    /// Several clients wrote this kind of value.
+    Unseen(&'a str),
+}
+
+pub(crate) fn conflict(node: &str, key: &str, siblings: usize, cause: ConflictCause<'_>) -> String {
+    let request = |ask: RequestSubject<'_>| format!("{}'s {}", ask.client, super::verb(ask.kind));
+    let why = match (cause, siblings) {
+        (ConflictCause::SharedClock, _) => "one shared clock can't order the writes".to_owned(),
+        (ConflictCause::Retry(ask), _) => format!("{} ran twice", request(ask)),
+        (ConflictCause::NoContext(ask), _) => format!("{} carried no context", request(ask)),
+        (ConflictCause::OldContext(ask), _) => format!("{} carried an old context", request(ask)),
+        (ConflictCause::Unseen(noun), 2) => format!("neither writer had seen the other's {noun}"),
+        (ConflictCause::Unseen(noun), _) => format!("no writer had seen the others' {noun}s"),
+    };
+    format!("Conflict: {why}. {node} keeps {siblings} siblings of {key}.")
+}
+
+#[must_use]
+pub fn conflict_born(node: &str, key: &str, siblings: u32, share_clock: bool) -> String {
+    let cause =
+        if share_clock { ConflictCause::SharedClock } else { ConflictCause::Unseen("value") };
+    conflict(node, key, siblings as usize, cause)
+}
+
+#[must_use]
+pub fn conflict_with_delete(node: &str) -> String {
+    conflict_of_delete(node, "value")
+}
+
+pub(crate) fn conflict_of_delete(node: &str, noun: &str) -> String {
+    format!(
+        "Conflict: a delete removes only what was read first. {node} keeps both the tombstone and the {noun}."
+    )
+}
+
+/// Reports a read whose replicas follow different leaders.
+pub(crate) fn diverged(ask: RequestSubject<'_>, values: &[String]) -> String {
+    let values: Vec<String> = values.iter().map(|value| format!("“{value}”")).collect();
+    let RequestSubject { client, key, .. } = ask;
+    format!("Conflict: the nodes disagree about {key}. {client} reads {}.", list(&values))
+}
+
+#[must_use]
+pub fn conflict_merged(node: &str, ask: RequestSubject<'_>, siblings: u32) -> String {
+    format!("Resolved: {node} has one version again. {} replaces {siblings} siblings.", ask.of())
+}
+
+pub(crate) fn merged_and_restored(
+    ask: RequestSubject<'_>,
+    siblings: usize,
+    items: &[Rc<str>],
+) -> String {
+    let items = items.join(", ");
+    format!("Resolved, but “{items}” came back. {} replaces {siblings} siblings.", ask.of())
+}
+
+/// `dropped` is the verdict's sentence.
+pub(crate) fn lost_update(dropped: &str) -> String {
+    format!("Lost update: {dropped}")
+}

@@ -1,0 +1,72 @@
+//! Log lines that add values, timestamps and causes to a request and its result.
+
+use super::answers::counted;
+use super::{RequestSubject, Tally, length, list, quoted};
+use crate::dynamo::value::Value;
+use crate::text::page::time_stamp;
+use crate::text::terms::Terms;
+use crate::time::SimDuration;
+
+pub(crate) fn put_invoked(
+    ask: RequestSubject<'_>,
+    node: &str,
+    value: &Value,
+    ttl: Option<SimDuration>,
+) -> String {
+    let ttl = ttl.map(|ttl| format!(", with a TTL of {}", length(ttl))).unwrap_or_default();
+    format!("{} asks {node} to put {} in {}{ttl}.", ask.client, quoted(value), ask.key)
+}
+
+pub(crate) fn with_timestamp(text: &str, us: i64) -> String {
+    format!("{text} Its timestamp is {}.", time_stamp(us))
+}
+
+pub(crate) fn delete_saved(tally: Tally, terms: &Terms) -> String {
+    let (nodes, needed) = (counted(tally.filled, "node", "nodes"), tally.needed);
+    format!("Delete saved as soon as {nodes} had it (W = {needed}). {}", terms.delete_rule)
+}
+
+pub(crate) fn saved_by_leader(ask: RequestSubject<'_>, leader: &str) -> String {
+    format!("Saved as soon as the leader, {leader}, had it (W = 1). {} is acknowledged.", ask.of())
+}
+
+/// Reports a write that has fewer copies than confirmations: a node counted twice, or didn't keep it.
+pub(crate) fn confirmed(ask: RequestSubject<'_>, tally: Tally) -> String {
+    let (answers, needed) = (counted(tally.filled, "confirmation", "confirmations"), tally.needed);
+    format!("Saved after {answers} (W = {needed}). {} is acknowledged.", ask.of())
+}
+
+pub(crate) fn refused_above_n(ask: RequestSubject<'_>, n: u8, asked: u8) -> String {
+    format!("Refused: {asked} replicas needed, but N is {n}. {} changed nothing.", ask.of())
+}
+
+pub(crate) fn read_expired(ask: RequestSubject<'_>) -> String {
+    format!("{} reads {}: it has expired.", ask.client, ask.key)
+}
+
+/// Reports a stale read without blaming nodes for the latest write. `found` is the line about its result.
+pub(crate) fn missed_write(client: &str, missed: &str, before: SimDuration, found: &str) -> String {
+    let when = if before == SimDuration::ZERO { "just".to_owned() } else { length(before) };
+    format!("Stale read: {client} missed {missed}. It was saved {when} before. {found}")
+}
+
+pub(crate) fn are_down<T: AsRef<str>>(nodes: &[T]) -> String {
+    format!("{} {} down.", list(nodes), if nodes.len() == 1 { "is" } else { "are" })
+}
+
+pub(crate) fn leader_is_down(leader: &str) -> String {
+    format!("The leader, {leader}, is down.")
+}
+
+pub(crate) fn are_cut_off<T: AsRef<str>>(nodes: &[T], from: &str) -> String {
+    format!("A partition separates {from} from {}.", list(nodes))
+}
+
+pub(crate) fn cells_expired<T: AsRef<str>>(
+    node: &str,
+    key: &str,
+    cells: &[T],
+    rest: &Value,
+) -> String {
+    format!("In {key}, {} expired by {node}'s clock. The row keeps {}.", list(cells), quoted(rest))
+}

@@ -1,0 +1,91 @@
+//! Each kind of system's own words. A sentence that can describe several systems takes its terms from here.
+
+use crate::dynamo::message::MessageKind;
+use crate::dynamo::policy::Policy;
+use crate::dynamo::value::Value;
+use crate::sim::ledger::{Ledger, Resolution};
+
+#[derive(Debug)]
+pub(crate) struct Terms {
+    /// A write that is kept for a replica that missed it.
+    pub backlog: &'static str,
+    /// Follows "kept the write".
+    pub kept_as: &'static str,
+    /// The message that delivers such a write, and its acknowledgement.
+    handoff: [&'static str; 2],
+    /// Several versions of one key.
+    pub versions: &'static str,
+    /// What a delete sends to the replicas.
+    pub deletion: &'static str,
+    /// The sentence about what a delete removes.
+    pub delete_rule: &'static str,
+}
+
+/// Dynamo and Riak.
+const SIBLINGS: Terms = Terms {
+    backlog: "hint",
+    kept_as: "as a hint",
+    handoff: [MessageKind::Handoff.noun(), MessageKind::HandoffAck.noun()],
+    versions: "siblings",
+    deletion: "tombstone",
+    delete_rule: "Its tombstone replaces only the versions that were read first.",
+};
+
+/// Cassandra.
+const TIMESTAMP: Terms = Terms {
+    versions: "versions",
+    delete_rule: "Its tombstone wins over every value with an older timestamp.",
+    ..SIBLINGS
+};
+
+/// Riak with `last_write_wins`.
+const ARRIVAL: Terms =
+    Terms { delete_rule: "Its tombstone replaces whatever a replica holds.", ..TIMESTAMP };
+
+/// MySQL and DynamoDB.
+const LEADER: Terms = Terms {
+    backlog: "log entry",
+    kept_as: "in its log",
+    handoff: ["log entry", "acknowledgement"],
+    versions: "versions",
+    deletion: "delete",
+    delete_rule: "The leader's log puts it after all earlier writes.",
+};
+
+impl Terms {
+    pub fn of(resolution: Resolution) -> &'static Self {
+        match resolution {
+            Resolution::Siblings => &SIBLINGS,
+            Resolution::Timestamp => &TIMESTAMP,
+            Resolution::Arrival => &ARRIVAL,
+            Resolution::Leader => &LEADER,
+        }
+    }
+
+    pub fn of_policy(policy: &Policy) -> &'static Self {
+        Self::of(Resolution::of_policy(policy))
+    }
+
+    /// Returns the terms of the system that made a run's last write.
+    pub fn of_ledger(ledger: &Ledger) -> &'static Self {
+        ledger.iter().rev().find_map(|op| op.resolution).map_or(&SIBLINGS, Self::of)
+    }
+
+    pub fn message(&self, kind: MessageKind) -> &'static str {
+        match kind {
+            MessageKind::Handoff => self.handoff[0],
+            MessageKind::HandoffAck => self.handoff[1],
+            other => other.noun(),
+        }
+    }
+}
+
+/// Returns the word for a kind of value.
+pub(crate) fn noun(value: &Value) -> &'static str {
+    match value {
+        Value::Cart(_) => "cart",
+        Value::Row(_) => "row",
+        Value::Text(_) => "value",
+        Value::Tombstone => "delete",
+    }
+}

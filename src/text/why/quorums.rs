@@ -1,0 +1,118 @@
+//! The sentences of an explanation that are about replicas and quorums.
+
+use super::Wording;
+use crate::check::why::Setting;
+use crate::dynamo::ids::{Endpoint, NodeId, OpId, by_number};
+use crate::dynamo::message::Outcome;
+use crate::dynamo::quorum::level::Shortfall;
+
+impl Wording<'_> {
+    pub fn setting(self, setting: &Setting) -> String {
+        let Setting { key, replicas, leaders, down, paused, cut_off, viewpoint } = setting;
+        let plural = |nodes: &[NodeId]| if nodes.len() == 1 { "" } else { "s" };
+        let mut sentences = vec![format!(
+            "Replica{} of {}: {}.",
+            plural(replicas),
+            self.names.key(*key),
+            self.nodes(replicas)
+        )];
+        if !leaders.is_empty() {
+            sentences.push(format!("Leader{}: {}.", plural(leaders), self.nodes(leaders)));
+        }
+        let from = viewpoint.map_or("", |node| self.names.node(node));
+        let cut = format!("cut off from {from} by a partition");
+        for (nodes, state) in [(down, "down"), (paused, "paused"), (cut_off, &cut)] {
+            let was = if nodes.len() == 1 { "was" } else { "were" };
+            sentences
+                .extend(nodes.first().map(|_| format!("{} {was} {state}.", self.nodes(nodes))));
+        }
+        sentences.join(" ")
+    }
+
+    pub(super) fn acknowledged(self, write: OpId, needed: u8) -> String {
+        let replicas = self.ledger.get(write).into_iter().flat_map(|write| &write.told_by);
+        let (what, by) = (self.written(write), by_number(replicas.map(|it| it.holder).collect()));
+        match &by[..] {
+            [] => format!("{what} was acknowledged with only a hint stored."),
+            _ => format!(
+                "With W = {needed}, {what} was acknowledged once {} confirmed it.",
+                self.nodes(&by)
+            ),
+        }
+    }
+
+    pub(super) fn answered(self, places: &[Endpoint], needed: u8, behind: &[NodeId]) -> String {
+        let who = self.ends(places);
+        let mut current = places.to_vec();
+        current.retain(|end| !behind.iter().any(|node| *end == (*node).into()));
+        match (places.len(), &current[..]) {
+            (1, _) => format!("With R = {needed}, {who}'s answer was enough."),
+            (_, []) => {
+                format!("With R = {needed}, the read combined the different answers of {who}.")
+            }
+            _ if current == places => {
+                format!("With R = {needed}, the answers from {who} were enough.")
+            }
+            _ => format!(
+                "With R = {needed}, {who} answered, and {} had the newest data.",
+                self.ends(&current)
+            ),
+        }
+    }
+
+    pub(super) fn too_few(
+        self,
+        who: &str,
+        op: OpId,
+        (filled, needed): (u8, u8),
+        shortfall: Shortfall,
+    ) -> String {
+        let (letter, count) = (self.letter(op), self.count(op, needed));
+        let is_refusal =
+            self.ledger.get(op).is_some_and(|it| it.outcome == Some(Outcome::Unavailable));
+        match shortfall {
+            Shortfall::MoreThanN { n, asked } => {
+                format!("The request needed {asked} replicas, but N is only {n}.")
+            }
+            Shortfall::Majority => {
+                format!(
+                    "{who} couldn't reach a majority of the replicas, so it couldn't act as leader."
+                )
+            }
+            Shortfall::Primaries { filled, needed } => format!(
+                "P{letter} = {needed} counts only the key's own replicas, and {who} {} of them.",
+                if is_refusal {
+                    format!("could use {filled}")
+                } else {
+                    format!("heard from {filled}")
+                }
+            ),
+            Shortfall::Answers if is_refusal => {
+                format!(
+                    "{who} needed {count} of the key's replicas, and saw fewer up. So it didn't try."
+                )
+            }
+            Shortfall::Answers if filled == 0 => {
+                format!("{who} got no answers, and needed {count}.")
+            }
+            Shortfall::Answers => format!("{who} needed {count} answers, and got only {filled}."),
+        }
+    }
+
+    /// Returns "W = 2". A delete that wrote nothing may have failed in its read, so it gets no letter.
+    pub(super) fn count(self, op: OpId, needed: u8) -> String {
+        match self.ledger.get(op).is_some_and(|it| it.is_delete() && it.made.is_none()) {
+            true => needed.to_string(),
+            false => format!("{} = {needed}", self.letter(op)),
+        }
+    }
+}
+
+pub(super) fn no_overlap(who: &str, r: u8, w: u8, n: u8) -> String {
+    let sum = u16::from(r) + u16::from(w);
+    let why = match sum <= n.into() {
+        true => format!("R + W = {sum} isn't more than N = {n}, so a read can miss a write"),
+        false => "R + W > N doesn't help, because stand-ins count too".to_owned(),
+    };
+    format!("With R = {r}, the read heard only from {who}. {why}.")
+}

@@ -1,0 +1,166 @@
+//! The sentences of an explanation that are about writes: what they carried, and which of them won.
+
+use super::{Wording, clock, quoted};
+use crate::check::why::{has_received, removed_items, returned_items};
+use crate::dynamo::ids::OpId;
+use crate::dynamo::message::Outcome;
+use crate::sim::ledger::{OpRecord, Resolution};
+use crate::text::log;
+use crate::text::page::time_stamp;
+use std::rc::Rc;
+
+impl Wording<'_> {
+    /// Says what a write did, without a full stop.
+    fn did(self, write: &OpRecord) -> String {
+        let client = self.client(write.op);
+        let ttl = write.ttl.map(|ttl| format!(" with a TTL of {}", log::length(ttl)));
+        match write.value.as_ref().and_then(|value| value.living()) {
+            Some(value) => format!("{client} put {}{}", quoted(value), ttl.unwrap_or_default()),
+            None => format!("{client} deleted {}", self.names.key(write.key)),
+        }
+    }
+
+    /// Returns the sentence to append for a write that has an effect although it timed out.
+    fn aside(write: &OpRecord) -> &'static str {
+        let is_kept = write.outcome == Some(Outcome::Unknown) && !write.stores.is_empty();
+        if is_kept { " The request timed out, but wasn't rolled back." } else { "" }
+    }
+
+    pub(super) fn wrote(self, write: &OpRecord) -> String {
+        format!("{}.{}", self.did(write), Self::aside(write))
+    }
+
+    pub(super) fn removed(self, write: &OpRecord) -> String {
+        format!(
+            "{}, which removed “{}”.",
+            self.did(write),
+            removed_items(self.ledger, write).join(", ")
+        )
+    }
+
+    pub(super) fn merged(self, merge: &OpRecord) -> String {
+        let (did, returned) = (self.did(merge), returned_items(self.ledger, merge).join(", "));
+        match returned.is_empty() {
+            true => format!(
+                "{did} with the context {}. That covers the siblings, so it replaced them.",
+                self.context(merge)
+            ),
+            false => format!(
+                "{did} to merge the siblings. Nothing in them records a removal, so “{returned}” came back."
+            ),
+        }
+    }
+
+    fn context(self, write: &OpRecord) -> String {
+        clock(&self.names.clock(&write.context))
+    }
+
+    pub(super) fn concurrent(self, write: &OpRecord, other: OpId) -> String {
+        let is_own = self.client(other) == self.client(write.op);
+        let (did, unseen) = (self.did(write), self.written(other));
+        let has_seen = is_own || has_received(self.ledger, write, other);
+        match (has_seen, write.context.is_empty()) {
+            (true, true) => format!(
+                "{did} with no context, so it couldn't replace {unseen}. Both were kept as siblings."
+            ),
+            (true, false) => format!(
+                "{did} with the context {}, which doesn't cover {unseen}. Both were kept as siblings.",
+                self.context(write)
+            ),
+            (false, true) => format!(
+                "{did} without having seen {unseen}. The write carried no context, so both were kept as siblings."
+            ),
+            (false, false) => format!(
+                "{did} without having seen {unseen}. The context {} doesn't cover that, so both were kept as siblings.",
+                self.context(write)
+            ),
+        }
+    }
+
+    pub(super) fn unseen(self, put: &OpRecord, write: OpId, items: &[Rc<str>]) -> String {
+        let (did, owner, items) = (self.did(put), self.client(write), items.join(", "));
+        format!("{did} without ever having seen {owner}'s “{items}”.{}", Self::aside(put))
+    }
+
+    /// Returns the sentence of the verdict on a lost update.
+    pub(crate) fn dropped(self, put: OpId, write: OpId, items: &[Rc<str>]) -> String {
+        let (client, owner, items) = (self.client(put), self.client(write), items.join(", "));
+        format!("{client}'s put dropped {owner}'s “{items}”. {client} had never read that.")
+    }
+
+    fn timestamp(self, op: OpId) -> Option<i64> {
+        Some(self.ledger.get(op)?.written.as_ref()?.timestamp_us)
+    }
+
+    pub(super) fn outranked(self, who: &str, write: OpId, winner: OpId) -> String {
+        let (loser, kept) = (self.written(write), self.written(winner));
+        let is_delete = self.ledger.get(winner).is_some_and(OpRecord::is_delete);
+        match (self.timestamp(winner), self.timestamp(write)) {
+            (Some(high), Some(low)) if high > low => format!(
+                "On {who}, {kept} won over {loser}. Its timestamp is later: {} against {}.",
+                time_stamp(high),
+                time_stamp(low)
+            ),
+            (Some(high), Some(low)) if high == low => format!(
+                "On {who}, {kept} won over {loser}. Both have the timestamp {}, and {}.",
+                time_stamp(high),
+                if is_delete { "a tombstone wins a tie" } else { "the tie goes by value" }
+            ),
+            _ => format!("On {who}, {kept} won over {loser} by its timestamp."),
+        }
+    }
+
+    pub(super) fn overwritten(self, who: &str, write: OpId, winner: OpId) -> String {
+        let (loser, kept) = (self.written(write), self.written(winner));
+        let writes = self.ledger.get(write).zip(self.ledger.get(winner));
+        match self.ledger.get(write).and_then(|write| write.resolution) {
+            Some(Resolution::Leader)
+                if writes.is_some_and(|(write, winner)| winner.covers(write)) =>
+            {
+                format!(
+                    "The leader's log has {kept} after {loser}. On {who}, it replaced the whole value."
+                )
+            }
+            Some(Resolution::Leader) => format!("{who} gave up {loser} for the leader's {kept}."),
+            Some(Resolution::Arrival) => {
+                format!("On {who}, {kept} replaced {loser}, because it arrived later.")
+            }
+            _ => format!(
+                "{who} discarded {loser}, because its clock looked older than that of {kept}."
+            ),
+        }
+    }
+
+    pub(super) fn own_timestamp(self, op: OpId) -> String {
+        let stamp = self.timestamp(op).map(|us| format!(": {us} µs, or {}", time_stamp(us)));
+        format!("{} chose the put's timestamp{}.", self.client(op), stamp.unwrap_or_default())
+    }
+
+    pub(super) fn ttl_ran_out(self, write: &OpRecord, cells: &[Rc<str>]) -> String {
+        let ttl = write.ttl.map(|ttl| format!(" of {}", log::length(ttl))).unwrap_or_default();
+        let written = self.written(write.op);
+        match cells {
+            [] => format!("{written} expired, because its TTL{ttl} ran out."),
+            [cell] => format!(
+                "The cell {cell} expired, because its TTL{ttl} ran out. Each cell has its own."
+            ),
+            _ => format!(
+                "The cells {} expired, because their TTL{ttl} ran out. Each cell has its own.",
+                log::list(cells)
+            ),
+        }
+    }
+
+    pub(super) fn clocked(self, who: &str, write: &OpRecord) -> String {
+        let dot = write.written.as_ref().and_then(|it| it.dot);
+        let dot = dot.map(|dot| (self.names.actor(dot.actor), dot.counter));
+        let (dot, client) = (clock(dot.as_slice()), self.client(write.op));
+        match write.written.as_ref().filter(|it| !it.context.is_empty()) {
+            Some(it) => format!(
+                "{who} took {client}'s context, {}, and added its own count, {dot}.",
+                clock(&self.names.clock(&it.context))
+            ),
+            None => format!("{client} sent no context, so {who} wrote only {dot}."),
+        }
+    }
+}
