@@ -52,6 +52,14 @@ fn seeds_with_further_trouble_that_once_failed_pass() {
 }
 
 #[test]
+fn seeds_in_which_a_ring_cannot_spread_pass() {
+    // The only node with the newest ring has left and is down. A replaced node restarts and knows no peer.
+    for seed in [7_054_321, 7_093_472] {
+        hold(seed..seed + 1, swarm::run_further);
+    }
+}
+
+#[test]
 fn every_seed_keeps_every_promise() {
     hold(0..asked_for().unwrap_or(SEEDS), swarm::run);
 }

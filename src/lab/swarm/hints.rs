@@ -17,26 +17,32 @@ use crate::sim::command::Command;
 use crate::sim::trace::TraceKind;
 use crate::sim::world::{Health, Host, World};
 use crate::time::SimDuration;
+use std::collections::BTreeSet;
 
 /// The gossip periods allowed for a heartbeat to reach every node.
 const PROPAGATION_PERIODS: u64 = 20;
 
 /// Returns true if the node can stay down: it has left, it is empty, and all remaining nodes know it left.
+/// Some of them may never have heard of it, so one must also have its ring, or that ring would be lost.
 pub fn is_off_for_good(world: &World, host: &Host) -> bool {
     let (node, store) = (&host.node, host.node.store());
     let is_empty = store.own().count() == 0 && !store.has_hints();
     let knows = |other: &Host| other.node.view().members.binary_search(&node.id()).is_err();
-    let mut others = world.hosts().iter().filter(|other| !other.node.has_left());
-    host.health == Health::Down && node.has_left() && is_empty && others.all(knows)
+    let has_ring = |other: &Host| other.node.view().version >= node.view().version;
+    let others = || world.hosts().iter().filter(|other| !other.node.has_left());
+    let is_known = || others().all(knows) && others().any(has_ring);
+    host.health == Health::Down && node.has_left() && is_empty && is_known()
 }
 
-/// Returns true if the node has left and all the members it knows are permanently off. It can't learn the
-/// current membership, so it can't deliver its hints.
-pub fn is_stranded(world: &World, node: &Node) -> bool {
-    let is_off = |host: &Host| is_off_for_good(world, host);
-    let known =
-        node.view().members.iter().filter_map(|peer| world.hosts().get(usize::from(peer.0)));
-    node.has_left() && known.into_iter().all(is_off)
+/// Returns true if the node is no longer a member and all the peers it knows are permanently off. It can't
+/// learn the current membership, so it can't deliver its hints. If it was replaced while down, it can't even
+/// learn that.
+pub fn is_stranded(world: &World, node: &Node, retired: &BTreeSet<NodeId>) -> bool {
+    let is_off = |host: &Host| retired.contains(&host.node.id()) || is_off_for_good(world, host);
+    let peers = node.view().members.iter().filter(|peer| **peer != node.id());
+    let mut known = peers.filter_map(|peer| world.hosts().get(usize::from(peer.0)));
+    let is_member = world.cluster().view.members.contains(&node.id());
+    (node.has_left() || !is_member) && known.all(is_off)
 }
 
 impl Harness {

@@ -100,7 +100,7 @@ impl Harness {
         let is_off = |host: &&Host| {
             self.retired.contains(&host.node.id())
                 || is_off_for_good(&self.world, host)
-                || is_stranded(&self.world, &host.node)
+                || is_stranded(&self.world, &host.node, &self.retired)
         };
         self.world.hosts().iter().filter(move |host| !is_off(host))
     }
