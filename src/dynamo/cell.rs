@@ -133,12 +133,19 @@ impl Row {
         row
     }
 
-    /// Makes each value expire `ttl` after its timestamp.
+    /// Makes each value expire `ttl` after it was written. Its timestamp only orders writes.
     #[must_use]
-    pub fn with_ttl(mut self, ttl: SimDuration) -> Self {
+    pub fn with_ttl(self, ttl: SimDuration) -> Self {
+        self.with_skewed_ttl(ttl, 0)
+    }
+
+    /// Works like [`Self::with_ttl`] for a coordinator whose clock is `skew_us` microseconds ahead. An expiry
+    /// time before zero becomes zero.
+    #[must_use]
+    pub(crate) fn with_skewed_ttl(mut self, ttl: SimDuration, skew_us: i64) -> Self {
         for cell in self.cells.values_mut() {
-            let written_us = u64::try_from(cell.timestamp_us).unwrap_or(0);
-            let expires_at = SimTime(written_us) + ttl;
+            let expires_at =
+                SimTime((cell.written_at + ttl).as_us().saturating_add_signed(skew_us));
             if let Content::Live(value) = &cell.content {
                 cell.content = Content::Expiring { expires_at, value: value.clone() };
             }

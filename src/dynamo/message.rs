@@ -41,7 +41,7 @@ pub enum RequestBody {
         context: VectorClock,
         /// An optional client-supplied timestamp, in microseconds.
         timestamp_us: Option<i64>,
-        /// The time to live, counted from the timestamp.
+        /// The time to live, counted from the coordinator's wall clock.
         ttl: Option<SimDuration>,
         reads_first: ReadsFirst,
     },

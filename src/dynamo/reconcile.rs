@@ -27,7 +27,7 @@ pub struct ClientWrite<'a> {
     pub context: &'a VectorClock,
     /// The writer's wall clock in microseconds.
     pub timestamp_us: i64,
-    /// The time to live, counted from the timestamp.
+    /// The time to live, counted from the time of the write.
     pub ttl: Option<SimDuration>,
 }
 
@@ -155,13 +155,27 @@ pub fn update(
     actor: Actor,
     now: SimTime,
 ) -> Record {
+    update_with_skew(versioning, local, write, actor, now, 0)
+}
+
+/// Works like [`update`] on a coordinator whose clock is `skew_us` microseconds ahead, which shifts the end
+/// of a time to live.
+#[must_use]
+pub(crate) fn update_with_skew(
+    versioning: Versioning,
+    local: Option<&Record>,
+    write: &ClientWrite<'_>,
+    actor: Actor,
+    now: SimTime,
+    skew_us: i64,
+) -> Record {
     match versioning {
         Versioning::LastWriteWins => {
             let (timestamp_us, origin) = (write.timestamp_us, write.origin);
             let stamp = Stamp { timestamp_us, written_at: now, origin };
             let row = Row::written(write.value, stamp);
             Record::of_row(match write.ttl {
-                Some(ttl) => row.with_ttl(ttl),
+                Some(ttl) => row.with_skewed_ttl(ttl, skew_us),
                 None => row,
             })
         }

@@ -169,7 +169,14 @@ impl Node {
         let whole = local.filter(|_| is_truncated);
         let whole = whole.map(|local| self.with_own_count(key, role, actor, local));
         let local = whole.as_ref().or(local);
-        let mut record = reconcile::update(policy.versioning, local, &write, actor, env.now);
+        let mut record = reconcile::update_with_skew(
+            policy.versioning,
+            local,
+            &write,
+            actor,
+            env.now,
+            self.skew_us,
+        );
         if let (true, Actor::Node(_, epoch)) = (own.is_some() && policy.has_clocks(), actor) {
             let counter = record.clock.counter(actor);
             self.counted.insert((key, role.primary), ActorCounter { epoch, counter });

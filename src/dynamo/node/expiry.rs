@@ -1,7 +1,8 @@
-//! Values with a time to live (Cassandra's `USING TTL`). Each replica turns a value into a tombstone when its
-//! own wall clock reaches the timestamp plus the TTL. No messages are sent. A replica with a fast clock
-//! deletes early, and its tombstone spreads like any newer copy, because it has the value's timestamp and
-//! wins ties. Without the tombstone, a replica that was down could resurrect the value.
+//! Values with a time to live (Cassandra's `USING TTL`). The coordinator adds the TTL to its wall clock, and
+//! each replica turns the value into a tombstone when its own wall clock reaches that time. No messages are
+//! sent. A replica with a fast clock deletes early, and its tombstone spreads like any newer copy, because it
+//! has the value's timestamp and wins ties. Without the tombstone, a replica that was down could resurrect
+//! the value.
 
 use super::{Effects, Env, Node, Timer};
 use crate::dynamo::note::Note;
@@ -11,11 +12,10 @@ impl Node {
     /// Turns expired values into tombstones. Runs before the node handles an input.
     pub(super) fn expire(&mut self, env: Env<'_>, effects: &mut Effects) {
         let Some(first) = self.store.expires_at() else { return };
-        let shown = self.wall_clock(env.now);
-        if shown < first {
+        if !self.clock_has_reached(env.now, first) {
             return;
         }
-        for (key, record, writes) in self.store.expire(shown) {
+        for (key, record, writes) in self.store.expire(self.wall_clock(env.now)) {
             effects.note(Note::Expired { key, record, writes: writes.into_iter().collect() });
         }
     }
@@ -25,8 +25,8 @@ impl Node {
         self.expire(env, effects);
         let Some(next) = self.store.expires_at() else { return };
         // A due timer may have been dropped if another input came first at the same instant.
-        let now = self.wall_clock(env.now);
-        if self.expires_next.is_some_and(|armed| now < armed && armed <= next) {
+        let is_ahead = |armed| !self.clock_has_reached(env.now, armed);
+        if self.expires_next.is_some_and(|armed| is_ahead(armed) && armed <= next) {
             return;
         }
         self.expires_next = Some(next);
@@ -38,6 +38,11 @@ impl Node {
     /// Invalidates the expiry timer so that it's set again.
     pub(super) fn reset_expiry_timer(&mut self) {
         self.expires_next = None;
+    }
+
+    /// Returns true if the wall clock shows `time` or later. A slow clock may still be before zero.
+    fn clock_has_reached(&self, now: SimTime, time: SimTime) -> bool {
+        u64::try_from(self.wall_clock_us(now)).is_ok_and(|shown_us| shown_us >= time.as_us())
     }
 
     pub(super) fn wall_clock(&self, now: SimTime) -> SimTime {
