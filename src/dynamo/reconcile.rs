@@ -197,6 +197,23 @@ pub(crate) fn update_with_skew(
     }
 }
 
+/// Applies a leader's write to its copy. The write replaces the whole row, like DynamoDB's `PutItem`, so its
+/// timestamp must be later than any in `local`.
+///
+/// Followers merge cell by cell and would keep the cells that the write doesn't name. A row deletion one
+/// microsecond before the write removes those, as when Cassandra overwrites a collection.
+#[must_use]
+pub(crate) fn replace_row(local: &Record, written: &Record) -> Record {
+    let merged = merge(Versioning::LastWriteWins, local, written);
+    let (mut row, new) = (merged.to_row(), written.to_row());
+    if row.cells().keys().all(|name| new.cells().contains_key(name)) {
+        return merged;
+    }
+    let stamp = new.newest();
+    row.delete(Stamp { timestamp_us: stamp.timestamp_us.saturating_sub(1), ..stamp });
+    Record { siblings: vec![Rc::new(Version::of_row(row))], ..merged }
+}
+
 /// Creates a version without a clock.
 fn plain(write: &ClientWrite<'_>, now: SimTime) -> Version {
     Version {

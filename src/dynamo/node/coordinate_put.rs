@@ -190,7 +190,7 @@ impl Node {
         }
         // A leader sends its whole copy, so a replica that stores it also has all earlier writes.
         if let Some(local) = local.filter(|_| is_by_time && policy.has_leaders()) {
-            record = reconcile::merge(Versioning::LastWriteWins, local, &record);
+            record = reconcile::replace_row(local, &record);
         }
         Rc::new(record)
     }

@@ -7,7 +7,7 @@ use super::value::{clock, value};
 use crate::dynamo::clock::{Dot, VectorClock};
 use crate::dynamo::ids::{Endpoint, NodeId};
 use crate::dynamo::message::CellNames;
-use crate::dynamo::policy::Versioning;
+use crate::dynamo::policy::{Replacing, Versioning};
 use crate::dynamo::quorum::level::{Needed, Required};
 use crate::dynamo::value::Value;
 use crate::limits::ITEMS_MAX;
@@ -220,9 +220,9 @@ fn contacts_suffice(
 }
 
 /// Warns about writing a string or cart over a row. Under last-write-wins it becomes one more cell and
-/// replaces none of the others.
+/// replaces none of the others, unless a leader writes it.
 fn text_over_row(scope: &mut Scope<'_>, key: &Rc<str>, value: &Value, place: &Place<'_>) {
-    if scope.policy.versioning != Versioning::LastWriteWins {
+    if scope.policy.replacing() != Replacing::Older {
         return;
     }
     match value {
