@@ -21,6 +21,7 @@ mod in_flight;
 mod input;
 mod leader;
 mod membership;
+mod net_tick;
 mod replica;
 mod semi_sync;
 mod term;
@@ -77,6 +78,7 @@ pub struct Node {
     /// yet.
     was_member: bool,
     failure_detector: Beliefs,
+    outages: net_tick::Outages,
     work: BTreeMap<OpId, RequestInFlight>,
     /// The epoch and counter of this node's last write, by key and primary.
     counted: BTreeMap<(KeyId, NodeId), ActorCounter>,
@@ -123,6 +125,7 @@ impl Node {
             view,
             heard_of: RingVersion::default(),
             failure_detector: Beliefs::default(),
+            outages: net_tick::Outages::default(),
             work: BTreeMap::new(),
             counted: BTreeMap::new(),
             handing_off: BTreeSet::new(),
@@ -210,6 +213,7 @@ impl Node {
         self.seats.clear();
         self.reaping.clear();
         self.failure_detector = Beliefs::default();
+        self.outages = net_tick::Outages::default();
         self.mark_hints_unsent();
         self.handoff_rounds = None;
         self.hint_transfer = None;
@@ -240,6 +244,7 @@ impl Node {
             Timer::Term(key) => self.seats.get(key).is_some_and(Seat::is_armed),
             Timer::Reap(key) => self.reaping.contains_key(&key),
             Timer::SemiSync => self.semi_sync.is_armed(),
+            Timer::NetTick(outage) => self.outages.peers_of(outage).next().is_some(),
         }
     }
 
@@ -289,6 +294,7 @@ impl Node {
             Input::Delivered(envelope) => self.receive(env, envelope, effects),
             Input::Fired(timer) => self.fire(env, timer, effects),
             Input::NoConnection(op, to) => self.not_connected(env, op, to, effects),
+            Input::Unreachable(peers) => self.set_unreachable(env, peers, effects),
             Input::Finish(op) => {
                 if !self.read_back(env, op, effects) {
                     self.repair_after_read(env, op, effects);
@@ -302,6 +308,7 @@ impl Node {
             Input::Suspect(peer) => self.suspect(env, peer, effects),
             Input::Trust(peer) => {
                 let was_down = self.trust(peer, effects);
+                self.restart_net_tick(peer, effects);
                 if !env.cluster.manual {
                     self.hand_off_to(env, peer, effects);
                 } else if was_down {
@@ -411,13 +418,15 @@ impl Node {
             Timer::Gossip => {}
             Timer::Expiry => self.reset_expiry_timer(),
             Timer::SemiSync => self.semi_sync_overdue(env, effects),
+            Timer::NetTick(outage) => self.net_tick_overdue(env, outage, effects),
         }
     }
 
     /// Treats a message as proof that the sender is up, and hands off its hints. The accrual detector only
-    /// accepts heartbeats as proof.
+    /// accepts heartbeats as proof, and a lost connection must work in both directions again.
     fn hear_from(&mut self, env: Env<'_>, peer: NodeId, effects: &mut Effects) {
-        if !env.cluster.manual && peer != self.id && !gossip::uses_phi(env) {
+        let is_proof = !gossip::uses_phi(env) && !self.is_disconnected_from(peer);
+        if !env.cluster.manual && peer != self.id && is_proof {
             self.sign_of_life(env, peer, effects);
         }
     }

@@ -7,6 +7,7 @@ mod arrive;
 mod ask;
 mod beginning;
 mod by_hand;
+mod connections;
 mod handle;
 mod membership;
 mod queue;

@@ -306,6 +306,7 @@ impl Node {
                 heard_of.push(*peer);
             }
         }
+        heard_of.retain(|peer| !self.is_disconnected_from(*peer));
         for peer in heard_of {
             self.sign_of_life(env, peer, effects);
         }

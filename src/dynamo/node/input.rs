@@ -32,6 +32,8 @@ pub enum Timer {
     Expiry,
     /// The single leader's time-out for acknowledgements.
     SemiSync,
+    /// The time-out for the peers that became unreachable in this outage.
+    NetTick(u32),
 }
 
 impl fmt::Display for Timer {
@@ -49,6 +51,7 @@ impl fmt::Display for Timer {
             Self::Reap(key) => write!(formatter, "reap {key}"),
             Self::Expiry => formatter.write_str("expiry"),
             Self::SemiSync => formatter.write_str("semi-sync"),
+            Self::NetTick(outage) => write!(formatter, "net tick {outage}"),
         }
     }
 }
@@ -70,6 +73,8 @@ pub enum Input<'a> {
     Fired(Timer),
     /// The connection for forwarding a request to this peer failed.
     NoConnection(OpId, NodeId),
+    /// Lists all peers that the node now has no working connection to, sorted by id.
+    Unreachable(&'a [NodeId]),
     /// Runs read repair or a delete's read-back (manual delivery).
     Finish(OpId),
     /// Hands off the hints for this peer (manual delivery).

@@ -52,6 +52,7 @@ impl Node {
             self.rehome(env, effects);
             self.transfer_hints(env, effects);
         }
+        self.arm_net_tick(effects);
         // The leader only answers members, so ask again.
         self.ask_leader_for_copy(effects);
         self.plan_moves(env, effects);

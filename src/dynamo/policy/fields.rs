@@ -107,7 +107,7 @@ macro_rules! policy_fields {
                 /// How a node finds out that another is down.
                 detector: Detector = Detector::Lazy, trace(22),
                     knob(Detector = 15, word),
-                    file(Detector, "How a node finds out that another is down: `lazy` or `phi`.");
+                    file(Detector, "How a node finds out that another is down: `lazy`, `phi` or `net-tick`.");
                 /// How long a suspected node is skipped.
                 suspicion: SimDuration = SimDuration::from_ms(500), trace(30),
                     knob(Suspicion = 16, length 500 2_000 10_000),
@@ -294,6 +294,9 @@ words! {
         /// Suspect a node when its heartbeats stop (Cassandra's phi accrual). Falls back to `lazy` without
         /// gossip.
         Phi,
+        /// Like `lazy`, and also mark a node as down once it has been unreachable for 45 seconds, even without
+        /// a request (Erlang's net tick, which Riak relies on).
+        NetTick,
     }
 
     /// What a client does if the node it chose doesn't answer. After a failed connection it always tries

@@ -30,6 +30,7 @@ const RIAK: Policy = Policy {
     repeats: Repeats::Kept,
     placement: Placement::Claim { partitions: 64 },
     actor: ActorRule::NodeEpoch,
+    detector: Detector::NetTick,
     delete_reads: true,
     reaps_tombstones: true,
     tombstone_grace: Some(SimDuration::from_s(3)),

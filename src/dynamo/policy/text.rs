@@ -2,7 +2,7 @@
 //! omitted, so adding a field doesn't change the fingerprints of existing runs.
 
 use super::fields::{DYNAMO, policy_fields};
-use super::{Placement, Policy, Quorum};
+use super::{Detector, Placement, Policy, Quorum};
 use crate::dynamo::quorum::level::Level;
 use crate::time::SimDuration;
 use std::fmt::{self, Display};
@@ -28,8 +28,13 @@ policy_fields!(changed_field);
 
 impl Display for Policy {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        // Net ticks leave their own events in the trace. Naming them here would also change the fingerprints
+        // of shared Riak runs in which no peer is ever lost.
+        let detector =
+            if self.detector == Detector::NetTick { Detector::Lazy } else { self.detector };
+        let policy = &Self { detector, ..self.clone() };
         let mut separator = "";
-        for (name, value) in (0..=u8::MAX).filter_map(|position| changed_field(self, position)) {
+        for (name, value) in (0..=u8::MAX).filter_map(|position| changed_field(policy, position)) {
             write!(formatter, "{separator}{name}={value}")?;
             separator = " ";
         }

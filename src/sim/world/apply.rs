@@ -87,6 +87,9 @@ impl World {
             Command::AntiEntropy(from, to) => self.exchange(*from, *to, cause, trace),
             Command::Compact(nodes) => self.for_each(nodes, cause, trace, Self::compact),
         }
+        if !matches!(command.as_ref(), Command::Invoke(_)) {
+            self.report_connections(cause, trace);
+        }
     }
 
     /// Replaces the policy, and restarts the anti-entropy timers if their period changed.

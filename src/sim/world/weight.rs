@@ -48,5 +48,6 @@ fn entries_of(host: &Host, other: &Host) -> usize {
     // Each unacknowledged write lists the nodes that hold it.
     let led = store.unacknowledged().count() * 2 + store.promises() + node.seats().entries();
     let kept = store.own().count() + store.kept_for().count() + led;
-    own + kept + waits.count() + work + heard + node.failure_detector().suspicions()
+    let peers = heard + node.failure_detector().suspicions() + node.unreachable().len();
+    own + kept + waits.count() + work + peers
 }

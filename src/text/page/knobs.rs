@@ -71,7 +71,7 @@ pub const fn knob(knob: Knob) -> (&'static str, &'static str) {
         ),
         Knob::Detector => (
             "Detect failures",
-            "A node is suspected when a request times out, or when its heartbeats are late (Cassandra's phi).",
+            "A node is suspected after a time-out, late heartbeats (Cassandra) or 45 s unreachable (Riak).",
         ),
         Knob::Suspicion => ("Suspicion lasts", "How long coordinators skip a suspected node."),
         Knob::Actor => (
@@ -160,6 +160,7 @@ fn choice(knob: Knob, word: &str) -> Option<&'static str> {
         (Knob::HintHolder, "coordinator") => "on the coordinator",
         (Knob::Detector, "lazy") => "by time-outs",
         (Knob::Detector, "phi") => "by heartbeats",
+        (Knob::Detector, "net-tick") => "by lost connections",
         (Knob::Actor, "node") => "by node",
         (Knob::Actor, "node-epoch") => "by node and epoch",
         (Knob::Actor, "client") => "by client",

@@ -1,0 +1,104 @@
+//! Failure detection without requests (Erlang's `net_ticktime`, `riak_core_node_watcher`). Riak's nodes keep a
+//! connection to every peer. A peer that stays unreachable counts as down until the connection is back, so a
+//! request that needs more primaries (PR, PW) is refused before anything is sent.
+//!
+//! The ticks aren't simulated as messages. The simulator reports which connections are broken, and the node
+//! acts on that only after the time-out.
+
+use super::{Effects, Env, Node, Timer};
+use crate::dynamo::ids::NodeId;
+use crate::time::SimDuration;
+use std::collections::BTreeMap;
+
+/// How long a peer is unreachable before it counts as down. With the default `net_ticktime` of 60 seconds,
+/// Erlang takes 45 to 75.
+const NET_TICK_TIMEOUT: SimDuration = SimDuration::from_s(45);
+
+/// The state of a broken connection.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Outage {
+    /// No timer runs, because the peer isn't a member.
+    Unwatched,
+    /// The timer with this number runs.
+    Timed(u32),
+    /// The peer counts as down.
+    Noticed,
+}
+
+/// One node's broken connections.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(super) struct Outages {
+    by_peer: BTreeMap<NodeId, Outage>,
+    /// The number of timers set so far. Peers that become unreachable together share one.
+    timers: u32,
+}
+
+impl Outages {
+    /// Returns the peers that this timer still runs for.
+    pub(super) fn peers_of(&self, timer: u32) -> impl Iterator<Item = NodeId> + '_ {
+        let timed = self.by_peer.iter().filter(move |(_, outage)| **outage == Outage::Timed(timer));
+        timed.map(|(peer, _)| *peer)
+    }
+}
+
+impl Node {
+    /// Returns the peers that were last reported as unreachable, sorted by id.
+    pub(crate) fn unreachable(&self) -> impl ExactSizeIterator<Item = NodeId> + '_ {
+        self.outages.by_peer.keys().copied()
+    }
+
+    /// Returns true if the peer counts as down until its connection is back.
+    pub(super) fn is_disconnected_from(&self, peer: NodeId) -> bool {
+        self.outages.by_peer.get(&peer) == Some(&Outage::Noticed)
+    }
+
+    /// Starts the time-out for newly unreachable peers, and trusts those that have reconnected.
+    pub(super) fn set_unreachable(
+        &mut self,
+        env: Env<'_>,
+        peers: &[NodeId],
+        effects: &mut Effects,
+    ) {
+        let mut before = std::mem::take(&mut self.outages.by_peer);
+        let outage = |peer: &NodeId| (*peer, before.remove(peer).unwrap_or(Outage::Unwatched));
+        self.outages.by_peer = peers.iter().map(outage).collect();
+        for (peer, outage) in before {
+            if outage == Outage::Noticed {
+                self.sign_of_life(env, peer, effects);
+            }
+        }
+        self.arm_net_tick(effects);
+    }
+
+    /// Starts the time-out for unreachable members that have none, and stops watching former members.
+    pub(super) fn arm_net_tick(&mut self, effects: &mut Effects) {
+        let timer = self.outages.timers;
+        for (peer, outage) in &mut self.outages.by_peer {
+            if self.view.members.binary_search(peer).is_err() {
+                *outage = Outage::Unwatched;
+            } else if *outage == Outage::Unwatched {
+                *outage = Outage::Timed(timer);
+            }
+        }
+        if self.outages.peers_of(timer).next().is_some() {
+            self.outages.timers += 1;
+            effects.timer(Timer::NetTick(timer), NET_TICK_TIMEOUT);
+        }
+    }
+
+    /// Starts the time-out again for an unreachable peer that an operator declared up.
+    pub(super) fn restart_net_tick(&mut self, peer: NodeId, effects: &mut Effects) {
+        if let Some(outage) = self.outages.by_peer.get_mut(&peer) {
+            *outage = Outage::Unwatched;
+            self.arm_net_tick(effects);
+        }
+    }
+
+    /// Marks the peers as down that were unreachable for the whole time-out.
+    pub(super) fn net_tick_overdue(&mut self, env: Env<'_>, timer: u32, effects: &mut Effects) {
+        for peer in self.outages.peers_of(timer).collect::<Vec<_>>() {
+            self.outages.by_peer.insert(peer, Outage::Noticed);
+            self.believe_down(env, peer, None, effects);
+        }
+    }
+}
