@@ -13,7 +13,7 @@ pub use outcome::RequestOutcome;
 pub use request::ClientRequest;
 
 use super::clock::VectorClock;
-use super::ids::{Endpoint, Key, NodeId, OpId};
+use super::ids::{Endpoint, Key, KeyId, NodeId, OpId};
 use super::membership::RingVersion;
 use super::quorum::plan::Replica;
 use super::store::HintLife;
@@ -142,6 +142,8 @@ pub enum Message {
         version: RingVersion,
         /// The term in which the sender became leader, in a single-leader cluster.
         leader_term: u32,
+        /// The key and operation of the write that a single leader's follower must apply first.
+        after: Option<(KeyId, OpId)>,
     },
     /// Acknowledges a `ReplicaPut`.
     ReplicaPutDone {
@@ -240,6 +242,8 @@ pub enum Message {
         /// The sequence number of the `FollowRequest` being answered, if any.
         asked: Option<u32>,
         copies: Vec<(Key, Rc<Record>)>,
+        /// The first copy that the receiver missed, for each key whose copy no longer lists all its writes.
+        first_missed: Vec<(Key, Rc<Record>)>,
     },
     LeaderAnnounceAck {
         term: u32,

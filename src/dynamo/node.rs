@@ -20,6 +20,7 @@ mod hints;
 mod in_flight;
 mod input;
 mod leader;
+mod log_order;
 mod membership;
 mod net_tick;
 mod replica;
@@ -205,6 +206,7 @@ impl Node {
             // Recovery commits everything in the leader's log, acknowledged or not.
             self.store.unacknowledged_mut().forget(None);
             self.semi_sync = SemiSync::default();
+            self.leadership.early.clear();
         }
         self.work.clear();
         self.forwarded.clear();
@@ -347,10 +349,20 @@ impl Node {
             Message::Request(request) => {
                 self.take_request(env, envelope.from, request, effects);
             }
-            Message::ReplicaPut { op, key, replica, record, purpose, version, leader_term } => {
+            Message::ReplicaPut {
+                op,
+                key,
+                replica,
+                record,
+                purpose,
+                version,
+                leader_term,
+                after,
+            } => {
                 let (op, key, replica, purpose) = (*op, *key, *replica, *purpose);
-                let leader_term = *leader_term;
-                let put = replica::Incoming { op, key, replica, record, purpose, leader_term };
+                let (leader_term, after) = (*leader_term, *after);
+                let put =
+                    replica::Incoming { op, key, replica, record, purpose, leader_term, after };
                 self.heard_of = self.heard_of.max(*version);
                 if self.refuses_put(env, &put, *version) {
                     return self.refuse_old(envelope.from, op, key, replica, effects);

@@ -274,6 +274,14 @@ pub enum Note {
         op: OpId,
         key: KeyId,
     },
+    /// A follower received a write before an earlier one, and waits with applying it.
+    Defers {
+        /// The write, unless the leader resent it from its log.
+        op: Option<OpId>,
+        key: KeyId,
+        /// The key of the earlier write.
+        missing: KeyId,
+    },
     /// The node ignored a copy from a node that it doesn't follow.
     Ignores {
         key: KeyId,

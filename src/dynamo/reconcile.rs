@@ -43,8 +43,7 @@ pub fn merge(versioning: Versioning, mine: &Record, theirs: &Record) -> Record {
     match versioning {
         Versioning::VectorClock => merge_by_clock(mine, theirs),
         Versioning::DottedVersionVector => {
-            let joined = dotted_copies::join(&[mine, theirs]);
-            Record { term: mine.term, taken: mine.taken_with(theirs), ..joined }
+            with_history_of(mine, theirs, dotted_copies::join(&[mine, theirs]))
         }
         Versioning::LastWriteWins => merge_by_timestamp(mine, theirs),
         Versioning::LastArrivalWins => theirs.clone(),
@@ -281,7 +280,13 @@ fn merge_by_clock(mine: &Record, theirs: &Record) -> Record {
 fn merge_by_timestamp(mine: &Record, theirs: &Record) -> Record {
     let mut row = mine.to_row();
     row.merge(&theirs.to_row());
-    Record { term: mine.term, taken: mine.taken_with(theirs), ..Record::of_row(row) }
+    with_history_of(mine, theirs, Record::of_row(row))
+}
+
+/// Adds to `merged` what leaders recorded in two copies from the same term.
+fn with_history_of(mine: &Record, theirs: &Record, merged: Record) -> Record {
+    let log_position = mine.log_position.max(theirs.log_position);
+    Record { term: mine.term, taken: mine.taken_with(theirs), log_position, ..merged }
 }
 
 /// Inserts a version in write order, without duplicates. If two nodes coordinated the same request, the

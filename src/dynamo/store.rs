@@ -36,6 +36,8 @@ pub struct Store {
     promised: BTreeMap<KeyId, Term>,
     /// A lower bound on the next expiry, by the wall clock. `None` if nothing expires.
     expires_at: Option<SimTime>,
+    /// The highest log position ever stored. It outlasts a wipe, so that a leader never reuses a position.
+    log_end: u64,
 }
 
 impl Store {
@@ -69,7 +71,7 @@ impl Store {
         replica: Replica,
         record: Rc<Record>,
     ) -> Option<Rc<Record>> {
-        self.note_expiry(&record);
+        self.note_bounds(&record);
         let kept = StoredCopy { position: key.position, record };
         let before = if replica.is_stand_in() {
             self.hinted.insert((replica.primary, key.id), kept)
@@ -102,7 +104,7 @@ impl Store {
             *here = reconcile::absorb(versioning, &before, incoming);
         }
         let now = Rc::clone(here);
-        self.note_expiry(&now);
+        self.note_bounds(&now);
         if is_later && !replica.is_stand_in() {
             self.unacknowledged.forget(Some(key.id));
         }
@@ -119,8 +121,14 @@ impl Store {
         kept.map(|kept| kept.record)
     }
 
-    fn note_expiry(&mut self, record: &Record) {
+    fn note_bounds(&mut self, record: &Record) {
         self.expires_at = self.expires_at.into_iter().chain(record.expires_at()).min();
+        self.log_end = self.log_end.max(record.log_position);
+    }
+
+    /// Returns the log position for a single leader's next write.
+    pub(super) fn next_log_position(&self) -> u64 {
+        self.log_end + 1
     }
 
     /// Returns a lower bound on the next expiry, by the wall clock.

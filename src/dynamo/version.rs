@@ -182,6 +182,8 @@ pub struct Record {
     /// The last [`TAKEN_MAX`] writes that leaders applied. Used to ignore duplicate requests, even across
     /// leaders (Ongaro 2014, section 6.3).
     pub taken: Option<Rc<Vec<OpId>>>,
+    /// The position of the newest write in a single leader's log, counted from 1. Otherwise 0.
+    pub log_position: u64,
 }
 
 impl Record {
@@ -194,6 +196,11 @@ impl Record {
     #[must_use]
     pub fn has_taken(&self, op: OpId) -> bool {
         self.taken.as_ref().is_some_and(|taken| taken.contains(&op))
+    }
+
+    /// Returns the write that a leader applied last.
+    pub(crate) fn last_taken(&self) -> Option<OpId> {
+        self.taken.as_ref()?.last().copied()
     }
 
     /// Counts the applied writes that are missing from `other`. Writes that have aged out of `other`'s list
@@ -331,8 +338,8 @@ impl Record {
         self.expires_at().filter(|at| *at <= wall_clock)?;
         let mut row = self.to_row();
         let writes = row.expire(wall_clock);
-        let (term, taken) = (self.term, self.taken.clone());
-        Some((Self { term, taken, ..Self::of_row(row) }, writes))
+        let (term, taken, log_position) = (self.term, self.taken.clone(), self.log_position);
+        Some((Self { term, taken, log_position, ..Self::of_row(row) }, writes))
     }
 
     /// Returns the siblings' values, excluding tombstones.

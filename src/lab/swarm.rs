@@ -18,6 +18,7 @@ mod hints;
 mod kept_writes;
 mod leaders;
 mod liveness;
+mod log_order;
 mod observer;
 mod one_rule;
 mod past;
@@ -42,6 +43,7 @@ use acts::Workload;
 use dice::Dice;
 use further::Further;
 use kept_writes::ToldToFollow;
+use log_order::LogOrder;
 use one_rule::OneRule;
 use reached::Reached;
 use std::collections::BTreeSet;
@@ -57,6 +59,7 @@ struct Harness {
     observer: Observer,
     reached: Reached,
     one_rule: OneRule,
+    log_order: LogOrder,
     /// Set only in runs with extra faults.
     acknowledged: Option<Acknowledgements>,
     commands: Vec<(SimTime, Command)>,
@@ -157,6 +160,7 @@ impl Harness {
             observer: Observer::default(),
             reached: Reached::new(duplicates, scenario.setup().policy.quorum.n),
             one_rule: OneRule::default(),
+            log_order: LogOrder::default(),
             acknowledged: None,
             commands: Vec::new(),
             network: network.cloned(),
@@ -265,6 +269,7 @@ impl Harness {
         self.observer.observe(&self.trace.events()[before..], &self.world)?;
         self.reached.observe(&self.trace.events()[before..], &self.world)?;
         self.one_rule.observe(&self.trace.events()[before..], &self.world)?;
+        self.log_order.observe(&self.trace.events()[before..], &self.world)?;
         if let Some(acknowledged) = &mut self.acknowledged {
             acknowledged.observe(&self.trace.events()[before..], &self.world)?;
         }

@@ -296,6 +296,7 @@ fn write_note(formatter: &mut fmt::Formatter<'_>, node: NodeId, note: &Note) -> 
         | Note::BeginsAnew { .. }
         | Note::Withholds { .. }
         | Note::Shows { .. }
+        | Note::Defers { .. }
         | Note::Ignores { .. } => write_leadership(formatter, node, note),
         Note::Compares(_)
         | Note::HashesDiffer { .. }
@@ -448,6 +449,7 @@ fn write_leadership(formatter: &mut fmt::Formatter<'_>, node: NodeId, note: &Not
         Note::SemiSync { is_on: true } => write!(formatter, "{node} waits for followers again"),
         Note::SemiSync { is_on: false } => write!(formatter, "{node} waits for no follower"),
         Note::SettlesFor { op, needed } => write!(formatter, "{node} settles {op} for {needed}"),
+        Note::Defers { key, missing, .. } => write!(formatter, "{node} defers {key} for {missing}"),
         Note::Ignores { key, from } => write!(formatter, "{node} ignores {key} of {from}"),
         Note::TakesOver { key, term } => write!(formatter, "{node} takes over {key} in {term}"),
         Note::LeadsKey { key, term } => write!(formatter, "{node} leads {key} in {term}"),

@@ -66,6 +66,66 @@ fn a_follower_keeps_what_its_leader_lacks_however_many_writes_it_missed() {
     }
 }
 
+/// Expects that no node ever has `line` without `order`, and that `nodes` end up with both.
+fn expect_log_order(nodes: &[&str]) -> Vec<Value> {
+    let has = |node, key| json!({"node": node, "key": key, "values": [key]});
+    let in_order = |node| {
+        let no_line = json!({"node": node, "key": "line", "absent": true});
+        json!({"expect": {"always": {"any": [no_line, has(node, "order")]}}})
+    };
+    let complete = nodes.iter().map(|node| json!({"expect": has(*node, "line")}));
+    nodes.iter().copied().map(in_order).chain(complete).collect()
+}
+
+fn put_key(key: &str) -> Value {
+    json!({"put": {"id": key, "key": key, "value": key}})
+}
+
+#[test]
+fn a_follower_never_has_a_later_write_without_an_earlier_one() {
+    let link = |name: &str, effect: Value| json!({"link": {"from": "A", "to": "B", name: effect}});
+    let faults = [
+        (json!({"crash": ["B"]}), json!({"restart": ["B"]})),
+        (json!({"partition": [["A", "C"], ["B"]]}), json!({"heal": true})),
+        (link("drop", true.into()), link("clear", true.into())),
+        (link("delay", "300ms".into()), link("clear", true.into())),
+    ];
+    let meanwhile = [
+        vec![],
+        vec![json!({"wipe": ["B"]})],
+        vec![json!({"crash": ["A"]}), json!({"restart": ["A"]})],
+        vec![json!({"promote": {"node": "C", "fence": true}})],
+    ];
+    for (begins, ends) in &faults {
+        for (steps, w) in meanwhile.iter().flat_map(|steps| [(steps, 1), (steps, 2)]) {
+            for ms in [45, 100, 700] {
+                let wait = json!({"advance": format!("{ms}ms")});
+                let first = [begins.clone(), put_key("order"), wait, ends.clone()];
+                let second = [put_key("line"), json!({"advance": "5s"})];
+                let expected = expect_log_order(&["B", "C"]);
+                assert_holds(&file(3, w, &[&first[..], steps, &second, &expected].concat()));
+            }
+        }
+    }
+}
+
+#[test]
+fn a_follower_that_missed_many_writes_gets_all_keys_as_of_one_moment() {
+    let mut script =
+        vec![json!({"crash": ["A", "C"]}), json!({"promote": {"node": "B", "fence": true}})];
+    for number in 0..70 {
+        script.push(json!({"after": "50ms", "put": {"key": "order", "value": number.to_string()}}));
+    }
+    script.extend([json!({"advance": "50ms"}), put_key("order"), json!({"advance": "50ms"})]);
+    script.extend([
+        put_key("line"),
+        json!({"after": "1s", "restart": ["C"]}),
+        json!({"advance": "5s"}),
+    ]);
+    script.extend(expect_log_order(&["C"]));
+    assert_holds(&file(3, 1, &script));
+}
+
 #[test]
 fn w_is_at_most_16_however_many_servers_there_are() {
     assert_holds(&file(20, 16, &[]));

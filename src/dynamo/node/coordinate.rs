@@ -263,14 +263,7 @@ impl Node {
         let message = match &mut work.coordination {
             Coordination::Put { put, record } => {
                 put.ask(replica, env.now);
-                super::coordinate_put::write_to(
-                    op,
-                    key,
-                    replica,
-                    record,
-                    version,
-                    self.leadership.since(),
-                )
+                self.write_to(env, &work.request, replica, record, version)
             }
             Coordination::Get { get, .. } => {
                 get.ask(replica, env.now);

@@ -216,8 +216,16 @@ impl Node {
             let (replica, record) = (repair.replica, Rc::clone(&repair.record));
             let purpose = Purpose::Repair;
             let (op, version, leader_term) = (Some(op), self.view.version, self.leadership.since());
-            let message =
-                Message::ReplicaPut { op, key, replica, record, purpose, version, leader_term };
+            let message = Message::ReplicaPut {
+                op,
+                key,
+                replica,
+                record,
+                purpose,
+                version,
+                leader_term,
+                after: None,
+            };
             effects.send(self.id, Endpoint::Node(replica.holder), message);
         }
     }

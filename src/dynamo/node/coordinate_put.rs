@@ -5,7 +5,7 @@
 use super::semi_sync::replicas_of_write;
 use super::{ActorCounter, Coordination, Effects, Env, Node};
 use crate::dynamo::clock::{Actor, VectorClock};
-use crate::dynamo::ids::{Endpoint, Key, KeyId, NodeId, OpId};
+use crate::dynamo::ids::{Endpoint, KeyId, NodeId, OpId};
 use crate::dynamo::membership::RingVersion;
 use crate::dynamo::message::{
     ClientRequest, Message, Outcome, Part, Purpose, ReadsFirst, RequestBody,
@@ -19,19 +19,6 @@ use crate::dynamo::reconcile::{self, ClientWrite};
 use crate::dynamo::version::Record;
 use std::borrow::Cow;
 use std::rc::Rc;
-
-/// Builds the write message for one replica.
-pub(super) fn write_to(
-    op: OpId,
-    key: Key,
-    replica: Replica,
-    record: &Rc<Record>,
-    version: RingVersion,
-    leader_term: u32,
-) -> Message {
-    let (op, record, purpose) = (Some(op), Rc::clone(record), Purpose::Write);
-    Message::ReplicaPut { op, key, replica, record, purpose, version, leader_term }
-}
 
 /// Orders a leader's write after everything it holds, regardless of the client's context and the wall clock.
 /// This gives writes a total order.
@@ -109,13 +96,32 @@ impl Node {
             self.put_answered(env, request.op, own, effects);
         }
         for replica in plan.iter().filter(|replica| Some(**replica) != own) {
-            let (version, leader_term) = (self.view.version, self.leadership.since());
-            let message =
-                write_to(request.op, request.key, *replica, &record, version, leader_term);
+            let message = self.write_to(env, request, *replica, &record, self.view.version);
             effects.send(self.id, Endpoint::Node(replica.holder), message);
         }
         // If hints alone met the quorum, no replica will answer and finish the request.
         self.settle(env, request.op, effects);
+    }
+
+    /// Builds the write message for one replica.
+    pub(super) fn write_to(
+        &self,
+        env: Env<'_>,
+        request: &ClientRequest,
+        replica: Replica,
+        record: &Rc<Record>,
+        version: RingVersion,
+    ) -> Message {
+        Message::ReplicaPut {
+            op: Some(request.op),
+            key: request.key,
+            replica,
+            record: Rc::clone(record),
+            purpose: Purpose::Write,
+            version,
+            leader_term: self.leadership.since(),
+            after: self.backlog(env, replica.holder).before(request.key.id, record),
+        }
     }
 
     /// Overwrites the local copy. Merging again could resurrect superseded versions if the clock was
@@ -187,6 +193,9 @@ impl Node {
         record.term = self.leads_in(key).unwrap_or_default();
         if policy.has_leaders() {
             record.take_besides(local, [request.op]);
+        }
+        if policy.topology == Topology::SingleLeader {
+            record.log_position = self.store.next_log_position();
         }
         // A leader sends its whole copy, so a replica that stores it also has all earlier writes.
         if let Some(local) = local.filter(|_| is_by_time && policy.has_leaders()) {

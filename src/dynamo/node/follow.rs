@@ -21,13 +21,24 @@ struct LeaderAnnouncement<'a> {
     asked: Option<u32>,
     /// Sorted by key.
     copies: &'a [(Key, Rc<Record>)],
+    /// Sorted by key.
+    first_missed: &'a [(Key, Rc<Record>)],
 }
 
 impl LeaderAnnouncement<'_> {
     fn copy_of(&self, key: KeyId) -> Option<&Rc<Record>> {
-        let at = self.copies.binary_search_by_key(&key, |(key, _)| key.id).ok()?;
-        Some(&self.copies[at].1)
+        find(self.copies, key)
     }
+
+    /// Returns a copy that lists the receiver's writes to the key, if the sender has them.
+    fn oldest_copy_of(&self, key: KeyId) -> Option<&Rc<Record>> {
+        find(self.first_missed, key).or_else(|| self.copy_of(key))
+    }
+}
+
+fn find(copies: &[(Key, Rc<Record>)], key: KeyId) -> Option<&Rc<Record>> {
+    let at = copies.binary_search_by_key(&key, |(key, _)| key.id).ok()?;
+    Some(&copies[at].1)
 }
 
 impl Node {
@@ -40,10 +51,11 @@ impl Node {
         effects: &mut Effects,
     ) {
         match message {
-            Message::LeaderAnnounce { leader, term, leader_term, asked, copies } => {
+            Message::LeaderAnnounce { leader, term, leader_term, asked, copies, first_missed } => {
                 let (leader, term) = (*leader, *term);
                 let (leader_term, asked) = (*leader_term, *asked);
-                let word = LeaderAnnouncement { leader, term, leader_term, asked, copies };
+                let word =
+                    LeaderAnnouncement { leader, term, leader_term, asked, copies, first_missed };
                 self.on_leader_announce(env, from, &word, effects);
             }
             Message::LeaderAnnounceAck { term, follows, asked } => {
@@ -96,24 +108,24 @@ impl Node {
     }
 
     pub(super) fn announce_leader(&self, node: NodeId, asked: Option<u32>, effects: &mut Effects) {
-        let copy = |(key, record): (Key, &Rc<Record>)| {
-            // A copy only lists its most recent writes, so a node that is further behind can't tell whether
-            // the copy includes its writes. Send the first copy that the node missed, and replay the rest
-            // from the log.
+        // A copy only lists its most recent writes, so a node that is further behind can't tell whether the
+        // copy includes its writes. It checks them against the first copy that it missed.
+        let first_missed = |(key, record): (Key, &Rc<Record>)| {
             let has_forgotten = asked.is_none() && record.taken_count() == TAKEN_MAX;
             let mut log = self.store.hints().iter();
             let missed =
                 has_forgotten.then(|| log.find(|hint| hint.target == node && hint.key == key));
-            (key, Rc::clone(missed.flatten().map_or(record, |hint| &hint.record)))
+            Some((key, Rc::clone(&missed??.record)))
         };
-        let copies = self.store.placed().map(copy).collect();
+        let first_missed = self.store.placed().filter_map(first_missed).collect();
+        let copies = self.store.placed().map(|(key, record)| (key, Rc::clone(record))).collect();
         let Leadership { leader: Some(leader), term, leader_term, .. } = self.leadership else {
             return;
         };
         effects.send(
             self.id,
             Endpoint::Node(node),
-            Message::LeaderAnnounce { leader, term, leader_term, asked, copies },
+            Message::LeaderAnnounce { leader, term, leader_term, asked, copies, first_missed },
         );
     }
 
@@ -181,7 +193,7 @@ impl Node {
         effects: &mut Effects,
     ) {
         let LeaderAnnouncement { leader, term, leader_term, .. } = *word;
-        let writes = self.store.writes_beyond_copies(|key| word.copy_of(key));
+        let writes = self.store.writes_beyond_copies(|key| word.oldest_copy_of(key));
         let following = match writes > 0 && !discards {
             true => Following::Detached,
             false => Following::Follows,

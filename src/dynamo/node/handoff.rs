@@ -160,6 +160,7 @@ impl Node {
                 purpose,
                 version,
                 leader_term,
+                after: None,
             };
             effects.send(self.id, Endpoint::Node(primary), message);
         }

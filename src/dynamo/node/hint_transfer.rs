@@ -48,6 +48,7 @@ impl Node {
                 purpose: Purpose::Entrust(life),
                 version: self.view.version,
                 leader_term: self.leadership.since(),
+                after: None,
             };
             effects.send(self.id, Endpoint::Node(receiver), message);
         }

@@ -99,7 +99,13 @@ impl Node {
             return;
         }
         let replica = Replica { holder: self.id, primary: target };
-        for (key, record, life) in self.store.hints_mut().send(target) {
+        let due = self.store.hints_mut().send(target);
+        if due.is_empty() {
+            return;
+        }
+        let backlog = self.backlog(env, target);
+        for (key, record, life) in due {
+            let after = backlog.before(key.id, &record);
             let (purpose, version) = (Purpose::Replay(life), self.view.version);
             let leader_term = self.leadership.since();
             let message = Message::ReplicaPut {
@@ -110,6 +116,7 @@ impl Node {
                 purpose,
                 version,
                 leader_term,
+                after,
             };
             effects.send(self.id, Endpoint::Node(target), message);
         }

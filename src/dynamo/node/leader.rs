@@ -4,6 +4,7 @@
 //! and keeps its data. An unfenced one continues, so two nodes acknowledge writes that can't be merged. See
 //! [`super::follow`] for the followers.
 
+use super::log_order::EarlyWrites;
 use super::{Coordination, Effects, Env, Node};
 use crate::dynamo::ids::{Endpoint, NodeId, OpId};
 use crate::dynamo::message::Purpose;
@@ -31,6 +32,8 @@ pub struct Leadership {
     pub(super) detached: Vec<NodeId>,
     /// The sequence number of the last follow request served, per node.
     pub(super) served: BTreeMap<NodeId, u32>,
+    /// The leader's writes that arrived out of order. A crash loses them, and the leader sends them again.
+    pub(super) early: EarlyWrites,
 }
 
 /// A follower's replication state.

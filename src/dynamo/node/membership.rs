@@ -2,7 +2,6 @@
 //! it's done, and retries requests that replicas refused. Without those refusals, a coordinator with an old
 //! view would count copies that are no longer read.
 
-use super::coordinate_put::write_to;
 use super::semi_sync::replicas_of_write;
 use super::{Coordination, Effect, Effects, Env, Node, RequestInFlight, Timer};
 use crate::dynamo::ids::{Endpoint, Key, NodeId, OpId};
@@ -167,8 +166,8 @@ impl Node {
                 effects.note(Note::GoesOn { op, asked: all, primaries, kept, filled, needed });
                 for replica in asked {
                     put.ask(replica, now);
-                    let (version, since) = (self.view.version, self.leadership.since());
-                    let message = write_to(op, key, replica, record, version, since);
+                    let version = self.view.version;
+                    let message = self.write_to(env, &work.request, replica, record, version);
                     effects.send(self.id, Endpoint::Node(replica.holder), message);
                 }
             }

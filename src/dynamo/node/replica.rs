@@ -2,7 +2,7 @@
 //! a refusal ("always writeable", section 2.3), because readers resolve conflicts.
 
 use super::{Effects, Env, Node};
-use crate::dynamo::ids::{Endpoint, Key, OpId};
+use crate::dynamo::ids::{Endpoint, Key, KeyId, OpId};
 use crate::dynamo::membership::RingVersion;
 use crate::dynamo::merkle::object_hash;
 use crate::dynamo::message::{CellNames, Message, Part, Purpose};
@@ -14,6 +14,7 @@ use crate::dynamo::version::Record;
 use std::rc::Rc;
 
 /// The fields of a `ReplicaPut`.
+#[derive(Clone, Copy)]
 pub(super) struct Incoming<'a> {
     pub op: Option<OpId>,
     pub key: Key,
@@ -21,6 +22,14 @@ pub(super) struct Incoming<'a> {
     pub record: &'a Rc<Record>,
     pub purpose: Purpose,
     pub leader_term: u32,
+    pub after: Option<(KeyId, OpId)>,
+}
+
+impl Incoming<'_> {
+    /// Returns true if the copy is an entry of a single leader's log.
+    fn is_from_log(&self) -> bool {
+        self.record.log_position > 0 && matches!(self.purpose, Purpose::Write | Purpose::Replay(_))
+    }
 }
 
 /// The fields of a `ReplicaGet`.
@@ -71,13 +80,30 @@ impl Node {
         put: Incoming<'_>,
         effects: &mut Effects,
     ) {
-        let Incoming { op, key, replica, record, purpose, leader_term } = put;
+        let Incoming { key, purpose, leader_term, .. } = put;
         if !self.accepts_from(env, from, purpose, leader_term) {
             if let Endpoint::Node(from) = from {
                 effects.note(Note::Ignores { key: key.id, from });
             }
             return;
         }
+        match from {
+            Endpoint::Node(leader) if put.is_from_log() => {
+                self.apply_in_order(env, leader, put, effects);
+            }
+            _ => self.apply_put(env, from, put, effects),
+        }
+    }
+
+    /// Stores a copy from an accepted sender and acknowledges it.
+    pub(super) fn apply_put(
+        &mut self,
+        env: Env<'_>,
+        from: Endpoint,
+        put: Incoming<'_>,
+        effects: &mut Effects,
+    ) {
+        let Incoming { op, key, replica, record, purpose, .. } = put;
         if self.has_more_than_leader(env, (from, key), record, effects) {
             return;
         }

@@ -17,7 +17,6 @@ mod promise;
 
 pub use promise::{Seat, Seats, TermPhase, Waiting};
 
-use super::coordinate_put::write_to;
 use super::{Coordination, Effects, Env, Node, Timer};
 use crate::dynamo::ids::{Endpoint, Key, KeyId, NodeId, OpId};
 use crate::dynamo::message::{ClientRequest, Message, Outcome, RequestBody};
@@ -218,7 +217,7 @@ impl Node {
             Message::Deposed { op, key, term } => {
                 self.observe_term(env, *key, *term, effects);
                 if let (Some(op), true) = (op, term.leader == self.id) {
-                    self.write_in_newer_term(*op, *key, *term, from, effects);
+                    self.write_in_newer_term(env, *op, *key, *term, from, effects);
                 }
             }
             Message::Confirm { op, key, term, version } => {
@@ -239,6 +238,7 @@ impl Node {
     /// includes the write.
     fn write_in_newer_term(
         &self,
+        env: Env<'_>,
         op: OpId,
         key: Key,
         term: Term,
@@ -246,11 +246,10 @@ impl Node {
         effects: &mut Effects,
     ) {
         let copy = self.store.get(key.id, Replica::own(self.id));
-        let record = copy.filter(|copy| copy.term == term && self.work.contains_key(&op));
-        if let (Some(record), Endpoint::Node(node)) = (record, to) {
-            let (version, since) = (self.view.version, self.leadership.since());
-            let replica = Replica::own(node);
-            effects.send(self.id, to, write_to(op, key, replica, record, version, since));
+        let record = copy.filter(|copy| copy.term == term);
+        if let (Some(record), Some(work), Endpoint::Node(node)) = (record, self.work.get(&op), to) {
+            let (replica, version) = (Replica::own(node), self.view.version);
+            effects.send(self.id, to, self.write_to(env, &work.request, replica, record, version));
         }
     }
 

@@ -186,6 +186,13 @@ impl TraceIndex {
                 let (key, from) = (context.names.key(*key), context.node(*from));
                 (Importance::Step, log::ignores(node, key, from))
             }
+            Note::Defers { op, key, missing } => {
+                if let Some(op) = op {
+                    self.attach_event(context, *op);
+                }
+                let (key, missing) = (context.names.key(*key), context.names.key(*missing));
+                (Importance::Step, log::defers(node, key, missing))
+            }
             Note::TakesOver { key, term } => {
                 (Importance::Step, log::takes_over(node, context.names.key(*key), term.number))
             }

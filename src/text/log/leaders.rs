@@ -116,6 +116,11 @@ pub fn ignores(node: &str, key: &str, from: &str) -> String {
 }
 
 #[must_use]
+pub(crate) fn defers(node: &str, key: &str, missing: &str) -> String {
+    format!("{node} can't apply the write to {key} yet: an earlier write to {missing} is missing.")
+}
+
+#[must_use]
 pub fn leader_crashed(leader: &str) -> String {
     format!("The leader, {leader}, is down. Writes stop until it's back or you promote a follower.")
 }

@@ -185,8 +185,16 @@ impl Node {
     fn send_catch_up(&self, to: NodeId, key: Key, record: &Rc<Record>, effects: &mut Effects) {
         let (replica, record) = (Replica::own(to), Rc::clone(record));
         let (purpose, version, leader_term) = (Purpose::CatchUp, self.view.version, 0);
-        let message =
-            Message::ReplicaPut { op: None, key, replica, record, purpose, version, leader_term };
+        let message = Message::ReplicaPut {
+            op: None,
+            key,
+            replica,
+            record,
+            purpose,
+            version,
+            leader_term,
+            after: None,
+        };
         effects.send(self.id, Endpoint::Node(to), message);
     }
 

@@ -1,0 +1,142 @@
+//! Keeps a single leader's writes in order across keys. A follower never has a later write without an earlier
+//! one (MySQL manual, `replica_preserve_commit_order`), so a promoted follower has a prefix of the log too.
+//!
+//! MySQL streams its log over one TCP connection. Here each write is a message that can be lost or overtaken.
+//! It therefore names the last earlier write that the follower hasn't acknowledged, and the follower neither
+//! applies nor acknowledges it until that one is applied. Earlier writes to the same key needn't be named,
+//! because a copy includes them.
+//!
+//! The leader names only writes that it can still send. If it loses its log in a wipe or a restore, followers
+//! don't wait forever.
+
+use super::replica::Incoming;
+use super::{Coordination, Effects, Env, Node};
+use crate::dynamo::ids::{Key, KeyId, NodeId, OpId};
+use crate::dynamo::message::Purpose;
+use crate::dynamo::note::Note;
+use crate::dynamo::policy::Topology;
+use crate::dynamo::quorum::plan::Replica;
+use crate::dynamo::quorum::put::Asked;
+use crate::dynamo::version::Record;
+use std::collections::BTreeMap;
+use std::rc::Rc;
+
+/// A write's key and operation.
+type WriteId = (KeyId, OpId);
+
+/// A write that a follower received before an earlier one.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) struct EarlyWrite {
+    op: Option<OpId>,
+    key: Key,
+    replica: Replica,
+    record: Rc<Record>,
+    after: Option<WriteId>,
+}
+
+/// Early writes by log position. The original message and a resent one get separate acknowledgements.
+pub(super) type EarlyWrites = BTreeMap<(u64, Purpose), EarlyWrite>;
+
+/// The writes that one follower hasn't acknowledged, in log order.
+#[derive(Default)]
+pub(super) struct Backlog(Vec<BacklogEntry>);
+
+struct BacklogEntry {
+    position: u64,
+    write: WriteId,
+    /// The last earlier write to another key.
+    after: Option<WriteId>,
+}
+
+impl Backlog {
+    /// Returns the write that the follower must apply before this copy of `key`.
+    pub(super) fn before(&self, key: KeyId, record: &Record) -> Option<WriteId> {
+        let earlier = self.0.partition_point(|entry| entry.position < record.log_position);
+        self.0[..earlier].last()?.last_besides(key)
+    }
+}
+
+impl BacklogEntry {
+    /// Returns the last write up to this entry that isn't to `key`.
+    fn last_besides(&self, key: KeyId) -> Option<WriteId> {
+        if self.write.0 == key { self.after } else { Some(self.write) }
+    }
+}
+
+impl Node {
+    /// Collects the writes that are in flight to `follower` or kept for it. Only a single leader has any.
+    pub(super) fn backlog(&self, env: Env<'_>, follower: NodeId) -> Backlog {
+        let mut backlog = Backlog::default();
+        if env.cluster.policy.topology != Topology::SingleLeader {
+            return backlog;
+        }
+        let in_flight = self.work.values().filter_map(|work| {
+            let Coordination::Put { put, record } = &work.coordination else { return None };
+            let mut asked = put.asked().iter();
+            let waits =
+                asked.any(|one| one.replica.holder == follower && one.state == Asked::Waiting);
+            waits.then_some((work.request.key.id, record))
+        });
+        let kept = self.store.hints().iter().filter(|hint| hint.target == follower);
+        let copies = kept.map(|hint| (hint.key.id, &hint.record)).chain(in_flight);
+        let mut writes: Vec<(u64, WriteId)> = copies
+            .filter_map(|(key, record)| Some((record.log_position, (key, record.last_taken()?))))
+            .collect();
+        writes.sort_unstable();
+        for (position, write) in writes {
+            let after = backlog.0.last().and_then(|last| last.last_besides(write.0));
+            backlog.0.push(BacklogEntry { position, write, after });
+        }
+        backlog
+    }
+
+    /// Applies a write from the leader's log and any that were waiting for it, or keeps it if it's early.
+    pub(super) fn apply_in_order(
+        &mut self,
+        env: Env<'_>,
+        leader: NodeId,
+        put: Incoming<'_>,
+        effects: &mut Effects,
+    ) {
+        let Incoming { op, key, replica, record, purpose, leader_term, after } = put;
+        let mut applied = record.log_position;
+        if let Some((missing, _)) = self.missing_before(key.id, record, after) {
+            effects.note(Note::Defers { op, key: key.id, missing });
+            let write = EarlyWrite { op, key, replica, record: Rc::clone(record), after };
+            self.leadership.early.insert((applied, purpose), write);
+            return;
+        }
+        self.apply_put(env, leader.into(), put, effects);
+        while let Some(((position, purpose), write)) = self.take_next_write(leader, applied) {
+            let EarlyWrite { op, key, replica, ref record, after } = write;
+            let put = Incoming { op, key, replica, record, purpose, leader_term, after };
+            self.apply_put(env, leader.into(), put, effects);
+            applied = applied.max(position);
+        }
+    }
+
+    /// Removes the first early write, if it can be applied now that the log is applied up to `applied`.
+    fn take_next_write(
+        &mut self,
+        leader: NodeId,
+        applied: u64,
+    ) -> Option<((u64, Purpose), EarlyWrite)> {
+        let ((position, _), write) = self.leadership.early.first_key_value()?;
+        let is_due = *position <= applied
+            || self.missing_before(write.key.id, &write.record, write.after).is_none();
+        // The last write may have detached this node.
+        if is_due && self.leadership.follows(leader) {
+            self.leadership.early.pop_first()
+        } else {
+            None
+        }
+    }
+
+    /// Returns `after` if this node has to wait for it. A copy that's already applied waits for nothing.
+    fn missing_before(&self, key: KeyId, copy: &Record, after: Option<WriteId>) -> Option<WriteId> {
+        let has = |(key, op): WriteId| {
+            self.store.get(key, Replica::own(self.id)).is_some_and(|own| own.has_taken(op))
+        };
+        after.filter(|after| !has(*after) && !copy.last_taken().is_some_and(|op| has((key, op))))
+    }
+}
