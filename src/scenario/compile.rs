@@ -14,6 +14,7 @@ mod ops;
 mod request;
 mod scope;
 mod step;
+mod timestamp;
 mod value;
 
 pub use cluster::letter_name;

@@ -163,11 +163,7 @@ impl<'a> FileReader<'a, '_> {
             let as_written = fields.into_iter().find(|(written, _)| is_named(written, name));
             *name = as_written.map_or_else(|| name.clone(), |(written, _)| written);
         }
-        let field = path.0.iter().rev().find_map(|segment| match segment {
-            Segment::Field(field) => Some(field.as_str()),
-            Segment::Item(_) => None,
-        });
-        let wording = wording::of(reason, self.document.find(&path), field);
+        let wording = wording::of(reason, self.document.find(&path), &path.0);
         let Some(field) = wording.field else {
             return Problem::new(ProblemKind::Error, path, wording.sentence);
         };

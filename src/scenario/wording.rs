@@ -1,5 +1,6 @@
 //! Turns serde errors into messages for file authors, without Rust type names.
 
+mod not_simulated;
 mod other_systems;
 mod place_of_field;
 
@@ -7,6 +8,7 @@ use super::duration::{
     DURATION, SHARE, SIGNED_DURATION, is_too_long, parse_us, suggest_duration, suggest_share,
 };
 use super::error::unknown;
+use super::place::Segment;
 use super::words::is_grouped;
 use super::written::Reason;
 use other_systems::{suggest_field, suggest_word};
@@ -25,35 +27,57 @@ pub(super) struct Wording {
 /// Durations that real databases configure in seconds.
 const IN_SECONDS: [&str; 2] = ["ttl", "tombstone_grace"];
 
-/// Builds the error message for the raw JSON `written`.
-pub(super) fn of(reason: Reason, written: &str, field: Option<&str>) -> Wording {
+/// Builds the error message for the raw JSON `written`, found at `path`.
+pub(super) fn of(reason: Reason, written: &str, path: &[Segment]) -> Wording {
     let value = serde_json::from_str(written).unwrap_or(Value::Null);
     let about_value = |sentence| Wording { sentence, field: None };
+    let field = path.iter().rev().find_map(|segment| match segment {
+        Segment::Field(field) => Some(field.as_str()),
+        Segment::Item(_) => None,
+    });
     match reason {
         Reason::Expected(expected) => {
+            if let Some(sentence) = not_simulated_value(&value, path) {
+                return about_value(sentence);
+            }
             let advice =
                 advice(&expected, (&value, written), field).map(|advice| format!("; {advice}"));
             let (expected, found) = (plain(&expected), shown(&value, written));
             let advice = advice.unwrap_or_default();
             about_value(format!("expected {expected}, found {found}{advice}"))
         }
-        Reason::UnknownField(name, known) => about_name(name, &known),
+        Reason::UnknownField(name, known) => about_name(name, &value, &known),
         // In a single-field object, the unknown variant is the field's name.
-        Reason::UnknownWord(name, known) if value.is_object() => about_name(name, &known),
+        Reason::UnknownWord(name, known) if value.is_object() => about_name(name, &value, &known),
         Reason::UnknownWord(word, known) => about_value(unknown_word("word", &word, &known)),
         Reason::MissingField(name) => about_value(format!("the field \"{name}\" is missing")),
         Reason::Sentence(sentence) => about_value(sentence),
     }
 }
 
-fn about_name(name: String, known: &[&str]) -> Wording {
+/// Returns the message for a keyword or a cell that isn't simulated.
+fn not_simulated_value(value: &Value, path: &[Segment]) -> Option<String> {
+    match path {
+        [.., Segment::Field(row), Segment::Field(_)] if row == "value" => {
+            not_simulated::of_cell(value)
+        }
+        _ => not_simulated::of_word(value.as_str()?),
+    }
+}
+
+/// Builds the message for an unknown field. `value` is its value, or the object that contains it.
+fn about_name(name: String, value: &Value, known: &[&str]) -> Wording {
+    let value = value.get(&name).unwrap_or(value);
+    if let Some(sentence) = not_simulated::of_field(&name, value, known) {
+        return Wording { sentence, field: Some(name) };
+    }
     let lower = name.to_lowercase();
     // Don't report a field as misplaced if only its capitalization is wrong.
     let is_at_home = known.contains(&&*lower);
     let place = if is_at_home { None } else { place_of_field(&lower, known) };
     let sentence = if let Some(place) = place {
         format!("\"{lower}\" belongs {place}, not here")
-    } else if let Some(meant) = suggest_field(&name, known) {
+    } else if let Some(meant) = suggest_field(&name, value.as_str(), known) {
         format!("unknown field \"{name}\"; use {meant}")
     } else {
         unknown("field", &name, known)
@@ -65,7 +89,7 @@ fn about_name(name: String, known: &[&str]) -> Wording {
 pub(super) fn unknown_word(what: &str, word: &str, known: &[&str]) -> String {
     match suggest_word(word, |here| known.contains(&here)) {
         Some(here) => format!("unknown {what} \"{word}\"; use \"{here}\""),
-        None => unknown(what, word, known),
+        None => not_simulated::of_word(word).unwrap_or_else(|| unknown(what, word, known)),
     }
 }
 

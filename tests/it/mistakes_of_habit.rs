@@ -29,6 +29,7 @@ pub const OF_OTHER_SYSTEMS: &[(&str, &str)] = &[
         "the grace of Cassandra",
         r#"{"version": 1, "cluster": {"preset": "cassandra", "gc_grace_seconds": 864000}}"#,
     ),
+    ("data centers", r#"{"version": 1, "cluster": {"datacenters": {"east": 3, "west": 3}}}"#),
     ("a majority", r#"{"version": 1, "cluster": {"quorum": {"n": 3, "r": "majority", "w": 2}}}"#),
     ("a short name", r#"{"version": 1, "cluster": {"versioning": "LWW"}}"#),
     ("a relative", r#"{"version": 1, "cluster": {"preset": "scylladb"}}"#),
@@ -57,6 +58,30 @@ pub const OF_OTHER_SCRIPTS: &[(&str, &str)] = &[
     (
         "levels of Cassandra",
         r#"{"put": {"client": "Bob", "value": "v", "consistency": "QUORUM"}}, {"get": {"client": "Bob", "consistency": "ONE"}}, {"put": {"client": "Bob", "value": "v", "w": "LOCAL_QUORUM"}}"#,
+    ),
+    (
+        "levels that aren't simulated",
+        r#"{"get": {"client": "Bob", "r": "local_one"}}, {"get": {"client": "Bob", "r": "SERIAL"}}, {"put": {"client": "Bob", "value": "v", "consistency": "EACH_QUORUM"}}"#,
+    ),
+    (
+        "counters",
+        r#"{"increment": {"client": "Bob"}}, {"put": {"client": "Bob", "counter": 1}}, {"put": {"client": "Bob", "value": {"hits": {"incr": 1}}}}"#,
+    ),
+    (
+        "conditional writes",
+        r#"{"cas": {"client": "Bob"}}, {"put": {"client": "Bob", "value": "v", "if_not_exists": true}}, {"delete": {"client": "Bob", "ConditionExpression": "a = 1"}}"#,
+    ),
+    (
+        "writes to single cells",
+        r#"{"put": {"client": "Bob", "value": {"a": null}}}, {"put": {"client": "Bob", "value": {"value": null}}}, {"delete": {"client": "Bob", "cells": ["a"]}}, {"update": {"client": "Bob"}}"#,
+    ),
+    (
+        "real dates as timestamps",
+        r#"{"put": {"client": "Bob", "value": "v", "timestamp": 1700000000000000}}, {"delete": {"client": "Bob", "timestamp": 1700000000000}}, {"seed": {"value": "v", "timestamp": 1700000000}}"#,
+    ),
+    (
+        "a large timestamp late in a run",
+        r#"{"at": "30m", "put": {"client": "Bob", "value": "v", "timestamp": 1700000000}}"#,
     ),
     (
         "outcomes by other words",

@@ -3,6 +3,7 @@
 use super::count;
 use super::scope::Scope;
 use super::step::within_a_run;
+use super::timestamp;
 use super::value::{clock, value};
 use crate::dynamo::clock::{Dot, VectorClock};
 use crate::dynamo::ids::{Endpoint, NodeId};
@@ -53,6 +54,7 @@ fn write(scope: &mut Scope<'_>, put: &Put, value: Value, place: &Place<'_>) -> T
     scope.asked_for.insert((client, Rc::clone(&key)));
     let (source, context) = context(scope, put.context.as_ref(), &place.field("context"));
     let ttl = ttl(scope, put, &value, &place.field("ttl"));
+    timestamp::check(scope, put.timestamp, place);
     let operation = ClientOp::Put { value, context, timestamp_us: put.timestamp, ttl };
     let needed = count::of_write(scope, put.w, (put.pw, put.dw), place);
     scope.begin_op(put.id.as_deref(), place);
@@ -137,6 +139,7 @@ pub(super) fn seed(scope: &mut Scope<'_>, seed: &format::Seed, place: &Place<'_>
         dot = last.map(|(name, counter)| Dot { actor: scope.actor(name), counter: *counter });
         known = clock(scope, &given, &place.field("clock"));
     }
+    timestamp::check(scope, seed.timestamp, place);
     let timestamp_us = seed.timestamp.unwrap_or(Seed::OLDEST_US);
     Command::Seed(Seed { key, value, on, clock: known, dot, timestamp_us })
 }

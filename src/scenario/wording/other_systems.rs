@@ -1,5 +1,7 @@
 //! Maps terms from other databases to their equivalents in scenario files.
 
+use crate::dynamo::quorum::level::Level;
+
 /// Other systems' field names, our field name, and an example value.
 type OtherFields = (&'static [&'static str], &'static str, &'static str);
 
@@ -49,7 +51,7 @@ const FIELDS: &[OtherFields] = &[
     (&["time", "when"], "at", "\"1s\""),
     (&["//", "#", "note"], "comment", "\"...\""),
     (
-        &["write", "insert", "update", "store"],
+        &["write", "insert", "store"],
         "put",
         "{\"client\": \"Alice\", \"key\": \"cart\", \"value\": [\"milk\"]}",
     ),
@@ -69,8 +71,7 @@ const FIELDS: &[OtherFields] = &[
 
 /// Other systems' keywords and our equivalent.
 const WORDS: &[(&[&str], &str)] = &[
-    (&["majority", "local_quorum", "each_quorum", "serial", "local_serial"], "quorum"),
-    (&["local_one"], "one"),
+    (&["majority"], "quorum"),
     (&["lww"], "last-write-wins"),
     (&["siblings", "allow_mult", "dvv"], "dotted-version-vector"),
     (&["success", "succeeded", "done", "acknowledged"], "ok"),
@@ -82,12 +83,17 @@ const WORDS: &[(&[&str], &str)] = &[
     (&["read"], "get"),
 ];
 
-/// Suggests one of the `known` fields, with an example value, for another system's field name.
-pub(super) fn suggest_field(name: &str, known: &[&str]) -> Option<String> {
+/// Suggests one of the `known` fields, with an example value, for another system's field name. A consistency
+/// level that was `given` is kept, because another level would give another result.
+pub(super) fn suggest_field(name: &str, given: Option<&str>, known: &[&str]) -> Option<String> {
     let name = plain(name);
     let row =
         FIELDS.iter().find(|(words, here, _)| words.contains(&&*name) && known.contains(here));
-    row.map(|(_, here, value)| format!("\"{here}\": {value}"))
+    let level = given.map(plain).filter(|level| Level::named(level).is_some());
+    row.map(|(_, here, example)| match (*here, level) {
+        ("r" | "w", Some(level)) => format!("\"{here}\": \"{level}\""),
+        _ => format!("\"{here}\": {example}"),
+    })
 }
 
 /// Suggests an allowed keyword for another system's keyword.

@@ -1,0 +1,79 @@
+//! Recognizes features of real databases that aren't simulated. The nearest field or keyword would run, but
+//! could give a result that the real database wouldn't, so these messages suggest none.
+
+use serde_json::Value;
+
+const DATA_CENTERS: &str =
+    "a cluster has no data centers; to study one alone, list only its nodes and replicas";
+const CONDITIONS: &str =
+    "there are no conditional writes or transactions; leave out the steps that depend on them";
+const COUNTERS: &str = "there are no counters or other CRDTs; leave out the steps that use them";
+const UPDATES: &str =
+    "a put replaces the whole value, except that Cassandra keeps the cells that it doesn't name";
+
+const NULL_CELL: &str = "null cells aren't simulated: every cell holds a string, and a \
+    single cell can't be deleted; leave out the steps that depend on that";
+
+/// Names in lowercase without separators, and the reason that they aren't simulated.
+type Features = &'static [(&'static [&'static str], &'static str)];
+
+/// Consistency levels and other keywords.
+const WORDS: Features = &[
+    (&["localquorum", "eachquorum", "localone", "networktopologystrategy"], DATA_CENTERS),
+    (&["serial", "localserial"], CONDITIONS),
+    (&["counter", "crdt"], COUNTERS),
+];
+
+/// Fields of any object.
+const FIELDS: Features = &[
+    (
+        &["datacenter", "datacenters", "dc", "dcs", "rack", "racks", "region", "regions"],
+        DATA_CENTERS,
+    ),
+    (&["counter", "counters", "crdt", "datatype"], COUNTERS),
+];
+
+/// Actions, and fields of a request.
+const REQUEST_FIELDS: Features = &[
+    (&["if", "ifexists", "ifnotexists", "ifmatch", "ifnonematch", "ifnotmodified"], CONDITIONS),
+    (&["condition", "conditionexpression", "conditionalput", "putifabsent"], CONDITIONS),
+    (&["cas", "compareandset", "compareandswap", "lwt", "serialconsistency"], CONDITIONS),
+    (&["transaction", "transactwriteitems", "batch"], CONDITIONS),
+    (&["increment", "incr", "inc", "decrement", "decr"], COUNTERS),
+    (&["update", "updateitem", "updateexpression"], UPDATES),
+];
+
+/// Returns the message for a keyword that isn't simulated.
+pub(super) fn of_word(word: &str) -> Option<String> {
+    find(WORDS, word)
+}
+
+/// Returns the message for an unknown field, if it or its value isn't simulated. `known` lists the fields
+/// that its object accepts.
+pub(super) fn of_field(name: &str, value: &Value, known: &[&str]) -> Option<String> {
+    if name == "cells" && known.contains(&"ttl") {
+        let sentence =
+            "deleting single cells isn't simulated, and a put lists its cells in \"value\"";
+        return Some(sentence.to_owned());
+    }
+    let is_request = known.contains(&"via") || known.contains(&"put");
+    let of_request = || find(REQUEST_FIELDS, name).filter(|_| is_request);
+    find(FIELDS, name).or_else(of_request).or_else(|| of_word(value.as_str()?))
+}
+
+/// Returns the message for a row's cell that is null or holds an operation, such as `{"increment": 1}`.
+pub(super) fn of_cell(cell: &Value) -> Option<String> {
+    match cell {
+        Value::Null => Some(NULL_CELL.to_owned()),
+        Value::Object(fields) => {
+            fields.keys().find_map(|name| find(FIELDS, name).or_else(|| find(REQUEST_FIELDS, name)))
+        }
+        _ => None,
+    }
+}
+
+fn find(features: Features, written: &str) -> Option<String> {
+    let name = written.to_lowercase().replace(['-', '_', ' '], "");
+    let (_, reason) = features.iter().find(|(names, _)| names.contains(&&*name))?;
+    Some(format!("\"{written}\" isn't simulated: {reason}"))
+}
