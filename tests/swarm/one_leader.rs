@@ -92,7 +92,7 @@ fn a_follower_never_has_a_later_write_without_an_earlier_one() {
     ];
     let meanwhile = [
         vec![],
-        vec![json!({"wipe": ["B"]})],
+        vec![json!({"wipe": {"nodes": ["B"]}})],
         vec![json!({"crash": ["A"]}), json!({"restart": ["A"]})],
         vec![json!({"promote": {"node": "C", "fence": true}})],
     ];

@@ -5,15 +5,25 @@ use crate::{files_of, read, read_json};
 use boon::{Compiler, Schemas};
 use quorumscope::scenario;
 
+/// Files whose released results were wrong, with the script steps that no longer hold. A TTL counted from the
+/// write's timestamp, but Cassandra counts it from the coordinator's clock. `tests/scenarios` has the
+/// corrected files.
+const CORRECTED: [(&str, &[usize]); 2] = [
+    ("a-value-expires-by-the-clock-of-each-replica.json", &[4]),
+    ("an-expired-value-stays-deleted-whoever-was-away.json", &[16]),
+];
+
 #[test]
 fn every_file_has_no_fault_and_holds_what_it_expects() {
     for name in files_of("scenarios") {
         let text = read(&name);
         assert_eq!(scenario::check(&text), [], "{name}");
         let played = scenario::play(&scenario::parse(&text).expect("a scenario"));
-        let failed = played.checked.iter().find(|checked| !checked.finding.held);
-        let failed = failed.map(|checked| (checked.step, &checked.finding.found));
-        assert_eq!(failed, None, "{name}");
+        let failed = played.checked.iter().filter(|checked| !checked.finding.held);
+        let (steps, found): (Vec<_>, Vec<_>) =
+            failed.map(|checked| (checked.step, &checked.finding.found)).unzip();
+        let corrected = CORRECTED.iter().find(|(file, _)| name.ends_with(file));
+        assert_eq!(steps, corrected.map_or(&[][..], |(_, steps)| steps), "{name}: {found:?}");
     }
 }
 
