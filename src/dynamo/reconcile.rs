@@ -27,7 +27,7 @@ pub struct ClientWrite<'a> {
     pub context: &'a VectorClock,
     /// The writer's wall clock in microseconds.
     pub timestamp_us: i64,
-    /// The time to live, counted from the timestamp.
+    /// The time to live, counted from the time of the write.
     pub ttl: Option<SimDuration>,
 }
 
@@ -43,8 +43,7 @@ pub fn merge(versioning: Versioning, mine: &Record, theirs: &Record) -> Record {
     match versioning {
         Versioning::VectorClock => merge_by_clock(mine, theirs),
         Versioning::DottedVersionVector => {
-            let joined = dotted_copies::join(&[mine, theirs]);
-            Record { term: mine.term, taken: mine.taken_with(theirs), ..joined }
+            with_history_of(mine, theirs, dotted_copies::join(&[mine, theirs]))
         }
         Versioning::LastWriteWins => merge_by_timestamp(mine, theirs),
         Versioning::LastArrivalWins => theirs.clone(),
@@ -155,13 +154,27 @@ pub fn update(
     actor: Actor,
     now: SimTime,
 ) -> Record {
+    update_with_skew(versioning, local, write, actor, now, 0)
+}
+
+/// Works like [`update`] on a coordinator whose clock is `skew_us` microseconds ahead, which shifts the end
+/// of a time to live.
+#[must_use]
+pub(crate) fn update_with_skew(
+    versioning: Versioning,
+    local: Option<&Record>,
+    write: &ClientWrite<'_>,
+    actor: Actor,
+    now: SimTime,
+    skew_us: i64,
+) -> Record {
     match versioning {
         Versioning::LastWriteWins => {
             let (timestamp_us, origin) = (write.timestamp_us, write.origin);
             let stamp = Stamp { timestamp_us, written_at: now, origin };
             let row = Row::written(write.value, stamp);
             Record::of_row(match write.ttl {
-                Some(ttl) => row.with_ttl(ttl),
+                Some(ttl) => row.with_skewed_ttl(ttl, skew_us),
                 None => row,
             })
         }
@@ -181,6 +194,23 @@ pub fn update(
             }
         },
     }
+}
+
+/// Applies a leader's write to its copy. The write replaces the whole row, like DynamoDB's `PutItem`, so its
+/// timestamp must be later than any in `local`.
+///
+/// Followers merge cell by cell and would keep the cells that the write doesn't name. A row deletion one
+/// microsecond before the write removes those, as when Cassandra overwrites a collection.
+#[must_use]
+pub(crate) fn replace_row(local: &Record, written: &Record) -> Record {
+    let merged = merge(Versioning::LastWriteWins, local, written);
+    let (mut row, new) = (merged.to_row(), written.to_row());
+    if row.cells().keys().all(|name| new.cells().contains_key(name)) {
+        return merged;
+    }
+    let stamp = new.newest();
+    row.delete(Stamp { timestamp_us: stamp.timestamp_us.saturating_sub(1), ..stamp });
+    Record { siblings: vec![Rc::new(Version::of_row(row))], ..merged }
 }
 
 /// Creates a version without a clock.
@@ -250,7 +280,13 @@ fn merge_by_clock(mine: &Record, theirs: &Record) -> Record {
 fn merge_by_timestamp(mine: &Record, theirs: &Record) -> Record {
     let mut row = mine.to_row();
     row.merge(&theirs.to_row());
-    Record { term: mine.term, taken: mine.taken_with(theirs), ..Record::of_row(row) }
+    with_history_of(mine, theirs, Record::of_row(row))
+}
+
+/// Adds to `merged` what leaders recorded in two copies from the same term.
+fn with_history_of(mine: &Record, theirs: &Record, merged: Record) -> Record {
+    let log_position = mine.log_position.max(theirs.log_position);
+    Record { term: mine.term, taken: mine.taken_with(theirs), log_position, ..merged }
 }
 
 /// Inserts a version in write order, without duplicates. If two nodes coordinated the same request, the

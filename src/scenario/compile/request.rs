@@ -3,11 +3,12 @@
 use super::count;
 use super::scope::Scope;
 use super::step::within_a_run;
+use super::timestamp;
 use super::value::{clock, value};
 use crate::dynamo::clock::{Dot, VectorClock};
 use crate::dynamo::ids::{Endpoint, NodeId};
 use crate::dynamo::message::CellNames;
-use crate::dynamo::policy::Versioning;
+use crate::dynamo::policy::{Replacing, Versioning};
 use crate::dynamo::quorum::level::{Needed, Required};
 use crate::dynamo::value::Value;
 use crate::limits::ITEMS_MAX;
@@ -53,6 +54,7 @@ fn write(scope: &mut Scope<'_>, put: &Put, value: Value, place: &Place<'_>) -> T
     scope.asked_for.insert((client, Rc::clone(&key)));
     let (source, context) = context(scope, put.context.as_ref(), &place.field("context"));
     let ttl = ttl(scope, put, &value, &place.field("ttl"));
+    timestamp::check(scope, put.timestamp, place);
     let operation = ClientOp::Put { value, context, timestamp_us: put.timestamp, ttl };
     let needed = count::of_write(scope, put.w, (put.pw, put.dw), place);
     scope.begin_op(put.id.as_deref(), place);
@@ -137,6 +139,7 @@ pub(super) fn seed(scope: &mut Scope<'_>, seed: &format::Seed, place: &Place<'_>
         dot = last.map(|(name, counter)| Dot { actor: scope.actor(name), counter: *counter });
         known = clock(scope, &given, &place.field("clock"));
     }
+    timestamp::check(scope, seed.timestamp, place);
     let timestamp_us = seed.timestamp.unwrap_or(Seed::OLDEST_US);
     Command::Seed(Seed { key, value, on, clock: known, dot, timestamp_us })
 }
@@ -220,9 +223,9 @@ fn contacts_suffice(
 }
 
 /// Warns about writing a string or cart over a row. Under last-write-wins it becomes one more cell and
-/// replaces none of the others.
+/// replaces none of the others, unless a leader writes it.
 fn text_over_row(scope: &mut Scope<'_>, key: &Rc<str>, value: &Value, place: &Place<'_>) {
-    if scope.policy.versioning != Versioning::LastWriteWins {
+    if scope.policy.replacing() != Replacing::Older {
         return;
     }
     match value {
