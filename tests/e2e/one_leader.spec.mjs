@@ -7,7 +7,7 @@ import { finish, press } from './runs.mjs';
 import { says } from './sentences.mjs';
 import { reveal } from './places.mjs';
 
-test('after a promotion every server has both carts, and the old leader waits for Follow', async ({ page }) => {
+test('after a promotion every server has both carts, and the old leader waits for a rebuild', async ({ page }) => {
   const onNode = async (action, node) => {
     await press(page, `node-${node}`);
     await page.getByTestId('node-menu').getByTestId(`${action}-${node}`).click();

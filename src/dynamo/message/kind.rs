@@ -80,7 +80,7 @@ message_kinds! {
     LeaderAnnounce: Request, "lead", "leader's copies";
     LeaderAnnounceAck: Reply, "lead-done", "confirmation";
     /// A node asks to follow.
-    FollowRequest: Request, "follow", "follow request", "follow";
+    FollowRequest: Request, "follow", "data request";
     /// A node starts a term and asks for a promise.
     TakeOver: Request, "take-over", "new term";
     Promise: Reply, "promise", "promise";

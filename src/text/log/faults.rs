@@ -178,5 +178,5 @@ pub fn promoted(node: &str, fence: bool) -> String {
 
 #[must_use]
 pub fn told_to_follow(node: &str, leader: &str) -> String {
-    format!("{node} is told to discard its data and follow {leader}.")
+    format!("{node} is being rebuilt: a copy of {leader}'s data will replace its own.")
 }

@@ -34,7 +34,7 @@ pub fn leads(node: &str) -> String {
 
 #[must_use]
 pub fn steps_down(node: &str) -> String {
-    format!("{node} is no longer the leader. It keeps its data until you make it a follower.")
+    format!("{node} is no longer the leader. It keeps its data until you rebuild it.")
 }
 
 #[must_use]
@@ -46,7 +46,7 @@ pub fn discards_log(node: &str, leader: &str, writes: u32) -> String {
 pub fn follows(node: &str, leader: &str, discarded: u32) -> String {
     match discarded {
         0 => format!("{node} follows {leader}."),
-        _ => format!("{node} follows {leader} and discards {}.", writes_counted(discarded)),
+        _ => format!("{node} is rebuilt from {leader} and loses {}.", writes_counted(discarded)),
     }
 }
 
@@ -54,7 +54,7 @@ pub fn follows(node: &str, leader: &str, discarded: u32) -> String {
 pub fn detaches(node: &str, leader: &str, writes: u32) -> String {
     let what = writes_counted(writes);
     format!(
-        "{node} has {what} that {leader} doesn't have. It keeps them until you make it a follower."
+        "{node} has {what} that {leader} doesn't have. It keeps its data until you rebuild it."
     )
 }
 
@@ -75,7 +75,7 @@ fn writes_counted(writes: u32) -> String {
 
 #[must_use]
 pub fn leads_on(node: &str) -> String {
-    format!("{node} stays leader: the node it was told to follow already follows it.")
+    format!("{node} stays leader: it can't be rebuilt from its own follower.")
 }
 
 #[must_use]

@@ -103,7 +103,7 @@ pub fn why_lead_done(from: &str, to: &str) -> String {
 
 #[must_use]
 pub fn why_follow(from: &str, to: &str) -> String {
-    format!("{from} needs {to}'s data to start following it.")
+    format!("{from} needs a full copy of {to}'s data before it can apply the log.")
 }
 
 #[must_use]

@@ -49,7 +49,7 @@ pub const MARK_MEANINGS: [(PictureMark, &str); 10] = [
     (PictureMark::Down, "A dashed card: the node is down. The data on its disk is safe."),
     (
         PictureMark::Versions,
-        "Two concurrent versions. Each keeps the same color and letter everywhere.",
+        "Two concurrent versions. Each keeps its color and letter everywhere, until it's replaced.",
     ),
     (PictureMark::Lost, "A message that never arrives."),
     (PictureMark::Messages, "Messages, from the top: request, reply, hint, repair, gossip."),
@@ -70,7 +70,7 @@ pub const WORD_MEANINGS: [(&str, &str); 10] = [
     ("Dot", "The boxed entry in a clock. It identifies the write that created this version."),
     (
         "Context",
-        "The clock a client last read. Its next put replaces only the versions that this clock covers.",
+        "The clock in a client's last reply, to a get or a put. Its next put replaces the versions that this clock covers.",
     ),
     ("Blind", "A put without a context. It has seen nothing, so it replaces nothing."),
     ("Siblings", "Concurrent versions of one key. A client reads them all and merges them."),
@@ -99,7 +99,7 @@ pub const ONLY_IN_FILES: [&str; 12] = [
     "Latency tables. Per link: variable latency, rules for one kind of message, and combined \
      delay, loss and duplication.",
     "Naming a new node, and adding or removing several nodes at once.",
-    "Wiping or restoring a single key, naming a replacement node, and choosing which of two leaders to follow.",
+    "Wiping or restoring a single key, naming a replacement node, and choosing which of two leaders to rebuild from.",
     "Making one node suspect or trust another (suspect, trust), and purging old tombstones (compact).",
     "A scripted network (manual), where each delivery, answer, time-out, repair and handoff is a step.",
     "Expectations about values, clocks, messages, session guarantees and linearizability \

@@ -22,7 +22,7 @@ pub const fn knob(knob: Knob) -> (&'static str, &'static str) {
         ),
         Knob::Topology => (
             "Who takes writes",
-            "Any replica (Dynamo, Riak, Cassandra), a leader for each partition (DynamoDB), or one leader for all (MySQL).",
+            "Any node (Cassandra), any replica (Dynamo, Riak), a leader for each partition (DynamoDB), or one leader for all (MySQL).",
         ),
         Knob::ReadRepair => (
             "Read repair",
@@ -233,7 +233,7 @@ pub fn preset(name: &str) -> (&'static str, &'static str) {
     match name {
         "riak" => (
             "Riak",
-            "Any node coordinates, and siblings are kept. Nodes run anti-entropy, and deletes read first.",
+            "A replica coordinates each put, and siblings are kept. Nodes run anti-entropy, and deletes read first.",
         ),
         "cassandra" => (
             "Cassandra",
@@ -241,8 +241,8 @@ pub fn preset(name: &str) -> (&'static str, &'static str) {
         ),
         "dynamodb" => (
             "DynamoDB",
-            "A majority elects a leader for each partition, and its log orders all writes. Timestamps \
-             matter only between regions.",
+            "A majority elects a leader for each partition, and its log orders all writes. Across \
+             regions, global tables use timestamps or a strong mode.",
         ),
         "mysql" => (
             "MySQL",
@@ -250,7 +250,7 @@ pub fn preset(name: &str) -> (&'static str, &'static str) {
         ),
         _ => (
             "Dynamo",
-            "Any node coordinates, stand-ins count, and siblings are kept. Clocks here are dotted and \
+            "A replica coordinates puts, stand-ins count, and siblings are kept. Clocks here are dotted and \
              never truncated; the paper's can lose writes or create false conflicts.",
         ),
     }

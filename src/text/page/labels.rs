@@ -22,6 +22,7 @@ pub const BLANK_BEGIN: &str = "Black screen (B): press any key to return";
 pub const BLANK: &str = "Blank screen";
 pub const BLANK_END: &str = "Unblank the screen";
 pub const CLOSE: &str = "Close";
+pub const CANCEL: &str = "Cancel";
 
 pub const LEFT: &str = "Clients and quorum";
 pub const STAGE: &str = "The cluster";
@@ -47,12 +48,12 @@ pub const ASKED_BY: &str = "Ask this node";
 pub const DELETE: &str = "Delete";
 pub const DELETE_TIP: &str = "Delete the cart: writes a tombstone";
 pub const CONTEXT: &str = "context";
-pub const CONTEXT_TIP: &str = "The clock from the last reply this client received. Its next put replaces the versions this clock covers.";
+pub const CONTEXT_TIP: &str = "The clock in this client's last reply, to a get or a put. Its next put replaces the versions this clock covers.";
 pub const CONTEXT_EMPTY: &str = "none";
 pub const FORGET: &str = "Forget";
 pub const FORGET_TIP: &str = "Forget the context: the next put replaces nothing";
 pub const MERGE_UNION: &str = "Merge them";
-pub const KEEP: &str = "Keep this one";
+pub const KEEP: &str = "Keep only this";
 pub const EMPTY_CART: &str = "empty cart";
 /// A deleted value.
 pub const TOMBSTONE: &str = "deleted";
@@ -98,6 +99,7 @@ pub const NODE_PHI: &str = "suspicion (phi)";
 pub const NODE_KEYS: &str = "stores";
 pub const NODE_NO_KEYS: &str = "nothing yet";
 pub const NODE_HINTS: &str = "keeps hints for";
+pub const NODE_LOG: &str = "keeps its log for";
 pub const NODE_NO_HINTS: &str = "nobody";
 pub const NODE_SUSPECTS: &str = "suspects";
 pub const NODE_NO_SUSPECTS: &str = "nobody";
@@ -131,8 +133,8 @@ pub const PROMOTE_TIP: &str = "Makes this node the leader and fences the old one
 pub const PROMOTE_UNFENCED: &str = "Promote, no fence";
 pub const PROMOTE_UNFENCED_TIP: &str =
     "Makes this node a leader, but the old one may keep taking writes";
-pub const FOLLOW: &str = "Follow the leader";
-pub const FOLLOW_TIP: &str = "Copies the leader's data and discards writes the leader doesn't have";
+pub const FOLLOW: &str = "Rebuild from the leader";
+pub const FOLLOW_TIP: &str = "Replaces the node's data with the leader's. Writes the leader doesn't have are lost";
 pub const PAUSE_NODE: &str = "Pause";
 pub const PAUSE_NODE_TIP: &str =
     "Freezes the node: nothing is lost, but its replies will be delayed";
@@ -141,7 +143,7 @@ pub const RESUME_NODE_TIP: &str = "The node picks up where it left off";
 pub const COMPARE_WITH: &str = "Run anti-entropy with";
 pub const COMPARE_WITH_TIP: &str =
     "The two nodes compare Merkle trees and repair the keys that differ";
-pub const LEAVE: &str = "Leave the ring";
+pub const LEAVE: &str = "Leave the cluster";
 pub const LEAVE_TIP: &str = "Hands its data to other nodes and leaves for good";
 pub const ADD_NODE: &str = "Add a node";
 pub const CUT_OFF: &str = "Cut off";

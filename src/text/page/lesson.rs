@@ -280,6 +280,7 @@ fn move_name(step: &str) -> String {
         "partition" => "cut the network".to_owned(),
         "join" => "add a node".to_owned(),
         "skew" => "set a clock".to_owned(),
+        "follow" => "rebuild from the leader".to_owned(),
         "link" => "change a link".to_owned(),
         _ => step.replace('_', " "),
     }

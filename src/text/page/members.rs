@@ -35,7 +35,7 @@ pub fn phi(peer: &str, milli: u64) -> String {
 pub fn follow(discards: u32) -> String {
     match discards {
         0 => super::labels::FOLLOW.to_string(),
-        1 => "Follow the leader, discard 1 write".to_string(),
-        _ => format!("Follow the leader, discard {discards} writes"),
+        1 => "Rebuild from the leader, lose 1 write".to_string(),
+        _ => format!("Rebuild from the leader, lose {discards} writes"),
     }
 }
