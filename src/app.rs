@@ -42,6 +42,7 @@ pub use runs::open::{keeps_sandbox, opens_lessons};
 pub use shortcuts::{KeyChoice, SHORTCUTS};
 pub use state::export::{ExportChoice, ExportedFile};
 pub use state::panel::Panel;
+pub use state::put::{PutAnswer, PutChoice, PutOption};
 pub use state::snapshot::Snapshot;
 pub use update::{update, update_lazily};
 

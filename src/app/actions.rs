@@ -6,5 +6,6 @@ mod faults;
 mod messages;
 mod network;
 mod panels;
+mod put;
 mod system;
 mod why;

@@ -42,7 +42,10 @@ pub const fn quorum_limit(verdict: QuorumVerdict) -> &'static str {
     match verdict {
         QuorumVerdict::Overlap { .. } => "example=new-then-old&at=156000",
         QuorumVerdict::SloppyOverlap { .. } => "example=sloppy-read&at=248000",
-        QuorumVerdict::Gap => "example=stale-read&at=145000",
+        QuorumVerdict::Gap | QuorumVerdict::FollowerReads => "example=stale-read&at=145000",
+        QuorumVerdict::LeaderOverlap { .. } | QuorumVerdict::LeaderReads { .. } => {
+            "example=failover"
+        }
     }
 }
 

@@ -6,6 +6,7 @@ use crate::app::state::first_minute::FirstMinute;
 use crate::app::state::header::Header;
 use crate::app::state::lecture::Lecture;
 use crate::app::state::panel::Panel;
+use crate::app::state::put::WaitingPut;
 use crate::app::state::run::{Opening, PendingRead, ReplacedRun, Shelved, Undone};
 use crate::app::state::timeline::TimelineState;
 use crate::app::state::why::Why;
@@ -40,6 +41,7 @@ pub struct Model {
     pub(super) drafts: Vec<Rc<Draft>>,
     /// Overrides the draft's coordinator for the current request.
     pub(super) coordinator_override: Option<NodeId>,
+    pub(super) waiting_put: Option<WaitingPut>,
     /// Each client's pending read. Its reply replaces the draft unless the user edits it first.
     pub(super) readings: Vec<Option<PendingRead>>,
     pub(super) notices: Vec<Notice>,
@@ -114,6 +116,7 @@ impl Model {
             why: None,
             drafts: Vec::new(),
             coordinator_override: None,
+            waiting_put: None,
             readings: Vec::new(),
             notices: Vec::new(),
             next_notice: 0,
@@ -229,6 +232,7 @@ impl Model {
         *self.findings.get_mut() = Findings::default();
         self.timeline = TimelineState::default();
         self.why = None;
+        self.waiting_put = None;
         *self.system.get_mut() = None;
         self.changed();
     }

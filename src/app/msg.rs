@@ -7,7 +7,7 @@ mod why;
 pub use view::{ViewMsg, WindowMove};
 pub use why::WhyMsg;
 
-use super::{ClusterDraft, LessonFile, Tab};
+use super::{ClusterDraft, LessonFile, PutAnswer, Tab};
 use crate::dynamo::policy::{Knob, KnobValue, QuorumCount};
 use crate::dynamo::quorum::level::Level;
 use crate::scene::{Chance, End, LessonPanel, LessonPath, LinkChange, Route};
@@ -94,6 +94,7 @@ pub enum MessageMsg {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ClientMsg {
     Get,
+    /// Writes the draft at once, replacing any siblings in the client's last reply.
     Put,
     Delete,
     /// Writes the merged siblings with their combined context.
@@ -107,6 +108,10 @@ pub enum ClientMsg {
     AskOnce(u16, Box<ClientMsg>),
     /// Drops the context so that the next put is a blind write.
     ForgetContext,
+    /// Works like `Put`, but first offers a choice if that would drop a sibling. The page's controls send this.
+    PutOrAsk,
+    /// Answers [`Model::put_choice`](super::Model::put_choice).
+    AnswerPut(PutAnswer),
 }
 
 /// A change to the nodes, network or policy. Nodes are identified by ID.
@@ -136,7 +141,7 @@ pub enum ClusterMsg {
         /// Whether the old leader steps down.
         fence: bool,
     },
-    /// Discards the node's data and copies the leader's.
+    /// Rebuilds the node: discards its data and copies the leader's.
     Follow(u16),
     /// Isolates these nodes from all other nodes and all clients.
     CutOff(Vec<u16>),

@@ -5,6 +5,7 @@ pub(super) mod first_minute;
 pub(super) mod header;
 pub(super) mod lecture;
 pub(super) mod panel;
+pub(super) mod put;
 pub(super) mod run;
 pub(super) mod snapshot;
 pub(super) mod timeline;

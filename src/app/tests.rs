@@ -5,8 +5,8 @@ mod branches;
 mod messages;
 
 use super::{
-    BranchMsg, ClientMsg, ClusterMsg, FileMsg, MergeChoice, MessageMsg, Model, Msg, Speed, TimeMsg,
-    ViewMsg, WindowMove, update,
+    BranchMsg, ClientMsg, ClusterMsg, FileMsg, MergeChoice, MessageMsg, Model, Msg, PutAnswer,
+    Speed, TimeMsg, ViewMsg, WindowMove, update,
 };
 use crate::export::svg;
 use crate::projection::{View, scene};
@@ -63,6 +63,8 @@ fn client_messages() -> impl Strategy<Value = Msg> {
     let msg = prop_oneof![
         8 => Just(ClientMsg::Get),
         12 => Just(ClientMsg::Put),
+        4 => Just(ClientMsg::PutOrAsk),
+        2 => prop::sample::select(&[PutAnswer::Merge, PutAnswer::KeepMine, PutAnswer::Cancel][..]).prop_map(ClientMsg::AnswerPut),
         2 => Just(ClientMsg::Delete),
         4 => merge_rule.prop_map(ClientMsg::Merge),
         1 => key().prop_map(ClientMsg::TypeKey),

@@ -37,6 +37,7 @@ fn take(model: &mut Model, msg: Msg) -> Vec<Request> {
             )
     );
     model.why.take_if(|_| moves_on);
+    model.waiting_put.take_if(|_| outdates_choice(&msg));
     // Fast path: frames are frequent and usually change nothing while paused.
     if let Msg::Time(TimeMsg::Frame(passed_us)) = msg {
         let before = model.time;
@@ -87,6 +88,17 @@ fn take(model: &mut Model, msg: Msg) -> Vec<Request> {
     requests
 }
 
+/// Returns true if the message can change what a waiting put would write or replace.
+fn outdates_choice(msg: &Msg) -> bool {
+    !matches!(
+        msg,
+        Msg::View(_)
+            | Msg::Why(_)
+            | Msg::Time(TimeMsg::Frame(_) | TimeMsg::Tick)
+            | Msg::Client(_, ClientMsg::AnswerPut(_))
+    )
+}
+
 /// Runs `act` and stores the run if it changed. Lessons are restored from their URL instead.
 fn remember_if(model: &mut Model, act: impl FnOnce(&mut Model) -> bool) {
     if act(model) && !model.is_in_lesson() {
@@ -125,6 +137,8 @@ fn act_as_client(model: &mut Model, client: u16, msg: ClientMsg) -> bool {
     match msg {
         ClientMsg::Get => return model.get(client),
         ClientMsg::Put => return model.put(client),
+        ClientMsg::PutOrAsk => return model.put_or_ask(client),
+        ClientMsg::AnswerPut(answer) => return model.answer_put(client, answer),
         ClientMsg::Delete => return model.delete(client),
         ClientMsg::Merge(rule) => return model.merge(client, &rule),
         ClientMsg::TypeKey(text) => model.type_key(client, &text),

@@ -242,6 +242,9 @@ impl SceneCache {
         key: Key,
         stand_ins: Vec<NodeId>,
     ) -> RingDrawing {
+        if !ring::has_ring(world) {
+            return ring::disc(&selection.key, layout);
+        }
         let n = world.cluster().policy.quorum.n;
         let down = world.hosts().iter().filter(|host| host.health == Health::Down);
         let made_for = BandKey {
@@ -264,7 +267,7 @@ impl SceneCache {
                 let kept_by = ring::kept_by(world.names(), layout, &band, &mut mark);
                 let drawing = RingDrawing {
                     band: Rc::new(band),
-                    mark: Rc::new(mark),
+                    mark: Some(Rc::new(mark)),
                     kept_by: Rc::new(kept_by),
                 };
                 self.ring = Some((made_for, drawing.clone()));

@@ -28,7 +28,8 @@ fn card(index: &TraceIndex, world: &World, selection: &Selection, client: &Clien
     let held = client.held.get(&key.id);
     let ended = client.ended.filter(|ended| ended.key == key.id && client.pending.is_empty());
     let has_forgotten = selection.blind_clients.contains(&client.id.0);
-    let context = if has_forgotten { Vec::new() } else { clock(names, &client.context(key.id)) };
+    let has_context = !has_forgotten && !world.cluster().policy.has_leaders();
+    let context = if has_context { clock(names, &client.context(key.id)) } else { Vec::new() };
     ClientPanel {
         id: client.id.0,
         name: Rc::clone(names.client(client.id)),

@@ -18,17 +18,22 @@ pub fn clock(names: &Names, clock: &VectorClock) -> Vec<ClockEntry> {
 pub fn order(world: &World) -> Order {
     let policy = &world.cluster().policy;
     match policy.versioning_of_copies() {
+        _ if policy.has_leaders() => Order::Leader,
         Versioning::DottedVersionVector => Order::Events,
         Versioning::VectorClock => Order::Clocks,
-        Versioning::LastWriteWins if policy.has_leaders() => Order::Leader,
         Versioning::LastWriteWins => Order::Time,
         Versioning::LastArrivalWins => Order::Arrival,
     }
 }
 
-/// Returns a version's clock. The dot is listed separately unless it directly follows the context.
+/// Returns a version's clock. The dot is listed separately unless it directly follows the context. A leader's
+/// log orders writes without clocks, so its versions show none.
 #[must_use]
-pub fn version_clock(names: &Names, version: &Version) -> VersionClock {
+pub fn version_clock(world: &World, version: &Version) -> VersionClock {
+    if order(world) == Order::Leader {
+        return VersionClock::default();
+    }
+    let names = world.names();
     let Some(dot) = version.dot.filter(|_| !version.is_contiguous()) else {
         return VersionClock { entries: clock(names, &version.clock()), ..VersionClock::default() };
     };

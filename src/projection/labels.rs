@@ -28,7 +28,7 @@ impl Labels {
         groups: &Groups,
         has_key: bool,
     ) -> Self {
-        let mut key = has_key.then(|| Rc::clone(&ring.mark));
+        let mut key = ring.mark.clone().filter(|_| has_key);
         let numbers: Vec<Area> = ring.band.numbers.iter().map(|number| number.area).collect();
         let partition = partition::tag(world, layout, groups, &numbers);
         let is_free = partition.is_none() && has_key;

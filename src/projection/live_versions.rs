@@ -1,6 +1,6 @@
 //! The live versions of a key. Each sibling gets a letter that identifies it throughout the page.
 
-use super::trace_index::TraceIndex;
+use super::trace_index::{TraceIndex, WrittenVersion, first_free};
 use crate::check::judge::whole;
 use crate::dynamo::ids::{Key, OpId};
 use crate::dynamo::quorum::plan::Replica;
@@ -15,7 +15,9 @@ use std::rc::Rc;
 pub struct LiveVersions {
     whole: Option<Rc<Record>>,
     /// Siblings in order of first appearance. Empty unless there are at least two.
-    lettered: Vec<Rc<Version>>,
+    lettered: Vec<(Rc<Version>, VersionLetter)>,
+    /// Whether two leaders took different writes. Such copies aren't siblings: nobody can merge them.
+    has_diverged: bool,
     /// Items common to all stored copies. Cards omit these first when space is tight.
     common: Vec<Rc<str>>,
 }
@@ -25,19 +27,22 @@ impl LiveVersions {
     pub fn of(index: &TraceIndex, world: &World, key: Key) -> Self {
         let whole = whole(world, key);
         let siblings = whole.as_ref().map_or(&[][..], |whole| &whole.siblings);
-        let mut lettered = if siblings.len() > 1 { siblings.to_vec() } else { Vec::new() };
+        let has_diverged = siblings.len() > 1 && world.cluster().policy.has_leaders();
         let known = index.versions.get(&key.id).map_or(&[][..], Vec::as_slice);
-        let place =
-            |version: &Rc<Version>| known.iter().position(|one| one.version.same_as(version));
-        lettered.sort_by_cached_key(|version| (place(version), version.origin));
+        let lettered = if siblings.len() > 1 && !has_diverged {
+            lettered(siblings, known)
+        } else {
+            Vec::new()
+        };
         let copies = world.hosts().iter().filter(|_| lettered.is_empty());
         let copies =
             copies.filter_map(|host| host.node.store().get(key.id, Replica::own(host.node.id())));
-        let compared = copies.flat_map(|copy| &copy.siblings).chain(&lettered);
+        let compared =
+            copies.flat_map(|copy| &copy.siblings).chain(lettered.iter().map(|(live, _)| live));
         let carts: Vec<Vec<Rc<str>>> = compared.map(|version| items(&version.value)).collect();
         let mut common = carts.first().cloned().unwrap_or_default();
         common.retain(|item| carts.iter().all(|cart| cart.contains(item)));
-        Self { whole, lettered, common }
+        Self { whole, lettered, has_diverged, common }
     }
 
     /// Returns all live versions as one record.
@@ -56,14 +61,13 @@ impl LiveVersions {
     /// Returns a version's letter, if it's one of several live siblings.
     #[must_use]
     pub fn letter(&self, version: &Version) -> Option<VersionLetter> {
-        let at = self.lettered.iter().position(|live| live.same_as(version))?;
-        Some(VersionLetter(u8::try_from(at).unwrap_or(u8::MAX)))
+        self.lettered.iter().find(|(live, _)| live.same_as(version)).map(|(_, letter)| *letter)
     }
 
     /// Returns the letter of the version that a request wrote.
     #[must_use]
     pub fn letter_of_write(&self, op: OpId) -> Option<VersionLetter> {
-        self.letter(self.lettered.iter().find(|live| live.origin == op)?)
+        self.lettered.iter().find(|(live, _)| live.origin == op).map(|(_, letter)| *letter)
     }
 
     /// Formats versions for a card, sorted by letter.
@@ -91,6 +95,10 @@ impl LiveVersions {
     #[must_use]
     pub fn missing(&self, copy: Option<&Record>) -> Option<Vec<Rc<str>>> {
         let whole = self.whole.as_ref().filter(|_| self.is_behind(copy))?;
+        // The other leader's cart may have items that this side removed on purpose.
+        if self.has_diverged {
+            return Some(Vec::new());
+        }
         let all = |record: &Record| -> Vec<Rc<str>> {
             record.siblings.iter().flat_map(|version| items(&version.value)).collect()
         };
@@ -101,6 +109,28 @@ impl LiveVersions {
         missing.dedup();
         Some(missing)
     }
+}
+
+/// Pairs each sibling with its letter. Two can have the same one if a replaced version is live again, because
+/// its replacement is on a node that is down. The newer one then borrows a free letter.
+fn lettered(
+    siblings: &[Rc<Version>],
+    known: &[WrittenVersion],
+) -> Vec<(Rc<Version>, VersionLetter)> {
+    let place = |version: &Rc<Version>| known.iter().position(|one| one.version.same_as(version));
+    let mut placed: Vec<_> = siblings.iter().map(|version| (place(version), version)).collect();
+    placed.sort_by_key(|(place, version)| (*place, version.origin));
+    let own: Vec<_> =
+        placed.iter().map(|(place, _)| place.map(|place| known[place].letter)).collect();
+    let mut lettered: Vec<(Rc<Version>, VersionLetter)> = Vec::new();
+    for ((_, version), letter) in placed.into_iter().zip(&own) {
+        let taken = lettered.iter().map(|(_, letter)| *letter);
+        let letter = letter.filter(|letter| !taken.clone().any(|other| other == *letter));
+        let letter =
+            letter.unwrap_or_else(|| first_free(taken.chain(own.iter().flatten().copied())));
+        lettered.push((Rc::clone(version), letter));
+    }
+    lettered
 }
 
 /// Splits a value into items for display.

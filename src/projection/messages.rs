@@ -6,7 +6,7 @@ use crate::dynamo::merkle::{Answer, TreeQuestion};
 use crate::dynamo::message::{self, Envelope, ExchangeStep, Message, MessageKind, Purpose};
 use crate::scene::{FlightLabel, FlightRole, RequestKind, RequestOutcome};
 use crate::sim::names::Names;
-use crate::text::log;
+use crate::text::{log, page};
 use std::rc::Rc;
 
 /// Returns the role that determines how a message is drawn.
@@ -47,6 +47,9 @@ pub fn label(index: &TraceIndex, names: &Names, envelope: &Envelope) -> FlightLa
             FlightLabel::ClientReply(kind_of(reply.op), outcome(reply.outcome))
         }
         Message::ReplicaPut { purpose: Purpose::Repair, .. } => FlightLabel::Repair,
+        Message::ReplicaPut { purpose: Purpose::Replay(_), .. } if index.has_log() => {
+            FlightLabel::Other(Rc::from(page::LOG_ENTRY))
+        }
         Message::ReplicaPut { purpose: Purpose::Handoff | Purpose::Replay(_), .. } => {
             FlightLabel::Handoff
         }
@@ -106,6 +109,9 @@ pub fn why(index: &TraceIndex, names: &Names, envelope: &Envelope) -> Option<Str
     let (from, to) = (names.endpoint(envelope.from), names.endpoint(envelope.to));
     let message = &envelope.message;
     match message {
+        Message::ReplicaPut { purpose: Purpose::Replay(_), .. } if index.has_log() => {
+            return Some(page::why_log_entry(from, to));
+        }
         Message::ReplicaPut { op: None, purpose, replica, .. } => {
             return why_kept(*purpose, replica.is_stand_in(), from, to);
         }

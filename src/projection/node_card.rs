@@ -36,6 +36,7 @@ fn status_role(status: &NodeStatus) -> &'static str {
         | NodeStatus::Paused(_)
         | NodeStatus::Changes(_)
         | NodeStatus::KeepsFor(_)
+        | NodeStatus::LogsFor(_)
         | NodeStatus::Lacks { .. }
         | NodeStatus::AwaitsFollow
         | NodeStatus::OldRing
@@ -166,7 +167,10 @@ impl Pen<'_> {
             && content.status.is_some_and(|status| {
                 !matches!(
                     status,
-                    NodeStatus::Down | NodeStatus::Answered(_) | NodeStatus::KeepsFor(_)
+                    NodeStatus::Down
+                        | NodeStatus::Answered(_)
+                        | NodeStatus::KeepsFor(_)
+                        | NodeStatus::LogsFor(_)
                 )
             });
         if let Some(text) = content.place.as_ref().filter(|_| !is_busy) {
@@ -178,16 +182,16 @@ impl Pen<'_> {
             right = badge.left - self.units(3.0);
         }
         self.status(
-            content.status,
+            content,
             self.font(12.0, 600),
             Point { x: area.left + self.units(9.0), y },
             right,
         );
     }
 
-    fn status(&mut self, status: Option<&NodeStatus>, font: Font, at: Point, right: i32) {
-        let Some(status) = status else { return };
-        let text = font.fitted(&page::node_status(status), right - at.x);
+    fn status(&mut self, content: &CardContent<'_>, font: Font, at: Point, right: i32) {
+        let Some(status) = content.status else { return };
+        let text = font.fitted(&page::status_of(content.name, status), right - at.x);
         self.text(font, &text, at, Anchor::Start, status_role(status));
     }
 
@@ -225,7 +229,7 @@ impl Pen<'_> {
         let at = Point { x: left + self.units(1.0), y };
         let status = content.status.filter(|status| !matches!(status, NodeStatus::Answered(_)));
         match (status, &content.place) {
-            (Some(_), _) => self.status(content.status, font, at, right),
+            (Some(_), _) => self.status(content, font, at, right),
             (None, Some(place)) => {
                 self.text(font, &font.shortened(place, right - at.x), at, Anchor::Start, "place");
             }

@@ -27,7 +27,7 @@ impl StatusView<'_> {
         host: &Host,
         coordinator: Option<&Coordinator>,
         unread: usize,
-        hints_for: &[Rc<str>],
+        kept_for: &[Rc<str>],
     ) -> Option<NodeStatus> {
         let id = host.node.id();
         match (member_status(self.world, id), host.health) {
@@ -54,8 +54,10 @@ impl StatusView<'_> {
         if host.node.leadership().is_detached() {
             return Some(NodeStatus::AwaitsFollow);
         }
-        if !hints_for.is_empty() {
-            return Some(NodeStatus::KeepsFor(hints_for.to_vec()));
+        if !kept_for.is_empty() {
+            let has_log = self.world.cluster().policy.has_leaders();
+            let status = if has_log { NodeStatus::LogsFor } else { NodeStatus::KeepsFor };
+            return Some(status(kept_for.to_vec()));
         }
         if let Some(lacks) = self.lacks(host) {
             return Some(lacks);

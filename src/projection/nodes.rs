@@ -150,13 +150,13 @@ impl NodesDrawing<'_> {
         let replica = replica.and_then(|at| u8::try_from(at + 1).ok());
         let (holds, more) = self.holds(host);
         let kept_for = host.node.store().kept_for();
-        let hints_for: BTreeSet<Rc<str>> =
+        let kept_for: BTreeSet<Rc<str>> =
             kept_for.map(|primary| Rc::clone(names.node(primary))).collect();
-        let hints_for: Vec<Rc<str>> = hints_for.into_iter().collect();
+        let kept_for: Vec<Rc<str>> = kept_for.into_iter().collect();
         let is_up = host.health != Health::Down;
         let coordinator = self.coordinators.iter().find(|one| is_up && one.node == id);
         let unread = self.unread(id);
-        let status = view.of(host, coordinator, unread, &hints_for);
+        let status = view.of(host, coordinator, unread, &kept_for);
         let role = leader_role(self.world, host, self.key);
         let area = self.layout.nodes.get(usize::from(id.0)).copied().unwrap_or_default();
         let content = CardContent {
@@ -189,7 +189,11 @@ impl NodesDrawing<'_> {
             suspected_by: view.suspected_by(id),
             unread,
             ring_is_old: ring_is_old(self.world, host),
-            hints_for,
+            hints_for: if self.world.cluster().policy.has_leaders() {
+                Vec::new()
+            } else {
+                kept_for
+            },
             role,
             selected: self.selected == Some(id.0),
         }

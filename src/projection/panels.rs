@@ -3,8 +3,8 @@
 use super::clocks::{clock, order, time_stamp, version_clock};
 use super::live_versions::LiveVersions;
 use super::nodes::{leader_role, member_status, ring_is_old, state};
-use super::ring::color;
-use super::tolerance::tolerance;
+use super::ring::{color, has_ring};
+use super::tolerance::{tolerance, verdict};
 use super::trace_index::TraceIndex;
 use super::tree::tree;
 use crate::dynamo::ids::{Key, NodeId};
@@ -13,8 +13,8 @@ use crate::dynamo::quorum::plan::Replica;
 use crate::dynamo::value::Value;
 use crate::dynamo::version::{Record, Version};
 use crate::scene::{
-    Agreement, ClockEntry, CountRow, NodePanel, Order, QuorumPanel, QuorumVerdict, ReplicaRow,
-    ReplicasPanel, Sibling, VersionClock,
+    Agreement, ClockEntry, CountRow, NodePanel, Order, QuorumPanel, ReplicaRow, ReplicasPanel,
+    Sibling, VersionClock,
 };
 use crate::sim::world::{Health, Host, World};
 use crate::text::log;
@@ -62,7 +62,7 @@ fn sibling(
         tombstone: version.value.is_tombstone(),
         clock: match shares_clock {
             true => VersionClock::default(),
-            false => version_clock(world.names(), version),
+            false => version_clock(world, version),
         },
         stamp_us: time_stamp(world, version),
         author: index.author(world.names(), key.id, version),
@@ -74,11 +74,6 @@ pub fn quorum(world: &World) -> QuorumPanel {
     let policy = &world.cluster().policy;
     let quorum = policy.quorum;
     let sloppy = policy.quorum_mode == QuorumMode::Sloppy;
-    let verdict = match (quorum.overlap(), sloppy) {
-        (0, _) => QuorumVerdict::Gap,
-        (by, false) => QuorumVerdict::Overlap { by },
-        (by, true) => QuorumVerdict::SloppyOverlap { by },
-    };
     let most = u8::try_from(world.hosts().len()).unwrap_or(u8::MAX);
     let count = |count: QuorumCount| CountRow {
         count,
@@ -95,7 +90,7 @@ pub fn quorum(world: &World) -> QuorumPanel {
         is_n_fixed: policy.topology == Topology::SingleLeader,
         counts: QuorumCount::ALL.into_iter().map(count).collect(),
         sloppy,
-        verdict,
+        verdict: verdict(policy),
         tolerance: tolerance(policy, world.cluster().view.members.len()),
     }
 }
@@ -186,6 +181,8 @@ pub fn node(world: &World, key: Key, node: u16) -> Option<NodePanel> {
             .chain(store.hints().iter().map(|hint| (hint.target, hint.key.id)))
             .map(|(primary, key)| (Rc::clone(names.node(primary)), Rc::clone(names.key(key))))
             .collect(),
+        has_log: world.cluster().policy.has_leaders(),
+        has_ring: has_ring(world),
         ring: host.node.view().version.0,
         ring_is_old: ring_is_old(world, host),
         phis: phis(world, host),

@@ -27,6 +27,7 @@ struct AskedNode {
     at: SimTime,
     answer: ReplicaAnswer,
     counts: bool,
+    is_late: bool,
 }
 
 /// One coordinator's progress on a request. All counts are as the node reported them.
@@ -265,6 +266,7 @@ impl Coordinated {
                 at,
                 answer: ReplicaAnswer::Awaited,
                 counts: true,
+                is_late: false,
             });
         }
     }
@@ -346,6 +348,8 @@ impl Coordinated {
         if let Some(asked) = self.asked.iter_mut().find(is_open) {
             asked.answer = answer(asked.at);
             asked.counts = counts;
+            asked.is_late = self.met == RequestOutcome::Ok
+                && !matches!(asked.answer, ReplicaAnswer::Silent | ReplicaAnswer::Refused);
         }
     }
 
@@ -366,8 +370,16 @@ impl Coordinated {
                 None => AskedPart::Change,
             };
             let node = Rc::clone(names.node(holder));
-            let (answer, counts) = (asked.answer, asked.counts);
-            ReplicaProgress { id: holder.0, node, color: color(holder), part, answer, counts }
+            let AskedNode { answer, counts, is_late, .. } = *asked;
+            ReplicaProgress {
+                id: holder.0,
+                node,
+                color: color(holder),
+                part,
+                answer,
+                counts,
+                is_late,
+            }
         };
         let work = world.node(self.node).and_then(|node| node.work().get(&op));
         let works = work.is_some_and(|work| work.part == self.part);

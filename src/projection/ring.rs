@@ -4,11 +4,13 @@
 use super::layout::{Layout, PointF, sine_cosine, tenths};
 use super::typeset::Font;
 use crate::dynamo::ids::{Key, NodeId, Position};
+use crate::dynamo::policy::Topology;
 use crate::dynamo::ring::Ring;
 use crate::scene::{
     Anchor, Arc, ArcNumber, ArcPart, Area, Band, KeyMark, Label, NodeColor, Point, point_attr, px,
 };
 use crate::sim::names::Names;
+use crate::sim::world::World;
 use crate::text::page;
 use std::f64::consts::TAU;
 use std::fmt::Write;
@@ -24,9 +26,51 @@ const NUMBERED: f64 = 34.0;
 #[derive(Clone, Debug)]
 pub struct RingDrawing {
     pub band: Rc<Band>,
-    pub mark: Rc<KeyMark>,
+    /// `None` if keys aren't hashed.
+    pub mark: Option<Rc<KeyMark>>,
     /// The list of replicas in the middle of the ring.
     pub kept_by: Rc<Vec<Label>>,
+}
+
+/// Returns false with a single leader: every node stores every key, so nothing is hashed.
+pub fn has_ring(world: &World) -> bool {
+    world.cluster().policy.topology != Topology::SingleLeader
+}
+
+/// Draws a plain disc in place of the ring, and says that every node stores the key.
+pub fn disc(key: &str, layout: &Layout) -> RingDrawing {
+    let band = Band {
+        center: layout.center.point(),
+        radius: tenths(layout.radius),
+        thickness: tenths(layout.thickness),
+        arcs: Vec::new(),
+        owners: Vec::new(),
+        numbers: Vec::new(),
+    };
+    let [words, keepers] = page::kept_by_all(key);
+    let mut labels = vec![
+        middle_line(layout, &words, (12.0, 500), -9.0, "kept-by"),
+        middle_line(layout, &keepers, (15.0, 700), 9.0, "keepers"),
+    ];
+    if !labels.iter().all(|label| is_inside_ring(layout, label.area)) {
+        labels.clear();
+    }
+    RingDrawing { band: Rc::new(band), mark: None, kept_by: Rc::new(labels) }
+}
+
+/// Places the longest text that fits, `y` CSS pixels below the center.
+fn middle_line(
+    layout: &Layout,
+    texts: &[String],
+    (size, weight): (f64, u16),
+    y: f64,
+    role: &'static str,
+) -> Label {
+    let scale = layout.scale.max(0.9);
+    let font = Font { size: size * scale, weight };
+    let at = PointF { x: layout.center.x, y: layout.center.y + y * scale };
+    let text = font.fitted(texts, tenths(layout.inner_radius() * 1.5));
+    font.label(&text, at.point(), Anchor::Middle, role)
 }
 
 fn number_radius(layout: &Layout) -> f64 {
@@ -278,13 +322,7 @@ pub fn kept_by(names: &Names, layout: &Layout, band: &Band, mark: &mut KeyMark) 
     if keepers.is_empty() {
         return Vec::new();
     }
-    let scale = layout.scale.max(0.9);
-    let room = tenths(layout.inner_radius() * 1.5);
-    let line = |texts: &[String], (size, weight): (f64, u16), y: f64, role| {
-        let font = Font { size: size * scale, weight };
-        let at = PointF { x: layout.center.x, y: layout.center.y + y * scale };
-        font.label(&font.fitted(texts, room), at.point(), Anchor::Middle, role)
-    };
+    let line = |texts: &[String], font, y, role| middle_line(layout, texts, font, y, role);
     let is_free = |label: &Label| {
         is_inside_ring(layout, label.area)
             && !band.numbers.iter().any(|one| one.area.meets(label.area))

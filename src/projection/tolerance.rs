@@ -1,8 +1,38 @@
-//! How many servers can fail under a policy. `tests/it/tolerance.rs` checks the numbers against the engine.
+//! What a policy guarantees, and how many servers can fail under it. `tests/it/tolerance.rs` checks both
+//! against the engine.
 
-use crate::dynamo::policy::{Policy, Repeats, Topology};
+use crate::dynamo::policy::{Policy, QuorumMode, Repeats, Topology};
 use crate::dynamo::quorum::level::Level;
-use crate::scene::Tolerance;
+use crate::scene::{LeaderRisk, QuorumVerdict, Tolerance};
+
+/// Returns what a read is guaranteed to see.
+pub fn verdict(policy: &Policy) -> QuorumVerdict {
+    let quorum = policy.quorum;
+    match (leader_risk(policy), quorum.overlap()) {
+        (Some(risk), _) if quorum.r == Level::Leader => QuorumVerdict::LeaderReads { risk },
+        (Some(_), 0) => QuorumVerdict::FollowerReads,
+        (Some(risk), by) => QuorumVerdict::LeaderOverlap { by, risk },
+        (None, 0) => QuorumVerdict::Gap,
+        (None, by) if policy.quorum_mode == QuorumMode::Sloppy => {
+            QuorumVerdict::SloppyOverlap { by }
+        }
+        (None, by) => QuorumVerdict::Overlap { by },
+    }
+}
+
+/// Returns the weakest point of a policy with leaders.
+fn leader_risk(policy: &Policy) -> Option<LeaderRisk> {
+    let (stored, n) = (policy.quorum.stored(), policy.quorum.n);
+    match policy.topology {
+        Topology::Masterless => None,
+        Topology::SingleLeader if stored > 1 && policy.semi_sync_timeout.is_some() => {
+            Some(LeaderRisk::SemiSyncTimeout)
+        }
+        Topology::LeaderPerPartition if stored > n / 2 => Some(LeaderRisk::Outage),
+        Topology::SingleLeader if stored >= n => Some(LeaderRisk::Outage),
+        Topology::SingleLeader | Topology::LeaderPerPartition => Some(LeaderRisk::Failover),
+    }
+}
 
 /// Returns the worst case: the leader fails first, then the key's replicas.
 pub fn tolerance(policy: &Policy, members: usize) -> Tolerance {
@@ -33,6 +63,9 @@ pub fn tolerance(policy: &Policy, members: usize) -> Tolerance {
     Tolerance {
         writes: writes.min(with_leader),
         reads: if quorum.r == Level::Leader { reads.min(with_leader) } else { reads },
-        data: quorum.stored().saturating_sub(1).into(),
+        data: match leader_risk(policy) {
+            Some(LeaderRisk::SemiSyncTimeout) => 0,
+            _ => quorum.stored().saturating_sub(1).into(),
+        },
     }
 }

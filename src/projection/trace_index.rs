@@ -6,6 +6,7 @@ mod answers;
 mod deletes;
 mod exchanges;
 mod faults;
+mod letters;
 mod lines;
 mod members;
 mod notes;
@@ -17,6 +18,7 @@ mod tracks;
 mod versions;
 
 pub use activity::Activity;
+pub(super) use letters::first_free;
 pub use operations::RequestRecord;
 pub use stale::Stale;
 pub use tracks::{End, Track};
@@ -90,6 +92,7 @@ pub struct TraceIndex {
     /// Message activity without and with background traffic.
     activities: [Activity; 2],
     pub versions: BTreeMap<KeyId, Vec<WrittenVersion>>,
+    letters: BTreeMap<KeyId, letters::Letters>,
     /// Indexed by node. Only a node's last outage can be ongoing.
     pub outages: Vec<Vec<Outage>>,
     /// Acknowledged writes that no replica has kept.
@@ -147,6 +150,7 @@ impl TraceIndex {
             by_gravity: Default::default(),
             activities: [false, true].map(Activity::new),
             versions: BTreeMap::new(),
+            letters: BTreeMap::new(),
             outages: vec![Vec::new(); beginning.hosts().len()],
             unkept: BTreeSet::new(),
             made: BTreeMap::new(),
@@ -155,6 +159,11 @@ impl TraceIndex {
             conflicts: BTreeSet::new(),
             mergers: BTreeSet::new(),
         }
+    }
+
+    /// Returns true if leaders replicate through a log. The topology never changes during a run.
+    pub(super) fn has_log(&self) -> bool {
+        self.policy.has_leaders()
     }
 
     /// Returns true if the index was built for a different branch.

@@ -184,7 +184,7 @@ impl<'a> Lineage<'a> {
         let (version, is_live) = (self.drawn(written), self.is_live(written));
         let clock = match is_live && self.shares_clock() {
             true => VersionClock::default(),
-            false => version_clock(self.world.names(), version),
+            false => version_clock(self.world, version),
         };
         VersionGlyph {
             id: u32::try_from(number).unwrap_or(u32::MAX),

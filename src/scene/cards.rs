@@ -47,7 +47,7 @@ pub enum NodeStatus {
     },
     /// Coordinating this client's request.
     Handles(Rc<str>, Gauge),
-    /// Waiting for an operator to tell it to follow the new leader.
+    /// Waiting for an operator to rebuild it from the new leader.
     AwaitsFollow,
     /// Holding hints for these nodes.
     KeepsFor(Vec<Rc<str>>),
@@ -66,6 +66,8 @@ pub enum NodeStatus {
     ClockOff(i64),
     /// Replied to this client.
     Answered(Rc<str>),
+    /// Holding log entries that these followers haven't applied.
+    LogsFor(Vec<Rc<str>>),
 }
 
 /// A node on the stage.
@@ -96,7 +98,7 @@ pub struct NodeGlyph {
     /// Messages queued while it's paused.
     pub unread: usize,
     pub ring_is_old: bool,
-    /// The replicas it holds hints for.
+    /// The replicas it holds hints for. A leader's log doesn't count.
     pub hints_for: Vec<Rc<str>>,
     pub role: LeaderRole,
     pub selected: bool,
@@ -132,9 +134,9 @@ pub struct LeaderRole {
     pub leads: bool,
     /// Whether it can be promoted.
     pub may_lead: bool,
-    /// Whether it can be told to follow another leader.
+    /// Whether it can be rebuilt from another leader.
     pub may_follow: bool,
-    /// The number of writes it would discard by following.
+    /// The number of writes that a rebuild would discard.
     pub discards: u32,
 }
 

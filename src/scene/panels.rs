@@ -23,7 +23,7 @@ pub struct ClientPanel {
     pub activity: Activity,
     /// The key entered for this client. The context and siblings refer to it.
     pub key: Rc<str>,
-    /// The context from the last reply, which the next put sends.
+    /// The context from the last reply, which the next put sends. Empty in a cluster with leaders.
     pub context: Vec<ClockEntry>,
     /// The siblings in the last reply.
     pub siblings: Vec<Sibling>,
@@ -152,6 +152,27 @@ pub enum QuorumVerdict {
     },
     /// R + W <= N: a read may miss the last write.
     Gap,
+    /// R + W > N in a cluster with leaders.
+    LeaderOverlap {
+        /// Minimum overlap, in replicas, unless the risk comes true.
+        by: u8,
+        risk: LeaderRisk,
+    },
+    /// Reads go to the leader, so they need no overlap.
+    LeaderReads { risk: LeaderRisk },
+    /// R + W <= N in a cluster with leaders: a read may ask a follower that is behind.
+    FollowerReads,
+}
+
+/// What limits the guarantee of a cluster with leaders.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum LeaderRisk {
+    /// The leader stops waiting for followers after a time-out.
+    SemiSyncTimeout,
+    /// A new leader may lack an acknowledged write.
+    Failover,
+    /// Every new leader has all acknowledged writes, but writes stop until there is one.
+    Outage,
 }
 
 /// A request in the inspector.
@@ -300,6 +321,8 @@ pub struct ReplicaProgress {
     pub answer: ReplicaAnswer,
     /// False if it responded but doesn't count toward the quorum.
     pub counts: bool,
+    /// True if it responded after the quorum was met, so the client didn't wait for it.
+    pub is_late: bool,
 }
 
 /// The reason a node was contacted.
@@ -389,6 +412,10 @@ pub struct NodePanel {
     pub keys: Vec<(Rc<str>, u32)>,
     /// Stored hints as (target, key).
     pub hints: Vec<(Rc<str>, Rc<str>)>,
+    /// Whether `hints` are entries of a leader's log.
+    pub has_log: bool,
+    /// False with a single leader, where every node stores every key.
+    pub has_ring: bool,
     /// Its current ring version.
     pub ring: u16,
     pub ring_is_old: bool,

@@ -1,7 +1,7 @@
 //! Page text other than the log: labels, tooltips, help and empty states. An empty state should tell the user
 //! what to do next.
 
-use crate::scene::{Agreement, HeldValue, MemberStatus, NodeState, QuorumVerdict};
+use crate::scene::{Agreement, HeldValue, LeaderRisk, MemberStatus, NodeState, QuorumVerdict};
 use crate::text::log;
 use crate::time::SimTime;
 use std::borrow::Cow;
@@ -21,6 +21,7 @@ mod members;
 mod messages;
 mod network;
 mod partition;
+pub(crate) mod put;
 pub mod recording;
 mod requests;
 mod stage;
@@ -112,6 +113,39 @@ pub fn verdict(verdict: QuorumVerdict) -> (&'static str, String, &'static str) {
             "Reads are fast but can be stale: they may miss the last completed write.".to_string(),
             "The only guarantee is that replicas agree eventually, after repairs.",
         ),
+        QuorumVerdict::LeaderOverlap { by, risk } => (
+            match risk {
+                LeaderRisk::SemiSyncTimeout => "R + W > N: overlap, until semi-sync times out",
+                LeaderRisk::Failover => "R + W > N: overlap, until a failover",
+                LeaderRisk::Outage => "R + W > N: overlap",
+            },
+            format!(
+                "With all nodes reachable, reads overlap the last completed write on at least {}.",
+                replicas(by)
+            ),
+            leader_risk(risk),
+        ),
+        QuorumVerdict::LeaderReads { risk } => (
+            "Reads go to the leader",
+            "The leader has every write it acknowledged, so reads don't need R + W > N."
+                .to_string(),
+            leader_risk(risk),
+        ),
+        QuorumVerdict::FollowerReads => (
+            "R + W ≤ N: no overlap",
+            "Reads are fast but can be stale: a follower may be behind its leader.".to_string(),
+            "The leader's log still orders the writes, and followers catch up from it.",
+        ),
+    }
+}
+
+const fn leader_risk(risk: LeaderRisk) -> &'static str {
+    match risk {
+        LeaderRisk::SemiSyncTimeout => {
+            "After the semi-sync time-out, the leader stops waiting. A saved write may then be on its disk alone."
+        }
+        LeaderRisk::Failover => "After a failover, the new leader may lack the last writes.",
+        LeaderRisk::Outage => "The leader's log orders the writes. Without a leader, they stop.",
     }
 }
 

@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
 import { clientIs, hasLiveVersions, logOutcomes, outcomeIs, requestIs } from './checks.mjs';
-import { errorsOf, open } from './helpers.mjs';
+import { axe, errorsOf, open, targets } from './helpers.mjs';
 import { finish, press, primaries, threePuts } from './runs.mjs';
 import { hold, isLabeled, says } from './sentences.mjs';
 import { FAST_CLOCK, opened, SHARED_CLOCK, STALE, STATES } from './states.mjs';
@@ -166,6 +166,59 @@ test('what a put replaces is said before it is sent', async ({ page }) => {
   await (await reveal(page, 'context-0')).getByRole('button').click();
   await isBlind(page);
 });
+
+/** Leaves Bob with Alice's milk as a sibling, from the reply to his own put. */
+async function bobHoldsSiblings(page) {
+  for (const put of ['put-0', 'put-1']) {
+    await press(page, put);
+    await finish(page);
+  }
+}
+
+const WAYS_TO_PUT = {
+  button: (page) => press(page, 'put-1'),
+  shortcut: (page) => page.keyboard.press('Shift+U'),
+  drag: (page) => page.getByTestId('put-1').dragTo(page.getByTestId('node-3')),
+  'node menu': async (page) => {
+    await press(page, 'node-3');
+    await press(page, 'put-1-through-3');
+  },
+};
+for (const [way, put] of Object.entries(WAYS_TO_PUT)) {
+  test(`a put by ${way} asks before it drops a sibling`, async ({ page }) => {
+    await open(page);
+    await bobHoldsSiblings(page);
+    await put(page);
+    await expect(page.getByTestId('choose-put-merge')).toBeFocused();
+    await page.keyboard.press('Enter');
+    await expect(page.getByTestId('put-choice')).toHaveCount(0);
+    await finish(page);
+    await expect(page.getByTestId('replicas').locator('.sibling-items').first()).toHaveText('bread, milk');
+  });
+}
+
+for (const [viewport, theme] of [['desk', 'light'], ['projector', 'dark'], ['phone', 'dark'], ['sideways', 'light'], ['hall', 'light']]) {
+  test(`the choice before a put fits, and Escape sends nothing: ${viewport}`, async ({ page }) => {
+    await open(page, { viewport, theme, fragment: viewport === 'hall' ? 'workbench&present=1' : '' });
+    await bobHoldsSiblings(page);
+    await press(page, 'put-1');
+    const dialog = page.getByTestId('put-choice');
+    await expect(dialog).toBeInViewport({ ratio: 1 });
+    expect(await dialog.evaluate((box) => box.scrollHeight - box.clientHeight)).toBe(0);
+    await says(page.getByTestId('choose-put-keep-mine').locator('.put-drops'), 'clients: a put drops a sibling', 'Alice', 'milk');
+    await axe(page);
+    await targets(page);
+    await page.keyboard.press('Escape');
+    await expect(dialog).toHaveCount(0);
+    await expect(page.getByTestId('put-1')).toBeFocused();
+    await expect(page.getByTestId('to-end')).toBeDisabled();
+    await page.keyboard.press('Enter');
+    await press(page, 'choose-put-keep-mine');
+    await expect(page.getByTestId('put-1')).toBeFocused();
+    await finish(page);
+    await hasLiveVersions(page, 1);
+  });
+}
 
 test("one client's key leaves the other's card alone", async ({ page }) => {
   await open(page);

@@ -69,6 +69,10 @@ fn the_story_holds_for_every_replica() {
         assert!(names(&model, &stand_in) && names(&model, victim));
         assert_eq!(play(&mut model, FirstMinuteMsg::Onward, &clock), Beat::Returned);
         assert_eq!(items(&model), [[2]; 3]);
+        let nodes = model.scene().stage.nodes.clone();
+        let suspects = &nodes[usize::from(victim.id)].suspected_by;
+        let mut unaware = nodes.iter().filter(|node| suspects.contains(&node.name));
+        assert!(unaware.all(|node| names(&model, node)), "the text explains the card");
         assert_eq!(play(&mut model, FirstMinuteMsg::Onward, &clock), Beat::Conflict);
         assert_eq!(items(&model), [[3, 3]; 3]);
         assert_eq!(play(&mut model, FirstMinuteMsg::Onward, &clock), Beat::Merged);

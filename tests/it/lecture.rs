@@ -88,3 +88,37 @@ fn a_problem_stays_in_the_headline_until_somebody_acts() {
     update(&mut model, Msg::Client(1, ClientMsg::Get));
     assert_eq!(model.scene().headline.as_ref().map(|one| one.tone), Some(Idle));
 }
+
+#[test]
+fn acting_where_a_scene_stopped_starts_playback() {
+    let put = || Msg::Client(0, ClientMsg::Put);
+    let acts = [
+        vec![put()],
+        vec![Msg::Client(1, ClientMsg::Get)],
+        vec![ClusterMsg::Crash(1).into(), put()],
+    ];
+    for (number, tones) in TONES.into_iter().enumerate() {
+        for (cues, act) in
+            (0..=tones.len()).flat_map(|cues| acts.iter().map(move |act| (cues, act)))
+        {
+            let mut model = Model::new();
+            open(&mut model, number);
+            for _ in 0..2 * cues {
+                update(&mut model, TimeMsg::Cue);
+            }
+            act.iter().for_each(|msg| drop(update(&mut model, msg.clone())));
+            assert!(model.is_moving(), "scene {number} after {cues} cues: {act:?}");
+        }
+    }
+}
+
+#[test]
+fn a_scene_that_the_user_paused_stays_paused() {
+    let mut model = Model::new();
+    open(&mut model, 0);
+    for msg in [TimeMsg::Cue, TimeMsg::Tick, TimeMsg::Tick, TimeMsg::Pause] {
+        update(&mut model, msg);
+    }
+    update(&mut model, Msg::Client(1, ClientMsg::Get));
+    assert!(!model.is_moving());
+}

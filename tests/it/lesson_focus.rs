@@ -1,7 +1,7 @@
 //! Every lesson step has a single visual focus.
 
 use crate::scenarios::{files_of, read};
-use quorumscope::app::{FileMsg, LessonMsg, Model, TimeMsg, update};
+use quorumscope::app::{ClientMsg, FileMsg, LessonMsg, Model, Msg, TimeMsg, update};
 use quorumscope::scene::{LessonPanel, LessonPart, NodeState, NodeStatus, Reveal};
 
 #[test]
@@ -83,4 +83,35 @@ fn jumping_to_the_end_stops_where_the_explanation_is_true() {
     update(&mut model, TimeMsg::JumpToEnd);
     let status = &model.scene().stage.nodes[2].status;
     assert!(matches!(status, Some(NodeStatus::Lacks { is_coming: true, .. })), "{status:?}");
+}
+
+#[test]
+fn a_request_plays_after_a_step_that_stopped_with_messages_in_flight() {
+    let mut model = opened("stale-read", 2);
+    update(&mut model, LessonMsg::Choose(0));
+    update(&mut model, LessonMsg::Onward);
+    update(&mut model, TimeMsg::JumpToEnd);
+    assert!(!model.is_moving() && model.scene().in_flight > 0);
+    update(&mut model, Msg::Client(1, ClientMsg::Get));
+    assert!(model.is_moving());
+}
+
+#[test]
+fn the_request_card_marks_the_answer_that_the_quorum_did_not_wait_for() {
+    let scene = opened("quorum", 2).scene();
+    let replicas = &scene.request.as_ref().expect("a put").coordinations[0].replicas;
+    assert_eq!(replicas.iter().map(|one| one.is_late).collect::<Vec<_>>(), [false, false, true]);
+}
+
+#[test]
+fn a_sibling_keeps_its_letter_when_the_other_one_is_replaced() {
+    let letters = |step| {
+        let versions = opened("vector-clocks", step).scene().versions.versions.clone();
+        let mut letters: Vec<_> =
+            versions.into_iter().filter_map(|one| Some((one.letter?, one.author))).collect();
+        letters.sort();
+        letters
+    };
+    assert_eq!(letters(7).len(), 2);
+    assert_eq!(letters(7), letters(8));
 }

@@ -21,6 +21,7 @@ mod inspectors;
 mod knobs;
 mod labels;
 mod layers;
+mod leader_cards;
 mod lecture;
 mod lesson_editor;
 mod lesson_focus;
@@ -45,6 +46,7 @@ mod picture_and_engine;
 #[path = "../shared/pinned.rs"]
 mod pinned;
 mod playing;
+mod put_choice;
 mod puzzles_by_hand;
 mod receipts;
 mod remarks_of_runs;

@@ -3,7 +3,9 @@
 
 use crate::app_lessons::{card, open, puzzle};
 use crate::scenarios::{files_of, read};
-use quorumscope::app::{ClientMsg, ClusterMsg, MergeChoice, Model, Msg, TimeMsg, update};
+use quorumscope::app::{
+    ClientMsg, ClusterMsg, MergeChoice, Model, Msg, PutAnswer, TimeMsg, update,
+};
 use quorumscope::scene::{Activity, End, PuzzleCard};
 use quorumscope::time::SimDuration;
 use serde_json::{Value, json};
@@ -77,6 +79,12 @@ impl Learner {
     fn act(&mut self, msg: impl Into<Msg>) {
         let before = puzzle(&self.model).moves;
         update(&mut self.model, msg);
+        if let Some(choice) = self.model.put_choice() {
+            update(
+                &mut self.model,
+                Msg::Client(choice.client, ClientMsg::AnswerPut(PutAnswer::KeepMine)),
+            );
+        }
         let card = puzzle(&self.model);
         assert_eq!(card.moves, before + 1, "{}: {:?}", self.place, self.model.notices());
         self.said.clear();
@@ -126,7 +134,7 @@ impl Learner {
                 if what["context"] == "none" {
                     update(&mut self.model, Msg::Client(client, ClientMsg::ForgetContext));
                 }
-                request(self, ClientMsg::Put);
+                request(self, ClientMsg::PutOrAsk);
             }
             "get" => request(self, ClientMsg::Get),
             "merge" => request(self, ClientMsg::Merge(MergeChoice::Union)),

@@ -1,7 +1,9 @@
 //! Compares the fault tolerance that the page claims with the engine's behavior.
 
 use quorumscope::app::{ClientMsg, ClusterMsg, FileMsg, Model, Msg, TimeMsg, update};
-use quorumscope::scene::RequestOutcome;
+use quorumscope::dynamo::policy::QuorumCount;
+use quorumscope::dynamo::quorum::level::Level;
+use quorumscope::scene::{LeaderRisk, QuorumVerdict, RequestOutcome};
 use quorumscope::time::SimDuration;
 
 /// Returns a cluster of six that stores a cart.
@@ -54,4 +56,45 @@ fn requests_survive_as_many_failures_as_the_page_says_and_no_more() {
         }
     }
     assert!(wrong.is_empty(), "{wrong:#?}");
+}
+
+/// Cuts all other nodes off from the coordinator, which keeps its clients.
+#[test]
+fn a_saved_cart_is_on_more_disks_than_the_page_says_it_can_lose() {
+    for preset in ["dynamo", "riak", "cassandra", "dynamodb", "mysql"] {
+        let mut model = cluster(preset, 3, false);
+        let scene = model.scene();
+        let others =
+            scene.stage.nodes.iter().filter(|node| !node.role.leads && node.replica != Some(1));
+        update(&mut model, ClusterMsg::CutOff(others.map(|node| node.id).collect()));
+        update(&mut model, Msg::Client(0, ClientMsg::AddItem("eggs".into())));
+        update(&mut model, Msg::Client(0, ClientMsg::Put));
+        update(&mut model, TimeMsg::JumpToEnd);
+        let scene = model.scene();
+        let is_saved = scene.request.as_ref().is_some_and(|put| put.outcome == RequestOutcome::Ok);
+        let disks = scene
+            .stage
+            .nodes
+            .iter()
+            .filter(|node| node.holds.iter().any(|cart| cart.items.len() == 2));
+        assert_eq!(is_saved, preset == "mysql");
+        assert!(!is_saved || disks.count() > scene.quorum.tolerance.data, "{preset}");
+    }
+}
+
+#[test]
+fn the_guarantee_of_a_cluster_with_leaders_names_its_own_limit() {
+    let verdict = |preset, w, r| {
+        let mut model = cluster(preset, w, false);
+        update(&mut model, ClusterMsg::SetCount(QuorumCount::R, Some(r)));
+        model.scene().quorum.verdict
+    };
+    let overlap = |risk| QuorumVerdict::LeaderOverlap { by: 1, risk };
+    let leader = |risk| QuorumVerdict::LeaderReads { risk };
+    assert_eq!(verdict("mysql", 6, Level::Count(1)), overlap(LeaderRisk::SemiSyncTimeout));
+    assert_eq!(verdict("mysql", 1, Level::Count(6)), overlap(LeaderRisk::Failover));
+    assert_eq!(verdict("mysql", 1, Level::Leader), leader(LeaderRisk::Failover));
+    assert_eq!(verdict("dynamodb", 2, Level::Count(1)), QuorumVerdict::FollowerReads);
+    assert_eq!(verdict("dynamodb", 2, Level::Count(2)), overlap(LeaderRisk::Outage));
+    assert_eq!(verdict("dynamodb", 2, Level::Leader), leader(LeaderRisk::Outage));
 }

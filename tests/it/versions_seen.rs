@@ -65,6 +65,7 @@ fn watch(file: &str, history: &mut History, seen: &mut BTreeSet<&'static str>) {
     let initial = |(name, _): &(Rc<str>, Key)| judge::initial(history.commands(), name);
     let initials: Vec<Option<Value>> = names.iter().map(initial).collect();
     let mut caches: Vec<SceneCache> = names.iter().map(|_| SceneCache::default()).collect();
+    let mut letters = vec![BTreeMap::new(); names.len()];
     let (mut ledger, mut versions, mut read) = (Ledger::default(), BTreeMap::new(), 0);
     for step in 0..=history.edge().0 {
         history.seek(Cursor(step));
@@ -79,7 +80,8 @@ fn watch(file: &str, history: &mut History, seen: &mut BTreeSet<&'static str>) {
             host.node.store().own().for_each(|(_, record)| collect(record, &mut versions));
         }
         read = history.trace().len();
-        for (((name, key), initial), cache) in names.iter().zip(&initials).zip(&mut caches) {
+        let each = names.iter().zip(&initials).zip(caches.iter_mut().zip(&mut letters));
+        for (((name, key), initial), (cache, letters)) in each {
             if history.world().names().find_key(name).is_none() {
                 continue;
             }
@@ -97,6 +99,7 @@ fn watch(file: &str, history: &mut History, seen: &mut BTreeSet<&'static str>) {
                 what: format!("{file}, step {step}, key {name}"),
             };
             moment.check(seen);
+            moment.check_letters(letters);
         }
     }
 }
@@ -189,7 +192,9 @@ impl Moment<'_> {
         let Moment { what, world, ledger, key, scene, .. } = self;
         for (client, card) in world.clients().iter().zip(&scene.clients) {
             assert_eq!(card.key, scene.versions.key, "{what}");
-            assert_eq!(card.context, entries(world.names(), &client.context(key.id)), "{what}");
+            if !world.cluster().policy.has_leaders() {
+                assert_eq!(card.context, entries(world.names(), &client.context(key.id)), "{what}");
+            }
             let held = client.held.get(&key.id);
             assert_eq!(card.has_read, held.is_some(), "{what}");
             let siblings = held.map_or(&[][..], |held| &held.siblings);
@@ -337,7 +342,7 @@ fn assert_siblings(world: &World, shown: &[Sibling], held: &[Rc<Version>], what:
             && !matches!(of_copies, Versioning::DottedVersionVector | Versioning::VectorClock);
         assert_eq!(shown.stamp_us, by_time.then_some(version.timestamp_us), "{what}");
         let shares = policy.versioning == Versioning::VectorClock && held.len() > 1;
-        if shares {
+        if shares || policy.has_leaders() {
             assert_eq!(shown.clock, VersionClock::default(), "{what}");
         } else {
             assert_clock(world.names(), &shown.clock, version, what, &mut none);

@@ -46,10 +46,10 @@ impl Model {
         if self.opening.take().is_some() {
             self.notify(Tone::Information, log::not_opened_after_all());
         }
-        // Stay paused if the user paused mid-request. Resume if the run was idle or waiting for manual
-        // delivery.
+        // Stay paused if the user paused mid-request. Resume if the run was idle, waiting for manual delivery
+        // or stopped by a script.
         let is_quiet = self.history.world().is_quiet() || self.awaits_delivery();
-        let stays = self.playback == Playback::Paused && !is_quiet;
+        let stays = self.playback == Playback::Paused && !is_quiet && !self.is_stopped_by_script();
         let has_room = self.history.is_at_edge() || !self.history.has_all_branches();
         if !self.history.act(self.time, command) {
             let why =
@@ -63,6 +63,11 @@ impl Model {
         self.time = self.time.max(self.history.world().now());
         self.playback = if stays { Playback::Paused } else { Playback::Following };
         true
+    }
+
+    /// Returns true if a scene or a lesson step paused here, and the user isn't handling one of its messages.
+    fn is_stopped_by_script(&self) -> bool {
+        self.selection.message.is_none() && (self.is_at_scene_stop() || self.is_at_step_end())
     }
 
     /// Starts an operation on the key in the client's draft. Returns true on success.
@@ -102,7 +107,7 @@ impl Model {
         self.write(client, Value::Tombstone)
     }
 
-    fn write(&mut self, client: u16, value: Value) -> bool {
+    pub(in crate::app) fn write(&mut self, client: u16, value: Value) -> bool {
         let is_blind = self.selection.blind_clients.contains(&client);
         let context =
             if is_blind { WriteContext::Given(VectorClock::new()) } else { WriteContext::Last };
@@ -127,7 +132,14 @@ impl Model {
             },
             MergeChoice::Keep(_) => ClientOp::Merge(command::MergeRule::Keep(value.clone())),
         };
+        let loss = match rule {
+            MergeChoice::Keep(kept) => self.loss_of_keeping(client, *kept),
+            MergeChoice::Union => None,
+        };
         let done = self.invoke(client, operation);
+        if let (true, Some(loss)) = (done, loss) {
+            self.notify(Tone::Warning, loss);
+        }
         if let (true, Value::Cart(items)) = (done, value)
             && let Some(draft) = self.draft_mut(client)
         {
@@ -196,7 +208,7 @@ impl Model {
         (is_held && lacks).then(|| Rc::clone(name))
     }
 
-    /// Makes the node follow the most recently promoted other leader. Returns false if there isn't one.
+    /// Rebuilds the node from the most recently promoted other leader. Returns false if there isn't one.
     pub(in crate::app) fn follow(&mut self, node: u16) -> bool {
         let leader = self.history.world().leader_besides(NodeId(node));
         leader.is_some_and(|leader| self.act(Command::Follow(NodeId(node), leader)))

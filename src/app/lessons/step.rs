@@ -163,6 +163,12 @@ impl Model {
             .filter(|run| !is_playing && run.history.commands().len() == commands)
     }
 
+    /// Returns true if the playhead is where a lesson's script left it.
+    pub(in crate::app) fn is_at_step_end(&self) -> bool {
+        let open = self.lessons.open.as_ref().filter(|_| self.is_in_lesson());
+        open.and_then(|open| self.described(open)).is_some_and(|run| run.at == self.time)
+    }
+
     /// Returns the moment for the step's text and question. Moving in time doesn't change it.
     pub(super) fn described_moment<'a>(&'a self, open: &'a OpenLesson) -> Moment<'a> {
         match self.described(open) {

@@ -40,7 +40,14 @@ impl Model {
             _ => Default::default(),
         };
         let nodes = nodes.iter().map(|node| node.0).collect();
-        let [headline, detail] = words::lines(beat, &facts).map(Into::into);
+        let [headline, mut detail] = words::lines(beat, &facts);
+        if let (Beat::Returned, Some(victim)) = (beat, victim) {
+            let nodes = world.hosts().iter().map(|host| &host.node);
+            let unaware = nodes.filter(|node| !node.failure_detector().trusts(victim, self.time));
+            let unaware: Vec<&str> = unaware.map(|node| &**names.node(node.id())).collect();
+            detail += &words::not_noticed(&unaware);
+        }
+        let (headline, detail) = (headline.into(), detail.into());
         let onward = words::onward(beat, &facts).map(Into::into);
         let light = Spotlight { nodes, clients, ..Spotlight::default() };
         Some(FirstMinuteScene { beat, headline, detail, onward, light })

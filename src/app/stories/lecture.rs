@@ -46,6 +46,13 @@ impl Model {
         cue.filter(|_| self.is_as_written(lecture))
     }
 
+    /// Returns true if the playhead is right before a cue or at the end of an unchanged scene.
+    pub(in crate::app) fn is_at_scene_stop(&self) -> bool {
+        let stops =
+            |lecture: &Lecture| self.is_as_written(lecture) && lecture.stops.contains(&self.time);
+        self.lecture.as_ref().is_some_and(stops)
+    }
+
     fn is_as_written(&self, lecture: &Lecture) -> bool {
         self.history.current().0 == 0 && self.history.commands().len() == lecture.commands
     }

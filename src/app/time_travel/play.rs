@@ -125,7 +125,7 @@ impl Model {
         }
     }
 
-    fn following(&self) -> Playback {
+    pub(in crate::app) fn following(&self) -> Playback {
         if self.history.is_at_edge() { Playback::Following } else { Playback::Playing }
     }
 

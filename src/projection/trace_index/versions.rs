@@ -10,7 +10,7 @@ use crate::dynamo::ids::{KeyId, NodeId, OpId};
 use crate::dynamo::message::RequestBody;
 use crate::dynamo::value::Value;
 use crate::dynamo::version::{Record, Version};
-use crate::scene::{CardTone, Importance, LandmarkKind};
+use crate::scene::{CardTone, Importance, LandmarkKind, VersionLetter};
 use crate::sim::ledger::OpRecord;
 use crate::sim::names::Names;
 use crate::text::log;
@@ -30,6 +30,8 @@ pub struct WrittenVersion {
     pub short: Rc<str>,
     /// True for a row merged from several writes.
     pub mixed: bool,
+    /// The letter that it shows while it has siblings.
+    pub letter: VersionLetter,
 }
 
 /// How many earlier versions are searched for ancestors.
@@ -122,9 +124,17 @@ impl TraceIndex {
             let author = self.author(context.names, key, version);
             let short = Rc::from(log::mixed(&log::value(&version.value)));
             let (event, version) = (context.event, Rc::clone(version));
-            let (coordinator, mixed) = (None, true);
-            let written =
-                WrittenVersion { version, event, author, coordinator, parents, short, mixed };
+            let (coordinator, mixed, letter) = (None, true, VersionLetter(0));
+            let written = WrittenVersion {
+                version,
+                event,
+                author,
+                coordinator,
+                parents,
+                short,
+                mixed,
+                letter,
+            };
             self.versions.entry(key).or_default().push(written);
         }
     }
@@ -203,7 +213,17 @@ impl TraceIndex {
         self.places.insert((version.origin, version.dot), all.len());
         self.written.insert(version.origin);
         let (event, mixed) = (context.event, false);
-        all.push(WrittenVersion { version, event, author, coordinator, parents, short, mixed });
+        let letter = self.letters.entry(key).or_default().assign(&version);
+        all.push(WrittenVersion {
+            version,
+            event,
+            author,
+            coordinator,
+            parents,
+            short,
+            mixed,
+            letter,
+        });
     }
 
     /// Returns the versions that this one directly supersedes. Without a dot, falls back to those it

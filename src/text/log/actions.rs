@@ -48,7 +48,9 @@ pub fn command_name(names: &Names, command: &Command, flight: Option<&Flight>) -
         Command::TimeOut(_) | Command::Finish(_) => "the forced end of a request".to_owned(),
         Command::HandOff(from, _) => format!("the handoff from {}", node(*from)),
         Command::Promote(of, _) => format!("{}'s promotion", node(*of)),
-        Command::Follow(of, leader) => format!("the rebuild of {} from {}", node(*of), node(*leader)),
+        Command::Follow(of, leader) => {
+            format!("the rebuild of {} from {}", node(*of), node(*leader))
+        }
         Command::AntiEntropy(from, to) => {
             format!("anti-entropy between {} and {}", node(*from), node(*to))
         }

@@ -53,9 +53,7 @@ pub fn follows(node: &str, leader: &str, discarded: u32) -> String {
 #[must_use]
 pub fn detaches(node: &str, leader: &str, writes: u32) -> String {
     let what = writes_counted(writes);
-    format!(
-        "{node} has {what} that {leader} doesn't have. It keeps its data until you rebuild it."
-    )
+    format!("{node} has {what} that {leader} doesn't have. It keeps its data until you rebuild it.")
 }
 
 #[must_use]

@@ -1,6 +1,7 @@
 //! Text for the first-minute introduction. Names and numbers come from the run.
 
 use crate::scene::Beat;
+use crate::text::log;
 
 pub const SKIP: &str = "Skip to the workbench";
 pub const REPLAY: &str = "Replay the first minute";
@@ -81,6 +82,15 @@ pub fn lines(beat: Beat, facts: &Facts<'_>) -> [String; 2] {
                     .to_owned(),
             },
         ],
+    }
+}
+
+/// Returns a second sentence about the nodes that still suspect the returned one, if any do.
+pub(crate) fn not_noticed(nodes: &[&str]) -> String {
+    match nodes {
+        [] => String::new(),
+        [only] => format!(" {only} hasn't noticed yet."),
+        _ => format!(" {} haven't noticed yet.", log::list(nodes)),
     }
 }
 

@@ -134,7 +134,8 @@ pub const PROMOTE_UNFENCED: &str = "Promote, no fence";
 pub const PROMOTE_UNFENCED_TIP: &str =
     "Makes this node a leader, but the old one may keep taking writes";
 pub const FOLLOW: &str = "Rebuild from the leader";
-pub const FOLLOW_TIP: &str = "Replaces the node's data with the leader's. Writes the leader doesn't have are lost";
+pub const FOLLOW_TIP: &str =
+    "Replaces the node's data with the leader's. Writes the leader doesn't have are lost";
 pub const PAUSE_NODE: &str = "Pause";
 pub const PAUSE_NODE_TIP: &str =
     "Freezes the node: nothing is lost, but its replies will be delayed";

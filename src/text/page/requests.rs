@@ -4,8 +4,8 @@ use super::{milliseconds, ordinal, time};
 use crate::dynamo::message::{MessageKind, Part};
 use crate::scene::{
     Activity, AfterWait, AskedPart, CoordinationPanel, Counted, FlightLabel, FlightStatus, Hop,
-    HopEnd, MessageEnd, NodeState, ReplicaAnswer, RequestEnding, RequestKind, RequestOutcome,
-    RequestPanel, StaleReadPanel, Wait,
+    HopEnd, MessageEnd, NodeState, ReplicaAnswer, ReplicaProgress, RequestEnding, RequestKind,
+    RequestOutcome, RequestPanel, StaleReadPanel, Wait,
 };
 use crate::sim::flight::Loss;
 use crate::text::log;
@@ -153,6 +153,15 @@ pub fn asked_part(part: &AskedPart, counts: bool) -> String {
         text.push_str(", doesn't count");
     }
     text
+}
+
+/// Describes a node's role, or says that the quorum was met without it. Unusual roles stay labeled.
+#[must_use]
+pub fn replica_part(replica: &ReplicaProgress) -> String {
+    match replica.part {
+        AskedPart::Replica { still: true, .. } if replica.is_late => "not waited for".to_owned(),
+        _ => asked_part(&replica.part, replica.counts),
+    }
 }
 
 #[must_use]

@@ -20,6 +20,17 @@ fn texts<T: Into<String>, const N: usize>(texts: [T; N]) -> Texts {
     texts.into_iter().map(Into::into).collect()
 }
 
+/// Like [`node_status`], but names the node where a pronoun could mean another one.
+pub(crate) fn status_of(node: &str, status: &NodeStatus) -> Texts {
+    let named = match status {
+        NodeStatus::Suspected(by) if by.len() == 1 => {
+            Some(format!("{} thinks {node} is down", by[0]))
+        }
+        _ => None,
+    };
+    named.into_iter().chain(node_status(status)).collect()
+}
+
 #[must_use]
 pub fn node_status(status: &NodeStatus) -> Texts {
     match status {
@@ -52,12 +63,17 @@ pub fn node_status(status: &NodeStatus) -> Texts {
                 format!("for {all}"),
             ])
         }
-        NodeStatus::Lacks { items, is_coming } => lacks(items, *is_coming),
-        NodeStatus::AwaitsFollow => texts(["waits for Follow", "waits"]),
-        NodeStatus::OldRing => texts([OLD_RING]),
-        NodeStatus::Suspected(by) if by.len() == 1 => {
-            texts([format!("{} thinks it's down", by[0]), suspected_by(by), SUSPECTED.to_owned()])
+        NodeStatus::LogsFor(nodes) => {
+            let all = log::list(nodes);
+            texts([
+                format!("keeps its log for {all}"),
+                format!("log for {all}"),
+                format!("for {all}"),
+            ])
         }
+        NodeStatus::Lacks { items, is_coming } => lacks(items, *is_coming),
+        NodeStatus::AwaitsFollow => texts(["waits for a rebuild", "needs rebuild", "waits"]),
+        NodeStatus::OldRing => texts([OLD_RING]),
         NodeStatus::Suspected(by) => texts([suspected_by(by), SUSPECTED.to_owned()]),
         NodeStatus::ClockOff(us) => texts([clock_badge(*us)]),
         NodeStatus::Answered(client) => {
@@ -132,6 +148,11 @@ pub fn kept_by(key: &str, nodes: &[Rc<str>]) -> [Texts; 2] {
         texts([&format!("{key} is kept by"), "kept by"]),
         texts([nodes.join(", "), nodes.join(" "), node_count(nodes.len())]),
     ]
+}
+
+/// Returns the two lines in the middle of the stage if every node stores every key.
+pub(crate) fn kept_by_all(key: &str) -> [Texts; 2] {
+    [texts([&format!("{key} is kept by"), "kept by"]), texts(["every node", "all"])]
 }
 
 /// What a client is doing, or how its last request ended.
@@ -235,7 +256,8 @@ pub fn misses(writer: &str, items: &[Rc<str>]) -> Texts {
 #[must_use]
 pub fn node_contents(node: &NodeGlyph) -> String {
     let carts = node.holds.iter().map(|cart| super::held(cart).into_owned());
-    let status = node.status.iter().flat_map(|status| node_status(status).into_iter().next());
+    let status =
+        node.status.iter().flat_map(|status| status_of(&node.name, status).into_iter().next());
     carts.chain(status).collect::<Vec<String>>().join("; ")
 }
 

@@ -14,13 +14,23 @@ pub fn live_versions(live: u32) -> Cow<'static, str> {
     }
 }
 
+/// Like [`live_versions`], but doesn't call two leaders' copies siblings.
+#[must_use]
+pub fn versions_tag(live: u32, order: Order) -> Cow<'static, str> {
+    match (order, live) {
+        (Order::Leader, 2..) => Cow::Borrowed("diverged"),
+        _ => live_versions(live),
+    }
+}
+
 /// Returns the caption of a version graph with `live` current versions out of `known`.
 #[must_use]
 pub fn versions_meaning(live: u32, known: u32, order: Order) -> &'static str {
     match (order, live) {
         (_, 0) => "Each put creates a version. An arrow points to the version that replaces it.",
         (Order::Time, _) => "The latest timestamp wins.",
-        (Order::Leader, _) => "The leader's last write wins.",
+        (Order::Leader, 1) => "The leader's last write wins.",
+        (Order::Leader, _) => "Different leaders took these writes, and no log has them all.",
         (Order::Arrival, _) => "Each replica keeps the write that arrives last.",
         (_, 1) if known == 1 => "The first version.",
         (_, 1) => "Each arrow points from a version to its replacement.",
@@ -163,7 +173,7 @@ pub fn siblings_held(count: usize) -> String {
 #[must_use]
 pub fn replaces(replaces: &Replaces) -> Cow<'static, str> {
     match replaces {
-        Replaces::Nothing => Cow::Borrowed("Nothing read yet, so a put replaces nothing."),
+        Replaces::Nothing => Cow::Borrowed("No context, so a put replaces nothing."),
         Replaces::NothingThere => Cow::Borrowed("Put replaces nothing: the key was not found."),
         Replaces::Seen(values) => Cow::Owned(format!("Put replaces {}.", each(values))),
         Replaces::SeenIfNothingElse(values) => {
@@ -188,7 +198,7 @@ pub fn written_by(author: &str) -> String {
 
 #[must_use]
 pub fn keep_sibling(author: &str, items: &str) -> String {
-    format!("Keep this one, by {author}: {items}")
+    format!("Keep only this, by {author}: {items}")
 }
 
 /// The maximum number of lines for a value in the version graph.

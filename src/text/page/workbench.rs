@@ -17,6 +17,8 @@ pub const MESSAGES: &str = "Messages";
 pub const MERGE: &str = "Merge";
 pub const CLUSTER: &str = "Cluster";
 pub const VERSIONS: &str = "Versions and clocks";
+/// The title of the section on quorum guarantees if there are no stand-ins.
+pub const READ_RULE: &str = "The R + W rule";
 pub const LINKS: &str = "Delays and losses";
 pub const CAN_FAIL: &str = "Worst case: how many can fail?";
 pub const HIDE: &str = "Hide one kind of message";
@@ -164,5 +166,9 @@ pub const fn see_limit(verdict: QuorumVerdict) -> &'static str {
         QuorumVerdict::Overlap { .. } => "See two reads disagree in Dynamo",
         QuorumVerdict::SloppyOverlap { .. } => "See a stale read despite R + W > N",
         QuorumVerdict::Gap => "See a stale read",
+        QuorumVerdict::FollowerReads => "See a stale read in Dynamo",
+        QuorumVerdict::LeaderOverlap { .. } | QuorumVerdict::LeaderReads { .. } => {
+            "See a failover in MySQL"
+        }
     }
 }

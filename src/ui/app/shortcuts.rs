@@ -15,7 +15,7 @@ impl App {
     /// Runs a shortcut's action. Does nothing if the action has no target.
     pub(super) fn act(&mut self, act: ShortcutAction, key: &str, context: &Context<Self>) {
         let get = |client| Msg::Client(client, ClientMsg::Get);
-        let put = |client| Msg::Client(client, ClientMsg::Put);
+        let put = |client| Msg::Client(client, ClientMsg::PutOrAsk);
         let is_in_lesson = self.model.is_in_lesson();
         let is_about_screen = matches!(
             act,

@@ -7,7 +7,7 @@ use crate::text::page::{labels, link_code};
 use crate::ui::components::icons::{Icon, icon};
 use crate::ui::components::{
     Blank, BlankScreen, ComparisonView, FlightList, Help, Lessons, LinkCode, LiveRegion,
-    NetworkCard, Notices, PartitionCard, RulesCard, ShareDialog, TopBar, WaitCard,
+    NetworkCard, Notices, PartitionCard, PutDialog, RulesCard, ShareDialog, TopBar, WaitCard,
 };
 use crate::ui::link::AppLink;
 use crate::ui::motion::Motion;
@@ -38,6 +38,7 @@ impl App {
                     { for self.code.iter().map(|link| self.code(link)) }
                     { for self.shared.clone().map(|shared| html! { <ShareDialog {shared} on_close={&self.callbacks.on_code_close} /> }) }
                 </div>
+                <div class="covers">{ for self.model.put_choice().map(|choice| html! { <PutDialog {choice} /> }) }</div>
                 <Motion has_forks={self.model.has_forks_to_run()}
                     is_moving={self.model.is_moving() && !self.model.shows_list()} />
             </ContextProvider<AppLink>>

@@ -106,7 +106,7 @@ fn actions(client: u16) -> Html {
 fn put_and_get(client: u16) -> Html {
     html! {
         <>
-            <AskButton {client} msg={ClientMsg::Put} name="put" title={labels::PUT} tip={labels::ASK_TIP}
+            <AskButton {client} msg={ClientMsg::PutOrAsk} name="put" title={labels::PUT} tip={labels::ASK_TIP}
                 class="button is-primary" />
             <AskButton {client} msg={ClientMsg::Get} name="get" title={labels::GET} tip={labels::ASK_TIP}
                 class="button" />
@@ -133,11 +133,12 @@ fn context(panel: &ClientPanel, link: &AppLink) -> Html {
         clock(&panel.context)
     };
     let can_forget = matches!(panel.replaces, Replaces::Seen(_) | Replaces::SeenIfNothingElse(_));
+    let uses_context = !matches!(panel.replaces, Replaces::Older | Replaces::Anything);
     let forget = link.sends(Msg::Client(panel.id, ClientMsg::ForgetContext));
     html! {
         <div class="context" data-testid={handle("context", panel.id)}>
-            <span class="context-word" title={labels::CONTEXT_TIP}>{ labels::CONTEXT }</span>
-            <span class="context-held">{ held }</span>
+            <span class="context-word" hidden={!uses_context} title={labels::CONTEXT_TIP}>{ labels::CONTEXT }</span>
+            <span class="context-held" hidden={!uses_context}>{ held }</span>
             <button class="text-button" hidden={!can_forget} title={labels::FORGET_TIP} onclick={forget}>
                 { labels::FORGET }
             </button>

@@ -86,17 +86,21 @@ fn node_card(node: &NodePanel, props: &NodeInspectorProps, link: &AppLink) -> Ht
     }
 }
 
-/// Renders the rows every node has: ring share, ring version, keys, hints and suspects.
+/// Renders the usual rows: ring share, ring version, keys, hints or log entries, and suspects.
 fn node_facts(node: &NodePanel) -> Html {
     let keys = node.keys.iter().map(|(key, siblings)| page::stored_key(key, *siblings));
     let hints = node.hints.iter().map(|(primary, key)| page::kept_hint(primary, key));
     let suspects = node.suspects.iter().map(|name| name.to_string());
+    let ring = [
+        fact(labels::SHARE_OF_RING, text(page::share(node.share_thousandths))),
+        fact(labels::NODE_RING, text(page::ring_known(node.ring, node.ring_is_old))),
+    ];
+    let kept_for = if node.has_log { labels::NODE_LOG } else { labels::NODE_HINTS };
     html! {
         <>
-            { fact(labels::SHARE_OF_RING, text(page::share(node.share_thousandths))) }
-            { fact(labels::NODE_RING, text(page::ring_known(node.ring, node.ring_is_old))) }
+            { for ring.into_iter().filter(|_| node.has_ring) }
             { fact(labels::NODE_KEYS, listed(keys, labels::NODE_NO_KEYS)) }
-            { fact(labels::NODE_HINTS, listed(hints, labels::NODE_NO_HINTS)) }
+            { fact(kept_for, listed(hints, labels::NODE_NO_HINTS)) }
             { fact(labels::NODE_SUSPECTS, listed(suspects, labels::NODE_NO_SUSPECTS)) }
         </>
     }

@@ -203,7 +203,7 @@ fn asked_by(target: &Target<'_>, link: &AppLink) -> Html {
         html! {
             <div key={*client} class="asker">
                 <span class="asker-name" title={name.clone()}>{ name.clone() }</span>
-                { ask(*client, name, labels::PUT, "put", ClientMsg::Put) }
+                { ask(*client, name, labels::PUT, "put", ClientMsg::PutOrAsk) }
                 { ask(*client, name, labels::GET, "get", ClientMsg::Get) }
             </div>
         }

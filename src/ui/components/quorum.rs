@@ -4,7 +4,7 @@ use super::choice::{Choice, SelectOption};
 use super::icons::{Icon, icon};
 use crate::app::examples::quorum_limit;
 use crate::app::{ClusterMsg, FileMsg, Panel, ViewMsg};
-use crate::scene::{CountRow, QuorumPanel, QuorumVerdict};
+use crate::scene::{CountRow, LeaderRisk, QuorumPanel, QuorumVerdict};
 use crate::text::page::{self, labels, workbench};
 use crate::ui::attributes::{aria_bool, number};
 use crate::ui::hooks::use_brief_opening;
@@ -24,8 +24,14 @@ pub(crate) fn QuorumCard(props: &QuorumCardProps) -> Html {
     let link = use_link();
     let panel = &props.panel;
     let fold = use_brief_opening((panel.n, panel.r, panel.w));
+    // Leaders never use stand-ins.
+    let has_switch = matches!(
+        panel.verdict,
+        QuorumVerdict::Overlap { .. } | QuorumVerdict::SloppyOverlap { .. } | QuorumVerdict::Gap
+    );
+    let title = if has_switch { workbench::promises(panel.sloppy) } else { workbench::READ_RULE };
     let promises = html! {
-        <>{ sloppy_switch(panel.sloppy, &link) }{ overlap(panel.n, panel.r, panel.stored) }{ verdict(panel.verdict) }</>
+        <>{ for has_switch.then(|| sloppy_switch(panel.sloppy, &link)) }{ overlap(panel.n, panel.r, panel.stored) }{ verdict(panel.verdict) }</>
     };
     let rest = match props.folds {
         false => html! { <>{ promises }{ add_node(&link) }</> },
@@ -33,7 +39,7 @@ pub(crate) fn QuorumCard(props: &QuorumCardProps) -> Html {
             <>
                 { tolerance(panel) }
                 <details ref={fold} class="counts" data-testid="promises">
-                    <summary data-testid="unfold-promises">{ workbench::promises(panel.sloppy) }</summary>
+                    <summary data-testid="unfold-promises">{ title }</summary>
                     { promises }
                     { see_limit(panel.verdict, &link) }
                 </details>
@@ -245,8 +251,10 @@ fn frame(class: &'static str, from: i32, count: i32, outset: i32) -> Html {
 fn verdict(verdict: QuorumVerdict) -> Html {
     let (formula, promise, limit) = page::verdict(verdict);
     let class = match verdict {
-        QuorumVerdict::Overlap { .. } => "verdict is-good",
-        QuorumVerdict::SloppyOverlap { .. } | QuorumVerdict::Gap => "verdict",
+        QuorumVerdict::Overlap { .. }
+        | QuorumVerdict::LeaderOverlap { risk: LeaderRisk::Outage, .. }
+        | QuorumVerdict::LeaderReads { risk: LeaderRisk::Outage } => "verdict is-good",
+        _ => "verdict",
     };
     html! {
         <div {class} data-testid="verdict">

@@ -145,7 +145,7 @@ fn asked(number: usize, replica: &ReplicaProgress, link: &AppLink) -> Html {
     let class = match replica.answer {
         ReplicaAnswer::Awaited | ReplicaAnswer::KeptItsOwn(_) => "tag tag-idle",
         ReplicaAnswer::Stored(_) | ReplicaAnswer::Sent(..) | ReplicaAnswer::Digest(_)
-            if !replica.counts =>
+            if !replica.counts || replica.is_late =>
         {
             "tag tag-idle"
         }
@@ -156,9 +156,10 @@ fn asked(number: usize, replica: &ReplicaProgress, link: &AppLink) -> Html {
         ReplicaAnswer::Refused => "tag tag-bad",
     };
     html! {
-        <li key={number} class="asked-row" data-place={place} data-former={is_former.then_some("")}>
+        <li key={number} class="asked-row" data-place={place} data-former={is_former.then_some("")}
+            data-late={replica.is_late.then_some("")}>
             { pip_button(replica.id, &replica.node, replica.color, link) }
-            <span class="asked-part">{ page::asked_part(&replica.part, replica.counts) }</span>
+            <span class="asked-part">{ page::replica_part(replica) }</span>
             <span {class}>{ page::answer(replica.answer) }</span>
         </li>
     }

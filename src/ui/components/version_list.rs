@@ -3,7 +3,7 @@
 use super::clock::{shared_clock, version_clock};
 use super::data::counters;
 use crate::app::ViewMsg;
-use crate::scene::{Size, VersionGlyph, VersionsPanel};
+use crate::scene::{Order, Size, VersionGlyph, VersionsPanel};
 use crate::text::page::{self, labels};
 use crate::ui::attributes::version_class;
 use crate::ui::link::use_link;
@@ -25,12 +25,14 @@ pub(crate) fn VersionList(props: &VersionListProps) -> Html {
     let link = use_link();
     use_effect_with((), move |()| link.send(ViewMsg::ResizeVersions(GRAPH)));
     let panel = &props.panel;
+    let title =
+        if panel.order == Order::Leader { labels::VERSIONS } else { page::workbench::VERSIONS };
     let older = panel.versions.len().saturating_sub(ROWS);
     let shown =
         panel.versions.iter().enumerate().filter(|(at, one)| *at >= older || one.live || one.lost);
     html! {
         <section class="card version-list" aria-label={labels::VERSIONS} data-testid="versions" data-live={panel.live.to_string()}>
-            <h2 class="card-title">{ page::workbench::VERSIONS }</h2>
+            <h2 class="card-title">{ title }</h2>
             <ol>{ for shown.map(|(_, version)| row(version)) }</ol>
             { shared_clock(&panel.shared_clock) }
         </section>

@@ -40,7 +40,7 @@ pub(crate) fn VersionsCard(props: &VersionsCardProps) -> Html {
     html! {
         <section class="card versions-card" aria-labelledby="versions-title" data-testid="versions"
             data-order={variant(panel.order)} data-live={panel.live.to_string()}>
-            { card_head("versions-title", labels::VERSIONS, &panel.key, live_tag(panel.live)) }
+            { card_head("versions-title", labels::VERSIONS, &panel.key, live_tag(panel)) }
             // The graph's height depends on its width, so observing the graph itself would cause a resize
             // loop.
             <div ref={room} class="versions-width"></div>
@@ -60,13 +60,13 @@ pub(crate) fn VersionsCard(props: &VersionsCardProps) -> Html {
 }
 
 /// Renders the number of live versions.
-fn live_tag(live: u32) -> Html {
-    let class = match live {
+fn live_tag(panel: &VersionsPanel) -> Html {
+    let class = match panel.live {
         0 => "tag tag-idle",
         1 => "tag tag-good",
         _ => "tag tag-wait",
     };
-    html! { <span {class} data-testid="live-versions">{ page::live_versions(live) }</span> }
+    html! { <span {class} data-testid="live-versions">{ page::versions_tag(panel.live, panel.order) }</span> }
 }
 
 /// Renders the graph's caption, including the number of omitted versions.

@@ -5,8 +5,10 @@ use quorumscope::check::judge;
 use quorumscope::dynamo::ids::OpId;
 use quorumscope::dynamo::precedence::replaces;
 use quorumscope::dynamo::version::{Record, Version};
-use quorumscope::scene::{ClockEntry, Order, VersionClock, VersionGlyph, VersionsPanel};
-use std::collections::BTreeSet;
+use quorumscope::scene::{
+    ClockEntry, Order, VersionClock, VersionGlyph, VersionLetter, VersionsPanel,
+};
+use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
 impl Moment<'_> {
@@ -68,6 +70,17 @@ impl Moment<'_> {
         }
     }
 
+    /// Checks that siblings have different letters, and the same ones as in the step before.
+    pub(super) fn check_letters(&self, before: &mut BTreeMap<u32, VersionLetter>) {
+        let versions = self.scene.versions.versions.iter();
+        let now: BTreeMap<_, _> = versions.filter_map(|one| Some((one.id, one.letter?))).collect();
+        assert_eq!(now.values().collect::<BTreeSet<_>>().len(), now.len(), "{}", self.what);
+        for (id, letter) in &now {
+            assert_eq!(before.get(id).unwrap_or(letter), letter, "{}", self.what);
+        }
+        *before = now;
+    }
+
     pub(super) fn check_arrows(&self, panel: &VersionsPanel) {
         let glyph = |id: u32| panel.versions.iter().find(|glyph| glyph.id == id).expect("is shown");
         let versioning = self.world.cluster().policy.versioning_of_copies();
@@ -114,7 +127,7 @@ impl Moment<'_> {
             if is_shared && glyph.live {
                 assert_eq!(glyph.clock, VersionClock::default(), "{what}");
                 seen.insert("shared");
-            } else {
+            } else if panel.order != Order::Leader {
                 assert_clock(world.names(), &glyph.clock, version, what, seen);
             }
         }

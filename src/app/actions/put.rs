@@ -1,0 +1,167 @@
+//! Asks before a put drops a sibling. A put replaces every version in its client's last reply, and the reply
+//! to an earlier put can hold siblings that the user never asked to read.
+
+use crate::app::model::Model;
+use crate::app::state::put::WaitingPut;
+use crate::app::{Playback, PutAnswer, PutChoice, PutOption, Tone};
+use crate::dynamo::ids::ClientId;
+use crate::dynamo::policy::Replacing;
+use crate::dynamo::value::Value;
+use crate::limits::{ITEMS_MAX, VALUE_BYTES_MAX};
+use crate::text::log;
+use crate::text::page::put::{self as words, Dropped};
+use std::rc::Rc;
+
+/// A version in a client's last reply.
+struct HeldSibling {
+    id: u32,
+    author: Rc<str>,
+    value: Value,
+}
+
+impl HeldSibling {
+    /// Returns the items that a merge takes over. A row's cells don't fit in a cart.
+    fn items(&self) -> &[Rc<str>] {
+        match &self.value {
+            Value::Cart(items) => items,
+            Value::Text(text) => std::slice::from_ref(text),
+            Value::Row(_) | Value::Tombstone => &[],
+        }
+    }
+
+    /// Returns what is lost if `cart` replaces this version.
+    fn dropped_by(&self, cart: &[Rc<str>]) -> Option<Dropped> {
+        let author = Rc::clone(&self.author);
+        let items: Vec<Rc<str>> = match &self.value {
+            Value::Tombstone => return Some(Dropped::Delete { author }),
+            Value::Row(_) => vec![log::value(&self.value).into()],
+            Value::Cart(_) | Value::Text(_) => {
+                self.items().iter().filter(|item| !cart.contains(item)).cloned().collect()
+            }
+        };
+        (!items.is_empty()).then_some(Dropped::Items { author, items })
+    }
+}
+
+fn dropped(siblings: &[HeldSibling], cart: &[Rc<str>]) -> Vec<Dropped> {
+    siblings.iter().filter_map(|sibling| sibling.dropped_by(cart)).collect()
+}
+
+fn option(
+    answer: PutAnswer,
+    label: &'static str,
+    items: Vec<Rc<str>>,
+    others: &[HeldSibling],
+) -> PutOption {
+    let dropped = dropped(others, &items);
+    PutOption {
+        answer,
+        label,
+        saves: words::saves(&items),
+        drops: words::drops(&dropped),
+        dropped: dropped.iter().flat_map(Dropped::items).cloned().collect(),
+        items,
+    }
+}
+
+impl Model {
+    /// Returns the choice that a put is waiting for.
+    #[must_use]
+    pub fn put_choice(&self) -> Option<Rc<PutChoice>> {
+        self.waiting_put.as_ref().map(|put| Rc::clone(&put.choice))
+    }
+
+    /// Puts the client's cart, or pauses and asks if that would drop a sibling. Returns true if it put.
+    pub(in crate::app) fn put_or_ask(&mut self, client: u16) -> bool {
+        let Some(choice) = self.choice_for(client) else { return self.put(client) };
+        let (via, was_playing) = (self.coordinator_override, self.playback != Playback::Paused);
+        self.waiting_put = Some(WaitingPut { via, was_playing, choice: Rc::new(choice) });
+        // Another reply would change what the put replaces.
+        self.pause();
+        false
+    }
+
+    /// Sends or cancels the waiting put. Returns true if it put.
+    pub(in crate::app) fn answer_put(&mut self, client: u16, answer: PutAnswer) -> bool {
+        let Some(put) = self.waiting_put.take_if(|put| put.choice.client == client) else {
+            return false;
+        };
+        if put.was_playing {
+            self.playback = self.following();
+        }
+        let chosen = put.choice.options.iter().find(|option| option.answer == answer);
+        let Some(PutOption { items, .. }) = chosen else { return false };
+        let bytes: usize = items.iter().map(|item| item.len()).sum();
+        if items.len() > ITEMS_MAX as usize || bytes > VALUE_BYTES_MAX as usize {
+            self.notify(Tone::Warning, log::too_long(VALUE_BYTES_MAX));
+            return false;
+        }
+        self.coordinator_override = put.via;
+        let is_sent = self.write(client, Value::cart(items.iter().map(AsRef::as_ref)));
+        self.coordinator_override = None;
+        if is_sent && let Some(draft) = self.draft_mut(client) {
+            draft.items.clone_from(items);
+        }
+        is_sent
+    }
+
+    /// Says what keeping only the sibling `kept` drops, if anything.
+    pub(in crate::app) fn loss_of_keeping(&self, client: u16, kept: u32) -> Option<String> {
+        let mut others = self.held_siblings(client);
+        let kept = others.remove(others.iter().position(|sibling| sibling.id == kept)?);
+        others.retain(|other| other.value != kept.value);
+        let dropped = dropped(&others, kept.items());
+        (!dropped.is_empty()).then(|| words::drops(&dropped))
+    }
+
+    fn choice_for(&self, client: u16) -> Option<PutChoice> {
+        let world = self.history.world();
+        let replacing = world.cluster().policy.replacing();
+        let has_context = matches!(replacing, Replacing::Seen | Replacing::SeenIfNothingElse)
+            && !self.selection.blind_clients.contains(&client);
+        let mut others = self.held_siblings(client);
+        let count = others.len();
+        if !has_context || count < 2 {
+            return None;
+        }
+        let name = world.names().client(ClientId(client));
+        // The draft is an edit of the client's own newest cart, so items missing from that were removed on
+        // purpose.
+        let own = others.iter().filter(|one| one.author == *name).map(|one| one.id).max();
+        others.retain(|one| Some(one.id) != own);
+        let mine = self.drafts.get(usize::from(client))?.items.clone();
+        if dropped(&others, &mine).is_empty() {
+            return None;
+        }
+        let mut merged = mine.clone();
+        for item in others.iter().flat_map(HeldSibling::items) {
+            if !merged.contains(item) {
+                merged.push(Rc::clone(item));
+            }
+        }
+        let options = [
+            option(PutAnswer::Merge, words::MERGE, merged, &others),
+            option(PutAnswer::KeepMine, words::KEEP_MINE, mine, &others),
+        ];
+        let (title, reason) = (words::title(name, count), words::reason(name, count));
+        Some(PutChoice { client, title, reason, options })
+    }
+
+    /// Returns the versions in the client's last reply for its draft's key.
+    fn held_siblings(&self, client: u16) -> Vec<HeldSibling> {
+        let (world, client) = (self.history.world(), usize::from(client));
+        let key = self.drafts.get(client).and_then(|draft| world.names().find_key(&draft.key));
+        let held = key.and_then(|key| Some((key, world.clients().get(client)?.held.get(&key.id)?)));
+        let Some((key, held)) = held.filter(|(_, held)| held.siblings.len() > 1) else {
+            return Vec::new();
+        };
+        let mut cache = self.cache.borrow_mut();
+        let index = cache.index(&self.history);
+        let siblings = held.siblings.iter().map(|version| HeldSibling {
+            id: version.origin.0,
+            author: index.author(world.names(), key.id, version),
+            value: version.value.clone(),
+        });
+        siblings.collect()
+    }
+}

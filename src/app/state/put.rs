@@ -1,0 +1,48 @@
+//! The choice that a client gets before its put drops a sibling.
+
+use crate::dynamo::ids::NodeId;
+use std::rc::Rc;
+
+/// A put that waits for the user's answer.
+#[derive(Debug)]
+pub(in crate::app) struct WaitingPut {
+    /// The coordinator chosen for this one request.
+    pub via: Option<NodeId>,
+    /// Whether asking interrupted playback.
+    pub was_playing: bool,
+    pub choice: Rc<PutChoice>,
+}
+
+/// The ways to put a cart while its client holds siblings.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct PutChoice {
+    pub client: u16,
+    pub title: String,
+    pub reason: String,
+    pub options: [PutOption; 2],
+}
+
+/// One way to put, and its effect.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct PutOption {
+    pub answer: PutAnswer,
+    pub label: &'static str,
+    /// The cart that it writes.
+    pub items: Vec<Rc<str>>,
+    /// The other siblings' items that the cart lacks.
+    pub dropped: Vec<Rc<str>>,
+    /// `items` as a sentence.
+    pub saves: String,
+    /// `dropped`, and any delete that the put undoes, as sentences.
+    pub drops: String,
+}
+
+/// The user's answer to a [`PutChoice`].
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum PutAnswer {
+    /// Adds the siblings' items to the cart.
+    Merge,
+    /// Writes the cart as it is.
+    KeepMine,
+    Cancel,
+}
