@@ -5,7 +5,7 @@ mod verdicts;
 
 use super::App;
 use crate::app::{Draft, Panel, WhyMsg};
-use crate::scene::{ClientPanel, Scene};
+use crate::scene::{ClientPanel, Replaces, Scene};
 use crate::text::page::{self, labels};
 use crate::text::why;
 use crate::ui::components::{
@@ -197,7 +197,9 @@ impl App {
 
     fn panel_switch(&self, scene: &Scene, shown: Panel) -> Html {
         let name = |panel: &Rc<ClientPanel>| {
-            let (id, name, siblings) = (panel.id, panel.name.clone(), panel.siblings.len());
+            let siblings =
+                if panel.replaces == Replaces::Anything { 0 } else { panel.siblings.len() };
+            let (id, name) = (panel.id, panel.name.clone());
             ClientName { id, name, siblings, is_stale: panel.stale.is_some() }
         };
         let clients: Vec<ClientName> = scene.clients.iter().map(name).collect();

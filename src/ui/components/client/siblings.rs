@@ -2,7 +2,7 @@
 
 use super::handle;
 use crate::app::{ClientMsg, MergeChoice, Msg};
-use crate::scene::{ClientPanel, Sibling};
+use crate::scene::{ClientPanel, Replaces, Sibling};
 use crate::text::page::{self, labels};
 use crate::ui::components::clock::{sibling_text, time_stamp, version_clock};
 use crate::ui::components::icons::{Icon, icon};
@@ -13,9 +13,11 @@ pub(super) fn siblings(panel: &ClientPanel, has_merge: bool, link: &AppLink) -> 
     let client = panel.id;
     let carts = panel.siblings.iter().enumerate();
     let carts = carts.map(|(place, sibling)| sibling_cart(client, place, sibling, link));
+    // A read can return two leaders' diverged copies, but those aren't siblings.
+    let has_leader = panel.replaces == Replaces::Anything;
     html! {
         <div key="siblings" class="siblings" data-testid={handle("siblings", client)}>
-            <p class="siblings-title">{ page::siblings_held(panel.siblings.len()) }</p>
+            <p class="siblings-title" hidden={has_leader}>{ page::siblings_held(panel.siblings.len()) }</p>
             <div class="siblings-row">{ for carts }</div>
             { for has_merge.then(|| merge(client, labels::MERGE_UNION, link)) }
         </div>
