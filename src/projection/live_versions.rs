@@ -9,12 +9,13 @@ use crate::dynamo::version::{Record, Version};
 use crate::scene::{HeldValue, VersionLetter};
 use crate::sim::world::World;
 use crate::text::log;
+use std::cmp::Reverse;
 use std::rc::Rc;
 
 #[derive(Debug, Default)]
 pub struct LiveVersions {
     whole: Option<Rc<Record>>,
-    /// Siblings in order of first appearance. Empty unless there are at least two.
+    /// Siblings, newest first. Empty unless there are at least two.
     lettered: Vec<(Rc<Version>, VersionLetter)>,
     /// Whether two leaders took different writes. Such copies aren't siblings: nobody can merge them.
     has_diverged: bool,
@@ -111,15 +112,15 @@ impl LiveVersions {
     }
 }
 
-/// Pairs each sibling with its letter. Two can have the same one if a replaced version is live again, because
-/// its replacement is on a node that is down. The newer one then borrows a free letter.
+/// Pairs each sibling with its letter. Two can have the same one if a replaced version is live again, as it is
+/// while its replacement is on a node that is down. The older one then borrows a free letter.
 fn lettered(
     siblings: &[Rc<Version>],
     known: &[WrittenVersion],
 ) -> Vec<(Rc<Version>, VersionLetter)> {
     let place = |version: &Rc<Version>| known.iter().position(|one| one.version.same_as(version));
     let mut placed: Vec<_> = siblings.iter().map(|version| (place(version), version)).collect();
-    placed.sort_by_key(|(place, version)| (*place, version.origin));
+    placed.sort_by_key(|(place, version)| Reverse((*place, version.origin)));
     let own: Vec<_> =
         placed.iter().map(|(place, _)| place.map(|place| known[place].letter)).collect();
     let mut lettered: Vec<(Rc<Version>, VersionLetter)> = Vec::new();

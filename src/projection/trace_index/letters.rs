@@ -1,6 +1,8 @@
 //! Gives each version the letter that it shows while it has siblings. A version takes over the letter of the one
 //! it replaces, so a new write never renames the siblings that it leaves alone.
 
+use crate::dynamo::policy::Versioning;
+use crate::dynamo::precedence::replaces;
 use crate::dynamo::version::Version;
 use crate::scene::VersionLetter;
 use std::rc::Rc;
@@ -10,14 +12,22 @@ use std::rc::Rc;
 pub(super) struct Letters(Vec<(Rc<Version>, VersionLetter)>);
 
 impl Letters {
-    /// Registers a new version and returns its letter.
-    pub(super) fn assign(&mut self, version: &Rc<Version>) -> VersionLetter {
+    /// Registers a new version and returns its letter. `beside` lists the versions of the copy that first holds
+    /// it: without dots, a copy can keep a version that the writer had seen.
+    pub(super) fn assign(
+        &mut self,
+        versioning: Versioning,
+        version: &Rc<Version>,
+        beside: &[Rc<Version>],
+    ) -> VersionLetter {
         // Without clocks there are no siblings.
         if version.dot.is_none() {
             return VersionLetter(0);
         }
         let is_replaced = |(old, _): &mut (Rc<Version>, VersionLetter)| {
-            old.dot.is_some_and(|dot| version.context.contains(dot))
+            version.has_seen(old)
+                && replaces(versioning, version, old)
+                && !beside.iter().any(|kept| kept.same_as(old))
         };
         let inherited = self.0.extract_if(.., is_replaced).map(|(_, letter)| letter).min();
         let letter =

@@ -92,7 +92,7 @@ impl TraceIndex {
             let known = self.places.contains_key(&(version.origin, version.dot));
             match &version.row {
                 Some(row) => self.on_row(context, key, before, version, row),
-                None if !known => self.on_version(context, key, before, version),
+                None if !known => self.add_version(context, key, before, version, &record.siblings),
                 None => {}
             }
         }
@@ -195,6 +195,18 @@ impl TraceIndex {
         before: Option<&Rc<Record>>,
         version: &Rc<Version>,
     ) {
+        self.add_version(context, key, before, version, &[]);
+    }
+
+    /// Indexes a version that first appears in a copy with the versions `beside`.
+    fn add_version(
+        &mut self,
+        context: &EventContext<'_>,
+        key: KeyId,
+        before: Option<&Rc<Record>>,
+        version: &Rc<Version>,
+        beside: &[Rc<Version>],
+    ) {
         let author = self.client(context.names, version.origin);
         let operation = self.operations.get(&version.origin);
         let coordinator = match version.dot.map(|dot| dot.actor) {
@@ -213,7 +225,8 @@ impl TraceIndex {
         self.places.insert((version.origin, version.dot), all.len());
         self.written.insert(version.origin);
         let (event, mixed) = (context.event, false);
-        let letter = self.letters.entry(key).or_default().assign(&version);
+        let versioning = self.policy.versioning_of_copies();
+        let letter = self.letters.entry(key).or_default().assign(versioning, &version, beside);
         all.push(WrittenVersion {
             version,
             event,
