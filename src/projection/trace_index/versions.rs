@@ -11,7 +11,7 @@ use crate::dynamo::ids::{KeyId, NodeId, OpId};
 use crate::dynamo::message::RequestBody;
 use crate::dynamo::value::Value;
 use crate::dynamo::version::{Record, Version};
-use crate::scene::{CardTone, Importance, LandmarkKind};
+use crate::scene::{CardTone, Importance, LandmarkKind, VersionLetter};
 use crate::sim::ledger::{OpRecord, Resolution};
 use crate::sim::names::Names;
 use crate::text::log;
@@ -31,6 +31,8 @@ pub struct WrittenVersion {
     pub short: Rc<str>,
     /// True for a row merged from several writes.
     pub mixed: bool,
+    /// The letter that it shows while it has siblings.
+    pub letter: VersionLetter,
 }
 
 /// How many earlier versions are searched for ancestors.
@@ -97,7 +99,7 @@ impl TraceIndex {
             let known = self.places.contains_key(&(version.origin, version.dot));
             match &version.row {
                 Some(row) => self.on_row(context, key, before, version, row),
-                None if !known => self.on_version(context, key, before, version),
+                None if !known => self.add_version(context, key, before, version, &record.siblings),
                 None => {}
             }
         }
@@ -129,9 +131,17 @@ impl TraceIndex {
             let author = self.author(context.names, key, version);
             let short = Rc::from(log::mixed(&log::value(&version.value)));
             let (event, version) = (context.event, Rc::clone(version));
-            let (coordinator, mixed) = (None, true);
-            let written =
-                WrittenVersion { version, event, author, coordinator, parents, short, mixed };
+            let (coordinator, mixed, letter) = (None, true, VersionLetter(0));
+            let written = WrittenVersion {
+                version,
+                event,
+                author,
+                coordinator,
+                parents,
+                short,
+                mixed,
+                letter,
+            };
             self.versions.entry(key).or_default().push(written);
         }
     }
@@ -192,6 +202,18 @@ impl TraceIndex {
         before: Option<&Rc<Record>>,
         version: &Rc<Version>,
     ) {
+        self.add_version(context, key, before, version, &[]);
+    }
+
+    /// Indexes a version that first appears in a copy with the versions `beside`.
+    fn add_version(
+        &mut self,
+        context: &EventContext<'_>,
+        key: KeyId,
+        before: Option<&Rc<Record>>,
+        version: &Rc<Version>,
+        beside: &[Rc<Version>],
+    ) {
         let author = self.client(context.names, version.origin);
         let operation = self.operations.get(&version.origin);
         let coordinator = match version.dot.map(|dot| dot.actor) {
@@ -210,7 +232,18 @@ impl TraceIndex {
         self.places.insert((version.origin, version.dot), all.len());
         self.written.insert(version.origin);
         let (event, mixed) = (context.event, false);
-        all.push(WrittenVersion { version, event, author, coordinator, parents, short, mixed });
+        let versioning = self.policy.versioning_of_copies();
+        let letter = self.letters.entry(key).or_default().assign(versioning, &version, beside);
+        all.push(WrittenVersion {
+            version,
+            event,
+            author,
+            coordinator,
+            parents,
+            short,
+            mixed,
+            letter,
+        });
     }
 
     /// Returns the versions that this one directly supersedes. Without a dot, falls back to those it
