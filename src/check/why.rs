@@ -13,6 +13,7 @@ mod evidence;
 mod failures;
 mod fork;
 mod hints;
+mod leaders;
 mod missing;
 mod obstacle;
 mod overwrites;

@@ -97,7 +97,8 @@ fn find_request<'a>(
     id: &str,
     at: Option<SimTime>,
 ) -> Result<&'a OpRecord, String> {
-    let ids = || ledger.iter().map(|op| scenario::op_name(played, op.op));
+    let name = |op: OpId| played.op_names.get(&op).filter(|name| !name.is_empty()).cloned();
+    let ids = || ledger.iter().map(|op| name(op.op).unwrap_or_else(|| format!("o{}", op.op.0)));
     let request = ledger.iter().zip(ids()).filter(|(_, name)| name == id).map(|(op, _)| op).last();
     match request {
         Some(request) if at.is_some_and(|at| at < request.invoked_at) => {

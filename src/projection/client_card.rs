@@ -11,6 +11,7 @@ use super::request::Coordinator;
 use super::trace_index::TraceIndex;
 use crate::dynamo::ids::{KeyId, OpId};
 use crate::dynamo::message::Outcome;
+use crate::dynamo::value::Value;
 use crate::scene::{
     Activity, Area, CardTone, HeldValue, LostWrite, Mark, RequestKind, RequestOutcome,
 };
@@ -158,7 +159,11 @@ impl ClientCards<'_> {
         } else {
             ClientResult::Stale
         };
-        let result = page::client_result(&result, &answered.join(", "));
+        let mut values = client.held.get(&ended.key).into_iter().flat_map(|held| held.values());
+        let result = match values.any(|value| !matches!(value, Value::Cart(_))) {
+            true => page::old_value(&answered.join(", ")),
+            false => page::client_result(&result, &answered.join(", ")),
+        };
         CardText { why: why.unwrap_or_default(), ..CardText::of(result, CardTone::Warning) }
     }
 

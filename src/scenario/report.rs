@@ -154,8 +154,7 @@ fn op_report(played: &Played, op: &OpRecord) -> OpReport {
     }
 }
 
-/// Returns the id that a request has in its file, or else "o" and its number.
-pub(crate) fn op_name(played: &Played, op: OpId) -> String {
+fn op_name(played: &Played, op: OpId) -> String {
     let named = played.op_names.get(&op).cloned();
     named.unwrap_or_else(|| format!("o{}", op.0))
 }

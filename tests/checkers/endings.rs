@@ -52,7 +52,7 @@ fn a_verdict_holds_every_finding() {
     assert!(!judged.converged);
     let expected = Counts {
         irregular_reads: 3,
-        stale_reads: 3,
+        stale_reads: 5,
         read_your_writes: 2,
         monotonic_reads: 1,
         monotonic_writes: 1,

@@ -17,20 +17,30 @@ use quorumscope::sim::history::History;
 use quorumscope::sim::trace::TraceKind;
 use std::collections::BTreeMap;
 
-/// How often each kind of claim was checked.
 #[derive(Debug, Default)]
-pub struct Claims(BTreeMap<&'static str, u64>);
+pub struct Claims {
+    /// How often each kind of claim was checked.
+    checked: BTreeMap<&'static str, u64>,
+    false_ones: Vec<String>,
+}
 
 impl Claims {
     fn check(&mut self, kind: &'static str, is_true: bool, place: &str, text: &str) {
-        assert!(is_true, "{place}: false claim ({kind}) in: {text}");
-        *self.0.entry(kind).or_default() += 1;
+        self.false_ones.extend((!is_true).then(|| format!("{place}: {kind}: {text}")));
+        *self.checked.entry(kind).or_default() += 1;
+    }
+
+    fn check_words(&mut self, history: &History, place: &str, text: &str) {
+        // The user chose these rules, under their own names.
+        let foreign = foreign_word(history, text).filter(|_| !text.starts_with("Rules changed"));
+        self.check(foreign.unwrap_or("own words"), foreign.is_none(), place, text);
     }
 
     /// Headlines are read by their wording, so a rewording must not turn a check off unnoticed.
-    pub fn assert_all_kinds_were_checked(&self) {
-        let unchecked = |kind: &&&str| !self.0.contains_key(**kind);
-        assert_eq!(headlines::KINDS.iter().find(unchecked), None, "{self:?}");
+    pub fn assert_all_are_true(&self) {
+        assert!(self.false_ones.is_empty(), "{}", self.false_ones.join("\n"));
+        let unchecked = |kind: &&&str| !self.checked.contains_key(**kind);
+        assert_eq!(headlines::KINDS.iter().find(unchecked), None, "{:?}", self.checked);
     }
 }
 

@@ -98,8 +98,8 @@ fn check(name: &str, history: &History, tally: &mut Tally) {
 
 /// Background steps are allowed, but must not be the way that explanations pass.
 fn assert_mostly_confirmed(tally: &Tally) {
+    tally.claims.assert_all_are_true();
     println!("{tally:?}");
-    tally.claims.assert_all_kinds_were_checked();
     assert!(5 * tally.without_cause < tally.questions, "{tally:?}");
 }
 

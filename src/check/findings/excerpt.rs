@@ -11,7 +11,7 @@ use crate::check::{
 use crate::dynamo::clock::Dot;
 use crate::dynamo::ids::OpId;
 use crate::dynamo::value::Value;
-use crate::sim::ledger::{Ledger, OpRecord};
+use crate::sim::ledger::{Ledger, OpRecord, Resolution};
 use crate::sim::world::World;
 
 /// An excerpt starts from this many reads and this many writes.
@@ -86,7 +86,10 @@ impl Excerpt<'_> {
     fn regression(&self, order: VersionOrder) -> Option<Finding> {
         let history = self.history()?;
         let deletes = resurrected_deletes(&history, order);
-        if let Some(found) = deletes.iter().find(|found| found.read.0 == self.read.0) {
+        // A follower that hasn't applied a delete is only behind, because a leader's log never forgets one.
+        let has_leader = self.ops.iter().any(|op| op.resolution == Some(Resolution::Leader));
+        if let Some(found) = deletes.iter().find(|found| found.read.0 == self.read.0 && !has_leader)
+        {
             return Some(Finding::ReturnedKey { delete: OpId(found.delete.0) });
         }
         let reads = session_guarantees(&history, order).monotonic_reads;

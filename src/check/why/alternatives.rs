@@ -110,6 +110,9 @@ impl Candidates<'_> {
                 Command::Partition(_) | Command::Cut(..) => Listing::Expected,
                 _ => Listing::IfItDiffers,
             },
+            Fact::TooFew { op, .. } if Question::Reply(*op) != self.run.question => {
+                return Vec::new();
+            }
             Fact::LeaderOut(_) => {
                 return candidate.tests.iter().map(|it| (it.clone(), Listing::Expected)).collect();
             }
@@ -150,9 +153,10 @@ impl Candidates<'_> {
     /// leaders, a read asks the leader instead.
     pub fn larger(&self, request: &OpRecord) -> Vec<Change> {
         if !request.is_write() && self.policy.has_leaders() {
-            let leaders = self.leaders(self.decided_at(request));
-            let asks_follower = request.told_by.iter().all(|it| !leaders.contains(&it.holder));
-            return asks_follower.then_some(Change::AskLeader(request.op)).into_iter().collect();
+            let Some(Fact::FromFollower { leader }) = self.role_in_read(request) else {
+                return Vec::new();
+            };
+            return vec![Change::AskLeader(request.op, leader)];
         }
         let (needed, n) = (self.needed(request).unwrap_or(u8::MAX), self.policy.quorum.n);
         let counts =

@@ -34,8 +34,8 @@ pub enum Change {
     NoFaults,
     /// A rule is in force from the start.
     Rule(Rule),
-    /// This read asks the leader instead of any replica.
-    AskLeader(OpId),
+    /// This read goes to this leader instead of any replica.
+    AskLeader(OpId, NodeId),
     /// This write sends this value without a context.
     Blind(OpId, Value),
     /// An operator promotes this node just before this request.
@@ -115,7 +115,7 @@ impl Change {
 
     /// Returns the request that commands wait for, because the change makes it slower.
     pub(super) fn slowed_request(&self) -> Option<OpId> {
-        if let Self::Quorum(op, _) | Self::AskLeader(op) = self { Some(*op) } else { None }
+        if let Self::Quorum(op, _) | Self::AskLeader(op, _) = self { Some(*op) } else { None }
     }
 
     /// Returns the fork's version of the command at `event`, or `None` to leave it out.
@@ -150,7 +150,8 @@ impl Change {
                     contact.take_if(|nodes| nodes.len() < usize::from(*count));
                 }
             }
-            (Self::AskLeader(of), Command::Invoke(request)) if op == Some(*of) => {
+            (Self::AskLeader(of, leader), Command::Invoke(request)) if op == Some(*of) => {
+                request.via = Some(*leader);
                 request.needed.answers = Some(Level::Leader);
                 if let ClientOp::Get { contact, .. } = &mut request.operation {
                     *contact = None;

@@ -64,6 +64,11 @@ impl Candidates<'_> {
                 {
                     Fact::TooFewStandIns { op, needed }
                 }
+                Note::QuorumFailed { filled, needed, shortfall: Shortfall::Answers, .. }
+                    if !is_refusal && filled >= needed && self.policy.has_leaders() =>
+                {
+                    Fact::Unconfirmed
+                }
                 Note::QuorumFailed { op, filled, needed, shortfall, .. } => {
                     Fact::TooFew { op, filled, needed, shortfall }
                 }

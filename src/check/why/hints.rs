@@ -1,7 +1,7 @@
 //! The facts about a write that was kept for a replica: as a hint, or in a leader's log.
 
-use super::candidates::Candidates;
-use super::{Cargo, Change, Fact, Rule};
+use super::candidates::{Candidate, Candidates};
+use super::{Cargo, Change, Fact, Obstacle, Rule};
 use crate::dynamo::ids::{NodeId, by_number};
 use crate::dynamo::message::MessageKind;
 use crate::dynamo::note::{HintFate, Note};
@@ -13,6 +13,18 @@ impl Candidates<'_> {
     /// Adds why neither a write's copy nor a hint reached a node.
     pub fn explain_non_delivery(&mut self, node: NodeId, write: &OpRecord, until: u32) {
         self.explain_first_copy(node, write, until);
+        // A leader's log says nothing new about a write that is simply slow.
+        let is_slow = |it: &&Candidate| {
+            matches!(
+                it.step.fact,
+                Fact::Unreached { obstacle: Obstacle::Late | Obstacle::Held, .. } | Fact::Deferred
+            )
+        };
+        if self.policy.has_leaders()
+            && self.list.iter().filter(is_slow).any(|it| it.step.places.contains(&node.into()))
+        {
+            return;
+        }
         self.add_missing_rule(Rule::Hints, until - 1, node);
         self.add_hint(node, write, until);
         if let Some((since, holder, HintFate::Kept)) = self.hint_for(node, write, until) {
@@ -58,7 +70,7 @@ impl Candidates<'_> {
     }
 
     /// Returns when and where a write left a hint for a node, or was refused one.
-    fn hint_for(
+    pub fn hint_for(
         &self,
         node: NodeId,
         write: &OpRecord,

@@ -3,13 +3,13 @@
 use super::candidates::Candidates;
 use super::evidence::includes;
 use super::{Cargo, Change, Fact, Question, Rule};
-use crate::dynamo::ids::{NodeId, by_number};
+use crate::dynamo::ids::{NodeId, OpId, by_number};
 use crate::dynamo::message::MessageKind;
 use crate::dynamo::note::Note;
 use crate::dynamo::quorum::plan::Replica;
 use crate::sim::command::Command;
 use crate::sim::flight::Flight;
-use crate::sim::ledger::OpRecord;
+use crate::sim::ledger::{OpRecord, Store};
 use crate::sim::trace::{TraceEvent, TraceKind};
 use std::rc::Rc;
 
@@ -26,7 +26,22 @@ impl<'a> Candidates<'a> {
     pub fn explain_catch_up(&mut self, node: NodeId, write: &OpRecord) {
         let Some(store) = write.stores.iter().rfind(|store| store.node == node) else { return };
         self.add_write(write.op);
-        self.explain_absence(node, write, store.event);
+        self.add_lateness(node, write, store);
+    }
+
+    /// Adds how a write came to a node before event `until`, unless it came straight from its coordinator.
+    pub fn add_detour(&mut self, node: NodeId, write: OpId, until: u32) {
+        let Some(write) = self.ledger.get(write) else { return self.add_arrival(node, 0..until) };
+        let last = write.stores_before(until).filter(|store| store.node == node).last();
+        last.filter(|store| !store.is_direct)
+            .into_iter()
+            .for_each(|it| self.add_lateness(node, write, it));
+    }
+
+    fn add_lateness(&mut self, node: NodeId, write: &OpRecord, store: &Store) {
+        // A copy that arrives after all was already overdue when the hint was stored.
+        let hinted = self.hint_for(node, write, store.event).filter(|_| store.is_direct);
+        self.explain_absence(node, write, hinted.map_or(store.event, |(event, ..)| event + 1));
         self.list.retain(|it| {
             !matches!(it.step.fact, Fact::HintWaits { .. } | Fact::Without(_) | Fact::NotSent)
         });
@@ -138,6 +153,11 @@ impl<'a> Candidates<'a> {
                 if write.is_delete() {
                     self.add_purges(write);
                 }
+                let later = self.run.commands_until(until).take_while(|one| one.event > at);
+                let mut restores = later.filter(|one| matches!(*one.command, Command::Restore(_)));
+                if let Some(restore) = restores.find(|one| self.erases(&one.command, node)) {
+                    self.add_command(restore, node);
+                }
                 self.add_arrival(node, at..until);
             }
             TraceKind::Noted(_, Note::Expired { record, .. }) => self.add_expiry(write, record),
@@ -200,7 +220,11 @@ impl<'a> Candidates<'a> {
             Some(kept) if !self.policy.has_leaders() => {
                 self.add_outranking(node, write, kept, event)
             }
-            _ => _ = self.add(event, node, Fact::Ignored, []),
+            _ => {
+                let mut notes = self.notes(event..world.trace_length());
+                let waits = notes.any(|(.., note)| matches!(note, Note::Defers { .. }));
+                self.add(event, node, if waits { Fact::Deferred } else { Fact::Ignored }, []);
+            }
         }
     }
 

@@ -133,6 +133,13 @@ impl<'a> Candidates<'a> {
         event: u32,
     ) -> Option<Blockage> {
         let (obstacle, test) = self.fault_at(peer, place, event)?;
+        // The sender's crash belongs in the story where it happened, not where the message was missed.
+        let event = match (obstacle, &test) {
+            (Obstacle::PeerDown, Change::KeepUp(crashes)) => {
+                crashes.last().map_or(event, |it| it.0)
+            }
+            _ => event,
+        };
         Some(Blockage {
             event,
             place,

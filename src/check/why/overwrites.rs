@@ -6,10 +6,12 @@ use crate::check::lost_updates::{LostUpdate, lost_updates_of};
 use crate::dynamo::clock::VectorClock;
 use crate::dynamo::ids::{Endpoint, NodeId, OpId};
 use crate::dynamo::message::RequestBody;
+use crate::dynamo::value::Value;
 use crate::dynamo::version::Record;
 use crate::sim::command::{ClientOp, Command};
 use crate::sim::ledger::{OpRecord, Resolution};
 use crate::sim::trace::{TraceKind, find};
+use std::rc::Rc;
 
 impl Candidates<'_> {
     pub fn explain_lost_update(&mut self, update: &LostUpdate) {
@@ -38,6 +40,9 @@ impl Candidates<'_> {
         {
             return self.explain_lost_update(&update);
         }
+        if self.policy.has_leaders() {
+            return self.add_replaced_cells(winner);
+        }
         let is_rival = |op: &&OpRecord| {
             let is_made = op.made.is_some_and(|(_, event)| event < self.end);
             op.key == winner.key && op.op != winner.op && is_made && timestamp(op).is_some()
@@ -56,6 +61,22 @@ impl Candidates<'_> {
             for replica in ignoring.filter(|_| timestamp(winner).is_some()) {
                 self.explain_first_copy(replica.holder, winner, self.end);
             }
+        }
+    }
+
+    /// Adds that a leader's put dropped the cells that it didn't name.
+    fn add_replaced_cells(&mut self, put: &OpRecord) {
+        let cells = |write: &OpRecord| match &write.value {
+            Some(Value::Row(cells)) => Some(Rc::clone(cells)),
+            _ => None,
+        };
+        let before = self.ledger.before(put.op).rfind(|op| op.key == put.key && put.covers(op));
+        if let Some((before, store)) = before.zip(put.stores.first())
+            && let Some((old, new)) = cells(before).zip(cells(put))
+            && old.keys().any(|name| !new.contains_key(name))
+        {
+            self.add_write(before.op);
+            self.add_ranking(store.node, before.op, put.op, store.event);
         }
     }
 

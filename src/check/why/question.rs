@@ -188,7 +188,8 @@ impl Question {
                 Answer::Outcome(request?.outcome)
             }
             Self::CatchUp { node, .. } => {
-                Answer::Holds(!request?.stores.iter().rfind(|store| store.node == node)?.is_direct)
+                let store = request?.stores.iter().rfind(|store| store.node == node)?;
+                Answer::Holds(!store.is_direct || request?.hinted().any(|target| target == node))
             }
             Self::Clock(_) => {
                 Answer::Clock(world.names().clock(&request?.written.as_ref()?.clock()))

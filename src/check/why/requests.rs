@@ -19,6 +19,7 @@ impl<'a> Candidates<'a> {
             (false, _) => self.explain_failure(request),
         }
         self.add_election(request);
+        self.add_split_brain(self.decided_at(request));
     }
 
     /// Adds a write together with the quorum that acknowledged it.
@@ -26,33 +27,26 @@ impl<'a> Candidates<'a> {
         self.write = Some(write.op);
         let is_ok = write.is_acknowledged() && write.completed_event < Some(self.end);
         let Some(needed) = self.needed(write).filter(|_| is_ok) else {
-            return self.add_write(write.op);
+            return self.add_unacknowledged(write);
         };
         let (fact, tests) = (Fact::Acknowledged { write: write.op, needed }, self.larger(write));
         self.add(write.invoked_event, Endpoint::Client(write.client), fact, tests);
         self.add_semi_sync(write);
     }
 
-    /// Adds that the leader had stopped waiting for followers when it acknowledged a write.
-    fn add_semi_sync(&mut self, write: &OpRecord) {
-        let last = self.notes(0..self.decided_at(write)).rfind(|(_, node, note)| {
-            Some(*node) == write.coordinator && matches!(note, Note::SemiSync { .. })
+    /// Adds a write that never promised anything, and why it didn't.
+    fn add_unacknowledged(&mut self, write: &OpRecord) {
+        let (client, end) = (Endpoint::Client(write.client), self.end);
+        let Some(reply) = write.completed_event.filter(|reply| *reply < end) else {
+            return self.add_write(write.op);
+        };
+        self.add(write.invoked_event, client, Fact::Unacknowledged(write.op), []);
+        self.end = reply + 1;
+        self.explain_failure(write);
+        self.end = end;
+        self.list.retain(|it| {
+            !matches!(it.step.fact, Fact::KeptAnyway | Fact::NoReply(_) | Fact::Without(_))
         });
-        if let Some((event, node, Note::SemiSync { is_on: false })) = last {
-            self.add(event, node, Fact::StoppedWaiting, []);
-        }
-    }
-
-    /// Adds a change of leader that a request had to wait for.
-    fn add_election(&mut self, request: &OpRecord) {
-        let last: Vec<(u32, NodeId)> = self.elections(self.end).rev().take(2).collect();
-        if let [(event, new), (_, old)] = last[..]
-            && new != old
-            && event > request.invoked_event
-        {
-            self.add_fault(new.into(), old.into(), Cargo::Request, event);
-            self.add(event, new, Fact::Elected { old }, []);
-        }
     }
 
     fn explain_write(&mut self, write: &OpRecord) {
@@ -107,8 +101,8 @@ impl<'a> Candidates<'a> {
                 self.add_origins(copy);
                 let behind = self.behind(read, copy);
                 let source = read.told_by.iter().find(|it| !behind.contains(&it.holder));
-                if let Some(source) = source.filter(|_| copy.siblings.len() == 1) {
-                    self.add_arrival(source.holder, 0..read.invoked_event);
+                if let (Some(source), [only]) = (source, &copy.siblings[..]) {
+                    self.add_detour(source.holder, only.origin, read.invoked_event);
                 }
                 if !behind.is_empty() {
                     tests = self.smaller(read);
@@ -119,6 +113,14 @@ impl<'a> Candidates<'a> {
                 self.explain_emptiness(Endpoint::Client(read.client), read.invoked_event)
             }
         }
+        let earlier = self.ledger.before(read.op).rfind(|op| op.key == read.key && op.is_write());
+        if let Some(refused) =
+            earlier.filter(|write| write.made.is_none() && !write.is_acknowledged())
+        {
+            self.add_unacknowledged(refused);
+        }
+        self.add_withholding(read);
+        let fact = self.role_in_read(read).unwrap_or(fact);
         for replica in &read.told_by {
             self.add(event, replica.holder, fact.clone(), tests.clone());
         }
@@ -142,20 +144,19 @@ impl<'a> Candidates<'a> {
                     self.add_missing_rule(Rule::KeepTombstones, event, replica.holder);
                 }
             }
-            self.add_survivors(read);
+            if !self.policy.has_leaders() {
+                self.add_survivors(read);
+            }
         }
     }
 
     /// Says why the quorums of a read and a write had no node in common, if they hadn't.
     fn gap(&self, read: &OpRecord, write: &OpRecord, r: u8) -> Option<Fact> {
-        if self.policy.has_leaders() {
-            let leader = *self.leaders(self.decided_at(read)).first()?;
-            return (!self.larger(read).is_empty()).then_some(Fact::FromFollower { leader });
-        }
         let (w, n) = (self.needed(write)?, self.policy.quorum.n);
         let confirmed = |node| write.told_by.iter().any(|replica| replica.holder == node);
         let has_stand_in = read.told_by.iter().chain(&write.told_by).any(|it| it.is_stand_in());
-        let is_gap = write.is_acknowledged()
+        let is_gap = !self.policy.has_leaders()
+            && write.is_acknowledged()
             && write.completed_event < Some(read.invoked_event)
             && !write.told_by.is_empty()
             && !read.told_by.iter().any(|replica| confirmed(replica.holder))
@@ -196,7 +197,16 @@ impl<'a> Candidates<'a> {
         let newest = self.newest_write(read.invoked_event).filter(|_| !read.is_partial)?;
         let copy = read.record.as_ref().filter(|copy| !copy.siblings.is_empty());
         let is_shown = copy.map_or(newest.is_delete(), |copy| includes(self.ledger, copy, newest));
-        (!is_shown).then_some(newest)
+        // After a failover, a later write can come from a history that lacks an earlier one.
+        let mut earlier =
+            self.ledger.before(newest.op).rev().filter(|op| op.key == read.key && op.is_write());
+        let other = earlier.next().filter(|write| {
+            let is_ok = write.is_acknowledged() && write.completed_event < Some(read.invoked_event);
+            self.policy.has_leaders()
+                && is_ok
+                && copy.is_some_and(|copy| !includes(self.ledger, copy, write))
+        });
+        if is_shown { other } else { Some(newest) }
     }
 
     /// Returns the event at which a node looked up its copy for a read.

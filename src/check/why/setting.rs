@@ -3,8 +3,6 @@
 use super::candidates::Candidates;
 use super::{Fact, Obstacle, Question, Step};
 use crate::dynamo::ids::{Endpoint, KeyId, NodeId, by_number};
-use crate::dynamo::note::Note;
-use crate::dynamo::policy::Topology;
 use crate::sim::world::Health;
 
 /// The state of a key's replicas when the answer was decided.
@@ -84,31 +82,6 @@ impl Candidates<'_> {
             replicas,
             cut_off,
             viewpoint,
-        })
-    }
-
-    /// Returns the key's leader at an event. After a promotion without fencing, there can be several.
-    pub fn leaders(&self, event: u32) -> Vec<NodeId> {
-        match self.policy.topology {
-            Topology::Masterless => Vec::new(),
-            Topology::LeaderPerPartition => {
-                self.elections(event + 1).next_back().map(|(_, node)| node).into_iter().collect()
-            }
-            Topology::SingleLeader => {
-                let world = self.history.world_with_events(event + 1);
-                let all = || world.hosts().iter().filter(|host| host.node.leads());
-                let has_live_one = all().any(|host| host.health != Health::Down);
-                let acting = all().filter(|host| !has_live_one || host.health != Health::Down);
-                acting.map(|host| host.node.id()).collect()
-            }
-        }
-    }
-
-    /// Returns when and where the key got a leader, before event `until`.
-    pub fn elections(&self, until: u32) -> impl DoubleEndedIterator<Item = (u32, NodeId)> {
-        let of = self.run.key.map(|key| key.id);
-        self.notes(0..until).filter_map(move |(event, node, note)| {
-            matches!(note, Note::LeadsKey { key, .. } if Some(*key) == of).then_some((event, node))
         })
     }
 }

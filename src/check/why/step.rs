@@ -37,6 +37,7 @@ impl Step {
             | Fact::Hinted { .. }
             | Fact::HintWaits { .. }
             | Fact::OwnTimestamp(_)
+            | Fact::FromLeader
             | Fact::KeptAnyway => true,
             _ => false,
         };
@@ -154,6 +155,18 @@ pub enum Fact {
     FromFollower {
         leader: NodeId,
     },
+    /// The leader answered a read.
+    FromLeader,
+    /// The place couldn't confirm its term for a strongly consistent read.
+    Unconfirmed,
+    /// The leader had a newer write, but too few replicas had confirmed it.
+    Withheld,
+    /// The place was promoted, and `old` kept taking writes.
+    Unfenced {
+        old: NodeId,
+    },
+    /// This write was refused, timed out or hadn't ended when a read missed it.
+    Unacknowledged(OpId),
     /// A sloppy quorum was refused.
     TooFewStandIns {
         op: OpId,
@@ -172,6 +185,8 @@ pub enum Fact {
     StoppedWaiting,
     /// The places both accepted writes as leader.
     TwoLeaders,
+    /// The places hold a write back until an earlier one in the log arrives.
+    Deferred,
     /// This read repaired the places.
     Repaired(OpId),
     /// The places dropped their copy after handing it over.

@@ -153,6 +153,7 @@ impl<'a> Candidates<'a> {
         if let Some(seen) = basis(self.ledger, write).filter(|it| it.siblings.len() > 1) {
             self.add_merge(write, seen);
         }
+        self.add_semi_sync(write);
         self.add_overwrite(write, Some(&writers));
     }
 

@@ -89,11 +89,9 @@ impl<'a> Headlines<'a> {
                     .stores
                     .iter()
                     .rfind(|store| store.node == node && store.event < happened)?;
-                Some((store.event, write.op, store.is_direct))
+                Some((store.event, write.op))
             });
-        match last.max() {
-            Some((_, write, false)) => Some(Question::CatchUp { node, write }),
-            _ => Some(Question::Copy { node, key: self.key_of(key)? }),
-        }
+        let late = last.max().map(|(_, write)| Question::CatchUp { node, write });
+        late.filter(|it| self.holds(*it)).or(Some(Question::Copy { node, key: self.key_of(key)? }))
     }
 }

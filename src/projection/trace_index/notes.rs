@@ -147,7 +147,12 @@ impl TraceIndex {
         }
         let Some(named) = self.attach_event(context, op) else { return };
         let (by, tally) = (context.node(node), named.tally);
-        let text = log::quorum_failed(by, named.ask, outcome(how), tally, shortfall);
+        let text = match (how, shortfall) {
+            (message::Outcome::Unknown, Shortfall::Answers) if self.lacks_confirmation(tally) => {
+                log::no_majority(by, named.ask)
+            }
+            _ => log::quorum_failed(by, named.ask, outcome(how), tally, shortfall),
+        };
         self.push_landmark(context, Importance::Step, LandmarkKind::QuorumFailed, text);
     }
 
@@ -273,7 +278,7 @@ impl TraceIndex {
             None => self.push_line(context, importance, text),
         }
         if *fate == HintFate::Delivered {
-            self.pin(subject, CardTone::Idle);
+            self.pin_delivery(subject);
         }
     }
 

@@ -110,6 +110,17 @@ impl TraceIndex {
         self.pin(Subject::Request(op), tone);
     }
 
+    /// Pins the delivery of a hint. That is routine, so it leaves a request's result in place.
+    pub(super) fn pin_delivery(&mut self, subject: Subject) {
+        if !self
+            .pins
+            .standing(u32::MAX)
+            .is_some_and(|pin| matches!(pin.subject, Subject::Request(_)))
+        {
+            self.pin(subject, CardTone::Idle);
+        }
+    }
+
     /// Gives the last line a subject without pinning it.
     pub(super) fn set_subject(&mut self, subject: Subject) {
         self.pins.passing.extend(self.lines.last().map(|line| (line.event, subject)));

@@ -70,6 +70,10 @@ impl TraceIndex {
         match (reply.leader, reply.outcome, operation.and_then(|operation| operation.shortfall)) {
             (Some(leader), ..) => log::not_leader(named.ask, context.node(leader)),
             (_, Outcome::Unknown, _) if has_no_leader => log::no_leader(named.ask),
+            (_, Outcome::Unknown, Some(Shortfall::Answers)) if self.lacks_confirmation(tally) => {
+                let leader = operation.and_then(|it| it.coordinator).unwrap_or_default();
+                log::term_unconfirmed(context.node(leader), named.ask)
+            }
             (_, Outcome::Unknown, Some(Shortfall::Primaries { .. })) => {
                 log::ended_without_primaries(named.ask, tally.filled)
             }
@@ -81,6 +85,11 @@ impl TraceIndex {
             }
             _ => log::ended(named.ask, outcome(reply.outcome), tally),
         }
+    }
+
+    /// Returns true if a request failed with all its answers, because its leader needed a majority too.
+    pub(super) fn lacks_confirmation(&self, tally: log::Tally) -> bool {
+        self.policy.has_leaders() && tally.filled >= tally.needed
     }
 
     /// Describes a read's result.

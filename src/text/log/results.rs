@@ -70,3 +70,11 @@ pub(crate) fn cells_expired<T: AsRef<str>>(
 ) -> String {
     format!("In {key}, {} expired by {node}'s clock. The row keeps {}.", list(cells), quoted(rest))
 }
+
+pub(crate) fn term_unconfirmed(node: &str, ask: RequestSubject<'_>) -> String {
+    format!("Timed out: {node} couldn't confirm that it still leads. {} failed.", ask.of())
+}
+
+pub(crate) fn no_majority(node: &str, ask: RequestSubject<'_>) -> String {
+    format!("{node} gives up on {}: no majority confirmed its term.", ask.of())
+}

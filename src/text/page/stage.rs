@@ -205,7 +205,7 @@ fn ended(kind: RequestKind, outcome: RequestOutcome, what: &str) -> Texts {
         (RequestKind::Delete, _) => with("not deleted"),
         (RequestKind::Get, RequestOutcome::Ok) => with("read"),
         (RequestKind::Get, RequestOutcome::Unknown) => texts(["no answer"]),
-        (RequestKind::Get, _) => texts(["can't read the cart", "can't read"]),
+        (RequestKind::Get, _) => texts(["can't read"]),
     }
 }
 
@@ -227,7 +227,16 @@ pub fn too_few(kind: RequestKind, filled: u8, needed: u8) -> Texts {
         RequestKind::Get => "answered",
         RequestKind::Put | RequestKind::Delete => "confirmed",
     };
+    // Enough nodes answered, but they weren't primaries, or the leader couldn't confirm its term.
+    if filled >= needed {
+        return texts([format!("{filled} {who}, in vain"), "timed out".to_owned()]);
+    }
     texts([format!("only {filled} of {needed} {who}"), format!("{filled} of {needed} {who}")])
+}
+
+/// Describes a stale read of something other than a cart. `from` names the nodes that served it.
+pub(crate) fn old_value(from: &str) -> Texts {
+    texts([&format!("old value from {from}"), "reads an old value", "old value", "old"])
 }
 
 #[must_use]

@@ -7,7 +7,7 @@ use crate::scene::{FlightRole, NetworkPanel, QuorumVerdict, Tolerance};
 use crate::sim::ledger::OpRecord;
 use crate::sim::world::World;
 use crate::text::log;
-use crate::text::why::Wording;
+use crate::text::why::{Wording, moment};
 
 pub const FIRST_STEP: &str = "Put a cart, or click a node to break it.";
 pub const MORE: &str = "More";
@@ -116,7 +116,10 @@ pub fn finding(
     let act = |op| interval(op, true, words, world);
     match finding {
         Finding::StaleRead { missed } => {
-            ("Stale read", format!("{} missed {}.", words.request(op), words.written(*missed)))
+            let at = words.ledger.get(op).map(|read| format!(" at {}", moment(read.invoked_at)));
+            let (read, missed) =
+                (words.request(op) + &at.unwrap_or_default(), words.written(*missed));
+            ("Stale read", format!("{read} missed {missed}."))
         }
         Finding::LostWrite => {
             ("Lost write", format!("{} was acknowledged, but it's gone.", words.written(op)))

@@ -3,7 +3,7 @@
 use super::{UNDECIDED, Wording};
 use crate::check::staleness::missed_by;
 use crate::check::why::{Answer, Cargo, Change, Inquiry, Question, Rule, Trial};
-use crate::dynamo::ids::by_number;
+use crate::dynamo::ids::{NodeId, by_number};
 use crate::dynamo::message::{MessageKind, MessageRole};
 use crate::sim::command::Command;
 use crate::sim::flight::Flight;
@@ -25,6 +25,9 @@ impl Wording<'_> {
                 }
                 _ => String::new(),
             },
+            Change::KeepUp(spared) if self.prevents_failover(spared, trace) => {
+                format!("{} stays up, and stays the leader", self.names.node(spared[0].1))
+            }
             Change::KeepUp(spared) => {
                 let nodes = by_number(spared.iter().map(|(_, node)| *node).collect());
                 format!(
@@ -49,19 +52,28 @@ impl Wording<'_> {
             Change::ReadFirst { write, other, .. }
                 if self.client(*write) == self.client(*other) =>
             {
-                format!("{} sends the context", self.client(*write))
+                format!("{} carries the context", self.detailed(*write))
             }
             Change::ReadFirst { write, other, .. } => {
-                format!("{} sees {} first", self.client(*write), self.request(*other))
+                format!("{} sees {} first", self.client(*write), self.written(*other))
             }
             Change::NoFaults => "No faults at all".to_owned(),
-            Change::AskLeader(op) => format!("{} reads from the leader", self.client(*op)),
+            Change::AskLeader(op, _) => format!("{} reads from the leader", self.client(*op)),
             Change::Blind(op, _) => format!("{} sends no context", self.client(*op)),
             Change::Promote(_, node) => format!("{} is promoted first", self.names.node(*node)),
             Change::CorrectClocks if trace.iter().any(is_skew) => "Correct clocks".to_owned(),
             Change::CorrectClocks => "Timestamps from the clock".to_owned(),
             Change::Rule(rule) => self.rule(*rule),
         }
+    }
+
+    /// Returns true if the only node that a change keeps up was a leader that was replaced.
+    fn prevents_failover(self, spared: &[(u32, NodeId)], trace: &[TraceEvent]) -> bool {
+        let [(crash, node)] = *spared else { return false };
+        let last = self.ledger.iter().rfind(|op| op.made.is_some_and(|(_, event)| event < crash));
+        let promotes = |event: &TraceEvent| matches!(&event.kind, TraceKind::Commanded(it) if matches!(**it, Command::Promote(..)));
+        last.is_some_and(|write| write.coordinator == Some(node))
+            && trace.iter().skip_while(|event| event.number < crash).any(promotes)
     }
 
     fn rule(self, rule: Rule) -> String {

@@ -1,7 +1,7 @@
 //! The sentences of an explanation that are about replicas and quorums.
 
 use super::Wording;
-use crate::check::why::Setting;
+use crate::check::why::{Fact, Setting};
 use crate::dynamo::ids::{Endpoint, NodeId, OpId, by_number};
 use crate::dynamo::message::Outcome;
 use crate::dynamo::quorum::level::Shortfall;
@@ -27,6 +27,42 @@ impl Wording<'_> {
                 .extend(nodes.first().map(|_| format!("{} {was} {state}.", self.nodes(nodes))));
         }
         sentences.join(" ")
+    }
+
+    /// Returns `None` for a fact about something else. `who` names its `count` places.
+    pub(super) fn about_replicas(self, who: &str, count: usize, fact: &Fact) -> Option<String> {
+        let either = |one, many| if count == 1 { one } else { many };
+        let (is, come) = (either("is", "are"), either("comes", "come"));
+        Some(match *fact {
+            Fact::Stored { needed } => {
+                format!("{who} stored it, which is enough for W = {needed}.")
+            }
+            Fact::Confirmed { needed } => format!(
+                "{who} confirmed it, which is enough for W = {needed}. Even a losing write counts."
+            ),
+            Fact::TooFewStandIns { op, needed } => format!(
+                "{who} needed {} nodes, and saw fewer up even with stand-ins. So it didn't try.",
+                self.count(op, needed)
+            ),
+            Fact::NoReply(_) => format!("{who} got no reply."),
+            Fact::NotReplica => format!("{who} {is}n't among this key's replicas."),
+            Fact::NewReplica => {
+                format!("{who} became {} only after the write.", either("a replica", "replicas"))
+            }
+            Fact::EmptyStandIn => {
+                format!("{who} stood in for the read, but had never received the write.")
+            }
+            Fact::Placement => format!("{who} {come} first, going clockwise from the key's hash."),
+            Fact::FixedList => {
+                format!("The scenario fixes this key's preference list, and {who} {come} first.")
+            }
+            Fact::Unmoved => {
+                "That left this key's replicas as they were, so the key didn't move.".to_owned()
+            }
+            Fact::ChangeUnderWay => format!("Reads stay with {who} until the data has moved."),
+            Fact::ChangeWaits => format!("The change can't finish while {who} {is} down."),
+            _ => return None,
+        })
     }
 
     pub(super) fn acknowledged(self, write: OpId, needed: u8) -> String {

@@ -11,13 +11,18 @@ use crate::sim::ledger::OpRecord;
 use crate::text::log;
 use crate::time::SimDuration;
 
+const FALSE_CONFLICT: &str =
+    "One write had seen the other, but without dots a node can't tell which sibling that was.";
+const CELLS_COMBINED: &str =
+    "A put changes only the cells that it names. In each cell, the latest timestamp wins.";
+
 impl Wording<'_> {
     pub fn step(self, step: &Step) -> String {
         let who = self.ends(&step.places);
         let of = |op: &OpId, say: &dyn Fn(&OpRecord) -> String| {
             self.ledger.get(*op).map(say).unwrap_or_default()
         };
-        match &step.fact {
+        let text = match &step.fact {
             Fact::Wrote(op) => of(op, &|write| self.wrote(write)),
             Fact::Removed(op) => of(op, &|write| self.removed(write)),
             Fact::Merged(op) => of(op, &|write| self.merged(write)),
@@ -40,86 +45,61 @@ impl Wording<'_> {
             Fact::Received { from, kind } => self.received(&who, self.names.endpoint(*from), *kind),
             Fact::Commanded(command) => self.commanded(&who, command),
             Fact::Without(rule) => without(&who, *rule),
-            fact => self.plain(&who, step.places.len(), fact),
+            Fact::Unacknowledged(op) => of(op, &|write| self.unacknowledged(write)),
+            fact => (self.about_leaders(&who, fact))
+                .or_else(|| self.about_replicas(&who, step.places.len(), fact))
+                .unwrap_or_else(|| self.about_copies(&who, step.places.len(), fact)),
+        };
+        match step.fact {
+            Fact::Stored { needed }
+            | Fact::Confirmed { needed }
+            | Fact::Answered { needed, .. }
+            | Fact::NoOverlap { r: needed, .. }
+                if step.places.len() < needed.into() =>
+            {
+                text + " One node counted for several replicas."
+            }
+            _ => text,
         }
     }
 
-    /// Returns the text of a fact that needs little more than the names of its `count` places.
-    #[expect(clippy::too_many_lines, reason = "a table with one entry for each fact")]
-    fn plain(self, who: &str, count: usize, fact: &Fact) -> String {
+    /// Returns the text of a fact about what happened to the copies on `count` places.
+    fn about_copies(self, who: &str, count: usize, fact: &Fact) -> String {
         let (node, terms) = (|node| self.names.node(node), self.terms());
-        let either = |one, many| if count == 1 { one } else { many };
-        let (is, was) = (either("is", "are"), either("was", "were"));
         match *fact {
             Fact::NeverWritten => "Nobody had written this key.".to_owned(),
-            Fact::Stored { needed } => format!("{who} stored it, which is enough for W = {needed}."),
-            Fact::Confirmed { needed } => {
-                format!("{who} confirmed it, which is enough for W = {needed}. A node also confirms a write that loses.")
+            Fact::KeptAnyway => {
+                format!("{who} had stored the write. A time-out doesn't undo that.")
             }
-            Fact::KeptAnyway => format!("{who} had stored the write. A time-out doesn't roll that back."),
-            Fact::TooFewStandIns { op, needed } => format!(
-                "{who} needed {} nodes, and saw fewer up even with stand-ins. So it didn't try.",
-                self.count(op, needed)
-            ),
-            Fact::NoReply(_) => format!("{who} got no reply."),
-            Fact::NotLeader => format!("{who} wasn't the leader, and only the leader takes writes."),
-            Fact::LeaderOut(obstacle) => format!(
-                "The leader, {who}, was {}, and nobody had promoted a follower.",
-                if obstacle == Obstacle::Paused { "paused" } else { "down" }
-            ),
-            Fact::FromFollower { leader } => format!(
-                "The read asked only {who}, not the leader, {}. A follower can lag behind.",
-                node(leader)
-            ),
-            Fact::Elected { old } => format!("A majority elected {who} as leader in place of {}.", node(old)),
-            Fact::PromotedWithout(op) => format!("{who} was promoted to leader without having {}.", self.written(op)),
-            Fact::StoppedWaiting => {
-                format!("No follower answered in time, so {who} stopped waiting for followers.")
-            }
-            Fact::TwoLeaders => format!("{who} each took a write as leader, without the other's."),
-            Fact::NotReplica => format!("{who} {} among this key's replicas.", either("isn't", "aren't")),
-            Fact::NewReplica => format!("{who} became {} only after the write.", either("a replica", "replicas")),
             Fact::PassedOn => format!("{who} passed the write on and kept no copy."),
-            Fact::EmptyStandIn => format!("{who} stood in for the read, but had never received the write."),
-            Fact::Placement => {
-                format!("{who} {} first, going clockwise from the key's hash.", either("comes", "come"))
+            Fact::NotSent => format!("Nobody had sent the write to {who}."),
+            Fact::Hinted { ref targets } => {
+                format!("{who} kept the write {} for {}.", terms.kept_as, self.nodes(targets))
             }
-            Fact::FixedList => format!("The scenario fixes this key's preference list, and {who} {} first.", either("comes", "come")),
-            Fact::FullCopies => "With one leader, every node stores every key.".to_owned(),
-            Fact::Unmoved => "That left this key's replicas as they were, so the key didn't move.".to_owned(),
-            Fact::ChangeUnderWay => format!("Reads stay with {who} until the data has moved."),
-            Fact::ChangeWaits => format!("The change can't finish while {who} {is} down."),
+            Fact::HintDropped { target, fate: HintFate::Refused } => {
+                format!("{who} kept no hint, because {} had been silent too long.", node(target))
+            }
+            Fact::HintDropped { target, .. } => {
+                format!("The hint expired before it reached {}.", node(target))
+            }
+            Fact::HintWaits { target } => {
+                format!("{who} hadn't delivered the {} to {} yet.", terms.backlog, node(target))
+            }
+            Fact::Repaired(read) => {
+                let (read, them) = (self.request(read), if count == 1 { "it" } else { "them" });
+                format!("{read} found {who} behind, so read repair sent {them} the newer data.")
+            }
+            Fact::Retried(op) => {
+                format!("{} ran twice, and each run made its own version.", self.detailed(op))
+            }
+            Fact::FalseConflict => FALSE_CONFLICT.to_owned(),
+            Fact::CellsCombined => CELLS_COMBINED.to_owned(),
+            Fact::Purged => format!("{who} purged the {} after its grace period.", terms.deletion),
+            Fact::Survived => format!("{who} had the old value, and no tombstone hid it there."),
+            Fact::Suspected(peer) => format!("{who} heard nothing from {} in time.", node(peer)),
             Fact::OverlappingFaults => {
                 "Several faults overlapped, so fixing one wouldn't have been enough.".to_owned()
             }
-            Fact::NotSent => format!("Nobody had sent the write to {who}."),
-            Fact::Hinted { ref targets } => {
-                let kept_as = if count == 1 { terms.kept_as } else { "as hints" };
-                format!("{who} kept the write {kept_as} for {}.", self.nodes(targets))
-            }
-            Fact::HintDropped { target, fate: HintFate::Refused } => {
-                format!("{who} kept no hint, because {} had been silent for longer than the hint window.", node(target))
-            }
-            Fact::HintDropped { target, .. } => format!("The hint expired before it reached {}.", node(target)),
-            Fact::HintWaits { target } => {
-                format!("{who} hadn't sent the {} to {} yet.", terms.backlog, node(target))
-            }
-            Fact::Repaired(read) => {
-                format!("{} found {who} behind, so read repair sent the newest data there.", self.request(read))
-            }
-            Fact::Retried(op) => {
-                format!("{} ran twice, and each run made a version of its own.", self.detailed(op))
-            }
-            Fact::FalseConflict => {
-                "One write had seen the other, but without dots a node can't tell which siblings a put replaces.".to_owned()
-            }
-            Fact::CellsCombined => {
-                "A put changes only the cells that it names, and each cell keeps its latest timestamp.".to_owned()
-            }
-            Fact::Ignored => format!("{who} received the write, but {was} not ready to apply it."),
-            Fact::Purged => format!("{who} purged the {} after its grace period.", terms.deletion),
-            Fact::Survived => format!("{who} still had the old value, and no {} hid it there.", terms.deletion),
-            Fact::Suspected(peer) => format!("{who} heard nothing from {} in time.", node(peer)),
             _ => format!("The value's TTL ran out on {who}."),
         }
     }
@@ -207,7 +187,7 @@ impl Wording<'_> {
             MessageKind::Put | MessageKind::Request if who == from => {
                 format!("{who} coordinated the write and stored it too.")
             }
-            MessageKind::Put => format!("The coordinator, {from}, sent {who} a copy."),
+            MessageKind::Put => format!("{who} got its copy from the coordinator, {from}."),
             MessageKind::Repair => format!("Read repair brought the value to {who}."),
             MessageKind::Handoff => {
                 format!("{from} delivered its {} to {who}.", self.terms().backlog)

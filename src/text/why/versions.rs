@@ -30,6 +30,14 @@ impl Wording<'_> {
         format!("{}.{}", self.did(write), Self::aside(write))
     }
 
+    pub(super) fn unacknowledged(self, write: &OpRecord) -> String {
+        let request = self.detailed(write.op);
+        match write.outcome {
+            Some(Outcome::Unknown) => format!("{request} timed out, so no read has to show it."),
+            _ => format!("{request} was refused, and changed nothing."),
+        }
+    }
+
     pub(super) fn removed(self, write: &OpRecord) -> String {
         format!(
             "{}, which removed “{}”.",

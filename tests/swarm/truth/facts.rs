@@ -1,6 +1,6 @@
 //! The claims of an explanation.
 
-use super::{Claims, foreign_word, has_answered, has_stored, holds, notes};
+use super::{Claims, has_answered, has_stored, holds, notes};
 use quorumscope::check::why::{Fact, Inquiry, Obstacle, Question, Setting, Step};
 use quorumscope::dynamo::ids::{Endpoint, NodeId, OpId};
 use quorumscope::dynamo::note::Note;
@@ -24,7 +24,7 @@ pub fn check_explanation(place: &str, history: &History, inquiry: &Inquiry, clai
         claims.check("setting", run.judge_setting(&setting), place, &words.setting(&setting));
     }
     for text in texts {
-        assert_eq!(foreign_word(history, &text), None, "{place}: {text}");
+        claims.check_words(history, place, &text);
     }
 }
 
@@ -79,13 +79,14 @@ impl Run<'_> {
             }
             Fact::Answered { .. }
             | Fact::NoOverlap { .. }
+            | Fact::FromLeader
             | Fact::FromFollower { .. }
             | Fact::Confirmed { .. } => {
                 all(&|node| has_answered(history, node, asked.unwrap(), step.event))
             }
             Fact::OlderTimestamp { write, winner } => {
-                let (low, high) = (version(write)?, version(winner)?);
-                low.timestamp_us <= high.timestamp_us
+                // A request that was coordinated twice can have two timestamps.
+                self.timestamps(write).min()? <= self.timestamps(winner).max()?
                     && all(&|node| has_stored(history, node, winner, self.now))
             }
             Fact::Concurrent { write, other } => !version(write)?.has_seen(&*version(other)?),
@@ -114,6 +115,14 @@ impl Run<'_> {
             }),
             _ => return None,
         })
+    }
+
+    fn timestamps(&self, write: OpId) -> impl Iterator<Item = i64> {
+        let copies = notes(self.history, self.now).filter_map(move |(_, note)| match note {
+            Note::Coordinates { request, writes, .. } if request.op == write => writes.as_ref(),
+            _ => None,
+        });
+        copies.flat_map(|copy| &copy.siblings).map(|version| version.timestamp_us)
     }
 
     fn was_delivered(&self, node: NodeId, write: OpId, until: u32) -> bool {

@@ -1,6 +1,6 @@
 //! The claims of a headline, read from its text.
 
-use super::{Claims, check_explanation, foreign_word, has_answered, has_stored, holds};
+use super::{Claims, check_explanation, has_answered, has_stored, holds};
 use quorumscope::check::why::{Inquiry, Question};
 use quorumscope::dynamo::ids::{Endpoint, NodeId, OpId};
 use quorumscope::projection::{SceneCache, Selection, View, whole_account};
@@ -21,9 +21,7 @@ pub fn check_headlines(name: &str, run: &History, claims: &mut Claims) {
     let selection = Selection { key, client_keys, ..Selection::default() };
     let (ledger, mut explained, mut last) = (Ledger::of(run.trace()), BTreeSet::new(), None);
     for line in whole_account(run).iter().filter(|line| line.importance >= Importance::Step) {
-        // The user chose these rules, under their own names.
-        let names_rules = line.text.starts_with("Rules changed");
-        assert!(names_rules || foreign_word(run, &line.text).is_none(), "{name}: {}", line.text);
+        claims.check_words(run, name, &line.text);
         if line.importance == Importance::Step && !line.text.contains(" gets ") {
             continue;
         }
@@ -34,10 +32,7 @@ pub fn check_headlines(name: &str, run: &History, claims: &mut Claims) {
             continue;
         };
         let place = format!("{name}, event {}", line.event);
-        assert!(
-            names_rules || foreign_word(run, &headline.text).is_none(),
-            "{place}: {headline:?}"
-        );
+        claims.check_words(run, &place, &headline.text);
         let moment =
             Moment { history: &history, ledger: &ledger, scene: &scene, headline: &headline };
         for (kind, is_true) in headline.text.split(". ").filter_map(|it| moment.judge(it)) {
@@ -45,9 +40,10 @@ pub fn check_headlines(name: &str, run: &History, claims: &mut Claims) {
         }
         let question = headline.question.filter(|it| !matches!(it, Question::Reply(_)));
         if let Some(question) = question.filter(|it| explained.insert(<&str>::from(it))) {
-            let inquiry = Inquiry::explain(&history, now, question).expect(&place);
-            assert!(!inquiry.steps().unwrap().is_empty(), "{place}: {question:?} has no answer");
-            check_explanation(&place, &history, &inquiry, claims);
+            let inquiry = Inquiry::explain(&history, now, question);
+            let inquiry = inquiry.filter(|it| it.steps().is_some_and(|steps| !steps.is_empty()));
+            claims.check("has an answer", inquiry.is_some(), &place, &headline.text);
+            inquiry.iter().for_each(|it| check_explanation(&place, &history, it, claims));
         }
         last = Some(headline);
     }
@@ -112,7 +108,8 @@ impl Moment<'_> {
         if let Some((node, count)) =
             between(sentence, "", " siblings of ").and_then(|it| it.split_once(" keeps "))
         {
-            let (store, count) = (world.node(self.nodes(node)?[0])?.store(), count.parse::<usize>().ok()?);
+            let (store, count) =
+                (world.node(self.nodes(node)?[0])?.store(), count.parse::<usize>().ok()?);
             let mut copies = store.own().map(|it| it.1).chain(store.hinted().map(|it| it.2));
             return Some(("keeps siblings", copies.any(|copy| copy.siblings.len() == count)));
         }

@@ -1,0 +1,97 @@
+//! The facts about who led a key, and what a leader did with a write.
+
+use super::candidates::Candidates;
+use super::{Cargo, Change, Fact};
+use crate::dynamo::ids::NodeId;
+use crate::dynamo::note::Note;
+use crate::dynamo::policy::Topology;
+use crate::sim::command::Command;
+use crate::sim::ledger::OpRecord;
+use crate::sim::world::Health;
+
+impl Candidates<'_> {
+    /// Returns the key's leader at an event. After a promotion without fencing, there can be several.
+    pub fn leaders(&self, event: u32) -> Vec<NodeId> {
+        match self.policy.topology {
+            Topology::Masterless => Vec::new(),
+            Topology::LeaderPerPartition => {
+                self.elections(event + 1).next_back().map(|(_, node)| node).into_iter().collect()
+            }
+            Topology::SingleLeader => {
+                let world = self.history.world_with_events(event + 1);
+                let all = || world.hosts().iter().filter(|host| host.node.leads());
+                let has_live_one = all().any(|host| host.health != Health::Down);
+                let acting = all().filter(|host| !has_live_one || host.health != Health::Down);
+                acting.map(|host| host.node.id()).collect()
+            }
+        }
+    }
+
+    /// Returns when and where the key got a leader, before event `until`.
+    fn elections(&self, until: u32) -> impl DoubleEndedIterator<Item = (u32, NodeId)> {
+        let of = self.run.key.map(|key| key.id);
+        self.notes(0..until).filter_map(move |(event, node, note)| {
+            matches!(note, Note::LeadsKey { key, .. } if Some(*key) == of).then_some((event, node))
+        })
+    }
+
+    /// Adds the change of leader that a request had to wait for, or that is still news.
+    pub fn add_election(&mut self, request: &OpRecord) {
+        let mut elections = self.elections(self.end).rev();
+        let Some((event, new)) = elections.next() else { return };
+        let Some((_, old)) = elections.next().filter(|(_, old)| *old != new) else { return };
+        drop(elections);
+        if event > request.invoked_event
+            || self.fault_at(new.into(), old.into(), self.end - 1).is_some()
+        {
+            self.add_untold_fault(new, old, Cargo::Request, event);
+            self.add(event, new, Fact::Elected { old }, []);
+        }
+    }
+
+    /// Adds the promotion that left two leaders at an event.
+    pub fn add_split_brain(&mut self, event: u32) {
+        let leaders = self.leaders(event);
+        let promotion = self.run.commands_until(event).find_map(|one| match *one.command {
+            Command::Promote(node, false) if leaders.contains(&node) => Some((one.event, node)),
+            _ => None,
+        });
+        if let Some((event, new)) = promotion
+            && let Some(&old) = leaders.iter().find(|old| **old != new)
+        {
+            self.add(event, new, Fact::Unfenced { old }, [Change::Skip(vec![event])]);
+        }
+    }
+
+    /// Adds that the leader had stopped waiting for followers when it acknowledged a write.
+    pub fn add_semi_sync(&mut self, write: &OpRecord) {
+        let last = self.notes(0..self.decided_at(write)).rfind(|(_, node, note)| {
+            Some(*node) == write.coordinator && matches!(note, Note::SemiSync { .. })
+        });
+        if let Some((event, node, Note::SemiSync { is_on: false })) = last {
+            self.add(event, node, Fact::StoppedWaiting, []);
+        }
+    }
+
+    /// Adds that a leader kept a newer write from a read.
+    pub fn add_withholding(&mut self, read: &OpRecord) {
+        for (event, node, note) in self.notes(read.invoked_event..self.end) {
+            if matches!(note, Note::Withholds { op, .. } if *op == read.op) {
+                self.add(event, node, Fact::Withheld, []);
+            }
+        }
+    }
+
+    /// Says whether the one node that answered a read was the leader.
+    pub fn role_in_read(&self, read: &OpRecord) -> Option<Fact> {
+        let ([only], leaders) = (&read.told_by[..], self.leaders(self.decided_at(read))) else {
+            return None;
+        };
+        let leader = *leaders.first()?;
+        Some(if leaders.contains(&only.holder) {
+            Fact::FromLeader
+        } else {
+            Fact::FromFollower { leader }
+        })
+    }
+}
