@@ -349,22 +349,20 @@ impl Node {
             Message::Request(request) => {
                 self.take_request(env, envelope.from, request, effects);
             }
-            Message::ReplicaPut {
+            &Message::ReplicaPut {
                 op,
                 key,
                 replica,
-                record,
+                ref record,
                 purpose,
                 version,
                 leader_term,
                 after,
             } => {
-                let (op, key, replica, purpose) = (*op, *key, *replica, *purpose);
-                let (leader_term, after) = (*leader_term, *after);
                 let put =
                     replica::Incoming { op, key, replica, record, purpose, leader_term, after };
-                self.heard_of = self.heard_of.max(*version);
-                if self.refuses_put(env, &put, *version) {
+                self.heard_of = self.heard_of.max(version);
+                if self.refuses_put(env, &put, version) {
                     return self.refuse_old(envelope.from, op, key, replica, effects);
                 }
                 self.serve_put(env, envelope.from, put, effects);

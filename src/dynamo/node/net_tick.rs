@@ -1,12 +1,13 @@
-//! Failure detection without requests (Erlang's `net_ticktime`, `riak_core_node_watcher`). Riak's nodes keep a
-//! connection to every peer. A peer that stays unreachable counts as down until the connection is back, so a
-//! request that needs more primaries (PR, PW) is refused before anything is sent.
+//! Failure detection without requests (Erlang's `net_ticktime`, `riak_core_node_watcher`). Riak's nodes keep
+//! a connection to every peer. A peer that stays unreachable counts as down until the connection is back, so
+//! a request that needs more primaries (PR, PW) is refused before anything is sent.
 //!
 //! The ticks aren't simulated as messages. The simulator reports which connections are broken, and the node
 //! acts on that only after the time-out.
 
 use super::{Effects, Env, Node, Timer};
 use crate::dynamo::ids::NodeId;
+use crate::dynamo::policy::Detector;
 use crate::time::SimDuration;
 use std::collections::BTreeMap;
 
@@ -63,8 +64,11 @@ impl Node {
         let outage = |peer: &NodeId| (*peer, before.remove(peer).unwrap_or(Outage::Unwatched));
         self.outages.by_peer = peers.iter().map(outage).collect();
         for (peer, outage) in before {
-            if outage == Outage::Noticed {
-                self.sign_of_life(env, peer, effects);
+            match (outage, env.cluster.policy.detector) {
+                (Outage::Noticed, Detector::NetTick) => self.sign_of_life(env, peer, effects),
+                // The detector was switched, so the peer may still be down.
+                (Outage::Noticed, _) => self.judge_by_silence(env.now, &env.cluster.policy),
+                (Outage::Unwatched | Outage::Timed(_), _) => {}
             }
         }
         self.arm_net_tick(effects);

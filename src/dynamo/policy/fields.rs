@@ -294,8 +294,8 @@ words! {
         /// Suspect a node when its heartbeats stop (Cassandra's phi accrual). Falls back to `lazy` without
         /// gossip.
         Phi,
-        /// Like `lazy`, and also mark a node as down once it has been unreachable for 45 seconds, even without
-        /// a request (Erlang's net tick, which Riak relies on).
+        /// Like `lazy`, and also mark a node as down once it has been unreachable for 45 seconds, even
+        /// without a request (Erlang's net tick, which Riak relies on).
         NetTick,
     }
 

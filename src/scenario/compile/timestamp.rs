@@ -1,5 +1,5 @@
-//! Warns about timestamps copied from a real system. Simulated clocks start at zero, so such a timestamp beats
-//! every write that gets its timestamp from a clock.
+//! Warns about timestamps copied from a real system. Simulated clocks start at zero, so such a timestamp
+//! beats every write that gets its timestamp from a clock.
 
 use super::scope::Scope;
 use crate::scenario::place::Place;

@@ -21,7 +21,14 @@ impl World {
         self.now = self.now.max(at);
         self.steps += 1;
         let cause = self.record(None, TraceKind::Commanded(Rc::clone(command)), trace);
-        match command.as_ref() {
+        self.execute(command, cause, trace);
+        if !matches!(command.as_ref(), Command::Invoke(_)) {
+            self.report_connections(cause, trace);
+        }
+    }
+
+    fn execute(&mut self, command: &Command, cause: u32, trace: &mut Trace) {
+        match command {
             Command::Invoke(invocation) => self.invoke(invocation, cause, trace),
             Command::Seed(seed) => self.seed(seed),
             Command::Crash(nodes) => self.for_each(nodes, cause, trace, Self::crash),
@@ -86,9 +93,6 @@ impl World {
             Command::Follow(node, leader) => self.follow(*node, *leader, cause, trace),
             Command::AntiEntropy(from, to) => self.exchange(*from, *to, cause, trace),
             Command::Compact(nodes) => self.for_each(nodes, cause, trace, Self::compact),
-        }
-        if !matches!(command.as_ref(), Command::Invoke(_)) {
-            self.report_connections(cause, trace);
         }
     }
 
