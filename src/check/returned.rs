@@ -4,7 +4,9 @@
 
 use super::judge::was_refused;
 use crate::dynamo::ids::OpId;
+use crate::dynamo::version::Version;
 use crate::sim::ledger::{Ledger, OpRecord, Resolution};
+use std::rc::Rc;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct Returned<Id> {
@@ -39,9 +41,11 @@ pub(super) fn returned(ledger: &Ledger, read: &OpRecord) -> Option<Returned<OpId
     }
     let values = || versions.iter().filter(|version| !version.value.is_tombstone());
     let is_forgotten = |delete: &OpRecord| {
-        let undoes = |origin| ledger.get(origin).is_none_or(|write| delete.covers(write));
-        ledger.has_purge(read.key, delete.place().1..end)
-            && !values().any(|version| undoes(version.origin))
+        let undoes = |version: &Rc<Version>| match ledger.get(version.origin) {
+            Some(write) => delete.covers(write),
+            None => version.dot.is_some_and(|dot| delete.context.contains(dot)),
+        };
+        ledger.is_forgotten(delete, end) && !values().any(undoes)
     };
     // Seeds and refused requests aren't part of a history, but their versions replace writes too.
     let is_replaced_by_other = |write: &OpRecord| {

@@ -17,7 +17,7 @@ use crate::dynamo::value::Value;
 use crate::dynamo::version::{Record, Version};
 use crate::time::{SimDuration, SimTime};
 use std::collections::BTreeMap;
-use std::ops::Range;
+
 use std::rc::Rc;
 
 /// Everything the trace records about one operation.
@@ -201,6 +201,8 @@ pub struct Ledger {
     seeds: Vec<(Rc<str>, Dot)>,
     /// The key and trace event of each tombstone's removal from a node.
     purges: Vec<(KeyId, u32)>,
+    /// The node and trace event of each wipe.
+    wipes: Vec<(NodeId, u32)>,
     read: u32,
 }
 
@@ -235,10 +237,18 @@ impl Ledger {
         self.ops.range(..op).map(|(_, record)| record)
     }
 
-    pub(crate) fn has_purge(&self, key: KeyId, events: Range<u32>) -> bool {
-        let first = self.purges.partition_point(|(_, event)| *event < events.start);
-        let mut within = self.purges[first..].iter().take_while(|(_, event)| *event < events.end);
-        within.any(|(of, _)| *of == key)
+    /// Returns true if a delete's tombstone may be gone by trace event `until`: a node has purged one for
+    /// the key, or every node that stored it was wiped.
+    pub(crate) fn is_forgotten(&self, delete: &OpRecord, until: u32) -> bool {
+        let first = self.purges.partition_point(|(_, event)| *event < delete.place().1);
+        let mut purges = self.purges[first..].iter().take_while(|(_, event)| *event < until);
+        let is_wiped = |store: &Store| {
+            self.wipes
+                .iter()
+                .any(|(node, event)| *node == store.node && (store.event..until).contains(event))
+        };
+        let mut stores = delete.stores_before(until).peekable();
+        purges.any(|(key, _)| *key == delete.key) || stores.peek().is_some() && stores.all(is_wiped)
     }
 
     /// Returns the dots of a key's seeded versions.
@@ -288,11 +298,15 @@ impl Ledger {
                     self.read_store((*node, number), *op, before.as_deref(), record);
                 }
             }
-            TraceKind::Commanded(command) => {
-                if let Command::Seed(seed) = command.as_ref() {
-                    self.seeds.extend(seed.dot.map(|dot| (Rc::clone(&seed.key), dot)));
+            TraceKind::Commanded(command) => match command.as_ref() {
+                Command::Seed(seed) => {
+                    self.seeds.extend(seed.dot.map(|dot| (Rc::clone(&seed.key), dot)))
                 }
-            }
+                Command::Wipe(nodes, _) => {
+                    self.wipes.extend(nodes.iter().map(|node| (*node, number)))
+                }
+                _ => {}
+            },
             _ => {}
         }
     }

@@ -2,7 +2,9 @@
 
 use crate::sentences;
 use crate::stage_boxes::faults;
-use quorumscope::app::{ClientMsg, ClusterMsg, FileMsg, Model, Msg, TimeMsg, ViewMsg, update};
+use quorumscope::app::{
+    ClientMsg, ClusterMsg, FileMsg, Model, Msg, TimeMsg, ViewMsg, WhyMsg, update,
+};
 use quorumscope::scene::{End, Size};
 
 /// Runs each action to completion. In the default cluster, B, C and F are the cart's replicas.
@@ -38,7 +40,7 @@ fn outcomes_name_their_causes() {
     let cases = [
         ("a dead leader", mysql(std::slice::from_ref(&kill)), "leader"),
         ("a promotion", mysql(&[kill.clone(), promote]), "leader"),
-        ("a dead follower", lonely_write.clone(), "log"),
+        ("a dead follower", lonely_write.clone(), "leader"),
         (
             "a discarded write",
             [lonely_write, vec![kill.into()], failover, vec![ClusterMsg::Follow(2).into()]]
@@ -74,4 +76,55 @@ fn siblings_fit_the_cards_of_the_narrowest_phone() {
     update(&mut model, FileMsg::OpenText("example=two-carts&at=390000".into()));
     update(&mut model, ViewMsg::ResizeStage(Size { width: 3_200, height: 2_550 }));
     assert_eq!(faults(&model.scene().stage), [""; 0]);
+}
+
+#[test]
+fn why_asks_about_the_headline() {
+    let put = |client, item: &str| {
+        [ClientMsg::AddItem(item.into()), ClientMsg::Put].map(|it| Msg::Client(client, it))
+    };
+    let (get, delete) =
+        (|client| Msg::Client(client, ClientMsg::Get), Msg::Client(1, ClientMsg::Delete));
+    let then = |more: &[Msg]| [&put(0, "tea"), more].concat();
+    let cassandra =
+        |steps: Vec<Msg>| [vec![FileMsg::ChoosePreset("cassandra").into()], steps].concat();
+    let [kill_b, kill_c] = [1, 2].map(|node| Msg::from(ClusterMsg::Crash(node)));
+    let cases = [
+        ("a put", then(&[]), Some("reply"), vec![]),
+        ("a crash", then(std::slice::from_ref(&kill_b)), None, vec![]),
+        ("a conflict", then(&put(1, "jam")), Some("copy"), vec![]),
+        ("a read of a cart and a tombstone", then(&[delete, get(0)]), Some("reply"), vec![]),
+        ("a join", then(&[ClusterMsg::AddNode.into()]), Some("replica"), vec![]),
+        (
+            "a lost update",
+            cassandra(then(&put(1, "jam"))),
+            Some("lost-update"),
+            vec!["lost-update"],
+        ),
+        (
+            "a stored hint",
+            [vec![kill_b.clone(), kill_c], then(&[])].concat(),
+            Some("reply"),
+            vec![],
+        ),
+        (
+            "a delivered hint",
+            [vec![kill_b], then(&[ClusterMsg::Restart(1).into()])].concat(),
+            Some("catch-up"),
+            vec![],
+        ),
+    ];
+    for (name, actions, question, verdicts) in cases {
+        let mut model = after(&actions);
+        assert_eq!(
+            model.verdicts().iter().map(|line| line.kind).collect::<Vec<_>>(),
+            verdicts,
+            "{name}"
+        );
+        let headline = model.scene().headline.clone().expect("a headline");
+        assert_eq!(headline.question.map(<&str>::from), question, "{name}: {}", headline.text);
+        update(&mut model, WhyMsg::AskAboutStage);
+        assert_eq!(model.why().map(|panel| panel.asked.question), headline.question, "{name}");
+        sentences::hold(&format!("headlines: subject, {name}"), &headline.text, &[]);
+    }
 }

@@ -31,8 +31,9 @@ impl Claims {
     }
 
     fn check_words(&mut self, history: &History, place: &str, text: &str) {
-        // The user chose these rules, under their own names.
-        let foreign = foreign_word(history, text).filter(|_| !text.starts_with("Rules changed"));
+        // The user picked these rules and kinds of messages by name.
+        let is_chosen = text.starts_with("Rules changed") || text.starts_with("Messages (");
+        let foreign = foreign_word(history, text).filter(|_| !is_chosen);
         self.check(foreign.unwrap_or("own words"), foreign.is_none(), place, text);
     }
 
@@ -87,15 +88,15 @@ fn foreign_word(history: &History, text: &str) -> Option<&'static str> {
         }
         _ => false,
     });
+    let counts_primaries = ever(|it| it.quorum.pw.or(it.quorum.pr).is_some())
+        || commands()
+            .any(|it| matches!(it, Command::Invoke(request) if request.needed.primaries.is_some()));
     let own = [
         ("hint", ever(|it| !it.has_leaders())),
         ("sibling", has_siblings),
         ("vector clock", has_siblings),
         ("context", has_siblings || ever(Policy::reads_before_deletes)),
-        (
-            "stand-in",
-            ever(Policy::uses_stand_ins) || ever(|it| it.quorum.pw.or(it.quorum.pr).is_some()),
-        ),
+        ("stand-in", ever(Policy::uses_stand_ins) || counts_primaries),
         ("stood in", ever(Policy::uses_stand_ins)),
         (" ring", ever(|it| it.topology != Topology::SingleLeader)),
         ("leader", ever(Policy::has_leaders)),

@@ -156,7 +156,8 @@ impl Candidates<'_> {
             let Some(Fact::FromFollower { leader }) = self.role_in_read(request) else {
                 return Vec::new();
             };
-            return vec![Change::AskLeader(request.op, leader)];
+            let is_up = self.outage(leader.into(), self.decided_at(request)).is_none();
+            return Vec::from_iter(is_up.then_some(Change::AskLeader(request.op, leader)));
         }
         let (needed, n) = (self.needed(request).unwrap_or(u8::MAX), self.policy.quorum.n);
         let counts =

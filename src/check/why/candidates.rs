@@ -2,7 +2,7 @@
 
 use super::evidence::{Evidence, Scripted};
 use super::question::{held_copy, hint};
-use super::{BACKGROUND_MAX, Change, Fact, Question, Rule, STEPS_MAX, Step};
+use super::{BACKGROUND_MAX, Cargo, Change, Fact, Obstacle, Question, Rule, STEPS_MAX, Step};
 use crate::check::lost_updates::lost_updates_of;
 use crate::dynamo::ids::{Endpoint, NodeId, OpId};
 use crate::dynamo::note::Note;
@@ -126,6 +126,7 @@ impl<'a> Candidates<'a> {
             }
             Question::Suspicion { node, peer } => found.explain_suspicion(node, peer),
         }
+        found.remove_repeats();
         found.list.sort_by_key(|candidate| candidate.relevance);
         found.list.truncate(CANDIDATES_MAX);
         found.add_overlap();
@@ -170,6 +171,28 @@ impl<'a> Candidates<'a> {
         if self.could_switch_on(rule) {
             self.add(event, node, Fact::Without(rule), [Change::Rule(rule)]).mark_as_guess();
         }
+    }
+
+    /// Takes out the steps that others make pointless.
+    fn remove_repeats(&mut self) {
+        let missed_writes: Vec<(Obstacle, Vec<Endpoint>)> = (self.list.iter())
+            .filter_map(|it| match it.step.fact {
+                Fact::Unreached { cargo: Cargo::Copy | Cargo::Tombstone, obstacle, .. } => {
+                    Some((obstacle, it.step.places.clone()))
+                }
+                _ => None,
+            })
+            .collect();
+        let has_new_leader =
+            self.has(|fact| matches!(fact, Fact::PromotedWithout(_) | Fact::Unfenced { .. }));
+        self.list.retain(|it| match it.step.fact {
+            Fact::Unreached { cargo: Cargo::Request, obstacle, .. } => {
+                !missed_writes.contains(&(obstacle, it.step.places.clone()))
+            }
+            // Nobody reads the old leader's log anymore.
+            Fact::Hinted { .. } | Fact::HintWaits { .. } => !has_new_leader,
+            _ => true,
+        });
     }
 
     /// Adds that faults overlapped, if there were several.

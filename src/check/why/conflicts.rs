@@ -61,8 +61,11 @@ impl Candidates<'_> {
         let other = self.ledger.get(earlier.origin);
         let seen = basis(self.ledger, write).filter(|_| !write.context.is_empty());
         let has_seen = seen.is_some_and(|it| it.siblings.iter().any(|one| one.same_as(earlier)));
-        if later.origin == earlier.origin {
-            self.add(event, client, Fact::Retried(write.op), []);
+        let repeated = other.filter(|other| {
+            other.dots().nth(1).is_some() && (other.op == write.op || write.covers(other))
+        });
+        if let Some(twice) = repeated {
+            self.add(twice.place().1, Endpoint::Client(twice.client), Fact::Retried(twice.op), []);
         } else if self.policy.has_leaders() {
             for leader in write.coordinator.into_iter().chain(other.and_then(|it| it.coordinator)) {
                 self.add(event, leader, Fact::TwoLeaders, []);

@@ -130,8 +130,7 @@ impl Candidates<'_> {
     ) {
         let client = Endpoint::Client(request.client);
         if self.outage(node.into(), at).is_some() {
-            self.add_fault(client, node.into(), Cargo::Request, at);
-            return;
+            return self.add_untold_fault(client, node, Cargo::Request, at);
         }
         let usable = match self.policy.uses_stand_ins() {
             true => self.history.world_with_events(at + 1).cluster().view.members.to_vec(),

@@ -2,7 +2,7 @@
 
 use super::candidates::Candidates;
 use super::evidence::includes;
-use super::{Cargo, Change, Fact, Question, Rule};
+use super::{Cargo, Change, Fact, Rule};
 use crate::dynamo::ids::{NodeId, OpId, by_number};
 use crate::dynamo::message::MessageKind;
 use crate::dynamo::note::Note;
@@ -66,13 +66,12 @@ impl<'a> Candidates<'a> {
             self.run.commands_until(until).take_while(|one| one.event > write.invoked_event);
         for scripted in later {
             match *scripted.command {
-                Command::Promote(leader, _) if self.lacks(leader, write, scripted.event) => {
+                Command::Promote(leader, _)
+                    if !self.has(|fact| matches!(fact, Fact::PromotedWithout(_)))
+                        && self.lacks(leader, write, scripted.event) =>
+                {
                     let test = Change::Skip(vec![scripted.event]);
                     self.add(scripted.event, leader, Fact::PromotedWithout(write.op), [test]);
-                    // The old leader's log is of no use to anybody now.
-                    self.list.retain(|it| {
-                        !matches!(it.step.fact, Fact::Hinted { .. } | Fact::HintWaits { .. })
-                    });
                 }
                 Command::Replace(old, _) if old == node => _ = self.add_command(scripted, node),
                 _ => {}
@@ -197,10 +196,14 @@ impl<'a> Candidates<'a> {
             let arrived = self.events(made..until).iter().rfind(is_it).map_or(made, |it| it.number);
             self.explain_rejection(node, write, arrived);
         } else if !self.replicas(made).contains(&node) {
-            let fact = match (self.replicas(until).contains(&node), self.run.question) {
-                (true, _) => Fact::NewReplica,
-                (false, Question::Reply(_)) => Fact::EmptyStandIn,
-                (false, _) => Fact::NotReplica,
+            let request = self.run.question.op().and_then(|op| self.ledger.get(op));
+            let role = request
+                .filter(|it| !it.is_write())
+                .and_then(|read| read.told_by.iter().find(|it| it.holder == node));
+            let fact = match role {
+                Some(role) if role.is_stand_in() => Fact::EmptyStandIn,
+                None if !self.replicas(self.end).contains(&node) => Fact::NotReplica,
+                _ => Fact::NewReplica,
             };
             let test = (fact == Fact::EmptyStandIn).then_some(Change::Rule(Rule::Strict));
             self.add(if fact == Fact::NotReplica { made } else { until - 1 }, node, fact, test);

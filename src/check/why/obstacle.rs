@@ -35,8 +35,14 @@ impl<'a> Candidates<'a> {
         self.fault(peer, place, cargo, event).into_iter().for_each(|it| self.add_blockage(it));
     }
 
-    /// Adds the fault between two nodes, unless another step tells it already.
-    pub fn add_untold_fault(&mut self, peer: NodeId, node: NodeId, cargo: Cargo, event: u32) {
+    /// Adds the fault between two ends, unless another step tells it already.
+    pub fn add_untold_fault(
+        &mut self,
+        peer: impl Into<Endpoint>,
+        node: NodeId,
+        cargo: Cargo,
+        event: u32,
+    ) {
         let fault = self.fault(peer.into(), node.into(), cargo, event);
         fault.filter(|it| !self.is_told(it)).into_iter().for_each(|it| self.add_blockage(it));
     }

@@ -83,8 +83,14 @@ impl Candidates<'_> {
     /// Adds that a node preferred the copy `kept` to a write.
     pub fn add_outranking(&mut self, node: NodeId, write: &OpRecord, kept: &Record, event: u32) {
         let Some(winner) = kept.siblings.last().map(|version| version.origin) else { return };
-        self.add_write(winner);
-        self.add_ranking(node, write.op, winner, event);
+        let is_older = |own: i64| kept.siblings.iter().all(|version| version.timestamp_us < own);
+        if timestamp(write).is_some_and(is_older) {
+            // The write would have won, so the node took it for another replica, or not at all.
+            self.add(event, node, Fact::Ignored, []);
+        } else {
+            self.add_write(winner);
+            self.add_ranking(node, write.op, winner, event);
+        }
     }
 
     /// Adds the rule by which a node put `winner` above `write`, and the clocks behind their timestamps.

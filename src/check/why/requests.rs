@@ -7,9 +7,10 @@ use crate::check::{judge, staleness};
 use crate::dynamo::ids::{Endpoint, NodeId, by_number};
 use crate::dynamo::message::MessageRole;
 use crate::dynamo::note::Note;
-use crate::dynamo::version::Record;
+use crate::dynamo::version::{Record, Version};
 use crate::sim::ledger::OpRecord;
 use crate::sim::trace::TraceKind;
+use std::rc::Rc;
 
 impl<'a> Candidates<'a> {
     pub fn explain_reply(&mut self, request: &OpRecord) {
@@ -114,9 +115,8 @@ impl<'a> Candidates<'a> {
             }
         }
         let earlier = self.ledger.before(read.op).rfind(|op| op.key == read.key && op.is_write());
-        if let Some(refused) =
-            earlier.filter(|write| write.made.is_none() && !write.is_acknowledged())
-        {
+        let is_refused = |write: &&OpRecord| write.made.is_none() && !write.is_acknowledged();
+        if let Some(refused) = earlier.filter(is_refused).filter(|_| self.missed.is_none()) {
             self.add_unacknowledged(refused);
         }
         self.add_withholding(read);
@@ -132,6 +132,13 @@ impl<'a> Candidates<'a> {
         for replica in &read.told_by {
             self.explain_absence(replica.holder, write, self.read_at(read, replica.holder));
         }
+        let shown =
+            read.record.iter().flat_map(|copy| &copy.siblings).map(|version| version.origin);
+        shown
+            .max()
+            .filter(|later| *later > write.op)
+            .into_iter()
+            .for_each(|later| self.add_write(later));
         let has_answered = |node| read.told_by.iter().any(|replica| replica.holder == node);
         let holders = write.stores.iter().filter(|it| it.event < event && !has_answered(it.node));
         for (store, coordinator) in holders.zip(read.coordinator.into_iter().cycle()) {
@@ -145,7 +152,7 @@ impl<'a> Candidates<'a> {
                 }
             }
             if !self.policy.has_leaders() {
-                self.add_survivors(read);
+                self.add_survivors(read, write);
             }
         }
     }
@@ -177,11 +184,14 @@ impl<'a> Candidates<'a> {
     }
 
     /// Adds the nodes that answered a read with a value that had been deleted.
-    fn add_survivors(&mut self, read: &OpRecord) {
+    fn add_survivors(&mut self, read: &OpRecord, delete: &OpRecord) {
+        let was_deleted =
+            |version: &Rc<Version>| version.dot.is_none_or(|dot| delete.context.contains(dot));
         for (event, _, note) in self.notes(read.invoked_event..self.decided_at(read)) {
             if let Note::Answered { op, replica, record: Some(copy), .. } = note
                 && *op == read.op
                 && !copy.has_tombstone()
+                && copy.siblings.iter().any(was_deleted)
             {
                 self.add(event, replica.holder, Fact::Survived, []);
             }

@@ -38,6 +38,7 @@ impl Step {
             | Fact::HintWaits { .. }
             | Fact::OwnTimestamp(_)
             | Fact::FromLeader
+            | Fact::FromFollower { .. }
             | Fact::KeptAnyway => true,
             _ => false,
         };

@@ -70,6 +70,9 @@ impl<'a> Candidates<'a> {
             }
             (_, Some(copy)) => {
                 self.add_origins(copy);
+                if let [only] = &copy.siblings[..] {
+                    self.add_detour(node, only.origin, self.end);
+                }
                 self.add_arrival(node, 0..self.end);
             }
             (_, None) => self.explain_emptiness(node.into(), self.end),

@@ -91,7 +91,11 @@ impl<'a> Headlines<'a> {
                     .rfind(|store| store.node == node && store.event < happened)?;
                 Some((store.event, write.op))
             });
-        let late = last.max().map(|(_, write)| Question::CatchUp { node, write });
-        late.filter(|it| self.holds(*it)).or(Some(Question::Copy { node, key: self.key_of(key)? }))
+        match last.max() {
+            Some((_, write)) => {
+                Some(Question::CatchUp { node, write }).filter(|it| self.holds(*it))
+            }
+            None => Some(Question::Copy { node, key: self.key_of(key)? }),
+        }
     }
 }

@@ -86,11 +86,15 @@ impl TraceIndex {
             };
             siblings.iter().any(|other| knew(other)).then_some(write)
         });
-        let twice = siblings.windows(2).find(|pair| pair[0].origin == pair[1].origin);
+        let writes = || siblings.iter().filter_map(|version| self.ledger.get(version.origin));
+        let twice = writes().filter(|write| write.dots().nth(1).is_some()).find(|write| {
+            writes().filter(|other| other.op == write.op).count() > 1
+                || writes().any(|other| other.covers(write))
+        });
         let mut nouns = siblings.iter().map(|version| noun(&version.value));
         let first = nouns.next().unwrap_or_default();
         let cause = match (
-            twice.and_then(|it| ask(it[0].origin)),
+            twice.and_then(|it| ask(it.op)),
             careless.and_then(|it| Some((it, ask(it.op)?))),
         ) {
             (Some(ask), _) => ConflictCause::Retry(ask),

@@ -88,6 +88,7 @@ impl TraceIndex {
             // Counting starts once the request has a coordinator.
             tally: log::Tally { filled: 0, needed: 0, mends: false, reads_first },
             final_tally: None,
+            met_tally: None,
             events: Vec::new(),
         };
         self.operations.insert(op, operation);

@@ -124,6 +124,7 @@ impl TraceIndex {
         if let Some(operation) = self.operations.get_mut(&op) {
             operation.tally.filled = filled;
             operation.final_tally = Some(operation.tally);
+            operation.met_tally.get_or_insert(operation.tally);
         }
         let Some(named) = self.attach_event(context, op) else { return };
         let text = log::quorum_met(context.node(node), named.ask, named.tally);
@@ -269,7 +270,10 @@ impl TraceIndex {
             HintFate::Entrusted => (Importance::Step, None, log::hint_entrusted(node, key, target)),
             HintFate::TooLate => (Importance::Step, None, log::hint_too_late(key, target)),
             HintFate::Delivered => {
-                let text = log::hint_replayed(node, key, target);
+                let text = match Resolution::of_policy(&self.policy) {
+                    Resolution::Timestamp => log::hint_replayed(node, key, target),
+                    _ => log::hint_arrived(node, key, target),
+                };
                 (Importance::Outcome, Some(LandmarkKind::HintDelivered), text)
             }
         };

@@ -35,6 +35,8 @@ pub struct RequestRecord {
     pub shortfall: Option<Shortfall>,
     /// The tally when the coordinator reported the outcome.
     pub final_tally: Option<log::Tally>,
+    /// The tally of the first coordinator that reached its quorum. Another one may still fail.
+    pub met_tally: Option<log::Tally>,
     /// Related events, such as the coordinator's notes and the reply.
     pub events: Vec<u32>,
 }

@@ -45,7 +45,7 @@ impl TraceIndex {
 
     fn saved(&self, context: &EventContext<'_>, write: &OpRecord, named: &Named<'_>) -> String {
         let tally =
-            self.operations.get(&write.op).and_then(|it| it.final_tally).unwrap_or(named.tally);
+            self.operations.get(&write.op).and_then(|it| it.met_tally).unwrap_or(named.tally);
         let mut holders = by_number(write.told_by.iter().map(|replica| replica.holder).collect());
         holders.retain(|node| write.was_stored_on(*node, context.event));
         let text = match holders[..] {

@@ -55,3 +55,7 @@ pub fn hint_too_late(key: &str, target: &str) -> String {
 pub fn hint_replayed(node: &str, key: &str, target: &str) -> String {
     format!("{node}'s hint is delivered: {target} now has {key}, with its original timestamp.")
 }
+
+pub(crate) fn hint_arrived(node: &str, key: &str, target: &str) -> String {
+    format!("{node}'s hint is delivered: {target} now has {key}.")
+}

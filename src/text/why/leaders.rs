@@ -46,7 +46,7 @@ impl Wording<'_> {
                 format!("The write reached {who}, but had to wait for an earlier one in the log.")
             }
             Fact::Ignored => {
-                format!("{who} received the write, but didn't accept it from that sender.")
+                format!("{who} received the write, but didn't keep it.")
             }
             Fact::FullCopies => "With one leader, every node stores every key.".to_owned(),
             _ => return None,

@@ -52,7 +52,12 @@ impl Wording<'_> {
             Fact::EmptyStandIn => {
                 format!("{who} stood in for the read, but had never received the write.")
             }
-            Fact::Placement => format!("{who} {come} first, going clockwise from the key's hash."),
+            Fact::Placement if count == 1 => {
+                format!("Going clockwise from the key's hash, {who} comes first.")
+            }
+            Fact::Placement => format!(
+                "Going clockwise from the key's hash, {who} are the first {count} different nodes."
+            ),
             Fact::FixedList => {
                 format!("The scenario fixes this key's preference list, and {who} {come} first.")
             }

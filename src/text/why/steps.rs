@@ -74,7 +74,12 @@ impl Wording<'_> {
             Fact::PassedOn => format!("{who} passed the write on and kept no copy."),
             Fact::NotSent => format!("Nobody had sent the write to {who}."),
             Fact::Hinted { ref targets } => {
-                format!("{who} kept the write {} for {}.", terms.kept_as, self.nodes(targets))
+                let kept = format!("kept the write {} for {}", terms.kept_as, self.nodes(targets));
+                let mut answers = self.ledger.iter().flat_map(|op| &op.answered);
+                match answers.any(|it| it.is_stand_in() && targets.contains(&it.primary)) {
+                    true => format!("{who} came next on the ring, and {kept}."),
+                    false => format!("{who} {kept}."),
+                }
             }
             Fact::HintDropped { target, fate: HintFate::Refused } => {
                 format!("{who} kept no hint, because {} had been silent too long.", node(target))

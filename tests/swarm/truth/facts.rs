@@ -35,7 +35,7 @@ struct Run<'a> {
 }
 
 fn is(world: &World, end: Endpoint, health: Health) -> bool {
-    matches!(end, Endpoint::Node(node) if world.hosts()[usize::from(node.0)].health == health)
+    world.hosts().iter().any(|host| end == host.node.id().into() && host.health == health)
 }
 
 fn is_cut(world: &World, one: Endpoint, other: Endpoint) -> bool {
