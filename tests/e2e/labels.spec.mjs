@@ -3,7 +3,7 @@
 import { expect, test } from '@playwright/test';
 import { open } from './helpers.mjs';
 import { reveal } from './places.mjs';
-import { branches, midPut, openMenu, part, showSystem, siblings } from './runs.mjs';
+import { branches, openMenu, part, press, showSystem, siblings, step } from './runs.mjs';
 import { hold } from './sentences.mjs';
 
 /** Checks the controls and headings that `area` exposes to screen readers. */
@@ -30,7 +30,10 @@ test('clients, nodes and messages name their controls', async ({ page }) => {
   await open(page);
   await siblings(page);
   for (const card of ['controls-0', 'client-0', 'quorum', 'replicas']) await offers(page, card, await reveal(page, card));
-  await midPut(page);
+  await press(page, 'put-0');
+  await offers(page, 'put-choice');
+  await press(page, 'choose-put-keep-mine');
+  await step(page, 3);
   await page.keyboard.press('m');
   await offers(page, 'message-inspector');
   await offers(page, 'flights');
