@@ -3,7 +3,7 @@
 import { expect, test } from '@playwright/test';
 import { axe, open, ownClock, reload } from './helpers.mjs';
 import { reveal } from './places.mjs';
-import { finish, kill, midPut, press, siblings } from './runs.mjs';
+import { finish, kill, press, siblings, step } from './runs.mjs';
 import { MOMENTS } from './states.mjs';
 
 const calm = true;
@@ -110,7 +110,9 @@ test('a drag across the timeline zooms in, and a reload keeps it unfolded', asyn
 test('one kind of message can be hidden, on the stage and in the timeline', async ({ page }) => {
   await open(page);
   await siblings(page);
-  await midPut(page);
+  await press(page, 'put-0');
+  await press(page, 'choose-put-keep-mine');
+  await step(page, 3);
   const replies = page.locator('.flight.role-reply, .timeline .role-reply .stroke[d^=M]');
   await expect(replies).not.toHaveCount(0);
   await page.getByTestId('hide-messages').selectOption('2');
