@@ -156,7 +156,7 @@ export async function overwriteMemory(page) {
 export async function panic(page) {
   await siblings(page);
   await refuseToDraw(page);
-  await press(page, 'put-0');
+  await press(page, 'get-0');
   await expect(page.getByTestId('crash')).toBeVisible();
 }
 

@@ -136,7 +136,7 @@ for (const [what, fail] of [
     await siblings(page);
     await isKept(page, '"get"');
     await fail(page);
-    await page.keyboard.press('u');
+    await page.keyboard.press('g');
     const banner = page.getByTestId('crash');
     await expect(banner).toBeVisible();
     await says(banner.getByRole('alert').locator('h1, p, a, button'), 'boot: a crash in a run');
