@@ -151,6 +151,13 @@ impl Model {
         }))
     }
 
+    /// Returns the scene's stage without computing its panels.
+    #[cfg(target_arch = "wasm32")]
+    pub(crate) fn stage(&self) -> crate::scene::Stage {
+        let view = View { history: &self.history, time: self.time, selection: &self.selection };
+        self.cache.borrow_mut().stage(&view)
+    }
+
     #[must_use]
     pub fn drafts(&self) -> &[Rc<Draft>] {
         &self.drafts

@@ -185,7 +185,8 @@ impl Report {
     }
 
     fn text(&self) -> String {
-        let last = self.last_request.iter().map(|line| format!("{}\n{line}", words::LAST_REQUEST));
+        let last =
+            self.last_request.as_ref().map(|line| format!("{}\n{line}", words::LAST_REQUEST));
         let verdicts = self.verdicts.iter().map(|it| format!("  {}: {}", it.title, it.text));
         let steps = (1..).zip(&self.explanation).map(|(number, step)| {
             words::step(number, &step.text, &moment(SimTime(step.at_us)), step.is_background)
@@ -194,7 +195,7 @@ impl Report {
         let changes = self.changes.iter().map(|it| format!("  {}: {}", it.change, it.result));
         let parts = [
             self.headline.as_deref().map(str::to_owned),
-            last.last(),
+            last,
             section(VERDICTS, verdicts),
             match &self.question {
                 Some(question) => section(question, setting.chain(steps)),

@@ -1,6 +1,8 @@
 //! Builds scenes incrementally, sharing unchanged parts with the previous scene. If only the time changed,
 //! only in-flight messages are repositioned.
 
+mod share;
+
 use super::client_card::ClientCards;
 use super::flights::{Prepared, Preparing, covers_ring_words, is_crowd, make_room, pill_font};
 use super::headline::Headlines;
@@ -18,6 +20,7 @@ use super::view::{Selection, View};
 use super::{
     client_card, clients, message_panel, network, panels, partition, ring, version_graph, waits,
 };
+use crate::check::durability::lost_writes;
 use crate::dynamo::ids::{Key, NodeId, OpId};
 use crate::dynamo::ring::Ring;
 use crate::scene::{
@@ -27,6 +30,7 @@ use crate::sim::history::{BranchId, Cursor, History};
 use crate::sim::ledger::Ledger;
 use crate::sim::world::{Health, World};
 use crate::time::SimTime;
+use share::{share_panels, share_stage};
 use std::rc::Rc;
 
 /// Maximum number of log lines in a scene.
@@ -40,6 +44,8 @@ pub struct SceneCache {
     ring: Option<(BandKey, RingDrawing)>,
     timeline: Option<(TimelineKey, Rc<Timeline>)>,
     step: Option<StepPicture>,
+    /// The last whole scene. Its panels are current if `step` says so.
+    scene: Option<Scene>,
     /// The previous scene's messages, reused while only their positions change.
     flights: Option<Rc<[FlightGlyph]>>,
 }
@@ -77,8 +83,12 @@ struct StepPicture {
     selection: Selection,
     /// When this entry expires even if no event occurs, for example because a node is no longer suspected.
     until: Option<SimTime>,
+    since: SimTime,
     prepared: Vec<Prepared>,
-    scene: Scene,
+    stage: Stage,
+    live: LiveVersions,
+    lost: Vec<OpId>,
+    has_panels: bool,
 }
 
 /// Builds a scene from scratch.
@@ -90,40 +100,50 @@ pub fn scene(view: &View<'_>) -> Scene {
 impl SceneCache {
     /// Builds a scene. Every call must pass a view of the same run.
     pub fn scene(&mut self, view: &View<'_>) -> Scene {
-        if !self.step.as_ref().is_some_and(|step| step.holds(view)) {
-            let step = self.make_step(view);
-            self.step = Some(step);
-        }
-        if let Some(index) = self.index.take() {
-            let timeline = self.timeline(&index, view);
-            self.index = Some(index);
-            self.step.iter_mut().for_each(|step| step.scene.timeline = Rc::clone(&timeline));
-        }
-        let Some(step) = &self.step else { return scene(view) };
-        let mut scene = step.scene.clone();
-        scene.now = view.time;
+        let stage = self.stage(view);
+        let (Some(index), Some(mut step)) = (self.index.take(), self.step.take()) else {
+            return scene(view);
+        };
+        let timeline = self.timeline(&index, view);
+        let kept = match self.scene.take() {
+            Some(kept) if step.has_panels => kept,
+            before => step.add_panels(&index, view, Rc::clone(&timeline), before.as_ref()),
+        };
+        let scene = Scene { now: view.time, stage, timeline, ..kept.clone() };
+        (self.index, self.step, self.scene) = (Some(index), Some(step), Some(kept));
+        scene
+    }
+
+    /// Builds only a scene's stage. The first minute needs no more, which keeps the code of the panels out
+    /// of the page's first part.
+    pub(crate) fn stage(&mut self, view: &View<'_>) -> Stage {
+        let step = match self.step.take() {
+            Some(step) if step.holds(view) => step,
+            before => self.make_step(view, before.as_ref().map(|step| &step.stage)),
+        };
+        let mut stage = step.stage.clone();
         let (prepared, selected) = (&step.prepared, view.selection.message);
         let mut flights: Vec<FlightGlyph> =
             prepared.iter().map(|one| one.flight(selected)).collect();
         let mut places: Vec<Point> = prepared.iter().map(|one| one.place(view.time)).collect();
         make_room(&mut flights, &places, prepared, view.time);
-        scene.stage.is_crowded = is_crowd(&flights);
+        stage.is_crowded = is_crowd(&flights);
         let lost = self.lost(view);
         flights.extend(lost.iter().map(|(one, _)| one.flight(selected)));
         places.extend(lost.iter().map(|(one, at)| one.place(*at)));
         if !lost.is_empty() {
             let lost = lost.iter().map(|(one, _)| one.flight_path());
-            scene.stage.flight_paths =
-                scene.stage.flight_paths.iter().cloned().chain(lost).collect();
+            stage.flight_paths = stage.flight_paths.iter().cloned().chain(lost).collect();
         }
-        scene.stage.places = places.into();
-        scene.stage.flights = match &self.flights {
+        stage.places = places.into();
+        stage.flights = match &self.flights {
             Some(before) if **before == *flights => Rc::clone(before),
             _ => flights.into(),
         };
-        scene.stage.hides_ring_words = covers_ring_words(&scene.stage);
-        self.flights = Some(Rc::clone(&scene.stage.flights));
-        scene
+        stage.hides_ring_words = covers_ring_words(&stage);
+        self.flights = Some(Rc::clone(&stage.flights));
+        self.step = Some(step);
+        stage
     }
 
     /// Returns recently lost messages and when they were lost. They fade between steps, so they aren't
@@ -140,7 +160,7 @@ impl SceneCache {
         )
     }
 
-    fn make_step(&mut self, view: &View<'_>) -> StepPicture {
+    fn make_step(&mut self, view: &View<'_>, before: Option<&Stage>) -> StepPicture {
         let View { history, time: now, selection } = *view;
         let (world, trace) = (history.world(), history.trace());
         let index = self.take_index(history);
@@ -151,23 +171,25 @@ impl SceneCache {
             request_view.as_ref().map_or_else(Vec::new, |request_view| request_view.stand_ins(key));
         let ring = self.ring(world, &layout, selection, key, stand_ins);
         let layout = layout.as_ref();
-        let (groups, ends) = (Groups::of(world), partition::ends(world));
+        let groups = Groups::of(world);
         let labels = Labels::of(world, layout, &ring, &groups, !selection.key.is_empty());
         let (names, obstacles) = (world.names(), &labels.obstacles[..]);
-        let (name, live) = (&selection.key, &LiveVersions::of(&index, world, key));
+        let (versions, lost_ops) = (
+            LiveVersions::of(&index, world, key),
+            lost_writes(&index.ledger, world, world.now(), key),
+        );
+        let (live, lost, selected) = (&versions, &lost_ops[..], selection.node);
         let prepared =
             Preparing { index: &index, names, layout, obstacles, live }.all(history, selection);
         let flight_paths =
             prepared.iter().filter(|one| !one.is_still()).map(Prepared::flight_path).collect();
         let coordinators =
             RequestView::all_coordinators(&index, world, trace, request_view.as_ref());
-        let versions =
-            version_graph::versions(&index, world, name, (key, live), selection.versions);
-        let (selected, lost) = (selection.node, &versions.lost[..]);
+
         let nodes = NodesDrawing { world, layout, key, live, now, selected, coordinators };
         let clients =
             ClientCards { index: &index, trace, world, layout, now, key: key.id, live, lost };
-        let stage = Stage {
+        let mut stage = Stage {
             size: layout.size,
             has_controls: layout.client_form == ClientForm::Controls,
             band: ring.band,
@@ -186,30 +208,23 @@ impl SceneCache {
             groups: Rc::new(partition::areas(world, layout, &groups)),
             partition_tag: labels.partition.map(Rc::new),
         };
-        let scene = Scene {
-            now,
-            stage,
-            in_flight: prepared.iter().filter(|one| one.is_in_flight()).count(),
-            coordinators: nodes::coordinators(world),
-            waits: Rc::new(waits::of_clients(world)),
-            clients: clients::clients(&index, world, selection),
-            quorum: Rc::new(panels::quorum(world)),
-            network: Rc::new(network::panel(world, Rc::clone(&ends))),
-            partition: Rc::new(partition::panel(world, &groups, ends)),
-            request: request_view.as_ref().map(|request_view| request(&index, world, request_view)),
-            headline: Headlines { index: &index, history, key, lost }.current(),
-            versions: Rc::new(versions),
-            replicas: Rc::new(panels::replicas(&index, world, name, (key, live))),
-            node: selection.node.and_then(|node| panels::node(world, key, node)).map(Rc::new),
-            message: message_panel::selected(&index, history, selection),
-            timeline: self.timeline(&index, view),
-            account: Rc::new(account(&index, history, selection.show_background)),
-        };
-        let scene = self.share(scene);
+        before.into_iter().for_each(|before| share_stage(&mut stage, before));
         drop(request_view);
         let changes = [next_trial(world, now), client_card::next_change(&index, world, now)];
         self.index = Some(index);
-        StepPicture::new(view, changes.into_iter().flatten().min(), prepared, scene)
+        StepPicture {
+            branch: history.current(),
+            cursor: history.cursor(),
+            edge: history.edge(),
+            selection: selection.clone(),
+            until: changes.into_iter().flatten().min(),
+            since: now,
+            prepared,
+            stage,
+            live: versions,
+            lost: lost_ops,
+            has_panels: false,
+        }
     }
 
     /// Takes the index out of the cache and brings it up to date.
@@ -311,48 +326,49 @@ impl SceneCache {
         let index = self.take_index(history);
         self.index.insert(index)
     }
-
-    /// Reuses equal parts of the previous scene, so they can be compared by pointer.
-    fn share(&self, mut scene: Scene) -> Scene {
-        let Some(before) = self.step.as_ref().map(|step| &step.scene) else { return scene };
-        share_list(&mut scene.stage.nodes, &before.stage.nodes);
-        share_list(&mut scene.stage.clients, &before.stage.clients);
-        share(&mut scene.stage.flight_paths, &before.stage.flight_paths);
-        share(&mut scene.coordinators, &before.coordinators);
-        share(&mut scene.stage.links, &before.stage.links);
-        share(&mut scene.stage.cuts, &before.stage.cuts);
-        share(&mut scene.stage.groups, &before.stage.groups);
-        share(&mut scene.network, &before.network);
-        share(&mut scene.partition, &before.partition);
-        share_all(&mut scene.clients, &before.clients);
-        share(&mut scene.quorum, &before.quorum);
-        share(&mut scene.waits, &before.waits);
-        share(&mut scene.versions, &before.versions);
-        share(&mut scene.replicas, &before.replicas);
-        share(&mut scene.account, &before.account);
-        share_some(&mut scene.request, &before.request);
-        share_some(&mut scene.node, &before.node);
-        share_some(&mut scene.message, &before.message);
-        scene
-    }
 }
 
 impl StepPicture {
-    fn new(
-        View { history, selection, .. }: &View<'_>,
-        until: Option<SimTime>,
-        prepared: Vec<Prepared>,
-        scene: Scene,
-    ) -> Self {
-        Self {
-            branch: history.current(),
-            cursor: history.cursor(),
-            edge: history.edge(),
-            selection: (*selection).clone(),
-            until,
-            prepared,
-            scene,
-        }
+    fn add_panels(
+        &mut self,
+        index: &TraceIndex,
+        view: &View<'_>,
+        timeline: Rc<Timeline>,
+        before: Option<&Scene>,
+    ) -> Scene {
+        let View { history, time: now, selection } = *view;
+        let (world, name) = (history.world(), &selection.key);
+        let (key, ends) = (world.names().key_or_unused(name), partition::ends(world));
+        let request_view = RequestView::of(index, history.trace(), selection.request);
+        let versions = version_graph::versions(
+            index,
+            world,
+            name,
+            (key, &self.live, &self.lost),
+            selection.versions,
+        );
+        let mut scene = Scene {
+            now,
+            stage: self.stage.clone(),
+            in_flight: self.prepared.iter().filter(|one| one.is_in_flight()).count(),
+            coordinators: nodes::coordinators(world),
+            waits: Rc::new(waits::of_clients(world)),
+            clients: clients::clients(index, world, selection),
+            quorum: Rc::new(panels::quorum(world)),
+            network: Rc::new(network::panel(world, Rc::clone(&ends))),
+            partition: Rc::new(partition::panel(world, &Groups::of(world), ends)),
+            request: request_view.as_ref().map(|request_view| request(index, world, request_view)),
+            headline: Headlines { index, history, key, lost: &versions.lost }.current(),
+            versions: Rc::new(versions),
+            replicas: Rc::new(panels::replicas(index, world, name, (key, &self.live))),
+            node: selection.node.and_then(|node| panels::node(world, key, node)).map(Rc::new),
+            message: message_panel::selected(index, history, selection),
+            timeline,
+            account: Rc::new(account(index, history, selection.show_background)),
+        };
+        before.into_iter().for_each(|before| share_panels(&mut scene, before));
+        self.has_panels = true;
+        scene
     }
 
     fn holds(&self, view: &View<'_>) -> bool {
@@ -361,32 +377,8 @@ impl StepPicture {
             && self.cursor == history.cursor()
             && self.edge == history.edge()
             && self.until.is_none_or(|until| view.time < until)
-            && self.scene.now <= view.time
+            && self.since <= view.time
             && self.selection.differs_in_window_alone(view.selection)
-    }
-}
-
-fn share<T: PartialEq + ?Sized>(new: &mut Rc<T>, old: &Rc<T>) {
-    if **new == **old {
-        *new = Rc::clone(old);
-    }
-}
-
-fn share_all<T: PartialEq>(new: &mut [Rc<T>], old: &[Rc<T>]) {
-    new.iter_mut().zip(old).for_each(|(new, old)| share(new, old));
-}
-
-fn share_list<T: PartialEq>(new: &mut Rc<[Rc<T>]>, old: &Rc<[Rc<T>]>) {
-    if **new == **old {
-        *new = Rc::clone(old);
-    } else if let Some(new) = Rc::get_mut(new) {
-        share_all(new, old);
-    }
-}
-
-fn share_some<T: PartialEq>(new: &mut Option<Rc<T>>, old: &Option<Rc<T>>) {
-    if let (Some(new), Some(old)) = (new, old) {
-        share(new, old);
     }
 }
 

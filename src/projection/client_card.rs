@@ -12,9 +12,7 @@ use super::trace_index::TraceIndex;
 use crate::dynamo::ids::{KeyId, OpId};
 use crate::dynamo::message::Outcome;
 use crate::dynamo::value::Value;
-use crate::scene::{
-    Activity, Area, CardTone, HeldValue, LostWrite, Mark, RequestKind, RequestOutcome,
-};
+use crate::scene::{Activity, Area, CardTone, HeldValue, Mark, RequestKind, RequestOutcome};
 use crate::sim::client::{Client, Ended};
 use crate::sim::trace::TraceEvent;
 use crate::sim::world::World;
@@ -33,7 +31,7 @@ pub struct ClientCards<'a> {
     pub live: &'a LiveVersions,
     pub trace: &'a [TraceEvent],
     /// Acknowledged writes of that key that no node holds anymore.
-    pub lost: &'a [LostWrite],
+    pub lost: &'a [OpId],
 }
 
 /// Minimum time a failure stays visible, even if another request starts: 1.3 s at normal speed.
@@ -105,9 +103,7 @@ impl ClientCards<'_> {
         }
         let cart = self.written(ended.op);
         let (result, tone) = match outcome {
-            _ if self.lost.iter().any(|lost| lost.op == ended.op.0) => {
-                (ClientResult::Lost(kind), CardTone::Bad)
-            }
+            _ if self.lost.contains(&ended.op) => (ClientResult::Lost(kind), CardTone::Bad),
             RequestOutcome::Ok | RequestOutcome::Pending => {
                 (ClientResult::Ended(kind, outcome), CardTone::Good)
             }

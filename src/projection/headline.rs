@@ -43,6 +43,7 @@ impl Headlines<'_> {
     }
 
     /// Returns the headline about a request's result, even if something else took its place.
+    #[cfg(not(target_arch = "wasm32"))]
     pub fn of_request(self, op: OpId) -> Option<Headline> {
         self.index.pins.result_of(op).map(|pin| self.of_pin(pin))
     }

@@ -5,11 +5,12 @@ use super::panels::{shared_clock, siblings};
 use super::trace_index::{TraceIndex, Track};
 use super::view::Selection;
 use crate::scene::{MessageCause, MessageEnd, MessagePanel};
-use crate::sim::flight::Flight;
 use crate::sim::history::History;
-use crate::sim::names::Names;
+
+use crate::sim::flight::Flight;
 use crate::sim::trace::{TraceEvent, TraceKind, find};
 use crate::text::log;
+use crate::text::terms::Terms;
 use std::rc::Rc;
 
 /// Returns a message's delivery status at the cursor.
@@ -83,21 +84,24 @@ fn message(index: &TraceIndex, history: &History, id: u64) -> Option<MessagePane
         shared_clock: shared_clock(world, record.map(|(record, _)| record.as_ref())),
         carries: record.map_or_else(Vec::new, |(record, key)| siblings(index, world, key, record)),
         why: why(index, names, &flight.envelope).map(Rc::from),
-        cause: sent.and_then(|sent| cause(history.trace(), names, sent)),
+        cause: sent.and_then(|sent| cause(history, sent)),
     })
 }
 
 /// Describes the event that triggered a message.
-fn cause(trace: &[TraceEvent], names: &Names, sent: &TraceEvent) -> Option<MessageCause> {
-    let event = find(trace, sent.cause?)?;
+fn cause(history: &History, sent: &TraceEvent) -> Option<MessageCause> {
+    let (event, names) = (find(history.trace(), sent.cause?)?, history.world().names());
+    let terms = Terms::of_policy(&history.world().cluster().policy);
+    let message =
+        |it: &Flight| log::the_named_message(names, it, terms.message(it.envelope.message.kind()));
     let text = match &event.kind {
-        TraceKind::Delivered(flight) => log::arrival_of(&log::the_message(names, flight)),
+        TraceKind::Delivered(flight) => log::arrival_of(&message(flight)),
         TraceKind::Invoked(request, _) | TraceKind::AsksAnother(request, _) => {
             log::wish_of(names.client(request.client))
         }
         TraceKind::Fired(node, _) => log::timer_of(names.node(*node)),
         TraceKind::Commanded(command) => log::command_name(names, command, None),
-        TraceKind::Handled(flight, _) => log::the_message(names, flight),
+        TraceKind::Handled(flight, _) => message(flight),
         _ => return None,
     };
     Some(MessageCause { event: event.number, at: event.at, text: Rc::from(text) })

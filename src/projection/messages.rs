@@ -150,9 +150,14 @@ pub fn why(index: &TraceIndex, names: &Names, envelope: &Envelope) -> Option<Str
         }
         _ => {}
     }
-    let operation = index.operations.get(&message.op()?)?;
+    why_of_request(index.operations.get(&message.op()?)?, names, envelope)
+}
+
+/// Explains a message that belongs to a client's request.
+fn why_of_request(operation: &RequestRecord, names: &Names, envelope: &Envelope) -> Option<String> {
+    let (from, to) = (names.endpoint(envelope.from), names.endpoint(envelope.to));
     let ask = operation.ask(names);
-    Some(match message {
+    Some(match &envelope.message {
         Message::Request(_) => match envelope.from {
             Endpoint::Client(_) => match asked_before(operation, envelope) {
                 Some(before) => log::why_request_again(ask, names.node(before), to),

@@ -7,6 +7,7 @@ mod conflicts;
 mod deletes;
 mod exchanges;
 mod faults;
+mod leaders;
 mod letters;
 mod lines;
 mod members;
@@ -109,6 +110,8 @@ pub struct TraceIndex {
     conflicts: BTreeSet<(KeyId, u64)>,
     /// Writes already logged as superseding siblings.
     mergers: BTreeSet<OpId>,
+    /// The leaders that have given up on semi-synchronous replication.
+    unwaiting: BTreeSet<NodeId>,
 }
 
 /// The event being indexed and the trace around it.
@@ -157,6 +160,7 @@ impl TraceIndex {
             written: BTreeSet::new(),
             conflicts: BTreeSet::new(),
             mergers: BTreeSet::new(),
+            unwaiting: BTreeSet::new(),
         }
     }
 

@@ -7,7 +7,7 @@ use super::clocks::{clock, order, time_stamp, version_clock};
 use super::live_versions::LiveVersions;
 use super::ring::color;
 use super::trace_index::{TraceIndex, WrittenVersion};
-use crate::check::durability::lost_writes;
+
 use crate::dynamo::ids::{Key, OpId};
 use crate::dynamo::precedence::replaces;
 use crate::dynamo::version::Version;
@@ -33,21 +33,21 @@ struct Lineage<'a> {
     live: &'a LiveVersions,
     /// The versions up to the cursor, in order of first appearance.
     all: &'a [WrittenVersion],
-    lost: Vec<OpId>,
+    lost: &'a [OpId],
 }
 
-/// Builds a key's version graph at the cursor.
+/// Builds a key's version graph at the cursor. `lost` lists its lost writes.
 #[must_use]
 pub fn versions(
     index: &TraceIndex,
     world: &World,
     name: &Rc<str>,
-    (key, live): (Key, &LiveVersions),
+    (key, live, lost): (Key, &LiveVersions, &[OpId]),
     size: Size,
 ) -> VersionsPanel {
     let all = index.versions.get(&key.id).map_or(&[][..], Vec::as_slice);
     let all = &all[..all.partition_point(|written| written.event < world.trace_length())];
-    let lost = lost_writes(&index.ledger, world, world.now(), key);
+
     Lineage { index, world, key, live, all, lost }.panel(name, size)
 }
 

@@ -315,7 +315,8 @@ pub fn quorum_met(node: &str, ask: RequestSubject<'_>, tally: Tally) -> String {
     if filled < needed && ask.kind != RequestKind::Get {
         return format!("At level ANY, a hint is enough: {node} can answer {}.", ask.client);
     }
-    format!("{filled} of {needed} {done} ({letter} = {needed}): {node} can answer {}.", ask.client)
+    let count = if filled > needed { filled.to_string() } else { format!("{filled} of {needed}") };
+    format!("{count} {done} ({letter} = {needed}): {node} can answer {}.", ask.client)
 }
 
 #[must_use]

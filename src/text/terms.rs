@@ -19,6 +19,10 @@ pub(crate) struct Terms {
     pub deletion: &'static str,
     /// The sentence about what a delete removes.
     pub delete_rule: &'static str,
+    /// The sentence about a stored write that timed out.
+    pub time_out_rule: &'static str,
+    /// A read from the leader, and one from any replica.
+    pub reads: [&'static str; 2],
 }
 
 /// Dynamo and Riak.
@@ -29,6 +33,8 @@ const SIBLINGS: Terms = Terms {
     versions: "siblings",
     deletion: "tombstone",
     delete_rule: "Its tombstone replaces only the versions that were read first.",
+    time_out_rule: "A time-out doesn't undo that.",
+    reads: ["read", "read"],
 };
 
 /// Cassandra.
@@ -42,7 +48,7 @@ const TIMESTAMP: Terms = Terms {
 const ARRIVAL: Terms =
     Terms { delete_rule: "Its tombstone replaces whatever a replica holds.", ..TIMESTAMP };
 
-/// MySQL and DynamoDB.
+/// MySQL.
 const LEADER: Terms = Terms {
     backlog: "log entry",
     kept_as: "in its log",
@@ -50,25 +56,37 @@ const LEADER: Terms = Terms {
     versions: "versions",
     deletion: "delete",
     delete_rule: "The leader's log puts it after all earlier writes.",
+    time_out_rule: "It may still commit, or a new leader may discard it.",
+    ..SIBLINGS
 };
 
+/// DynamoDB.
+const PARTITION_LEADER: Terms =
+    Terms { reads: ["strongly consistent read", "eventually consistent read"], ..LEADER };
+
 impl Terms {
-    pub fn of(resolution: Resolution) -> &'static Self {
+    /// `has_clock` tells MySQL, which counts writes like a GTID set, from DynamoDB.
+    fn of(resolution: Resolution, has_clock: bool) -> &'static Self {
         match resolution {
             Resolution::Siblings => &SIBLINGS,
             Resolution::Timestamp => &TIMESTAMP,
             Resolution::Arrival => &ARRIVAL,
-            Resolution::Leader => &LEADER,
+            Resolution::Leader if has_clock => &LEADER,
+            Resolution::Leader => &PARTITION_LEADER,
         }
     }
 
     pub fn of_policy(policy: &Policy) -> &'static Self {
-        Self::of(Resolution::of_policy(policy))
+        Self::of(Resolution::of_policy(policy), policy.has_clocks())
     }
 
     /// Returns the terms of the system that made a run's last write.
     pub fn of_ledger(ledger: &Ledger) -> &'static Self {
-        ledger.iter().rev().find_map(|op| op.resolution).map_or(&SIBLINGS, Self::of)
+        ledger
+            .iter()
+            .rev()
+            .find_map(|op| Some(Self::of(op.resolution?, op.dot.is_some())))
+            .unwrap_or(&SIBLINGS)
     }
 
     pub fn message(&self, kind: MessageKind) -> &'static str {

@@ -122,6 +122,11 @@ impl<'a> Wording<'a> {
             (Question::Reply(op), Answer::Outcome(Some(Outcome::Unknown))) => {
                 format!("Why did {} time out?", self.request(op))
             }
+            (Question::Reply(op), Answer::Outcome(Some(_)))
+                if self.ledger.get(op).is_some_and(|it| it.sent.is_none()) =>
+            {
+                format!("Why did {} fail?", self.request(op))
+            }
             (Question::Reply(op), Answer::Outcome(Some(_))) => {
                 format!("Why was {} refused?", self.request(op))
             }

@@ -372,6 +372,9 @@ impl App {
 
     /// Syncs the partition form with the current partition.
     fn follow_partition(&mut self) {
+        if self.model.is_in_first_minute() {
+            return;
+        }
         let panel = &self.model.scene().partition;
         if panel.groups != self.current_groups {
             self.partition_draft = PartitionDraft::standing(panel);

@@ -6,7 +6,8 @@ use super::{Finding, success};
 use crate::check::judge::{key_history, version_order, was_refused};
 use crate::check::staleness::missed_by;
 use crate::check::{
-    KeyHistory, VersionOrder, linearizable_within, resurrected_deletes, session_guarantees,
+    KeyHistory, ResurrectedDelete, VersionOrder, linearizable_within, resurrected_deletes,
+    session_guarantees,
 };
 use crate::dynamo::clock::Dot;
 use crate::dynamo::ids::OpId;
@@ -86,15 +87,27 @@ impl Excerpt<'_> {
     fn regression(&self, order: VersionOrder) -> Option<Finding> {
         let history = self.history()?;
         let deletes = resurrected_deletes(&history, order);
-        // A follower that hasn't applied a delete is only behind, because a leader's log never forgets one.
-        let has_leader = self.ops.iter().any(|op| op.resolution == Some(Resolution::Leader));
-        if let Some(found) = deletes.iter().find(|found| found.read.0 == self.read.0 && !has_leader)
+        if let Some(found) =
+            deletes.iter().find(|found| found.read.0 == self.read.0 && self.is_back(found))
         {
             return Some(Finding::ReturnedKey { delete: OpId(found.delete.0) });
         }
         let reads = session_guarantees(&history, order).monotonic_reads;
         let found = reads.iter().find(|found| found.later.0 == self.read.0)?;
         Some(Finding::BackwardRead { earlier: OpId(found.earlier.0) })
+    }
+
+    /// Returns true if a deleted value had been gone. Otherwise its replica is only behind.
+    fn is_back(&self, found: &ResurrectedDelete) -> bool {
+        let (read, delete) = (self.ledger.get(self.read), self.ledger.get(OpId(found.delete.0)));
+        read.zip(delete).is_some_and(|(read, delete)| {
+            let had_tombstone =
+                read.told_by.iter().any(|it| delete.was_stored_on(it.holder, read.invoked_event));
+            delete.resolution != Some(Resolution::Leader)
+                && (found.seen_gone_by.is_some()
+                    || had_tombstone
+                    || self.ledger.is_forgotten(delete, read.invoked_event))
+        })
     }
 
     fn misfit(&self) -> Option<OpId> {

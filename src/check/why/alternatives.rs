@@ -89,10 +89,12 @@ impl Candidates<'_> {
             false => Some((self.smaller(request).into_iter().next()?, Listing::IfItDiffers)),
             true if loses_write && self.missed.is_none() => None,
             true => {
-                let listing = match self.has(|fact| matches!(fact, Fact::Concurrent { .. })) {
+                let is_plain =
+                    !self.has(|fact| !matches!(fact, Fact::Wrote(_) | Fact::Answered { .. }));
+                let listing = match is_plain || request.is_write() {
                     _ if self.missed.is_some() => Listing::Expected,
-                    true => Listing::IfItDiffers,
-                    false => Listing::IfItDiffersOrDelays,
+                    true => Listing::IfItDiffersOrDelays,
+                    false => Listing::IfItDiffers,
                 };
                 Some((self.larger(request).into_iter().next()?, listing))
             }

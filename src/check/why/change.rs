@@ -40,6 +40,8 @@ pub enum Change {
     Blind(OpId, Value),
     /// An operator promotes this node just before this request.
     Promote(OpId, NodeId),
+    /// The promotion at this event picks this node, and fences the old leader.
+    PromoteInstead(u32, NodeId),
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -171,6 +173,9 @@ impl Change {
             {
                 let (value, context) = (value.clone(), WriteContext::Given(context.clone()));
                 request.operation = ClientOp::Put { value, context, timestamp_us: None, ttl: None };
+            }
+            (Self::PromoteInstead(at, node), Command::Promote(..)) if *at == event => {
+                return Some(Command::Promote(*node, true));
             }
             (Self::Rule(rule), Command::Set(policy)) => **policy = rule.applied_to(policy),
             _ => {}

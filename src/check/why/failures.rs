@@ -42,6 +42,11 @@ impl Candidates<'_> {
                 self.add(self.end - 1, store.node, Fact::KeptAnyway, []);
             }
         }
+        let is_any = |note: &Note| matches!(note, Note::Coordinates { request: of, .. } if of.op == request.op && of.required(&self.policy).hint_is_enough);
+        let coordinates = self.notes(request.invoked_event..until).find(|(.., note)| is_any(note));
+        if let Some((_, node, _)) = coordinates.filter(|_| !request.hinted.is_empty()) {
+            self.add(until, node, Fact::LateHints, []);
+        }
         // The step about the leader says all of this.
         let repeats = |fact: &Fact| {
             matches!(fact, Fact::Unreached { obstacle: Obstacle::Down | Obstacle::Paused, .. })

@@ -59,7 +59,12 @@ impl Candidates<'_> {
         if let Some((event, new)) = promotion
             && let Some(&old) = leaders.iter().find(|old| **old != new)
         {
-            self.add(event, new, Fact::Unfenced { old }, [Change::Skip(vec![event])]);
+            self.add(
+                event,
+                new,
+                Fact::Unfenced { old },
+                [Change::PromoteInstead(event, new), Change::Skip(vec![event])],
+            );
         }
     }
 
@@ -88,10 +93,12 @@ impl Candidates<'_> {
             return None;
         };
         let leader = *leaders.first()?;
-        Some(if leaders.contains(&only.holder) {
-            Fact::FromLeader
-        } else {
-            Fact::FromFollower { leader }
+        let is_strong = self.notes(read.invoked_event..self.end).any(|(.., note)| {
+    matches!(note, Note::Coordinates { request, .. } if request.op == read.op && request.reads_from_leader(&self.policy))
+});
+        Some(match is_strong || leaders.contains(&only.holder) {
+            true => Fact::FromLeader { is_strong },
+            false => Fact::FromFollower { leader },
         })
     }
 }

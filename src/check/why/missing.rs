@@ -70,8 +70,16 @@ impl<'a> Candidates<'a> {
                     if !self.has(|fact| matches!(fact, Fact::PromotedWithout(_)))
                         && self.lacks(leader, write, scripted.event) =>
                 {
-                    let test = Change::Skip(vec![scripted.event]);
-                    self.add(scripted.event, leader, Fact::PromotedWithout(write.op), [test]);
+                    let event = scripted.event;
+                    let mut holders = write.stores_before(event).map(|store| store.node);
+                    let better = holders.find(|it| {
+                        Some(*it) != write.coordinator && self.outage((*it).into(), event).is_none()
+                    });
+                    let tests = better
+                        .map(|it| Change::PromoteInstead(event, it))
+                        .into_iter()
+                        .chain([Change::Skip(vec![event])]);
+                    self.add(event, leader, Fact::PromotedWithout(write.op), tests);
                 }
                 Command::Replace(old, _) if old == node => _ = self.add_command(scripted, node),
                 _ => {}

@@ -141,8 +141,32 @@ impl<'a> Candidates<'a> {
             .for_each(|later| self.add_write(later));
         let has_answered = |node| read.told_by.iter().any(|replica| replica.holder == node);
         let holders = write.stores.iter().filter(|it| it.event < event && !has_answered(it.node));
-        for (store, coordinator) in holders.zip(read.coordinator.into_iter().cycle()) {
+        // Where there are leaders, a read asks one node and doesn't miss the others.
+        let asking = read.coordinator.filter(|_| !self.policy.has_leaders());
+        for (store, coordinator) in holders.zip(asking.into_iter().cycle()) {
             self.add_untold_fault(coordinator, store.node, Cargo::Request, event);
+        }
+        let has_shown = |other: &&OpRecord| {
+            let is_earlier = other.key == read.key
+                && !other.is_write()
+                && other.completed_event < Some(read.invoked_event);
+            is_earlier
+                && other
+                    .record
+                    .as_ref()
+                    .is_some_and(|copy| copy.siblings.iter().any(|it| it.origin == write.op))
+        };
+        // Somebody else's read matters only if no acknowledgment makes this one stale anyway.
+        let is_stale = write.is_acknowledged() && write.completed_event < Some(read.invoked_event);
+        let mut reads =
+            self.ledger.before(read.op).filter(|it| it.client == read.client || !is_stale);
+        if let Some(other) = reads.rfind(has_shown) {
+            self.add(
+                other.invoked_event,
+                Endpoint::Client(other.client),
+                Fact::ReadBefore(other.op),
+                [],
+            );
         }
         if write.is_delete() {
             self.add_purges(write);

@@ -37,7 +37,7 @@ impl Step {
             | Fact::Hinted { .. }
             | Fact::HintWaits { .. }
             | Fact::OwnTimestamp(_)
-            | Fact::FromLeader
+            | Fact::FromLeader { .. }
             | Fact::FromFollower { .. }
             | Fact::KeptAnyway => true,
             _ => false,
@@ -157,7 +157,10 @@ pub enum Fact {
         leader: NodeId,
     },
     /// The leader answered a read.
-    FromLeader,
+    FromLeader {
+        /// Whether the read had asked for the leader.
+        is_strong: bool,
+    },
     /// The place couldn't confirm its term for a strongly consistent read.
     Unconfirmed,
     /// The leader had a newer write, but too few replicas had confirmed it.
@@ -168,6 +171,10 @@ pub enum Fact {
     },
     /// This write was refused, timed out or hadn't ended when a read missed it.
     Unacknowledged(OpId),
+    /// This earlier read had returned the write that is now missing.
+    ReadBefore(OpId),
+    /// The place stored hints for a write at level ANY, but only after it had waited for the replicas.
+    LateHints,
     /// A sloppy quorum was refused.
     TooFewStandIns {
         op: OpId,

@@ -3,6 +3,7 @@
 use super::Headlines;
 use crate::dynamo::ids::{Endpoint, NodeId, OpId};
 use crate::dynamo::message::Outcome;
+use crate::dynamo::policy::HintHolder;
 use crate::dynamo::quorum::level::Shortfall;
 use crate::projection::messages::role;
 use crate::projection::node_status::reachable;
@@ -115,7 +116,12 @@ impl<'a> Headlines<'a> {
         let down = self.names(self.replicas(operation), |node| self.is_down(node));
         let up = usize::from(policy.quorum.n).saturating_sub(down.len());
         if up < operation.tally.needed.into() && !down.is_empty() && !policy.uses_stand_ins() {
-            return Some(log::down_without_stand_in(&down));
+            let could_stand_in = policy.hint_holder == HintHolder::StandIn && !policy.has_leaders();
+            return Some(if could_stand_in {
+                log::down_without_stand_in(&down)
+            } else {
+                log::are_down(&down)
+            });
         }
         let coordinator = Endpoint::Node(operation.coordinator?);
         let since = &losses[losses.partition_point(|(event, _)| *event < operation.event)..];

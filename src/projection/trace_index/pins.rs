@@ -62,6 +62,7 @@ impl Pins {
         past.last().filter(|one| one.until.is_none_or(|until| until >= happened))
     }
 
+    #[cfg(not(target_arch = "wasm32"))]
     pub fn result_of(&self, op: OpId) -> Option<&Pin> {
         self.results.iter().rfind(|pin| pin.subject == Subject::Request(op))
     }

@@ -52,6 +52,15 @@ impl TraceIndex {
             _ if write.found_nothing => log::nothing_to_delete(named.ask),
             _ if tally.filled < tally.needed => log::ended(named.ask, outcome(Outcome::Ok), tally),
             _ if holders.len() < tally.filled.into() => log::confirmed(named.ask, tally),
+            [leader, ..]
+                if tally.needed == 1
+                    && write.coordinator.is_some_and(|it| self.unwaiting.contains(&it)) =>
+            {
+                log::saved_without_followers(
+                    named.ask,
+                    context.node(write.coordinator.unwrap_or(leader)),
+                )
+            }
             _ if write.is_delete() => log::delete_saved(tally, Terms::of_policy(&self.policy)),
             [leader] if self.policy.has_leaders() => {
                 log::saved_by_leader(named.ask, context.node(leader))
@@ -82,6 +91,11 @@ impl TraceIndex {
             }
             (_, Outcome::Unavailable, Some(Shortfall::MoreThanN { n, asked })) => {
                 log::refused_above_n(named.ask, n, asked)
+            }
+            (_, Outcome::Unknown, _)
+                if self.policy.has_leaders() && named.ask.kind != RequestKind::Get =>
+            {
+                log::uncommitted(named.ask, tally)
             }
             _ => log::ended(named.ask, outcome(reply.outcome), tally),
         }

@@ -78,3 +78,17 @@ pub(crate) fn term_unconfirmed(node: &str, ask: RequestSubject<'_>) -> String {
 pub(crate) fn no_majority(node: &str, ask: RequestSubject<'_>) -> String {
     format!("{node} gives up on {}: no majority confirmed its term.", ask.of())
 }
+
+pub(crate) fn saved_without_followers(ask: RequestSubject<'_>, leader: &str) -> String {
+    format!(
+        "Saved, but {leader} has stopped waiting for its followers. {} is acknowledged.",
+        ask.of()
+    )
+}
+
+pub(crate) fn uncommitted(ask: RequestSubject<'_>, Tally { filled, needed, .. }: Tally) -> String {
+    format!(
+        "Timed out: {filled} of {needed} nodes answered. {} may still commit, or never.",
+        ask.of()
+    )
+}

@@ -61,6 +61,12 @@ impl Wording<'_> {
             Change::AskLeader(op, _) => format!("{} reads from the leader", self.client(*op)),
             Change::Blind(op, _) => format!("{} sends no context", self.client(*op)),
             Change::Promote(_, node) => format!("{} is promoted first", self.names.node(*node)),
+            Change::PromoteInstead(event, node) => match find(trace, *event).map(|it| &it.kind) {
+                Some(TraceKind::Commanded(it)) if **it == Command::Promote(*node, false) => {
+                    "The old leader is fenced".to_owned()
+                }
+                _ => format!("{} is promoted instead", self.names.node(*node)),
+            },
             Change::CorrectClocks if trace.iter().any(is_skew) => "Correct clocks".to_owned(),
             Change::CorrectClocks => "Timestamps from the clock".to_owned(),
             Change::Rule(rule) => self.rule(*rule),

@@ -6,7 +6,7 @@ use crate::check::why::{Fact, Obstacle};
 impl Wording<'_> {
     /// Returns `None` for a fact about something else. `who` names its places.
     pub(super) fn about_leaders(self, who: &str, fact: &Fact) -> Option<String> {
-        let node = |node| self.names.node(node);
+        let (node, [strong, weak]) = (|node| self.names.node(node), self.terms().reads);
         Some(match *fact {
             Fact::NotLeader => {
                 format!("{who} wasn't the leader, and only the leader takes writes.")
@@ -15,12 +15,13 @@ impl Wording<'_> {
                 let state = if obstacle == Obstacle::Paused { "paused" } else { "down" };
                 format!("The leader, {who}, was {state}, and nobody had promoted a follower.")
             }
-            Fact::FromLeader => format!("The read went to the leader, {who}."),
+            Fact::FromLeader { is_strong: true } => {
+                format!("The {strong} went to the leader, {who}.")
+            }
+            Fact::FromLeader { .. } => format!("The read asked only {who}, which acted as leader."),
             Fact::FromFollower { leader } => {
                 let leader = node(leader);
-                format!(
-                    "The read asked only {who}, not the leader, {leader}. A follower can lag behind."
-                )
+                format!("The {weak} asked only {who}, a follower that can lag behind {leader}.")
             }
             Fact::Elected { old } => {
                 format!("A majority elected {who} as leader in place of {}.", node(old))
@@ -39,7 +40,7 @@ impl Wording<'_> {
                 format!("{who} was promoted without fencing {old}, so both acted as leader.")
             }
             Fact::StoppedWaiting => format!(
-                "No follower answered in time, so {who} stopped waiting and saved writes alone."
+                "No follower answered in time, so {who} fell back to asynchronous replication."
             ),
             Fact::TwoLeaders => format!("{who} each took a write as leader, without the other's."),
             Fact::Deferred => {

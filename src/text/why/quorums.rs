@@ -5,6 +5,7 @@ use crate::check::why::{Fact, Setting};
 use crate::dynamo::ids::{Endpoint, NodeId, OpId, by_number};
 use crate::dynamo::message::Outcome;
 use crate::dynamo::quorum::level::Shortfall;
+use crate::sim::ledger::{OpRecord, Resolution};
 
 impl Wording<'_> {
     pub fn setting(self, setting: &Setting) -> String {
@@ -44,6 +45,9 @@ impl Wording<'_> {
                 "{who} needed {} nodes, and saw fewer up even with stand-ins. So it didn't try.",
                 self.count(op, needed)
             ),
+            Fact::NoReply(op) if self.ledger.get(op).is_some_and(|it| it.sent.is_none()) => {
+                format!("{who} couldn't connect, so nothing was sent.")
+            }
             Fact::NoReply(_) => format!("{who} got no reply."),
             Fact::NotReplica => format!("{who} {is}n't among this key's replicas."),
             Fact::NewReplica => {
@@ -73,13 +77,28 @@ impl Wording<'_> {
     pub(super) fn acknowledged(self, write: OpId, needed: u8) -> String {
         let replicas = self.ledger.get(write).into_iter().flat_map(|write| &write.told_by);
         let (what, by) = (self.written(write), by_number(replicas.map(|it| it.holder).collect()));
+        let has_leader =
+            self.ledger.get(write).is_some_and(|it| it.resolution == Some(Resolution::Leader));
         match &by[..] {
+            [leader] if has_leader => format!(
+                "Replication was asynchronous, so {what} was acknowledged once {} had it.",
+                self.names.node(*leader)
+            ),
             [] => format!("{what} was acknowledged with only a hint stored."),
             _ => format!(
                 "With W = {needed}, {what} was acknowledged once {} confirmed it.",
                 self.nodes(&by)
             ),
         }
+    }
+
+    pub(super) fn read_before(self, read: &OpRecord) -> String {
+        let by = by_number(read.told_by.iter().map(|replica| replica.holder).collect());
+        format!(
+            "{} had already seen that write, in a read that {} answered.",
+            self.client(read.op),
+            self.nodes(&by)
+        )
     }
 
     pub(super) fn answered(self, places: &[Endpoint], needed: u8, behind: &[NodeId]) -> String {

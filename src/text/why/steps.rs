@@ -1,7 +1,7 @@
 //! One text for each step of an explanation.
 
 use super::quorums::no_overlap;
-use super::{Wording, quoted};
+use super::{Wording, moment, quoted};
 use crate::check::why::{Cargo, Fact, Obstacle, Rule, Step};
 use crate::dynamo::ids::{Endpoint, OpId};
 use crate::dynamo::message::MessageKind;
@@ -11,6 +11,7 @@ use crate::sim::ledger::OpRecord;
 use crate::text::log;
 use crate::time::SimDuration;
 
+const LATE_HINTS: &str = "Here, a hint satisfies ANY only for a replica already known to be down.";
 const FALSE_CONFLICT: &str =
     "One write had seen the other, but without dots a node can't tell which sibling that was.";
 const CELLS_COMBINED: &str =
@@ -45,6 +46,7 @@ impl Wording<'_> {
             Fact::Received { from, kind } => self.received(&who, self.names.endpoint(*from), *kind),
             Fact::Commanded(command) => self.commanded(&who, command),
             Fact::Without(rule) => without(&who, *rule),
+            Fact::ReadBefore(op) => of(op, &|read| self.read_before(read)),
             Fact::Unacknowledged(op) => of(op, &|write| self.unacknowledged(write)),
             fact => (self.about_leaders(&who, fact))
                 .or_else(|| self.about_replicas(&who, step.places.len(), fact))
@@ -68,9 +70,8 @@ impl Wording<'_> {
         let (node, terms) = (|node| self.names.node(node), self.terms());
         match *fact {
             Fact::NeverWritten => "Nobody had written this key.".to_owned(),
-            Fact::KeptAnyway => {
-                format!("{who} had stored the write. A time-out doesn't undo that.")
-            }
+            Fact::KeptAnyway => format!("{who} had stored the write. {}", terms.time_out_rule),
+            Fact::LateHints => format!("{who} stored its hints too late. {LATE_HINTS}"),
             Fact::PassedOn => format!("{who} passed the write on and kept no copy."),
             Fact::NotSent => format!("Nobody had sent the write to {who}."),
             Fact::Hinted { ref targets } => {
@@ -161,8 +162,10 @@ impl Wording<'_> {
         let node = |node| self.names.node(node);
         match *command {
             Command::Seed(ref seed) => format!("{who} started with {}.", quoted(&seed.value)),
-            Command::Wipe(..) => format!("{who} lost the write in a disk wipe."),
-            Command::Restore(_) => format!("{who} went back to a backup from before the write."),
+            Command::Wipe(..) => format!("A disk wipe erased the data on {who}."),
+            Command::Restore(ref disks) => {
+                format!("{who} went back to a backup taken at {}.", moment(disks.as_of))
+            }
             Command::Partition(_) | Command::Cut(..) => {
                 format!("A partition separated {who}, the nodes that took the two writes.")
             }

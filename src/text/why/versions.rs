@@ -22,8 +22,13 @@ impl Wording<'_> {
 
     /// Returns the sentence to append for a write that has an effect although it timed out.
     fn aside(write: &OpRecord) -> &'static str {
-        let is_kept = write.outcome == Some(Outcome::Unknown) && !write.stores.is_empty();
-        if is_kept { " The request timed out, but wasn't rolled back." } else { "" }
+        match write.outcome.filter(|_| !write.stores.is_empty()) {
+            Some(Outcome::Unknown) if write.resolution == Some(Resolution::Leader) => {
+                " The request timed out."
+            }
+            Some(Outcome::Unknown) => " The request timed out, but wasn't rolled back.",
+            _ => "",
+        }
     }
 
     pub(super) fn wrote(self, write: &OpRecord) -> String {

@@ -41,7 +41,7 @@ impl App {
                         <h2 class="first-headline">{ headline }</h2>
                         <p class="first-detail" data-testid="first-detail">{ detail }</p>
                     </div>
-                    <PlainStage stage={self.model.scene().stage.clone()} {light} {on_node} />
+                    <PlainStage stage={self.model.stage()} {light} {on_node} />
                     <button id={ONWARD} class={classes!("button", "first-onward", if beat.waits() { "is-primary" } else { "is-quiet" })}
                         hidden={onward.is_none()} data-testid="first-onward"
                         onclick={link.sends(FirstMinuteMsg::Onward)}>{ onward }</button>

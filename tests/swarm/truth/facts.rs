@@ -79,7 +79,7 @@ impl Run<'_> {
             }
             Fact::Answered { .. }
             | Fact::NoOverlap { .. }
-            | Fact::FromLeader
+            | Fact::FromLeader { .. }
             | Fact::FromFollower { .. }
             | Fact::Confirmed { .. } => {
                 all(&|node| has_answered(history, node, asked.unwrap(), step.event))

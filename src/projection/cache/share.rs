@@ -1,0 +1,52 @@
+//! Reuses equal parts of the previous scene, so that components can compare them by pointer.
+
+use crate::scene::{Scene, Stage};
+use std::rc::Rc;
+
+pub(super) fn share_stage(stage: &mut Stage, before: &Stage) {
+    share_list(&mut stage.nodes, &before.nodes);
+    share_list(&mut stage.clients, &before.clients);
+    share(&mut stage.flight_paths, &before.flight_paths);
+    share(&mut stage.links, &before.links);
+    share(&mut stage.cuts, &before.cuts);
+    share(&mut stage.groups, &before.groups);
+}
+
+pub(super) fn share_panels(scene: &mut Scene, before: &Scene) {
+    share(&mut scene.coordinators, &before.coordinators);
+    share(&mut scene.network, &before.network);
+    share(&mut scene.partition, &before.partition);
+    share_all(&mut scene.clients, &before.clients);
+    share(&mut scene.quorum, &before.quorum);
+    share(&mut scene.waits, &before.waits);
+    share(&mut scene.versions, &before.versions);
+    share(&mut scene.replicas, &before.replicas);
+    share(&mut scene.account, &before.account);
+    share_some(&mut scene.request, &before.request);
+    share_some(&mut scene.node, &before.node);
+    share_some(&mut scene.message, &before.message);
+}
+
+fn share<T: PartialEq + ?Sized>(new: &mut Rc<T>, old: &Rc<T>) {
+    if **new == **old {
+        *new = Rc::clone(old);
+    }
+}
+
+fn share_all<T: PartialEq>(new: &mut [Rc<T>], old: &[Rc<T>]) {
+    new.iter_mut().zip(old).for_each(|(new, old)| share(new, old));
+}
+
+fn share_list<T: PartialEq>(new: &mut Rc<[Rc<T>]>, old: &Rc<[Rc<T>]>) {
+    if **new == **old {
+        *new = Rc::clone(old);
+    } else if let Some(new) = Rc::get_mut(new) {
+        share_all(new, old);
+    }
+}
+
+fn share_some<T: PartialEq>(new: &mut Option<Rc<T>>, old: &Option<Rc<T>>) {
+    if let (Some(new), Some(old)) = (new, old) {
+        share(new, old);
+    }
+}
