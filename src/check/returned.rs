@@ -33,9 +33,8 @@ pub(super) fn returned(ledger: &Ledger, read: &OpRecord) -> Option<Returned<OpId
     let versions = read.record.as_ref().map_or(&[][..], |copy| &copy.siblings);
     let is_sent = |op: &&OpRecord| op.sent.is_some_and(|(_, event)| event < end);
     let writes = || ledger.iter().filter(|op| op.key == read.key && op.is_write()).filter(is_sent);
-    let is_register = |op: &OpRecord| {
-        op.made.is_some_and(|(_, event)| event < end) && op.resolution != Some(Resolution::Siblings)
-    };
+    let is_made = |op: &OpRecord| op.made.is_some_and(|(_, event)| event < end);
+    let is_register = |op: &OpRecord| is_made(op) && op.resolution != Some(Resolution::Siblings);
     if versions.iter().any(|version| version.dot.is_none()) || writes().any(is_register) {
         return None;
     }
@@ -45,7 +44,7 @@ pub(super) fn returned(ledger: &Ledger, read: &OpRecord) -> Option<Returned<OpId
             Some(write) => delete.covers(write),
             None => version.dot.is_some_and(|dot| delete.context.contains(dot)),
         };
-        ledger.is_forgotten(delete, end) && !values().any(undoes)
+        is_made(delete) && ledger.is_forgotten(delete, end) && !values().any(undoes)
     };
     // Seeds and refused requests aren't part of a history, but their versions replace writes too.
     let is_replaced_by_other = |write: &OpRecord| {
@@ -58,9 +57,10 @@ pub(super) fn returned(ledger: &Ledger, read: &OpRecord) -> Option<Returned<OpId
     let wrote_nothing = |write: &OpRecord| {
         write.completed_event.is_some_and(|reply| write.made.is_none_or(|(_, made)| reply < made))
     };
+    // A tombstone that is made after the reply can't be the reason for "not found".
+    let is_shown = |delete: &OpRecord| is_made(delete) && values().next().is_none();
     let implied = writes().filter(|write| !was_refused(write)).filter(|write| {
-        write.is_delete()
-            && (values().next().is_none() || wrote_nothing(write) || is_forgotten(write))
+        write.is_delete() && (is_shown(write) || wrote_nothing(write) || is_forgotten(write))
             || is_replaced_by_other(write)
     });
     Some(Returned {

@@ -186,6 +186,9 @@ impl<'a> Wording<'a> {
             (Question::LostWrite(_) | Question::LostUpdate(_), Answer::Outcome(_)) => {
                 "not acknowledged"
             }
+            (Question::Missing { write, .. }, Answer::Outcome(_)) => {
+                return format!("{} writes nothing", self.request(write));
+            }
             (_, Answer::Outcome(None)) => "waiting",
             (_, Answer::Outcome(Some(Outcome::Ok))) => "succeeds",
             (_, Answer::Outcome(Some(Outcome::Unknown))) => "times out",

@@ -61,7 +61,7 @@ fn check(name: &str, history: &History, tally: &mut Tally) {
         let place = format!("{name}, {question:?}");
         let mut inquiry = Inquiry::explain(history, world.now(), question).expect(&place);
         let steps = inquiry.steps().unwrap();
-        let background = steps.iter().filter(|step| step.proof.is_none()).count();
+        let background = steps.iter().filter(|step| step.is_background()).count();
         assert!((1..=5).contains(&steps.len()), "{place}: {steps:#?}");
         for step in steps {
             let sentence = Wording { names: world.names(), ledger: inquiry.ledger() }.step(step);

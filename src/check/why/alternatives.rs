@@ -125,6 +125,7 @@ impl Candidates<'_> {
             | Fact::Removed(_)
             | Fact::Received { .. }
             | Fact::Repaired(_)
+            | Fact::Refilled { .. }
             | Fact::Overwritten { .. } => return Vec::new(),
             _ => Listing::IfItDiffers,
         };

@@ -115,6 +115,7 @@ impl<'a> Candidates<'a> {
             Question::Missing { node, write } => {
                 found.add_write(write);
                 found.explain_absence(node, request?, end);
+                found.add_split_brain(end - 1);
             }
             Question::CatchUp { node, .. } => found.explain_catch_up(node, request?),
             Question::Hint { holder, target, key } => {

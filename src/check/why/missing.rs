@@ -10,7 +10,8 @@ use crate::dynamo::quorum::plan::Replica;
 use crate::sim::command::Command;
 use crate::sim::flight::Flight;
 use crate::sim::ledger::{OpRecord, Store};
-use crate::sim::trace::{TraceEvent, TraceKind};
+use crate::sim::trace::{TraceEvent, TraceKind, find};
+use std::ops::Range;
 use std::rc::Rc;
 
 impl<'a> Candidates<'a> {
@@ -165,7 +166,7 @@ impl<'a> Candidates<'a> {
                 if let Some(restore) = restores.find(|one| self.erases(&one.command, node)) {
                     self.add_command(restore, node);
                 }
-                self.add_arrival(node, at..until);
+                self.add_return(node, at..until);
             }
             TraceKind::Noted(_, Note::Expired { record, .. }) => self.add_expiry(write, record),
             TraceKind::Noted(_, Note::Stored { record, .. }) => {
@@ -173,6 +174,29 @@ impl<'a> Candidates<'a> {
             }
             _ => _ = self.add(at, node, Fact::PassedOn, []),
         }
+    }
+
+    /// Adds how a purged key came back to a node, and the old hint that was the source, if there is one.
+    fn add_return(&mut self, node: NodeId, span: Range<u32>) {
+        let (trace, of) = (self.history.trace(), self.run.key.map(|key| key.id));
+        let first = self.notes(span.clone()).find_map(|(event, by, note)| match note {
+            Note::Stored { key, record, .. } if Some(*key) == of && !record.is_deleted() => {
+                Some((event, by, record.siblings.last()?.origin))
+            }
+            _ => None,
+        });
+        if let Some((event, by, write)) = first
+            && let Some(flight) = find(trace, event).and_then(|it| find(trace, it.cause?)?.flight())
+            && flight.envelope.message.kind() == MessageKind::Handoff
+            && self.ledger.get(write).is_some_and(|write| write.place().1 < span.start)
+        {
+            let test = self.could_switch_on(Rule::Strict).then_some(Change::Rule(Rule::Strict));
+            self.add(event, by, Fact::OldHint { from: flight.envelope.from, write }, test);
+            if by == node {
+                return;
+            }
+        }
+        self.add_arrival(node, span);
     }
 
     fn erases(&self, command: &Command, node: NodeId) -> bool {

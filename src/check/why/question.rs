@@ -187,6 +187,7 @@ impl Question {
             Self::Reply(_) | Self::LostWrite(_) | Self::LostUpdate(_) | Self::Merge(_) => {
                 Answer::Outcome(request?.outcome)
             }
+            Self::Missing { .. } if request?.made.is_none() => Answer::Outcome(request?.outcome),
             Self::CatchUp { node, .. } => {
                 let store = request?.stores.iter().rfind(|store| store.node == node)?;
                 Answer::Holds(!store.is_direct || request?.hinted().any(|target| target == node))

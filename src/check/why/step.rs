@@ -24,7 +24,8 @@ pub struct Step {
 impl Step {
     /// Returns true if the step only gives context: no fork confirmed it, and it isn't the rule or the
     /// decision that produced the answer.
-    pub(crate) fn is_background(&self) -> bool {
+    #[must_use]
+    pub fn is_background(&self) -> bool {
         let is_context = match &self.fact {
             Fact::Commanded(command) => {
                 matches!(**command, Command::Partition(_) | Command::Cut(..) | Command::Skew(..))
@@ -191,6 +192,15 @@ pub enum Fact {
     PromotedWithout(OpId),
     /// The leader had given up on semi-synchronous replication.
     StoppedWaiting,
+    /// The places got a write from before a purge, which `from` had kept for them.
+    OldHint {
+        from: Endpoint,
+        write: OpId,
+    },
+    /// The wiped places got their data back from this single leader.
+    Refilled {
+        leader: NodeId,
+    },
     /// The places both accepted writes as leader.
     TwoLeaders,
     /// The places hold a write back until an earlier one in the log arrives.

@@ -124,12 +124,23 @@ impl<'a> Candidates<'a> {
                 let from = write.coordinator.unwrap_or(node).into();
                 Fact::Received { from, kind: MessageKind::Put }
             }
-            (None, Some(flight)) => {
-                Fact::Received { from: flight.envelope.from, kind: flight.envelope.message.kind() }
-            }
+            (None, Some(flight)) => match (flight.envelope.from, flight.envelope.message.kind()) {
+                (Endpoint::Node(leader), MessageKind::LeaderAnnounce) if self.was_wiped(node) => {
+                    Fact::Refilled { leader }
+                }
+                (from, kind) => Fact::Received { from, kind },
+            },
             (None, None) => return,
         };
         self.add(event, node, fact, flight.map(|flight| Change::Drop(Rc::clone(flight))));
+    }
+
+    /// Returns true if the steps so far tell of a wipe of the node's disk.
+    fn was_wiped(&self, node: NodeId) -> bool {
+        self.has(|fact| {
+            matches!(fact, Fact::Commanded(command)
+                if matches!(&**command, Command::Wipe(nodes, _) if nodes.contains(&node)))
+        })
     }
 
     /// Adds the writes that a copy consists of, and why they are what is left.

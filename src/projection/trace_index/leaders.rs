@@ -60,6 +60,9 @@ impl TraceIndex {
             Note::Detaches { leader, .. } => {
                 self.pin(Subject::Divergence { node: by, leader }, CardTone::Warning)
             }
+            Note::Ignores { from, .. } => {
+                self.set_subject(Subject::Divergence { node: from, leader: by });
+            }
             Note::DiscardsLog { .. } => self.pin(Subject::Loss(by), CardTone::Warning),
             _ => {}
         }

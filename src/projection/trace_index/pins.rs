@@ -20,7 +20,7 @@ pub enum Subject {
     Standing(NodeId),
     /// A node gave up data.
     Loss(NodeId),
-    /// A node has writes that its leader lacks.
+    /// A node has writes that its leader, or a follower of another leader, lacks.
     Divergence {
         node: NodeId,
         leader: NodeId,

@@ -106,8 +106,9 @@ impl Wording<'_> {
             return UNDECIDED.to_owned();
         };
         let result = self.verdict(inquiry, trial, answer);
-        let is_told =
-            |op| question.op() == Some(op) && !matches!(question, Question::Missing { .. });
+        let is_about_node =
+            matches!((question, answer), (Question::Missing { .. }, Answer::Holds(_)));
+        let is_told = |op| question.op() == Some(op) && !is_about_node;
         let is_stale = question.op().is_some_and(|op| missed_by(self.ledger, op, None).is_some());
         match inquiry.write().filter(|write| trial.failed.contains(write) && !is_told(*write)) {
             Some(write) => format!("{result}, but {} isn't acknowledged", self.request(write)),

@@ -24,7 +24,7 @@ impl Wording<'_> {
                 format!("The {weak} asked only {who}, a follower that can lag behind {leader}.")
             }
             Fact::Elected { old } => {
-                format!("A majority elected {who} as leader in place of {}.", node(old))
+                format!("{who} was elected leader by a majority, in place of {}.", node(old))
             }
             Fact::Unconfirmed => format!(
                 "{who} couldn't confirm with a majority that it still led, so it didn't answer."
@@ -41,6 +41,10 @@ impl Wording<'_> {
             }
             Fact::StoppedWaiting => format!(
                 "No follower answered in time, so {who} fell back to asynchronous replication."
+            ),
+            Fact::Refilled { leader } => format!(
+                "The simulator rebuilt {who} from {}. In real MySQL, an operator has to do that.",
+                node(leader)
             ),
             Fact::TwoLeaders => format!("{who} each took a write as leader, without the other's."),
             Fact::Deferred => {

@@ -91,6 +91,12 @@ impl Wording<'_> {
             Fact::HintWaits { target } => {
                 format!("{who} hadn't delivered the {} to {} yet.", terms.backlog, node(target))
             }
+            Fact::OldHint { from, write } => format!(
+                "{} had kept {} {}, and delivered it to {who} after the purge.",
+                self.names.endpoint(from),
+                self.written(write),
+                terms.kept_as
+            ),
             Fact::Repaired(read) => {
                 let (read, them) = (self.request(read), if count == 1 { "it" } else { "them" });
                 format!("{read} found {who} behind, so read repair sent {them} the newer data.")
@@ -204,6 +210,7 @@ impl Wording<'_> {
                 format!("Anti-entropy found the difference, and copied {from}'s data to {who}.")
             }
             MessageKind::Transfer => format!("{from} streamed its copy to {who}, a new replica."),
+            MessageKind::LeaderAnnounce => format!("{who} caught up from its leader, {from}."),
             _ => format!("{from} passed its copy to {who}."),
         }
     }

@@ -118,7 +118,8 @@ fn in_words(version: &VersionGlyph, drawing: Size, link: &AppLink) -> Html {
     let Some(op) = version.op else {
         return html! { <li key={version.id} class="visually-hidden">{ words }</li> };
     };
-    let part = |length: i32, whole: i32| px(length * 1_000 / whole.max(1));
+    // Rounded up, or a box of the minimum target size would get a smaller button.
+    let part = |length: i32, whole: i32| px((length * 1_000 + whole - 1) / whole.max(1));
     let (x, y) = (part(version.place.x, drawing.width), part(version.place.y, drawing.height));
     let width = part(version.size.width, drawing.width);
     let height = part(version.size.height, drawing.height);
