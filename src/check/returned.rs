@@ -55,7 +55,8 @@ pub(super) fn returned(ledger: &Ledger, read: &OpRecord) -> Option<Returned<OpId
     };
     // A delete that found nothing is acknowledged without a version. A duplicate may write one later.
     let wrote_nothing = |write: &OpRecord| {
-        write.completed_event.is_some_and(|reply| write.made.is_none_or(|(_, made)| reply < made))
+        let reply = write.completed_event.filter(|reply| *reply < end && write.is_acknowledged());
+        reply.is_some_and(|reply| write.made.is_none_or(|(_, made)| reply < made))
     };
     // A tombstone that is made after the reply can't be the reason for "not found".
     let is_shown = |delete: &OpRecord| is_made(delete) && values().next().is_none();

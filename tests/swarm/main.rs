@@ -23,13 +23,15 @@ const FURTHER_SEEDS: u64 = 2_000;
 
 /// Regression seeds for cases that occur a few times per million seeds.
 #[rustfmt::skip]
-const ONCE_BROKEN: [u64; 14] = [
+const ONCE_BROKEN: [u64; 15] = [
     // A retried delete creates two versions, and the later one is never visible.
     343_343, 364_132, 546_456,
     // A delete times out during its read, or its write is refused after the read.
     523_665, 652_686, 673_447, 699_976,
     // A delete finds nothing, but its retry finds a value.
     675_377, 716_802, 692_212, 711_347, 946_650,
+    // A delete times out without a version, after reads that missed what it would have replaced.
+    134,
     // A node joins and leaves before any other node learns of it.
     747_156, 997_103,
 ];

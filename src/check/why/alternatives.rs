@@ -162,6 +162,9 @@ impl Candidates<'_> {
             let is_up = self.outage(leader.into(), self.decided_at(request)).is_none();
             return Vec::from_iter(is_up.then_some(Change::AskLeader(request.op, leader)));
         }
+        if self.fallback(request).is_some() {
+            return Vec::new();
+        }
         let (needed, n) = (self.needed(request).unwrap_or(u8::MAX), self.policy.quorum.n);
         let counts =
             (needed.saturating_add(1)..=n).filter(|count| *count == needed + 1 || *count == n);

@@ -70,12 +70,18 @@ impl Candidates<'_> {
 
     /// Adds that the leader had stopped waiting for followers when it acknowledged a write.
     pub fn add_semi_sync(&mut self, write: &OpRecord) {
-        let last = self.notes(0..self.decided_at(write)).rfind(|(_, node, note)| {
-            Some(*node) == write.coordinator && matches!(note, Note::SemiSync { .. })
-        });
-        if let Some((event, node, Note::SemiSync { is_on: false })) = last {
+        if let Some((event, node)) = self.fallback(write) {
             self.add(event, node, Fact::StoppedWaiting, []);
         }
+    }
+
+    /// Returns when and where replication became asynchronous, if it still was when a write was decided.
+    pub fn fallback(&self, write: &OpRecord) -> Option<(u32, NodeId)> {
+        let (event, node, note) =
+            self.notes(0..self.decided_at(write)).rfind(|(_, node, note)| {
+                Some(*node) == write.coordinator && matches!(note, Note::SemiSync { .. })
+            })?;
+        matches!(note, Note::SemiSync { is_on: false }).then_some((event, node))
     }
 
     /// Adds that a leader kept a newer write from a read.

@@ -30,6 +30,11 @@ impl<'a> Candidates<'a> {
         let Some(needed) = self.needed(write).filter(|_| is_ok) else {
             return self.add_unacknowledged(write);
         };
+        if self.fallback(write).is_some_and(|(event, _)| event > write.invoked_event) {
+            let client = Endpoint::Client(write.client);
+            self.add(write.invoked_event, client, Fact::WaitedInVain(write.op), []);
+            return;
+        }
         let (fact, tests) = (Fact::Acknowledged { write: write.op, needed }, self.larger(write));
         self.add(write.invoked_event, Endpoint::Client(write.client), fact, tests);
         self.add_semi_sync(write);

@@ -197,6 +197,8 @@ pub enum Fact {
         from: Endpoint,
         write: OpId,
     },
+    /// Semi-synchronous replication timed out on this write, and the leader acknowledged it alone.
+    WaitedInVain(OpId),
     /// The wiped places got their data back from this single leader.
     Refilled {
         leader: NodeId,

@@ -42,6 +42,10 @@ impl Wording<'_> {
             Fact::StoppedWaiting => format!(
                 "No follower answered in time, so {who} fell back to asynchronous replication."
             ),
+            Fact::WaitedInVain(op) => format!(
+                "The leader waited for followers, gave up, and acknowledged {} asynchronously.",
+                self.written(op)
+            ),
             Fact::Refilled { leader } => format!(
                 "The simulator rebuilt {who} from {}. In real MySQL, an operator has to do that.",
                 node(leader)

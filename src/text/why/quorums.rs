@@ -76,15 +76,23 @@ impl Wording<'_> {
 
     pub(super) fn acknowledged(self, write: OpId, needed: u8) -> String {
         let replicas = self.ledger.get(write).into_iter().flat_map(|write| &write.told_by);
-        let (what, by) = (self.written(write), by_number(replicas.map(|it| it.holder).collect()));
+        let by = by_number(replicas.clone().map(|it| it.holder).collect());
+        let what = self.written(write);
         let has_leader =
             self.ledger.get(write).is_some_and(|it| it.resolution == Some(Resolution::Leader));
+        let stand_ins = replicas.filter(|it| it.is_stand_in()).map(|it| it.holder);
+        let stand_ins = by_number(stand_ins.collect());
         match &by[..] {
             [leader] if has_leader => format!(
                 "Replication was asynchronous, so {what} was acknowledged once {} had it.",
                 self.names.node(*leader)
             ),
             [] => format!("{what} was acknowledged with only a hint stored."),
+            _ if !stand_ins.is_empty() => format!(
+                "With W = {needed}, {what} was acknowledged once {} confirmed it. {} only stood in.",
+                self.nodes(&by),
+                self.nodes(&stand_ins)
+            ),
             _ => format!(
                 "With W = {needed}, {what} was acknowledged once {} confirmed it.",
                 self.nodes(&by)
