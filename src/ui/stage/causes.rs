@@ -40,9 +40,17 @@ pub(super) fn numbers(stage: &Stage, light: &Spotlight) -> Html {
         let has_space = area.top > radius * 3 / 2;
         let y =
             if has_space { area.top - radius / 2 } else { area.top + area.height + radius * 2 / 3 };
-        let left = area.left + (2 * radius).min(area.width / 2);
+        let (inset, step) = ((2 * radius).min(area.width / 2), radius * 9 / 4);
+        let left = match end {
+            // The node below has its own discs on the left.
+            End::Client(_) if !has_space => {
+                let others: i32 = own.clone().skip(1).map(|_| step).sum();
+                area.left + area.width - inset - others
+            }
+            _ => area.left + inset,
+        };
         let disc = |(index, cause): (i32, &Cause)| {
-            let at = Point { x: left + index * radius * 9 / 4, y };
+            let at = Point { x: left + index * step, y };
             html! {
                 <g key={cause.number} class={classes!("cause-mark", cause.is_background.then_some("is-background"))}
                     transform={translate(at)}>
