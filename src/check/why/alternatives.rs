@@ -2,7 +2,7 @@
 
 use super::candidates::{Candidate, Candidates};
 use super::{Change, Fact, Question, Rule, Trial};
-use crate::dynamo::policy::ReadRepair;
+use crate::dynamo::policy::{ReadRepair, Topology};
 use crate::sim::command::Command;
 use crate::sim::ledger::OpRecord;
 use crate::time::SimDuration;
@@ -61,6 +61,12 @@ impl Candidates<'_> {
         let causes = self.list.iter().flat_map(|candidate| self.remedies(candidate));
         let mut all: Vec<Suggestion> = Vec::new();
         for (change, listing) in self.quorums().into_iter().chain(causes).chain(self.rules()) {
+            // DynamoDB always commits on a majority, and has no setting for that.
+            if self.policy.topology == Topology::LeaderPerPartition
+                && matches!(change, Change::Quorum(..))
+            {
+                continue;
+            }
             if all.len() < TRIED_MAX && all.iter().all(|known| known.change != change) {
                 all.push(Suggestion { change, listing });
             }
