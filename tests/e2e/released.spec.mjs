@@ -61,11 +61,13 @@ for (const file of readdirSync(FOLDER)) {
     expect(Number.parseFloat(await page.getByTestId('now').innerText())).toBeCloseTo(shows.at_us / 1_000_000, 2);
     for (const [client, [key, items]] of shows.drafts.entries()) {
       await expect(page.getByTestId(`key-${client}`)).toHaveValue(key);
-      // The stage has room for only the newest items.
-      await press(page, `open-client-${client}`);
-      const cart = page.getByTestId(`panel-client-${client}`).locator('.cart');
+      const card = page.getByRole('group').filter({ has: page.getByTestId(`add-item-${client}`) }).last();
+      // A card on the stage has room for only the newest items.
+      const isOnStage = await page.getByTestId(`open-client-${client}`).isVisible();
+      if (isOnStage) await press(page, `open-client-${client}`);
+      const cart = isOnStage ? page.locator('.cart:visible') : card;
       for (const item of items) await expect(cart).toContainText(item);
-      await press(page, 'close-panel');
+      if (isOnStage) await press(page, 'close-panel');
     }
     // Disabled shortcuts do nothing.
     for (const key of shows.keys_off) await page.keyboard.press(key.toLowerCase());
