@@ -214,18 +214,7 @@ impl Node {
         effects.note(Note::Repairs { op, replicas, current, is_extra });
         for repair in stale {
             let (replica, record) = (repair.replica, Rc::clone(&repair.record));
-            let purpose = Purpose::Repair;
-            let (op, version, leader_term) = (Some(op), self.view.version, self.leadership.since());
-            let message = Message::ReplicaPut {
-                op,
-                key,
-                replica,
-                record,
-                purpose,
-                version,
-                leader_term,
-                after: None,
-            };
+            let message = self.replica_put(Some(op), key, replica, record, Purpose::Repair, None);
             effects.send(self.id, Endpoint::Node(replica.holder), message);
         }
     }

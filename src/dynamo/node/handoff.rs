@@ -4,7 +4,7 @@
 
 use super::{Effects, Env, Node, Timer};
 use crate::dynamo::ids::{Endpoint, Key, NodeId};
-use crate::dynamo::message::{Message, Purpose};
+use crate::dynamo::message::Purpose;
 use crate::dynamo::note::Note;
 use crate::dynamo::quorum::plan::Replica;
 use crate::dynamo::version::Record;
@@ -149,19 +149,7 @@ impl Node {
         let replica = Replica { holder: self.id, primary };
         for (key, record) in due {
             self.handing_off.insert((primary, key.id));
-            let purpose = Purpose::Handoff;
-            let version = self.view.version;
-            let leader_term = self.leadership.since();
-            let message = Message::ReplicaPut {
-                op: None,
-                key,
-                replica,
-                record,
-                purpose,
-                version,
-                leader_term,
-                after: None,
-            };
+            let message = self.replica_put(None, key, replica, record, Purpose::Handoff, None);
             effects.send(self.id, Endpoint::Node(primary), message);
         }
     }

@@ -4,7 +4,7 @@
 
 use super::{Effects, Env, Node};
 use crate::dynamo::ids::{Endpoint, Key, NodeId};
-use crate::dynamo::message::{Message, Purpose};
+use crate::dynamo::message::Purpose;
 use crate::dynamo::note::{HintFate, Note};
 use crate::dynamo::quorum::plan::Replica;
 use crate::dynamo::store::{Hint, HintLife};
@@ -40,16 +40,9 @@ impl Node {
         let hints = self.store.hints().iter();
         let hints = hints.map(|hint| (hint.target, hint.key, Rc::clone(&hint.record), hint.life));
         for (primary, key, record, life) in copies.chain(hints) {
-            let message = Message::ReplicaPut {
-                op: None,
-                key,
-                replica: Replica { holder: receiver, primary },
-                record,
-                purpose: Purpose::Entrust(life),
-                version: self.view.version,
-                leader_term: self.leadership.since(),
-                after: None,
-            };
+            let replica = Replica { holder: receiver, primary };
+            let message =
+                self.replica_put(None, key, replica, record, Purpose::Entrust(life), None);
             effects.send(self.id, Endpoint::Node(receiver), message);
         }
     }

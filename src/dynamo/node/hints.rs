@@ -5,7 +5,7 @@
 
 use super::{Coordination, Effects, Env, Node};
 use crate::dynamo::ids::{Endpoint, Key, KeyId, NodeId, OpId, by_number};
-use crate::dynamo::message::{ClientRequest, Message, Purpose};
+use crate::dynamo::message::{ClientRequest, Purpose};
 use crate::dynamo::note::{HintFate, Note};
 use crate::dynamo::quorum::plan::Replica;
 use crate::dynamo::store::{Hint, HintLife};
@@ -106,18 +106,8 @@ impl Node {
         let backlog = self.backlog(env, target);
         for (key, record, life) in due {
             let after = backlog.before(key.id, &record);
-            let (purpose, version) = (Purpose::Replay(life), self.view.version);
-            let leader_term = self.leadership.since();
-            let message = Message::ReplicaPut {
-                op: None,
-                key,
-                replica,
-                record,
-                purpose,
-                version,
-                leader_term,
-                after,
-            };
+            let message =
+                self.replica_put(None, key, replica, record, Purpose::Replay(life), after);
             effects.send(self.id, Endpoint::Node(target), message);
         }
     }

@@ -51,6 +51,20 @@ pub(super) struct Stored<'a> {
 }
 
 impl Node {
+    /// Builds a copy for a replica, with this node's ring version and leader's term.
+    pub(super) fn replica_put(
+        &self,
+        op: Option<OpId>,
+        key: Key,
+        replica: Replica,
+        record: Rc<Record>,
+        purpose: Purpose,
+        after: Option<(KeyId, OpId)>,
+    ) -> Message {
+        let (version, leader_term) = (self.view.version, self.leadership.since());
+        Message::ReplicaPut { op, key, replica, record, purpose, version, leader_term, after }
+    }
+
     /// Returns true if the sender's view of the ring is too old for this write.
     pub(super) fn refuses_put(
         &self,
