@@ -25,7 +25,7 @@ mod step;
 mod versions;
 
 pub use change::{Change, Rule};
-pub(crate) use evidence::has_received;
+pub(crate) use evidence::{has_received, key_of};
 pub use evidence::{removed_items, returned_items};
 pub use fork::Trial;
 pub use question::{Answer, Question};

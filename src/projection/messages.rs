@@ -6,6 +6,7 @@ use crate::dynamo::merkle::{Answer, TreeQuestion};
 use crate::dynamo::message::{self, Envelope, ExchangeStep, Message, MessageKind, Purpose};
 use crate::scene::{FlightLabel, FlightRole, RequestKind, RequestOutcome};
 use crate::sim::names::Names;
+use crate::text::terms::LOG_ENTRY;
 use crate::text::{log, page};
 use std::rc::Rc;
 
@@ -48,7 +49,7 @@ pub fn label(index: &TraceIndex, names: &Names, envelope: &Envelope) -> FlightLa
         }
         Message::ReplicaPut { purpose: Purpose::Repair, .. } => FlightLabel::Repair,
         Message::ReplicaPut { purpose: Purpose::Replay(_), .. } if index.has_log() => {
-            FlightLabel::Other(Rc::from(page::LOG_ENTRY))
+            FlightLabel::Other(Rc::from(LOG_ENTRY))
         }
         Message::ReplicaPut { purpose: Purpose::Handoff | Purpose::Replay(_), .. } => {
             FlightLabel::Handoff

@@ -48,11 +48,14 @@ const TIMESTAMP: Terms = Terms {
 const ARRIVAL: Terms =
     Terms { delete_rule: "Its tombstone replaces whatever a replica holds.", ..TIMESTAMP };
 
+/// A write that a leader sends again, from its log.
+pub(crate) const LOG_ENTRY: &str = "log entry";
+
 /// MySQL.
 const LEADER: Terms = Terms {
-    backlog: "log entry",
+    backlog: LOG_ENTRY,
     kept_as: "in its log",
-    handoff: ["log entry", "acknowledgement"],
+    handoff: [LOG_ENTRY, "acknowledgement"],
     versions: "versions",
     deletion: "delete",
     delete_rule: "The leader's log puts it after all earlier writes.",

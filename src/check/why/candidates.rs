@@ -7,6 +7,7 @@ use crate::check::lost_updates::lost_updates_of;
 use crate::dynamo::ids::{Endpoint, NodeId, OpId};
 use crate::dynamo::note::Note;
 use crate::dynamo::policy::Policy;
+use crate::sim::flight::Flight;
 use crate::sim::history::History;
 use crate::sim::ledger::{Ledger, OpRecord};
 use crate::sim::trace::{TraceEvent, TraceKind, find, place};
@@ -224,6 +225,12 @@ impl<'a> Candidates<'a> {
             TraceKind::Noted(node, note) => Some((event.number, *node, note)),
             _ => None,
         })
+    }
+
+    /// Returns the message that caused an event.
+    pub fn carrier(&self, event: u32) -> Option<&'a Rc<Flight>> {
+        let trace = self.history.trace();
+        find(trace, find(trace, event)?.cause?)?.flight()
     }
 
     /// Returns the key's replicas at an event.

@@ -113,7 +113,7 @@ fn script(history: &History) -> Vec<Scripted> {
     script
 }
 
-pub(super) fn key_of(world: &World, id: KeyId) -> Option<Key> {
+pub(crate) fn key_of(world: &World, id: KeyId) -> Option<Key> {
     world.names().find_key(world.names().key(id))
 }
 

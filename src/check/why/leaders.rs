@@ -77,6 +77,9 @@ impl Candidates<'_> {
 
     /// Returns when and where replication became asynchronous, if it still was when a write was decided.
     pub fn fallback(&self, write: &OpRecord) -> Option<(u32, NodeId)> {
+        if !self.policy.has_leaders() {
+            return None;
+        }
         let (event, node, note) =
             self.notes(0..self.decided_at(write)).rfind(|(_, node, note)| {
                 Some(*node) == write.coordinator && matches!(note, Note::SemiSync { .. })
@@ -100,8 +103,9 @@ impl Candidates<'_> {
         };
         let leader = *leaders.first()?;
         let is_strong = self.notes(read.invoked_event..self.end).any(|(.., note)| {
-    matches!(note, Note::Coordinates { request, .. } if request.op == read.op && request.reads_from_leader(&self.policy))
-});
+            let Note::Coordinates { request, .. } = note else { return false };
+            request.op == read.op && request.reads_from_leader(&self.policy)
+        });
         Some(match is_strong || leaders.contains(&only.holder) {
             true => Fact::FromLeader { is_strong },
             false => Fact::FromFollower { leader },

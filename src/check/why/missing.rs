@@ -10,7 +10,7 @@ use crate::dynamo::quorum::plan::Replica;
 use crate::sim::command::Command;
 use crate::sim::flight::Flight;
 use crate::sim::ledger::{OpRecord, Store};
-use crate::sim::trace::{TraceEvent, TraceKind, find};
+use crate::sim::trace::{TraceEvent, TraceKind};
 use std::ops::Range;
 use std::rc::Rc;
 
@@ -34,9 +34,9 @@ impl<'a> Candidates<'a> {
     pub fn add_detour(&mut self, node: NodeId, write: OpId, until: u32) {
         let Some(write) = self.ledger.get(write) else { return self.add_arrival(node, 0..until) };
         let last = write.stores_before(until).filter(|store| store.node == node).last();
-        last.filter(|store| !store.is_direct)
-            .into_iter()
-            .for_each(|it| self.add_lateness(node, write, it));
+        if let Some(store) = last.filter(|store| !store.is_direct) {
+            self.add_lateness(node, write, store);
+        }
     }
 
     fn add_lateness(&mut self, node: NodeId, write: &OpRecord, store: &Store) {
@@ -178,7 +178,7 @@ impl<'a> Candidates<'a> {
 
     /// Adds how a purged key came back to a node, and the old hint that was the source, if there is one.
     fn add_return(&mut self, node: NodeId, span: Range<u32>) {
-        let (trace, of) = (self.history.trace(), self.run.key.map(|key| key.id));
+        let of = self.run.key.map(|key| key.id);
         let first = self.notes(span.clone()).find_map(|(event, by, note)| match note {
             Note::Stored { key, record, .. } if Some(*key) == of && !record.is_deleted() => {
                 Some((event, by, record.siblings.last()?.origin))
@@ -186,7 +186,7 @@ impl<'a> Candidates<'a> {
             _ => None,
         });
         if let Some((event, by, write)) = first
-            && let Some(flight) = find(trace, event).and_then(|it| find(trace, it.cause?)?.flight())
+            && let Some(flight) = self.carrier(event)
             && flight.envelope.message.kind() == MessageKind::Handoff
             && self.ledger.get(write).is_some_and(|write| write.place().1 < span.start)
         {

@@ -64,12 +64,13 @@ impl<'a> Candidates<'a> {
             self.add_write(write.op);
         }
         self.add_semi_sync(write);
+        let fact = match self.is_all_stored(write) {
+            true => Fact::Stored { needed },
+            false => Fact::Confirmed { needed },
+        };
+        let tests = self.larger(write);
         for replica in &write.told_by {
-            let fact = match self.is_all_stored(write) {
-                true => Fact::Stored { needed },
-                false => Fact::Confirmed { needed },
-            };
-            self.add(event, replica.holder, fact, self.larger(write));
+            self.add(event, replica.holder, fact.clone(), tests.clone());
         }
         self.add_overwrite(write, None);
         let stand_ins = write.told_by.iter().filter(|replica| replica.is_stand_in());
@@ -139,17 +140,16 @@ impl<'a> Candidates<'a> {
         }
         let shown =
             read.record.iter().flat_map(|copy| &copy.siblings).map(|version| version.origin);
-        shown
-            .max()
-            .filter(|later| *later > write.op)
-            .into_iter()
-            .for_each(|later| self.add_write(later));
+        if let Some(later) = shown.max().filter(|later| *later > write.op) {
+            self.add_write(later);
+        }
         let has_answered = |node| read.told_by.iter().any(|replica| replica.holder == node);
         let holders = write.stores.iter().filter(|it| it.event < event && !has_answered(it.node));
         // Where there are leaders, a read asks one node and doesn't miss the others.
-        let asking = read.coordinator.filter(|_| !self.policy.has_leaders());
-        for (store, coordinator) in holders.zip(asking.into_iter().cycle()) {
-            self.add_untold_fault(coordinator, store.node, Cargo::Request, event);
+        if let Some(coordinator) = read.coordinator.filter(|_| !self.policy.has_leaders()) {
+            for store in holders {
+                self.add_untold_fault(coordinator, store.node, Cargo::Request, event);
+            }
         }
         let has_shown = |other: &&OpRecord| {
             let is_earlier = other.key == read.key

@@ -11,7 +11,6 @@ use crate::dynamo::note::Note;
 use crate::dynamo::version::{Record, Version};
 use crate::sim::command::Command;
 use crate::sim::ledger::OpRecord;
-use crate::sim::trace::{TraceEvent, find};
 use std::ops::Range;
 use std::rc::Rc;
 
@@ -98,7 +97,7 @@ impl<'a> Candidates<'a> {
     /// Adds the message that last changed a node's copy. An ordinary write matters only if the
     /// question is about that copy.
     pub fn add_arrival(&mut self, node: NodeId, span: Range<u32>) {
-        let (trace, of) = (self.history.trace(), self.run.key.map(|key| key.id));
+        let of = self.run.key.map(|key| key.id);
         let stored = self.notes(span).rev().find_map(|(event, by, note)| match note {
             Note::Stored { op, key, before, record, .. } if (by, Some(*key)) == (node, of) => {
                 let is_news = before.as_ref().is_none_or(|before| !before.same_as(record));
@@ -107,8 +106,7 @@ impl<'a> Candidates<'a> {
             _ => None,
         });
         let Some((event, op, siblings)) = stored else { return };
-        let cause = find(trace, event).and_then(|event| find(trace, event.cause?));
-        let flight = cause.and_then(TraceEvent::flight);
+        let flight = self.carrier(event);
         let fact = match (op.and_then(|op| self.ledger.get(op)), flight) {
             (Some(read), _) if !read.is_write() => Fact::Repaired(read.op),
             (Some(_), _)

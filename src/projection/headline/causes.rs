@@ -1,7 +1,8 @@
-//! Adds the fault behind a failed request or a stale read to its headline. No command has come since, so the fault still stands.
+//! Adds the fault behind a failed request or a stale read to its headline. No command has come since, so the
+//! fault still stands.
 
 use super::Headlines;
-use crate::dynamo::ids::{Endpoint, NodeId, OpId};
+use crate::dynamo::ids::{Endpoint, NodeId, OpId, by_number};
 use crate::dynamo::message::Outcome;
 use crate::dynamo::policy::HintHolder;
 use crate::dynamo::quorum::level::Shortfall;
@@ -46,10 +47,8 @@ impl<'a> Headlines<'a> {
         cluster.view.ring.primaries(operation.request.key, cluster.policy.quorum.n)
     }
 
-    fn names(self, mut nodes: Vec<NodeId>, fits: impl Fn(NodeId) -> bool) -> Vec<&'a Rc<str>> {
-        nodes.sort_unstable();
-        nodes.dedup();
-        nodes
+    fn names(self, nodes: Vec<NodeId>, fits: impl Fn(NodeId) -> bool) -> Vec<&'a Rc<str>> {
+        by_number(nodes)
             .into_iter()
             .filter(|node| fits(*node))
             .map(|node| self.history.world().names().node(node))

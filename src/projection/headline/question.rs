@@ -2,8 +2,8 @@
 
 use super::Headlines;
 use crate::check::durability::lost_writes;
-use crate::check::why::{Answer, Question};
-use crate::dynamo::ids::{Key, KeyId, NodeId};
+use crate::check::why::{Answer, Question, key_of};
+use crate::dynamo::ids::{KeyId, NodeId};
 use crate::projection::trace_index::Subject;
 use crate::sim::ledger::OpRecord;
 
@@ -21,7 +21,7 @@ impl<'a> Headlines<'a> {
             Subject::LostWrite(write) => Some(Question::LostWrite(write))
                 .filter(|it| self.holds(*it))
                 .or(Some(Question::Reply(write))),
-            Subject::Siblings(node, key) => Some(Question::Copy { node, key: self.key_of(key)? }),
+            Subject::Siblings(node, key) => Some(Question::Copy { node, key: key_of(world, key)? }),
             Subject::CatchUp(node, key) => self.catch_up(node, key),
             Subject::Standing(node) => {
                 let replicas =
@@ -34,7 +34,7 @@ impl<'a> Headlines<'a> {
             Subject::Loss(node) => {
                 let write = self.lacked(node, node)?;
                 let lost =
-                    lost_writes(&self.index.ledger, world, world.now(), self.key_of(write.key)?);
+                    lost_writes(&self.index.ledger, world, world.now(), key_of(world, write.key)?);
                 Some(match lost.contains(&write.op) {
                     true => Question::LostWrite(write.op),
                     false => Question::Missing { node, write: write.op },
@@ -56,11 +56,6 @@ impl<'a> Headlines<'a> {
     fn holds(self, question: Question) -> bool {
         let world = self.history.world();
         question.answer(&self.index.ledger, world, world.now()) == Answer::Holds(true)
-    }
-
-    fn key_of(self, id: KeyId) -> Option<Key> {
-        let names = self.history.world().names();
-        names.find_key(names.key(id))
     }
 
     /// Returns the writes up to the cursor, the newest first.
@@ -95,7 +90,7 @@ impl<'a> Headlines<'a> {
             Some((_, write)) => {
                 Some(Question::CatchUp { node, write }).filter(|it| self.holds(*it))
             }
-            None => Some(Question::Copy { node, key: self.key_of(key)? }),
+            None => Some(Question::Copy { node, key: key_of(self.history.world(), key)? }),
         }
     }
 }

@@ -64,9 +64,6 @@ pub fn more_messages(count: usize) -> String {
     format!("and {count} more")
 }
 
-/// Labels a write that a leader sends again, from its log.
-pub(crate) const LOG_ENTRY: &str = "log entry";
-
 pub(crate) fn why_log_entry(leader: &str, follower: &str) -> String {
     format!("{follower} missed this write, so {leader} sends it from its log.")
 }
