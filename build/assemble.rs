@@ -46,23 +46,28 @@ fn assets(root: &Path) -> Result<String> {
     // SVG's `use` rejects data URLs. The prefix keeps the symbols' IDs apart from the app's.
     let pictures = read(&root.join("www/lesson-pictures.svg"))?.replace(" id='", " id='picture-");
     html += &link("lesson-pictures.svg#", "#picture-");
-    let license = escape(&read(&root.join("www/fonts/LICENSE.txt"))?);
-    html += &format!("<div hidden>{pictures}<pre id=\"font-license\">{license}</pre></div>\n");
-    Ok(html + &systems(root)?)
+    html += &format!("<div hidden>{pictures}</div>\n");
+    let font = read(&root.join("www/fonts/inter-license.txt"))?;
+    let licenses = format!("{}\n{font}", read(&root.join("www/licenses.txt"))?);
+    Ok(html + &blob("licenses.txt", "text/plain", &licenses) + &systems(root)?)
 }
 
-/// Embeds the systems page as a blob, because browsers refuse to navigate to a data URL.
 fn systems(root: &Path) -> Result<String> {
     let page = systems_page::render(&read(&root.join("docs/systems.md"))?);
     // A relative link back to the app wouldn't resolve from a blob.
     let lines: Vec<&str> = page.lines().filter(|line| !line.starts_with("<nav>")).collect();
-    let page = escape(&with_icon(root, &lines.join("\n"))?);
-    Ok(format!(
-        "<link id=\"systems.html\" data-page=\"{page}\"><script>{{
-  const link = document.getElementById('systems.html');
-  link.href = URL.createObjectURL(new Blob([link.dataset.page], {{ type: 'text/html' }}));
-}}</script>\n"
-    ))
+    Ok(blob("systems.html", "text/html", &with_icon(root, &lines.join("\n"))?))
+}
+
+/// Embeds a file that opens in its own tab. Browsers refuse to navigate to a data URL.
+fn blob(id: &str, media_type: &str, text: &str) -> String {
+    format!(
+        "<link id=\"{id}\" data-text=\"{}\"><script>{{
+  const link = document.getElementById('{id}');
+  link.href = URL.createObjectURL(new Blob([link.dataset.text], {{ type: '{media_type};charset=utf-8' }}));
+}}</script>\n",
+        escape(text)
+    )
 }
 
 fn with_icon(root: &Path, html: &str) -> Result<String> {

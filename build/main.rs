@@ -2,14 +2,16 @@
 //!
 //! This script has no dependencies, so builds without the page don't pay for it.
 
+mod single_file;
+
+use single_file::{SingleFile, WASM};
 use std::error::Error;
 use std::path::{Path, PathBuf};
 use std::process::Command;
-use std::{env, fs, io};
+use std::{env, fs};
 
 type Result<T> = std::result::Result<T, Box<dyn Error>>;
 
-const WASM: &str = "wasm32-unknown-unknown";
 const INPUTS: [&str; 8] =
     ["Cargo.lock", "build", "docs/systems.md", "index.html", "lessons", "runs", "src", "www"];
 
@@ -51,11 +53,15 @@ fn build(out: &Path, page: &Path) -> Result<()> {
     // The outer Cargo locks its own folders. A shared target directory lets installs reuse dependencies.
     let shared = env::var_os("CARGO_TARGET_DIR").map(PathBuf::from);
     let target = shared.as_deref().filter(|path| path.is_absolute()).unwrap_or(out).join("embed");
-    let mut compile = cargo("build", WASM, &target)?;
-    run(compile.args(["--locked", "--profile", "page", "--bin", "quorumscope"]))?;
-    let mut pack = cargo("run", &env::var("HOST")?, &target)?;
-    pack.arg("--manifest-path").arg(write_packer(&target.join("pack"))?);
-    run(pack.arg("--").arg(target.join(WASM).join("page/quorumscope.wasm")).arg(page))
+    let (cargo, host, root) = (env::var("CARGO")?.into(), env::var("HOST")?, env::current_dir()?);
+    if let Err(error) = (SingleFile { cargo, host, root, target, profile: "page" }).write(page) {
+        eprintln!(
+            "Couldn't build the page: {error}. Set QUORUMSCOPE_NO_PAGE=1 to install without it."
+        );
+        // Exiting makes Cargo show the compiler's output.
+        std::process::exit(1);
+    }
+    Ok(())
 }
 
 fn require_wasm_target() -> Result<()> {
@@ -66,39 +72,4 @@ fn require_wasm_target() -> Result<()> {
     }
     Err(format!("The page needs WebAssembly: run `rustup target add {WASM}`, then try again.")
         .into())
-}
-
-/// Sets up `pack.rs` as a package and returns its manifest. It can't be stored as one, because
-/// `cargo package` leaves out nested packages.
-fn write_packer(folder: &Path) -> Result<PathBuf> {
-    fs::create_dir_all(folder)?;
-    for name in ["pack.rs", "assemble.rs", "systems_page.rs", "systems_page.html"] {
-        fs::write(folder.join(name), fs::read(Path::new("build").join(name))?)?;
-    }
-    fs::write(folder.join("Cargo.lock"), fs::read("Cargo.lock")?)?;
-    let manifest = folder.join("Cargo.toml");
-    fs::write(&manifest, fs::read("build/pack.toml")?)?;
-    Ok(manifest)
-}
-
-/// Returns a Cargo command that ignores the native build's compiler flags and folders.
-fn cargo(verb: &str, platform: &str, target: &Path) -> Result<Command> {
-    let mut command = Command::new(env::var("CARGO")?);
-    command
-        .args([verb, "--target", platform])
-        .env("CARGO_TARGET_DIR", target)
-        .env("CARGO_BUILD_BUILD_DIR", target)
-        .env("CARGO_ENCODED_RUSTFLAGS", "")
-        .env_remove("RUSTC_WORKSPACE_WRAPPER")
-        .stdout(io::stderr());
-    Ok(command)
-}
-
-/// Runs the command. Exits if it fails, which makes Cargo show its output.
-fn run(command: &mut Command) -> Result<()> {
-    if !command.status()?.success() {
-        eprintln!("Couldn't build the page. Set QUORUMSCOPE_NO_PAGE=1 to install without it.");
-        std::process::exit(1);
-    }
-    Ok(())
 }

@@ -91,7 +91,7 @@ def table(font):
 def main():
     font = page_font()
     TABLE.write_text(table(font))
-    (FONTS / "LICENSE.txt").write_bytes((INTER / "LICENSE").read_bytes())
+    (FONTS / "inter-license.txt").write_bytes((INTER / "LICENSE").read_bytes())
     content = saved(font, "woff2")
     # The hash in the name lets hosts and browsers keep the file for good.
     name = f"inter-{hashlib.sha256(content).hexdigest()[:16]}.woff2"

@@ -40,8 +40,7 @@ pub fn run(options: &Options) -> Result<()> {
     if options.page || all {
         println!("=== Page");
         dist::build()?;
-        let serve =
-            |folder| Server::start(Site { folder, mounts: vec!["/"], compress: true }, 0..=0);
+        let serve = |folder| Server::start(Site { compress: true, ..Site::of(folder) }, 0..=0);
         let other = options.against.clone().map(serve).transpose()?;
         let addresses = other.iter().map(|server| server.address("/").into()).collect();
         let (command, _server) = e2e::script("bench.mjs", addresses, true)?;

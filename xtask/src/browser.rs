@@ -1,10 +1,10 @@
-//! Finds Chromium or Chrome and its driver. Installs the Debian packages if needed when run as root.
+//! Finds Chromium or Chrome and its driver. In CI, installs the Debian packages if needed.
 
-use crate::process;
+use crate::{process, workspace};
 use anyhow::{Context, Result, bail};
 use duct::cmd;
 use std::env;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 
 /// Executable names to look for on PATH, starting with Debian's.
 const NAMES: [&str; 5] =
@@ -84,17 +84,37 @@ fn find_driver() -> Option<PathBuf> {
     }
 }
 
-/// Installs packages with apt. Does nothing without root or apt.
+/// Installs packages with apt, but only in CI and as root. Does nothing on a system without apt.
 ///
 /// # Errors
-/// Fails if apt does.
+/// Fails if apt does. Anywhere else, fails with the command for the user to run.
 pub fn install(packages: &[&str]) -> Result<()> {
-    let Some(apt) = process::find("apt-get").filter(|_| is_root()) else {
-        return Ok(());
-    };
+    let Some(apt) = process::find("apt-get") else { return Ok(()) };
+    install_with(&apt, packages, workspace::in_continuous_integration() && is_root())
+}
+
+fn install_with(apt: &Path, packages: &[&str], is_allowed: bool) -> Result<()> {
+    if !is_allowed {
+        bail!(
+            "a browser or its tools are missing; run `sudo apt-get install {}`",
+            packages.join(" ")
+        );
+    }
     println!("Installing Debian's {} (first run only, about a minute).", packages.join(", "));
     for words in [&["update"], &[&["install", "-y"], packages].concat()[..]] {
-        cmd(&apt, words).env("DEBIAN_FRONTEND", "noninteractive").run()?;
+        cmd(apt, words).env("DEBIAN_FRONTEND", "noninteractive").run()?;
     }
     Ok(())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::install_with;
+    use std::path::Path;
+
+    #[test]
+    fn prints_the_command_instead_of_running_it_unasked() {
+        let error = install_with(Path::new("no-such-program"), &["one", "two"], false);
+        assert!(error.is_err_and(|error| error.to_string().contains("apt-get install one two")));
+    }
 }

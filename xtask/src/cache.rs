@@ -6,6 +6,7 @@
 use crate::workspace;
 use anyhow::{Context, Result, bail};
 use std::fs::{self, File, TryLockError};
+use std::io;
 use std::path::{Path, PathBuf};
 
 /// Returns the path of a cache entry, which may not exist yet.
@@ -38,10 +39,11 @@ fn folder_in(
     let cannot_write = || format!("cannot write in {}", cache.display());
     fs::create_dir_all(cache).with_context(cannot_write)?;
     let lock = File::create(cache.join(format!("{name}.lock"))).with_context(cannot_write)?;
-    if let Err(TryLockError::WouldBlock) = lock.try_lock() {
+    let wait = || {
         println!("Another process is installing {name}; waiting for it.");
-    }
-    lock.lock().with_context(cannot_write)?;
+        lock.lock()
+    };
+    lock_once(lock.try_lock(), wait).with_context(cannot_write)?;
     if complete(&place) {
         return Ok(place);
     }
@@ -57,6 +59,18 @@ fn folder_in(
     Ok(place)
 }
 
+/// Calls `wait` only if another process holds the lock. On Windows, locking a file twice never returns.
+fn lock_once(
+    attempt: Result<(), TryLockError>,
+    wait: impl FnOnce() -> io::Result<()>,
+) -> io::Result<()> {
+    match attempt {
+        Ok(()) => Ok(()),
+        Err(TryLockError::WouldBlock) => wait(),
+        Err(TryLockError::Error(error)) => Err(error),
+    }
+}
+
 fn remove(folder: &Path) -> Result<()> {
     if !folder.exists() {
         return Ok(());
@@ -66,7 +80,7 @@ fn remove(folder: &Path) -> Result<()> {
 
 #[cfg(test)]
 mod tests {
-    use super::folder_in;
+    use super::{folder_in, lock_once};
     use anyhow::{Result, bail};
     use std::fs;
     use std::path::{Path, PathBuf};
@@ -83,6 +97,19 @@ mod tests {
 
     fn write_program(folder: &Path) -> Result<()> {
         Ok(fs::write(folder.join("program"), "")?)
+    }
+
+    #[test]
+    fn waits_only_for_a_lock_that_another_process_holds() {
+        for (attempt, should_wait) in [(Ok(()), false), (Err(fs::TryLockError::WouldBlock), true)] {
+            let mut has_waited = false;
+            let wait = || {
+                has_waited = true;
+                Ok(())
+            };
+            lock_once(attempt, wait).expect("locks");
+            assert_eq!(has_waited, should_wait);
+        }
     }
 
     #[test]

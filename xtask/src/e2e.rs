@@ -2,16 +2,13 @@
 
 use crate::counts::Counts;
 use crate::node::Node;
-use crate::server::{Server, Site};
+use crate::server::{SUB_PATH, Server, Site};
 use crate::slowest::Slowest;
 use crate::{browser, dist, process, split, workspace};
 use anyhow::Result;
 use clap::Args;
 use duct::Expression;
 use std::ffi::OsString;
-
-/// A second mount point, to test serving the page from a subfolder.
-const SUB_PATH: &str = "/a/folder/below/";
 
 /// Playwright's CLI, relative to `tests/e2e`.
 pub const PLAYWRIGHT: &str = "node_modules/@playwright/test/cli.js";
@@ -70,7 +67,7 @@ pub fn script(
         println!("The page isn't split, so the @split tests are skipped.");
         arguments.push("--grep-invert=@split".into());
     }
-    let site = Site { folder: workspace::dist(), mounts: vec!["/", SUB_PATH], compress };
+    let site = Site { compress, ..Site::of(workspace::dist()) };
     let server = Server::start(site, 0..=0)?;
     let mut command = node
         .script(script, arguments)

@@ -54,7 +54,7 @@ pub fn install(options: &Options) -> Result<Installs> {
     fs::create_dir(&folder)?;
     let target = path::absolute(workspace::scratch()?)?.join("installed");
     let sources = folder.join("sources");
-    let url = format!("file://{}", snapshot(&sources)?.display());
+    let url = file_url(&snapshot(&sources)?.to_string_lossy());
     let package = unpacked(&sources)?.display().to_string();
     let mut times = String::new();
     // Cargo reuses the first install's build for the second. The package goes first, because it has fewer
@@ -118,6 +118,24 @@ fn unpacked(sources: &Path) -> Result<PathBuf> {
     let archive = files.find(|file| file.extension().is_some_and(|ending| ending == "crate"));
     let archive = archive.context("cargo package wrote no archive")?;
     // `-m` replaces the archive's fixed file times, which would make a cached build look fresh.
-    cmd!("tar", "-xzmf", &archive).dir(sources.join("package")).run()?;
+    // GNU tar would take the drive letter of a Windows path for a host, so pass only the name.
+    let name = archive.file_name().context("the archive has no name")?;
+    cmd!("tar", "-xzmf", name).dir(sources.join("package")).run()?;
     Ok(archive.with_extension(""))
+}
+
+/// Converts an absolute Unix or Windows path to a URL.
+fn file_url(path: &str) -> String {
+    format!("file:///{}", path.replace('\\', "/").trim_start_matches('/'))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::file_url;
+
+    #[test]
+    fn paths_of_every_system_become_urls() {
+        assert_eq!(file_url("/tmp/a.git"), "file:///tmp/a.git");
+        assert_eq!(file_url(r"C:\Temp\a.git"), "file:///C:/Temp/a.git");
+    }
 }

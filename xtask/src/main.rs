@@ -13,6 +13,8 @@ mod dist;
 mod e2e;
 mod hashed;
 mod installed;
+mod javascript;
+mod licenses;
 mod monkey;
 mod mutants;
 mod node;
@@ -25,6 +27,8 @@ mod screens;
 mod sentences;
 mod serve;
 mod server;
+#[path = "../../build/single_file.rs"]
+mod single_file;
 mod slowest;
 mod split;
 mod stages;
@@ -50,7 +54,7 @@ struct Arguments {
 /// To add a task, write its module and list it here and in [`run`].
 #[derive(Subcommand)]
 enum Command {
-    /// Build the page and serve it locally, installing any missing tools
+    /// Build the page and serve it locally
     Serve(serve::Options),
     /// Run every check and every test, natively and in a browser
     Test(test::Options),
@@ -60,6 +64,8 @@ enum Command {
     Sentences(sentences::Options),
     /// Compare the library's public paths with their list
     Api(api::Options),
+    /// Rewrite the license notices that ship with the page
+    Licenses,
     /// Test the main flows in Firefox and WebKit against the existing dist/
     Browsers(browsers::Options),
     /// Install the program from a git URL and from its package, and test both
@@ -96,6 +102,7 @@ fn run(command: Command) -> anyhow::Result<bool> {
         Command::E2e(options) => e2e::run(&options)?,
         Command::Sentences(options) => sentences::run(&options)?,
         Command::Api(options) => api::run(&options)?,
+        Command::Licenses => licenses::write()?,
         Command::Browsers(options) => browsers::run(&options)?,
         Command::Installed(options) => installed::run(&options)?,
         Command::Monkey(options) => monkey::run(&options)?,

@@ -36,6 +36,12 @@ impl Node {
         cmd(&self.program, words).dir(workspace::end_to_end())
     }
 
+    /// Returns a command that runs `script` in the repository's root.
+    pub fn script_in_root(&self, script: PathBuf, arguments: &[&str]) -> Expression {
+        let words = std::iter::once(script.into()).chain(arguments.iter().map(OsString::from));
+        cmd(&self.program, words).dir(workspace::root())
+    }
+
     /// Installs the end-to-end test dependencies, unless they already match the lock file.
     ///
     /// # Errors

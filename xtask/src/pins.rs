@@ -7,6 +7,8 @@ pub const TRUNK: &str = "0.21.14";
 /// The wasm-bindgen CLI. Must match the version in Cargo.lock.
 pub const WASM_BINDGEN: &str = "0.2.129";
 
+pub const CARGO_ABOUT: &str = "0.9.3";
+
 /// npm's build of Binaryen, for wasm-opt. Debian's is too old for current rustc output.
 pub const BINARYEN: &str = "132.0.0";
 

@@ -6,7 +6,7 @@ use duct::{Expression, cmd};
 use std::ffi::OsString;
 use std::path::Path;
 
-pub const WASM: &str = "wasm32-unknown-unknown";
+pub use crate::single_file::WASM;
 
 /// Returns a cargo command that runs in the repository root.
 pub fn cargo(words: impl IntoIterator<Item: Into<OsString>>) -> Expression {

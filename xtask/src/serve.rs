@@ -1,11 +1,13 @@
 //! `cargo xtask serve`: builds the page and serves it locally.
 
 use crate::server::{Server, Site};
-use crate::{dist, process, workspace};
-use anyhow::Result;
+use crate::single_file::SingleFile;
+use crate::{dist, rust, tools, workspace};
+use anyhow::{Context, Result};
 use clap::Args;
 use duct::cmd;
-use std::env;
+use std::path::{self, PathBuf};
+use std::{fs, thread};
 
 /// Ports to try if none is given.
 const PORTS: std::ops::RangeInclusive<u16> = 8080..=8180;
@@ -25,31 +27,32 @@ pub struct Options {
 /// # Errors
 /// Fails if the build fails or no port is free.
 pub fn run(options: &Options) -> Result<()> {
-    dist::build_unsplit()?;
-    let site = Site { folder: workspace::dist(), mounts: vec!["/"], compress: false };
+    let site = if tools::TRUNK.found()?.is_some() && tools::WASM_BINDGEN.found()?.is_some() {
+        dist::build_unsplit()?;
+        Site::of(workspace::dist())
+    } else {
+        Site { has_inline_scripts: true, ..Site::of(build_without_trunk()?) }
+    };
     let server = Server::start(site, options.port.map_or(PORTS, |port| port..=port))?;
     let address = server.address("/");
     println!("\nQuorumscope is running at {address} (press Ctrl-C to stop)");
     if !options.no_open {
-        open(&address);
+        // Some launchers don't return until the browser exits. If one fails, the address is printed anyway.
+        thread::spawn(|| open::that(address));
     }
-    server.wait();
-    Ok(())
+    server.wait()
 }
 
-/// Tries to open the address in a browser. Failures are ignored because the address is also printed.
-fn open(address: &str) {
-    let opener: &[&str] = if cfg!(target_os = "macos") {
-        &["open"]
-    } else if cfg!(windows) {
-        &["cmd", "/C", "start", ""]
-    } else if env::var_os("DISPLAY").is_some() || env::var_os("WAYLAND_DISPLAY").is_some() {
-        &["xdg-open"]
-    } else {
-        return;
-    };
-    if process::find(opener[0]).is_some() {
-        let words = opener[1..].iter().copied().chain([address]);
-        let _ = cmd(opener[0], words).stdout_null().stderr_null().start();
-    }
+/// Builds the page as one file, and returns its folder.
+fn build_without_trunk() -> Result<PathBuf> {
+    rust::ready_for_wasm()?;
+    let target = path::absolute(workspace::scratch()?)?.join("serve");
+    let folder = target.join("site");
+    fs::create_dir_all(&folder)?;
+    let host = cmd!("rustc", "--print", "host-tuple").dir(workspace::root()).read()?;
+    let (cargo, root) = ("cargo".into(), workspace::root());
+    println!("Building the page, which takes a few minutes the first time.");
+    let build = SingleFile { cargo, host, root, target, profile: "preview" };
+    build.write(&folder.join("index.html")).context("cannot build the page")?;
+    Ok(folder)
 }

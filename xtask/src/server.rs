@@ -1,35 +1,59 @@
-//! A minimal static file server for localhost.
+//! Serves a folder on localhost, with the headers that docs/deploy.md asks of a host.
 
 use crate::budget;
-use anyhow::{Context, Result, bail};
+use anyhow::{Context, Result, anyhow, bail};
+use axum::body::{Body, Bytes, to_bytes};
+use axum::extract::{Request, State};
+use axum::http::{HeaderValue, Method, StatusCode, header};
+use axum::middleware::{self, Next};
+use axum::response::Response;
+use axum::{Router, serve};
 use std::collections::HashMap;
-use std::fs;
-use std::hash::{DefaultHasher, Hash, Hasher};
-use std::io::{self, BufRead, BufReader, Read, Write};
-use std::net::{Ipv4Addr, TcpListener, TcpStream};
+use std::io;
+use std::net::{Ipv4Addr, TcpListener};
 use std::ops::RangeInclusive;
 use std::path::{Path, PathBuf};
-use std::sync::{Arc, Mutex};
+use std::sync::Arc;
 use std::thread::{self, JoinHandle};
-use std::time::Duration;
+use tokio::sync::Mutex;
+use tower_http::services::ServeDir;
 
 /// A strict policy, to make sure the page works on hosts that set one.
 const CONTENT_SECURITY_POLICY: &str = "default-src 'none'; script-src 'self' 'wasm-unsafe-eval'; \
      style-src 'self'; font-src 'self'; img-src 'self' data: blob:; connect-src 'self'; manifest-src 'self'; \
      worker-src 'self'; base-uri 'none'; form-action 'none'";
 
+/// A second address of every site, to test serving the page from a subfolder.
+pub const SUB_PATH: &str = "/a/folder/below/";
+
 pub struct Site {
     pub folder: PathBuf,
-    /// URL prefixes for the folder. Each starts and ends with a slash.
-    pub mounts: Vec<&'static str>,
     /// Whether to compress responses, as public hosts do.
     pub compress: bool,
+    /// True for the single-file page, which the strict policy would block.
+    pub has_inline_scripts: bool,
+}
+
+impl Site {
+    pub fn of(folder: PathBuf) -> Self {
+        Self { folder, compress: false, has_inline_scripts: false }
+    }
+
+    fn router(self) -> Router {
+        let files = ServeDir::new(self.folder);
+        let mut router =
+            Router::new().nest_service(SUB_PATH, files.clone()).fallback_service(files);
+        if self.compress {
+            router = router.layer(middleware::from_fn_with_state(Compressed::default(), compress));
+        }
+        router.layer(middleware::from_fn_with_state(self.has_inline_scripts, add_headers))
+    }
 }
 
 /// A server that runs in the background until the process exits.
 pub struct Server {
     port: u16,
-    thread: JoinHandle<()>,
+    thread: JoinHandle<io::Result<()>>,
 }
 
 impl Server {
@@ -49,14 +73,11 @@ impl Server {
                 format!("no port from {first} to {last} is free; choose another with --port")
             })?;
         let port = listener.local_addr().context("cannot read the server's port")?.port();
-        let answers = Arc::new(Handler { site, compressed: Mutex::default() });
-        let thread = thread::spawn(move || {
-            for connection in listener.incoming().flatten() {
-                let answers = Arc::clone(&answers);
-                // Ignore errors: browsers may disconnect mid-response.
-                thread::spawn(move || answers.serve(&connection).ok());
-            }
-        });
+        listener.set_nonblocking(true)?;
+        let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
+        let serving =
+            async { serve(tokio::net::TcpListener::from_std(listener)?, site.router()).await };
+        let thread = thread::spawn(move || runtime.block_on(serving));
         Ok(Self { port, thread })
     }
 
@@ -66,125 +87,51 @@ impl Server {
     }
 
     /// Blocks until the process is terminated.
-    pub fn wait(self) {
-        let _ = self.thread.join();
+    pub fn wait(self) -> Result<()> {
+        Ok(self.thread.join().map_err(|_| anyhow!("the server crashed"))??)
     }
 }
 
-/// State shared by all connections.
-struct Handler {
-    site: Site,
-    /// A cache of compressed files, because maximum quality takes about a second.
-    compressed: Mutex<HashMap<PathBuf, Vec<u8>>>,
+async fn add_headers(
+    State(has_inline_scripts): State<bool>,
+    request: Request,
+    next: Next,
+) -> Response {
+    let caching = caching(Path::new(request.uri().path()));
+    let mut response = next.run(request).await;
+    let mut set =
+        |name, value| response.headers_mut().insert(name, HeaderValue::from_static(value));
+    set(header::CACHE_CONTROL, caching);
+    set(header::X_CONTENT_TYPE_OPTIONS, "nosniff");
+    if !has_inline_scripts {
+        set(header::CONTENT_SECURITY_POLICY, CONTENT_SECURITY_POLICY);
+    }
+    response
 }
 
-impl Handler {
-    fn serve(&self, mut connection: &TcpStream) -> io::Result<()> {
-        connection.set_read_timeout(Some(Duration::from_secs(10)))?;
-        let Some(request) = read_request(connection)? else {
-            return Ok(());
-        };
-        let file = match request.method.as_str() {
-            "GET" | "HEAD" => self.file_of(&request.path),
-            _ => return write_plain(connection, "405 Method Not Allowed"),
-        };
-        let found = file.and_then(|file| fs::read(&file).ok().map(|body| (file, body)));
-        let Some((file, mut body)) = found else {
-            return write_plain(connection, "404 Not Found");
-        };
-        let version = version(&body);
-        let unchanged = request.known.is_some_and(|known| known == version);
-        let status = if unchanged { "304 Not Modified" } else { "200 OK" };
-        let mut encoding = "";
-        if self.site.compress {
-            body = self.compress(file.clone(), &body);
-            encoding = "Content-Encoding: br\r\n";
-        }
-        write!(
-            connection,
-            "HTTP/1.1 {status}\r\nContent-Type: {}\r\nContent-Length: {}\r\n{encoding}\
-             Content-Security-Policy: {CONTENT_SECURITY_POLICY}\r\n\
-             X-Content-Type-Options: nosniff\r\nETag: {version}\r\nCache-Control: {}\r\n\
-             Connection: close\r\n\r\n",
-            content_type(&file),
-            body.len(),
-            caching(&file),
-        )?;
-        if request.method == "GET" && !unchanged {
-            connection.write_all(&body)?;
-        }
-        Ok(())
+/// Compressed files by URL path. Maximum quality takes seconds, which a benchmark must not measure twice.
+type Compressed = Arc<Mutex<HashMap<String, Bytes>>>;
+
+async fn compress(
+    State(known): State<Compressed>,
+    request: Request,
+    next: Next,
+) -> Result<Response, StatusCode> {
+    let (path, is_get) = (request.uri().path().to_owned(), request.method() == Method::GET);
+    let response = next.run(request).await;
+    if !is_get || response.status() != StatusCode::OK {
+        return Ok(response);
     }
-
-    /// Maps a URL path to a file. Returns `None` for paths outside the folder.
-    fn file_of(&self, path: &str) -> Option<PathBuf> {
-        let below = self
-            .site
-            .mounts
-            .iter()
-            .filter_map(|mount| path.strip_prefix(mount))
-            .min_by_key(|below| below.len())?;
-        let mut file = self.site.folder.clone();
-        for segment in below.split('/').filter(|segment| !segment.is_empty()) {
-            let plain =
-                segment.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"-_.".contains(&byte));
-            if !plain || segment.starts_with('.') {
-                return None;
-            }
-            file.push(segment);
-        }
-        if below.is_empty() || below.ends_with('/') {
-            file.push("index.html");
-        }
-        Some(file)
+    let (mut head, body) = response.into_parts();
+    let mut known = known.lock().await;
+    if !known.contains_key(&path) {
+        let failed = StatusCode::INTERNAL_SERVER_ERROR;
+        let plain = to_bytes(body, usize::MAX).await.map_err(|_| failed)?;
+        known.insert(path.clone(), budget::compress(&plain).map_err(|_| failed)?.into());
     }
-
-    fn compress(&self, file: PathBuf, body: &[u8]) -> Vec<u8> {
-        let mut compressed =
-            self.compressed.lock().unwrap_or_else(std::sync::PoisonError::into_inner);
-        compressed.entry(file).or_insert_with(|| budget::compress(body).unwrap_or_default()).clone()
-    }
-}
-
-struct Request {
-    method: String,
-    path: String,
-    /// The ETag from `If-None-Match`.
-    known: Option<String>,
-}
-
-/// Reads a request. Returns `None` if the request line is missing or incomplete.
-fn read_request(connection: &TcpStream) -> io::Result<Option<Request>> {
-    // Cap the request size so a client can't exhaust memory.
-    let mut lines = BufReader::new(connection.take(64 * 1024)).lines();
-    let Some(first) = lines.next().transpose()? else {
-        return Ok(None);
-    };
-    let mut known = None;
-    // Read all headers, or closing the connection may truncate the response.
-    for line in lines {
-        let line = line?;
-        match line.split_once(':') {
-            Some((name, value)) if name.eq_ignore_ascii_case("if-none-match") => {
-                known = Some(value.trim().to_string());
-            }
-            Some(_) => {}
-            None => break,
-        }
-    }
-    let mut words = first.split(' ');
-    let (Some(method), Some(target)) = (words.next(), words.next()) else {
-        return Ok(None);
-    };
-    let path = target.split(['?', '#']).next().unwrap_or_default();
-    Ok(Some(Request { method: method.to_string(), path: path.to_string(), known }))
-}
-
-/// Computes an ETag.
-fn version(body: &[u8]) -> String {
-    let mut hasher = DefaultHasher::new();
-    body.hash(&mut hasher);
-    format!("\"{:016x}\"", hasher.finish())
+    head.headers.insert(header::CONTENT_LENGTH, known[&path].len().into());
+    head.headers.insert(header::CONTENT_ENCODING, HeaderValue::from_static("br"));
+    Ok(Response::from_parts(head, Body::from(known[&path].clone())))
 }
 
 /// Returns the `Cache-Control` value. Content-hashed files are immutable, which also lets browsers reuse
@@ -196,87 +143,69 @@ fn caching(file: &Path) -> &'static str {
     if is_hash { "public, max-age=31536000, immutable" } else { "no-cache" }
 }
 
-fn write_plain(mut connection: &TcpStream, status: &str) -> io::Result<()> {
-    write!(
-        connection,
-        "HTTP/1.1 {status}\r\nContent-Type: text/plain\r\nContent-Length: {}\r\nConnection: close\r\n\r\n{status}",
-        status.len()
-    )
-}
-
-fn content_type(file: &Path) -> &'static str {
-    match file.extension().and_then(|ending| ending.to_str()) {
-        Some("html") => "text/html; charset=utf-8",
-        Some("js") => "text/javascript; charset=utf-8",
-        Some("css") => "text/css; charset=utf-8",
-        Some("wasm") => "application/wasm",
-        Some("svg") => "image/svg+xml",
-        Some("png") => "image/png",
-        Some("json") => "application/json",
-        Some("woff2") => "font/woff2",
-        Some("webmanifest") => "application/manifest+json",
-        Some("txt") => "text/plain; charset=utf-8",
-        _ => "application/octet-stream",
-    }
-}
-
 #[cfg(test)]
 mod tests {
-    use super::{Handler, Server, Site, caching};
+    use super::{SUB_PATH, Server, Site, caching};
     use std::fs;
     use std::io::{Read, Write};
     use std::net::TcpStream;
     use std::path::{Path, PathBuf};
-    use std::sync::Mutex;
 
-    fn site(folder: &str) -> Site {
-        Site { folder: PathBuf::from(folder), mounts: vec!["/", "/below/it/"], compress: false }
+    /// Creates a folder with a page, next to a file that must stay private.
+    fn folder(name: &str) -> PathBuf {
+        let outer = std::env::temp_dir().join(format!("xtask-{name}-{}", std::process::id()));
+        let folder = outer.join("site");
+        fs::create_dir_all(&folder).expect("prepares");
+        fs::write(outer.join("private.txt"), "private").expect("prepares");
+        fs::write(folder.join("index.html"), "the page").expect("prepares");
+        fs::write(folder.join("program.wasm"), "").expect("prepares");
+        folder
     }
 
-    fn file_of(path: &str) -> Option<PathBuf> {
-        let answers = Handler { site: site("dist"), compressed: Mutex::default() };
-        answers.file_of(path)
+    fn clean_up(folder: &Path) {
+        fs::remove_dir_all(folder.parent().expect("is inside another")).expect("cleans up");
     }
 
-    #[test]
-    fn finds_files_under_every_mount() {
-        let index = Some(PathBuf::from("dist/index.html"));
-        assert_eq!(file_of("/"), index);
-        assert_eq!(file_of("/below/it/"), index);
-        assert_eq!(file_of("/below/it/a.js"), Some(PathBuf::from("dist/a.js")));
-        assert_eq!(file_of("/deep/a-1_b.js"), Some(PathBuf::from("dist/deep/a-1_b.js")));
-    }
-
-    #[test]
-    fn stays_inside_its_folder() {
-        for path in ["/../secret", "/a/../../secret", "/%2e%2e/secret", "/.git/config", "secret"] {
-            assert_eq!(file_of(path), None, "{path}");
-        }
+    /// Returns a response's head and body.
+    fn get(server: &Server, path: &str) -> (String, Vec<u8>) {
+        let mut connection = TcpStream::connect(("127.0.0.1", server.port)).expect("connects");
+        write!(connection, "GET {path} HTTP/1.0\r\n\r\n").expect("asks");
+        let mut answer = Vec::new();
+        connection.read_to_end(&mut answer).expect("answers");
+        let end = answer.windows(4).position(|bytes| bytes == b"\r\n\r\n").expect("has a head");
+        (String::from_utf8_lossy(&answer[..end]).into_owned(), answer[end + 4..].to_vec())
     }
 
     #[test]
     fn answers_as_a_static_host_does() {
-        let folder = std::env::temp_dir().join(format!("xtask-server-{}", std::process::id()));
-        fs::create_dir_all(&folder).expect("prepares");
-        fs::write(folder.join("index.html"), "the page").expect("prepares");
-        let server = Server::start(site(&folder.display().to_string()), 0..=0).expect("starts");
-        let ask = |request: &str| {
-            let mut connection = TcpStream::connect(("127.0.0.1", server.port)).expect("connects");
-            write!(connection, "{request} HTTP/1.1\r\nHost: here\r\n\r\n").expect("asks");
-            let mut answer = String::new();
-            connection.read_to_string(&mut answer).expect("answers");
-            answer
-        };
-        let page = ask("GET /?query");
-        assert!(page.starts_with("HTTP/1.1 200 OK") && page.ends_with("\r\n\r\nthe page"));
-        let (_, version) = page.split_once("ETag: ").expect("has a version");
-        let version = version.lines().next().expect("has a version");
-        let again = ask(&format!("GET / HTTP/1.1\r\nIf-None-Match: {version}\r\nX: "));
-        assert!(again.starts_with("HTTP/1.1 304") && again.ends_with("\r\n\r\n"), "{again}");
-        assert!(ask("HEAD /").ends_with("\r\n\r\n"));
-        assert!(ask("GET /none.js").starts_with("HTTP/1.1 404"));
-        assert!(ask("POST /").starts_with("HTTP/1.1 405"));
-        fs::remove_dir_all(folder).expect("cleans up");
+        let folder = folder("host");
+        let server = Server::start(Site::of(folder.clone()), 0..=0).expect("starts");
+        for path in ["/", "/?query", SUB_PATH] {
+            let (head, body) = get(&server, path);
+            assert_eq!(body, b"the page", "{path}");
+            assert!(head.contains("content-security-policy: default-src 'none'"), "{head}");
+        }
+        let (head, _) = get(&server, &format!("{SUB_PATH}program.wasm"));
+        assert!(head.contains("content-type: application/wasm"), "{head}");
+        for path in ["/none.js", "/../private.txt", "/%2e%2e/private.txt"] {
+            assert!(get(&server, path).0.contains(" 404 "), "{path}");
+        }
+        clean_up(&folder);
+    }
+
+    #[test]
+    fn compresses_and_allows_inline_scripts_if_asked() {
+        let folder = folder("options");
+        let site = Site { folder: folder.clone(), compress: true, has_inline_scripts: true };
+        let (head, body) = get(&Server::start(site, 0..=0).expect("starts"), "/");
+        assert!(
+            head.contains("content-encoding: br") && !head.contains("security-policy"),
+            "{head}"
+        );
+        let mut plain = Vec::new();
+        brotli::BrotliDecompress(&mut body.as_slice(), &mut plain).expect("is brotli");
+        assert_eq!(plain, b"the page");
+        clean_up(&folder);
     }
 
     #[test]
@@ -289,7 +218,7 @@ mod tests {
 
     #[test]
     fn refuses_a_folder_without_a_page() {
-        let outcome = Server::start(site("no-such-folder"), 0..=0);
+        let outcome = Server::start(Site::of("no-such-folder".into()), 0..=0);
         assert!(outcome.is_err_and(|error| error.to_string().contains("cargo xtask dist")));
     }
 }

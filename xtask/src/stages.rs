@@ -37,7 +37,7 @@ impl Finding {
 
 enum Status {
     Ran(Finding),
-    /// Skipped because of this flag.
+    /// Skipped because of this flag or missing tool.
     LeftOut(&'static str),
 }
 

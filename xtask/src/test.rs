@@ -5,7 +5,8 @@ use crate::process::joined;
 use crate::slowest::Slowest;
 use crate::stages::{Finding, Report};
 use crate::{
-    api, browser, browsers, budget, dist, e2e, installed, process, rust, tools, workspace,
+    api, browser, browsers, budget, dist, e2e, installed, javascript, process, rust, tools,
+    workspace,
 };
 use anyhow::{Context, Result, bail};
 use clap::Args;
@@ -49,8 +50,9 @@ pub fn run(options: &Options) -> Result<bool> {
 const PAGE: &str = "page";
 const PAGE_SIZE: &str = "page size";
 const CLIPPY_WASM: &str = "clippy, wasm32";
+const JAVASCRIPT: &str = "JavaScript";
 const SCHEMA: &str = "schema";
-const PAGE_STAGES: [&str; 4] = [PAGE, PAGE_SIZE, CLIPPY_WASM, SCHEMA];
+const PAGE_STAGES: [&str; 5] = [PAGE, PAGE_SIZE, CLIPPY_WASM, JAVASCRIPT, SCHEMA];
 
 const BROWSER_TESTS: &str = "tests in the browser";
 const INSTALLED: &str = "installed program";
@@ -104,6 +106,7 @@ fn run_all<'scope>(
         let words = [&["clippy", "--lib", "--bins"], WASM_TESTS, &["--", "-D", "warnings"]];
         Finding::check(checked(&rust::cargo(words.concat())))
     });
+    report.stage(JAVASCRIPT, || Finding::check(javascript::check()));
     test_native(report, slowest);
     report.stage(SCHEMA, || Finding::check(if_built(built).and_then(|()| write_schema())));
     if skip_browser {
@@ -119,6 +122,9 @@ fn run_all<'scope>(
     report.stage(END_TO_END, || {
         counted(|counts| if_built(built).and_then(|()| e2e::count(counts, slowest)))
     });
+    if !cfg!(target_os = "linux") {
+        return report.leave_out(OTHER_BROWSERS, "WebKitGTK, which needs Linux");
+    }
     report.stage(OTHER_BROWSERS, || {
         counted(|counts| if_built(built).and_then(|()| browsers::count(counts)))
     });

@@ -14,16 +14,28 @@ pub struct Tool {
     version: &'static str,
     /// The executables we use.
     programs: &'static [&'static str],
+    /// The Cargo features that the executables need, separated by commas.
+    features: &'static str,
 }
 
 /// Bundles the page.
-pub const TRUNK: Tool = Tool { package: "trunk", version: pins::TRUNK, programs: &["trunk"] };
+pub const TRUNK: Tool =
+    Tool { package: "trunk", version: pins::TRUNK, programs: &["trunk"], features: "" };
 
 /// Generates the JavaScript bindings and runs wasm tests in a browser.
 pub const WASM_BINDGEN: Tool = Tool {
     package: "wasm-bindgen-cli",
     version: pins::WASM_BINDGEN,
     programs: &["wasm-bindgen", "wasm-bindgen-test-runner"],
+    features: "",
+};
+
+/// Collects the license notices of the page's crates.
+pub const CARGO_ABOUT: Tool = Tool {
+    package: "cargo-about",
+    version: pins::CARGO_ABOUT,
+    programs: &["cargo-about"],
+    features: "cli",
 };
 
 /// Time limit for downloading a prebuilt tool.
@@ -114,7 +126,7 @@ impl Tool {
         // We don't need the default features, which add HTTPS downloads. The dev profile compiles minutes
         // faster and adds only a second to each page build.
         let words = ["install", &package, "--locked", "--no-default-features", "--profile", "dev"];
-        let cargo = cmd("cargo", words)
+        let cargo = cmd("cargo", words.into_iter().chain(["--features", self.features]))
             // Build outside the repository to avoid its Cargo config and target directory.
             .dir(root)
             .env("CARGO_INSTALL_ROOT", root)
@@ -138,7 +150,8 @@ mod tests {
     use std::os::unix::fs::PermissionsExt;
     use std::path::{Path, PathBuf};
 
-    const TOOL: Tool = Tool { package: "tool", version: "1.2.3", programs: &["tool"] };
+    const TOOL: Tool =
+        Tool { package: "tool", version: "1.2.3", programs: &["tool"], features: "" };
 
     /// Creates a fake cargo-binstall.
     fn binstall(folder: &Path, script: &str) -> PathBuf {
