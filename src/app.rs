@@ -31,6 +31,8 @@ pub use forms::cluster::ClusterDraft;
 pub use forms::link::LinkDraft;
 pub use forms::partition::PartitionDraft;
 pub use lessons::Listed;
+#[cfg(target_arch = "wasm32")]
+pub(crate) use lessons::catalog::merged_progress;
 pub use lessons::state::{LessonFile, Tab};
 pub use model::{Model, PageView, Playhead};
 pub use msg::{
@@ -38,6 +40,8 @@ pub use msg::{
     MergeChoice, MessageMsg, Msg, RecordField, RecordMsg, TimeMsg, ViewMsg, WhyMsg, WindowMove,
 };
 pub use playback::{Playback, Speed};
+#[cfg(not(target_arch = "wasm32"))]
+pub(crate) use runs::hand_written::{ReadLink, read_link};
 pub use runs::open::{keeps_sandbox, opens_lessons};
 pub use shortcuts::{KeyChoice, SHORTCUTS};
 pub use state::export::{ExportChoice, ExportedFile};

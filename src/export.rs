@@ -68,6 +68,17 @@ pub fn svg(scene: &Scene) -> String {
     stage::draw(scene, Look::White).svg()
 }
 
+/// Returns the media type of a text file with this name. Without one, phones append `.txt` to a download.
+#[cfg(target_arch = "wasm32")]
+pub(crate) fn media_type(name: &str) -> &'static str {
+    match name.rsplit('.').next() {
+        Some("json") => "application/json",
+        Some("svg") => "image/svg+xml",
+        Some("csv") => "text/csv;charset=utf-8",
+        _ => "text/plain;charset=utf-8",
+    }
+}
+
 /// Replaces characters that XML forbids, or that would break a line or control a terminal, with spaces.
 fn printable(text: &str) -> String {
     let is_unprintable = |letter: char| {

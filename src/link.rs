@@ -12,7 +12,7 @@
 //! - `workbench`: the workbench as it was left.
 //!
 //! The options are `at=` (microseconds), `theme=`, `present=1` (for a projector) and `fp=` (the run's
-//! fingerprint).
+//! fingerprint). `app` reads the cluster settings of hand-written links, such as `preset=riak&r=1`.
 
 use crate::limits::SCENARIO_BYTES_MAX;
 use crate::time::SimTime;
@@ -29,6 +29,8 @@ const READABLE_MAX: usize = 1_500;
 const PACKED_MAX: usize = 2 * SCENARIO_BYTES_MAX as usize;
 /// The compression level, out of 10.
 const EFFORT: u8 = 9;
+/// A deflate block without data (RFC 1951, section 3.2.4).
+const EMPTY_BLOCK: [u8; 5] = [0, 0, 0, 0xFF, 0xFF];
 /// How many ignored parts are reported, and how many characters of each.
 const LEFT_OUT_MAX: usize = 8;
 const LETTERS_MAX: usize = 60;
@@ -158,6 +160,8 @@ pub fn read(text: &str) -> Result<PageLink, LinkFault> {
     } else {
         let mut rest = Some(text);
         while let Some(text) = rest {
+            // A link copied from HTML source has `&amp;` for `&`.
+            let text = text.strip_prefix("amp;").unwrap_or(text);
             // A scenario may contain `&`, so `run=` takes the rest of the text.
             let cut = if text.starts_with("run=") { None } else { text.split_once('&') };
             let (part, further) = cut.map_or((text, None), |(part, rest)| (part, Some(rest)));
@@ -174,9 +178,9 @@ pub fn read(text: &str) -> Result<PageLink, LinkFault> {
 }
 
 /// The names of the parts of a link.
-const PARTS: [&str; 12] = [
-    "run", "z", "example", "lesson", "lessons", "receipt", "step", "at", "theme", "present", "fp",
-    WORKBENCH,
+pub(crate) const PARTS: [&str; 13] = [
+    "run", "z", "example", "scene", "lesson", "lessons", "receipt", "step", "at", "theme",
+    "present", "fp", WORKBENCH,
 ];
 
 /// Returns true if `text` is a URL fragment rather than a scenario.
@@ -184,7 +188,7 @@ const PARTS: [&str; 12] = [
 pub fn is_meant(text: &str) -> bool {
     let text = text.trim().trim_start_matches('#');
     let name = text.split(['=', '&']).next().unwrap_or_default();
-    PARTS.contains(&name)
+    PARTS.iter().any(|part| part.eq_ignore_ascii_case(name.trim()))
 }
 
 /// The link that opens the workbench, even on a first visit.
@@ -251,10 +255,17 @@ fn encoded_length(text: &str) -> usize {
     text.bytes().map(|byte| if is_plain(byte) { 1 } else { 3 }).sum()
 }
 
-/// Compresses text and encodes it as base64url.
+/// Compresses text and encodes it as base64url. The result ends in a letter or digit, because Markdown and
+/// chat apps cut punctuation off the end of a link.
 #[must_use]
 pub fn pack(run: &str) -> String {
-    BASE64.encode(compress_to_vec(run.as_bytes(), EFFORT))
+    let bytes = compress_to_vec(run.as_bytes(), EFFORT);
+    let packed = BASE64.encode(&bytes);
+    if !packed.ends_with(['_', '-']) {
+        return packed;
+    }
+    // Only a full group of three bytes can end like that, and five more bytes leave the last group short.
+    BASE64.encode([&EMPTY_BLOCK[..], &bytes].concat())
 }
 
 /// Reverses [`pack`], stopping at the scenario size limit.
@@ -292,7 +303,7 @@ impl PartReader {
     /// Parses one part. If an option or link target is repeated, the first valid value wins.
     fn take(&mut self, part: &str) -> Result<(), LinkFault> {
         let (name, value) = part.split_once('=').unwrap_or((part, ""));
-        let is_taken = match name {
+        let is_taken = match name.trim().to_ascii_lowercase().as_str() {
             "run" if self.opens.is_none() => {
                 self.opens = Some(Opens::Run(value.to_owned()));
                 true
@@ -301,7 +312,7 @@ impl PartReader {
                 self.opens = Some(Opens::Run(unpack(value)?));
                 true
             }
-            "example" if self.opens.is_none() => {
+            "example" | "scene" if self.opens.is_none() => {
                 self.opens = Some(Opens::Example(value.to_owned()));
                 true
             }
@@ -321,7 +332,8 @@ impl PartReader {
             "step" => set(&mut self.step, Some(value.to_owned())),
             "at" => set(&mut self.at, value.parse().ok().map(SimTime)),
             "theme" => {
-                set(&mut self.theme, Theme::ALL.into_iter().find(|known| known.name() == value))
+                let is_meant = |known: &Theme| known.name().eq_ignore_ascii_case(value);
+                set(&mut self.theme, Theme::ALL.into_iter().find(is_meant))
             }
             "present" => set(&mut self.presents, (value == "1").then_some(())),
             "fp" => set(&mut self.fingerprint, u64::from_str_radix(value, 16).ok()),
@@ -345,17 +357,32 @@ impl PartReader {
     }
 
     fn leave_out(&mut self, part: &str) {
-        let mut letters = part.chars();
-        let mut shown: String = letters.by_ref().take(LETTERS_MAX).collect();
-        if letters.next().is_some() {
-            shown.push_str("...");
-        }
-        match self.left_out.len() {
-            LEFT_OUT_MAX => self.left_out.push("...".to_owned()),
-            0..LEFT_OUT_MAX => self.left_out.push(shown),
-            _ => {}
-        }
+        list(&mut self.left_out, part);
     }
+}
+
+/// Returns as much of the ignored parts as a message should quote.
+pub(crate) fn listed(parts: &[&str]) -> Vec<String> {
+    let mut shown = Vec::new();
+    parts.iter().for_each(|part| list(&mut shown, part));
+    shown
+}
+
+fn list(shown: &mut Vec<String>, part: &str) {
+    match shown.len() {
+        LEFT_OUT_MAX => shown.push("...".to_owned()),
+        0..LEFT_OUT_MAX => shown.push(shortened(part)),
+        _ => {}
+    }
+}
+
+pub(crate) fn shortened(part: &str) -> String {
+    let mut letters = part.chars();
+    let mut shown: String = letters.by_ref().take(LETTERS_MAX).collect();
+    if letters.next().is_some() {
+        shown.push_str("...");
+    }
+    shown
 }
 
 /// Stores `value` if it's present and the slot is empty. Returns true if it was stored.
@@ -368,94 +395,4 @@ fn set<T>(into: &mut Option<T>, value: Option<T>) -> bool {
 }
 
 #[cfg(test)]
-mod tests {
-    use super::*;
-
-    fn run_of(text: &str) -> Result<String, LinkFault> {
-        read(text).map(|link| match link.opens {
-            Opens::Run(run) => run,
-            other => panic!("expected a run, found {other:?}"),
-        })
-    }
-
-    #[test]
-    fn a_short_run_stays_readable_and_a_long_one_is_packed() {
-        let short = write("{\"version\":1}", Some(SimTime(7)), Some(10));
-        assert_eq!(short, "at=7&fp=000000000000000a&run={\"version\":1}");
-        let long = format!("{{{}}}", "\"a\": \"b & c\", ".repeat(400));
-        let link = write(&long, None, None);
-        assert!(link.starts_with("z=") && link.len() < 200, "{link}");
-        assert_eq!(run_of(&link), Ok(long));
-    }
-
-    #[test]
-    fn incompressible_runs_stay_readable() {
-        // Random characters, so base64 adds more than compression saves.
-        let mut state = 1_u64;
-        let letters = (0..3_000).map(|_| {
-            state = state.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1);
-            char::from(
-                b"ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_"
-                    [(state >> 58) as usize],
-            )
-        });
-        let link = write(&letters.collect::<String>(), None, None);
-        assert!(link.starts_with("run="));
-    }
-
-    #[test]
-    fn parses_options_and_reports_ignored_parts() {
-        let link =
-            read("#theme=dark&at=5&fp=ff&at=6&speed=9&&example=x&z=AA&run={}").expect("a link");
-        assert_eq!(link.opens, Opens::Example("x".to_owned()));
-        assert_eq!((link.at, link.theme), (Some(SimTime(5)), Some(Theme::Dark)));
-        assert_eq!(link.fingerprint, Some(255));
-        assert_eq!(link.left_out, ["at=6", "speed=9", "z=AA", "run={}"]);
-        let bad = read("at=-1&theme=pink&fp=xyz&present&run={\"a\":\"b&c=d\"}").expect("a link");
-        assert_eq!(bad.opens, Opens::Run("{\"a\":\"b&c=d\"}".to_owned()));
-        assert_eq!(bad.left_out, ["at=-1", "theme=pink", "fp=xyz", "present"]);
-        let many = read(&format!("{}run={{}}", "x&".repeat(100_000))).expect("a link");
-        assert_eq!(many.left_out.len(), LEFT_OUT_MAX + 1);
-    }
-
-    #[test]
-    fn a_lesson_is_opened_at_its_step_and_no_other_link_has_one() {
-        let opens = |text: &str| read(text).map(|link| (link.opens, link.left_out));
-        let siblings = |step| Opens::Lesson { name: "siblings".to_owned(), step };
-        assert_eq!(opens("#step=4&lesson=siblings"), Ok((siblings(4), vec![])));
-        assert_eq!(opens(&to_lesson("siblings", 1)), Ok((siblings(1), vec![])));
-        assert_eq!(opens(&to_lesson("siblings", 12)), Ok((siblings(12), vec![])));
-        assert_eq!(opens("lesson=siblings&step=0"), Ok((siblings(1), vec!["step=0".to_owned()])));
-        assert_eq!(opens("lessons&step=2"), Ok((Opens::Lessons, vec!["step=2".to_owned()])));
-        assert_eq!(opens("receipt=AB"), Ok((Opens::Receipt("AB".to_owned()), vec![])));
-        assert_eq!(opens("lesson="), Err(LinkFault::NoRun));
-        assert_eq!(opens("present=1"), Ok((Opens::Nothing, vec![])));
-    }
-
-    #[test]
-    fn a_damaged_packed_run_is_a_fault_wherever_it_was_cut_or_changed() {
-        let run = "{\"version\": 1, \"clients\": [\"Alice\"]}".repeat(60);
-        let packed = pack(&run);
-        assert_eq!(unpack(&packed).as_deref(), Ok(run.as_str()));
-        for length in 0..packed.len() {
-            assert_eq!(unpack(&packed[..length]), Err(LinkFault::Damaged), "{length}");
-        }
-        for at in 0..packed.len() {
-            let changed = format!("{}%{}", &packed[..at], &packed[at + 1..]);
-            assert_eq!(unpack(&changed), Err(LinkFault::Damaged), "{at}");
-        }
-        assert_eq!(unpack(&BASE64.encode(compress_to_vec(&[0xFF; 9], 9))), Err(LinkFault::Damaged));
-        let zlib = BASE64.encode(miniz_oxide::deflate::compress_to_vec_zlib(b"{}", 9));
-        assert_eq!(unpack(&zlib), Err(LinkFault::Damaged));
-    }
-
-    #[test]
-    fn rejects_decompression_bombs() {
-        let most = SCENARIO_BYTES_MAX as usize;
-        let bomb = BASE64.encode(compress_to_vec(&vec![b' '; 200 * most], 9));
-        assert!(bomb.len() < most);
-        assert_eq!(unpack(&bomb), Err(LinkFault::TooLarge));
-        assert_eq!(unpack(&"A".repeat(PACKED_MAX + 1)), Err(LinkFault::TooLarge));
-        assert_eq!(unpack(&pack(&" ".repeat(most))).map(|run| run.len()), Ok(most));
-    }
-}
+mod tests;

@@ -22,6 +22,7 @@ mod report;
 mod save;
 #[cfg(not(target_arch = "wasm32"))]
 mod schema;
+mod setting;
 mod wording;
 mod words;
 mod written;
@@ -46,6 +47,7 @@ pub(crate) use save::CommandLog;
 pub use save::{save, saved, try_save, try_written_for_people, written_for_people};
 #[cfg(not(target_arch = "wasm32"))]
 pub use schema::schema;
+pub(crate) use setting::Setting;
 
 use document::WrittenText;
 use error::Problems;

@@ -1,6 +1,7 @@
 //! Sentences, labels and tooltips. Other layers pass in names and numbers; this one chooses the words.
 //! `docs/terms.md` lists the terms to use.
 
+pub(crate) mod link;
 pub mod log;
 pub mod page;
 #[cfg(not(target_arch = "wasm32"))]

@@ -19,6 +19,7 @@ mod motion;
 mod settings;
 mod shown;
 mod stage;
+mod swipe;
 mod timeline;
 
 /// Mounts the page, replacing the contents of `#app`.

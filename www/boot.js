@@ -12,11 +12,28 @@ const isFirstVisit = () => {
   }
 };
 
-// A sandboxed frame may not navigate to a local file, not even within itself. Pass such links to the app.
-if (location.protocol === 'file:' && window !== parent) {
+const isFramed = window !== parent;
+document.documentElement.toggleAttribute('data-framed', isFramed);
+
+/** Returns true if the browser has the newest features that the page needs. The README names the versions. */
+const isNewEnough = () =>
+  'popover' in HTMLElement.prototype && CSS.supports('selector(:has(a))') && CSS.supports('selector(&)');
+
+// People who write a link by hand often put `?` where `#` belongs.
+if (/^\?(preset|nodes|[nrw]|example|scene|lesson)=/i.test(location.search)) {
+  try {
+    const parts = [location.search, location.hash].filter(Boolean).map((part) => part.slice(1));
+    history.replaceState(null, '', `${location.pathname}#${parts.join('&')}`);
+  } catch {
+    // A sandboxed frame can't change its address.
+  }
+}
+
+// Following a link in a frame would add to the host's history. Pass such links to the app instead.
+if (isFramed) {
   addEventListener('click', (event) => {
     const link = event.target.closest?.('a[href^="#"]');
-    if (!link || event.defaultPrevented) return;
+    if (!link || event.defaultPrevented || event.ctrlKey || event.metaKey || event.shiftKey) return;
     event.preventDefault();
     dispatchEvent(new HashChangeEvent('hashchange', { newURL: link.href }));
   });
@@ -53,13 +70,14 @@ const boot = () => {
     banner.setAttribute('role', 'alert');
     add(banner, 'h1', 'crash-title', 'Quorumscope has crashed because of a bug.');
     const run = String(window.lastRun || '');
-    const saved = 'You can still save your run. Reload the page to continue where you left off.';
+    const then = isFramed ? 'Reloading starts over.' : 'Reload the page to continue where you left off.';
+    const saved = `You can still save your run. ${then}`;
     add(banner, 'p', '', run ? saved : 'Reload the page to start over.');
     add(banner, 'code', 'crash-code', window.lastWords || error);
     if (run) {
       const save = add(banner, 'a', 'button', 'Save the run');
       save.download = 'quorumscope-run.json';
-      save.href = URL.createObjectURL(new Blob([run.slice(run.indexOf('{'))]));
+      save.href = URL.createObjectURL(new Blob([run.slice(run.indexOf('{'))], { type: 'application/json' }));
     }
     const reload = add(banner, 'button', 'button is-primary', 'Reload');
     reload.addEventListener('click', () => {
@@ -71,6 +89,11 @@ const boot = () => {
 
   if (typeof WebAssembly !== 'object') {
     explain("Quorumscope needs WebAssembly, but it's unsupported or turned off in this browser.");
+    return;
+  }
+
+  if (!isNewEnough()) {
+    explain('This browser is too old for Quorumscope. Use Chrome or Edge 117, Firefox 125, Safari 17, or newer.');
     return;
   }
 
@@ -97,8 +120,9 @@ const boot = () => {
     Promise.race([document.fonts.load('1em "Inter Subset"').catch(console.warn), seconds]),
   );
 
-  // Each open tab holds a shared lock, which lets new tabs detect it.
+  // Each open tab holds a shared lock, which lets new tabs detect it. A frame stores no run, so it needs none.
   const tabs = async () => {
+    if (isFramed) return;
     try {
       const { held } = await navigator.locks.query();
       const isOther = held.some((lock) => lock.name === 'quorumscope.tab');

@@ -52,11 +52,23 @@ pub const fn quorum_limit(verdict: QuorumVerdict) -> &'static str {
 /// Looks up an example or lecture scene by name.
 #[must_use]
 pub fn example(name: &str) -> Option<&'static Example> {
-    EXAMPLES
-        .iter()
-        .chain(&QUORUM_LIMITS)
-        .chain(SCENES.iter().map(|scene| &scene.example))
-        .find(|example| example.name == name)
+    all().find(|example| example.name == name)
+}
+
+fn all() -> impl Iterator<Item = &'static Example> {
+    SCENES.iter().map(|scene| &scene.example).chain(&EXAMPLES).chain(&QUORUM_LIMITS)
+}
+
+/// Looks up what a link's author meant: a name in any letter case, or a scene's number.
+///
+/// # Errors
+/// Returns a message with the names to choose from.
+pub(crate) fn meant_example(name: &str) -> Result<&'static Example, String> {
+    let number = name.parse::<usize>().ok().and_then(|number| SCENES.get(number.checked_sub(1)?));
+    let named = || all().find(|example| example.name.eq_ignore_ascii_case(name));
+    number.map(|scene| &scene.example).or_else(named).ok_or_else(|| {
+        crate::scenario::unknown("example", name, &all().map(|one| one.name).collect::<Vec<_>>())
+    })
 }
 
 /// An example with cues at which playback waits for the lecturer.

@@ -4,7 +4,7 @@
 mod answer;
 mod board;
 mod card;
-mod catalog;
+pub(super) mod catalog;
 mod clock_fields;
 mod first_key;
 mod hand_in;
@@ -28,7 +28,7 @@ use super::{LessonMsg, Model, Request, Tone};
 use crate::app::state::run::Shelved;
 use crate::link;
 use crate::scene::{LessonList, LessonScene};
-use crate::text::page::lesson as words;
+use crate::text::{self, page::lesson as words};
 use catalog::{Catalog, Progress};
 use open::OpenLesson;
 use receipt::Receipt;
@@ -81,9 +81,10 @@ impl Model {
             LessonMsg::Why => self.toggle_why(),
             LessonMsg::TryAgain => self.try_again(),
             LessonMsg::ChoosePath(path) => self.lessons.path = path,
-            LessonMsg::RecallProgress(text) => self.lessons.progress = Progress::read(&text),
+            LessonMsg::RecallProgress(text) => self.lessons.progress.merge(Progress::read(&text)),
             LessonMsg::Fetched(LessonFile::List, text) => {
                 self.lessons.catalog = Catalog::read(text.as_deref());
+                self.correct_name();
             }
             LessonMsg::Fetched(LessonFile::Lesson(name), text) => self.fetched(&name, text),
             LessonMsg::GoFreely => self.continue_in_sandbox(),
@@ -173,6 +174,7 @@ impl Model {
             self.lessons.requests.push(Request::Fetch(LessonFile::Lesson(name.to_owned())));
         }
         self.fetch_list();
+        self.correct_name();
     }
 
     /// Handles the result of fetching a lesson. Ignores stale responses.
@@ -191,7 +193,27 @@ impl Model {
                 awaited.has_failed = true;
                 self.notify(Tone::Error, words::not_a_lesson(name, &problem.to_string()));
             }
-            None => awaited.has_failed = true,
+            None => {
+                awaited.has_failed = true;
+                self.correct_name();
+            }
+        }
+    }
+
+    /// Handles a lesson that failed to load and isn't listed: opens the one that was meant, or shows the list.
+    fn correct_name(&mut self) {
+        let Some(Awaited { name, step, receipt: None, has_failed: true }) = &self.lessons.awaited
+        else {
+            return;
+        };
+        let step = *step;
+        match self.lessons.catalog.meant(name) {
+            Some(Ok(meant)) if *meant != **name => self.open_lesson(&meant, step),
+            Some(Err(why)) => {
+                self.show_list();
+                self.notify(Tone::Error, text::link::no_lesson(&why));
+            }
+            _ => {}
         }
     }
 
@@ -205,12 +227,16 @@ impl Model {
                 self.fetch_list();
             }
             Err(problem) => {
-                self.notify(Tone::Error, crate::text::log::not_opened(&problem.to_string()));
+                self.notify(Tone::Error, text::log::not_opened(&problem.to_string()));
             }
         }
     }
 
     fn show_opened(&mut self, open: OpenLesson, run: Shelved, step: u32) {
+        // The ending counts as a step in links.
+        if step as usize > open.parts() + 1 {
+            self.notify(Tone::Warning, text::link::past_the_end(step, open.parts()));
+        }
         self.lessons.open = Some(Box::new(open));
         self.lessons.shelf = Some(Box::new(run));
         self.exchange_shelf();

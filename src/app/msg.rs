@@ -248,6 +248,8 @@ pub enum FileMsg {
     /// Downloads the run as a file.
     Save,
     LinkCopied,
+    /// A link was copied that points to this computer.
+    LocalLinkCopied,
     BrowserFailed(BrowserFailure),
 }
 
@@ -344,6 +346,8 @@ pub enum BrowserFailure {
     Storage,
     /// Clipboard access is blocked. The link is still in the address bar.
     Clipboard,
+    /// Clipboard access is blocked in a frame, which has no address bar.
+    ClipboardInFrame,
     /// The file could not be read.
     File,
 }

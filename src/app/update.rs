@@ -278,6 +278,7 @@ fn open_or_save(model: &mut Model, msg: FileMsg) -> Vec<Request> {
             return vec![Request::SaveFile { name, text: model.saved_run() }];
         }
         FileMsg::LinkCopied => model.notify(Tone::Information, log::copied()),
+        FileMsg::LocalLinkCopied => model.notify(Tone::Warning, crate::text::link::COPIED_LOCAL),
         FileMsg::BrowserFailed(failure) => model.browser_failed(failure),
     }
     Vec::new()

@@ -56,7 +56,7 @@ fn check_one(argument: &str, seed: Option<u64>) -> FileReport {
     match Source::read(argument) {
         Ok(source) => {
             let problems = source.problems(seed);
-            let left_out = source.link.into_iter().flat_map(|link| link.left_out);
+            let left_out = source.link.into_iter().flat_map(|read| read.link.left_out);
             let left_out =
                 left_out.map(|part| FoundProblem::whole(false, program::left_out(&part)));
             FileReport {

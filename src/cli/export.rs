@@ -46,7 +46,8 @@ fn render(options: &Options) -> Result<Content, LoadError> {
     let source = Source::read(&options.file)?;
     let mut history = scenario::play(&source.scenario()?).history;
     let end = history.edge_world().now();
-    let time = options.at.or(source.link.and_then(|link| link.at)).map_or(end, |at| at.min(end));
+    let time =
+        options.at.or(source.link.and_then(|read| read.link.at)).map_or(end, |at| at.min(end));
     history.seek_time(time);
     let first_key = history.edge_world().names().keys().next().map(|(name, _)| Rc::clone(name));
     let key = options.key.as_deref().map(Rc::from).or(first_key).unwrap_or_default();

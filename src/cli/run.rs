@@ -2,6 +2,7 @@
 
 use super::CommandOutput;
 use super::source::{LoadError, Source};
+use crate::app::ReadLink;
 use crate::lesson;
 use crate::projection::whole_account;
 use crate::scenario::{self, CheckedExpectation, Played, Scenario};
@@ -33,14 +34,14 @@ fn played(file: &str, json: bool, until: Option<SimTime>) -> Result<CommandOutpu
 
 /// Returns the same link warnings that the page would show.
 fn link_warnings(source: &Source, played: &Played, is_cut: bool) -> String {
-    let Some(link) = &source.link else { return String::new() };
+    let Some(ReadLink { link, advice }) = &source.link else { return String::new() };
     let mut diagnostics = Vec::new();
     let own = played.history.fingerprint();
     if !is_cut && link.fingerprint.is_some_and(|made| made != own) {
         diagnostics.push(made_by_another_version().to_owned());
     }
     if !link.left_out.is_empty() {
-        diagnostics.push(left_out(&link.left_out.join(", ")));
+        diagnostics.push(format!("{}. {advice}", left_out(&link.left_out.join(", "))));
     }
     diagnostics.iter().map(|sentence| format!("{}: {sentence}\n", source.name)).collect()
 }

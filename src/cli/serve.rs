@@ -5,6 +5,7 @@ use crate::text::serve as words;
 use clap::Args;
 use std::io::{self, BufRead, BufReader, IsTerminal, Read, Write, stderr, stdout};
 use std::net::{Ipv4Addr, SocketAddr, TcpListener, TcpStream};
+use std::sync::Arc;
 use std::time::Duration;
 use std::{env, thread};
 
@@ -13,6 +14,10 @@ const PAGE: &str = include_str!(concat!(env!("OUT_DIR"), "/quorumscope.html"));
 
 /// Browsers store runs and lesson progress per port, so every start tries the same one first.
 const USUAL_PORT: u16 = 8321;
+/// The longest fragment to pass to a browser's launcher. Windows limits a command to 8,191 characters.
+const FRAGMENT_BYTES_MAX: usize = 8_000;
+/// The path that forwards the browser to a longer one.
+const FORWARD: &str = "open";
 const REQUEST_BYTES_MAX: u64 = 256 * 1024;
 const IDLE_LIMIT: Duration = Duration::from_secs(60);
 
@@ -44,7 +49,9 @@ pub(super) fn serve(fragment: &str, options: &Options) -> CommandOutput {
         Ok(bound) => bound,
         Err(error) => return failure(&words::cannot_listen(&error.to_string())),
     };
-    let url = format!("http://{address}/{fragment}");
+    let is_long = fragment.len() > FRAGMENT_BYTES_MAX;
+    let url = format!("http://{address}/{}", if is_long { FORWARD } else { fragment });
+    let forward: Option<Arc<str>> = is_long.then(|| forwarding_page(fragment).into());
     // Keep serving even if nobody reads the output.
     let _ = writeln!(stdout(), "{}", words::serving(&url));
     if !options.no_browser {
@@ -53,13 +60,21 @@ pub(super) fn serve(fragment: &str, options: &Options) -> CommandOutput {
     }
     loop {
         // Browsers open spare connections and leave them idle, so each one needs its own thread.
-        let started = listener
-            .accept()
-            .and_then(|(stream, _)| thread::Builder::new().spawn(move || answer(&stream)));
+        let forward = forward.clone();
+        let started = listener.accept().and_then(|(stream, _)| {
+            thread::Builder::new().spawn(move || answer(&stream, forward.as_deref()))
+        });
         if started.is_err() {
             thread::sleep(Duration::from_millis(100));
         }
     }
+}
+
+/// Returns a page that goes on to the fragment. A `Location` header has a size limit too.
+fn forwarding_page(fragment: &str) -> String {
+    // The fragment is percent-encoded, so `&` is its only special character.
+    let fragment = fragment.replace('&', "&amp;");
+    format!("<!doctype html><meta http-equiv=\"refresh\" content=\"0; url=/{fragment}\">")
 }
 
 fn failure(sentence: &str) -> CommandOutput {
@@ -72,7 +87,7 @@ fn listen(port: Option<u16>) -> io::Result<(SocketAddr, TcpListener)> {
     Ok((listener.local_addr()?, listener))
 }
 
-fn answer(mut stream: &TcpStream) -> io::Result<()> {
+fn answer(mut stream: &TcpStream, forward: Option<&str>) -> io::Result<()> {
     stream.set_read_timeout(Some(IDLE_LIMIT))?;
     stream.set_write_timeout(Some(IDLE_LIMIT))?;
     let mut lines = BufReader::new(stream.take(REQUEST_BYTES_MAX)).split(b'\n');
@@ -82,9 +97,14 @@ fn answer(mut stream: &TcpStream) -> io::Result<()> {
     let request = String::from_utf8_lossy(&request);
     let mut parts = request.split([' ', '?']);
     let method = parts.next();
-    let (status, body) = match (method, parts.next()) {
-        (Some("GET" | "HEAD"), Some("/" | "/index.html")) => ("200 OK", PAGE),
-        (Some("GET" | "HEAD"), _) => ("404 Not Found", ""),
+    let page = match parts.next().and_then(|path| path.strip_prefix('/')) {
+        Some("" | "index.html") => Some(PAGE),
+        Some(FORWARD) => forward,
+        _ => None,
+    };
+    let (status, body) = match (method, page) {
+        (Some("GET" | "HEAD"), Some(page)) => ("200 OK", page),
+        (Some("GET" | "HEAD"), None) => ("404 Not Found", ""),
         _ => ("501 Not Implemented", ""),
     };
     let head = format!(

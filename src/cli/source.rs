@@ -1,12 +1,12 @@
 //! Loads a scenario from a file, standard input or a link.
 
 use super::needs;
-use crate::app::examples::example;
+use crate::app::examples::meant_example;
+use crate::app::{ReadLink, read_link};
 use crate::lesson;
 use crate::limits::SCENARIO_BYTES_MAX;
-use crate::link::{self, LinkFault, Opens, PageLink};
+use crate::link::{LinkFault, Opens};
 use crate::scenario::{self, Problem, ProblemKind, Scenario};
-use crate::text::log::no_example;
 use crate::text::program;
 use percent_encoding::percent_decode_str;
 use std::fmt;
@@ -20,7 +20,7 @@ pub(super) struct Source {
     pub name: String,
     pub text: String,
     /// The link that contained the text, if any.
-    pub link: Option<PageLink>,
+    pub link: Option<ReadLink>,
 }
 
 /// A failure to load a scenario.
@@ -98,25 +98,22 @@ impl Source {
         // Treat invalid percent-encoding as plain text, as the page does.
         let plain = percent_decode_str(fragment).decode_utf8();
         let plain = plain.unwrap_or(fragment.into());
-        let link = link::read(&plain).map_err(|fault| refuse(fault.to_string()))?;
-        let text = match &link.opens {
+        let read = read_link(&plain).map_err(refuse)?;
+        let text = match &read.link.opens {
             Opens::Run(run) => run.clone(),
-            Opens::Example(name) => {
-                let example = example(name).ok_or_else(|| refuse(no_example(name)))?;
-                example.text.to_owned()
-            }
+            Opens::Example(name) => meant_example(name).map_err(refuse)?.text.to_owned(),
             Opens::Lessons | Opens::Lesson { .. } | Opens::Receipt(_) => {
                 return Err(refuse(program::NO_RUN_BUT_A_LESSON.to_owned()));
             }
             Opens::Nothing => return Err(refuse(LinkFault::NoRun.to_string())),
         };
-        Ok(Self { name: name.to_owned(), text, link: Some(link) })
+        Ok(Self { name: name.to_owned(), text, link: Some(read) })
     }
 }
 
 /// Returns true if the argument looks like a link.
 fn is_link(argument: &str) -> bool {
-    let names = ["run=", "z=", "example=", "at=", "fp=", "theme="];
+    let names = ["run=", "z=", "example=", "at=", "fp=", "theme=", "preset=", "nodes="];
     argument.contains('#') || names.iter().any(|name| argument.starts_with(name))
 }
 

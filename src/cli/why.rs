@@ -79,7 +79,8 @@ pub(super) fn why(options: &Options) -> CommandOutput {
 fn report(options: &Options) -> Result<Report, LoadError> {
     let source = Source::read(&options.file)?;
     let played = scenario::play(&source.scenario()?);
-    let at = options.at.or(source.link.and_then(|link| link.at).filter(|_| options.op.is_none()));
+    let at =
+        options.at.or(source.link.and_then(|read| read.link.at).filter(|_| options.op.is_none()));
     let ledger = Ledger::of(played.history.whole_trace());
     let request =
         options.op.as_deref().map(|id| find_request(&played, &ledger, id, at)).transpose();

@@ -5,7 +5,7 @@ pub const OPEN: &str = "Open a scenario or lesson in your browser";
 pub const NO_BROWSER: &str = "Print the address without opening a browser";
 pub const OPEN_IT: &str = "Couldn't open a browser. Copy the address above into one.";
 pub const NO_PAGE: &str = "This build doesn't include the page; to add it, run \
-    `cargo install --path . --features page` in the source folder.";
+    `cargo install --locked --path . --features page` in the source folder.";
 
 #[must_use]
 pub fn port(usual: u16) -> String {

@@ -1,15 +1,16 @@
 //! Wrappers for browser APIs: storage, clipboard, files, URL and focus. Any of them can fail. For example,
 //! storage throws in a sandboxed frame and the clipboard may be blocked.
 
+use crate::export::media_type;
 use crate::scene::Point;
 use gloo_timers::callback::Timeout;
 use js_sys::{Array, Promise};
 use wasm_bindgen::prelude::*;
 use wasm_bindgen_futures::JsFuture;
 use web_sys::{
-    Blob, Document, Element, Event, EventTarget, File, History, HtmlAnchorElement,
-    HtmlDialogElement, HtmlElement, HtmlInputElement, MediaQueryList, MouseEvent, Node,
-    PerformanceNavigation, Response, Storage, Url, Window,
+    Blob, BlobPropertyBag, Document, Element, Event, EventTarget, File, FocusOptions, History,
+    HtmlAnchorElement, HtmlDialogElement, HtmlElement, HtmlInputElement, MediaQueryList,
+    MouseEvent, Node, PerformanceNavigation, Response, Storage, Url, Window,
 };
 use yew::NodeRef;
 
@@ -33,10 +34,18 @@ pub(crate) fn document() -> Option<Document> {
     window()?.document()
 }
 
+/// Returns true inside another page's frame. There, the page leaves the focus, the history and the stored run
+/// to its host.
+pub(crate) fn is_framed() -> bool {
+    window()
+        .is_some_and(|window| window.parent().ok().flatten().is_some_and(|parent| parent != window))
+}
+
 /// Returns true if the page was loaded from localhost or a file.
 pub(crate) fn is_localhost() -> bool {
     let host = window().and_then(|window| window.location().hostname().ok()).unwrap_or_default();
-    matches!(host.as_str(), "" | "localhost" | "127.0.0.1" | "[::1]")
+    matches!(host.as_str(), "" | "localhost" | "127.0.0.1" | "0.0.0.0" | "[::1]")
+        || host.ends_with(".localhost")
 }
 
 pub(crate) fn element(id: &str) -> Option<Element> {
@@ -69,8 +78,9 @@ pub(crate) fn store(name: &str, text: &str) -> bool {
     storage().is_some_and(|storage| storage.set_item(name, text).is_ok())
 }
 
+/// Returns `None` in a frame, because all frames of a tab share this storage.
 fn tab_storage() -> Option<Storage> {
-    window()?.session_storage().ok().flatten()
+    window().filter(|_| !is_framed())?.session_storage().ok().flatten()
 }
 
 /// Reads from `sessionStorage`.
@@ -114,7 +124,6 @@ pub(crate) fn whole_link(fragment: &str) -> Option<String> {
 /// Sets the fragment without adding a history entry, and returns the full URL.
 pub(crate) fn set_fragment(fragment: &str) -> Option<String> {
     let link = whole_link(fragment)?;
-    // This fails in a frame that has no URL, but the link can still be copied.
     show_address(&link);
     Some(link)
 }
@@ -143,8 +152,9 @@ fn show_address(address: &str) {
     }
 }
 
+/// Returns `None` in a frame, which shares its host's history and keeps the address that its author gave it.
 fn history() -> Option<History> {
-    window()?.history().ok()
+    window().filter(|_| !is_framed())?.history().ok()
 }
 
 /// Pushes a history entry with this fragment, so that Back returns to the sandbox.
@@ -202,8 +212,11 @@ pub(crate) fn copy(text: &str) -> Option<Promise> {
 }
 
 /// Creates a blob URL for the text.
-fn text_address(text: &str) -> Option<String> {
-    let blob = Blob::new_with_str_sequence(&Array::of1(&JsValue::from_str(text))).ok()?;
+fn text_address(text: &str, media_type: &str) -> Option<String> {
+    let options = BlobPropertyBag::new();
+    options.set_type(media_type);
+    let parts = Array::of1(&JsValue::from_str(text));
+    let blob = Blob::new_with_str_sequence_and_options(&parts, &options).ok()?;
     Url::create_object_url_with_blob(&blob).ok()
 }
 
@@ -219,7 +232,7 @@ pub(crate) fn download(name: &str, address: &str) -> Option<()> {
 /// Downloads text as a file. Returns true on success.
 pub(crate) fn save_file(name: &str, text: &str) -> bool {
     let attempt = || -> Option<()> {
-        let address = text_address(text)?;
+        let address = text_address(text, media_type(name))?;
         download(name, &address)?;
         // Safari reads the blob after the click has returned.
         Timeout::new(FILE_TAKEN_MS, move || drop(Url::revoke_object_url(&address))).forget();
@@ -238,8 +251,18 @@ pub(crate) fn chosen_file(event: &Event) -> Option<File> {
 
 pub(crate) fn focus(id: &str) {
     if let Some(element) = html_element(id) {
+        take_focus(&element);
+    }
+}
+
+/// Moves the focus. A frame only does that while the user works in it, and never scrolls its host.
+fn take_focus(element: &HtmlElement) {
+    let is_framed = is_framed();
+    if !is_framed || document().is_some_and(|document| document.has_focus() == Ok(true)) {
+        let options = FocusOptions::new();
+        options.set_prevent_scroll(is_framed);
         // On failure, focus stays where it is.
-        let _ = element.focus();
+        let _ = element.focus_with_options(&options);
     }
 }
 
@@ -269,7 +292,7 @@ pub(crate) fn keep_focus() {
                 let _ = place.set_attribute("tabindex", "-1");
             }
             let _ = place.set_attribute(KEEPS_FOCUS, "");
-            let _ = place.focus();
+            take_focus(place);
         }
     };
     Timeout::new(FOCUS_LOST_MS, go_near).forget();
@@ -290,8 +313,7 @@ pub(crate) fn controls_in(element: &Element) -> Vec<HtmlElement> {
 /// Focuses the first button inside an element.
 pub(crate) fn focus_first(element: &Element) {
     if let Some(first) = element.query_selector("button").ok().flatten() {
-        // Focusing a button can't fail.
-        let _ = first.unchecked_into::<HtmlElement>().focus();
+        take_focus(first.unchecked_ref());
     }
 }
 
@@ -391,11 +413,15 @@ pub(crate) fn place_in(event: &MouseEvent, room: &Element) -> Point {
 }
 
 /// Returns the node whose button is at these viewport coordinates.
-pub(crate) fn node_at((x, y): (i32, i32)) -> Option<u16> {
+pub(crate) fn node_at(place: (i32, i32)) -> Option<u16> {
+    closest_at(place, "[data-node]")?.get_attribute("data-node")?.parse().ok()
+}
+
+/// Returns the innermost element at these viewport coordinates that matches the selector.
+pub(crate) fn closest_at((x, y): (i32, i32), selector: &str) -> Option<Element> {
     // Viewport coordinates fit exactly in an `f32`.
     #[allow(clippy::cast_precision_loss)]
-    let found = document()?.element_from_point(x as f32, y as f32)?;
-    found.closest("[data-node]").ok()??.get_attribute("data-node")?.parse().ok()
+    document()?.element_from_point(x as f32, y as f32)?.closest(selector).ok()?
 }
 
 /// Returns an element's offset from the top of the column's content in CSS pixels, or `None` if it is no

@@ -7,11 +7,18 @@ use js_sys::Array;
 use wasm_bindgen::prelude::*;
 use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement, Path2d};
 
-/// Resizes the canvas to the size of the picture's PNG and paints it.
+/// The largest canvas that iOS paints.
+const PIXELS_MAX: f64 = 4096.0 * 4096.0;
+
+/// Resizes the canvas to the size of the picture's PNG, or as near as iOS allows, and paints it.
 pub(crate) fn paint(canvas: &HtmlCanvasElement, picture: &Picture) -> Result<(), JsValue> {
-    let ([width, height], scale) = (picture.png_size(), f64::from(Picture::PNG_SCALE));
-    canvas.set_attribute("width", &width.to_string())?;
-    canvas.set_attribute("height", &height.to_string())?;
+    let [width, height] = picture.png_size().map(f64::from);
+    let shrink = (PIXELS_MAX / (width * height)).sqrt().min(1.0);
+    let scale = shrink * f64::from(Picture::PNG_SCALE);
+    #[allow(clippy::cast_possible_truncation, clippy::cast_sign_loss)] // Both sides were `u32`.
+    let [width, height] = [width, height].map(|side| (side * shrink) as u32);
+    canvas.set_width(width);
+    canvas.set_height(height);
     let context: CanvasRenderingContext2d =
         canvas.get_context("2d")?.ok_or(JsValue::NULL)?.unchecked_into();
     context.scale(scale, scale)?;

@@ -33,6 +33,7 @@ mod quorum;
 mod replicas;
 mod request;
 mod scenes;
+mod seek;
 mod share;
 mod side;
 mod stale;

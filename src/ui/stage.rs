@@ -172,7 +172,7 @@ fn picture(stage: &scene::Stage, light: &Spotlight, onclick: Option<Callback<Mou
         light.panels.contains(&LessonPanel::Messages).then_some("lights-messages")
     );
     html! {
-        <svg {class} viewBox={view_box(stage.size)} aria-hidden="true" {onclick}>
+        <svg {class} translate="no" viewBox={view_box(stage.size)} aria-hidden="true" {onclick}>
             <Definitions />
             <GroupLayer groups={stage.groups.clone()} cuts={stage.cuts.clone()} />
             <LightLayer light={light.clone()} nodes={stage.nodes.clone()} clients={stage.clients.clone()} />

@@ -43,14 +43,14 @@ fn verify(line: &str) -> Result<(), String> {
         ["quorumscope", arguments @ ..] => return quorumscope(arguments),
         ["cargo", "xtask", task, arguments @ ..] => is_task(task, arguments),
         ["cargo", "test" | "bench" | "run", arguments @ ..] => targets_exist(arguments, ""),
-        ["cargo", "install", "--path", ".", "--features", name] => {
+        ["cargo", "install", "--locked", "--path", ".", "--features", name] => {
             read("Cargo.toml").contains(&format!("\n{name} = ["))
         }
         // `cargo xtask installed` runs these.
-        ["cargo", "install", "--git", "URL"]
+        ["cargo", "install", "--locked", "--git", "URL"]
         | ["cargo", "package"]
         | ["rustup", "target", "add", "wasm32-unknown-unknown"] => true,
-        [] | ["cargo", "install", "--path", "."] => true,
+        [] | ["cargo", "install", "--locked", "--path", "."] => true,
         _ => false,
     };
     if is_known { Ok(()) } else { Err("unknown command, flag or target".to_owned()) }
@@ -68,8 +68,9 @@ pub fn quorumscope(arguments: &[&str]) -> Result<(), String> {
 
 /// Returns true if the task exists and each flag is one of its options or appears in their help.
 fn is_task(task: &str, arguments: &[&str]) -> bool {
-    if !read("xtask/src/main.rs").contains(&format!("({task}::Options)")) {
-        return false;
+    let tasks = read("xtask/src/main.rs");
+    if !tasks.contains(&format!("({task}::Options)")) {
+        return arguments.is_empty() && tasks.to_lowercase().contains(&format!("\n    {task},\n"));
     }
     let source = read(&format!("xtask/src/{task}.rs"));
     let (_, options) = source.split_once("struct Options").unwrap();

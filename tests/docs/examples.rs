@@ -2,6 +2,7 @@
 
 use crate::commands::quorumscope;
 use crate::pages::{Block, check, exists, sources};
+use quorumscope::app::{FileMsg, Model, update};
 use quorumscope::link::{self, Opens};
 use quorumscope::scenario::format::{Clock, Latency, Prediction, Step, Value};
 use serde::de::DeserializeOwned;
@@ -59,15 +60,21 @@ fn is_scenario_part(json: &str) -> bool {
 
 #[test]
 fn example_links_open() {
-    check(&["`#example=missing`", "`#workbench&theme=missing`"], |page| {
+    check(&["`#example=missing`", "`#workbench&theme=missing`", "`#nodes=2&r=9`"], |page| {
         let spans = page.spans.iter().map(|span| &span.code);
-        let links = spans.filter(|code| code.starts_with('#') && link::is_meant(code));
+        let links = spans
+            .filter(|code| code.starts_with('#') && (link::is_meant(code) || code.contains('=')));
         links.filter(|code| !opens(code)).cloned().collect()
     });
 }
 
 fn opens(fragment: &str) -> bool {
-    let Ok(link) = link::read(fragment) else { return false };
+    let Ok(link) = link::read(fragment) else {
+        // The application reads links with settings.
+        let mut model = Model::new();
+        update(&mut model, FileMsg::OpenText(fragment.to_owned()));
+        return model.notices().is_empty();
+    };
     link.left_out.is_empty()
         && match link.opens {
             Opens::Example(name) => exists(&format!("runs/{name}.json")),

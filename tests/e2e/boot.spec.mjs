@@ -50,6 +50,15 @@ test('says so when the browser has no WebAssembly', async ({ page }) => {
   await explains(page, 'no WebAssembly');
 });
 
+test('says so when the browser is too old, and shows nothing else', async ({ page }) => {
+  await page.addInitScript(() => {
+    delete HTMLElement.prototype.popover;
+  });
+  await page.goto('');
+  await explains(page, 'the browser is too old');
+  await expect(page.locator('.page')).toHaveCount(0);
+});
+
 test('explains itself where JavaScript is switched off', async ({ browser, baseURL }) => {
   const context = await browser.newContext({ javaScriptEnabled: false, viewport: VIEWPORTS.desk });
   const page = await context.newPage();

@@ -92,6 +92,15 @@ test('a link that is followed right after a put opens, though the page stores th
   await expect(page.getByTestId('client-0')).toContainText('Carol');
 });
 
+for (const mark of ['#', '?']) {
+  test(`a link written by hand opens its cluster after ${mark}`, async ({ page }) => {
+    await open(page, { bare: true, address: `./${mark}preset=cassandra&nodes=5&n=3&r=1&w=1` });
+    await expect(page.locator('.nodes .node')).toHaveCount(5);
+    await expect(page.getByTestId('open-rules')).toHaveText(/Cassandra.*3.*1.*1/);
+    await expect(notices(page)).toHaveCount(0);
+  });
+}
+
 const RUN = { version: 1, clients: ['Alice', 'Bob'] };
 const run = (value) => `run=${encodeURIComponent(typeof value === 'string' ? value : JSON.stringify(value))}`;
 const BAD = [

@@ -112,11 +112,8 @@ test('a frame that may only run scripts shows the page, where its host allows th
     await frame.getByTestId('put-0').click();
     await frame.getByTestId('to-end').click();
     await outcomeIs(frame, 'ok');
-    const warnings = frame.locator('.notice.is-warning .notice-text');
-    const first = await warnings.textContent();
-    hold('notices: storage fails', first);
     await frame.getByTestId('share').click();
-    await says(warnings.filter({ hasNotText: first }), 'notices: copying fails');
+    await says(frame.locator('.notice.is-warning .notice-text'), 'notices: copying fails in a frame');
   });
 });
 

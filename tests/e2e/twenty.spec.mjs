@@ -273,7 +273,7 @@ story('Share says that the link is copied, and a reload keeps the cart and the m
   await hand.press('step-back');
   const time = await now(page).innerText();
   await hand.press('share');
-  await notifies(page, 'information', 'the link is copied');
+  await notifies(page, 'warning', 'a local link is copied');
   await reload(page);
   await expect(now(page)).toHaveText(time);
   await expect(page.locator('.chip-text:visible', { hasText: 'jam' })).toBeVisible();

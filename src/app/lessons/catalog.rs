@@ -56,6 +56,18 @@ impl Catalog {
         text.and_then(|text| serde_json::from_str(text).ok()).map_or(Self::Failed, Self::There)
     }
 
+    /// Looks up what a link's author meant: a name in any letter case, or a lesson's number. Returns `None`
+    /// until the list has loaded, and an error with the names to choose from.
+    pub(super) fn meant(&self, name: &str) -> Option<Result<Rc<str>, String>> {
+        let Self::There(listed) = self else { return None };
+        let is_meant = |(one, number): &(&Listed, u32)| {
+            one.name.eq_ignore_ascii_case(name) || name.parse() == Ok(*number)
+        };
+        let found = listed.iter().zip(1..).find(is_meant).map(|(one, _)| Rc::clone(&one.name));
+        let names: Vec<&str> = listed.iter().map(|one| &*one.name).collect();
+        Some(found.ok_or_else(|| crate::scenario::unknown("lesson", name, &names)))
+    }
+
     pub(super) fn after(&self, name: &str) -> Option<&Listed> {
         let Self::There(listed) = self else { return None };
         let place = listed.iter().position(|one| *one.name == *name)?;
@@ -97,6 +109,14 @@ fn is_on(path: LessonPath, name: &str) -> bool {
     }
 }
 
+/// Returns stored progress that includes both texts.
+#[cfg(target_arch = "wasm32")]
+pub(crate) fn merged_progress(one: &str, other: &str) -> String {
+    let mut progress = Progress::read(one);
+    progress.merge(Progress::read(other));
+    progress.write()
+}
+
 impl Progress {
     /// Parses stored progress, treating invalid text as no progress.
     pub(super) fn read(text: &str) -> Self {
@@ -130,6 +150,16 @@ impl Progress {
             self.0.insert(name.to_owned(), step);
         }
         is_further
+    }
+
+    /// Adds the progress that another tab or frame has stored.
+    pub(super) fn merge(&mut self, other: Self) {
+        for (name, step) in other.0 {
+            match step {
+                TO_THE_END => self.finish(&name),
+                _ => drop(self.reach(&name, step)),
+            }
+        }
     }
 
     pub(super) fn finish(&mut self, name: &str) {
@@ -172,6 +202,13 @@ mod tests {
             progress.finish(finished);
             assert_eq!(progress.next(&path), next);
         }
+    }
+
+    #[test]
+    fn merging_keeps_the_furthest_step_of_each_lesson() {
+        let mut progress = Progress::read(r#"{"a":3,"b":0,"c":2,"d":1}"#);
+        progress.merge(Progress::read(r#"{"a":2,"b":4,"c":0,"e":5}"#));
+        assert_eq!(progress.write(), r#"{"a":3,"b":0,"c":0,"d":1,"e":5}"#);
     }
 
     #[test]

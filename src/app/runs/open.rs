@@ -1,6 +1,7 @@
 //! Loads runs from links, files and browser storage, and creates links to them.
 
-use crate::app::examples::example;
+use super::hand_written::{ReadLink, read_link};
+use crate::app::examples::meant_example;
 use crate::app::model::Model;
 use crate::app::state::run::Opening;
 use crate::app::{BrowserFailure, Request, Snapshot, Tone};
@@ -9,7 +10,7 @@ use crate::limits::{RUN_BYTES_MAX, RUN_STEPS_MAX};
 use crate::link::{self, Opens, PageLink};
 use crate::scenario::{self, CommandLog, Player, Scenario};
 use crate::sim::history::History;
-use crate::text::log;
+use crate::text::{self, log};
 use std::rc::Rc;
 
 /// The maximum number of steps to simulate while blocking the page.
@@ -18,13 +19,13 @@ const STEPS_AT_ONCE: u64 = 100_000;
 /// Returns true if opening this link leaves the sandbox run unchanged.
 #[must_use]
 pub fn keeps_sandbox(text: &str) -> bool {
-    opens_lessons(text) || link::read(text).is_ok_and(|link| link.opens == Opens::Nothing)
+    opens_lessons(text) || read_link(text).is_ok_and(|read| read.link.opens == Opens::Nothing)
 }
 
 /// Returns true if a link opens a lesson, a receipt or the list of lessons.
 #[must_use]
 pub fn opens_lessons(text: &str) -> bool {
-    link::read(text).is_ok_and(|link| match link.opens {
+    read_link(text).is_ok_and(|read| match read.link.opens {
         Opens::Run(run) => lesson::is_meant(&run),
         Opens::Lessons | Opens::Lesson { .. } | Opens::Receipt(_) => true,
         Opens::Example(_) | Opens::Nothing => false,
@@ -34,18 +35,24 @@ pub fn opens_lessons(text: &str) -> bool {
 impl Model {
     /// Opens a link or a saved run, paused. Keeps the current run if the text is invalid.
     pub(in crate::app) fn open_text(&mut self, text: &str) -> Vec<Request> {
-        let link = link::read(text);
-        if !link.as_ref().is_ok_and(|link| link.opens == Opens::Nothing) {
+        let read = read_link(text);
+        if !read.as_ref().is_ok_and(|read| read.link.opens == Opens::Nothing) {
             self.forget_errors();
         }
-        let link = match link {
-            Ok(link) => link,
-            Err(fault) => {
-                self.notify(Tone::Error, log::not_opened(&fault.to_string()));
+        let ReadLink { link, advice } = match read {
+            Ok(read) => read,
+            Err(why) => {
+                self.notify(Tone::Error, log::not_opened(&why));
                 return Vec::new();
             }
         };
         self.open(&link);
+        let has_failed = link.opens != Opens::Nothing
+            && self.notices.iter().any(|notice| notice.tone == Tone::Error);
+        if !link.left_out.is_empty() && !has_failed {
+            let ignored = log::left_out(&link.left_out.join(", "));
+            self.notify(Tone::Warning, format!("{ignored} {advice}"));
+        }
         let presents = link.presents.then_some(Request::Present);
         link.theme.map(Request::ShowTheme).into_iter().chain(presents).collect()
     }
@@ -69,9 +76,12 @@ impl Model {
     fn open(&mut self, link: &PageLink) {
         match &link.opens {
             Opens::Run(run) => self.open_run(run, link),
-            Opens::Example(name) => match example(name) {
-                Some(example) => self.open_run(example.text, link),
-                None => self.notify(Tone::Error, log::not_opened(&log::no_example(name))),
+            Opens::Example(name) => match meant_example(name) {
+                Ok(example) => {
+                    let opens = Opens::Example(example.name.to_owned());
+                    self.open_run(example.text, &PageLink { opens, ..link.clone() });
+                }
+                Err(why) => self.notify(Tone::Error, log::not_opened(&why)),
             },
             Opens::Lessons => self.show_list(),
             Opens::Lesson { name, step } => self.open_lesson(name, *step),
@@ -122,9 +132,6 @@ impl Model {
         if is_other {
             self.notify(Tone::Warning, log::made_by_another_version());
         }
-        if !link.left_out.is_empty() {
-            self.notify(Tone::Warning, log::left_out(&link.left_out.join(", ")));
-        }
         true
     }
 
@@ -154,6 +161,7 @@ impl Model {
         let text = match failure {
             BrowserFailure::Storage => log::not_remembered(),
             BrowserFailure::Clipboard => log::not_copied(),
+            BrowserFailure::ClipboardInFrame => text::link::NOT_COPIED_IN_FRAME,
             BrowserFailure::File => log::not_read(),
         };
         if !self.notices.iter().any(|notice| notice.text.as_ref() == text) {

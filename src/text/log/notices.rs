@@ -69,16 +69,13 @@ pub const fn not_opened_after_all() -> &'static str {
 
 #[must_use]
 pub fn not_opened(why: &str) -> String {
-    format!("Couldn't open this run: {why}. Your current run is unchanged.")
+    let stop = if why.ends_with('?') { "" } else { "." };
+    format!("Couldn't open this run: {why}{stop} Your current run is unchanged.")
 }
 
 #[must_use]
 pub fn left_out(parts: &str) -> String {
-    format!(
-        "Opened the run, but ignored this part of the link: {parts}. A link ends with one of \
-         run=SCENARIO, z=PACKED or example=NAME. Put at=MICROSECONDS, theme=light or dark, and \
-         fp=FINGERPRINT before that."
-    )
+    format!("Ignored this part of the link: {parts}.")
 }
 
 #[must_use]

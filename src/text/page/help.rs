@@ -3,6 +3,8 @@
 pub const TITLE: &str = "Reading the diagram";
 pub const INTRODUCTION: &str = "A whole key-value cluster runs on this page. Clients put and get shopping carts, and you \
     see exactly what the nodes do.";
+#[cfg(target_arch = "wasm32")]
+pub(crate) const LICENSES: &str = "Licenses";
 pub const MARKS: &str = "Marks";
 pub const SHORTCUTS: &str = "Shortcuts";
 pub const SINGLE_KEYS: &str = "Single-key shortcuts";

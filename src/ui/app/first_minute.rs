@@ -16,7 +16,10 @@ pub(super) fn is_first_visit() -> bool {
 
 /// Records the visit. If storage is blocked, every visit counts as the first.
 pub(super) fn note_visit() {
-    browser::store("quorumscope.visited", "yes");
+    // Seeing an embed isn't a visit.
+    if !browser::is_framed() {
+        browser::store("quorumscope.visited", "yes");
+    }
 }
 
 impl App {

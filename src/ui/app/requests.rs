@@ -33,6 +33,9 @@ pub(super) fn place_before_reload() -> Option<String> {
 
 /// Returns this tab's stored run. Falls back to the most recent run if no other tab is open.
 pub(super) fn remembered_run() -> Option<String> {
+    if browser::is_framed() {
+        return None;
+    }
     let of_tab = browser::kept_in_tab(RUN);
     of_tab.or_else(|| browser::stored(RUN).filter(|_| !browser::has_other_tabs()))
 }
@@ -83,7 +86,11 @@ impl App {
                 }
             }
             // If storage is blocked, progress lasts only until the page closes.
-            Request::KeepProgress(text) => drop(browser::store(PROGRESS, &text)),
+            Request::KeepProgress(text) => {
+                // Another tab or frame may have stored more since this one started.
+                let stored = browser::stored(PROGRESS).unwrap_or_default();
+                browser::store(PROGRESS, &app::merged_progress(&stored, &text));
+            }
         }
     }
 
@@ -101,8 +108,15 @@ impl App {
 
     /// Tells the user whether the link was copied.
     pub(super) fn copied(&mut self, is_copied: bool, context: &Context<Self>) {
-        let failed = FileMsg::BrowserFailed(BrowserFailure::Clipboard);
-        self.apply(if is_copied { FileMsg::LinkCopied } else { failed }, context);
+        let msg = match is_copied {
+            true if browser::is_localhost() => FileMsg::LocalLinkCopied,
+            true => FileMsg::LinkCopied,
+            false if browser::is_framed() => {
+                FileMsg::BrowserFailed(BrowserFailure::ClipboardInFrame)
+            }
+            false => FileMsg::BrowserFailed(BrowserFailure::Clipboard),
+        };
+        self.apply(msg, context);
     }
 
     pub(super) fn read(&mut self, file: File, context: &Context<Self>) {
@@ -137,9 +151,12 @@ impl App {
         }
     }
 
-    /// Writes a run to storage, and warns once if that fails.
+    /// Writes a run to storage, and warns once if that fails. A frame stores no run.
     fn store(&mut self, text: &str, context: &Context<Self>) {
         crash::keep_run(text);
+        if browser::is_framed() {
+            return;
+        }
         browser::keep_in_tab(RUN, text);
         if browser::store(RUN, text) {
             // The run has changed since the link was opened, so a reload must not reopen the link.

@@ -70,8 +70,8 @@ fn head(panel: &ClientPanel, heading: String) -> Html {
         if panel.offset_us == 0 { String::new() } else { page::clock_badge(panel.offset_us) };
     html! {
         <div class="card-head">
-            <span class="pip pip-client" aria-hidden="true">{ initial }</span>
-            <h2 id={heading} class="card-title" tabindex="-1">{ panel.name.clone() }</h2>
+            <span class="pip pip-client" aria-hidden="true" translate="no">{ initial }</span>
+            <h2 id={heading} class="card-title" tabindex="-1" translate="no">{ panel.name.clone() }</h2>
             <span class="tag tag-clock" hidden={panel.offset_us == 0}>{ offset }</span>
             <span class="spring"></span>
             <span class={classes!("tag", activity_class(panel.activity))}

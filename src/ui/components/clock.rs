@@ -12,7 +12,7 @@ use yew::prelude::*;
 pub(crate) fn clock(entries: &[ClockEntry]) -> Html {
     let entry = |entry: &ClockEntry| {
         html! {
-            <span key={entry.actor.clone()} class={classes!("clock-entry", entry.color.map(color_class))}>
+            <span key={entry.actor.clone()} class={classes!("clock-entry", entry.color.map(color_class))} translate="no">
                 { page::clock_entry(entry) }
             </span>
         }
@@ -39,7 +39,7 @@ pub(crate) fn version_clock(shown: &VersionClock) -> Html {
 
 fn chip(class: &'static str, entry: &ClockEntry) -> Html {
     html! {
-        <span key={entry.actor.clone()} class={classes!(class, entry.color.map(color_class))}>
+        <span key={entry.actor.clone()} class={classes!(class, entry.color.map(color_class))} translate="no">
             { page::clock_event(&entry.actor, entry.counter) }
         </span>
     }
@@ -55,7 +55,7 @@ pub(crate) fn time_stamp(sibling: &Sibling) -> Html {
     html! {
         <span class="time-stamp" title={labels::TIME_STAMP} hidden={text.is_empty()}>
             { icon(Icon::Stale) }
-            <span>{ text }</span>
+            <span translate="no">{ text }</span>
         </span>
     }
 }
@@ -92,7 +92,7 @@ fn sibling_line((place, sibling): (usize, &Sibling)) -> Html {
     let class = classes!("sibling-line", sibling.tombstone.then_some("is-tombstone"));
     html! {
         <span key={place} {class}>
-            <span class="sibling-items">{ sibling_text(sibling) }</span>
+            <span class="sibling-items" translate="no">{ sibling_text(sibling) }</span>
             { version_clock(&sibling.clock) }
             { time_stamp(sibling) }
         </span>
@@ -101,7 +101,7 @@ fn sibling_line((place, sibling): (usize, &Sibling)) -> Html {
 
 /// Renders a node's name in a colored badge.
 pub(crate) fn pip(name: &Rc<str>, color: NodeColor) -> Html {
-    html! { <span class={classes!("pip", color_class(color))}>{ name.clone() }</span> }
+    html! { <span class={classes!("pip", color_class(color))} translate="no">{ name.clone() }</span> }
 }
 
 /// Renders a node's badge as a button that opens its inspector.
@@ -120,7 +120,7 @@ pub(crate) fn card_head(id: &'static str, title: &'static str, key: &Rc<str>, ta
     html! {
         <div class="card-head">
             <h2 {id} class="card-title" tabindex="-1">{ title }</h2>
-            <span class="mono">{ key.clone() }</span>
+            <span class="mono" translate="no">{ key.clone() }</span>
             <span class="spring"></span>
             { tag }
         </div>

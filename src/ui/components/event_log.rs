@@ -97,7 +97,7 @@ fn LogLineItem(props: &LogLineItemProps) -> Html {
     html! {
         <li>
             <button {class} {onclick}>
-                <span class="account-time">{ page::time(line.at) }</span>
+                <span class="account-time" translate="no">{ page::time(line.at) }</span>
                 <span class="account-text">{ line.text.clone() }</span>
             </button>
         </li>

@@ -43,6 +43,8 @@ pub(crate) fn Help(props: &HelpProps) -> Html {
                 { icon(Icon::Play) }{ first_minute::REPLAY }
             </button>
             <div class="help-columns">{ for props.is_wanted.then(|| columns(props)) }</div>
+            <a class="text-button help-licenses" href={browser::address_of("licenses.txt")} target="_blank"
+                rel="noopener" data-testid="licenses-link">{ help::LICENSES }</a>
         </dialog>
     }
 }

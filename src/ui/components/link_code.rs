@@ -41,7 +41,7 @@ pub(crate) fn LinkCode(props: &LinkCodeProps) -> Html {
                 <p>{ if picture.is_some() { link_code::SCAN } else { link_code::TOO_LONG } }</p>
                 <p hidden={!browser::is_localhost()}>{ link_code::ONLY_HERE }</p>
                 <a class="link-code-link" href={props.link.clone()} target="_blank" rel="noopener"
-                    data-testid="link-code-link">{ &props.link }</a>
+                    data-testid="link-code-link" translate="no">{ &props.link }</a>
                 <Actions link={props.link.clone()} has_file={props.has_file} />
             </div>
         </dialog>

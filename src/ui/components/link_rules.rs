@@ -116,7 +116,7 @@ fn standing(row: &LinkRow, link: &AppLink) -> Html {
     let msg = ClusterMsg::ClearLink { from: row.from.end, to: row.to.end };
     html! {
         <li key={name.clone()} class="standing-group" data-testid="link-rule">
-            <span class="standing-words"><b>{ name }</b>{ " " }<span>{ row.effects.join("; ") }</span></span>
+            <span class="standing-words"><b translate="no">{ name }</b>{ " " }<span>{ row.effects.join("; ") }</span></span>
             <button type="button" class="button is-small" aria-label={page::clear_link(row)}
                 onclick={link.sends(msg)}>{ labels::CLEAR }</button>
         </li>

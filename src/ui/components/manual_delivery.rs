@@ -112,7 +112,7 @@ fn row(flight: &FlightGlyph, link: &AppLink) -> Html {
             <button class="flight-row" aria-pressed={aria_bool(flight.selected)}
                 onclick={link.sends(ViewMsg::SelectMessage(Some(id)))}>
                 <span {class}>{ page::flight(&flight.label) }</span>
-                <span class="mono">{ page::way(&flight.from, &flight.to) }</span>
+                <span class="mono" translate="no">{ page::way(&flight.from, &flight.to) }</span>
             </button>
             { act("deliver", page::deliver_one(&words), Icon::Check, MessageMsg::Deliver) }
             { act("drop", page::drop_one(&words), Icon::Cross, MessageMsg::Drop) }

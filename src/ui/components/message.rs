@@ -35,7 +35,7 @@ fn message_card(message: &MessagePanel, link: &AppLink) -> Html {
             aria-labelledby="message-title" data-testid="message-inspector">
             <div class="card-head">
                 <h2 id="message-title" class="card-title">{ page::flight(&message.label) }</h2>
-                <span class="mono">{ page::way(&message.from, &message.to) }</span>
+                <span class="mono" translate="no">{ page::way(&message.from, &message.to) }</span>
                 { close_button(link, ViewMsg::SelectMessage(None)) }
             </div>
             <dl class="facts">{ facts(message, link) }</dl>

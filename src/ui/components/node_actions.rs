@@ -202,7 +202,7 @@ fn asked_by(target: &Target<'_>, link: &AppLink) -> Html {
     let row = |(client, name): &(u16, Rc<str>)| {
         html! {
             <div key={*client} class="asker">
-                <span class="asker-name" title={name.clone()}>{ name.clone() }</span>
+                <span class="asker-name" translate="no" title={name.clone()}>{ name.clone() }</span>
                 { ask(*client, name, labels::PUT, "put", ClientMsg::PutOrAsk) }
                 { ask(*client, name, labels::GET, "get", ClientMsg::Get) }
             </div>

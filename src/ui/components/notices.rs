@@ -3,12 +3,14 @@
 use super::icons::{Icon, icon};
 use crate::app::{Notice, Tone, ViewMsg};
 use crate::text::page::labels;
+use crate::ui::browser;
 use crate::ui::link::use_link;
 use gloo_timers::callback::Timeout;
 use yew::prelude::*;
 
-/// How long a notice stays visible.
+/// How long a notice stays visible: at least `STAYS_MS`, and long enough to read it twice.
 const STAYS_MS: u32 = 6_000;
+const MS_PER_LETTER: u32 = 100;
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct NoticesProps {
@@ -38,17 +40,23 @@ struct OneNoticeProps {
     notice: Notice,
 }
 
-/// Renders a notice. Errors stay until dismissed; other notices time out.
+/// Renders a notice. Errors stay until dismissed, and so do warnings in a frame, which may be out of view.
 #[component]
 fn OneNotice(props: &OneNoticeProps) -> Html {
     let link = use_link();
     let notice = &props.notice;
-    let leaves = notice.tone != Tone::Error;
+    let leaves = match notice.tone {
+        Tone::Information => true,
+        Tone::Warning => !browser::is_framed(),
+        Tone::Error => false,
+    };
     let sender = link.clone();
+    let letters = u32::try_from(notice.text.len()).unwrap_or(u32::MAX);
+    let stays = letters.saturating_mul(MS_PER_LETTER).max(STAYS_MS);
     use_effect_with((notice.id, leaves), move |(id, leaves)| {
         let id = *id;
         let away =
-            leaves.then(|| Timeout::new(STAYS_MS, move || sender.send(ViewMsg::DismissNotice(id))));
+            leaves.then(|| Timeout::new(stays, move || sender.send(ViewMsg::DismissNotice(id))));
         move || drop(away)
     });
     let (class, picture) = match notice.tone {

@@ -64,7 +64,7 @@ fn choice(end: &NamedEnd, draft: &PartitionDraft, on_draft: &Callback<PartitionD
     };
     html! {
         <div key={id.clone()} class="partition-end" role="radiogroup" aria-label={page::group_of(end)}>
-            <span class="partition-name" title={end.name.clone()}>{ end.name.clone() }</span>
+            <span class="partition-name" translate="no" title={end.name.clone()}>{ end.name.clone() }</span>
             <span class="segments">{ for PartitionDraft::GROUPS.into_iter().map(part) }</span>
         </div>
     }

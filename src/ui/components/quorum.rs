@@ -117,7 +117,7 @@ fn fixed(letter: &'static str, meaning: &'static str, value: u8) -> Html {
             <span class="stepper-name">
                 <b>{ letter }</b>{ " " }<span class="stepper-meaning">{ meaning }</span>
             </span>
-            <div class="stepper-row"><output class="stepper-value">{ value }</output></div>
+            <div class="stepper-row"><output class="stepper-value" translate="no">{ value }</output></div>
         </div>
     }
 }
@@ -145,7 +145,7 @@ fn stepper(
             </span>
             <div class="stepper-row">
                 { button(value <= 1, false, Icon::Minus) }
-                <output class="stepper-value">{ value }</output>
+                <output class="stepper-value" translate="no">{ value }</output>
                 { button(value >= most, true, Icon::Plus) }
             </div>
         </div>

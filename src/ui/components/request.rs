@@ -77,7 +77,7 @@ fn head(panel: &RequestPanel) -> Html {
     html! {
         <div class="card-head">
             <h2 class="card-title">{ page::request_kind(panel.kind) }</h2>
-            <span class="mono">{ panel.key.clone() }</span>
+            <span class="mono" translate="no">{ panel.key.clone() }</span>
             <span class="spring"></span>
             <span {class} data-testid="request-outcome" data-outcome={outcome}
                 data-kind={variant(panel.kind)} data-ending={variant(panel.ending)}>
@@ -95,7 +95,7 @@ fn wait((number, wait): (usize, &Wait)) -> Html {
 fn path(number: usize, way: &HopChain, link: &AppLink) -> Html {
     html! {
         <li key={number} class="way" data-coordinates={way.coordinates.then_some("")}>
-            <span class="way-from">{ way.from.clone() }</span>
+            <span class="way-from" translate="no">{ way.from.clone() }</span>
             { for way.hops.iter().enumerate().map(|(number, hop)| stop(number, hop, link)) }
             <span class="way-word" hidden={!way.coordinates}>{ page::COORDINATES_ITSELF }</span>
         </li>

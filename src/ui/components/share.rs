@@ -136,7 +136,8 @@ fn preview(content: &Content, canvas: &NodeRef) -> Html {
 
 fn text_preview(text: String, class: &'static str) -> Html {
     html! {
-        <pre class={classes!("share-preview", class)} role="region" tabindex="0" aria-label={export::PREVIEW}>{ text }</pre>
+        <pre class={classes!("share-preview", class)} role="region" tabindex="0" aria-label={export::PREVIEW}
+            translate="no">{ text }</pre>
     }
 }
 

@@ -182,7 +182,7 @@ fn BarButton(props: &BarButtonProps) -> Html {
 }
 
 pub(crate) fn brand() -> Html {
-    html! { <h1 class="brand">{ logo() }<span class="brand-name">{ labels::PRODUCT }</span></h1> }
+    html! { <h1 class="brand">{ logo() }<span class="brand-name" translate="no">{ labels::PRODUCT }</span></h1> }
 }
 
 /// Draws a ring with three nodes.

@@ -4,12 +4,12 @@
 use super::branches::Branches;
 use super::choice::{Choice, SelectOption};
 use super::icons::{Icon, icon};
+use super::seek::Seek;
 use crate::app::{LessonMsg, Playback, Playhead, Speed, TimeMsg, ViewMsg};
 use crate::scene::{BranchPanel, FlightRole, Timeline, Wait};
 use crate::text::page::{self, labels, timeline, workbench};
 use crate::time::SimTime;
 use crate::ui::attributes::aria_bool;
-use crate::ui::browser;
 use crate::ui::folds::Fold;
 use crate::ui::link::{AppLink, use_link};
 use std::rc::Rc;
@@ -43,7 +43,7 @@ pub(crate) fn Transport(props: &TransportProps) -> Html {
             <span class="flight-count muted">{ waits.map(|waits| page::waits(waits)) }</span>
             <Branches panel={props.branches.clone()} />
             <span class="message-filter">{ for has_filter.then(|| html! { <MessageFilter hidden={props.hidden} /> }) }</span>
-            <span class="now" data-testid="now">{ page::time(position.now) }</span>
+            <span class="now" translate="no" data-testid="now">{ page::time(position.now) }</span>
             <SpeedChoice speed={position.speed} />
             <button class="button is-quiet toggle-stage" hidden={!props.is_unfolded} data-testid="toggle-stage" onclick={on_stage}>
                 { if props.has_stage { timeline::HIDE_STAGE } else { timeline::SHOW_STAGE } }
@@ -61,9 +61,6 @@ pub(crate) struct ThinTransportProps {
     pub is_unfolded: bool,
 }
 
-/// The number of slider positions.
-const STOPS: i32 = 100;
-
 /// Renders the reduced playback controls for lessons.
 #[component]
 pub(crate) fn ThinTransport(props: &ThinTransportProps) -> Html {
@@ -73,7 +70,7 @@ pub(crate) fn ThinTransport(props: &ThinTransportProps) -> Html {
         <div class="transport">
             { buttons(props.position) }
             { seek(now, &props.picture) }
-            <span class="now" data-testid="now">{ page::time(now) }</span>
+            <span class="now" translate="no" data-testid="now">{ page::time(now) }</span>
             <SpeedChoice speed={props.position.speed} />
             { unfold(props.is_unfolded, link.sends(LessonMsg::ShowDiagram(!props.is_unfolded))) }
         </div>
@@ -90,32 +87,6 @@ fn unfold(is_unfolded: bool, onclick: Callback<MouseEvent>) -> Html {
 fn seek(now: SimTime, picture: &Rc<Timeline>) -> Html {
     // Clamp to the last event so that the slider stops re-rendering there.
     html! { <Seek now={now.min(picture.edge)} picture={picture.clone()} /> }
-}
-
-#[derive(Properties, PartialEq)]
-struct SeekProps {
-    now: SimTime,
-    picture: Rc<Timeline>,
-}
-
-/// Renders a slider over the whole run.
-#[component]
-fn Seek(props: &SeekProps) -> Html {
-    let link = use_link();
-    let (now, picture) = (props.now, props.picture.clone());
-    let length = picture.overview.scale.x_of(picture.edge).max(1);
-    let stop = ((picture.overview.scale.x_of(now) * STOPS + length / 2) / length).min(STOPS);
-    let oninput = link.reads(move |event: InputEvent| {
-        let time = match browser::value_of(&event).parse().ok()? {
-            STOPS => picture.edge,
-            stop => picture.overview.scale.time_at(length * stop / STOPS),
-        };
-        Some(TimeMsg::SeekTo(time).into())
-    });
-    html! {
-        <input class="seek" type="range" max={STOPS.to_string()} value={stop.to_string()} aria-label={labels::SCRUBBER}
-            aria-valuetext={page::time(now)} data-testid="seek" {oninput} />
-    }
 }
 
 fn buttons(position: Playhead) -> Html {

@@ -48,7 +48,7 @@ fn row(version: &VersionGlyph) -> Html {
     html! {
         <li key={version.id} {class} aria-label={page::version(version)} data-live={version.live.to_string()}
             data-clock={counters(&version.clock.entries)}>
-            <span class="version-cart"><b>{ version.letter.map(|letter| format!("{} ", letter.letter())) }</b>{ version.text.clone() }</span>
+            <span class="version-cart" translate="no"><b>{ version.letter.map(|letter| format!("{} ", letter.letter())) }</b>{ version.text.clone() }</span>
             { version_clock(&version.clock) }
             <span class="time-stamp">{ version.stamp_us.map(page::workbench::stamped) }</span>
         </li>

@@ -89,7 +89,7 @@ fn graph(panel: &VersionsPanel) -> Html {
         html! { <path {key} class="version-edge" d={path.clone()} /> }
     });
     html! {
-        <svg class="versions-graph" viewBox={view_box(panel.size)} aria-hidden="true">
+        <svg class="versions-graph" translate="no" viewBox={view_box(panel.size)} aria-hidden="true">
             <defs>
                 <marker id="version-arrow" class="version-arrow" markerWidth="7" markerHeight="7"
                     refX="6" refY="3.5" orient="auto" markerUnits="userSpaceOnUse">

@@ -43,7 +43,7 @@ pub(crate) fn Axis(props: &AxisProps) -> Html {
     });
     let place = |x: i32| format!("--x:{}px", px(x));
     let tick = |tick: &Tick| {
-        html! { <li key={tick.at.as_us()} class="tick" ~style={place(tick.x)}>{ page::time(tick.at) }</li> }
+        html! { <li key={tick.at.as_us()} class="tick" translate="no" ~style={place(tick.x)}>{ page::time(tick.at) }</li> }
     };
     let gap = |gap: &IdleGap| {
         html! { <li key={gap.x} class="idle" ~style={place(gap.x)}>{ timeline::idle(gap.length) }</li> }

@@ -24,7 +24,7 @@ pub(crate) fn LaneNames(props: &LaneNamesProps) -> Html {
     let name = |lane: &Lane| {
         let class = classes!("lane-name", lane.color.map_or("lane-client", color_class));
         let height = format!("--y:{}px;--lane:{room}px", px(lane.y));
-        html! { <li key={lane.name.clone()} {class} ~style={height}>{ lane.name.clone() }</li> }
+        html! { <li key={lane.name.clone()} {class} ~style={height} translate="no">{ lane.name.clone() }</li> }
     };
     html! {
         <ul class="lane-names" aria-hidden="true">

@@ -74,7 +74,7 @@ pub(crate) fn Messages(props: &MessagesProps) -> Html {
     let marked = selected.and_then(place_of).filter(|marked| Some(*marked) != place);
     html! {
         <>
-            <svg class="timeline-picture timeline-marks" viewBox={view_box(picture.size)}
+            <svg class="timeline-picture timeline-marks" translate="no" viewBox={view_box(picture.size)}
                 preserveAspectRatio="none" aria-hidden="true">
                 { for marked.map(|place| mark(&strokes[place], StrokePart::Way, "is-selected")) }
                 { for place.map(|place| mark(&strokes[place], pointed.map_or(StrokePart::Way, |one| one.part), "is-pointed")) }

@@ -31,7 +31,7 @@ pub(crate) fn Overlay(OverlayProps { picture, overlay }: &OverlayProps) -> Html 
     overlay.steps.iter().for_each(|step| line(&mut leaders, step.anchor, step.disc.middle()));
     html! {
         <>
-            <svg class="timeline-picture timeline-overlay" viewBox={view_box(picture.size)} preserveAspectRatio="none"
+            <svg class="timeline-picture timeline-overlay" translate="no" viewBox={view_box(picture.size)} preserveAspectRatio="none"
                 aria-hidden="true" font-size={StrokeLabel::LETTERS.to_string()}>
                 <g>{ for span }</g>
                 <path class="halo-causes" d={path(causes)} />

@@ -114,7 +114,7 @@ fn Course(props: &CourseProps) -> Html {
     let size = Size { width: props.width, height: HEIGHT };
     html! {
         <div class="overview-course" aria-hidden="true">
-            <svg class="overview-picture" viewBox={view_box(size)} preserveAspectRatio="none">
+            <svg class="overview-picture" translate="no" viewBox={view_box(size)} preserveAspectRatio="none">
                 <path class="overview-bars" d={bars} />
             </svg>
             { for props.course.landmarks.iter().map(landmark) }

@@ -2,6 +2,7 @@
 
 use crate::app::WindowMove;
 use crate::ui::browser;
+use crate::ui::swipe::Swipe;
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -20,6 +21,7 @@ pub(crate) struct Pointers {
     down: Vec<Pointer>,
     /// The first pointer's starting x coordinate.
     began: i32,
+    swipe: Swipe,
     /// Whether the gesture has become a drag or pinch.
     has_moved: bool,
     has_pinched: bool,
@@ -49,6 +51,7 @@ impl Pointers {
         let is_first = self.down.len() == 1;
         if is_first {
             self.began = x;
+            self.swipe = Swipe::begin(event);
         }
         (self.has_moved, self.has_pinched) = (!is_first, !is_first);
         is_first
@@ -56,13 +59,19 @@ impl Pointers {
 
     /// Updates a pointer's position and returns the resulting gesture.
     pub(crate) fn drag(&mut self, event: &PointerEvent, room: &Element) -> Option<Gesture> {
+        if !self.has_pinched {
+            self.swipe.follow(event);
+            if self.swipe.is_across() {
+                self.down.clear();
+            }
+        }
         let x = browser::place_in(event, room).x;
         let place = self.down.iter().position(|pointer| pointer.id == event.pointer_id())?;
         let before = std::mem::replace(&mut self.down[place].x, x);
         if let Some(other) = self.down.get(1 - place) {
             return Some(pinch((before, other.x), (x, other.x)));
         }
-        if !self.has_moved && x.abs_diff(self.began) < STILL {
+        if !self.has_moved && (x.abs_diff(self.began) < STILL || self.swipe != Swipe::Along) {
             self.down[place].x = before;
             return None;
         }

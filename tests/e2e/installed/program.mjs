@@ -1,6 +1,7 @@
 // Tests the installed program, in a folder that holds nothing else.
 
 import { spawn, spawnSync } from 'node:child_process';
+import { randomBytes } from 'node:crypto';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
@@ -40,6 +41,20 @@ test('open shows a scenario file', async ({ page, start }) => {
   writeFileSync(join(folder(), 'mine.json'), JSON.stringify({ version: 1, clients: ['Zoë'] }));
   await page.goto((await start('open', 'mine.json')).href);
   await expect(page.getByTestId('client-0')).toContainText('Zoë');
+});
+
+test('open gives a short address for a scenario that is too long for a command line', async ({ page, start }) => {
+  const about = randomBytes(150_000).toString('hex');
+  writeFileSync(join(folder(), 'long.json'), JSON.stringify({ version: 1, about, clients: ['Zoë'] }));
+  const { href } = await start('open', 'long.json');
+  expect(href.length).toBeLessThan(100);
+  await page.goto(href, { waitUntil: 'commit' });
+  await expect(page.getByTestId('client-0')).toContainText('Zoë', { timeout: 30_000 });
+});
+
+test('the page includes the license notices', async ({ start }) => {
+  const page = await (await fetch(await start('serve'))).text();
+  for (const part of ['The Quorumscope maintainers', '- yew ', 'The Inter Project Authors']) expect(page.includes(part), part).toBe(true);
 });
 
 test('a script gets an error for a taken port, a missing file or no command', async ({ start }) => {

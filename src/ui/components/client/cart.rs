@@ -47,7 +47,7 @@ pub(super) fn chip(client: u16, item: &Rc<str>, link: &AppLink) -> Html {
     let onclick = link.sends(Msg::Client(client, ClientMsg::RemoveItem(item.to_string())));
     html! {
         <span key={item.clone()} class="chip">
-            <span class="chip-text">{ item.clone() }</span>
+            <span class="chip-text" translate="no">{ item.clone() }</span>
             <button class="chip-remove" aria-label={page::remove_item(item)} {onclick}>
                 { icon(Icon::Close) }
             </button>

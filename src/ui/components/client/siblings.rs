@@ -40,7 +40,7 @@ fn sibling_cart(client: u16, place: usize, sibling: &Sibling, link: &AppLink) ->
     html! {
         <div key={place} class="sibling-cart">
             <span class="sibling-author">{ page::written_by(&sibling.author) }</span>
-            <span class="sibling-items">{ text }</span>
+            <span class="sibling-items" translate="no">{ text }</span>
             { version_clock(&sibling.clock) }
             { time_stamp(sibling) }
             <button class="button is-small" aria-label={keep} {onclick}>{ labels::KEEP }</button>

@@ -87,7 +87,7 @@ fn node(choice: &NodeChoice, link: &AppLink) -> Html {
         <button key={id} type="button" class={classes!("answer", "answer-node", color_class(choice.color), choice.is_chosen.then_some("is-chosen"))}
             aria-pressed={aria_bool(choice.is_chosen)} data-testid={format!("answer-node-{id}")}
             onclick={link.sends(LessonMsg::ToggleNode(id))}>
-            <span class="pip" aria-hidden="true">{ if choice.is_chosen { icon(Icon::Check) } else { html! {} } }</span>
+            <span class="pip" translate="no" aria-hidden="true">{ if choice.is_chosen { icon(Icon::Check) } else { html! {} } }</span>
             { choice.node.name.clone() }
         </button>
     }
@@ -112,7 +112,7 @@ fn counter(place: usize, field: &ClockEntry, link: &AppLink) -> Html {
     });
     html! {
         <div key={place} class={classes!("answer-counter", color.map(color_class))}>
-            <label class="pip" for={format!("counter-{place}")}>{ actor.clone() }</label>
+            <label class="pip" translate="no" for={format!("counter-{place}")}>{ actor.clone() }</label>
             { button(counter.saturating_sub(1), false, Icon::Minus) }
             <input id={format!("counter-{place}")} class="field counter-field" type="number" min="0" max="99"
                 inputmode="numeric" aria-label={words::counter(actor)} value={counter.to_string()}

@@ -1,0 +1,113 @@
+//! Reads links that people write by hand, such as `preset=cassandra&nodes=5&r=1`, and explains their mistakes.
+
+use crate::app::examples::SANDBOX;
+use crate::link::{self, LinkFault, Opens, PageLink};
+use crate::scenario::{self, Setting};
+use crate::text::link as words;
+
+/// Every setting parses a scenario, so a longer link is only checked this far.
+const SETTINGS_MAX: usize = 64;
+
+/// A link, with a sentence of advice for the parts that it left out.
+pub(crate) struct ReadLink {
+    pub link: PageLink,
+    pub advice: String,
+}
+
+/// Parses any link. One without a run of its own applies its settings to the default cluster.
+///
+/// # Errors
+/// Returns the reason if there is nothing to open.
+pub(crate) fn read_link(text: &str) -> Result<ReadLink, String> {
+    match link::read(text) {
+        Ok(link) if link.opens != Opens::Nothing => Ok(with_advice(link, Vec::new())),
+        Ok(_) | Err(LinkFault::NoRun) => read_settings(text),
+        Err(fault) => Err(fault.to_string()),
+    }
+}
+
+fn read_settings(text: &str) -> Result<ReadLink, String> {
+    let (options, parts): (Vec<_>, Vec<_>) = split(text).partition(|part| link::is_meant(part));
+    let (run, mut refused) = apply(&parts[..parts.len().min(SETTINGS_MAX)]);
+    refused.extend(parts.get(SETTINGS_MAX).map(|part| (*part, words::TOO_MANY.to_owned())));
+    let mut options = options.join("&");
+    options.extend(run.map(|run| format!("&run={run}")));
+    let (parts, reasons): (Vec<_>, Vec<_>) = refused.into_iter().unzip();
+    let link = link::read(&options).map_err(|fault| match parts.is_empty() {
+        true => fault.to_string(),
+        false => {
+            words::not_understood(&link::listed(&parts).join(", "), &sentences(reasons.clone()))
+        }
+    })?;
+    let mut read = with_advice(link, reasons);
+    read.link.left_out.extend(link::listed(&parts));
+    Ok(read)
+}
+
+/// Splits at `&`, and at a comma, semicolon or space that a `name=` follows.
+fn split(text: &str) -> impl Iterator<Item = &str> {
+    let is_gap = |letter| matches!(letter, ',' | ';' | ' ');
+    let mut parts = Vec::new();
+    for mut rest in text.trim().trim_start_matches(['#', '?', '/']).split('&') {
+        rest = rest.strip_prefix("amp;").unwrap_or(rest);
+        let gap = |rest: &str| {
+            let value = rest.find('=')? + 1;
+            let name = rest[value..].split_once('=')?.0.trim_end();
+            Some(value + name.rfind(is_gap)?)
+        };
+        while let Some(at) = gap(rest) {
+            parts.push(&rest[..at]);
+            rest = &rest[at..];
+        }
+        parts.push(rest);
+    }
+    parts.into_iter().map(move |part| part.trim_matches(is_gap)).filter(|part| !part.is_empty())
+}
+
+/// Returns the scenario if any part was understood, and the other parts with their reasons.
+fn apply<'a>(parts: &[&'a str]) -> (Option<String>, Vec<(&'a str, String)>) {
+    let mut settings: Vec<_> = parts.iter().map(|part| (*part, Setting::read(part))).collect();
+    settings.sort_by_key(|(_, setting)| setting.rank());
+    let (mut built, mut taken, mut refused) = (None, Vec::new(), Vec::new());
+    for (part, setting) in settings {
+        let name = &setting.name;
+        let outcome = if !setting.is_known() {
+            Err(words::unknown(&link::shortened(name), &setting.suggestion(&link::PARTS)))
+        } else if taken.contains(name) {
+            Err(words::repeated(name))
+        } else {
+            let before = built.clone().or_else(|| scenario::parse(SANDBOX).ok());
+            let Some(before) = before else { unreachable!("a test reads the default cluster") };
+            let keeps_n = taken.iter().any(|name| name == "n");
+            setting.apply(&before, keeps_n).map_err(|why| words::invalid(&why))
+        };
+        match outcome {
+            Ok(scenario) => {
+                built = Some(scenario);
+                taken.push(setting.name);
+            }
+            Err(why) => refused.push((part, why)),
+        }
+    }
+    (built.map(|scenario| scenario.blank_text()), refused)
+}
+
+fn with_advice(link: PageLink, reasons: Vec<String>) -> ReadLink {
+    let advise = |part: &String| {
+        let setting = Setting::read(part);
+        match words::option(&setting.name) {
+            Some(advice) => advice.to_owned(),
+            None if link::is_meant(part) => words::ONE_TARGET.to_owned(),
+            None if setting.is_known() => words::SETTINGS_ALONE.to_owned(),
+            None => words::unknown(&setting.name, &setting.suggestion(&link::PARTS)),
+        }
+    };
+    let advice = sentences(link.left_out.iter().map(advise).chain(reasons).collect());
+    ReadLink { link, advice }
+}
+
+/// Joins the first few different sentences.
+fn sentences(all: Vec<String>) -> String {
+    let different = all.iter().enumerate().filter(|(at, one)| !all[..*at].contains(one));
+    different.map(|(_, one)| one.as_str()).take(4).collect::<Vec<_>>().join(" ")
+}

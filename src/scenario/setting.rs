@@ -1,0 +1,181 @@
+//! Changes one setting of a blank scenario, given as text: `r` and `1`, or `preset` and `Cassandra`.
+
+use super::error::{did_you_mean, unknown};
+use super::format::{Nodes, Quorum};
+use super::{Changes, Scenario, blank_from, json, parse};
+use crate::dynamo::policy::{Knob, PRESETS, Policy, Topology};
+use crate::limits::NODES_MAX;
+use serde_json::Value;
+
+/// The settings that aren't knobs, in the order to apply them. Each limits the ones after it.
+const BASICS: [&str; 10] = ["preset", "n", "nodes", "r", "w", "pr", "pw", "dw", "clients", "seed"];
+
+/// One named value, as someone typed it.
+pub(crate) struct Setting<'a> {
+    pub name: String,
+    value: &'a str,
+}
+
+impl<'a> Setting<'a> {
+    /// Reads `name=value`. A preset's name alone selects that preset.
+    pub(crate) fn read(text: &'a str) -> Self {
+        let (name, value) = match text.split_once('=') {
+            Some((name, value)) => (name.trim().to_ascii_lowercase().replace('-', "_"), value),
+            None if preset(text).is_ok() => ("preset".to_owned(), text),
+            None => (text.to_ascii_lowercase(), ""),
+        };
+        // A link at the end of a sentence often takes the punctuation along.
+        let value = value.trim_end_matches(['.', ')', '/']).trim_matches([' ', '"', '\'']);
+        let (name, value) = match (name.as_str(), truth(value)) {
+            ("system", _) => ("preset", value),
+            ("rf" | "replicas" | "replication_factor", _) => ("n", value),
+            ("tokens" | "vnodes", _) => ("virtual_nodes", value),
+            ("sloppy", Some(true)) => ("quorum_mode", "sloppy"),
+            ("sloppy", Some(false)) => ("quorum_mode", "strict"),
+            ("sloppy", None) => ("quorum_mode", value),
+            (name, _) => (name, value),
+        };
+        Self { name: name.to_owned(), value }
+    }
+
+    /// Returns this setting's place in the order to apply settings in.
+    pub(crate) fn rank(&self) -> usize {
+        BASICS.iter().position(|name| *name == self.name).unwrap_or(BASICS.len())
+    }
+
+    pub(crate) fn is_known(&self) -> bool {
+        names().any(|name| name == self.name)
+    }
+
+    /// Returns a message suffix that suggests the closest setting or one of `others`, or an empty string.
+    pub(crate) fn suggestion(&self, others: &[&'static str]) -> String {
+        did_you_mean(&self.name, &names().chain(others.iter().copied()).collect::<Vec<_>>())
+    }
+
+    /// Returns the scenario with this setting. With `keeps_n`, too few nodes are an error instead of
+    /// lowering N.
+    ///
+    /// # Errors
+    /// Returns the reason if the value is invalid.
+    pub(crate) fn apply(&self, scenario: &Scenario, keeps_n: bool) -> Result<Scenario, String> {
+        let policy = &scenario.setup().policy;
+        let same = Changes { policy: Some(policy), ..Changes::default() };
+        match self.name.as_str() {
+            "preset" => {
+                let preset = preset(self.value)?;
+                let policy = Policy::of_new_cluster(preset);
+                changed(scenario, Changes { preset: Some(preset), policy: Some(&policy), ..same })
+            }
+            "n" => self.apply_n(scenario),
+            "nodes" => {
+                let new = changed(scenario, Changes { nodes: Some(self.nodes()?), ..same })?;
+                match (policy.quorum.n, new.setup().policy.quorum.n) {
+                    (n, left) if keeps_n && left != n => {
+                        Err(format!("n = {n} needs {n} nodes; change one of the two"))
+                    }
+                    _ => Ok(new),
+                }
+            }
+            "clients" if self.value.parse::<u32>().is_ok() => {
+                Err("clients must be names, such as Alice,Bob,Carol".to_owned())
+            }
+            "clients" => changed(scenario, Changes { clients: Some(self.names()), ..same }),
+            "seed" => {
+                let seed = self.value.parse().map_err(|_| "the seed must be a whole number")?;
+                changed(scenario, Changes { seed: Some(seed), ..same })
+            }
+            "r" | "w" | "pr" | "pw" | "dw" => self.apply_field(scenario, "/cluster/quorum"),
+            _ => self.apply_field(scenario, "/cluster"),
+        }
+    }
+
+    /// Sets N, lowers R and W to fit, and adds nodes if there are too few.
+    fn apply_n(&self, scenario: &Scenario) -> Result<Scenario, String> {
+        let n =
+            self.value.parse().ok().filter(|n| *n > 0).ok_or("n must be a number from 1 to 255")?;
+        let mut policy = scenario.setup().policy.clone();
+        if policy.quorum.reads().max(policy.quorum.writes()) > n {
+            policy.quorum = policy.quorum.at_most(n);
+        }
+        policy.quorum.n = n;
+        // Under a single leader, every node is a replica.
+        let resizes = policy.topology == Topology::SingleLeader
+            || scenario.setup().names.nodes.len() < usize::from(n);
+        let nodes = resizes.then_some(Nodes::Count(n.into()));
+        changed(scenario, Changes { policy: Some(&policy), nodes, ..Changes::default() })
+    }
+
+    /// Sets a field of the object at `pointer` in the scenario's file, and has the file reader judge it.
+    fn apply_field(&self, scenario: &Scenario, pointer: &str) -> Result<Scenario, String> {
+        let mut head = scenario.head.clone();
+        let quorum = Quorum::of(scenario.setup().policy.quorum);
+        head.cluster.get_or_insert_default().quorum = Some(quorum);
+        let file = json::or_panic(json::compact(&head));
+        let with = |value| {
+            let mut file: Value = serde_json::from_str(&file).map_err(|error| error.to_string())?;
+            if let Some(Value::Object(fields)) = file.pointer_mut(pointer) {
+                fields.insert(self.name.clone(), value);
+            }
+            parse(&file.to_string()).map_err(|problem| problem.sentence().to_owned())
+        };
+        let text = self.value.to_ascii_lowercase();
+        let literal = match self.name.as_str() {
+            "gossip" | "anti_entropy" => Value::from_iter([("every", text.as_str())]),
+            _ => serde_json::from_str(&text).unwrap_or_else(|_| text.as_str().into()),
+        };
+        let others = match truth(&text) {
+            Some(true) => vec![true.into()],
+            Some(false) => vec![false.into(), Value::Null, "none".into()],
+            None => Vec::new(),
+        };
+        with(literal).or_else(|why| others.into_iter().find_map(|it| with(it).ok()).ok_or(why))
+    }
+
+    fn nodes(&self) -> Result<Nodes, String> {
+        match self.value.parse() {
+            Ok(count @ 1..) if count <= NODES_MAX => Ok(Nodes::Count(count)),
+            _ if self.value.contains(',') => Ok(Nodes::Names(self.names())),
+            _ => {
+                Err(format!("nodes must be a number from 1 to {NODES_MAX}, or names such as A,B,C"))
+            }
+        }
+    }
+
+    fn names(&self) -> Vec<String> {
+        let names = self.value.split(',').map(str::trim).filter(|name| !name.is_empty());
+        names.map(str::to_owned).collect()
+    }
+}
+
+fn names() -> impl Iterator<Item = &'static str> {
+    BASICS.into_iter().chain(["virtual_nodes"]).chain(Knob::ALL.iter().map(|knob| knob.name()))
+}
+
+fn truth(value: &str) -> Option<bool> {
+    match value.to_ascii_lowercase().as_str() {
+        "on" | "yes" | "true" | "1" => Some(true),
+        "off" | "no" | "false" | "0" | "none" | "null" => Some(false),
+        _ => None,
+    }
+}
+
+/// Finds a preset by its name, with or without its maker's: `Cassandra` or `Apache Cassandra`.
+fn preset(name: &str) -> Result<&'static str, String> {
+    let known: Vec<_> = PRESETS.iter().map(|preset| preset.name).collect();
+    let is_maker =
+        |word: &&str| ["amazon", "apache", "aws"].iter().any(|it| it.eq_ignore_ascii_case(word));
+    let product: String = name.split([' ', '-', '_', '+']).skip_while(is_maker).collect();
+    let found = known.iter().find(|known| known.eq_ignore_ascii_case(&product));
+    found.copied().ok_or_else(|| unknown("preset", name, &known))
+}
+
+fn changed(scenario: &Scenario, changes: Changes<'_>) -> Result<Scenario, String> {
+    blank_from(scenario, changes).map_err(|problem| problem.sentence().to_owned())
+}
+
+impl Scenario {
+    /// Returns the file of a blank scenario.
+    pub(crate) fn blank_text(&self) -> String {
+        json::or_panic(json::compact(&self.head))
+    }
+}

@@ -1,0 +1,66 @@
+//! Advice on the parts of a link that weren't understood.
+
+const REASON_LETTERS_MAX: usize = 240;
+
+pub(crate) const ONE_TARGET: &str = "A link opens one example, lesson or run.";
+pub(crate) const SETTINGS_ALONE: &str =
+    "Settings such as r=1 only work in a link without an example, lesson or run.";
+pub(crate) const TOO_MANY: &str = "The link has too many parts.";
+pub(crate) const COPIED_LOCAL: &str = "Link copied, but it only works on this computer. \
+    To share the run, save it as a file.";
+pub(crate) const NOT_COPIED_IN_FRAME: &str =
+    "Couldn't copy the link. Show its QR code and copy the link from there.";
+
+/// Returns how to write the option with this name, if there is one.
+pub(crate) fn option(name: &str) -> Option<&'static str> {
+    Some(match name {
+        "at" => "Write at= once, in microseconds, such as at=1500000.",
+        "step" => "Write step= once, with a lesson and a number from 1.",
+        "theme" => "Write theme=light, theme=dark or theme=system.",
+        "present" => "Write present=1 for the presenter view.",
+        "fp" => "Leave out fp=, which only Share needs.",
+        _ => return None,
+    })
+}
+
+/// `suggestion` is empty, or a question that starts with a semicolon.
+pub(crate) fn unknown(name: &str, suggestion: &str) -> String {
+    match suggestion {
+        "" => {
+            "A link can set preset, nodes, n, r, w, clients, tokens, seed, sloppy and other rules."
+                .into()
+        }
+        _ => format!("\"{name}\" is unknown{suggestion}"),
+    }
+}
+
+pub(crate) fn no_lesson(why: &str) -> String {
+    format!("Couldn't open this link. {}", invalid(why))
+}
+
+pub(crate) fn past_the_end(step: u32, steps: usize) -> String {
+    format!("The link asks for step {step}, but this lesson has {steps} steps. This is its end.")
+}
+
+pub(crate) fn repeated(name: &str) -> String {
+    format!("Set {name} only once.")
+}
+
+/// Makes a sentence of the reason why a value is invalid.
+pub(crate) fn invalid(why: &str) -> String {
+    // The reason may quote a value of any length.
+    let mut letters = why.chars();
+    let first = letters.next().unwrap_or_default().to_ascii_uppercase();
+    let why: String = letters.by_ref().take(REASON_LETTERS_MAX).collect();
+    let end = match letters.next() {
+        Some(_) => "...",
+        None if why.ends_with('?') => "",
+        None => ".",
+    };
+    format!("{first}{why}{end}")
+}
+
+/// Describes a link of which no part was understood.
+pub(crate) fn not_understood(parts: &str, advice: &str) -> String {
+    format!("no part of the link was understood ({parts}). {}", advice.trim_end_matches('.'))
+}

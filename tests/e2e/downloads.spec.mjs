@@ -1,0 +1,86 @@
+// What leaves the page: media types of downloads, the size of a canvas, shared links, and the license notices.
+
+import { pathToFileURL } from 'node:url';
+import { expect, test } from '@playwright/test';
+import { pageAddress, singleFile } from './browser.mjs';
+import { open } from './helpers.mjs';
+import { openHelp } from './runs.mjs';
+import { notifies } from './sentences.mjs';
+
+const TYPES = { json: 'application/json', svg: 'image/svg+xml', txt: 'text/plain', csv: 'text/csv', png: 'image/png' };
+
+async function openExport(page) {
+  await page.getByTestId('share').click();
+  await page.getByTestId('export').click();
+  await expect(page.getByTestId('share-dialog')).toBeVisible();
+}
+
+test('every download has the media type of its name', async ({ page }) => {
+  await open(page, { fragment: 'example=quorum&at=120000', calm: true });
+  await page.evaluate(() => {
+    const create = URL.createObjectURL;
+    URL.createObjectURL = (blob) => {
+      window.lastType = blob.type;
+      return create(blob);
+    };
+  });
+  const endings = new Set();
+  const download = async (button) => {
+    const [file] = await Promise.all([page.waitForEvent('download'), page.getByTestId(button).click()]);
+    const type = file.url().startsWith('data:') ? file.url().slice(5) : await page.evaluate(() => window.lastType);
+    const ending = file.suggestedFilename().split('.').pop();
+    expect(type.split(';')[0], file.suggestedFilename()).toBe(TYPES[ending]);
+    endings.add(ending);
+  };
+  await download('save');
+  await openExport(page);
+  const formats = page.getByTestId('export-format');
+  for (let index = 0; index < (await formats.locator('option').count()); index += 1) {
+    await formats.selectOption({ index });
+    await download('share-action');
+  }
+  expect([...endings].sort()).toEqual(Object.keys(TYPES).sort());
+});
+
+test("the timeline of a large cluster fits iOS's largest canvas", async ({ page }) => {
+  await open(page, { fragment: 'nodes=256', calm: true });
+  await openExport(page);
+  await page.getByTestId('export-format').selectOption({ index: 2 });
+  const pixels = () => page.locator('canvas.share-preview').evaluate(({ width, height }) => width * height);
+  await expect.poll(pixels).toBeGreaterThan(16_000_000);
+  expect(await pixels()).toBeLessThanOrEqual(4096 * 4096);
+});
+
+for (const [host, copies, tone, notice] of [
+  ['course.example', true, 'information', 'the link is copied'],
+  ['course.example', false, 'warning', 'copying fails'],
+  ['localhost', true, 'warning', 'a local link is copied'],
+]) {
+  test(`Share on ${host}: ${notice}`, async ({ page }) => {
+    const address = `https://${host}/`;
+    await page.route(`${address}**`, async (route) => {
+      await route.fulfill({ response: await route.fetch({ url: route.request().url().replace(address, pageAddress()) }) });
+    });
+    await page.addInitScript((works) => {
+      navigator.clipboard.writeText = () => (works ? Promise.resolve() : Promise.reject(new Error('denied')));
+    }, copies);
+    await open(page, { address });
+    await page.getByTestId('share').click();
+    await notifies(page, tone, notice);
+  });
+}
+
+for (const [build, address] of [['folder', pageAddress], ['single file', () => pathToFileURL(singleFile()).href]]) {
+  test(`the help of the ${build} links to the license notices`, async ({ page, context }) => {
+    await open(page, { address: address() });
+    await openHelp(page);
+    const [notices] = await Promise.all([context.waitForEvent('page'), page.getByTestId('licenses-link').click()]);
+    for (const part of ['The Quorumscope maintainers', '- yew ', '- qrcodegen ', 'SIL Open Font License']) {
+      await expect(notices.locator('body')).toContainText(part);
+    }
+  });
+}
+
+test("the font's license is a file", async ({ request }) => {
+  expect(await (await request.get('inter-license.txt')).text()).toContain('The Inter Project Authors');
+});
