@@ -32,7 +32,8 @@ impl SingleFile {
             command.arg("--quiet").arg("--manifest-path").arg(&manifest);
             command
         };
-        let mut packer_build = packer("build").spawn()?;
+        // The wasm takes longer and ends on one core, so let it go first.
+        let mut packer_build = packer("build").arg("--jobs=1").spawn()?;
         let wasm = ["--locked", "--profile", self.profile, "--bin", "quorumscope"];
         let compiled = run(self.cargo("build", WASM).args(wasm));
         // If this build failed, the run below repeats it and fails too.

@@ -1,7 +1,7 @@
 //! `cargo xtask bench`: benchmarks the engine natively and the page in a browser.
 
 use crate::server::{Server, Site};
-use crate::{dist, e2e, rate, rust};
+use crate::{budget, dist, e2e, rate, rust};
 use anyhow::Result;
 use clap::Args;
 use std::path::PathBuf;
@@ -40,7 +40,9 @@ pub fn run(options: &Options) -> Result<()> {
     if options.page || all {
         println!("=== Page");
         dist::build()?;
-        let serve = |folder| Server::start(Site { compress: true, ..Site::of(folder) }, 0..=0);
+        let serve = |folder| {
+            Server::start(Site { brotli: Some(budget::compress), ..Site::of(folder) }, 0..=0)
+        };
         let other = options.against.clone().map(serve).transpose()?;
         let addresses = other.iter().map(|server| server.address("/").into()).collect();
         let (command, _server) = e2e::script("bench.mjs", addresses, true)?;

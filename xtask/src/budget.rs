@@ -1,9 +1,9 @@
 //! Checks the page's download size, using Brotli at maximum quality.
 
+use crate::node::Node;
 use crate::split;
 use anyhow::{Context, Result, bail};
 use std::fs;
-use std::io::Write;
 use std::path::Path;
 
 /// The size budget in bytes for the wasm needed before the first interaction. On the benchmark's slow
@@ -88,29 +88,20 @@ fn measure(folder: &Path) -> Result<Vec<Measured>> {
     Ok(files)
 }
 
-/// Compresses `content` with Brotli.
+/// Compresses `content` with Node's Brotli, whose default is quality 11. The Rust crate would add half a minute
+/// to the first `cargo xtask`.
 ///
 /// # Errors
-/// Propagates compressor errors, which shouldn't occur in memory.
+/// Fails if Node is missing.
 pub fn compress(content: &[u8]) -> Result<Vec<u8>> {
-    let mut compressed = Vec::new();
-    let mut writer = brotli::CompressorWriter::new(&mut compressed, 1 << 16, 11, 22);
-    writer.write_all(content).context("cannot compress")?;
-    // Dropping the writer finishes the stream.
-    drop(writer);
-    Ok(compressed)
+    let script = "process.stdin.pipe(zlib.createBrotliCompress()).pipe(process.stdout)";
+    let node = Node::find()?.script("--eval", vec![script.into()]);
+    Ok(node.stdin_bytes(content).stdout_capture().run().context("cannot compress")?.stdout)
 }
 
 #[cfg(test)]
 mod tests {
-    use super::{Measured, compress, first_part, verdict};
-
-    #[test]
-    fn compresses() {
-        let text = "the same words again, ".repeat(100);
-        let compressed = compress(text.as_bytes()).expect("compresses");
-        assert!(compressed.len() < 60, "{} bytes", compressed.len());
-    }
+    use super::{Measured, first_part, verdict};
 
     #[test]
     fn the_budget_itself_is_within_the_budget() {

@@ -4,7 +4,7 @@ use crate::counts::Counts;
 use crate::node::Node;
 use crate::server::{SUB_PATH, Server, Site};
 use crate::slowest::Slowest;
-use crate::{browser, dist, process, split, workspace};
+use crate::{browser, budget, dist, process, split, workspace};
 use anyhow::Result;
 use clap::Args;
 use duct::Expression;
@@ -67,7 +67,7 @@ pub fn script(
         println!("The page isn't split, so the @split tests are skipped.");
         arguments.push("--grep-invert=@split".into());
     }
-    let site = Site { compress, ..Site::of(workspace::dist()) };
+    let site = Site { brotli: compress.then_some(budget::compress), ..Site::of(workspace::dist()) };
     let server = Server::start(site, 0..=0)?;
     let mut command = node
         .script(script, arguments)

@@ -1,6 +1,5 @@
 //! Serves a folder on localhost, with the headers that docs/deploy.md asks of a host.
 
-use crate::budget;
 use anyhow::{Context, Result, anyhow, bail};
 use axum::body::{Body, Bytes, to_bytes};
 use axum::extract::{Request, State};
@@ -26,25 +25,28 @@ const CONTENT_SECURITY_POLICY: &str = "default-src 'none'; script-src 'self' 'wa
 /// A second address of every site, to test serving the page from a subfolder.
 pub const SUB_PATH: &str = "/a/folder/below/";
 
+type Brotli = fn(&[u8]) -> Result<Vec<u8>>;
+
 pub struct Site {
     pub folder: PathBuf,
-    /// Whether to compress responses, as public hosts do.
-    pub compress: bool,
+    /// Compresses responses, as public hosts do.
+    pub brotli: Option<Brotli>,
     /// True for the single-file page, which the strict policy would block.
     pub has_inline_scripts: bool,
 }
 
 impl Site {
     pub fn of(folder: PathBuf) -> Self {
-        Self { folder, compress: false, has_inline_scripts: false }
+        Self { folder, brotli: None, has_inline_scripts: false }
     }
 
     fn router(self) -> Router {
         let files = ServeDir::new(self.folder);
         let mut router =
             Router::new().nest_service(SUB_PATH, files.clone()).fallback_service(files);
-        if self.compress {
-            router = router.layer(middleware::from_fn_with_state(Compressed::default(), compress));
+        if let Some(brotli) = self.brotli {
+            router = router
+                .layer(middleware::from_fn_with_state((brotli, Compressed::default()), compress));
         }
         router.layer(middleware::from_fn_with_state(self.has_inline_scripts, add_headers))
     }
@@ -113,7 +115,7 @@ async fn add_headers(
 type Compressed = Arc<Mutex<HashMap<String, Bytes>>>;
 
 async fn compress(
-    State(known): State<Compressed>,
+    State((brotli, known)): State<(Brotli, Compressed)>,
     request: Request,
     next: Next,
 ) -> Result<Response, StatusCode> {
@@ -127,7 +129,7 @@ async fn compress(
     if !known.contains_key(&path) {
         let failed = StatusCode::INTERNAL_SERVER_ERROR;
         let plain = to_bytes(body, usize::MAX).await.map_err(|_| failed)?;
-        known.insert(path.clone(), budget::compress(&plain).map_err(|_| failed)?.into());
+        known.insert(path.clone(), brotli(&plain).map_err(|_| failed)?.into());
     }
     head.headers.insert(header::CONTENT_LENGTH, known[&path].len().into());
     head.headers.insert(header::CONTENT_ENCODING, HeaderValue::from_static("br"));
@@ -196,15 +198,14 @@ mod tests {
     #[test]
     fn compresses_and_allows_inline_scripts_if_asked() {
         let folder = folder("options");
-        let site = Site { folder: folder.clone(), compress: true, has_inline_scripts: true };
+        let brotli: super::Brotli = |plain| Ok(plain[..3].to_vec());
+        let site = Site { folder: folder.clone(), brotli: Some(brotli), has_inline_scripts: true };
         let (head, body) = get(&Server::start(site, 0..=0).expect("starts"), "/");
         assert!(
             head.contains("content-encoding: br") && !head.contains("security-policy"),
             "{head}"
         );
-        let mut plain = Vec::new();
-        brotli::BrotliDecompress(&mut body.as_slice(), &mut plain).expect("is brotli");
-        assert_eq!(plain, b"the page");
+        assert!(head.contains("content-length: 3") && body == b"the", "{head}");
         clean_up(&folder);
     }
 
