@@ -89,7 +89,9 @@ fn rejects_decompression_bombs() {
 
 #[test]
 fn a_packed_run_never_ends_in_punctuation() {
-    let runs = (0..2_000).map(|seed| format!("{{\"seed\":{}}}", seed * 7_919));
+    // Short texts use deflate's fixed codes, which always end in zeros.
+    let file = include_str!("../../runs/two-carts.json");
+    let runs = (0..400).map(|seed| format!("{file}{}", seed * 7_919));
     let mut lengthened = 0;
     for run in runs {
         let packed = pack(&run);
