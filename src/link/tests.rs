@@ -89,14 +89,13 @@ fn rejects_decompression_bombs() {
 
 #[test]
 fn a_packed_run_never_ends_in_punctuation() {
-    // Short texts use deflate's fixed codes, which always end in zeros.
     let file = include_str!("../../runs/two-carts.json");
-    let runs = (0..400).map(|seed| format!("{file}{}", seed * 7_919));
+    let runs = (0..file.len()).filter_map(|end| file.get(..end));
     let mut lengthened = 0;
     for run in runs {
-        let packed = pack(&run);
+        let packed = pack(run);
         assert!(packed.ends_with(|letter: char| letter.is_ascii_alphanumeric()), "{packed}");
-        assert_eq!(unpack(&packed).as_deref(), Ok(run.as_str()));
+        assert_eq!(unpack(&packed).as_deref(), Ok(run));
         lengthened += usize::from(packed != BASE64.encode(compress_to_vec(run.as_bytes(), EFFORT)));
     }
     assert!(lengthened > 0, "no run needed the empty block");
