@@ -19,17 +19,22 @@ const STEPS_AT_ONCE: u64 = 100_000;
 /// Returns true if opening this link leaves the sandbox run unchanged.
 #[must_use]
 pub fn keeps_sandbox(text: &str) -> bool {
-    opens_lessons(text) || read_link(text).is_ok_and(|read| read.link.opens == Opens::Nothing)
+    read_link(text)
+        .is_ok_and(|read| read.link.opens == Opens::Nothing || is_lesson(&read.link.opens))
 }
 
 /// Returns true if a link opens a lesson, a receipt or the list of lessons.
 #[must_use]
 pub fn opens_lessons(text: &str) -> bool {
-    read_link(text).is_ok_and(|read| match read.link.opens {
-        Opens::Run(run) => lesson::is_meant(&run),
+    read_link(text).is_ok_and(|read| is_lesson(&read.link.opens))
+}
+
+fn is_lesson(opens: &Opens) -> bool {
+    match opens {
+        Opens::Run(run) => lesson::is_meant(run),
         Opens::Lessons | Opens::Lesson { .. } | Opens::Receipt(_) => true,
         Opens::Example(_) | Opens::Nothing => false,
-    })
+    }
 }
 
 impl Model {
