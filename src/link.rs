@@ -361,7 +361,7 @@ impl PartReader {
     }
 }
 
-/// Returns as much of the ignored parts as a message should quote.
+/// Shortens the ignored parts to fit a message.
 pub(crate) fn listed(parts: &[&str]) -> Vec<String> {
     let mut shown = Vec::new();
     parts.iter().for_each(|part| list(&mut shown, part));

@@ -248,7 +248,7 @@ pub enum FileMsg {
     /// Downloads the run as a file.
     Save,
     LinkCopied,
-    /// A link was copied that points to this computer.
+    /// The copied link only works on this computer.
     LocalLinkCopied,
     BrowserFailed(BrowserFailure),
 }

@@ -38,7 +38,7 @@ impl<'a> Setting<'a> {
         Self { name: name.to_owned(), value }
     }
 
-    /// Returns this setting's place in the order to apply settings in.
+    /// Returns when to apply this setting. Lower ranks go first.
     pub(crate) fn rank(&self) -> usize {
         BASICS.iter().position(|name| *name == self.name).unwrap_or(BASICS.len())
     }

@@ -60,7 +60,7 @@ pub(crate) fn invalid(why: &str) -> String {
     format!("{first}{why}{end}")
 }
 
-/// Describes a link of which no part was understood.
+/// Says that the page understood nothing in the link.
 pub(crate) fn not_understood(parts: &str, advice: &str) -> String {
     format!("no part of the link was understood ({parts}). {}", advice.trim_end_matches('.'))
 }

@@ -109,7 +109,7 @@ fn is_on(path: LessonPath, name: &str) -> bool {
     }
 }
 
-/// Returns stored progress that includes both texts.
+/// Merges two stored progress records.
 #[cfg(target_arch = "wasm32")]
 pub(crate) fn merged_progress(one: &str, other: &str) -> String {
     let mut progress = Progress::read(one);

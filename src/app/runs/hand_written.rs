@@ -5,7 +5,7 @@ use crate::link::{self, LinkFault, Opens, PageLink};
 use crate::scenario::{self, Setting};
 use crate::text::link as words;
 
-/// Every setting parses a scenario, so a longer link is only checked this far.
+/// The most settings to read from one link. Each one parses a scenario.
 const SETTINGS_MAX: usize = 64;
 
 /// A link, with a sentence of advice for the parts that it left out.
