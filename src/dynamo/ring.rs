@@ -10,6 +10,7 @@
 
 pub mod change;
 pub mod claim;
+pub(crate) mod given;
 pub mod placement;
 
 use super::hash::md5;

@@ -3,8 +3,9 @@
 use super::compiled::Scenario;
 use super::error::Problem;
 use super::format::{Cluster, File, Nodes, Quorum};
-use super::{json, parse};
+use super::{json, letter_name, parse};
 use crate::dynamo::policy::{PRESETS, Policy, Topology};
+use std::rc::Rc;
 
 /// Overrides for [`blank_from`]. `None` keeps the original setting.
 #[derive(Clone, Debug, Default)]
@@ -28,10 +29,17 @@ pub fn blank_from(scenario: &Scenario, changes: Changes<'_>) -> Result<Scenario,
     let head = &scenario.head;
     let mut cluster = head.cluster.clone().unwrap_or_default();
     if let Some(preset) = changes.preset {
+        // Another system places tokens its own way, unless the file lists them.
+        if cluster.tokens.is_none() && preset != scenario.preset() {
+            cluster.drop_given_ring();
+        }
         cluster = Cluster {
             preset: Some(preset.to_owned()),
             nodes: cluster.nodes,
             preference: cluster.preference,
+            ring: cluster.ring,
+            tokens: cluster.tokens,
+            positions: cluster.positions,
             ..Cluster::default()
         };
     }
@@ -39,7 +47,11 @@ pub fn blank_from(scenario: &Scenario, changes: Changes<'_>) -> Result<Scenario,
     if let Some(policy) = changes.policy {
         cluster.set_difference(policy, &usual);
     }
+    if cluster.has_given_ring() {
+        (cluster.placement, cluster.partitions, cluster.virtual_nodes) = (None, None, None);
+    }
     if let Some(nodes) = changes.nodes {
+        space_evenly(&mut cluster, &nodes, &scenario.setup.names.nodes);
         let quorum = changes.policy.unwrap_or(&usual).quorum;
         // N can't exceed the number of nodes.
         if let Some(count) = nodes.count().filter(|count| (1..quorum.n).contains(count)) {
@@ -50,6 +62,7 @@ pub fn blank_from(scenario: &Scenario, changes: Changes<'_>) -> Result<Scenario,
         (cluster.preference, cluster.leader) = (None, None);
     }
     if changes.virtual_nodes.is_some() {
+        cluster.drop_given_ring();
         // An explicit partition count would override the new token count.
         (cluster.virtual_nodes, cluster.partitions) = (changes.virtual_nodes, None);
     }
@@ -67,6 +80,23 @@ pub fn blank_from(scenario: &Scenario, changes: Changes<'_>) -> Result<Scenario,
         (file.title, file.about) = (None, None);
     }
     parse(&json::compact(&file)?)
+}
+
+/// Gives each of the new nodes one token on a given ring. Drops a ring that is too small for them.
+fn space_evenly(cluster: &mut Cluster, nodes: &Nodes, old: &[Rc<str>]) {
+    let new: Vec<String> = match nodes {
+        Nodes::Count(count) => (0..*count).map(letter_name).collect(),
+        Nodes::Names(names) => names.clone(),
+    };
+    if !cluster.has_given_ring() || new.iter().map(String::as_str).eq(old.iter().map(Rc::as_ref)) {
+        return;
+    }
+    let range = cluster.ring.unwrap_or_default();
+    (cluster.ring, cluster.tokens) = (Some(range), None);
+    if range.to.abs_diff(range.from) < new.len().saturating_sub(1) as u64 {
+        cluster.drop_given_ring();
+        cluster.virtual_nodes = Some(1);
+    }
 }
 
 impl Scenario {

@@ -12,6 +12,7 @@ mod message;
 mod network;
 mod ops;
 mod request;
+mod ring;
 mod scope;
 mod step;
 mod timestamp;

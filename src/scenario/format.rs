@@ -14,6 +14,7 @@ mod lesson;
 mod manual;
 mod network;
 mod request;
+mod ring;
 mod step;
 mod value;
 
@@ -39,6 +40,7 @@ pub use manual::{
 };
 pub use network::{Conditions, Exponential, Latency, Manual, Network};
 pub use request::{Context, Get, Merge, MergeWord, Put, Seed};
+pub use ring::{RingRange, Tokens};
 pub use step::{Action, Idle, RunUntil, Step, Until};
 pub use value::{Clock, Value};
 

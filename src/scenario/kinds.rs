@@ -22,6 +22,10 @@ pub(super) trait FromJson<'de>: Sized {
         None
     }
 
+    fn from_negative(_: i64) -> Option<Self> {
+        None
+    }
+
     fn from_fraction(_: f64) -> Option<Self> {
         None
     }
@@ -99,6 +103,10 @@ impl<'de, T: FromJson<'de>> Visitor<'de> for KindVisitor<T> {
     fn visit_u64<E: Error>(self, number: u64) -> Result<T, E> {
         let read = T::from_number(number).or_else(|| self.spelled(&number.to_string()));
         read.ok_or_else(|| E::invalid_value(Unexpected::Unsigned(number), &self))
+    }
+
+    fn visit_i64<E: Error>(self, number: i64) -> Result<T, E> {
+        T::from_negative(number).ok_or_else(|| E::invalid_type(Unexpected::Signed(number), &self))
     }
 
     fn visit_f64<E: Error>(self, number: f64) -> Result<T, E> {

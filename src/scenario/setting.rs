@@ -109,7 +109,14 @@ impl<'a> Setting<'a> {
     fn apply_field(&self, scenario: &Scenario, pointer: &str) -> Result<Scenario, String> {
         let mut head = scenario.head.clone();
         let quorum = Quorum::of(scenario.setup().policy.quorum);
-        head.cluster.get_or_insert_default().quorum = Some(quorum);
+        let cluster = head.cluster.get_or_insert_default();
+        cluster.quorum = Some(quorum);
+        // A given ring can't have any other number of tokens than its own.
+        if self.name == "virtual_nodes"
+            && self.value.parse() != Ok(scenario.setup().policy.virtual_nodes)
+        {
+            cluster.drop_given_ring();
+        }
         let file = json::or_panic(json::compact(&head));
         let with = |value| {
             let mut file: Value = serde_json::from_str(&file).map_err(|error| error.to_string())?;

@@ -161,6 +161,9 @@ fn advice(expected: &str, (value, written): (&Value, &str), field: Option<&str>)
             Some("value") => "to remove a key, write \"delete\" instead of \"put\"".to_owned(),
             _ => "leave it out".to_owned(),
         },
+        Value::Number(number) if expected == "a map" && field == Some("tokens") => {
+            format!("for a number of tokens per node, write \"virtual_nodes\": {number}")
+        }
         Value::Number(number) if is_duration => {
             let unit = field.filter(|field| IN_SECONDS.contains(field)).map_or("", |_| "s");
             format!("write \"{}\"", suggest_duration(&format!("{number}{unit}"), is_signed)?)

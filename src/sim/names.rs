@@ -3,6 +3,7 @@
 use crate::dynamo::clock::{Actor, VectorClock};
 use crate::dynamo::ids::{ClientId, Endpoint, Key, KeyId, NodeId, Position};
 use crate::dynamo::policy::KeyHash;
+use crate::dynamo::ring::given::GivenRing;
 use crate::dynamo::ring::position_of;
 use crate::limits::NODES_MAX;
 use crate::sim::command::Command;
@@ -43,6 +44,8 @@ pub struct Names {
     pub actors: Vec<Rc<str>>,
     /// The hash that places keys on the ring.
     pub hash: KeyHash,
+    /// The positions that the scenario gives to nodes and keys, by name.
+    pub(crate) given_ring: Option<Rc<GivenRing>>,
     /// The placeholder for unknown IDs.
     unknown: Rc<str>,
     keys: Vec<(Rc<str>, Key)>,
@@ -142,7 +145,14 @@ impl Names {
     /// Returns a key's ring position, even if the key isn't in use.
     #[must_use]
     pub fn position_of(&self, name: &str) -> Position {
-        position_of(self.hash, &composed(name))
+        let name = composed(name);
+        let hash = position_of(self.hash, &name);
+        self.given_ring.as_ref().map_or(hash, |given| given.key_position(&name, hash))
+    }
+
+    /// Returns a token's or key's position as the scenario numbers it, or `None` without a given ring.
+    pub(crate) fn number_at(&self, position: Position) -> Option<i64> {
+        self.given_ring.as_ref().map(|given| given.number_at(position))
     }
 
     /// Returns the key with this name, adding it if necessary.

@@ -59,7 +59,10 @@ impl Setup {
     pub fn ring(&self) -> (Ring, Names) {
         let mut stream = Stream::new(self.seed, StreamPurpose::Tokens);
         let nodes = u16::try_from(self.names.nodes.len()).unwrap_or(u16::MAX);
-        let mut ring = placement::ring(&self.policy, nodes, || stream.next_u128());
+        let mut ring = match &self.names.given_ring {
+            Some(given) => placement::under(&self.policy, given.ring(&self.names.nodes)),
+            None => placement::ring(&self.policy, nodes, || stream.next_u128()),
+        };
         let mut names = self.names.clone();
         names.hash = self.policy.hash;
         // With a single leader, all keys share one preference list.

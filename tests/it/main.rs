@@ -15,6 +15,7 @@ mod file_forms;
 mod file_tokens;
 mod fingerprints;
 mod first_minute;
+mod given_ring;
 mod hand_written_links;
 mod headlines;
 mod history;

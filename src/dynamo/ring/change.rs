@@ -12,7 +12,7 @@
 
 use super::placement::{PARTITIONS, place};
 use super::{Ring, Token, claim};
-use crate::dynamo::ids::NodeId;
+use crate::dynamo::ids::{NodeId, Position};
 use crate::dynamo::policy::{Placement, Policy};
 use std::rc::Rc;
 
@@ -25,11 +25,7 @@ pub fn joined(
     node: NodeId,
     mut draw: impl FnMut() -> u128,
 ) -> Ring {
-    let mut after = ring.clone();
-    let fixed = Rc::make_mut(&mut after.fixed).iter_mut().map(|(_, walk)| walk);
-    for walk in fixed.chain(after.fixed_for_all.as_mut()) {
-        walk.push(node);
-    }
+    let mut after = with_tokens(ring, node, Vec::new());
     let tokens = Rc::make_mut(&mut after.tokens);
     match policy.placement {
         Placement::RandomTokens | Placement::RandomTokensEqualPartitions => {
@@ -37,16 +33,37 @@ pub fn joined(
             let is_cut = policy.placement == Placement::RandomTokensEqualPartitions;
             let bits = if is_cut { partitions.ilog2() } else { u128::BITS };
             for _ in 0..policy.virtual_nodes {
-                let position = place(policy.hash, bits, draw());
-                // On a collision, the existing token stays first.
-                let at = tokens.partition_point(|token| token.position <= position);
-                tokens.insert(at, Token { position, owner: node });
+                insert(tokens, Token { position: place(policy.hash, bits, draw()), owner: node });
             }
         }
         Placement::EqualPartitions => steal(tokens, members, node, 1, &mut draw),
         Placement::Claim { .. } => steal(tokens, members, node, apart(policy), &mut || 0),
     }
     after
+}
+
+/// Returns the ring after `node` joins with these tokens.
+pub(super) fn with_tokens(ring: &Ring, node: NodeId, positions: Vec<Position>) -> Ring {
+    let mut after = ring.clone();
+    let fixed = Rc::make_mut(&mut after.fixed).iter_mut().map(|(_, walk)| walk);
+    for walk in fixed.chain(after.fixed_for_all.as_mut()) {
+        walk.push(node);
+    }
+    for position in positions {
+        insert(Rc::make_mut(&mut after.tokens), Token { position, owner: node });
+    }
+    after
+}
+
+/// Adds a token in ring order. On a collision, the existing token stays first.
+fn insert(tokens: &mut Vec<Token>, new: Token) {
+    tokens.insert(tokens.partition_point(|token| token.position <= new.position), new);
+}
+
+/// Returns the ring after `node` leaves and takes its tokens along.
+pub(crate) fn without_tokens(ring: &Ring, node: NodeId) -> Ring {
+    let policy = Policy { placement: Placement::RandomTokens, ..Policy::default() };
+    left(&policy, ring, &[], node, || 0)
 }
 
 /// Returns the ring after `node` leaves. `draw` supplies 128 random bits per call.
@@ -168,7 +185,7 @@ fn spread(
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::dynamo::ids::{Key, KeyId, Position};
+    use crate::dynamo::ids::{Key, KeyId};
     use crate::dynamo::ring::placement;
     use proptest::prelude::*;
 

@@ -40,6 +40,11 @@ pub fn ring(policy: &Policy, nodes: u16, draw: impl FnMut() -> u128) -> Ring {
             Ring::new(equal(&claim::claim(partitions, nodes, copies)))
         }
     };
+    under(policy, ring)
+}
+
+/// Applies the policy's boundary rule and topology to a new ring.
+pub(crate) fn under(policy: &Policy, ring: Ring) -> Ring {
     let ring = ring.with_boundary(policy.boundary);
     if policy.topology == Topology::SingleLeader { ring.with_full_replicas() } else { ring }
 }
@@ -73,9 +78,9 @@ fn equal(owners: &[NodeId]) -> Vec<Token> {
     starts.zip(owners).map(|(position, owner)| Token { position, owner: *owner }).collect()
 }
 
-/// Computes `partition * 2^128 / count`, rounded down. Both must be far below 2^64, and `count` can't be
-/// zero.
-fn start(partition: u128, count: u128) -> u128 {
+/// Computes `partition * 2^128 / count`, rounded down. `partition` must be below `count`, which is at most
+/// 2^64.
+pub(super) fn start(partition: u128, count: u128) -> u128 {
     // 2^128 overflows, so split it into quotient and remainder.
     let (quotient, rest) = (u128::MAX / count, u128::MAX % count + 1);
     partition * quotient + partition * rest / count

@@ -2,6 +2,7 @@
 
 use super::count::quorum;
 use super::network::network;
+use super::ring::given_ring;
 use super::scope::checked_name;
 use crate::dynamo::ids::NodeId;
 use crate::dynamo::policy::{Knob, PRESETS, Placement, Policy, Topology, policy_fields};
@@ -33,7 +34,7 @@ pub(super) fn setup(file: &File, problems: &mut Problems) -> Setup {
     let default = Cluster::default();
     let cluster = file.cluster.as_ref().unwrap_or(&default);
     let nodes = node_names(cluster.nodes.as_ref(), problems);
-    let names = Names::new(nodes, client_names(file, problems));
+    let mut names = Names::new(nodes, client_names(file, problems));
     no_name_twice(&names, problems);
     let nodes = u16::try_from(names.nodes.len()).unwrap_or(u16::MAX);
     let mut policy = preset(cluster.preset.as_deref(), problems);
@@ -43,6 +44,7 @@ pub(super) fn setup(file: &File, problems: &mut Problems) -> Setup {
         policy.quorum = policy.quorum.at_most(most);
     }
     placement(cluster, &mut policy, nodes, problems);
+    names.given_ring = given_ring(cluster, &names, &mut policy, problems).map(Rc::new);
     policy.count_replicas(usize::from(nodes));
     rules(cluster, &mut policy, nodes, &CLUSTER, problems);
     let preference = preference(cluster.preference.as_ref(), &names, problems);

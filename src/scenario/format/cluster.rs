@@ -2,6 +2,7 @@
 
 use super::count::{AmongCount, ReadCount, WriteCount};
 use super::given::{Nullable, given};
+use super::ring::{RingRange, Tokens};
 use crate::dynamo::policy::{self, *};
 use crate::dynamo::quorum::level::Level;
 use crate::dynamo::ring::claim::LARGEST_RING;
@@ -34,6 +35,13 @@ macro_rules! cluster {
             pub nodes: Option<Nodes>,
             /// Fixed preference lists. Maps a key, or `*` for all keys, to its nodes in order.
             pub preference: Option<BTreeMap<String, Vec<String>>>,
+            /// The range of a ring with given positions. Default: Cassandra's signed 64 bits.
+            pub ring: Option<RingRange>,
+            /// Maps each node to its positions on the ring. May name nodes that join later. Default with
+            /// `ring` or `positions`: one token per node, evenly spaced.
+            pub tokens: Option<BTreeMap<String, Tokens>>,
+            /// Maps keys to their positions on the ring. Other keys are hashed into the range.
+            pub positions: Option<BTreeMap<String, i64>>,
             /// How tokens are placed on the ring.
             pub placement: Option<PlacementWord>,
             /// The number of ring partitions for the `claim` placement. Must be a power of two.
@@ -88,6 +96,16 @@ macro_rules! cluster {
 policy_fields!(cluster);
 
 impl Cluster {
+    /// Returns true if the file places the tokens, instead of the simulator.
+    pub(in crate::scenario) fn has_given_ring(&self) -> bool {
+        self.ring.is_some() || self.tokens.is_some() || self.positions.is_some()
+    }
+
+    /// Leaves the placement of tokens and keys to the simulator.
+    pub(in crate::scenario) fn drop_given_ring(&mut self) {
+        (self.ring, self.tokens, self.positions) = (None, None, None);
+    }
+
     /// Returns every field of the policy, including those that are fixed once the cluster runs.
     fn of(policy: &Policy) -> Self {
         let (placement, partitions) = match policy.placement {

@@ -12,7 +12,8 @@ const FIELDS: &[OtherFields] = &[
     (&["name"], "title", "\"Two carts\""),
     (&["description"], "about", "\"What is shown, and its source\""),
     // Cluster.
-    (&["vnodes", "num_tokens", "tokens"], "virtual_nodes", "8"),
+    (&["vnodes", "num_tokens"], "virtual_nodes", "8"),
+    (&["initial_token", "token"], "tokens", "{\"A\": [0], \"B\": [50]}"),
     (
         &[
             "n_val",

@@ -227,12 +227,18 @@ impl World {
         };
         for node in wanted.joins.iter().filter(is_by_itself) {
             let mut stream = Stream::new(self.seed, StreamPurpose::Joins(node.0));
-            ring = change::joined(policy, &ring, &members, *node, || stream.next_u128());
+            ring = match &self.names.given_ring {
+                Some(given) => given.joined(&ring, *node, &self.names.nodes),
+                None => change::joined(policy, &ring, &members, *node, || stream.next_u128()),
+            };
             members.push(*node);
         }
         for node in wanted.leaves.iter().filter(is_by_itself) {
             let mut stream = Stream::new(self.seed, StreamPurpose::Leaves(node.0));
-            ring = change::left(policy, &ring, &members, *node, || stream.next_u128());
+            ring = match &self.names.given_ring {
+                Some(_) => change::without_tokens(&ring, *node),
+                None => change::left(policy, &ring, &members, *node, || stream.next_u128()),
+            };
             members.retain(|member| member != node);
         }
         let view = match ring.has_full_replicas() {
