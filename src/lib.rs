@@ -18,6 +18,7 @@ pub mod projection;
 pub mod scenario;
 pub mod scene;
 pub mod sim;
+mod stage_view;
 pub mod text;
 pub mod time;
 

@@ -36,6 +36,7 @@ mod tree;
 mod typeset;
 mod version_graph;
 mod view;
+mod views;
 mod waits;
 pub(crate) mod why;
 

@@ -16,6 +16,8 @@ mod lesson;
 mod network;
 mod panels;
 mod partition;
+mod role;
+mod shapes;
 mod stage;
 mod stroke;
 mod system;
@@ -36,6 +38,8 @@ pub use lesson::*;
 pub use network::{Chance, LinkChange, LinkFate, LinkMark, LinkRow, NetworkPanel, Route, RouteRow};
 pub use panels::*;
 pub use partition::*;
+pub(crate) use role::Role;
+pub use shapes::{Drawing, Hue, Shape, StageAction, StageButton};
 pub use stage::*;
 pub use stroke::{Stroke, StrokePart, stroke_at};
 pub use system::{KnobRow, SystemPanel};
@@ -44,6 +48,8 @@ pub use timeline::*;
 pub use timeline_overlay::*;
 pub use tree::{TreeCell, TreeFound, TreePanel};
 pub use why::*;
+
+pub use crate::stage_view::StageView;
 
 use crate::time::SimTime;
 use std::rc::Rc;

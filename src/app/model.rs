@@ -32,7 +32,6 @@ pub struct Model {
     pub(super) speed: Speed,
     /// Simulated time left over from the last frame, in millionths of a microsecond.
     pub(super) carry: u64,
-    pub(super) page_view: PageView,
     pub(super) selection: Selection,
     pub(super) timeline: TimelineState,
     pub(super) panel: Panel,
@@ -84,13 +83,7 @@ pub struct Playhead {
     pub in_past: bool,
 }
 
-/// The view in the middle of the page. Each variant needs a match arm in `ui::app::view`.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum PageView {
-    /// The ring with its nodes, clients and messages.
-    #[default]
-    Ring,
-}
+pub use crate::scene::StageView as PageView;
 
 /// The maximum number of notices shown at once.
 const NOTICES_MAX: usize = 5;
@@ -108,7 +101,6 @@ impl Model {
             playback: Playback::Paused,
             speed: Speed::COMMON,
             carry: 0,
-            page_view: PageView::default(),
             selection: Selection::default(),
             timeline: TimelineState::default(),
             panel: Panel::default(),
@@ -179,7 +171,11 @@ impl Model {
 
     #[must_use]
     pub fn page_view(&self) -> PageView {
-        self.page_view
+        self.selection.view
+    }
+
+    pub(super) fn show_view(&mut self, view: PageView) {
+        self.selection.view = view;
     }
 
     /// Returns the notices, oldest first.

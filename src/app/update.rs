@@ -216,6 +216,8 @@ fn change_branches(model: &mut Model, msg: &BranchMsg) -> bool {
 
 fn look(model: &mut Model, msg: ViewMsg) {
     match msg {
+        ViewMsg::ShowView(view) => model.show_view(view),
+        ViewMsg::CompareVersion(version) => model.selection.compare(version),
         ViewMsg::SelectNode(node) => model.selection.node = node,
         ViewMsg::SelectMessage(message) => {
             model.selection.message = message;

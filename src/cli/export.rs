@@ -5,6 +5,7 @@ use super::source::{LoadError, Source};
 use crate::export::{Content, FORMATS, Format, Look};
 use crate::projection::{Selection, View};
 use crate::scenario::{self, parse_time};
+use crate::scene::StageView;
 use crate::text::program;
 use crate::time::SimTime;
 use clap::builder::{PossibleValuesParser, TypedValueParser};
@@ -23,6 +24,8 @@ pub(super) struct Options {
     at: Option<SimTime>,
     #[arg(long, value_enum, default_value_t, help = program::EXPORT_COLORS)]
     colors: Look,
+    #[arg(long, value_enum, help = program::EXPORT_VIEW)]
+    view: Option<StageView>,
     #[arg(long, help = program::EXPORT_KEY)]
     key: Option<String>,
     #[arg(short, long, value_name = "PATH", help = program::EXPORT_OUTPUT)]
@@ -52,7 +55,8 @@ fn render(options: &Options) -> Result<Content, LoadError> {
     let first_key = history.edge_world().names().keys().next().map(|(name, _)| Rc::clone(name));
     let key = options.key.as_deref().map(Rc::from).or(first_key).unwrap_or_default();
     let client_keys = vec![Rc::clone(&key); history.world().clients().len()];
-    let selection = Selection { key, client_keys, ..Selection::default() };
+    let view = options.view.unwrap_or_default();
+    let selection = Selection { key, view, client_keys, ..Selection::default() };
     Ok((options.to.render)(
         &View { history: &history, time, selection: &selection },
         options.colors,

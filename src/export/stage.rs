@@ -1,6 +1,6 @@
 //! Draws the stage: partitions, ring, links, messages and cards.
 
-mod cards;
+mod roles;
 
 use super::palette::Palette;
 use super::picture::label;
@@ -8,11 +8,11 @@ use super::{Look, Paint, Picture};
 use crate::projection::{self, Selection, View};
 use crate::scene::{
     Anchor, ArcPart, Area, FlightGlyph, FlightShape, FlightStatus, KeyMark, LinkFate, NodeColor,
-    Point, Scene, Size, Stage, StageNeeds,
+    Point, Scene, Shape, Size, Stage, StageNeeds,
 };
 use crate::text::{log, page};
 use crate::time::SimTime;
-use cards::Card;
+use roles::Card;
 
 /// Draws the stage at 16:9 and without controls, whatever the size of the window.
 pub(super) fn for_slide(view: &View<'_>, look: Look) -> Picture {
@@ -36,8 +36,10 @@ pub(super) fn draw(scene: &Scene, look: Look) -> Picture {
     drawing.partition();
     drawing.ring(look == Look::Print);
     stage.key.iter().for_each(|key| drawing.key(key));
+    drawing.shapes(&stage.drawing.below);
     drawing.links();
     drawing.wires();
+    drawing.shapes(&stage.drawing.above);
     drawing.tags();
     for (flight, place) in stage.flights.iter().zip(&*stage.places) {
         drawing.flight(flight, *place);
@@ -58,6 +60,12 @@ struct Drawing<'a> {
 }
 
 impl Drawing<'_> {
+    fn shapes(&mut self, shapes: &[Shape]) {
+        for shape in shapes {
+            Card::shape(shape.hue, self.colors).draw(&shape.marks, &mut self.out);
+        }
+    }
+
     fn partition(&mut self) {
         let Self { out, stage, colors } = self;
         for group in stage.groups.iter() {

@@ -17,6 +17,7 @@ use super::stale::stale_read;
 use super::timeline::{FoldedTime, TimelineDrawing, TimelineKey, times_of};
 use super::trace_index::TraceIndex;
 use super::view::{Selection, View};
+use super::views::{self, Moment};
 use super::{
     client_card, clients, message_panel, network, panels, partition, ring, version_graph, waits,
 };
@@ -24,7 +25,8 @@ use crate::check::durability::lost_writes;
 use crate::dynamo::ids::{Key, NodeId, OpId};
 use crate::dynamo::ring::Ring;
 use crate::scene::{
-    ClientForm, FlightGlyph, LogLine, Point, RequestPanel, Scene, Size, Stage, StageNeeds, Timeline,
+    ClientForm, FlightGlyph, LogLine, Point, RequestPanel, Scene, Size, Stage, StageNeeds,
+    StageView, Timeline,
 };
 use crate::sim::history::{BranchId, Cursor, History};
 use crate::sim::ledger::Ledger;
@@ -84,6 +86,7 @@ struct StepPicture {
     /// When this entry expires even if no event occurs, for example because a node is no longer suspected.
     until: Option<SimTime>,
     since: SimTime,
+    layout: Rc<Layout>,
     prepared: Vec<Prepared>,
     stage: Stage,
     live: LiveVersions,
@@ -128,7 +131,7 @@ impl SceneCache {
         let mut places: Vec<Point> = prepared.iter().map(|one| one.place(view.time)).collect();
         make_room(&mut flights, &places, prepared, view.time);
         stage.is_crowded = is_crowd(&flights);
-        let lost = self.lost(view);
+        let lost = self.lost(view, &step.layout);
         flights.extend(lost.iter().map(|(one, _)| one.flight(selected)));
         places.extend(lost.iter().map(|(one, at)| one.place(*at)));
         if !lost.is_empty() {
@@ -148,10 +151,8 @@ impl SceneCache {
 
     /// Returns recently lost messages and when they were lost. They fade between steps, so they aren't
     /// cached.
-    fn lost(&self, view: &View<'_>) -> Vec<(Prepared, SimTime)> {
-        let (Some(index), Some((_, layout))) = (&self.index, &self.layout) else {
-            return Vec::new();
-        };
+    fn lost(&self, view: &View<'_>, layout: &Layout) -> Vec<(Prepared, SimTime)> {
+        let Some(index) = &self.index else { return Vec::new() };
         let names = view.history.world().names();
         Preparing { index, names, layout, obstacles: &[], live: &LiveVersions::default() }.lost(
             view.history,
@@ -170,15 +171,16 @@ impl SceneCache {
         let stand_ins =
             request_view.as_ref().map_or_else(Vec::new, |request_view| request_view.stand_ins(key));
         let ring = self.ring(world, &layout, selection, key, stand_ins);
-        let layout = layout.as_ref();
-        let groups = Groups::of(world);
-        let labels = Labels::of(world, layout, &ring, &groups, !selection.key.is_empty());
-        let (names, obstacles) = (world.names(), &labels.obstacles[..]);
         let (versions, lost_ops) = (
             LiveVersions::of(&index, world, key),
             lost_writes(&index.ledger, world, world.now(), key),
         );
         let (live, lost, selected) = (&versions, &lost_ops[..], selection.node);
+        let (arranged, drawing) =
+            views::draw(Moment { index: &index, history, selection, key, live, lost }, &layout);
+        let (layout, groups) = (&arranged, Groups::of(world));
+        let labels = Labels::of(world, layout, &ring, &drawing, &groups, !selection.key.is_empty());
+        let (names, obstacles) = (world.names(), &labels.obstacles[..]);
         let prepared =
             Preparing { index: &index, names, layout, obstacles, live }.all(history, selection);
         let flight_paths =
@@ -192,6 +194,8 @@ impl SceneCache {
         let mut stage = Stage {
             size: layout.size,
             has_controls: layout.client_form == ClientForm::Controls,
+            view: selection.view,
+            drawing: Rc::new(drawing),
             band: ring.band,
             key: labels.key,
             middle: labels.middle,
@@ -219,6 +223,7 @@ impl SceneCache {
             selection: selection.clone(),
             until: changes.into_iter().flatten().min(),
             since: now,
+            layout: Rc::new(arranged),
             prepared,
             stage,
             live: versions,
@@ -257,6 +262,12 @@ impl SceneCache {
         key: Key,
         stand_ins: Vec<NodeId>,
     ) -> RingDrawing {
+        if selection.view != StageView::Ring {
+            return RingDrawing {
+                kept_by: Rc::default(),
+                ..ring::disc("", &Layout { radius: 0.0, ..Layout::clone(layout) })
+            };
+        }
         if !ring::has_ring(world) {
             return ring::disc(&selection.key, layout);
         }

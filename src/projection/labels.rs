@@ -3,7 +3,7 @@
 use super::layout::Layout;
 use super::partition::{self, Groups};
 use super::{links, ring::RingDrawing};
-use crate::scene::{Area, KeyMark, Label, LinkMark, PartitionTag};
+use crate::scene::{Area, Drawing, KeyMark, Label, LinkMark, Mark, PartitionTag};
 use crate::sim::world::World;
 use std::rc::Rc;
 
@@ -25,6 +25,7 @@ impl Labels {
         world: &World,
         layout: &Layout,
         ring: &RingDrawing,
+        drawing: &Drawing,
         groups: &Groups,
         has_key: bool,
     ) -> Self {
@@ -42,10 +43,24 @@ impl Labels {
         let texts = key.iter().flat_map(|key| &key.labels).chain(&*middle).map(|text| text.area);
         let tag = partition.as_ref().map(|tag| tag.area);
         let words = texts.clone().count();
-        let mut obstacles: Vec<Area> = texts.chain(cards).chain(numbers).chain(tag).collect();
+        let mut obstacles: Vec<Area> =
+            texts.chain(cards).chain(numbers).chain(tag).chain(solid_parts(drawing)).collect();
         let links = links::marks(world, layout, &mut obstacles);
         // The ring's labels aren't obstacles: they're hidden while a message passes.
         obstacles.drain(..words);
         Self { key, middle, partition, links, obstacles }
     }
+}
+
+/// Returns the parts of a view that nothing may cover: its texts, its buttons and its upper boxes.
+fn solid_parts(drawing: &Drawing) -> impl Iterator<Item = Area> {
+    let texts = drawing.marks().filter_map(|mark| match mark {
+        Mark::Text(label) => Some(label.area),
+        Mark::Box { .. } | Mark::Path { .. } => None,
+    });
+    let boxes = drawing.above.iter().flat_map(|shape| &shape.marks).filter_map(|mark| match mark {
+        Mark::Box { area, .. } => Some(*area),
+        Mark::Text(_) | Mark::Path { .. } => None,
+    });
+    texts.chain(boxes).chain(drawing.buttons.iter().map(|button| button.area))
 }

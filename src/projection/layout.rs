@@ -2,8 +2,8 @@
 //! the largest cards that fit, reserving space for two versions and a status so nothing moves later. Floats
 //! are rounded before they reach the scene.
 
-mod clients;
-mod nodes;
+pub(super) mod clients;
+pub(super) mod nodes;
 
 use crate::scene::{Area, CardForm, ClientForm, Point, Size, StageNeeds};
 use clients::Strip;
@@ -31,7 +31,9 @@ pub struct Layout {
     pub client_form: ClientForm,
     /// Indexed by client ID.
     pub clients: Vec<Area>,
-    /// Center of the ring.
+    /// The space that the clients leave for the nodes.
+    pub region: Area,
+    /// Center of the ring. In every view, a message that would pass behind a card detours toward this point.
     pub center: PointF,
     /// Radius of the middle of the band.
     pub radius: f64,
@@ -148,6 +150,7 @@ impl Layout {
             nodes: cards,
             client_form: strip.form,
             clients: strip.clients,
+            region: strip.rest,
             center,
             radius,
             thickness: (radius * 0.14).clamp(5.0, 17.0 * scale),

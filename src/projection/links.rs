@@ -4,7 +4,7 @@ use super::flights::{pill_font, pill_size};
 use super::layout::Layout;
 use super::route::{Route, area};
 use crate::dynamo::ids::Endpoint;
-use crate::scene::{Anchor, Area, LinkFate, LinkMark, Mark, point_attr};
+use crate::scene::{Anchor, Area, LinkFate, LinkMark, Mark, Role, point_attr};
 use crate::sim::faults::{LinkEffect, LinkRule};
 use crate::sim::world::World;
 use crate::text::page;
@@ -73,8 +73,8 @@ fn word(layout: &Layout, fate: LinkFate, taken: &[Area], route: Route) -> Vec<Ma
         layout.stage().contains(*area) && !taken.iter().any(|other| other.meets(*area))
     };
     let Some(area) = boxes.find(is_free) else { return Vec::new() };
-    let label = font.label(text, area.middle(), Anchor::Middle, "link-text");
-    vec![Mark::Box { area, corner: height / 2, role: "link-word" }, Mark::Text(label)]
+    let label = font.label(text, area.middle(), Anchor::Middle, Role::LinkText);
+    vec![Role::LinkWord.boxed(area, height / 2), Mark::Text(label)]
 }
 
 /// Returns the SVG path of an arrow.

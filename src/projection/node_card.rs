@@ -5,7 +5,7 @@ use super::layout::Layout;
 use super::pen::Pen;
 use super::typeset::Font;
 use crate::scene::{
-    Anchor, Area, CardForm, HeldValue, Mark, NodeStatus, Point, RequestOutcome, VersionLetter,
+    Anchor, Area, CardForm, HeldValue, Mark, NodeStatus, Point, RequestOutcome, Role, VersionLetter,
 };
 use crate::text::page;
 use std::rc::Rc;
@@ -22,16 +22,15 @@ pub struct CardContent<'a> {
 }
 
 /// CSS classes for siblings, indexed by letter.
-const VERSION_ROLES: [&str; 4] =
-    ["chip version-0", "chip version-1", "chip version-2", "chip version-3"];
+const VERSION_ROLES: [Role; 4] = [Role::Chip0, Role::Chip1, Role::Chip2, Role::Chip3];
 
-fn status_role(status: &NodeStatus) -> &'static str {
+fn status_role(status: &NodeStatus) -> Role {
     match status {
-        NodeStatus::Down => "status is-bad",
+        NodeStatus::Down => Role::StatusBad,
         NodeStatus::Handles(_, gauge) if gauge.outcome == RequestOutcome::Pending => {
-            "status is-active"
+            Role::StatusActive
         }
-        NodeStatus::Lacks { is_coming: true, .. } => "status is-active",
+        NodeStatus::Lacks { is_coming: true, .. } => Role::StatusActive,
         NodeStatus::Handles(..)
         | NodeStatus::Paused(_)
         | NodeStatus::Changes(_)
@@ -41,15 +40,16 @@ fn status_role(status: &NodeStatus) -> &'static str {
         | NodeStatus::AwaitsFollow
         | NodeStatus::OldRing
         | NodeStatus::Suspected(_)
-        | NodeStatus::ClockOff(_) => "status is-warning",
-        NodeStatus::Refused { .. } | NodeStatus::Answered(_) => "status",
+        | NodeStatus::ClockOff(_) => Role::StatusWarning,
+        NodeStatus::Refused { .. } | NodeStatus::Answered(_) => Role::Status,
     }
 }
 
 #[must_use]
 pub fn marks(layout: &Layout, area: Area, content: &CardContent<'_>) -> Vec<Mark> {
     let mut pen = Pen::new(layout, area);
-    match layout.form {
+    // A view may shrink some cards to discs.
+    match if area.width == area.height { CardForm::Dot } else { layout.form } {
         CardForm::Card => pen.card(content),
         CardForm::Small => pen.small(content),
         CardForm::Count => pen.count(content),
@@ -72,8 +72,8 @@ impl Pen<'_> {
         let padding = self.units(if self.layout.form == CardForm::Card { 7.0 } else { 3.5 });
         let left = self.area.left + padding + self.units(1.0);
         let back = Area { left, top: y - height / 2, width, height };
-        self.marks.push(Mark::Box { area: back, corner: height / 2, role: "name-back" });
-        self.text(font, &name, back.middle(), Anchor::Middle, "name");
+        self.marks.push(Role::NameBack.boxed(back, height / 2));
+        self.text(font, &name, back.middle(), Anchor::Middle, Role::Name);
         if !leads {
             return back.right() + padding;
         }
@@ -83,7 +83,7 @@ impl Pen<'_> {
             width: self.units(13.0),
             height: self.units(11.0),
         };
-        self.marks.push(Mark::Path { path: crown_path(crown), role: "crown" });
+        self.marks.push(Role::Crown.path(crown_path(crown)));
         crown.right() + self.units(6.0)
     }
 
@@ -97,14 +97,20 @@ impl Pen<'_> {
         let room = at.width - 2 * padding - before - font.width(&rest);
         let text = font.fitted_version(value, room) + &rest;
         let width = (font.width(&text) + before + 2 * padding).min(at.width);
-        let role = value.letter.map_or("chip", |VersionLetter(at)| {
+        let role = value.letter.map_or(Role::Chip, |VersionLetter(at)| {
             VERSION_ROLES[usize::from(at) % VERSION_ROLES.len()]
         });
         let area = Area { width, ..at };
-        self.marks.push(Mark::Box { area, corner: self.units(5.5), role });
+        self.marks.push(role.boxed(area, self.units(5.5)));
         let y = at.middle().y;
         self.letter(font, value.letter, Point { x: at.left + padding, y });
-        self.text(font, &text, Point { x: at.left + padding + before, y }, Anchor::Start, "value");
+        self.text(
+            font,
+            &text,
+            Point { x: at.left + padding + before, y },
+            Anchor::Start,
+            Role::Value,
+        );
     }
 
     /// Draws a card's only version, wrapping it onto two lines if that makes it fit.
@@ -120,10 +126,10 @@ impl Pen<'_> {
         let width = font.width(lines[0]).max(font.width(lines[1])) + 2 * padding;
         let height = self.units(34.0);
         let area = Area { top: y - height / 2, height, width, ..room };
-        self.marks.push(Mark::Box { area, corner: self.units(5.5), role: "chip" });
+        self.marks.push(Role::Chip.boxed(area, self.units(5.5)));
         for (line, offset) in lines.into_iter().zip([-7.5, 7.0]) {
             let at = Point { x: room.left + padding, y: y + self.units(offset) };
-            self.text(font, line, at, Anchor::Start, "value");
+            self.text(font, line, at, Anchor::Start, Role::Value);
         }
     }
 
@@ -152,7 +158,7 @@ impl Pen<'_> {
                             &text,
                             Point { x: left, ..at.middle() },
                             Anchor::Start,
-                            "value",
+                            Role::Value,
                         );
                     } else {
                         self.chip(value, 0, at, 12.0);
@@ -177,8 +183,8 @@ impl Pen<'_> {
             let font = self.font(12.0, 600);
             let (width, height) = (font.width(text) + self.units(8.0), self.units(15.0));
             let badge = Area { left: right - width, top: y - height / 2, width, height };
-            self.marks.push(Mark::Box { area: badge, corner: height / 2, role: "place-back" });
-            self.text(font, text, badge.middle(), Anchor::Middle, "place on-badge");
+            self.marks.push(Role::PlaceBack.boxed(badge, height / 2));
+            self.text(font, text, badge.middle(), Anchor::Middle, Role::PlaceOnBadge);
             right = badge.left - self.units(3.0);
         }
         self.status(
@@ -205,7 +211,7 @@ impl Pen<'_> {
         if content.more > 0 {
             let more =
                 font.shortened(page::and_more("", content.more).trim(), at.right() - place.x);
-            self.text(font, &more, place, Anchor::Start, "value");
+            self.text(font, &more, place, Anchor::Start, Role::Value);
         }
     }
 
@@ -231,7 +237,13 @@ impl Pen<'_> {
         match (status, &content.place) {
             (Some(_), _) => self.status(content, font, at, right),
             (None, Some(place)) => {
-                self.text(font, &font.shortened(place, right - at.x), at, Anchor::Start, "place");
+                self.text(
+                    font,
+                    &font.shortened(place, right - at.x),
+                    at,
+                    Anchor::Start,
+                    Role::Place,
+                );
             }
             (None, None) => {}
         }
@@ -245,17 +257,23 @@ impl Pen<'_> {
         if count > 0 {
             let room = area.right() - self.units(4.0) - left;
             let text = font.shortened(&count.to_string(), room);
-            self.text(font, &text, Point { x: left, y: area.middle().y }, Anchor::Start, "value");
+            self.text(
+                font,
+                &text,
+                Point { x: left, y: area.middle().y },
+                Anchor::Start,
+                Role::Value,
+            );
         }
     }
 
     fn dot(&mut self, content: &CardContent<'_>) {
         let area = self.area;
-        self.marks.push(Mark::Box { area, corner: area.width / 2, role: "card name-back" });
+        self.marks.push(Role::DotCard.boxed(area, area.width / 2));
         let letters = (f64::from(area.width) / 10.0 * 0.46).min(12.0 * self.layout.scale);
         let font = Font { size: letters, weight: 700 };
         if letters >= 9.0 && font.width(content.name) <= area.width * 80 / 100 {
-            self.text(font, content.name, area.middle(), Anchor::Middle, "name");
+            self.text(font, content.name, area.middle(), Anchor::Middle, Role::Name);
         }
     }
 }

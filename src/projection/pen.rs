@@ -2,7 +2,7 @@
 
 use super::layout::Layout;
 use super::typeset::Font;
-use crate::scene::{Anchor, Area, Mark, Point, VersionLetter};
+use crate::scene::{Anchor, Area, Mark, Point, Role, VersionLetter};
 
 /// The drawing context for one card.
 pub struct Pen<'a> {
@@ -32,10 +32,10 @@ impl<'a> Pen<'a> {
     /// Draws the card's background.
     pub fn ground(&mut self, corner: f64) {
         let (area, corner) = (self.area, self.units(corner));
-        self.marks.push(Mark::Box { area, corner, role: "card" });
+        self.marks.push(Role::Card.boxed(area, corner));
     }
 
-    pub fn text(&mut self, font: Font, text: &str, at: Point, anchor: Anchor, role: &'static str) {
+    pub(crate) fn text(&mut self, font: Font, text: &str, at: Point, anchor: Anchor, role: Role) {
         if !text.is_empty() && text != "…" {
             self.marks.push(Mark::Text(font.label(text, at, anchor, role)));
         }
@@ -54,15 +54,14 @@ impl<'a> Pen<'a> {
             let text = letter.letter().to_string();
             let (width, height) = (font.width(&text) + self.units(5.0), self.units(13.0));
             let area = Area { left: at.x, top: at.y - height / 2, width, height };
-            self.marks.push(Mark::Box { area, corner: self.units(4.0), role: letter_role(letter) });
+            self.marks.push(letter_role(letter).boxed(area, self.units(4.0)));
             let middle = Point { y: at.y - self.units(0.6), ..area.middle() };
-            self.text(font, &text, middle, Anchor::Middle, "letter-text on-badge");
+            self.text(font, &text, middle, Anchor::Middle, Role::LetterText);
         }
     }
 }
 
-fn letter_role(VersionLetter(at): VersionLetter) -> &'static str {
-    const ROLES: [&str; 4] =
-        ["letter version-0", "letter version-1", "letter version-2", "letter version-3"];
+fn letter_role(VersionLetter(at): VersionLetter) -> Role {
+    const ROLES: [Role; 4] = [Role::Letter0, Role::Letter1, Role::Letter2, Role::Letter3];
     ROLES[usize::from(at) % ROLES.len()]
 }

@@ -7,7 +7,8 @@ use crate::dynamo::ids::{Key, NodeId, Position};
 use crate::dynamo::policy::Topology;
 use crate::dynamo::ring::Ring;
 use crate::scene::{
-    Anchor, Arc, ArcNumber, ArcPart, Area, Band, KeyMark, Label, NodeColor, Point, point_attr, px,
+    Anchor, Arc, ArcNumber, ArcPart, Area, Band, KeyMark, Label, NodeColor, Point, Role,
+    point_attr, px,
 };
 use crate::sim::names::Names;
 use crate::sim::world::World;
@@ -49,8 +50,8 @@ pub fn disc(key: &str, layout: &Layout) -> RingDrawing {
     };
     let [words, keepers] = page::kept_by_all(key);
     let mut labels = vec![
-        middle_line(layout, &words, (12.0, 500), -9.0, "kept-by"),
-        middle_line(layout, &keepers, (15.0, 700), 9.0, "keepers"),
+        middle_line(layout, &words, (12.0, 500), -9.0, Role::KeptBy),
+        middle_line(layout, &keepers, (15.0, 700), 9.0, Role::Keepers),
     ];
     if !labels.iter().all(|label| is_inside_ring(layout, label.area)) {
         labels.clear();
@@ -64,7 +65,7 @@ fn middle_line(
     texts: &[String],
     (size, weight): (f64, u16),
     y: f64,
-    role: &'static str,
+    role: Role,
 ) -> Label {
     let scale = layout.scale.max(0.9);
     let font = Font { size: size * scale, weight };
@@ -217,7 +218,7 @@ fn owner(
     let end = font.size / length;
     let parts = [0.5, end.min(0.5), (1.0 - end).max(0.5)];
     let mut labels =
-        parts.into_iter().map(|part| font.label(name, at(part), Anchor::Middle, "arc-owner"));
+        parts.into_iter().map(|part| font.label(name, at(part), Anchor::Middle, Role::ArcOwner));
     labels.find(|label| !taken.iter().any(|other| other.meets(label.area)))
 }
 
@@ -234,7 +235,7 @@ fn number(ring: &Ring, layout: &Layout, met: &Visited) -> Option<ArcNumber> {
         node: owner.0,
         color: color(owner),
         area: Area::around(at, tenths(2.0 * radius), tenths(2.0 * radius)),
-        label: font.label(&number.to_string(), at, Anchor::Middle, "number-text"),
+        label: font.label(&number.to_string(), at, Anchor::Middle, Role::NumberText),
     })
 }
 
@@ -279,7 +280,7 @@ fn key_labels(name: &str, hash: &str, turn: f64, layout: &Layout, band: &Band) -
         let (sine, cosine) = sine_cosine(turn);
         let reach = (sine * half_width).abs() + (cosine * half_height).abs();
         let middle = layout.at(turn, (inner_radius - reach) * part);
-        let labels = lines.iter().zip(fonts).zip(["key-name", "key-hash"]).zip(0..);
+        let labels = lines.iter().zip(fonts).zip([Role::KeyName, Role::KeyHash]).zip(0..);
         let labels = labels.map(|(((text, font), role), row)| {
             let y = middle.y - half_height + line * (f64::from(row) + 0.5);
             font.label(text, PointF { x: middle.x, y }.point(), Anchor::Middle, role)
@@ -335,23 +336,25 @@ pub fn kept_by(names: &Names, layout: &Layout, band: &Band, mark: &mut KeyMark) 
             && !band.numbers.iter().any(|one| one.area.meets(label.area))
     };
     let [words, keepers] = page::kept_by(&mark.name, &keepers);
-    let large =
-        [line(&words, (12.0, 500), -9.0, "kept-by"), line(&keepers, (15.0, 700), 9.0, "keepers")];
+    let large = [
+        line(&words, (12.0, 500), -9.0, Role::KeptBy),
+        line(&keepers, (15.0, 700), 9.0, Role::Keepers),
+    ];
     let is_apart = |label: &Label| {
         !mark.labels.iter().any(|key| key.area.grown(layout.units(7.0)).meets(label.area))
     };
     if !mark.labels.is_empty() && large.iter().all(|label| is_free(label) && is_apart(label)) {
         return large.into();
     }
-    let name = line(&[mark.name.to_string()], (12.5, 700), -15.0, "key-name");
+    let name = line(&[mark.name.to_string()], (12.5, 700), -15.0, Role::KeyName);
     let small = [
-        line(&words[1..], (12.0, 500), 0.0, "kept-by"),
-        line(&keepers, (12.5, 700), 15.0, "keepers"),
+        line(&words[1..], (12.0, 500), 0.0, Role::KeptBy),
+        line(&keepers, (12.5, 700), 15.0, Role::Keepers),
     ];
     if name.text != mark.name || !small.iter().chain([&name]).all(is_free) {
         return Vec::new();
     }
-    let hash = line(&[page::hash(&mark.hash)], (11.0, 500), -29.0, "key-hash");
+    let hash = line(&[page::hash(&mark.hash)], (11.0, 500), -29.0, Role::KeyHash);
     mark.labels = [name, hash].into_iter().filter(is_free).collect();
     small.into()
 }

@@ -1,6 +1,6 @@
 //! Fits text into a given width, using the metrics of the bundled font.
 
-use crate::scene::{Anchor, Area, HeldValue, Label, Point};
+use crate::scene::{Anchor, Area, HeldValue, Label, Point, Role};
 use crate::text::page;
 use crate::text::width::{Weight, shortened, width, without_middle};
 use std::rc::Rc;
@@ -98,7 +98,7 @@ impl Font {
 
     /// Creates a label anchored at `at` and centered vertically on it.
     #[must_use]
-    pub fn label(self, text: &str, at: Point, anchor: Anchor, role: &'static str) -> Label {
+    pub(crate) fn label(self, text: &str, at: Point, anchor: Anchor, role: Role) -> Label {
         let tenths = |ems: f64| (self.size * ems * 10.0).round() as i32;
         let (width, baseline) = (self.width(text), at.y + tenths(TO_BASELINE));
         let left = match anchor {
@@ -114,7 +114,7 @@ impl Font {
             size: tenths(1.0),
             weight: self.weight,
             area: Area { left, top, width, height },
-            role,
+            role: role.class(),
         }
     }
 }

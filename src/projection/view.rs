@@ -1,7 +1,7 @@
 //! The inputs to a scene.
 
 use super::timeline::{TimeWindow, Zoom};
-use crate::scene::{FlightRole, Size, StageNeeds};
+use crate::scene::{FlightRole, Size, StageNeeds, StageView};
 use crate::sim::history::History;
 use crate::time::SimTime;
 use std::rc::Rc;
@@ -21,6 +21,11 @@ pub struct View<'a> {
 pub struct Selection {
     /// The key on the ring and in the inspectors.
     pub key: Rc<str>,
+    pub view: StageView,
+    /// The versions picked for comparison, oldest pick first.
+    pub compared: Vec<u32>,
+    /// Whether a view may add buttons that change settings, such as R and W.
+    pub offers_settings: bool,
     pub node: Option<u16>,
     pub message: Option<u64>,
     /// The inspected request. Defaults to the newest.
@@ -47,6 +52,15 @@ pub struct Selection {
 }
 
 impl Selection {
+    /// Adds a version to the compared pair, or removes it. A third pick replaces the first.
+    pub(crate) fn compare(&mut self, version: u32) {
+        match self.compared.iter().position(|picked| *picked == version) {
+            Some(at) => drop(self.compared.remove(at)),
+            None => self.compared.push(version),
+        }
+        self.compared.drain(..self.compared.len().saturating_sub(2));
+    }
+
     /// Returns true if the selections are equal apart from `window`.
     #[must_use]
     pub fn differs_in_window_alone(&self, other: &Self) -> bool {
@@ -63,6 +77,9 @@ impl Default for Selection {
             hidden: None,
             is_by_event: false,
             key: Rc::from(""),
+            view: StageView::default(),
+            compared: Vec::new(),
+            offers_settings: false,
             node: None,
             message: None,
             request: None,

@@ -1,8 +1,8 @@
 //! The stage: the hash ring, the selected key, nodes, clients and in-flight messages.
 
 use super::{
-    Anchor, Area, ClientGlyph, CutLine, End, FlightGlyph, FlightPath, GroupArea, Label, LinkMark,
-    NodeColor, NodeGlyph, PartitionTag, Point, Size,
+    Anchor, Area, ClientGlyph, CutLine, Drawing, End, FlightGlyph, FlightPath, GroupArea, Label,
+    LinkMark, NodeColor, NodeGlyph, PartitionTag, Point, Size, StageView,
 };
 use std::rc::Rc;
 
@@ -15,7 +15,9 @@ pub struct Stage {
     pub size: Size,
     /// Whether the clients' cards leave room for their carts and buttons.
     pub has_controls: bool,
-    /// The band of virtual nodes.
+    pub view: StageView,
+    pub drawing: Rc<Drawing>,
+    /// The band of virtual nodes. Empty unless the stage shows a ring.
     pub band: Rc<Band>,
     pub key: Option<Rc<KeyMark>>,
     /// The labels in the middle of the ring. Empty during a partition.

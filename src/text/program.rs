@@ -24,6 +24,7 @@ pub const EXPORT_TO: &str = "What to export";
 pub const EXPORT_AT: &str =
     "Export the run at this simulated time, such as 120ms, instead of its end";
 pub const EXPORT_COLORS: &str = "Draw for a white or black slide, or for printing without color";
+pub(crate) const EXPORT_VIEW: &str = "The view of the stage";
 pub const EXPORT_KEY: &str = "Show this key on the stage instead of the run's first key";
 pub const EXPORT_OUTPUT: &str = "Write to this file instead of standard output";
 pub const PNG_IN_TERMINAL: &str = "a terminal can't show a PNG; add --output picture.png";

@@ -4,17 +4,18 @@
 use std::path::{Path, PathBuf};
 
 /// Each top-level module, with the other modules that it may use.
-const LAYERS: [(&str, &[&str]); 16] = [
+const LAYERS: [(&str, &[&str]); 17] = [
     ("time", &[]),
     ("limits", &[]),
+    ("stage_view", &[]),
     ("dynamo", &["time", "limits"]),
-    ("link", &["time", "limits"]),
+    ("link", &["time", "limits", "stage_view"]),
     ("sim", &["time", "limits", "dynamo"]),
     ("check", &["time", "limits", "dynamo", "sim"]),
-    ("scenario", &["time", "limits", "dynamo", "sim", "check"]),
+    ("scenario", &["time", "limits", "stage_view", "dynamo", "sim", "check"]),
     ("lab", &["time", "limits", "dynamo", "sim", "check", "scenario"]),
-    ("lesson", &["time", "limits", "dynamo", "sim", "check", "scenario"]),
-    ("scene", &["time", "limits", "dynamo", "sim", "check"]),
+    ("lesson", &["time", "limits", "stage_view", "dynamo", "sim", "check", "scenario"]),
+    ("scene", &["time", "limits", "stage_view", "dynamo", "sim", "check"]),
     ("text", &["time", "limits", "dynamo", "sim", "check", "scene"]),
     ("projection", &["time", "limits", "dynamo", "sim", "check", "scene", "text"]),
     ("export", &["time", "dynamo", "sim", "scene", "text", "projection"]),

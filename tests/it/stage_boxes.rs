@@ -139,6 +139,15 @@ fn labels(stage: &Stage) -> impl Iterator<Item = Part<'_>> {
     numbers.chain(key).chain(tag).chain(links).chain(pills)
 }
 
+/// Returns the texts of the view and of its buttons.
+fn view_texts(stage: &Stage) -> impl Iterator<Item = Part<'_>> {
+    let drawing = &stage.drawing;
+    let faces = drawing.buttons.iter().flat_map(|button| &button.face);
+    let shapes = drawing.below.iter().chain(&drawing.above).chain(faces);
+    let labels = shapes.flat_map(|shape| texts(&shape.marks));
+    labels.map(|label| Part::new("the view's text", &label.text, label.area))
+}
+
 /// Returns the layout errors on a stage.
 pub fn faults(stage: &Stage) -> Vec<String> {
     let whole = Area { left: 0, top: 0, width: stage.size.width, height: stage.size.height };
@@ -155,6 +164,7 @@ pub fn faults(stage: &Stage) -> Vec<String> {
         });
     }
     parts.extend(labels(stage));
+    parts.extend(view_texts(stage));
     for (at, part) in parts.iter().enumerate() {
         if !whole.contains(part.area) {
             faults.push(format!("{part} leaves the stage"));

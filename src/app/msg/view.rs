@@ -1,12 +1,15 @@
 //! Messages that change the view without affecting the run.
 
 use crate::app::Panel;
-use crate::scene::{FlightRole, Size, StageNeeds};
+use crate::scene::{FlightRole, Size, StageNeeds, StageView};
 use crate::time::SimTime;
 
 /// A change to the selection or layout.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ViewMsg {
+    ShowView(StageView),
+    /// Adds a version to the compared pair.
+    CompareVersion(u32),
     SelectNode(Option<u16>),
     SelectMessage(Option<u64>),
     /// `None` follows the newest request.

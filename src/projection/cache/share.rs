@@ -7,6 +7,7 @@ pub(super) fn share_stage(stage: &mut Stage, before: &Stage) {
     share_list(&mut stage.nodes, &before.nodes);
     share_list(&mut stage.clients, &before.clients);
     share(&mut stage.flight_paths, &before.flight_paths);
+    share(&mut stage.drawing, &before.drawing);
     share(&mut stage.links, &before.links);
     share(&mut stage.cuts, &before.cuts);
     share(&mut stage.groups, &before.groups);

@@ -3,7 +3,7 @@
 use super::CardText;
 use crate::projection::layout::Layout;
 use crate::projection::pen::Pen;
-use crate::scene::{Anchor, Area, CardTone, ClientForm, Mark, Point};
+use crate::scene::{Anchor, Area, CardTone, ClientForm, Mark, Point, Role};
 use crate::text::page;
 
 pub(super) fn marks(
@@ -86,7 +86,7 @@ impl Pen<'_> {
             let middle =
                 Point { x: line.start.x + self.units(5.5), y: line.start.y + self.units(y) };
             let area = Area::around(middle, self.units(width), self.units(height));
-            self.marks.push(Mark::Box { area, corner: self.units(3.0), role: "person" });
+            self.marks.push(Role::Person.boxed(area, self.units(3.0)));
         }
         line.after(self.units(16.0))
     }
@@ -95,7 +95,7 @@ impl Pen<'_> {
     fn client_name(&mut self, line: Line, size: f64, name: &str, room: i32) -> Line {
         let font = self.font(size, 700);
         let name = font.fitted_name(name, room);
-        self.text(font, &name, line.start, Anchor::Start, "client-name");
+        self.text(font, &name, line.start, Anchor::Start, Role::ClientName);
         line.after(font.width(&name) + self.units(7.0))
     }
 
@@ -107,17 +107,17 @@ impl Pen<'_> {
         let font = self.font(12.0, 600);
         let text = font.shortened(&page::clock_badge(skew_us), line.width);
         let end = line.after(line.width).start;
-        self.text(font, &text, end, Anchor::End, "status is-warning clock-offset");
+        self.text(font, &text, end, Anchor::End, Role::ClockOffset);
         Line { width: line.width - font.width(&text) - self.units(8.0), ..line }
     }
 
     fn result(&mut self, line: Line, size: f64, content: &CardText) {
         let role = match content.tone {
-            CardTone::Idle => "status is-idle",
-            CardTone::Active => "status is-active",
-            CardTone::Good => "status is-good",
-            CardTone::Warning => "status is-warning",
-            CardTone::Bad => "status is-bad",
+            CardTone::Idle => Role::StatusIdle,
+            CardTone::Active => Role::StatusActive,
+            CardTone::Good => Role::StatusGood,
+            CardTone::Warning => Role::StatusWarning,
+            CardTone::Bad => Role::StatusBad,
         };
         let font = self.font(size, 650);
         self.text(font, &font.fitted(&content.result, line.width), line.start, Anchor::Start, role);
@@ -137,7 +137,7 @@ impl Pen<'_> {
                 &font.fitted(&content.why, line.width),
                 line.start,
                 Anchor::Start,
-                "why",
+                Role::Why,
             );
         }
         let font = self.font(12.0, 600);
@@ -150,7 +150,7 @@ impl Pen<'_> {
             self.letter(font, cart.letter, line.start);
             let line = line.after(self.letter_room(font, cart.letter));
             let text = font.fitted_version(cart, line.width);
-            self.text(font, &text, line.start, Anchor::Start, "value");
+            self.text(font, &text, line.start, Anchor::Start, Role::Value);
         }
     }
 }

@@ -54,7 +54,7 @@ pub const ALL: [CardSize; 14] = [
 ];
 
 /// Returns a card's height in unscaled CSS pixels.
-const fn height(form: CardForm) -> f64 {
+pub const fn height(form: CardForm) -> f64 {
     match form {
         CardForm::Card => 64.0,
         CardForm::Small => 38.0,

@@ -8,7 +8,7 @@ use crate::projection::ring::is_inside_ring;
 use crate::projection::route::Route;
 use crate::projection::typeset::Font;
 use crate::scene::{
-    Anchor, Area, CutLine, GroupArea, Label, Mark, PartitionTag, Point, point_attr, px,
+    Anchor, Area, CutLine, GroupArea, Label, Mark, PartitionTag, Point, Role, point_attr, px,
 };
 use crate::sim::world::World;
 use crate::text::page::labels;
@@ -163,7 +163,7 @@ pub fn tag(
     let line = (font.size * 13.0) as i32;
     let top = center.y - line * i32::try_from(groups.groups.len()).unwrap_or(0) / 2;
     let row = |font: Font, text: &str, y| {
-        font.label(text, Point { y, ..center }, Anchor::Middle, "tag-text")
+        font.label(text, Point { y, ..center }, Anchor::Middle, Role::TagText)
     };
     let members =
         groups.groups.iter().zip(1..).map(|(group, at)| row(small, &names(group), top + line * at));
@@ -179,13 +179,13 @@ pub fn tag(
         |area: Area| is_inside_ring(layout, area) && !numbers.iter().any(|other| other.meets(area));
     let found = [&both[..], &one[..]].into_iter().find(|texts| fits(around(texts)));
     let area = found.map_or_else(|| Area::around(center, 240, 240), around);
-    let mut marks = vec![Mark::Box { area, corner: (area.height / 2).min(130), role: "tag" }];
+    let mut marks = vec![Role::Tag.boxed(area, (area.height / 2).min(130))];
     match found {
         Some(texts) => marks.extend(texts.iter().cloned().map(Mark::Text)),
         None => {
             let at = |x: i32, y: i32| point_attr(Point { x: center.x + x, y: center.y + y });
             let path = format!("M{}L{}M{}L{}", at(-50, -50), at(50, 50), at(50, -50), at(-50, 50));
-            marks.push(Mark::Path { path: Rc::from(path), role: "tag-cross" });
+            marks.push(Role::TagCross.path(Rc::from(path)));
         }
     }
     Some(PartitionTag { area, marks, place: center, is_short: found.is_none() })

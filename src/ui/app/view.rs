@@ -1,7 +1,7 @@
 //! Selects the current page and renders the shared layout.
 
 use super::App;
-use crate::app::{ClusterMsg, FileMsg, PageView, Tab};
+use crate::app::{ClusterMsg, FileMsg, Tab};
 use crate::scene::{LessonList, LessonScene, Scene};
 use crate::text::page::{labels, link_code};
 use crate::ui::components::icons::{Icon, icon};
@@ -84,9 +84,9 @@ impl App {
     }
 
     pub(super) fn page_view(&self, scene: &Scene, lesson: Option<&LessonScene>) -> Html {
-        match self.model.page_view() {
-            PageView::Ring if self.is_timeline_main() => self.main_timeline(scene),
-            PageView::Ring => html! {
+        match self.is_timeline_main() {
+            true => self.main_timeline(scene),
+            false => html! {
                 <Stage stage={scene.stage.clone()} inspected={scene.node.clone()} menu={self.menu}
                     clients={lesson.is_none().then(|| (scene.clients.clone(), self.model.drafts().to_vec()))}
                     presents={self.presents}

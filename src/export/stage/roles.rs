@@ -1,0 +1,116 @@
+//! Colors the marks of cards, tags and shapes by their roles, as `www/stage.css` does on the page.
+
+use crate::export::palette::Palette;
+use crate::export::{Color, Paint, Picture};
+use crate::scene::{CardTone, Hue, Mark, MemberStatus, NodeGlyph, NodeState, Role, VersionLetter};
+
+pub(super) struct Card {
+    colors: &'static Palette,
+    hue: Color,
+    dashes: &'static [u8],
+    /// Whether it has the heavy outline and filled name of a replica.
+    is_replica: bool,
+}
+
+impl Card {
+    pub fn tag(colors: &'static Palette) -> Self {
+        Self::toned(CardTone::Warning, colors)
+    }
+
+    pub fn toned(tone: CardTone, colors: &'static Palette) -> Self {
+        let hue = match tone {
+            CardTone::Idle => colors.muted,
+            CardTone::Active => colors.accent,
+            CardTone::Good => colors.good,
+            CardTone::Warning => colors.warn_line,
+            CardTone::Bad => colors.bad,
+        };
+        Self { colors, hue, dashes: &[], is_replica: false }
+    }
+
+    pub fn shape(hue: Hue, colors: &'static Palette) -> Self {
+        let hue = match hue {
+            Hue::Neutral => colors.muted,
+            Hue::Node(color) => colors.node(color),
+            Hue::Version(VersionLetter(index)) => colors.version(index.into()),
+            Hue::Accent => colors.accent,
+            Hue::Good => colors.good,
+            Hue::Warning => colors.warn,
+            Hue::Bad => colors.bad,
+        };
+        Self { colors, hue, dashes: &[], is_replica: false }
+    }
+
+    pub fn node(node: &NodeGlyph, colors: &'static Palette) -> Self {
+        let (hue, dashes): (_, &[u8]) = match node.state {
+            _ if node.member_status == MemberStatus::Left => (colors.muted, &[2, 3]),
+            NodeState::Down => (colors.muted, &[5, 4]),
+            NodeState::Paused => (colors.node(node.color), &[12, 4]),
+            NodeState::Up => (colors.node(node.color), &[]),
+        };
+        Self { colors, hue, dashes, is_replica: node.replica.is_some() }
+    }
+
+    pub fn draw(&self, marks: &[Mark], out: &mut Picture) {
+        for mark in marks {
+            match mark {
+                Mark::Box { area, corner, role } => out.rectangle(*area, *corner, self.paint(role)),
+                Mark::Path { path, role } => out.path(path, self.paint(role)),
+                Mark::Text(label) => out.text(label, self.ink(label.role)),
+            }
+        }
+    }
+
+    fn paint(&self, role: &str) -> Paint {
+        let Self { colors, hue, dashes, is_replica } = *self;
+        let outline = Paint::line(hue, if is_replica { 30 } else { 13 }).dashed(dashes);
+        let behind_name = if is_replica { hue } else { colors.ground };
+        let chip = |index| {
+            let color = colors.version(index);
+            Paint::line(color, 12).filled(colors.tint(color, 10))
+        };
+        match role.parse().unwrap_or(Role::Card) {
+            Role::Panel => Paint::line(colors.tint(colors.muted, 45), 13).filled(colors.ground),
+            Role::Frame => Paint::line(hue, 20).filled(colors.ground),
+            Role::Ghost => Paint::line(hue, 15).dashed(&[5, 4]).filled(colors.ground),
+            // Slide programs and print handle transparency badly.
+            Role::Wash | Role::Line => Paint::line(hue, 20),
+            Role::Soft => Paint::solid(colors.tint(hue, 16)),
+            Role::Solid | Role::PlaceBack => Paint::solid(hue),
+            Role::ThinLine => Paint::line(hue, 13),
+            Role::DashedLine => Paint::line(hue, 20).dashed(&[5, 4]),
+            Role::DotCard => outline.filled(behind_name),
+            Role::NameBack => Paint::line(hue, 13).filled(behind_name),
+            Role::Chip => Paint::solid(colors.tint(colors.muted, 16)),
+            Role::Chip0 => chip(0),
+            Role::Chip1 => chip(1),
+            Role::Chip2 => chip(2),
+            Role::Chip3 => chip(3),
+            Role::Letter0 => Paint::solid(colors.version(0)),
+            Role::Letter1 => Paint::solid(colors.version(1)),
+            Role::Letter2 => Paint::solid(colors.version(2)),
+            Role::Letter3 => Paint::solid(colors.version(3)),
+            Role::Person => Paint::solid(colors.muted),
+            Role::Crown if dashes.is_empty() => Paint::solid(colors.warn_line),
+            Role::Crown => Paint::line(hue, 10),
+            _ => outline.filled(colors.ground),
+        }
+    }
+
+    /// Returns the color of a text.
+    pub fn ink(&self, role: &str) -> Color {
+        let colors = self.colors;
+        match role.parse().unwrap_or(Role::Ink) {
+            Role::Hued => self.hue,
+            Role::Name if !self.is_replica => self.hue,
+            Role::Name | Role::OnSolid | Role::LetterText | Role::PlaceOnBadge => colors.ground,
+            Role::Muted | Role::Status | Role::StatusIdle => colors.muted,
+            Role::Place | Role::Why | Role::KeptBy => colors.muted,
+            Role::StatusActive | Role::KeyName => colors.accent,
+            Role::StatusGood => colors.good,
+            Role::StatusWarning | Role::ClockOffset | Role::TagText | Role::LinkText => colors.warn,
+            Role::StatusBad => colors.bad,
+            _ => colors.ink,
+        }
+    }
+}

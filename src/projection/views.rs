@@ -1,0 +1,36 @@
+//! The stage's views. Each is one module whose `draw` places the cards and adds its own shapes. Cards,
+//! messages, links and partitions are then drawn the same way in every view.
+
+mod quorum;
+mod sketch;
+mod versions;
+
+use super::layout::Layout;
+use super::live_versions::LiveVersions;
+use super::trace_index::TraceIndex;
+use super::view::Selection;
+use crate::dynamo::ids::{Key, OpId};
+use crate::scene::{Drawing, StageView};
+use crate::sim::history::History;
+
+/// One step of a run, as a view sees it.
+#[derive(Clone, Copy)]
+pub(super) struct Moment<'a> {
+    /// Covers the whole branch, so a view can reserve space for what comes after the cursor.
+    pub index: &'a TraceIndex,
+    pub history: &'a History,
+    pub selection: &'a Selection,
+    pub key: Key,
+    pub live: &'a LiveVersions,
+    /// The key's lost writes.
+    pub lost: &'a [OpId],
+}
+
+/// Draws the selected view. `around_ring` has the cards around a ring; a view moves them as it needs.
+pub(super) fn draw(moment: Moment<'_>, around_ring: &Layout) -> (Layout, Drawing) {
+    match moment.selection.view {
+        StageView::Ring => (around_ring.clone(), Drawing::default()),
+        StageView::Quorum => quorum::draw(moment, around_ring),
+        StageView::Versions => versions::draw(moment, around_ring),
+    }
+}

@@ -1,0 +1,114 @@
+//! How a mark is painted. A new role needs a rule in `www/stage.css` and an arm in `export/stage/roles.rs`.
+
+use super::{Area, Mark};
+use std::rc::Rc;
+
+/// A mark's purpose. Scenes hold its string, which is also its CSS classes.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, strum::IntoStaticStr, strum::EnumString)]
+#[strum(serialize_all = "kebab-case")]
+pub(crate) enum Role {
+    // Shapes of a view, in the shape's hue.
+    /// A box with a thin neutral outline.
+    #[strum(serialize = "panel-box")]
+    Panel,
+    /// A box outlined in the hue.
+    Frame,
+    /// A dashed outline: something missing or down.
+    Ghost,
+    /// A translucent, outlined box. Overlapping washes show through each other.
+    Wash,
+    /// A pale fill.
+    Soft,
+    /// A full fill, also for arrowheads.
+    Solid,
+    Line,
+    ThinLine,
+    DashedLine,
+    /// Text in the page's color.
+    Ink,
+    Muted,
+    /// Text in the hue.
+    Hued,
+    /// Text on a `Solid` box.
+    OnSolid,
+
+    // Cards.
+    Card,
+    /// A card that is only a disc.
+    #[strum(serialize = "card name-back")]
+    DotCard,
+    NameBack,
+    Name,
+    Crown,
+    Person,
+    ClientName,
+    Chip,
+    #[strum(serialize = "chip version-0")]
+    Chip0,
+    #[strum(serialize = "chip version-1")]
+    Chip1,
+    #[strum(serialize = "chip version-2")]
+    Chip2,
+    #[strum(serialize = "chip version-3")]
+    Chip3,
+    #[strum(serialize = "letter version-0")]
+    Letter0,
+    #[strum(serialize = "letter version-1")]
+    Letter1,
+    #[strum(serialize = "letter version-2")]
+    Letter2,
+    #[strum(serialize = "letter version-3")]
+    Letter3,
+    #[strum(serialize = "letter-text on-badge")]
+    LetterText,
+    Value,
+    PlaceBack,
+    #[strum(serialize = "place on-badge")]
+    PlaceOnBadge,
+    Place,
+    Why,
+    Status,
+    #[strum(serialize = "status is-idle")]
+    StatusIdle,
+    #[strum(serialize = "status is-active")]
+    StatusActive,
+    #[strum(serialize = "status is-good")]
+    StatusGood,
+    #[strum(serialize = "status is-warning")]
+    StatusWarning,
+    #[strum(serialize = "status is-bad")]
+    StatusBad,
+    #[strum(serialize = "status is-warning clock-offset")]
+    ClockOffset,
+
+    // The ring.
+    KeyName,
+    KeyHash,
+    KeptBy,
+    Keepers,
+    ArcOwner,
+    NumberText,
+
+    // Partitions and links.
+    Tag,
+    TagText,
+    TagCross,
+    LinkWord,
+    LinkText,
+}
+
+impl Role {
+    pub(crate) fn class(self) -> &'static str {
+        self.into()
+    }
+
+    /// Returns a rounded box in this role.
+    pub(crate) fn boxed(self, area: Area, corner: i32) -> Mark {
+        Mark::Box { area, corner, role: self.class() }
+    }
+
+    /// Returns an SVG path in this role.
+    pub(crate) fn path(self, path: impl Into<Rc<str>>) -> Mark {
+        Mark::Path { path: path.into(), role: self.class() }
+    }
+}

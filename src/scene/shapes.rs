@@ -1,0 +1,73 @@
+//! What a view draws besides cards and messages. The page and the exports render it without knowing the view.
+
+use super::{Area, Mark, NodeColor, VersionLetter};
+use std::rc::Rc;
+
+/// A view's own part of the stage.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Drawing {
+    /// Painted first. Messages and their routes pass over these.
+    pub below: Vec<Shape>,
+    /// Painted over the routes. Message labels avoid these boxes and texts.
+    pub above: Vec<Shape>,
+    pub buttons: Vec<StageButton>,
+    /// What the picture shows, for screen readers.
+    pub description: Rc<str>,
+}
+
+impl Drawing {
+    /// Returns every mark, in paint order.
+    pub fn marks(&self) -> impl Iterator<Item = &Mark> {
+        self.below.iter().chain(&self.above).flat_map(|shape| &shape.marks)
+    }
+}
+
+/// Marks that share a color.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Shape {
+    pub hue: Hue,
+    pub marks: Vec<Mark>,
+}
+
+/// The meaning of a shape's color.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Hue {
+    Neutral,
+    Node(NodeColor),
+    Version(VersionLetter),
+    /// The key, and writes.
+    Accent,
+    /// Reads, and success.
+    Good,
+    Warning,
+    /// Lost data, and refusals.
+    Bad,
+}
+
+/// A part of the picture that can be pressed.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct StageButton {
+    pub area: Area,
+    /// The accessible name.
+    pub label: Rc<str>,
+    /// The page draws these, and exports don't. Empty if the shapes under the button already show it.
+    pub face: Vec<Shape>,
+    /// `None` unless the button toggles.
+    pub is_pressed: Option<bool>,
+    pub is_enabled: bool,
+    pub action: StageAction,
+}
+
+/// What a [`StageButton`] does.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum StageAction {
+    /// Lists the key's replicas.
+    ShowReplicas,
+    SetQuorum {
+        n: u8,
+        r: u8,
+        w: u8,
+    },
+    /// Adds a version to the compared pair.
+    CompareVersion(u32),
+}

@@ -1,0 +1,40 @@
+//! The names of the stage's views, shared by links, files, the page and the command line.
+
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+/// An arrangement of the stage that makes one idea obvious.
+#[derive(
+    Clone,
+    Copy,
+    Debug,
+    Default,
+    PartialEq,
+    Eq,
+    Serialize,
+    Deserialize,
+    JsonSchema,
+    strum::IntoStaticStr,
+)]
+#[cfg_attr(not(target_arch = "wasm32"), derive(clap::ValueEnum))]
+#[serde(rename_all = "snake_case")]
+#[strum(serialize_all = "snake_case")]
+pub enum StageView {
+    /// Who keeps the key. With a single leader, the leader and its followers.
+    #[default]
+    Ring,
+    /// Whether the last read met the last write.
+    Quorum,
+    /// Which version came first, or neither.
+    Versions,
+}
+
+impl StageView {
+    /// In the order of the page's switch.
+    pub(crate) const ALL: &[Self] = &[Self::Ring, Self::Quorum, Self::Versions];
+
+    /// Returns the name used in links and files.
+    pub(crate) fn name(self) -> &'static str {
+        self.into()
+    }
+}
