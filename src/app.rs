@@ -25,15 +25,16 @@ mod time_travel;
 mod update;
 pub mod verdicts;
 
+pub use crate::scenario::format::MoveWord;
 pub use drafts::Draft;
 pub use examples::Example;
 pub use forms::cluster::ClusterDraft;
 pub use forms::link::LinkDraft;
 pub use forms::partition::PartitionDraft;
-pub use lessons::Listed;
 #[cfg(target_arch = "wasm32")]
 pub(crate) use lessons::catalog::merged_progress;
 pub use lessons::state::{LessonFile, Tab};
+pub use lessons::{Listed, Offer};
 pub use model::{Model, PageView, Playhead};
 pub use msg::{
     BranchMsg, BrowserFailure, ClientMsg, ClusterMsg, FileMsg, FirstMinuteMsg, LessonMsg,

@@ -22,6 +22,7 @@ mod predict;
 mod puzzle;
 mod run;
 mod text;
+mod views;
 mod why;
 
 pub use answer::{Answer, AnswerForm};
@@ -38,6 +39,7 @@ pub use text::Text;
 use crate::dynamo::ids::{ClientId, NodeId};
 use crate::scenario::format::MoveWord;
 use crate::scenario::{self, Claims, OpIndex, Scenario, Script};
+use crate::stage_view::StageView;
 use answer::Measure;
 
 /// Returns true if the file has a `lesson` field.
@@ -55,6 +57,7 @@ pub struct Lesson {
     needs: Vec<String>,
     steps: Vec<Step>,
     puzzle: Option<Puzzle>,
+    point: Option<Text>,
     /// Whether the seed was overridden. If so, checks ignore the parts marked `fixed_seed`.
     is_reseeded: bool,
 }
@@ -63,6 +66,8 @@ pub struct Lesson {
 pub struct Step {
     /// The narration.
     pub say: Option<Text>,
+    /// The view that this step switches to.
+    view: Option<StageView>,
     /// The things to highlight.
     pub look: Vec<Look>,
     /// Speaker notes.
@@ -125,6 +130,8 @@ pub struct Task {
     pub hint: Option<Text>,
     /// The steps that "show me" plays.
     pub show: Script,
+    /// The allowed kinds of move. `None` allows all.
+    pub(crate) allow: Option<Vec<MoveWord>>,
     until: Claims,
 }
 
@@ -132,6 +139,9 @@ pub struct Task {
 #[derive(Clone, Debug)]
 pub struct Puzzle {
     pub goal: Text,
+    /// What the learner has shown by solving it.
+    pub(crate) after: Option<Text>,
+    view: Option<StageView>,
     /// The move limit. Each command is a move, and waiting is free.
     pub moves: u16,
     /// The allowed kinds of move.
@@ -207,6 +217,22 @@ impl Lesson {
     #[must_use]
     pub fn puzzle(&self) -> Option<&Puzzle> {
         self.puzzle.as_ref()
+    }
+
+    /// Returns what to remember, for the last screen.
+    pub(crate) fn point(&self) -> Option<&Text> {
+        self.point.as_ref()
+    }
+
+    /// Returns true if a step up to index `part` uses `word`.
+    pub(crate) fn has_said(&self, word: &str, part: usize) -> bool {
+        self.steps.iter().take(part + 1).any(|step| {
+            let asks = match &step.act {
+                Act::Ask(Question { text, .. }) | Act::You(Task { text, .. }) => Some(text),
+                Act::Tell | Act::Do(_) => None,
+            };
+            step.say.iter().chain(asks).chain(&step.after).any(|text| text.has_word(word))
+        })
     }
 
     /// Replaces the random seed.

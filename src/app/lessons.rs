@@ -9,6 +9,7 @@ mod clock_fields;
 mod first_key;
 mod hand_in;
 mod light;
+mod offer;
 mod open;
 mod pace;
 mod panels;
@@ -23,6 +24,7 @@ mod step;
 mod why;
 
 pub use catalog::Listed;
+pub use offer::Offer;
 
 use super::{LessonMsg, Model, Request, Tone};
 use crate::app::state::run::Shelved;
@@ -250,7 +252,10 @@ impl Model {
     /// Copies the lesson's run into the sandbox and switches to it. The lesson is unchanged.
     fn continue_in_sandbox(&mut self) {
         let Some(open) = self.lessons.open.as_ref().filter(|_| self.is_in_lesson()) else { return };
-        let lesson = open.run(self.history.aside(), self.time).map(Box::new);
+        let mut lesson = open.run(self.history.aside(), self.time).map(Box::new);
+        if let Some(lesson) = &mut lesson {
+            lesson.selection.view = self.selection.view;
+        }
         let sandbox = std::mem::replace(&mut self.lessons.shelf, lesson);
         self.show_sandbox();
         if let Some(sandbox) = sandbox {

@@ -224,6 +224,7 @@ impl Model {
         // Errors from earlier attempts to open a run no longer apply.
         self.notices.retain(|notice| notice.tone != Tone::Error);
         let mut before = Box::new(Shelved::new(scenario, history, SimTime::ZERO));
+        before.selection.view = self.selection.view;
         self.exchange(&mut before);
         self.history.seek(Cursor(0));
         self.keep_replaced(before, self.history.commands().len());

@@ -33,8 +33,8 @@ pub fn parse(text: &str) -> Result<Lesson, Problem> {
 pub(super) fn read(text: &str) -> Result<(Option<Lesson>, Vec<Problem>), Problem> {
     let (scenario, lesson, problems) = scenario::read_lesson(text, compile)?;
     let lesson = lesson.flatten().map(|told| {
-        let LessonBody { question, minutes, needs, steps, puzzle } = told;
-        Lesson { scenario, question, minutes, needs, steps, puzzle, is_reseeded: false }
+        let LessonBody { question, minutes, needs, steps, puzzle, point } = told;
+        Lesson { scenario, question, minutes, needs, steps, puzzle, point, is_reseeded: false }
     });
     Ok((lesson, problems))
 }
@@ -46,6 +46,7 @@ struct LessonBody {
     needs: Vec<String>,
     steps: Vec<Step>,
     puzzle: Option<Puzzle>,
+    point: Option<Text>,
 }
 
 fn compile(scope: &mut Scope<'_>, parts: LessonParts<'_>) -> Option<LessonBody> {
@@ -53,6 +54,9 @@ fn compile(scope: &mut Scope<'_>, parts: LessonParts<'_>) -> Option<LessonBody> 
     // Compile the puzzle first: it starts where the script ends and can't see the lesson's steps.
     let puzzle = parts.puzzle.as_ref();
     let puzzle = puzzle.and_then(|given| puzzle::puzzle(scope, given, &place.field("puzzle")));
+    // The point follows the puzzle's run, so it can't see the steps either.
+    let point = parts.head.as_ref().and_then(|head| head.point.as_deref());
+    let point = point.map(|text| Text::brief(text, scope, &place.field("point")));
     let all = &place.field("steps");
     let mut steps = Vec::with_capacity(parts.steps.len());
     for (at, step) in parts.steps.iter().enumerate() {
@@ -79,6 +83,7 @@ fn compile(scope: &mut Scope<'_>, parts: LessonParts<'_>) -> Option<LessonBody> 
         needs: head.needs.unwrap_or_default(),
         steps,
         puzzle,
+        point,
     })
 }
 
@@ -147,17 +152,21 @@ fn step(
             let until = scope.claims(given.until.as_ref()?, &place.field("until"))?;
             let steps = given.show.as_deref()?;
             require_non_empty(scope, steps, &place.field("show"));
+            if let Some(allow) = &given.allow {
+                puzzle::count_moves(scope, allow, steps, &place.field("show"));
+            }
             let show = scope.aside(|scope| {
                 let script = scope.script(steps, &place.field("show"));
                 scope.played_until(script, Some(&PlayUntil::IDLE), place)
             });
-            Act::You(Task { text, hint, show, until })
+            Act::You(Task { text, hint, show, allow: given.allow.clone(), until })
         }
         (None, None) => script.map_or(Act::Tell, Act::Do),
     };
     let after = given.after.as_deref();
     let after = after.map(|text| Text::brief(text, scope, &place.field("after")));
-    Some(Step { say, look, note, setup, act, after, fixed_seed: given.fixed_seed.clone() })
+    let (view, fixed_seed) = (given.view, given.fixed_seed.clone());
+    Some(Step { say, view, look, note, setup, act, after, fixed_seed })
 }
 
 /// Compiles a list of steps that must not be empty.
@@ -195,6 +204,7 @@ fn check_field_combinations(scope: &mut Scope<'_>, given: &LessonStep, place: &P
         ("others", others.is_some(), "ask", is_asked, true),
         ("until", until.is_some(), "you", is_acted, true),
         ("show", show.is_some(), "you", is_acted, true),
+        ("allow", given.allow.is_some(), "you", is_acted, false),
         ("hint", hint.is_some(), "you", is_acted, false),
     ];
     for (name, is_given, head, has_head, is_needed) in parts {

@@ -101,6 +101,14 @@ impl Text {
         Self(parts)
     }
 
+    /// Returns true if the author wrote `word`. Placeholders don't count.
+    pub(super) fn has_word(&self, word: &str) -> bool {
+        self.0.iter().any(|part| {
+            matches!(part, Part::Written(text)
+                if text.split(|letter: char| !letter.is_alphanumeric()).any(|one| one == word))
+        })
+    }
+
     /// Fills in the placeholders. Values that aren't known yet appear as "...".
     #[must_use]
     pub fn fill(&self, moment: &Moment<'_>) -> String {

@@ -7,6 +7,7 @@ use crate::dynamo::ids::NodeId;
 use crate::dynamo::policy::Policy;
 use crate::sim::command::{Command, Invocation};
 use crate::sim::setup::Setup;
+use crate::stage_view::StageView;
 use crate::time::{SimDuration, SimTime};
 use std::rc::Rc;
 
@@ -33,6 +34,11 @@ impl Scenario {
     #[must_use]
     pub fn about(&self) -> &str {
         self.head.about.as_deref().unwrap_or_default()
+    }
+
+    /// Returns the view that the file asks for.
+    pub(crate) fn view(&self) -> Option<StageView> {
+        self.head.view
     }
 
     #[must_use]

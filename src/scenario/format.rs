@@ -44,6 +44,7 @@ pub use ring::{RingRange, Tokens};
 pub use step::{Action, Idle, RunUntil, Step, Until};
 pub use value::{Clock, Value};
 
+use crate::stage_view::StageView;
 use given::given;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
@@ -71,6 +72,8 @@ pub struct File<C = Cluster, N = Network, L = Vec<String>, S = Vec<Step>, T = Le
     pub title: Option<String>,
     /// A description of what the scenario shows, with its source.
     pub about: Option<String>,
+    /// The view of the stage that the run opens in. Default: `ring`.
+    pub view: Option<StageView>,
     /// The random seed for latencies, losses and ring positions. Default: 0.
     pub seed: Option<u64>,
     /// The nodes and their replication settings. Default: five nodes with the `dynamo` preset.

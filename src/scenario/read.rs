@@ -65,6 +65,7 @@ pub(super) fn read<'a>(document: Document<'a>, problems: &mut Problems) -> Parts
         version: head.version,
         title: head.title,
         about: head.about,
+        view: head.view,
         seed: head.seed,
         cluster,
         network,
@@ -81,7 +82,7 @@ impl LessonParts<'_> {
         let steps = self.steps.iter().flatten();
         let told = steps.flat_map(|step| {
             let others = step.others.iter().flatten().filter_map(|other| other.changed.as_ref());
-            [&step.script, &step.show].into_iter().flatten().chain(others)
+            [&step.setup, &step.script, &step.show].into_iter().flatten().chain(others)
         });
         let played = self.puzzle.iter().flat_map(|puzzle| {
             let lists = [&puzzle.against, &puzzle.near_misses].into_iter().flatten().flatten();

@@ -341,6 +341,8 @@ pub struct PuzzleCard {
     /// Unmet goals. Empty when solved or while checking.
     pub still: Vec<Rc<str>>,
     pub is_solved: bool,
+    /// What the learner has shown by solving it.
+    pub after: Option<Rc<str>>,
     /// Whether the solution was shown in this attempt.
     pub is_shown: bool,
     /// The hints requested so far.

@@ -1,18 +1,28 @@
 //! The Yew context that components use to send messages to the application.
 
-use crate::app::Msg;
+use crate::app::{MoveWord, Msg, Offer};
 use yew::prelude::*;
 
-/// A handle for sending messages. It is created once, so it never causes a re-render.
+/// A handle for sending messages. It only changes with a lesson's offer, so it rarely causes a re-render.
 #[derive(Clone, PartialEq)]
 pub(crate) struct AppLink {
     send: Callback<Msg>,
     inspect: Callback<Msg>,
+    pub offer: Offer,
 }
 
 impl AppLink {
     pub(crate) fn new(send: Callback<Msg>, inspect: Callback<Msg>) -> Self {
-        Self { send, inspect }
+        Self { send, inspect, offer: Offer::default() }
+    }
+
+    pub(crate) fn offering(&self, offer: Offer) -> Self {
+        Self { offer, ..self.clone() }
+    }
+
+    /// Returns false if a lesson forbids this kind of move, so its controls must not be shown.
+    pub(crate) fn offers(&self, word: MoveWord) -> bool {
+        self.offer.has(word)
     }
 
     pub(crate) fn send(&self, msg: impl Into<Msg>) {

@@ -30,6 +30,7 @@ mod lesson_focus;
 mod lesson_pace;
 mod lesson_pictures;
 mod lesson_rules;
+mod lesson_staging;
 mod lesson_texts;
 mod lessons;
 mod long_runs;

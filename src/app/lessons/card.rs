@@ -7,8 +7,7 @@ use crate::app::Model;
 use crate::lesson::{Act, Missing, Step, Text};
 use crate::scenario::Moment;
 use crate::scene::{
-    HandsRow, LessonCard, LessonEnd, LessonPanel, LessonPart, LessonScene, PuzzleCard, Reveal,
-    TaskCard,
+    HandsRow, LessonCard, LessonEnd, LessonPart, LessonScene, PuzzleCard, Reveal, TaskCard,
 };
 use crate::text::page::lesson as words;
 use std::rc::Rc;
@@ -28,7 +27,7 @@ impl Model {
             }
             _ if open.review.is_some() => (None, None),
             Part::Puzzle(puzzle) => (None, Some(fill(&puzzle.goal))),
-            Part::End => (Some(words::ENDED.into()), None),
+            Part::End => (Some(words::ENDED.into()), open.lesson.point().map(fill)),
         };
         let note = match open.part() {
             Part::Step(step) => step.note.as_ref().filter(|_| open.is_speaking).map(fill),
@@ -54,10 +53,10 @@ impl Model {
             is_nudged: open.is_nudged && !open.is_ready(),
         };
         // Reviewing a receipt is read-only.
-        let is_useful =
-            |panel: &LessonPanel| open.review.is_none() || *panel == LessonPanel::Versions;
-        let uses: Vec<LessonPanel> = open.panels.iter().copied().filter(is_useful).collect();
-        let panel = open.panel.filter(is_useful).or(uses.first().copied());
+        let (uses, panel) = match open.review {
+            Some(_) => (Vec::new(), None),
+            None => (open.panels.clone(), open.panel.or(open.panels.first().copied())),
+        };
         LessonScene {
             card: Rc::new(card),
             light,
@@ -109,6 +108,7 @@ impl Model {
                     is_shown: open.is_shown && open.is_over(),
                     still: still.iter().map(missing).collect(),
                     is_solved: board.is_some_and(|board| board.is_solved()),
+                    after: puzzle.after.as_ref().map(|after| after.fill(moment).into()),
                     hints: hints.map(|hint| hint.fill(moment).into()).collect(),
                     has_more_hints: open.hints < puzzle.hints.len(),
                 })
@@ -186,6 +186,9 @@ fn heard(texts: &[&Option<Rc<str>>], part: &LessonPart) -> Rc<str> {
         LessonPart::Reveals(Reveal { said, was: Some(was), because, after, .. }) => {
             let told = words::told(said.as_deref(), was);
             [told, join(&[because, after])].join(" ").into()
+        }
+        LessonPart::Puzzles(PuzzleCard { is_solved: true, after, .. }) => {
+            words::solved(after.as_deref()).into()
         }
         LessonPart::Tells { after, is_over: true } => join(&[after]).into(),
         _ => join(texts).into(),

@@ -2,6 +2,7 @@
 
 use super::answer::AnswerDraft;
 use super::board::Board;
+use super::offer::Offer;
 use super::receipt::Receipt;
 use crate::app::LessonMsg;
 use crate::app::state::run::Shelved;
@@ -47,6 +48,7 @@ pub(super) struct OpenLesson {
     /// Whether the learner asked to see the solution.
     pub is_shown: bool,
     pub is_speaking: bool,
+    pub offer: Offer,
     /// The panels available in this part.
     pub panels: Vec<LessonPanel>,
     pub panel: Option<LessonPanel>,
@@ -115,6 +117,7 @@ impl OpenLesson {
             review: None,
             is_shown: false,
             is_speaking: false,
+            offer: Offer::default(),
             panels: Vec::new(),
             panel: None,
             has_diagram: false,

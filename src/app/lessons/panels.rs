@@ -22,11 +22,7 @@ impl OpenLesson {
                 (Some(&task.show), &[][..], looks(step))
             }
             Part::Step(step) => (None, &[][..], looks(step)),
-            Part::Puzzle(puzzle) => {
-                let all = self.lesson.steps().iter().flat_map(looks);
-                let versions = all.filter(|panel| *panel == LessonPanel::Versions).collect();
-                (Some(&puzzle.solution), &puzzle.allow[..], versions)
-            }
+            Part::Puzzle(puzzle) => (Some(&puzzle.solution), &puzzle.allow[..], Vec::new()),
             Part::End => (None, &[][..], Vec::new()),
         };
         if let Some(solution) = solution {
@@ -86,9 +82,8 @@ pub(super) fn panel(look: Look) -> Option<LessonPanel> {
         Look::Key => Some(LessonPanel::Key),
         Look::Quorum => Some(LessonPanel::Quorum),
         Look::Request => Some(LessonPanel::Request),
-        Look::Versions => Some(LessonPanel::Versions),
         Look::Replicas => Some(LessonPanel::Replicas),
         Look::Diagram => Some(LessonPanel::Diagram),
-        Look::Node(_) | Look::Client(_) | Look::Messages(_) => None,
+        Look::Versions | Look::Node(_) | Look::Client(_) | Look::Messages(_) => None,
     }
 }

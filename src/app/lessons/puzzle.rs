@@ -3,6 +3,7 @@
 use super::board::{Board, Verdict};
 use super::open::Part;
 use crate::app::{Model, Tone};
+use crate::lesson::move_of;
 use crate::sim::command::Command;
 use crate::text::page::lesson as words;
 
@@ -21,17 +22,20 @@ impl Model {
         board.map_or(0, |board| self.history.done().len().saturating_sub(board.before))
     }
 
-    /// Returns true if the command is allowed, and otherwise tells the user why not. Puzzles limit the kind
-    /// and number of moves.
+    /// Returns true if the command is allowed, and otherwise tells the user why not. Tasks can limit the kind
+    /// of move, and puzzles also limit their number.
     pub(in crate::app) fn allows(&mut self, command: &Command) -> bool {
         let open = self.lessons.open.as_ref().filter(|_| self.is_in_lesson());
-        let Some(Part::Puzzle(puzzle)) = open.map(|open| open.part()) else { return true };
-        let before = open.and_then(|open| open.board.as_ref()).map_or(0, |board| board.before);
-        let refusal = if !puzzle.allows(command) {
-            words::not_allowed(puzzle.allow.iter().map(Into::into))
+        let Some((open, allow)) = open.and_then(|open| Some((open, open.allowed_moves()?))) else {
+            return true;
+        };
+        let before = open.board.as_ref().map_or(0, |board| board.before);
+        let refusal = if !move_of(command).is_some_and(|word| allow.contains(&word)) {
+            words::not_allowed(allow.iter().map(Into::into))
         } else if self.history.done().len() < before {
             words::BOARD_STAYS.to_owned()
-        } else if self.moves_made() >= usize::from(puzzle.moves) {
+        } else if matches!(open.part(), Part::Puzzle(puzzle) if self.moves_made() >= usize::from(puzzle.moves))
+        {
             words::NO_MOVE_LEFT.to_owned()
         } else {
             return true;

@@ -11,7 +11,7 @@ use crate::scenario::format::{
     Action, FactWord, File, Lesson, LessonStep, OtherAnswer, Prediction, Step,
 };
 use crate::scenario::{self, Scenario};
-use crate::scene::{RecordedQuestion, RecordedStep, RecordingPanel};
+use crate::scene::{RecordedQuestion, RecordedStep, RecordingPanel, StageView};
 use crate::sim::history::History;
 use crate::text::page::recording as words;
 use crate::time::{SimDuration, SimTime};
@@ -52,8 +52,9 @@ struct Beat {
 
 impl Recording {
     /// Splits the current branch into steps. Returns `None` if it has no commands.
-    fn of(scenario: &Scenario, history: &History) -> Option<Self> {
+    fn of(scenario: &Scenario, history: &History, view: StageView) -> Option<Self> {
         let mut file = scenario::saved(scenario, history);
+        file.view = Some(view).filter(|view| *view != StageView::default());
         let script = file.script.replace(Vec::new()).unwrap_or_default();
         let mut replay = history.aside();
         let commands = replay.commands().to_vec();
@@ -132,7 +133,7 @@ impl Recording {
     fn text(&self, title: &str, steps: Vec<LessonStep>) -> String {
         let minutes = u8::try_from(self.beats.len().div_ceil(2)).unwrap_or(u8::MAX);
         let lesson =
-            Lesson { question: self.question.clone(), minutes, needs: None, steps, puzzle: None };
+            Lesson { question: self.question.clone(), minutes, steps, ..Lesson::default() };
         let file =
             File { title: Some(title.to_owned()), lesson: Some(lesson), ..self.file.clone() };
         scenario::written_for_people(&file)

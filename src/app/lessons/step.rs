@@ -217,11 +217,13 @@ impl Model {
         let Some(open) = &mut self.lessons.open else { return };
         open.at = at;
         open.forget_part();
+        open.choose_offer();
         let lesson = Rc::clone(&open.lesson);
         let board = match open.part() {
             Part::Puzzle(puzzle) => Some(lesson.board(puzzle)),
             Part::Step(_) | Part::End => None,
         };
+        self.show_view(lesson.view(at));
         if let Some(board) = board {
             self.load_run(board);
             self.begin_moves();

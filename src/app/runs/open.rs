@@ -125,8 +125,9 @@ impl Model {
         let history = player.played(&scenario).history;
         let is_other = |made| made != history.fingerprint();
         let is_other = link.fingerprint.is_some_and(is_other);
-        let about = scenario.about().into();
+        let (about, view) = (scenario.about().into(), scenario.view());
         self.replace(scenario, history);
+        self.show_view(view.unwrap_or_default());
         if let Opens::Example(name) = &link.opens {
             self.begin_scene(name, about);
         }

@@ -13,6 +13,7 @@ pub(super) fn puzzle(
     place: &Place<'_>,
 ) -> Option<Puzzle> {
     let goal = Text::brief(&given.goal, scope, &place.field("goal"));
+    let after = given.after.as_deref().map(|text| Text::brief(text, scope, &place.field("after")));
     let hints = given.hints.iter().flatten().enumerate();
     let hints = hints.map(|(at, hint)| Text::brief(hint, scope, &place.field("hints").item(at)));
     let hints = hints.collect();
@@ -57,6 +58,8 @@ pub(super) fn puzzle(
             .collect();
         Some(Puzzle {
             goal,
+            after,
+            view: given.view,
             moves: given.moves,
             allow: given.allow.clone(),
             hints,
@@ -89,9 +92,14 @@ fn not_yet(scope: &mut Scope<'_>, given: &format::Puzzle, place: &Place<'_>) -> 
     sentences.map(|(at, sentence)| Text::brief(sentence, scope, &place.item(at))).collect()
 }
 
-/// Reports moves that aren't allowed or exceed the limit.
-fn are_allowed(scope: &mut Scope<'_>, given: &format::Puzzle, steps: &[Step], place: &Place<'_>) {
-    let allowed: Vec<&str> = given.allow.iter().map(Into::into).collect();
+/// Returns the number of allowed moves in `steps`, and reports the others.
+pub(super) fn count_moves(
+    scope: &mut Scope<'_>,
+    allow: &[MoveWord],
+    steps: &[Step],
+    place: &Place<'_>,
+) -> usize {
+    let allowed: Vec<&str> = allow.iter().map(Into::into).collect();
     let mut moves = 0;
     for (at, step) in steps.iter().enumerate() {
         let name: &str = (&step.action).into();
@@ -109,6 +117,12 @@ fn are_allowed(scope: &mut Scope<'_>, given: &format::Puzzle, steps: &[Step], pl
             ),
         }
     }
+    moves
+}
+
+/// Reports moves that aren't allowed or exceed the limit.
+fn are_allowed(scope: &mut Scope<'_>, given: &format::Puzzle, steps: &[Step], place: &Place<'_>) {
+    let moves = count_moves(scope, &given.allow, steps, place);
     if moves > usize::from(given.moves) {
         let sentence =
             format!("this takes {moves} moves, but \"moves\" allows only {}", given.moves);

@@ -105,7 +105,7 @@ impl Scope<'_> {
     /// Registers the ids in an unreadable lesson step, to avoid follow-on errors.
     pub fn pass_over_lesson_step(&mut self, step: &str) {
         let step: serde_json::Value = serde_json::from_str(step).unwrap_or_default();
-        for step in step["do"].as_array().into_iter().flatten() {
+        for step in ["setup", "do"].iter().filter_map(|list| step[list].as_array()).flatten() {
             self.skip_unreadable(&step.to_string());
         }
     }

@@ -13,6 +13,7 @@ use super::given::given;
 use super::step::{Idle, Step};
 use crate::scenario::duration::parse_us;
 use crate::scenario::kinds::{self, FromJson};
+use crate::stage_view::StageView;
 use crate::time::SimDuration;
 use schemars::JsonSchema;
 use serde::de::MapAccess;
@@ -38,6 +39,8 @@ pub struct Lesson<S = Vec<LessonStep>, P = Puzzle> {
     pub steps: S,
     /// A puzzle to solve after the last step.
     pub puzzle: Option<P>,
+    /// What to remember, shown on the last screen.
+    pub point: Option<String>,
 }
 
 /// A lesson step. It needs `say`, `ask` or `you`.
@@ -54,6 +57,8 @@ pub struct LessonStep {
     pub ask: Option<String>,
     /// A task for the learner. Needs `until` and `show`.
     pub you: Option<String>,
+    /// The view of the stage, from this step until another step changes it.
+    pub view: Option<StageView>,
     /// Up to three things to highlight: a node, a client, an operation id (for its messages), `key`,
     /// `quorum`, `request`, `versions`, `replicas` or `diagram`.
     #[schemars(length(max = 3))]
@@ -78,6 +83,9 @@ pub struct LessonStep {
     /// Expectations that must all hold to complete the task.
     #[schemars(schema_with = "forms")]
     pub until: Option<Vec<Expect>>,
+    /// The kinds of move that the page offers for the task. Default: all.
+    #[schemars(length(min = 1))]
+    pub allow: Option<Vec<MoveWord>>,
     /// A hint for a learner who is stuck on the task.
     pub hint: Option<String>,
     /// Script steps that complete the task. "Show me" plays them.

@@ -42,7 +42,7 @@ pub const WHY: &str = "Why?";
 pub const WHY_TIP: &str = "Highlights the events that led to this answer";
 pub const NUMBER: &str = "Your number";
 pub const CLOCK: &str = "Set a counter for each node";
-pub const NODES: &str = "Pick them here, or click them on the ring";
+pub const NODES: &str = "Pick them here, or click their cards";
 pub const ANSWERS_GIVEN: &str = "Answers";
 pub const ANSWERS: &str = "Your answer";
 
@@ -65,6 +65,8 @@ pub const NO_MOVE_LEFT: &str = "No moves left. Undo one, or start over.";
 pub const BOARD_STAYS: &str =
     "You can't change what happened before your first move. Go to a later moment.";
 pub const CLUSTER_STAYS: &str = "This lesson needs its own cluster. To change it, press Explore.";
+/// Replaces the buttons in the menu of a node that has no allowed move.
+pub const NO_MOVE_HERE: &str = "No move here. Try another node or the panel.";
 pub const SOLVED: &str = "Solved! Any solution counts.";
 
 pub const SOLUTION_SHOWN: &str = "That's one solution. Start over to find your own.";
@@ -187,7 +189,23 @@ pub fn unbroken(text: &str) -> String {
 
 #[must_use]
 pub fn quorum((n, r, w): (u8, Level, Level)) -> String {
-    format!("N = {n} · R = {} · W = {}", super::level(r), super::level(w))
+    counts((n, r, w), [true; 3])
+}
+
+/// Lists those of N, R and W that are shown.
+pub(crate) fn counts((n, r, w): (u8, Level, Level), shown: [bool; 3]) -> String {
+    let all = [
+        format!("N = {n}"),
+        format!("R = {}", super::level(r)),
+        format!("W = {}", super::level(w)),
+    ];
+    let all = all.into_iter().zip(shown).filter_map(|(text, is_shown)| is_shown.then_some(text));
+    all.collect::<Vec<_>>().join(" · ")
+}
+
+/// Praises a solution, and says what it shows if the lesson has a sentence for that.
+pub(crate) fn solved(after: Option<&str>) -> String {
+    after.map_or_else(|| SOLVED.to_owned(), |after| format!("Solved! {after}"))
 }
 
 #[must_use]
@@ -274,28 +292,47 @@ pub fn not_a_lesson(name: &str, problem: &str) -> String {
 
 fn move_name(step: &str) -> String {
     match step {
-        "set" => "choose N, R and W".to_owned(),
-        "crash" => "kill".to_owned(),
-        "pause" => "pause a node".to_owned(),
+        "set" => "change the quorum".to_owned(),
+        "crash" => "kill a node".to_owned(),
+        "leave" => "make a node leave".to_owned(),
         "partition" => "cut the network".to_owned(),
+        "heal" => "heal the network".to_owned(),
+        "network" => "change the network".to_owned(),
         "join" => "add a node".to_owned(),
         "skew" => "set a clock".to_owned(),
-        "follow" => "rebuild from the leader".to_owned(),
+        "follow" => "rebuild a node".to_owned(),
         "link" => "change a link".to_owned(),
-        _ => step.replace('_', " "),
+        "handoff" => "hand off a hint".to_owned(),
+        "anti_entropy" => "run anti-entropy".to_owned(),
+        "restart" | "pause" | "resume" | "promote" | "wipe" | "restore" | "replace" | "suspect"
+        | "trust" | "compact" => format!("{step} a node"),
+        "deliver" | "drop" | "hold" | "release" | "duplicate" | "delay" => {
+            format!("{step} a message")
+        }
+        _ => step.to_owned(),
     }
 }
 
 /// Lists a puzzle's allowed moves, given their scenario step names.
 #[must_use]
 pub fn allowed<'a>(moves: impl Iterator<Item = &'a str>) -> String {
-    let moves: Vec<String> = moves.map(move_name).collect();
-    format!("Moves: {}", moves.join(", "))
+    let mut moves: Vec<String> = moves.map(move_name).collect();
+    // Neighbors share their object, as in "kill or restart a node".
+    moves.dedup_by(|next, before| {
+        let object =
+            [" a node", " a message", " the network"].into_iter().find(|it| next.ends_with(it));
+        let Some(verbs) = object.and_then(|object| before.strip_suffix(object)) else {
+            return false;
+        };
+        *before = format!("{} or {next}", verbs.replace(" or ", ", "));
+        true
+    });
+    format!("You can: {}", moves.join(" · "))
 }
 
 #[must_use]
 pub fn not_allowed<'a>(moves: impl Iterator<Item = &'a str>) -> String {
-    format!("This puzzle doesn't allow that. {}.", allowed(moves))
+    format!("That move isn't allowed here. {}.", allowed(moves))
 }
 
 /// Announces the guess and the actual result to screen readers.

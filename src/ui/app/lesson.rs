@@ -2,13 +2,13 @@
 //! step needs it.
 
 use super::App;
-use crate::app::LessonMsg;
+use crate::app::{LessonMsg, MoveWord};
 use crate::scene::{LessonPanel, LessonPart, LessonScene, Scene};
 use crate::text::page::{labels, lesson as words};
 use crate::ui::attributes::aria_bool;
 use crate::ui::components::{
     ClientCard, DeliveryBar, LessonCard, LessonNav, MessageInspector, Notices, QuorumCard,
-    ReplicasCard, RequestCard, ThinTransport, VersionsCard, WaitingList, WhyCard, part_name,
+    ReplicasCard, RequestCard, ThinTransport, WaitingList, WhyCard, part_name,
 };
 
 use yew::prelude::*;
@@ -17,7 +17,8 @@ impl App {
     pub(super) fn lesson_page(&self, lesson: &LessonScene) -> Html {
         let scene = &*self.model.scene();
         let is_question = matches!(lesson.card.part, LessonPart::Asks(_) | LessonPart::Reveals(_));
-
+        let offer = self.model.offer();
+        let may_heal = !is_question && offer.has(MoveWord::Heal);
         html! {
             <div key="lesson" class="page lesson-page" data-lesson={part_name(&lesson.card.part)}
                 data-presents={self.presents.then_some("")} data-has-panel={lesson.panel.map(|_| "")}>
@@ -30,8 +31,8 @@ impl App {
                 <LessonNav card={lesson.card.clone()} />
                 <main class="lesson-stage" aria-label={labels::STAGE}>
                     <div class="lesson-strip">
-                        <p key="quorum" class="lesson-quorum" data-testid="lesson-quorum">{ words::quorum(self.model.system().quorum) }</p>
-                        { for scene.stage.partition_tag.as_ref().filter(|_| !is_question).map(|_| self.heal_all()) }
+                        <p key="quorum" class="lesson-quorum" data-testid="lesson-quorum">{ words::counts(self.model.system().quorum, offer.counts) }</p>
+                        { for scene.stage.partition_tag.as_ref().filter(|_| may_heal).map(|_| self.heal_all()) }
                         <DeliveryBar key="hand" flights={scene.stage.flights.clone()} is_yours={scene.network.is_yours} />
                         { for self.presents.then(|| self.presenter_buttons()) }
                     </div>
@@ -91,9 +92,6 @@ impl App {
             }
             LessonPanel::Request => html! { <RequestCard panel={scene.request.clone()} /> },
             LessonPanel::Replicas => html! { <ReplicasCard panel={scene.replicas.clone()} /> },
-            LessonPanel::Versions => {
-                html! { <VersionsCard panel={scene.versions.clone()} is_projected=true /> }
-            }
             LessonPanel::Messages => html! {
                 <key="messages">
                     <WaitingList flights={scene.stage.flights.clone()} is_yours={scene.network.is_yours} />
@@ -102,7 +100,7 @@ impl App {
             },
             LessonPanel::Rules => self.rules(),
             LessonPanel::Network => self.network(scene),
-            LessonPanel::Key | LessonPanel::Diagram => Html::default(),
+            LessonPanel::Key | LessonPanel::Versions | LessonPanel::Diagram => Html::default(),
         }
     }
 }

@@ -29,7 +29,7 @@ impl App {
             self.workbench()
         };
         html! {
-            <ContextProvider<AppLink> context={self.callbacks.link.clone()}>
+            <ContextProvider<AppLink> context={self.callbacks.link.offering(self.model.offer())}>
                 <div class="pages">{ page }</div>
                 <LiveRegion text={self.announcement.clone()} />
                 { self.help() }

@@ -3,7 +3,7 @@
 use super::clock::clock;
 use super::clock_offset::ClockOffset;
 use super::data::variant;
-use crate::app::{ClientMsg, Draft, Msg};
+use crate::app::{ClientMsg, Draft, MoveWord, Msg};
 use crate::scene::{Activity, ClientPanel, End, NodeName, Replaces, RequestOutcome};
 use crate::text::page::{self, labels};
 use crate::ui::link::{AppLink, use_link};
@@ -36,18 +36,21 @@ pub(crate) fn ClientCard(props: &ClientCardProps) -> Html {
     let (panel, draft) = (&props.panel, &props.draft);
     let heading = format!("client-{}", panel.id);
     let has_buttons = !props.is_on_stage;
+    let sends =
+        [MoveWord::Put, MoveWord::Get, MoveWord::Delete].iter().any(|word| link.offers(*word));
+    let may_put = link.offers(MoveWord::Put);
     html! {
         <section class="card client-card" hidden={!props.is_shown} aria-labelledby={heading.clone()} data-testid={heading.clone()}>
             { head(panel, heading) }
-            <div class="client-where">
+            <div class="client-where" hidden={!sends}>
                 { target::key_field(panel.id, &draft.key, &link) }
                 <CoordinatorChoice client={panel.id} chosen={draft.coordinator}
                     coordinators={props.coordinators.clone()} />
             </div>
-            { cart::cart(panel.id, &draft.items, has_buttons, &link) }
-            <div class="row">{ for has_buttons.then(|| actions(panel.id)) }</div>
-            { context(panel, &link) }
-            <div class="client-clock">{ for clock_offset(panel) }</div>
+            { for may_put.then(|| cart::cart(panel.id, &draft.items, has_buttons, &link)) }
+            <div class="row">{ for (has_buttons && sends).then(|| actions(panel.id)) }</div>
+            { for (may_put && link.offer.has_context).then(|| context(panel, &link)) }
+            <div class="client-clock">{ for clock_offset(panel).filter(|_| link.offers(MoveWord::Skew)) }</div>
             <div class="client-siblings">
                 { for (panel.siblings.len() > 1).then(|| siblings::siblings(panel, has_buttons, &link)) }
             </div>

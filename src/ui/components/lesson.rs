@@ -37,11 +37,16 @@ pub(crate) fn LessonCard(props: &LessonCardProps) -> Html {
     let link = use_link();
     let card = &props.card;
     let element = use_node_ref();
-    use_effect_with((element.clone(), card.step, part_name(&card.part)), |(element, ..)| {
-        // Scroll new text to the top. On phones the parent is the scroll container.
-        let scrolled = std::iter::successors(element.cast::<Element>(), |one| one.parent_element());
-        scrolled.take(2).for_each(|one| one.set_scroll_top(0));
-    });
+    let is_solved = matches!(&card.part, LessonPart::Puzzles(puzzle) if puzzle.is_solved);
+    use_effect_with(
+        (element.clone(), card.step, part_name(&card.part), is_solved),
+        |(element, ..)| {
+            // Scroll new text to the top. On phones the parent is the scroll container.
+            let scrolled =
+                std::iter::successors(element.cast::<Element>(), |one| one.parent_element());
+            scrolled.take(2).for_each(|one| one.set_scroll_top(0));
+        },
+    );
     html! {
         <section ref={element} class="lesson-card" tabindex="0" aria-label={words::CARD} data-testid="lesson"
             data-part={part_name(&card.part)} data-step={card.step.to_string()} data-steps={card.steps.to_string()}>

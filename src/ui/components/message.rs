@@ -5,7 +5,7 @@ use super::clock::{shared_clock, sibling_lines};
 use super::data::variant;
 use super::icons::{Icon, icon};
 use super::inspector::{close_button, fact, text};
-use crate::app::{MessageMsg, Msg, TimeMsg, ViewMsg};
+use crate::app::{MessageMsg, MoveWord, Msg, TimeMsg, ViewMsg};
 use crate::scene::{MessageCause, MessageEnd, MessagePanel};
 use crate::text::page::{self, labels};
 use crate::ui::browser;
@@ -119,9 +119,17 @@ fn button(
     msg: MessageMsg,
     link: &AppLink,
 ) -> Html {
+    let kind = match msg {
+        MessageMsg::Deliver => MoveWord::Deliver,
+        MessageMsg::Drop | MessageMsg::NeverHappened => MoveWord::Drop,
+        MessageMsg::Hold => MoveWord::Hold,
+        MessageMsg::Release => MoveWord::Release,
+        MessageMsg::Duplicate => MoveWord::Duplicate,
+        MessageMsg::TypeArrival(_) => MoveWord::Delay,
+    };
     let class = classes!("button", "is-small", (name == "deliver").then_some("is-primary"));
     html! {
-        <button {class} title={tip} data-testid={name} onclick={link.sends(Msg::Message(id, msg))}>
+        <button {class} hidden={!link.offers(kind)} title={tip} data-testid={name} onclick={link.sends(Msg::Message(id, msg))}>
             { icon(picture) }{ word }
         </button>
     }
@@ -137,7 +145,7 @@ struct DelayFormProps {
 fn DelayForm(props: &DelayFormProps) -> Html {
     let link = use_link();
     let (id, field) = (props.id, use_node_ref());
-    let typed = field.clone();
+    let (typed, is_offered) = (field.clone(), link.offers(MoveWord::Delay));
     let onsubmit = move |event: SubmitEvent| {
         event.prevent_default();
         if let Some(text) = browser::text_in(&typed) {
@@ -145,7 +153,7 @@ fn DelayForm(props: &DelayFormProps) -> Html {
         }
     };
     html! {
-        <form class="row delay-form" title={page::DELAY_TIP} {onsubmit}>
+        <form class="row delay-form" hidden={!is_offered} title={page::DELAY_TIP} {onsubmit}>
             <input ref={field} class="field delay-field" aria-label={page::DELAY_FIELD} maxlength="24"
                 autocomplete="off" spellcheck="false" enterkeyhint="done" data-testid="delay-field"
                 value={page::DELAY_FIRST} />

@@ -4,7 +4,7 @@ use super::choice::{Choice, SelectOption};
 use super::data::variant;
 use super::link_rules::LinkRules;
 use super::manual_delivery::NetworkSwitch;
-use crate::app::{ClusterMsg, LinkDraft};
+use crate::app::{ClusterMsg, LinkDraft, MoveWord};
 use crate::scene::{NetworkPanel, RouteRow};
 use crate::text::page::{self, labels};
 use crate::ui::attributes::aria_bool;
@@ -26,16 +26,18 @@ pub(crate) struct NetworkCardProps {
 pub(crate) fn NetworkCard(props: &NetworkCardProps) -> Html {
     let link = use_link();
     let panel = &props.panel;
+    let has_settings =
+        [MoveWord::Network, MoveWord::Link, MoveWord::Hold].iter().any(|word| link.offers(*word));
     html! {
         <>
-            <section class="card network-card" aria-labelledby="network-title" data-testid="network">
+            <section class="card network-card" hidden={!link.offers(MoveWord::Network)} aria-labelledby="network-title" data-testid="network">
                 <div class="card-head">
                     <h2 id="network-title" class="card-title" tabindex="-1">{ labels::NETWORK_TITLE }</h2>
                 </div>
                 { if panel.weathers.is_empty() { by_hand() } else { weather(panel, &link) } }
             </section>
             { props.children.clone() }
-            { for (!panel.weathers.is_empty()).then(|| settings(props, &link)) }
+            { for (has_settings && !panel.weathers.is_empty()).then(|| settings(props, &link)) }
         </>
     }
 }

@@ -3,9 +3,9 @@
 use super::clock_offset::ClockOffset;
 use super::disk_restore::DiskRestore;
 use super::icons::{Icon, icon};
-use crate::app::{ClientMsg, ClusterMsg, Msg};
+use crate::app::{ClientMsg, ClusterMsg, MoveWord, Msg};
 use crate::scene::{End, LeaderRole, MemberStatus, NodeState};
-use crate::text::page::{self, labels};
+use crate::text::page::{self, labels, lesson};
 use crate::ui::link::AppLink;
 use std::borrow::Cow;
 use std::rc::Rc;
@@ -34,6 +34,7 @@ struct NodeAction {
     title: Cow<'static, str>,
     tip: &'static str,
     picture: Icon,
+    word: MoveWord,
     msg: ClusterMsg,
 }
 
@@ -46,21 +47,33 @@ pub(crate) fn node_actions(target: &Target<'_>, is_partitioned: bool, link: &App
         .chain([network_action(target.id, is_partitioned), wipe(target.id)])
         .chain(leader_actions(target))
         .chain(target.member_status.may_leave().then(|| leave(target.id)));
-    let can_compare = target.state == NodeState::Up && !target.peers.is_empty();
+    let actions: Vec<NodeAction> = actions.filter(|action| link.offers(action.word)).collect();
+    let has_clock = link.offers(MoveWord::Skew);
+    let can_restore = is_down && link.offers(MoveWord::Restore);
+    let can_ask =
+        !target.clients.is_empty() && (link.offers(MoveWord::Put) || link.offers(MoveWord::Get));
+    let can_compare = target.state == NodeState::Up
+        && !target.peers.is_empty()
+        && link.offers(MoveWord::AntiEntropy);
+    if actions.is_empty() && !(has_clock || can_restore || can_ask || can_compare) {
+        // A button takes the menu's focus, and a click on it closes the menu.
+        return html! { <button class="button is-small is-note" data-testid="no-move">{ lesson::NO_MOVE_HERE }</button> };
+    }
     html! {
         <>
-            { for actions.map(|action| button(target.id, action, link)) }
-            <ClockOffset key="clock" of={End::Node(target.id)} name={target.name.clone()}
-                offset_us={target.offset_us} />
-            { for is_down.then(|| html! { <DiskRestore key="restore" node={target.id} /> }) }
-            { for (!target.clients.is_empty()).then(|| asked_by(target, link)) }
+            { for actions.into_iter().map(|action| button(target.id, action, link)) }
+            { for has_clock.then(|| html! {
+                <ClockOffset key="clock" of={End::Node(target.id)} name={target.name.clone()} offset_us={target.offset_us} />
+            }) }
+            { for can_restore.then(|| html! { <DiskRestore key="restore" node={target.id} /> }) }
+            { for can_ask.then(|| asked_by(target, link)) }
             { for can_compare.then(|| comparisons(target, link)) }
         </>
     }
 }
 
 fn button(id: u16, action: NodeAction, link: &AppLink) -> Html {
-    let NodeAction { name, title, tip, picture, msg } = action;
+    let NodeAction { name, title, tip, picture, msg, .. } = action;
     // An action and its opposite share a key so that the button keeps focus.
     let key = match name {
         "restart" => "kill",
@@ -84,6 +97,7 @@ fn run_actions(target: &Target<'_>) -> Vec<NodeAction> {
         title: labels::RESTART.into(),
         tip: labels::RESTART_TIP,
         picture: Icon::Restart,
+        word: MoveWord::Restart,
         msg: ClusterMsg::Restart(id),
     };
     let kill = || NodeAction {
@@ -91,6 +105,7 @@ fn run_actions(target: &Target<'_>) -> Vec<NodeAction> {
         title: labels::KILL.into(),
         tip: labels::KILL_TIP,
         picture: Icon::Kill,
+        word: MoveWord::Crash,
         msg: ClusterMsg::Crash(id),
     };
     let pause = || NodeAction {
@@ -98,6 +113,7 @@ fn run_actions(target: &Target<'_>) -> Vec<NodeAction> {
         title: labels::PAUSE_NODE.into(),
         tip: labels::PAUSE_NODE_TIP,
         picture: Icon::Pause,
+        word: MoveWord::Pause,
         msg: ClusterMsg::PauseNode(id),
     };
     let resume = || NodeAction {
@@ -105,6 +121,7 @@ fn run_actions(target: &Target<'_>) -> Vec<NodeAction> {
         title: labels::RESUME_NODE.into(),
         tip: labels::RESUME_NODE_TIP,
         picture: Icon::Play,
+        word: MoveWord::Resume,
         msg: ClusterMsg::ResumeNode(id),
     };
     match target.state {
@@ -120,6 +137,7 @@ fn wipe(id: u16) -> NodeAction {
         title: labels::WIPE.into(),
         tip: labels::WIPE_TIP,
         picture: Icon::Delete,
+        word: MoveWord::Wipe,
         msg: ClusterMsg::Wipe(id),
     }
 }
@@ -130,6 +148,7 @@ fn replace(id: u16) -> NodeAction {
         title: labels::REPLACE.into(),
         tip: labels::REPLACE_TIP,
         picture: Icon::Plus,
+        word: MoveWord::Replace,
         msg: ClusterMsg::Replace(id),
     }
 }
@@ -140,6 +159,7 @@ fn leave(id: u16) -> NodeAction {
         title: labels::LEAVE.into(),
         tip: labels::LEAVE_TIP,
         picture: Icon::Cross,
+        word: MoveWord::Leave,
         msg: ClusterMsg::Leave(id),
     }
 }
@@ -151,6 +171,7 @@ fn leader_actions(target: &Target<'_>) -> impl Iterator<Item = NodeAction> {
         title: labels::PROMOTE.into(),
         tip: labels::PROMOTE_TIP,
         picture: Icon::Check,
+        word: MoveWord::Promote,
         msg: ClusterMsg::Promote { node: id, fence: true },
     });
     let promote_unfenced = role.may_lead.then_some(NodeAction {
@@ -158,6 +179,7 @@ fn leader_actions(target: &Target<'_>) -> impl Iterator<Item = NodeAction> {
         title: labels::PROMOTE_UNFENCED.into(),
         tip: labels::PROMOTE_UNFENCED_TIP,
         picture: Icon::Fork,
+        word: MoveWord::Promote,
         msg: ClusterMsg::Promote { node: id, fence: false },
     });
     let follow = role.may_follow.then_some(NodeAction {
@@ -165,6 +187,7 @@ fn leader_actions(target: &Target<'_>) -> impl Iterator<Item = NodeAction> {
         title: page::follow(role.discards).into(),
         tip: labels::FOLLOW_TIP,
         picture: Icon::Merge,
+        word: MoveWord::Follow,
         msg: ClusterMsg::Follow(id),
     });
     promote.into_iter().chain(promote_unfenced).chain(follow)
@@ -177,6 +200,7 @@ fn network_action(id: u16, is_partitioned: bool) -> NodeAction {
             title: labels::HEAL.into(),
             tip: labels::HEAL_TIP,
             picture: Icon::Heal,
+            word: MoveWord::Heal,
             msg: ClusterMsg::HealPartitions,
         };
     }
@@ -185,6 +209,7 @@ fn network_action(id: u16, is_partitioned: bool) -> NodeAction {
         title: labels::CUT_OFF.into(),
         tip: labels::CUT_OFF_TIP,
         picture: Icon::CutOff,
+        word: MoveWord::Partition,
         msg: ClusterMsg::CutOff(vec![id]),
     }
 }
@@ -203,8 +228,8 @@ fn asked_by(target: &Target<'_>, link: &AppLink) -> Html {
         html! {
             <div key={*client} class="asker">
                 <span class="asker-name" translate="no" title={name.clone()}>{ name.clone() }</span>
-                { ask(*client, name, labels::PUT, "put", ClientMsg::PutOrAsk) }
-                { ask(*client, name, labels::GET, "get", ClientMsg::Get) }
+                { for link.offers(MoveWord::Put).then(|| ask(*client, name, labels::PUT, "put", ClientMsg::PutOrAsk)) }
+                { for link.offers(MoveWord::Get).then(|| ask(*client, name, labels::GET, "get", ClientMsg::Get)) }
             </div>
         }
     };

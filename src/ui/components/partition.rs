@@ -4,7 +4,7 @@
 use super::clock_offset::end_handle;
 use super::data::variant;
 use super::icons::{Icon, icon};
-use crate::app::{ClusterMsg, PartitionDraft};
+use crate::app::{ClusterMsg, MoveWord, PartitionDraft};
 use crate::scene::{NamedEnd, PartitionPanel, StandingGroup};
 use crate::text::page::{self, labels};
 use crate::ui::attributes::aria_bool;
@@ -29,7 +29,8 @@ pub(crate) fn PartitionCard(props: &PartitionCardProps) -> Html {
     let standing = panel.groups.len();
     let row = |end: &NamedEnd| choice(end, draft, on_draft);
     html! {
-        <section class="card partition-card" aria-labelledby="partition-title" data-testid="partition-card">
+        <section class="card partition-card" hidden={!link.offers(MoveWord::Partition) && !link.offers(MoveWord::Heal)}
+            aria-labelledby="partition-title" data-testid="partition-card">
             <div class="card-head">
                 <h2 id="partition-title" class="card-title">{ labels::PARTITION_TITLE }</h2>
                 <span class="spring"></span>
@@ -95,7 +96,7 @@ fn apply(draft: &PartitionDraft, panel: &PartitionPanel, link: &AppLink) -> Html
     };
     html! {
         <>
-            <button class="button is-primary is-wide" disabled={problem.is_some()}
+            <button class="button is-primary is-wide" hidden={!link.offers(MoveWord::Partition)} disabled={problem.is_some()}
                 aria-describedby="partition-said" data-testid="partition-apply"
                 onclick={link.sends(draft.msg(panel))}>
                 { icon(Icon::CutOff) }{ labels::PARTITION_APPLY }
@@ -112,7 +113,7 @@ fn current_groups(groups: &[StandingGroup], link: &AppLink) -> Html {
             <div class="row">
                 <h3 id="standing-title" class="standing-title">{ labels::PARTITION_STANDS }</h3>
                 <span class="spring"></span>
-                <button id={HEAL_ALL} class="button is-small" data-testid="partition-heal-all"
+                <button id={HEAL_ALL} class="button is-small" hidden={!link.offers(MoveWord::Heal)} data-testid="partition-heal-all"
                     onclick={link.sends(ClusterMsg::HealPartitions)}>
                     { icon(Icon::Heal) }{ labels::HEAL_ALL }
                 </button>
@@ -130,7 +131,7 @@ fn current_group(group: &StandingGroup, link: &AppLink) -> Html {
                 <b>{ page::group(group.number) }</b>{ " " }<span>{ page::members(group) }</span>
                 <span class="muted standing-reach">{ page::reach(group) }</span>
             </span>
-            <button class="button is-small" aria-label={page::heal_group(group)}
+            <button class="button is-small" hidden={!link.offers(MoveWord::Heal)} aria-label={page::heal_group(group)}
                 data-testid={format!("heal-group-{}", group.number)}
                 onclick={link.sends(ClusterMsg::HealEnds(members))}>
                 { labels::HEAL_ONE }

@@ -3,7 +3,7 @@
 use super::choice::{Choice, SelectOption};
 use super::icons::{Icon, icon};
 use crate::app::examples::quorum_limit;
-use crate::app::{ClusterMsg, FileMsg, Panel, ViewMsg};
+use crate::app::{ClusterMsg, FileMsg, MoveWord, Panel, ViewMsg};
 use crate::scene::{CountRow, LeaderRisk, QuorumPanel, QuorumVerdict};
 use crate::text::page::{self, labels, workbench};
 use crate::ui::attributes::{aria_bool, number};
@@ -31,10 +31,12 @@ pub(crate) fn QuorumCard(props: &QuorumCardProps) -> Html {
     );
     let title = if has_switch { workbench::promises(panel.sloppy) } else { workbench::READ_RULE };
     let promises = html! {
-        <>{ for has_switch.then(|| sloppy_switch(panel.sloppy, &link)) }{ overlap(panel.n, panel.r, panel.stored) }{ verdict(panel.verdict) }</>
+        <>{ for (has_switch && link.offer.has_sloppy_switch).then(|| sloppy_switch(panel.sloppy, &link)) }{ overlap(panel.n, panel.r, panel.stored) }{ verdict(panel.verdict) }</>
     };
     let rest = match props.folds {
-        false => html! { <>{ promises }{ add_node(&link) }</> },
+        false => {
+            html! { <>{ promises }{ for link.offers(MoveWord::Join).then(|| add_node(&link)) }</> }
+        }
         true => html! {
             <>
                 { tolerance(panel) }

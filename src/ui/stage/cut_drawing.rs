@@ -1,6 +1,6 @@
 //! Creates a partition by dragging a line across the stage, as an alternative to the partition form.
 
-use crate::app::ClusterMsg;
+use crate::app::{ClusterMsg, MoveWord};
 use crate::scene::{self, Area, End, NodeGlyph, Point, px};
 use crate::text::page;
 use crate::ui::attributes::{line, view_box};
@@ -44,8 +44,9 @@ pub(super) fn use_cut_drawing(room: &NodeRef, stage: &scene::Stage) -> CutDrawin
     });
     let on_down = {
         let (drawn, room) = (drawn.clone(), room.clone());
+        let may_cut = link.offers(MoveWord::Partition);
         Callback::from(move |event: PointerEvent| {
-            let is_meant = event.is_primary() && event.button() == 0;
+            let is_meant = may_cut && event.is_primary() && event.button() == 0;
             let from = room.cast::<Element>().map(|room| browser::place_in(&event, &room));
             let from = from.filter(|_| is_meant && !browser::is_on_control(&event));
             drawn.set(from.map(|from| Drawn { from, to: None }));

@@ -8,7 +8,8 @@ impl Model {
     pub(in crate::app) fn record(&mut self, msg: RecordMsg) {
         match msg {
             RecordMsg::Begin => {
-                let recording = Recording::of(self.header.scenario(), &self.history);
+                let recording =
+                    Recording::of(self.header.scenario(), &self.history, self.selection.view);
                 match &recording {
                     None => self.notify(Tone::Information, words::NOTHING_DONE),
                     Some(Recording { left_out: 0, .. }) => {}

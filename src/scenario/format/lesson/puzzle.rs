@@ -3,6 +3,7 @@
 use super::super::expect::{Expect, forms, steps};
 use super::super::given::given;
 use super::super::step::Step;
+use crate::stage_view::StageView;
 use schemars::{JsonSchema, Schema, SchemaGenerator, json_schema};
 use serde::{Deserialize, Serialize};
 
@@ -16,6 +17,10 @@ use serde::{Deserialize, Serialize};
 pub struct Puzzle {
     /// The goal, as shown to the learner.
     pub goal: String,
+    /// The view of the stage. Default: the view that the steps chose last.
+    pub view: Option<StageView>,
+    /// What the learner has shown by solving the puzzle.
+    pub after: Option<String>,
     /// Expectations that must all hold to solve the puzzle.
     #[schemars(schema_with = "forms")]
     pub expect: Vec<Expect>,

@@ -2,7 +2,7 @@
 //! sends that one request through the node, as the node's menu does.
 
 use super::handle;
-use crate::app::{ClientMsg, Msg};
+use crate::app::{ClientMsg, MoveWord, Msg};
 use crate::text::page::labels;
 use crate::ui::browser;
 use crate::ui::hooks::use_escape;
@@ -35,6 +35,11 @@ struct Drag {
 #[component]
 pub(super) fn AskButton(props: &AskButtonProps) -> Html {
     let link = use_link();
+    let is_offered = link.offers(match props.msg {
+        ClientMsg::Get => MoveWord::Get,
+        ClientMsg::Delete => MoveWord::Delete,
+        _ => MoveWord::Put,
+    });
     let drag = use_state_eq(Drag::default);
     let was_dragged = use_mut_ref(|| false);
     let ask = {
@@ -103,7 +108,7 @@ pub(super) fn AskButton(props: &AskButtonProps) -> Html {
         }
     });
     html! {
-        <button class={props.class} title={props.tip} data-testid={handle(props.name, props.client)}
+        <button class={props.class} hidden={!is_offered} title={props.tip} data-testid={handle(props.name, props.client)}
             {onclick} {onpointerdown} {onpointermove} {onpointerup}>
             { props.title }{ for ghost }
         </button>

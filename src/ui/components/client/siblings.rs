@@ -1,7 +1,7 @@
 //! Shows the siblings in a client's last reply, with buttons to merge them or keep one.
 
 use super::handle;
-use crate::app::{ClientMsg, MergeChoice, Msg};
+use crate::app::{ClientMsg, MergeChoice, MoveWord, Msg};
 use crate::scene::{ClientPanel, Replaces, Sibling};
 use crate::text::page::{self, labels};
 use crate::ui::components::clock::{sibling_text, time_stamp, version_clock};
@@ -19,7 +19,7 @@ pub(super) fn siblings(panel: &ClientPanel, has_merge: bool, link: &AppLink) -> 
         <div key="siblings" class="siblings" data-testid={handle("siblings", client)}>
             <p class="siblings-title" hidden={has_leader}>{ page::siblings_held(panel.siblings.len()) }</p>
             <div class="siblings-row">{ for carts }</div>
-            { for has_merge.then(|| merge(client, labels::MERGE_UNION, link)) }
+            { for (has_merge && link.offers(MoveWord::Merge)).then(|| merge(client, labels::MERGE_UNION, link)) }
         </div>
     }
 }
@@ -43,7 +43,7 @@ fn sibling_cart(client: u16, place: usize, sibling: &Sibling, link: &AppLink) ->
             <span class="sibling-items" translate="no">{ text }</span>
             { version_clock(&sibling.clock) }
             { time_stamp(sibling) }
-            <button class="button is-small" aria-label={keep} {onclick}>{ labels::KEEP }</button>
+            <button class="button is-small" hidden={!link.offers(MoveWord::Merge)} aria-label={keep} {onclick}>{ labels::KEEP }</button>
         </div>
     }
 }

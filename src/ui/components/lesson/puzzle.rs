@@ -22,8 +22,8 @@ pub(super) fn puzzle(card: &PuzzleCard, link: &AppLink) -> Html {
                     onclick={link.sends(LessonMsg::Hint)}>{ words::HINT }</button>
             </div>
             <div class="puzzle-state">
-                <p class="puzzle-allowed">{ card.allowed.clone() }</p>
-                <p class="puzzle-solved" hidden={!card.is_solved} data-testid="puzzle-solved">{ words::SOLVED }</p>
+                <p class="puzzle-allowed" hidden={card.is_solved} data-testid="puzzle-allowed">{ card.allowed.clone() }</p>
+                <p class="puzzle-solved" hidden={!card.is_solved} data-testid="puzzle-solved">{ words::solved(card.after.as_deref()) }</p>
                 <p class="puzzle-still" hidden={!card.is_shown} data-testid="puzzle-shown">{ words::SOLUTION_SHOWN }</p>
                 <p class="puzzle-still" hidden={!card.is_checking} data-testid="puzzle-checking">{ words::CHECKING }</p>
                 <div class="puzzle-still" hidden={card.still.is_empty()} data-testid="puzzle-still">

@@ -1,0 +1,71 @@
+//! Decides which controls and terms the page offers in a lesson.
+
+use super::open::{OpenLesson, Part};
+use crate::app::Model;
+use crate::lesson::{Act, Step};
+use crate::scenario::format::MoveWord;
+use crate::scene::StageView;
+
+/// The controls and terms that the page may show. The default shows everything.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Offer {
+    /// One bit per kind of move.
+    moves: u64,
+    /// Whether N, R and W are shown above the stage, in that order.
+    pub counts: [bool; 3],
+    /// Whether a client's card shows its context.
+    pub has_context: bool,
+    pub has_sloppy_switch: bool,
+}
+
+impl Default for Offer {
+    fn default() -> Self {
+        Self { moves: u64::MAX, counts: [true; 3], has_context: true, has_sloppy_switch: true }
+    }
+}
+
+impl Offer {
+    /// Returns true if the learner may make this kind of move.
+    #[must_use]
+    pub fn has(self, word: MoveWord) -> bool {
+        self.moves & bit(word) != 0
+    }
+}
+
+const fn bit(word: MoveWord) -> u64 {
+    1 << word as u32
+}
+
+impl Model {
+    /// Returns what the current lesson part offers. Outside a lesson, that's everything.
+    #[must_use]
+    pub fn offer(&self) -> Offer {
+        let open = self.lessons.open.as_ref().filter(|_| self.is_in_lesson());
+        open.map_or_else(Offer::default, |open| open.offer)
+    }
+}
+
+impl OpenLesson {
+    /// Returns the kinds of move that this part allows, or `None` if it allows all.
+    pub(super) fn allowed_moves(&self) -> Option<&[MoveWord]> {
+        match self.part() {
+            Part::Puzzle(puzzle) => Some(&puzzle.allow),
+            Part::Step(Step { act: Act::You(task), .. }) => task.allow.as_deref(),
+            Part::Step(_) | Part::End => None,
+        }
+    }
+
+    /// Offers the allowed moves. A built-in lesson shows a term only after using it, but a teacher's own
+    /// lesson may build on terms from class.
+    pub(super) fn choose_offer(&mut self) {
+        let knows = |word| self.name.is_empty() || self.lesson.has_said(word, self.at);
+        let is_about_counts = self.lesson.view(self.at) == StageView::Quorum;
+        let bits = |words: &[MoveWord]| words.iter().fold(0, |all, word| all | bit(*word));
+        self.offer = Offer {
+            moves: self.allowed_moves().map_or(u64::MAX, bits),
+            counts: ["N", "R", "W"].map(|letter| is_about_counts || knows(letter)),
+            has_context: knows("context"),
+            has_sloppy_switch: knows("sloppy"),
+        };
+    }
+}

@@ -1,0 +1,25 @@
+//! Chooses the stage's view for each part of a lesson.
+
+use super::{Lesson, Look, Step};
+use crate::stage_view::StageView;
+
+impl Lesson {
+    /// Returns the view for the step at index `part`. Later indexes mean the puzzle and the ending.
+    ///
+    /// A `view` holds until another one replaces it. Highlighting `versions` shows that view for one step, and
+    /// for the puzzle of a lesson that names no view.
+    pub(crate) fn view(&self, part: usize) -> StageView {
+        let named = self.steps.iter().take(part + 1).rev().find_map(|step| step.view);
+        let held = named.or(self.scenario.view());
+        let looked_at =
+            |step: &Step| step.look.contains(&Look::Versions).then_some(StageView::Versions);
+        let view = match self.steps.get(part) {
+            Some(step) => step.view.or(looked_at(step)).or(held),
+            None => {
+                let own = self.puzzle.as_ref().and_then(|puzzle| puzzle.view);
+                own.or(held).or_else(|| self.steps.iter().find_map(looked_at))
+            }
+        };
+        view.unwrap_or_default()
+    }
+}

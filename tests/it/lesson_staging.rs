@@ -1,0 +1,141 @@
+//! Files choose the stage's view, and lessons offer only the moves and terms that they have introduced.
+
+use crate::app_lessons::{card, onward, open, puzzle, record, watch};
+use quorumscope::app::{
+    ClientMsg, ClusterMsg, FileMsg, LessonMsg, Model, MoveWord, Msg, Offer, RecordMsg, Tab,
+    ViewMsg, update,
+};
+use quorumscope::lesson;
+use quorumscope::scene::{LessonPart, NodeState, StageView};
+use serde_json::{Value, json};
+
+use StageView::{Quorum, Ring, Versions};
+
+/// Returns a lesson file whose puzzle is solved by one put.
+fn file(steps: Value) -> Value {
+    let put = json!({"put": {"client": "Alice", "key": "cart", "value": ["milk"]}});
+    json!({"version": 1, "clients": ["Alice"], "cluster": {"nodes": 3}, "lesson": {
+        "question": "Why?", "minutes": 1, "steps": steps,
+        "puzzle": {"goal": "Put.", "moves": 1, "allow": ["put"], "solution": [put],
+            "expect": [{"some": {"kind": "put", "outcome": "ok"}}]},
+    }})
+}
+
+fn opened(file: &Value) -> Model {
+    let mut model = Model::new();
+    open(&mut model, &file.to_string());
+    model
+}
+
+/// Returns each part's view. It must be the same when walking there, going back and following a link.
+fn views(file: &Value) -> Vec<StageView> {
+    let mut model = opened(file);
+    let mut views = vec![model.scene().stage.view];
+    while !matches!(card(&model).part, LessonPart::Puzzles(_)) {
+        onward(&mut model);
+        views.push(model.scene().stage.view);
+    }
+    for (at, view) in views.iter().enumerate().rev() {
+        let mut linked = Model::new();
+        open(&mut linked, &format!("step={}&run={file}", at + 1));
+        assert_eq!([model.scene().stage.view, linked.scene().stage.view], [*view; 2], "{at}");
+        update(&mut model, LessonMsg::Back);
+    }
+    views
+}
+
+#[test]
+fn a_view_holds_until_another_step_changes_it() {
+    let say = json!({"say": "Look."});
+    let mut file = file(json!([say, {"say": "Look.", "view": "quorum"}, say]));
+    assert_eq!(views(&file), [Ring, Quorum, Quorum, Quorum]);
+    file["view"] = json!("versions");
+    file["lesson"]["puzzle"]["view"] = json!("ring");
+    assert_eq!(views(&file), [Versions, Quorum, Quorum, Ring]);
+}
+
+#[test]
+fn looking_at_versions_shows_their_view_instead_of_a_panel() {
+    let file = file(json!([{"say": "Look.", "look": ["versions"]}, {"say": "Look."}]));
+    assert_eq!(views(&file), [Versions, Ring, Versions]);
+    assert_eq!(opened(&file).lesson().expect("a lesson").panel, None);
+}
+
+#[test]
+fn a_lesson_and_the_workbench_keep_their_own_views() {
+    let mut model = opened(&file(json!([{"say": "Look.", "view": "quorum"}])));
+    update(&mut model, LessonMsg::ShowTab(Tab::Sandbox));
+    assert_eq!(model.page_view(), Ring);
+    update(&mut model, LessonMsg::ShowTab(Tab::Lessons));
+    update(&mut model, LessonMsg::GoFreely);
+    assert_eq!(model.page_view(), Quorum);
+    update(&mut model, ViewMsg::ShowView(Versions));
+    update(&mut model, LessonMsg::ShowTab(Tab::Lessons));
+    assert_eq!(model.page_view(), Quorum);
+}
+
+#[test]
+fn a_run_opens_in_its_view_and_is_saved_with_it() {
+    let model = opened(&json!({"version": 1, "view": "versions"}));
+    let mut other = Model::new();
+    open(&mut other, &model.saved_run());
+    assert_eq!([model.page_view(), other.page_view()], [Versions; 2]);
+    update(&mut other, ViewMsg::ShowView(Quorum));
+    update(&mut other, FileMsg::ChoosePreset("riak"));
+    assert_eq!(other.page_view(), Quorum, "only opening a run changes the view");
+    open(&mut other, r#"{"version": 1}"#);
+    assert_eq!(other.page_view(), Ring);
+}
+
+#[test]
+fn a_recorded_lesson_keeps_the_view() {
+    let mut model = Model::new();
+    update(&mut model, Msg::Client(0, ClientMsg::Put));
+    watch(&mut model);
+    update(&mut model, ViewMsg::ShowView(Quorum));
+    update(&mut model, LessonMsg::ShowTab(Tab::Lessons));
+    record(&mut model, RecordMsg::Begin);
+    record(&mut model, RecordMsg::Try);
+    assert!(model.is_in_lesson());
+    assert_eq!(model.page_view(), Quorum);
+}
+
+#[test]
+fn a_task_offers_and_accepts_only_its_moves() {
+    let mut task = json!({"you": "Restart B.", "allow": ["restart"], "setup": [{"crash": ["B"]}],
+        "until": [{"trial": {"do": [{"get": {"client": "Alice", "key": "cart", "via": "B"}},
+            {"run_until": "idle"}], "expect": [{"some": {"kind": "get", "outcome": "ok"}}]}}],
+        "show": [{"restart": ["B"]}]});
+    let mut model = opened(&file(json!([task])));
+    let offered = |model: &Model| {
+        [MoveWord::Restart, MoveWord::Crash, MoveWord::Put].map(|word| model.offer().has(word))
+    };
+    assert_eq!(offered(&model), [true, false, false]);
+    update(&mut model, ClusterMsg::Crash(0));
+    update(&mut model, ClusterMsg::Restart(1));
+    assert!(model.scene().stage.nodes.iter().all(|node| node.state == NodeState::Up));
+    assert_eq!(model.notices().len(), 1);
+    watch(&mut model);
+    onward(&mut model);
+    assert_eq!(offered(&model), [false, false, true], "the puzzle has its own moves");
+    update(&mut model, LessonMsg::ShowTab(Tab::Sandbox));
+    assert_eq!(model.offer(), Offer::default());
+
+    task["allow"] = json!(["crash"]);
+    let problem = lesson::parse(&file(json!([task])).to_string()).expect_err("show isn't allowed");
+    assert_eq!(problem.place(), "lesson.steps[0].show[0].restart");
+}
+
+#[test]
+fn a_puzzle_and_a_lesson_end_with_their_own_words() {
+    let mut file = file(json!([{"say": "Look."}]));
+    file["lesson"]["point"] = json!("Keep {N} copies.");
+    file["lesson"]["puzzle"]["after"] = json!("It took {W}.");
+    let mut model = opened(&file);
+    onward(&mut model);
+    update(&mut model, Msg::Client(0, ClientMsg::Put));
+    watch(&mut model);
+    assert!(puzzle(&model).is_solved && card(&model).heard.ends_with("It took 2."));
+    onward(&mut model);
+    assert_eq!(card(&model).asks.as_deref(), Some("Keep 3 copies."));
+}
