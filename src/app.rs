@@ -41,6 +41,8 @@ pub use msg::{
     MergeChoice, MessageMsg, Msg, RecordField, RecordMsg, TimeMsg, ViewMsg, WhyMsg, WindowMove,
 };
 pub use playback::{Playback, Speed};
+#[cfg(target_arch = "wasm32")]
+pub(crate) use runs::figure::full_page_link;
 #[cfg(not(target_arch = "wasm32"))]
 pub(crate) use runs::hand_written::{ReadLink, read_link};
 pub use runs::open::{keeps_sandbox, opens_lessons};

@@ -11,10 +11,12 @@
 //! - `lessons`: the list of lessons.
 //! - `workbench`: the workbench as it was left.
 //!
-//! The options are `at=` (microseconds), `theme=`, `present=1` (for a projector) and `fp=` (the run's
-//! fingerprint). `app` reads the cluster settings of hand-written links, such as `preset=riak&r=1`.
+//! The options are `at=` (microseconds), `view=`, `theme=`, `present=1` (for a projector), `embed=1` (for a
+//! figure in another page) and `fp=` (the run's fingerprint). `app` reads the cluster settings of
+//! hand-written links, such as `preset=riak&r=1`.
 
 use crate::limits::SCENARIO_BYTES_MAX;
+use crate::stage_view::StageView;
 use crate::time::SimTime;
 use base64::Engine;
 use base64::alphabet::URL_SAFE;
@@ -51,9 +53,13 @@ pub struct PageLink {
     pub step: Option<u32>,
     /// The time at which to open the run.
     pub at: Option<SimTime>,
+    /// Overrides the run's own view.
+    pub view: Option<StageView>,
     pub theme: Option<Theme>,
     /// Whether to open in presentation mode.
     pub presents: bool,
+    /// Whether to show the run as a figure, without the workbench.
+    pub embeds: bool,
     /// The run's fingerprint when the link was created.
     pub fingerprint: Option<u64>,
     /// The parts ignored as unknown, invalid or repeated.
@@ -140,8 +146,10 @@ impl PageLink {
             opens,
             step: None,
             at: None,
+            view: None,
             theme: None,
             presents: false,
+            embeds: false,
             fingerprint: None,
             left_out: Vec::new(),
         }
@@ -170,17 +178,17 @@ pub fn read(text: &str) -> Result<PageLink, LinkFault> {
         }
     }
     let step = reader.take_step();
-    let PartReader { opens, step: _, at, theme, presents, workbench, fingerprint, left_out } =
-        reader;
-    let is_of_view = theme.is_some() || presents.is_some() || workbench.is_some();
+    let (presents, embeds) = (reader.presents.is_some(), reader.embeds.is_some());
+    let PartReader { opens, at, view, theme, workbench, fingerprint, left_out, .. } = reader;
+    let is_of_view = view.is_some() || theme.is_some() || presents || embeds || workbench.is_some();
     let opens = opens.or(is_of_view.then_some(Opens::Nothing)).ok_or(LinkFault::NoRun)?;
-    Ok(PageLink { opens, step, at, theme, presents: presents.is_some(), fingerprint, left_out })
+    Ok(PageLink { opens, step, at, view, theme, presents, embeds, fingerprint, left_out })
 }
 
 /// The names of the parts of a link.
-pub(crate) const PARTS: [&str; 13] = [
+pub(crate) const PARTS: [&str; 15] = [
     "run", "z", "example", "scene", "lesson", "lessons", "receipt", "step", "at", "theme",
-    "present", "fp", WORKBENCH,
+    "present", "fp", "view", "embed", WORKBENCH,
 ];
 
 /// Returns true if `text` is a URL fragment rather than a scenario.
@@ -196,6 +204,11 @@ pub const WORKBENCH: &str = "workbench";
 
 /// The link that opens the list of lessons.
 pub const LESSONS: &str = "lessons";
+
+/// Makes a link open in `view`. Options go first, because `run=` must be last.
+pub(crate) fn with_view(link: &str, view: Option<StageView>) -> String {
+    view.map_or_else(|| link.to_owned(), |view| format!("view={}&{link}", view.name()))
+}
 
 /// Writes the link that opens a step of a lesson.
 #[must_use]
@@ -293,7 +306,9 @@ struct PartReader {
     step: Option<String>,
     at: Option<SimTime>,
     theme: Option<Theme>,
+    view: Option<StageView>,
     presents: Option<()>,
+    embeds: Option<()>,
     workbench: Option<()>,
     fingerprint: Option<u64>,
     left_out: Vec<String>,
@@ -335,6 +350,11 @@ impl PartReader {
                 let is_meant = |known: &Theme| known.name().eq_ignore_ascii_case(value);
                 set(&mut self.theme, Theme::ALL.into_iter().find(is_meant))
             }
+            "view" => {
+                let is_meant = |known: &StageView| known.name().eq_ignore_ascii_case(value);
+                set(&mut self.view, StageView::ALL.iter().copied().find(is_meant))
+            }
+            "embed" => set(&mut self.embeds, (value == "1").then_some(())),
             "present" => set(&mut self.presents, (value == "1").then_some(())),
             "fp" => set(&mut self.fingerprint, u64::from_str_radix(value, 16).ok()),
             _ => part.is_empty(),

@@ -20,7 +20,7 @@ const isNewEnough = () =>
   'popover' in HTMLElement.prototype && CSS.supports('selector(:has(a))') && CSS.supports('selector(&)');
 
 // People who write a link by hand often put `?` where `#` belongs.
-if (/^\?(preset|nodes|[nrw]|example|scene|lesson)=/i.test(location.search)) {
+if (/^\?(preset|nodes|[nrw]|example|scene|lesson|view|embed)=/i.test(location.search)) {
   try {
     const parts = [location.search, location.hash].filter(Boolean).map((part) => part.slice(1));
     history.replaceState(null, '', `${location.pathname}#${parts.join('&')}`);
@@ -37,6 +37,13 @@ if (isFramed) {
     event.preventDefault();
     dispatchEvent(new HashChangeEvent('hashchange', { newURL: link.href }));
   });
+}
+
+// A figure stops playing once its host scrolls it away or shows another slide. src/ui/app/embed.rs listens.
+if (isFramed) {
+  new IntersectionObserver((changes) => {
+    if (!changes.at(-1).isIntersecting) dispatchEvent(new Event('quorumscope-out-of-view'));
+  }).observe(document.documentElement);
 }
 
 const boot = () => {
@@ -120,9 +127,9 @@ const boot = () => {
     Promise.race([document.fonts.load('1em "Inter Subset"').catch(console.warn), seconds]),
   );
 
-  // Each open tab holds a shared lock, which lets new tabs detect it. A frame stores no run, so it needs none.
+  // Each open tab holds a shared lock, which lets new tabs detect it. Frames and figures store no run.
   const tabs = async () => {
-    if (isFramed) return;
+    if (isFramed || /[#&]embed=1(&|$)/i.test(location.hash)) return;
     try {
       const { held } = await navigator.locks.query();
       const isOther = held.some((lock) => lock.name === 'quorumscope.tab');

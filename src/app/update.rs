@@ -274,7 +274,7 @@ fn open_or_save(model: &mut Model, msg: FileMsg) -> Vec<Request> {
         }
         FileMsg::Export => return model.export(model.export_choice),
         FileMsg::ChooseExport(choice) => return model.export(choice),
-        FileMsg::Embed => return vec![Request::ShowEmbed(model.shortest_link())],
+        FileMsg::Embed => return vec![Request::ShowEmbed(model.embed_link())],
         FileMsg::Save => {
             let name = log::file_name().to_owned();
             return vec![Request::SaveFile { name, text: model.saved_run() }];

@@ -49,13 +49,13 @@ fn render(options: &Options) -> Result<Content, LoadError> {
     let source = Source::read(&options.file)?;
     let mut history = scenario::play(&source.scenario()?).history;
     let end = history.edge_world().now();
-    let time =
-        options.at.or(source.link.and_then(|read| read.link.at)).map_or(end, |at| at.min(end));
+    let link = source.link.as_ref().map(|read| &read.link);
+    let time = options.at.or(link.and_then(|link| link.at)).map_or(end, |at| at.min(end));
     history.seek_time(time);
     let first_key = history.edge_world().names().keys().next().map(|(name, _)| Rc::clone(name));
     let key = options.key.as_deref().map(Rc::from).or(first_key).unwrap_or_default();
     let client_keys = vec![Rc::clone(&key); history.world().clients().len()];
-    let view = options.view.unwrap_or_default();
+    let view = options.view.or(link.and_then(|link| link.view)).unwrap_or_default();
     let selection = Selection { key, view, client_keys, ..Selection::default() };
     Ok((options.to.render)(
         &View { history: &history, time, selection: &selection },

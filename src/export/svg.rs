@@ -50,8 +50,10 @@ fn attributes(paint: &Paint) -> String {
 /// Returns the HTML that shows `link` inside another page.
 #[must_use]
 pub fn embed_code(link: &str) -> String {
+    // A lesson has text beside its stage, so it needs more room than a figure.
+    let height = if link.contains("#embed=1&") { 450 } else { 640 };
     format!(
-        "<iframe src=\"{}\" title=\"Quorumscope\" width=\"100%\" height=\"640\" \
+        "<iframe src=\"{}\" title=\"Quorumscope\" width=\"100%\" height=\"{height}\" \
          allow=\"fullscreen; clipboard-write\"></iframe>",
         escape(link)
     )

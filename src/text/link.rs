@@ -1,10 +1,13 @@
 //! Advice on the parts of a link that weren't understood.
 
+use crate::stage_view::StageView;
+
 const REASON_LETTERS_MAX: usize = 240;
 
 pub(crate) const ONE_TARGET: &str = "A link opens one example, lesson or run.";
 pub(crate) const SETTINGS_ALONE: &str =
     "Settings such as r=1 only work in a link without an example, lesson or run.";
+pub(crate) const VIEW_IN_LESSON: &str = "A lesson chooses its own views, so view= was ignored.";
 pub(crate) const TOO_MANY: &str = "The link has too many parts.";
 pub(crate) const COPIED_LOCAL: &str = "Link copied, but it only works on this computer. \
     To share the run, save it as a file.";
@@ -12,15 +15,25 @@ pub(crate) const NOT_COPIED_IN_FRAME: &str =
     "Couldn't copy the link. Show its QR code and copy the link from there.";
 
 /// Returns how to write the option with this name, if there is one.
-pub(crate) fn option(name: &str) -> Option<&'static str> {
-    Some(match name {
+pub(crate) fn option(name: &str) -> Option<String> {
+    let advice = match name {
+        "view" => return Some(views()),
+        "embed" => "Write embed=1 for a figure in an article or a slide.",
         "at" => "Write at= once, in microseconds, such as at=1500000.",
         "step" => "Write step= once, with a lesson and a number from 1.",
         "theme" => "Write theme=light, theme=dark or theme=system.",
         "present" => "Write present=1 for the presenter view.",
         "fp" => "Leave out fp=, which only Share needs.",
         _ => return None,
-    })
+    };
+    Some(advice.to_owned())
+}
+
+fn views() -> String {
+    let parts: Vec<String> =
+        StageView::ALL.iter().map(|view| format!("view={}", view.name())).collect();
+    let (others, last) = parts.split_at(parts.len() - 1);
+    format!("Write {} or {}.", others.join(", "), last.concat())
 }
 
 /// `suggestion` is empty, or a question that starts with a semicolon.

@@ -8,6 +8,8 @@ use std::borrow::Cow;
 use std::rc::Rc;
 
 mod branches;
+#[cfg(target_arch = "wasm32")]
+pub(crate) mod embed;
 pub mod export;
 pub mod first_minute;
 pub mod help;

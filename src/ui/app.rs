@@ -22,6 +22,7 @@ use wasm_bindgen::JsCast;
 use web_sys::{File, HashChangeEvent};
 use yew::prelude::*;
 
+mod embed;
 mod first_minute;
 mod lesson;
 mod present;
@@ -133,6 +134,8 @@ pub(crate) struct App {
     current_groups: Vec<StandingGroup>,
     /// Whether the presenter view is on.
     presents: bool,
+    /// The link to the full page, while the page is a figure.
+    figure: Option<String>,
     /// Whether the help dialog has been opened at least once.
     wants_help: bool,
     /// The link currently shown as a QR code.
@@ -167,6 +170,7 @@ impl Component for App {
             partition_draft: PartitionDraft::default(),
             current_groups: Vec::new(),
             presents: false,
+            figure: None,
             wants_help: false,
             code: None,
             shared: None,
@@ -234,7 +238,7 @@ impl Component for App {
             PageMsg::Remember => self.remember(context),
             PageMsg::Leave => {
                 self.remember(context);
-                if !self.model.is_in_first_minute() {
+                if !self.model.is_in_first_minute() && self.figure.is_none() {
                     requests::keep_place(&self.model.place());
                 }
                 present::keep(self.presents);
@@ -323,7 +327,7 @@ impl App {
         let why_focus = self.why_focus();
         let (requests, changed_run) = app::update_lazily(&mut self.model, msg);
         self.follow_why(why_focus);
-        if let Some(run) = changed_run {
+        if let Some(run) = changed_run.filter(|_| self.figure.is_none()) {
             self.remember_soon(run, context);
         }
         for request in requests {
@@ -347,7 +351,7 @@ impl App {
             // The focused button may disappear along with its message.
             Timeout::new(0, move || browser::focus_if_lost(near)).forget();
         }
-        self.keyboard.rest(self.model.shows_list());
+        self.keyboard.rest(self.model.shows_list() || self.figure.is_some());
         self.announce(context);
     }
 
@@ -391,6 +395,9 @@ impl App {
         {
             return self.apply(FirstMinuteMsg::Begin, context);
         }
+        if let Some(text) = fragment.as_ref().filter(|text| app::full_page_link(text).is_some()) {
+            return self.open(text.clone(), context);
+        }
         first_minute::note_visit();
         let keeps_sandbox = fragment.as_deref().is_some_and(app::keeps_sandbox);
         let stored = requests::remembered_run().filter(|_| keeps_sandbox || fragment.is_none());
@@ -405,6 +412,7 @@ impl App {
 
     /// Opens a run, paused.
     fn open(&mut self, text: String, context: &Context<Self>) {
+        self.figure = app::full_page_link(&text);
         self.apply(FileMsg::OpenText(text), context);
         self.apply(TimeMsg::Pause, context);
     }

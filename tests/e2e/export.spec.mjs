@@ -63,5 +63,8 @@ test('the copied iframe opens the run at this moment', async ({ page, context })
   await expect.poll(() => page.evaluate(() => navigator.clipboard.readText())).toBe(html);
   const host = await context.newPage();
   await host.setContent(html);
-  await expect(host.frameLocator('iframe').getByTestId('now')).toContainText('0.120 s');
+  const figure = host.frameLocator('iframe');
+  await expect(figure.getByTestId('figure')).toHaveAttribute('data-now', '120000');
+  await host.goto(await figure.getByTestId('full-page').getAttribute('href'));
+  await expect(host.getByTestId('now')).toContainText('0.120 s');
 });

@@ -96,7 +96,7 @@ fn with_advice(link: PageLink, reasons: Vec<String>) -> ReadLink {
     let advise = |part: &String| {
         let setting = Setting::read(part);
         match words::option(&setting.name) {
-            Some(advice) => advice.to_owned(),
+            Some(advice) => advice,
             None if link::is_meant(part) => words::ONE_TARGET.to_owned(),
             None if setting.is_known() => words::SETTINGS_ALONE.to_owned(),
             None => words::unknown(&setting.name, &setting.suggestion(&link::PARTS)),

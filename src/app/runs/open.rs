@@ -10,6 +10,7 @@ use crate::limits::{RUN_BYTES_MAX, RUN_STEPS_MAX};
 use crate::link::{self, Opens, PageLink};
 use crate::scenario::{self, CommandLog, Player, Scenario};
 use crate::sim::history::History;
+use crate::stage_view::StageView;
 use crate::text::{self, log};
 use std::rc::Rc;
 
@@ -29,7 +30,7 @@ pub fn opens_lessons(text: &str) -> bool {
     read_link(text).is_ok_and(|read| is_lesson(&read.link.opens))
 }
 
-fn is_lesson(opens: &Opens) -> bool {
+pub(super) fn is_lesson(opens: &Opens) -> bool {
     match opens {
         Opens::Run(run) => lesson::is_meant(run),
         Opens::Lessons | Opens::Lesson { .. } | Opens::Receipt(_) => true,
@@ -57,6 +58,9 @@ impl Model {
         if !link.left_out.is_empty() && !has_failed {
             let ignored = log::left_out(&link.left_out.join(", "));
             self.notify(Tone::Warning, format!("{ignored} {advice}"));
+        }
+        if link.view.is_some() && is_lesson(&link.opens) && !has_failed {
+            self.notify(Tone::Warning, text::link::VIEW_IN_LESSON);
         }
         let presents = link.presents.then_some(Request::Present);
         link.theme.map(Request::ShowTheme).into_iter().chain(presents).collect()
@@ -91,7 +95,10 @@ impl Model {
             Opens::Lessons => self.show_list(),
             Opens::Lesson { name, step } => self.open_lesson(name, *step),
             Opens::Receipt(code) => self.open_receipt(code),
-            Opens::Nothing => self.leave_lesson(),
+            Opens::Nothing => {
+                self.leave_lesson();
+                self.show_view(link.view.unwrap_or(self.selection.view));
+            }
         }
     }
 
@@ -131,6 +138,7 @@ impl Model {
         if let Opens::Example(name) = &link.opens {
             self.begin_scene(name, about);
         }
+        self.show_view(link.view.unwrap_or(self.own_view()));
         if let Some(at) = link.at {
             self.seek_to(at);
             self.recall_carts();
@@ -153,14 +161,26 @@ impl Model {
             true => Some(self.history.fingerprint_when_over()),
             false => scenario::parse(&run).ok().map(|scenario| played(&scenario).fingerprint()),
         };
-        link::write(&run, Some(self.time), fingerprint)
+        self.in_current_view(&link::write(&run, Some(self.time), fingerprint))
+    }
+
+    /// Returns the view in which the run opens if its link names none.
+    fn own_view(&self) -> StageView {
+        StageView::default()
+    }
+
+    /// Adds the current view to a link to this run, unless the run opens in it anyway.
+    pub(super) fn in_current_view(&self, link: &str) -> String {
+        link::with_view(link, Some(self.selection.view).filter(|view| *view != self.own_view()))
     }
 
     /// Returns the shortest link, for QR codes. It needs no fingerprint, since the audience runs the same
     /// version.
     pub(in crate::app) fn shortest_link(&self) -> String {
         let of_lesson = self.lesson_link();
-        of_lesson.unwrap_or_else(|| link::write_shortest(&self.saved_run(), self.time))
+        of_lesson.unwrap_or_else(|| {
+            self.in_current_view(&link::write_shortest(&self.saved_run(), self.time))
+        })
     }
 
     pub(in crate::app) fn browser_failed(&mut self, failure: BrowserFailure) {

@@ -1,9 +1,10 @@
-//! Preserves the playhead and drafts across a reload.
+//! Preserves the playhead, drafts and view across a reload.
 
 use crate::app::Draft;
 use crate::app::model::Model;
 use crate::app::time_travel::play::JUMP_MAX;
 use crate::scenario::json;
+use crate::stage_view::StageView;
 use crate::time::SimTime;
 use serde::{Deserialize, Serialize};
 use std::rc::Rc;
@@ -12,22 +13,25 @@ use std::rc::Rc;
 struct Place {
     at_us: u64,
     drafts: Vec<Rc<Draft>>,
+    view: Option<StageView>,
 }
 
 impl Model {
-    /// Serializes the playhead and drafts.
+    /// Serializes the playhead, drafts and view.
     #[must_use]
     pub fn place(&self) -> String {
-        let place = Place { at_us: self.time.as_us(), drafts: self.drafts.clone() };
+        let view = Some(self.selection.view);
+        let place = Place { at_us: self.time.as_us(), drafts: self.drafts.clone(), view };
         json::or_panic(json::compact(&place))
     }
 
-    /// Restores the playhead and drafts. Ignores invalid text.
+    /// Restores the playhead, drafts and view. Ignores invalid text.
     pub(in crate::app) fn return_to(&mut self, text: &str) {
         let Ok(place) = serde_json::from_str::<Place>(text) else { return };
         if place.drafts.len() == self.drafts.len() {
             self.keep_drafts(&place.drafts);
         }
+        self.show_view(place.view.unwrap_or(self.selection.view));
         let at = SimTime(place.at_us);
         // The stored run ends at its last command, so simulate forward to the playhead.
         self.history.seek(self.history.edge());

@@ -19,6 +19,8 @@ impl App {
     pub(super) fn layout(&self) -> Html {
         let page = if let Some(scene) = self.model.first_minute() {
             self.first_minute_page(scene)
+        } else if let Some(full_page) = &self.figure {
+            self.figure_page(full_page)
         } else if let Some(list) = self.model.lesson_list() {
             self.lesson_list(list)
         } else if let Some(comparison) = self.model.comparison() {

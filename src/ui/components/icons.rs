@@ -12,6 +12,7 @@ pub(crate) enum Icon {
     Forward,
     End,
     Share,
+    NewTab,
     Save,
     Lessons,
     Ring,
@@ -46,6 +47,7 @@ impl Icon {
         match self {
             Self::Start => "M4 6v12M13 7l-5 5 5 5M20 7l-5 5 5 5",
             Self::Back => "M13 6l-8 6 8 6zM18 6v12",
+            Self::NewTab => "M14 5h5v5M19 5l-8 8M10 6H5v13h13v-5",
             Self::Play => "M8 5.5l11 6.5-11 6.5z",
             Self::Pause => "M8 6v12M16 6v12",
             Self::Forward => "M11 6l8 6-8 6zM6 6v12",

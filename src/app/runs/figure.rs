@@ -1,0 +1,45 @@
+//! Links to and from a figure, which is a run shown with `embed=1`.
+
+use crate::app::examples::SCENES;
+use crate::app::model::Model;
+
+impl Model {
+    /// Returns the link to embed. An unchanged scene goes by its name, so that the figure has its cues.
+    pub(in crate::app) fn embed_link(&self) -> String {
+        if let Some(lesson) = self.lesson_link() {
+            return lesson;
+        }
+        let link = match self.lecture().filter(|scene| scene.cue.is_some() || scene.is_over) {
+            Some(scene) => {
+                let at = scene.watch.is_none().then(|| format!("at={}&", self.time.as_us()));
+                let name = SCENES[scene.number].example.name;
+                self.in_current_view(&format!("{}example={name}", at.unwrap_or_default()))
+            }
+            None => self.shortest_link(),
+        };
+        format!("embed=1&{link}")
+    }
+}
+
+/// If `text` opens a figure, returns the link to the same run and view on the full page.
+#[cfg(any(test, target_arch = "wasm32"))]
+pub(crate) fn full_page_link(text: &str) -> Option<String> {
+    use crate::link::{self, Opens};
+    let read = super::hand_written::read_link(text).ok()?.link;
+    if !read.embeds || super::open::is_lesson(&read.opens) {
+        return None;
+    }
+    let target = match &read.opens {
+        Opens::Run(run) => link::write(run, read.at, read.fingerprint),
+        Opens::Example(name) => match read.at {
+            Some(at) => format!("at={}&example={name}", at.as_us()),
+            None => format!("example={name}"),
+        },
+        // Without a run, the full page would open the visitor's own.
+        _ => link::write(crate::app::examples::SANDBOX, None, None),
+    };
+    Some(link::with_view(&target, read.view))
+}
+
+#[cfg(all(test, not(target_arch = "wasm32")))]
+mod tests;
