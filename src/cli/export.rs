@@ -47,7 +47,8 @@ pub(super) fn export(options: &Options) -> CommandOutput {
 
 fn render(options: &Options) -> Result<Content, LoadError> {
     let source = Source::read(&options.file)?;
-    let mut history = scenario::play(&source.scenario()?).history;
+    let scenario = source.scenario()?;
+    let mut history = scenario::play(&scenario).history;
     let end = history.edge_world().now();
     let link = source.link.as_ref().map(|read| &read.link);
     let time = options.at.or(link.and_then(|link| link.at)).map_or(end, |at| at.min(end));
@@ -55,7 +56,8 @@ fn render(options: &Options) -> Result<Content, LoadError> {
     let first_key = history.edge_world().names().keys().next().map(|(name, _)| Rc::clone(name));
     let key = options.key.as_deref().map(Rc::from).or(first_key).unwrap_or_default();
     let client_keys = vec![Rc::clone(&key); history.world().clients().len()];
-    let view = options.view.or(link.and_then(|link| link.view)).unwrap_or_default();
+    let view =
+        options.view.or(link.and_then(|link| link.view)).or(scenario.view()).unwrap_or_default();
     let selection = Selection { key, view, client_keys, ..Selection::default() };
     Ok((options.to.render)(
         &View { history: &history, time, selection: &selection },

@@ -132,9 +132,8 @@ impl Model {
         let history = player.played(&scenario).history;
         let is_other = |made| made != history.fingerprint();
         let is_other = link.fingerprint.is_some_and(is_other);
-        let (about, view) = (scenario.about().into(), scenario.view());
+        let about = scenario.about().into();
         self.replace(scenario, history);
-        self.show_view(view.unwrap_or_default());
         if let Opens::Example(name) = &link.opens {
             self.begin_scene(name, about);
         }
@@ -166,7 +165,7 @@ impl Model {
 
     /// Returns the view in which the run opens if its link names none.
     fn own_view(&self) -> StageView {
-        StageView::default()
+        self.header.scenario().view().unwrap_or_default()
     }
 
     /// Adds the current view to a link to this run, unless the run opens in it anyway.
