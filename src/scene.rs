@@ -39,7 +39,7 @@ pub use network::{Chance, LinkChange, LinkFate, LinkMark, LinkRow, NetworkPanel,
 pub use panels::*;
 pub use partition::*;
 pub(crate) use role::Role;
-pub use shapes::{Drawing, Hue, Shape, StageAction, StageButton};
+pub use shapes::{Drawing, Hue, Shape, Spot, SpotTarget, StageAction, StageButton};
 pub use stage::*;
 pub use stroke::{Stroke, StrokePart, stroke_at};
 pub use system::{KnobRow, SystemPanel};

@@ -215,6 +215,7 @@ impl Model {
     /// Invalidates the cached scene.
     pub(super) fn changed(&mut self) {
         *self.drawn.get_mut() = None;
+        self.selection.offers_settings = self.first_minute.is_none() && !self.is_in_lesson();
     }
 
     /// Switches to the start of another run. Undo restores the current one.

@@ -7,8 +7,8 @@ use super::picture::label;
 use super::{Look, Paint, Picture};
 use crate::projection::{self, Selection, View};
 use crate::scene::{
-    Anchor, ArcPart, Area, FlightGlyph, FlightShape, FlightStatus, KeyMark, LinkFate, NodeColor,
-    Point, Scene, Shape, Size, Stage, StageNeeds,
+    Anchor, Area, FlightGlyph, FlightShape, FlightStatus, GroupArea, LinkFate, NodeColor, Point,
+    Scene, Shape, Size, Stage, StageNeeds,
 };
 use crate::text::{log, page};
 use crate::time::SimTime;
@@ -21,6 +21,7 @@ pub(super) fn for_slide(view: &View<'_>, look: Look) -> Picture {
         stage: Size { width: 16 * unit, height: 9 * unit },
         is_large: false,
         needs: StageNeeds::default(),
+        offers_settings: false,
         node: None,
         message: None,
         ..view.selection.clone()
@@ -34,8 +35,6 @@ pub(super) fn draw(scene: &Scene, look: Look) -> Picture {
     let mut drawing =
         Drawing { out: Picture::new(stage.size, title, colors.ground), stage, colors };
     drawing.partition();
-    drawing.ring(look == Look::Print);
-    stage.key.iter().for_each(|key| drawing.key(key));
     drawing.shapes(&stage.drawing.below);
     drawing.links();
     drawing.wires();
@@ -68,60 +67,14 @@ impl Drawing<'_> {
 
     fn partition(&mut self) {
         let Self { out, stage, colors } = self;
+        let hues = [colors.repair, colors.warn_line, colors.node(NodeColor(6))];
+        let hue = |group: &GroupArea| hues[usize::from(group.number % 3)];
+        // The fills hide the inner edges of grounds that overlap.
+        stage.groups.iter().for_each(|group| out.path(&group.path, Paint::line(hue(group), 25)));
         for group in stage.groups.iter() {
-            let (color, dashes): (_, &[u8]) = match group.number % 3 {
-                1 => (colors.warn_line, &[]),
-                2 => (colors.node(NodeColor(6)), &[7, 4]),
-                _ => (colors.repair, &[2, 3]),
-            };
-            // Fill over the outline to hide the inner edges of overlapping boxes.
-            out.path(&group.path, Paint::line(color, 30).dashed(dashes));
-            out.path(&group.path, Paint::solid(colors.tint(color, 22)));
+            out.path(&group.path, Paint::solid(colors.tint(hue(group), 12)));
         }
-        for cut in stage.cuts.iter() {
-            out.path(&cut.path, Paint::line(colors.warn_line, 20).dashed(&[8, 6]));
-            out.path(&cut.arrows, Paint::line(colors.warn, 30));
-        }
-    }
-
-    fn ring(&mut self, names_owners: bool) {
-        let (out, band, colors) = (&mut self.out, &self.stage.band, self.colors);
-        for (arc, owner) in band.arcs.iter().zip(&band.owners) {
-            let (strength, ink) = match arc.part {
-                ArcPart::Replica(_) if !arc.is_broken => (100, colors.ground),
-                ArcPart::Replica(_) | ArcPart::StandIn => (60, colors.ink),
-                ArcPart::Outside | ArcPart::Skipped => (30, colors.ink),
-            };
-            let (hue, dashes): (_, &[u8]) =
-                if arc.is_broken { (colors.muted, &[5, 4]) } else { (colors.node(arc.color), &[]) };
-            out.path(
-                &arc.path,
-                Paint::line(colors.tint(hue, strength), band.thickness).dashed(dashes),
-            );
-            owner.iter().filter(|_| names_owners).for_each(|owner| out.text(owner, ink));
-        }
-    }
-
-    fn key(&mut self, key: &KeyMark) {
-        let (out, band, colors) = (&mut self.out, &self.stage.band, self.colors);
-        out.path(&key.walk, Paint::line(colors.accent, 20));
-        if let Some(end) = end_of(&key.walk) {
-            // Continue 6 pixels along the clockwise tangent.
-            let step = |offset: i32| offset * 60 / band.radius.max(1);
-            let tip = Point {
-                x: end.x - step(end.y - band.center.y),
-                y: end.y + step(end.x - band.center.x),
-            };
-            out.arrowhead(end, tip, colors.accent);
-        }
-        let rim = Paint::line(colors.ground, 15);
-        for number in &band.numbers {
-            let is_down = band.arcs.iter().any(|arc| arc.node == number.node && arc.is_broken);
-            let hue = if is_down { colors.muted } else { colors.node(number.color) };
-            out.disc(number.area.middle(), number.area.width / 2, rim.filled(hue));
-            out.text(&number.label, colors.ground);
-        }
-        out.disc(key.place, (band.thickness * 6 / 10).max(45), rim.filled(colors.accent));
+        stage.cuts.iter().for_each(|cut| out.path(&cut.arrows, Paint::line(colors.warn, 30)));
     }
 
     fn links(&mut self) {
@@ -153,7 +106,7 @@ impl Drawing<'_> {
     fn tags(&mut self) {
         let Self { out, stage, colors } = self;
         let card = Card::tag(colors);
-        let words = || stage.ring_words().filter(|label| label.role != "key-hash");
+        let words = || stage.ring_words();
         words()
             .for_each(|label| out.rectangle(label.area.grown(20), 40, Paint::solid(colors.ground)));
         words().for_each(|label| out.text(label, card.ink(label.role)));
@@ -183,13 +136,4 @@ impl Drawing<'_> {
         text.extend(flight.versions.iter().map(|version| format!(" {}", version.letter())));
         out.text(&label(&text, place, Anchor::Middle, stage.letters), colors.ink);
     }
-}
-
-/// Returns the last point of a path with absolute coordinates.
-fn end_of(path: &str) -> Option<Point> {
-    let mut tenths = path.rsplit(' ').map(|number| {
-        let (whole, tenth) = number.split_once('.').unwrap_or((number, "0"));
-        [whole, tenth].concat().parse().ok()
-    });
-    Some(Point { y: tenths.next()??, x: tenths.next()?? })
 }

@@ -12,25 +12,23 @@ use super::live_versions::LiveVersions;
 use super::nodes::{self, NodesDrawing};
 use super::partition::Groups;
 use super::request::RequestView;
-use super::ring::RingDrawing;
 use super::stale::stale_read;
 use super::timeline::{FoldedTime, TimelineDrawing, TimelineKey, times_of};
 use super::trace_index::TraceIndex;
 use super::view::{Selection, View};
-use super::views::{self, Moment};
+use super::views::{self, Moment, RingCache};
 use super::{
-    client_card, clients, message_panel, network, panels, partition, ring, version_graph, waits,
+    client_card, clients, message_panel, network, panels, partition, version_graph, waits,
 };
 use crate::check::durability::lost_writes;
-use crate::dynamo::ids::{Key, NodeId, OpId};
-use crate::dynamo::ring::Ring;
+use crate::dynamo::ids::OpId;
 use crate::scene::{
     ClientForm, FlightGlyph, LogLine, Point, RequestPanel, Scene, Size, Stage, StageNeeds,
     StageView, Timeline,
 };
 use crate::sim::history::{BranchId, Cursor, History};
 use crate::sim::ledger::Ledger;
-use crate::sim::world::{Health, World};
+use crate::sim::world::World;
 use crate::time::SimTime;
 use share::{share_panels, share_stage};
 use std::rc::Rc;
@@ -43,7 +41,7 @@ const LINES_MAX: usize = 300;
 pub struct SceneCache {
     index: Option<TraceIndex>,
     layout: Option<(LayoutKey, Rc<Layout>)>,
-    ring: Option<(BandKey, RingDrawing)>,
+    ring: RingCache,
     timeline: Option<(TimelineKey, Rc<Timeline>)>,
     step: Option<StepPicture>,
     /// The last whole scene. Its panels are current if `step` says so.
@@ -62,18 +60,6 @@ fn layout_key(world: &World, selection: &Selection) -> LayoutKey {
         selection.is_large,
         selection.needs,
     )
-}
-
-#[derive(Debug, PartialEq)]
-struct BandKey {
-    layout: LayoutKey,
-    ring: Rc<Ring>,
-    /// Tokens alone aren't enough, since different nodes can have the same tokens on different branches.
-    owners: Vec<Rc<str>>,
-    key: Rc<str>,
-    n: u8,
-    stand_ins: Vec<NodeId>,
-    down: Vec<NodeId>,
 }
 
 /// The parts that stay valid until the next step or a change of selection.
@@ -168,18 +154,15 @@ impl SceneCache {
         let layout = self.layout(world, selection);
         let key = world.names().key_or_unused(&selection.key);
         let request_view = RequestView::of(&index, trace, selection.request);
-        let stand_ins =
-            request_view.as_ref().map_or_else(Vec::new, |request_view| request_view.stand_ins(key));
-        let ring = self.ring(world, &layout, selection, key, stand_ins);
         let (versions, lost_ops) = (
             LiveVersions::of(&index, world, key),
             lost_writes(&index.ledger, world, world.now(), key),
         );
         let (live, lost, selected) = (&versions, &lost_ops[..], selection.node);
-        let (arranged, drawing) =
-            views::draw(Moment { index: &index, history, selection, key, live, lost }, &layout);
-        let (layout, groups) = (&arranged, Groups::of(world));
-        let labels = Labels::of(world, layout, &ring, &drawing, &groups, !selection.key.is_empty());
+        let moment = Moment { index: &index, history, selection, key, live, lost };
+        let arranged = views::draw(moment, &layout, &mut self.ring);
+        let (layout, groups) = (&*arranged.layout, Groups::of(world));
+        let labels = Labels::of(world, &arranged, &groups);
         let (names, obstacles) = (world.names(), &labels.obstacles[..]);
         let prepared =
             Preparing { index: &index, names, layout, obstacles, live }.all(history, selection);
@@ -195,9 +178,9 @@ impl SceneCache {
             size: layout.size,
             has_controls: layout.client_form == ClientForm::Controls,
             view: selection.view,
-            drawing: Rc::new(drawing),
-            band: ring.band,
-            key: labels.key,
+            drawing: arranged.drawing,
+            band: Rc::clone(&arranged.ring.band),
+            key: arranged.ring.key,
             middle: labels.middle,
             hides_ring_words: false,
             letters: tenths(pill_font(layout).size),
@@ -208,8 +191,8 @@ impl SceneCache {
             flights: Rc::from([]),
             places: Rc::from([]),
             links: Rc::new(labels.links),
-            cuts: Rc::new(partition::cuts(world, layout)),
-            groups: Rc::new(partition::areas(world, layout, &groups)),
+            cuts: Rc::new(partition::cuts(world, layout, &groups)),
+            groups: Rc::new(partition::areas(layout, &groups, selection.view == StageView::Ring)),
             partition_tag: labels.partition.map(Rc::new),
         };
         before.into_iter().for_each(|before| share_stage(&mut stage, before));
@@ -223,7 +206,7 @@ impl SceneCache {
             selection: selection.clone(),
             until: changes.into_iter().flatten().min(),
             since: now,
-            layout: Rc::new(arranged),
+            layout: arranged.layout,
             prepared,
             stage,
             live: versions,
@@ -250,54 +233,6 @@ impl SceneCache {
                 let layout = Rc::new(Layout::new(key.0, key.1, key.2, key.3, key.4));
                 self.layout = Some((key, Rc::clone(&layout)));
                 layout
-            }
-        }
-    }
-
-    fn ring(
-        &mut self,
-        world: &World,
-        layout: &Rc<Layout>,
-        selection: &Selection,
-        key: Key,
-        stand_ins: Vec<NodeId>,
-    ) -> RingDrawing {
-        if selection.view != StageView::Ring {
-            return RingDrawing {
-                kept_by: Rc::default(),
-                ..ring::disc("", &Layout { radius: 0.0, ..Layout::clone(layout) })
-            };
-        }
-        if !ring::has_ring(world) {
-            return ring::disc(&selection.key, layout);
-        }
-        let n = world.cluster().policy.quorum.n;
-        let down = world.hosts().iter().filter(|host| host.health == Health::Down);
-        let made_for = BandKey {
-            layout: layout_key(world, selection),
-            ring: Rc::clone(&world.cluster().view.ring),
-            owners: world.names().nodes.clone(),
-            key: Rc::clone(&selection.key),
-            n,
-            stand_ins,
-            down: down.map(|host| host.node.id()).collect(),
-        };
-        match &self.ring {
-            Some((key, drawing)) if *key == made_for => drawing.clone(),
-            _ => {
-                let ring = &made_for.ring;
-                let walk = ring::walk(ring, layout, key, n, &made_for.stand_ins);
-                let shown = (!selection.key.is_empty()).then_some(&walk);
-                let band = ring::band(ring, world.names(), layout, shown, &made_for.down);
-                let mut mark = ring::key_mark(&selection.key, key, layout, &walk, &band);
-                let kept_by = ring::kept_by(world.names(), layout, &band, &mut mark);
-                let drawing = RingDrawing {
-                    band: Rc::new(band),
-                    mark: Some(Rc::new(mark)),
-                    kept_by: Rc::new(kept_by),
-                };
-                self.ring = Some((made_for, drawing.clone()));
-                drawing
             }
         }
     }

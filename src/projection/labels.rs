@@ -1,15 +1,14 @@
-//! Places the labels in and around the hash ring without overlaps.
+//! Places the labels of partitions and links where they cover nothing.
 
-use super::layout::Layout;
+use super::links;
 use super::partition::{self, Groups};
-use super::{links, ring::RingDrawing};
-use crate::scene::{Area, Drawing, KeyMark, Label, LinkMark, Mark, PartitionTag};
+use super::views::Arranged;
+use crate::scene::{Area, Drawing, Label, LinkMark, Mark, PartitionTag};
 use crate::sim::world::World;
 use std::rc::Rc;
 
-pub struct Labels {
-    pub key: Option<Rc<KeyMark>>,
-    /// The list of replicas in the middle of the ring.
+pub(super) struct Labels {
+    /// The words in the middle of the ring.
     pub middle: Rc<Vec<Label>>,
     pub partition: Option<PartitionTag>,
     pub links: Vec<LinkMark>,
@@ -18,37 +17,20 @@ pub struct Labels {
 }
 
 impl Labels {
-    /// Arranges the labels for one step. A partition tag takes the middle of the ring and hides any key
-    /// labels it overlaps.
-    #[must_use]
-    pub fn of(
-        world: &World,
-        layout: &Layout,
-        ring: &RingDrawing,
-        drawing: &Drawing,
-        groups: &Groups,
-        has_key: bool,
-    ) -> Self {
-        let mut key = ring.mark.clone().filter(|_| has_key);
-        let numbers: Vec<Area> = ring.band.numbers.iter().map(|number| number.area).collect();
-        let partition = partition::tag(world, layout, groups, &numbers);
-        let is_free = partition.is_none() && has_key;
-        let middle = if is_free { Rc::clone(&ring.kept_by) } else { Rc::default() };
-        if let (Some(key), Some(tag)) = (&mut key, &partition)
-            && key.labels.iter().any(|label| label.area.meets(tag.area))
-        {
-            Rc::make_mut(key).labels.clear();
-        }
+    /// Arranges the labels for one step. A partition's tag takes the middle of the ring.
+    pub fn of(world: &World, arranged: &Arranged, groups: &Groups) -> Self {
+        let Arranged { layout, drawing, ring } = arranged;
         let cards = layout.nodes.iter().chain(&layout.clients).copied();
-        let texts = key.iter().flat_map(|key| &key.labels).chain(&*middle).map(|text| text.area);
-        let tag = partition.as_ref().map(|tag| tag.area);
-        let words = texts.clone().count();
-        let mut obstacles: Vec<Area> =
-            texts.chain(cards).chain(numbers).chain(tag).chain(solid_parts(drawing)).collect();
+        let mut obstacles: Vec<Area> = cards.chain(solid_parts(drawing)).collect();
+        let partition = partition::tag(layout, groups, &obstacles);
+        obstacles.extend(partition.as_ref().map(|tag| tag.area));
+        let middle = if partition.is_none() { Rc::clone(&ring.middle) } else { Rc::default() };
+        let words = obstacles.len()..obstacles.len() + middle.len();
+        obstacles.extend(middle.iter().map(|text| text.area));
         let links = links::marks(world, layout, &mut obstacles);
-        // The ring's labels aren't obstacles: they're hidden while a message passes.
-        obstacles.drain(..words);
-        Self { key, middle, partition, links, obstacles }
+        // The words in the middle are hidden while a message passes.
+        obstacles.drain(words);
+        Self { middle, partition, links, obstacles }
     }
 }
 

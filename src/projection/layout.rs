@@ -153,7 +153,7 @@ impl Layout {
             region: strip.rest,
             center,
             radius,
-            thickness: (radius * 0.14).clamp(5.0, 17.0 * scale),
+            thickness: (radius * 0.065).clamp(4.0, 9.0 * scale),
         }
     }
 
@@ -163,16 +163,10 @@ impl Layout {
         self.center.at_turn(turn, distance)
     }
 
-    /// Returns the radius of the arrow that shows the key's walk.
+    /// Returns the direction from the ring's center to a point, in turns clockwise from the top.
     #[must_use]
-    pub fn walk_radius(&self) -> f64 {
-        self.radius + self.thickness / 2.0 + 8.0 * self.scale.min(self.radius / 50.0)
-    }
-
-    /// Returns the band's inner radius.
-    #[must_use]
-    pub fn inner_radius(&self) -> f64 {
-        self.radius - self.thickness / 2.0
+    pub fn turn_of(&self, point: PointF) -> f64 {
+        libm::atan2(point.x - self.center.x, self.center.y - point.y) / TAU
     }
 
     #[must_use]

@@ -1,6 +1,6 @@
 //! Draws each link that has a fault rule as a labeled arrow.
 
-use super::flights::{pill_font, pill_size};
+use super::flights::pill_font;
 use super::layout::Layout;
 use super::route::{Route, area};
 use crate::dynamo::ids::Endpoint;
@@ -57,15 +57,15 @@ fn fate(rule: &LinkRule) -> Option<LinkFate> {
     })
 }
 
-/// Places the label beside the arrow, clear of passing messages, or on the arrow if there's no room.
+/// Places the label so that it touches its arrow: on the side without messages if there's room, or else on it.
 fn word(layout: &Layout, fate: LinkFate, taken: &[Area], route: Route) -> Vec<Mark> {
     let (font, text) = (pill_font(layout), page::link_fate(fate));
     let (width, height) = (font.width(text) + layout.units(14.0), layout.units(21.0));
-    let (x, y) = route.direction();
+    let (_, y) = route.direction();
     let half = |size: i32| f64::from(size) / 20.0;
-    let (pill_width, pill_height) = pill_size(layout, "put");
-    let aside = (half(width + pill_width) * y).abs() + (half(height + pill_height) * x).abs();
-    let places = [aside, -aside - 2.0 * ASIDE, 0.0]
+    // The distance from the arrow at which a box with round ends touches it.
+    let aside = (half(width - height) * y).abs() + half(height);
+    let places = [aside, 0.0, -aside]
         .into_iter()
         .flat_map(|aside| PLACES.map(|part| route.beside(route.at(part), 0.0, aside).point()));
     let mut boxes = places.map(|place| Area::around(place, width, height));

@@ -1,17 +1,22 @@
 //! The stage's views. Each is one module whose `draw` places the cards and adds its own shapes. Cards,
 //! messages, links and partitions are then drawn the same way in every view.
 
+mod leader;
 mod quorum;
+mod ring;
 mod sketch;
 mod versions;
 
 use super::layout::Layout;
 use super::live_versions::LiveVersions;
+use super::ring::has_ring;
 use super::trace_index::TraceIndex;
 use super::view::Selection;
 use crate::dynamo::ids::{Key, OpId};
 use crate::scene::{Drawing, StageView};
 use crate::sim::history::History;
+pub(super) use ring::{RingCache, RingParts};
+use std::rc::Rc;
 
 /// One step of a run, as a view sees it.
 #[derive(Clone, Copy)]
@@ -26,11 +31,28 @@ pub(super) struct Moment<'a> {
     pub lost: &'a [OpId],
 }
 
+/// A view's result.
+#[derive(Clone, Debug)]
+pub(super) struct Arranged {
+    pub layout: Rc<Layout>,
+    pub drawing: Rc<Drawing>,
+    /// Empty unless the view shows a ring.
+    pub ring: RingParts,
+}
+
 /// Draws the selected view. `around_ring` has the cards around a ring; a view moves them as it needs.
-pub(super) fn draw(moment: Moment<'_>, around_ring: &Layout) -> (Layout, Drawing) {
-    match moment.selection.view {
-        StageView::Ring => (around_ring.clone(), Drawing::default()),
+pub(super) fn draw(
+    moment: Moment<'_>,
+    around_ring: &Rc<Layout>,
+    cache: &mut RingCache,
+) -> Arranged {
+    let (layout, drawing) = match moment.selection.view {
+        StageView::Ring if has_ring(moment.history.world()) => {
+            return cache.draw(moment, around_ring);
+        }
+        StageView::Ring => leader::draw(moment, around_ring),
         StageView::Quorum => quorum::draw(moment, around_ring),
         StageView::Versions => versions::draw(moment, around_ring),
-    }
+    };
+    Arranged { ring: RingParts::none(&layout), layout: layout.into(), drawing: drawing.into() }
 }

@@ -56,13 +56,13 @@ pub enum PartitionProblem {
     ApartAlready,
 }
 
-/// The shaded area behind a client, or behind adjacent nodes of one group.
+/// The ground under one card. The grounds of one group merge, and a gap separates the groups.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct GroupArea {
     pub id: u32,
-    /// The group number, which selects the fill pattern.
+    /// The group number, which selects the tint.
     pub number: u16,
-    /// Overlapping boxes as one SVG path.
+    /// A convex polygon as an SVG path.
     pub path: Rc<str>,
     /// A place for a label, on the top edge.
     #[deprecated(note = "the partition tag lists the groups")]
@@ -74,11 +74,10 @@ pub struct GroupArea {
     pub is_short: bool,
 }
 
-/// The tag in the middle of the ring that opens the controls for healing a partition.
+/// The tag that opens the controls for healing a partition.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct PartitionTag {
     pub area: Area,
-    /// The tag's contents, including the groups if they fit.
     pub marks: Vec<Mark>,
     #[deprecated(note = "use `area.middle()`")]
     #[doc(hidden)]
@@ -89,7 +88,7 @@ pub struct PartitionTag {
     pub is_short: bool,
 }
 
-/// A partition drawn across the ring.
+/// The gap between two groups, where they are closest.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct CutLine {
     pub id: u32,

@@ -21,6 +21,10 @@ pub(crate) enum Role {
     Soft,
     /// A full fill, also for arrowheads.
     Solid,
+    /// A ring's arc in a pale hue.
+    Faint,
+    /// The stage's own color, to set a mark off from what is behind it.
+    Backing,
     Line,
     ThinLine,
     DashedLine,

@@ -11,6 +11,7 @@ pub struct Drawing {
     /// Painted over the routes. Message labels avoid these boxes and texts.
     pub above: Vec<Shape>,
     pub buttons: Vec<StageButton>,
+    pub spots: Vec<Spot>,
     /// What the picture shows, for screen readers.
     pub description: Rc<str>,
 }
@@ -44,6 +45,20 @@ pub enum Hue {
     Bad,
 }
 
+/// A pointer's shortcut to something that also has a button.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Spot {
+    pub area: Area,
+    pub target: SpotTarget,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum SpotTarget {
+    Node(u16),
+    /// The list of the key's replicas.
+    Key,
+}
+
 /// A part of the picture that can be pressed.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct StageButton {
@@ -61,8 +76,6 @@ pub struct StageButton {
 /// What a [`StageButton`] does.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum StageAction {
-    /// Lists the key's replicas.
-    ShowReplicas,
     SetQuorum {
         n: u8,
         r: u8,

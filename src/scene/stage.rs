@@ -49,8 +49,7 @@ pub struct Stage {
 impl Stage {
     /// Returns the visible labels inside the ring.
     pub fn ring_words(&self) -> impl Iterator<Item = &Label> {
-        let all = self.key.iter().flat_map(|key| &key.labels).chain(&*self.middle);
-        all.filter(|_| !self.hides_ring_words)
+        self.middle.iter().filter(|_| !self.hides_ring_words)
     }
 
     /// Splits the clients and nodes by which side of a line they're on. Skips nodes that have left.
@@ -134,7 +133,7 @@ pub enum ArcPart {
     Outside,
     /// Makes its owner the replica at this one-based position.
     Replica(u8),
-    /// Its owner is already in the list. Drawn hatched.
+    /// Its owner is already in the list.
     Skipped,
     /// Its owner stands in for a suspected replica.
     StandIn,

@@ -203,6 +203,11 @@ impl World {
         self.last_promoted(|other| other.id() != node)
     }
 
+    /// Returns the most recently promoted node that believes it leads.
+    pub(crate) fn newest_leader(&self) -> Option<NodeId> {
+        self.last_promoted(|_| true)
+    }
+
     fn last_promoted(&self, counts: impl Fn(&Node) -> bool) -> Option<NodeId> {
         let leaders = self.hosts.iter().map(|host| &host.node);
         let leaders = leaders.filter(|node| node.leads() && counts(node));

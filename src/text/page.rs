@@ -26,10 +26,13 @@ mod partition;
 pub(crate) mod put;
 pub mod recording;
 mod requests;
+pub(crate) mod ring;
 mod stage;
 pub mod timeline;
 mod trees;
 mod versions;
+#[cfg(target_arch = "wasm32")]
+pub(crate) mod views;
 pub mod workbench;
 
 pub use branches::*;

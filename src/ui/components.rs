@@ -44,6 +44,7 @@ mod trees;
 mod undo;
 mod version_list;
 mod versions;
+mod view_switch;
 mod wait;
 mod why;
 
@@ -76,5 +77,6 @@ pub(crate) use top_bar::{SHARE_BUTTON, TopBar, WorkbenchBar, brand, panel_button
 pub(crate) use transport::{ThinTransport, Transport};
 pub(crate) use version_list::VersionList;
 pub(crate) use versions::VersionsCard;
+pub(crate) use view_switch::{ViewMenu, ViewSwitch, ViewSwitchProps};
 pub(crate) use wait::WaitCard;
 pub(crate) use why::{COMPARISON_TITLE, ComparisonView, WHY_BUTTON, WHY_TITLE, WhyCard};

@@ -4,6 +4,7 @@
 mod brief;
 mod escape;
 mod frame;
+mod glide;
 mod media;
 mod size;
 mod steady;
@@ -12,6 +13,7 @@ mod wheel;
 pub(crate) use brief::use_brief_opening;
 pub(crate) use escape::use_escape;
 pub(crate) use frame::use_frame;
+pub(crate) use glide::{Glide, use_glide};
 pub(crate) use media::use_media;
 pub(crate) use size::use_size;
 pub(crate) use steady::use_scroll_anchor;

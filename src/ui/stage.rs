@@ -14,7 +14,6 @@ use crate::scene::{self, ClientPanel, LessonPanel, NodePanel, Size, Spotlight, S
 use std::rc::Rc;
 use yew::prelude::*;
 
-mod band;
 mod cards;
 mod causes;
 mod cut_drawing;
@@ -22,7 +21,6 @@ mod cuts;
 mod dots;
 mod flight_positions;
 mod flights;
-mod key;
 mod light;
 mod links;
 mod marks;
@@ -31,15 +29,14 @@ mod node_list;
 mod node_menu;
 mod partition_button;
 mod press;
+mod shapes;
 mod trails;
 
-use band::BandLayer;
 use cards::{ClientLayer, NodeLayer};
 use cut_drawing::use_cut_drawing;
 use cuts::{GroupLayer, TagLayer};
 use dots::DotLayer;
 use flights::{FlightLayer, WireLayer};
-use key::KeyLayer;
 use light::LightLayer;
 use links::LinkLayer;
 use node_button::NodeButtons;
@@ -47,7 +44,7 @@ pub(crate) use node_button::button_id;
 use node_list::NodeList;
 use node_menu::NodeMenu;
 use partition_button::PartitionButton;
-
+use shapes::{Depth, ShapeLayer, StageButtons};
 use trails::TrailLayer;
 
 type Clients = (Vec<Rc<ClientPanel>>, Vec<Rc<Draft>>);
@@ -91,13 +88,14 @@ pub(crate) fn Stage(props: &StageProps) -> Html {
     });
     let cut = use_cut_drawing(&room, &props.stage);
     html! {
-        <div ref={room} class="stage" data-testid="stage" onpointerdown={cut.on_down}
+        <div ref={room} class="stage" data-testid="stage" data-view={props.stage.view.name()} onpointerdown={cut.on_down}
             onpointermove={cut.on_move} onpointerup={cut.on_up} onpointercancel={cut.on_cancel}>
             { picture(&props.stage, &props.light, Some(on_press)) }
             <span id={LEAST_LETTERS}></span>
             <div>{ for controls(props) }</div>
             <NodeButtons nodes={props.stage.nodes.clone()} menu={open}
                 chosen={props.chosen.clone()} on_menu={props.on_menu.clone()} />
+            <StageButtons drawing={props.stage.drawing.clone()} />
             <div class="node-list">{ for list(props) }</div>
             <div class="partition-slot">
                 { for partition_button(props) }
@@ -122,7 +120,7 @@ pub(crate) struct PlainStageProps {
 pub(crate) fn PlainStage(props: &PlainStageProps) -> Html {
     let room = use_room(false, false, false);
     html! {
-        <div ref={room} class="stage is-plain" data-testid="stage">
+        <div ref={room} class="stage is-plain" data-testid="stage" data-view={props.stage.view.name()}>
             { picture(&props.stage, &props.light, None) }
             <div>{ for props.on_node.iter().map(|on_node| node_button::plain_buttons(&props.stage.nodes, on_node)) }</div>
         </div>
@@ -164,7 +162,8 @@ pub(crate) fn ForkStage(props: &ForkStageProps) -> Html {
 }
 
 fn picture(stage: &scene::Stage, light: &Spotlight, onclick: Option<Callback<MouseEvent>>) -> Html {
-    let (band, has_causes) = (&stage.band, !light.causes.is_empty());
+    let (has_causes, has_buttons) = (!light.causes.is_empty(), onclick.is_some());
+    let shapes = |depth| html! { <ShapeLayer drawing={stage.drawing.clone()} {depth} /> };
     let class = classes!(
         "stage-picture",
         stage.is_crowded.then_some("is-crowded"),
@@ -172,27 +171,32 @@ fn picture(stage: &scene::Stage, light: &Spotlight, onclick: Option<Callback<Mou
         light.panels.contains(&LessonPanel::Messages).then_some("lights-messages")
     );
     html! {
-        <svg {class} translate="no" viewBox={view_box(stage.size)} aria-hidden="true" {onclick}>
-            <Definitions />
-            <GroupLayer groups={stage.groups.clone()} cuts={stage.cuts.clone()} />
-            <LightLayer light={light.clone()} nodes={stage.nodes.clone()} clients={stage.clients.clone()} />
-            <g class={classes!("ring", light.panels.contains(&LessonPanel::Key).then_some("is-explained"),
-                stage.hides_ring_words.then_some("hides-words"))}>
-                <BandLayer band={band.clone()} />
-                <WireLayer flight_paths={stage.flight_paths.clone()} />
-                <TrailLayer flights={stage.flights.clone()} places={stage.places.clone()}
-                    flight_paths={stage.flight_paths.clone()} />
-                <LinkLayer links={stage.links.clone()} />
-                <KeyLayer mark={stage.key.clone()} band={band.clone()} middle={stage.middle.clone()} />
-            </g>
-            <g>{ for has_causes.then(|| causes::arrows(stage, light)) }</g>
-            <TagLayer tag={stage.partition_tag.clone()} />
-            <g>{ for stage.is_crowded.then(|| html! { <DotLayer flights={stage.flights.clone()} places={stage.places.clone()} /> }) }</g>
-            <FlightLayer letters={stage.letters} flights={stage.flights.clone()} places={stage.places.clone()} />
-            <NodeLayer nodes={stage.nodes.clone()} />
-            <ClientLayer clients={stage.clients.clone()} />
-            <g>{ for has_causes.then(|| causes::numbers(stage, light)) }</g>
-        </svg>
+        <>
+            <p class="visually-hidden" data-testid="view-description">{ stage.drawing.description.clone() }</p>
+            <svg {class} translate="no" viewBox={view_box(stage.size)} aria-hidden="true" {onclick}>
+                <Definitions />
+                <GroupLayer groups={stage.groups.clone()} cuts={stage.cuts.clone()} />
+                <LightLayer light={light.clone()} nodes={stage.nodes.clone()} clients={stage.clients.clone()} />
+                <g class={classes!("ring", light.panels.contains(&LessonPanel::Key).then_some("is-explained"),
+                    stage.hides_ring_words.then_some("hides-words"))}>
+                    { shapes(Depth::Below) }
+                    <WireLayer flight_paths={stage.flight_paths.clone()} />
+                    <TrailLayer flights={stage.flights.clone()} places={stage.places.clone()}
+                        flight_paths={stage.flight_paths.clone()} />
+                    <LinkLayer links={stage.links.clone()} />
+                    { shapes(Depth::Above) }
+                    <g class="ring-middle" data-leads-to={press::TO_KEY}>{ for stage.middle.iter().map(marks::label) }</g>
+                </g>
+                <g>{ for has_causes.then(|| causes::arrows(stage, light)) }</g>
+                <g>{ for has_buttons.then(|| shapes(Depth::Buttons)) }</g>
+                <TagLayer tag={stage.partition_tag.clone()} />
+                <g>{ for stage.is_crowded.then(|| html! { <DotLayer flights={stage.flights.clone()} places={stage.places.clone()} /> }) }</g>
+                <FlightLayer letters={stage.letters} flights={stage.flights.clone()} places={stage.places.clone()} />
+                <NodeLayer size={stage.size} nodes={stage.nodes.clone()} />
+                <ClientLayer size={stage.size} clients={stage.clients.clone()} />
+                <g>{ for has_causes.then(|| causes::numbers(stage, light)) }</g>
+            </svg>
+        </>
     }
 }
 
@@ -236,19 +240,11 @@ fn open_menu(props: &StageProps) -> Option<Html> {
     })
 }
 
-/// Defines the patterns and arrowheads that the layers use.
+/// Defines the arrowheads that the layers use.
 #[component]
 fn Definitions() -> Html {
     html! {
         <defs>
-            <pattern id="hatch" width="6" height="6" patternTransform="rotate(45)"
-                patternUnits="userSpaceOnUse">
-                <rect class="hatch-line" width="3" height="6" />
-            </pattern>
-            <marker id="walk-arrow" class="walk-arrow" markerWidth="11" markerHeight="11" refX="5"
-                refY="5.5" orient="auto" markerUnits="userSpaceOnUse">
-                <path d="M0 0L10 5.5L0 11z" />
-            </marker>
             <marker id="story-arrow" class="story-arrow" markerWidth="9" markerHeight="9" refX="7"
                 refY="4.5" orient="auto" markerUnits="userSpaceOnUse">
                 <path d="M0 0L9 4.5L0 9z" />

@@ -120,11 +120,6 @@ fn labels(stage: &Stage) -> impl Iterator<Item = Part<'_>> {
             Part::new(label, text, *area)
         }
     };
-    let numbers = stage.band.numbers.iter();
-    let numbers = numbers.map(|one| Part {
-        is_disc: true,
-        ..Part::new("the ring's number", &one.label.text, one.area)
-    });
     let key = stage.ring_words().map(of_text("the ring's word"));
     let tag = stage.partition_tag.iter().map(|tag| Part::new("the partition's tag", "", tag.area));
     let links = stage.links.iter().flat_map(|link| boxes(&link.word));
@@ -136,7 +131,7 @@ fn labels(stage: &Stage) -> impl Iterator<Item = Part<'_>> {
         let area = Area::around(*place, flight.width, stage.letters * 19 / 10);
         Part::new("a message from", &flight.from, area)
     });
-    numbers.chain(key).chain(tag).chain(links).chain(pills)
+    key.chain(tag).chain(links).chain(pills)
 }
 
 /// Returns the texts of the view and of its buttons.

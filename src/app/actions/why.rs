@@ -84,7 +84,6 @@ impl Model {
     }
 
     /// Applies the transport's keys and frames to the comparison's clock.
-    #[inline(never)] // Keeps it out of the page's first part.
     pub(in crate::app) fn move_shared_clock(&mut self, msg: TimeMsg) {
         let us_per_second = self.speed.us_a_second();
         self.change_comparison(|it| match msg {

@@ -56,6 +56,8 @@ impl Card {
             match mark {
                 Mark::Box { area, corner, role } => out.rectangle(*area, *corner, self.paint(role)),
                 Mark::Path { path, role } => out.path(path, self.paint(role)),
+                // The page shows it only on hover.
+                Mark::Text(label) if label.role == Role::KeyHash.class() => {}
                 Mark::Text(label) => out.text(label, self.ink(label.role)),
             }
         }
@@ -76,6 +78,8 @@ impl Card {
             // Slide programs and print handle transparency badly.
             Role::Wash | Role::Line => Paint::line(hue, 20),
             Role::Soft => Paint::solid(colors.tint(hue, 16)),
+            Role::Faint => Paint::solid(colors.tint(hue, 30)),
+            Role::Backing => Paint::solid(colors.ground),
             Role::Solid | Role::PlaceBack => Paint::solid(hue),
             Role::ThinLine => Paint::line(hue, 13),
             Role::DashedLine => Paint::line(hue, 20).dashed(&[5, 4]),

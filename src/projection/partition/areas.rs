@@ -1,251 +1,193 @@
-//! Draws partitions: a shaded area behind each group, a line between disconnected neighbors, and a tag in the
-//! middle of the ring.
+//! Draws a partition as a gap: each side has its own ground, and the grounds don't touch.
 
-use super::{Groups, named};
+use super::Groups;
 use crate::dynamo::ids::{ClientId, Endpoint, NodeId};
 use crate::projection::layout::{Layout, PointF};
-use crate::projection::ring::is_inside_ring;
 use crate::projection::route::Route;
 use crate::projection::typeset::Font;
-use crate::scene::{
-    Anchor, Area, CutLine, GroupArea, Label, Mark, PartitionTag, Point, Role, point_attr, px,
-};
+use crate::scene::{Anchor, Area, CutLine, GroupArea, Mark, PartitionTag, Point, Role, point_attr};
 use crate::sim::world::World;
 use crate::text::page::labels;
-use std::fmt::Write;
 use std::rc::Rc;
 
-/// Maximum margin around a group's cards, in tenths of a CSS pixel.
-const MARGIN: i32 = 60;
-/// Corner radius, in the same unit.
-const CORNER: i32 = 130;
-/// The width that a label such as "Group 1" needs, in the same unit.
+/// The gap's width where the cards leave room for it, in unscaled CSS pixels.
+const GAP: f64 = 26.0;
+/// How far a side's ground reaches beyond its cards if there's no ring to fill, in the same unit.
+const REACH: f64 = 14.0;
+/// The width that a label such as "Group 1" needs, in tenths of a CSS pixel.
 const LABEL_WIDTH: i32 = 600;
-/// Minimum distance a cut line extends past the ring, in CSS pixels.
-const CUT: f64 = 30.0;
-/// Half the maximum arrow length, in CSS pixels.
-const ARROW: f64 = 15.0;
+/// The side of a tag without text, in the same unit. It's the smallest target that WCAG 2.5.8 allows.
+const SMALL_TAG: i32 = 240;
 
-/// Consecutive nodes in the same group.
-#[derive(Debug)]
-struct Run {
-    number: u16,
-    nodes: Vec<usize>,
+#[derive(Clone, Copy)]
+struct Card {
+    end: Endpoint,
+    area: Area,
+    group: Option<u16>,
 }
 
-/// Returns the shaded group areas: one per sequence of adjacent nodes and one per client.
+/// Returns the nodes and then the clients, or nothing if there is no partition.
+fn cards(layout: &Layout, groups: &Groups) -> Vec<Card> {
+    let nodes = layout.nodes.iter().zip(0..).map(|(area, id)| (Endpoint::Node(NodeId(id)), *area));
+    let clients =
+        layout.clients.iter().zip(0..).map(|(area, id)| (Endpoint::Client(ClientId(id)), *area));
+    let all = nodes.chain(clients).filter(|_| !groups.groups.is_empty());
+    all.map(|(end, area)| Card { end, area, group: groups.number(end) }).collect()
+}
+
+/// Returns the shortest line from one card to another.
+fn across(one: Area, other: Area) -> Route {
+    let from = one.nearest(other.nearest(one.middle()));
+    let to = other.nearest(from);
+    match from == to {
+        true => Route { from: one.middle().into(), to: other.middle().into() },
+        false => Route { from: from.into(), to: to.into() },
+    }
+}
+
+/// Returns the ground under each card that has a side. The grounds of one side overlap and merge.
 #[must_use]
-pub fn areas(world: &World, layout: &Layout, groups: &Groups) -> Vec<GroupArea> {
-    if groups.groups.is_empty() {
-        return Vec::new();
-    }
-    let margin = margin(&layout.nodes);
-    let mut areas: Vec<GroupArea> = Vec::new();
-    for run in runs(world, groups) {
-        let cards = || run.nodes.iter().filter_map(|node| layout.nodes.get(*node));
-        let mut path = String::new();
-        cards().for_each(|card| push_box(&mut path, card.grown(margin)));
-        for (one, next) in cards().zip(cards().skip(1)) {
-            let between = PointF::from(one.middle()).towards(next.middle().into(), 0.5);
-            // On a narrow stage, the strip would pass under the ring.
-            if between.distance(layout.center) > layout.walk_radius() + f64::from(one.height) / 40.0
-            {
-                push_link(&mut path, *one, *next);
-            }
+pub fn areas(layout: &Layout, groups: &Groups, fills_stage: bool) -> Vec<GroupArea> {
+    let cards = cards(layout, groups);
+    let whole = layout.stage().grown(-layout.units(3.0));
+    let ground = |(card, id): (&Card, u32)| {
+        let number = card.group?;
+        let reach = card.area.grown(layout.units(REACH));
+        let [near, far] = match fills_stage {
+            true => [
+                Point { x: whole.left, y: whole.top },
+                Point { x: whole.right(), y: whole.bottom() },
+            ],
+            false => [
+                Point { x: reach.left, y: reach.top },
+                Point { x: reach.right(), y: reach.bottom() },
+            ],
         }
-        let id = run.nodes.first().and_then(|node| u32::try_from(*node).ok()).unwrap_or(u32::MAX);
-        areas.push(group_area(id, run.number, path, cards().next().map(|card| card.grown(margin))));
-    }
-    let (nodes, margin) = (world.hosts().len(), self::margin(&layout.clients));
-    for ((client, area), at) in world.clients().iter().zip(&layout.clients).zip(nodes..) {
-        if let Some(number) = groups.number(Endpoint::Client(ClientId(client.id.0))) {
-            let mut path = String::new();
-            push_box(&mut path, area.grown(margin));
-            let id = u32::try_from(at).unwrap_or(u32::MAX);
-            areas.push(group_area(id, number, path, Some(area.grown(margin))));
+        .map(|corner| PointF::from(whole.nearest(corner)));
+        let mut corners = vec![near, PointF { x: far.x, ..near }, far, PointF { y: far.y, ..near }];
+        for other in cards.iter().filter(|other| other.group != card.group) {
+            let line = across(card.area, other.area);
+            let apart = line.from.distance(line.to);
+            corners = clip(&corners, line, (apart - (GAP * layout.scale).min(apart * 0.7)) / 2.0);
+        }
+        let corners: Vec<String> =
+            corners.iter().map(|corner| point_attr(corner.point())).collect();
+        (!corners.is_empty())
+            .then(|| group_area(id, number, format!("M{}z", corners.join("L")), card.area))
+    };
+    cards.iter().zip(0..).filter_map(ground).collect()
+}
+
+/// Cuts off the part of a convex polygon that lies more than `limit` CSS pixels along `line`.
+fn clip(corners: &[PointF], line: Route, limit: f64) -> Vec<PointF> {
+    let (x, y) = line.direction();
+    let beyond = |point: PointF| (point.x - line.from.x) * x + (point.y - line.from.y) * y - limit;
+    let mut kept = Vec::new();
+    for (one, next) in corners.iter().zip(corners.iter().cycle().skip(1)) {
+        let (here, there) = (beyond(*one), beyond(*next));
+        if here <= 0.0 {
+            kept.push(*one);
+        }
+        if (here <= 0.0) != (there <= 0.0) {
+            kept.push(one.towards(*next, here / (here - there)));
         }
     }
-    areas
+    kept
 }
 
 #[expect(deprecated, reason = "fills in released fields")]
-fn group_area(id: u32, number: u16, path: String, first_box: Option<Area>) -> GroupArea {
-    GroupArea {
-        id,
-        number,
-        path: Rc::from(path),
-        label: first_box.map(|area| Point { y: area.top, ..area.middle() }),
-        is_short: first_box.is_none_or(|area| area.width < LABEL_WIDTH),
-    }
+fn group_area(id: u32, number: u16, path: String, card: Area) -> GroupArea {
+    let label = Some(Point { y: card.top, ..card.middle() });
+    GroupArea { id, number, path: Rc::from(path), label, is_short: card.width < LABEL_WIDTH }
 }
 
-/// Returns a margin small enough that adjacent areas don't touch.
-fn margin(cards: &[Area]) -> i32 {
-    let apart = |one: &Area, next: &Area| {
-        let across = (next.left - one.right()).max(one.left - next.right());
-        across.max((next.top - one.bottom()).max(one.top - next.bottom()))
-    };
-    let neighbors = cards.iter().zip(cards.iter().cycle().skip(1));
-    let least = neighbors.map(|(one, next)| apart(one, next)).filter(|apart| *apart > 0).min();
-    (least.unwrap_or(MARGIN) * 30 / 100).clamp(0, MARGIN)
-}
-
-fn runs(world: &World, groups: &Groups) -> Vec<Run> {
-    let count = world.hosts().len();
-    let number = |node: usize| {
-        let node = u16::try_from(node % count.max(1)).unwrap_or(u16::MAX);
-        groups.number(Endpoint::Node(NodeId(node)))
-    };
-    // Start at a group boundary, if there is one.
-    let begin = (0..count).find(|node| number(*node) != number(node + count - 1)).unwrap_or(0);
-    let mut runs: Vec<Run> = Vec::new();
-    let mut before = None;
-    for step in 0..count {
-        let node = (begin + step) % count;
-        let own = number(node);
-        if let Some(number) = own {
-            match runs.last_mut().filter(|_| before == own) {
-                Some(run) => run.nodes.push(node),
-                None => runs.push(Run { number, nodes: vec![node] }),
-            }
-        }
-        before = own;
-    }
-    runs
-}
-
-/// Adds a rounded rectangle. It winds clockwise so that overlapping shapes merge.
-fn push_box(path: &mut String, area: Area) {
-    let corner = CORNER.min(area.width / 2).min(area.height / 2);
-    let (across, down) = (px(area.width - 2 * corner), px(area.height - 2 * corner));
-    let (r, back) = (px(corner), px(-corner));
-    let start = point_attr(Point { x: area.left + corner, y: area.top });
-    // Writing to a string cannot fail.
-    let _ = write!(
-        path,
-        "M{start}h{across}a{r} {r} 0 0 1 {r} {r}v{down}a{r} {r} 0 0 1 {back} {r}\
-         h-{across}a{r} {r} 0 0 1 {back} {back}v-{down}a{r} {r} 0 0 1 {r} {back}z"
-    );
-}
-
-/// Adds a strip joining the centers of two cards, also wound clockwise.
-fn push_link(path: &mut String, one: Area, next: Area) {
-    let (from, to) = (PointF::from(one.middle()), PointF::from(next.middle()));
-    let whole = from.distance(to).max(1.0);
-    let half = f64::from(one.height.min(one.width)) / 21.0;
-    let (x, y) = ((to.y - from.y) / whole * half, -(to.x - from.x) / whole * half);
-    let corners = [(from, 1.0), (to, 1.0), (to, -1.0), (from, -1.0)];
-    let corners = corners
-        .map(|(end, side)| point_attr(PointF { x: end.x + x * side, y: end.y + y * side }.point()));
-    let _ = write!(path, "M{}z", corners.join("L"));
-}
-
-/// Returns the partition tag for the middle of the ring, listing the groups if they fit. It avoids the
-/// replica numbers but may cover the key's name.
+/// Returns the partition's tag: in the stage's center if that is free, or else as near to it as possible.
 #[must_use]
 #[expect(deprecated, reason = "fills in released fields")]
-pub fn tag(
-    world: &World,
-    layout: &Layout,
-    groups: &Groups,
-    numbers: &[Area],
-) -> Option<PartitionTag> {
-    if groups.groups.is_empty() {
-        return None;
-    }
-    let scale = layout.scale.max(0.9);
-    let (font, small) =
-        (Font { size: 12.5 * scale, weight: 700 }, Font { size: 12.0 * scale, weight: 600 });
-    let center = layout.center.point();
-    let names = |group: &Vec<Endpoint>| {
-        group.iter().map(|end| named(world, *end).name).collect::<Vec<Rc<str>>>().join(" ")
+pub fn tag(layout: &Layout, groups: &Groups, taken: &[Area]) -> Option<PartitionTag> {
+    groups.groups.first()?;
+    let font = Font { size: (12.5 * layout.scale.max(0.9)).max(layout.least_letters), weight: 700 };
+    let (center, line) = (layout.center.point(), (font.size * 10.0) as i32);
+    let full = (font.width(labels::PARTITION) + line, (2 * line).max(SMALL_TAG));
+    let free = |place: Point, (width, height): (i32, i32)| {
+        let area = Area::around(place, width, height);
+        (layout.stage().contains(area) && !taken.iter().any(|other| other.meets(area)))
+            .then_some(area)
     };
-    let line = (font.size * 13.0) as i32;
-    let top = center.y - line * i32::try_from(groups.groups.len()).unwrap_or(0) / 2;
-    let row = |font: Font, text: &str, y| {
-        font.label(text, Point { y, ..center }, Anchor::Middle, Role::TagText)
+    let nearest = |size: (i32, i32)| {
+        let steps = |length: i32| (0..length).step_by(80);
+        let places = steps(layout.size.width)
+            .flat_map(|x| steps(layout.size.height).map(move |y| Point { x, y }));
+        let distance =
+            |area: &Area| (area.middle().x - center.x).abs() + (area.middle().y - center.y).abs();
+        places.filter_map(|place| free(place, size)).min_by_key(distance)
     };
-    let members =
-        groups.groups.iter().zip(1..).map(|(group, at)| row(small, &names(group), top + line * at));
-    let both: Vec<Label> =
-        std::iter::once(row(font, labels::PARTITION, top)).chain(members).collect();
-    let one = [row(font, labels::PARTITION, center.y)];
-    let around = |texts: &[Label]| {
-        let width = texts.iter().map(|text| text.area.width).max().unwrap_or(0);
-        let lines = i32::try_from(texts.len()).unwrap_or(1);
-        Area::around(center, width + line, lines * line + line * 2 / 3)
+    let small = (SMALL_TAG, SMALL_TAG);
+    let area = free(center, full).or_else(|| nearest(full)).or_else(|| nearest(small));
+    let area = area.unwrap_or_else(|| Area::around(center, SMALL_TAG, SMALL_TAG));
+    let (place, is_short) = (area.middle(), area.width == SMALL_TAG);
+    let at = |x: i32, y: i32| point_attr(Point { x: place.x + x, y: place.y + y });
+    let content = match is_short {
+        true => Role::TagCross.path(format!(
+            "M{}L{}M{}L{}",
+            at(-50, -50),
+            at(50, 50),
+            at(50, -50),
+            at(-50, 50)
+        )),
+        false => Mark::Text(font.label(labels::PARTITION, place, Anchor::Middle, Role::TagText)),
     };
-    let fits =
-        |area: Area| is_inside_ring(layout, area) && !numbers.iter().any(|other| other.meets(area));
-    let found = [&both[..], &one[..]].into_iter().find(|texts| fits(around(texts)));
-    let area = found.map_or_else(|| Area::around(center, 240, 240), around);
-    let mut marks = vec![Role::Tag.boxed(area, (area.height / 2).min(130))];
-    match found {
-        Some(texts) => marks.extend(texts.iter().cloned().map(Mark::Text)),
-        None => {
-            let at = |x: i32, y: i32| point_attr(Point { x: center.x + x, y: center.y + y });
-            let path = format!("M{}L{}M{}L{}", at(-50, -50), at(50, 50), at(50, -50), at(-50, 50));
-            marks.push(Role::TagCross.path(Rc::from(path)));
-        }
-    }
-    Some(PartitionTag { area, marks, place: center, is_short: found.is_none() })
+    Some(PartitionTag {
+        area,
+        marks: vec![Role::Tag.boxed(area, area.height / 2), content],
+        place,
+        is_short,
+    })
 }
 
-/// Returns the lines between disconnected neighbors. One-way cuts get an arrow in the direction that still
-/// works.
+/// Returns one line in the gap between each two sides, where they're closest. A one-way cut gets an arrow in
+/// the direction that still works.
 #[must_use]
-pub fn cuts(world: &World, layout: &Layout) -> Vec<CutLine> {
-    let count = world.hosts().len();
-    let faults = world.faults();
-    if faults.cuts.is_empty() || count < 2 {
-        return Vec::new();
-    }
-    let end = |node: usize| Endpoint::Node(NodeId(u16::try_from(node).unwrap_or(u16::MAX)));
-    let cut = |node: usize| {
-        let next = (node + 1) % count;
-        let (onwards, back) =
-            (faults.blocks(end(node), end(next)), faults.blocks(end(next), end(node)));
-        if !onwards && !back {
-            return None;
-        }
-        let (one, other) = (layout.nodes.get(node)?, layout.nodes.get(next)?);
-        let (from, to) = (one.edge_towards(other.middle()), other.edge_towards(one.middle()));
-        let gap = PointF::from(from).towards(to.into(), 0.5);
-        let whole = gap.distance(layout.center).max(1.0);
-        let at = |distance: f64| layout.center.towards(gap, distance / whole);
-        let inner = at(layout.walk_radius() + 7.0);
-        let line = Route { from: inner, to: at((whole * 1.1).max(layout.walk_radius() + CUT)) };
-        let cards = [one, other].into_iter().filter_map(|card| line.part_within(*card));
-        let outer = line.at(cards.map(|(enters, _)| enters).fold(1.0, f64::min));
-        let path = format!("M{}L{}", point_attr(inner.point()), point_attr(outer.point()));
-        let arrows = match (onwards, back) {
+pub fn cuts(world: &World, layout: &Layout, groups: &Groups) -> Vec<CutLine> {
+    let (cards, faults) = (cards(layout, groups), world.faults());
+    let side = |number: usize| {
+        cards.iter().filter(move |card| card.group.map(usize::from) == Some(number))
+    };
+    let count = groups.groups.len();
+    let pairs = (1..=count).flat_map(|one| (one + 1..=count).map(move |other| (one, other)));
+    let cut = |((one, other), id): ((usize, usize), u32)| {
+        let links = side(one).flat_map(|one| side(other).map(move |other| (one, other)));
+        let links = links.filter(|(one, other)| {
+            [one.end, other.end].iter().any(|end| matches!(end, Endpoint::Node(_)))
+        });
+        let (one, other) = links.min_by_key(|(one, other)| {
+            let line = across(one.area, other.area);
+            line.from.distance(line.to) as i32
+        })?;
+        let line = across(one.area, other.area);
+        let arrows = match (faults.blocks(one.end, other.end), faults.blocks(other.end, one.end)) {
+            (false, false) => return None,
             (true, true) => String::new(),
-            (true, false) => arrow(inner.towards(gap, 0.5), to.into(), from.into()),
-            (false, _) => arrow(inner.towards(gap, 0.5), from.into(), to.into()),
+            (true, false) => arrow(Route { from: line.to, to: line.from }),
+            (false, true) => arrow(line),
         };
-        let id = u32::try_from(node).unwrap_or(u32::MAX);
-        Some(CutLine { id, path: Rc::from(path), arrows: Rc::from(arrows) })
+        let [from, to] =
+            [-GAP, GAP].map(|aside| point_attr(line.beside(line.at(0.5), 0.0, aside).point()));
+        Some(CutLine { id, path: format!("M{from}L{to}").into(), arrows: arrows.into() })
     };
-    (0..count).filter_map(cut).collect()
+    pairs.zip(0..).filter_map(cut).collect()
 }
 
-/// Returns an arrow centered on `middle`, parallel to the line from `from` to `to`.
-fn arrow(middle: PointF, from: PointF, to: PointF) -> String {
-    let whole = from.distance(to).max(1.0);
-    let (x, y) = ((to.x - from.x) / whole, (to.y - from.y) / whole);
-    let length = (whole / 2.0).clamp(5.0, ARROW);
-    let head = length * 0.5;
-    let at = |ahead: f64, aside: f64| {
-        let place =
-            PointF { x: middle.x + x * ahead - y * aside, y: middle.y + y * ahead + x * aside };
-        point_attr(place.point())
-    };
+/// Returns an arrow across the gap, in the middle of `line`.
+fn arrow(line: Route) -> String {
+    let length = (line.from.distance(line.to) / 2.0).clamp(5.0, GAP);
+    let head = (length * 0.5).min(9.0);
+    let at = |ahead: f64, aside: f64| point_attr(line.beside(line.at(0.5), ahead, aside).point());
+    let (tip, neck) = (at(length, 0.0), length - head);
     format!(
-        "M{}L{}M{}L{}L{}",
+        "M{}L{tip}M{}L{tip}L{}",
         at(-length, 0.0),
-        at(length, 0.0),
-        at(length - head, head * 0.75),
-        at(length, 0.0),
-        at(length - head, -head * 0.75),
+        at(neck, head * 0.75),
+        at(neck, -head * 0.75)
     )
 }

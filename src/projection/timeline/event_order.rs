@@ -26,14 +26,12 @@ impl EventOrder<'_> {
         (from, self.instants.get(index + 1).unwrap_or(&last).since(from).as_us())
     }
 
-    #[inline(never)] // Keeps it out of the page's first part.
     pub fn place_of(&self, time: SimTime) -> u64 {
         let index = self.instants.partition_point(|at| *at <= time) - 1;
         let (from, length) = self.column(index);
         index as u64 * COLUMN + scaled(COLUMN, time.since(from).as_us(), length).min(COLUMN)
     }
 
-    #[inline(never)] // Keeps it out of the page's first part.
     pub fn time_at(&self, place: u64) -> SimTime {
         let index =
             usize::try_from(place / COLUMN).unwrap_or(usize::MAX).min(self.instants.len() - 1);

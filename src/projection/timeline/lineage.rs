@@ -77,7 +77,6 @@ pub fn of_steps<'a>(trace: &'a [TraceEvent], steps: &[Cause]) -> Vec<&'a TraceEv
 }
 
 /// Returns the time range that shows a whole explanation.
-#[inline(never)] // Keeps it out of the page's first part.
 pub fn times_of_steps(trace: &[TraceEvent], steps: &[Cause]) -> Option<(SimTime, SimTime)> {
     let events = of_steps(trace, steps).into_iter();
     let times: Vec<_> =

@@ -48,15 +48,12 @@ pub enum PictureMark {
 }
 
 pub const MARK_MEANINGS: [(PictureMark, &str); 10] = [
-    (PictureMark::Band, "The hash ring. Each node owns several arcs, shown in its color."),
+    (PictureMark::Band, "A token on the hash ring. Its node owns the arc that ends there."),
     (
         PictureMark::Place,
-        "The key's replicas, in order: the first N distinct nodes clockwise from its hash.",
+        "A filled token: one of the first N distinct nodes clockwise from the key.",
     ),
-    (
-        PictureMark::Skipped,
-        "Hatched when you hover over the ring: skipped, because its node is already a replica.",
-    ),
+    (PictureMark::Skipped, "A token marked “skip”: its node is already a replica."),
     (PictureMark::Keeper, "A filled name: this node stores the key."),
     (
         PictureMark::Other,

@@ -150,11 +150,6 @@ pub fn kept_by(key: &str, nodes: &[Rc<str>]) -> [Texts; 2] {
     ]
 }
 
-/// Returns the two lines in the middle of the stage if every node stores every key.
-pub(crate) fn kept_by_all(key: &str) -> [Texts; 2] {
-    [texts([&format!("{key} is kept by"), "kept by"]), texts(["every node", "all"])]
-}
-
 /// What a client is doing, or how its last request ended.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ClientResult {

@@ -11,8 +11,8 @@ use crate::text::why;
 use crate::ui::components::{
     Caption, ClientCard, ClientName, ClusterCard, DeliveryBar, FoldButtons, MessageInspector,
     NodeInspector, Notices, PanelSwitch, QuorumCard, ReplicasCard, RequestCard, SceneCard,
-    SceneMenu, Side, SystemCard, Transport, VersionList, VersionsCard, WHY_BUTTON, WaitingList,
-    WhyCard, WorkbenchBar, panel_button,
+    SceneMenu, Side, SystemCard, Transport, VersionList, VersionsCard, ViewMenu, ViewSwitch,
+    ViewSwitchProps, WHY_BUTTON, WaitingList, WhyCard, WorkbenchBar, panel_button,
 };
 use crate::ui::folds::Fold;
 use std::rc::Rc;
@@ -56,6 +56,7 @@ impl App {
                     <div class="time-lanes">{ for (has_timeline && has_stage).then(|| self.timeline(scene)) }</div>
                 </section>
                 <aside class="side" aria-label={labels::RIGHT}>
+                    <div>{ for (has_stage && !self.presents).then(|| html! { <ViewSwitch ..self.views() /> }) }</div>
                     <div>{ for lecture.map(|card| html! { <SceneCard {card} /> }) }</div>
                     <div>{ for (!scene.stage.has_controls || !has_stage).then(|| self.panel_switch(scene, panel)) }</div>
                     { self.side(scene, panel) }
@@ -96,11 +97,19 @@ impl App {
             system: self.model.system(),
             network: scene.network.clone(),
             is_partitioned: scene.stage.partition_tag.is_some(),
+            views: self.views(),
             branches: Rc::new(self.model.branches()),
             panel: self.model.panel(),
             scene: self.model.lecture().map(|card| card.number),
             is_blank: self.is_blank(),
             can_replay: self.model.can_replay(),
+        }
+    }
+
+    fn views(&self) -> ViewSwitchProps {
+        ViewSwitchProps {
+            shown: self.model.page_view(),
+            has_ring: !self.model.scene().quorum.is_n_fixed,
         }
     }
 
@@ -112,6 +121,8 @@ impl App {
                 <SceneMenu shown={self.model.lecture().map(|card| card.number)} />
                 { panel_button(Panel::Rules, label, self.model.panel(), &self.callbacks.on_panel) }
                 <span class="spring"></span>
+                <ViewSwitch ..self.views() />
+                <ViewMenu ..self.views() />
                 { self.presenter_buttons() }
             </header>
         }

@@ -16,6 +16,7 @@ pub(crate) enum Icon {
     Save,
     Lessons,
     Ring,
+    View,
     Speak,
     More,
     Blank,
@@ -60,6 +61,10 @@ impl Icon {
             }
             Self::Ring => {
                 "M12 4.500a7.500 7.500 0 1 0 0 15 7.500 7.500 0 0 0 0-15M12 3v3M18.500 15l-2.500-1.500M5.500 15L8 13.500"
+            }
+            // An eye.
+            Self::View => {
+                "M3 12c4-8 14-8 18 0-4 8-14 8-18 0M12 9.500a2.500 2.500 0 1 0 0 5 2.500 2.500 0 0 0 0-5"
             }
             // A lectern.
             Self::Speak => "M5 9h14l-2 5H7zM12 14v5M8 19.500h8M12 9V5.500",

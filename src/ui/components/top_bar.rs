@@ -4,6 +4,7 @@ use super::icons::{Icon, icon};
 use super::more_menu::{MoreMenu, menu_item};
 use super::scenes::SceneMenu;
 use super::undo::Undo;
+use super::view_switch::{ViewMenu, ViewSwitchProps};
 use crate::app::{FileMsg, LessonMsg, Panel, Tab};
 use crate::scene::{BranchPanel, NetworkPanel, SystemPanel};
 use crate::text::page::{self, export, labels, lesson, link_code, workbench};
@@ -19,6 +20,7 @@ pub(crate) struct WorkbenchBar {
     pub system: Rc<SystemPanel>,
     pub network: Rc<NetworkPanel>,
     pub is_partitioned: bool,
+    pub views: ViewSwitchProps,
     pub branches: Rc<BranchPanel>,
     pub panel: Panel,
     /// The index of the current lecture scene.
@@ -55,6 +57,7 @@ pub(crate) fn TopBar(props: &TopBarProps) -> Html {
             { title(props) }
             <span class="spring"></span>
             <div class="bar-group bar-panels">{ for bar.map(|bar| panel_buttons(bar, &props.on_panel)) }</div>
+            <div class="bar-group">{ for bar.map(|bar| html! { <ViewMenu ..bar.views.clone() /> }) }</div>
             <div class="bar-group">{ for props.has_run.then(|| share(&link)) }</div>
             <MoreMenu settings={props.settings} on_change={&props.on_settings} on_present={&props.on_present}
                 on_file={&props.on_file} on_help={&props.on_help}>

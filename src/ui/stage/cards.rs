@@ -3,24 +3,27 @@
 use super::cuts::group_class;
 use super::marks::marks;
 use super::press::{to_client, to_node};
-use crate::scene::{ClientGlyph, MemberStatus, NodeGlyph};
+use crate::scene::{ClientGlyph, MemberStatus, NodeGlyph, Size};
 use crate::ui::attributes::{color_class, state_class};
+use crate::ui::hooks::{Glide, use_glide};
 use std::rc::Rc;
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct NodeLayerProps {
+    pub size: Size,
     pub nodes: Rc<[Rc<NodeGlyph>]>,
 }
 
 #[component]
 pub(crate) fn NodeLayer(props: &NodeLayerProps) -> Html {
-    let card = |glyph: &Rc<NodeGlyph>| html! { <NodeCard key={glyph.id} glyph={glyph.clone()} /> };
+    let card = |glyph: &Rc<NodeGlyph>| html! { <NodeCard key={glyph.id} size={props.size} glyph={glyph.clone()} /> };
     html! { <g class="nodes">{ for props.nodes.iter().map(card) }</g> }
 }
 
 #[derive(Properties, PartialEq)]
 struct NodeCardProps {
+    size: Size,
     glyph: Rc<NodeGlyph>,
 }
 
@@ -28,8 +31,10 @@ struct NodeCardProps {
 #[component]
 fn NodeCard(props: &NodeCardProps) -> Html {
     let glyph = &props.glyph;
+    let Glide { class, style } = use_glide(glyph.area, props.size);
     let class = classes!(
         "node",
+        class,
         color_class(glyph.color),
         state_class(glyph.state),
         glyph.replica.map(|_| "is-keeper"),
@@ -37,22 +42,31 @@ fn NodeCard(props: &NodeCardProps) -> Html {
         (glyph.member_status == MemberStatus::Left).then_some("has-left"),
         glyph.selected.then_some("is-selected"),
     );
-    html! { <g {class} data-leads-to={to_node(glyph.id)}>{ marks(&glyph.marks) }</g> }
+    html! { <g {class} ~style={style} data-leads-to={to_node(glyph.id)}>{ marks(&glyph.marks) }</g> }
 }
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct ClientLayerProps {
+    pub size: Size,
     pub clients: Rc<[Rc<ClientGlyph>]>,
 }
 
 #[component]
 pub(crate) fn ClientLayer(props: &ClientLayerProps) -> Html {
-    html! { <g class="clients">{ for props.clients.iter().map(|glyph| client(glyph)) }</g> }
+    let card = |glyph: &Rc<ClientGlyph>| html! { <ClientCard key={glyph.id} size={props.size} glyph={glyph.clone()} /> };
+    html! { <g class="clients">{ for props.clients.iter().map(card) }</g> }
 }
 
-fn client(glyph: &ClientGlyph) -> Html {
-    let class = classes!("client", glyph.tone.class(), glyph.group.map(group_class));
-    html! {
-        <g key={glyph.id} {class} data-leads-to={to_client(glyph.id)}>{ marks(&glyph.marks) }</g>
-    }
+#[derive(Properties, PartialEq)]
+struct ClientCardProps {
+    size: Size,
+    glyph: Rc<ClientGlyph>,
+}
+
+#[component]
+fn ClientCard(props: &ClientCardProps) -> Html {
+    let glyph = &props.glyph;
+    let Glide { class, style } = use_glide(glyph.area, props.size);
+    let class = classes!("client", class, glyph.tone.class(), glyph.group.map(group_class));
+    html! { <g {class} ~style={style} data-leads-to={to_client(glyph.id)}>{ marks(&glyph.marks) }</g> }
 }

@@ -10,7 +10,6 @@ fn cards(stage: &Stage) -> impl Iterator<Item = (End, Area)> {
 }
 
 /// Draws the arrows. They go behind the cards, so they never cross text.
-#[inline(never)] // Keeps it out of the page's first part.
 pub(super) fn arrows(stage: &Stage, light: &Spotlight) -> Html {
     let area = |end| Some(cards(stage).find(|(card, _)| *card == end)?.1.grown(stage.letters / 4));
     let arrow = |(key, message): (usize, &StoryMessage)| {
@@ -23,7 +22,6 @@ pub(super) fn arrows(stage: &Stage, light: &Spotlight) -> Html {
 }
 
 /// Numbers the cards that take part, and dims the others.
-#[inline(never)] // Keeps it out of the page's first part.
 pub(super) fn numbers(stage: &Stage, light: &Spotlight) -> Html {
     let radius = stage.letters * 4 / 5;
     let card = |(key, (end, area)): (usize, (End, Area))| {

@@ -1,5 +1,4 @@
-//! Draws partitions: a shaded area behind each group, lines between disconnected neighbors, and a tag in the
-//! middle of the ring.
+//! Draws partitions: each group's ground, arrows across one-way gaps, and the tag.
 
 use super::marks::marks;
 use crate::scene::{CutLine, GroupArea, PartitionTag};
@@ -12,12 +11,13 @@ pub(crate) struct GroupLayerProps {
     pub cuts: Rc<Vec<CutLine>>,
 }
 
-/// Draws the groups and their dividing lines as the bottom layer.
+/// Draws the fills over the outlines, which hides the inner edges of grounds that overlap.
 #[component]
 pub(crate) fn GroupLayer(props: &GroupLayerProps) -> Html {
     html! {
         <g class="groups">
-            <g>{ for props.groups.iter().map(area) }</g>
+            <g>{ for props.groups.iter().map(|group| ground(group, "group-outline")) }</g>
+            <g>{ for props.groups.iter().map(|group| ground(group, "group-area")) }</g>
             <g>{ for props.cuts.iter().map(cut) }</g>
         </g>
     }
@@ -28,28 +28,12 @@ pub(super) fn group_class(number: u16) -> &'static str {
     ["in-group group-3", "in-group group-1", "in-group group-2"][usize::from(number % 3)]
 }
 
-/// Draws the outline under the fill, which hides the inner edges of overlapping boxes.
-fn area(area: &GroupArea) -> Html {
-    let outline = match area.number % 3 {
-        1 => "group-outline pattern-1",
-        2 => "group-outline pattern-2",
-        _ => "group-outline pattern-3",
-    };
-    html! {
-        <g key={area.id} class={group_class(area.number)}>
-            <path class={outline} d={area.path.clone()} />
-            <path class="group-area" d={area.path.clone()} />
-        </g>
-    }
+fn ground(area: &GroupArea, role: &'static str) -> Html {
+    html! { <path key={area.id} class={classes!(role, group_class(area.number))} d={area.path.clone()} /> }
 }
 
 fn cut(cut: &CutLine) -> Html {
-    html! {
-        <g key={cut.id}>
-            <path class="cut-line" d={cut.path.clone()} />
-            <path class="cut-arrow" d={cut.arrows.clone()} />
-        </g>
-    }
+    html! { <path key={cut.id} class="cut-arrow" d={cut.arrows.clone()} /> }
 }
 
 #[derive(Properties, PartialEq)]

@@ -1,4 +1,4 @@
-//! Routes clicks on the stage: an arc or number opens its node, the key opens its replicas, and a client
+//! Routes clicks on the stage: a token opens its node, the key opens its replicas, and a client
 //! opens its panel. Keyboard users reach the same panels through the tabs and node buttons.
 
 use crate::app::ViewMsg;

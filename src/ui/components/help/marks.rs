@@ -12,15 +12,13 @@ pub(super) fn picture(mark: PictureMark) -> Html {
 #[expect(deprecated, reason = "the match must name the released variants")]
 fn drawing(mark: PictureMark) -> Html {
     match mark {
-        PictureMark::Band => arc("arc part-replica hue-0"),
-        PictureMark::Skipped => {
-            html! { <>{ arc("arc part-skipped hue-0") }{ arc("arc-hatch") }</> }
-        }
-        PictureMark::Place | PictureMark::Replica => html! {
-            <g class="number hue-2" transform="translate(20 20)">
-                <circle r="10" /><text dy="0.35em">{ "1" }</text>
-            </g>
+        PictureMark::Band => html! {
+            <g class="hue-0"><rect class="faint" y="17" width="40" height="6" />{ token("frame", "hued") }</g>
         },
+        PictureMark::Skipped => html! { <g class="hue-2">{ token("frame", "hued") }</g> },
+        PictureMark::Place | PictureMark::Replica => {
+            html! { <g class="hue-2">{ token("solid", "on-solid") }</g> }
+        }
         PictureMark::Keeper => card("node is-keeper hue-1", html! {}),
         PictureMark::Other
         | PictureMark::Gauge
@@ -43,8 +41,12 @@ fn drawing(mark: PictureMark) -> Html {
     }
 }
 
-fn arc(class: &'static str) -> Html {
-    html! { <path {class} stroke-width="9" d="M4 20h32" /> }
+fn token(disc: &'static str, letter: &'static str) -> Html {
+    html! {
+        <g class="token" transform="translate(20 20)">
+            <circle class={disc} r="10" /><text class={letter} dy="0.35em">{ "C" }</text>
+        </g>
+    }
 }
 
 /// Draws a miniature node card.

@@ -1,0 +1,120 @@
+//! The Ring view: tokens on a circle, and the key's walk clockwise until it has met N distinct nodes (Dynamo
+//! paper, section 4.3).
+
+mod band;
+mod discs;
+mod seats;
+mod walk;
+mod words;
+
+use super::{Arranged, Moment};
+use crate::dynamo::ids::{Key, NodeId};
+use crate::dynamo::ring::Ring;
+use crate::projection::layout::{Layout, tenths};
+use crate::projection::request::RequestView;
+use crate::scene::{Band, Drawing, KeyMark, Label};
+use crate::sim::world::{Health, World};
+use discs::Discs;
+use std::rc::Rc;
+use walk::Walk;
+
+/// The ring as values, for library users who draw it themselves, and the words in its middle.
+#[derive(Clone, Debug)]
+pub(in crate::projection) struct RingParts {
+    pub band: Rc<Band>,
+    pub key: Option<Rc<KeyMark>>,
+    pub middle: Rc<Vec<Label>>,
+}
+
+impl RingParts {
+    pub(super) fn none(layout: &Layout) -> Self {
+        let band = Band {
+            center: layout.center.point(),
+            radius: tenths(layout.radius),
+            thickness: tenths(layout.thickness),
+            arcs: Vec::new(),
+            owners: Vec::new(),
+            numbers: Vec::new(),
+        };
+        Self { band: Rc::new(band), key: None, middle: Rc::default() }
+    }
+}
+
+/// Everything that the picture depends on, besides the layout.
+#[derive(Debug, PartialEq)]
+struct Facts {
+    ring: Rc<Ring>,
+    /// The ring at the end of the branch, which has the tokens of nodes that are still joining.
+    last_ring: Rc<Ring>,
+    /// Indexed by node ID.
+    names: Vec<Rc<str>>,
+    key: Key,
+    /// Empty if no key is selected.
+    key_name: Rc<str>,
+    /// The key's position, if the file gave the ring in numbers.
+    key_number: Option<i64>,
+    n: u8,
+    stand_ins: Vec<NodeId>,
+    down: Vec<NodeId>,
+}
+
+impl Facts {
+    fn of(Moment { index, history, selection, key, .. }: Moment<'_>) -> Self {
+        let world = history.world();
+        let ring_of = |world: &World| Rc::clone(&world.cluster().view.ring);
+        let request = RequestView::of(index, history.trace(), selection.request);
+        let down = world.hosts().iter().filter(|host| host.health == Health::Down);
+        Self {
+            ring: ring_of(world),
+            last_ring: ring_of(history.edge_world()),
+            names: world.names().nodes.clone(),
+            key,
+            key_name: Rc::clone(&selection.key),
+            key_number: world.names().number_at(key.position),
+            n: world.cluster().policy.quorum.n,
+            stand_ins: request.map_or_else(Vec::new, |request| request.stand_ins(key)),
+            down: down.map(|host| host.node.id()).collect(),
+        }
+    }
+
+    fn name(&self, node: NodeId) -> &Rc<str> {
+        &self.names[usize::from(node.0)]
+    }
+}
+
+/// The last picture. A ring can have thousands of arcs, and few steps change it.
+#[derive(Debug, Default)]
+pub(in crate::projection) struct RingCache(Option<(Rc<Layout>, Facts, Arranged)>);
+
+impl RingCache {
+    pub(super) fn draw(&mut self, moment: Moment<'_>, around_ring: &Rc<Layout>) -> Arranged {
+        let facts = Facts::of(moment);
+        if let Some((layout, made_for, arranged)) = &self.0
+            && Rc::ptr_eq(layout, around_ring)
+            && *made_for == facts
+        {
+            return arranged.clone();
+        }
+        let arranged = draw(&facts, around_ring);
+        self.0 = Some((Rc::clone(around_ring), facts, arranged.clone()));
+        arranged
+    }
+}
+
+fn draw(facts: &Facts, around_ring: &Layout) -> Arranged {
+    let layout = Layout { nodes: seats::by_token(facts, around_ring), ..around_ring.clone() };
+    let walk = Walk::of(facts);
+    let discs = Discs::place(facts, &layout, &walk);
+    let mut drawing = Drawing::default();
+    drawing.below.extend(discs.stems(facts, &layout));
+    drawing.below.extend(band::arcs(facts, &layout, &walk));
+    drawing.below.extend(discs.arrow(&layout, &walk));
+    discs.draw(facts, &layout, &mut drawing);
+    let (key_labels, middle) = words::draw(facts, &layout, &walk, &discs, &mut drawing);
+    let ring = RingParts {
+        band: Rc::new(band::values(facts, &layout, &walk, &discs)),
+        key: band::key_values(facts, &layout, &walk, &discs, key_labels).map(Rc::new),
+        middle: Rc::new(middle),
+    };
+    Arranged { layout: layout.into(), drawing: drawing.into(), ring }
+}

@@ -1,0 +1,192 @@
+//! Draws tokens as lettered discs, with their stems, the key's point and the arrow of its walk.
+
+use super::Facts;
+use super::band::along;
+use super::seats::single_tokens;
+use super::walk::{Walk, turn};
+use crate::dynamo::ids::NodeId;
+use crate::projection::layout::{Layout, PointF, tenths};
+use crate::projection::ring::color;
+use crate::projection::typeset::Font;
+use crate::projection::views::sketch::{HEAD, arrowhead, line};
+use crate::scene::{
+    Anchor, ArcPart, Area, Drawing, Hue, Mark, Role, Shape, Spot, SpotTarget, point_attr,
+};
+use std::f64::consts::TAU;
+
+/// With more tokens than this, only those of the walk get discs, unless each node has just one.
+const TOKENS_MAX: usize = 12;
+/// The smallest readable letters, in CSS pixels.
+const LETTERS_MIN: f64 = 10.5;
+
+pub(super) struct Disc {
+    /// The token's index on the ring.
+    pub token: usize,
+    pub owner: NodeId,
+    pub part: ArcPart,
+    /// Where it's drawn. Close tokens are pushed apart, and keep their order.
+    pub turn: f64,
+    pub area: Area,
+    pub text: String,
+}
+
+pub(super) struct Discs {
+    /// Clockwise from the key.
+    pub shown: Vec<Disc>,
+    pub font: Font,
+    /// A disc's radius, in CSS pixels.
+    pub radius: f64,
+    pub arrow_radius: f64,
+    /// The key's point.
+    pub key: Option<Area>,
+}
+
+impl Discs {
+    /// Gives discs to as many tokens as fit: all, those of the walk, or only its replicas and stand-ins.
+    pub fn place(facts: &Facts, layout: &Layout, walk: &Walk) -> Self {
+        let size = (layout.radius * 0.17).min(14.0 * layout.scale);
+        let font = Font { size: size.max(LETTERS_MIN).max(layout.least_letters), weight: 700 };
+        let (radius, tokens) = (font.size * 0.86, facts.ring.tokens());
+        let key_size = tenths(radius * 1.15);
+        let key = walk
+            .begins
+            .map(|at| Area::around(layout.at(at, layout.radius).point(), key_size, key_size));
+        let has_few = tokens.len() <= TOKENS_MAX.max(facts.names.len());
+        let choices: [&dyn Fn(ArcPart) -> bool; 3] = [
+            &|part| has_few || part != ArcPart::Outside,
+            &|part| part != ArcPart::Outside,
+            &|part| matches!(part, ArcPart::Replica(_) | ArcPart::StandIn),
+        ];
+        let shown = choices.into_iter().find_map(|is_shown| {
+            let clockwise = (0..tokens.len()).map(|step| (walk.first + step) % tokens.len());
+            let discs = clockwise.filter(|token| is_shown(walk.part(*token))).map(|token| {
+                let owner = tokens[token].owner;
+                let text = font.fitted_name(facts.name(owner), tenths(radius * 2.6));
+                let width = (font.width(&text) + tenths(radius * 0.4)).max(tenths(2.0 * radius));
+                let area = Area { left: 0, top: 0, width, height: tenths(2.0 * radius) };
+                Disc {
+                    token,
+                    owner,
+                    part: walk.part(token),
+                    turn: turn(tokens[token].position),
+                    area,
+                    text,
+                }
+            });
+            spread(discs.collect(), layout, walk)
+        });
+        let arrow_radius = layout.radius - radius - (radius * 0.7).min(layout.radius * 0.1);
+        Self { shown: shown.unwrap_or_default(), font, radius, arrow_radius, key }
+    }
+
+    /// Returns the angles at which the walk begins and ends, unless the file lists the replicas.
+    pub fn walked(&self, walk: &Walk) -> Option<(f64, f64)> {
+        let last = self.shown.iter().rfind(|disc| disc.part != ArcPart::Outside)?;
+        Some((walk.begins.filter(|_| !walk.is_fixed)?, last.turn))
+    }
+
+    pub fn arrow(&self, layout: &Layout, walk: &Walk) -> Option<Shape> {
+        let ((from, to), radius) = (self.walked(walk)?, self.arrow_radius);
+        let neck = to - HEAD * layout.scale / (radius * TAU);
+        let head = arrowhead(layout, layout.at(neck, radius), layout.at(to, radius));
+        let path = Role::Line.path(along(layout, 'M', (from.min(neck), neck), radius));
+        Some(Shape { hue: Hue::Accent, marks: vec![path, head] })
+    }
+
+    /// Joins each disc to its card, if every node has one token. Otherwise the stems would be a tangle.
+    pub fn stems(&self, facts: &Facts, layout: &Layout) -> Vec<Shape> {
+        if single_tokens(&facts.ring, facts.names.len()).is_none() {
+            return Vec::new();
+        }
+        let stem = |disc: &Disc| {
+            let card = *layout.nodes.get(usize::from(disc.owner.0))?;
+            let role =
+                if matches!(disc.part, ArcPart::Replica(_)) { Role::Line } else { Role::ThinLine };
+            Some(Shape { hue: hue(facts, disc), marks: vec![self.stem(layout, disc, card, role)] })
+        };
+        self.shown.iter().filter_map(stem).collect()
+    }
+
+    /// Returns a straight stem, or one that first follows the ring if it would cut across it.
+    fn stem(&self, layout: &Layout, disc: &Disc, card: Area, role: Role) -> Mark {
+        // End inside the card, behind its rounded corner.
+        let end = |from: PointF| card.grown(-card.height.min(card.width) / 4).nearest(from.point());
+        let from = PointF::from(disc.area.middle());
+        let to = PointF::from(end(from));
+        let outward = (from.x - layout.center.x) * (to.x - from.x)
+            + (from.y - layout.center.y) * (to.y - from.y);
+        if outward > 0.2 * layout.radius * from.distance(to) {
+            return line(from.point(), to.point(), role);
+        }
+        let aside = layout.turn_of(card.middle().into()) - disc.turn;
+        let upto = disc.turn + aside - aside.round();
+        let radius = layout.radius + self.radius + 2.0 + 3.0 * (disc.token % 3) as f64;
+        let around = along(layout, 'L', (disc.turn, upto), radius);
+        role.path(format!(
+            "M{}{around}L{}",
+            point_attr(from.point()),
+            point_attr(end(layout.at(upto, radius)))
+        ))
+    }
+
+    /// Draws replicas as filled discs, and other tokens as outlines.
+    pub fn draw(&self, facts: &Facts, layout: &Layout, drawing: &mut Drawing) {
+        for disc in &self.shown {
+            let (back, ink) = match disc.part {
+                _ if facts.down.contains(&disc.owner) => (Role::Ghost, Role::Hued),
+                ArcPart::Replica(_) => (Role::Solid, Role::OnSolid),
+                _ => (Role::Frame, Role::Hued),
+            };
+            let label = self.font.label(&disc.text, disc.area.middle(), Anchor::Middle, ink);
+            let marks = vec![back.boxed(disc.area, disc.area.height / 2), Mark::Text(label)];
+            drawing.above.push(Shape { hue: hue(facts, disc), marks });
+            drawing.spots.push(Spot { area: disc.area, target: SpotTarget::Node(disc.owner.0) });
+        }
+        if let Some(key) = self.key {
+            let rim = key.grown(layout.units(1.5));
+            let marks = vec![
+                Role::Backing.boxed(rim, rim.width / 2),
+                Role::Solid.boxed(key, key.width / 2),
+            ];
+            drawing.above.push(Shape { hue: Hue::Accent, marks });
+            drawing.spots.push(Spot { area: rim, target: SpotTarget::Key });
+        }
+    }
+}
+
+fn hue(facts: &Facts, disc: &Disc) -> Hue {
+    if facts.down.contains(&disc.owner) { Hue::Neutral } else { Hue::Node(color(disc.owner)) }
+}
+
+/// Moves the discs just far enough that they clear each other and the key. Returns `None` if they don't fit.
+fn spread(mut discs: Vec<Disc>, layout: &Layout, walk: &Walk) -> Option<Vec<Disc>> {
+    let widest = discs.iter().map(|disc| disc.area.width).max()?;
+    // Letters of neighbors on a diagonal need more than the discs' width.
+    let apart = f64::from(widest) / 10.0 * 1.2 / (layout.radius * TAU);
+    let begins = walk.begins.unwrap_or(discs[0].turn - apart);
+    if apart * (discs.len() + 1) as f64 > 1.0 || f64::from(widest) / 10.0 > layout.radius {
+        return None;
+    }
+    let mut least = begins + apart * 0.85;
+    for (at, disc) in discs.iter_mut().enumerate() {
+        // A token exactly at the key is either the walk's first or its last.
+        let ahead = (disc.turn - begins).rem_euclid(1.0);
+        disc.turn = (begins + if ahead == 0.0 && at > 0 { 1.0 } else { ahead }).max(least);
+        least = disc.turn + apart;
+    }
+    let mut most = begins + 1.0 - apart * 0.85;
+    for disc in discs.iter_mut().rev() {
+        disc.turn = disc.turn.min(most);
+        most = disc.turn - apart;
+        disc.area = Area::around(
+            layout.at(disc.turn, layout.radius).point(),
+            disc.area.width,
+            disc.area.height,
+        );
+    }
+    let is_clear = |disc: &Disc| {
+        layout.stage().contains(disc.area)
+            && !layout.nodes.iter().chain(&layout.clients).any(|card| card.meets(disc.area))
+    };
+    discs.iter().all(is_clear).then_some(discs)
+}

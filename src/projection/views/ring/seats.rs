@@ -1,0 +1,46 @@
+//! Seats each node's card next to its token.
+
+use super::Facts;
+use super::walk::turn;
+use crate::dynamo::ring::Ring;
+use crate::projection::layout::Layout;
+use crate::scene::Area;
+
+/// Returns each node's only token in turns, or `None` if some node has several.
+pub(super) fn single_tokens(ring: &Ring, nodes: usize) -> Option<Vec<Option<f64>>> {
+    let mut turns = vec![None; nodes];
+    for token in ring.tokens() {
+        if let Some(own) = turns.get_mut(usize::from(token.owner.0))
+            && own.replace(turn(token.position)).is_some()
+        {
+            return None;
+        }
+    }
+    Some(turns)
+}
+
+/// Returns the cards by node ID. With several tokens per node, they stay in the order of their names.
+pub(super) fn by_token(facts: &Facts, layout: &Layout) -> Vec<Area> {
+    let (seats, count) = (&layout.nodes, layout.nodes.len());
+    let Some(now) = single_tokens(&facts.ring, count) else { return seats.clone() };
+    let later = single_tokens(&facts.last_ring, count).unwrap_or_else(|| now.clone());
+    // A node that has left keeps its place behind the node before it.
+    let mut before = 0.0;
+    let mut order: Vec<(f64, usize)> = Vec::new();
+    for (node, (now, later)) in now.iter().zip(later).enumerate() {
+        before = now.or(later).unwrap_or(before);
+        order.insert(order.partition_point(|(turn, _)| *turn <= before), (before, node));
+    }
+    let angles: Vec<f64> = seats.iter().map(|seat| layout.turn_of(seat.middle().into())).collect();
+    let strain = |shift: &usize| {
+        let aside = order.iter().zip(*shift..).map(|((turn, _), seat)| turn - angles[seat % count]);
+        // Rounding lets the first of two equally good rotations win on every platform.
+        (aside.map(|aside| (aside - aside.round()).powi(2)).sum::<f64>() * 200.0).round() as i64
+    };
+    let shift = (0..count).min_by_key(strain).unwrap_or(0);
+    let mut cards = seats.clone();
+    for ((_, node), seat) in order.iter().zip(shift..) {
+        cards[*node] = seats[seat % count];
+    }
+    cards
+}

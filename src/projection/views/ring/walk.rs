@@ -1,0 +1,72 @@
+//! Finds the tokens that the key's walk meets. Angles are in turns, clockwise from the top.
+
+use super::Facts;
+use crate::dynamo::ids::{NodeId, Position};
+use crate::scene::ArcPart;
+
+/// Converts a ring position to turns, from 0 to 1.
+pub(super) fn turn(position: Position) -> f64 {
+    // An `f64` has only 53 bits of precision.
+    (position.0 >> 75) as f64 / (1_u64 << 53) as f64
+}
+
+#[derive(Debug, Default)]
+pub(super) struct Walk {
+    /// The key's angle. `None` if no key is selected.
+    pub begins: Option<f64>,
+    /// The index of the first token clockwise from the key.
+    pub first: usize,
+    /// What the walk does at each token, from the first to the last replica or stand-in.
+    parts: Vec<ArcPart>,
+    tokens: usize,
+    pub replicas: Vec<NodeId>,
+    /// Whether the file lists the replicas, so that the ring's order doesn't explain them.
+    pub is_fixed: bool,
+}
+
+impl Walk {
+    pub fn of(facts: &Facts) -> Self {
+        let Facts { ring, key, .. } = facts;
+        let tokens = ring.tokens();
+        if facts.key_name.is_empty() {
+            return Self { tokens: tokens.len(), ..Self::default() };
+        }
+        let first = ring.first_token(key.position) as usize;
+        let replicas = ring.primaries(*key, facts.n);
+        let is_fixed = ring.fixed_walk(key.id).is_some();
+        let (mut parts, mut met, mut waiting) = (Vec::new(), Vec::new(), facts.stand_ins.clone());
+        waiting.retain(|node| !replicas.contains(node));
+        waiting.retain(|node| tokens.iter().any(|token| token.owner == *node));
+        for owner in tokens.iter().cycle().skip(first).take(tokens.len()).map(|token| token.owner) {
+            let is_complete = met.len() == replicas.len();
+            if is_complete && waiting.is_empty() {
+                break;
+            }
+            parts.push(if met.contains(&owner) {
+                if is_complete || is_fixed { ArcPart::Outside } else { ArcPart::Skipped }
+            } else if let Some(at) = replicas.iter().position(|replica| *replica == owner) {
+                met.push(owner);
+                ArcPart::Replica(u8::try_from(at + 1).unwrap_or(u8::MAX))
+            } else if waiting.contains(&owner) {
+                waiting.retain(|node| *node != owner);
+                ArcPart::StandIn
+            } else {
+                ArcPart::Outside
+            });
+        }
+        Self {
+            begins: Some(turn(key.position)),
+            first,
+            parts,
+            tokens: tokens.len(),
+            replicas,
+            is_fixed,
+        }
+    }
+
+    /// Returns what the walk does at the token with this index.
+    pub fn part(&self, token: usize) -> ArcPart {
+        let step = (token + self.tokens - self.first) % self.tokens;
+        self.parts.get(step).copied().unwrap_or(ArcPart::Outside)
+    }
+}

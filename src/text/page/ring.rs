@@ -1,0 +1,65 @@
+//! The words of the Ring view, and of the leader's picture that replaces it.
+
+use std::rc::Rc;
+
+pub(crate) const SKIP: &str = "skip";
+pub(crate) const STAND_IN: &str = "stand-in";
+pub(crate) const KEPT_BY: &str = "kept by";
+pub(crate) const WITHOUT_KEY: &str = "The nodes own ranges of a hash ring.";
+
+/// Returns the lines above the replicas' names, longest first.
+pub(crate) fn captions(key: &str, replicas: usize, is_fixed: bool) -> Vec<Vec<String>> {
+    let (kept, next) = match replicas {
+        1 => (format!("{key} is kept by"), "next".to_owned()),
+        count => (format!("{key} is kept by"), format!("next {count}")),
+    };
+    if is_fixed {
+        return vec![vec!["This run puts".to_owned(), format!("{key} on")], vec![kept]];
+    }
+    let one = if replicas == 1 { " one" } else { "" };
+    vec![
+        vec![kept, format!("the {next}{one} clockwise:")],
+        vec![KEPT_BY.to_owned(), format!("the {next}{one}"), "clockwise:".to_owned()],
+    ]
+}
+
+pub(crate) fn description(key: &str, replicas: &[Rc<str>], is_fixed: bool) -> String {
+    let replicas = replicas.join(", ");
+    match is_fixed {
+        true => format!("This run puts {key} on {replicas}."),
+        false => format!("The walk clockwise from {key} finds its replicas: {replicas}."),
+    }
+}
+
+/// How a node's log compares with the leader's.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum LogState {
+    Leads,
+    UpToDate,
+    Behind(u64),
+    /// It has this many writes that the leader lacks.
+    Diverged(u32),
+}
+
+pub(crate) const LOG: &str = "log";
+pub(crate) const EMPTY_LOG: &str = "log is empty";
+
+/// Returns the note beside a log, longest first.
+pub(crate) fn log_note(state: LogState) -> Vec<String> {
+    match state {
+        LogState::Leads | LogState::UpToDate => Vec::new(),
+        LogState::Behind(count) => vec![format!("{count} behind")],
+        LogState::Diverged(count) => {
+            vec![format!("{count} not on the leader"), "diverged".to_owned()]
+        }
+    }
+}
+
+pub(crate) fn log_description(node: &str, position: u64, state: LogState) -> String {
+    match state {
+        LogState::Leads => format!("{node} is the leader, at position {position} of its log."),
+        LogState::UpToDate => format!("{node} is up to date."),
+        LogState::Behind(count) => format!("{node} is {count} behind."),
+        LogState::Diverged(_) => format!("{node} has writes that the leader lacks."),
+    }
+}

@@ -1,0 +1,30 @@
+//! Lets a card glide from its last place to a new one, so that people can follow it.
+
+use crate::scene::{Area, Size, px};
+use yew::prelude::*;
+
+#[derive(Clone, Default)]
+pub(crate) struct Glide {
+    pub class: Option<&'static str>,
+    /// The offset of the last place, as CSS variables.
+    pub style: String,
+}
+
+/// Starts a glide when the card moves. Resizing the stage moves cards at once.
+#[hook]
+pub(crate) fn use_glide(card: Area, stage: Size) -> Glide {
+    let state = use_mut_ref(|| (card.middle(), stage, Glide::default()));
+    let (place, size, glide) = &mut *state.borrow_mut();
+    let now = card.middle();
+    if *size != stage {
+        *glide = Glide::default();
+    } else if *place != now {
+        // A CSS animation restarts only if its name changes.
+        let class = if glide.class == Some("glides") { "glides-again" } else { "glides" };
+        let style =
+            format!("--from-x:{}px;--from-y:{}px", px(place.x - now.x), px(place.y - now.y));
+        *glide = Glide { class: Some(class), style };
+    }
+    (*place, *size) = (now, stage);
+    glide.clone()
+}

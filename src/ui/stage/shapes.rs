@@ -1,0 +1,84 @@
+//! Draws a view's shapes and buttons, whichever view they come from.
+
+use super::marks::marks;
+use super::node_button::over;
+use super::press::{TO_KEY, to_node};
+use crate::app::{ClusterMsg, Msg, ViewMsg};
+use crate::scene::{Drawing, Hue, Shape, Spot, SpotTarget, StageAction, StageButton, px};
+use crate::ui::attributes::{aria_bool, color_class, version_class};
+use crate::ui::link::use_link;
+use std::rc::Rc;
+use yew::prelude::*;
+
+#[derive(Clone, Copy, PartialEq)]
+pub(super) enum Depth {
+    Below,
+    Above,
+    /// The faces of buttons.
+    Buttons,
+}
+
+#[derive(Properties, PartialEq)]
+pub(super) struct ShapeLayerProps {
+    pub drawing: Rc<Drawing>,
+    pub depth: Depth,
+}
+
+#[component]
+pub(super) fn ShapeLayer(props: &ShapeLayerProps) -> Html {
+    let Drawing { below, above, buttons, spots, .. } = &*props.drawing;
+    let shapes: Html = match props.depth {
+        Depth::Below => below.iter().map(shape).collect(),
+        Depth::Above => above.iter().map(shape).chain(spots.iter().map(spot)).collect(),
+        Depth::Buttons => buttons.iter().flat_map(|button| &button.face).map(shape).collect(),
+    };
+    html! { <g class="view-drawing">{ shapes }</g> }
+}
+
+fn shape(shape: &Shape) -> Html {
+    let class = match shape.hue {
+        Hue::Neutral => "hue-neutral",
+        Hue::Node(color) => color_class(color),
+        Hue::Version(letter) => version_class(letter),
+        Hue::Accent => "hue-accent",
+        Hue::Good => "hue-good",
+        Hue::Warning => "hue-warning",
+        Hue::Bad => "hue-bad",
+    };
+    html! { <g {class}>{ marks(&shape.marks) }</g> }
+}
+
+fn spot(&Spot { area, target }: &Spot) -> Html {
+    let target = match target {
+        SpotTarget::Node(node) => to_node(node),
+        SpotTarget::Key => TO_KEY.to_owned(),
+    };
+    html! {
+        <rect class="spot" data-leads-to={target} x={px(area.left)} y={px(area.top)} width={px(area.width)}
+            height={px(area.height)} />
+    }
+}
+
+#[derive(Properties, PartialEq)]
+pub(super) struct StageButtonsProps {
+    pub drawing: Rc<Drawing>,
+}
+
+/// Renders buttons that are invisible except for their focus rings.
+#[component]
+pub(super) fn StageButtons(props: &StageButtonsProps) -> Html {
+    let link = use_link();
+    let button = |button: &StageButton| {
+        let msg: Msg = match button.action {
+            StageAction::SetQuorum { n, r, w } => ClusterMsg::SetQuorum { n, r, w }.into(),
+            StageAction::CompareVersion(version) => ViewMsg::CompareVersion(version).into(),
+        };
+        // A disabled button would drop the focus when a stepper reaches its limit.
+        html! {
+            <button class="stage-button" ~style={over(button.area)} aria-label={button.label.clone()}
+                aria-pressed={button.is_pressed.map(aria_bool)} aria-disabled={(!button.is_enabled).then_some("true")}
+                onclick={button.is_enabled.then(|| link.sends(msg))}></button>
+        }
+    };
+    html! { <div class="stage-buttons">{ for props.drawing.buttons.iter().map(button) }</div> }
+}
