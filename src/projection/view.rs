@@ -47,7 +47,7 @@ pub struct Selection {
     pub window: TimeWindow,
     /// Whether the timeline spaces events evenly instead of by time.
     pub is_by_event: bool,
-    /// The size of the version graph. The height is ignored and computed from the content.
+    /// The size of the graph in `Scene::versions`. The height is ignored and computed from the content.
     pub versions: Size,
 }
 
@@ -89,7 +89,7 @@ impl Default for Selection {
             stage: Size { width: 8_000, height: 6_000 },
             timeline: Size { width: 13_400, height: 1_920 },
             window: TimeWindow::Page(Zoom::COMMON),
-            versions: Size { width: 3_000, height: 1_500 },
+            versions: Size { width: 12_000, height: 1_500 },
         }
     }
 }

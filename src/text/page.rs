@@ -30,6 +30,7 @@ pub(crate) mod ring;
 mod stage;
 pub mod timeline;
 mod trees;
+pub(crate) mod version_view;
 mod versions;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod views;

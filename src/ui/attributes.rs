@@ -87,13 +87,3 @@ pub(crate) fn state_class(state: NodeState) -> &'static str {
         NodeState::Paused => "state-paused",
     }
 }
-
-/// Truncates text to `room` characters, including the ellipsis.
-pub(crate) fn cut(text: &str, room: usize) -> String {
-    if text.chars().count() <= room {
-        return text.to_string();
-    }
-    let mut short: String = text.chars().take(room.saturating_sub(1)).collect();
-    short.push('…');
-    short
-}

@@ -34,6 +34,12 @@ export async function messageIs(page, end, loss) {
   if (loss) await expect(page.getByTestId('message-end')).toHaveAttribute('data-loss', loss);
 }
 
+export async function viewsVersions(page) {
+  await page.getByTestId('view-versions').click();
+  await expect(page.locator('[data-view=versions]')).toBeVisible();
+  return page.getByTestId('view-description');
+}
+
 export const hasLiveVersions = (page, count) => expect(page.getByTestId('versions')).toHaveAttribute('data-live', String(count));
 export const hasInFlight = (page, count) => expect(page.getByTestId('flights')).toHaveAttribute('data-in-flight', String(count));
 export const hasConverged = (page) => expect(page.getByTestId('agreement')).toHaveAttribute('data-agreement', 'converged');

@@ -160,8 +160,8 @@ test('quorums: two of three, one of three and a stale read, three of three with 
 test('the clocks of the paper, siblings, and their merge', async ({ page }) => {
   test.slow();
   const lecturer = await Lecturer.enter(page);
-  const graph = page.getByTestId('versions');
-  const holds = (entries) => lecturer.see(graph, entries);
+  const list = page.getByTestId('versions');
+  const holds = (entries) => lecturer.see(list, entries);
   await scene(lecturer, {
     begin: async () => {
       await lecturer.click('open-rules');
@@ -181,11 +181,11 @@ test('the clocks of the paper, siblings, and their merge', async ({ page }) => {
       await finish(page);
       await lecturer.through('put-0', 0);
       await finish(page);
-      await lecturer.see(page.locator('.versions-card[data-live="2"]'));
+      await lecturer.see(page.locator('.version-list[data-live="2"]'));
       for (const clock of ['Sx:2', 'Sy:1', 'Sz:1']) await holds(clock);
       await lecturer.click('merge-0');
       await finish(page);
-      await lecturer.see(page.locator('.versions-card[data-live="1"]'));
+      await lecturer.see(page.locator('.version-list[data-live="1"]'));
     },
   });
 });

@@ -113,7 +113,7 @@ test('a request is dragged onto the node that is to be asked, or sent from its m
   const asks = await logLines(page).textContent();
   await finish(page);
   await expect(logLines(page).filter({ hasText: asks })).toHaveCount(1);
-  await expect(page.locator('.version')).toHaveCount(1);
+  await expect(page.locator('.version-row')).toHaveCount(1);
   // The choice of node applied to that request only.
   await expect(page.getByTestId('coordinator-0')).toHaveValue('');
   await page.getByTestId('node-4').click();

@@ -99,14 +99,11 @@ test('two clients conflict, and one merges both carts into one', async ({ page }
   await expect(carts.filter({ hasText: 'Alice' })).toContainText('milk');
   await expect(carts.filter({ hasText: 'Bob' })).toContainText('bread');
   await hasLiveVersions(page, 2);
-  await says(page.getByTestId('live-versions'), 'versions: two are live');
-  const edges = await page.locator('.version-edge').count();
   await press(page, 'merge-0');
   await finish(page);
   await outcomeIs(page, 'ok');
   await hasLiveVersions(page, 1);
-  await says(page.getByTestId('live-versions'), 'versions: one is live');
-  await expect(page.locator('.version-edge')).toHaveCount(edges + 2);
+  await expect(page.locator('.version-row[data-live=false]', { hasText: 'bread' })).toHaveCount(1);
   await expect(page.getByTestId('replicas').locator('.sibling-items').first()).toHaveText('milk, bread');
   await hasConverged(page);
   await expect(page.getByTestId('siblings-0')).toHaveCount(0);

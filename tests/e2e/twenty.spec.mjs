@@ -7,7 +7,7 @@ import {
 import { handOf, story, storyEveryWay, WAYS } from './hand.mjs';
 import { open, reload } from './helpers.mjs';
 import { finish, hintForDown, primaries } from './runs.mjs';
-import { hold, notifies, says } from './sentences.mjs';
+import { notifies, says } from './sentences.mjs';
 import { OPERATIONS, opened, STALE } from './states.mjs';
 
 const [ALICE, BOB] = [0, 1];
@@ -40,8 +40,8 @@ story('a replaced cart is not a sibling', async (hand, page) => {
   await ask(hand, page, ALICE, 'put');
   await hand.show('inspect');
   await hasLiveVersions(page, 2);
-  await expect(page.locator('.version-button[data-live=true]:visible')).toHaveCount(2);
-  await expect(page.locator('.version-button[data-live=false]:visible')).toHaveCount(1);
+  await expect(page.locator('.version-row[data-live=true]:visible')).toHaveCount(2);
+  await expect(page.locator('.version-row[data-live=false]:visible')).toHaveCount(1);
 });
 
 story('two simultaneous puts have concurrent clocks', async (hand, page) => {
@@ -50,8 +50,8 @@ story('two simultaneous puts have concurrent clocks', async (hand, page) => {
   await begin(hand, page, ALICE, 'put');
   await ask(hand, page, ALICE, 'put');
   await hand.show('inspect');
-  hold('versions: concurrent writers', await page.locator('.versions-meaning').innerText());
-  await expect(page.locator('.version-button[data-live=true][data-event="B:2"][data-clock="C:1"]')).toBeVisible();
+  await hasLiveVersions(page, 2);
+  await expect(page.locator('.version-row[data-live=true][data-event="B:2"][data-clock="C:1"]')).toBeVisible();
 });
 
 storyEveryWay('a stale read says so, and leads to the write that it missed', async (hand, page) => {
@@ -98,7 +98,7 @@ storyEveryWay('a node shows what it holds: a cart, two siblings, or that it was 
   await expect(held).toHaveText(['milk', 'bread']);
   await ask(hand, page, BOB, 'get');
   await ask(hand, page, BOB, 'delete');
-  await expect(page.locator('.version.is-live')).toContainClass('is-tombstone');
+  await expect(page.locator('.version-row[data-live=true]')).toContainClass('is-tombstone');
   await says(held, `stage: a deleted cart on a ${WAYS[hand.way].viewport}`);
 });
 

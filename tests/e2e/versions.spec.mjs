@@ -2,10 +2,10 @@
 
 import { readFileSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
-import { clientIs, hasLiveVersions, logOutcomes, outcomeIs, requestIs } from './checks.mjs';
+import { clientIs, hasLiveVersions, logOutcomes, outcomeIs, requestIs, viewsVersions } from './checks.mjs';
 import { axe, errorsOf, open, targets } from './helpers.mjs';
-import { finish, press, primaries, threePuts } from './runs.mjs';
-import { hold, isLabeled, says } from './sentences.mjs';
+import { finish, press, threePuts } from './runs.mjs';
+import { isLabeled, says } from './sentences.mjs';
 import { FAST_CLOCK, opened, SHARED_CLOCK, STALE, STATES } from './states.mjs';
 import { reveal } from './places.mjs';
 
@@ -36,7 +36,7 @@ for (const places of [[0, 1, 2], [1, 0, 1], [3, 4, 3]]) {
     await open(page);
     await threePuts(page, places);
     await hasLiveVersions(page, 2);
-    await expect(page.locator('.version.is-live')).toHaveCount(2);
+    await expect(page.locator('.version-row[data-live=true]')).toHaveCount(2);
     await press(page, 'get-1');
     await finish(page);
     const carts = page.getByTestId('siblings-1').locator('.sibling-cart');
@@ -45,7 +45,8 @@ for (const places of [[0, 1, 2], [1, 0, 1], [3, 4, 3]]) {
     const [one, other] = shown.map(clockOf);
     expect(descends(one, other), JSON.stringify(shown)).toBe(false);
     expect(descends(other, one), JSON.stringify(shown)).toBe(false);
-    hold('versions: concurrent writers', await page.locator('.versions-meaning').innerText());
+    await viewsVersions(page);
+    await expect(page.locator('.view-drawing text', { hasText: /^sibling$/ })).toHaveCount(2);
     await says(page.getByTestId('siblings-1').locator('.siblings-title'), 'clients: two siblings', '2');
   });
 }
@@ -64,7 +65,7 @@ const APART = {
 
 /** Returns the versions that the page lists. */
 const listed = (page) =>
-  page.locator('.version-button').evaluateAll((all) =>
+  page.locator('.version-row').evaluateAll((all) =>
     all.map(({ dataset: { clock, event, live } }) => ({ clock, event, live: live === 'true' })),
   );
 
@@ -77,12 +78,12 @@ test('a dot that is not contiguous with its context is shown separately', async 
     { clock: 'B:1', event: '', live: true },
     { clock: 'C:1', event: 'B:2', live: true },
   ]);
-  await isLabeled(page.locator('.version-button'), 'versions: an event apart, spoken', 'C:1', 'B:1', '+jam −milk', 'Bob', 'B2');
-  const drawn = page.locator('.version.is-live', { hasText: 'jam' }).locator('.version-clock');
+  await isLabeled(page.locator('.version-row'), 'versions: an event apart, spoken', 'C:1', 'B:1', '+jam −milk', 'Bob', 'B2');
+  const drawn = page.locator('.version-row[data-live=true]', { hasText: 'jam' }).locator('> .clock');
   await says(drawn, 'versions: an event apart, drawn', 'B2', 'C1', 'B1');
   const row = page.getByTestId('replicas').locator('.replica-row').first();
   await says(row.locator('.sibling-line', { hasText: 'jam' }), 'versions: an event apart, on a replica', 'B2', 'C1', 'B1');
-  await expect(page.locator('.version-edge')).toHaveCount(1);
+  await says(await viewsVersions(page), 'versions: dots decide', 'jam', 'bread', 'B1');
 });
 
 test('siblings without dots share one clock, shown once', async ({ page }) => {
@@ -91,12 +92,11 @@ test('siblings without dots share one clock, shown once', async ({ page }) => {
   const card = page.getByTestId('versions');
   await hasLiveVersions(page, 2);
   await expect(card.locator('.shared-clock')).toContainText(/A:1\s*D:1/);
-  hold('versions: a shared clock', await card.locator('.versions-meaning').innerText());
-  await expect(card.locator('.version-clock')).toHaveCount(0);
-  await expect(card.locator('.version-edge')).toHaveCount(0);
+  await expect(card.locator('.version-row .clock-entry')).toHaveCount(0);
   for (const version of await listed(page)) expect(version).toMatchObject({ clock: '', event: '' });
   await expect(page.getByTestId('siblings-1').locator('.sibling-cart')).toHaveCount(2);
   await expect(page.getByTestId('siblings-1').locator('.clock-entry')).toHaveCount(0);
+  await says(await viewsVersions(page), 'versions: a shared clock', 'A:1', 'D:1');
 });
 
 test("the lecture's walk has the lecture's clocks", async ({ page }) => {
@@ -110,7 +110,17 @@ test("the lecture's walk has the lecture's clocks", async ({ page }) => {
     ['Sx:2 Sy:1', true],
     ['Sx:1 Sy:1 Sz:1', true],
   ]);
-  await expect(page.locator('.version-edge')).toHaveCount(3);
+  const description = await viewsVersions(page);
+  await says(description, 'versions: concurrent writers', 'Sx:2 Sy:1', 'Sx:1 Sy:1 Sz:1');
+  const siblings = await description.textContent();
+  const versions = page.locator('.stage-button');
+  await expect(versions).toHaveCount(4);
+  await versions.nth(0).click();
+  await versions.nth(1).press('Enter');
+  await expect(page.locator('.stage-button[aria-pressed=true]')).toHaveCount(2);
+  await expect(description).not.toHaveText(siblings);
+  await says(description, 'versions: two picked versions');
+  await axe(page);
 });
 
 for (const name of ['siblings', 'row', 'stale', 'fast-clock', 'shared-clock', 'three-puts']) {
@@ -119,11 +129,12 @@ for (const name of ['siblings', 'row', 'stale', 'fast-clock', 'shared-clock', 't
       const state = STATES.find((one) => one.name === name);
       await open(page, { viewport, fragment: state.fragment });
       await state.steps(page);
-      if (viewport === 'phone') await page.getByTestId('panel-cards').click();
-      const wrong = await page.evaluate(() => {
-        const texts = [...document.querySelectorAll('.stage-picture text, .versions-graph text')];
+      const faults = () => page.evaluate(async () => {
+        // Cards glide to their places when the view changes.
+        await Promise.allSettled(document.getAnimations().filter((one) => one instanceof CSSTransition).map((one) => one.finished));
+        const texts = [...document.querySelectorAll('.stage-picture text, .view-drawing text')];
         const boxes = texts.filter((text) => text.textContent && text.checkVisibility())
-          .map((text) => ({ said: text.textContent, box: text.getBoundingClientRect(), of: text.closest('.version') }));
+          .map((text) => ({ said: text.textContent, box: text.getBoundingClientRect(), of: text.closest('.view-drawing') }));
         const found = [];
         for (const [at, one] of boxes.entries()) {
           for (const other of boxes.slice(at + 1)) {
@@ -132,17 +143,15 @@ for (const name of ['siblings', 'row', 'stale', 'fast-clock', 'shared-clock', 't
             // Line boxes extend above and below the glyphs.
             if (wide > 1 && high > 4) found.push(`"${one.said}" and "${other.said}" overlap`);
           }
-          if (!one.of) continue;
-          const around = one.of.querySelector('rect').getBoundingClientRect();
-          const isInside = one.box.left >= around.left && one.box.right <= around.right;
-          if (!isInside || one.box.bottom > around.bottom + 2) found.push(`"${one.said}" leaves its box`);
-          if (one.said.endsWith('…')) found.push(`"${one.said}" is cut`);
+          if (one.of && one.said.endsWith('…')) found.push(`"${one.said}" is cut`);
         }
         const caption = document.querySelector('.caption-text');
         if (caption.scrollHeight > caption.clientHeight + 1) found.push('the caption is cut');
         return found;
       });
-      expect(wrong).toEqual([]);
+      expect(await faults()).toEqual([]);
+      await viewsVersions(page);
+      await expect.poll(faults).toEqual([]);
     });
   }
 }
@@ -273,13 +282,15 @@ test('a fast clock and what it loses are shown', async ({ page }) => {
   await says(page.locator('.clients .clock-offset'), 'stage: a fast clock', '+5 s');
   await expect(page.locator('.nodes .status').filter({ hasText: '−200 ms' })).toHaveCount(1);
   await says(page.getByTestId('lost-writes'), 'versions: a lost write', 'Bob', 'bread', 'Alice', 'milk', '5.0');
-  await expect(page.locator('.version.is-lost')).toHaveCount(1);
-  await expect(page.locator('.version.is-lost')).toContainText('bread');
-  await expect(page.locator('.version.is-live')).toContainText(/milk.*5\.0/s);
+  await expect(page.locator('.version-row.is-lost')).toHaveCount(1);
+  await expect(page.locator('.version-row.is-lost')).toContainText('bread');
+  await expect(page.locator('.version-row[data-live=true]')).toContainText(/milk.*5\.0/s);
   await expect(page.getByTestId('versions')).toHaveAttribute('data-order', 'time');
-  await isLabeled(page.locator('.version-button[data-live=true]'), 'versions: a time-stamp, spoken', '5.0');
+  await isLabeled(page.locator('.version-row[data-live=true]'), 'versions: a time-stamp, spoken', '5.0');
   await expect(page.getByTestId('replicas').locator('.time-stamp:visible').first()).toContainText('5.0');
   await expect(page.locator('.landmark.is-bad [data-icon=delete]')).toHaveCount(1);
   await expect(page.getByTestId('replaces-1')).toHaveAttribute('data-replaces', 'older');
   await says(page.getByTestId('replaces-1'), 'clients: a put replaces older writes');
+  await says(await viewsVersions(page), 'versions: a fast clock wins', 'milk', 'bread', '5.0');
+  await expect(page.locator('.view-drawing')).toContainText('+5 s');
 });

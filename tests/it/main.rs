@@ -73,6 +73,7 @@ mod tolerance;
 mod tree_inspector;
 mod verdicts;
 mod versions_seen;
+mod versions_view;
 mod waiting;
 mod why_cases;
 mod wording;

@@ -1,7 +1,67 @@
+//! The Versions view: the key's history above, and the cards below, so that no message crosses the picture.
+//!
+//! A history is drawn as boxes with a comparison below them. Where boxes don't fit, it becomes one table. Last
+//! write wins gets two time axes instead.
+
+mod cards;
+mod graph;
+mod lanes;
+mod lineage;
+mod sheet;
+mod table;
+mod times;
+mod verdict;
+
 use super::Moment;
 use crate::projection::layout::Layout;
-use crate::scene::Drawing;
+use crate::scene::{Anchor, Drawing, Order};
+use crate::text::page::{labels, version_view as words};
+use lineage::Lineage;
+use sheet::{NOTE, Sheet, Slot};
+use verdict::Comparison;
 
-pub(super) fn draw(_: Moment<'_>, around_ring: &Layout) -> (Layout, Drawing) {
-    (around_ring.clone(), Drawing::default())
+/// The least height for a picture above the verdict, in unscaled CSS pixels. A lower sheet shows only the verdict.
+const HEIGHT_LEAST: f64 = 104.0;
+/// The time axes have few parts, so they grow on a sheet larger than this, in the same unit.
+const TIMES_ORDINARY: (f64, f64) = (520.0, 270.0);
+const TIMES_ZOOM_MAX: f64 = 1.3;
+
+pub(super) fn draw(moment: Moment<'_>, around_ring: &Layout) -> (Layout, Drawing) {
+    let (layout, room) = cards::place(moment, around_ring);
+    let lineage = Lineage::of(moment);
+    let comparison = Comparison::of(&lineage);
+    let Slot { width, height, .. } = Sheet::new(&layout, room).whole();
+    let zoom = (width / TIMES_ORDINARY.0).min(height / TIMES_ORDINARY.1).clamp(1.0, TIMES_ZOOM_MAX);
+    let zoom = if lineage.order == Order::Time { zoom } else { 1.0 };
+    let zoomed = Layout { scale: layout.scale * zoom, ..layout.clone() };
+    let mut sheet = Sheet::new(&zoomed, room);
+    let whole = sheet.whole();
+    if lineage.written == 0 {
+        let slot = whole.band(whole.height / 2.0 - 8.0, 16.0);
+        sheet.text(slot, Anchor::Middle, NOTE, &[labels::VERSIONS_EMPTY, words::EMPTY]);
+    } else if whole.height < HEIGHT_LEAST + verdict::height(whole.width) {
+        comparison.draw(&mut sheet, whole);
+    } else if lineage.order == Order::Time {
+        times::draw(&mut sheet, &lineage, &comparison);
+    } else if let Some(graph) = graph::Graph::fit(&sheet, &lineage) {
+        graph.draw(&mut sheet, &lineage, &comparison);
+    } else {
+        table::draw_history(&mut sheet, &lineage, &comparison);
+    }
+    let drawing = sheet.finish(describe(&lineage, &comparison));
+    (layout, drawing)
+}
+
+/// How many versions the description lists.
+const DESCRIBED_MAX: usize = 8;
+
+fn describe(lineage: &Lineage<'_>, comparison: &Comparison) -> String {
+    if lineage.written == 0 {
+        return labels::VERSIONS_EMPTY.to_owned();
+    }
+    let listed = lineage.window(DESCRIBED_MAX);
+    let mut parts = Vec::from_iter(words::earlier(lineage.left_out(&listed)));
+    parts.extend(listed.iter().filter(|entry| entry.is_written).map(|entry| lineage.spoken(entry)));
+    let versions = parts.join(". ");
+    format!("{versions}. {} {}", comparison.title, comparison.reason)
 }

@@ -11,8 +11,8 @@ use crate::text::why;
 use crate::ui::components::{
     Caption, ClientCard, ClientName, ClusterCard, DeliveryBar, FoldButtons, MessageInspector,
     NodeInspector, Notices, PanelSwitch, QuorumCard, ReplicasCard, RequestCard, SceneCard,
-    SceneMenu, Side, SystemCard, Transport, VersionList, VersionsCard, ViewMenu, ViewSwitch,
-    ViewSwitchProps, WHY_BUTTON, WaitingList, WhyCard, WorkbenchBar, panel_button,
+    SceneMenu, Side, SystemCard, Transport, VersionList, ViewMenu, ViewSwitch, ViewSwitchProps,
+    WHY_BUTTON, WaitingList, WhyCard, WorkbenchBar, panel_button,
 };
 use crate::ui::folds::Fold;
 use std::rc::Rc;
@@ -193,8 +193,10 @@ impl App {
             list.filter(|_| is_scene),
             Some(waiting),
             scene.request.as_ref().map(|panel| html! { <RequestCard panel={panel.clone()} /> }),
-            (has_versions && !is_scene).then(|| html! { <VersionsCard panel={scene.versions.clone()} is_projected={self.settings.is_projected} /> }),
-            is_open(Fold::Replicas).then(|| html! { <ReplicasCard panel={scene.replicas.clone()} /> }),
+            (has_versions && !is_scene)
+                .then(|| html! { <VersionList panel={scene.versions.clone()} is_detailed=true /> }),
+            is_open(Fold::Replicas)
+                .then(|| html! { <ReplicasCard panel={scene.replicas.clone()} /> }),
             is_open(Fold::Log).then(|| self.event_log(scene)),
             // Last, because its height changes with every message.
             is_open(Fold::Messages).then(|| Self::flight_list(scene)),

@@ -1,0 +1,63 @@
+//! Arranges versions in parallel lanes, as `git log --graph` does, so that no arrow passes behind a version.
+
+use super::lineage::{Entry, Lineage};
+
+/// Returns, for each version, the indexes of those it directly follows. They all come before it.
+pub(super) fn parents(lineage: &Lineage<'_>, entries: &[Entry<'_>]) -> Vec<Vec<usize>> {
+    let before = |(at, new): (usize, &Entry<'_>)| -> Vec<usize> {
+        (0..at).filter(|old| lineage.precedes(&entries[*old], new)).collect()
+    };
+    let all: Vec<Vec<usize>> = entries.iter().enumerate().map(before).collect();
+    let direct = |own: &Vec<usize>| {
+        let is_direct = |old: &usize| !own.iter().any(|between| all[*between].contains(old));
+        own.iter().copied().filter(is_direct).collect()
+    };
+    all.iter().map(direct).collect()
+}
+
+/// Returns each version's generation: 0 without parents, and otherwise one more than its latest parent's.
+pub(super) fn generations(parents: &[Vec<usize>]) -> Vec<usize> {
+    let mut generations: Vec<usize> = Vec::new();
+    for own in parents {
+        generations.push(own.iter().map(|parent| generations[*parent] + 1).max().unwrap_or(0));
+    }
+    generations
+}
+
+/// Returns the last step that a version or its arrows occupy. A version without children keeps its lane.
+pub(super) fn last_step(parents: &[Vec<usize>], steps: &[usize], of: usize) -> usize {
+    let children = parents.iter().zip(steps).filter(|(own, _)| own.contains(&of));
+    children.map(|(_, step)| step - 1).max().unwrap_or(usize::MAX)
+}
+
+/// Returns each version's lane. `steps` gives their positions along the lanes.
+pub(super) fn assign(parents: &[Vec<usize>], steps: &[usize]) -> Vec<usize> {
+    let last: Vec<usize> = (0..steps.len()).map(|at| last_step(parents, steps, at)).collect();
+    let mut lanes: Vec<usize> = Vec::new();
+    for (at, own) in parents.iter().enumerate() {
+        let meets = |other: usize| steps[other] <= last[at] && steps[at] <= last[other];
+        let is_free = |lane: &usize| !(0..at).any(|other| lanes[other] == *lane && meets(other));
+        let lane = own.iter().map(|parent| lanes[*parent]).chain(0..at).find(is_free);
+        lanes.push(lane.unwrap_or(at));
+    }
+    lanes
+}
+
+/// Returns how many lanes or steps these positions take.
+pub(super) fn span(positions: &[usize]) -> f64 {
+    positions.iter().max().map_or(0.0, |last| (last + 1) as f64)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_long_arrow_keeps_its_lane_free() {
+        // Version 1 is merged only after its sibling 2 got a successor.
+        let parents = [vec![], vec![0], vec![0], vec![2], vec![1, 3]];
+        let steps = generations(&parents);
+        assert_eq!(steps, [0, 1, 1, 2, 3]);
+        assert_eq!(assign(&parents, &steps), [0, 0, 1, 1, 0]);
+    }
+}

@@ -1,0 +1,259 @@
+//! The key's versions on the whole branch, and what the engine says about them at the cursor.
+
+use super::Moment;
+use super::sheet::{NOTE, Sheet, Slot, Style};
+use crate::dynamo::clock::{Actor, Dot, VectorClock};
+use crate::dynamo::policy::Versioning;
+use crate::dynamo::precedence::replaces;
+use crate::dynamo::version::Version;
+use crate::projection::clocks::{clock_entry, order, time_stamp, version_clock};
+use crate::projection::trace_index::WrittenVersion;
+use crate::scene::{ClockEntry, Hue, Order};
+use crate::sim::ledger::OpRecord;
+use crate::sim::world::World;
+use crate::text::log;
+use crate::text::page::{self, version_view as words, version_view::Fate};
+use std::cmp::Reverse;
+use std::rc::Rc;
+
+/// Replicas that haven't written yet get a counter too, while the clock stays this short.
+const IDLE_COUNTERS_MAX: usize = 4;
+
+pub(super) struct Lineage<'a> {
+    pub moment: Moment<'a>,
+    pub world: &'a World,
+    pub order: Order,
+    pub versioning: Versioning,
+    /// The versions that clients wrote, oldest first, each with its index among all the key's versions. Rows
+    /// that a replica mixed from several writes are left out.
+    all: Vec<(usize, &'a WrittenVersion)>,
+    /// How many of them exist at the cursor.
+    pub written: usize,
+    /// The live versions, each with its place in `all`.
+    live: Vec<(usize, &'a Version)>,
+    picked: Vec<usize>,
+    /// The places of the compared versions, in ascending order.
+    pub pair: Option<[usize; 2]>,
+}
+
+/// One version, ready to draw.
+pub(super) struct Entry<'a> {
+    /// Its place in the history.
+    pub place: usize,
+    pub written: &'a WrittenVersion,
+    pub version: &'a Version,
+    pub clock: VectorClock,
+    /// False if it comes after the cursor. It then only takes up space.
+    pub is_written: bool,
+    pub is_compared: bool,
+    pub fate: Fate,
+}
+
+impl<'a> Lineage<'a> {
+    pub fn of(moment: Moment<'a>) -> Self {
+        let Moment { index, key, .. } = moment;
+        let world: &World = moment.history.world();
+        let order = order(world);
+        // A write that made no version has no timestamp to draw.
+        let is_unstamped = |one: &WrittenVersion| {
+            let op = index.ledger.get(one.version.origin);
+            order == Order::Time && op.is_some_and(|op| op.written.is_none())
+        };
+        let all = index.versions.get(&key.id).into_iter().flatten().enumerate();
+        let all: Vec<_> = all.filter(|(_, one)| !one.mixed && !is_unstamped(one)).collect();
+        let written = all.partition_point(|(_, one)| one.event < world.trace_length());
+        let versioning = world.cluster().policy.versioning_of_copies();
+        let (live, picked, pair) = (Vec::new(), Vec::new(), None);
+        let mut lineage =
+            Self { moment, world, order, versioning, all, written, live, picked, pair };
+        let placed = |live: &'a Rc<Version>| {
+            let found = index.written(key.id, live)?;
+            let place =
+                lineage.all[..written].iter().position(|(_, one)| std::ptr::eq(*one, found));
+            Some((place?, live.as_ref()))
+        };
+        lineage.live = lineage.siblings().iter().filter_map(placed).collect();
+        let picks = moment.selection.compared.iter();
+        lineage.picked =
+            picks.filter_map(|id| (0..written).find(|place| lineage.id(*place) == *id)).collect();
+        lineage.pair = lineage.choose_pair();
+        lineage
+    }
+
+    /// Returns the ID that picks a version. It includes the key, so a pick never applies to another key.
+    fn id(&self, place: usize) -> u32 {
+        self.moment.key.id.0 << 20 ^ u32::try_from(self.all[place].0).unwrap_or(0)
+    }
+
+    fn siblings(&self) -> &'a [Rc<Version>] {
+        self.moment.live.whole().map_or(&[][..], |whole| &whole.siblings)
+    }
+
+    /// Fills up the picks with the newest siblings, or else with the newest versions.
+    fn choose_pair(&self) -> Option<[usize; 2]> {
+        let mut siblings: Vec<usize> = self.live.iter().map(|(place, _)| *place).collect();
+        siblings.sort_unstable_by_key(|place| Reverse(*place));
+        siblings.retain(|_| self.live.len() > 1);
+        let mut choices =
+            self.picked.iter().copied().chain(siblings).chain((0..self.written).rev());
+        let one = choices.next()?;
+        let other = choices.find(|other| *other != one)?;
+        Some([one.min(other), one.max(other)])
+    }
+
+    /// Returns the number of versions on the whole branch.
+    pub fn count(&self) -> usize {
+        self.all.len()
+    }
+
+    /// Returns how many versions a picture should hold at least: the live ones and the compared ones.
+    pub fn essential(&self) -> usize {
+        (0..self.written).filter(|place| self.is_compared(*place) || self.is_live(*place)).count()
+    }
+
+    fn is_live(&self, place: usize) -> bool {
+        self.live.iter().any(|(live, _)| *live == place)
+    }
+
+    fn is_compared(&self, place: usize) -> bool {
+        self.pair.is_some_and(|pair| pair.contains(&place))
+    }
+
+    /// Returns at most `most` versions, oldest first. Until the cursor passes that many, they're the first ones
+    /// of the branch. After that, old replaced versions make room.
+    pub fn window(&self, most: usize) -> Vec<Entry<'a>> {
+        let mut places: Vec<usize> = (0..self.count().min(most.max(self.written))).collect();
+        places.sort_by_key(|at| Reverse((self.is_compared(*at), self.is_live(*at), *at)));
+        places.truncate(most);
+        places.sort_unstable();
+        places.into_iter().map(|place| self.entry(place)).collect()
+    }
+
+    /// Counts the versions up to the cursor that a window omits.
+    pub fn left_out(&self, window: &[Entry<'_>]) -> usize {
+        self.written.saturating_sub(window.len())
+    }
+
+    pub fn entry(&self, place: usize) -> Entry<'a> {
+        let written = self.all[place].1;
+        let live = self.live.iter().find(|(live, _)| *live == place).map(|(_, live)| *live);
+        // A row that is written twice can have a later timestamp than the indexed one.
+        let version = live.filter(|live| live.row.is_some()).unwrap_or(&written.version);
+        let mut siblings = self.siblings().iter();
+        let fate = match self.order {
+            Order::Time if live.is_some() || siblings.clone().any(|live| live.same_as(version)) => {
+                Fate::Wins
+            }
+            _ if live.is_some() && self.live.len() == 1 => Fate::Current,
+            Order::Leader if live.is_some() => Fate::Diverged,
+            _ if live.is_some() => Fate::Sibling,
+            _ if self.moment.lost.contains(&version.origin) => Fate::Lost,
+            _ if siblings.clone().any(|live| live.holds_of(version)) => Fate::PartlyKept,
+            _ if siblings.any(|live| replaces(self.versioning, live, version)) => Fate::Replaced,
+            _ => Fate::Unknown,
+        };
+        let (is_written, is_compared) = (place < self.written, self.is_compared(place));
+        Entry { place, written, version, clock: version.clock(), is_written, is_compared, fate }
+    }
+
+    /// Returns the request that wrote a version, or `None` for initial data.
+    pub fn request(&self, entry: &Entry<'_>) -> Option<&'a OpRecord> {
+        self.moment.index.ledger.get(entry.version.origin)
+    }
+
+    /// Returns true if an arrow leads from `old` to `new`, directly or not.
+    pub fn precedes(&self, old: &Entry<'_>, new: &Entry<'_>) -> bool {
+        match self.order {
+            Order::Arrival => new.written.parents.contains(&self.all[old.place].0),
+            Order::Leader => self.request(new).is_some_and(|request| {
+                self.request(old).is_none()
+                    || request.follows.contains(&old.version.origin)
+                    || new.version.supersedes(old.version)
+            }),
+            Order::Time => replaces(self.versioning, new.version, old.version),
+            // Plain clocks also order two writes through one server when neither writer saw the other.
+            Order::Events | Order::Clocks => {
+                new.version.has_seen(old.version)
+                    && replaces(self.versioning, new.version, old.version)
+            }
+        }
+    }
+
+    /// Returns the owners of the counters to draw for these versions.
+    pub fn actors(&self, entries: &[Entry<'_>]) -> Vec<Actor> {
+        if !matches!(self.order, Order::Events | Order::Clocks) {
+            return Vec::new();
+        }
+        let used = entries.iter().flat_map(|entry| entry.clock.entries());
+        let mut actors: Vec<Actor> = used.map(|entry| entry.actor).collect();
+        let cluster = self.world.cluster();
+        let replicas = cluster.view.ring.primaries(self.moment.key, cluster.policy.quorum.n);
+        let mut wider: Vec<Actor> = replicas.into_iter().map(|node| Actor::Node(node, 0)).collect();
+        wider.extend(&actors);
+        for list in [&mut actors, &mut wider] {
+            list.sort_unstable();
+            list.dedup();
+        }
+        let counts_nodes = actors.iter().any(|actor| matches!(actor, Actor::Node(..)));
+        if counts_nodes && wider.len() <= IDLE_COUNTERS_MAX { wider } else { actors }
+    }
+
+    /// Returns an actor's name and color.
+    pub fn actor(&self, actor: Actor) -> (Rc<str>, Hue) {
+        let ClockEntry { actor, color, .. } = clock_entry(self.world.names(), actor, 0);
+        (actor, color.map_or(Hue::Accent, Hue::Node))
+    }
+
+    pub fn dot(&self, dot: Dot) -> String {
+        page::clock_event(&self.actor(dot.actor).0, dot.counter)
+    }
+
+    /// Says which writes the counters include although the writer hadn't seen them.
+    pub fn unseen(&self, entry: &Entry<'_>) -> Option<String> {
+        let clock = version_clock(self.world, entry.version);
+        Some(words::had_not_seen(&page::unseen(&clock.event?.actor, clock.unseen?)))
+    }
+
+    /// Describes a version for screen readers.
+    pub fn spoken(&self, entry: &Entry<'_>) -> String {
+        let clock = page::version_clock(&version_clock(self.world, entry.version));
+        let stamp = time_stamp(self.world, entry.version);
+        words::spoken(&entry.value(), &entry.written.author, &clock, stamp, entry.fate)
+    }
+
+    /// Makes `slot` the button that picks a version.
+    pub fn offer(&self, sheet: &mut Sheet<'_>, slot: Slot, entry: &Entry<'_>) {
+        let label = words::compare(&self.spoken(entry));
+        sheet.button(slot, self.id(entry.place), label, self.picked.contains(&entry.place));
+    }
+}
+
+impl Entry<'_> {
+    pub fn hue(&self) -> Hue {
+        Hue::Version(self.written.letter)
+    }
+
+    pub fn value(&self) -> String {
+        log::value(&self.version.value)
+    }
+
+    /// Returns the value, and then what it changed, for where the value doesn't fit.
+    pub fn values(&self) -> [String; 2] {
+        let (value, short) = (self.value(), self.written.short.to_string());
+        if short.len() < value.len() { [value, short] } else { [value.clone(), value] }
+    }
+
+    pub fn raised(&self, actor: Actor) -> bool {
+        self.version.dot.is_some_and(|dot| dot.actor == actor)
+    }
+
+    pub fn fate_style(&self) -> Style {
+        let strong = Style { weight: 650, ..NOTE };
+        match self.fate {
+            Fate::Wins | Fate::Current | Fate::PartlyKept => strong.hued(Hue::Good),
+            Fate::Sibling | Fate::Diverged => strong.hued(Hue::Warning),
+            Fate::Lost => strong.hued(Hue::Bad),
+            Fate::Replaced | Fate::Unknown => NOTE,
+        }
+    }
+}

@@ -1,0 +1,159 @@
+//! Says which of two versions came first, and why. The engine's precedence rules decide.
+
+use super::lineage::{Entry, Lineage};
+use super::sheet::{NOTE, Sheet, Slot, Style, VALUE};
+use super::times::real_time_us;
+use crate::dynamo::clock::Relation;
+use crate::dynamo::policy::Versioning;
+use crate::dynamo::version::Version;
+use crate::scene::{Anchor, Hue, Order, Role};
+use crate::text::page::version_view::{self as words, Verdict};
+use std::rc::Rc;
+
+const LINE: f64 = 15.5;
+
+/// Returns the height kept for any verdict at this width.
+pub(super) fn height(width: f64) -> f64 {
+    LINE * match width {
+        450.0.. => 2.0,
+        300.0.. => 3.0,
+        _ => 5.0,
+    }
+}
+
+/// The verdict on the compared pair, in words.
+pub(super) struct Comparison {
+    pub title: String,
+    pub reason: String,
+    /// Whether the result may surprise: a conflict, or an order that misleads.
+    is_warning: bool,
+}
+
+impl Comparison {
+    pub fn of(lineage: &Lineage<'_>) -> Self {
+        let Some(pair) = lineage.pair else {
+            let (title, reason) = (words::ONLY_VERSION.to_owned(), words::rule(lineage.order));
+            return Self { title, reason: reason.to_owned(), is_warning: false };
+        };
+        let mut pair = pair.map(|place| lineage.entry(place));
+        let (verdict, is_reversed) = judge(lineage, &pair[0], &pair[1]);
+        let mut names = names(lineage, &pair);
+        if is_reversed {
+            pair.reverse();
+            names.reverse();
+        }
+        let [one, other] = &pair;
+        let ahead = |one: &Entry<'_>, other: &Entry<'_>| -> Vec<Rc<str>> {
+            let own = one.clock.entries().iter();
+            let own = own.filter(|own| own.counter > other.clock.counter(own.actor));
+            own.map(|own| lineage.actor(own.actor).0).collect()
+        };
+        let dot = one.version.dot.map(|dot| lineage.dot(dot)).unwrap_or_default();
+        let (title, reason) =
+            words::verdict(verdict, &names, &[ahead(one, other), ahead(other, one)], &dot);
+        let is_plain = matches!(
+            verdict,
+            Verdict::Before
+                | Verdict::Logged
+                | Verdict::Arrival
+                | Verdict::LaterWins
+                | Verdict::Cells
+        );
+        Self { title, reason, is_warning: !is_plain }
+    }
+
+    pub fn draw(&self, sheet: &mut Sheet<'_>, room: Slot) {
+        let title = if self.is_warning { VALUE.hued(Hue::Warning) } else { VALUE };
+        let texts = [(title, &self.title), (Style { role: Role::Ink, ..NOTE }, &self.reason)];
+        let mut lines: Vec<(Style, String)> = Vec::new();
+        for (style, text) in texts {
+            lines.extend(
+                sheet.wrapped(style, text, room.width).into_iter().map(|line| (style, line)),
+            );
+        }
+        // The last line takes what is left, and ends in an ellipsis.
+        let most = ((room.height + 0.5) / LINE) as usize;
+        let rest = lines.split_off(most.min(lines.len()));
+        if let Some((_, last)) = lines.last_mut() {
+            rest.iter().for_each(|(_, line)| *last = format!("{last} {line}"));
+        }
+        let room = room.inset(0.0, (room.height - LINE * lines.len() as f64) / 2.0);
+        for ((style, line), at) in lines.into_iter().zip(0..) {
+            sheet.text(room.band(LINE * f64::from(at), LINE), Anchor::Middle, style, &[line]);
+        }
+    }
+}
+
+/// Names two versions by their writers, or else by their values, or else by their places in the picture.
+fn names(lineage: &Lineage<'_>, pair: &[Entry<'_>; 2]) -> [String; 2] {
+    let has_writers = pair.iter().all(|entry| lineage.request(entry).is_some());
+    let choices = [
+        pair.each_ref().map(|entry| words::by_writer(&entry.written.author)),
+        pair.each_ref().map(|entry| words::by_value(&entry.value())),
+    ];
+    let is_clear = |[one, other]: &[String; 2]| {
+        one != other && one.chars().count() + other.chars().count() <= words::NAMES_MAX
+    };
+    let found = choices.into_iter().skip(usize::from(!has_writers)).find(is_clear);
+    found.unwrap_or_else(|| words::by_place(lineage.order).map(str::to_owned))
+}
+
+/// Returns the verdict, and whether its first version is `other`.
+fn judge(lineage: &Lineage<'_>, one: &Entry<'_>, other: &Entry<'_>) -> (Verdict, bool) {
+    match lineage.order {
+        Order::Arrival => (Verdict::Arrival, false),
+        Order::Leader if lineage.precedes(one, other) => (Verdict::Logged, false),
+        Order::Leader if lineage.precedes(other, one) => (Verdict::Logged, true),
+        Order::Leader => (Verdict::NoSharedLog, false),
+        Order::Time => {
+            let is_reversed = real_time_us(lineage, other) < real_time_us(lineage, one);
+            let (early, late) = if is_reversed { (other, one) } else { (one, other) };
+            let is_tie = early.version.timestamp_us == late.version.timestamp_us;
+            let is_simultaneous = real_time_us(lineage, early) == real_time_us(lineage, late);
+            match (lineage.precedes(early, late), lineage.precedes(late, early)) {
+                (false, false) if is_simultaneous => (Verdict::Unordered, false),
+                (false, false) => (Verdict::Cells, is_reversed),
+                (late_wins, _) if is_tie => (Verdict::Tiebreak, is_reversed == late_wins),
+                (late_wins, _) if is_simultaneous => (Verdict::Simultaneous, !late_wins),
+                (true, _) => (Verdict::LaterWins, is_reversed),
+                (false, true) => (Verdict::EarlierWins, is_reversed),
+            }
+        }
+        Order::Events | Order::Clocks => {
+            match by_clocks(lineage.versioning, one.version, other.version) {
+                (Verdict::Concurrent, _) if may_be_truncated(lineage, [one, other]) => {
+                    (Verdict::Truncated, false)
+                }
+                found => found,
+            }
+        }
+    }
+}
+
+fn may_be_truncated(lineage: &Lineage<'_>, pair: [&Entry<'_>; 2]) -> bool {
+    let limit = lineage.world.cluster().policy.clock_limit;
+    let longest = pair[0].clock.entries().len().max(pair[1].clock.entries().len());
+    limit.is_some_and(|limit| longest >= usize::from(limit))
+}
+
+/// Explains the engine's order of two versions by what their counters alone would say.
+fn by_clocks(versioning: Versioning, one: &Version, other: &Version) -> (Verdict, bool) {
+    let Some(relation) = one.relation(other, versioning) else {
+        return (Verdict::Unordered, false);
+    };
+    let counters = one.clock().relation(&other.clock());
+    match (relation, counters) {
+        (Relation::After, _) | (Relation::Concurrent, Relation::After) => {
+            (by_clocks(versioning, other, one).0, true)
+        }
+        (Relation::Before, Relation::Before) if other.has_seen(one) => (Verdict::Before, false),
+        (Relation::Before, Relation::Before) => (Verdict::BeforeUnseen, false),
+        (Relation::Before, _) => (Verdict::BeforeByDots, false),
+        (_, Relation::Concurrent) => (Verdict::Concurrent, false),
+        (_, Relation::Before) if !other.has_seen(one) => (Verdict::ConcurrentByDots, false),
+        _ => (Verdict::Reused, false),
+    }
+}
+
+#[cfg(test)]
+mod tests;

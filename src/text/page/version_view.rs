@@ -1,0 +1,292 @@
+//! The words of the Versions view. Lists of alternatives go from longest to shortest.
+
+use super::{clock_offset, time_stamp};
+use crate::scene::Order;
+use crate::text::log;
+use std::cmp::Ordering;
+use std::rc::Rc;
+
+pub(crate) const EMPTY: &str = "No versions yet.";
+pub(crate) const ONLY_VERSION: &str = "There's only one version so far.";
+pub(crate) const COMPARE: [&str; 2] = ["Compare counter by counter", "Compare"];
+pub(crate) const HISTORY: [&str; 2] = ["Versions and their writers", "Versions"];
+pub(crate) const SAME: &str = "same";
+pub(crate) const REAL_TIME: &str = "What really happened";
+pub(crate) const STAMPS: &str = "What the timestamps say";
+pub(crate) const AT_START: &str = "at start";
+/// The most characters that the names of two compared versions may take together.
+pub(crate) const NAMES_MAX: usize = 36;
+
+/// A version's state at the cursor.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Fate {
+    Current,
+    /// Current because of its timestamp.
+    Wins,
+    Sibling,
+    /// Current on one of two leaders.
+    Diverged,
+    /// Some of its cells are in the current row.
+    PartlyKept,
+    Replaced,
+    Lost,
+    /// Neither current nor replaced, for example because only a crashed node has it.
+    Unknown,
+}
+
+pub(crate) const fn fate(fate: Fate) -> &'static str {
+    match fate {
+        Fate::Current => "current",
+        Fate::Wins => "wins",
+        Fate::Sibling => "sibling",
+        Fate::Diverged => "diverged",
+        Fate::PartlyKept => "cells kept",
+        Fate::Replaced => "replaced",
+        Fate::Lost => "lost",
+        Fate::Unknown => "",
+    }
+}
+
+/// How two versions relate. In a verdict with a direction, the first is the earlier one or the loser.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Verdict {
+    Before,
+    /// The counters don't show the order, but the dots do.
+    BeforeByDots,
+    /// Plain clocks order them, although the second writer hadn't seen the first version.
+    BeforeUnseen,
+    Concurrent,
+    /// The counters suggest an order, but the dots deny it.
+    ConcurrentByDots,
+    /// Concurrent by clocks that may have lost entries.
+    Truncated,
+    /// A counter was used twice.
+    Reused,
+    Unordered,
+    Logged,
+    NoSharedLog,
+    Arrival,
+    LaterWins,
+    EarlierWins,
+    Simultaneous,
+    Tiebreak,
+    /// Neither row replaces the other.
+    Cells,
+}
+
+/// Returns a verdict's title and reason. `ahead` lists the counters where each version is higher, and `dot` is
+/// the first version's.
+pub(crate) fn verdict(
+    verdict: Verdict,
+    [one, other]: &[String; 2],
+    ahead: &[Vec<Rc<str>>; 2],
+    dot: &str,
+) -> (String, String) {
+    let [mine, theirs] = ahead.each_ref().map(|actors| match actors.len() {
+        0..=3 => log::list(actors),
+        count => format!("{count} counters"),
+    });
+    let first = format!("{one} came first.");
+    let both_ahead = format!("{one} is ahead at {mine}, but {other} at {theirs}.");
+    let (title, reason) = match verdict {
+        Verdict::Before => (first, format!("{other} is ahead at {theirs} and behind nowhere.")),
+        Verdict::BeforeByDots => (
+            format!("{one} came first: dots decide."),
+            format!("The counters don't show it, but {other} had seen write {dot}."),
+        ),
+        Verdict::BeforeUnseen => (
+            format!("By the counters, {one} came first."),
+            format!("But {other} hadn't seen it. Clocks without dots can't show that."),
+        ),
+        Verdict::Concurrent => ("Neither came first: they're concurrent.".into(), both_ahead),
+        Verdict::ConcurrentByDots => (
+            "Neither came first: dots decide, not counters.".into(),
+            format!("{one} is write {dot}, and {other} hadn't seen {dot}."),
+        ),
+        Verdict::Truncated => ("By these truncated clocks, neither came first.".into(), both_ahead),
+        Verdict::Reused => (
+            "These clocks can't say which came first.".into(),
+            "The same counter value was given to two writes.".into(),
+        ),
+        Verdict::Unordered => {
+            ("Nothing orders these two.".into(), "Neither replaces the other.".into())
+        }
+        Verdict::Logged => (first, format!("The leader's log has it before {other}.")),
+        Verdict::NoSharedLog => (
+            "Neither came first in a log.".into(),
+            "Each was written by a leader that didn't have the other.".into(),
+        ),
+        Verdict::Arrival => (format!("{one} was written first."), rule(Order::Arrival).into()),
+        Verdict::LaterWins => {
+            (first, format!("{other} has the higher timestamp, so it beats {one}."))
+        }
+        Verdict::EarlierWins => (
+            format!("{one} really came first."),
+            format!("But its timestamp is higher, so it beats {other}."),
+        ),
+        Verdict::Simultaneous => (
+            "Both were written at the same moment.".into(),
+            format!("{other} has the higher timestamp, so it beats {one}."),
+        ),
+        Verdict::Tiebreak => (
+            "Their timestamps are equal.".into(),
+            format!("The tiebreak picks {other} over {one}."),
+        ),
+        Verdict::Cells => {
+            (first, "Neither replaces the other: each cell keeps its highest timestamp.".into())
+        }
+    };
+    (capitalized(title), capitalized(reason))
+}
+
+/// Capitalizes a sentence that starts with a name from [`by_place`]. Clients' names keep their case.
+fn capitalized(sentence: String) -> String {
+    sentence.strip_prefix("the ").map(|rest| format!("The {rest}")).unwrap_or(sentence)
+}
+
+pub(crate) const fn rule(order: Order) -> &'static str {
+    match order {
+        Order::Events | Order::Clocks => "Each write raises one counter of the version's clock.",
+        Order::Time => "The write with the highest timestamp wins.",
+        Order::Leader => "The leader's log puts all writes in one order.",
+        Order::Arrival => "Without clocks, each replica keeps the write that reaches it last.",
+    }
+}
+
+pub(crate) fn by_writer(writer: &str) -> String {
+    format!("{writer}'s version")
+}
+
+pub(crate) fn by_value(value: &str) -> String {
+    format!("“{value}”")
+}
+
+/// Names two versions by the order in which the picture lists them.
+pub(crate) const fn by_place(order: Order) -> [&'static str; 2] {
+    match order {
+        Order::Events | Order::Clocks => ["the upper one", "the lower one"],
+        Order::Time | Order::Leader | Order::Arrival => ["the older one", "the newer one"],
+    }
+}
+
+pub(crate) fn earlier(count: usize) -> Option<String> {
+    match count {
+        0 => None,
+        1 => Some("1 earlier version".to_owned()),
+        _ => Some(format!("{count} earlier versions")),
+    }
+}
+
+/// Returns the line above the graph.
+pub(crate) fn captions(order: Order, left_out: usize) -> [String; 2] {
+    let arrows = match order {
+        Order::Leader => "Arrows follow the leader's log.",
+        Order::Arrival => "Arrows show what a write overwrote.",
+        _ => "Each write raises one counter.",
+    };
+    match earlier(left_out) {
+        Some(earlier) => [format!("{earlier} not shown. {arrows}"), earlier],
+        None => [format!("{arrows} Pick any two versions to compare them."), arrows.to_owned()],
+    }
+}
+
+/// Says whose counter a write raised.
+pub(crate) fn raised(actor: &str, is_node: bool) -> [String; 2] {
+    let how = if is_node { "saved via" } else { "counted for" };
+    [format!("{how} {actor}: +1"), format!("{actor}: +1")]
+}
+
+pub(crate) fn had_not_seen(writes: &str) -> String {
+    format!("hadn't seen {writes}")
+}
+
+pub(crate) fn writer(name: &str) -> String {
+    format!("{name}:")
+}
+
+pub(crate) fn ahead(writer: &str) -> String {
+    format!("{writer} ahead")
+}
+
+pub(crate) fn inequality(one: u64, other: u64) -> Vec<String> {
+    let sign = match one.cmp(&other) {
+        Ordering::Less => "<",
+        Ordering::Equal => "=",
+        Ordering::Greater => ">",
+    };
+    vec![format!("{one} {sign} {other}"), format!("{one}{sign}{other}"), sign.to_owned()]
+}
+
+pub(crate) fn more_counters(count: usize) -> [String; 2] {
+    [format!("Counters not shown: {count}"), format!("{count} not shown")]
+}
+
+/// Labels a write on the axis of timestamps.
+pub(crate) fn outcomes(value: &str, writer: &str, state: Fate) -> [String; 3] {
+    match fate(state) {
+        "" => [value, writer, writer].map(str::to_owned),
+        fate => [format!("{value}: {fate}"), format!("{writer}: {fate}"), fate.to_owned()],
+    }
+}
+
+/// Says how far off a timestamp is. `is_skew` is false if the current clock doesn't explain it.
+pub(crate) fn offset(name: &str, us: i64, is_skew: bool) -> String {
+    format!("{name}'s {}: {}", if is_skew { "clock" } else { "timestamp" }, clock_offset(us))
+}
+
+/// Returns the fewest decimals of a second that keep different times apart.
+pub(crate) fn decimals(times_us: &[i64]) -> u32 {
+    let keeps_apart = |decimals: &u32| {
+        let differs =
+            |one, other| one == other || rounded(one, *decimals) != rounded(other, *decimals);
+        times_us.iter().all(|one| times_us.iter().all(|other| differs(*one, *other)))
+    };
+    (1..=3).find(keeps_apart).unwrap_or(6)
+}
+
+fn rounded(us: i64, decimals: u32) -> i64 {
+    let unit = 10_i64.pow(6 - decimals);
+    us.saturating_add(unit / 2).div_euclid(unit)
+}
+
+pub(crate) fn seconds(us: i64, decimals: u32) -> String {
+    if us == i64::MIN {
+        return time_stamp(us);
+    }
+    let (count, unit, width) = (rounded(us, decimals), 10_u64.pow(decimals), decimals as usize);
+    let sign = if count < 0 { "\u{2212}" } else { "" };
+    format!("{sign}{}.{:0width$} s", count.unsigned_abs() / unit, count.unsigned_abs() % unit)
+}
+
+/// Describes a version for screen readers.
+pub(crate) fn spoken(
+    value: &str,
+    writer: &str,
+    clock: &str,
+    stamp_us: Option<i64>,
+    state: Fate,
+) -> String {
+    let mut parts = vec![format!("“{value}” by {writer}")];
+    parts.extend((!clock.is_empty()).then(|| format!("clock {clock}")));
+    parts.extend(stamp_us.map(|us| format!("timestamp {}", time_stamp(us))));
+    parts.extend((state != Fate::Unknown).then(|| fate(state).to_owned()));
+    parts.join(", ")
+}
+
+pub(crate) fn compare(version: &str) -> String {
+    format!("Compare {version}")
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn times_are_as_short_as_their_differences_allow() {
+        let shown = |times: [i64; 2]| times.map(|us| seconds(us, decimals(&times)));
+        assert_eq!(shown([110_000, 5_010_000]), ["0.1 s", "5.0 s"]);
+        assert_eq!(shown([10_000, 22_000]), ["0.01 s", "0.02 s"]);
+        assert_eq!(shown([-190_000, 0]), ["\u{2212}0.2 s", "0.0 s"]);
+        assert_eq!(shown([7, 8]), ["0.000007 s", "0.000008 s"]);
+    }
+}
