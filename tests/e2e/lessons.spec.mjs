@@ -101,7 +101,7 @@ for (const [viewport, way] of [['projector', 'keyboard'], ['hall', 'clicker'], [
 }
 
 test('the slider rewinds, the timeline unfolds, and a message opens without resizing the stage', async ({ page }) => {
-  await open(page, { viewport: 'projector', fragment: 'lesson=tour&step=2' });
+  await open(page, { viewport: 'projector', fragment: 'lesson=hinted-handoff&step=2' });
   const { stage } = await measured(page);
   await page.getByTestId('seek').fill('50');
   await expect(page.locator('.flight').first()).toBeAttached();
@@ -287,4 +287,28 @@ test("a node's menu covers neither the node nor the time bar", async ({ page }) 
     expect(menu.y + menu.height).toBeLessThanOrEqual(stage.y + stage.height);
     await page.keyboard.press('Escape');
   }
+});
+
+test('a puzzle shows only the controls of its moves', async ({ page }) => {
+  await open(page, { fragment: 'lesson=ring&step=7' });
+  await expect(page.getByTestId('get-0')).toBeVisible();
+  for (const name of ['put-0', 'delete-0', 'add-item-0']) await expect(page.getByTestId(name)).toBeHidden();
+  await page.getByTestId('node-1').click();
+  const offered = await page.getByTestId('node-menu').getByRole('button').evaluateAll((all) => all.map((one) => one.dataset.testid));
+  expect(offered).toEqual(['kill-1', 'leave-1', 'get-0-through-1']);
+  await page.keyboard.press('Escape');
+  const { x, y, width, height } = await page.getByTestId('stage').boundingBox();
+  await page.mouse.move(x + width / 2, y + 2);
+  await page.mouse.down();
+  await page.mouse.move(x + width / 2, y + height - 2, { steps: 4 });
+  await expect(page.getByTestId('cut-drawing')).toHaveCount(0);
+  await page.mouse.up();
+});
+
+test('a node without an allowed move says so, and its menu closes', async ({ page }) => {
+  await open(page, { fragment: 'lesson=tour&step=6' });
+  await page.getByTestId('node-1').click();
+  await expect(page.getByTestId('no-move')).toBeFocused();
+  await page.keyboard.press('Escape');
+  await expect(page.getByTestId('node-menu')).toHaveCount(0);
 });

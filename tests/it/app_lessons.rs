@@ -3,8 +3,8 @@
 use crate::clusters;
 use crate::scenarios::{files_of, read};
 use quorumscope::app::{
-    ClientMsg, ClusterMsg, FileMsg, LessonFile, LessonMsg, Listed, Model, Msg, RecordField,
-    RecordMsg, Request, Tab, TimeMsg, Tone, update,
+    ClientMsg, ClusterMsg, FileMsg, LessonFile, LessonMsg, Listed, MergeChoice, Model, Msg,
+    RecordField, RecordMsg, Request, Tab, TimeMsg, Tone, update,
 };
 use quorumscope::scene::{AnswerForm, LessonCard, LessonList, LessonPart, PuzzleCard, Reveal};
 use quorumscope::{lesson, link};
@@ -417,7 +417,9 @@ fn an_unexpected_action_gets_feedback() {
     let mut model = Model::new();
     open(&mut model, "lesson=siblings&step=6");
     assert!(!is_missed(&model), "nothing was tried");
-    update(&mut model, Msg::Client(0, ClientMsg::Put));
+    let siblings = model.scene().clients[0].siblings.clone();
+    let smaller = siblings.iter().min_by_key(|sibling| sibling.items.len()).expect("two siblings");
+    update(&mut model, Msg::Client(0, ClientMsg::Merge(MergeChoice::Keep(smaller.id))));
     watch(&mut model);
     assert!(is_missed(&model));
     update(&mut model, LessonMsg::Again);

@@ -64,9 +64,9 @@ fn opened(name: &str, step: u32) -> Model {
 
 #[test]
 fn a_question_shows_its_setup_once_however_the_learner_gets_there() {
-    let linked = opened("tour", 2);
-    assert_eq!(linked.scene().stage.nodes[1].state, NodeState::Down);
-    let mut walked = opened("tour", 1);
+    let linked = opened("quorum", 2);
+    assert_eq!(linked.scene().stage.nodes[2].state, NodeState::Down);
+    let mut walked = opened("quorum", 1);
     while walked.lesson().expect("a lesson").card.step == 1 {
         update(&mut walked, LessonMsg::Onward);
     }

@@ -4,7 +4,8 @@
 use crate::app_lessons::{card, onward, open, puzzle};
 use crate::scenarios::files_of;
 use quorumscope::app::{
-    ClientMsg, ClusterMsg, LessonMsg, Model, Msg, Panel, Request, Tab, TimeMsg, ViewMsg, update,
+    ClientMsg, ClusterMsg, LessonMsg, MergeChoice, Model, Msg, Panel, Request, Tab, TimeMsg,
+    ViewMsg, update,
 };
 use quorumscope::scene::{
     Activity, AnswerForm, LessonList, LessonPart, LessonProgress, LessonReview,
@@ -159,8 +160,8 @@ fn neither_a_shown_solution_nor_a_link_solves_a_puzzle() {
 #[test]
 fn a_task_that_is_done_is_praised_and_waits() {
     let mut model = Model::new();
-    open(&mut model, "lesson=tour&step=3");
-    update(&mut model, ClusterMsg::Restart(1));
+    open(&mut model, "lesson=tour&step=6");
+    update(&mut model, Msg::Client(0, ClientMsg::Merge(MergeChoice::Union)));
     while model.is_moving() {
         update(&mut model, TimeMsg::Frame(20_000));
     }
@@ -168,12 +169,12 @@ fn a_task_that_is_done_is_praised_and_waits() {
         LessonPart::Acts(task) => task.clone(),
         other => panic!("a task, not {other:?}"),
     };
-    assert_eq!(card(&model).step, 3, "nobody has pressed Next");
+    assert_eq!(card(&model).step, 6, "nobody has pressed Next");
     assert!(task(&model).is_done && !task(&model).is_shown);
     update(&mut model, LessonMsg::Onward);
-    assert_eq!(card(&model).step, 4);
+    assert_eq!(card(&model).step, 7);
     // Viewing the solution doesn't count as doing the task.
-    open(&mut model, "lesson=tour&step=3");
+    open(&mut model, "lesson=tour&step=6");
     update(&mut model, LessonMsg::Onward);
     onward(&mut model);
     assert!(task(&model).is_done && task(&model).is_shown);

@@ -1,6 +1,7 @@
 //! Files choose the stage's view, and lessons offer only the moves and terms that they have introduced.
 
 use crate::app_lessons::{card, onward, open, puzzle, record, watch};
+use crate::scenarios::{files_of, read};
 use quorumscope::app::{
     ClientMsg, ClusterMsg, FileMsg, LessonMsg, Model, MoveWord, Msg, Offer, RecordMsg, Tab,
     ViewMsg, update,
@@ -138,4 +139,33 @@ fn a_puzzle_and_a_lesson_end_with_their_own_words() {
     assert!(puzzle(&model).is_solved && card(&model).heard.ends_with("It took 2."));
     onward(&mut model);
     assert_eq!(card(&model).asks.as_deref(), Some("Keep 3 copies."));
+}
+
+#[test]
+fn every_built_in_lesson_names_its_view_and_ends_with_its_point() {
+    for path in files_of("lessons") {
+        let file: Value = serde_json::from_str(&read(&path)).expect("JSON");
+        let (lesson, name) = (&file["lesson"], path.display());
+        assert!(lesson["steps"][0]["view"].is_string() && lesson["point"].is_string(), "{name}");
+        assert!(lesson["puzzle"].is_null() || lesson["puzzle"]["after"].is_string(), "{name}");
+        for step in lesson["steps"].as_array().expect("steps") {
+            assert_eq!(step["you"].is_string(), step["allow"].is_array(), "{name}: {step}");
+        }
+    }
+}
+
+#[test]
+fn a_built_in_lesson_shows_a_term_only_after_using_it() {
+    let offer = |link: &str| {
+        let mut model = Model::new();
+        open(&mut model, link);
+        model.offer()
+    };
+    assert_eq!(offer("lesson=tour").counts, [true, false, false]);
+    assert_eq!(offer("lesson=tour&step=3").counts, [true; 3]);
+    let contexts =
+        [2, 3].map(|step| offer(&format!("lesson=vector-clocks&step={step}")).has_context);
+    assert_eq!(contexts, [false, true]);
+    assert!(!offer("lesson=quorum&step=8").has_sloppy_switch);
+    assert_eq!(opened(&file(json!([{"say": "Look."}]))).offer(), Offer::default());
 }

@@ -20,10 +20,7 @@ fn lessons() -> impl Iterator<Item = (String, Lesson)> {
 #[test]
 fn every_step_fits_beside_the_stage() {
     let is_panel = |look: &&Look| {
-        matches!(
-            look,
-            Look::Quorum | Look::Request | Look::Versions | Look::Replicas | Look::Diagram
-        )
+        matches!(look, Look::Quorum | Look::Request | Look::Replicas | Look::Diagram)
     };
     for (name, lesson) in lessons() {
         let fits = |text: String, most| assert!(text.chars().count() <= most, "{name}: {text}");

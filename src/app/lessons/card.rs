@@ -123,7 +123,9 @@ impl Model {
             return LessonPart::Tells { after: None, is_over: false };
         };
         let hands = open.is_speaking.then_some(&open.hands[..]);
-        let world = self.history.world();
+        // Moving in time must not reorder the items in an answer.
+        let observed = moment.observed();
+        let world = observed.world();
         if matches!(open.script_state, ScriptState::Ready) {
             return LessonPart::Asks(open.draft.form(prediction, hands, world));
         }
