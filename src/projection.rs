@@ -5,6 +5,8 @@
 //! world at the cursor. `cache` reuses unchanged parts between frames.
 
 mod cache;
+mod cargo;
+mod chip;
 mod client_card;
 mod clients;
 mod clocks;
@@ -41,6 +43,7 @@ mod waits;
 pub(crate) mod why;
 
 pub use cache::{SceneCache, scene, whole_account};
+pub(crate) use cargo::arrow_texts;
 pub use clocks::clock_entry;
 pub use flights::CROSS;
 #[expect(deprecated, reason = "a released path")]

@@ -1,5 +1,6 @@
 //! Draws the stage: partitions, ring, links, messages and cards.
 
+mod caption;
 mod roles;
 
 use super::palette::Palette;
@@ -10,15 +11,15 @@ use crate::scene::{
     Anchor, Area, FlightGlyph, FlightShape, FlightStatus, GroupArea, LinkFate, NodeColor, Point,
     Scene, Shape, Size, Stage, StageNeeds,
 };
-use crate::text::{log, page};
+use crate::text::log;
 use crate::time::SimTime;
 use roles::Card;
 
-/// Draws the stage at 16:9 and without controls, whatever the size of the window.
+/// Draws the stage and its caption at 16:9 and without controls, whatever the size of the window.
 pub(super) fn for_slide(view: &View<'_>, look: Look) -> Picture {
     let unit = if view.history.world().hosts().len() <= 8 { 600 } else { 900 };
     let selection = Selection {
-        stage: Size { width: 16 * unit, height: 9 * unit },
+        stage: Size { width: 16 * unit, height: 9 * unit - caption::height(unit) },
         is_large: false,
         needs: StageNeeds::default(),
         offers_settings: false,
@@ -26,14 +27,26 @@ pub(super) fn for_slide(view: &View<'_>, look: Look) -> Picture {
         message: None,
         ..view.selection.clone()
     };
-    draw(&projection::scene(&View { selection: &selection, ..*view }), look)
+    let scene = projection::scene(&View { selection: &selection, ..*view });
+    let quorum = view.history.world().cluster().policy.quorum;
+    let mut picture = draw_on(Size { width: 16 * unit, height: 9 * unit }, &scene, look);
+    caption::draw(&mut picture, &scene, (quorum.n, quorum.r, quorum.w), unit, look.palette());
+    picture
 }
 
 pub(super) fn draw(scene: &Scene, look: Look) -> Picture {
+    draw_on(scene.stage.size, scene, look)
+}
+
+/// Draws the stage in the top left corner of a picture.
+fn draw_on(size: Size, scene: &Scene, look: Look) -> Picture {
     let (stage, colors) = (&scene.stage, look.palette());
-    let title = log::picture(&log::length(scene.now.since(SimTime::ZERO)));
-    let mut drawing =
-        Drawing { out: Picture::new(stage.size, title, colors.ground), stage, colors };
+    let moment = log::picture(&log::length(scene.now.since(SimTime::ZERO)));
+    let headline = scene.headline.as_ref().map_or("", |headline| &headline.text);
+    let title = super::printable(format!("{moment}. {headline}").trim_end());
+    let title =
+        [title, super::printable(&stage.drawing.description)].join(" ").trim_end().to_owned();
+    let mut drawing = Drawing { out: Picture::new(size, title, colors.ground), stage, colors };
     drawing.partition();
     drawing.shapes(&stage.drawing.below);
     drawing.links();
@@ -132,8 +145,7 @@ impl Drawing<'_> {
             stage.letters,
             paint,
         );
-        let mut text = page::pill(&flight.label, flight.status).to_string();
-        text.extend(flight.versions.iter().map(|version| format!(" {}", version.letter())));
-        out.text(&label(&text, place, Anchor::Middle, stage.letters), colors.ink);
+        let ink = flight.color.map_or(colors.ink, |color| colors.version(color.0.into()));
+        out.text(&label(&flight.text, place, Anchor::Middle, stage.letters), ink);
     }
 }

@@ -3,12 +3,13 @@
 use super::palette::Palette;
 use super::picture::{WEIGHT, label};
 use super::{Color, Look, Paint, Picture};
-use crate::projection::{SceneCache, Selection, Stretch, TimeWindow, View};
+use crate::projection::{SceneCache, Selection, Stretch, TimeWindow, View, arrow_texts};
 use crate::scene::{
     Anchor, Area, Label, LandmarkKind, Lane, Point, Size, Stroke, Timeline, stroke_at,
 };
+use crate::sim::trace::find;
 use crate::text::page::{self, export, timeline};
-use crate::text::width::shortened;
+use crate::text::width::{shortened, width};
 use crate::time::SimTime;
 
 /// The picture's width and the margins around the lanes, in tenths of a pixel.
@@ -18,8 +19,9 @@ const RIGHT: i32 = 300;
 const TOP: i32 = 520;
 const BOTTOM: i32 = 680;
 const LETTERS: i32 = 130;
-/// With more messages than this, labels would hide the arrows.
+/// With more messages than this, labels would hide the arrows. Values show for twice as many.
 const LABELED_MAX: usize = 24;
+const LABEL_WIDTH_MAX: f32 = 1_600.0;
 
 /// Draws the run up to the playhead, or the visible range if the user has zoomed or panned.
 pub(super) fn for_slide(view: &View<'_>, look: Look) -> Picture {
@@ -36,10 +38,22 @@ pub(super) fn for_slide(view: &View<'_>, look: Look) -> Picture {
     };
     let window = TimeWindow::of(stretch, &time, size.width);
     let selection = Selection { timeline: size, window, ..view.selection.clone() };
-    draw(&cache.scene(&View { selection: &selection, ..*view }).timeline, until, look.palette())
+    let timeline = cache.scene(&View { selection: &selection, ..*view }).timeline;
+    let index = cache.index(view.history);
+    let texts = |stroke: &Stroke| {
+        let sent = find(view.history.whole_trace(), stroke.events.0).and_then(|sent| sent.flight());
+        sent.map(|flight| arrow_texts(index, world, &flight.envelope)).unwrap_or_default()
+    };
+    draw(&timeline, until, look.palette(), texts)
 }
 
-fn draw(timeline: &Timeline, until: SimTime, colors: &'static Palette) -> Picture {
+/// `texts` returns an arrow's possible labels, longest first.
+fn draw(
+    timeline: &Timeline,
+    until: SimTime,
+    colors: &'static Palette,
+    texts: impl Fn(&Stroke) -> Vec<String>,
+) -> Picture {
     let size = Size { width: WIDTH, height: TOP + timeline.size.height + BOTTOM };
     let out = Picture::new(size, page::lesson::TIMELINE.to_owned(), colors.ground);
     let end = timeline.scale.x_of(until);
@@ -50,7 +64,13 @@ fn draw(timeline: &Timeline, until: SimTime, colors: &'static Palette) -> Pictur
     let is_visible =
         |stroke: &&Stroke| stroke.times.0 < until && stroke.from.x <= end && stroke.to.x >= 0;
     let strokes: Vec<&Stroke> = timeline.strokes.iter().filter(is_visible).collect();
-    strokes.iter().for_each(|stroke| drawing.message(stroke, strokes.len() <= LABELED_MAX));
+    // Values get room before acknowledgments do.
+    let mut labeled: Vec<_> = strokes.iter().map(|stroke| (*stroke, texts(stroke))).collect();
+    labeled.sort_by_key(|(_, texts)| texts.len() == 1);
+    for (stroke, texts) in labeled {
+        let is_few = strokes.len() <= if texts.len() == 1 { LABELED_MAX } else { 2 * LABELED_MAX };
+        drawing.message(stroke, if is_few { &texts } else { &[] });
+    }
     drawing.legend(&strokes);
     for (label, color) in &drawing.labels {
         drawing.out.rectangle(label.area.grown(15), 40, Paint::solid(colors.ground));
@@ -86,8 +106,8 @@ impl Drawing<'_> {
         has_room
     }
 
-    /// Labels a line at a spot that is clear of all messages except `own`, if there is one.
-    fn label_along(&mut self, text: &str, [from, to]: [Point; 2], own: Option<u64>) {
+    /// Labels a line at a spot that is clear of all messages except `own`, and returns true if there is one.
+    fn label_along(&mut self, text: &str, [from, to]: [Point; 2], own: Option<u64>) -> bool {
         for percent in [50, 30, 70, 80] {
             let along = |from: i32, to: i32| from + (to - from) * percent / 100;
             let spot = Point { x: along(from.x, to.x) - LEFT, y: along(from.y, to.y) - TOP };
@@ -95,9 +115,10 @@ impl Drawing<'_> {
             let is_clear =
                 others.all(|other| stroke_at(std::slice::from_ref(other), spot, 180).is_none());
             if is_clear && self.try_label(text, at(spot.x, spot.y), self.colors.ink) {
-                return;
+                return true;
             }
         }
+        false
     }
 
     fn axis(&mut self) {
@@ -165,7 +186,7 @@ impl Drawing<'_> {
         }
     }
 
-    fn message(&mut self, stroke: &Stroke, has_label: bool) {
+    fn message(&mut self, stroke: &Stroke, texts: &[String]) {
         let (color, dashes) = self.colors.message(stroke.role);
         let [from, to] = [stroke.from, stroke.to].map(|point| clipped(stroke, point, self.end));
         self.out.line(&[from, to], Paint::line(color, 16).dashed(dashes));
@@ -175,8 +196,12 @@ impl Drawing<'_> {
             self.out.arrowhead(from, to, color);
         }
         let is_long = (to.x - from.x).abs() > 8 * LETTERS || (to.y - from.y).abs() > 3 * LETTERS;
-        if has_label && is_long {
-            self.label_along(stroke.kind.label(), [from, to], Some(stroke.id));
+        let fits =
+            |text: &&String| is_long && width(text, LETTERS as f32, WEIGHT) <= LABEL_WIDTH_MAX;
+        for text in texts.iter().filter(fits) {
+            if self.label_along(text, [from, to], Some(stroke.id)) {
+                break;
+            }
         }
     }
 

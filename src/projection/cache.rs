@@ -155,7 +155,7 @@ impl SceneCache {
         let key = world.names().key_or_unused(&selection.key);
         let request_view = RequestView::of(&index, trace, selection.request);
         let (versions, lost_ops) = (
-            LiveVersions::of(&index, world, key),
+            LiveVersions::of(&index, world, key).with_clocks(selection.view == StageView::Versions),
             lost_writes(&index.ledger, world, world.now(), key),
         );
         let (live, lost, selected) = (&versions, &lost_ops[..], selection.node);
@@ -171,7 +171,8 @@ impl SceneCache {
         let coordinators =
             RequestView::all_coordinators(&index, world, trace, request_view.as_ref());
 
-        let nodes = NodesDrawing { world, layout, key, live, now, selected, coordinators };
+        let nodes =
+            NodesDrawing { index: &index, world, layout, key, live, now, selected, coordinators };
         let clients =
             ClientCards { index: &index, trace, world, layout, now, key: key.id, live, lost };
         let mut stage = Stage {

@@ -4,7 +4,7 @@
 mod drawing;
 
 use super::layout::Layout;
-use super::live_versions::{LiveVersions, items};
+use super::live_versions::{LiveVersions, Source};
 use super::node_status::reachable;
 use super::nodes::{activity, activity_of, request_kind};
 use super::request::Coordinator;
@@ -16,17 +16,15 @@ use crate::scene::{Activity, Area, CardTone, HeldValue, Mark, RequestKind, Reque
 use crate::sim::client::{Client, Ended};
 use crate::sim::trace::TraceEvent;
 use crate::sim::world::World;
-use crate::text::log;
 use crate::text::page::{self, ClientResult, Texts};
 use crate::time::{SimDuration, SimTime};
-use std::rc::Rc;
 
 pub struct ClientCards<'a> {
     pub index: &'a TraceIndex,
     pub world: &'a World,
     pub layout: &'a Layout,
     pub now: SimTime,
-    /// The selected key. Only its versions have letters.
+    /// The selected key. `live` has its versions.
     pub key: KeyId,
     pub live: &'a LiveVersions,
     pub trace: &'a [TraceEvent],
@@ -124,7 +122,12 @@ impl ClientCards<'_> {
     fn read(&self, client: &Client, ended: Ended) -> Vec<HeldValue> {
         let none = LiveVersions::default();
         let live = if ended.key == self.key { self.live } else { &none };
-        client.held.get(&ended.key).map(|held| live.values(&held.siblings)).unwrap_or_default()
+        let source = Source { index: self.index, world: self.world, key: ended.key };
+        client
+            .held
+            .get(&ended.key)
+            .map(|held| live.values(source, &held.siblings))
+            .unwrap_or_default()
     }
 
     fn found(&self, client: &Client, ended: Ended) -> CardText {
@@ -167,8 +170,13 @@ impl ClientCards<'_> {
     fn written(&self, op: OpId) -> Option<HeldValue> {
         let value =
             self.index.ledger.get(op)?.value.as_ref().filter(|value| !value.is_tombstone())?;
-        let (text, letter) = (Rc::from(log::value(value)), self.live.letter_of_write(op));
-        Some(HeldValue { text, items: items(value), letter, tombstone: false })
+        let cart = LiveVersions::default().bare(value);
+        let version = self.live.siblings().find(|version| version.origin == op);
+        let source = Source { index: self.index, world: self.world, key: self.key };
+        let sibling =
+            version.and_then(|one| self.live.values(source, std::slice::from_ref(one)).pop());
+        // The card already names the writer.
+        Some(sibling.map_or(cart, |sibling| HeldValue { writer: None, ..sibling }))
     }
 
     /// Explains why a request failed.

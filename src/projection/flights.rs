@@ -1,6 +1,7 @@
 //! In-flight messages. Routes and labels are prepared once per step, so each frame only has to interpolate
 //! positions.
 
+use super::cargo;
 use super::layout::{Layout, tenths};
 use super::live_versions::LiveVersions;
 use super::messages::{label, role};
@@ -9,16 +10,16 @@ use super::trace_index::TraceIndex;
 use super::typeset::Font;
 use super::view::Selection;
 use crate::dynamo::ids::Endpoint;
-use crate::dynamo::message::Message;
 use crate::scene::{
-    Area, FlightGlyph, FlightLabel, FlightPath, FlightRole, FlightShape, FlightStatus, Point,
-    Stage, VersionLetter,
+    Area, FlightGlyph, FlightLabel, FlightPath, FlightRole, FlightShape, FlightStatus, HeldValue,
+    Point, Stage,
 };
 use crate::sim::flight as sim;
 use crate::sim::history::History;
 use crate::sim::names::Names;
 use crate::sim::trace::{TraceKind, find};
-use crate::text::page;
+use crate::sim::world::World;
+use crate::text::page::{self, carts};
 use crate::time::{SimDuration, SimTime};
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -30,8 +31,10 @@ const LETTERS: f64 = 12.0;
 const PILL_HEIGHT: f64 = 24.0;
 const PILL_PADDING: f64 = 9.0;
 const PILL_WEIGHT: u16 = 600;
-/// Maximum number of version letters on a pill.
-const VERSIONS_MAX: usize = 4;
+/// The widest pill that shows values, in unscaled CSS pixels.
+const PILL_WIDTH_MAX: f64 = 200.0;
+/// A longer text must be readable for this share of the way on which the shortest is.
+const READABLE_SHARE: f64 = 0.5;
 /// Above this many messages, pills become unreadable.
 const PILLS_MAX: usize = 80;
 /// Spacing between held messages on a link, in thousandths of the route.
@@ -46,7 +49,9 @@ pub struct Prepared {
     from: Rc<str>,
     to: Rc<str>,
     label: FlightLabel,
-    versions: Vec<VersionLetter>,
+    text: Rc<str>,
+    values: Vec<HeldValue>,
+    cargo: Option<Rc<str>>,
     role: FlightRole,
     route: Route,
     cards: [Area; 2],
@@ -99,24 +104,22 @@ impl Preparing<'_> {
         // Skip this if there are too many messages to draw pills.
         if prepared.len() <= PILLS_MAX {
             for this in &mut prepared {
-                this.clear = this.route.clear_part(this.pill, self.layout.stage(), self.obstacles);
+                self.choose_text(world, this);
             }
         }
         prepared
     }
 
     #[must_use]
-    pub fn one(&self, flight: &Rc<sim::Flight>, status: FlightStatus) -> Prepared {
+    fn one(&self, flight: &Rc<sim::Flight>, status: FlightStatus) -> Prepared {
         let envelope = &flight.envelope;
         let label = label(self.index, self.names, envelope);
-        let versions = self.carried(&envelope.message);
-        let mut text = page::pill(&label, status);
-        for version in &versions {
-            text.to_mut().extend([' ', version.letter()]);
-        }
+        let text = page::pill(&label, status);
         Prepared {
             pill: pill_size(self.layout, &text),
-            versions,
+            text: text.into(),
+            values: Vec::new(),
+            cargo: None,
             clear: None,
             flight: Rc::clone(flight),
             from: Rc::clone(self.names.endpoint(envelope.from)),
@@ -130,20 +133,29 @@ impl Preparing<'_> {
         }
     }
 
-    /// Returns the letters of the live versions that a message carries, if there are only a few.
-    fn carried(&self, message: &Message) -> Vec<VersionLetter> {
-        let record = match message {
-            Message::ReplicaPut { record, .. } => Some(record),
-            Message::ReplicaGetDone { record, .. } => record.as_ref(),
-            Message::Reply(reply) => reply.record.as_ref(),
-            _ => None,
-        };
-        let few = record.filter(|record| record.siblings.len() <= VERSIONS_MAX);
-        let versions = few.into_iter().flat_map(|record| &record.siblings);
-        let mut letters: Vec<_> =
-            versions.filter_map(|one| self.live.letter_of_write(one.origin)).collect();
-        letters.sort_unstable();
-        letters
+    /// Gives a pill the longest text that its route has room for, and finds where it's readable.
+    fn choose_text(&self, world: &World, this: &mut Prepared) {
+        let message = (&this.flight.envelope.message, &this.label);
+        this.values = cargo::carried(self.index, world, self.live, message);
+        this.cargo = (!this.values.is_empty()).then(|| cargo::whole(&this.values).into());
+        let clear = |pill| this.route.clear_part(pill, self.layout.stage(), self.obstacles);
+        let length = |clear: Option<(f64, f64)>| clear.map_or(0.0, |(first, last)| last - first);
+        let mut options = Vec::new();
+        for text in cargo::texts(&this.label, &this.values) {
+            let text =
+                if this.status == FlightStatus::Doomed { carts::doomed(&text) } else { text };
+            let pill = pill_size(self.layout, &text);
+            if pill.0 <= self.layout.units(PILL_WIDTH_MAX) {
+                options.extend(clear(pill).map(|clear| (text, pill, Some(clear))));
+            }
+        }
+        let most = options.iter().map(|(.., clear)| length(*clear)).fold(0.0, f64::max);
+        match options.into_iter().find(|(.., clear)| length(*clear) >= READABLE_SHARE * most) {
+            Some((text, pill, clear)) => {
+                (this.text, this.pill, this.clear) = (text.into(), pill, clear)
+            }
+            None => this.clear = clear(this.pill),
+        }
     }
 
     /// Returns the messages lost shortly before `time`, and when each was lost.
@@ -199,7 +211,14 @@ impl Prepared {
             from: Rc::clone(&self.from),
             to: Rc::clone(&self.to),
             label: self.label.clone(),
-            versions: self.versions.clone(),
+            text: Rc::clone(&self.text),
+            cargo: self.cargo.clone(),
+            color: self
+                .values
+                .first()
+                .filter(|_| self.values.len() == 1)
+                .and_then(|only| only.color),
+            versions: self.values.iter().filter_map(|value| value.letter).collect(),
             role: self.role,
             status: self.status,
             selected: selected == Some(self.flight.id.0),

@@ -1,14 +1,16 @@
-//! The live versions of a key. Each sibling gets a letter that identifies it throughout the page.
+//! The live versions of a key. Also formats its versions for cards and messages.
 
+use super::clocks;
 use super::trace_index::{TraceIndex, WrittenVersion, first_free};
 use crate::check::judge::whole;
-use crate::dynamo::ids::{Key, OpId};
+use crate::dynamo::ids::{Key, KeyId};
 use crate::dynamo::quorum::plan::Replica;
 use crate::dynamo::value::Value;
 use crate::dynamo::version::{Record, Version};
-use crate::scene::{HeldValue, VersionLetter};
+use crate::scene::{HeldValue, Order, VersionLetter};
 use crate::sim::world::World;
 use crate::text::log;
+use crate::text::page::carts;
 use std::cmp::Reverse;
 use std::rc::Rc;
 
@@ -21,6 +23,16 @@ pub struct LiveVersions {
     has_diverged: bool,
     /// Items common to all stored copies. Cards omit these first when space is tight.
     common: Vec<Rc<str>>,
+    /// Whether versions without siblings show their clocks too.
+    shows_clocks: bool,
+}
+
+/// Where to look up a version's writer and clock.
+#[derive(Clone, Copy)]
+pub struct Source<'a> {
+    pub index: &'a TraceIndex,
+    pub world: &'a World,
+    pub key: KeyId,
 }
 
 impl LiveVersions {
@@ -43,7 +55,12 @@ impl LiveVersions {
         let carts: Vec<Vec<Rc<str>>> = compared.map(|version| items(&version.value)).collect();
         let mut common = carts.first().cloned().unwrap_or_default();
         common.retain(|item| carts.iter().all(|cart| cart.contains(item)));
-        Self { whole, lettered, has_diverged, common }
+        Self { whole, lettered, has_diverged, common, shows_clocks: false }
+    }
+
+    #[must_use]
+    pub fn with_clocks(self, shows_clocks: bool) -> Self {
+        Self { shows_clocks, ..self }
     }
 
     /// Returns all live versions as one record.
@@ -65,31 +82,43 @@ impl LiveVersions {
         self.lettered.iter().find(|(live, _)| live.same_as(version)).map(|(_, letter)| *letter)
     }
 
-    /// Returns the letter of the version that a request wrote.
-    #[must_use]
-    pub fn letter_of_write(&self, op: OpId) -> Option<VersionLetter> {
-        self.lettered.iter().find(|(live, _)| live.origin == op).map(|(_, letter)| *letter)
+    /// Returns the live versions if there are several.
+    pub fn siblings(&self) -> impl Iterator<Item = &Rc<Version>> {
+        self.lettered.iter().map(|(live, _)| live)
     }
 
-    /// Formats versions for a card, sorted by letter.
+    /// Formats a key's versions for a card or a message, sorted by color.
     #[must_use]
-    pub fn values(&self, versions: &[Rc<Version>]) -> Vec<HeldValue> {
-        let mut values: Vec<HeldValue> = versions.iter().map(|one| self.value(one)).collect();
-        values.sort_by_key(|value| value.letter);
+    pub fn values(&self, source: Source<'_>, versions: &[Rc<Version>]) -> Vec<HeldValue> {
+        let value = |one: &Rc<Version>| self.value(source, one, versions.len() > 1);
+        let mut values: Vec<HeldValue> = versions.iter().map(value).collect();
+        values.sort_by_key(|value| value.color);
         values
     }
 
-    /// Formats a version, listing its distinguishing items first.
-    fn value(&self, version: &Version) -> HeldValue {
-        let mut items = items(&version.value);
+    /// Formats a version. `has_company` is true if its copy holds others too.
+    fn value(&self, source: Source<'_>, version: &Version, has_company: bool) -> HeldValue {
+        let written = source.index.written(source.key, version).filter(|written| !written.mixed);
         let letter = self.letter(version);
-        items.sort_by_key(|item| self.common.contains(item));
+        let is_sibling = has_company || letter.is_some();
+        let has_clock = is_sibling || self.shows_clocks;
         HeldValue {
-            text: Rc::from(log::value(&version.value)),
-            items,
-            tombstone: version.value.is_tombstone(),
             letter,
+            color: written.map(|written| written.letter),
+            writer: written.filter(|_| is_sibling).map(|written| Rc::clone(&written.author)),
+            clock: has_clock.then(|| clock(source.world, version)).flatten(),
+            clock_matters: self.shows_clocks,
+            ..self.bare(&version.value)
         }
+    }
+
+    /// Formats a value without its version, listing its distinguishing items first.
+    #[must_use]
+    pub fn bare(&self, value: &Value) -> HeldValue {
+        let mut items = items(value);
+        items.sort_by_key(|item| self.common.contains(item));
+        let (text, tombstone) = (Rc::from(log::value(value)), value.is_tombstone());
+        HeldValue { text, items, tombstone, ..HeldValue::default() }
     }
 
     /// Returns the items missing from a copy (possibly none), or `None` if the copy is up to date.
@@ -110,6 +139,16 @@ impl LiveVersions {
         missing.dedup();
         Some(missing)
     }
+}
+
+/// Returns the clock or timestamp that orders a version. A log or the order of arrival needs neither.
+fn clock(world: &World, version: &Version) -> Option<Rc<str>> {
+    let text = match clocks::order(world) {
+        Order::Events | Order::Clocks => carts::short_clock(&clocks::version_clock(world, version)),
+        Order::Time => carts::short_stamp(version.timestamp_us),
+        Order::Leader | Order::Arrival => return None,
+    };
+    (!text.is_empty()).then(|| text.into())
 }
 
 /// Pairs each sibling with its letter. Two can have the same one if a replaced version is live again, as it is

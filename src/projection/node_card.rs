@@ -1,11 +1,12 @@
 //! Draws a node's card: its name, its copy of the key, a status line and its position in the preference list.
 //! Nothing extends outside the card.
 
+use super::chip;
 use super::layout::Layout;
 use super::pen::Pen;
 use super::typeset::Font;
 use crate::scene::{
-    Anchor, Area, CardForm, HeldValue, Mark, NodeStatus, Point, RequestOutcome, Role, VersionLetter,
+    Anchor, Area, CardForm, HeldValue, Mark, NodeStatus, Point, RequestOutcome, Role,
 };
 use crate::text::page;
 use std::rc::Rc;
@@ -20,9 +21,6 @@ pub struct CardContent<'a> {
     pub place: Option<String>,
     pub leads: bool,
 }
-
-/// CSS classes for siblings, indexed by letter.
-const VERSION_ROLES: [Role; 4] = [Role::Chip0, Role::Chip1, Role::Chip2, Role::Chip3];
 
 fn status_role(status: &NodeStatus) -> Role {
     match status {
@@ -87,46 +85,29 @@ impl Pen<'_> {
         crown.right() + self.units(6.0)
     }
 
-    /// Draws a version as a chip, with its letter if it has siblings.
-    fn chip(&mut self, value: &HeldValue, more: u32, at: Area, letters: f64) {
-        let font = self.font(letters, 600);
-        // Use less padding for siblings, to show more of how they differ.
-        let padding = self.units(if value.letter.is_some() { 3.0 } else { 6.0 });
-        let before = self.letter_room(font, value.letter);
-        let rest = if more > 0 { page::and_more("", more) } else { String::new() };
-        let room = at.width - 2 * padding - before - font.width(&rest);
-        let text = font.fitted_version(value, room) + &rest;
-        let width = (font.width(&text) + before + 2 * padding).min(at.width);
-        let role = value.letter.map_or(Role::Chip, |VersionLetter(at)| {
-            VERSION_ROLES[usize::from(at) % VERSION_ROLES.len()]
-        });
-        let area = Area { width, ..at };
-        self.marks.push(role.boxed(area, self.units(5.5)));
-        let y = at.middle().y;
-        self.letter(font, value.letter, Point { x: at.left + padding, y });
-        self.text(
-            font,
-            &text,
-            Point { x: at.left + padding + before, y },
-            Anchor::Start,
-            Role::Value,
-        );
-    }
-
-    /// Draws a card's only version, wrapping it onto two lines if that makes it fit.
+    /// Draws a card's only version. Its clock goes below it, and otherwise it may wrap onto two lines.
     fn only_version(&mut self, value: &HeldValue, y: i32, room: Area) {
         let (whole, padding) = (page::held(value), self.units(6.0));
         let (large, font) = (self.font(13.5, 600), self.font(12.0, 600));
-        let width = room.width - 2 * padding - self.letter_room(large, value.letter);
-        let Some(lines) = font.wrapped(&whole, width).filter(|_| value.letter.is_none()) else {
+        let note_font = self.note_font();
+        let fits = |clock: &&Rc<str>| note_font.width(clock) <= room.width - self.units(3.0);
+        if let Some(clock) = value.clock.as_ref().filter(fits) {
+            let at = Area { top: y - self.units(18.0), height: self.units(19.0), ..room };
+            self.chip(&HeldValue { clock: None, ..value.clone() }, at, 12.0);
+            let below = Point { x: room.left + self.units(3.0), y: y + self.units(10.0) };
+            return self.text(note_font, clock, below, Anchor::Start, Role::Muted);
+        }
+        let width = room.width - 2 * padding;
+        let Some(lines) = font.wrapped(&whole, width).filter(|_| value.writer.is_none()) else {
             let height = self.units(24.0);
-            let letters = if large.width(&whole) <= width { 13.5 } else { 12.0 };
-            return self.chip(value, 0, Area { top: y - height / 2, height, ..room }, letters);
+            let is_large = value.writer.is_none() && large.width(&whole) <= width;
+            let at = Area { top: y - height / 2, height, ..room };
+            return self.chip(value, at, if is_large { 13.5 } else { 12.0 });
         };
         let width = font.width(lines[0]).max(font.width(lines[1])) + 2 * padding;
         let height = self.units(34.0);
         let area = Area { top: y - height / 2, height, width, ..room };
-        self.marks.push(Role::Chip.boxed(area, self.units(5.5)));
+        self.marks.push(chip::roles(value).0.boxed(area, self.units(5.5)));
         for (line, offset) in lines.into_iter().zip([-7.5, 7.0]) {
             let at = Point { x: room.left + padding, y: y + self.units(offset) };
             self.text(font, line, at, Anchor::Start, Role::Value);
@@ -150,7 +131,7 @@ impl Pen<'_> {
                     if row == 1 && content.more > 0 {
                         let font = self.font(12.0, 600);
                         let text = font.fitted(
-                            &page::more_rows(content.more + 1, value.letter.is_some()),
+                            &page::more_rows(content.more + 1, value.writer.is_some()),
                             at.width,
                         );
                         self.text(
@@ -161,7 +142,7 @@ impl Pen<'_> {
                             Role::Value,
                         );
                     } else {
-                        self.chip(value, 0, at, 12.0);
+                        self.chip(value, at, 12.0);
                     }
                 }
             }
@@ -201,18 +182,21 @@ impl Pen<'_> {
         self.text(font, &text, at, Anchor::Start, status_role(status));
     }
 
-    /// Draws only the siblings' letters, because their values don't fit on a small card.
-    fn letters(&mut self, content: &CardContent<'_>, at: Area) {
-        let (font, mut place) = (self.font(12.0, 600), Point { x: at.left, y: at.middle().y });
-        for value in content.holds {
-            self.letter(font, value.letter, place);
-            place.x += self.letter_room(font, value.letter);
+    /// Draws several versions or cells in one line: side by side if they fit, or else their number.
+    fn several(&mut self, content: &CardContent<'_>, at: Area) {
+        let font = self.font(12.0, 600);
+        let fits = |value| 2 * (font.width(&chip::gist(value)) + self.units(6.0)) <= at.width;
+        if content.more == 0 && content.holds.iter().all(fits) {
+            return self.chips_in_row(content.holds, at);
         }
-        if content.more > 0 {
-            let more =
-                font.shortened(page::and_more("", content.more).trim(), at.right() - place.x);
-            self.text(font, &more, place, Anchor::Start, Role::Value);
-        }
+        let count = content.holds.len() + usize::try_from(content.more).unwrap_or(0);
+        let text = match content.holds {
+            [cell, ..] if cell.writer.is_none() => {
+                font.fitted(&[format!("{}{}", cell.text, page::carts::REST)], at.width)
+            }
+            _ => font.fitted(&page::carts::version_count(count), at.width),
+        };
+        self.text(font, &text, Point { x: at.left, ..at.middle() }, Anchor::Start, Role::Value);
     }
 
     fn small(&mut self, content: &CardContent<'_>) {
@@ -221,14 +205,13 @@ impl Pen<'_> {
         let left = self.name(content.name, area.middle().y, (22.0, 12.5), content.leads);
         let right = area.right() - self.units(4.0);
         if let Some(first) = content.holds.first() {
-            let others = u32::try_from(content.holds.len() - 1).unwrap_or(0);
             let height = self.units(16.5);
             let top = area.top + self.units(3.5);
             let at = Area { left, top, width: right - left, height };
-            if others == 0 || content.holds.iter().any(|value| value.letter.is_none()) {
-                self.chip(first, content.more + others, at, 12.0);
+            if content.holds.len() == 1 {
+                self.chip(first, at, 12.0);
             } else {
-                self.letters(content, at);
+                self.several(content, at);
             }
         }
         let (font, y) = (self.font(11.0, 600), area.top + self.units(28.5));

@@ -2,7 +2,7 @@
 
 use super::client_card::ClientCards;
 use super::layout::Layout;
-use super::live_versions::LiveVersions;
+use super::live_versions::{LiveVersions, Source};
 use super::messages::outcome;
 use super::node_card::{self, CardContent};
 use super::node_status::StatusView;
@@ -106,6 +106,7 @@ pub fn leader_role(world: &World, host: &Host, key: Key) -> LeaderRole {
 }
 
 pub struct NodesDrawing<'a> {
+    pub index: &'a TraceIndex,
     pub world: &'a World,
     pub layout: &'a Layout,
     pub key: Key,
@@ -229,11 +230,12 @@ impl NodesDrawing<'_> {
         {
             let first = cells.iter().take(NAMED_MAX).map(|(name, text)| {
                 let text: Rc<str> = Rc::from(log::cell(name, text));
-                HeldValue { items: vec![Rc::clone(&text)], text, letter: None, tombstone: false }
+                HeldValue { items: vec![Rc::clone(&text)], text, ..HeldValue::default() }
             });
             return (first.collect(), more(cells.iter().count()));
         }
-        let mut siblings = self.live.values(&record.siblings);
+        let source = Source { index: self.index, world: self.world, key: self.key.id };
+        let mut siblings = self.live.values(source, &record.siblings);
         siblings.truncate(NAMED_MAX);
         (siblings, more(record.siblings.len()))
     }

@@ -2,7 +2,7 @@
 
 use super::layout::Layout;
 use super::typeset::Font;
-use crate::scene::{Anchor, Area, Mark, Point, Role, VersionLetter};
+use crate::scene::{Anchor, Area, Mark, Point, Role};
 
 /// The drawing context for one card.
 pub struct Pen<'a> {
@@ -40,28 +40,4 @@ impl<'a> Pen<'a> {
             self.marks.push(Mark::Text(font.label(text, at, anchor, role)));
         }
     }
-
-    /// Returns the width reserved for a version's letter.
-    #[must_use]
-    pub fn letter_room(&self, font: Font, letter: Option<VersionLetter>) -> i32 {
-        let width = |letter: VersionLetter| font.width(&letter.letter().to_string());
-        letter.map_or(0, |letter| width(letter) + self.units(8.0))
-    }
-
-    /// Draws a version's letter on a badge, so it doesn't read as "a milk".
-    pub fn letter(&mut self, font: Font, letter: Option<VersionLetter>, at: Point) {
-        if let Some(letter) = letter {
-            let text = letter.letter().to_string();
-            let (width, height) = (font.width(&text) + self.units(5.0), self.units(13.0));
-            let area = Area { left: at.x, top: at.y - height / 2, width, height };
-            self.marks.push(letter_role(letter).boxed(area, self.units(4.0)));
-            let middle = Point { y: at.y - self.units(0.6), ..area.middle() };
-            self.text(font, &text, middle, Anchor::Middle, Role::LetterText);
-        }
-    }
-}
-
-fn letter_role(VersionLetter(at): VersionLetter) -> Role {
-    const ROLES: [Role; 4] = [Role::Letter0, Role::Letter1, Role::Letter2, Role::Letter3];
-    ROLES[usize::from(at) % ROLES.len()]
 }

@@ -73,27 +73,13 @@ impl Font {
         }
     }
 
-    /// Lists as many items as fit, followed by a count of the rest.
+    /// Lists as many items as fit, followed by an ellipsis. A count could be read as a quantity.
     #[must_use]
     pub fn fitted_items(self, items: &[&str], room: i32) -> String {
-        let whole = items.join(", ");
-        if self.width(&whole) <= room || items.len() < 2 {
-            return self.shortened(&whole, room);
-        }
-        let some = |kept: usize| {
-            page::and_more(
-                &items[..kept].join(", "),
-                u32::try_from(items.len() - kept).unwrap_or(0),
-            )
-        };
-        let fits = |text: &String| self.width(text) <= room;
-        // A bare "eggs +1" can be read as two eggs.
-        let counted = (1..items.len()).rev().map(some);
-        let text = counted.clone().map(|text| text + page::MORE).chain(counted).find(fits);
-        text.unwrap_or_else(|| {
-            let more = page::and_more("", u32::try_from(items.len() - 1).unwrap_or(0));
-            self.shortened(items[0], room - self.width(&more)) + &more
-        })
+        // A cart can have far more items than any card has room for.
+        let lists = (1..=items.len()).map(|kept| page::carts::some_items(items, kept));
+        let fitting = lists.take_while(|text| self.width(text) <= room).last();
+        fitting.unwrap_or_else(|| self.shortened(&items.join(", "), room))
     }
 
     /// Creates a label anchored at `at` and centered vertically on it.
@@ -130,13 +116,9 @@ mod tests {
         let items = ["milk", "eggs", "bread"];
         let room = |text: &str| FONT.width(text);
         assert_eq!(FONT.fitted_items(&items, 1_000), "milk, eggs, bread");
-        assert_eq!(
-            FONT.fitted_items(&items, room("milk, eggs, bread") - 1),
-            format!("milk +2{}", page::MORE)
-        );
-        assert_eq!(FONT.fitted_items(&items, room("milk +2")), "milk +2");
-        let tight = FONT.fitted_items(&items, room("m… +2"));
-        assert!(tight.ends_with("… +2") && FONT.width(&tight) <= room("m… +2"), "{tight}");
+        assert_eq!(FONT.fitted_items(&items, room("milk, eggs, bread") - 1), "milk, eggs…");
+        assert_eq!(FONT.fitted_items(&items, room("milk…")), "milk…");
+        assert_eq!(FONT.fitted_items(&items, room("mi…") + 1), "mi…");
     }
 
     #[test]

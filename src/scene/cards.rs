@@ -117,17 +117,25 @@ pub struct NodeGlyph {
 }
 
 /// A stored value, formatted for a card.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct HeldValue {
     pub text: Rc<str>,
     /// Its items, with the distinguishing ones first.
     pub items: Vec<Rc<str>>,
     /// Set only while there are several live siblings.
     pub letter: Option<VersionLetter>,
+    /// The color that it has for life. `None` for a cell, or a row that mixes several writes.
+    pub color: Option<VersionLetter>,
+    /// Who wrote it. Set only while there are several live siblings.
+    pub writer: Option<Rc<str>>,
+    /// Its clock or timestamp. Set in the versions view, and for siblings.
+    pub clock: Option<Rc<str>>,
+    /// Whether the clock gets room before the writer does.
+    pub clock_matters: bool,
     pub tombstone: bool,
 }
 
-/// A letter that identifies a sibling on nodes, on clients and in the version graph.
+/// The index of a version's color. The page names a version by its writer and never shows the letter.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct VersionLetter(pub u8);
 

@@ -65,7 +65,13 @@ pub struct FlightGlyph {
     /// The recipient's name.
     pub to: Rc<str>,
     pub label: FlightLabel,
-    /// The letters of the live siblings it carries.
+    /// What its pill says: the values it carries if they fit, and otherwise its label.
+    pub text: Rc<str>,
+    /// The values it carries, in full.
+    pub cargo: Option<Rc<str>>,
+    /// The color of the version it carries, if there is exactly one.
+    pub color: Option<VersionLetter>,
+    /// The colors of the live siblings it carries.
     pub versions: Vec<VersionLetter>,
     pub role: FlightRole,
     pub status: FlightStatus,

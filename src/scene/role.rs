@@ -55,6 +55,7 @@ pub(crate) enum Role {
     Chip2,
     #[strum(serialize = "chip version-3")]
     Chip3,
+    /// A writer's name, in its version's color.
     #[strum(serialize = "letter version-0")]
     Letter0,
     #[strum(serialize = "letter version-1")]
@@ -63,8 +64,6 @@ pub(crate) enum Role {
     Letter2,
     #[strum(serialize = "letter version-3")]
     Letter3,
-    #[strum(serialize = "letter-text on-badge")]
-    LetterText,
     Value,
     PlaceBack,
     #[strum(serialize = "place on-badge")]

@@ -1,6 +1,6 @@
 //! Advice on the parts of a link that weren't understood.
 
-use crate::stage_view::StageView;
+use crate::scene::StageView;
 
 const REASON_LETTERS_MAX: usize = 240;
 

@@ -8,6 +8,7 @@ use std::borrow::Cow;
 use std::rc::Rc;
 
 mod branches;
+pub(crate) mod carts;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod embed;
 pub mod export;
@@ -205,7 +206,7 @@ pub fn node_state_since(state: NodeState, since: SimTime) -> String {
 
 #[must_use]
 pub fn and_more(text: &str, more: u32) -> String {
-    format!("{text} +{more}")
+    format!("{text} and {more}{MORE}")
 }
 
 #[must_use]

@@ -90,3 +90,20 @@ fn no_csv_cell_is_a_formula() {
     }
     assert!(!texts.iter().flat_map(|text| text.split(';')).any(|cell| cell.starts_with('=')));
 }
+
+#[test]
+fn the_view_comes_from_the_flag_or_else_the_link_or_else_the_file() {
+    let file = ODD_NAMES.replacen('{', r#"{"view": "versions","#, 1);
+    let link = format!("view=quorum&run={file}");
+    let drawn = |source: &str, flags: &[&str]| {
+        let ended = piped(&[&["export", "-", "--to", "stage.svg"], flags].concat(), source);
+        assert_eq!((ended.code, ended.complaints.as_str()), (0, ""));
+        ended.output
+    };
+    let [ring, quorum, versions] =
+        ["ring", "quorum", "versions"].map(|view| drawn(ODD_NAMES, &["--view", view]));
+    assert!(ring != quorum && quorum != versions);
+    assert!(drawn(&link, &["--view", "ring"]) == ring);
+    assert!(drawn(&link, &[]) == quorum);
+    assert!(drawn(&file, &[]) == versions);
+}

@@ -34,7 +34,7 @@ for (const viewport of ['desk', 'projector', 'phone']) {
     await finish(page);
     await expect(page.locator(`.replica-row[data-holder="${first}"] .sibling-line`)).toContainClass('is-tombstone');
     await says(page.locator('.node').nth(first).locator('.value'), `stage: a deleted cart on a ${viewport}`);
-    await expect(page.locator('.node .letter'), 'one version needs no letter').toHaveCount(0);
+    await expect(page.locator('.node .letter'), "one version doesn't name its writer").toHaveCount(0);
   });
 }
 

@@ -3,6 +3,7 @@
 mod app_lessons;
 mod app_open;
 mod app_story;
+mod carts;
 mod clusters;
 #[path = "../shared/composed.rs"]
 mod composed;

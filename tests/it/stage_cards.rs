@@ -17,6 +17,15 @@ fn said(marks: &[Mark], role: &str) -> Vec<String> {
         .collect()
 }
 
+/// Returns each chip's role, which has its color, and its text.
+fn chips(marks: &[Mark]) -> Vec<(&'static str, String)> {
+    let role = |mark: &Mark| match mark {
+        Mark::Box { role, .. } => role.starts_with("chip").then_some(*role),
+        _ => None,
+    };
+    marks.iter().filter_map(role).zip(said(marks, "value")).collect()
+}
+
 #[test]
 fn a_failure_shows_its_whole_reason_on_every_stage() {
     let mut model = Model::new();
@@ -46,7 +55,7 @@ fn a_failure_shows_its_whole_reason_on_every_stage() {
 }
 
 #[test]
-fn a_version_has_the_same_letter_on_nodes_clients_and_messages() {
+fn a_version_has_the_same_color_on_nodes_clients_and_messages() {
     let mut model = Model::new();
     put(&mut model, 0);
     update(&mut model, Msg::Client(1, ClientMsg::Put));
@@ -54,16 +63,15 @@ fn a_version_has_the_same_letter_on_nodes_clients_and_messages() {
     while !model.position().quiet {
         update(&mut model, TimeMsg::StepForward);
         let flights = &model.scene().stage.flights;
-        carried.extend(flights.iter().flat_map(|flight| &flight.versions).map(|one| one.letter()));
+        carried.extend(flights.iter().flat_map(|flight| &flight.versions).map(|one| one.0));
     }
-    assert_eq!(carried, BTreeSet::from(['a', 'b']));
+    assert_eq!(carried, BTreeSet::from([0, 1]));
     let stage = &model.scene().stage;
     for node in stage.nodes.iter().filter(|node| node.replica.is_some()) {
-        for role in ["letter", "value"] {
-            let of_clients: Vec<String> =
-                stage.clients.iter().flat_map(|client| said(&client.marks, role)).collect();
-            assert_eq!((said(&node.marks, role), 2), (of_clients.clone(), of_clients.len()));
-        }
+        let of_clients: Vec<_> =
+            stage.clients.iter().flat_map(|client| chips(&client.marks)).collect();
+        assert_eq!((chips(&node.marks), 2), (of_clients.clone(), of_clients.len()));
+        assert_eq!(said(&node.marks, "letter"), ["Alice", "Bob"]);
     }
 }
 

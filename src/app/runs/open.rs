@@ -9,8 +9,8 @@ use crate::lesson;
 use crate::limits::{RUN_BYTES_MAX, RUN_STEPS_MAX};
 use crate::link::{self, Opens, PageLink};
 use crate::scenario::{self, CommandLog, Player, Scenario};
+use crate::scene::StageView;
 use crate::sim::history::History;
-use crate::stage_view::StageView;
 use crate::text::{self, log};
 use std::rc::Rc;
 

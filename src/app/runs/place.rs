@@ -4,7 +4,7 @@ use crate::app::Draft;
 use crate::app::model::Model;
 use crate::app::time_travel::play::JUMP_MAX;
 use crate::scenario::json;
-use crate::stage_view::StageView;
+use crate::scene::StageView;
 use crate::time::SimTime;
 use serde::{Deserialize, Serialize};
 use std::rc::Rc;

@@ -140,17 +140,17 @@ impl Pen<'_> {
                 Role::Why,
             );
         }
-        let font = self.font(12.0, 600);
-        let (each, gap) = match content.carts.len() {
-            0 | 1 => (line.width, 0),
-            _ => (line.width / 2, self.units(4.0)),
-        };
-        for (cart, column) in content.carts.iter().zip(0..2) {
-            let line = Line { width: each - gap, ..line.after(column * each) };
-            self.letter(font, cart.letter, line.start);
-            let line = line.after(self.letter_room(font, cart.letter));
-            let text = font.fitted_version(cart, line.width);
-            self.text(font, &text, line.start, Anchor::Start, Role::Value);
+        let height = self.units(15.0);
+        let room =
+            Area { left: line.start.x, top: line.start.y - height / 2, width: line.width, height };
+        match &content.carts[..] {
+            [] => {}
+            [only] if only.color.is_none() => {
+                let font = self.font(12.0, 600);
+                let text = font.fitted_version(only, line.width);
+                self.text(font, &text, line.start, Anchor::Start, Role::Value);
+            }
+            carts => self.chips_in_row(&carts[..carts.len().min(2)], room),
         }
     }
 }

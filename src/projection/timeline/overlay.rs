@@ -3,13 +3,12 @@
 use super::lineage;
 use crate::projection::layout::tenths;
 use crate::projection::trace_index::{self, TraceIndex};
-use crate::projection::{View, messages};
+use crate::projection::{View, arrow_texts};
 use crate::scene::{
     Area, Cause, End, LogLine, Point, StepMark, Stroke, StrokeLabel, Timeline, TimelineOverlay,
     TrafficCounts, stroke_at,
 };
 use crate::sim::trace::find;
-use crate::text::page;
 use crate::text::width::{Weight, shortened, width};
 use crate::time::SimTime;
 use std::rc::Rc;
@@ -167,24 +166,29 @@ impl OverlayDrawing<'_> {
             .collect();
         let label = |(place, stroke): (usize, &Stroke)| {
             let envelope = &find(history.whole_trace(), stroke.events.0)?.flight()?.envelope;
-            let text =
-                page::flight(&messages::label(self.index, history.edge_world().names(), envelope));
+            let texts = arrow_texts(self.index, history.edge_world(), envelope);
             let letters = f32::from(StrokeLabel::LETTERS);
-            let text = shortened(&text, letters, Weight::REGULAR, LABEL_WIDTH_MAX);
-            let wide = tenths(f64::from(width(&text, letters, Weight::REGULAR) + letters));
             // A label where two lines meet could belong to either.
             let others = [&strokes[..place], &strokes[place + 1..]];
             let is_clear =
                 |at| others.iter().all(|others| stroke_at(others, at, LABEL_HEIGHT / 2).is_none());
-            let areas =
-                LABEL_STOPS.map(|percent| Area::around(along(stroke, percent), wide, LABEL_HEIGHT));
             // On a lane, a label would look like that lane's event.
             let is_between_lanes = |area: &Area| {
                 !self.picture.lanes.iter().any(|lane| (area.top..area.bottom()).contains(&lane.y))
             };
-            let area = areas.into_iter().filter(is_between_lanes).chain(areas).find(|area| {
-                self.has_room(*area, taken.iter().copied()) && is_clear(area.middle())
-            })?;
+            let placed = |text: &str| {
+                let wide = tenths(f64::from(width(text, letters, Weight::REGULAR) + letters));
+                let areas =
+                    LABEL_STOPS.map(|at| Area::around(along(stroke, at), wide, LABEL_HEIGHT));
+                areas.into_iter().filter(is_between_lanes).chain(areas).find(|area| {
+                    self.has_room(*area, taken.iter().copied()) && is_clear(area.middle())
+                })
+            };
+            let (plain, values) = texts.split_last()?;
+            let fits = |text: &&String| width(text, letters, Weight::REGULAR) <= LABEL_WIDTH_MAX;
+            let plain = shortened(plain, letters, Weight::REGULAR, LABEL_WIDTH_MAX);
+            let mut texts = values.iter().filter(fits).map(String::as_str).chain([&*plain]);
+            let (text, area) = texts.find_map(|text| Some((text, placed(text)?)))?;
             taken.push(area);
             Some(StrokeLabel { message: stroke.id, role: stroke.role, text: text.into(), area })
         };

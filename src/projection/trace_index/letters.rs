@@ -1,11 +1,14 @@
-//! Gives each version the letter that it shows while it has siblings. A version takes over the letter of the one
-//! it replaces, so a new write never renames the siblings that it leaves alone.
+//! Gives each version the color that it keeps for life. It's its writer's color, unless a sibling has that.
 
+use crate::dynamo::ids::ClientId;
 use crate::dynamo::policy::Versioning;
 use crate::dynamo::precedence::replaces;
 use crate::dynamo::version::Version;
 use crate::scene::VersionLetter;
 use std::rc::Rc;
+
+/// The number of version colors in `www/tokens.css`. Larger indexes repeat them.
+const COLORS: u8 = 4;
 
 /// A key's versions that no later one replaces, with their letters.
 #[derive(Debug, Default)]
@@ -19,19 +22,24 @@ impl Letters {
         versioning: Versioning,
         version: &Rc<Version>,
         beside: &[Rc<Version>],
+        (writer, clients): (Option<ClientId>, usize),
     ) -> VersionLetter {
+        let own = writer.and_then(|client| u8::try_from(client.0).ok()).filter(|own| *own < COLORS);
+        let spare = u8::try_from(clients).unwrap_or(COLORS)..COLORS;
+        let mut wanted = own.into_iter().chain(spare).map(VersionLetter);
         // Without clocks there are no siblings.
         if version.dot.is_none() {
-            return VersionLetter(0);
+            return wanted.next().unwrap_or(VersionLetter(0));
         }
         let is_replaced = |(old, _): &mut (Rc<Version>, VersionLetter)| {
             version.has_seen(old)
                 && replaces(versioning, version, old)
                 && !beside.iter().any(|kept| kept.same_as(old))
         };
-        let inherited = self.0.extract_if(.., is_replaced).map(|(_, letter)| letter).min();
-        let letter =
-            inherited.unwrap_or_else(|| first_free(self.0.iter().map(|(_, letter)| *letter)));
+        self.0.retain_mut(|old| !is_replaced(old));
+        let taken = || self.0.iter().map(|(_, letter)| *letter);
+        let letter = wanted.find(|letter| taken().all(|other| other != *letter));
+        let letter = letter.unwrap_or_else(|| first_free(taken()));
         self.0.push((Rc::clone(version), letter));
         letter
     }

@@ -31,7 +31,7 @@ pub struct WrittenVersion {
     pub short: Rc<str>,
     /// True for a row merged from several writes.
     pub mixed: bool,
-    /// The letter that it shows while it has siblings.
+    /// Its color, which never changes.
     pub letter: VersionLetter,
 }
 
@@ -220,6 +220,7 @@ impl TraceIndex {
             Some(Actor::Node(node, _)) => Some(node),
             _ => operation.and_then(|operation| operation.coordinator),
         };
+        let writer = (operation.map(|one| one.request.client), context.names.clients.len());
         let parents = self.parents(key, before, version);
         let all = self.versions.entry(key).or_default();
         let ancestors: Vec<&Value> = parents
@@ -233,7 +234,8 @@ impl TraceIndex {
         self.written.insert(version.origin);
         let (event, mixed) = (context.event, false);
         let versioning = self.policy.versioning_of_copies();
-        let letter = self.letters.entry(key).or_default().assign(versioning, &version, beside);
+        let letter =
+            self.letters.entry(key).or_default().assign(versioning, &version, beside, writer);
         all.push(WrittenVersion {
             version,
             event,

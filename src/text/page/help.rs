@@ -63,7 +63,7 @@ pub const MARK_MEANINGS: [(PictureMark, &str); 10] = [
     (PictureMark::Down, "A dashed card: the node is down. The data on its disk is safe."),
     (
         PictureMark::Versions,
-        "Two concurrent versions. Each keeps its color and letter everywhere, until it's replaced.",
+        "Two concurrent versions. Each names its writer if there's room, and keeps its color for life.",
     ),
     (PictureMark::Lost, "A message that never arrives."),
     (PictureMark::Messages, "Messages, from the top: request, reply, hint, repair, gossip."),

@@ -13,7 +13,7 @@ use std::rc::Rc;
 /// Alternative wordings, longest first.
 pub type Texts = Vec<String>;
 
-/// Suffix for a card's count of hidden items, shown if it fits.
+/// Suffix for a card's count of hidden versions.
 pub const MORE: &str = " more";
 
 fn texts<T: Into<String>, const N: usize>(texts: [T; N]) -> Texts {
@@ -115,8 +115,8 @@ fn lacks(items: &[Rc<str>], is_coming: bool) -> Texts {
 /// Labels the versions or cells that don't fit on a card.
 #[must_use]
 pub fn more_rows(count: u32, are_versions: bool) -> Texts {
-    let long = are_versions.then(|| format!("+{count} versions"));
-    long.into_iter().chain([format!("+{count}{MORE}"), format!("+{count}")]).collect()
+    let long = are_versions.then(|| format!("{count} more versions"));
+    long.into_iter().chain([format!("{count}{MORE}")]).collect()
 }
 
 /// Formats a one-based position in the preference list.
@@ -259,7 +259,7 @@ pub fn misses(writer: &str, items: &[Rc<str>]) -> Texts {
 /// Returns a node's values and status, for screen readers and the node list.
 #[must_use]
 pub fn node_contents(node: &NodeGlyph) -> String {
-    let carts = node.holds.iter().map(|cart| super::held(cart).into_owned());
+    let carts = node.holds.iter().map(super::carts::described);
     let status =
         node.status.iter().flat_map(|status| status_of(&node.name, status).into_iter().next());
     carts.chain(status).collect::<Vec<String>>().join("; ")
@@ -268,7 +268,7 @@ pub fn node_contents(node: &NodeGlyph) -> String {
 #[must_use]
 pub fn pill(label: &FlightLabel, status: FlightStatus) -> Cow<'static, str> {
     let text = super::flight(label);
-    if status == FlightStatus::Doomed { format!("lost: {text}").into() } else { text }
+    if status == FlightStatus::Doomed { super::carts::doomed(&text).into() } else { text }
 }
 
 /// Returns the node list's title: the nodes that are down, or the node count if none are.

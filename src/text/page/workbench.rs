@@ -81,7 +81,7 @@ pub fn client_panel(name: &str) -> String {
 /// Returns the accessible name of the button that reveals items that don't fit on a client's card.
 #[must_use]
 pub fn more_items(count: usize) -> String {
-    format!("+{count}: show the whole cart")
+    format!("Show the whole cart: {count} more")
 }
 
 /// Labels a version's timestamp, which is in microseconds.

@@ -49,7 +49,7 @@ fn row(flight: &FlightGlyph, link: &AppLink) -> Html {
     html! {
         <li key={flight.id}>
             <button class="flight-row" aria-pressed={aria_bool(flight.selected)} {onclick}
-                data-kind={variant(&flight.label)} data-status={variant(flight.status)}>
+                aria-description={flight.cargo.clone()} data-kind={variant(&flight.label)} data-status={variant(flight.status)}>
                 <span {class}>{ page::flight(&flight.label) }</span>
                 <span class="mono" translate="no">{ page::way(&flight.from, &flight.to) }</span>
                 <span class="flight-fate">{ page::status(flight.status) }</span>

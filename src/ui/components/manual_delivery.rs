@@ -49,7 +49,7 @@ fn waiting(flights: &[FlightGlyph]) -> impl Iterator<Item = &FlightGlyph> {
 }
 
 fn in_words(flight: &FlightGlyph) -> String {
-    page::message_on_way(&page::flight(&flight.label), &page::way(&flight.from, &flight.to))
+    page::message_on_way(&page::carts::with_cargo(flight), &page::way(&flight.from, &flight.to))
 }
 
 /// Renders the buttons that deliver the next message and end manual delivery.

@@ -2,8 +2,7 @@
 
 use super::flight_positions::FlightPositions;
 use crate::app::ViewMsg;
-use crate::scene::{FlightGlyph, FlightPath, FlightShape, FlightStatus, Point, VersionLetter, px};
-use crate::text::page;
+use crate::scene::{FlightGlyph, FlightPath, FlightShape, FlightStatus, Point, px};
 use crate::ui::attributes::{fate_class, role_class, translate, version_class};
 use crate::ui::browser;
 use crate::ui::link::use_link;
@@ -81,7 +80,8 @@ pub(super) fn is_apart((flight, _): &(&FlightGlyph, &Point)) -> bool {
 
 /// Draws a message as a pill, as a disc if space is tight, or as a cross if it was lost.
 fn flight((flight, place): (&FlightGlyph, &Point)) -> Html {
-    let text = page::pill(&flight.label, flight.status);
+    let ink =
+        classes!("pill-text", flight.color.map(|color| classes!("letter", version_class(color))));
     let cross = if flight.status == FlightStatus::Lost { "M-7 -7L7 7M7 -7L-7 7" } else { "" };
     let mut class = format!("flight {} {}", role_class(flight.role), fate_class(flight.status));
     if flight.selected {
@@ -93,12 +93,8 @@ fn flight((flight, place): (&FlightGlyph, &Point)) -> Html {
     html! {
         <g key={flight.id} {class} data-message={flight.id.to_string()} transform={translate(*place)}>
             <rect class="pill" x={px(-flight.width / 2)} y="-0.95em" width={px(flight.width)} height="1.9em" rx="0.95em" />
-            <text class="pill-text" dy="0.35em">{ text }{ for flight.versions.iter().map(letter) }</text>
+            <text class={ink} dy="0.35em">{ flight.text.clone() }</text>
             <path class="lost-cross" d={cross} />
         </g>
     }
-}
-
-fn letter(version: &VersionLetter) -> Html {
-    html! { <tspan class={classes!("letter", version_class(*version))}>{ format!(" {}", version.letter()) }</tspan> }
 }

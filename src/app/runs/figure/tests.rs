@@ -1,7 +1,7 @@
 use super::full_page_link;
 use crate::app::{ClientMsg, FileMsg, Model, Msg, Request, TimeMsg, ViewMsg, update};
 use crate::link;
-use crate::stage_view::StageView;
+use crate::scene::StageView;
 
 fn opened(link: &str) -> Model {
     let mut model = Model::new();

@@ -40,7 +40,7 @@ pub(crate) fn ClientControls(props: &ClientControlsProps) -> Html {
         <div class={classes!("client-controls", (can_merge && props.has_conflict).then_some("has-conflict"))} ~style={props.style.clone()} role="group" aria-label={panel.name.clone()}
             aria-description={page::activity(panel.activity).to_string()} data-testid={handle("controls", client)}>
             <div class="controls-cart" role="group" aria-label={labels::CART}>
-                <button class="chip" hidden={left_out == 0} aria-label={workbench::more_items(left_out)} onclick={&show}>{ format!("+{left_out}") }</button>
+                <button class="chip" hidden={left_out == 0} aria-label={workbench::more_items(left_out)} onclick={&show}>{ page::carts::REST }</button>
                 { for items[left_out..].iter().map(|item| cart::chip(client, item, &link)) }
             </div>
             // Close the node's panel to make room for the request's card.

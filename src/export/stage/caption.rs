@@ -1,0 +1,70 @@
+//! Draws the band below an exported stage: the headline on the left, and N, R and W on the right.
+
+use crate::dynamo::quorum::level::Level;
+use crate::export::palette::Palette;
+use crate::export::picture::{WEIGHT, label};
+use crate::export::{Paint, Picture};
+use crate::scene::{Anchor, CardTone, Point, Scene};
+use crate::text::page;
+use crate::text::width::{shortened, width};
+
+/// The headline's font sizes in hundredths of a unit, each with the number of lines that fit the band.
+const SIZES: [(i32, usize); 4] = [(33, 2), (28, 2), (24, 3), (19, 4)];
+
+/// Returns the band's height. A `unit` is a ninth of the picture's.
+pub(super) const fn height(unit: i32) -> i32 {
+    unit * 11 / 10
+}
+
+pub(super) fn draw(
+    out: &mut Picture,
+    scene: &Scene,
+    quorum: (u8, Level, Level),
+    unit: i32,
+    colors: &Palette,
+) {
+    let (top, margin) = (out.size.height - height(unit), unit / 3);
+    let (right, middle) = (out.size.width - margin, top + height(unit) / 2);
+    let rule = [Point { x: margin, y: top }, Point { x: right, y: top }];
+    out.line(&rule, Paint::line(colors.tint(colors.muted, 45), 10));
+    let at = Point { x: right, y: middle };
+    let quorum = label(&page::lesson::quorum(quorum), at, Anchor::End, unit * 27 / 100);
+    out.text(&quorum, colors.muted);
+    let Some(headline) = &scene.headline else { return };
+    let ink = match headline.tone {
+        CardTone::Warning => colors.warn,
+        CardTone::Bad => colors.bad,
+        CardTone::Idle | CardTone::Active | CardTone::Good => colors.ink,
+    };
+    let (size, lines) = fitted(&headline.text, unit, quorum.area.left - 3 * margin);
+    let step = size * 5 / 4;
+    let mut y = middle - step * (i32::try_from(lines.len()).unwrap_or(1) - 1) / 2;
+    for line in &lines {
+        out.text(&label(line, Point { x: margin, y }, Anchor::Start, size), ink);
+        y += step;
+    }
+}
+
+/// Returns the largest font size at which the text fits, and its lines.
+fn fitted(text: &str, unit: i32, room: i32) -> (i32, Vec<String>) {
+    let sized = SIZES.map(|(share, most)| (unit * share / 100, most));
+    let fits = |(size, most): &(i32, usize)| wrapped(text, *size, room).len() <= *most;
+    let (size, most) = sized.into_iter().find(fits).unwrap_or(sized[sized.len() - 1]);
+    let mut lines = wrapped(text, size, room);
+    let rest = lines.split_off(lines.len().min(most - 1)).join(" ");
+    lines.extend((!rest.is_empty()).then_some(rest));
+    let cut = |line: &String| shortened(line, size as f32, WEIGHT, room as f32).into_owned();
+    (size, lines.iter().map(cut).collect())
+}
+
+fn wrapped(text: &str, size: i32, room: i32) -> Vec<String> {
+    let mut lines: Vec<String> = Vec::new();
+    for word in text.split(' ') {
+        let longer = lines.last().map(|line| format!("{line} {word}"));
+        match longer.filter(|line| width(line, size as f32, WEIGHT) <= room as f32) {
+            Some(longer) => drop(lines.splice(lines.len() - 1.., [longer])),
+            None => lines.push(word.to_owned()),
+        }
+    }
+    lines
+}

@@ -1,0 +1,72 @@
+//! What a message carries, as texts for its pill and its arrow.
+
+use super::chip::gist;
+use super::live_versions::{LiveVersions, Source};
+use super::messages::label;
+use super::trace_index::TraceIndex;
+use crate::dynamo::message::{Envelope, ExchangeStep, Message, RequestBody};
+use crate::scene::{FlightLabel, HeldValue, RequestKind, RequestOutcome};
+use crate::sim::world::World;
+use crate::text::page::{self, carts};
+
+/// A message with more siblings than this shows their number.
+const SIBLINGS_MAX: usize = 3;
+
+/// Returns the values in a message. A put's acknowledgment and a client's delete show none.
+pub fn carried(
+    index: &TraceIndex,
+    world: &World,
+    live: &LiveVersions,
+    (message, label): (&Message, &FlightLabel),
+) -> Vec<HeldValue> {
+    let is_read = *label == FlightLabel::ClientReply(RequestKind::Get, RequestOutcome::Ok);
+    let (key, record) = match message {
+        Message::Request(request) => {
+            return match &request.ask {
+                RequestBody::Put { value, .. } if !value.is_tombstone() => vec![live.bare(value)],
+                _ => Vec::new(),
+            };
+        }
+        Message::ReplicaPut { key, record, .. } => (key, Some(record)),
+        Message::ReplicaGetDone { key, record, .. }
+        | Message::Compare {
+            step: ExchangeStep::Copy(key, record) | ExchangeStep::CopyDone(key, record),
+            ..
+        } => (key, record.as_ref()),
+        Message::Reply(reply) if is_read => (&reply.key, reply.record.as_ref()),
+        _ => return Vec::new(),
+    };
+    let few = record.filter(|record| record.siblings.len() <= SIBLINGS_MAX);
+    let source = Source { index, world, key: key.id };
+    few.map(|record| live.values(source, &record.siblings)).unwrap_or_default()
+}
+
+/// Lists the values in full.
+pub fn whole(values: &[HeldValue]) -> String {
+    values.iter().map(page::held).collect::<Vec<_>>().join(carts::BETWEEN_SIBLINGS)
+}
+
+/// Returns the texts that show the values, longest first. Empty if there are no values.
+pub fn texts(label: &FlightLabel, values: &[HeldValue]) -> Vec<String> {
+    let mut bodies = match values {
+        [] => return Vec::new(),
+        [only] => only.clock.iter().map(|clock| carts::with_clock(&whole(values), clock)).collect(),
+        _ => Vec::new(),
+    };
+    bodies.push(whole(values));
+    bodies.push(values.iter().map(gist).collect::<Vec<_>>().join(carts::BETWEEN_SIBLINGS));
+    bodies.dedup();
+    let prefixes = carts::cargo_prefixes(label);
+    let prefixed =
+        |body: &String| prefixes.iter().map(|prefix| format!("{prefix}{body}")).collect::<Vec<_>>();
+    bodies.iter().flat_map(prefixed).collect()
+}
+
+/// Returns the texts for a message's arrow on the timeline, longest first. The last is its plain label.
+pub(crate) fn arrow_texts(index: &TraceIndex, world: &World, envelope: &Envelope) -> Vec<String> {
+    let label = label(index, world.names(), envelope);
+    let values = carried(index, world, &LiveVersions::default(), (&envelope.message, &label));
+    let mut texts = texts(&label, &values);
+    texts.push(page::flight(&label).into_owned());
+    texts
+}

@@ -1,0 +1,70 @@
+//! Text for the carts on cards and messages.
+
+use super::{clock_event, time_stamp, unseen};
+use crate::scene::{FlightLabel, HeldValue, VersionClock};
+use crate::text::terms::LOG_ENTRY;
+
+/// Stands for the items or versions that don't fit.
+pub(crate) const REST: &str = "…";
+/// Separates siblings on a message.
+pub(crate) const BETWEEN_SIBLINGS: &str = " | ";
+
+/// Lists the first `kept` items, and marks that there are more.
+pub(crate) fn some_items<T: AsRef<str>>(items: &[T], kept: usize) -> String {
+    let shown: Vec<&str> = items.iter().take(kept).map(AsRef::as_ref).collect();
+    shown.join(", ") + if kept < items.len() { REST } else { "" }
+}
+
+/// Formats a clock for a card, as in "Sx2 Sy1".
+pub(crate) fn short_clock(clock: &VersionClock) -> String {
+    let counters = clock.entries.iter().chain(&clock.event);
+    let counters: Vec<String> = counters.map(|one| clock_event(&one.actor, one.counter)).collect();
+    match clock.event.as_ref().zip(clock.unseen) {
+        Some((event, gap)) => format!("{}, not {}", counters.join(" "), unseen(&event.actor, gap)),
+        None => counters.join(" "),
+    }
+}
+
+/// Formats a timestamp for a card, to the millisecond.
+pub(crate) fn short_stamp(us: i64) -> String {
+    time_stamp(if us == i64::MIN { us } else { us - us % 1_000 })
+}
+
+/// Describes a version in full, for screen readers and tooltips.
+pub(crate) fn described(cart: &HeldValue) -> String {
+    let writer = cart.writer.as_ref().map(|writer| format!(" {}", super::written_by(writer)));
+    let clock = cart.clock.as_ref().map(|clock| format!(" ({clock})"));
+    format!("{}{}{}", super::held(cart), writer.unwrap_or_default(), clock.unwrap_or_default())
+}
+
+/// Labels a card that has no room for its versions.
+pub(crate) fn version_count(count: usize) -> [String; 2] {
+    [format!("{count} versions"), format!("{count} carts")]
+}
+
+/// Returns what goes before a message's values, longest first. Plain writes and answers need nothing.
+pub(crate) fn cargo_prefixes(label: &FlightLabel) -> Vec<String> {
+    match label {
+        FlightLabel::HintedPut(primary) => vec![format!("hint for {primary}: "), "hint: ".into()],
+        FlightLabel::Other(name) if **name == *LOG_ENTRY => vec!["log: ".into()],
+        FlightLabel::Handoff | FlightLabel::Repair | FlightLabel::Other(_) => {
+            vec![format!("{}: ", super::flight(label))]
+        }
+        _ => vec![String::new()],
+    }
+}
+
+pub(crate) fn with_clock(values: &str, clock: &str) -> String {
+    format!("{values} · {clock}")
+}
+
+pub(crate) fn doomed(text: &str) -> String {
+    format!("lost: {text}")
+}
+
+/// Returns a message's label with its values, for lists and screen readers.
+#[cfg(target_arch = "wasm32")]
+pub(crate) fn with_cargo(flight: &crate::scene::FlightGlyph) -> String {
+    let label = super::flight(&flight.label);
+    flight.cargo.as_ref().map_or_else(|| label.to_string(), |cargo| format!("{label}: {cargo}"))
+}
