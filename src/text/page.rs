@@ -25,6 +25,7 @@ mod messages;
 mod network;
 mod partition;
 pub(crate) mod put;
+pub(crate) mod quorum;
 pub mod recording;
 mod requests;
 pub(crate) mod ring;
@@ -314,6 +315,8 @@ pub fn stepper(letter: &str, up: bool) -> String {
 }
 
 /// Returns the alt text of the quorum overlap diagram.
+#[deprecated(note = "the Quorum view replaced the overlap diagram")]
+#[doc(hidden)]
 #[must_use]
 pub fn overlap(n: u8, r: u8, w: u8) -> String {
     format!("Of {n} replicas, a put waits for {w} and a get for {r}.")

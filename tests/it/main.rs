@@ -52,6 +52,7 @@ mod pinned;
 mod playing;
 mod put_choice;
 mod puzzles_by_hand;
+mod quorum_view;
 mod receipts;
 mod remarks_of_runs;
 mod replaced;

@@ -1,7 +1,77 @@
+//! The Quorum view: the key's replicas in a row, one band around the nodes that counted for a write, and one
+//! around those that counted for a read.
+
+mod band;
+mod outline;
+mod paint;
+mod place;
+mod steppers;
+mod verdict;
+
 use super::Moment;
+use crate::dynamo::ids::{Key, NodeId};
 use crate::projection::layout::Layout;
 use crate::scene::Drawing;
+use crate::sim::world::World;
+use crate::text::page::quorum as words;
+use band::Bands;
+use paint::Painter;
+use place::Wanted;
+use verdict::Verdict;
 
-pub(super) fn draw(_: Moment<'_>, around_ring: &Layout) -> (Layout, Drawing) {
-    (around_ring.clone(), Drawing::default())
+pub(super) fn draw(moment: Moment<'_>, around_ring: &Layout) -> (Layout, Drawing) {
+    let Moment { history, selection, .. } = moment;
+    let (world, edge) = (history.world(), history.edge_world());
+    let bands = Bands::of(moment);
+    let verdict = Verdict::of(moment, &bands);
+    let row = row(moment, &bands);
+    let description = paint::description(moment, &bands, &verdict).into();
+    // Leave room for the nodes and clients that join later.
+    let (nodes, clients) = (edge.hosts().len(), edge.clients().len());
+    let ring = match (nodes, clients) == (around_ring.nodes.len(), around_ring.clients.len()) {
+        true => around_ring.clone(),
+        false => Layout::new(selection.stage, nodes, clients, selection.is_large, selection.needs),
+    };
+    let others = words::others(&selection.key);
+    let wanted = Wanted { row: &row, others: &others, has_steppers: selection.offers_settings };
+    let Some(mut places) = place::arrange(&ring, wanted) else {
+        return (around_ring.clone(), Drawing { description, ..Drawing::default() });
+    };
+    places.layout.nodes.truncate(world.hosts().len());
+    places.layout.clients.truncate(world.clients().len());
+    let mut drawing = Drawing { description, ..Drawing::default() };
+    Painter { moment, places: &places, row: &row, bands: &bands }.paint(&verdict, &mut drawing);
+    if let Some(area) = places.steppers {
+        steppers::add(&places.layout, area, world.cluster().policy.quorum, &mut drawing);
+    }
+    (places.layout, drawing)
+}
+
+/// Returns the key's replicas in preference order.
+fn replicas(world: &World, key: Key) -> Vec<NodeId> {
+    let cluster = world.cluster();
+    cluster.view.ring.primaries(key, cluster.policy.quorum.n)
+}
+
+/// Returns the nodes in the row: the replicas, then every other node that answers for the key anywhere on the
+/// branch. Looking ahead keeps the cards still between steps.
+fn row(moment: Moment<'_>, bands: &Bands<'_>) -> Vec<NodeId> {
+    let Moment { index, history, selection, .. } = moment;
+    // The key may not be in use yet at the cursor.
+    let key = history.edge_world().names().key_or_unused(&selection.key);
+    if selection.key.is_empty() {
+        return history.edge_world().hosts().iter().map(|host| host.node.id()).collect();
+    }
+    let ends = [history.beginning(), history.edge_world()];
+    let requests = index.ledger.iter().filter(|record| record.key == key.id);
+    let answered = requests.flat_map(|record| &record.answered).map(|replica| replica.holder);
+    let members = bands.both().flat_map(|band| &band.members).map(|member| member.replica.holder);
+    let all = ends.into_iter().flat_map(|world| replicas(world, key)).chain(answered);
+    let mut row = Vec::new();
+    for node in all.chain(replicas(history.world(), key)).chain(members) {
+        if !row.contains(&node) {
+            row.push(node);
+        }
+    }
+    row
 }

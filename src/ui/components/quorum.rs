@@ -1,4 +1,4 @@
-//! The quorum card: steppers for N, R and W, the overlap diagram and the resulting guarantee.
+//! The quorum card: steppers for N, R and W, and the resulting guarantee.
 
 use super::choice::{Choice, SelectOption};
 use super::icons::{Icon, icon};
@@ -6,7 +6,7 @@ use crate::app::examples::quorum_limit;
 use crate::app::{ClusterMsg, FileMsg, MoveWord, Panel, ViewMsg};
 use crate::scene::{CountRow, LeaderRisk, QuorumPanel, QuorumVerdict};
 use crate::text::page::{self, labels, workbench};
-use crate::ui::attributes::{aria_bool, number};
+use crate::ui::attributes::aria_bool;
 use crate::ui::hooks::use_brief_opening;
 use crate::ui::link::{AppLink, use_link};
 use std::rc::Rc;
@@ -31,7 +31,7 @@ pub(crate) fn QuorumCard(props: &QuorumCardProps) -> Html {
     );
     let title = if has_switch { workbench::promises(panel.sloppy) } else { workbench::READ_RULE };
     let promises = html! {
-        <>{ for (has_switch && link.offer.has_sloppy_switch).then(|| sloppy_switch(panel.sloppy, &link)) }{ overlap(panel.n, panel.r, panel.stored) }{ verdict(panel.verdict) }</>
+        <>{ for (has_switch && link.offer.has_sloppy_switch).then(|| sloppy_switch(panel.sloppy, &link)) }{ verdict(panel.verdict) }</>
     };
     let rest = match props.folds {
         false => {
@@ -198,54 +198,6 @@ fn sloppy_switch(is_sloppy: bool, link: &AppLink) -> Html {
             </span>
             <span class="switch-track" aria-hidden="true"></span>
         </button>
-    }
-}
-
-/// The width of one replica in the overlap diagram, in SVG user units.
-const CELL: i32 = 100;
-/// Height of a replica's box in the same units.
-const CELL_HEIGHT: i32 = 56;
-
-/// Draws the N replicas as boxes, framing W from the left and R from the right to show their overlap.
-fn overlap(n: u8, r: u8, w: u8) -> Html {
-    let (r, w) = (r.min(n), w.min(n));
-    let cells = i32::from(n.max(1));
-    let (read, written) = (i32::from(r), i32::from(w));
-    let view_box = format!("-8 -8 {} {}", number(cells * CELL + 16), number(CELL_HEIGHT + 16));
-    let cell = |index: i32| cell(index, index < written, index >= cells - read);
-    html! {
-        <svg class="overlap" viewBox={view_box} role="img" aria-label={page::overlap(n, r, w)}>
-            <g>{ for (0..cells).map(cell) }</g>
-            { for (written > 0).then(|| frame("frame-written", 0, written, 4)) }
-            { for (read > 0).then(|| frame("frame-read", cells - read, read, 0)) }
-        </svg>
-    }
-}
-
-fn cell(index: i32, is_written: bool, is_read: bool) -> Html {
-    let (class, text) = match (is_written, is_read) {
-        (true, true) => ("cell is-both", labels::BOTH),
-        (true, false) => ("cell is-written", labels::WRITTEN),
-        (false, true) => ("cell is-read", labels::READ),
-        (false, false) => ("cell", ""),
-    };
-    html! {
-        <g key={index} {class}>
-            <rect class="cell-box" x={number(index * CELL + 9)} y="9" width={number(CELL - 18)}
-                height={number(CELL_HEIGHT - 18)} rx="9" />
-            <text class="cell-text" x={number(index * CELL + CELL / 2)} y={number(CELL_HEIGHT / 2)}>
-                { text }
-            </text>
-        </g>
-    }
-}
-
-/// Draws a frame around `count` boxes.
-fn frame(class: &'static str, from: i32, count: i32, outset: i32) -> Html {
-    html! {
-        <rect key={class} {class} x={number(from * CELL + 3 - outset)} y={number(3 - outset)}
-            width={number(count * CELL - 6 + 2 * outset)}
-            height={number(CELL_HEIGHT - 6 + 2 * outset)} rx="14" />
     }
 }
 

@@ -1,0 +1,199 @@
+//! Which nodes counted for a request, as its coordinator reported them up to the cursor.
+
+use super::super::Moment;
+use crate::dynamo::ids::{NodeId, OpId};
+use crate::dynamo::message::Outcome;
+use crate::dynamo::note::Note;
+use crate::dynamo::quorum::level::{Required, Shortfall};
+use crate::dynamo::quorum::plan::Replica;
+use crate::dynamo::version::Record;
+use crate::sim::client::OpKind;
+use crate::sim::ledger::OpRecord;
+use crate::sim::trace::{TraceKind, find};
+use crate::text::page::quorum::Progress;
+
+/// The write and the read on the stage.
+pub(super) struct Bands<'a> {
+    pub write: Option<Band<'a>>,
+    pub read: Option<Band<'a>>,
+}
+
+/// One request's quorum.
+pub(super) struct Band<'a> {
+    /// Covers the whole branch, including what happens after the cursor.
+    pub record: &'a OpRecord,
+    /// The nodes that counted, in order of arrival. Answers after the coordinator's decision don't.
+    pub members: Vec<Member<'a>>,
+    /// The request's W or R.
+    pub level: u8,
+    /// Differs from `level` during a change of members, or once a leader stops waiting for followers.
+    pub needed: u8,
+    pub progress: Progress,
+    /// The trace event and the outcome with which the request ended for its client.
+    pub ended: Option<(u32, Outcome)>,
+}
+
+pub(super) struct Member<'a> {
+    pub replica: Replica,
+    /// The trace event at which the coordinator got the answer.
+    pub event: u32,
+    pub answer: Answer<'a>,
+}
+
+#[derive(Clone, Copy)]
+pub(super) enum Answer<'a> {
+    /// A read's copy. `None` if the node has none, and for a write.
+    Copy(Option<&'a Record>),
+    Digest,
+}
+
+/// One coordinator's work on a request. A retry starts another.
+struct Attempt<'a> {
+    node: NodeId,
+    members: Vec<Member<'a>>,
+    needed: u8,
+    progress: Progress,
+}
+
+impl<'a> Bands<'a> {
+    /// Picks the key's last write and last read, or the inspected request and its counterpart.
+    pub fn of(moment: Moment<'a>) -> Self {
+        let Moment { index, history, selection, key, .. } = moment;
+        let now = history.world().trace_length();
+        let begun = || index.ledger.iter().filter(|it| it.key == key.id && it.invoked_event < now);
+        let reads = || begun().filter(|it| it.kind == OpKind::Get);
+        // A delete that found nothing wrote nothing, but that's unknown until it ends.
+        let is_open = |it: &OpRecord| it.completed_event.is_none_or(|event| event >= now);
+        let writes =
+            || begun().filter(|it| it.kind != OpKind::Get && (it.is_write() || is_open(it)));
+        let chosen = selection.request.and_then(|op| begun().find(|it| it.op == OpId(op)));
+        let (write, read) = match chosen {
+            Some(read) if read.kind == OpKind::Get => {
+                let missed = index.stale.get(&read.op).filter(|stale| stale.event < now);
+                let missed = missed.and_then(|stale| index.ledger.get(stale.missed.write));
+                let end = read.completed_event.unwrap_or(now);
+                let before = || writes().rfind(|write| write.invoked_event < end);
+                (missed.or_else(before).or_else(|| writes().next()), Some(read))
+            }
+            Some(write) if write.is_write() => {
+                let after = reads().find(|read| read.op > write.op);
+                (Some(write), after.or_else(|| reads().next_back()))
+            }
+            _ => (writes().next_back(), reads().next_back()),
+        };
+        let band = |record| Band::of(moment, record);
+        Self { write: write.and_then(band), read: read.and_then(band) }
+    }
+
+    pub fn both(&self) -> impl Iterator<Item = &Band<'a>> {
+        self.write.iter().chain(&self.read)
+    }
+
+    /// Returns true if the read was over before the write began, so their overlap means nothing.
+    pub fn is_read_first(&self) -> bool {
+        let ended = self.read.as_ref().and_then(|read| read.ended);
+        ended.zip(self.write.as_ref()).is_some_and(|((end, _), it)| end < it.record.invoked_event)
+    }
+
+    /// Returns the read's members that also counted for the write.
+    pub fn shared(&self) -> impl Iterator<Item = &Member<'a>> {
+        let members = self.read.iter().flat_map(|read| &read.members);
+        members.filter(|it| self.write.as_ref().is_some_and(|write| write.has(it.replica.holder)))
+    }
+}
+
+impl<'a> Band<'a> {
+    fn of(moment: Moment<'a>, record: &'a OpRecord) -> Option<Self> {
+        let (world, trace) = (moment.history.world(), moment.history.trace());
+        let operation = moment.index.operations.get(&record.op)?;
+        let mut request = &operation.request;
+        let mut attempts = Vec::new();
+        for event in operation.events.iter().filter_map(|event| find(trace, *event)) {
+            let TraceKind::Noted(node, note) = &event.kind else { continue };
+            if let Note::Coordinates { request: accepted, .. } = note {
+                request = accepted;
+            }
+            take(&mut attempts, (*node, event.number), note);
+        }
+        let quorum = request.counts_by(&world.cluster().policy);
+        let level = match record.kind {
+            OpKind::Get => Required::of_read(request.needed, quorum).answers,
+            OpKind::Put | OpKind::Delete => Required::of_write(request.needed, quorum).answers,
+        };
+        let met = attempts.iter().position(|attempt| attempt.progress == Progress::Met);
+        attempts.truncate(met.map_or(attempts.len(), |at| at + 1));
+        let Attempt { members, needed, progress, .. } =
+            attempts.pop().unwrap_or_else(|| Attempt::new(NodeId::default(), level));
+        let ended = record.completed_event.zip(record.outcome);
+        let ended = ended.filter(|(event, _)| *event < world.trace_length());
+        let progress = match (progress, ended) {
+            (Progress::Waiting, Some((_, Outcome::Unknown))) => Progress::TimedOut,
+            (Progress::Waiting, Some((_, Outcome::Unavailable | Outcome::NotLeader))) => {
+                Progress::Refused(None)
+            }
+            _ => progress,
+        };
+        // A node refuses a request before any coordinator has reported its counts.
+        let is_refused = matches!(progress, Progress::Refused(Some(Shortfall::Answers)));
+        let level = if is_refused { needed } else { level };
+        Some(Self { record, members, level, needed, progress, ended })
+    }
+
+    pub fn member(&self, node: NodeId) -> Option<&Member<'a>> {
+        self.members.iter().find(|member| member.replica.holder == node)
+    }
+
+    pub fn has(&self, node: NodeId) -> bool {
+        self.member(node).is_some()
+    }
+}
+
+fn take<'a>(attempts: &mut Vec<Attempt<'a>>, (node, event): (NodeId, u32), note: &'a Note) {
+    let last = attempts.iter_mut().rfind(|attempt| attempt.node == node);
+    match (note, last.filter(|attempt| attempt.progress == Progress::Waiting)) {
+        // A delete's own reads don't count toward W.
+        (Note::Coordinates { part, .. } | Note::Answered { part, .. }, _)
+            if part.is_read_of_delete() => {}
+        (Note::Coordinates { needed, .. }, _) => attempts.push(Attempt::new(node, *needed)),
+        (_, Some(open)) => open.take(event, note),
+        (Note::QuorumFailed { needed, .. }, None) => {
+            let mut refused = Attempt::new(node, *needed);
+            refused.take(event, note);
+            attempts.push(refused);
+        }
+        _ => {}
+    }
+}
+
+impl<'a> Attempt<'a> {
+    const fn new(node: NodeId, needed: u8) -> Self {
+        Self { node, members: Vec::new(), needed, progress: Progress::Waiting }
+    }
+
+    fn take(&mut self, event: u32, note: &'a Note) {
+        match note {
+            Note::Answered { replica, record, counts: true, .. } => {
+                let answer = Answer::Copy(record.as_deref());
+                self.members.push(Member { replica: *replica, event, answer });
+            }
+            Note::HeardDigest { replica, counts: true, .. } => {
+                self.members.push(Member { replica: *replica, event, answer: Answer::Digest });
+            }
+            Note::DigestsDiffer { .. } => self.members.clear(),
+            Note::GoesOn { kept, needed, .. } => {
+                self.members.retain(|member| kept.contains(&member.replica));
+                self.needed = *needed;
+            }
+            Note::SettlesFor { needed, .. } => self.needed = *needed,
+            Note::QuorumMet { .. } => self.progress = Progress::Met,
+            Note::QuorumFailed { outcome: Outcome::Unknown, .. } | Note::NoTerm { .. } => {
+                self.progress = Progress::TimedOut;
+            }
+            Note::QuorumFailed { outcome, shortfall, .. } => {
+                let reason = (*outcome == Outcome::Unavailable).then_some(*shortfall);
+                self.progress = Progress::Refused(reason);
+            }
+            _ => {}
+        }
+    }
+}

@@ -1,0 +1,301 @@
+//! Draws the bands, the notes under the cards and the verdict.
+
+use super::super::Moment;
+use super::super::sketch::{arrow, font};
+use super::band::{Answer, Band, Bands};
+use super::outline::outline;
+use super::place::{NOTE_LINE, Places};
+use super::verdict::{Verdict, holders, hue_of_failure, request, values};
+use crate::dynamo::ids::NodeId;
+use crate::dynamo::quorum::plan::Replica;
+use crate::projection::typeset::Font;
+use crate::scene::{Anchor, Area, CardForm, Drawing, Hue, Mark, Point, Role, Shape};
+use crate::sim::world::Health;
+use crate::text::log;
+use crate::text::page::quorum::{self as words, Progress};
+
+/// A larger quorum is given only as a number.
+const SLOTS_MAX: usize = 8;
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Side {
+    Write,
+    Read,
+}
+
+pub(super) struct Painter<'a> {
+    pub moment: Moment<'a>,
+    pub places: &'a Places,
+    pub row: &'a [NodeId],
+    pub bands: &'a Bands<'a>,
+}
+
+impl Painter<'_> {
+    pub fn paint(&self, verdict: &Verdict, drawing: &mut Drawing) {
+        let layout = &self.places.layout;
+        let mut outlines = Vec::new();
+        for (side, band) in [(Side::Write, &self.bands.write), (Side::Read, &self.bands.read)] {
+            let Some(band) = band else {
+                self.empty_bar(side, drawing);
+                continue;
+            };
+            // A read from before the write fades, so that it isn't taken for an overlap.
+            let is_past = side == Side::Read && self.bands.is_read_first();
+            let usual = if side == Side::Write { Hue::Accent } else { Hue::Good };
+            let hue = hue_of_failure(band.progress).unwrap_or(usual);
+            let hue = if is_past { Hue::Neutral } else { hue };
+            let path = outline(self.bar(side), &self.reaches(side, band), layout.units(11.0));
+            // A solid fill would hide a partition's gap.
+            let is_cut = !self.moment.history.world().faults().cuts.is_empty();
+            let fill = match is_cut {
+                true => Role::Soft.boxed(self.bar(side), layout.units(11.0)),
+                false => Role::Soft.path(path.as_str()),
+            };
+            let line = match band.progress {
+                Progress::Met if is_cut => Role::Wash,
+                Progress::Met => Role::Line,
+                _ => Role::DashedLine,
+            };
+            drawing.below.push(Shape { hue, marks: vec![fill] });
+            let mut marks = vec![line.path(path)];
+            marks.extend(self.client_arrow(side, band).into_iter().flatten());
+            outlines.push(Shape { hue, marks });
+            drawing.above.push(Shape { hue, marks: self.heading(side, band) });
+        }
+        drawing.below.append(&mut outlines);
+        drawing.above.extend(self.notes());
+        drawing.above.push(self.verdict(verdict));
+        if let Some((text, at)) = self.places.others {
+            let label = font(layout, 12.5, 500).label(text, at, Anchor::Start, Role::Muted);
+            drawing.above.push(Shape { hue: Hue::Neutral, marks: vec![Mark::Text(label)] });
+        }
+    }
+
+    const fn bar(&self, side: Side) -> Area {
+        match side {
+            Side::Write => self.places.write_bar,
+            Side::Read => self.places.read_bar,
+        }
+    }
+
+    fn card(&self, node: NodeId) -> Option<Area> {
+        self.places.layout.nodes.get(usize::from(node.0)).copied()
+    }
+
+    /// Returns one box around each run of adjacent cards that counted.
+    fn reaches(&self, side: Side, band: &Band<'_>) -> Vec<Area> {
+        let Places { layout, column, gap, .. } = self.places;
+        // The two outlines differ in size, so both stay visible around a shared card.
+        let (inset, beyond) = if side == Side::Write { (gap / 3, 4.0) } else { (gap / 6, 8.0) };
+        let runs = self.row.chunk_by(|one, next| band.has(*one) == band.has(*next));
+        let around = |run: &[NodeId]| {
+            let (first, last) = (self.card(*run.first()?)?, self.card(*run.last()?)?);
+            let (bar, half) = (self.bar(side), column / 2 - inset);
+            // Close to the bar's end, a step in the outline would look like a mistake.
+            let flush = |x: i32, end: i32| if (x - end).abs() <= *gap { end } else { x };
+            let left = flush(first.middle().x - half, bar.left);
+            let right = flush(last.middle().x + half, bar.right());
+            Some(Area { left, width: right - left, ..first.grown(layout.units(beyond)) })
+        };
+        runs.filter(|run| band.has(run[0])).filter_map(around).collect()
+    }
+
+    /// Connects a band to its client, if the client's card is right next to the bar.
+    fn client_arrow(&self, side: Side, band: &Band<'_>) -> Option<[Mark; 2]> {
+        let (layout, bar) = (&self.places.layout, self.bar(side));
+        let card = layout.clients.get(usize::from(band.record.client.0))?;
+        let (from, to) = match side {
+            Side::Write => (card.bottom(), bar.top),
+            Side::Read => (bar.bottom(), card.top),
+        };
+        let x = card.middle().x;
+        let is_next = (layout.units(18.0)..layout.units(60.0)).contains(&(to - from))
+            && (bar.left..bar.right()).contains(&x);
+        is_next.then(|| arrow(layout, Point { x, y: from }, Point { x, y: to }, Role::Line))
+    }
+
+    fn empty_bar(&self, side: Side, drawing: &mut Drawing) {
+        let (layout, bar) = (&self.places.layout, self.bar(side));
+        let quorum = self.moment.history.world().cluster().policy.quorum;
+        let (text, letter, level) = match side {
+            Side::Write => (words::NO_WRITE, 'W', quorum.w.of(quorum.n)),
+            Side::Read => (words::NO_READ, 'R', quorum.r.of(quorum.n)),
+        };
+        let (hue, level_text) = (Hue::Neutral, words::level(letter, level));
+        drawing.below.push(Shape { hue, marks: vec![Role::Ghost.boxed(bar, layout.units(11.0))] });
+        let marks = self.bar_marks(bar, &[text.to_owned()], &level_text, (0, level.into()));
+        drawing.above.push(Shape { hue, marks });
+    }
+
+    fn heading(&self, side: Side, band: &Band<'_>) -> Vec<Mark> {
+        let (headings, level) = heading(self.moment, self.bands, side, band);
+        self.bar_marks(self.bar(side), &headings, &level, (band.members.len(), band.needed.into()))
+    }
+
+    /// Draws a bar's heading, its W or R, and one slot for each answer it needs.
+    fn bar_marks(
+        &self,
+        bar: Area,
+        headings: &[String],
+        level: &str,
+        (filled, needed): (usize, usize),
+    ) -> Vec<Mark> {
+        let Places { layout, spacing, .. } = self.places;
+        let font = font(layout, spacing.letters.min(13.5), 700);
+        let (padding, size, y) = (layout.units(9.0), layout.units(10.0), bar.middle().y);
+        let (left, mut right) = (bar.left + padding, bar.right() - padding);
+        let (slots, pitch) = (needed.max(filled), size + layout.units(4.0));
+        let shortest = headings.last().map_or(0, |text| font.width(text));
+        let room = right - left - shortest - font.width(level) - 2 * padding;
+        let mut marks = Vec::new();
+        if slots <= SLOTS_MAX && usize::try_from(room / pitch).is_ok_and(|most| slots <= most) {
+            for slot in (0..slots).rev() {
+                let area =
+                    Area { left: right - size, top: y - size / 2, width: size, height: size };
+                let role = if slot < filled { Role::Solid } else { Role::Frame };
+                marks.push(role.boxed(area, size / 2));
+                right -= pitch;
+            }
+            right -= padding / 3;
+        }
+        let level = font.label(level, Point { x: right, y }, Anchor::End, Role::Hued);
+        let text = font.fitted(headings, level.area.left - padding - left);
+        let heading = font.label(&text, Point { x: left, y }, Anchor::Start, Role::Hued);
+        marks.extend((heading.area.right() < level.area.left).then_some(Mark::Text(heading)));
+        marks.push(Mark::Text(level));
+        marks
+    }
+
+    fn notes(&self) -> Vec<Shape> {
+        let Places { layout, spacing, column, gap, notes: top, .. } = self.places;
+        let (font, line) = (font(layout, 12.0, 650), layout.units(NOTE_LINE));
+        let replicas = super::replicas(self.moment.history.world(), self.moment.key);
+        let mut shapes = Vec::new();
+        for node in self.row {
+            let Some(card) = self.card(*node) else { continue };
+            let fitting = |(texts, role): (Vec<String>, Role)| {
+                Some((texts.into_iter().find(|it| font.width(it) <= column - gap / 2)?, role))
+            };
+            let notes =
+                self.notes_of(*node, replicas.contains(node)).into_iter().filter_map(fitting);
+            for ((text, role), at) in notes.zip(0..spacing.note_lines) {
+                let place = Point { x: card.middle().x, y: top + line * at + line / 2 };
+                let marks = vec![Mark::Text(font.label(&text, place, Anchor::Middle, role))];
+                shapes.push(Shape { hue: Hue::Warning, marks });
+            }
+        }
+        shapes
+    }
+
+    /// Returns what to say under a card, most important first. Each note has wordings, longest first.
+    fn notes_of(&self, node: NodeId, is_replica: bool) -> Vec<(Vec<String>, Role)> {
+        let (world, bands) = (self.moment.history.world(), self.bands);
+        let mut notes = Vec::new();
+        let is_current = !bands.is_read_first();
+        if is_current && bands.shared().any(|member| member.replica.holder == node) {
+            notes.push((words::in_both(), Role::Ink));
+        }
+        let own =
+            |band: &Band<'_>| band.members.iter().filter(|it| it.replica.holder == node).count();
+        // In a small cluster, a replica can also stand in for another.
+        if let Some(times @ 2..) = bands.both().map(own).max() {
+            notes.push((words::counted_times(times), Role::Hued));
+        }
+        let mut members = bands.both().filter_map(|band| band.member(node));
+        if let Some(member) = members.find(|member| member.replica.is_stand_in()) {
+            notes.push((words::stand_in(world.names().node(member.replica.primary)), Role::Hued));
+        }
+        // A repair may have changed the card since, so show what the read got from it.
+        match bands.read.as_ref().filter(|_| is_current).and_then(|read| read.member(node)) {
+            Some(member) => notes.push(match member.answer {
+                Answer::Copy(copy) => (words::sent(&values(copy)), Role::Ink),
+                Answer::Digest => (words::sent_digest(), Role::Ink),
+            }),
+            None if self.places.layout.form == CardForm::Dot => notes.extend(self.holds(node)),
+            None => {}
+        }
+        if !is_replica && notes.is_empty() && !self.moment.selection.key.is_empty() {
+            notes.push((words::not_a_replica(), Role::Muted));
+        }
+        notes
+    }
+
+    /// Returns what a card would show, for a node that is only a disc.
+    fn holds(&self, node: NodeId) -> Option<(Vec<String>, Role)> {
+        let host = self.moment.history.world().hosts().get(usize::from(node.0))?;
+        if host.health == Health::Down {
+            return Some((words::down(), Role::Muted));
+        }
+        let copy = host.node.store().get(self.moment.key.id, Replica::own(node))?;
+        Some((words::holds(&values(Some(copy))), Role::Muted))
+    }
+
+    fn verdict(&self, verdict: &Verdict) -> Shape {
+        let Places { layout, spacing, verdict: area, .. } = self.places;
+        let (most, all) = (spacing.verdict_lines, &verdict.sentences);
+        let (large, small) = (font(layout, spacing.letters, 650), font(layout, 12.0, 600));
+        let (whole, first) = (all.join(" "), all.first().map_or("", String::as_str));
+        let apart = all.iter().flat_map(|sentence| wrap(large, sentence, area.width)).collect();
+        let choices = [(large, whole.as_str()), (small, &whole), (large, first), (small, first)];
+        let choices = choices.into_iter().map(|(font, text)| (font, wrap(font, text, area.width)));
+        let fits = |(_, lines): &(Font, Vec<String>)| {
+            i32::try_from(lines.len()).is_ok_and(|it| it <= most)
+        };
+        let found = std::iter::once((large, apart)).chain(choices).find(fits);
+        let (font, lines) = found.unwrap_or((small, Vec::new()));
+        let role = if verdict.hue == Hue::Neutral { Role::Ink } else { Role::Hued };
+        let line = area.height / most;
+        let marks = lines.iter().zip(0..).map(|(text, at)| {
+            let place = Point { x: area.middle().x, y: area.top + line * at + line / 2 };
+            Mark::Text(font.label(&font.shortened(text, area.width), place, Anchor::Middle, role))
+        });
+        Shape { hue: verdict.hue, marks: marks.collect() }
+    }
+}
+
+fn wrap(font: Font, text: &str, room: i32) -> Vec<String> {
+    let mut lines: Vec<String> = Vec::new();
+    for word in text.split(' ') {
+        match lines.last_mut().filter(|line| font.width(&format!("{line} {word}")) <= room) {
+            Some(line) => line.extend([" ", word]),
+            None => lines.push(word.to_owned()),
+        }
+    }
+    lines
+}
+
+/// Returns a band's headings, longest first, and its W or R.
+fn heading(
+    moment: Moment<'_>,
+    bands: &Bands<'_>,
+    side: Side,
+    band: &Band<'_>,
+) -> (Vec<String>, String) {
+    let names = moment.history.world().names();
+    let value = band.record.value.as_ref().filter(|value| !value.is_tombstone()).map(log::value);
+    let is_past = side == Side::Read && bands.is_read_first();
+    let members = holders(names, &band.members);
+    let progress = (band.progress, &members[..]);
+    let headings = words::heading(request(names, band), progress, value.as_deref(), is_past);
+    let letter = if side == Side::Write { 'W' } else { 'R' };
+    (headings, words::needs(letter, band.level, band.needed))
+}
+
+pub(super) fn description(moment: Moment<'_>, bands: &Bands<'_>, verdict: &Verdict) -> String {
+    let (world, key) = (moment.history.world(), &moment.selection.key);
+    let names = world.names();
+    let replicas = super::replicas(world, moment.key);
+    let replicas: Vec<&str> = replicas.into_iter().map(|node| &**names.node(node)).collect();
+    let mut sentences = Vec::from_iter((!key.is_empty()).then(|| words::replicas(key, &replicas)));
+    for (side, band) in [(Side::Write, &bands.write), (Side::Read, &bands.read)] {
+        let Some(band) = band else { continue };
+        let (_, level) = heading(moment, bands, side, band);
+        sentences.push(words::counted(
+            request(names, band),
+            &level,
+            &holders(names, &band.members),
+        ));
+    }
+    sentences.extend_from_slice(&verdict.sentences);
+    sentences.join(" ")
+}

@@ -1,0 +1,211 @@
+//! Says whether the two bands overlap, and what that meant for the read.
+
+use super::super::Moment;
+use super::band::{Answer, Band, Bands, Member};
+use crate::dynamo::message::Outcome;
+use crate::dynamo::version::Record;
+use crate::scene::Hue;
+use crate::sim::client::OpKind;
+use crate::sim::ledger::OpRecord;
+use crate::sim::names::Names;
+use crate::text::log;
+use crate::text::page::quorum::{self as words, Finding, Progress, Request};
+
+/// One or two sentences. The first can stand alone.
+pub(super) struct Verdict {
+    pub sentences: Vec<String>,
+    pub hue: Hue,
+}
+
+impl Verdict {
+    pub fn of(moment: Moment<'_>, bands: &Bands<'_>) -> Self {
+        let names = moment.history.world().names();
+        let (hue, sentences) = match (&bands.write, &bands.read) {
+            _ if moment.selection.key.is_empty() => (Hue::Neutral, words::no_key()),
+            (None, None) => (Hue::Neutral, words::no_request()),
+            (Some(write), None) => write_alone(moment, write),
+            (Some(write), Some(read)) if bands.is_read_first() => {
+                let (hue, mut sentences) = write_alone(moment, write);
+                sentences.truncate(1);
+                sentences.push(words::read_first(request(names, read)));
+                (hue, sentences)
+            }
+            (Some(write), Some(read)) if !has_failed(read) => {
+                Pair { names, bands, write, read }.verdict(moment)
+            }
+            (_, Some(read)) => read_alone(names, read),
+        };
+        Self { sentences, hue }
+    }
+}
+
+pub(super) fn request<'a>(names: &'a Names, band: &Band<'_>) -> Request<'a> {
+    Request { client: names.client(band.record.client), kind: band.record.kind }
+}
+
+pub(super) fn holders<'a, 'b: 'a>(
+    names: &'a Names,
+    members: impl IntoIterator<Item = &'a Member<'b>>,
+) -> Vec<&'a str> {
+    let mut nodes: Vec<_> = members.into_iter().map(|member| member.replica.holder).collect();
+    nodes.sort_unstable();
+    nodes.dedup();
+    nodes.into_iter().map(|node| &**names.node(node)).collect()
+}
+
+/// Returns a copy's values.
+pub(super) fn values(record: Option<&Record>) -> Vec<String> {
+    let siblings = record.into_iter().flat_map(|record| &record.siblings);
+    siblings.map(|version| log::value(&version.value)).collect()
+}
+
+pub(super) const fn hue_of_failure(progress: Progress) -> Option<Hue> {
+    match progress {
+        Progress::Waiting | Progress::Met => None,
+        Progress::TimedOut => Some(Hue::Warning),
+        Progress::Refused(_) => Some(Hue::Bad),
+    }
+}
+
+fn has_failed(band: &Band<'_>) -> bool {
+    hue_of_failure(band.progress).is_some() || band.ended.is_some_and(|(_, it)| it != Outcome::Ok)
+}
+
+/// Returns the client's reply to a read, once it has arrived.
+fn result(read: &Band<'_>) -> Option<String> {
+    let live = read.record.record.as_deref().filter(|record| !record.is_deleted());
+    read.ended.filter(|(_, it)| *it == Outcome::Ok).map(|_| words::quoted(&values(live)))
+}
+
+fn status(names: &Names, band: &Band<'_>) -> (Hue, Vec<String>) {
+    let (request, members) = (request(names, band), holders(names, &band.members));
+    let answers = (band.members.len(), band.needed);
+    let mut sentences = vec![words::status(request, band.progress, &members, answers)];
+    if band.progress == Progress::Met && has_failed(band) {
+        sentences.push(words::reply_missed(request.client));
+        return (Hue::Warning, sentences);
+    }
+    (hue_of_failure(band.progress).unwrap_or(Hue::Neutral), sentences)
+}
+
+fn read_alone(names: &Names, read: &Band<'_>) -> (Hue, Vec<String>) {
+    let (hue, mut sentences) = status(names, read);
+    sentences.extend(result(read).map(|got| words::gets(request(names, read).client, &got)));
+    (hue, sentences)
+}
+
+fn write_alone(moment: Moment<'_>, write: &Band<'_>) -> (Hue, Vec<String>) {
+    let world = moment.history.world();
+    let (hue, mut sentences) = status(world.names(), write);
+    let (policy, replicas) = (&world.cluster().policy, super::replicas(world, moment.key));
+    let counted = replicas.iter().filter(|node| write.has(**node)).count();
+    match write.progress {
+        Progress::Met if sentences.len() == 1 && counted > 0 && !policy.has_leaders() => {
+            let r = policy.quorum.r.of(policy.quorum.n);
+            let must_overlap = counted + usize::from(r) > replicas.len();
+            sentences.push(words::next_read(r, replicas.len(), must_overlap));
+        }
+        Progress::TimedOut if !write.members.is_empty() => sentences.push(words::not_undone()),
+        _ => {}
+    }
+    (hue, sentences)
+}
+
+/// Returns true if a copy reflects the write.
+fn shows(copy: Option<&Record>, write: &OpRecord) -> bool {
+    let is_gone = write.kind == OpKind::Delete && copy.is_none_or(Record::is_deleted);
+    let mut siblings = copy.into_iter().flat_map(|record| &record.siblings);
+    is_gone || siblings.any(|version| version.standing().contains(&write.op))
+}
+
+/// A write, and a read that hasn't failed and didn't end before the write began.
+struct Pair<'a> {
+    names: &'a Names,
+    bands: &'a Bands<'a>,
+    write: &'a Band<'a>,
+    read: &'a Band<'a>,
+}
+
+impl Pair<'_> {
+    fn verdict(&self, moment: Moment<'_>) -> (Hue, Vec<String>) {
+        let Self { names, bands, write, read } = *self;
+        let (writing, reader) = (request(names, write), request(names, read).client);
+        let got = result(read);
+        if let Progress::Refused(_) = write.progress {
+            let (hue, mut sentences) = status(names, write);
+            sentences.extend(got.map(|got| words::gets(reader, &got)));
+            return (hue, sentences);
+        }
+        let shared = holders(names, bands.shared());
+        let senders = holders(names, read.members.iter().filter(|it| self.sent_write(it)));
+        let (hue, finding) = match &got {
+            None if senders.is_empty() => {
+                let is_final =
+                    read.progress == Progress::Met && write.progress != Progress::Waiting;
+                (Hue::Neutral, Finding::Open { is_final })
+            }
+            None => (Hue::Neutral, Finding::Sent(&senders)),
+            Some(got) if shows(read.record.record.as_deref(), write.record) => {
+                let is_due_to_overlap = bands.shared().any(|it| {
+                    self.sent_write(it)
+                        || (matches!(it.answer, Answer::Digest) && !self.is_early(it))
+                });
+                match is_due_to_overlap {
+                    true => (Hue::Good, Finding::SeenByOverlap(got)),
+                    false => (Hue::Good, Finding::SeenAnyway(got, &senders)),
+                }
+            }
+            Some(got) => self.unseen(moment, got, &senders),
+        };
+        (hue, words::finding(writing, reader, &shared, finding))
+    }
+
+    /// Explains a result that doesn't show the write.
+    fn unseen<'a>(
+        &'a self,
+        moment: Moment<'_>,
+        got: &'a str,
+        senders: &'a [&'a str],
+    ) -> (Hue, Finding<'a>) {
+        let Self { names, bands, write, read } = *self;
+        let versions = read.record.record.iter().flat_map(|record| &record.siblings);
+        let mut writes = versions.filter_map(|version| moment.index.ledger.get(version.origin));
+        let is_stale = moment.index.stale.contains_key(&read.record.op);
+        let is_replaced = writes.any(|it| it.op > write.record.op || it.covers(write.record));
+        if read.record.is_partial || (is_replaced && !is_stale) {
+            return (Hue::Neutral, Finding::Other { got, is_later: is_replaced });
+        }
+        let is_saved = |(end, how)| how == Outcome::Ok && end < read.record.invoked_event;
+        let stand_in = |band: &'a Band<'a>| {
+            let member = band.members.iter().find(|member| member.replica.is_stand_in())?;
+            Some(&**names.node(member.replica.holder))
+        };
+        let finding = if !senders.is_empty() {
+            Finding::Outvoted(got, senders)
+        } else if bands.shared().next().is_some() {
+            Finding::MissedDespiteOverlap {
+                got,
+                is_early: bands.shared().all(|it| self.is_early(it)),
+            }
+        } else if !write.ended.is_some_and(is_saved) {
+            Finding::MissedUnconfirmed
+        } else if let Some(node) = stand_in(write) {
+            Finding::MissedByStandIn(node, 'W')
+        } else if let Some(node) = stand_in(read) {
+            Finding::MissedByStandIn(node, 'R')
+        } else {
+            Finding::Missed(got)
+        };
+        (Hue::Warning, finding)
+    }
+
+    fn sent_write(&self, member: &Member<'_>) -> bool {
+        matches!(member.answer, Answer::Copy(copy @ Some(_)) if shows(copy, self.write.record))
+    }
+
+    /// Returns true if the node answered the read before it stored the write.
+    fn is_early(&self, member: &Member<'_>) -> bool {
+        let (node, write) = (member.replica.holder, self.write.record);
+        write.was_stored_on(node, u32::MAX) && !write.was_stored_on(node, member.event)
+    }
+}

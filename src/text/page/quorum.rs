@@ -1,0 +1,313 @@
+//! The words of the Quorum view. A list of wordings is ordered longest first.
+
+use crate::dynamo::quorum::level::Shortfall;
+use crate::sim::client::OpKind;
+use crate::text::log::list;
+use std::fmt;
+
+pub(crate) const NO_WRITE: &str = "No write yet";
+pub(crate) const NO_READ: &str = "No read yet";
+/// Sentences count more nodes than this instead of naming them.
+const NAMED_MAX: usize = 4;
+/// The longest value that a sentence quotes, in characters.
+const QUOTED_MAX: usize = 36;
+
+/// Displays as "Alice's write".
+#[derive(Clone, Copy)]
+pub(crate) struct Request<'a> {
+    pub client: &'a str,
+    pub kind: OpKind,
+}
+
+impl Request<'_> {
+    const fn noun(self) -> &'static str {
+        match self.kind {
+            OpKind::Get => "read",
+            OpKind::Put => "write",
+            OpKind::Delete => "delete",
+        }
+    }
+
+    fn verb(self) -> &'static str {
+        if self.kind == OpKind::Get { "answered" } else { "confirmed" }
+    }
+}
+
+impl fmt::Display for Request<'_> {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(formatter, "{}'s {}", self.client, self.noun())
+    }
+}
+
+/// How far a request's quorum has come.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Progress {
+    Waiting,
+    Met,
+    TimedOut,
+    /// Without a shortfall, the client reached no node that could take the request.
+    Refused(Option<Shortfall>),
+}
+
+/// What a read made of a write. Each `&str` without a name is the read's result, already quoted.
+#[derive(Clone, Copy)]
+pub(crate) enum Finding<'a> {
+    /// The client has no result, and no node has sent the write. If `is_final`, neither band will grow.
+    Open {
+        is_final: bool,
+    },
+    /// The client has no result, but these nodes have sent the write.
+    Sent(&'a [&'a str]),
+    SeenByOverlap(&'a str),
+    /// These nodes sent the write without having counted for it.
+    SeenAnyway(&'a str, &'a [&'a str]),
+    /// These nodes sent the write, but it lost to another version.
+    Outvoted(&'a str, &'a [&'a str]),
+    /// If `is_early`, the shared nodes answered before they stored the write.
+    MissedDespiteOverlap {
+        got: &'a str,
+        is_early: bool,
+    },
+    MissedUnconfirmed,
+    /// The stand-in's name, and the letter of the quorum that it counted toward.
+    MissedByStandIn(&'a str, char),
+    Missed(&'a str),
+    /// The result is from a later write, or only part of a row.
+    Other {
+        got: &'a str,
+        is_later: bool,
+    },
+}
+
+fn nodes(names: &[&str]) -> String {
+    if names.len() > NAMED_MAX { format!("{} nodes", names.len()) } else { list(names) }
+}
+
+fn owned<const N: usize>(texts: [&str; N]) -> Vec<String> {
+    texts.map(str::to_owned).to_vec()
+}
+
+pub(crate) fn others(key: &str) -> [&'static str; 2] {
+    let is_cart = key.starts_with("cart");
+    [
+        if is_cart { "Not replicas of this cart:" } else { "Not replicas of this key:" },
+        "Not replicas:",
+    ]
+}
+
+pub(crate) fn level(letter: char, level: u8) -> String {
+    format!("{letter} = {level}")
+}
+
+pub(crate) fn needs(letter: char, value: u8, needed: u8) -> String {
+    if needed == value { level(letter, value) } else { format!("needs {needed}") }
+}
+
+pub(crate) fn heading(
+    request: Request<'_>,
+    (progress, members): (Progress, &[&str]),
+    value: Option<&str>,
+    is_past: bool,
+) -> Vec<String> {
+    let (client, noun) = (request.client, request.noun());
+    let short = if is_past { format!("{client}'s earlier {noun}") } else { request.to_string() };
+    let long = value.map_or_else(|| short.clone(), |value| format!("{short} of “{value}”"));
+
+    let with = |long_how: &str, how: &str| {
+        let (long, medium) = (format!("{long} {long_how}"), format!("{short} {long_how}"));
+        vec![long, medium, format!("{client}: {how}"), how.to_owned()]
+    };
+    match progress {
+        Progress::Refused(_) => with("was refused", "refused"),
+        Progress::TimedOut => with("timed out", "timed out"),
+        Progress::Waiting => with("is waiting", "waiting"),
+        Progress::Met if members.is_empty() => vec![long, short, client.to_owned()],
+        Progress::Met => {
+            let who = format!("{} {}", nodes(members), request.verb());
+            let (whole, medium) = (format!("{who} {long}"), format!("{who} {short}"));
+            vec![whole, long, medium, short, client.to_owned()]
+        }
+    }
+}
+
+pub(crate) fn counted_times(times: usize) -> Vec<String> {
+    vec![format!("counted {times} times"), format!("counts {times}×")]
+}
+
+pub(crate) fn in_both() -> Vec<String> {
+    owned(["in both groups", "in both", "both"])
+}
+
+pub(crate) fn stand_in(primary: &str) -> Vec<String> {
+    vec![format!("stand-in for {primary}"), "stand-in".to_owned(), format!("for {primary}")]
+}
+
+pub(crate) fn not_a_replica() -> Vec<String> {
+    owned(["not a replica"])
+}
+
+pub(crate) fn down() -> Vec<String> {
+    owned(["down"])
+}
+
+fn plain(values: &[String]) -> String {
+    match values {
+        [] => "nothing".to_owned(),
+        [only] => only.clone(),
+        several => format!("{} siblings", several.len()),
+    }
+}
+
+pub(crate) fn sent(values: &[String]) -> Vec<String> {
+    vec![format!("sent {}", plain(values)), plain(values)]
+}
+
+pub(crate) fn sent_digest() -> Vec<String> {
+    owned(["sent a digest", "digest"])
+}
+
+pub(crate) fn holds(values: &[String]) -> Vec<String> {
+    vec![format!("has {}", plain(values)), plain(values)]
+}
+
+/// Returns a read's result as the object of a sentence.
+pub(crate) fn quoted(values: &[String]) -> String {
+    let quoted: Vec<String> = values.iter().map(|value| format!("“{value}”")).collect();
+    match (values.len(), list(&quoted)) {
+        (1.., all) if all.chars().count() <= QUOTED_MAX => all,
+        (1, _) => "one version".to_owned(),
+        _ => plain(values),
+    }
+}
+
+pub(crate) fn no_key() -> Vec<String> {
+    owned(["No key is in use yet.", "Put a value to see its replicas."])
+}
+
+pub(crate) fn no_request() -> Vec<String> {
+    owned(["A write waits for W nodes, and a read for R.", "Will the two groups overlap?"])
+}
+
+pub(crate) fn status(
+    request: Request<'_>,
+    progress: Progress,
+    members: &[&str],
+    (count, needed): (usize, u8),
+) -> String {
+    let verb = request.verb();
+    match progress {
+        Progress::Waiting if count == 0 => format!("No node has {verb} {request} yet."),
+        Progress::Waiting => format!("So far, {} {verb} {request}.", nodes(members)),
+        Progress::Met if count == 0 && request.kind == OpKind::Get => {
+            format!("No node had a copy for {request}.")
+        }
+        Progress::Met if count == 0 => format!("Only a hint counted for {request}."),
+        Progress::Met => format!("{} {verb} {request}.", nodes(members)),
+        Progress::TimedOut if count < usize::from(needed) => {
+            format!("{request} timed out with {count} of {needed} answers.")
+        }
+        Progress::TimedOut => {
+            format!("{} {verb} {request}, but it still timed out.", nodes(members))
+        }
+        Progress::Refused(None) => format!("{request} reached no node that could take it."),
+        Progress::Refused(Some(shortfall)) => {
+            let reason = match shortfall {
+                Shortfall::Answers if needed == 1 => "no replica seems to be up".to_owned(),
+                Shortfall::Answers => format!("fewer than {needed} replicas seem to be up"),
+                Shortfall::Majority => "too few replicas are up to have a leader".to_owned(),
+                Shortfall::Primaries { .. } => "too few primaries seem to be up".to_owned(),
+                Shortfall::MoreThanN { n, asked } => {
+                    format!("it needs {asked} replicas, but N = {n}")
+                }
+            };
+            format!("{request} was refused: {reason}.")
+        }
+    }
+}
+
+pub(crate) fn reply_missed(client: &str) -> String {
+    format!("The reply didn't reach {client} in time.")
+}
+
+pub(crate) fn not_undone() -> String {
+    "Nodes that stored it keep it.".to_owned()
+}
+
+pub(crate) fn read_first(read: Request<'_>) -> String {
+    format!("{read} was over before that began.")
+}
+
+pub(crate) fn gets(client: &str, got: &str) -> String {
+    format!("{client} gets {got}.")
+}
+
+pub(crate) fn next_read(r: u8, n: usize, must_overlap: bool) -> String {
+    let verb = if must_overlap { "must overlap" } else { "can miss" };
+    format!("A read from {r} of the {n} replicas {verb} this group.")
+}
+
+/// Says whether the groups overlap in the `shared` nodes, and what the reader gets.
+pub(crate) fn finding(
+    write: Request<'_>,
+    reader: &str,
+    shared: &[&str],
+    finding: Finding<'_>,
+) -> Vec<String> {
+    let overlap = match shared {
+        [] => "The groups don't overlap".to_owned(),
+        [only] => format!("{only} is in both groups"),
+        several => format!("{} are in both groups", nodes(several)),
+    };
+    let noun = write.noun();
+    let misses = format!("{overlap}, so {reader} misses {write}.");
+    match finding {
+        Finding::Open { is_final: false } if shared.is_empty() => vec![format!("{overlap} yet.")],
+        Finding::Open { .. } => vec![format!("{overlap}.")],
+        Finding::Sent(by) => vec![format!("{overlap}."), format!("{} sent {write}.", nodes(by))],
+        Finding::SeenByOverlap(got) => vec![format!("{overlap}, so {reader} gets {got}.")],
+        Finding::SeenAnyway(got, by) => {
+            let link = if shared.is_empty() { "but" } else { "and" };
+            let mut sentences = vec![format!("{overlap}, {link} {reader} gets {got}.")];
+            sentences.extend(
+                (!by.is_empty()).then(|| format!("{write} had reached {} too.", nodes(by))),
+            );
+            sentences
+        }
+        Finding::Outvoted(got, by) => vec![
+            format!(
+                "{overlap}, {} {reader} gets {got}.",
+                if shared.is_empty() { "and" } else { "but" }
+            ),
+            format!("{} sent {write}, but another version won.", nodes(by)),
+        ],
+        Finding::MissedDespiteOverlap { is_early: true, .. } => {
+            vec![
+                format!("{overlap}, but {reader} misses {write}."),
+                format!("{} answered before the {noun} arrived.", nodes(shared)),
+            ]
+        }
+        Finding::MissedDespiteOverlap { got, .. } => vec![
+            format!("{overlap}, but {reader} gets {got}."),
+            format!("{} confirmed {write} but didn't return it.", nodes(shared)),
+        ],
+        Finding::MissedUnconfirmed => {
+            vec![misses, format!("The {noun} hadn't succeeded when the read began.")]
+        }
+        Finding::MissedByStandIn(node, letter) => {
+            vec![misses, format!("Stand-in {node} counted toward {letter}.")]
+        }
+        Finding::Missed(got) => vec![misses, gets(reader, got)],
+        Finding::Other { got, is_later: true } => {
+            vec![format!("{overlap}."), format!("{reader} gets {got} from a later write.")]
+        }
+        Finding::Other { got, .. } => vec![format!("{overlap}."), gets(reader, got)],
+    }
+}
+
+pub(crate) fn replicas(key: &str, names: &[&str]) -> String {
+    format!("Replicas of {key}: {}.", list(names))
+}
+
+pub(crate) fn counted(request: Request<'_>, level: &str, members: &[&str]) -> String {
+    format!("Counted for {request} ({level}): {}.", list(members))
+}
