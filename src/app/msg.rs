@@ -403,7 +403,7 @@ pub enum FirstMinuteMsg {
     Replay,
     /// Kills the node if it is a replica.
     Kill(u16),
-    /// Presses the main button.
+    /// Presses the main button. At the end, it opens the lessons.
     Onward,
     /// Opens the workbench.
     Skip,

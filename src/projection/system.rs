@@ -1,6 +1,6 @@
 //! The system panel, which compares the current policy with its preset.
 
-use crate::dynamo::policy::{Knob, PRESETS, Policy};
+use crate::dynamo::policy::{Knob, KnobValue, PRESETS, Policy};
 use crate::scene::{KnobRow, SystemPanel};
 use crate::sim::setup::Setup;
 
@@ -19,7 +19,15 @@ pub fn system(preset: &'static str, policy: &Policy, setup: &Setup) -> SystemPan
         usual: knob.value(&usual),
         begins_anew: knob.is_fixed(),
     };
-    let knobs: Vec<KnobRow> = Knob::ALL.iter().map(row).collect();
+    let mut knobs: Vec<KnobRow> = Knob::ALL.iter().map(row).collect();
+    // A given ring overrides the policy's placement.
+    if let Some(given) = &setup.names.given_ring
+        && let Some(row) = knobs.iter_mut().find(|row| row.knob == Knob::Placement)
+    {
+        row.value =
+            KnobValue::Word(if given.tokens.is_empty() { "evenly-spaced" } else { "given" });
+        row.choices.insert(0, row.value);
+    }
     let quorum_changed = usize::from(policy.quorum != usual.quorum);
     let quorum = policy.quorum;
     SystemPanel {

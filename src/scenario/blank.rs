@@ -16,7 +16,7 @@ pub struct Changes<'a> {
     pub policy: Option<&'a Policy>,
     pub nodes: Option<Nodes>,
     pub clients: Option<Vec<String>>,
-    /// Tokens per node.
+    /// Tokens per node. They replace a given ring.
     pub virtual_nodes: Option<u16>,
     pub seed: Option<u64>,
 }
@@ -47,6 +47,9 @@ pub fn blank_from(scenario: &Scenario, changes: Changes<'_>) -> Result<Scenario,
     if let Some(policy) = changes.policy {
         cluster.set_difference(policy, &usual);
     }
+    if changes.virtual_nodes.is_some() {
+        cluster.drop_given_ring();
+    }
     if cluster.has_given_ring() {
         (cluster.placement, cluster.partitions, cluster.virtual_nodes) = (None, None, None);
     }
@@ -62,7 +65,6 @@ pub fn blank_from(scenario: &Scenario, changes: Changes<'_>) -> Result<Scenario,
         (cluster.preference, cluster.leader) = (None, None);
     }
     if changes.virtual_nodes.is_some() {
-        cluster.drop_given_ring();
         // An explicit partition count would override the new token count.
         (cluster.virtual_nodes, cluster.partitions) = (changes.virtual_nodes, None);
     }

@@ -111,11 +111,12 @@ impl<'a> Setting<'a> {
         let quorum = Quorum::of(scenario.setup().policy.quorum);
         let cluster = head.cluster.get_or_insert_default();
         cluster.quorum = Some(quorum);
-        // A given ring can't have any other number of tokens than its own.
-        if self.name == "virtual_nodes"
-            && self.value.parse() != Ok(scenario.setup().policy.virtual_nodes)
-        {
+        // A given ring would override a placement, or another number of tokens.
+        let each = scenario.setup().policy.virtual_nodes;
+        let is_recount = self.name == "virtual_nodes" && self.value.parse() != Ok(each);
+        if cluster.has_given_ring() && (is_recount || self.name == Knob::Placement.name()) {
             cluster.drop_given_ring();
+            cluster.virtual_nodes = Some(each);
         }
         let file = json::or_panic(json::compact(&head));
         let with = |value| {

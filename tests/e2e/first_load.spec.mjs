@@ -54,7 +54,7 @@ test.describe('without a freeze @split', () => {
       await isAt(page, beat);
     }
     await expect(status(page)).toBeEmpty();
-    await click(page, 'first-onward');
+    await click(page, 'skip');
     await expect(status(page)).not.toBeEmpty();
     host.release();
     for (const name of ['put-0', 'get-0', 'play', 'step-forward']) await click(page, name);

@@ -45,7 +45,7 @@ test('a first visit has few controls and words, and a click takes effect within 
 for (const [viewport, theme, hasTouch] of [['projector', 'light', false], ['phone', 'dark', true], ['sideways', 'light', true]]) {
   test.describe(viewport, () => {
     test.use({ hasTouch });
-    test(`the story leads to the workbench by ${hasTouch ? 'touch' : 'keyboard'}`, async ({ page }) => {
+    test(`the story leads to the lessons by ${hasTouch ? 'touch' : 'keyboard'}`, async ({ page }) => {
       await open(page, { bare: true, viewport, theme });
       const press = async (control) => {
         if (hasTouch) return control.tap();
@@ -63,9 +63,12 @@ for (const [viewport, theme, hasTouch] of [['projector', 'light', false], ['phon
         expect(await controls(page)).toBeLessThanOrEqual(CONTROLS_MOST);
         expect(await wordsIn(page, 'h1, h2, p, button')).toBeLessThanOrEqual(WORDS_MOST);
         expect(await page.getByTestId('stage').boundingBox()).toEqual(stage);
-        for (const way of ['skip', 'tab-lessons']) await expect(page.getByTestId(way)).toBeInViewport({ ratio: 1 });
+        const toLessons = beat === 'merged' ? 'first-onward' : 'tab-lessons';
+        for (const way of ['skip', toLessons]) await expect(page.getByTestId(way)).toBeInViewport({ ratio: 1 });
         await press(onward(page));
       }
+      await expect(page.getByTestId('path-next')).toBeVisible();
+      await page.getByTestId('tab-sandbox').click();
       await expect(page.getByTestId('client-0')).toContainText('tea');
       await reload(page);
       await expect(page.getByTestId('client-0')).toContainText('tea');

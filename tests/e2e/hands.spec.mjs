@@ -16,13 +16,13 @@ async function openCopy(hand, page) {
   await hand.press('put-0');
   await hand.press('step-forward');
   await hand.show('inspect');
-  await hand.press(putsInFlight(page, 'C → F'));
-  await expect(card(page)).toContainText('C → F');
+  await hand.press(putsInFlight(page, 'C → D'));
+  await expect(card(page)).toContainText('C → D');
 }
 
 storyEveryWay('a message is held, released, delayed, duplicated, and delivered at once', async (hand, page) => {
   await openCopy(hand, page);
-  await stores(page, 5, []);
+  await stores(page, 3, []);
   await hand.press('hold');
   await messageIs(page, 'held');
   await hand.press('release');
@@ -30,12 +30,12 @@ storyEveryWay('a message is held, released, delayed, duplicated, and delivered a
   await hand.type('delay-field', '0.2 s');
   await expect(end(page)).toHaveText('0.200 s');
   await hand.press('duplicate');
-  await expect(putsInFlight(page, 'C → F')).toHaveCount(2);
+  await expect(putsInFlight(page, 'C → D')).toHaveCount(2);
   await axe(page);
   await targets(page, leastTarget(hand));
   await hand.press('deliver');
   await messageIs(page, 'arrived');
-  await stores(page, 5, ['milk']);
+  await stores(page, 3, ['milk']);
 });
 
 story('a message is dropped, and its replica gets the put from a stand-in', async (hand, page) => {
@@ -44,8 +44,8 @@ story('a message is dropped, and its replica gets the put from a stand-in', asyn
   await messageIs(page, 'lost', 'dropped');
   await hand.finish();
   await outcomeIs(page, 'ok');
-  await expect(silentReplicas(page)).toHaveText(['F']);
-  await stores(page, 5, ['milk']);
+  await expect(silentReplicas(page)).toHaveText(['D']);
+  await stores(page, 3, ['milk']);
 });
 
 story('dropping a past message keeps the original branch', async (hand, page) => {
@@ -93,12 +93,12 @@ storyEveryWay('a kill is taken back and done again; branches are named, listed, 
   await hand.open();
   await hand.press('put-0');
   await hand.finish();
-  await hand.toNode(5, 'kill');
-  await nodeIs(page, 5, 'down');
+  await hand.toNode(3, 'kill');
+  await nodeIs(page, 3, 'down');
   await hand.press('undo');
-  await nodeIs(page, 5, 'up');
+  await nodeIs(page, 3, 'up');
   await hand.press('redo');
-  await nodeIs(page, 5, 'down');
+  await nodeIs(page, 3, 'down');
   await hand.press('undo');
   await hand.show('client-1');
   await hand.press('put-1');
@@ -110,7 +110,7 @@ storyEveryWay('a kill is taken back and done again; branches are named, listed, 
   await axe(page);
   await targets(page, leastTarget(hand));
   await hand.press('branch-0');
-  await nodeIs(page, 5, 'down');
+  await nodeIs(page, 3, 'down');
   await hand.press(branches);
   await hand.press(inSecondRow(/^doom-branch/));
   await says(page.locator('.branch-question'), 'branches: confirm deleting', 'All are up');
@@ -119,7 +119,7 @@ storyEveryWay('a kill is taken back and done again; branches are named, listed, 
   await hand.press(inSecondRow(/^delete-branch/));
   await notifies(page, 'information', 'a branch is deleted', 'All are up');
   await expect(branches).toBeHidden();
-  await nodeIs(page, 5, 'down');
+  await nodeIs(page, 3, 'down');
 });
 
 story('acting in the past shows where to find the old branch', async (hand, page) => {
@@ -129,12 +129,12 @@ story('acting in the past shows where to find the old branch', async (hand, page
   await hand.press('step-back');
   await hand.press('step-back');
   await expect(page.getByTestId('past-note')).toBeVisible();
-  await hand.toNode(5, 'pause');
-  await notifies(page, 'information', 'a pause in the past', 'F');
+  await hand.toNode(3, 'pause');
+  await notifies(page, 'information', 'a pause in the past', 'D');
   await axe(page);
   await hand.press('branches');
   await hand.press('branch-0');
-  await nodeIs(page, 5, 'up');
+  await nodeIs(page, 3, 'up');
   await hand.finish();
   await hand.show('inspect');
   await outcomeIs(page, 'ok');

@@ -20,27 +20,27 @@ async function group(hand, page, member, number) {
 storyEveryWay('a node is killed, started again, paused, woken, and loses its disk', async (hand, page) => {
   await hand.open();
   for (const [action, state] of [['kill', 'down'], ['restart', 'up'], ['pause', 'paused'], ['resume', 'up'], ['wipe', 'up']]) {
-    await hand.toNode(5, action);
-    await nodeIs(page, 5, state);
-    await isLabeled(node(page, 5), `stage: a node that is ${state}`, 'F');
+    await hand.toNode(3, action);
+    await nodeIs(page, 3, state);
+    await isLabeled(node(page, 3), `stage: a node that is ${state}`, 'D');
   }
-  await says(captionText(page), 'log: the third replica is wiped', 'F');
+  await says(captionText(page), 'log: the third replica is wiped', 'D');
 });
 
 story('a dead node gets back an old disk, and another is replaced', async (hand, page) => {
   await hand.open();
   await hand.press('put-0');
   await hand.finish();
-  await hand.toNode(5, 'kill');
-  const menu = await hand.menuOf(5);
-  await hand.type('disk-5', '0 s', menu);
+  await hand.toNode(3, 'kill');
+  const menu = await hand.menuOf(3);
+  await hand.type('disk-3', '0 s', menu);
   await says(captionText(page), 'log: a disk is restored', '0.000 s');
   await page.keyboard.press('Escape');
   await hand.toNode(1, 'kill');
   const told = await logLines(page).count();
   await hand.toNode(1, 'replace');
   await says(logLines(page).nth(told), 'log: one of two dead nodes is replaced', 'B');
-  await says(captionText(page), 'log: a replacement waits for a dead node', 'F');
+  await says(captionText(page), 'log: a replacement waits for a dead node', 'D');
 });
 
 story('a node is cut off from all others, and reached again', async (hand, page) => {
@@ -116,26 +116,26 @@ story('on all links messages are slow, some are lost, and some come twice', asyn
   await hand.press('put-0');
   await hand.press('step-forward');
   await hand.show('inspect');
-  await expect(putsInFlight(page, 'C → F')).toHaveCount(2);
+  await expect(putsInFlight(page, 'C → D')).toHaveCount(2);
 });
 
 storyEveryWay('on one link all messages are lost until it is cleared', async (hand, page) => {
   await hand.open();
   await hand.show('network');
   await hand.choose('link-from', { label: 'C' });
-  await hand.choose('link-to', { label: 'F' });
+  await hand.choose('link-to', { label: 'D' });
   await hand.choose('link-change', { value: LINK_CHANGE.drop });
   await hand.press('link-apply');
   const rule = page.getByTestId('link-rule');
-  await expect(rule).toContainText('C → F');
+  await expect(rule).toContainText('C → D');
   await axe(page);
   await hand.show('client-0');
   await hand.press('put-0');
   await hand.finish();
   await hand.show('inspect');
-  // F misses the put, and gets it later from a stand-in.
-  await expect(silentReplicas(page)).toHaveText(['F']);
-  await stores(page, 5, ['milk']);
+  // D misses the put, and gets it later from a stand-in.
+  await expect(silentReplicas(page)).toHaveText(['D']);
+  await stores(page, 3, ['milk']);
   await hand.show('network');
   await hand.press(rule.getByRole('button'));
   await expect(rule).toHaveCount(0);

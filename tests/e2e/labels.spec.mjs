@@ -39,10 +39,10 @@ test('clients, nodes and messages name their controls', async ({ page }) => {
   await offers(page, 'flights');
   await page.getByTestId('hold').click();
   await offers(page, 'waiting');
-  await page.getByTestId('node-5').click();
+  await page.getByTestId('node-3').click();
   await offers(page, 'node-menu');
-  await page.getByTestId('node-menu').getByTestId('kill-5').click();
-  await page.getByTestId('node-5').click();
+  await page.getByTestId('node-menu').getByTestId('kill-3').click();
+  await page.getByTestId('node-3').click();
   await offers(page, 'node-menu of a dead node', page.getByTestId('node-menu'));
 });
 

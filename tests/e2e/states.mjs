@@ -129,7 +129,7 @@ export const crowd = (nodes) => ({
   script: [{ crash: ['D'] }, put('Alice', 'cart:42', ['milk', 'eggs']), { run_until: 'idle' }],
 });
 
-/** Returns a run on the default cluster, where B, C and F are the cart's replicas. */
+/** Returns a run on six nodes with four tokens each, where B, C and F are the cart's replicas. */
 const onSix = (script, cluster = {}, network = {}) => ({
   seed: 42,
   cluster: { nodes: 6, virtual_nodes: 4, ...cluster },

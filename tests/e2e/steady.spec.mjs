@@ -89,14 +89,14 @@ story('one press skips an hour, and the next action happens at the new time', as
   await expect(page.getByTestId('now')).toContainText(/^36\d\d\.\d+ s/);
 });
 
-story('seven nodes of one token each are built, with chance from another seed', async (hand, page) => {
+story('seven nodes of two tokens each are built, with chance from another seed', async (hand, page) => {
   await hand.open();
   await hand.show('system');
   await hand.type('node-names', '7');
-  await hand.type('tokens', '1');
+  await hand.type('tokens', '2');
   await hand.type('seed', '7');
   await expect(page.locator('.node-button')).toHaveCount(7);
-  await expect(page.getByTestId('tokens')).toHaveValue('1');
+  await expect(page.getByTestId('tokens')).toHaveValue('2');
   await expect(page.getByTestId('seed')).toHaveValue('7');
 });
 

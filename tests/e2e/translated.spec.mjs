@@ -72,9 +72,9 @@ test('every text follows puts, a kill and a merge', async ({ browser }) => {
       await hasLiveVersions(page, 2);
     },
     async 'a kill'(page) {
-      await kill(page, 5);
+      await kill(page, 3);
       await page.keyboard.press('Escape');
-      await nodeIs(page, 5, 'down');
+      await nodeIs(page, 3, 'down');
     },
     'a get': (page) => pressAndFinish(page, 'get-0'),
     async 'a merge'(page) {

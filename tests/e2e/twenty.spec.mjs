@@ -47,6 +47,7 @@ story('a replaced cart is not a sibling', async (hand, page) => {
 story('two simultaneous puts have concurrent clocks', async (hand, page) => {
   await hand.open();
   await ask(hand, page, ALICE, 'put');
+  await hand.choose('coordinator-0', { label: 'B' });
   await begin(hand, page, ALICE, 'put');
   await ask(hand, page, ALICE, 'put');
   await hand.show('inspect');
@@ -282,9 +283,9 @@ story('Share says that the link is copied, and a reload keeps the cart and the m
 storyEveryWay('the card of a node that was chosen comes into sight', async (hand, page) => {
   await hand.open();
   await hand.show('inspect');
-  await hand.press(page.locator('.replica-row[data-holder="5"]').getByRole('button'));
+  await hand.press(page.locator('.replica-row[data-holder="3"]').getByRole('button'));
   const head = page.getByTestId('node-inspector').locator('.card-head');
-  await expect(head.getByRole('heading', { name: /\bF\b/ })).toBeInViewport({ ratio: 1 });
+  await expect(head.getByRole('heading', { name: /\bD\b/ })).toBeInViewport({ ratio: 1 });
   await expect(head.getByRole('button')).toBeInViewport({ ratio: 1 });
 });
 

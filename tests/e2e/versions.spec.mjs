@@ -31,7 +31,7 @@ function descends(one, other) {
   return Object.entries(other.seen).every(([actor, count]) => knows(actor, count));
 }
 
-for (const places of [[0, 1, 2], [1, 0, 1], [3, 4, 3]]) {
+for (const places of [[0, 1, 2], [1, 0, 1], [4, 5, 4]]) {
   test(`Alice, Bob, Alice put through nodes ${places.join(', ')}: two siblings, and no ancestor among them`, async ({ page }) => {
     await open(page);
     await threePuts(page, places);

@@ -67,14 +67,14 @@ fn a_replica_dies_and_two_carts_meet() {
     let chapters: [(&str, &[Msg]); 7] = [
         ("Alice puts", &[Msg::Client(0, ClientMsg::Put)]),
         (
-            "F dies, Alice gets",
-            &[Msg::Cluster(ClusterMsg::Crash(5)), Msg::Client(0, ClientMsg::Get)],
+            "D dies, Alice gets",
+            &[Msg::Cluster(ClusterMsg::Crash(3)), Msg::Client(0, ClientMsg::Get)],
         ),
         (
-            "Alice adds eggs, a stand-in keeps F's copy",
+            "Alice adds eggs, a stand-in keeps D's copy",
             &[Msg::Client(0, ClientMsg::AddItem("eggs".into())), Msg::Client(0, ClientMsg::Put)],
         ),
-        ("F comes back and gets its copy", &[Msg::Cluster(ClusterMsg::Restart(5))]),
+        ("D comes back and gets its copy", &[Msg::Cluster(ClusterMsg::Restart(3))]),
         ("Bob puts without having read", &[Msg::Client(1, ClientMsg::Put)]),
         ("Alice reads siblings", &[Msg::Client(0, ClientMsg::Get)]),
         ("Alice merges", &[Msg::Client(0, ClientMsg::Merge(MergeChoice::Union))]),

@@ -70,18 +70,35 @@ fn the_story_holds_for_every_replica() {
         assert_eq!(play(&mut model, FirstMinuteMsg::Onward, &clock), Beat::Returned);
         assert_eq!(items(&model), [[2]; 3]);
         let nodes = model.scene().stage.nodes.clone();
-        let suspects = &nodes[usize::from(victim.id)].suspected_by;
-        let mut unaware = nodes.iter().filter(|node| suspects.contains(&node.name));
-        assert!(unaware.all(|node| names(&model, node)), "the text explains the card");
+        assert!(nodes.iter().all(|node| node.suspected_by.is_empty()), "the cards fit the text");
         assert_eq!(play(&mut model, FirstMinuteMsg::Onward, &clock), Beat::Conflict);
         assert_eq!(items(&model), [[3, 3]; 3]);
         assert_eq!(play(&mut model, FirstMinuteMsg::Onward, &clock), Beat::Merged);
         assert_eq!(items(&model), [[4]; 3]);
         let run = model.saved_run();
-        let requests = update(&mut model, FirstMinuteMsg::Onward);
+        let requests = update(&mut model, FirstMinuteMsg::Skip);
         assert!(matches!(requests[..], [Request::Remember(_)]) && !model.is_in_first_minute());
         assert_eq!((model.saved_run(), model.notices().len()), (run, 0));
     }
+}
+
+#[test]
+fn the_story_ends_in_the_lessons_and_keeps_its_run() {
+    let mut model = begun();
+    while beat(&model) != Beat::Merged {
+        update(&mut model, FirstMinuteMsg::Onward);
+    }
+    let run = model.saved_run();
+    let requests = update(&mut model, FirstMinuteMsg::Onward);
+    assert!(requests.iter().any(|request| matches!(request, Request::Remember(_))));
+    assert!(model.shows_list() && !model.is_in_first_minute());
+    assert_eq!(model.saved_run(), run);
+}
+
+#[test]
+fn the_three_servers_after_the_cart_keep_it() {
+    let holders: Vec<_> = holders(&begun()).iter().map(|node| (node.id, node.replica)).collect();
+    assert_eq!(holders, [(1, Some(1)), (2, Some(2)), (3, Some(3))]);
 }
 
 #[test]
@@ -107,9 +124,9 @@ fn a_replay_does_not_cost_the_users_own_run() {
         update(&mut model, FirstMinuteMsg::Replay);
         let victim = holders(&model)[0].id;
         assert_eq!(update(&mut model, FirstMinuteMsg::Kill(victim)), []);
-        way_out
-            .into_iter()
-            .for_each(|msg: Msg| assert_eq!(update(&mut model, msg), [], "nothing is stored"));
+        let mut requests = way_out.into_iter().flat_map(|msg: Msg| update(&mut model, msg));
+        assert!(!requests.any(|request| matches!(request, Request::Remember(_))));
+        assert!(!model.is_in_first_minute());
         assert_eq!(model.saved_run(), own);
     }
 }

@@ -63,6 +63,28 @@ fn each_link_opens_its_cluster_and_names_what_it_ignored() {
 }
 
 #[test]
+fn a_link_keeps_the_even_ring_unless_it_asks_for_other_tokens() {
+    let cases = [
+        ("nodes=8", 8, true),
+        ("preset=dynamo&tokens=1&r=1", 6, true),
+        ("nodes=400", 400, false),
+        ("tokens=4", 24, false),
+        ("placement=random-tokens", 6, false),
+        ("placement=equal-partitions&tokens=4", 24, true),
+        ("preset=riak&nodes=8", 64, true),
+        ("preset=cassandra&nodes=5", 80, false),
+    ];
+    for (link, tokens, is_even) in cases {
+        let model = opened(link);
+        assert!(model.notices().is_empty(), "{link}: {:?}", model.notices());
+        let (ring, _) = scenario::parse(&model.saved_run()).expect("opens").setup().ring();
+        let places: Vec<u128> = ring.tokens().iter().map(|token| token.position.0).collect();
+        let even = places.windows(2).all(|two| (two[1] - two[0]).abs_diff(u128::MAX / tokens) <= 1);
+        assert_eq!((places.len() as u128, even), (tokens, is_even), "{link}");
+    }
+}
+
+#[test]
 fn a_link_sets_the_same_rules_as_a_file() {
     let link = "quorum-mode=Strict&hinted_handoff=off&gossip=2s&read_repair=off&tokens=2&seed=7";
     let file = r#"{"version": 1, "seed": 7, "cluster": {"quorum_mode": "strict", "hinted_handoff": false,

@@ -7,7 +7,7 @@ use quorumscope::app::{
 };
 use quorumscope::scene::{End, Size};
 
-/// Runs each action to completion. In the default cluster, B, C and F are the cart's replicas.
+/// Runs each action to completion. In the default cluster, B, C and D are the cart's replicas.
 fn after(actions: &[Msg]) -> Model {
     let mut model = Model::new();
     for action in actions {

@@ -99,6 +99,10 @@ fn start_over_is_empty_after_a_reload_and_replay_is_not() {
 fn another_system_starts_with_new_carts_and_its_own_ring() {
     for preset in ["riak", "cassandra", "dynamo", "dynamodb", "mysql"] {
         let mut model = Model::new();
+        if preset == "dynamo" {
+            // Choosing the current system again would keep the default cluster's ring.
+            update(&mut model, FileMsg::ChoosePreset("riak"));
+        }
         let carts = model.drafts().to_vec();
         update(&mut model, Msg::Client(0, ClientMsg::AddItem("eggs".into())));
         put(&mut model, 0);

@@ -62,7 +62,7 @@ fn the_verdict_says_overlap_and_never_more() {
 fn the_exported_stage_is_known_to_the_byte() {
     let mut model = Model::new();
     update(&mut model, Msg::Client(0, ClientMsg::ChooseCoordinator(Some(1))));
-    update(&mut model, ClusterMsg::Crash(5));
+    update(&mut model, ClusterMsg::Crash(3));
     update(&mut model, Msg::Client(0, ClientMsg::Put));
     while model.position().now < SimTime(72_000) {
         update(&mut model, TimeMsg::Frame(16_667));

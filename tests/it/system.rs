@@ -44,7 +44,8 @@ fn every_rule_that_is_set_by_hand_is_saved_and_opens_as_the_same_run() {
                 system.knobs.iter().find(|row| row.knob == *knob).expect("every rule").clone()
             };
             let before = row(&model);
-            let Some(other) = before.choices.iter().find(|choice| **choice != before.value) else {
+            let known = [before.value, before.usual];
+            let Some(other) = before.choices.iter().find(|choice| !known.contains(choice)) else {
                 continue;
             };
             let requests = update(&mut model, ClusterMsg::SetKnob(*knob, *other));
@@ -160,6 +161,28 @@ fn tokens_and_the_seed_are_what_is_typed_and_an_empty_field_changes_nothing() {
         assert_eq!(model.notices().last().map(|notice| notice.tone), Some(Tone::Error));
         assert_eq!((model.system().virtual_nodes, model.system().seed), (1, 7));
     }
+}
+
+#[test]
+fn the_even_ring_is_shown_as_a_placement_until_another_is_chosen() {
+    let row = |model: &Model| {
+        let panel = model.system();
+        panel.knobs.iter().find(|row| row.knob == Knob::Placement).expect("a row").clone()
+    };
+    let has_even_ring = |model: &Model| model.saved_run().contains(r#""ring""#);
+    let mut model = Model::new();
+    let even = row(&model);
+    assert!(even.value != even.usual && even.choices.contains(&even.value));
+    for msg in [
+        FileMsg::ChoosePreset("dynamo").into(),
+        FileMsg::StartOver.into(),
+        Msg::from(named("8", "")),
+    ] {
+        update(&mut model, msg);
+        assert!(has_even_ring(&model) && row(&model) == even);
+    }
+    update(&mut model, ClusterMsg::SetKnob(Knob::Placement, even.usual));
+    assert!(!has_even_ring(&model) && row(&model).value == even.usual);
 }
 
 #[test]

@@ -42,7 +42,12 @@ impl Model {
         if knob == Knob::Topology {
             policy = policy.watchable();
         }
-        let changes = Changes { policy: Some(&policy), ..Changes::default() };
+        // Asking for tokens by number replaces a given ring, which would override the placement.
+        let places_anew = knob == Knob::Placement
+            && knob.value(&policy) == value
+            && self.header.setup.names.given_ring.is_some();
+        let virtual_nodes = places_anew.then_some(policy.virtual_nodes);
+        let changes = Changes { policy: Some(&policy), virtual_nodes, ..Changes::default() };
         self.start_new_run(changes, log::begun_anew())
     }
 

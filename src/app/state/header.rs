@@ -3,12 +3,14 @@
 
 use crate::app::examples::SANDBOX;
 use crate::dynamo::policy::Policy;
+use crate::dynamo::ring::given::GivenRing;
 use crate::scenario::{self, Scenario, letter_name};
 use crate::sim::latency::Latency;
 use crate::sim::names::Names;
 use crate::sim::setup::{Network, Probability, Setup};
 use crate::time::SimDuration;
 use std::cell::OnceCell;
+use std::rc::Rc;
 
 /// A run's title and initial cluster configuration.
 #[derive(Debug)]
@@ -37,10 +39,20 @@ impl Header {
     pub(in crate::app) fn of_default_cluster() -> Self {
         let latency = Latency::Uniform(SimDuration::from_ms(5), SimDuration::from_ms(15));
         let nodes = (0..6).map(|node| letter_name(node).into()).collect();
+        let policy = Policy { virtual_nodes: 1, ..Policy::default() };
+        let mut names = Names::new(nodes, vec!["Alice".into(), "Bob".into()]);
+        // Positions are degrees. The cart is between A and B, and before a node that joins there.
+        names.given_ring = Some(Rc::new(GivenRing {
+            from: 0,
+            to: 359,
+            boundary: policy.boundary,
+            tokens: Vec::new(),
+            positions: vec![("cart:42".into(), 25)],
+        }));
         let setup = Setup {
             seed: 42,
-            names: Names::new(nodes, vec!["Alice".into(), "Bob".into()]),
-            policy: Policy { virtual_nodes: 4, ..Policy::default() },
+            names,
+            policy,
             leader: None,
             preference: Vec::new(),
             network: Some(Network {

@@ -12,6 +12,8 @@ use crate::text::page::first_minute::{self as words, Facts};
 
 const ALICE: u16 = 0;
 const BOB: u16 = 1;
+/// Far more than the few idle timers that fire while a suspicion expires.
+const WAIT_STEPS_MAX: u64 = 1_000;
 
 impl Model {
     /// Returns the first minute's text and highlights while it is active.
@@ -40,14 +42,7 @@ impl Model {
             _ => Default::default(),
         };
         let nodes = nodes.iter().map(|node| node.0).collect();
-        let [headline, mut detail] = words::lines(beat, &facts);
-        if let (Beat::Returned, Some(victim)) = (beat, victim) {
-            let nodes = world.hosts().iter().map(|host| &host.node);
-            let unaware = nodes.filter(|node| !node.failure_detector().trusts(victim, self.time));
-            let unaware: Vec<&str> = unaware.map(|node| &**names.node(node.id())).collect();
-            detail += &words::not_noticed(&unaware);
-        }
-        let (headline, detail) = (headline.into(), detail.into());
+        let [headline, detail] = words::lines(beat, &facts).map(Into::into);
         let onward = words::onward(beat, &facts).map(Into::into);
         let light = Spotlight { nodes, clients, ..Spotlight::default() };
         Some(FirstMinuteScene { beat, headline, detail, onward, light })
@@ -68,8 +63,10 @@ impl Model {
             }
             (FirstMinuteMsg::Onward, Some(Beat::Invite)) => self.kill_replica(None),
             (_, None) | (FirstMinuteMsg::Kill(_), _) => {}
-            (FirstMinuteMsg::Skip, _) | (FirstMinuteMsg::Onward, Some(Beat::Merged)) => {
+            (FirstMinuteMsg::Skip, _) => self.leave_first_minute(),
+            (FirstMinuteMsg::Onward, Some(Beat::Merged)) => {
                 self.leave_first_minute();
+                self.show_lessons();
             }
             (FirstMinuteMsg::Onward, Some(beat)) if beat.waits() => self.next_beat(),
             (FirstMinuteMsg::Onward, Some(_)) => {
@@ -156,7 +153,10 @@ impl Model {
                 self.act(Command::Restart(victim));
                 Beat::Returning
             }
-            Beat::Returning => Beat::Returned,
+            Beat::Returning => {
+                self.outwait_suspicions();
+                Beat::Returned
+            }
             Beat::Returned => {
                 self.ask_replica(&story, BOB, Self::get);
                 Beat::Opening
@@ -185,9 +185,18 @@ impl Model {
         self.reset_pace();
     }
 
+    /// Skips ahead until no node suspects another. Until then, the card of the node that has caught up would
+    /// say that others think it's down.
+    fn outwait_suspicions(&mut self) {
+        let hosts = self.history.world().hosts().iter();
+        let ends = hosts.filter_map(|host| host.node.failure_detector().next_trial(self.time));
+        if let Some(until) = ends.max() {
+            self.wait_on(until, WAIT_STEPS_MAX);
+        }
+    }
+
     /// Sends a request directly to a replica to save a hop. The first surviving replica coordinates while the
-    /// killed node is down. It still suspects that node after the restart, so clients then use the other two
-    /// replicas.
+    /// killed node is down. After the restart, Alice and Bob each use one of the other two replicas.
     fn ask_replica(&mut self, story: &FirstMinute, client: u16, ask: fn(&mut Self, u16) -> bool) {
         let mut survivors =
             story.replicas.iter().copied().filter(|node| Some(*node) != story.pressed);

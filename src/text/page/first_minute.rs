@@ -1,9 +1,9 @@
 //! Text for the first-minute introduction. Names and numbers come from the run.
 
 use crate::scene::Beat;
-use crate::text::log;
 
 pub const SKIP: &str = "Skip to the workbench";
+pub const WORKBENCH: &str = "Open the workbench";
 pub const REPLAY: &str = "Replay the first minute";
 
 /// The item Alice adds while a replica is down.
@@ -33,11 +33,11 @@ pub struct Facts<'a> {
 #[must_use]
 pub fn lines(beat: Beat, facts: &Facts<'_>) -> [String; 2] {
     let Facts { clients: [alice, bob], victim, stand_in, miss, .. } = *facts;
-    let [servers, copies, needed] = [facts.servers, facts.copies, facts.needed].map(spelled);
+    let [copies, needed] = [facts.copies, facts.needed].map(spelled);
     let (all, [hers, his]) = (copies.to_lowercase(), RIVAL_ITEMS);
     match beat {
         Beat::Invite => [
-            format!("{servers} servers. {copies} keep {alice}'s cart, none is in charge."),
+            format!("The ring picks {all} servers to keep {alice}'s cart."),
             miss.map_or(format!("Kill one of the {all}."), |miss| {
                 format!("{miss} has no copy. Try {victim}.")
             }),
@@ -75,22 +75,12 @@ pub fn lines(beat: Beat, facts: &Facts<'_>) -> [String; 2] {
             [format!("{alice} merges the two carts."), "The new cart replaces both.".to_owned()]
         }
         Beat::Merged => [
-            "One cart again, and nothing was lost.".to_owned(),
-            match facts.is_replay {
-                true => "Your own run is still in the workbench.".to_owned(),
-                false => "The cluster is yours now. Rewind it, change the rules, or take a lesson."
-                    .to_owned(),
-            },
+            "Nothing was lost, and no server was in charge.".to_owned(),
+            format!(
+                "This is how Amazon's Dynamo, Cassandra and Riak store data.{}",
+                if facts.is_replay { " Your own run is unchanged." } else { "" }
+            ),
         ],
-    }
-}
-
-/// Returns a second sentence about the nodes that still suspect the returned one, if any do.
-pub(crate) fn not_noticed(nodes: &[&str]) -> String {
-    match nodes {
-        [] => String::new(),
-        [only] => format!(" {only} hasn't noticed yet."),
-        _ => format!(" {} haven't noticed yet.", log::list(nodes)),
     }
 }
 
@@ -102,7 +92,7 @@ pub fn onward(beat: Beat, facts: &Facts<'_>) -> Option<String> {
         Beat::Saved => format!("Bring {} back", facts.victim),
         Beat::Returned => format!("Let {} edit the cart too", facts.clients[1]),
         Beat::Conflict => "Merge them".to_owned(),
-        Beat::Merged => "Open the workbench".to_owned(),
+        Beat::Merged => "Start the lessons".to_owned(),
         _ => "Skip ahead".to_owned(),
     })
 }

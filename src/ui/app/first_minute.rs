@@ -28,26 +28,38 @@ impl App {
         let link = &self.callbacks.link;
         let on_node = (beat == Beat::Invite)
             .then(|| link.reads(|node| Some(FirstMinuteMsg::Kill(node).into())));
-        // These buttons work before the second Wasm module loads, except the last, which opens the workbench.
-        let is_early = beat != Beat::Merged;
+        // These buttons work before the second Wasm module loads, except those that end the story.
+        let is_over = beat == Beat::Merged;
+        let to_workbench = |label: &'static str| {
+            html! {
+                <button class="text-button" data-testid="skip" onclick={link.sends(FirstMinuteMsg::Skip)}>{ label }</button>
+            }
+        };
         html! {
             <div key="first-minute" class="page first-minute" data-testid="first-minute" data-beat={<&str>::from(beat)}>
                 <header class="first-bar">
                     { brand() }
                     <span class="spring"></span>
-                    <button class="text-button" data-testid="tab-lessons"
-                        onclick={link.sends(LessonMsg::ShowTab(Tab::Lessons))}>{ lesson::LESSONS }</button>
-                    <button class="text-button" data-testid="skip" onclick={link.sends(FirstMinuteMsg::Skip)}>{ words::SKIP }</button>
+                    if !is_over {
+                        <button class="text-button" data-testid="tab-lessons"
+                            onclick={link.sends(LessonMsg::ShowTab(Tab::Lessons))}>{ lesson::LESSONS }</button>
+                        { to_workbench(words::SKIP) }
+                    }
                 </header>
-                <main class="first-story" data-early={is_early.then_some("")}>
+                <main class="first-story" data-early={(!is_over).then_some("")}>
                     <div class="first-words">
                         <h2 class="first-headline">{ headline }</h2>
                         <p class="first-detail" data-testid="first-detail">{ detail }</p>
                     </div>
                     <PlainStage stage={self.model.stage()} {light} {on_node} />
-                    <button id={ONWARD} class={classes!("button", "first-onward", if beat.waits() { "is-primary" } else { "is-quiet" })}
-                        hidden={onward.is_none()} data-testid="first-onward"
-                        onclick={link.sends(FirstMinuteMsg::Onward)}>{ onward }</button>
+                    <div class="first-actions">
+                        <button id={ONWARD} class={classes!("button", "first-onward", if beat.waits() { "is-primary" } else { "is-quiet" })}
+                            hidden={onward.is_none()} data-testid="first-onward"
+                            onclick={link.sends(FirstMinuteMsg::Onward)}>{ onward }</button>
+                        if is_over {
+                            { to_workbench(words::WORKBENCH) }
+                        }
+                    </div>
                 </main>
             </div>
         }

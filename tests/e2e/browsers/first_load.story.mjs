@@ -14,7 +14,7 @@ test('kill, put, get, play and step never freeze while the second part is late @
   await reader.click('node-1');
   for (const beat of ['saved', 'returned', 'conflict', 'merged']) {
     await reader.sees(`[data-beat=${beat}]`);
-    await reader.click('first-onward');
+    await reader.click(beat === 'merged' ? 'skip' : 'first-onward');
   }
   await reader.sees('.loading-status:not(:empty)');
   host.release();
