@@ -88,7 +88,7 @@ for (const viewport of ['projector', 'phone']) {
       await refuses(page, 'one-group');
       await part(page, [2, 2, 2]);
       await expect(standing(page)).toHaveCount(3);
-      await expect(page.locator('.group-area')).toHaveCount(5);
+      await expect(page.locator('.group-area')).toHaveCount(await page.locator('.node.in-group, .client.in-group').count());
       await expect(page.getByTestId('partition-tag')).toBeVisible();
       await refuses(page, 'apart-already');
       await expect(page.getByTestId('standing-2')).toContainText('C, D');
@@ -160,15 +160,11 @@ test('faults can be injected by keyboard', async ({ page }) => {
 });
 
 for (const theme of ['light', 'dark']) {
-  test(`grayscale and forced colors keep groups apart, ${theme}`, async ({ page }) => {
+  test(`forced colors keep the outlines of the sides, ${theme}`, async ({ page }) => {
     await open(page, { theme, fragment: opened(IN_THREE, 1_106_000) });
-    const patterns = () =>
-      page.locator('.group-outline').evaluateAll((outlines) => [
-        ...new Set(outlines.map((outline) => getComputedStyle(outline).strokeDasharray)),
-      ]);
-    expect(await patterns()).toHaveLength(3);
     await page.emulateMedia({ forcedColors: 'active' });
-    expect(await patterns()).toHaveLength(3);
+    // The fills must stay, because they hide the outlines within a side.
+    await expect(page.locator('.group-area').first()).not.toHaveCSS('fill', 'none');
     const strokes = await page.locator('.group-outline').first().evaluate((outline) => getComputedStyle(outline).stroke);
     expect(strokes).not.toBe('none');
   });

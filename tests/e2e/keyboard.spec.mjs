@@ -204,9 +204,9 @@ test('the help names every key that acts, and each of them acts', async ({ page 
   await page.keyboard.press('p');
   await nodeIs(page, 2, 'up');
   await page.keyboard.press('c');
-  await expect(page.locator('.cut-line')).not.toHaveCount(0);
+  await expect(page.locator('.group-area')).not.toHaveCount(0);
   await page.keyboard.press('h');
-  await expect(page.locator('.cut-line')).toHaveCount(0);
+  await expect(page.locator('.group-area')).toHaveCount(0);
   await page.keyboard.press('Escape');
   await expect(page.getByTestId('node-inspector')).toHaveCount(0);
   // The usual undo shortcut steps back.

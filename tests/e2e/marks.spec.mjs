@@ -38,11 +38,11 @@ for (const viewport of ['desk', 'projector', 'phone']) {
   });
 }
 
-test('arcs, numbers and nodes on cards lead to the node', async ({ page }) => {
+test('tokens and nodes on cards lead to the node', async ({ page }) => {
   await open(page);
   await press(page, 'put-0');
   await finish(page);
-  for (const mark of [page.locator('.arc.part-replica').first(), page.locator('.key-layer .number').first()]) {
+  for (const mark of [page.locator('.spot[data-leads-to^=node]').first(), page.locator('.spot[data-leads-to^=node]').last()]) {
     await mark.dispatchEvent('click');
     await expect(inspector(page)).toBeInViewport();
     await page.keyboard.press('Escape');
@@ -60,7 +60,7 @@ test('a version, the key, a client, the title and the system lead to their cards
   await requestIs(page, 'get');
   await page.getByTestId('versions').getByRole('button').first().click();
   await requestIs(page, 'put');
-  await page.locator('.key-name').click();
+  await page.locator('.spot[data-leads-to=key]').last().click();
   await expect(page.getByTestId('replicas').locator('.card-title')).toBeInViewport();
   await page.getByTestId('open-rules').click();
   await expect(page.getByTestId('system')).toBeVisible();

@@ -94,7 +94,7 @@ test('a line across the ring parts the cluster; Escape ends it', async ({ page }
   await page.keyboard.press('Escape');
   await expect(page.getByTestId('cut-drawing')).toHaveCount(0);
   await page.mouse.up();
-  await expect(page.locator('.cut-line')).toHaveCount(0);
+  await expect(page.locator('.group-area')).toHaveCount(0);
   await draw();
   const said = await page.getByTestId('cut-drawing').textContent();
   await page.mouse.up();
@@ -166,7 +166,7 @@ test.describe('on a phone', () => {
     }
     await previewsCut(page);
     await touch.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] });
-    await expect(page.locator('.cut-line').first()).toBeAttached();
+    await expect(page.locator('.group-area').first()).toBeAttached();
   });
 });
 

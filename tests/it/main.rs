@@ -57,6 +57,7 @@ mod receipts;
 mod remarks_of_runs;
 mod replaced;
 mod replay;
+mod ring_view;
 mod rows;
 #[path = "../shared/scenarios.rs"]
 mod scenarios;

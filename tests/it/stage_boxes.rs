@@ -1,5 +1,5 @@
 //! Nothing on the stage overlaps, and no text overflows its box. Checks every step of every scenario and
-//! lesson at every stage size.
+//! lesson in every view, at every stage size.
 
 use crate::scenarios::{files, files_of, read};
 use quorumscope::app::{ClusterMsg, FileMsg, LessonMsg, Model, TimeMsg, ViewMsg, update};
@@ -7,6 +7,7 @@ use quorumscope::projection::{SceneCache, Selection, View};
 use quorumscope::scenario;
 use quorumscope::scene::{
     Area, End, FlightShape, FlightStatus, Label, LessonPart, Mark, Size, Stage, StageNeeds,
+    StageView,
 };
 use quorumscope::sim::history::{Cursor, History};
 use std::collections::BTreeMap;
@@ -14,6 +15,8 @@ use std::path::PathBuf;
 use std::rc::Rc;
 use std::sync::LazyLock;
 use std::sync::atomic::{AtomicUsize, Ordering};
+
+pub const VIEWS: [StageView; 3] = [StageView::Ring, StageView::Quorum, StageView::Versions];
 
 /// The stage sizes that `stage_sizes.spec.mjs` measures in a browser: desktop, small projector, phone in both
 /// orientations, and presenter view.
@@ -173,9 +176,18 @@ pub fn faults(stage: &Stage) -> Vec<String> {
 /// Returns a run's layout errors, each with the first step that shows it.
 fn faults_of_run(history: &mut History, place: &str) -> BTreeMap<String, String> {
     let key = history.edge_world().names().keys().next().map(|(name, _)| Rc::clone(name));
-    let stages = STAGES.iter().map(|&(stage, is_large, needs)| {
+    let stages = STAGES.iter().flat_map(|stage| VIEWS.map(|view| (*stage, view)));
+    let stages = stages.map(|((stage, is_large, needs), view)| {
         let key = key.clone().unwrap_or_default();
-        let selection = Selection { key, stage, is_large, needs, ..Selection::default() };
+        let selection = Selection {
+            key,
+            view,
+            stage,
+            is_large,
+            needs,
+            offers_settings: true,
+            ..Selection::default()
+        };
         (selection, SceneCache::default())
     });
     let mut stages: Vec<(Selection, SceneCache)> = stages.collect();
@@ -187,7 +199,9 @@ fn faults_of_run(history: &mut History, place: &str) -> BTreeMap<String, String>
             let scene = cache.scene(&View { history, time, selection });
             for fault in faults(&scene.stage) {
                 let Size { width, height } = selection.stage;
-                let at = || format!("{place} at step {step} on {width} x {height}");
+                let at = || {
+                    format!("{place} at step {step} on {width} x {height}, {:?}", selection.view)
+                };
                 found.entry(fault).or_insert_with(at);
             }
         }
@@ -243,15 +257,18 @@ fn nothing_covers_anything_in_any_lesson() {
 
 #[test]
 fn every_number_of_nodes_and_clients_has_room() {
-    for &(size, is_large, needs) in &*STAGES {
+    for (&(size, is_large, needs), view) in
+        STAGES.iter().flat_map(|stage| VIEWS.map(|view| (stage, view)))
+    {
         for nodes in (1..=20).chain([24, 32, 48, 64]) {
             let mut model = Model::new();
             update(&mut model, crate::clusters::of_nodes(nodes));
             update(&mut model, ViewMsg::FitStage(size, needs));
             update(&mut model, ViewMsg::Enlarge(is_large));
+            update(&mut model, ViewMsg::ShowView(view));
             let groups = [0, 1]
                 .map(|side| (0..nodes).filter(|node| node % 2 == side).map(End::Node).collect());
-            let what = format!("{nodes} nodes on {size:?}");
+            let what = format!("{nodes} nodes on {size:?}, {view:?}");
             assert_eq!(faults(&model.scene().stage), [""; 0], "{what}");
             update(&mut model, ClusterMsg::Partition { groups: groups.to_vec(), one_way: false });
             assert_eq!(faults(&model.scene().stage), [""; 0], "{what}, parted");

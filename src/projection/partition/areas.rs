@@ -14,6 +14,9 @@ use std::rc::Rc;
 const GAP: f64 = 26.0;
 /// How far a side's ground reaches beyond its cards if there's no ring to fill, in the same unit.
 const REACH: f64 = 14.0;
+/// How many sides get straight borders, and how many directions are tried for each.
+const SIDES_MAX: u16 = 4;
+const DIRECTIONS: u8 = 72;
 /// The width that a label such as "Group 1" needs, in tenths of a CSS pixel.
 const LABEL_WIDTH: i32 = 600;
 /// The side of a tag without text, in the same unit. It's the smallest target that WCAG 2.5.8 allows.
@@ -24,6 +27,12 @@ struct Card {
     end: Endpoint,
     area: Area,
     group: Option<u16>,
+}
+
+impl Card {
+    fn is_node(&self) -> bool {
+        matches!(self.end, Endpoint::Node(_))
+    }
 }
 
 /// Returns the nodes and then the clients, or nothing if there is no partition.
@@ -45,11 +54,75 @@ fn across(one: Area, other: Area) -> Route {
     }
 }
 
+/// Straight borders between the first sides, as lines across the gap. A side can be too scattered to have one.
+struct Borders(Vec<Border>);
+
+struct Border {
+    sides: [Option<u16>; 2],
+    /// False if it separates only the sides' nodes.
+    has_clients: bool,
+    across: Route,
+}
+
+impl Borders {
+    fn of(cards: &[Card], sides: usize) -> Self {
+        let numbers = || (1..=SIDES_MAX).take(sides).map(Some);
+        let pairs = numbers().flat_map(|one| {
+            numbers().filter(move |other| one < *other).map(move |other| [one, other])
+        });
+        let border = |sides: [Option<u16>; 2]| {
+            [true, false].into_iter().find_map(|has_clients| {
+                let [one, other] = sides.map(|side| {
+                    let own = cards
+                        .iter()
+                        .filter(|card| card.group == side && (has_clients || card.is_node()));
+                    own.map(|card| card.area).collect::<Vec<Area>>()
+                });
+                Some(Border { sides, has_clients, across: widest_gap(&one, &other)? })
+            })
+        };
+        Self(pairs.filter_map(border).collect())
+    }
+
+    fn between(&self, one: &Card, other: &Card) -> Option<Route> {
+        let mut borders =
+            self.0.iter().filter(|it| it.has_clients || (one.is_node() && other.is_node()));
+        borders.find_map(|&Border { sides, across, .. }| match sides {
+            _ if sides == [one.group, other.group] => Some(across),
+            _ if sides == [other.group, one.group] => {
+                Some(Route { from: across.to, to: across.from })
+            }
+            _ => None,
+        })
+    }
+}
+
+/// Returns a line across the widest straight gap between two sets of cards, if there is such a gap.
+fn widest_gap(one: &[Area], other: &[Area]) -> Option<Route> {
+    let gaps = (0..DIRECTIONS).filter_map(|step| {
+        let turn = f64::from(step) / f64::from(DIRECTIONS);
+        let along = PointF::default().at_turn(turn, 1.0);
+        let reach = |card: &Area, sign: f64| {
+            let middle = PointF::from(card.middle());
+            let half = (f64::from(card.width) * along.x.abs()
+                + f64::from(card.height) * along.y.abs())
+                / 20.0;
+            middle.x * along.x + middle.y * along.y + sign * half
+        };
+        let ends = one.iter().map(|card| reach(card, 1.0)).reduce(f64::max)?;
+        let begins = other.iter().map(|card| reach(card, -1.0)).reduce(f64::min)?;
+        let [from, to] = [ends, begins].map(|distance| PointF::default().at_turn(turn, distance));
+        (begins - ends > GAP / 4.0).then_some(Route { from, to })
+    });
+    gaps.max_by_key(|gap| gap.from.distance(gap.to) as i32)
+}
+
 /// Returns the ground under each card that has a side. The grounds of one side overlap and merge.
 #[must_use]
 pub fn areas(layout: &Layout, groups: &Groups, fills_stage: bool) -> Vec<GroupArea> {
     let cards = cards(layout, groups);
     let whole = layout.stage().grown(-layout.units(3.0));
+    let borders = Borders::of(&cards, groups.groups.len());
     let ground = |(card, id): (&Card, u32)| {
         let number = card.group?;
         let reach = card.area.grown(layout.units(REACH));
@@ -66,7 +139,8 @@ pub fn areas(layout: &Layout, groups: &Groups, fills_stage: bool) -> Vec<GroupAr
         .map(|corner| PointF::from(whole.nearest(corner)));
         let mut corners = vec![near, PointF { x: far.x, ..near }, far, PointF { y: far.y, ..near }];
         for other in cards.iter().filter(|other| other.group != card.group) {
-            let line = across(card.area, other.area);
+            let line =
+                borders.between(card, other).unwrap_or_else(|| across(card.area, other.area));
             let apart = line.from.distance(line.to);
             corners = clip(&corners, line, (apart - (GAP * layout.scale).min(apart * 0.7)) / 2.0);
         }
@@ -157,9 +231,7 @@ pub fn cuts(world: &World, layout: &Layout, groups: &Groups) -> Vec<CutLine> {
     let pairs = (1..=count).flat_map(|one| (one + 1..=count).map(move |other| (one, other)));
     let cut = |((one, other), id): ((usize, usize), u32)| {
         let links = side(one).flat_map(|one| side(other).map(move |other| (one, other)));
-        let links = links.filter(|(one, other)| {
-            [one.end, other.end].iter().any(|end| matches!(end, Endpoint::Node(_)))
-        });
+        let links = links.filter(|(one, other)| one.is_node() || other.is_node());
         let (one, other) = links.min_by_key(|(one, other)| {
             let line = across(one.area, other.area);
             line.from.distance(line.to) as i32

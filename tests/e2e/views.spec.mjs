@@ -1,0 +1,55 @@
+// Every view works with the switch, the keyboard, node menus, Why? and the comparison.
+
+import { expect, test } from '@playwright/test';
+import { nodeIs } from './checks.mjs';
+import { axe, open } from './helpers.mjs';
+import { kill, press, siblings } from './runs.mjs';
+
+const VIEWS = ['ring', 'quorum', 'versions'];
+const stage = (page) => page.getByTestId('stage');
+
+for (const view of VIEWS) {
+  test(`the ${view} view takes faults, explains and compares`, async ({ page }) => {
+    await open(page, { reducedMotion: 'reduce' });
+    await siblings(page);
+    await page.getByTestId(`view-${view}`).focus();
+    await page.keyboard.press('Enter');
+    await expect(stage(page)).toHaveAttribute('data-view', view);
+    await expect(page.getByTestId('view-description')).not.toBeEmpty();
+    await axe(page);
+    await press(page, 'ask-why');
+    await expect(page.locator('.cause-mark').first()).toBeVisible();
+    await page.locator('.alternative').first().click();
+    await expect(page.getByTestId('view-description')).toHaveCount(2);
+    await page.keyboard.press('Escape');
+    await page.keyboard.press('Escape');
+    await kill(page, 1);
+    await nodeIs(page, 1, 'down');
+    await expect(stage(page), 'the view never changes by itself').toHaveAttribute('data-view', view);
+  });
+}
+
+test('cards glide from where they were', async ({ page }) => {
+  await open(page);
+  const card = page.locator('.nodes .node').nth(2);
+  const middle = async () => {
+    const { x, y, width, height } = await card.locator('.card').boundingBox();
+    return [x + width / 2, y + height / 2];
+  };
+  const before = await middle();
+  await page.addStyleTag({ content: '.node { animation-play-state: paused !important; }' });
+  await press(page, 'view-quorum');
+  (await middle()).forEach((part, axis) => expect(Math.abs(part - before[axis])).toBeLessThan(2));
+  await card.evaluate((element) => element.getAnimations().forEach((animation) => animation.finish()));
+  expect(await middle()).not.toEqual(before);
+});
+
+test('the presenter view and phones have a switch', async ({ page }) => {
+  await open(page, { fragment: 'example=quorum&present=1' });
+  await press(page, 'view-versions');
+  await expect(stage(page)).toHaveAttribute('data-view', 'versions');
+  await open(page, { viewport: 'phone' });
+  await press(page, 'view-menu');
+  await press(page, 'menu-view-ring');
+  await expect(stage(page)).toHaveAttribute('data-view', 'ring');
+});
