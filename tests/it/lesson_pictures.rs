@@ -8,7 +8,7 @@ use crate::pinned;
 use crate::scenarios::{files_of, read};
 use quorumscope::app::{LessonMsg, Model, TimeMsg, ViewMsg, update};
 use quorumscope::scene::{
-    ArcPart, Area, FlightRole, Label, Mark, NodeColor, NodeState, Onward, Point, Scene, Size,
+    ArcPart, Area, FlightRole, Hue, Label, Mark, NodeColor, NodeState, Onward, Point, Scene, Size,
     Stage, VersionsPanel, point_attr, px,
 };
 use serde::Deserialize;
@@ -134,13 +134,17 @@ impl Recipes {
             );
         }
         out += &format!("<path d='{}' stroke='var(--accent)' stroke-width='2.5'/>\n", key.walk);
-        out += &disc(key.place, band.thickness * 6 / 10, "var(--accent)");
-        for number in &band.numbers {
-            out += &disc(number.area.middle(), number.area.width / 2, &hue(number.color));
-            out += &self.label(&number.label);
+        out += &disc(key.place, band.thickness * 12 / 10, "var(--accent)");
+        for shape in &stage.drawing.above {
+            if let (Hue::Node(color), [Mark::Box { area, .. }, Mark::Text(name)]) =
+                (shape.hue, &shape.marks[..])
+            {
+                out += &disc(area.middle(), area.width / 2, &hue(color));
+                out += &self.label(&Label { role: "number-text", ..name.clone() });
+            }
         }
-        out.extend(key.labels.iter().chain(&*stage.middle).map(|label| self.label(label)));
-        let size = 2 * band.radius + 3 * band.thickness;
+        out.extend(stage.middle.iter().map(|label| self.label(label)));
+        let size = 2 * band.radius + 5 * band.thickness;
         (Area::around(band.center, size, size), out)
     }
 

@@ -116,7 +116,7 @@ fn middle(
     discs: &Discs,
     (replicas, needs_name): (&[Rc<str>], bool),
 ) -> Vec<Label> {
-    let room = discs.arrow_radius - 2.0;
+    let room = discs.arrow_radius - 3.0;
     let [_, names] = page::kept_by(&facts.key_name, replicas);
     let is_free = |label: &Label| {
         let far = |middle: f64, from: i32, to: i32| {
@@ -127,8 +127,7 @@ fn middle(
             x: far(layout.center.x, area.left, area.right()),
             y: far(layout.center.y, area.top, area.bottom()),
         };
-        corner.distance(PointF::default()) <= room + 2.0
-            && !taken.iter().any(|other| other.meets(area))
+        corner.distance(PointF::default()) <= room && !taken.iter().any(|other| other.meets(area))
     };
     let captions = words::captions(&facts.key_name, replicas.len(), walk.is_fixed);
     let named = vec![facts.key_name.to_string(), words::KEPT_BY.to_owned()];
