@@ -215,7 +215,8 @@ impl Model {
     /// Invalidates the cached scene.
     pub(super) fn changed(&mut self) {
         *self.drawn.get_mut() = None;
-        self.selection.offers_settings = self.first_minute.is_none() && !self.is_in_lesson();
+        self.selection.offers_settings =
+            self.first_minute.is_none() && !self.is_in_lesson() && !self.selection.is_figure;
     }
 
     /// Switches to the start of another run. Undo restores the current one.

@@ -26,6 +26,8 @@ pub struct Selection {
     pub compared: Vec<u32>,
     /// Whether a view may add buttons that change settings, such as R and W.
     pub offers_settings: bool,
+    /// Whether the run is shown as a figure, whose stage has no buttons.
+    pub is_figure: bool,
     pub node: Option<u16>,
     pub message: Option<u64>,
     /// The inspected request. Defaults to the newest.
@@ -80,6 +82,7 @@ impl Default for Selection {
             view: StageView::default(),
             compared: Vec::new(),
             offers_settings: false,
+            is_figure: false,
             node: None,
             message: None,
             request: None,

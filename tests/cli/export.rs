@@ -94,9 +94,10 @@ fn no_csv_cell_is_a_formula() {
 #[test]
 fn the_view_comes_from_the_flag_or_else_the_link_or_else_the_file() {
     let file = ODD_NAMES.replacen('{', r#"{"view": "versions","#, 1);
-    let link = format!("view=quorum&run={file}");
+    let link = format!("#view=quorum&z={}", quorumscope::link::pack(&file));
     let drawn = |source: &str, flags: &[&str]| {
-        let ended = piped(&[&["export", "-", "--to", "stage.svg"], flags].concat(), source);
+        let (name, input) = if source.starts_with('#') { (source, "") } else { ("-", source) };
+        let ended = piped(&[&["export", name, "--to", "stage.svg"], flags].concat(), input);
         assert_eq!((ended.code, ended.complaints.as_str()), (0, ""));
         ended.output
     };

@@ -98,6 +98,7 @@ impl Model {
             Opens::Nothing => {
                 self.leave_lesson();
                 self.show_view(link.view.unwrap_or(self.selection.view));
+                self.selection.is_figure = link.embeds;
             }
         }
     }
@@ -138,6 +139,7 @@ impl Model {
             self.begin_scene(name, about);
         }
         self.show_view(link.view.unwrap_or(self.own_view()));
+        self.selection.is_figure = link.embeds;
         if let Some(at) = link.at {
             self.seek_to(at);
             self.recall_carts();

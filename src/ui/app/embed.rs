@@ -84,7 +84,7 @@ impl App {
             Action::Cue(label) => (Icon::Play, label, vec![TimeMsg::Cue.into()]),
             Action::Skip => (Icon::End, lecture::SKIP, vec![TimeMsg::Cue.into()]),
             Action::ResetScene(number) => {
-                let scene = format!("example={}", SCENES[number].example.name);
+                let scene = format!("embed=1&example={}", SCENES[number].example.name);
                 let view = ViewMsg::ShowView(self.model.page_view());
                 (Icon::Restart, lecture::AGAIN, vec![FileMsg::OpenText(scene).into(), view.into()])
             }

@@ -85,3 +85,11 @@ fn the_full_page_shows_what_the_figure_shows() {
         assert_eq!(full_page_link(link), None, "{link}");
     }
 }
+
+#[test]
+fn a_figure_draws_no_controls_for_settings() {
+    for target in ["example=quorum", "view=quorum"] {
+        assert!(opened(target).selection.offers_settings);
+        assert!(!opened(&format!("embed=1&{target}")).selection.offers_settings);
+    }
+}
