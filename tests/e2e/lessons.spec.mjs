@@ -241,7 +241,7 @@ test('a puzzle is solved by hand, and its receipt shows the answers and replays 
   await axe(page);
   // The puzzle is shown next to the answers, with both writes.
   await page.keyboard.press('End');
-  await expect(page.getByTestId('versions').locator('[data-live=true]')).toHaveCount(2);
+  await expect(page.locator('[data-view=versions] .stage-button[aria-label$=sibling]')).toHaveCount(2);
   // The lesson continues with these answers.
   await page.keyboard.press('PageDown');
   await page.keyboard.press('PageDown');

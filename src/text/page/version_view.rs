@@ -116,7 +116,7 @@ pub(crate) fn verdict(
             "Neither came first in a log.".into(),
             "Each was written by a leader that didn't have the other.".into(),
         ),
-        Verdict::Arrival => (format!("{one} was written first."), rule(Order::Arrival).into()),
+        Verdict::Arrival => (format!("{one} was stored first."), rule(Order::Arrival).into()),
         Verdict::LaterWins => {
             (first, format!("{other} has the higher timestamp, so it beats {one}."))
         }
@@ -178,7 +178,7 @@ pub(crate) fn earlier(count: usize) -> Option<String> {
 }
 
 /// Returns the line above the graph.
-pub(crate) fn captions(order: Order, left_out: usize) -> [String; 2] {
+pub(crate) fn captions(order: Order, left_out: usize, has_pair: bool) -> [String; 2] {
     let arrows = match order {
         Order::Leader => "Arrows follow the leader's log.",
         Order::Arrival => "Arrows show what a write overwrote.",
@@ -186,6 +186,7 @@ pub(crate) fn captions(order: Order, left_out: usize) -> [String; 2] {
     };
     match earlier(left_out) {
         Some(earlier) => [format!("{earlier} not shown. {arrows}"), earlier],
+        None if !has_pair => [arrows; 2].map(str::to_owned),
         None => [format!("{arrows} Pick any two versions to compare them."), arrows.to_owned()],
     }
 }

@@ -92,7 +92,8 @@ impl<'a> Graph<'a> {
     }
 
     pub fn draw(&self, sheet: &mut Sheet<'_>, lineage: &Lineage<'_>, comparison: &Comparison) {
-        let captions = words::captions(lineage.order, lineage.left_out(&self.entries));
+        let captions =
+            words::captions(lineage.order, lineage.left_out(&self.entries), lineage.pair.is_some());
         sheet.text(self.caption, Anchor::Middle, NOTE, &captions);
         let written = || self.entries.iter().enumerate().filter(|(_, entry)| entry.is_written);
         for (at, entry) in written() {
