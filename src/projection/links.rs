@@ -1,7 +1,7 @@
 //! Draws each link that has a fault rule as a labeled arrow.
 
 use super::flights::pill_font;
-use super::layout::Layout;
+use super::layout::{Layout, PointF};
 use super::route::{Route, area};
 use crate::dynamo::ids::Endpoint;
 use crate::scene::{Anchor, Area, LinkFate, LinkMark, Mark, Role, point_attr};
@@ -34,7 +34,7 @@ pub fn marks(world: &World, layout: &Layout, taken: &mut Vec<Area>) -> Vec<LinkM
         }
     }
     let mark = |((from, to, fate), id): ((Endpoint, Endpoint, LinkFate), u32)| {
-        let route = Route::direct(area(layout, from), area(layout, to)).aside(ASIDE, GAP);
+        let route = route(layout, area(layout, from), area(layout, to)).aside(ASIDE, GAP);
         let word = word(layout, fate, taken, route);
         taken.extend(word.iter().filter_map(|mark| match mark {
             Mark::Box { area, .. } => Some(*area),
@@ -43,6 +43,18 @@ pub fn marks(world: &World, layout: &Layout, taken: &mut Vec<Area>) -> Vec<LinkM
         LinkMark { id, fate, path: Rc::from(arrow(route)), word }
     };
     links.into_iter().zip(0..).map(mark).collect()
+}
+
+/// Returns a link's line. In a row of cards it runs above any card in between, which it would seem to end at.
+fn route(layout: &Layout, from: Area, to: Area) -> Route {
+    let direct = Route::direct(from, to);
+    let is_hidden = layout.nodes.iter().any(|card| direct.part_within(card.grown(-10)).is_some());
+    let is_row = layout.nodes.iter().all(|card| card.top >= from.top) && from.top == to.top;
+    let above = |card: Area| PointF { y: layout.center.y, ..card.middle().into() };
+    match is_hidden && is_row && layout.center.point().y < from.top {
+        true => Route { from: above(from), to: above(to) },
+        false => direct,
+    }
 }
 
 /// Classifies a rule's effect. Returns `None` for normal delivery.

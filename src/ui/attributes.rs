@@ -2,7 +2,7 @@
 
 use crate::scene::{
     FlightRole, FlightStatus, NodeColor, NodeState, Point, Size, VersionLetter, point_attr,
-    push_point, px,
+    push_point,
 };
 
 pub(crate) fn aria_bool(truth: bool) -> &'static str {
@@ -14,10 +14,6 @@ pub(crate) fn translate(place: Point) -> String {
     push_point(&mut text, place);
     text.push(')');
     text
-}
-
-pub(crate) fn number(number: i32) -> String {
-    px(number.saturating_mul(10))
 }
 
 pub(crate) fn view_box(size: Size) -> String {

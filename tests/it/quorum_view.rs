@@ -5,7 +5,7 @@ use crate::stage_boxes::{STAGES, faults, texts};
 use quorumscope::dynamo::note::Note;
 use quorumscope::projection::{SceneCache, Selection, View, scene};
 use quorumscope::scenario;
-use quorumscope::scene::{Area, Hue, Mark, Size, Stage, StageAction, StageNeeds, StageView};
+use quorumscope::scene::{Area, Hue, Mark, Shape, Size, Stage, StageAction, StageNeeds, StageView};
 use quorumscope::sim::client::OpKind;
 use quorumscope::sim::history::{Cursor, History};
 use quorumscope::sim::ledger::{Ledger, OpRecord};
@@ -265,4 +265,30 @@ fn an_inspected_request_takes_the_place_of_the_last() {
     let written = |request| bands(&stage(&history, &Selection { request, ..selection(&history) }));
     assert_eq!(written(None)[0], BTreeSet::from([2]));
     assert_eq!(written(Some(0))[0], BTreeSet::from([0]));
+}
+
+/// Returns the hue and the description at the end of a scenario.
+fn verdict_of(name: &str) -> (Option<Hue>, String) {
+    let path = files().find(|path| path.ends_with(format!("{name}.json"))).expect("a scenario");
+    let history = play(&read(&path));
+    let stage = stage(&history, &selection(&history));
+    let description = stage.drawing.description.to_string();
+    let ends_it = |shape: &&Shape| {
+        texts(&shape.marks).last().is_some_and(|it| description.ends_with(&*it.text))
+    };
+    (stage.drawing.above.iter().rfind(ends_it).map(|shape| shape.hue), description)
+}
+
+#[test]
+fn the_verdict_names_the_cause_in_hard_cases() {
+    for (name, hue, cause) in [
+        ("runs/stale-read", Hue::Warning, "don't overlap"),
+        ("runs/sloppy-read", Hue::Warning, "Stand-in C"),
+        ("runs/new-then-old", Hue::Warning, "hadn't succeeded"),
+        ("runs/write-all", Hue::Bad, "refused"),
+        ("a-clock-that-runs-ahead-loses-a-later-write", Hue::Warning, "kept another version"),
+    ] {
+        let (found, description) = verdict_of(name);
+        assert!(found == Some(hue) && description.contains(cause), "{name}: {description}");
+    }
 }

@@ -63,10 +63,14 @@ pub(crate) enum Finding<'a> {
     SeenAnyway(&'a str, &'a [&'a str]),
     /// These nodes sent the write, but it lost to another version.
     Outvoted(&'a str, &'a [&'a str]),
-    /// If `is_early`, the shared nodes answered before they stored the write.
-    MissedDespiteOverlap {
+    /// The shared nodes answered before they stored the write.
+    AnsweredEarly,
+    /// The shared nodes confirmed the write without storing it.
+    KeptAnother(&'a str),
+    /// A shared node had stored the write. `is_saved` if the write succeeded before the read began.
+    NotReturned {
         got: &'a str,
-        is_early: bool,
+        is_saved: bool,
     },
     MissedUnconfirmed,
     /// The stand-in's name, and the letter of the quorum that it counted toward.
@@ -258,7 +262,9 @@ pub(crate) fn finding(
         [only] => format!("{only} is in both groups"),
         several => format!("{} are in both groups", nodes(several)),
     };
-    let noun = write.noun();
+    let (noun, who) = (write.noun(), nodes(shared));
+    let despite = |got: &str| format!("{overlap}, but {reader} gets {got}.");
+    let unconfirmed = format!("The {noun} hadn't succeeded when the read began.");
     let misses = format!("{overlap}, so {reader} misses {write}.");
     match finding {
         Finding::Open { is_final: false } if shared.is_empty() => vec![format!("{overlap} yet.")],
@@ -274,25 +280,25 @@ pub(crate) fn finding(
             sentences
         }
         Finding::Outvoted(got, by) => vec![
-            format!(
-                "{overlap}, {} {reader} gets {got}.",
-                if shared.is_empty() { "and" } else { "but" }
-            ),
+            if shared.is_empty() {
+                format!("{overlap}, and {reader} gets {got}.")
+            } else {
+                despite(got)
+            },
             format!("{} sent {write}, but another version won.", nodes(by)),
         ],
-        Finding::MissedDespiteOverlap { is_early: true, .. } => {
-            vec![
-                format!("{overlap}, but {reader} misses {write}."),
-                format!("{} answered before the {noun} arrived.", nodes(shared)),
-            ]
-        }
-        Finding::MissedDespiteOverlap { got, .. } => vec![
-            format!("{overlap}, but {reader} gets {got}."),
-            format!("{} confirmed {write} but didn't return it.", nodes(shared)),
+        Finding::AnsweredEarly => vec![
+            format!("{overlap}, but {reader} misses {write}."),
+            format!("{who} answered before the {noun} arrived."),
         ],
-        Finding::MissedUnconfirmed => {
-            vec![misses, format!("The {noun} hadn't succeeded when the read began.")]
+        Finding::KeptAnother(got) => {
+            vec![despite(got), format!("{who} kept another version instead of {write}.")]
         }
+        Finding::NotReturned { got, is_saved: true } => {
+            vec![despite(got), format!("{who} confirmed {write} but didn't return it.")]
+        }
+        Finding::NotReturned { got, .. } => vec![despite(got), unconfirmed],
+        Finding::MissedUnconfirmed => vec![misses, unconfirmed],
         Finding::MissedByStandIn(node, letter) => {
             vec![misses, format!("Stand-in {node} counted toward {letter}.")]
         }

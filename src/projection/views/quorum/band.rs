@@ -134,7 +134,8 @@ impl<'a> Band<'a> {
             _ => progress,
         };
         // A node refuses a request before any coordinator has reported its counts.
-        let is_refused = matches!(progress, Progress::Refused(Some(Shortfall::Answers)));
+        let is_refused =
+            matches!(progress, Progress::Refused(Some(why)) if why != Shortfall::Majority);
         let level = if is_refused { needed } else { level };
         Some(Self { record, members, level, needed, progress, ended })
     }

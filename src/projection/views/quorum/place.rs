@@ -152,17 +152,7 @@ impl Frame {
         let (region, units) = (self.layout.region, |length| self.layout.units(length));
         let count = i32::try_from(wanted.row.len()).ok()?.max(1);
         let column = (region.width / count).min(units(CARD_WIDTHS.1 + GAPS.1));
-        let gap = match form {
-            CardForm::Dot => (column / 4).min(units(GAPS.1)),
-            _ => {
-                (column / 7).min(column - units(CARD_WIDTHS.0)).clamp(units(GAPS.0), units(GAPS.1))
-            }
-        };
-        let (width, height) = match form {
-            CardForm::Dot => ((column - gap).min(units(DISC)), (column - gap).min(units(DISC))),
-            _ if column - gap < units(CARD_WIDTHS.0) => return None,
-            _ => (column - gap, units(nodes::height(form))),
-        };
+        let (width, height, gap) = card_size(&self.layout, form, column)?;
         let verdict_lines = spacing.verdict_lines + i32::from(region.width < units(NARROW));
         let spacing = Spacing { verdict_lines, ..spacing };
         let mut layout = Layout { form, radius: 0.0, thickness: 0.0, ..self.layout.clone() };
@@ -179,7 +169,7 @@ impl Frame {
         let verdict = read_bar + units(spacing.bar) + client(2) + units(spacing.gap);
         let end = verdict + units(spacing.letters * 1.3) * verdict_lines;
         let spare = footer.top - region.top - end;
-        if spare < 0 || width < 10 {
+        if spare < 0 {
             return None;
         }
         let (top, middle) = (region.top + spare / 2, region.middle().x);
@@ -216,6 +206,18 @@ impl Frame {
             steppers,
         })
     }
+}
+
+/// Returns a card's width and height, and the gap between cards. Returns `None` if the column is too narrow.
+fn card_size(layout: &Layout, form: CardForm, column: i32) -> Option<(i32, i32, i32)> {
+    let (least, widest_gap) = (layout.units(CARD_WIDTHS.0), layout.units(GAPS.1));
+    if form == CardForm::Dot {
+        let gap = (column / 4).min(widest_gap);
+        let size = (column - gap).min(layout.units(DISC));
+        return (size >= 10).then_some((size, size, gap));
+    }
+    let gap = (column / 7).min(column - least).clamp(layout.units(GAPS.0), widest_gap);
+    (column - gap >= least).then(|| (column - gap, layout.units(nodes::height(form)), gap))
 }
 
 fn split_clients(layout: &mut Layout, write_bar: Area, read_bar: Area) {

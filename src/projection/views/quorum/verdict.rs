@@ -99,8 +99,10 @@ fn write_alone(moment: Moment<'_>, write: &Band<'_>) -> (Hue, Vec<String>) {
     let (hue, mut sentences) = status(world.names(), write);
     let (policy, replicas) = (&world.cluster().policy, super::replicas(world, moment.key));
     let counted = replicas.iter().filter(|node| write.has(**node)).count();
+    // A leader, or the only replica, leaves a read no choice of nodes.
+    let has_choice = replicas.len() > 1 && !policy.has_leaders();
     match write.progress {
-        Progress::Met if sentences.len() == 1 && counted > 0 && !policy.has_leaders() => {
+        Progress::Met if sentences.len() == 1 && counted > 0 && has_choice => {
             let r = policy.quorum.r.of(policy.quorum.n);
             let must_overlap = counted + usize::from(r) > replicas.len();
             sentences.push(words::next_read(r, replicas.len(), must_overlap));
@@ -146,13 +148,16 @@ impl Pair<'_> {
             }
             None => (Hue::Neutral, Finding::Sent(&senders)),
             Some(got) if shows(read.record.record.as_deref(), write.record) => {
+                // The read can show this write and still miss another.
+                let is_stale = moment.index.stale.contains_key(&read.record.op);
+                let hue = if is_stale { Hue::Warning } else { Hue::Good };
                 let is_due_to_overlap = bands.shared().any(|it| {
                     self.sent_write(it)
                         || (matches!(it.answer, Answer::Digest) && !self.is_early(it))
                 });
                 match is_due_to_overlap {
-                    true => (Hue::Good, Finding::SeenByOverlap(got)),
-                    false => (Hue::Good, Finding::SeenAnyway(got, &senders)),
+                    true => (hue, Finding::SeenByOverlap(got)),
+                    false => (hue, Finding::SeenAnyway(got, &senders)),
                 }
             }
             Some(got) => self.unseen(moment, got, &senders),
@@ -175,7 +180,9 @@ impl Pair<'_> {
         if read.record.is_partial || (is_replaced && !is_stale) {
             return (Hue::Neutral, Finding::Other { got, is_later: is_replaced });
         }
-        let is_saved = |(end, how)| how == Outcome::Ok && end < read.record.invoked_event;
+        let is_saved = write
+            .ended
+            .is_some_and(|(end, how)| how == Outcome::Ok && end < read.record.invoked_event);
         let stand_in = |band: &'a Band<'a>| {
             let member = band.members.iter().find(|member| member.replica.is_stand_in())?;
             Some(&**names.node(member.replica.holder))
@@ -183,11 +190,14 @@ impl Pair<'_> {
         let finding = if !senders.is_empty() {
             Finding::Outvoted(got, senders)
         } else if bands.shared().next().is_some() {
-            Finding::MissedDespiteOverlap {
-                got,
-                is_early: bands.shared().all(|it| self.is_early(it)),
+            let has_stored =
+                |it: &Member<'_>| write.record.was_stored_on(it.replica.holder, it.event);
+            match bands.shared().any(has_stored) {
+                true => Finding::NotReturned { got, is_saved },
+                false if bands.shared().all(|it| self.is_early(it)) => Finding::AnsweredEarly,
+                false => Finding::KeptAnother(got),
             }
-        } else if !write.ended.is_some_and(is_saved) {
+        } else if !is_saved {
             Finding::MissedUnconfirmed
         } else if let Some(node) = stand_in(write) {
             Finding::MissedByStandIn(node, 'W')
