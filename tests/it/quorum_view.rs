@@ -46,7 +46,7 @@ fn each_step(
 fn bands(stage: &Stage) -> [BTreeSet<u16>; 2] {
     let mut found = [BTreeSet::new(), BTreeSet::new()];
     for mark in stage.drawing.marks() {
-        let Mark::Path { path, role: "line" | "dashed-line" | "wash" } = mark else { continue };
+        let Mark::Path { path, role: "line" | "dashed-line" } = mark else { continue };
         // Each rounded corner is a curve whose control point is the sharp corner.
         let corners = path.split('Q').skip(1).map(|curve| {
             let mut numbers =

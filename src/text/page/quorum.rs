@@ -150,6 +150,10 @@ pub(crate) fn not_a_replica() -> Vec<String> {
     owned(["not a replica"])
 }
 
+pub(crate) fn cut_off(from: &[&str]) -> Vec<String> {
+    vec![format!("cut off from {}", nodes(from)), format!("cut from {}", from.join(", "))]
+}
+
 pub(crate) fn down() -> Vec<String> {
     owned(["down"])
 }

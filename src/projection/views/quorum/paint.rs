@@ -1,12 +1,12 @@
 //! Draws the bands, the notes under the cards and the verdict.
 
 use super::super::Moment;
-use super::super::sketch::{arrow, font};
+use super::super::sketch::{arrow, font, line};
 use super::band::{Answer, Band, Bands};
 use super::outline::outline;
 use super::place::{NOTE_LINE, Places};
 use super::verdict::{Verdict, holders, hue_of_failure, request, values};
-use crate::dynamo::ids::NodeId;
+use crate::dynamo::ids::{Endpoint, NodeId};
 use crate::dynamo::quorum::plan::Replica;
 use crate::projection::typeset::Font;
 use crate::scene::{Anchor, Area, CardForm, Drawing, Hue, Mark, Point, Role, Shape};
@@ -45,24 +45,15 @@ impl Painter<'_> {
             let hue = hue_of_failure(band.progress).unwrap_or(usual);
             let hue = if is_past { Hue::Neutral } else { hue };
             let path = outline(self.bar(side), &self.reaches(side, band), layout.units(11.0));
-            // A solid fill would hide a partition's gap.
-            let is_cut = !self.moment.history.world().faults().cuts.is_empty();
-            let fill = match is_cut {
-                true => Role::Soft.boxed(self.bar(side), layout.units(11.0)),
-                false => Role::Soft.path(path.as_str()),
-            };
-            let line = match band.progress {
-                Progress::Met if is_cut => Role::Wash,
-                Progress::Met => Role::Line,
-                _ => Role::DashedLine,
-            };
-            drawing.below.push(Shape { hue, marks: vec![fill] });
-            let mut marks = vec![line.path(path)];
+            let edge = if band.progress == Progress::Met { Role::Line } else { Role::DashedLine };
+            drawing.below.push(Shape { hue, marks: vec![Role::Soft.path(path.as_str())] });
+            let mut marks = vec![edge.path(path)];
             marks.extend(self.client_arrow(side, band).into_iter().flatten());
             outlines.push(Shape { hue, marks });
             drawing.above.push(Shape { hue, marks: self.heading(side, band) });
         }
         drawing.below.append(&mut outlines);
+        drawing.below.push(self.cuts());
         drawing.above.extend(self.notes());
         drawing.above.push(self.verdict(verdict));
         if let Some((text, at)) = self.places.others {
@@ -98,6 +89,28 @@ impl Painter<'_> {
             Some(Area { left, width: right - left, ..first.grown(layout.units(beyond)) })
         };
         runs.filter(|run| band.has(run[0])).filter_map(around).collect()
+    }
+
+    fn is_cut(&self, one: NodeId, other: NodeId) -> bool {
+        let faults = self.moment.history.world().faults();
+        let (one, other) = (Endpoint::Node(one), Endpoint::Node(other));
+        one != other && (faults.blocks(one, other) || faults.blocks(other, one))
+    }
+
+    /// Draws a gap between neighbors that a partition separates.
+    fn cuts(&self) -> Shape {
+        let Places { layout, write_bar, read_bar, gap, .. } = self.places;
+        let pairs = self.row.iter().zip(self.row.iter().skip(1));
+        let cut = |(one, next): (&NodeId, &NodeId)| {
+            let x = self.card(*one)?.middle().x.midpoint(self.card(*next)?.middle().x);
+            let (top, bottom) = (write_bar.bottom(), read_bar.top);
+            let width = (gap / 3).min(layout.units(8.0));
+            let area = Area { left: x - width / 2, top, width, height: bottom - top };
+            let dashes = line(Point { x, y: top }, Point { x, y: bottom }, Role::DashedLine);
+            Some([Role::Soft.boxed(area, 0), dashes])
+        };
+        let cuts = pairs.filter(|(one, next)| self.is_cut(**one, **next)).filter_map(cut);
+        Shape { hue: Hue::Warning, marks: cuts.flatten().collect() }
     }
 
     /// Connects a band to its client, if the client's card is right next to the bar.
@@ -213,6 +226,12 @@ impl Painter<'_> {
             }),
             None if self.places.layout.form == CardForm::Dot => notes.extend(self.holds(node)),
             None => {}
+        }
+        let present = self.row.iter().filter(|other| self.card(**other).is_some());
+        let beyond = present.filter(|other| self.is_cut(node, **other));
+        let beyond: Vec<&str> = beyond.map(|other| &**world.names().node(*other)).collect();
+        if !beyond.is_empty() {
+            notes.push((words::cut_off(&beyond), Role::Hued));
         }
         if !is_replica && notes.is_empty() && !self.moment.selection.key.is_empty() {
             notes.push((words::not_a_replica(), Role::Muted));
