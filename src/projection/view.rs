@@ -21,6 +21,8 @@ pub struct View<'a> {
 pub struct Selection {
     /// The key on the ring and in the inspectors.
     pub key: Rc<str>,
+    /// What the ring calls the key, for people who don't know about keys yet.
+    pub key_alias: Option<Rc<str>>,
     pub view: StageView,
     /// The versions picked for comparison, oldest pick first.
     pub compared: Vec<u32>,
@@ -79,6 +81,7 @@ impl Default for Selection {
             hidden: None,
             is_by_event: false,
             key: Rc::from(""),
+            key_alias: None,
             view: StageView::default(),
             compared: Vec::new(),
             offers_settings: false,

@@ -172,7 +172,7 @@ fn picture(stage: &scene::Stage, light: &Spotlight, onclick: Option<Callback<Mou
     );
     html! {
         <>
-            <p class="visually-hidden" data-testid="view-description">{ stage.drawing.description.clone() }</p>
+            <span class="visually-hidden" data-testid="view-description">{ stage.drawing.description.clone() }</span>
             <svg {class} translate="no" viewBox={view_box(stage.size)} aria-hidden="true" {onclick}>
                 <Definitions />
                 <GroupLayer groups={stage.groups.clone()} cuts={stage.cuts.clone()} />

@@ -90,6 +90,7 @@ impl Model {
 
     /// Ends the first minute. Keeps and stores the run if a new visitor has interacted with it.
     pub(in crate::app) fn leave_first_minute(&mut self) {
+        self.selection.key_alias = None;
         match self.first_minute.take() {
             Some(mut story) if story.is_replay || story.beat == Beat::Invite => {
                 self.exchange(&mut story.before)
@@ -108,6 +109,8 @@ impl Model {
         self.show_sandbox();
         let mut before = Box::new(Shelved::of_default_cluster());
         self.exchange(&mut before);
+        self.selection.key_alias =
+            Some(words::cart(&self.history.world().names().clients[0]).into());
         self.put(ALICE);
         self.jump_to_end();
         let hosts = self.history.world().hosts().iter();

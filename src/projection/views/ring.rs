@@ -69,7 +69,7 @@ impl Facts {
             last_ring: ring_of(history.edge_world()),
             names: world.names().nodes.clone(),
             key,
-            key_name: Rc::clone(&selection.key),
+            key_name: Rc::clone(selection.key_alias.as_ref().unwrap_or(&selection.key)),
             key_number: world.names().number_at(key.position),
             n: world.cluster().policy.quorum.n,
             stand_ins: request.map_or_else(Vec::new, |request| request.stand_ins(key)),

@@ -84,6 +84,11 @@ pub fn lines(beat: Beat, facts: &Facts<'_>) -> [String; 2] {
     }
 }
 
+/// Returns the ring's name for the key.
+pub(crate) fn cart(client: &str) -> String {
+    format!("{client}'s cart")
+}
+
 /// Returns the label of the button that advances the story.
 #[must_use]
 pub fn onward(beat: Beat, facts: &Facts<'_>) -> Option<String> {
