@@ -35,7 +35,10 @@ export async function messageIs(page, end, loss) {
 }
 
 export async function viewsVersions(page) {
-  await page.getByTestId('view-versions').click();
+  const menu = page.getByTestId('view-menu');
+  const isFolded = await menu.isVisible();
+  if (isFolded) await menu.click();
+  await page.getByTestId(isFolded ? 'menu-view-versions' : 'view-versions').click();
   await expect(page.locator('[data-view=versions]')).toBeVisible();
   return page.getByTestId('view-description');
 }

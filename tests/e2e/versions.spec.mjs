@@ -46,7 +46,7 @@ for (const places of [[0, 1, 2], [1, 0, 1], [4, 5, 4]]) {
     expect(descends(one, other), JSON.stringify(shown)).toBe(false);
     expect(descends(other, one), JSON.stringify(shown)).toBe(false);
     await viewsVersions(page);
-    await expect(page.locator('.view-drawing text', { hasText: /^sibling$/ })).toHaveCount(2);
+    await expect(page.locator('.stage-button[aria-label$=sibling]')).toHaveCount(2);
     await says(page.getByTestId('siblings-1').locator('.siblings-title'), 'clients: two siblings', '2');
   });
 }
@@ -292,5 +292,5 @@ test('a fast clock and what it loses are shown', async ({ page }) => {
   await expect(page.getByTestId('replaces-1')).toHaveAttribute('data-replaces', 'older');
   await says(page.getByTestId('replaces-1'), 'clients: a put replaces older writes');
   await says(await viewsVersions(page), 'versions: a fast clock wins', 'milk', 'bread', '5.0');
-  await expect(page.locator('.view-drawing')).toContainText('+5 s');
+  await expect(page.locator('.view-drawing text', { hasText: '+5 s' })).toHaveCount(1);
 });
