@@ -87,6 +87,14 @@ fn nodes(names: &[&str]) -> String {
     if names.len() > NAMED_MAX { format!("{} nodes", names.len()) } else { list(names) }
 }
 
+/// Names the nodes at the start of a sentence, where a lone "A" would read as an article.
+fn subject(names: &[&str]) -> String {
+    match names {
+        [only] if only.len() == 1 => format!("Node {only}"),
+        _ => nodes(names),
+    }
+}
+
 fn owned<const N: usize>(texts: [&str; N]) -> Vec<String> {
     texts.map(str::to_owned).to_vec()
 }
@@ -127,7 +135,7 @@ pub(crate) fn heading(
         Progress::Waiting => with("is waiting", "waiting"),
         Progress::Met if members.is_empty() => vec![long, short, client.to_owned()],
         Progress::Met => {
-            let who = format!("{} {}", nodes(members), request.verb());
+            let who = format!("{} {}", subject(members), request.verb());
             let (whole, medium) = (format!("{who} {long}"), format!("{who} {short}"));
             vec![whole, long, medium, short, client.to_owned()]
         }
@@ -210,12 +218,12 @@ pub(crate) fn status(
             format!("No node had a copy for {request}.")
         }
         Progress::Met if count == 0 => format!("Only a hint counted for {request}."),
-        Progress::Met => format!("{} {verb} {request}.", nodes(members)),
+        Progress::Met => format!("{} {verb} {request}.", subject(members)),
         Progress::TimedOut if count < usize::from(needed) => {
             format!("{request} timed out with {count} of {needed} answers.")
         }
         Progress::TimedOut => {
-            format!("{} {verb} {request}, but it still timed out.", nodes(members))
+            format!("{} {verb} {request}, but it still timed out.", subject(members))
         }
         Progress::Refused(None) => format!("{request} reached no node that could take it."),
         Progress::Refused(Some(shortfall)) => {
@@ -266,7 +274,7 @@ pub(crate) fn finding(
         [only] => format!("{only} is in both groups"),
         several => format!("{} are in both groups", nodes(several)),
     };
-    let (noun, who) = (write.noun(), nodes(shared));
+    let (noun, who) = (write.noun(), subject(shared));
     let despite = |got: &str| format!("{overlap}, but {reader} gets {got}.");
     let unconfirmed = format!("The {noun} hadn't succeeded when the read began.");
     let misses = format!("{overlap}, so {reader} misses {write}.");
