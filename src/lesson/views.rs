@@ -1,6 +1,7 @@
 //! Chooses the stage's view for each part of a lesson.
 
-use super::{Lesson, Look, Step};
+use super::answer::Measure;
+use super::{Act, Lesson, Look, Step};
 use crate::stage_view::StageView;
 
 impl Lesson {
@@ -21,5 +22,11 @@ impl Lesson {
             }
         };
         view.unwrap_or_default()
+    }
+
+    /// Returns true if the step at index `part` asks for the order of two versions that are already drawn.
+    pub(crate) fn asks_order(&self, part: usize) -> bool {
+        matches!(self.steps.get(part), Some(Step { act: Act::Ask(question), .. })
+            if matches!(question.measure, Measure::Relation(..)) && question.script.is_empty())
     }
 }

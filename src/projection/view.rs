@@ -30,6 +30,8 @@ pub struct Selection {
     pub offers_settings: bool,
     /// Whether the run is shown as a figure, whose stage has no buttons.
     pub is_figure: bool,
+    /// Whether to leave out which of the compared versions came first, because a lesson asks that.
+    pub hides_verdict: bool,
     pub node: Option<u16>,
     pub message: Option<u64>,
     /// The inspected request. Defaults to the newest.
@@ -86,6 +88,7 @@ impl Default for Selection {
             compared: Vec::new(),
             offers_settings: false,
             is_figure: false,
+            hides_verdict: false,
             node: None,
             message: None,
             request: None,

@@ -169,3 +169,16 @@ fn a_built_in_lesson_shows_a_term_only_after_using_it() {
     assert!(!offer("lesson=quorum&step=8").has_sloppy_switch);
     assert_eq!(opened(&file(json!([{"say": "Look."}]))).offer(), Offer::default());
 }
+
+#[test]
+fn the_stage_does_not_answer_a_question_about_two_clocks() {
+    let mut model = Model::new();
+    open(&mut model, "lesson=vector-clocks&step=6");
+    let asked = model.scene().stage.drawing.clone();
+    update(&mut model, LessonMsg::Choose(0));
+    onward(&mut model);
+    let answered = model.scene().stage.drawing.clone();
+    update(&mut model, LessonMsg::GoFreely);
+    assert_ne!(asked, answered);
+    assert_eq!(answered, model.scene().stage.drawing, "the workbench hides nothing");
+}

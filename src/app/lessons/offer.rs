@@ -43,6 +43,14 @@ impl Model {
         let open = self.lessons.open.as_ref().filter(|_| self.is_in_lesson());
         open.map_or_else(Offer::default, |open| open.offer)
     }
+
+    /// Returns true if the verdict on two versions would give away this step's answer, or the next step's.
+    pub(in crate::app) fn hides_verdict(&self) -> bool {
+        self.lessons.open.as_ref().filter(|_| self.is_in_lesson()).is_some_and(|open| {
+            open.lesson.asks_order(open.at + 1)
+                || open.lesson.asks_order(open.at) && !open.is_over()
+        })
+    }
 }
 
 impl OpenLesson {

@@ -224,6 +224,7 @@ impl Model {
             Part::Step(_) | Part::End => None,
         };
         self.show_view(lesson.view(at));
+        self.selection.compared.clear();
         if let Some(board) = board {
             self.load_run(board);
             self.begin_moves();

@@ -29,7 +29,10 @@ const TIMES_ZOOM_MAX: f64 = 1.3;
 pub(super) fn draw(moment: Moment<'_>, around_ring: &Layout) -> (Layout, Drawing) {
     let (layout, room) = cards::place(moment, around_ring);
     let lineage = Lineage::of(moment);
-    let comparison = Comparison::of(&lineage);
+    let comparison = match moment.selection.hides_verdict {
+        true => Comparison::left_open(&lineage),
+        false => Comparison::of(&lineage),
+    };
     let Slot { width, height, .. } = Sheet::new(&layout, room).whole();
     let zoom = (width / TIMES_ORDINARY.0).min(height / TIMES_ORDINARY.1).clamp(1.0, TIMES_ZOOM_MAX);
     let zoom = if lineage.order == Order::Time { zoom } else { 1.0 };

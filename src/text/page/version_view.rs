@@ -8,6 +8,7 @@ use std::rc::Rc;
 
 pub(crate) const EMPTY: &str = "No versions yet.";
 pub(crate) const ONLY_VERSION: &str = "There's only one version so far.";
+pub(crate) const WHICH_FIRST: &str = "Which came first?";
 pub(crate) const COMPARE: [&str; 2] = ["Compare counter by counter", "Compare"];
 pub(crate) const HISTORY: [&str; 2] = ["Versions and their writers", "Versions"];
 pub(crate) const SAME: &str = "same";

@@ -62,6 +62,12 @@ impl Comparison {
         Self { title, reason, is_warning: !is_plain }
     }
 
+    /// Asks the question instead of answering it.
+    pub fn left_open(lineage: &Lineage<'_>) -> Self {
+        let (title, reason) = (words::WHICH_FIRST.to_owned(), words::rule(lineage.order));
+        Self { title, reason: reason.to_owned(), is_warning: false }
+    }
+
     pub fn draw(&self, sheet: &mut Sheet<'_>, room: Slot) {
         let title = if self.is_warning { VALUE.hued(Hue::Warning) } else { VALUE };
         let texts = [(title, &self.title), (Style { role: Role::Ink, ..NOTE }, &self.reason)];
