@@ -9,7 +9,7 @@ use crate::scenarios::{files_of, read};
 use quorumscope::app::{LessonMsg, Model, TimeMsg, ViewMsg, update};
 use quorumscope::scene::{
     ArcPart, Area, FlightRole, Hue, Label, Mark, NodeColor, NodeState, Onward, Point, Scene, Size,
-    Stage, VersionsPanel, point_attr, px,
+    Stage, StageView, VersionsPanel, point_attr, px,
 };
 use serde::Deserialize;
 use std::collections::{BTreeMap, BTreeSet};
@@ -40,6 +40,8 @@ fn play(lesson: &str, recipe: &Recipe) -> (Model, BTreeSet<(String, String)>) {
     open(&mut model, &format!("lesson={lesson}&step={}", recipe.step));
     let [width, height] = recipe.stage.unwrap_or([900, 600]).map(|pixels| pixels * 10);
     update(&mut model, ViewMsg::ResizeStage(Size { width, height }));
+    // The recipes place cards of the ring view's shape.
+    update(&mut model, ViewMsg::ShowView(StageView::Ring));
     let mut requests = BTreeSet::new();
     while card(&model).onward != Onward::Next {
         update(&mut model, LessonMsg::Onward);
