@@ -69,7 +69,10 @@ pub(super) fn draw(sheet: &mut Sheet<'_>, lineage: &Lineage<'_>, comparison: &Co
     let entries = lineage.window(((width / COLUMN) as usize).clamp(2, SHOWN_MAX));
     let writes = place(lineage, &entries, picture.column(0.0, width - 10.0));
     let rim = 2.0 * line + PILL / 2.0;
-    let axes = [picture.top + rim, picture.top + picture.height - rim];
+    let is_tall = picture.height >= 2.0 * rim + line + 3.0 * PILL;
+    let stacks = is_tall && writes.iter().any(|write| write.is_too_wide(sheet));
+    let axes =
+        [picture.top + rim + if stacks { line } else { 0.0 }, picture.top + picture.height - rim];
     let earlier = words::earlier(lineage.left_out(&entries)).unwrap_or_default();
     let (head, title) = (picture.band(0.0, line), Style { role: Role::Muted, ..VALUE });
     let taken = sheet.width(title, words::REAL_TIME) + 8.0;
@@ -93,7 +96,8 @@ pub(super) fn draw(sheet: &mut Sheet<'_>, lineage: &Lineage<'_>, comparison: &Co
         sheet.line(&[0.0, 1.0].map(|part| write.along(axes, part)), role, write.entry.hue());
     }
     for write in written() {
-        write.draw(sheet, lineage, (axes, line), decimals);
+        write.draw(sheet, (axes, line), decimals);
+        write.name(sheet, lineage, (axes[0], line), stacks);
     }
     if let Some((text, hue)) = offsets(sheet, lineage, written(), axes) {
         let taken = sheet.width(title, words::STAMPS) + 8.0;
@@ -132,14 +136,8 @@ impl Write<'_> {
         (from + (to - from) * part, top + (bottom - top) * part)
     }
 
-    fn draw(
-        &self,
-        sheet: &mut Sheet<'_>,
-        lineage: &Lineage<'_>,
-        (axes, line): ([f64; 2], f64),
-        decimals: u32,
-    ) {
-        let (entry, [real, stamped]) = (self.entry, self.columns);
+    fn draw(&self, sheet: &mut Sheet<'_>, (axes, line): ([f64; 2], f64), decimals: u32) {
+        let (entry, [_, stamped]) = (self.entry, self.columns);
         let times = [self.real_us, Some(entry.version.timestamp_us)];
         for ((column, y), time) in self.columns.into_iter().zip(axes).zip(times) {
             let text = time.map_or(words::AT_START.to_owned(), |us| words::seconds(us, decimals));
@@ -153,13 +151,39 @@ impl Write<'_> {
             let style = Style { role: ink, hue: entry.hue(), ..NAME };
             sheet.text(pill.inset(3.0, 0.0), Anchor::Middle, style, &[text]);
         }
-        let above = Slot { top: axes[0] - PILL / 2.0 - line, height: line, ..real };
-        let (writer, value) = (words::writer(&entry.written.author), entry.values());
-        let named = value.each_ref().map(|value| format!("{writer} {value}"));
-        sheet.text(above, Anchor::Middle, VALUE.hued(entry.hue()), &named);
         let below = Slot { top: axes[1] + PILL / 2.0, height: line, ..stamped };
-        let outcomes = words::outcomes(&value[0], &entry.written.author, entry.fate);
+        let outcomes = words::outcomes(&entry.value(), &entry.written.author, entry.fate);
         sheet.text(below, Anchor::Middle, Style { size: 13.0, ..entry.fate_style() }, &outcomes);
+    }
+
+    fn names(&self) -> [String; 2] {
+        let writer = words::writer(&self.entry.written.author);
+        self.entry.values().map(|value| format!("{writer} {value}"))
+    }
+
+    fn is_too_wide(&self, sheet: &Sheet<'_>) -> bool {
+        sheet.width(VALUE, &self.names()[0]) > self.columns[0].width
+    }
+
+    /// Writes the writer and the value above the axis of real time, on two lines if `stacks`.
+    fn name(
+        &self,
+        sheet: &mut Sheet<'_>,
+        lineage: &Lineage<'_>,
+        (axis, line): (f64, f64),
+        stacks: bool,
+    ) {
+        let (entry, style) = (self.entry, VALUE.hued(self.entry.hue()));
+        let above = Slot { top: axis - PILL / 2.0 - line, height: line, ..self.columns[0] };
+        if stacks {
+            sheet.text(above.band(-line, line), Anchor::Middle, style, &[&entry.written.author]);
+        }
+        sheet.text(
+            above,
+            Anchor::Middle,
+            style,
+            &if stacks { entry.values() } else { self.names() },
+        );
         lineage.offer(sheet, Slot { height: line + PILL, ..above }, entry);
     }
 }
