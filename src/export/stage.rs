@@ -52,10 +52,10 @@ fn draw_on(size: Size, scene: &Scene, look: Look) -> Picture {
     drawing.links();
     drawing.wires();
     drawing.shapes(&stage.drawing.above);
-    drawing.tags();
     for (flight, place) in stage.flights.iter().zip(&*stage.places) {
         drawing.flight(flight, *place);
     }
+    drawing.tags();
     let mut out = drawing.out;
     stage.nodes.iter().for_each(|node| Card::node(node, colors).draw(&node.marks, &mut out));
     stage

@@ -193,11 +193,7 @@ impl SceneCache {
             places: Rc::from([]),
             links: Rc::new(labels.links),
             cuts: Rc::new(partition::cuts(world, layout, &groups)),
-            // Grounds behind the cards would be taken for the Quorum view's bands.
-            groups: match selection.view {
-                StageView::Quorum => Rc::default(),
-                _ => Rc::new(partition::areas(layout, &groups, selection.view == StageView::Ring)),
-            },
+            groups: Rc::new(partition::areas(layout, &groups, arranged.ground)),
             partition_tag: labels.partition.map(Rc::new),
         };
         before.into_iter().for_each(|before| share_stage(&mut stage, before));

@@ -40,7 +40,10 @@ impl Pen<'_> {
         // Use less padding for siblings, to show more of how they differ.
         let padding = self.units(if value.writer.is_some() { 3.0 } else { 6.0 });
         let padding = padding.min((at.width - font.width(&gist(value))) / 2).max(self.units(2.0));
-        let (gap, least) = (self.units(GAP), font.width(&gist(value)));
+        // Only siblings may be cut to their gist, since the rest is the same in all of them.
+        let least =
+            if value.writer.is_some() { gist(value) } else { page::held(value).to_string() };
+        let (gap, least) = (self.units(GAP), font.width(&least));
         let mut room = at.width - 2 * padding;
         let mut reserve = |note: Option<&str>| {
             let width = note.map(|note| note_font.width(note) + gap);

@@ -19,7 +19,7 @@ pub(super) struct Labels {
 impl Labels {
     /// Arranges the labels for one step. A partition's tag takes the middle of the ring.
     pub fn of(world: &World, arranged: &Arranged, groups: &Groups) -> Self {
-        let Arranged { layout, drawing, ring } = arranged;
+        let Arranged { layout, drawing, ring, .. } = arranged;
         let cards = layout.nodes.iter().chain(&layout.clients).copied();
         let mut obstacles: Vec<Area> = cards.chain(solid_parts(drawing)).collect();
         let partition = partition::tag(layout, groups, &obstacles);

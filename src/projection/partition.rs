@@ -10,7 +10,7 @@ use crate::sim::world::World;
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
-pub use areas::{areas, cuts, tag};
+pub use areas::{Ground, areas, cuts, tag};
 
 /// Groups of endpoints with identical connectivity. Endpoints unaffected by any cut have no group.
 #[derive(Debug, Default)]

@@ -6,7 +6,7 @@ use super::path::RequestPath;
 use super::ring::color;
 use super::trace_index::{RequestRecord, TraceIndex};
 use super::waits;
-use crate::dynamo::ids::{ClientId, Key, NodeId, OpId};
+use crate::dynamo::ids::{ClientId, NodeId, OpId};
 use crate::dynamo::message::Part;
 use crate::dynamo::note::Note;
 use crate::dynamo::quorum::plan::Replica;
@@ -184,17 +184,6 @@ impl<'a> RequestView<'a> {
     /// Returns this node's latest attempt to coordinate the request.
     fn by(&mut self, node: NodeId) -> Option<&mut Coordinated> {
         self.coordinations.iter_mut().rev().find(|one| one.node == node)
-    }
-
-    /// Returns the stand-ins used, if the request is for `key`.
-    #[must_use]
-    pub fn stand_ins(&self, key: Key) -> Vec<NodeId> {
-        if self.operation.request.key.id != key.id {
-            return Vec::new();
-        }
-        let asked = self.coordinations.iter().flat_map(|one| &one.asked);
-        let stand_ins = asked.filter(|asked| asked.replica.is_stand_in());
-        stand_ins.map(|asked| asked.replica.holder).collect()
     }
 
     #[must_use]

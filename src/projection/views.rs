@@ -9,6 +9,7 @@ mod versions;
 
 use super::layout::Layout;
 use super::live_versions::LiveVersions;
+use super::partition::Ground;
 use super::ring::has_ring;
 use super::trace_index::TraceIndex;
 use super::view::Selection;
@@ -38,6 +39,7 @@ pub(super) struct Arranged {
     pub drawing: Rc<Drawing>,
     /// Empty unless the view shows a ring.
     pub ring: RingParts,
+    pub ground: Ground,
 }
 
 /// Draws the selected view. `around_ring` has the cards around a ring; a view moves them as it needs.
@@ -46,13 +48,19 @@ pub(super) fn draw(
     around_ring: &Rc<Layout>,
     cache: &mut RingCache,
 ) -> Arranged {
-    let (layout, drawing) = match moment.selection.view {
+    let ((layout, drawing), ground) = match moment.selection.view {
         StageView::Ring if has_ring(moment.history.world()) => {
             return cache.draw(moment, around_ring);
         }
-        StageView::Ring => leader::draw(moment, around_ring),
-        StageView::Quorum => quorum::draw(moment, around_ring),
-        StageView::Versions => versions::draw(moment, around_ring),
+        StageView::Ring => (leader::draw(moment, around_ring), Ground::Stage),
+        // Grounds would be taken for bands, so this view draws its own gaps.
+        StageView::Quorum => (quorum::draw(moment, around_ring), Ground::None),
+        StageView::Versions => (versions::draw(moment, around_ring), Ground::Cards),
     };
-    Arranged { ring: RingParts::none(&layout), layout: layout.into(), drawing: drawing.into() }
+    Arranged {
+        ring: RingParts::none(&layout),
+        layout: layout.into(),
+        drawing: drawing.into(),
+        ground,
+    }
 }

@@ -38,7 +38,7 @@ use cuts::{GroupLayer, TagLayer};
 use dots::DotLayer;
 use flights::{FlightLayer, WireLayer};
 use light::LightLayer;
-use links::LinkLayer;
+use links::{LinkLayer, LinkWords};
 use node_button::NodeButtons;
 pub(crate) use node_button::button_id;
 use node_list::NodeList;
@@ -192,6 +192,7 @@ fn picture(stage: &scene::Stage, light: &Spotlight, onclick: Option<Callback<Mou
                 <TagLayer tag={stage.partition_tag.clone()} />
                 <g>{ for stage.is_crowded.then(|| html! { <DotLayer flights={stage.flights.clone()} places={stage.places.clone()} /> }) }</g>
                 <FlightLayer letters={stage.letters} flights={stage.flights.clone()} places={stage.places.clone()} />
+                <LinkWords links={stage.links.clone()} />
                 <NodeLayer size={stage.size} nodes={stage.nodes.clone()} />
                 <ClientLayer size={stage.size} clients={stage.clients.clone()} />
                 <g>{ for has_causes.then(|| causes::numbers(stage, light)) }</g>

@@ -12,7 +12,7 @@ use std::rc::Rc;
 
 /// The gap's width where the cards leave room for it, in unscaled CSS pixels.
 const GAP: f64 = 26.0;
-/// How far a side's ground reaches beyond its cards if there's no ring to fill, in the same unit.
+/// How far a side's ground reaches beyond its cards with [`Ground::Cards`], in the same unit.
 const REACH: f64 = 14.0;
 /// How many sides get straight borders, and how many directions are tried for each.
 const SIDES_MAX: u16 = 4;
@@ -21,6 +21,15 @@ const DIRECTIONS: u8 = 72;
 const LABEL_WIDTH: i32 = 600;
 /// The side of a tag without text, in the same unit. It's the smallest target that WCAG 2.5.8 allows.
 const SMALL_TAG: i32 = 240;
+
+/// How much of the stage the sides' grounds cover.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Ground {
+    Stage,
+    /// A margin around the cards.
+    Cards,
+    None,
+}
 
 #[derive(Clone, Copy)]
 struct Card {
@@ -119,7 +128,11 @@ fn widest_gap(one: &[Area], other: &[Area]) -> Option<Route> {
 
 /// Returns the ground under each card that has a side. The grounds of one side overlap and merge.
 #[must_use]
-pub fn areas(layout: &Layout, groups: &Groups, fills_stage: bool) -> Vec<GroupArea> {
+pub fn areas(layout: &Layout, groups: &Groups, ground: Ground) -> Vec<GroupArea> {
+    if ground == Ground::None {
+        return Vec::new();
+    }
+    let fills_stage = ground == Ground::Stage;
     let cards = cards(layout, groups);
     let whole = layout.stage().grown(-layout.units(3.0));
     let borders = Borders::of(&cards, groups.groups.len());

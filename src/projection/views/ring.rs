@@ -11,9 +11,9 @@ use super::{Arranged, Moment};
 use crate::dynamo::ids::{Key, NodeId};
 use crate::dynamo::ring::Ring;
 use crate::projection::layout::{Layout, tenths};
-use crate::projection::request::RequestView;
+use crate::projection::partition::Ground;
 use crate::scene::{Band, Drawing, KeyMark, Label};
-use crate::sim::world::{Health, World};
+use crate::sim::world::{Health, Host, World};
 use discs::Discs;
 use std::rc::Rc;
 use walk::Walk;
@@ -54,15 +54,16 @@ struct Facts {
     /// The key's position, if the file gave the ring in numbers.
     key_number: Option<i64>,
     n: u8,
+    /// The nodes that keep a copy of the key for a replica.
     stand_ins: Vec<NodeId>,
     down: Vec<NodeId>,
 }
 
 impl Facts {
-    fn of(Moment { index, history, selection, key, .. }: Moment<'_>) -> Self {
+    fn of(Moment { history, selection, key, .. }: Moment<'_>) -> Self {
         let world = history.world();
         let ring_of = |world: &World| Rc::clone(&world.cluster().view.ring);
-        let request = RequestView::of(index, history.trace(), selection.request);
+        let has_copy = |host: &&Host| host.node.store().hinted().any(|(_, of, _)| of == key.id);
         let down = world.hosts().iter().filter(|host| host.health == Health::Down);
         Self {
             ring: ring_of(world),
@@ -72,7 +73,7 @@ impl Facts {
             key_name: Rc::clone(selection.key_alias.as_ref().unwrap_or(&selection.key)),
             key_number: world.names().number_at(key.position),
             n: world.cluster().policy.quorum.n,
-            stand_ins: request.map_or_else(Vec::new, |request| request.stand_ins(key)),
+            stand_ins: world.hosts().iter().filter(has_copy).map(|host| host.node.id()).collect(),
             down: down.map(|host| host.node.id()).collect(),
         }
     }
@@ -116,5 +117,5 @@ fn draw(facts: &Facts, around_ring: &Layout) -> Arranged {
         key: band::key_values(facts, &layout, &walk, &discs, key_labels).map(Rc::new),
         middle: Rc::new(middle),
     };
-    Arranged { layout: layout.into(), drawing: drawing.into(), ring }
+    Arranged { layout: layout.into(), drawing: drawing.into(), ring, ground: Ground::Stage }
 }

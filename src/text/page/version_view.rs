@@ -102,7 +102,7 @@ pub(crate) fn verdict(
         Verdict::Concurrent => ("Neither came first: they're concurrent.".into(), both_ahead),
         Verdict::ConcurrentByDots => (
             "Neither came first: dots decide, not counters.".into(),
-            format!("{one} is write {dot}, and {other} hadn't seen {dot}."),
+            format!("{one} is write {dot} (its dot), which {other} hadn't seen."),
         ),
         Verdict::Truncated => ("By these truncated clocks, neither came first.".into(), both_ahead),
         Verdict::Reused => (

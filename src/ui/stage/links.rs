@@ -13,14 +13,14 @@ pub(crate) struct LinkLayerProps {
 
 #[component]
 pub(crate) fn LinkLayer(props: &LinkLayerProps) -> Html {
-    // Draw the labels last so that no arrow covers them.
+    html! { <g class="links-drawn" data-leads-to={TO_LINKS}>{ for props.links.iter().map(link) }</g> }
+}
+
+/// Draws the labels, which go over passing messages.
+#[component]
+pub(crate) fn LinkWords(props: &LinkLayerProps) -> Html {
     let word = |mark: &LinkMark| html! { <g key={mark.id}>{ marks(&mark.word) }</g> };
-    html! {
-        <g class="links-drawn" data-leads-to={TO_LINKS}>
-            <g>{ for props.links.iter().map(link) }</g>
-            <g>{ for props.links.iter().map(word) }</g>
-        </g>
-    }
+    html! { <g data-leads-to={TO_LINKS}>{ for props.links.iter().map(word) }</g> }
 }
 
 fn link(mark: &LinkMark) -> Html {

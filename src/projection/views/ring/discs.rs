@@ -115,7 +115,7 @@ impl Discs {
         let to = PointF::from(end(from));
         let outward = (from.x - layout.center.x) * (to.x - from.x)
             + (from.y - layout.center.y) * (to.y - from.y);
-        if outward > 0.2 * layout.radius * from.distance(to) {
+        if outward > 0.35 * layout.radius * from.distance(to) {
             return line(from.point(), to.point(), role);
         }
         let aside = layout.turn_of(card.middle().into()) - disc.turn;

@@ -2,9 +2,10 @@
 
 use super::Facts;
 use super::band::hash;
-use super::discs::Discs;
+use super::discs::{Disc, Discs};
 use super::walk::Walk;
 use crate::projection::layout::{Layout, PointF, sine_cosine, tenths};
+use crate::projection::route::Route;
 use crate::projection::typeset::Font;
 use crate::projection::views::sketch::font;
 use crate::scene::{
@@ -31,7 +32,12 @@ pub(super) fn draw(
     let cards =
         layout.nodes.iter().chain(&layout.clients).map(|card| card.grown(layout.units(2.0)));
     let taken = cards.chain(discs.shown.iter().map(|disc| disc.area)).chain(discs.key).collect();
-    let mut rim = Rim { layout, taken };
+    let stem = |disc: &Disc| {
+        let from = disc.area.middle();
+        let to = layout.nodes.get(usize::from(disc.owner.0))?.nearest(from);
+        Some(Route { from: from.into(), to: to.into() })
+    };
+    let mut rim = Rim { layout, taken, stems: discs.shown.iter().filter_map(stem).collect() };
     let name = (&*facts.key_name, font(layout, 13.0, 700), Role::KeyName);
     let position =
         page::hash(&facts.key_number.map_or_else(|| hash(facts), |number| number.to_string()));
@@ -66,6 +72,8 @@ pub(super) fn draw(
 struct Rim<'a> {
     layout: &'a Layout,
     taken: Vec<Area>,
+    /// Labels cross these only as a last resort.
+    stems: Vec<Route>,
 }
 
 impl Rim<'_> {
@@ -95,7 +103,9 @@ impl Rim<'_> {
                 Area::around(middle, width + 4, height)
             })
         });
-        let area = { candidates }.find(is_free)?;
+        let is_crossed =
+            |area: &Area| self.stems.iter().any(|stem| stem.part_within(*area).is_some());
+        let area = candidates.filter(is_free).min_by_key(is_crossed)?;
         self.taken.push(area);
         // The first line stays next to the ring.
         let is_above = area.middle().y < anchor.point().y;
@@ -111,7 +121,7 @@ impl Rim<'_> {
 /// Returns the fullest statement of the rule that fits inside the arrow. It names the key if nothing else does.
 fn middle(
     facts: &Facts,
-    Rim { layout, taken }: &Rim<'_>,
+    Rim { layout, taken, .. }: &Rim<'_>,
     walk: &Walk,
     discs: &Discs,
     (replicas, needs_name): (&[Rc<str>], bool),
