@@ -25,6 +25,8 @@ pub struct LiveVersions {
     common: Vec<Rc<str>>,
     /// Whether versions without siblings show their clocks too.
     shows_clocks: bool,
+    /// Whether no version shows its clock, not even a sibling.
+    hides_clocks: bool,
 }
 
 /// Where to look up a version's writer and clock.
@@ -55,12 +57,17 @@ impl LiveVersions {
         let carts: Vec<Vec<Rc<str>>> = compared.map(|version| items(&version.value)).collect();
         let mut common = carts.first().cloned().unwrap_or_default();
         common.retain(|item| carts.iter().all(|cart| cart.contains(item)));
-        Self { whole, lettered, has_diverged, common, shows_clocks: false }
+        Self { whole, lettered, has_diverged, common, shows_clocks: false, hides_clocks: false }
     }
 
     #[must_use]
     pub fn with_clocks(self, shows_clocks: bool) -> Self {
         Self { shows_clocks, ..self }
+    }
+
+    #[must_use]
+    pub(crate) fn hiding_clocks(self, hides_clocks: bool) -> Self {
+        Self { hides_clocks, ..self }
     }
 
     /// Returns all live versions as one record.
@@ -101,7 +108,7 @@ impl LiveVersions {
         let written = source.index.written(source.key, version).filter(|written| !written.mixed);
         let letter = self.letter(version);
         let is_sibling = has_company || letter.is_some();
-        let has_clock = is_sibling || self.shows_clocks;
+        let has_clock = (is_sibling || self.shows_clocks) && !self.hides_clocks;
         HeldValue {
             letter,
             color: written.map(|written| written.letter),

@@ -21,7 +21,7 @@ pub struct View<'a> {
 pub struct Selection {
     /// The key on the ring and in the inspectors.
     pub key: Rc<str>,
-    /// What the ring calls the key, for people who don't know about keys yet.
+    /// What the ring calls the key, for people who don't know about keys yet. They see no clocks either.
     pub key_alias: Option<Rc<str>>,
     pub view: StageView,
     /// The versions picked for comparison, oldest pick first.
@@ -30,7 +30,7 @@ pub struct Selection {
     pub offers_settings: bool,
     /// Whether the run is shown as a figure, whose stage has no buttons.
     pub is_figure: bool,
-    /// Whether to leave out which of the compared versions came first, because a lesson asks that.
+    /// Whether the Versions view leaves out its verdict and its rule, because a lesson's question is open.
     pub hides_verdict: bool,
     pub node: Option<u16>,
     pub message: Option<u64>,

@@ -72,6 +72,8 @@ fn the_story_holds_for_every_replica() {
         let nodes = model.scene().stage.nodes.clone();
         assert!(nodes.iter().all(|node| node.suspected_by.is_empty()), "the cards fit the text");
         assert_eq!(play(&mut model, FirstMinuteMsg::Onward, &clock), Beat::Conflict);
+        let mut carts = holders(&model).into_iter().flat_map(|node| node.holds.to_vec());
+        assert!(carts.all(|cart| cart.clock.is_none()), "nothing has explained clocks yet");
         assert_eq!(items(&model), [[3, 3]; 3]);
         assert_eq!(play(&mut model, FirstMinuteMsg::Onward, &clock), Beat::Merged);
         assert_eq!(items(&model), [[4]; 3]);

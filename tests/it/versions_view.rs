@@ -1,7 +1,9 @@
 //! The Versions view fits every stage, stays still, and compares the versions that the user picks.
 
+use crate::app_lessons::{onward, open, watch};
 use crate::scenarios::{files, files_of, read};
 use crate::stage_boxes::{STAGES, faults, texts};
+use quorumscope::app::Model;
 use quorumscope::projection::{SceneCache, Selection, View, scene};
 use quorumscope::scenario;
 use quorumscope::scene::{Label, Size, Stage, StageAction, StageNeeds, StageView};
@@ -164,4 +166,45 @@ fn a_fast_clock_reverses_the_order_of_the_writes() {
     let (milk, bread) = (places("milk"), places("bread"));
     assert!(milk[0] < bread[0] && milk[1] > bread[1], "{milk:?} {bread:?}");
     assert_eq!(places("+5 s").len(), 1);
+}
+
+/// Opens a lesson's step, and returns the Versions view's description before and after the answer.
+fn around_answer(lesson: &str, step: usize) -> [String; 2] {
+    let mut model = Model::new();
+    open(&mut model, &format!("lesson={lesson}&step={step}"));
+    watch(&mut model);
+    let before = model.scene().stage.drawing.description.to_string();
+    // The first press only asks for a guess.
+    onward(&mut model);
+    onward(&mut model);
+    [before, model.scene().stage.drawing.description.to_string()]
+}
+
+#[test]
+fn a_write_that_lost_to_an_earlier_one_stays_lost() {
+    let fates = |description: &str| -> Vec<String> {
+        let versions = description.split(". ").filter(|part| part.contains(", timestamp "));
+        versions.filter_map(|part| part.rsplit(", ").next()).map(str::to_owned).collect()
+    };
+    // The writes are milk, tea, eggs (5 s ahead), jam, a delete (5 s ahead) and jam again.
+    let [_, jam] = around_answer("clock-skew", 3);
+    assert_eq!(fates(&jam), ["replaced", "replaced", "wins", "lost"]);
+    let [deleted, jam_again] = around_answer("clock-skew", 4);
+    assert_eq!(fates(&deleted), ["replaced", "replaced", "replaced", "lost", "wins"]);
+    let at_end = ["replaced", "replaced", "replaced", "lost", "wins", "lost"];
+    assert_eq!(fates(&jam_again), at_end);
+    assert_eq!(fates(&around_answer("clock-skew", 5)[1]), at_end);
+}
+
+#[test]
+fn an_open_question_hides_the_verdict_and_the_rule() {
+    for (lesson, step, answer) in [
+        ("clock-skew", 1, "highest timestamp"),
+        ("vector-clocks", 6, "concurrent"),
+        ("vector-clocks", 7, "concurrent"),
+    ] {
+        let [before, after] = around_answer(lesson, step);
+        assert!(!before.contains(answer), "{lesson} {step}: {before}");
+        assert!(after.contains("came first"), "{lesson} {step}: {after}");
+    }
 }

@@ -44,11 +44,11 @@ impl Model {
         open.map_or_else(Offer::default, |open| open.offer)
     }
 
-    /// Returns true if the verdict on two versions would give away this step's answer, or the next step's.
+    /// Returns true if the Versions view's verdict could give away this step's answer, or the next step's.
     pub(in crate::app) fn hides_verdict(&self) -> bool {
         self.lessons.open.as_ref().filter(|_| self.is_in_lesson()).is_some_and(|open| {
-            open.lesson.asks_order(open.at + 1)
-                || open.lesson.asks_order(open.at) && !open.is_over()
+            let asks = matches!(open.part(), Part::Step(Step { act: Act::Ask(_), .. }));
+            asks && !open.is_over() || open.lesson.asks_order(open.at + 1)
         })
     }
 }

@@ -30,7 +30,7 @@ pub(super) fn draw(moment: Moment<'_>, around_ring: &Layout) -> (Layout, Drawing
     let (layout, room) = cards::place(moment, around_ring);
     let lineage = Lineage::of(moment);
     let comparison = match moment.selection.hides_verdict {
-        true => Comparison::left_open(&lineage),
+        true => Comparison::withheld(),
         false => Comparison::of(&lineage),
     };
     let Slot { width, height, .. } = Sheet::new(&layout, room).whole();

@@ -125,7 +125,7 @@ pub fn outcome(outcome: Option<Outcome>, kind: OpKind, client: &str) -> String {
         (Some(Outcome::Unavailable), _) => "Try again later".to_owned(),
         (Some(Outcome::NotLeader), _) => "Ask the leader".to_owned(),
         (Some(Outcome::Unknown), OpKind::Get) => "No answer".to_owned(),
-        (Some(Outcome::Unknown), _) => format!("{client} can't tell"),
+        (Some(Outcome::Unknown), _) => format!("No confirmation: {client} can't tell"),
     }
 }
 
@@ -292,7 +292,7 @@ pub fn not_a_lesson(name: &str, problem: &str) -> String {
 
 fn move_name(step: &str) -> String {
     match step {
-        "set" => "change the quorum".to_owned(),
+        "set" => "change settings such as N".to_owned(),
         "crash" => "kill a node".to_owned(),
         "leave" => "make a node leave".to_owned(),
         "partition" => "cut the network".to_owned(),

@@ -8,7 +8,9 @@ use std::rc::Rc;
 
 pub(crate) const EMPTY: &str = "No versions yet.";
 pub(crate) const ONLY_VERSION: &str = "There's only one version so far.";
-pub(crate) const WHICH_FIRST: &str = "Which came first?";
+/// A title and a reason in place of the verdict.
+pub(crate) const WITHHELD: [&str; 2] =
+    ["The explanation is hidden for now.", "It could give away an answer."];
 pub(crate) const COMPARE: [&str; 2] = ["Compare counter by counter", "Compare"];
 pub(crate) const HISTORY: [&str; 2] = ["Versions and their writers", "Versions"];
 pub(crate) const SAME: &str = "same";

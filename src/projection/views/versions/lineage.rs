@@ -3,6 +3,7 @@
 use super::Moment;
 use super::sheet::{NOTE, Sheet, Slot, Style};
 use crate::dynamo::clock::{Actor, Dot, VectorClock};
+use crate::dynamo::message::Outcome;
 use crate::dynamo::policy::Versioning;
 use crate::dynamo::precedence::replaces;
 use crate::dynamo::version::Version;
@@ -13,6 +14,7 @@ use crate::sim::ledger::OpRecord;
 use crate::sim::world::World;
 use crate::text::log;
 use crate::text::page::{self, version_view as words, version_view::Fate};
+use crate::time::SimTime;
 use std::cmp::Reverse;
 use std::rc::Rc;
 
@@ -148,12 +150,35 @@ impl<'a> Lineage<'a> {
             Order::Leader if live.is_some() => Fate::Diverged,
             _ if live.is_some() => Fate::Sibling,
             _ if self.moment.lost.contains(&version.origin) => Fate::Lost,
+            Order::Time if self.lost_to_earlier(version) => Fate::Lost,
             _ if siblings.clone().any(|live| live.holds_of(version)) => Fate::PartlyKept,
             _ if siblings.any(|live| replaces(self.versioning, live, version)) => Fate::Replaced,
             _ => Fate::Unknown,
         };
         let (is_written, is_compared) = (place < self.written, self.is_compared(place));
         Entry { place, written, version, clock: version.clock(), is_written, is_compared, fate }
+    }
+
+    /// Returns true if an earlier write's timestamp beats this version. The checker stops counting such a write
+    /// as lost once a later one would have replaced it anyway, but that isn't what happened to it.
+    fn lost_to_earlier(&self, version: &Version) -> bool {
+        let request = |version: &Version| self.moment.index.ledger.get(version.origin);
+        let made_at = |version: &Version| request(version).map(made_at);
+        // An unconfirmed write may sit on one crashed node, where it beats nothing.
+        let took_effect = |place: usize, other: &Version| {
+            self.is_live(place)
+                || request(other).is_none_or(|op| {
+                    op.outcome == Some(Outcome::Ok)
+                        && op.completed_event.is_some_and(|end| end < self.world.trace_length())
+                })
+        };
+        self.all[..self.written].iter().enumerate().any(|(place, (_, other))| {
+            let other = other.version.as_ref();
+            other.timestamp_us >= version.timestamp_us
+                && made_at(other) < made_at(version)
+                && took_effect(place, other)
+                && replaces(self.versioning, other, version)
+        })
     }
 
     /// Returns the request that wrote a version, or `None` for initial data.
@@ -226,6 +251,11 @@ impl<'a> Lineage<'a> {
         let label = words::compare(&self.spoken(entry));
         sheet.button(slot, self.id(entry.place), label, self.picked.contains(&entry.place));
     }
+}
+
+/// Returns when a coordinator created a request's version.
+pub(super) fn made_at(request: &OpRecord) -> SimTime {
+    request.made.map_or(request.invoked_at, |(at, _)| at)
 }
 
 impl Entry<'_> {

@@ -1,7 +1,7 @@
 //! Draws last write wins: the writes in real order above, and in timestamp order below. A wrong clock makes their
 //! lines cross. Both axes space the writes evenly, because the gaps range from microseconds to hours.
 
-use super::lineage::{Entry, Lineage};
+use super::lineage::{Entry, Lineage, made_at};
 use super::sheet::{NAME, NOTE, Sheet, Slot, Style, VALUE};
 use super::verdict::{self, Comparison};
 use crate::dynamo::ids::Endpoint;
@@ -29,8 +29,7 @@ fn microseconds(time: SimTime) -> i64 {
 
 /// Returns when a coordinator created the version, or `None` for initial data.
 pub(super) fn real_time_us(lineage: &Lineage<'_>, entry: &Entry<'_>) -> Option<i64> {
-    let request = lineage.request(entry)?;
-    Some(microseconds(request.made.map_or(request.invoked_at, |(at, _)| at)))
+    lineage.request(entry).map(made_at).map(microseconds)
 }
 
 /// Says who stamped a version and how far off the timestamp is, unless it's right.

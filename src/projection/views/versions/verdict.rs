@@ -62,10 +62,10 @@ impl Comparison {
         Self { title, reason, is_warning: !is_plain }
     }
 
-    /// Asks the question instead of answering it.
-    pub fn left_open(lineage: &Lineage<'_>) -> Self {
-        let (title, reason) = (words::WHICH_FIRST.to_owned(), words::rule(lineage.order));
-        Self { title, reason: reason.to_owned(), is_warning: false }
+    /// Gives neither the verdict nor the rule behind it.
+    pub fn withheld() -> Self {
+        let [title, reason] = words::WITHHELD.map(str::to_owned);
+        Self { title, reason, is_warning: false }
     }
 
     pub fn draw(&self, sheet: &mut Sheet<'_>, room: Slot) {
