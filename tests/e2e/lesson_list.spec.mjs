@@ -46,7 +46,7 @@ test('the path starts at the first lesson, and moves on when that is done', asyn
   await page.getByTestId('path-next').click();
   await clickOnTo(page, 'asks');
   await page.evaluate(() => window.location.assign('#lessons'));
-  await expect(page.getByTestId('path-next')).toHaveAttribute('href', `#lesson=${LESSONS[0]}&step=2`);
+  await expect(page.getByTestId('path-next')).toHaveAttribute('href', `#lesson=${LESSONS[0]}&step=3`);
   await page.getByTestId('path-next').click();
   await clickOnTo(page, 'ends');
   await page.evaluate(() => window.location.assign('#lessons'));

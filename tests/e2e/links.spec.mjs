@@ -14,7 +14,8 @@ test('a shared link opens the same run at the same moment, paused', async ({ pag
   await open(page);
   await page.getByTestId('account').getByRole('checkbox').click();
   await siblings(page);
-  for (let count = 0; count < 7; count += 1) await page.keyboard.press('ArrowLeft');
+  // A link names a time, so stop at the last event of one instant.
+  for (let count = 0; count < 6; count += 1) await page.keyboard.press('ArrowLeft');
   await page.getByTestId('share').click();
   await expect.poll(() => page.evaluate(() => navigator.clipboard.readText())).toContain('#');
   const link = await page.evaluate(() => navigator.clipboard.readText());

@@ -34,7 +34,8 @@ pub(super) fn draw(moment: Moment<'_>, around_ring: &Layout) -> (Layout, Drawing
     };
     let others = words::others(&selection.key);
     let wanted = Wanted { row: &row, others: &others, has_steppers: selection.offers_settings };
-    let Some(mut places) = place::arrange(&ring, wanted) else {
+    let without_steppers = || place::arrange(&ring, Wanted { has_steppers: false, ..wanted });
+    let Some(mut places) = place::arrange(&ring, wanted).or_else(without_steppers) else {
         return (around_ring.clone(), Drawing { description, ..Drawing::default() });
     };
     places.layout.nodes.truncate(world.hosts().len());

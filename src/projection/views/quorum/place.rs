@@ -104,7 +104,7 @@ pub(super) fn arrange(ring: &Layout, wanted: Wanted<'_>) -> Option<Places> {
             |frame| {
                 let is_phone = f64::from(ring.size.width) <= PHONE * 10.0 && wanted.has_steppers;
                 let for_touch = Spacing { stepper: TOUCH / frame.layout.scale, ..spacing };
-                is_phone.then(|| fit(frame, for_touch)).flatten().or_else(|| fit(frame, spacing))
+                fit(frame, if is_phone { for_touch } else { spacing })
             },
         )
     })

@@ -146,7 +146,9 @@ fn middle(
     let mut choices = captions.flat_map(|caption| {
         [(12.0, 15.0), (11.0, 12.0)].map(|(small, large)| {
             let (small, large) = (font(layout, small, 500), font(layout, large, 700));
-            let names = large.fitted(&names, tenths(room * 1.7));
+            // A line that doesn't fit rules the choice out, so it's never cut.
+            let fitting = names[..2].iter().find(|text| large.width(text) <= tenths(room * 1.7));
+            let names = fitting.unwrap_or(&names[0]);
             let lines = caption.iter().map(|text| match **text == *facts.key_name {
                 true => (text.as_str(), Font { weight: 700, ..small }, Role::KeyName),
                 false => (text.as_str(), small, Role::KeptBy),
