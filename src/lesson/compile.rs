@@ -148,25 +148,33 @@ fn step(
             let number = u16::try_from(number).unwrap_or(u16::MAX);
             Act::Ask(Question { text, script, measure, others: wrong, number })
         }
-        (None, Some(text)) => {
-            let until = scope.claims(given.until.as_ref()?, &place.field("until"))?;
-            let steps = given.show.as_deref()?;
-            require_non_empty(scope, steps, &place.field("show"));
-            if let Some(allow) = &given.allow {
-                puzzle::count_moves(scope, allow, steps, &place.field("show"));
-            }
-            let show = scope.aside(|scope| {
-                let script = scope.script(steps, &place.field("show"));
-                scope.played_until(script, Some(&PlayUntil::IDLE), place)
-            });
-            Act::You(Task { text, hint, show, allow: given.allow.clone(), until })
-        }
+        (None, Some(text)) => Act::You(task(scope, given, (text, hint), place)?),
         (None, None) => script.map_or(Act::Tell, Act::Do),
     };
     let after = given.after.as_deref();
     let after = after.map(|text| Text::brief(text, scope, &place.field("after")));
     let (view, fixed_seed) = (given.view, given.fixed_seed.clone());
     Some(Step { say, view, look, note, setup, act, after, fixed_seed })
+}
+
+/// Compiles a step that asks the learner to act.
+fn task(
+    scope: &mut Scope<'_>,
+    given: &LessonStep,
+    (text, hint): (Text, Option<Text>),
+    place: &Place<'_>,
+) -> Option<Task> {
+    let until = scope.claims(given.until.as_ref()?, &place.field("until"))?;
+    let steps = given.show.as_deref()?;
+    require_non_empty(scope, steps, &place.field("show"));
+    if let Some(allow) = &given.allow {
+        puzzle::count_moves(scope, allow, steps, &place.field("show"));
+    }
+    let show = scope.aside(|scope| {
+        let script = scope.script(steps, &place.field("show"));
+        scope.played_until(script, Some(&PlayUntil::IDLE), place)
+    });
+    Some(Task { text, hint, show, allow: given.allow.clone(), until })
 }
 
 /// Compiles a list of steps that must not be empty.

@@ -156,11 +156,7 @@ fn advice(expected: &str, (value, written): (&Value, &str), field: Option<&str>)
     let is_list = expected == "a sequence" || expected.ends_with("of their names");
     let is_allowed = |word: &str| expected.contains(&format!("\"{word}\""));
     Some(match value {
-        Value::Null => match field {
-            Some("context") => "write \"none\" for a write that replaces nothing".to_owned(),
-            Some("value") => "to remove a key, write \"delete\" instead of \"put\"".to_owned(),
-            _ => "leave it out".to_owned(),
-        },
+        Value::Null => advise_null(field).to_owned(),
         Value::Number(number) if expected == "a map" && field == Some("tokens") => {
             format!("for a number of tokens per node, write \"virtual_nodes\": {number}")
         }
@@ -218,6 +214,14 @@ fn advice(expected: &str, (value, written): (&Value, &str), field: Option<&str>)
         Value::String(text) => format!("write \"{}\"", suggest_word(text, is_allowed)?),
         _ => return None,
     })
+}
+
+fn advise_null(field: Option<&str>) -> &'static str {
+    match field {
+        Some("context") => "write \"none\" for a write that replaces nothing",
+        Some("value") => "to remove a key, write \"delete\" instead of \"put\"",
+        _ => "leave it out",
+    }
 }
 
 /// Returns true if `text` contains only digits, commas and periods.

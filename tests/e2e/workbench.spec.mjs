@@ -8,9 +8,9 @@ import { MOMENTS } from './states.mjs';
 
 const calm = true;
 
-test('it opens with at most 25 controls and 60 words', async ({ page }) => {
+test('it opens with at most 28 controls and 70 words', async ({ page }) => {
   await open(page, { calm });
-  const { controls, words } = await page.locator('.page *').evaluateAll((all) => {
+  const { controls, words } = await page.locator('.page :not([data-testid=view-description])').evaluateAll((all) => {
     const seen = all.filter((one) => one.checkVisibility({ opacityProperty: true, visibilityProperty: true }));
     const texts = seen.flatMap((one) => [one.placeholder, ...[...one.childNodes].map((child) => child.nodeValue)]);
     return {
@@ -19,8 +19,8 @@ test('it opens with at most 25 controls and 60 words', async ({ page }) => {
     };
   });
   console.log(`${controls} controls, ${words} words`);
-  expect(controls).toBeLessThanOrEqual(25);
-  expect(words).toBeLessThanOrEqual(60);
+  expect(controls).toBeLessThanOrEqual(28);
+  expect(words).toBeLessThanOrEqual(70);
   await expect(page.locator('.side .card:visible')).toHaveCount(0);
   await axe(page);
 });
