@@ -236,6 +236,27 @@ fn nothing_covers_anything_at_any_step_of_any_file() {
 }
 
 #[test]
+fn seven_replicas_and_five_siblings_have_room() {
+    for (n, tokens) in [(3, 1), (5, 8), (7, 1), (7, 8)] {
+        let put = |item| serde_json::json!({"put": {"client": "Alice", "key": "cart", "value": [item], "context": "none"}});
+        let mut script = ["milk", "eggs", "jam", "tea", "bread"].map(put).to_vec();
+        script.extend([
+            serde_json::json!({"advance": "1s"}),
+            serde_json::json!({"get": {"client": "Bob", "key": "cart"}}),
+        ]);
+        let cluster = serde_json::json!({"nodes": 8, "virtual_nodes": tokens, "quorum": {"n": n, "r": 2, "w": 2}});
+        let file = serde_json::json!({"version": 1, "cluster": cluster, "clients": ["Alice", "Bob"], "script": script});
+        let mut history =
+            scenario::play(&scenario::parse(&file.to_string()).expect("a well-formed file"))
+                .history;
+        assert_eq!(
+            faults_of_run(&mut history, &format!("N = {n}, {tokens} tokens")),
+            BTreeMap::new()
+        );
+    }
+}
+
+#[test]
 fn nothing_covers_anything_in_any_lesson() {
     let stages = stages(|row| row.lesson.clone());
     for path in files_of("lessons") {

@@ -3,7 +3,8 @@
 use crate::scene::Beat;
 
 pub const SKIP: &str = "Skip to the workbench";
-pub const WORKBENCH: &str = "Open the workbench";
+#[cfg(target_arch = "wasm32")]
+pub(crate) const WORKBENCH: &str = "Open the workbench";
 pub const REPLAY: &str = "Replay the first minute";
 
 /// The item Alice adds while a replica is down.

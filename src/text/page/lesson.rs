@@ -66,7 +66,8 @@ pub const BOARD_STAYS: &str =
     "You can't change what happened before your first move. Go to a later moment.";
 pub const CLUSTER_STAYS: &str = "This lesson needs its own cluster. To change it, press Explore.";
 /// Replaces the buttons in the menu of a node that has no allowed move.
-pub const NO_MOVE_HERE: &str = "No move here. Try another node or the panel.";
+#[cfg(target_arch = "wasm32")]
+pub(crate) const NO_MOVE_HERE: &str = "No move here. Try another node or the panel.";
 pub const SOLVED: &str = "Solved! Any solution counts.";
 
 pub const SOLUTION_SHOWN: &str = "That's one solution. Start over to find your own.";

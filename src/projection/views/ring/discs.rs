@@ -2,7 +2,7 @@
 
 use super::Facts;
 use super::band::along;
-use super::seats::single_tokens;
+use super::seats::lowest_tokens;
 use super::walk::{Walk, turn};
 use crate::dynamo::ids::NodeId;
 use crate::projection::layout::{Layout, PointF, tenths};
@@ -93,9 +93,9 @@ impl Discs {
         Some(Shape { hue: Hue::Accent, marks: vec![path, head] })
     }
 
-    /// Joins each disc to its card, if every node has one token. Otherwise the stems would be a tangle.
+    /// Joins each node's only token to its card. Stems for several tokens per node would be a tangle.
     pub fn stems(&self, facts: &Facts, layout: &Layout) -> Vec<Shape> {
-        if single_tokens(&facts.ring, facts.names.len()).is_none() {
+        if lowest_tokens(&facts.ring, facts.names.len()).is_none() {
             return Vec::new();
         }
         let stem = |disc: &Disc| {
@@ -104,7 +104,9 @@ impl Discs {
                 if matches!(disc.part, ArcPart::Replica(_)) { Role::Line } else { Role::ThinLine };
             Some(Shape { hue: hue(facts, disc), marks: vec![self.stem(layout, disc, card, role)] })
         };
-        self.shown.iter().filter_map(stem).collect()
+        let owned =
+            |disc: &Disc| facts.ring.tokens().iter().filter(|it| it.owner == disc.owner).count();
+        self.shown.iter().filter(|disc| owned(disc) == 1).filter_map(stem).collect()
     }
 
     /// Returns a straight stem, or one that first follows the ring if it would cut across it.

@@ -6,14 +6,15 @@ use crate::dynamo::ring::Ring;
 use crate::projection::layout::Layout;
 use crate::scene::Area;
 
-/// Returns each node's only token in turns, or `None` if some node has several.
-pub(super) fn single_tokens(ring: &Ring, nodes: usize) -> Option<Vec<Option<f64>>> {
+/// Returns each node's lowest token in turns, or `None` if so many have several that cards can't follow them.
+pub(super) fn lowest_tokens(ring: &Ring, nodes: usize) -> Option<Vec<Option<f64>>> {
+    if ring.tokens().len() * 2 > nodes * 3 {
+        return None;
+    }
     let mut turns = vec![None; nodes];
     for token in ring.tokens() {
-        if let Some(own) = turns.get_mut(usize::from(token.owner.0))
-            && own.replace(turn(token.position)).is_some()
-        {
-            return None;
+        if let Some(own) = turns.get_mut(usize::from(token.owner.0)) {
+            own.get_or_insert(turn(token.position));
         }
     }
     Some(turns)
@@ -22,8 +23,8 @@ pub(super) fn single_tokens(ring: &Ring, nodes: usize) -> Option<Vec<Option<f64>
 /// Returns the cards by node ID. With several tokens per node, they stay in the order of their names.
 pub(super) fn by_token(facts: &Facts, layout: &Layout) -> Vec<Area> {
     let (seats, count) = (&layout.nodes, layout.nodes.len());
-    let Some(now) = single_tokens(&facts.ring, count) else { return seats.clone() };
-    let later = single_tokens(&facts.last_ring, count).unwrap_or_else(|| now.clone());
+    let Some(now) = lowest_tokens(&facts.ring, count) else { return seats.clone() };
+    let later = lowest_tokens(&facts.last_ring, count).unwrap_or_else(|| now.clone());
     // A node that has left keeps its place behind the node before it.
     let mut before = 0.0;
     let mut order: Vec<(f64, usize)> = Vec::new();
