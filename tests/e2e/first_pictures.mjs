@@ -15,6 +15,8 @@ async function copyPage() {
     button.dataset.area = ['--x', '--y', '--width', '--height'].map((name) => parseFloat(button.style.getPropertyValue(name)));
     button.removeAttribute('style');
   }
+  // Cards that aren't gliding have an empty one.
+  for (const card of copy.querySelectorAll('[style=""]')) card.removeAttribute('style');
   if (copy.querySelector('[style]')) throw new Error('the first picture has a style attribute');
   const html = copy.outerHTML.replaceAll('data-testid=', 'data-stands-for=');
   // Unlike a template, a data block is parsed only if it is used.
