@@ -15,7 +15,7 @@ test('a shared link opens the same run at the same moment, paused', async ({ pag
   await page.getByTestId('account').getByRole('checkbox').click();
   await siblings(page);
   // A link names a time, so stop at the last event of one instant.
-  for (let count = 0; count < 6; count += 1) await page.keyboard.press('ArrowLeft');
+  for (let count = 0; count < 5; count += 1) await page.keyboard.press('ArrowLeft');
   await page.getByTestId('share').click();
   await expect.poll(() => page.evaluate(() => navigator.clipboard.readText())).toContain('#');
   const link = await page.evaluate(() => navigator.clipboard.readText());

@@ -37,7 +37,7 @@ test('cards glide from where they were', async ({ page }) => {
     return [x + width / 2, y + height / 2];
   };
   const before = await middle();
-  await page.addStyleTag({ content: '.node { animation-play-state: paused !important; }' });
+  await page.evaluate(() => document.styleSheets[0].insertRule('.node { animation-play-state: paused !important; }'));
   await press(page, 'view-quorum');
   (await middle()).forEach((part, axis) => expect(Math.abs(part - before[axis])).toBeLessThan(2));
   await card.evaluate((element) => element.getAnimations().forEach((animation) => animation.finish()));
