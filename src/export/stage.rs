@@ -119,10 +119,10 @@ impl Drawing<'_> {
     fn tags(&mut self) {
         let Self { out, stage, colors } = self;
         let card = Card::tag(colors);
-        let words = || stage.ring_words();
-        words()
+        stage
+            .ring_words()
             .for_each(|label| out.rectangle(label.area.grown(20), 40, Paint::solid(colors.ground)));
-        words().for_each(|label| out.text(label, card.ink(label.role)));
+        stage.ring_words().for_each(|label| out.text(label, card.ink(label.role)));
         stage.links.iter().for_each(|link| card.draw(&link.word, out));
         stage.partition_tag.iter().for_each(|tag| card.draw(&tag.marks, out));
     }

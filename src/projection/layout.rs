@@ -5,6 +5,7 @@
 pub(super) mod clients;
 pub(super) mod nodes;
 
+use super::typeset::Font;
 use crate::scene::{Area, CardForm, ClientForm, Point, Size, StageNeeds};
 use clients::Strip;
 use nodes::{CardSize, Placed};
@@ -41,7 +42,7 @@ pub struct Layout {
 }
 
 /// Margin around the stage, in unscaled CSS pixels.
-const MARGIN: f64 = 8.0;
+pub(super) const MARGIN: f64 = 8.0;
 /// Minimum stage width and height, in tenths of a CSS pixel.
 const STAGE_MIN: i32 = 1_600;
 /// Stage sizes at which the scale is 1, in CSS pixels. Text grows on larger stages.
@@ -172,6 +173,12 @@ impl Layout {
     #[must_use]
     pub const fn stage(&self) -> Area {
         Area { left: 0, top: 0, width: self.size.width, height: self.size.height }
+    }
+
+    /// Returns a font scaled to the stage, no smaller than the layout's minimum.
+    #[must_use]
+    pub fn font(&self, size: f64, weight: u16) -> Font {
+        Font { size: (size * self.scale).max(self.least_letters), weight }
     }
 
     /// Scales a length in CSS pixels and converts it to tenths.

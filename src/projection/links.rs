@@ -45,7 +45,7 @@ pub fn marks(world: &World, layout: &Layout, taken: &mut Vec<Area>) -> Vec<LinkM
     links.into_iter().zip(0..).map(mark).collect()
 }
 
-/// Returns a link's line. In a row of cards it runs above any card in between, which it would seem to end at.
+/// Returns a link's line. In a row, it passes above the cards in between so that it doesn't seem to end there.
 fn route(layout: &Layout, from: Area, to: Area) -> Route {
     let direct = Route::direct(from, to);
     let is_hidden = layout.nodes.iter().any(|card| direct.part_within(card.grown(-10)).is_some());

@@ -26,7 +26,7 @@ impl<'a> Pen<'a> {
     /// Returns a scaled font, no smaller than the layout's minimum.
     #[must_use]
     pub fn font(&self, size: f64, weight: u16) -> Font {
-        Font { size: (size * self.layout.scale).max(self.layout.least_letters), weight }
+        self.layout.font(size, weight)
     }
 
     /// Draws the card's background.

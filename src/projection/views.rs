@@ -53,7 +53,7 @@ pub(super) fn draw(
             return cache.draw(moment, around_ring);
         }
         StageView::Ring => (leader::draw(moment, around_ring), Ground::Stage),
-        // Grounds would be taken for bands, so this view draws its own gaps.
+        // Tinted sides look like bands, so this view draws its own dividers.
         StageView::Quorum => (quorum::draw(moment, around_ring), Ground::None),
         StageView::Versions => (versions::draw(moment, around_ring), Ground::Cards),
     };

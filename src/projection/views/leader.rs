@@ -1,7 +1,7 @@
 //! The picture of a single leader, which hashes nothing: the leader above its followers, each with its log.
 
 use super::Moment;
-use super::sketch::{arrow, font};
+use super::sketch::arrow;
 use crate::dynamo::ids::NodeId;
 use crate::dynamo::store::Store;
 use crate::projection::layout::{Layout, nodes};
@@ -116,7 +116,7 @@ fn log(
     node: NodeId,
     (position, state): (u64, LogState),
 ) -> [Shape; 3] {
-    let (plain, bold) = (font(layout, 12.0, 500), font(layout, 12.0, 650));
+    let (plain, bold) = (layout.font(12.0, 500), layout.font(12.0, 650));
     let (y, gap) = (room.middle().y, layout.units(3.0));
     let entry_width = |entry: u64| bold.width(&entry.to_string()) + 3 * gap;
     let note = words::log_note(state);

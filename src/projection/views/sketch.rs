@@ -2,13 +2,7 @@
 
 use crate::projection::layout::{Layout, PointF};
 use crate::projection::route::Route;
-use crate::projection::typeset::Font;
 use crate::scene::{Mark, Point, Role, point_attr};
-
-/// Returns a font scaled to the stage, no smaller than the layout's minimum.
-pub(super) fn font(layout: &Layout, size: f64, weight: u16) -> Font {
-    Font { size: (size * layout.scale).max(layout.least_letters), weight }
-}
 
 pub(super) fn line(from: Point, to: Point, role: Role) -> Mark {
     role.path(format!("M{}L{}", point_attr(from), point_attr(to)))

@@ -1,7 +1,7 @@
 //! Draws the bands, the notes under the cards and the verdict.
 
 use super::super::Moment;
-use super::super::sketch::{arrow, font, line};
+use super::super::sketch::{arrow, line};
 use super::band::{Answer, Band, Bands};
 use super::outline::outline;
 use super::place::{NOTE_LINE, Places};
@@ -39,7 +39,7 @@ impl Painter<'_> {
                 self.empty_bar(side, drawing);
                 continue;
             };
-            // A read from before the write fades, so that it isn't taken for an overlap.
+            // Fade a read that came before the write. Otherwise it looks like an overlap.
             let is_past = side == Side::Read && self.bands.is_read_first();
             let usual = if side == Side::Write { Hue::Accent } else { Hue::Good };
             let hue = hue_of_failure(band.progress).unwrap_or(usual);
@@ -57,7 +57,7 @@ impl Painter<'_> {
         drawing.above.extend(self.notes());
         drawing.above.push(self.verdict(verdict));
         if let Some((text, at)) = self.places.others {
-            let label = font(layout, 12.5, 500).label(text, at, Anchor::Start, Role::Muted);
+            let label = layout.font(12.5, 500).label(text, at, Anchor::Start, Role::Muted);
             drawing.above.push(Shape { hue: Hue::Neutral, marks: vec![Mark::Text(label)] });
         }
     }
@@ -154,7 +154,7 @@ impl Painter<'_> {
         (filled, needed): (usize, usize),
     ) -> Vec<Mark> {
         let Places { layout, spacing, .. } = self.places;
-        let font = font(layout, spacing.letters.min(13.5), 700);
+        let font = layout.font(spacing.letters.min(13.5), 700);
         let (padding, size, y) = (layout.units(9.0), layout.units(10.0), bar.middle().y);
         let (left, mut right) = (bar.left + padding, bar.right() - padding);
         let (slots, pitch) = (needed.max(filled), size + layout.units(4.0));
@@ -181,7 +181,7 @@ impl Painter<'_> {
 
     fn notes(&self) -> Vec<Shape> {
         let Places { layout, spacing, column, gap, notes: top, .. } = self.places;
-        let (font, line) = (font(layout, 12.0, 650), layout.units(NOTE_LINE));
+        let (font, line) = (layout.font(12.0, 650), layout.units(NOTE_LINE));
         let replicas = super::replicas(self.moment.history.world(), self.moment.key);
         let mut shapes = Vec::new();
         for node in self.row {
@@ -252,7 +252,7 @@ impl Painter<'_> {
     fn verdict(&self, verdict: &Verdict) -> Shape {
         let Places { layout, spacing, verdict: area, .. } = self.places;
         let (most, all) = (spacing.verdict_lines, &verdict.sentences);
-        let (large, small) = (font(layout, spacing.letters, 650), font(layout, 12.0, 600));
+        let (large, small) = (layout.font(spacing.letters, 650), layout.font(12.0, 600));
         let (whole, first) = (all.join(" "), all.first().map_or("", String::as_str));
         let apart = all.iter().flat_map(|sentence| wrap(large, sentence, area.width)).collect();
         let choices = [(large, whole.as_str()), (small, &whole), (large, first), (small, first)];

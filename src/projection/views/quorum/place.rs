@@ -1,8 +1,7 @@
 //! Places the cards and reserves room for the bands and their texts. Nothing here depends on the cursor.
 
 use crate::dynamo::ids::NodeId;
-use crate::projection::layout::{Layout, clients, nodes};
-use crate::projection::views::sketch::font;
+use crate::projection::layout::{Layout, MARGIN, clients, nodes};
 use crate::scene::{Area, CardForm, ClientForm, Point};
 
 /// What the stage has to hold.
@@ -60,7 +59,6 @@ const BARE: Spacing = Spacing { note_lines: 0, ..TIGHT };
 
 /// Lengths in unscaled CSS pixels.
 pub(super) const NOTE_LINE: f64 = 15.0;
-const MARGIN: f64 = 8.0;
 /// The least and the most.
 const CARD_WIDTHS: (f64, f64) = (104.0, 184.0);
 const GAPS: (f64, f64) = (10.0, 28.0);
@@ -69,7 +67,7 @@ const OTHER_DISC: f64 = 26.0;
 const BAR_LEAST: f64 = 440.0;
 const ARROW: f64 = 26.0;
 const CLIENT: (f64, f64) = (200.0, 62.0);
-/// A touch target's size, and the widest stage that is taken for a phone's.
+/// A touch target's size, and the maximum width of a phone's stage.
 const TOUCH: f64 = 44.0;
 const PHONE: f64 = 500.0;
 /// Below this width, the verdict gets a third line.
@@ -256,7 +254,7 @@ fn footer(layout: &mut Layout, wanted: Wanted<'_>, spacing: Spacing, disc: f64) 
     if steppers.is_some_and(|area| area.left < region.left) {
         return None;
     }
-    let font = font(layout, 12.5, 500);
+    let font = layout.font(12.5, 500);
     let margin = layout.units(MARGIN);
     let indent = |label: &str| font.width(label) + margin;
     let fitting = |room: i32| wanted.others.iter().find(|it| indent(it) + pitch * count <= room);

@@ -4,7 +4,7 @@ use crate::dynamo::policy::Quorum;
 use crate::limits::REPLICAS_MAX;
 use crate::projection::layout::Layout;
 use crate::projection::typeset::Font;
-use crate::projection::views::sketch::{font, line};
+use crate::projection::views::sketch::line;
 use crate::scene::{
     Anchor, Area, Drawing, Hue, Mark, Point, Role, Shape, StageAction, StageButton,
 };
@@ -14,7 +14,7 @@ use crate::text::page::{self, quorum as words};
 const GAP: f64 = 10.0;
 
 fn value_font(layout: &Layout) -> Font {
-    font(layout, 13.0, 700)
+    layout.font(13.0, 700)
 }
 
 fn value_width(layout: &Layout) -> i32 {

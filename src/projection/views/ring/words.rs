@@ -7,7 +7,6 @@ use super::walk::Walk;
 use crate::projection::layout::{Layout, PointF, sine_cosine, tenths};
 use crate::projection::route::Route;
 use crate::projection::typeset::Font;
-use crate::projection::views::sketch::font;
 use crate::scene::{
     Anchor, ArcPart, Area, Drawing, Hue, Label, Mark, Point, Role, Shape, Spot, SpotTarget,
 };
@@ -38,10 +37,10 @@ pub(super) fn draw(
         Some(Route { from: from.into(), to: to.into() })
     };
     let mut rim = Rim { layout, taken, stems: discs.shown.iter().filter_map(stem).collect() };
-    let name = (&*facts.key_name, font(layout, 13.0, 700), Role::KeyName);
+    let name = (&*facts.key_name, layout.font(13.0, 700), Role::KeyName);
     let position =
         page::hash(&facts.key_number.map_or_else(|| hash(facts), |number| number.to_string()));
-    let position = (&*position, font(layout, 11.0, 500), Role::KeyHash);
+    let position = (&*position, layout.font(11.0, 500), Role::KeyHash);
     let short = name.1.fitted_name(name.0, layout.units(90.0));
     let name = (&*short, name.1, name.2);
     let clear = discs.radius * 0.6;
@@ -59,7 +58,7 @@ pub(super) fn draw(
             ArcPart::Replica(_) | ArcPart::Outside => continue,
         };
         let note =
-            rim.place(&[(text, font(layout, 11.5, 600), Role::Hued)], disc.turn, discs.radius);
+            rim.place(&[(text, layout.font(11.5, 600), Role::Hued)], disc.turn, discs.radius);
         drawing
             .above
             .push(Shape { hue, marks: note.into_iter().flatten().map(Mark::Text).collect() });
@@ -145,7 +144,7 @@ fn middle(
     let captions = captions.chain([vec![words::KEPT_BY.to_owned()]]);
     let mut choices = captions.flat_map(|caption| {
         [(12.0, 15.0), (11.0, 12.0)].map(|(small, large)| {
-            let (small, large) = (font(layout, small, 500), font(layout, large, 700));
+            let (small, large) = (layout.font(small, 500), layout.font(large, 700));
             // A line that doesn't fit rules the choice out, so it's never cut.
             let fitting = names[..2].iter().find(|text| large.width(text) <= tenths(room * 1.7));
             let names = fitting.unwrap_or(&names[0]);

@@ -98,7 +98,7 @@ impl<'a> Sheet<'a> {
     }
 
     fn font(&self, style: Style) -> Font {
-        sketch::font(self.layout, style.size, style.weight)
+        self.layout.font(style.size, style.weight)
     }
 
     /// Measures a text, with a little slack for rounding.
