@@ -49,7 +49,7 @@ pub use timeline_overlay::*;
 pub use tree::{TreeCell, TreeFound, TreePanel};
 pub use why::*;
 
-pub use crate::stage_view::StageView;
+pub use crate::stage_view::{Copies, KeysChoice, StageView};
 
 use crate::time::SimTime;
 use std::rc::Rc;

@@ -10,6 +10,7 @@ pub mod history;
 pub mod latency;
 pub mod ledger;
 pub mod names;
+pub(crate) mod preview;
 pub mod random;
 pub mod setup;
 pub mod summary;

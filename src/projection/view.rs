@@ -1,7 +1,7 @@
 //! The inputs to a scene.
 
 use super::timeline::{TimeWindow, Zoom};
-use crate::scene::{FlightRole, Size, StageNeeds, StageView};
+use crate::scene::{FlightRole, KeysChoice, Size, StageNeeds, StageView};
 use crate::sim::history::History;
 use crate::time::SimTime;
 use std::rc::Rc;
@@ -26,6 +26,7 @@ pub struct Selection {
     pub view: StageView,
     /// The versions picked for comparison, oldest pick first.
     pub compared: Vec<u32>,
+    pub keys: KeysChoice,
     /// Whether a view may add buttons that change settings, such as R and W.
     pub offers_settings: bool,
     /// Whether the run is shown as a figure, whose stage has no buttons.
@@ -86,6 +87,7 @@ impl Default for Selection {
             key_alias: None,
             view: StageView::default(),
             compared: Vec::new(),
+            keys: KeysChoice::default(),
             offers_settings: false,
             is_figure: false,
             hides_verdict: false,

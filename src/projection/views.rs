@@ -49,10 +49,10 @@ pub(super) fn draw(
     cache: &mut RingCache,
 ) -> Arranged {
     let ((layout, drawing), ground) = match moment.selection.view {
-        StageView::Ring if has_ring(moment.history.world()) => {
+        StageView::Ring | StageView::Keys if has_ring(moment.history.world()) => {
             return cache.draw(moment, around_ring);
         }
-        StageView::Ring => (leader::draw(moment, around_ring), Ground::Stage),
+        StageView::Ring | StageView::Keys => (leader::draw(moment, around_ring), Ground::Stage),
         // Tinted sides look like bands, so this view draws its own dividers.
         StageView::Quorum => (quorum::draw(moment, around_ring), Ground::None),
         StageView::Versions => (versions::draw(moment, around_ring), Ground::Cards),

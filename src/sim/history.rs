@@ -107,6 +107,12 @@ impl History {
         self.branch().edge.as_ref().unwrap_or(&self.here)
     }
 
+    /// Returns the latest command up to the cursor.
+    pub(crate) fn last_command(&self) -> Option<&Command> {
+        let done = self.commands().iter().rfind(|logged| logged.after < self.cursor);
+        done.map(|logged| &*logged.command)
+    }
+
     /// Returns the initial world.
     #[must_use]
     pub fn beginning(&self) -> &Rc<World> {

@@ -33,6 +33,13 @@ fn to_nfc(name: &str) -> Cow<'_, str> {
     icu_normalizer::ComposingNormalizerBorrowed::new_nfc().normalize(name)
 }
 
+/// Returns a node's default name: A to Z, then A1 to Z1, and so on.
+#[must_use]
+pub fn letter_name(node: u16) -> String {
+    let letter = char::from(b'A' + u8::try_from(node % 26).unwrap_or(0));
+    if node < 26 { letter.to_string() } else { format!("{letter}{}", node / 26) }
+}
+
 /// All names in a run. Keys are added on first use.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Names {
@@ -69,6 +76,15 @@ impl Names {
         let node = NodeId(u16::try_from(self.nodes.len()).ok().filter(|_| !is_taken)?);
         self.nodes.push(Rc::clone(name));
         Some(node)
+    }
+
+    /// Returns the names for nodes that join, in order: a given ring's, then the unused letters.
+    pub(crate) fn free_node_names(&self) -> impl Iterator<Item = Rc<str>> + '_ {
+        let given = || self.given_ring.iter().flat_map(|ring| &ring.tokens).map(|(name, _)| name);
+        let letters = (0..=u16::MAX).map(|node| Rc::from(letter_name(node)));
+        let names =
+            given().cloned().chain(letters.filter(move |it| given().all(|name| name != it)));
+        names.filter(|name| !self.nodes.contains(name) && !self.clients.contains(name))
     }
 
     /// Adds a replacement for `old`. If it reuses the name, the old node is shown as "old NAME", including in

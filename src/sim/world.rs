@@ -10,6 +10,7 @@ mod by_hand;
 mod connections;
 mod handle;
 mod membership;
+mod placement;
 mod queue;
 mod send;
 mod weight;
@@ -30,6 +31,7 @@ use crate::dynamo::policy::Topology;
 use crate::dynamo::store::Hint;
 use crate::time::{SimDuration, SimTime};
 use beginning::new_client;
+use placement::BeforeChange;
 use queue::{Due, Queue};
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -94,6 +96,7 @@ pub struct World {
     held: BTreeMap<FlightId, Rc<Flight>>,
     /// The most recently started membership change.
     begun: ChangeRequest,
+    before_change: Option<Rc<BeforeChange>>,
     /// Membership changes queued behind the current one.
     waiting: Vec<ChangeRequest>,
 }
@@ -128,6 +131,7 @@ impl World {
             queue: Queue::default(),
             held: BTreeMap::new(),
             begun: ChangeRequest::default(),
+            before_change: None,
             waiting: Vec::new(),
         };
         world.schedule_anti_entropy(None);

@@ -9,7 +9,6 @@ use crate::dynamo::policy::{Policy, Quorum, QuorumMode, Topology};
 use crate::dynamo::quorum::level::{Level, Needed};
 use crate::dynamo::value::Value;
 use crate::limits::{BRANCHES_MAX, NODES_MAX, REPLICAS_MAX};
-use crate::scenario::letter_name;
 use crate::sim::command::{self, ClientOp, Command, Invocation, WriteContext};
 use crate::sim::world::{Health, Host};
 use crate::text::log;
@@ -214,16 +213,14 @@ impl Model {
         leader.is_some_and(|leader| self.act(Command::Follow(NodeId(node), leader)))
     }
 
-    /// Adds a node named after the first unused letter. Returns false if the cluster is full.
+    /// Adds a node with the next free name. Returns false if the cluster is full.
     pub(in crate::app) fn add_node(&mut self) -> bool {
         let world = self.history.world();
         if world.hosts().len() >= usize::from(NODES_MAX) {
             self.notify(Tone::Warning, log::no_more_nodes(NODES_MAX));
             return false;
         }
-        let names = world.names();
-        let is_free = |name: &Rc<str>| !names.nodes.contains(name) && !names.clients.contains(name);
-        let name = (0..=u16::MAX).map(|node| Rc::from(letter_name(node))).find(is_free);
+        let name = world.names().free_node_names().next();
         name.is_some_and(|name| self.act(Command::Join(vec![name])))
     }
 

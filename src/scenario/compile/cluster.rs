@@ -13,6 +13,7 @@ use crate::scenario::format::{Cluster, File, FileForm, Nodes, PlacementWord};
 use crate::scenario::place::Place;
 use crate::scenario::wording::{several_names, unknown_word};
 use crate::sim::names::Names;
+use crate::sim::names::letter_name;
 use crate::sim::setup::Setup;
 use crate::time::SimDuration;
 use std::collections::{BTreeMap, BTreeSet};
@@ -51,13 +52,6 @@ pub(super) fn setup(file: &File, problems: &mut Problems) -> Setup {
     let leader = leader(cluster.leader.as_deref(), &policy, &names, &preference, problems);
     let network = network(file.network.as_ref(), problems);
     Setup { seed: file.seed.unwrap_or_default(), names, policy, leader, preference, network }
-}
-
-/// Returns a node's default name: A to Z, then A1 to Z1, and so on.
-#[must_use]
-pub fn letter_name(node: u16) -> String {
-    let letter = char::from(b'A' + u8::try_from(node % 26).unwrap_or(0));
-    if node < 26 { letter.to_string() } else { format!("{letter}{}", node / 26) }
 }
 
 fn node_names(nodes: Option<&Nodes>, problems: &mut Problems) -> Vec<Rc<str>> {

@@ -7,7 +7,6 @@ use crate::dynamo::membership::{ChangePhase, ChangeRequest, MembershipView};
 use crate::dynamo::node::{Input, Timer};
 use crate::dynamo::note::Note;
 use crate::dynamo::ring::change;
-use crate::sim::random::{Stream, StreamPurpose};
 use crate::sim::trace::{Trace, TraceKind};
 use crate::time::SimDuration;
 use std::rc::Rc;
@@ -213,7 +212,6 @@ impl World {
         cause: u32,
         trace: &mut Trace,
     ) {
-        let policy = &self.cluster.policy;
         let mut ring = view.ring.as_ref().clone();
         let mut members = view.members.to_vec();
         for (old, new) in &wanted.replaces {
@@ -226,24 +224,18 @@ impl World {
             !replaces.any(|(old, new)| old == *node || new == *node)
         };
         for node in wanted.joins.iter().filter(is_by_itself) {
-            let mut stream = Stream::new(self.seed, StreamPurpose::Joins(node.0));
-            ring = match &self.names.given_ring {
-                Some(given) => given.joined(&ring, *node, &self.names.nodes),
-                None => change::joined(policy, &ring, &members, *node, || stream.next_u128()),
-            };
+            ring = self.ring_with(&ring, &members, *node, &self.names.nodes);
             members.push(*node);
         }
         for node in wanted.leaves.iter().filter(is_by_itself) {
-            let mut stream = Stream::new(self.seed, StreamPurpose::Leaves(node.0));
-            ring = match &self.names.given_ring {
-                Some(_) => change::without_tokens(&ring, *node),
-                None => change::left(policy, &ring, &members, *node, || stream.next_u128()),
-            };
+            ring = self.ring_without(&ring, &members, *node);
             members.retain(|member| member != node);
         }
+        let n = self.cluster.policy.quorum.n;
+        self.remember_before_change(view);
         let view = match ring.has_full_replicas() {
             true => view.changed(ring, wanted),
-            false => view.begin(ring, wanted, policy.quorum.n),
+            false => view.begin(ring, wanted, n),
         };
         let view = Rc::new(view);
         self.begun = wanted.clone();

@@ -11,5 +11,6 @@ pub(crate) const fn name(view: StageView, has_ring: bool) -> (&'static str, &'st
         StageView::Ring => ("Leader", "How far behind is each follower?"),
         StageView::Quorum => ("Quorum", "Did the read meet the write?"),
         StageView::Versions => ("Versions", "Which came first, or neither?"),
+        StageView::Keys => ("Keys", "How are many carts spread, and what moves?"),
     }
 }

@@ -1,0 +1,219 @@
+//! Where a run's keys are, or where they would be with other tokens, other members or hash mod N. A preview
+//! uses the run's own placement code and random streams, so doing it for real gives the same ring.
+
+use super::command::Command;
+use super::history::History;
+use super::world::{Health, World};
+use crate::dynamo::ids::{Key, NodeId, Position};
+use crate::dynamo::membership::ChangePhase;
+use crate::dynamo::quorum::plan::Replica;
+use crate::dynamo::ring::spread::{Moved, Spread};
+use crate::dynamo::ring::{Ring, position_of};
+use crate::stage_view::{Copies, KeysChoice};
+use std::rc::Rc;
+
+/// A ring and its members, sorted by ID.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Members {
+    pub ring: Rc<Ring>,
+    pub nodes: Vec<NodeId>,
+}
+
+impl Members {
+    /// Returns the cluster as it will be once its current change is over.
+    pub(crate) fn of(world: &World) -> Self {
+        let view = &world.cluster().view;
+        let (mut ring, mut nodes) = (&view.ring, view.members.to_vec());
+        if let Some(change) = &view.change {
+            nodes.retain(|node| !change.leaves.contains(node));
+            if change.stage == ChangePhase::Transferring {
+                ring = &change.other;
+            }
+        }
+        Self { ring: Rc::clone(ring), nodes }
+    }
+}
+
+/// The stored keys and their replicas.
+#[derive(Clone, Debug)]
+pub(crate) struct Placed<'a> {
+    pub world: &'a World,
+    pub choice: KeysChoice,
+    /// Sorted by ID. A [`Spread`] has the same order.
+    pub keys: Vec<Key>,
+    /// Node names by ID, including nodes that only the preview has.
+    pub names: Vec<Rc<str>>,
+    pub members: Members,
+    pub spread: Spread,
+    /// The previewed change of members, or else the run's, until the next command.
+    pub change: Option<Change>,
+}
+
+/// A change of members.
+#[derive(Clone, Debug)]
+pub(crate) struct Change {
+    pub members_before: Vec<NodeId>,
+    pub before: Spread,
+    pub joins: Vec<NodeId>,
+    pub leaves: Vec<NodeId>,
+}
+
+impl<'a> Placed<'a> {
+    pub(crate) fn of(history: &'a History, choice: KeysChoice) -> Self {
+        let world: &World = history.world();
+        let (mut keys, mut names) = (world.stored_keys(), world.names().nodes.clone());
+        let now = Members::of(world);
+        let (before, members) = match choice.nodes.map(usize::from) {
+            Some(count) if count != now.nodes.len() => {
+                let after = resized(world, &now, count, &mut names);
+                (Some(now), after)
+            }
+            _ => (before_latest_change(history, &keys).filter(|it| it.nodes != now.nodes), now),
+        };
+        let with_tokens = |members: Members| match choice.tokens {
+            Some(tokens) => {
+                Members { ring: world.random_ring(&members.nodes, tokens).into(), ..members }
+            }
+            None => members,
+        };
+        // New rings only differ by a join or a leave if it's about their last nodes.
+        let is_nested = |before: &Members| {
+            before.nodes.starts_with(&members.nodes) || members.nodes.starts_with(&before.nodes)
+        };
+        let before = before.filter(|it| choice.tokens.is_none() || is_nested(it)).map(with_tokens);
+        let members = with_tokens(members);
+        let hashes = (choice.is_modulo || choice.tokens.is_some()).then(|| hashes(world, &keys));
+        for (key, hash) in keys.iter_mut().zip(hashes.iter().flatten()) {
+            key.position = *hash;
+        }
+        let n = world.cluster().policy.quorum.n;
+        let place = |members: &Members| match hashes.as_ref().filter(|_| choice.is_modulo) {
+            Some(hashes) => Spread::by_modulo(&members.nodes, hashes, n),
+            None => Spread::on_ring(&members.ring, &keys, n),
+        };
+        let only_in = |one: &Members, other: &Members| {
+            one.nodes.iter().copied().filter(|node| !other.nodes.contains(node)).collect()
+        };
+        let change = before.map(|before| Change {
+            before: place(&before),
+            joins: only_in(&members, &before),
+            leaves: only_in(&before, &members),
+            members_before: before.nodes,
+        });
+        Self { world, choice, spread: place(&members), keys, names, members, change }
+    }
+
+    /// Returns what the change of members moves.
+    pub(crate) fn moved(&self) -> Option<Moved> {
+        Some(self.spread.moved_since(&self.change.as_ref()?.before, self.choice.copies))
+    }
+
+    /// Returns what the same change would move under hash mod N.
+    pub(crate) fn moved_by_modulo(&self) -> Option<Moved> {
+        let before = &self.change.as_ref()?.members_before;
+        let (hashes, n) = (hashes(self.world, &self.keys), self.world.cluster().policy.quorum.n);
+        let place = |members| Spread::by_modulo(members, &hashes, n);
+        Some(place(&self.members.nodes).moved_since(&place(before), self.choice.copies))
+    }
+
+    /// Returns true if `node` has its copy of the key at this index. In a preview, every replica does.
+    pub(crate) fn is_stored(&self, at: usize, node: NodeId) -> bool {
+        let store = self.world.node(node).map(|node| node.store());
+        self.choice.is_preview()
+            || store.is_some_and(|store| store.get(self.keys[at].id, Replica::own(node)).is_some())
+    }
+
+    /// Counts the copies on each node, by node ID. A first copy that is on its way counts for its old node.
+    pub(crate) fn loads(&self) -> Vec<usize> {
+        if self.choice.is_preview() {
+            return self.spread.loads(self.choice.copies, self.names.len());
+        }
+        let mut loads = vec![0; self.names.len()];
+        match self.choice.copies {
+            Copies::All => {
+                for node in self.world.cluster().view.members.iter() {
+                    let stored = self.world.node(*node).map(|node| node.store().own().count());
+                    loads[usize::from(node.0)] = stored.unwrap_or_default();
+                }
+            }
+            Copies::First => {
+                for at in 0..self.keys.len() {
+                    let spreads = [&self.spread].into_iter().chain(self.transferring_from());
+                    let mut firsts = spreads.map(|spread| spread.replicas(at, Copies::First)[0]);
+                    if let Some(node) = firsts.find(|node| self.is_stored(at, *node)) {
+                        loads[usize::from(node.0)] += 1;
+                    }
+                }
+            }
+        }
+        loads
+    }
+
+    /// Returns the old replicas while they still serve the reads.
+    fn transferring_from(&self) -> Option<&Spread> {
+        let stage = self.world.cluster().view.change.as_ref()?.stage;
+        let is_transferring = stage == ChangePhase::Transferring && !self.choice.is_preview();
+        self.change.as_ref().filter(|_| is_transferring).map(|change| &change.before)
+    }
+
+    /// Returns how many replicas a key needs for both reads and writes.
+    pub(crate) fn needed(&self) -> u8 {
+        let quorum = self.world.cluster().policy.quorum;
+        quorum.reads().max(quorum.writes())
+    }
+
+    /// Returns true if the node is crashed or paused.
+    pub(crate) fn is_down(&self, node: NodeId) -> bool {
+        self.world.hosts().get(usize::from(node.0)).is_some_and(|host| host.health != Health::Up)
+    }
+
+    /// Returns true if the key at this index has too few of its own replicas up. Stand-ins don't count.
+    pub(crate) fn lacks_quorum(&self, at: usize) -> bool {
+        let replicas = self.transferring_from().unwrap_or(&self.spread).replicas(at, Copies::All);
+        replicas.iter().filter(|node| !self.is_down(**node)).count() < usize::from(self.needed())
+    }
+
+    pub(crate) fn without_quorum(&self) -> usize {
+        (0..self.keys.len()).filter(|at| self.lacks_quorum(*at)).count()
+    }
+}
+
+/// Returns each key's own hash. A given ring rounds or replaces it.
+fn hashes(world: &World, keys: &[Key]) -> Vec<Position> {
+    let names = world.names();
+    let hash = |key: &Key| match names.given_ring {
+        Some(_) => position_of(names.hash, names.key(key.id)),
+        None => key.position,
+    };
+    keys.iter().map(hash).collect()
+}
+
+/// Adds nodes, or removes the newest, until there are `count`. Appends the new nodes' names.
+fn resized(world: &World, now: &Members, count: usize, names: &mut Vec<Rc<str>>) -> Members {
+    let Members { mut ring, mut nodes } = now.clone();
+    for name in world.names().free_node_names().take(count.saturating_sub(nodes.len())) {
+        let node = NodeId(names.len() as u16);
+        names.push(name);
+        ring = world.ring_with(&ring, &nodes, node, names).into();
+        nodes.push(node);
+    }
+    while let Some(&node) = nodes.last().filter(|_| nodes.len() > count.max(1)) {
+        ring = world.ring_without(&ring, &nodes, node).into();
+        nodes.pop();
+    }
+    Members { ring, nodes }
+}
+
+/// Returns the members before the latest change, if it's running or nothing was done since. Keys that came
+/// later never moved, so they end the comparison, and so does a new N.
+fn before_latest_change(history: &History, keys: &[Key]) -> Option<Members> {
+    let world = history.world();
+    let before = world.before_change().filter(|it| it.n == world.cluster().policy.quorum.n)?;
+    let is_latest = matches!(
+        history.last_command(),
+        Some(Command::Join(_) | Command::Leave(_) | Command::Replace(..))
+    );
+    let is_old = |key: &Key| before.keys.binary_search_by_key(&key.id, |old| old.id).is_ok();
+    ((is_latest || !world.cluster().view.is_settled()) && keys.iter().all(is_old))
+        .then(|| Members { ring: Rc::clone(&before.ring), nodes: before.members.to_vec() })
+}

@@ -1,0 +1,88 @@
+//! The rings that changes of members lead to, for the run and for previews.
+
+use super::World;
+use crate::dynamo::ids::{Key, NodeId};
+use crate::dynamo::membership::MembershipView;
+use crate::dynamo::policy::{Placement, Policy};
+use crate::dynamo::ring::{Ring, Token, change, placement};
+use crate::sim::random::{Stream, StreamPurpose};
+use std::rc::Rc;
+
+/// The cluster just before its latest change of members began. No node reads it.
+#[derive(Debug, PartialEq, Eq)]
+pub(in crate::sim) struct BeforeChange {
+    pub ring: Rc<Ring>,
+    pub members: Rc<[NodeId]>,
+    pub n: u8,
+    /// Sorted by ID.
+    pub keys: Vec<Key>,
+}
+
+impl World {
+    /// Returns the ring after `node` joins `members`. `names` is indexed by node ID and includes `node`.
+    pub(in crate::sim) fn ring_with(
+        &self,
+        ring: &Ring,
+        members: &[NodeId],
+        node: NodeId,
+        names: &[Rc<str>],
+    ) -> Ring {
+        let mut stream = Stream::new(self.seed, StreamPurpose::Joins(node.0));
+        match &self.names.given_ring {
+            Some(given) => given.joined(ring, node, names),
+            None => {
+                change::joined(&self.cluster.policy, ring, members, node, || stream.next_u128())
+            }
+        }
+    }
+
+    /// Returns the ring after `node` leaves `members`.
+    pub(in crate::sim) fn ring_without(
+        &self,
+        ring: &Ring,
+        members: &[NodeId],
+        node: NodeId,
+    ) -> Ring {
+        let mut stream = Stream::new(self.seed, StreamPurpose::Leaves(node.0));
+        match &self.names.given_ring {
+            Some(_) => change::without_tokens(ring, node),
+            None => change::left(&self.cluster.policy, ring, members, node, || stream.next_u128()),
+        }
+    }
+
+    /// Returns the ring that a new run of `members` would start with, given this many random tokens each.
+    pub(in crate::sim) fn random_ring(&self, members: &[NodeId], virtual_nodes: u16) -> Ring {
+        let (placement, policy) = (Placement::RandomTokens, self.cluster.policy.clone());
+        let policy = Policy { placement, virtual_nodes, ..policy };
+        let mut stream = Stream::new(self.seed, StreamPurpose::Tokens);
+        let count = u16::try_from(members.len()).unwrap_or(u16::MAX);
+        let ring = placement::ring(&policy, count, || stream.next_u128());
+        // A new run numbers its nodes from zero.
+        let renumbered = |it: &Token| Token { owner: members[usize::from(it.owner.0)], ..*it };
+        placement::under(&policy, Ring::new(ring.tokens().iter().map(renumbered).collect()))
+    }
+
+    /// Returns the keys that any member stores as a replica, sorted by ID.
+    pub(crate) fn stored_keys(&self) -> Vec<Key> {
+        let mut by_id = vec![None; self.names.keys().count()];
+        for node in self.cluster.view.members.iter().filter_map(|member| self.node(*member)) {
+            for (key, _) in node.store().placed() {
+                by_id[key.id.0 as usize] = Some(key);
+            }
+        }
+        by_id.into_iter().flatten().collect()
+    }
+
+    pub(in crate::sim) fn before_change(&self) -> Option<&BeforeChange> {
+        self.before_change.as_deref()
+    }
+
+    pub(super) fn remember_before_change(&mut self, view: &MembershipView) {
+        self.before_change = Some(Rc::new(BeforeChange {
+            ring: Rc::clone(&view.ring),
+            members: Rc::clone(&view.members),
+            n: self.cluster.policy.quorum.n,
+            keys: self.stored_keys(),
+        }));
+    }
+}
