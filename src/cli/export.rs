@@ -53,7 +53,7 @@ fn render(options: &Options) -> Result<Content, LoadError> {
     let link = source.link.as_ref().map(|read| &read.link);
     let time = options.at.or(link.and_then(|link| link.at)).map_or(end, |at| at.min(end));
     history.seek_time(time);
-    let first_key = history.edge_world().names().keys().next().map(|(name, _)| Rc::clone(name));
+    let first_key = history.edge_world().names().first_key().cloned();
     let key = options.key.as_deref().map(Rc::from).or(first_key).unwrap_or_default();
     let client_keys = vec![Rc::clone(&key); history.world().clients().len()];
     let view =

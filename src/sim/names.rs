@@ -171,6 +171,17 @@ impl Names {
         self.given_ring.as_ref().map(|given| given.number_at(position))
     }
 
+    /// Returns the given ring if the scenario lists its tokens. Only then does the stage show numbers.
+    pub(crate) fn numbered_ring(&self) -> Option<&Rc<GivenRing>> {
+        self.given_ring.as_ref().filter(|given| !given.tokens.is_empty())
+    }
+
+    /// Returns the key to show by default: the first one used, or else the first with a given position.
+    pub(crate) fn first_key(&self) -> Option<&Rc<str>> {
+        let given = || self.given_ring.as_ref()?.positions.first().map(|(name, _)| name);
+        self.keys.first().map(|(name, _)| name).or_else(given)
+    }
+
     /// Returns the key with this name, adding it if necessary.
     pub fn add_key(&mut self, name: &str) -> Key {
         self.find_key(name).unwrap_or_else(|| {

@@ -26,6 +26,7 @@ mod network;
 mod partition;
 pub(crate) mod put;
 pub(crate) mod quorum;
+pub(crate) mod ranges;
 pub mod recording;
 mod requests;
 pub(crate) mod ring;

@@ -256,6 +256,51 @@ fn seven_replicas_and_five_siblings_have_room() {
     }
 }
 
+/// Returns a run on a given ring that writes the key `row`, and lets `n5` join.
+fn on_given_ring(range: [i64; 2], tokens: &[&[i64]], key: i64) -> History {
+    let names = ["n1", "n2", "n3", "n4", "n5"];
+    let nodes = &names[..tokens.len().min(4)];
+    let tokens: BTreeMap<_, _> = names.iter().zip(tokens).collect();
+    let cluster = serde_json::json!({"nodes": nodes, "boundary": "own", "tokens": tokens,
+        "ring": {"from": range[0], "to": range[1]}, "positions": {"row": key}});
+    let script = serde_json::json!([{"put": {"client": "Alice", "key": "row", "value": "v"}},
+        {"join": ["n5"]}, {"advance": "200ms"}]);
+    let file = serde_json::json!({"version": 1, "cluster": cluster, "clients": ["Alice", "Bob"], "script": script});
+    scenario::play(&scenario::parse(&file.to_string()).expect("a well-formed file")).history
+}
+
+#[test]
+fn the_numbers_of_exam_rings_are_shown_and_have_room() {
+    let second: &[&[i64]] = &[&[5, 8], &[11, 15], &[-2, 12], &[-5, 20], &[-4, 9]];
+    let long: &[&[i64]] = &[&[i64::MIN], &[-3 << 60], &[0], &[i64::MAX / 2]];
+    let cases: [([i64; 2], &[&[i64]], i64, Vec<i64>); 4] = [
+        ([-8, 7], &[&[-6], &[-5, 7], &[-2, 4]], -5, (-8..=7).collect()),
+        ([-10, 29], second, -1, vec![-5, -2, -1, 5, 8, 11, 12, 15, 20]),
+        ([0, 99], &[&[10], &[40], &[70]], 25, vec![10, 25, 40, 70]),
+        ([i64::MIN, i64::MAX], long, 1 << 61, vec![0]),
+    ];
+    let mut wrong = Vec::new();
+    for (range, tokens, key, expected) in cases {
+        let mut history = on_given_ring(range, tokens, key);
+        wrong.extend(faults_of_run(&mut history, &format!("{range:?}")));
+        history.seek(Cursor(0));
+        for &(stage, is_large, needs) in STAGES.iter() {
+            let selection =
+                Selection { key: "row".into(), stage, is_large, needs, ..Selection::default() };
+            let view =
+                View { history: &history, time: history.world().now(), selection: &selection };
+            let scene = SceneCache::default().scene(&view);
+            let texts = view_texts(&scene.stage).map(|text| text.name.replace('\u{2212}', "-"));
+            let mut shown: Vec<i64> = texts.filter_map(|text| text.parse().ok()).collect();
+            shown.sort_unstable();
+            if shown != expected {
+                wrong.push((format!("shows {shown:?}"), format!("{range:?} on {stage:?}")));
+            }
+        }
+    }
+    assert!(wrong.is_empty(), "{wrong:#?}");
+}
+
 #[test]
 fn nothing_covers_anything_in_any_lesson() {
     let stages = stages(|row| row.lesson.clone());

@@ -45,6 +45,11 @@ impl GivenRing {
         self.from.wrapping_add_unsigned(self.steps_to(position) as u64)
     }
 
+    /// Returns a token's number, or `None` if it joined a full ring and sits between two numbers.
+    pub(crate) fn whole_number_at(&self, position: Position) -> Option<i64> {
+        Some(self.number_at(position)).filter(|number| self.position(*number) == position)
+    }
+
     /// Returns a key's position: the given one, or else its hash scaled to a number of the ring.
     ///
     /// Several keys can have the same number, but Merkle trees and forks tell keys apart by position. So the

@@ -3,6 +3,7 @@
 
 mod band;
 mod discs;
+mod numbers;
 mod seats;
 mod walk;
 mod words;
@@ -10,6 +11,7 @@ mod words;
 use super::{Arranged, Moment};
 use crate::dynamo::ids::{Key, NodeId};
 use crate::dynamo::ring::Ring;
+use crate::dynamo::ring::given::GivenRing;
 use crate::projection::layout::{Layout, tenths};
 use crate::projection::partition::Ground;
 use crate::scene::{Band, Drawing, KeyMark, Label};
@@ -53,6 +55,8 @@ struct Facts {
     key_name: Rc<str>,
     /// The key's position, if the file gave the ring in numbers.
     key_number: Option<i64>,
+    /// The given ring, if its numbers are shown.
+    numbered: Option<Rc<GivenRing>>,
     n: u8,
     /// The nodes that keep a copy of the key for a replica.
     stand_ins: Vec<NodeId>,
@@ -72,10 +76,16 @@ impl Facts {
             key,
             key_name: Rc::clone(selection.key_alias.as_ref().unwrap_or(&selection.key)),
             key_number: world.names().number_at(key.position),
+            numbered: world.names().numbered_ring().cloned(),
             n: world.cluster().policy.quorum.n,
             stand_ins: world.hosts().iter().filter(has_copy).map(|host| host.node.id()).collect(),
             down: down.map(|host| host.node.id()).collect(),
         }
+    }
+
+    /// Returns the number of the token with this index, if the ring shows numbers.
+    fn token_number(&self, token: usize) -> Option<i64> {
+        self.numbered.as_ref()?.whole_number_at(self.ring.tokens().get(token)?.position)
     }
 
     fn name(&self, node: NodeId) -> &Rc<str> {
@@ -103,7 +113,9 @@ impl RingCache {
 }
 
 fn draw(facts: &Facts, around_ring: &Layout) -> Arranged {
-    let layout = Layout { nodes: seats::by_token(facts, around_ring), ..around_ring.clone() };
+    let (nodes, radius) =
+        (seats::by_token(facts, around_ring), numbers::radius(facts, around_ring));
+    let layout = Layout { nodes, radius, ..around_ring.clone() };
     let walk = Walk::of(facts);
     let discs = Discs::place(facts, &layout, &walk);
     let mut drawing = Drawing::default();

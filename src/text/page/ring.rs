@@ -23,6 +23,15 @@ pub(crate) fn captions(key: &str, replicas: usize, is_fixed: bool) -> Vec<Vec<St
     ]
 }
 
+/// Works like [`captions`], for a ring on which the walk can meet a node twice.
+pub(crate) fn distinct_captions(key: &str, replicas: usize) -> Vec<Vec<String>> {
+    let (kept, next) = (format!("{key} is kept by"), format!("the next {replicas}"));
+    vec![
+        vec![kept, format!("{next} distinct"), "nodes clockwise:".to_owned()],
+        vec![KEPT_BY.to_owned(), next, "distinct nodes:".to_owned()],
+    ]
+}
+
 pub(crate) fn description(key: &str, replicas: &[Rc<str>], is_fixed: bool) -> String {
     let replicas = replicas.join(", ");
     match is_fixed {

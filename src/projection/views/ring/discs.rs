@@ -16,6 +16,8 @@ use std::f64::consts::TAU;
 
 /// With more tokens than this, only those of the walk get discs, unless each node has just one.
 const TOKENS_MAX: usize = 12;
+/// The same limit for a ring that shows numbers, where every token is part of the exercise.
+const NUMBERED_TOKENS_MAX: usize = 32;
 /// The smallest readable letters, in CSS pixels.
 const LETTERS_MIN: f64 = 10.5;
 
@@ -48,10 +50,16 @@ impl Discs {
         let font = Font { size: size.max(LETTERS_MIN).max(layout.least_letters), weight: 700 };
         let (radius, tokens) = (font.size * 0.86, facts.ring.tokens());
         let key_size = tenths(radius * 1.15);
+        let arrow_radius = layout.radius - radius - (radius * 0.7).min(layout.radius * 0.1);
+        // A key on its owner's token moves inward, so that the disc stays at its number.
+        let is_on_token = walk.begins.is_some()
+            && facts.token_number(walk.first).is_some_and(|at| Some(at) == facts.key_number);
+        let key_radius = if is_on_token { layout.radius - radius * 1.6 } else { layout.radius };
         let key = walk
             .begins
-            .map(|at| Area::around(layout.at(at, layout.radius).point(), key_size, key_size));
-        let has_few = tokens.len() <= TOKENS_MAX.max(facts.names.len());
+            .map(|at| Area::around(layout.at(at, key_radius).point(), key_size, key_size));
+        let most = if facts.numbered.is_some() { NUMBERED_TOKENS_MAX } else { TOKENS_MAX };
+        let has_few = tokens.len() <= most.max(facts.names.len());
         let choices: [&dyn Fn(ArcPart) -> bool; 3] = [
             &|part| has_few || part != ArcPart::Outside,
             &|part| part != ArcPart::Outside,
@@ -73,9 +81,8 @@ impl Discs {
                     text,
                 }
             });
-            spread(discs.collect(), layout, walk)
+            spread(discs.collect(), layout, walk, is_on_token)
         });
-        let arrow_radius = layout.radius - radius - (radius * 0.7).min(layout.radius * 0.1);
         Self { shown: shown.unwrap_or_default(), font, radius, arrow_radius, key }
     }
 
@@ -161,7 +168,12 @@ fn hue(facts: &Facts, disc: &Disc) -> Hue {
 }
 
 /// Moves the discs just far enough that they clear each other and the key. Returns `None` if they don't fit.
-fn spread(mut discs: Vec<Disc>, layout: &Layout, walk: &Walk) -> Option<Vec<Disc>> {
+fn spread(
+    mut discs: Vec<Disc>,
+    layout: &Layout,
+    walk: &Walk,
+    is_on_token: bool,
+) -> Option<Vec<Disc>> {
     let widest = discs.iter().map(|disc| disc.area.width).max()?;
     // Letters of neighbors on a diagonal need more than the discs' width.
     let apart = f64::from(widest) / 10.0 * 1.2 / (layout.radius * TAU);
@@ -169,14 +181,16 @@ fn spread(mut discs: Vec<Disc>, layout: &Layout, walk: &Walk) -> Option<Vec<Disc
     if apart * (discs.len() + 1) as f64 > 1.0 || f64::from(widest) / 10.0 > layout.radius {
         return None;
     }
-    let mut least = begins + apart * 0.85;
+    let (after_key, before_key) =
+        if is_on_token { (0.0, apart) } else { (apart * 0.85, apart * 0.85) };
+    let mut least = begins + after_key;
     for (at, disc) in discs.iter_mut().enumerate() {
         // A token exactly at the key is either the walk's first or its last.
         let ahead = (disc.turn - begins).rem_euclid(1.0);
         disc.turn = (begins + if ahead == 0.0 && at > 0 { 1.0 } else { ahead }).max(least);
         least = disc.turn + apart;
     }
-    let mut most = begins + 1.0 - apart * 0.85;
+    let mut most = begins + 1.0 - before_key;
     for disc in discs.iter_mut().rev() {
         disc.turn = disc.turn.min(most);
         most = disc.turn - apart;

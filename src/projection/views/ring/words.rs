@@ -3,6 +3,7 @@
 use super::Facts;
 use super::band::hash;
 use super::discs::{Disc, Discs};
+use super::numbers::Numbers;
 use super::walk::Walk;
 use crate::projection::layout::{Layout, PointF, sine_cosine, tenths};
 use crate::projection::route::Route;
@@ -10,7 +11,7 @@ use crate::projection::typeset::Font;
 use crate::scene::{
     Anchor, ArcPart, Area, Drawing, Hue, Label, Mark, Point, Role, Shape, Spot, SpotTarget,
 };
-use crate::text::page::{self, ring as words};
+use crate::text::page::{self, ranges, ring as words};
 use std::rc::Rc;
 
 /// Adds the words to the drawing. Returns the key's labels and the lines in the middle.
@@ -21,6 +22,8 @@ pub(super) fn draw(
     discs: &Discs,
     drawing: &mut Drawing,
 ) -> (Vec<Label>, Vec<Label>) {
+    let numbers = Numbers::place(facts, layout, walk, discs);
+    numbers.draw(facts, drawing);
     let Some(begins) = walk.begins else {
         drawing.description = words::WITHOUT_KEY.into();
         return (Vec::new(), Vec::new());
@@ -30,7 +33,8 @@ pub(super) fn draw(
     drawing.description = words::description(&facts.key_name, &replicas, walk.is_fixed).into();
     let cards =
         layout.nodes.iter().chain(&layout.clients).map(|card| card.grown(layout.units(2.0)));
-    let taken = cards.chain(discs.shown.iter().map(|disc| disc.area)).chain(discs.key).collect();
+    let taken = cards.chain(discs.shown.iter().map(|disc| disc.area)).chain(discs.key);
+    let taken = taken.chain(numbers.labels().map(|label| label.area)).collect();
     let stem = |disc: &Disc| {
         let from = disc.area.middle();
         let to = layout.nodes.get(usize::from(disc.owner.0))?.nearest(from);
@@ -44,8 +48,12 @@ pub(super) fn draw(
     let short = name.1.fitted_name(name.0, layout.units(90.0));
     let name = (&*short, name.1, name.2);
     let clear = discs.radius * 0.6;
-    let key =
-        rim.place(&[name, position], begins, clear).or_else(|| rim.place(&[name], begins, clear));
+    let key = match facts.key_number.and_then(|number| numbers.reach(number)) {
+        Some(reach) => rim.place(&[name], begins, reach),
+        None => rim
+            .place(&[name, position], begins, clear)
+            .or_else(|| rim.place(&[name], begins, clear)),
+    };
     let key = key.unwrap_or_default();
     drawing.spots.extend(key.first().map(|name| Spot { area: name.area, target: SpotTarget::Key }));
     drawing
@@ -57,8 +65,12 @@ pub(super) fn draw(
             ArcPart::StandIn => (words::STAND_IN, Hue::Warning),
             ArcPart::Replica(_) | ArcPart::Outside => continue,
         };
-        let note =
-            rim.place(&[(text, layout.font(11.5, 600), Role::Hued)], disc.turn, discs.radius);
+        let reach = facts.token_number(disc.token).and_then(|number| numbers.reach(number));
+        let note = rim.place(
+            &[(text, layout.font(11.5, 600), Role::Hued)],
+            disc.turn,
+            reach.unwrap_or(discs.radius),
+        );
         drawing
             .above
             .push(Shape { hue, marks: note.into_iter().flatten().map(Mark::Text).collect() });
@@ -117,6 +129,13 @@ impl Rim<'_> {
     }
 }
 
+/// Returns true if some node has several tokens, so a walk can meet it twice.
+fn has_virtual_nodes(facts: &Facts) -> bool {
+    let mut is_seen = vec![false; facts.names.len()];
+    let mut owners = facts.ring.tokens().iter().map(|token| usize::from(token.owner.0));
+    owners.any(|owner| std::mem::replace(&mut is_seen[owner], true))
+}
+
 /// Returns the fullest statement of the rule that fits inside the arrow. It names the key if nothing else does.
 fn middle(
     facts: &Facts,
@@ -138,7 +157,16 @@ fn middle(
         };
         corner.distance(PointF::default()) <= room && !taken.iter().any(|other| other.meets(area))
     };
-    let captions = words::captions(&facts.key_name, replicas.len(), walk.is_fixed);
+    let subject = match facts.key_number.filter(|_| facts.numbered.is_some()) {
+        Some(number) => ranges::key_at(&facts.key_name, number),
+        None => facts.key_name.to_string(),
+    };
+    let captions = match replicas.len() {
+        count @ 2.. if !walk.is_fixed && has_virtual_nodes(facts) => {
+            words::distinct_captions(&subject, count)
+        }
+        count => words::captions(&subject, count, walk.is_fixed),
+    };
     let named = vec![facts.key_name.to_string(), words::KEPT_BY.to_owned()];
     let captions = captions.into_iter().chain(needs_name.then_some(named));
     let captions = captions.chain([vec![words::KEPT_BY.to_owned()]]);
