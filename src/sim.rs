@@ -5,6 +5,7 @@ mod causes;
 pub mod client;
 pub mod command;
 pub mod faults;
+pub(crate) mod fill;
 pub mod flight;
 pub mod history;
 pub mod latency;

@@ -133,6 +133,8 @@ pub enum ClusterMsg {
         text: String,
     },
     AddNode,
+    /// Stores the carts `cart:1` up to this number.
+    Fill(u16),
     /// Removes the node permanently.
     Leave(u16),
     /// Makes the node the leader.

@@ -173,6 +173,7 @@ fn change_cluster(model: &mut Model, msg: ClusterMsg) -> bool {
         ClusterMsg::Replace(node) => model.replace_node(node),
         ClusterMsg::Restore { node, text } => model.restore(node, &text),
         ClusterMsg::AddNode => model.add_node(),
+        ClusterMsg::Fill(count) => count > 0 && model.act(Command::Fill(count)),
         ClusterMsg::Leave(node) => model.leave(node),
         ClusterMsg::Promote { node, fence } => model.act(Command::Promote(NodeId(node), fence)),
         ClusterMsg::Follow(node) => model.follow(node),

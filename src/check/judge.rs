@@ -14,6 +14,7 @@ use crate::dynamo::reconcile;
 use crate::dynamo::value::Value;
 use crate::dynamo::version::Record;
 use crate::sim::command::{Command, Seed};
+use crate::sim::fill::{self, Filled};
 use crate::sim::history::Logged;
 use crate::sim::ledger::{Ledger, OpRecord};
 use crate::sim::world::{Health, Host, World};
@@ -49,10 +50,9 @@ pub fn try_judge(
         ledger.iter().filter(|op| op.key == key.id && !op.is_partial && may_count(op)).collect();
     ops.sort_by_key(|op| op.began().1);
     let held = held(world, at, key, &ops);
-    let name = world.names().keys().find(|(_, known)| known.id == key.id);
-    let seeds: Vec<Dot> = match name {
-        Some((name, _)) if !held.holds_seed() => ledger.seeds(name).collect(),
-        _ => held.seeds,
+    let seeds: Vec<Dot> = match held.holds_seed() {
+        true => held.seeds,
+        false => ledger.seeds(world.names().key(key.id)).collect(),
     };
     let history = key_history(ledger, &ops, &seeds, initial)?;
     let order = version_order(world);
@@ -90,22 +90,35 @@ pub(super) fn version_order(world: &World) -> VersionOrder {
 }
 
 /// Returns a key's initial value: the newest seed before its first operation. Later seeds count as restored
-/// copies.
+/// copies. A fill counts as a seed, and reads before it don't count.
 #[must_use]
 pub fn initial(commands: &[Logged], key: &str) -> Option<Value> {
     let is_of_key = |command: &Command| match command {
         Command::Invoke(invocation) => invocation.key.as_ref() == key,
         _ => false,
     };
-    let before = commands.iter().map(|logged| logged.command.as_ref());
+    let (from, filled) = fill_of(commands, key).unzip();
+    let before = commands[from.unwrap_or(0)..].iter().map(|logged| logged.command.as_ref());
     let seeds =
         before.take_while(|command| !is_of_key(command)).filter_map(|command| match command {
             Command::Seed(seed) if seed.key.as_ref() == key => Some(seed),
             _ => None,
         });
-    let newest: Option<&Seed> =
-        seeds.reduce(|newest, seed| if seed.is_newer_than(newest) { seed } else { newest });
+    let newest: Option<&Seed> = filled
+        .iter()
+        .chain(seeds)
+        .reduce(|newest, seed| if seed.is_newer_than(newest) { seed } else { newest });
     newest.map(|seed| seed.value.clone())
+}
+
+/// Returns the index of the fill that stored a key, and what it stored.
+fn fill_of(commands: &[Logged], key: &str) -> Option<(usize, Seed)> {
+    let (cart, mut filled) = (fill::number(key)?, Filled::default());
+    let stores = |logged: &Logged| {
+        filled.note(&logged.command);
+        filled.has(key)
+    };
+    Some((commands.iter().position(stores)?, fill::seed(cart, true)))
 }
 
 /// Interns values as IDs.
@@ -207,7 +220,7 @@ pub(super) fn held(world: &World, at: SimTime, key: Key, ops: &[&OpRecord]) -> H
     let mut held = Held { writes: BTreeSet::new(), seeds: Vec::new() };
     for host in world.hosts().iter().filter(|host| !is_gone(world, host)) {
         let store = host.node.store();
-        let own = store.own().filter(|(of, _)| *of == key.id).map(|(_, record)| record);
+        let own = store.get(key.id, Replica::own(host.node.id())).into_iter();
         let hinted = store.hinted().filter(|(_, of, _)| *of == key.id).map(|(_, _, record)| record);
         // An unexpired hint counts, since it can still be delivered.
         let hints = world.valid_hints(&host.node, at).filter(|hint| hint.key.id == key.id);
@@ -257,7 +270,7 @@ pub fn whole(world: &World, key: Key) -> Option<Rc<Record>> {
     let up = world.hosts().iter().filter(|host| host.health != Health::Down);
     let copies = up.flat_map(|host| {
         let store = host.node.store();
-        let own = store.own().filter(|(id, _)| *id == key.id).map(|(_, record)| record);
+        let own = store.get(key.id, Replica::own(host.node.id())).into_iter();
         let kept = store.hinted().filter(|(_, id, _)| *id == key.id).map(|(_, _, record)| record);
         own.chain(kept)
     });

@@ -139,6 +139,8 @@ pub(crate) fn move_of(command: &Command) -> Option<MoveWord> {
         Command::Follow(..) => MoveWord::Follow,
         Command::AntiEntropy(..) => MoveWord::AntiEntropy,
         Command::Compact(_) => MoveWord::Compact,
-        Command::Seed(_) | Command::TimeOut(_) | Command::Finish(_) => return None,
+        Command::Seed(_) | Command::Fill(_) | Command::TimeOut(_) | Command::Finish(_) => {
+            return None;
+        }
     })
 }

@@ -15,7 +15,7 @@ use crate::sim::names::Names;
 use crate::sim::trace::name;
 use crate::sim::world::Health;
 use serde::Serialize;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// The full results of a run.
 #[derive(Debug, Serialize)]
@@ -215,7 +215,12 @@ fn verdicts(
 ) -> BTreeMap<String, VerdictReport> {
     let world = played.history.edge_world();
     let mut verdicts = BTreeMap::new();
-    for (name, key) in world.names().keys() {
+    let asked: BTreeSet<_> = ledger.iter().map(|op| op.key).collect();
+    // A filled cart that nobody asked for has no history to judge.
+    let keys = world.names().keys();
+    for (name, key) in
+        keys.filter(|(name, key)| asked.contains(&key.id) || !world.filled().has(name))
+    {
         let initial = judge::initial(played.history.commands(), name);
         let verdict = match judge::try_judge(ledger, world, played.ended_at, key, initial.as_ref())
         {

@@ -188,4 +188,7 @@ pub enum Command {
     AntiEntropy(NodeId, NodeId),
     /// Purges tombstones whose grace period has expired.
     Compact(Vec<NodeId>),
+    /// Stores the carts `cart:1` up to this number as initial data, on all their replicas, running or not.
+    /// Skips those that an earlier command wrote, seeded or filled.
+    Fill(u16),
 }

@@ -1,6 +1,7 @@
 //! The ledger: one record per operation, built from the trace. Exports, expectations and checkers all read
 //! it, so they see the same history.
 
+mod initial;
 mod resolution;
 
 pub(crate) use resolution::Resolution;
@@ -29,7 +30,8 @@ pub struct OpRecord {
     pub key: KeyId,
     /// The value to write. `None` for a read.
     pub value: Option<Value>,
-    /// True for a read of selected cells, which says nothing about the whole row.
+    /// True for a read that says nothing about the whole value: one of selected cells, or one of a cart that
+    /// a fill stored later.
     pub is_partial: bool,
     /// The context that a write sent.
     pub context: VectorClock,
@@ -197,8 +199,7 @@ impl OpRecord {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Ledger {
     ops: BTreeMap<OpId, OpRecord>,
-    /// The key and dot of each seeded version.
-    seeds: Vec<(Rc<str>, Dot)>,
+    initial: initial::InitialData,
     /// The key and trace event of each tombstone's removal from a node.
     purges: Vec<(KeyId, u32)>,
     /// The node and trace event of each wipe.
@@ -251,17 +252,13 @@ impl Ledger {
         purges.any(|(key, _)| *key == delete.key) || stores.peek().is_some() && stores.all(is_wiped)
     }
 
-    /// Returns the dots of a key's seeded versions.
-    pub fn seeds<'a>(&'a self, key: &'a str) -> impl Iterator<Item = Dot> + 'a {
-        self.seeds.iter().filter(move |(name, _)| name.as_ref() == key).map(|(_, dot)| *dot)
-    }
-
     fn read_event(&mut self, number: u32, event: &TraceEvent) {
         match &event.kind {
             TraceKind::Invoked(request, node) => {
                 let mut record = begin(request, number, event.at);
                 record.asked.push(*node);
                 self.ops.insert(request.op, record);
+                self.initial.note_request(request.op);
             }
             TraceKind::Answered(_, reply, true) => {
                 self.complete(reply.op, number, event.at, reply.outcome);
@@ -298,15 +295,12 @@ impl Ledger {
                     self.read_store((*node, number), *op, before.as_deref(), record);
                 }
             }
-            TraceKind::Commanded(command) => match command.as_ref() {
-                Command::Seed(seed) => {
-                    self.seeds.extend(seed.dot.map(|dot| (Rc::clone(&seed.key), dot)))
+            TraceKind::Commanded(command) => {
+                self.read_initial(command);
+                if let Command::Wipe(nodes, _) = command.as_ref() {
+                    self.wipes.extend(nodes.iter().map(|node| (*node, number)));
                 }
-                Command::Wipe(nodes, _) => {
-                    self.wipes.extend(nodes.iter().map(|node| (*node, number)))
-                }
-                _ => {}
-            },
+            }
             _ => {}
         }
     }

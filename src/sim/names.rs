@@ -7,6 +7,7 @@ use crate::dynamo::ring::given::GivenRing;
 use crate::dynamo::ring::position_of;
 use crate::limits::NODES_MAX;
 use crate::sim::command::Command;
+use crate::sim::fill;
 use std::borrow::Cow;
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -134,6 +135,7 @@ impl Names {
             Actor::Node(node, 0) => Rc::clone(self.node(node)),
             Actor::Node(node, epoch) => Rc::from(format!("{}#{}", self.node(node), epoch + 1)),
             Actor::Client(client) => Rc::clone(self.client(client)),
+            fill::ACTOR => Rc::from(fill::ACTOR_NAME),
             Actor::Named(name) => {
                 Rc::clone(self.actors.get(usize::from(name)).unwrap_or(&self.unknown))
             }

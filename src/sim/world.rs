@@ -9,6 +9,7 @@ mod beginning;
 mod by_hand;
 mod connections;
 mod handle;
+mod initial;
 mod membership;
 mod placement;
 mod queue;
@@ -19,6 +20,7 @@ pub use ahead::Ahead;
 
 use super::client::Client;
 use super::faults::Faults;
+use super::fill::Filled;
 use super::flight::{Flight, FlightId};
 use super::names::Names;
 use super::random::Stream;
@@ -99,6 +101,7 @@ pub struct World {
     before_change: Option<Rc<BeforeChange>>,
     /// Membership changes queued behind the current one.
     waiting: Vec<ChangeRequest>,
+    filled: Filled,
 }
 
 impl World {
@@ -133,6 +136,7 @@ impl World {
             begun: ChangeRequest::default(),
             before_change: None,
             waiting: Vec::new(),
+            filled: Filled::default(),
         };
         world.schedule_anti_entropy(None);
         world.begin_gossip(None);

@@ -7,8 +7,9 @@ use crate::dynamo::clock::VectorClock;
 use crate::dynamo::ids::{ClientId, Endpoint, NodeId};
 use crate::dynamo::policy::{Policy, Quorum, QuorumMode, Topology};
 use crate::dynamo::quorum::level::{Level, Needed};
+use crate::dynamo::quorum::plan::Replica;
 use crate::dynamo::value::Value;
-use crate::limits::{BRANCHES_MAX, NODES_MAX, REPLICAS_MAX};
+use crate::limits::{BRANCHES_MAX, KEYS_MAX, NODES_MAX, REPLICAS_MAX};
 use crate::sim::command::{self, ClientOp, Command, Invocation, WriteContext};
 use crate::sim::world::{Health, Host};
 use crate::text::log;
@@ -19,6 +20,10 @@ impl Model {
     /// false if a puzzle forbids the command or a limit was reached.
     pub(in crate::app) fn act(&mut self, command: Command) -> bool {
         if !self.allows(&command) {
+            return false;
+        }
+        if !self.history.world().has_keys_for(&command) {
+            self.notify(Tone::Warning, log::too_many_keys(KEYS_MAX as usize));
             return false;
         }
         let (before, parent) = (self.history.current(), Rc::clone(self.history.branch_name()));
@@ -200,7 +205,8 @@ impl Model {
         let key = world.names().find_key(name)?.id;
         let holds = |host: &Host| {
             let store = host.node.store();
-            store.own().any(|(own, _)| own == key) || store.hinted().any(|(_, of, _)| of == key)
+            store.get(key, Replica::own(host.node.id())).is_some()
+                || store.hinted().any(|(_, of, _)| of == key)
         };
         let is_held = world.hosts().iter().any(holds);
         let lacks = world.hosts().get(usize::from(node.0)).is_some_and(|host| !holds(host));

@@ -114,7 +114,7 @@ impl Candidates<'_> {
         let listing = match &candidate.step.fact {
             Fact::Commanded(command) => match **command {
                 Command::Skew(..) => return vec![(Change::CorrectClocks, Listing::IfItDiffers)],
-                Command::Seed(_) => return Vec::new(),
+                Command::Seed(_) | Command::Fill(_) => return Vec::new(),
                 Command::Partition(_) | Command::Cut(..) => Listing::Expected,
                 _ => Listing::IfItDiffers,
             },

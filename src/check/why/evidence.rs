@@ -100,7 +100,7 @@ fn script(history: &History) -> Vec<Scripted> {
     let events = history.trace().iter().filter(|it| matches!(it.kind, TraceKind::Commanded(_)));
     for (event, Logged { command, after, .. }) in events.zip(history.commands()) {
         let (op, flight) = match **command {
-            Command::Invoke(_) | Command::Seed(_) => (ops.next(), None),
+            Command::Invoke(_) | Command::Seed(_) | Command::Fill(_) => (ops.next(), None),
             Command::Deliver(id) | Command::Drop(id) | Command::Handle(id, _) => {
                 // Old background messages are pruned from the trace, so ask the world.
                 (None, history.world_at(*after).in_hand(id).cloned())

@@ -10,6 +10,7 @@ use crate::dynamo::message::MessageKind;
 use crate::dynamo::note::Note;
 use crate::dynamo::version::{Record, Version};
 use crate::sim::command::Command;
+use crate::sim::fill;
 use crate::sim::ledger::OpRecord;
 use std::ops::Range;
 use std::rc::Rc;
@@ -25,8 +26,13 @@ impl<'a> Candidates<'a> {
             self.write.get_or_insert(op);
             let test = Change::Skip(vec![scripted.event]);
             self.add(write.invoked_event, Endpoint::Client(write.client), Fact::Wrote(op), [test]);
-        } else if let Command::Seed(seed) = &*scripted.command {
-            for node in seed.on.clone().unwrap_or_else(|| self.replicas(scripted.event)) {
+        } else {
+            let on = match &*scripted.command {
+                Command::Seed(seed) => seed.on.clone(),
+                Command::Fill(_) => None,
+                _ => return,
+            };
+            for node in on.unwrap_or_else(|| self.replicas(scripted.event)) {
                 self.add_command(scripted, node);
             }
         }
@@ -51,6 +57,13 @@ impl<'a> Candidates<'a> {
         let seed = self.run.commands_until(event).find(|one| {
             matches!(&*one.command, Command::Seed(seed) if names.find_key(&seed.key) == self.run.key)
         });
+        let name = self.run.key.map(|key| names.key(key.id));
+        let cart =
+            name.filter(|name| self.run.world.filled().has(name)).and_then(|it| fill::number(it));
+        let fills = self.run.commands_until(event).filter(|one| {
+            matches!(*one.command, Command::Fill(count) if cart.is_some_and(|cart| cart <= count))
+        });
+        let seed = seed.or_else(|| fills.last());
         match self.newest_write(event).map(|write| write.op).or(seed.and_then(|seed| seed.op)) {
             Some(op) => self.add_write(op),
             None => _ = self.add(event, place, Fact::NeverWritten, []),

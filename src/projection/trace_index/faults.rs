@@ -7,6 +7,7 @@ use crate::dynamo::policy::{Knob, Policy};
 use crate::scene::{Importance, LandmarkKind, NodeState};
 use crate::sim::command::{Command, Seed};
 use crate::sim::faults::{self, LinkEffect, LinkRule};
+use crate::sim::fill;
 use crate::sim::trace::TraceKind;
 use crate::text::log;
 use crate::text::terms::Terms;
@@ -35,6 +36,7 @@ impl TraceIndex {
             // Logged by the `Invoked` event.
             Command::Invoke(_) => return,
             Command::Seed(seed) => return self.on_seed(context, seed),
+            Command::Fill(count) => return self.on_fill(context, *count),
             Command::Set(policy) => return self.on_policy(context, policy),
             Command::Join(_) | Command::Leave(_) | Command::Replace(..) => {
                 return self.on_change(context, command);
@@ -144,6 +146,7 @@ impl TraceIndex {
             // Handled in `on_command`.
             Command::Invoke(_)
             | Command::Seed(_)
+            | Command::Fill(_)
             | Command::Set(_)
             | Command::Join(_)
             | Command::Leave(_)
@@ -194,6 +197,20 @@ impl TraceIndex {
         }
         let text = log::seeded(&seed.key, &log::value(&seed.value));
         self.push_line(context, Importance::Step, text);
+    }
+
+    /// Indexes the filled carts. They share one operation ID, and each is its key's first version.
+    fn on_fill(&mut self, context: &EventContext<'_>, count: u16) {
+        let (origin, carts) = (self.next_op, self.ledger.last_filled().to_vec());
+        self.next_op = OpId(origin.0 + 1);
+        for cart in &carts {
+            let seed = fill::seed(*cart, self.policy.has_clocks());
+            let Some(key) = context.names.find_key(&seed.key) else { continue };
+            let version = Rc::new(seed.version(self.policy.versioning, origin, context.at));
+            self.on_version(context, key.id, None, &version);
+            self.seeds.insert(key.id, seed);
+        }
+        self.push_line(context, Importance::Outcome, log::filled(count, carts.len()));
     }
 
     fn on_policy(&mut self, context: &EventContext<'_>, policy: &Policy) {

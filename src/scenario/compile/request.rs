@@ -12,6 +12,7 @@ use crate::dynamo::policy::{Replacing, Versioning};
 use crate::dynamo::quorum::level::{Needed, Required};
 use crate::dynamo::value::Value;
 use crate::limits::ITEMS_MAX;
+use crate::limits::KEYS_MAX;
 use crate::scenario::compiled::{ContextSource, Task};
 use crate::scenario::format::{self, Get, Merge, MergeWord, Put};
 use crate::scenario::place::Place;
@@ -142,6 +143,17 @@ pub(super) fn seed(scope: &mut Scope<'_>, seed: &format::Seed, place: &Place<'_>
     timestamp::check(scope, seed.timestamp, place);
     let timestamp_us = seed.timestamp.unwrap_or(Seed::OLDEST_US);
     Command::Seed(Seed { key, value, on, clock: known, dot, timestamp_us })
+}
+
+pub(super) fn fill(scope: &mut Scope<'_>, count: u32, place: &Place<'_>) -> Option<Command> {
+    let carts = u16::try_from(count).ok().filter(|_| (1..=KEYS_MAX).contains(&count));
+    if carts.is_none() {
+        scope.error(
+            place,
+            format!("can't store {count} carts; write a number from 1 to {KEYS_MAX}"),
+        );
+    }
+    carts.map(Command::Fill)
 }
 
 /// Compiles a write's context, or a reference to the operation that supplies it at run time.

@@ -6,12 +6,13 @@ use crate::dynamo::clock::Actor;
 use crate::dynamo::ids::{ClientId, Endpoint, NodeId};
 use crate::dynamo::policy::Policy;
 use crate::dynamo::ring::Ring;
-use crate::limits::NAME_BYTES_MAX;
+use crate::limits::{KEYS_MAX, NAME_BYTES_MAX};
 use crate::scenario::error::{Problems, unknown};
 use crate::scenario::expect::{OpIndex, Watched};
 use crate::scenario::format::{Action, Cluster, Step};
 use crate::scenario::place::Place;
 use crate::scenario::read::Unread;
+use crate::sim::fill;
 use crate::sim::names::{Names, composed};
 use crate::sim::setup::Network;
 use crate::sim::setup::Setup;
@@ -34,6 +35,8 @@ pub struct Scope<'a> {
     /// The keys that any step reads, writes or seeds.
     pub(super) used_keys: BTreeSet<String>,
     pub(super) keys: BTreeSet<Rc<str>>,
+    /// Whether any step is a fill.
+    fills: bool,
     /// The keys that each client has requested, and so may have versions to merge.
     pub(super) asked_for: BTreeSet<(ClientId, Rc<str>)>,
     /// Named operations by id.
@@ -87,6 +90,19 @@ fn keys_of(action: &Action) -> Vec<Option<&str>> {
     }
 }
 
+/// Returns the carts of the largest fill, including fills in trials.
+fn filled_carts(steps: &[&Step]) -> BTreeSet<Rc<str>> {
+    let trials = steps.iter().flat_map(|step| match &step.action {
+        Action::Expect(expect) => steps_of(expect),
+        _ => Vec::new(),
+    });
+    let counts = steps.iter().copied().chain(trials).filter_map(|step| match step.action {
+        Action::Fill(count) => u16::try_from(count.min(KEYS_MAX)).ok(),
+        _ => None,
+    });
+    (1..=counts.max().unwrap_or(0)).map(fill::name).collect()
+}
+
 impl<'a> Scope<'a> {
     pub(super) fn new(
         steps: &[&Step],
@@ -103,15 +119,17 @@ impl<'a> Scope<'a> {
             Some(first) => named.all(|other| other == first).then(|| Rc::from(first)),
         };
         let used = asked().filter_map(|key| key.or(default_key.as_deref()));
+        let carts = filled_carts(steps);
         Self {
-            used_keys: used.map(str::to_owned).collect(),
+            used_keys: used.chain(carts.iter().map(AsRef::as_ref)).map(str::to_owned).collect(),
+            fills: !carts.is_empty(),
             names: setup.names.clone(),
             policy: setup.policy.clone(),
             unread: Unread { cluster: unread.cluster || setup.names.nodes.is_empty(), ..unread },
             knows_steps,
             problems,
             default_key,
-            keys: BTreeSet::new(),
+            keys: carts,
             asked_for: BTreeSet::new(),
             ops: BTreeMap::new(),
             reads: BTreeSet::new(),
@@ -318,6 +336,7 @@ impl<'a> Scope<'a> {
         match self.find_endpoint(base) {
             Some(Endpoint::Node(node)) => Actor::Node(node, epoch),
             Some(Endpoint::Client(client)) => Actor::Client(client),
+            None if self.fills && name == fill::ACTOR_NAME => fill::ACTOR,
             None => {
                 let known = self.names.actors.iter().position(|actor| actor.as_ref() == name);
                 let at = known.unwrap_or_else(|| {

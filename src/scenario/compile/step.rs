@@ -67,6 +67,7 @@ fn task(scope: &mut Scope<'_>, action: &Action, place: &Place<'_>) -> Option<Tas
         Action::Get(get) => return Some(request::get(scope, get, place)),
         Action::Merge(merge) => return request::merge(scope, merge, place),
         Action::Seed(seed) => request::seed(scope, seed, place),
+        Action::Fill(count) => request::fill(scope, *count, place)?,
         Action::Crash(nodes) => Command::Crash(crashed(scope, nodes, place)),
         Action::Restart(nodes) => Command::Restart(restarted(scope, nodes, place)),
         Action::Pause(nodes) => Command::Pause(named(scope, nodes, place)),

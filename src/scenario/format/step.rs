@@ -11,6 +11,7 @@ use super::manual::{
 };
 use super::network::Conditions;
 use super::request::{Get, Merge, Put, Seed};
+use crate::limits::KEYS_MAX;
 use crate::scenario::kinds::{self, FromJson};
 use crate::scenario::words::FieldName;
 use crate::time::SimDuration;
@@ -131,6 +132,8 @@ pub enum Action {
     AntiEntropy(AntiEntropy),
     /// Purges expired tombstones on these nodes.
     Compact(Vec<String>),
+    /// Stores this many carts on their replicas, named `cart:1`, `cart:2` and so on.
+    Fill(#[schemars(range(min = 1, max = KEYS_MAX))] u32),
 }
 
 /// When to stop running.

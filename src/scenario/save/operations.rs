@@ -23,7 +23,7 @@ impl Operations {
 
     /// Sets the action's id if a later command refers to its operation.
     pub(super) fn name(&mut self, command: &Command, action: &mut Action) {
-        if !matches!(command, Command::Invoke(_) | Command::Seed(_)) {
+        if !matches!(command, Command::Invoke(_) | Command::Seed(_) | Command::Fill(_)) {
             return;
         }
         let op = OpId(self.next);

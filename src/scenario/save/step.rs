@@ -23,6 +23,7 @@ pub(super) fn action(names: &Names, command: &Command) -> Action {
     match command {
         Command::Invoke(invocation) => write.invoke(invocation),
         Command::Seed(seed) => Action::Seed(Box::new(write.seed(seed))),
+        Command::Fill(count) => Action::Fill(u32::from(*count)),
         Command::Crash(nodes) => Action::Crash(write.nodes(nodes)),
         Command::Restart(nodes) => Action::Restart(write.nodes(nodes)),
         Command::Pause(nodes) => Action::Pause(write.nodes(nodes)),

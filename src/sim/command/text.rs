@@ -13,6 +13,7 @@ impl Display for Command {
         match self {
             Self::Invoke(invocation) => invocation.fmt(formatter),
             Self::Seed(seed) => seed.fmt(formatter),
+            Self::Fill(count) => write!(formatter, "fill {count}"),
             Self::Crash(nodes) => write!(formatter, "crash {}", List(nodes)),
             Self::Restart(nodes) => write!(formatter, "restart {}", List(nodes)),
             Self::Wipe(nodes, key) => {

@@ -6,10 +6,7 @@ use crate::dynamo::membership::RingVersion;
 use crate::dynamo::message::Part;
 use crate::dynamo::node::{Input, Timer};
 use crate::dynamo::policy::{Policy, Topology};
-use crate::dynamo::quorum::plan::Replica;
-use crate::dynamo::reconcile;
-use crate::dynamo::version::Record;
-use crate::sim::command::{Command, Restoration, Seed};
+use crate::sim::command::{Command, Restoration};
 use crate::sim::flight::{Flight, FlightId, Loss};
 use crate::sim::trace::{Trace, TraceKind};
 use crate::time::SimTime;
@@ -28,9 +25,11 @@ impl World {
     }
 
     fn execute(&mut self, command: &Command, cause: u32, trace: &mut Trace) {
+        let carts = self.filled.follow(command);
         match command {
             Command::Invoke(invocation) => self.invoke(invocation, cause, trace),
             Command::Seed(seed) => self.seed(seed),
+            Command::Fill(_) => self.fill(&carts),
             Command::Crash(nodes) => self.for_each(nodes, cause, trace, Self::crash),
             Command::Restart(nodes) => self.for_each(nodes, cause, trace, Self::restart),
             Command::Pause(nodes) => self.for_each(nodes, cause, trace, Self::pause),
@@ -138,35 +137,6 @@ impl World {
     pub(super) fn key(&mut self, name: &str) -> Key {
         let known = self.names.find_key(name);
         known.unwrap_or_else(|| Rc::make_mut(&mut self.names).add_key(name))
-    }
-
-    fn seed(&mut self, seed: &Seed) {
-        let key = self.key(&seed.key);
-        let op = OpId(self.next_op);
-        self.next_op += 1;
-        let version = Rc::new(seed.version(self.cluster.policy.versioning, op, self.now));
-        let record = Rc::new(Record {
-            clock: seed.clock.clone(),
-            siblings: vec![version],
-            ..Record::default()
-        });
-        let (n, policy) = (self.cluster.policy.quorum.n, &self.cluster.policy);
-        let (versioning, has_leaders) = (policy.versioning_of_copies(), policy.has_leaders());
-        let on = seed.on.clone().unwrap_or_else(|| self.cluster.view.ring.primaries(key, n));
-        for node in on {
-            if let Some(host) = self.hosts.get_mut(usize::from(node.0)) {
-                let store = Rc::make_mut(&mut host.node).store_mut();
-                let replica = Replica::own(node);
-                // Existing versions become siblings, unless one supersedes the other.
-                let (_, whole) = store.absorb(versioning, key, replica, &record);
-                if has_leaders && whole.siblings.len() > 1 {
-                    store.put(key, replica, Rc::new(reconcile::one_version(&whole)));
-                }
-            }
-        }
-        for host in &mut self.hosts {
-            Rc::make_mut(&mut host.node).has_counted(key.id, &seed.clock);
-        }
     }
 
     fn crash(&mut self, node: NodeId, cause: u32, trace: &mut Trace) {

@@ -168,6 +168,7 @@ impl Wording<'_> {
         let node = |node| self.names.node(node);
         match *command {
             Command::Seed(ref seed) => format!("{who} started with {}.", quoted(&seed.value)),
+            Command::Fill(_) => format!("{who} started with a copy of this cart."),
             Command::Wipe(..) => format!("A disk wipe erased the data on {who}."),
             Command::Restore(ref disks) => {
                 format!("{who} went back to a backup taken at {}.", moment(disks.as_of))

@@ -1,0 +1,95 @@
+//! The carts that [`Command::Fill`] stores. Which carts those are follows from the earlier commands alone, so
+//! the world, the ledger and the checkers agree without asking each other.
+
+use super::command::{ClientOp, Command, Seed};
+use crate::dynamo::clock::{Actor, Dot, VectorClock};
+use crate::dynamo::value::Value;
+use crate::limits::KEYS_MAX;
+use crate::time::SimTime;
+use std::collections::BTreeSet;
+use std::rc::Rc;
+
+const PREFIX: &str = "cart:";
+const ITEMS: [&str; 7] = ["tea", "rice", "jam", "soap", "figs", "oats", "salt"];
+
+/// The writer of every filled cart. No scenario has enough named actors to reach its number.
+pub(crate) const ACTOR: Actor = Actor::Named(u16::MAX);
+pub(crate) const ACTOR_NAME: &str = "fill";
+pub(crate) const DOT: Dot = Dot { actor: ACTOR, counter: 1 };
+
+pub(crate) fn name(cart: u16) -> Rc<str> {
+    Rc::from(format!("{PREFIX}{cart}"))
+}
+
+/// Returns the cart's number, if a fill can store a key of this name.
+pub(crate) fn number(key: &str) -> Option<u16> {
+    let digits = key.strip_prefix(PREFIX).filter(|digits| !digits.starts_with(['0', '+']))?;
+    digits.parse().ok().filter(|cart| u32::from(*cart) <= KEYS_MAX)
+}
+
+/// Returns a cart's contents: one or two items.
+pub(crate) fn value(cart: u16) -> Value {
+    let (cart, kinds) = (usize::from(cart), ITEMS.len());
+    Value::cart([ITEMS[cart % kinds], ITEMS[cart / kinds % kinds]])
+}
+
+/// Returns the seed that a fill amounts to for one cart.
+pub(crate) fn seed(cart: u16, has_clocks: bool) -> Seed {
+    let dot = has_clocks.then_some(DOT);
+    let mut clock = VectorClock::new();
+    dot.into_iter().for_each(|dot| clock.learn(dot, SimTime::ZERO));
+    Seed {
+        key: name(cart),
+        value: value(cart),
+        on: None,
+        clock,
+        dot,
+        timestamp_us: Seed::OLDEST_US,
+    }
+}
+
+/// The carts that a run's fills have stored so far.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(crate) struct Filled {
+    /// The largest count of any fill.
+    count: u16,
+    /// The carts that were written or seeded before a fill reached them.
+    taken: Rc<BTreeSet<u16>>,
+}
+
+impl Filled {
+    /// Takes note of the run's next command, and returns the carts that it stores, in order.
+    pub(crate) fn follow(&mut self, command: &Command) -> Vec<u16> {
+        let count = if let Command::Fill(count) = command { *count } else { 0 };
+        let carts = self.missing(count).collect();
+        self.note(command);
+        carts
+    }
+
+    /// Takes note of the run's next command.
+    pub(crate) fn note(&mut self, command: &Command) {
+        let written = match command {
+            Command::Fill(count) => return self.count = self.count.max(*count),
+            Command::Seed(seed) => number(&seed.key),
+            Command::Invoke(asked) if !matches!(asked.operation, ClientOp::Get { .. }) => {
+                number(&asked.key)
+            }
+            _ => None,
+        };
+        if let Some(cart) = written.filter(|cart| *cart > self.count && !self.taken.contains(cart))
+        {
+            Rc::make_mut(&mut self.taken).insert(cart);
+        }
+    }
+
+    /// Returns the carts that a fill of `count` would store now.
+    fn missing(&self, count: u16) -> impl Iterator<Item = u16> {
+        let carts = (self.count..count).map(|before| before + 1);
+        carts.filter(|cart| u32::from(*cart) <= KEYS_MAX && !self.taken.contains(cart))
+    }
+
+    /// Returns true if a fill stored this key.
+    pub(crate) fn has(&self, key: &str) -> bool {
+        number(key).is_some_and(|cart| cart <= self.count && !self.taken.contains(&cart))
+    }
+}

@@ -1,0 +1,63 @@
+//! What the ledger knows about initial data: seeds and fills.
+
+use super::Ledger;
+use crate::dynamo::clock::Dot;
+use crate::dynamo::ids::OpId;
+use crate::sim::command::Command;
+use crate::sim::fill::{self, Filled};
+use std::rc::Rc;
+
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(super) struct InitialData {
+    /// The key and dot of each seeded version.
+    seeds: Vec<(Rc<str>, Dot)>,
+    filled: Filled,
+    /// The carts that the last fill stored, in order.
+    last_filled: Vec<u16>,
+    /// The cart that the last command asked for, unless it's filled already.
+    asked: Option<u16>,
+    /// The requests for carts that weren't filled at the time.
+    early: Vec<(u16, OpId)>,
+}
+
+impl InitialData {
+    /// Takes note of the request that the last command started.
+    pub(super) fn note_request(&mut self, op: OpId) {
+        self.early.extend(self.asked.take().map(|cart| (cart, op)));
+    }
+}
+
+impl Ledger {
+    /// Returns the dots of a key's seeded versions.
+    pub fn seeds<'a>(&'a self, key: &'a str) -> impl Iterator<Item = Dot> + 'a {
+        let seeds = self.initial.seeds.iter().filter(move |(name, _)| name.as_ref() == key);
+        seeds.map(|(_, dot)| *dot).chain(self.initial.filled.has(key).then_some(fill::DOT))
+    }
+
+    pub(crate) fn last_filled(&self) -> &[u16] {
+        &self.initial.last_filled
+    }
+
+    pub(super) fn read_initial(&mut self, command: &Command) {
+        let initial = &mut self.initial;
+        let carts = initial.filled.follow(command);
+        match command {
+            Command::Seed(seed) => {
+                initial.seeds.extend(seed.dot.map(|dot| (Rc::clone(&seed.key), dot)));
+            }
+            Command::Invoke(asked) => {
+                initial.asked =
+                    fill::number(&asked.key).filter(|_| !initial.filled.has(&asked.key));
+            }
+            Command::Fill(_) => {
+                // A cart's history starts with the fill. Reads before it were right to find nothing.
+                let early = initial.early.iter();
+                for (_, op) in early.filter(|(cart, _)| carts.binary_search(cart).is_ok()) {
+                    self.ops.entry(*op).and_modify(|read| read.is_partial = true);
+                }
+                initial.last_filled = carts;
+            }
+            _ => {}
+        }
+    }
+}
