@@ -201,6 +201,10 @@ impl Names {
         self.keys.get(key.0 as usize).map_or(&self.unknown, |(name, _)| name)
     }
 
+    pub(crate) fn key_count(&self) -> usize {
+        self.keys.len()
+    }
+
     /// Returns all keys in order of first use.
     pub fn keys(&self) -> impl Iterator<Item = (&Rc<str>, Key)> {
         self.keys.iter().map(|(name, key)| (name, *key))

@@ -12,6 +12,7 @@ use crate::dynamo::quorum::plan::Replica;
 use crate::dynamo::version::Record;
 use crate::time::SimDuration;
 use std::collections::{BTreeMap, BTreeSet};
+use std::ops::RangeInclusive;
 use std::rc::Rc;
 
 /// The maximum number of keys in flight.
@@ -50,13 +51,18 @@ impl Moves {
 
     /// Returns true if all new owners have received the key.
     fn has_all_of(&self, key: KeyId) -> bool {
-        let of_key = |at: &(KeyId, NodeId)| at.0 == key;
-        self.moved.iter().any(of_key) && !self.owed.keys().any(of_key)
+        self.moved.range(pairs_of(key)).next().is_some()
+            && self.owed.range(pairs_of(key)).next().is_none()
     }
 
     pub(super) fn crash(&mut self) {
         *self = Self::default();
     }
+}
+
+/// Returns the range that holds a key's entries in a map sorted by key and node.
+fn pairs_of(key: KeyId) -> RangeInclusive<(KeyId, NodeId)> {
+    (key, NodeId(0))..=(key, NodeId(u16::MAX))
 }
 
 impl Node {
@@ -81,7 +87,7 @@ impl Node {
                 || heirs.iter().all(|heir| before.moved.contains(&(key.id, *heir)));
             if may_forget && has_arrived {
                 self.store.remove(key.id, Replica::own(self.id));
-                for (_, counted) in self.counted.iter_mut().filter(|((of, _), _)| *of == key.id) {
+                for (_, counted) in self.counted.range_mut(pairs_of(key.id)) {
                     counted.counter = FORGOTTEN;
                 }
                 effects.note(Note::Forgot { key: key.id, replica: Replica::own(self.id) });
@@ -121,7 +127,9 @@ impl Node {
         let n = env.cluster.policy.quorum.n;
         let knows = self.knows_what_is_stray();
         let moves = Rc::make_mut(&mut self.moves);
-        moves.moved.retain(|(moved, _)| *moved != key.id);
+        while let Some(at) = moves.moved.range(pairs_of(key.id)).next().copied() {
+            moves.moved.remove(&at);
+        }
         moves.flying.retain(|(flying, _)| *flying != key.id);
         let heirs = self.view.heirs(self.id, key, n);
         if heirs.is_empty() || !knows {

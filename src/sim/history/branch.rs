@@ -1,8 +1,7 @@
 //! One branch of a run. It stores its commands and trace, and can replay to any step.
 
-use super::checkpoints::Checkpoints;
+use super::checkpoints::{self, Checkpoints};
 use super::{BranchId, Cursor, Logged};
-use crate::limits::CHECKPOINT_STEPS;
 use crate::sim::thin::RECENT_EVENTS;
 use crate::sim::trace::{Trace, TraceEvent, place};
 use crate::sim::world::World;
@@ -123,7 +122,7 @@ impl Branch {
         let news = &self.trace.events()[self.counted..];
         let mut bytes = news.iter().map(TraceEvent::bytes).sum();
         self.counted = self.trace.events().len();
-        if self.steps.is_multiple_of(CHECKPOINT_STEPS) {
+        if self.steps.is_multiple_of(checkpoints::steps_between(here)) {
             bytes += self.checkpoints.push(here);
         }
         bytes
@@ -131,7 +130,7 @@ impl Branch {
 
     /// Returns true if enough events or checkpoints have accumulated to thin the older ones.
     pub fn is_due(&self, checkpoint_budget: u64) -> bool {
-        if !self.steps.is_multiple_of(CHECKPOINT_STEPS) {
+        if !self.checkpoints.ends_at(self.steps) {
             return false;
         }
         let events = self.checkpoints.newest_trace_length().saturating_sub(self.trace.whole_from());

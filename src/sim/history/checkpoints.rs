@@ -6,6 +6,16 @@ use crate::sim::trace::Summary;
 use crate::sim::world::World;
 use std::rc::Rc;
 
+/// The most keys for which checkpoints are [`CHECKPOINT_STEPS`] apart.
+const DENSE_KEYS_MAX: u64 = 256;
+
+/// Returns the steps between recent checkpoints, a power of two. Each checkpoint copies the stores of busy
+/// nodes, so the distance grows with the keys. Otherwise moving all keys would cost their number squared.
+pub(super) fn steps_between(world: &World) -> u64 {
+    let keys = world.names().key_count() as u64;
+    CHECKPOINT_STEPS * keys.div_ceil(DENSE_KEYS_MAX).next_power_of_two()
+}
+
 #[derive(Clone, Debug)]
 pub(super) struct Checkpoint {
     pub world: Rc<World>,
@@ -37,6 +47,11 @@ impl Checkpoints {
 
     pub fn first(&self) -> &Rc<World> {
         &self.list[0].world
+    }
+
+    /// Returns true if the newest checkpoint was taken after exactly this many steps.
+    pub fn ends_at(&self, steps: u64) -> bool {
+        self.list.last().is_some_and(|last| last.world.steps() == steps)
     }
 
     /// Returns the last checkpoint that satisfies `is_before`, which must hold for a prefix of the list.

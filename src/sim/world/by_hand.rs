@@ -4,6 +4,7 @@
 use super::{Health, Host, World};
 use crate::dynamo::ids::{Endpoint, NodeId};
 use crate::dynamo::node::{Input, Timer};
+use crate::sim::flight::FlightId;
 use crate::sim::trace::Trace;
 
 impl World {
@@ -16,7 +17,7 @@ impl World {
 
     /// Delivers the held messages in order, starting at ID `first` and including any messages they trigger.
     pub(super) fn deliver_held_from(&mut self, first: u64, trace: &mut Trace) {
-        while let Some(flight) = self.held.keys().find(|id| id.0 >= first).copied() {
+        while let Some(flight) = self.held.range(FlightId(first)..).next().map(|(id, _)| *id) {
             if let Some(flight) = self.held.remove(&flight) {
                 self.arrive(&flight, trace);
             }

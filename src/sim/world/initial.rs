@@ -23,7 +23,7 @@ impl World {
             Command::Invoke(asked) => usize::from(is_new(&asked.key)),
             _ => 0,
         };
-        new == 0 || self.names.keys().count() + new <= KEYS_MAX as usize
+        new == 0 || self.names.key_count() + new <= KEYS_MAX as usize
     }
 
     pub(super) fn seed(&mut self, seed: &Seed) {
