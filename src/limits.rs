@@ -26,6 +26,8 @@ pub const COUNTER_MAX: u64 = 1 << 48;
 pub const GROUPS_MAX: u32 = 16;
 /// Keys per run.
 pub const KEYS_MAX: u32 = 4_096;
+/// The most keys that the page names one by one. It counts them if there are more.
+pub(crate) const KEYS_NAMED_MAX: usize = 8;
 /// The longest a run may last, in simulated microseconds: a thousand years.
 pub const RUN_US_MAX: u64 = 31_557_600_000 * 1_000_000;
 /// The shortest period for recurring work such as anti-entropy, in simulated microseconds.

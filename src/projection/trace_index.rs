@@ -112,6 +112,8 @@ pub struct TraceIndex {
     mergers: BTreeSet<OpId>,
     /// The leaders that have given up on semi-synchronous replication.
     unwaiting: BTreeSet<NodeId>,
+    /// The keys whose last exchange found too many differences to log each repair as a step.
+    mended_in_bulk: BTreeSet<KeyId>,
 }
 
 /// The event being indexed and the trace around it.
@@ -161,6 +163,7 @@ impl TraceIndex {
             conflicts: BTreeSet::new(),
             mergers: BTreeSet::new(),
             unwaiting: BTreeSet::new(),
+            mended_in_bulk: BTreeSet::new(),
         }
     }
 

@@ -4,7 +4,8 @@ use super::{EventContext, TraceIndex};
 use crate::dynamo::ids::NodeId;
 use crate::dynamo::message::Message;
 use crate::dynamo::note::Note;
-use crate::scene::Importance;
+use crate::limits::KEYS_NAMED_MAX;
+use crate::scene::{Importance, LandmarkKind};
 use crate::sim::trace::TraceKind;
 use crate::text::log;
 use std::rc::Rc;
@@ -26,7 +27,21 @@ impl TraceIndex {
             Note::KeysDiffer { keys, .. } if keys.is_empty() => {
                 (Importance::Outcome, log::agree(node, peer))
             }
+            Note::KeysDiffer { keys, .. } if keys.len() > KEYS_NAMED_MAX => {
+                self.mended_in_bulk.extend(keys.iter());
+                (Importance::Step, log::many_keys_differ(node, peer, keys.len()))
+            }
+            Note::ExchangeDone { keys, .. } if *keys as usize > KEYS_NAMED_MAX => {
+                let text = log::exchange_done(node, peer, *keys);
+                return self.push_landmark(
+                    context,
+                    Importance::Outcome,
+                    LandmarkKind::Repaired,
+                    text,
+                );
+            }
             Note::KeysDiffer { keys, .. } => {
+                keys.iter().for_each(|key| _ = self.mended_in_bulk.remove(key));
                 let keys: Vec<&Rc<str>> = keys.iter().map(|key| context.names.key(*key)).collect();
                 (Importance::Step, log::keys_differ(node, peer, &keys))
             }

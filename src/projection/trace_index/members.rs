@@ -6,9 +6,11 @@ use super::{EventContext, TraceIndex};
 use crate::dynamo::ids::{KeyId, NodeId};
 use crate::dynamo::note::Note;
 use crate::dynamo::policy::Topology;
+use crate::limits::KEYS_NAMED_MAX;
 use crate::scene::{CardTone, Importance, LandmarkKind};
 use crate::sim::command::Command;
 use crate::text::log;
+use std::collections::BTreeMap;
 
 #[derive(Debug, Default)]
 pub struct MemberChanges {
@@ -20,6 +22,8 @@ pub struct MemberChanges {
     commands: Vec<(u32, NodeId)>,
     /// The event of each key's arrival at a new replica.
     moves: Vec<(u32, KeyId, NodeId)>,
+    /// The keys that each node has handed to each other node, and that no line has summed up yet.
+    handed: BTreeMap<NodeId, BTreeMap<NodeId, usize>>,
 }
 
 impl MemberChanges {
@@ -65,6 +69,10 @@ impl TraceIndex {
             _ => return,
         };
         let node = node.filter(|node| usize::from(node.0) < context.names.nodes.len());
+        if self.members.endings.is_empty() {
+            // Stray copies that moved between two changes belong to neither.
+            self.members.handed.clear();
+        }
         self.members.endings.push(ending);
         self.members.commands.extend(node.map(|node| (context.event, node)));
         self.push_landmark(context, Importance::Outcome, LandmarkKind::Members, text);
@@ -86,11 +94,22 @@ impl TraceIndex {
             }
             Note::Moved { key, to } => {
                 let text = log::moved(name, context.names.key(*key), context.node(*to));
-                self.members.last_move = Some(text.clone());
                 self.members.moves.push((context.event, *key, *to));
-                (Importance::Step, text)
+                if self.versions.len() > KEYS_NAMED_MAX {
+                    *self.members.handed.entry(node).or_default().entry(*to).or_default() += 1;
+                    (Importance::Detail, text)
+                } else {
+                    self.members.last_move = Some(text.clone());
+                    (Importance::Step, text)
+                }
             }
-            Note::MovesDone(_) => (Importance::Detail, log::moves_done(name)),
+            Note::MovesDone(_) => match self.members.handed.remove(&node) {
+                Some(handed) => {
+                    let heirs: Vec<_> = handed.keys().map(|heir| context.node(*heir)).collect();
+                    (Importance::Step, log::moved_many(name, handed.values().sum(), &heirs))
+                }
+                None => (Importance::Detail, log::moves_done(name)),
+            },
             Note::Forgot { key, .. } => {
                 (Importance::Detail, log::forgot(name, context.names.key(*key)))
             }
@@ -115,6 +134,7 @@ impl TraceIndex {
     }
 
     fn on_ring_changed(&mut self, context: &EventContext<'_>, is_settled: bool) {
+        self.members.handed.clear();
         let endings =
             if is_settled { std::mem::take(&mut self.members.endings) } else { Vec::new() };
         let text = match (&endings[..], self.members.last_move.take()) {

@@ -242,6 +242,9 @@ impl TraceIndex {
                 let text = log::hint_stored(node, name, context.node(replica.primary));
                 self.push_landmark(context, Importance::Step, LandmarkKind::HintStored, text);
             }
+            (None, false) if context.follows_exchange() && self.mended_in_bulk.contains(&key) => {
+                self.push_line(context, Importance::Detail, log::mended(node, name));
+            }
             (None, false) if context.follows_exchange() => {
                 self.push_landmark(
                     context,

@@ -25,3 +25,12 @@ pub(crate) fn filled(asked: u16, new: usize) -> String {
 pub(crate) fn too_many_keys(most: usize) -> String {
     format!("A run can have at most {}. Use the ones it has, or start over.", many(most, "key"))
 }
+
+pub(crate) fn moved_many<T: AsRef<str>>(node: &str, keys: usize, heirs: &[T]) -> String {
+    let to = if heirs.len() > 3 { many(heirs.len(), "node") } else { super::list(heirs) };
+    format!("{node} handed {} to {to}.", many(keys, "key"))
+}
+
+pub(crate) fn many_keys_differ(node: &str, peer: &str, keys: usize) -> String {
+    super::keys_differ(node, peer, &[many(keys, "key")])
+}
