@@ -12,6 +12,7 @@ mod clients;
 mod clocks;
 mod flights;
 pub(crate) mod headline;
+mod key_count;
 mod labels;
 mod layout;
 mod links;

@@ -207,6 +207,10 @@ impl Store {
         self.own.iter().map(|(key, kept)| (*key, &kept.record))
     }
 
+    pub(crate) fn own_count(&self) -> usize {
+        self.own.len()
+    }
+
     /// Returns the node's own copies with their ring positions, sorted by key.
     pub fn placed(&self) -> impl Iterator<Item = (Key, &Rc<Record>)> {
         self.own.iter().map(|(id, kept)| (Key { id: *id, position: kept.position }, &kept.record))

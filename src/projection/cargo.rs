@@ -1,6 +1,7 @@
 //! What a message carries, as texts for its pill and its arrow.
 
 use super::chip::gist;
+use super::key_count;
 use super::live_versions::{LiveVersions, Source};
 use super::messages::label;
 use super::trace_index::TraceIndex;
@@ -8,6 +9,7 @@ use crate::dynamo::message::{Envelope, ExchangeStep, Message, RequestBody};
 use crate::scene::{FlightLabel, HeldValue, RequestKind, RequestOutcome};
 use crate::sim::world::World;
 use crate::text::page::{self, carts};
+use std::rc::Rc;
 
 /// A message with more siblings than this shows their number.
 const SIBLINGS_MAX: usize = 3;
@@ -39,6 +41,18 @@ pub fn carried(
     let few = record.filter(|record| record.siblings.len() <= SIBLINGS_MAX);
     let source = Source { index, world, key: key.id };
     few.map(|record| live.values(source, &record.siblings)).unwrap_or_default()
+}
+
+/// Returns the key of a transfer or repair in a run with many keys, unless it's the key on the stage. Its
+/// values would pass for versions of that key.
+pub(super) fn other_key<'a>(
+    world: &'a World,
+    message: &Message,
+    shown: &str,
+) -> Option<&'a Rc<str>> {
+    let key = message.key().filter(|_| message.op().is_none() && key_count::has_many(world))?;
+    let names = world.names();
+    (names.find_key(shown) != Some(key)).then(|| names.key(key.id))
 }
 
 /// Lists the values in full.

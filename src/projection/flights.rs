@@ -104,7 +104,7 @@ impl Preparing<'_> {
         // Skip this if there are too many messages to draw pills.
         if prepared.len() <= PILLS_MAX {
             for this in &mut prepared {
-                self.choose_text(world, this);
+                self.choose_text(world, &selection.key, this);
             }
         }
         prepared
@@ -134,14 +134,20 @@ impl Preparing<'_> {
     }
 
     /// Gives a pill the longest text that its route has room for, and finds where it's readable.
-    fn choose_text(&self, world: &World, this: &mut Prepared) {
+    fn choose_text(&self, world: &World, shown_key: &str, this: &mut Prepared) {
         let message = (&this.flight.envelope.message, &this.label);
-        this.values = cargo::carried(self.index, world, self.live, message);
-        this.cargo = (!this.values.is_empty()).then(|| cargo::whole(&this.values).into());
+        let texts = if let Some(key) = cargo::other_key(world, message.0, shown_key) {
+            this.cargo = Some(Rc::clone(key));
+            vec![carts::of_other_key(&this.label, key)]
+        } else {
+            this.values = cargo::carried(self.index, world, self.live, message);
+            this.cargo = (!this.values.is_empty()).then(|| cargo::whole(&this.values).into());
+            cargo::texts(&this.label, &this.values)
+        };
         let clear = |pill| this.route.clear_part(pill, self.layout.stage(), self.obstacles);
         let length = |clear: Option<(f64, f64)>| clear.map_or(0.0, |(first, last)| last - first);
         let mut options = Vec::new();
-        for text in cargo::texts(&this.label, &this.values) {
+        for text in texts {
             let text =
                 if this.status == FlightStatus::Doomed { carts::doomed(&text) } else { text };
             let pill = pill_size(self.layout, &text);

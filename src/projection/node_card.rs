@@ -6,7 +6,7 @@ use super::layout::Layout;
 use super::pen::Pen;
 use super::typeset::Font;
 use crate::scene::{
-    Anchor, Area, CardForm, HeldValue, Mark, NodeStatus, Point, RequestOutcome, Role,
+    Anchor, Area, CardForm, HeldValue, KeyCount, Mark, NodeStatus, Point, RequestOutcome, Role,
 };
 use crate::text::page;
 use std::rc::Rc;
@@ -20,6 +20,7 @@ pub struct CardContent<'a> {
     /// Label for the node's position in the preference list.
     pub place: Option<String>,
     pub leads: bool,
+    pub key_count: Option<KeyCount>,
 }
 
 fn status_role(status: &NodeStatus) -> Role {
@@ -121,6 +122,9 @@ impl Pen<'_> {
         let left = self.name(content.name, y, (27.0, 14.5), content.leads);
         let room = Area { left, top: 0, width: area.right() - self.units(8.0) - left, height: 0 };
         match content.holds {
+            [] if content.status.is_some() => {
+                self.key_count(content, Point { x: left, y }, room.right())
+            }
             [] => {}
             [only] if content.more == 0 => self.only_version(only, y, room),
             several => {
@@ -177,9 +181,18 @@ impl Pen<'_> {
     }
 
     fn status(&mut self, content: &CardContent<'_>, font: Font, at: Point, right: i32) {
-        let Some(status) = content.status else { return };
+        let Some(status) = content.status else { return self.key_count(content, at, right) };
         let text = font.fitted(&page::status_of(content.name, status), right - at.x);
         self.text(font, &text, at, Anchor::Start, status_role(status));
+    }
+
+    /// Draws the number of keys, if the run has many and the number fits.
+    fn key_count(&mut self, content: &CardContent<'_>, at: Point, right: i32) {
+        let font = self.font(if self.layout.form == CardForm::Card { 12.0 } else { 11.0 }, 600);
+        let mut texts = content.key_count.into_iter().flat_map(page::carts::key_counts);
+        if let Some(text) = texts.find(|text| font.width(text) <= right - at.x) {
+            self.text(font, &text, at, Anchor::Start, Role::Status);
+        }
     }
 
     /// Draws several versions or cells in one line: side by side if they fit, or else their number.
@@ -218,8 +231,15 @@ impl Pen<'_> {
         let at = Point { x: left + self.units(1.0), y };
         let status = content.status.filter(|status| !matches!(status, NodeStatus::Answered(_)));
         match (status, &content.place) {
-            (Some(_), _) => self.status(content, font, at, right),
+            (Some(_), _) => {
+                self.status(content, font, at, right);
+                if content.holds.is_empty() {
+                    self.key_count(content, Point { y: area.top + self.units(12.0), ..at }, right);
+                }
+            }
             (None, Some(place)) => {
+                let x = at.x + font.width(place) + self.units(5.0);
+                self.key_count(content, Point { x, y }, right);
                 self.text(
                     font,
                     &font.shortened(place, right - at.x),
@@ -228,7 +248,7 @@ impl Pen<'_> {
                     Role::Place,
                 );
             }
-            (None, None) => {}
+            (None, None) => self.key_count(content, at, right),
         }
     }
 

@@ -161,7 +161,9 @@ impl NodesDrawing<'_> {
         let status = view.of(host, coordinator, unread, &kept_for);
         let role = leader_role(self.world, host, self.key);
         let area = self.layout.nodes.get(usize::from(id.0)).copied().unwrap_or_default();
+        let key_count = super::key_count::of(self.world, host);
         let content = CardContent {
+            key_count,
             name: names.node(id),
             holds: &holds,
             more,
@@ -186,6 +188,7 @@ impl NodesDrawing<'_> {
             replica,
             holds,
             more,
+            key_count,
             gauge: coordinator.map(|one| one.gauge.clone()),
             status,
             suspected_by: view.suspected_by(id),

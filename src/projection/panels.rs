@@ -175,6 +175,7 @@ pub fn node(world: &World, key: Key, node: u16) -> Option<NodePanel> {
                 )
             })
             .collect(),
+        key_count: super::key_count::of(world, host),
         hints: store
             .hinted()
             .map(|(primary, key, _)| (primary, key))

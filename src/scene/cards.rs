@@ -72,6 +72,14 @@ pub enum NodeStatus {
     LogsFor(Vec<Rc<str>>),
 }
 
+/// How many keys a node stores as a replica.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct KeyCount {
+    pub keys: usize,
+    /// Whether the run was filled with carts.
+    pub are_carts: bool,
+}
+
 /// A node on the stage.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct NodeGlyph {
@@ -92,6 +100,8 @@ pub struct NodeGlyph {
     pub holds: Vec<HeldValue>,
     /// Number of siblings omitted from `holds`.
     pub more: u32,
+    /// `None` in a run with few keys.
+    pub key_count: Option<KeyCount>,
     /// Quorum progress, if it's coordinating.
     pub gauge: Option<Gauge>,
     pub status: Option<NodeStatus>,

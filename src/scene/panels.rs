@@ -410,6 +410,8 @@ pub struct NodePanel {
     pub share_thousandths: u32,
     /// Stored keys and their sibling counts.
     pub keys: Vec<(Rc<str>, u32)>,
+    /// Shown instead of `keys`, in a run with many keys.
+    pub key_count: Option<super::KeyCount>,
     /// Stored hints as (target, key).
     pub hints: Vec<(Rc<str>, Rc<str>)>,
     /// Whether `hints` are entries of a leader's log.

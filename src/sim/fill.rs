@@ -88,6 +88,11 @@ impl Filled {
         carts.filter(|cart| u32::from(*cart) <= KEYS_MAX && !self.taken.contains(cart))
     }
 
+    /// Returns true if the run has had a fill.
+    pub(crate) fn is_used(&self) -> bool {
+        self.count > 0
+    }
+
     /// Returns true if a fill stored this key.
     pub(crate) fn has(&self, key: &str) -> bool {
         number(key).is_some_and(|cart| cart <= self.count && !self.taken.contains(&cart))

@@ -1,7 +1,8 @@
 //! Text for the carts on cards and messages.
 
 use super::{clock_event, time_stamp, unseen};
-use crate::scene::{FlightLabel, HeldValue, VersionClock};
+use crate::scene::{FlightLabel, HeldValue, KeyCount, VersionClock};
+use crate::text::log;
 use crate::text::terms::LOG_ENTRY;
 
 /// Stands for the items or versions that don't fit.
@@ -40,6 +41,30 @@ pub(crate) fn described(cart: &HeldValue) -> String {
 /// Labels a card that has no room for its versions.
 pub(crate) fn version_count(count: usize) -> [String; 2] {
     [format!("{count} versions"), format!("{count} carts")]
+}
+
+/// Says how many keys a node stores, as in "148 carts".
+pub(crate) fn key_count(count: KeyCount) -> String {
+    log::many(count.keys, if count.are_carts { "cart" } else { "key" })
+}
+
+/// Returns the wordings of [`key_count`] for a card, longest first.
+pub(crate) fn key_counts(count: KeyCount) -> [String; 2] {
+    [key_count(count), format!("×{}", count.keys)]
+}
+
+/// Labels a message about a key other than the one on the stage.
+pub(crate) fn of_other_key(label: &FlightLabel, key: &str) -> String {
+    match label {
+        FlightLabel::Stored => format!("{key} {}", super::flight(label)),
+        _ => key.to_owned(),
+    }
+}
+
+/// Ends a list of keys that was cut short.
+#[cfg(target_arch = "wasm32")]
+pub(crate) fn more_keys(count: usize) -> String {
+    format!("and {}", log::many(count, "more key"))
 }
 
 /// Returns what goes before a message's values, longest first. Plain writes and answers need nothing.

@@ -262,7 +262,8 @@ pub fn node_contents(node: &NodeGlyph) -> String {
     let carts = node.holds.iter().map(super::carts::described);
     let status =
         node.status.iter().flat_map(|status| status_of(&node.name, status).into_iter().next());
-    carts.chain(status).collect::<Vec<String>>().join("; ")
+    let count = node.key_count.map(|count| format!("stores {}", super::carts::key_count(count)));
+    carts.chain(status).chain(count).collect::<Vec<String>>().join("; ")
 }
 
 #[must_use]

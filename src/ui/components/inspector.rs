@@ -89,6 +89,10 @@ fn node_card(node: &NodePanel, props: &NodeInspectorProps, link: &AppLink) -> Ht
 /// Renders the usual rows: ring share, ring version, keys, hints or log entries, and suspects.
 fn node_facts(node: &NodePanel) -> Html {
     let keys = node.keys.iter().map(|(key, siblings)| page::stored_key(key, *siblings));
+    let keys = match node.key_count {
+        Some(count) => text(page::carts::key_count(count)),
+        None => listed(keys, labels::NODE_NO_KEYS),
+    };
     let hints = node.hints.iter().map(|(primary, key)| page::kept_hint(primary, key));
     let suspects = node.suspects.iter().map(|name| name.to_string());
     let ring = [
@@ -99,7 +103,7 @@ fn node_facts(node: &NodePanel) -> Html {
     html! {
         <>
             { for ring.into_iter().filter(|_| node.has_ring) }
-            { fact(labels::NODE_KEYS, listed(keys, labels::NODE_NO_KEYS)) }
+            { fact(labels::NODE_KEYS, keys) }
             { fact(kept_for, listed(hints, labels::NODE_NO_HINTS)) }
             { fact(labels::NODE_SUSPECTS, listed(suspects, labels::NODE_NO_SUSPECTS)) }
         </>
