@@ -1,6 +1,7 @@
 //! Playback, waiting, undo and branches, and the timeline's window.
 
 pub(super) mod branches;
+mod bulk;
 mod overlay;
 pub(super) mod play;
 mod wait;

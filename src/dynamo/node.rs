@@ -37,6 +37,7 @@ pub use input::{Effect, Effects, Input, Timer};
 pub use leader::{Following, Leadership};
 pub use semi_sync::SemiSync;
 pub use term::{Seat, Seats, TermPhase, Waiting};
+pub(crate) use transfer::KEYS_AT_ONCE;
 pub use transfer::Moves;
 
 use super::failure_detector::Beliefs;

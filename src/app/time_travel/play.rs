@@ -1,5 +1,6 @@
 //! Moves the playhead through recorded history and advances the simulation at the live edge.
 
+use super::bulk::Bulk;
 use crate::app::model::Model;
 use crate::app::{Playback, Speed, Tone};
 use crate::sim::history::Cursor;
@@ -47,7 +48,10 @@ impl Model {
                 self.playback = Playback::Paused;
                 break;
             }
-            let pace = self.lesson_pace(if self.is_waiting() { WAITING } else { 1 });
+            let pace = match Bulk::of(self.history.world()) {
+                Some(bulk) => bulk.pace(),
+                None => self.lesson_pace(if self.is_waiting() { WAITING } else { 1 }),
+            };
             let way = self.next_at().map(|next| next.since(self.time).as_us());
             match way {
                 Some(way) if way <= left * pace => {
@@ -84,6 +88,13 @@ impl Model {
             self.playback = Playback::Paused;
         } else if !self.step_on() {
             self.stop();
+        }
+        for _ in 1..Bulk::of(self.history.world()).map_or(0, |bulk| bulk.steps_a_beat()) {
+            let goes_on =
+                self.playback != Playback::Paused && Bulk::of(self.history.world()).is_some();
+            if !goes_on || !self.step_on() {
+                break;
+            }
         }
         self.apply_completed_reads();
     }

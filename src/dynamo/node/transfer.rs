@@ -16,7 +16,7 @@ use std::ops::RangeInclusive;
 use std::rc::Rc;
 
 /// The maximum number of keys in flight.
-const AT_ONCE: usize = 4;
+pub(crate) const KEYS_AT_ONCE: usize = 4;
 /// The maximum number of times the retry interval doubles after rounds without progress.
 const DOUBLINGS_MAX: u8 = 5;
 
@@ -145,7 +145,7 @@ impl Node {
             return self.announce(env, effects);
         }
         let moves = Rc::make_mut(&mut self.moves);
-        let free = AT_ONCE.saturating_sub(moves.flying.len());
+        let free = KEYS_AT_ONCE.saturating_sub(moves.flying.len());
         let waiting = moves.owed.iter().filter(|(at, _)| !moves.flying.contains(*at));
         let next: Vec<(Key, NodeId)> =
             waiting.take(free).map(|((_, heir), key)| (*key, *heir)).collect();

@@ -1,0 +1,73 @@
+//! Speeds up playback while many keys move or are repaired. The protocol sends a few messages at a time, and
+//! each hop takes a second on screen, so that would otherwise take minutes.
+
+use crate::app::Speed;
+use crate::dynamo::message::{Message, MessageKind};
+use crate::dynamo::node::KEYS_AT_ONCE;
+use crate::limits::KEYS_NAMED_MAX;
+use crate::sim::flight::Flight;
+use crate::sim::world::World;
+
+/// The most real time that the work should take at the default speed.
+const SECONDS: u64 = 10;
+/// An exchange whose leaves all differ asks for 21 hashes and 16 lists of keys, and then sends the copies.
+const EXCHANGE_HOPS: usize = 2 * (21 + 16 + 1);
+
+/// The size of a transfer or exchange, including the part that is done.
+pub(super) struct Bulk {
+    /// The longest chain of messages.
+    hops: u64,
+    messages: u64,
+    /// The mean latency of the messages in flight.
+    hop_us: u64,
+}
+
+impl Bulk {
+    /// Returns the work on many keys that is under way, unless a client's request is there to be watched.
+    pub(super) fn of(world: &World) -> Option<Self> {
+        if world.names().key_count() <= KEYS_NAMED_MAX {
+            return None;
+        }
+        let (mut flights, mut total_us) = (0, 0);
+        for flight in world.flights() {
+            if flight.envelope.message.op().is_some() {
+                return None;
+            }
+            if let Some(ends_at) = flight.ends_at.filter(|_| is_bulk(flight)) {
+                flights += 1;
+                total_us += ends_at.since(flight.sent_at).as_us();
+            }
+        }
+        let hop_us = total_us.checked_div(flights)?;
+        let (mut hops, mut messages) = (0, 0);
+        for host in world.hosts() {
+            let (moved, owed) = host.node.moves().progress();
+            hops = hops.max(2 * (moved + owed).div_ceil(KEYS_AT_ONCE));
+            messages += 2 * (moved + owed);
+            let exchange = host.node.anti_entropy().last().filter(|last| last.is_under_way());
+            let keys = exchange.map_or(0, |last| last.exchange.differences().len());
+            if keys > KEYS_NAMED_MAX {
+                hops = hops.max(EXCHANGE_HOPS);
+                messages += EXCHANGE_HOPS + 2 * keys;
+            }
+        }
+        let bulk = Self { hops: hops as u64, messages: messages as u64, hop_us };
+        (messages > 2 * KEYS_NAMED_MAX).then_some(bulk)
+    }
+
+    /// Returns the speed multiplier.
+    pub(super) fn pace(&self) -> u64 {
+        self.hops.saturating_mul(self.hop_us).div_ceil(SECONDS * Speed::COMMON_US_A_SECOND).max(1)
+    }
+
+    /// Returns the steps to take at each beat of reduced motion, which lasts a second.
+    pub(super) fn steps_a_beat(&self) -> u64 {
+        self.messages.div_ceil(SECONDS)
+    }
+}
+
+fn is_bulk(flight: &Flight) -> bool {
+    let message = &flight.envelope.message;
+    matches!(message, Message::Compare { .. })
+        || matches!(message.kind(), MessageKind::Transfer | MessageKind::TransferAck)
+}
