@@ -38,7 +38,8 @@ pub use lessons::{Listed, Offer};
 pub use model::{Model, PageView, Playhead};
 pub use msg::{
     BranchMsg, BrowserFailure, ClientMsg, ClusterMsg, FileMsg, FirstMinuteMsg, LessonMsg,
-    MergeChoice, MessageMsg, Msg, RecordField, RecordMsg, TimeMsg, ViewMsg, WhyMsg, WindowMove,
+    MergeChoice, MessageMsg, Msg, PracticeMsg, RecordField, RecordMsg, TimeMsg, ViewMsg, WhyMsg,
+    WindowMove,
 };
 pub use playback::{Playback, Speed};
 #[cfg(target_arch = "wasm32")]

@@ -7,6 +7,7 @@
 //! - `z=`: a compressed scenario (deflate, then base64url).
 //! - `example=`: a built-in example.
 //! - `lesson=`: a built-in lesson, with an optional `step=`.
+//! - `practice=`: a kind of practice question, with an optional `seed=`.
 //! - `receipt=`: a lesson receipt.
 //! - `lessons`: the list of lessons.
 //! - `workbench`: the workbench as it was left.
@@ -80,6 +81,13 @@ pub enum Opens {
         name: String,
         /// 1-based.
         step: u32,
+    },
+    /// A practice question.
+    Practice {
+        /// As written, and empty if the link names none.
+        kind: String,
+        /// `None` asks for a fresh question.
+        seed: Option<u32>,
     },
     /// An encoded record of a learner's answers and actions.
     Receipt(String),
@@ -178,6 +186,7 @@ pub fn read(text: &str) -> Result<PageLink, LinkFault> {
         }
     }
     let step = reader.take_step();
+    reader.take_seed();
     let (presents, embeds) = (reader.presents.is_some(), reader.embeds.is_some());
     let PartReader { opens, at, view, theme, workbench, fingerprint, left_out, .. } = reader;
     let is_of_view = view.is_some() || theme.is_some() || presents || embeds || workbench.is_some();
@@ -186,9 +195,9 @@ pub fn read(text: &str) -> Result<PageLink, LinkFault> {
 }
 
 /// The names of the parts of a link.
-pub(crate) const PARTS: [&str; 15] = [
+pub(crate) const PARTS: [&str; 16] = [
     "run", "z", "example", "scene", "lesson", "lessons", "receipt", "step", "at", "theme",
-    "present", "fp", "view", "embed", WORKBENCH,
+    "present", "fp", "view", "embed", "practice", WORKBENCH,
 ];
 
 /// Returns true if `text` is a URL fragment rather than a scenario.
@@ -217,6 +226,11 @@ pub fn to_lesson(name: &str, step: u32) -> String {
         0 | 1 => format!("lesson={name}"),
         _ => format!("lesson={name}&step={step}"),
     }
+}
+
+/// Writes the link that opens a practice question.
+pub(crate) fn to_practice(kind: &str, seed: u32) -> String {
+    format!("practice={kind}&seed={seed}")
 }
 
 /// Writes a link that embeds a custom lesson and opens it at `step`.
@@ -304,6 +318,8 @@ struct PartReader {
     opens: Option<Opens>,
     /// Left unparsed until we know what the link opens.
     step: Option<String>,
+    /// The whole part, for the same reason.
+    seed: Option<String>,
     at: Option<SimTime>,
     theme: Option<Theme>,
     view: Option<StageView>,
@@ -339,6 +355,11 @@ impl PartReader {
                 self.opens = Some(Opens::Lesson { name: value.to_owned(), step: 1 });
                 true
             }
+            "practice" if self.opens.is_none() => {
+                self.opens = Some(Opens::Practice { kind: value.to_owned(), seed: None });
+                true
+            }
+            "seed" => set(&mut self.seed, Some(part.to_owned())),
             "receipt" if self.opens.is_none() => {
                 self.opens = Some(Opens::Receipt(value.to_owned()));
                 true
@@ -374,6 +395,17 @@ impl PartReader {
             _ => self.leave_out(&format!("step={written}")),
         }
         None
+    }
+
+    /// Applies `seed=` to a practice question.
+    fn take_seed(&mut self) {
+        let Some(part) = self.seed.take() else { return };
+        let value = part.split_once('=').map_or("", |(_, value)| value);
+        // A link at the end of a sentence often takes the punctuation along.
+        match (&mut self.opens, value.trim_end_matches(['.', ',', ')']).trim().parse()) {
+            (Some(Opens::Practice { seed, .. }), Ok(number)) => *seed = Some(number),
+            _ => self.leave_out(&part),
+        }
     }
 
     fn leave_out(&mut self, part: &str) {

@@ -13,6 +13,7 @@ mod offer;
 mod open;
 mod pace;
 mod panels;
+mod practice;
 mod puzzle;
 pub(super) mod receipt;
 mod record;
@@ -91,6 +92,7 @@ impl Model {
             LessonMsg::Fetched(LessonFile::Lesson(name), text) => self.fetched(&name, text),
             LessonMsg::GoFreely => self.continue_in_sandbox(),
             LessonMsg::Record(msg) => self.record(msg),
+            LessonMsg::Practice(msg) => self.practice(msg),
             other => self.update_step(other),
         }
     }

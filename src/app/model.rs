@@ -218,6 +218,7 @@ impl Model {
         self.selection.offers_settings =
             self.first_minute.is_none() && !self.is_in_lesson() && !self.selection.is_figure;
         self.selection.hides_verdict = self.hides_verdict();
+        self.selection.withheld = self.withheld();
     }
 
     /// Switches to the start of another run. Undo restores the current one.

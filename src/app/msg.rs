@@ -302,6 +302,18 @@ pub enum LessonMsg {
     ShowDiagram(bool),
     CopyReceipt,
     Record(RecordMsg),
+    Practice(PracticeMsg),
+}
+
+/// An action in practice.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum PracticeMsg {
+    /// Supplies the random number that picks the question if a link has no seed.
+    Shuffle(u32),
+    /// Opens a question of this kind.
+    Switch(crate::scene::PracticeKind),
+    /// Tries to open something that has to wait for the answer.
+    Peek,
 }
 
 /// An action in the lesson editor.

@@ -102,7 +102,7 @@ impl Source {
         let text = match &read.link.opens {
             Opens::Run(run) => run.clone(),
             Opens::Example(name) => meant_example(name).map_err(refuse)?.text.to_owned(),
-            Opens::Lessons | Opens::Lesson { .. } | Opens::Receipt(_) => {
+            Opens::Lessons | Opens::Lesson { .. } | Opens::Practice { .. } | Opens::Receipt(_) => {
                 return Err(refuse(program::NO_RUN_BUT_A_LESSON.to_owned()));
             }
             Opens::Nothing => return Err(refuse(LinkFault::NoRun.to_string())),

@@ -3,5 +3,6 @@
 
 pub mod get;
 pub mod level;
+mod limits;
 pub mod plan;
 pub mod put;

@@ -8,7 +8,9 @@ use crate::dynamo::ids::{NodeId, OpId};
 use crate::dynamo::message::{MessageKind, Outcome};
 use crate::dynamo::quorum::plan::Replica;
 use crate::dynamo::version::Record;
-use crate::scenario::format::{Clock, FactWord, Millionths, OutcomeWord, RelationWord, Value};
+use crate::scenario::format::{
+    Clock, FactWord, Millionths, OutcomeWord, QuorumWord, RelationWord, Value,
+};
 use crate::scenario::{Claims, Moment, Observed, OpIndex};
 use crate::sim::client::OpKind;
 use crate::sim::ledger::OpRecord;
@@ -68,6 +70,7 @@ pub(super) enum Measure {
     Ring(Option<NodeId>, bool),
     Moved(bool),
     Holds(Claims),
+    Quorum(QuorumWord),
 }
 
 /// The point where a question's steps started.
@@ -100,6 +103,7 @@ impl Measure {
                 AnswerForm::Clock
             }
             Self::Messages(..)
+            | Self::Quorum(_)
             | Self::Siblings(_)
             | Self::Holders(_)
             | Self::Verdict(_, FactWord::StaleReads | FactWord::LostAcknowledgedWrites) => {
@@ -137,6 +141,9 @@ impl Measure {
             Self::Messages(op, kind) => {
                 let op = op.map(|op| run.op(op).map_or(OpId(u32::MAX), |op| op.op));
                 Answer::Number(messages(run, op, *kind, began.event))
+            }
+            Self::Quorum(limit) => {
+                Answer::Number(limit.of(run.world().cluster().policy.quorum).into())
             }
             Self::Siblings(key) => Answer::Number(run.live_versions(key)),
             Self::Holders(op) => {

@@ -173,6 +173,8 @@ impl SceneCache {
         let coordinators =
             RequestView::all_coordinators(&index, world, trace, request_view.as_ref());
 
+        let (is_blank, no_versions) = (selection.withheld.is_some(), LiveVersions::default());
+        let live = if is_blank { &no_versions } else { live };
         let nodes =
             NodesDrawing { index: &index, world, layout, key, live, now, selected, coordinators };
         let clients =
@@ -187,7 +189,7 @@ impl SceneCache {
             middle: labels.middle,
             hides_ring_words: false,
             letters: tenths(pill_font(layout).size),
-            nodes: nodes.glyphs(&groups),
+            nodes: nodes.glyphs(&groups, is_blank),
             clients: nodes::clients(&clients, &groups),
             flight_paths,
             is_crowded: false,

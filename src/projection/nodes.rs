@@ -118,10 +118,16 @@ pub struct NodesDrawing<'a> {
 }
 
 impl NodesDrawing<'_> {
+    /// Draws the cards. Blank ones say nothing about the key: no replica order, no copy and no request.
     #[must_use]
-    pub fn glyphs(&self, groups: &Groups) -> Rc<[Rc<NodeGlyph>]> {
+    pub fn glyphs(mut self, groups: &Groups, is_blank: bool) -> Rc<[Rc<NodeGlyph>]> {
         let n = self.world.cluster().policy.quorum.n;
-        let primaries = self.world.cluster().view.ring.primaries(self.key, n);
+        let mut primaries = self.world.cluster().view.ring.primaries(self.key, n);
+        if is_blank {
+            self.key = self.world.names().key_or_unused("");
+            self.coordinators.clear();
+            primaries.clear();
+        }
         let suspects: Vec<(NodeId, NodeId)> = self.suspicions().collect();
         let view = StatusView {
             world: self.world,

@@ -1,7 +1,7 @@
 //! The inputs to a scene.
 
 use super::timeline::{TimeWindow, Zoom};
-use crate::scene::{FlightRole, KeysChoice, Size, StageNeeds, StageView};
+use crate::scene::{FlightRole, KeysChoice, Size, StageNeeds, StageView, Withheld};
 use crate::sim::history::History;
 use crate::time::SimTime;
 use std::rc::Rc;
@@ -33,6 +33,8 @@ pub struct Selection {
     pub is_figure: bool,
     /// Whether the Versions view leaves out its verdict and its rule, because a lesson's question is open.
     pub hides_verdict: bool,
+    /// What the stage must not show, because an open practice question asks for it.
+    pub withheld: Option<Withheld>,
     pub node: Option<u16>,
     pub message: Option<u64>,
     /// The inspected request. Defaults to the newest.
@@ -91,6 +93,7 @@ impl Default for Selection {
             offers_settings: false,
             is_figure: false,
             hides_verdict: false,
+            withheld: None,
             node: None,
             message: None,
             request: None,

@@ -32,7 +32,7 @@ pub use forms::field_names;
 pub use given::Nullable;
 pub use lesson::{
     CountedWord, FactWord, Landmark, Lesson, LessonStep, MoveWord, OfTwo, OtherAnswer, PartMoved,
-    PartOfRing, PlayUntil, Prediction, PredictionForm, Puzzle,
+    PartOfRing, PlayUntil, Prediction, PredictionForm, Puzzle, QuorumWord,
 };
 pub use manual::{
     AllMessages, AntiEntropy, Delay, Deliver, Drop, Finish, Follow, Handoff, HeldMessages,

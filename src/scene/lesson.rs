@@ -203,6 +203,8 @@ pub struct LessonCard {
     pub is_ready: bool,
     /// Whether the learner is prompted to try first. They can still skip.
     pub is_nudged: bool,
+    /// Set if the lesson is a practice question.
+    pub practice: Option<super::PracticeCard>,
 }
 
 impl LessonCard {

@@ -20,6 +20,8 @@ pub enum StreamPurpose {
     Gossip(u16),
     /// The order of a question's answer options.
     Options(u16),
+    /// The numbers in a practice question.
+    Practice,
     /// Latency, loss and duplication on the link between two numbered endpoints.
     Link(u32, u32),
 }
@@ -33,6 +35,7 @@ impl StreamPurpose {
             Self::Leaves(node) => (1 << 59) | u64::from(node),
             Self::Gossip(node) => (1 << 58) | u64::from(node),
             Self::Options(question) => (1 << 57) | u64::from(question),
+            Self::Practice => 1 << 56,
             Self::Link(from, to) => (u64::from(from) << 24) | u64::from(to),
         }
     }

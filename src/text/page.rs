@@ -24,6 +24,7 @@ mod members;
 mod messages;
 mod network;
 mod partition;
+pub(crate) mod practice;
 pub(crate) mod put;
 pub(crate) mod quorum;
 pub(crate) mod ranges;

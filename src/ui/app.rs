@@ -11,7 +11,7 @@ use super::shown::Shown;
 use super::{browser, crash};
 use crate::app::{
     self, FileMsg, FirstMinuteMsg, KeyChoice, LessonMsg, LinkDraft, Model, Msg, Panel,
-    PartitionDraft, Snapshot, Tab, TimeMsg, ViewMsg,
+    PartitionDraft, PracticeMsg, Snapshot, Tab, TimeMsg, ViewMsg,
 };
 use crate::scene::StandingGroup;
 use crate::text::page::help::ShortcutAction;
@@ -413,6 +413,8 @@ impl App {
     /// Opens a run, paused.
     fn open(&mut self, text: String, context: &Context<Self>) {
         self.figure = app::full_page_link(&text);
+        let shuffle = PracticeMsg::Shuffle(browser::random());
+        app::update(&mut self.model, LessonMsg::Practice(shuffle));
         self.apply(FileMsg::OpenText(text), context);
         self.apply(TimeMsg::Pause, context);
     }

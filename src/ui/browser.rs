@@ -177,6 +177,10 @@ pub(crate) fn leave_place() -> bool {
     goes_back
 }
 
+pub(crate) fn random() -> u32 {
+    (js_sys::Math::random() * f64::from(u32::MAX)) as u32
+}
+
 pub(crate) fn is_hidden() -> bool {
     document().is_some_and(|document| document.hidden())
 }

@@ -50,6 +50,7 @@ mod picture_and_engine;
 #[path = "../shared/pinned.rs"]
 mod pinned;
 mod playing;
+mod practice;
 mod put_choice;
 mod puzzles_by_hand;
 mod quorum_view;

@@ -1,6 +1,7 @@
 //! Nothing on the stage overlaps, and no text overflows its box. Checks every step of every scenario and
 //! lesson in every view, at every stage size.
 
+use crate::practice::{KINDS, look_up};
 use crate::scenarios::{files, files_of, read};
 use quorumscope::app::{ClusterMsg, FileMsg, LessonMsg, Model, TimeMsg, ViewMsg, update};
 use quorumscope::projection::{SceneCache, Selection, View};
@@ -317,6 +318,21 @@ fn nothing_covers_anything_in_any_lesson() {
                     false => update(&mut model, LessonMsg::Onward),
                 };
             }
+        }
+    }
+}
+
+#[test]
+fn nothing_covers_anything_in_practice() {
+    for (size, is_large, _) in stages(|row| vec![row.lesson[0]]) {
+        for (kind, seed) in KINDS.into_iter().flat_map(|kind| (1..=20).map(move |it| (kind, it))) {
+            let mut model = Model::new();
+            update(&mut model, ViewMsg::ResizeStage(size));
+            update(&mut model, ViewMsg::Enlarge(is_large));
+            update(&mut model, FileMsg::OpenText(format!("practice={kind}&seed={seed}")));
+            assert_eq!(faults(&model.scene().stage), [""; 0], "{kind} {seed} on {size:?}");
+            look_up(&mut model);
+            assert_eq!(faults(&model.scene().stage), [""; 0], "{kind} {seed} on {size:?}, solved");
         }
     }
 }

@@ -51,6 +51,7 @@ impl Model {
             onward: open.onward(),
             is_ready: open.is_ready(),
             is_nudged: open.is_nudged && !open.is_ready(),
+            practice: open.exercise.map(|exercise| self.lessons.sitting.card(exercise)),
         };
         // Reviewing a receipt is read-only.
         let (uses, panel) = match open.review {

@@ -41,7 +41,10 @@ impl Model {
     #[must_use]
     pub fn offer(&self) -> Offer {
         let open = self.lessons.open.as_ref().filter(|_| self.is_in_lesson());
-        open.map_or_else(Offer::default, |open| open.offer)
+        open.map_or_else(Offer::default, |open| match open.exercise {
+            Some(exercise) => Offer { counts: exercise.counts(open.is_over()), ..open.offer },
+            None => open.offer,
+        })
     }
 
     /// Returns true if the Versions view's verdict could give away this step's answer, or the next step's.

@@ -3,6 +3,7 @@
 use super::answer::AnswerDraft;
 use super::board::Board;
 use super::offer::Offer;
+use super::practice::Exercise;
 use super::receipt::Receipt;
 use crate::app::LessonMsg;
 use crate::app::state::run::Shelved;
@@ -21,6 +22,8 @@ pub(super) struct OpenLesson {
     pub name: Rc<str>,
     pub text: Rc<str>,
     pub lesson: Rc<Lesson>,
+    /// Set if the lesson is a practice question.
+    pub exercise: Option<Exercise>,
     /// The index of the current part. The steps come first, then the puzzle, then the ending.
     pub at: usize,
     /// The index of the part that a link opened.
@@ -100,6 +103,7 @@ impl OpenLesson {
             name: name.into(),
             text: scenario::as_json(text)?.into(),
             lesson,
+            exercise: None,
             at: 0,
             came_by_link: 0,
             begun: BTreeMap::new(),

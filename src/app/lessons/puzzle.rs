@@ -25,6 +25,9 @@ impl Model {
     /// Returns true if the command is allowed, and otherwise tells the user why not. Tasks can limit the kind
     /// of move, and puzzles also limit their number.
     pub(in crate::app) fn allows(&mut self, command: &Command) -> bool {
+        if self.must_answer_first() {
+            return false;
+        }
         let open = self.lessons.open.as_ref().filter(|_| self.is_in_lesson());
         let Some((open, allow)) = open.and_then(|open| Some((open, open.allowed_moves()?))) else {
             return true;
@@ -44,10 +47,11 @@ impl Model {
         false
     }
 
-    /// Returns false if undo would remove part of a puzzle's setup.
+    /// Returns false if undo would remove part of a puzzle's setup, or of a practice question.
     pub(in crate::app) fn may_undo(&self) -> bool {
         let open = self.lessons.open.as_ref().filter(|_| self.is_in_lesson());
-        open.is_none_or(|open| open.board.is_none()) || self.moves_made() > 0
+        open.is_none_or(|open| open.board.is_none() && open.exercise.is_none())
+            || self.moves_made() > 0
     }
 
     /// Evaluates the moves. The verdict is final only if pending events can't change it.

@@ -2,6 +2,7 @@
 
 use super::catalog::{Catalog, Progress};
 use super::open::OpenLesson;
+use super::practice::Sitting;
 use super::receipt::Receipt;
 use super::record::Recording;
 use crate::app::Request;
@@ -34,6 +35,7 @@ pub(in crate::app) struct Lessons {
     pub(super) catalog: Catalog,
     pub(super) path: LessonPath,
     pub(super) progress: Progress,
+    pub(super) sitting: Sitting,
     /// The lesson being fetched.
     pub(super) awaited: Option<Awaited>,
     pub(super) open: Option<Box<OpenLesson>>,

@@ -12,7 +12,7 @@ use std::rc::Rc;
 impl Model {
     /// Handles a message for the current step.
     pub(super) fn update_step(&mut self, msg: LessonMsg) {
-        if !self.is_in_lesson() {
+        if !self.is_in_lesson() || self.update_practice(&msg) {
             return;
         }
         match msg {
@@ -42,6 +42,9 @@ impl Model {
     /// Returns the link to the current step.
     pub(in crate::app) fn lesson_link(&self) -> Option<String> {
         let open = self.lessons.open.as_ref().filter(|_| self.is_in_lesson())?;
+        if let Some(exercise) = open.exercise {
+            return Some(exercise.link());
+        }
         if let Some(receipt) = &open.receipt {
             return receipt.link();
         }
@@ -59,7 +62,7 @@ impl Model {
         let Some(open) = &lessons.open else { return };
         let step = u32::try_from(open.at + 1).unwrap_or(u32::MAX);
         lessons.requests.push(Request::ShowAddress(link));
-        // Custom lessons and receipt reviews don't count as progress.
+        // Custom lessons, practice and receipt reviews don't count as progress.
         if open.name.is_empty() || open.receipt.is_some() {
             return;
         }
@@ -78,7 +81,7 @@ impl Model {
     }
 
     /// Performs the main button's action. If the learner hasn't tried yet, the first press only prompts them.
-    fn onward(&mut self) {
+    pub(super) fn onward(&mut self) {
         let Some(open) = &mut self.lessons.open else { return };
         if !open.is_ready() && !open.is_nudged {
             open.is_nudged = true;
@@ -318,7 +321,7 @@ impl Model {
         }
     }
 
-    fn skip_ahead(&mut self) {
+    pub(super) fn skip_ahead(&mut self) {
         if !self.history.is_at_edge() {
             self.jump_to_end();
         }

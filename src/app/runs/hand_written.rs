@@ -3,6 +3,7 @@
 use crate::app::examples::SANDBOX;
 use crate::link::{self, LinkFault, Opens, PageLink};
 use crate::scenario::{self, Setting};
+use crate::scene::PracticeKind;
 use crate::text::link as words;
 
 /// The most settings to read from one link. Each one parses a scenario.
@@ -92,11 +93,19 @@ fn apply<'a>(parts: &[&'a str]) -> (Option<String>, Vec<(&'a str, String)>) {
     (built.map(|scenario| scenario.blank_text()), refused)
 }
 
-fn with_advice(link: PageLink, reasons: Vec<String>) -> ReadLink {
+fn with_advice(mut link: PageLink, reasons: Vec<String>) -> ReadLink {
+    if let Opens::Practice { kind, .. } = &link.opens
+        && PracticeKind::meant(kind).is_none()
+    {
+        link.left_out.insert(0, link::shortened(&format!("practice={kind}")));
+    }
+    let is_practice = matches!(link.opens, Opens::Practice { .. });
     let advise = |part: &String| {
         let setting = Setting::read(part);
         match words::option(&setting.name) {
             Some(advice) => advice,
+            None if is_practice && setting.name == "practice" => words::PRACTICE_KINDS.to_owned(),
+            None if is_practice && setting.name == "seed" => words::PRACTICE_SEED.to_owned(),
             None if link::is_meant(part) => words::ONE_TARGET.to_owned(),
             None if setting.is_known() => words::SETTINGS_ALONE.to_owned(),
             None => words::unknown(&setting.name, &setting.suggestion(&link::PARTS)),

@@ -24,7 +24,7 @@ pub fn keeps_sandbox(text: &str) -> bool {
         .is_ok_and(|read| read.link.opens == Opens::Nothing || is_lesson(&read.link.opens))
 }
 
-/// Returns true if a link opens a lesson, a receipt or the list of lessons.
+/// Returns true if a link opens a lesson, a practice question, a receipt or the list of lessons.
 #[must_use]
 pub fn opens_lessons(text: &str) -> bool {
     read_link(text).is_ok_and(|read| is_lesson(&read.link.opens))
@@ -33,7 +33,7 @@ pub fn opens_lessons(text: &str) -> bool {
 pub(super) fn is_lesson(opens: &Opens) -> bool {
     match opens {
         Opens::Run(run) => lesson::is_meant(run),
-        Opens::Lessons | Opens::Lesson { .. } | Opens::Receipt(_) => true,
+        Opens::Lessons | Opens::Lesson { .. } | Opens::Practice { .. } | Opens::Receipt(_) => true,
         Opens::Example(_) | Opens::Nothing => false,
     }
 }
@@ -94,6 +94,7 @@ impl Model {
             },
             Opens::Lessons => self.show_list(),
             Opens::Lesson { name, step } => self.open_lesson(name, *step),
+            Opens::Practice { kind, seed } => self.open_practice_link(kind, *seed),
             Opens::Receipt(code) => self.open_receipt(code),
             Opens::Nothing => {
                 self.leave_lesson();

@@ -48,6 +48,7 @@ pub(super) fn measure(
         "preference_list" => {
             Measure::PreferenceList(scope.key(given.preference_list.as_deref(), place))
         }
+        "quorum" => Measure::Quorum(given.quorum?),
         "relation" => {
             let two = given.relation.as_ref()?;
             if two.a == two.b {
@@ -180,6 +181,7 @@ pub(super) fn literal(
             (relation, "before, after, equal or concurrent")
         }
         Measure::Messages(..)
+        | Measure::Quorum(_)
         | Measure::Siblings(_)
         | Measure::Holders(_)
         | Measure::Verdict(_, FactWord::StaleReads | FactWord::LostAcknowledgedWrites) => {

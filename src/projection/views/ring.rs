@@ -58,6 +58,8 @@ struct Facts {
     /// The given ring, if its numbers are shown.
     numbered: Option<Rc<GivenRing>>,
     n: u8,
+    /// Whether to hide who owns the key: the walk, the replicas and the colors of the arcs.
+    hides_walk: bool,
     /// The nodes that keep a copy of the key for a replica.
     stand_ins: Vec<NodeId>,
     down: Vec<NodeId>,
@@ -78,6 +80,7 @@ impl Facts {
             key_number: world.names().number_at(key.position),
             numbered: world.names().numbered_ring().cloned(),
             n: world.cluster().policy.quorum.n,
+            hides_walk: selection.withheld.is_some(),
             stand_ins: world.hosts().iter().filter(has_copy).map(|host| host.node.id()).collect(),
             down: down.map(|host| host.node.id()).collect(),
         }

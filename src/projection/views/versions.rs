@@ -35,10 +35,15 @@ pub(super) fn draw(moment: Moment<'_>, around_ring: &Layout) -> (Layout, Drawing
     };
     let Slot { width, height, .. } = Sheet::new(&layout, room).whole();
     let zoom = (width / TIMES_ORDINARY.0).min(height / TIMES_ORDINARY.1).clamp(1.0, TIMES_ZOOM_MAX);
-    let zoom = if lineage.order == Order::Time { zoom } else { 1.0 };
+    let is_sparse = lineage.order == Order::Time || moment.selection.withheld.is_some();
+    let zoom = if is_sparse { zoom } else { 1.0 };
     let zoomed = Layout { scale: layout.scale * zoom, ..layout.clone() };
     let mut sheet = Sheet::new(&zoomed, room);
     let whole = sheet.whole();
+    if moment.selection.withheld.is_some() {
+        let description = table::draw_unjudged(&mut sheet, lineage);
+        return (layout, sheet.finish(description));
+    }
     if lineage.written == 0 {
         let slot = whole.band(whole.height / 2.0 - 8.0, 16.0);
         sheet.text(slot, Anchor::Middle, NOTE, &[labels::VERSIONS_EMPTY, words::EMPTY]);

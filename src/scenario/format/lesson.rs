@@ -5,6 +5,7 @@ mod puzzle;
 
 pub use prediction::{
     CountedWord, FactWord, OfTwo, OtherAnswer, PartMoved, PartOfRing, Prediction, PredictionForm,
+    QuorumWord,
 };
 pub use puzzle::{MoveWord, Puzzle};
 

@@ -111,6 +111,10 @@ pub(crate) fn level(letter: char, level: u8) -> String {
     format!("{letter} = {level}")
 }
 
+pub(crate) fn unknown_level(letter: char) -> String {
+    format!("{letter} = ?")
+}
+
 pub(crate) fn needs(letter: char, value: u8, needed: u8) -> String {
     if needed == value { level(letter, value) } else { format!("needs {needed}") }
 }
@@ -198,6 +202,10 @@ pub(crate) fn quoted(values: &[String]) -> String {
 
 pub(crate) fn no_key() -> Vec<String> {
     owned(["No key is in use yet.", "Put a value to see its replicas."])
+}
+
+pub(crate) fn meaning() -> Vec<String> {
+    owned(["A write waits for W replicas, and a read for R."])
 }
 
 pub(crate) fn no_request() -> Vec<String> {

@@ -5,11 +5,14 @@ use std::rc::Rc;
 pub(crate) const SKIP: &str = "skip";
 pub(crate) const STAND_IN: &str = "stand-in";
 pub(crate) const KEPT_BY: &str = "kept by";
+/// Stands for the replicas while a question asks for them.
+pub(crate) const UNKNOWN: &str = "?";
 pub(crate) const WITHOUT_KEY: &str = "The nodes own ranges of a hash ring.";
 
 /// Returns the lines above the replicas' names, longest first.
 pub(crate) fn captions(key: &str, replicas: usize, is_fixed: bool) -> Vec<Vec<String>> {
     let (kept, next) = match replicas {
+        0 => return vec![vec![format!("{key} is kept by")]],
         1 => (format!("{key} is kept by"), "next".to_owned()),
         count => (format!("{key} is kept by"), format!("next {count}")),
     };
@@ -35,6 +38,7 @@ pub(crate) fn distinct_captions(key: &str, replicas: usize) -> Vec<Vec<String>> 
 pub(crate) fn description(key: &str, replicas: &[Rc<str>], is_fixed: bool) -> String {
     let replicas = replicas.join(", ");
     match is_fixed {
+        _ if replicas.is_empty() => format!("The ring shows the tokens and the position of {key}."),
         true => format!("This run puts {key} on {replicas}."),
         false => format!("The walk clockwise from {key} finds its replicas: {replicas}."),
     }

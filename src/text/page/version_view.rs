@@ -13,6 +13,7 @@ pub(crate) const WITHHELD: [&str; 2] =
     ["The explanation is hidden for now.", "It could give away an answer."];
 pub(crate) const COMPARE: [&str; 2] = ["Compare counter by counter", "Compare"];
 pub(crate) const HISTORY: [&str; 2] = ["Versions and their writers", "Versions"];
+pub(crate) const CLOCKS: [&str; 2] = ["Versions and their clocks", "Clocks"];
 pub(crate) const SAME: &str = "same";
 pub(crate) const REAL_TIME: &str = "What really happened";
 pub(crate) const STAMPS: &str = "What the timestamps say";
@@ -275,6 +276,11 @@ pub(crate) fn spoken(
     parts.extend(stamp_us.map(|us| format!("timestamp {}", time_stamp(us))));
     parts.extend((state != Fate::Unknown).then(|| fate(state).to_owned()));
     parts.join(", ")
+}
+
+pub(crate) fn has_clock(writer: &str, counters: impl Iterator<Item = (Rc<str>, u64)>) -> String {
+    let counters: Vec<String> = counters.map(|(name, count)| format!("{name}:{count}")).collect();
+    format!("{writer}'s version has the clock {}.", counters.join(" "))
 }
 
 pub(crate) fn compare(version: &str) -> String {

@@ -21,7 +21,8 @@ impl App {
         let may_heal = !is_question && offer.has(MoveWord::Heal);
         html! {
             <div key="lesson" class="page lesson-page" data-lesson={part_name(&lesson.card.part)}
-                data-presents={self.presents.then_some("")} data-has-panel={lesson.panel.map(|_| "")}>
+                data-presents={self.presents.then_some("")} data-has-panel={lesson.panel.map(|_| "")}
+                data-practice={lesson.card.practice.map(|practice| practice.kind.name())}>
                 { self.top_bar() }
                 <div class="lesson-side">
                     <LessonCard card={lesson.card.clone()} />

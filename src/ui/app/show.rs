@@ -1,7 +1,7 @@
 //! Opens and scrolls to the card for whatever was clicked on the stage.
 
 use super::App;
-use crate::app::{LessonMsg, Panel, ViewMsg};
+use crate::app::{LessonMsg, Panel, PracticeMsg, ViewMsg};
 use crate::scene::{LessonPanel, Question};
 use crate::ui::browser;
 use crate::ui::components::{
@@ -99,6 +99,9 @@ impl App {
 
     /// Shows or hides a node's actions. Lessons use a menu, and the workbench uses a panel.
     pub(super) fn open_menu(&mut self, node: Option<u16>, context: &Context<Self>) {
+        if node.is_some() && self.model.withheld().is_some() {
+            return self.apply(LessonMsg::Practice(PracticeMsg::Peek), context);
+        }
         let is_in_lesson = self.model.is_in_lesson();
         let closed = match is_in_lesson {
             true => self.menu,

@@ -3,6 +3,7 @@
 mod answer;
 mod ending;
 mod list;
+mod practice;
 mod puzzle;
 mod record;
 mod reveal;
@@ -11,7 +12,7 @@ mod review;
 use super::icons::{Icon, icon};
 use crate::app::LessonMsg;
 use crate::scene::{LessonCard as Card, LessonPart, TaskCard};
-use crate::text::page::lesson as words;
+use crate::text::page::{lesson as words, practice as practice_words};
 use crate::ui::attributes::aria_bool;
 use crate::ui::link::{AppLink, use_link};
 use answer::AnswerFields;
@@ -39,7 +40,7 @@ pub(crate) fn LessonCard(props: &LessonCardProps) -> Html {
     let element = use_node_ref();
     let is_solved = matches!(&card.part, LessonPart::Puzzles(puzzle) if puzzle.is_solved);
     use_effect_with(
-        (element.clone(), card.step, part_name(&card.part), is_solved),
+        (element.clone(), card.step, part_name(&card.part), is_solved, card.practice),
         |(element, ..)| {
             // Scroll new text to the top. On phones the parent is the scroll container.
             let scrolled =
@@ -50,7 +51,7 @@ pub(crate) fn LessonCard(props: &LessonCardProps) -> Html {
     html! {
         <section ref={element} class="lesson-card" tabindex="0" aria-label={words::CARD} data-testid="lesson"
             data-part={part_name(&card.part)} data-step={card.step.to_string()} data-steps={card.steps.to_string()}>
-            { progress(card) }
+            { card.practice.map_or_else(|| progress(card), |it| practice::head(it, &card.title, &link)) }
             <p class={classes!("lesson-say", card.asks.is_none().then_some("is-alone"))} hidden={card.say.is_none()}
                 data-testid="lesson-say">{ card.say.as_deref().map(words::unbroken) }</p>
             <p class="lesson-asks" hidden={card.asks.is_none()} data-testid="lesson-asks">{ card.asks.as_deref().map(words::unbroken) }</p>
@@ -79,15 +80,23 @@ pub(crate) fn LessonNav(props: &LessonCardProps) -> Html {
             </button>
         }
     };
+    let (onward, nudge, back_tip) = match card.practice {
+        Some(_) => (
+            practice_words::onward(card.onward, card.is_ready),
+            practice_words::NUDGE,
+            practice_words::BACK_TIP,
+        ),
+        None => (words::onward(card.onward), words::nudge(card.onward), words::BACK_TIP),
+    };
     html! {
         <nav class="lesson-nav" aria-label={words::CARD}>
-            <p class="lesson-nudge" hidden={!card.is_nudged} data-testid="lesson-nudge">{ words::nudge(card.onward) }</p>
+            <p class="lesson-nudge" hidden={!card.is_nudged} data-testid="lesson-nudge">{ nudge }</p>
             <button id={ONWARD} class={classes!("button", "lesson-onward", card.is_ready.then_some("is-primary"))}
                 data-testid="lesson-onward" onclick={link.sends(LessonMsg::Onward)}>
-                { words::onward(card.onward) }
+                { onward }
             </button>
             <div class="lesson-tools">
-                { tool("lesson-back", Icon::Back, words::BACK, words::BACK_TIP, LessonMsg::Back) }
+                { tool("lesson-back", Icon::Back, words::BACK, back_tip, LessonMsg::Back) }
                 { tool("lesson-again", Icon::Restart, words::AGAIN, words::AGAIN_TIP, LessonMsg::Again) }
                 { tool("lesson-speak", Icon::Speak, words::SPEAK, words::SPEAK_TIP, LessonMsg::Speak(!card.is_speaking)) }
                 { tool("lesson-free", Icon::Fork, words::GO_FREELY, words::GO_FREELY_TIP, LessonMsg::GoFreely) }
@@ -135,7 +144,7 @@ fn part(card: &Card, link: &AppLink) -> Html {
             </p>
         },
         LessonPart::Asks(form) => html! { <AnswerFields form={form.clone()} step={card.step} /> },
-        LessonPart::Reveals(told) => reveal(told, link),
+        LessonPart::Reveals(told) => reveal(told, card.practice.is_some(), link),
         LessonPart::Acts(card) => task(card, link),
         LessonPart::Puzzles(card) => puzzle(card, link),
         LessonPart::Ends(end) => ending(end, link),

@@ -9,7 +9,7 @@ use super::verdict::{Verdict, holders, hue_of_failure, request, values};
 use crate::dynamo::ids::{Endpoint, NodeId};
 use crate::dynamo::quorum::plan::Replica;
 use crate::projection::typeset::Font;
-use crate::scene::{Anchor, Area, CardForm, Drawing, Hue, Mark, Point, Role, Shape};
+use crate::scene::{Anchor, Area, CardForm, Drawing, Hue, Mark, Point, Role, Shape, Withheld};
 use crate::sim::world::Health;
 use crate::text::log;
 use crate::text::page::quorum::{self as words, Progress};
@@ -134,7 +134,13 @@ impl Painter<'_> {
             Side::Write => (words::NO_WRITE, 'W', quorum.w.of(quorum.n)),
             Side::Read => (words::NO_READ, 'R', quorum.r.of(quorum.n)),
         };
-        let (hue, level_text) = (Hue::Neutral, words::level(letter, level));
+        let (level_text, level) = match (self.moment.selection.withheld, side) {
+            (Some(Withheld::W), Side::Write) | (Some(Withheld::R), Side::Read) => {
+                (words::unknown_level(letter), 0)
+            }
+            _ => (words::level(letter, level), level),
+        };
+        let hue = Hue::Neutral;
         drawing.below.push(Shape { hue, marks: vec![Role::Ghost.boxed(bar, layout.units(11.0))] });
         let marks = self.bar_marks(bar, &[text.to_owned()], &level_text, (0, level.into()));
         drawing.above.push(Shape { hue, marks });

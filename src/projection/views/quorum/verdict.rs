@@ -22,6 +22,7 @@ impl Verdict {
         let names = moment.history.world().names();
         let (hue, sentences) = match (&bands.write, &bands.read) {
             _ if moment.selection.key.is_empty() => (Hue::Neutral, words::no_key()),
+            _ if moment.selection.withheld.is_some() => (Hue::Neutral, words::meaning()),
             (None, None) => (Hue::Neutral, words::no_request()),
             (Some(write), None) => write_alone(moment, write),
             (Some(write), Some(read)) if bands.is_read_first() => {

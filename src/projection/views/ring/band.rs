@@ -46,8 +46,8 @@ pub(super) fn arcs(facts: &Facts, layout: &Layout, walk: &Walk) -> Vec<Shape> {
         let outer = along(layout, 'M', (from, to), layout.radius + half);
         outer + &along(layout, 'L', (to, from), layout.radius - half) + "z"
     };
-    let hue =
-        |owner| if facts.down.contains(&owner) { Hue::Neutral } else { Hue::Node(color(owner)) };
+    let is_plain = |owner| facts.hides_walk || facts.down.contains(&owner);
+    let hue = |owner| if is_plain(owner) { Hue::Neutral } else { Hue::Node(color(owner)) };
     let tokens = facts.ring.tokens();
     let mut paths = vec![None; facts.names.len()];
     for (at, token) in tokens.iter().enumerate() {
@@ -56,7 +56,7 @@ pub(super) fn arcs(facts: &Facts, layout: &Layout, walk: &Walk) -> Vec<Shape> {
         *path += &sector(at);
     }
     let faint = paths.into_iter().flatten().map(|(owner, path)| (owner, Role::Faint.path(path)));
-    let own = tokens.get(walk.first).filter(|_| walk.begins.is_some() && !walk.is_fixed);
+    let own = tokens.get(walk.first).filter(|_| !walk.replicas.is_empty() && !walk.is_fixed);
     let own = own.map(|token| (token.owner, Role::Solid.path(sector(walk.first))));
     faint.chain(own).map(|(owner, mark)| Shape { hue: hue(owner), marks: vec![mark] }).collect()
 }

@@ -32,7 +32,7 @@ impl Walk {
             return Self { tokens: tokens.len(), ..Self::default() };
         }
         let first = ring.first_token(key.position) as usize;
-        let replicas = ring.primaries(*key, facts.n);
+        let replicas = if facts.hides_walk { Vec::new() } else { ring.primaries(*key, facts.n) };
         let is_fixed = ring.fixed_walk(key.id).is_some();
         let (mut parts, mut met, mut waiting) = (Vec::new(), Vec::new(), facts.stand_ins.clone());
         waiting.retain(|node| !replicas.contains(node));

@@ -145,7 +145,10 @@ fn middle(
     (replicas, needs_name): (&[Rc<str>], bool),
 ) -> Vec<Label> {
     let room = discs.arrow_radius - 3.0;
-    let [_, names] = page::kept_by(&facts.key_name, replicas);
+    let [_, names] = match facts.hides_walk {
+        true => page::kept_by(&facts.key_name, &[words::UNKNOWN.into()]),
+        false => page::kept_by(&facts.key_name, replicas),
+    };
     let is_free = |label: &Label| {
         let far = |middle: f64, from: i32, to: i32| {
             (f64::from(from) / 10.0 - middle).abs().max((f64::from(to) / 10.0 - middle).abs())

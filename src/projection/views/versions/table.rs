@@ -6,10 +6,11 @@ use super::sheet::{NAME, NOTE, Sheet, Slot, Style, VALUE};
 use super::verdict::{self, Comparison};
 use crate::dynamo::clock::Actor;
 use crate::scene::{Anchor, Hue, Role};
-use crate::text::page::version_view as words;
+use crate::text::page::version_view::{self as words, Fate};
 use std::cmp::Ordering;
 
 const WIDTH_MAX: f64 = 560.0;
+const UNJUDGED_WIDTH: f64 = 400.0;
 const SHOWN_MAX: usize = 12;
 /// The height of the rows above and below the counters.
 const RIM: f64 = 16.0;
@@ -66,6 +67,30 @@ pub(super) fn draw_comparison(
         table.foot(sheet, inner.band(RIM + 2.0 * ROW, RIM));
     }
     comparison.draw(sheet, inner.band(inner.height - height, height));
+}
+
+/// Draws only the compared versions and their counters, and returns their description. They're sorted by writer,
+/// because the order of the writes would hint at the verdict.
+pub(super) fn draw_unjudged(sheet: &mut Sheet<'_>, mut lineage: Lineage<'_>) -> String {
+    let Some(pair) = lineage.pair.take() else { return String::new() };
+    let mut pair = pair.map(|place| Entry { fate: Fate::Unknown, ..lineage.entry(place) });
+    if pair[0].written.author > pair[1].written.author {
+        pair.reverse();
+    }
+    let (whole, actors) = (sheet.whole(), lineage.actors(&pair));
+    let height = RIM + 2.0 * (ROW + PADDING);
+    let panel = Slot::around(whole.middle(), whole.width.min(UNJUDGED_WIDTH), height);
+    let inner = panel.inset(PADDING, PADDING);
+    sheet.boxed(panel, 10.0, Role::Panel, Hue::Neutral);
+    let table = Table::new(sheet, &lineage, &pair, &actors, inner.width);
+    table.head(sheet, inner.band(0.0, RIM), &words::CLOCKS);
+    let mut sentences = Vec::new();
+    for (entry, down) in pair.iter().zip([RIM, RIM + ROW]) {
+        table.row(sheet, inner.band(down, ROW), entry, false);
+        let counter = |actor: &Actor| (lineage.actor(*actor).0, entry.clock.counter(*actor));
+        sentences.push(words::has_clock(&entry.written.author, actors.iter().map(counter)));
+    }
+    sentences.join(" ")
 }
 
 /// Draws the history as one table, with its arrows in the left margin.

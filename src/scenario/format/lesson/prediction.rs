@@ -3,6 +3,7 @@
 use super::super::expect::{Expect, form, steps};
 use super::super::given::given;
 use super::super::step::Step;
+use crate::dynamo::policy::Quorum;
 use schemars::{JsonSchema, Schema};
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
@@ -35,6 +36,8 @@ pub struct Prediction {
     pub ring: Option<PartOfRing>,
     /// Asks how much of the ring changes owner in this step.
     pub moved: Option<PartMoved>,
+    /// Asks what N, R and W allow, counting only the key's replicas.
+    pub quorum: Option<QuorumWord>,
     /// Asks whether this expectation holds.
     #[schemars(schema_with = "form")]
     pub holds: Option<Box<Expect>>,
@@ -61,6 +64,7 @@ impl Prediction {
         form_of("ring", &[], &[]),
         form_of("moved", &[], &[]),
         form_of("holds", &[], &[]),
+        form_of("quorum", &[], &[]),
         count_of(CountedWord::Messages, &[], &["op", "kind"]),
         count_of(CountedWord::Siblings, &[], &["key"]),
         count_of(CountedWord::Holders, &["op"], &[]),
@@ -137,6 +141,35 @@ pub enum CountedWord {
     Siblings,
     /// The nodes that store the write named in `op`.
     Holders,
+}
+
+/// A limit that follows from N, R and W. Stand-ins and leaders don't count.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+#[serde(rename_all = "snake_case")]
+pub enum QuorumWord {
+    /// The smallest R at which every read overlaps every successful write.
+    SmallestR,
+    /// The smallest W at which every read overlaps every successful write.
+    SmallestW,
+    /// How many replicas a get doesn't need.
+    SpareForGets,
+    /// How many replicas a put doesn't need.
+    SpareForPuts,
+    /// How many replicas neither a get nor a put needs.
+    SpareForBoth,
+}
+
+impl QuorumWord {
+    /// Returns the limit for these settings.
+    pub(crate) fn of(self, quorum: Quorum) -> u8 {
+        match self {
+            Self::SmallestR => quorum.smallest_r(),
+            Self::SmallestW => quorum.smallest_w(),
+            Self::SpareForGets => quorum.spare_for_gets(),
+            Self::SpareForPuts => quorum.spare_for_puts(),
+            Self::SpareForBoth => quorum.spare_for_gets().min(quorum.spare_for_puts()),
+        }
+    }
 }
 
 /// Two writes to compare.

@@ -125,11 +125,14 @@ fn counter(place: usize, field: &ClockEntry, link: &AppLink) -> Html {
 fn number_field(number: &Rc<str>, link: &AppLink) -> Html {
     let oninput = link
         .reads(|event: InputEvent| Some(LessonMsg::TypeNumber(browser::value_of(&event)).into()));
+    let onkeydown = link.reads(|event: KeyboardEvent| {
+        (event.key() == "Enter" && !event.repeat()).then(|| LessonMsg::Onward.into())
+    });
     html! {
         <label class="answers answer-number">
             { words::NUMBER }
             <input class="field" type="number" min="0" inputmode="numeric" value={number.clone()}
-                data-testid="answer-number" {oninput} />
+                data-testid="answer-number" {oninput} {onkeydown} />
         </label>
     }
 }

@@ -1,5 +1,6 @@
 //! The list of lessons, as numbered stops on a path.
 
+use super::practice;
 use super::record::recording;
 use crate::app::{LessonMsg, RecordMsg};
 use crate::scene::{LessonList, LessonPath, LessonProgress, LessonRow};
@@ -48,6 +49,7 @@ fn content(list: &LessonList, link: &AppLink) -> Html {
         LessonList::There { path, rows } => html! {
             <>
                 <div class="path-bar">{ progress(rows) }{ paths(*path, link) }</div>
+                { practice::entry() }
                 <ol class="path">{ for rows.iter().zip(1..).map(stop).chain([own_lesson(link)]) }</ol>
             </>
         },

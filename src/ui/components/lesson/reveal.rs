@@ -2,27 +2,31 @@
 
 use crate::app::LessonMsg;
 use crate::scene::{HandsRow, Reveal};
-use crate::text::page::lesson as words;
+use crate::text::page::{lesson as words, practice};
 use crate::ui::attributes::aria_bool;
 use crate::ui::components::WHY_BUTTON;
 use crate::ui::link::AppLink;
 use std::rc::Rc;
 use yew::prelude::*;
 
-pub(super) fn reveal(told: &Reveal, link: &AppLink) -> Html {
+pub(super) fn reveal(told: &Reveal, is_practice: bool, link: &AppLink) -> Html {
     let is_over = told.was.is_some();
-    let verdict = if told.is_same { words::GUESSED } else { words::WAS };
+    let [said_title, was, same] = match is_practice {
+        true => practice::TOLD,
+        false => [words::SAID, words::WAS, words::GUESSED],
+    };
+    let verdict = if told.is_same { same } else { was };
     html! {
         <>
             <dl class={classes!("told", told.is_same.then_some("is-same"), is_over.then_some("is-over"))} data-testid="lesson-reveal">
-                { for told.said.as_ref().filter(|_| !told.is_same).map(|said| row("said", words::SAID, said.clone())) }
+                { for told.said.as_ref().filter(|_| !told.is_same).map(|said| row("said", said_title, said.clone())) }
                 { row("was", verdict, told.was.clone().unwrap_or_else(|| Rc::from(words::WATCH))) }
             </dl>
             <div class="hands-rows">{ for told.hands.iter().map(hands) }</div>
             <p class="lesson-after" hidden={!is_over}>
                 <span hidden={told.because.is_none()} data-testid="lesson-because">{ told.because.clone() }{ " " }</span>
                 <span hidden={told.after.is_none()} data-testid="lesson-after">{ told.after.clone() }{ " " }</span>
-                <button id={WHY_BUTTON} class="text-button lesson-why" title={words::WHY_TIP}
+                <button id={WHY_BUTTON} class="text-button lesson-why" title={words::WHY_TIP} hidden={is_practice}
                     aria-pressed={aria_bool(told.is_asking_why)} data-testid="lesson-why"
                     onclick={link.sends(LessonMsg::Why)}>
                     { words::WHY }

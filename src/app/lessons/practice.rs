@@ -1,0 +1,172 @@
+//! Endless practice. A kind and a seed give the file of a lesson with one question, which then opens like any
+//! other lesson. The file lists only wrong answers; the engine computes the right one.
+//!
+//! Links name a question by its seed, so a generator must keep drawing the same numbers in the same order.
+
+mod clocks;
+mod draw;
+mod quorum;
+mod ring;
+
+use super::open::OpenLesson;
+use crate::app::{LessonMsg, Model, PracticeMsg, Tone};
+use crate::link;
+use crate::scene::{Onward, PracticeCard, PracticeKind, Withheld};
+use crate::text::log;
+use crate::text::page::practice as words;
+use draw::Draw;
+use std::collections::BTreeMap;
+
+/// A fresh seed is at most this, so that it's easy to read out.
+const FRESH_SEED_MAX: u32 = 9_999;
+
+/// One practice question.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Exercise {
+    kind: PracticeKind,
+    seed: u32,
+    withheld: Withheld,
+}
+
+impl Exercise {
+    /// Returns the question and its lesson file.
+    fn generate(kind: PracticeKind, seed: u32) -> (Self, String) {
+        let mut draw = Draw::new(seed);
+        let draft = match kind {
+            PracticeKind::Ring => ring::question(&mut draw),
+            PracticeKind::Clocks => clocks::question(&mut draw),
+            PracticeKind::Quorum => quorum::question(&mut draw),
+        };
+        (Self { kind, seed, withheld: draft.withheld }, draft.file(&words::title(kind, seed), seed))
+    }
+
+    pub fn link(self) -> String {
+        link::to_practice(self.kind.name(), self.seed)
+    }
+
+    /// Returns which of N, R and W to show above the stage.
+    pub fn counts(self, is_answered: bool) -> [bool; 3] {
+        match self.withheld {
+            Withheld::Replicas => [true, false, false],
+            Withheld::Order => [false; 3],
+            Withheld::R => [true, is_answered, true],
+            Withheld::W => [true, true, is_answered],
+            Withheld::Failures => [true; 3],
+        }
+    }
+}
+
+/// The practice since the page was loaded. It's never stored.
+#[derive(Debug, Default)]
+pub(super) struct Sitting {
+    /// The page's latest random number.
+    shuffled: u32,
+    /// Whether the first answer to a question was right. `None` if the learner looked it up.
+    results: BTreeMap<(PracticeKind, u32), Option<bool>>,
+}
+
+impl Sitting {
+    pub fn card(&self, Exercise { kind, seed, .. }: Exercise) -> PracticeCard {
+        let answers = self.results.values().flatten();
+        let (answered, right) = (answers.clone().count(), answers.filter(|right| **right).count());
+        PracticeCard { kind, seed, answered, right }
+    }
+
+    /// Returns the first seed from `seed` on whose answer the learner hasn't seen.
+    fn unseen(&self, kind: PracticeKind, mut seed: u32) -> u32 {
+        while self.results.contains_key(&(kind, seed)) {
+            seed = seed.wrapping_add(1);
+        }
+        seed
+    }
+}
+
+impl Model {
+    fn practiced(&self) -> Option<(&OpenLesson, Exercise)> {
+        let open = self.lessons.open.as_deref().filter(|_| self.is_in_lesson())?;
+        Some((open, open.exercise?))
+    }
+
+    /// Returns what the stage must hide while a practice question is open.
+    pub(crate) fn withheld(&self) -> Option<Withheld> {
+        self.practiced().filter(|(open, _)| !open.is_over()).map(|(_, it)| it.withheld)
+    }
+
+    /// Returns true, and says so, if a practice question is open. An action could change or reveal its answer.
+    pub(super) fn must_answer_first(&mut self) -> bool {
+        let is_open = self.withheld().is_some();
+        if is_open {
+            self.notify(Tone::Information, words::ANSWER_FIRST);
+        }
+        is_open
+    }
+
+    pub(super) fn practice(&mut self, msg: PracticeMsg) {
+        match msg {
+            PracticeMsg::Shuffle(number) => self.lessons.sitting.shuffled = number,
+            PracticeMsg::Switch(kind) => match self.practiced() {
+                Some((_, open)) if open.kind == kind => {}
+                Some((_, open)) => self.open_unseen(kind, open.seed),
+                None => self.open_practice_link(kind.name(), None),
+            },
+            PracticeMsg::Peek => drop(self.must_answer_first()),
+        }
+    }
+
+    /// Handles a message that works differently in practice. Returns false for all others.
+    pub(super) fn update_practice(&mut self, msg: &LessonMsg) -> bool {
+        let Some((open, exercise)) = self.practiced() else { return false };
+        let Exercise { kind, seed, .. } = exercise;
+        match msg {
+            LessonMsg::Onward if open.onward() == Onward::Next => {
+                self.open_unseen(kind, seed.wrapping_add(1));
+            }
+            LessonMsg::Onward => self.check_answer(exercise),
+            LessonMsg::Back => self.open_practice(kind, seed.saturating_sub(1)),
+            LessonMsg::OpenPanel(_) | LessonMsg::ShowDiagram(true) => {
+                return self.must_answer_first();
+            }
+            _ => return false,
+        }
+        true
+    }
+
+    /// Shows the result at once, without the wait for the messages, and counts it.
+    fn check_answer(&mut self, Exercise { kind, seed, .. }: Exercise) {
+        self.notices.retain(|notice| *notice.text != *words::ANSWER_FIRST);
+        self.onward();
+        self.skip_ahead();
+        let open = self.lessons.open.as_ref().filter(|open| open.is_over());
+        if let Some(answered) = open.and_then(|open| open.answers.get(&0)) {
+            let is_right = answered.said.as_ref().map(|said| *said == answered.was);
+            self.lessons.sitting.results.entry((kind, seed)).or_insert(is_right);
+        }
+    }
+
+    /// Opens a link's question. The link's reader has already reported an unknown kind.
+    pub(in crate::app) fn open_practice_link(&mut self, kind: &str, seed: Option<u32>) {
+        let kind = PracticeKind::meant(kind).unwrap_or_default();
+        match seed {
+            Some(seed) => self.open_practice(kind, seed),
+            None => self.open_unseen(kind, 1 + self.lessons.sitting.shuffled % FRESH_SEED_MAX),
+        }
+    }
+
+    fn open_unseen(&mut self, kind: PracticeKind, from: u32) {
+        self.open_practice(kind, self.lessons.sitting.unseen(kind, from));
+    }
+
+    fn open_practice(&mut self, kind: PracticeKind, seed: u32) {
+        let (exercise, file) = Exercise::generate(kind, seed);
+        match OpenLesson::read("", &file) {
+            Ok((mut open, run)) => {
+                open.exercise = Some(exercise);
+                open.is_speaking = self.practiced().is_some_and(|(before, _)| before.is_speaking);
+                self.notices.retain(|notice| *notice.text != *words::ANSWER_FIRST);
+                self.close_lesson();
+                self.show_opened(open, run, 1);
+            }
+            Err(problem) => self.notify(Tone::Error, log::not_opened(&problem.to_string())),
+        }
+    }
+}

@@ -1,0 +1,56 @@
+//! Practice questions, as far as they differ from lessons.
+
+/// A topic of practice questions.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub enum PracticeKind {
+    /// Which nodes store a key.
+    #[default]
+    Ring,
+    /// How two vector clocks compare.
+    Clocks,
+    /// What N, R and W allow.
+    Quorum,
+}
+
+impl PracticeKind {
+    pub(crate) const ALL: [Self; 3] = [Self::Ring, Self::Clocks, Self::Quorum];
+
+    /// Returns the name used in links.
+    pub(crate) const fn name(self) -> &'static str {
+        match self {
+            Self::Ring => "ring",
+            Self::Clocks => "clocks",
+            Self::Quorum => "quorum",
+        }
+    }
+
+    /// Reads a name in any letter case, in the singular or the plural. No name means the default.
+    pub(crate) fn meant(name: &str) -> Option<Self> {
+        let stem = |name: &str| name.trim_end_matches(['s', 'S', '.', ')']).to_ascii_lowercase();
+        let found = Self::ALL.into_iter().find(|kind| stem(kind.name()) == stem(name.trim()));
+        found.or(name.is_empty().then(Self::default))
+    }
+}
+
+/// The open question, and the tally since the page was loaded.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct PracticeCard {
+    pub kind: PracticeKind,
+    pub seed: u32,
+    /// Counts only the first answer to each question, of any kind.
+    pub answered: usize,
+    pub right: usize,
+}
+
+/// What an open practice question asks for.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Withheld {
+    /// The key's replicas.
+    Replicas,
+    /// The order of two versions.
+    Order,
+    R,
+    W,
+    /// How many replicas can be down.
+    Failures,
+}

@@ -1,0 +1,206 @@
+//! The words of practice. A question's texts become part of a lesson file, so they can use its placeholders.
+
+#[cfg(target_arch = "wasm32")]
+use crate::scene::Onward;
+use crate::scene::PracticeKind;
+
+pub(crate) const PRACTICE: &str = "Practice";
+pub(crate) const ANSWER_FIRST: &str = "Answer first. Then you can look inside and change things.";
+#[cfg(target_arch = "wasm32")]
+pub(crate) const ABOUT: &str = "Endless exam-style questions, each with its explanation.";
+#[cfg(target_arch = "wasm32")]
+pub(crate) const KINDS: &str = "Kind of question";
+#[cfg(target_arch = "wasm32")]
+pub(crate) const NUDGE: &str = "Try it first, or press again to see the answer.";
+#[cfg(target_arch = "wasm32")]
+pub(crate) const BACK_TIP: &str = "Previous question (PageUp)";
+/// The labels of a wrong answer, of the right one, and of an answer that was right.
+#[cfg(target_arch = "wasm32")]
+pub(crate) const TOLD: [&str; 3] = ["your answer", "right answer", "you're right"];
+
+pub(crate) const fn kind(kind: PracticeKind) -> &'static str {
+    match kind {
+        PracticeKind::Ring => "Ring",
+        PracticeKind::Clocks => "Clocks",
+        PracticeKind::Quorum => "Quorums",
+    }
+}
+
+pub(crate) fn title(of: PracticeKind, seed: u32) -> String {
+    format!("{PRACTICE}: {} #{seed}", kind(of))
+}
+
+#[cfg(target_arch = "wasm32")]
+pub(crate) const fn about(kind: PracticeKind) -> &'static str {
+    match kind {
+        PracticeKind::Ring => "Which nodes store this key?",
+        PracticeKind::Clocks => "Before, after or concurrent?",
+        PracticeKind::Quorum => "Which R is safe, and how many replicas can fail?",
+    }
+}
+
+#[cfg(target_arch = "wasm32")]
+pub(crate) fn tally(right: usize, answered: usize) -> String {
+    if answered == 0 { String::new() } else { format!("{right} of {answered} right") }
+}
+
+#[cfg(target_arch = "wasm32")]
+pub(crate) const fn onward(onward: Onward, has_answer: bool) -> &'static str {
+    match onward {
+        Onward::Next => "Next question",
+        _ if has_answer => "Check",
+        _ => "Show the answer",
+    }
+}
+
+pub(crate) mod ring {
+    /// Where the key is, relative to the tokens.
+    #[derive(Clone, Copy)]
+    pub(crate) enum Start {
+        BetweenTokens,
+        OnToken,
+        PastLastToken,
+    }
+
+    #[derive(Clone, Copy)]
+    pub(crate) enum Mistake {
+        PassesOwnToken,
+        CountsNodeTwice,
+        StartsBehind,
+        Counterclockwise,
+        OneTooMany,
+        FollowsNames,
+    }
+
+    fn number(number: i64) -> String {
+        number.to_string().replace('-', "\u{2212}")
+    }
+
+    pub(crate) fn say((from, to): (i64, i64), tokens: &[(&str, Vec<i64>)]) -> String {
+        // A line never breaks inside a node's entry.
+        let entry = |(name, own): &(&str, Vec<i64>)| {
+            let own: Vec<String> = own.iter().copied().map(number).collect();
+            format!("{name} = {}", own.join(", ")).replace(' ', "\u{a0}")
+        };
+        let entries: Vec<String> = tokens.iter().map(entry).collect();
+        format!(
+            "Tokens on a ring from {} to {}: {}. A key exactly on a token belongs to that token's node.",
+            number(from),
+            number(to),
+            entries.join("; ")
+        )
+    }
+
+    pub(crate) fn ask(position: i64, n: usize) -> String {
+        let which = if n == 1 { "node stores".to_owned() } else { format!("{n} nodes store") };
+        format!("The key “cart” hashes to {}. Which {which} it?", number(position))
+    }
+
+    pub(crate) const fn because(mistake: Mistake) -> &'static str {
+        match mistake {
+            Mistake::PassesOwnToken => "Don't skip the token at the key's own position.",
+            Mistake::CountsNodeTwice => "A node counts only once, so skip its other tokens.",
+            Mistake::StartsBehind => "A token owns the range before it, not the range after it.",
+            Mistake::Counterclockwise => "That's the way to lower numbers, counterclockwise.",
+            Mistake::OneTooMany => "That's one too many: N includes the first node.",
+            Mistake::FollowsNames => "Follow the order of the tokens, not of the names.",
+        }
+    }
+
+    pub(crate) fn after(start: Start, (from, to): (i64, i64), n: usize) -> String {
+        let start = match start {
+            Start::BetweenTokens => "Walk clockwise from the key, to higher numbers.".to_owned(),
+            Start::OnToken => {
+                "The key is on a token, so the clockwise walk starts there.".to_owned()
+            }
+            Start::PastLastToken => {
+                format!("Walk clockwise, and wrap around from {} to {}.", number(to), number(from))
+            }
+        };
+        match n {
+            1 => format!("{start} The first token belongs to {{cart.replicas}}."),
+            _ => format!("{start} The first {n} different nodes are {{cart.replicas}}."),
+        }
+    }
+}
+
+pub(crate) mod clocks {
+    pub(crate) const SAY: &str =
+        "Alice's version has the vector clock [{alice.clock}]. Bob's has [{bob.clock}].";
+    pub(crate) const ASK: &str = "Is Alice's version before Bob's, after it, or neither?";
+    pub(crate) const AFTER: &str = "Compare counter by counter; a missing one is 0. The later clock is never behind on any counter.";
+    /// Each relation, and why it doesn't hold if it's the wrong answer.
+    pub(crate) const BECAUSE: [(&str, &str); 3] = [
+        ("before", "Alice's clock is ahead on some counter, so hers can't be before Bob's."),
+        ("after", "Bob's clock is ahead on some counter, so Alice's can't be after his."),
+        ("concurrent", "Concurrent clocks are each ahead somewhere, but here only one is."),
+    ];
+}
+
+pub(crate) mod quorum {
+    /// The requests that must still succeed.
+    #[derive(Clone, Copy)]
+    pub(crate) enum Requests {
+        Reads,
+        Writes,
+        Both,
+    }
+
+    pub(crate) const AFTER_SMALLEST: &str = "R + W must be more than N, and {R} + {W} > {N}. \
+        The picture shows the worst case: just one replica is in both groups.";
+    pub(crate) const COUNTS_NODES: &str = "Count only the key's N replicas, not all nodes.";
+    pub(crate) const LIMIT_OF_READS: &str = "That's the limit for reads, which wait for R.";
+    pub(crate) const LIMIT_OF_WRITES: &str = "That's the limit for writes, which wait for W.";
+    pub(crate) const MORE_CAN_FAIL: &str = "That works, but more can be down.";
+
+    pub(crate) fn say(nodes: u8, n: u8, given: &[(char, u8)]) -> String {
+        let given: Vec<String> =
+            given.iter().map(|(letter, count)| format!("{letter} = {count}")).collect();
+        format!(
+            "A cluster of {nodes} nodes keeps N = {n} replicas of each key. \
+             Quorums are strict (no stand-ins), with {}.",
+            given.join(" and ")
+        )
+    }
+
+    pub(crate) fn ask_smallest(letter: char) -> String {
+        format!(
+            "What's the smallest {letter} that makes every read overlap the last successful write?"
+        )
+    }
+
+    pub(crate) fn too_small(count: u8, given: u8, n: u8) -> String {
+        format!("{count} + {given} isn't more than {n}, so a read could miss the write.")
+    }
+
+    pub(crate) fn not_smallest(letter: char) -> String {
+        format!("That's safe, but so is a smaller {letter}.")
+    }
+
+    pub(crate) fn ask_spare(requests: Requests) -> String {
+        let requests = match requests {
+            Requests::Reads => "reads",
+            Requests::Writes => "writes",
+            Requests::Both => "both reads and writes",
+        };
+        format!("How many of a key's replicas can be down while {requests} still succeed?")
+    }
+
+    pub(crate) fn too_many_down(up: u8) -> String {
+        format!("That leaves {up} up, which is too few.")
+    }
+
+    pub(crate) fn after_spare(requests: Requests, spare: u8) -> String {
+        let needs = match requests {
+            Requests::Reads => "A read needs R = {R} of the {N} replicas.",
+            Requests::Writes => "A write needs W = {W} of the {N} replicas.",
+            Requests::Both => {
+                "Of the {N} replicas, reads need {R} and writes {W}: the larger number decides."
+            }
+        };
+        match spare {
+            0 => format!("{needs} So none can be down."),
+            _ => format!("{needs} That leaves {spare} to spare."),
+        }
+    }
+}

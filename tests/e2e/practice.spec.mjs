@@ -1,0 +1,39 @@
+// Practice questions: the way in, the keyboard, the address and accessibility.
+
+import { expect, test } from '@playwright/test';
+import { axe, errorsOf, open, reload } from './helpers.mjs';
+
+test('the keyboard answers each kind, and the address follows', async ({ page }) => {
+  const errors = errorsOf(page);
+  const card = page.getByTestId('lesson');
+  const onward = page.getByTestId('lesson-onward');
+  await open(page, { viewport: 'phone', fragment: 'lessons' });
+  await page.getByTestId('practice-quorum').press('Enter');
+  await expect(page).toHaveURL(/#practice=quorum&seed=\d+$/);
+  const seed = Number(page.url().split('=').at(-1));
+  await axe(page);
+  await page.getByTestId('answer-number').fill('99');
+  await page.keyboard.press('Enter');
+  await expect(card).toHaveAttribute('data-part', 'reveals');
+  await expect(page.getByTestId('practice-tally')).toHaveText(/0\D+1/);
+  await expect(onward).toBeFocused();
+  await axe(page);
+  await page.keyboard.press('Enter');
+  await expect(page).toHaveURL(new RegExp(`#practice=quorum&seed=${seed + 1}$`));
+
+  await page.getByTestId('practice-clocks').press('Enter');
+  await page.getByTestId('answer').first().press('Enter');
+  await expect(card).toHaveAttribute('data-part', 'reveals');
+
+  await page.getByTestId('practice-ring').press('Enter');
+  const setting = await page.getByTestId('lesson-say').textContent();
+  await reload(page);
+  await expect(page.getByTestId('lesson-say')).toHaveText(setting);
+  await page.getByTestId('answer-node-0').press('Space');
+  await onward.press('Enter');
+  await expect(page.getByTestId('lesson-said').or(page.getByTestId('lesson-was')).first()).toContainText('A');
+
+  await page.goBack();
+  await expect(page.getByTestId('path-done')).toHaveText(/^0\D/);
+  expect(errors).toEqual([]);
+});
