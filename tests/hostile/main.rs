@@ -3,6 +3,8 @@
 //! can spare. The bounds in `limits.rs` end every run, which makes 100,000 cases practical.
 
 mod change;
+#[path = "../shared/many_keys.rs"]
+mod many_keys;
 #[path = "../shared/scenarios.rs"]
 mod scenarios;
 mod seeds;
@@ -120,5 +122,25 @@ fn the_largest_of_everything_is_refused_or_ends() {
         if let Err(fault) = try_out(&text, true) {
             panic!("{what}: {fault}");
         }
+    }
+}
+
+#[test]
+fn ten_times_the_keys_take_at_most_fifteen_times_the_memory() {
+    let _alone = ALONE.write();
+    for (name, steps) in many_keys::WORKLOADS {
+        // The median, because other tests can allocate until they wait for the lock.
+        let [few, many] = [many_keys::FEW, many_keys::MANY].map(|carts| {
+            let mut peaks = [0; 3].map(|_| {
+                ALLOCATOR.reset_peak_usage();
+                let before = ALLOCATOR.current_usage();
+                many_keys::run(carts, steps);
+                ALLOCATOR.peak_usage().saturating_sub(before)
+            });
+            peaks.sort_unstable();
+            peaks[1]
+        });
+        println!("{name}: {few} bytes, then {many}");
+        assert!(many <= few * many_keys::RATIO_MAX as usize, "{name}: {few} bytes, then {many}");
     }
 }

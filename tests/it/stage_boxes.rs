@@ -303,6 +303,14 @@ fn the_numbers_of_exam_rings_are_shown_and_have_room() {
 }
 
 #[test]
+fn counts_of_carts_have_room() {
+    let text = r#"{"version": 1, "cluster": {"nodes": 6}, "clients": ["Alice"], "script": [
+        {"fill": 30}, {"crash": ["A"]}, {"fill": 3000}, {"crash": ["B", "C", "D"]}]}"#;
+    let mut history = scenario::play(&scenario::parse(text).expect("a well-formed file")).history;
+    assert_eq!(faults_of_run(&mut history, "3,000 carts"), BTreeMap::new());
+}
+
+#[test]
 fn nothing_covers_anything_in_any_lesson() {
     let stages = stages(|row| row.lesson.clone());
     for path in files_of("lessons") {
