@@ -4,6 +4,7 @@ use crate::playing::opened;
 use quorumscope::app::{BranchMsg, ClientMsg, ClusterMsg, Model, Msg, TimeMsg, ViewMsg, update};
 use quorumscope::scenario;
 use quorumscope::scene::FlightRole;
+use quorumscope::text::log;
 
 fn filled(carts: u16) -> Model {
     let mut model = Model::new();
@@ -91,12 +92,8 @@ fn moving_or_repairing_many_carts_takes_seconds_and_a_few_lines() {
         let seconds = beats(&mut model, || TimeMsg::Frame(50_000)) / 20;
         let ticks = beats(&mut begun(), || TimeMsg::Tick);
         let scene = model.scene();
-        println!(
-            "{carts} {change:?}: {seconds} s, {ticks} ticks, {:#?}",
-            scene.account.iter().map(|it| &it.text).collect::<Vec<_>>()
-        );
         assert!((5..=25).contains(&seconds), "{carts} carts, {change:?}: {seconds} s");
-        assert!(ticks <= 90, "{carts} carts, {change:?}: {ticks} beats");
+        assert!(ticks <= 30, "{carts} carts, {change:?}: {ticks} beats");
         assert!(scene.account.len() <= 15, "{:#?}", scene.account);
     }
 }
@@ -114,4 +111,14 @@ fn transfers_of_other_keys_show_their_names() {
     assert!(named.count() >= 3);
     let panel = scene.node.as_ref().expect("a panel");
     assert_eq!(panel.key_count.map(|count| count.keys), Some(panel.keys.len()));
+}
+
+#[test]
+fn a_join_of_many_keys_is_logged_as_complete() {
+    let last_line = |mut model: Model| {
+        update(&mut model, ClusterMsg::AddNode);
+        update(&mut model, TimeMsg::JumpToEnd);
+        model.scene().account.last().map(|line| line.text.to_string())
+    };
+    assert_eq!(last_line(filled(300)), Some(log::has_joined(&["G"])));
 }

@@ -4,6 +4,7 @@ use super::notes::names;
 use super::pins::Subject;
 use super::{EventContext, TraceIndex};
 use crate::dynamo::ids::{KeyId, NodeId};
+use crate::dynamo::membership::RingVersion;
 use crate::dynamo::note::Note;
 use crate::dynamo::policy::Topology;
 use crate::limits::KEYS_NAMED_MAX;
@@ -22,6 +23,8 @@ pub struct MemberChanges {
     commands: Vec<(u32, NodeId)>,
     /// The event of each key's arrival at a new replica.
     moves: Vec<(u32, KeyId, NodeId)>,
+    /// The newest ring version that any node has made or learned.
+    version: RingVersion,
     /// The keys that each node has handed to each other node, and that no line has summed up yet.
     handed: BTreeMap<NodeId, BTreeMap<NodeId, usize>>,
 }
@@ -39,6 +42,10 @@ impl MemberChanges {
 impl TraceIndex {
     fn has_ring(&self) -> bool {
         self.policy.topology != Topology::SingleLeader
+    }
+
+    fn has_many_keys(&self) -> bool {
+        self.versions.len() > KEYS_NAMED_MAX
     }
 
     /// Logs a join, leave or replace command and ignores any other.
@@ -92,17 +99,7 @@ impl TraceIndex {
                     log::goes_on(name, named.ask, &names(context, asked.iter()), named.tally);
                 return self.push_line(context, Importance::Step, text);
             }
-            Note::Moved { key, to } => {
-                let text = log::moved(name, context.names.key(*key), context.node(*to));
-                self.members.moves.push((context.event, *key, *to));
-                if self.versions.len() > KEYS_NAMED_MAX {
-                    *self.members.handed.entry(node).or_default().entry(*to).or_default() += 1;
-                    (Importance::Detail, text)
-                } else {
-                    self.members.last_move = Some(text.clone());
-                    (Importance::Step, text)
-                }
-            }
+            Note::Moved { key, to } => self.on_moved(context, node, *key, *to),
             Note::MovesDone(_) => match self.members.handed.remove(&node) {
                 Some(handed) => {
                     let heirs: Vec<_> = handed.keys().map(|heir| context.node(*heir)).collect();
@@ -117,6 +114,12 @@ impl TraceIndex {
                 (Importance::Detail, log::learns_members(name))
             }
             Note::LearnsRing { version, is_settled } => {
+                // When several nodes finish at once, a change ends where their views merge.
+                let is_first = *version > self.members.version;
+                self.members.version = self.members.version.max(*version);
+                if is_first && *is_settled && self.has_many_keys() {
+                    return self.on_ring_changed(context, true);
+                }
                 (Importance::Detail, log::learns_ring(name, version.0, *is_settled))
             }
             Note::ChangeWaits(nodes) => {
@@ -124,13 +127,35 @@ impl TraceIndex {
                 self.push_line(context, Importance::Outcome, say(&context.nodes(nodes)));
                 return self.pin(Subject::Members, CardTone::Idle);
             }
-            Note::RingChanged { is_settled, .. } => {
+            Note::RingChanged { version, is_settled } => {
+                if *version <= self.members.version && self.has_many_keys() {
+                    return;
+                }
+                self.members.version = self.members.version.max(*version);
                 return self.on_ring_changed(context, *is_settled);
             }
             _ => return,
         };
         self.push_line(context, importance, text);
         self.set_subject(Subject::Members);
+    }
+
+    /// Returns the line for one key's move. With many keys it's a detail, and counts toward a summary.
+    fn on_moved(
+        &mut self,
+        context: &EventContext<'_>,
+        node: NodeId,
+        key: KeyId,
+        to: NodeId,
+    ) -> (Importance, String) {
+        let text = log::moved(context.node(node), context.names.key(key), context.node(to));
+        self.members.moves.push((context.event, key, to));
+        if self.has_many_keys() {
+            *self.members.handed.entry(node).or_default().entry(to).or_default() += 1;
+            return (Importance::Detail, text);
+        }
+        self.members.last_move = Some(text.clone());
+        (Importance::Step, text)
     }
 
     fn on_ring_changed(&mut self, context: &EventContext<'_>, is_settled: bool) {
