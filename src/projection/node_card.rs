@@ -6,7 +6,8 @@ use super::layout::Layout;
 use super::pen::Pen;
 use super::typeset::Font;
 use crate::scene::{
-    Anchor, Area, CardForm, HeldValue, KeyCount, Mark, NodeStatus, Point, RequestOutcome, Role,
+    Anchor, Area, CardForm, HeldValue, KeyCount, Mark, MemberStatus, NodeStatus, Point,
+    RequestOutcome, Role,
 };
 use crate::text::page;
 use std::rc::Rc;
@@ -188,6 +189,10 @@ impl Pen<'_> {
 
     /// Draws the number of keys, if the run has many and the number fits.
     fn key_count(&mut self, content: &CardContent<'_>, at: Point, right: i32) {
+        // Its status counts acknowledged keys, which lag behind the stored ones.
+        if matches!(content.status, Some(NodeStatus::Changes(MemberStatus::Joining { .. }))) {
+            return;
+        }
         let font = self.font(if self.layout.form == CardForm::Card { 12.0 } else { 11.0 }, 600);
         let mut texts = content.key_count.into_iter().flat_map(page::carts::key_counts);
         if let Some(text) = texts.find(|text| font.width(text) <= right - at.x) {

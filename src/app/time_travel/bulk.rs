@@ -9,7 +9,7 @@ use crate::sim::flight::Flight;
 use crate::sim::world::World;
 
 /// The most real time that the work should take at the default speed.
-const SECONDS: u64 = 10;
+const SECONDS: u64 = 12;
 /// An exchange whose leaves all differ asks for 21 hashes and 16 lists of keys, and then sends the copies.
 const EXCHANGE_HOPS: usize = 2 * (21 + 16 + 1);
 

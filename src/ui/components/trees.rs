@@ -1,6 +1,5 @@
 //! Shows the selected node's Merkle tree and the progress of its comparison with a peer.
 
-use crate::limits::KEYS_NAMED_MAX;
 use crate::scene::{TreeCell, TreeFound, TreePanel};
 use crate::text::page;
 use yew::prelude::*;
@@ -8,12 +7,11 @@ use yew::prelude::*;
 /// Renders the tree by level, followed by the keys that differ.
 pub(crate) fn tree(panel: &TreePanel) -> Html {
     let TreePanel { node, peer, .. } = panel;
-    let keys = panel.keys.iter().take(KEYS_NAMED_MAX).map(|(key, difference)| {
+    let (named, more) = page::carts::some_keys(&panel.keys);
+    let keys = named.iter().map(|(key, difference)| {
         html! { <li key={key.clone()}>{ page::tree_key(key, node, peer, *difference) }</li> }
     });
-    let more = panel.keys.len().checked_sub(KEYS_NAMED_MAX).filter(|more| *more > 0);
-    let keys =
-        keys.chain(more.map(|more| html! { <li key="">{ page::carts::more_keys(more) }</li> }));
+    let keys = keys.chain(more.map(|more| html! { <li key="">{ more }</li> }));
     html! {
         <div key="tree" class="tree" data-testid="merkle-tree">
             <h3 class="tree-title">
