@@ -18,6 +18,8 @@
 mod answer;
 mod check;
 mod compile;
+mod estimate;
+mod keys;
 mod predict;
 mod puzzle;
 mod run;
@@ -28,6 +30,7 @@ mod why;
 pub use answer::{Answer, AnswerForm};
 pub use check::check;
 pub use compile::parse;
+pub use estimate::Estimate;
 pub use predict::{Choice, Prediction};
 pub(crate) use puzzle::move_of;
 pub use puzzle::{Judgment, Missing};
@@ -41,6 +44,7 @@ use crate::scenario::format::MoveWord;
 use crate::scenario::{self, Claims, OpIndex, Scenario, Script};
 use crate::stage_view::StageView;
 use answer::Measure;
+use keys::StepKeys;
 
 /// Returns true if the file has a `lesson` field.
 #[must_use]
@@ -68,6 +72,7 @@ pub struct Step {
     pub say: Option<Text>,
     /// The view that this step switches to.
     view: Option<StageView>,
+    keys: StepKeys,
     /// The things to highlight.
     pub look: Vec<Look>,
     /// Speaker notes.

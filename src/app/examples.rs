@@ -56,7 +56,7 @@ pub fn example(name: &str) -> Option<&'static Example> {
 }
 
 fn all() -> impl Iterator<Item = &'static Example> {
-    SCENES.iter().map(|scene| &scene.example).chain(&EXAMPLES).chain(&QUORUM_LIMITS)
+    LECTURE.iter().map(|scene| &scene.example).chain(&EXAMPLES).chain(&QUORUM_LIMITS)
 }
 
 /// Looks up what a link's author meant: a name in any letter case, or a scene's number.
@@ -64,7 +64,7 @@ fn all() -> impl Iterator<Item = &'static Example> {
 /// # Errors
 /// Returns a message with the names to choose from.
 pub(crate) fn meant_example(name: &str) -> Result<&'static Example, String> {
-    let number = name.parse::<usize>().ok().and_then(|number| SCENES.get(number.checked_sub(1)?));
+    let number = name.parse::<usize>().ok().and_then(|number| LECTURE.get(number.checked_sub(1)?));
     let named = || all().find(|example| example.name.eq_ignore_ascii_case(name));
     number.map(|scene| &scene.example).or_else(named).ok_or_else(|| {
         crate::scenario::unknown("example", name, &all().map(|one| one.name).collect::<Vec<_>>())
@@ -80,8 +80,13 @@ pub struct LectureScene {
     pub(super) cues_ms: &'static [u64],
 }
 
-/// The scenes in lecture order.
-pub static SCENES: [LectureScene; 6] = [
+/// The first six scenes of [`LECTURE`]. Kept for compatibility.
+pub static SCENES: [LectureScene; 6] = *IN_ORDER.first_chunk().expect("six scenes");
+
+/// The scenes in lecture order. Links use their numbers, so a new scene goes last.
+pub static LECTURE: &[LectureScene] = IN_ORDER;
+
+const IN_ORDER: &[LectureScene] = &[
     scene("quorum", include_str!("../../runs/quorum.json"), words::QUORUM, &[100]),
     scene("stale-read", include_str!("../../runs/stale-read.json"), words::STALE_READ, &[100]),
     scene("write-all", include_str!("../../runs/write-all.json"), words::WRITE_ALL, &[100]),
@@ -93,6 +98,7 @@ pub static SCENES: [LectureScene; 6] = [
     ),
     scene("fast-clock", include_str!("../../runs/fast-clock.json"), words::FAST_CLOCK, &[100]),
     scene("failover", include_str!("../../runs/failover.json"), words::FAILOVER, &[100, 400]),
+    scene("join", include_str!("../../runs/join.json"), words::JOIN, &[100]),
 ];
 
 const fn scene(

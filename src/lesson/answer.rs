@@ -1,6 +1,8 @@
 //! Measures a run to answer a lesson's questions.
 
 use super::Question;
+use super::estimate::Estimate;
+use super::keys;
 use super::predict::Prediction;
 use super::text::{listed, quoted};
 use crate::check::load::{self, Part};
@@ -9,12 +11,13 @@ use crate::dynamo::message::{MessageKind, Outcome};
 use crate::dynamo::quorum::plan::Replica;
 use crate::dynamo::version::Record;
 use crate::scenario::format::{
-    Clock, FactWord, Millionths, OutcomeWord, QuorumWord, RelationWord, Value,
+    Clock, FactWord, KeysWord, Millionths, OutcomeWord, QuorumWord, RelationWord, Value,
 };
 use crate::scenario::{Claims, Moment, Observed, OpIndex};
 use crate::sim::client::OpKind;
 use crate::sim::ledger::OpRecord;
 use crate::sim::trace::{TraceKind, place};
+use crate::stage_view::KeysChoice;
 use crate::time::SimTime;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
@@ -39,6 +42,8 @@ pub enum Answer {
     /// A fraction or ratio.
     Part(Millionths),
     Is(bool),
+    /// A rounded count of keys.
+    Estimate(Estimate),
 }
 
 /// How the learner enters an answer.
@@ -69,6 +74,8 @@ pub(super) enum Measure {
     /// A node's share, or the largest share divided by the mean. If the flag is set, all N replicas count.
     Ring(Option<NodeId>, bool),
     Moved(bool),
+    /// A property of the Keys view with this choice.
+    Keys(KeysWord, KeysChoice),
     Holds(Claims),
     Quorum(QuorumWord),
 }
@@ -96,9 +103,9 @@ impl Question {
 impl Measure {
     pub fn form(&self) -> AnswerForm {
         match self {
-            Self::PreferenceList(_) | Self::Operation(_, FactWord::Acks | FactWord::Holders) => {
-                AnswerForm::Nodes
-            }
+            Self::PreferenceList(_)
+            | Self::Keys(KeysWord::Takers, _)
+            | Self::Operation(_, FactWord::Acks | FactWord::Holders) => AnswerForm::Nodes,
             Self::Operation(_, FactWord::Clock) | Self::Node(_, _, FactWord::Clock) => {
                 AnswerForm::Clock
             }
@@ -152,6 +159,7 @@ impl Measure {
             Self::Verdict(key, fact) => verdict(run, key, *fact),
             Self::Ring(node, copies) => Answer::Part(ring(run, *node, *copies)),
             Self::Moved(copies) => Answer::Part(moved(run, *copies, began.at)),
+            Self::Keys(word, choice) => keys::answer(run, *word, *choice),
             Self::Holds(claims) => {
                 Answer::Is(moment.findings(claims).iter().all(|finding| finding.held))
             }
@@ -269,6 +277,7 @@ impl fmt::Display for Answer {
                     part % Millionths::ONE / 10_000
                 )
             }
+            Self::Estimate(estimate) => estimate.fmt(formatter),
             Self::Is(is) => formatter.write_str(if *is { "yes" } else { "no" }),
         }
     }

@@ -3,6 +3,7 @@
 mod measure;
 mod puzzle;
 
+use super::keys::StepKeys;
 use super::text::Text;
 use super::{Act, Lesson, Look, Other, OtherSource, Puzzle, Question, Step, Task};
 use crate::dynamo::ids::Endpoint;
@@ -154,7 +155,8 @@ fn step(
     let after = given.after.as_deref();
     let after = after.map(|text| Text::brief(text, scope, &place.field("after")));
     let (view, fixed_seed) = (given.view, given.fixed_seed.clone());
-    Some(Step { say, view, look, note, setup, act, after, fixed_seed })
+    let keys = StepKeys::compile(scope, given, place);
+    Some(Step { say, view, keys, look, note, setup, act, after, fixed_seed }.reading_its_keys())
 }
 
 /// Compiles a step that asks the learner to act.

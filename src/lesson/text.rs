@@ -1,8 +1,10 @@
 //! Text templates for lessons.
 
 use super::answer::{Answer, Beginning, Measure};
+use super::keys::KeysFact;
 use crate::scenario::format::{FactWord, Value};
 use crate::scenario::{Moment, OpIndex, Place, Scope, write_us};
+use crate::stage_view::KeysChoice;
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
@@ -28,6 +30,7 @@ enum Part {
     Operation(OpIndex, OfOperation),
     Replicas(Rc<str>),
     Siblings(Rc<str>),
+    Keys(KeysFact, KeysChoice),
 }
 
 /// The property of an operation that a placeholder shows.
@@ -101,6 +104,15 @@ impl Text {
         Self(parts)
     }
 
+    /// Makes the placeholders about keys describe the picture with this choice.
+    pub(super) fn read_keys(&mut self, shown: KeysChoice) {
+        for part in &mut self.0 {
+            if let Part::Keys(_, choice) = part {
+                *choice = shown;
+            }
+        }
+    }
+
     /// Returns true if the author wrote `word`. Placeholders don't count.
     pub(super) fn has_word(&self, word: &str) -> bool {
         self.0.iter().any(|part| {
@@ -122,6 +134,7 @@ impl Text {
             Part::Operation(op, of) => said(moment, *op, *of).unwrap_or_else(|| "...".to_owned()),
             Part::Replicas(key) => listed(run.names(&run.primaries(key))),
             Part::Siblings(key) => run.live_versions(key).to_string(),
+            Part::Keys(fact, choice) => fact.said(run, *choice),
         });
         parts.collect()
     }
@@ -167,6 +180,9 @@ fn part(name: &str, scope: &Scope<'_>) -> Result<Part, String> {
     match (scope.uses_key(of), what) {
         (true, "replicas") => Ok(Part::Replicas(Rc::from(of))),
         (true, "siblings") => Ok(Part::Siblings(Rc::from(of))),
+        _ if of == "keys" => {
+            KeysFact::named(what).map(|fact| Part::Keys(fact, KeysChoice::default()))
+        }
         (true, _) => {
             Err(format!("unknown placeholder {{{name}}}; a key has replicas and siblings"))
         }

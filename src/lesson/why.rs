@@ -10,6 +10,11 @@ use crate::scenario::format::FactWord;
 use crate::sim::ledger::Ledger;
 
 impl Question {
+    /// Returns false if the answer is about all keys at once. No chain of events explains it.
+    pub(crate) fn has_why(&self) -> bool {
+        !matches!(self.measure, Measure::Keys(..))
+    }
+
     /// Returns what "Why?" asks after this question. Counts and verdicts ask about the last request.
     pub fn why(&self, moment: &Moment<'_>) -> Option<why::Question> {
         let history = moment.observed().history();
@@ -19,6 +24,7 @@ impl Question {
             Measure::Node(node, name, _) => {
                 return Some(why::Question::Copy { node: *node, key: key(name) });
             }
+            Measure::Keys(..) => return None,
             Measure::PreferenceList(name) => return Some(why::Question::Replicas(key(name))),
             Measure::Relation(a, b) => {
                 return Some(why::Question::Clock(

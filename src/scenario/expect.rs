@@ -5,6 +5,7 @@ mod choice;
 mod cluster;
 mod comparison;
 mod judged;
+mod keys;
 mod nested;
 mod observed;
 mod operations;
@@ -20,8 +21,8 @@ pub(super) use watch::{Watched, Watches};
 
 use super::compiled::PlannedStep;
 use super::format::{
-    Amount, BeliefWord, Clock, KindWord, Measure, OutcomeWord, QuorumInForce, RelationWord,
-    Session, Value,
+    Amount, BeliefWord, Clock, KeyCounts, KindWord, Measure, OutcomeWord, QuorumInForce,
+    RelationWord, Session, Value,
 };
 use crate::dynamo;
 use crate::dynamo::ids::{ClientId, NodeId};
@@ -135,6 +136,8 @@ pub(super) enum Expected {
         copies: bool,
         is: Measure,
     },
+    Keys(KeyCounts),
+    NodesDown(Amount),
     All(AllOf),
     Any(Vec<Expected>),
     Not(Box<Expected>),

@@ -22,7 +22,7 @@ pub(super) use cluster::FileForm;
 pub use cluster::{Cluster, Every, Nodes, PlacementWord, Quorum};
 pub use count::{AmongCount, Count, CountWords, ReadCount, WriteCount};
 pub use expect::{
-    Amount, BeliefWord, Bounds, Expect, Form, KindWord, Knows, LiveVersions, Measure,
+    Amount, BeliefWord, Bounds, Expect, Form, KeyCounts, KindWord, Knows, LiveVersions, Measure,
     MeasureBounds, Messages, Millionths, MostSiblings, Moved, Order, OutcomeWord, Plan,
     PreferenceList, QuorumInForce, Relation, RelationWord, Resurrected, RingLoad, Session,
     SomeOperations, Stored, Trial, Verdict, Written,
@@ -31,8 +31,8 @@ pub use fault::{Belief, Heal, Link, OneWay, Partition, Replace, Restore, Skew, S
 pub use forms::field_names;
 pub use given::Nullable;
 pub use lesson::{
-    CountedWord, FactWord, Landmark, Lesson, LessonStep, MoveWord, OfTwo, OtherAnswer, PartMoved,
-    PartOfRing, PlayUntil, Prediction, PredictionForm, Puzzle, QuorumWord,
+    CountedWord, FactWord, KeysShown, KeysWord, Landmark, Lesson, LessonStep, MoveWord, OfTwo,
+    OtherAnswer, PartMoved, PartOfRing, PlayUntil, Prediction, PredictionForm, Puzzle, QuorumWord,
 };
 pub use manual::{
     AllMessages, AntiEntropy, Delay, Deliver, Drop, Finish, Follow, Handoff, HeldMessages,

@@ -86,6 +86,8 @@ impl LessonPath {
 pub struct LessonRow {
     /// The name used in links.
     pub name: Rc<str>,
+    /// Its number on the path, such as `3` or `3a`.
+    pub number: Rc<str>,
     pub title: Rc<str>,
     pub question: Rc<str>,
     pub minutes: u32,
@@ -299,6 +301,8 @@ pub struct Reveal {
     pub because: Option<Rc<str>>,
     /// The takeaway. Its space is also reserved.
     pub after: Option<Rc<str>>,
+    /// Whether **Why?** can explain the result.
+    pub has_why: bool,
     /// Whether the events that led to the result are highlighted.
     pub is_asking_why: bool,
     /// Audience votes per option. Empty if none were counted.

@@ -121,6 +121,10 @@ fn go_through(name: &str, is_right: bool) {
                 let told = reveal(&model);
                 assert_eq!(told.was.as_ref(), Some(&was), "{name}, step {}", before.step);
                 assert_eq!(told.is_same, is_right, "{name}, step {}", before.step);
+                if !told.has_why {
+                    onward(&mut model);
+                    continue;
+                }
                 update(&mut model, LessonMsg::Why);
                 while model.has_forks_to_run() {
                     update(&mut model, quorumscope::app::WhyMsg::Work);
@@ -431,6 +435,10 @@ fn a_lesson_shows_its_key_before_the_first_put() {
     for path in files_of("lessons") {
         let mut model = Model::new();
         open(&mut model, &format!("lesson={}", name_of(&path)));
+        // These lessons store numbered carts.
+        if model.page_view() == quorumscope::scene::StageView::Keys {
+            continue;
+        }
         assert_eq!(&*model.scene().versions.key, "cart", "{}", path.display());
         assert!(model.drafts().iter().all(|draft| &*draft.key == "cart"), "{}", path.display());
     }

@@ -134,6 +134,9 @@ fn a_lesson_opens_by_its_number_or_in_any_case_and_a_wrong_name_shows_the_list()
     for link in ["Lesson=Ring", "lesson=3"] {
         assert!(title(link).is_some() && title(link) == title("lesson=ring"), "{link}");
     }
+    for (number, name) in [("lesson=3B", "lesson=virtual-nodes"), ("lesson=4", "lesson=any-node")] {
+        assert!(title(number).is_some() && title(number) == title(name), "{number}");
+    }
     for (link, is_open, named) in [
         ("lesson=quorums", false, &["\"quorums\"", "\"quorum\""][..]),
         ("lesson=hinted handoff", false, &["\"hinted-handoff\""]),

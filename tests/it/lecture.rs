@@ -1,23 +1,23 @@
-//! Each of the six lecture scenes demonstrates its point and pauses while the result is visible.
+//! Each of the lecture scenes demonstrates its point and pauses while the result is visible.
 
 use crate::stage_boxes::faults;
-use quorumscope::app::examples::SCENES;
+use quorumscope::app::examples::LECTURE;
 use quorumscope::app::{BranchMsg, ClientMsg, ClusterMsg, FileMsg, Model, Msg, TimeMsg, update};
 use quorumscope::scenario;
 use quorumscope::scene::CardTone::{self, Bad, Idle, Warning};
 
 /// The headline's tone after each cue of each scene.
-const TONES: [&[CardTone]; 6] =
-    [&[Idle], &[Warning], &[Bad], &[Warning, Idle], &[Bad], &[Bad, Idle]];
+const TONES: [&[CardTone]; 7] =
+    [&[Idle], &[Warning], &[Bad], &[Warning, Idle], &[Bad], &[Bad, Idle], &[Idle]];
 const FRAME: TimeMsg = TimeMsg::Frame(100_000);
 
 fn open(model: &mut Model, number: usize) {
-    update(model, FileMsg::OpenText(format!("example={}", SCENES[number].example.name)));
+    update(model, FileMsg::OpenText(format!("example={}", LECTURE[number].example.name)));
 }
 
 #[test]
 fn every_file_meets_its_expectations() {
-    for scene in &SCENES {
+    for scene in LECTURE {
         let file = scenario::parse(scene.example.text).expect("a scenario");
         assert_eq!(file.title(), scene.example.title);
         let played = scenario::play(&file);
@@ -71,7 +71,7 @@ fn undo_brings_back_the_users_run_after_any_number_of_scenes() {
     let mut model = Model::new();
     update(&mut model, Msg::Client(0, ClientMsg::Put));
     let own = model.saved_run();
-    (0..SCENES.len()).for_each(|number| open(&mut model, number));
+    (0..LECTURE.len()).for_each(|number| open(&mut model, number));
     update(&mut model, BranchMsg::Undo);
     assert_eq!((model.saved_run(), model.lecture()), (own, None));
 }

@@ -2,7 +2,7 @@
 
 use crate::scenarios::{files_of, read};
 use quorumscope::app::{ClientMsg, FileMsg, LessonMsg, Model, Msg, TimeMsg, update};
-use quorumscope::scene::{LessonPanel, LessonPart, NodeState, NodeStatus, Reveal};
+use quorumscope::scene::{LessonPanel, LessonPart, NodeState, NodeStatus, Reveal, StageView};
 
 #[test]
 fn answers_are_highlighted_and_panels_stay_put_within_a_step() {
@@ -22,7 +22,10 @@ fn answers_are_highlighted_and_panels_stay_put_within_a_step() {
                 );
             }
             match &now.card.part {
-                LessonPart::Reveals(Reveal { was: Some(_), .. }) => {
+                // The Keys view marks the keys of an answer itself.
+                LessonPart::Reveals(Reveal { was: Some(_), .. })
+                    if model.page_view() != StageView::Keys =>
+                {
                     assert!(now.light.nodes.len() + now.light.clients.len() > 0, "{place}")
                 }
                 LessonPart::Asks(_) => {

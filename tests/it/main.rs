@@ -29,6 +29,7 @@ mod leader_cards;
 mod lecture;
 mod lesson_editor;
 mod lesson_focus;
+mod lesson_keys;
 mod lesson_pace;
 mod lesson_pictures;
 mod lesson_rules;

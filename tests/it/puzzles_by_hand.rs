@@ -144,6 +144,7 @@ impl Learner {
             "pause" => self.act(ClusterMsg::PauseNode(self.node(&what[0]))),
             "resume" => self.act(ClusterMsg::ResumeNode(self.node(&what[0]))),
             "leave" => self.act(ClusterMsg::Leave(self.node(&what[0]))),
+            "join" => self.act(ClusterMsg::AddNode),
             "heal" => self.act(ClusterMsg::HealPartitions),
             "skew" => {
                 let text = what["offset"].as_str().expect("an offset").to_owned();
@@ -234,6 +235,8 @@ fn puzzles_have_more_than_one_solution() {
     let solutions = [
         ("ring", json!([copies(4), {"leave": ["B"]}])),
         ("ring", json!([copies(4), copies(5), get("Alice")])),
+        ("modulo", json!([{"leave": ["D"]}, wait, {"leave": ["E"]}, wait, {"leave": ["F"]}])),
+        ("virtual-nodes", json!([{"crash": ["D"]}, {"crash": ["G"]}, {"crash": ["H"]}])),
         ("write-all", json!([{"pause": ["C"]}, put("Alice", "A"), wait, {"resume": ["C"]}])),
         ("clock-skew", json!([{"skew": {"node": "B", "offset": "2h"}}, put("Bob", "B")])),
         (

@@ -149,6 +149,7 @@ impl Model {
             is_same: was.is_some() && given.as_ref() == was,
             because: because.map(fill),
             after: step.after.as_ref().map(fill),
+            has_why: matches!(&step.act, Act::Ask(question) if question.has_why()),
             is_asking_why: self.why.is_some(),
             hands: counted.map(hands_row).collect(),
         })

@@ -19,6 +19,23 @@ pub struct Listed {
     /// The names of prerequisite lessons.
     #[serde(default)]
     pub needs: Vec<Rc<str>>,
+    /// Numbers the lesson after the one before it, as in `3a`. Links to later lessons then keep their numbers.
+    #[serde(default)]
+    pub is_inserted: bool,
+}
+
+/// Pairs each lesson with its number.
+fn numbered<'a>(
+    lessons: impl Iterator<Item = &'a Listed>,
+) -> impl Iterator<Item = (&'a Listed, String)> {
+    lessons.scan((0_u32, 'a'..='z'), |(number, letters), one| {
+        if !one.is_inserted {
+            (*number, *letters) = (*number + 1, 'a'..='z');
+        }
+        let mut text = number.to_string();
+        text.extend(letters.take(usize::from(one.is_inserted)));
+        Some((one, text))
+    })
 }
 
 /// The lessons on the one-lecture path.
@@ -60,10 +77,11 @@ impl Catalog {
     /// until the list has loaded, and an error with the names to choose from.
     pub(super) fn meant(&self, name: &str) -> Option<Result<Rc<str>, String>> {
         let Self::There(listed) = self else { return None };
-        let is_meant = |(one, number): &(&Listed, u32)| {
-            one.name.eq_ignore_ascii_case(name) || name.parse() == Ok(*number)
+        let is_meant = |(one, number): &(&Listed, String)| {
+            one.name.eq_ignore_ascii_case(name)
+                || number.eq_ignore_ascii_case(name.trim_start_matches(['+', '0']))
         };
-        let found = listed.iter().zip(1..).find(is_meant).map(|(one, _)| Rc::clone(&one.name));
+        let found = numbered(listed.iter()).find(is_meant).map(|(one, _)| Rc::clone(&one.name));
         let names: Vec<&str> = listed.iter().map(|one| &*one.name).collect();
         Some(found.ok_or_else(|| crate::scenario::unknown("lesson", name, &names)))
     }
@@ -87,7 +105,8 @@ impl Catalog {
         };
         let on_path = || listed.iter().filter(|one| is_on(path, &one.name));
         let next = progress.next(&on_path().map(|one| &*one.name).collect::<Vec<_>>());
-        let row = |one: &Listed| LessonRow {
+        let row = |(one, number): (&Listed, String)| LessonRow {
+            number: number.into(),
             name: Rc::clone(&one.name),
             title: Rc::clone(&one.title),
             question: Rc::clone(&one.question),
@@ -96,7 +115,7 @@ impl Catalog {
             progress: progress.of(&one.name),
             is_next: next == Some(&*one.name),
         };
-        let rows = on_path().map(row).collect();
+        let rows = numbered(on_path()).map(row).collect();
         LessonList::There { path, rows }
     }
 }

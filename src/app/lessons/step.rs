@@ -227,6 +227,7 @@ impl Model {
             Part::Step(_) | Part::End => None,
         };
         self.show_view(lesson.view(at));
+        self.selection.keys = lesson.keys(at, false);
         self.selection.compared.clear();
         if let Some(board) = board {
             self.load_run(board);
@@ -335,6 +336,7 @@ impl Model {
         self.playback = Playback::Paused;
         let Some(open) = &mut self.lessons.open else { return };
         open.script_state = ScriptState::Over;
+        self.selection.keys = open.lesson.keys(open.at, true);
         let (history, operations) = (self.history.aside(), open.operations.clone());
         open.described = Some(LessonRun { history, at: self.time, operations });
         let world = self.history.world();
@@ -393,6 +395,7 @@ impl Model {
         }
         if let Some(open) = &mut self.lessons.open {
             open.script_state = ScriptState::Over;
+            self.selection.keys = open.lesson.keys(open.at, true);
         }
     }
 }

@@ -1,6 +1,6 @@
 //! Links to and from a figure, which is a run shown with `embed=1`.
 
-use crate::app::examples::SCENES;
+use crate::app::examples::LECTURE;
 use crate::app::model::Model;
 
 impl Model {
@@ -12,7 +12,7 @@ impl Model {
         let link = match self.lecture().filter(|scene| scene.cue.is_some() || scene.is_over) {
             Some(scene) => {
                 let at = scene.watch.is_none().then(|| format!("at={}&", self.time.as_us()));
-                let name = SCENES[scene.number].example.name;
+                let name = LECTURE[scene.number].example.name;
                 self.in_current_view(&format!("{}example={name}", at.unwrap_or_default()))
             }
             None => self.shortest_link(),

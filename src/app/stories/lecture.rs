@@ -1,8 +1,8 @@
-//! The six lecture scenes. Each is an example file that opens just before its key moment. Triggering a cue
+//! The lecture scenes. Each is an example file that opens just before its key moment. Triggering a cue
 //! resumes playback until the next cue or the end of the scene.
 
 use crate::app::Playback;
-use crate::app::examples::SCENES;
+use crate::app::examples::LECTURE;
 use crate::app::model::Model;
 use crate::app::state::lecture::Lecture;
 use crate::scene::LectureCard;
@@ -12,10 +12,10 @@ use std::rc::Rc;
 impl Model {
     /// Seeks to the key moment if the newly opened example is a lecture scene.
     pub(in crate::app) fn begin_scene(&mut self, name: &str, watch: Rc<str>) {
-        let Some(number) = SCENES.iter().position(|scene| scene.example.name == name) else {
+        let Some(number) = LECTURE.iter().position(|scene| scene.example.name == name) else {
             return;
         };
-        let cues = SCENES[number].cues_ms.iter().map(|ms| SimTime((ms - 1) * 1_000));
+        let cues = LECTURE[number].cues_ms.iter().map(|ms| SimTime((ms - 1) * 1_000));
         let stops: Vec<SimTime> = cues.chain([self.history.edge_world().now()]).collect();
         self.seek_to(stops[0]);
         let commands = self.history.commands().len();
@@ -34,7 +34,7 @@ impl Model {
         Some(LectureCard {
             number: lecture.number,
             watch: is_waiting.then(|| Rc::clone(&lecture.watch)),
-            cue: cue.map(|cue| SCENES[lecture.number].labels[cue]),
+            cue: cue.map(|cue| LECTURE[lecture.number].labels[cue]),
             is_over: cue.is_none() && self.is_as_written(lecture),
             is_playing: lecture.until.is_some(),
         })

@@ -152,5 +152,6 @@ fn written(answer: &Answer) -> String {
         Answer::Number(number) => json(number),
         Answer::Part(part) => json(part),
         Answer::Is(is) => json(is),
+        Answer::Estimate(estimate) => estimate.to_string(),
     }
 }

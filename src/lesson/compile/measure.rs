@@ -3,10 +3,13 @@
 use crate::check::load::Part;
 use crate::dynamo::message::MessageKind;
 use crate::lesson::answer::{Answer, Measure, hundredths};
+use crate::lesson::keys;
 use crate::scenario::format::{
-    self, Clock, CountedWord, FactWord, Millionths, OutcomeWord, RelationWord, field_names,
+    self, Clock, CountedWord, FactWord, KeysWord, Millionths, OutcomeWord, RelationWord,
+    field_names,
 };
 use crate::scenario::{self, Place, Scope};
+use crate::stage_view::KeysChoice;
 use serde::de::DeserializeOwned;
 use serde_json::Value;
 
@@ -65,6 +68,7 @@ pub(super) fn measure(
             Measure::Ring(node, ring.copies.unwrap_or_default())
         }
         "moved" => Measure::Moved(given.moved.as_ref()?.copies.unwrap_or_default()),
+        "keys" => Measure::Keys(given.keys?, KeysChoice::default()),
         _ => Measure::Holds(scope.claims(std::slice::from_ref(given.holds.as_ref()?), field)?),
     })
 }
@@ -165,7 +169,9 @@ pub(super) fn literal(
             }
             (clock.map(without_zeros).map(Answer::Clock), "a clock such as {\"A\": 1}")
         }
-        Measure::PreferenceList(_) | Measure::Operation(_, FactWord::Acks | FactWord::Holders) => {
+        Measure::PreferenceList(_)
+        | Measure::Keys(KeysWord::Takers, _)
+        | Measure::Operation(_, FactWord::Acks | FactWord::Holders) => {
             let names = read::<Vec<String>>(given);
             for (at, name) in names.iter().flatten().enumerate() {
                 scope.node(name, &place.item(at));
@@ -198,6 +204,7 @@ pub(super) fn literal(
             };
             (part.map(shown).map(Answer::Part), "a fraction such as 0.25")
         }
+        Measure::Keys(word, _) => keys::literal(*word, given),
         Measure::Verdict(..) | Measure::Holds(_) => {
             (read::<bool>(given).map(Answer::Is), "true or false")
         }

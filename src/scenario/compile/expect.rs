@@ -2,6 +2,7 @@
 
 mod cluster;
 mod judged;
+mod keys;
 mod nested;
 mod operations;
 mod ring;
@@ -53,6 +54,8 @@ pub(super) fn claim(scope: &mut Scope<'_>, given: &Expect, place: &Place<'_>) ->
         "trial" => trial::trial(scope, given.trial.as_ref()?, field),
         "ring" => ring::load(scope, given.ring.as_ref()?, field),
         "moved" => ring::moved(scope, given.moved.as_ref()?, field),
+        "keys" => keys::counts(scope, given.keys?, field),
+        "nodes_down" => amount(scope, given.nodes_down, field).map(Expected::NodesDown),
         _ => nested::claim_of_forms(scope, given, field),
     }
 }

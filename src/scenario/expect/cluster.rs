@@ -28,6 +28,14 @@ pub(super) fn members(run: Observed<'_>, nodes: &[NodeId], comparison: &mut Fiel
     comparison.of("members", &found, Some(&names(nodes.iter().copied().collect())));
 }
 
+pub(super) fn nodes_down(run: Observed<'_>, count: Amount, comparison: &mut FieldComparison) {
+    let members = &run.world().cluster().view.members;
+    let hosts = run.world().hosts().iter();
+    let down =
+        hosts.filter(|host| host.health == Health::Down && members.contains(&host.node.id()));
+    comparison.amount("nodes_down", down.count() as u64, Some(count));
+}
+
 pub(super) fn quorum(
     run: Observed<'_>,
     expected: &QuorumInForce,

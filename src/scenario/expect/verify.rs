@@ -3,7 +3,7 @@
 use super::comparison::FieldComparison;
 use super::{
     Expected, ExpectedRecord, Finding, Observed, Subject, VerdictClaim, Work, cluster, judged,
-    nested, operations, ring,
+    keys, nested, operations, ring,
 };
 use crate::check::lost_updates::count_lost_updates;
 use crate::dynamo::clock::Relation;
@@ -85,6 +85,8 @@ impl Expected {
             Self::Ring { claim, copies, is } => {
                 ring::measured(run, *claim, *copies, *is, &mut comparison);
             }
+            Self::Keys(counts) => keys::counts(run, *counts, &mut comparison),
+            Self::NodesDown(count) => cluster::nodes_down(run, *count, &mut comparison),
             Self::All(all) => return all.verify(run),
             Self::Any(forms) => nested::any(run, forms, &mut comparison),
             Self::Trial(trial) => return play::trial(run, trial),

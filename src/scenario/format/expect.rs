@@ -3,6 +3,7 @@
 mod amount;
 mod cluster;
 mod judged;
+mod keys;
 mod nested;
 mod operations;
 mod ring;
@@ -12,6 +13,7 @@ pub use crate::dynamo::message::RequestOutcome as OutcomeWord;
 pub use amount::{Amount, Bounds};
 pub use cluster::{BeliefWord, Knows, Messages, QuorumInForce};
 pub use judged::{Resurrected, Session};
+pub use keys::KeyCounts;
 pub use nested::Trial;
 pub(super) use nested::{form, forms, steps};
 pub use operations::{KindWord, Order, SomeOperations, Stored, Written};
@@ -76,6 +78,10 @@ pub struct Expect {
     pub ring: Option<RingLoad>,
     /// Checks how much of the ring has changed owner.
     pub moved: Option<Moved>,
+    /// Checks how many stored keys have moved or lost their quorum.
+    pub keys: Option<KeyCounts>,
+    /// Checks how many of the cluster's nodes are down.
+    pub nodes_down: Option<Amount>,
     /// Holds if all of these expectations hold.
     #[schemars(schema_with = "nested::forms")]
     pub all: Option<Vec<Expect>>,
@@ -162,6 +168,8 @@ impl Expect {
         Form { head: "resurrected", about: &[], claims: &[] },
         Form { head: "ring", about: &[], claims: &[] },
         Form { head: "moved", about: &[], claims: &[] },
+        Form { head: "keys", about: &[], claims: &[] },
+        Form { head: "nodes_down", about: &[], claims: &[] },
         Form { head: "all", about: &[], claims: &[] },
         Form { head: "any", about: &[], claims: &[] },
         Form { head: "not", about: &[], claims: &[] },

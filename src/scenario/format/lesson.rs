@@ -1,8 +1,10 @@
 //! The file format of lessons: narration, questions, tasks and a final puzzle.
 
+mod keys;
 mod prediction;
 mod puzzle;
 
+pub use keys::{KeysShown, KeysWord};
 pub use prediction::{
     CountedWord, FactWord, OfTwo, OtherAnswer, PartMoved, PartOfRing, Prediction, PredictionForm,
     QuorumWord,
@@ -60,6 +62,10 @@ pub struct LessonStep {
     pub you: Option<String>,
     /// The view of the stage, from this step until another step changes it.
     pub view: Option<StageView>,
+    /// What the Keys view shows in this step. Default: the run's own ring, and first replicas.
+    pub keys: Option<KeysShown>,
+    /// What the Keys view shows once the step has finished. Default: the same as `keys`.
+    pub keys_after: Option<KeysShown>,
     /// Up to three things to highlight: a node, a client, an operation id (for its messages), `key`,
     /// `quorum`, `request`, `versions`, `replicas` or `diagram`.
     #[schemars(length(max = 3))]

@@ -11,10 +11,11 @@ pub(crate) const VECTOR_CLOCKS: SceneWords =
     ("Siblings and a merge", &["Both put at once", "Alice merges"]);
 pub(crate) const FAST_CLOCK: SceneWords = ("A fast clock loses a write", &["Bob puts bread, jam"]);
 pub(crate) const FAILOVER: SceneWords = ("The leader dies", &["Kill the leader", "Promote B"]);
+pub(crate) const JOIN: SceneWords = ("A node joins", &["G joins"]);
 
 pub const SCENES: &str = "Scenes";
-pub const MENU_TITLE: &str = "A lecture in six scenes";
-pub const MENU_NOTE: &str = "V opens the presenter view. A clicker steps through all six.";
+pub const MENU_TITLE: &str = "A lecture in seven scenes";
+pub const MENU_NOTE: &str = "V opens the presenter view. A clicker steps through all seven.";
 pub const NEXT: &str = "Next scene";
 pub const AGAIN: &str = "Replay scene";
 pub const SKIP: &str = "Skip ahead";

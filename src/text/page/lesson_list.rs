@@ -19,6 +19,10 @@ pub fn next(progress: LessonProgress, is_first: bool) -> &'static str {
 
 #[must_use]
 pub fn go(progress: LessonProgress, number: usize) -> String {
+    go_to(progress, &number.to_string())
+}
+
+pub(crate) fn go_to(progress: LessonProgress, number: &str) -> String {
     match progress {
         LessonProgress::Begun(_) => format!("Continue lesson {number}"),
         LessonProgress::New | LessonProgress::Done => format!("Start lesson {number}"),

@@ -2,7 +2,7 @@
 //! page.
 
 use super::App;
-use crate::app::examples::SCENES;
+use crate::app::examples::LECTURE;
 use crate::app::{ClientMsg, FileMsg, Msg, Playback, TimeMsg, ViewMsg};
 use crate::scene::{LectureCard, Scene, Size, Spotlight};
 use crate::text::page::{self, embed as words, labels, lecture, workbench};
@@ -84,7 +84,7 @@ impl App {
             Action::Cue(label) => (Icon::Play, label, vec![TimeMsg::Cue.into()]),
             Action::Skip => (Icon::End, lecture::SKIP, vec![TimeMsg::Cue.into()]),
             Action::ResetScene(number) => {
-                let scene = format!("embed=1&example={}", SCENES[number].example.name);
+                let scene = format!("embed=1&example={}", LECTURE[number].example.name);
                 let view = ViewMsg::ShowView(self.model.page_view());
                 (Icon::Restart, lecture::AGAIN, vec![FileMsg::OpenText(scene).into(), view.into()])
             }

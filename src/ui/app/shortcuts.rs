@@ -1,7 +1,7 @@
 //! Maps shortcuts to the same messages that the buttons send.
 
 use super::App;
-use crate::app::examples::SCENES;
+use crate::app::examples::LECTURE;
 use crate::app::{
     BranchMsg, ClientMsg, ClusterMsg, FileMsg, FirstMinuteMsg, LessonMsg, Msg, Panel, TimeMsg,
     ViewMsg, WhyMsg, WindowMove,
@@ -92,7 +92,7 @@ impl App {
         match self.model.lecture() {
             _ if self.model.is_in_lesson() => LessonMsg::Onward.into(),
             Some(scene) if scene.cue.is_some() => TimeMsg::Cue.into(),
-            Some(scene) if scene.is_over && scene.number + 1 < SCENES.len() => {
+            Some(scene) if scene.is_over && scene.number + 1 < LECTURE.len() => {
                 open_scene(scene.number + 1)
             }
             _ => TimeMsg::StepForward.into(),

@@ -1,7 +1,7 @@
 //! The lecture scene menu and the current scene's card.
 
 use super::icons::{Icon, icon};
-use crate::app::examples::SCENES;
+use crate::app::examples::LECTURE;
 use crate::app::{FileMsg, Msg, TimeMsg};
 use crate::scene::LectureCard;
 use crate::text::page::lecture as words;
@@ -13,7 +13,7 @@ const MENU: &str = "scenes-menu";
 
 /// Sets the URL to a scene's link and returns the message that opens the scene.
 pub(crate) fn open_scene(number: usize) -> Msg {
-    let link = format!("example={}", SCENES[number].example.name);
+    let link = format!("example={}", LECTURE[number].example.name);
     browser::set_fragment(&link);
     FileMsg::OpenText(link).into()
 }
@@ -27,7 +27,7 @@ pub(crate) struct SceneMenuProps {
 pub(crate) fn SceneMenu(props: &SceneMenuProps) -> Html {
     let link = use_link();
     let item = |number: usize| {
-        let example = SCENES[number].example;
+        let example = LECTURE[number].example;
         html! {
             <button key={number} class="menu-item" aria-current={(props.shown == Some(number)).then_some("true")}
                 popovertarget={MENU} popovertargetaction="hide" data-testid={format!("scene-{}", example.name)}
@@ -39,7 +39,7 @@ pub(crate) fn SceneMenu(props: &SceneMenuProps) -> Html {
             <button class="button opener" popovertarget={MENU} data-testid="scenes">{ words::SCENES }</button>
             <div id={MENU} popover="auto" class="menu menu-scenes" data-testid={MENU} onkeydown={|event| menu::on_key(&event)}>
                 <h2 class="menu-title">{ words::MENU_TITLE }</h2>
-                <div>{ for (0..SCENES.len()).map(item) }</div>
+                <div>{ for (0..LECTURE.len()).map(item) }</div>
                 <p class="menu-note">{ words::MENU_NOTE }</p>
             </div>
         </>
@@ -63,13 +63,13 @@ pub(crate) fn SceneCard(props: &SceneCardProps) -> Html {
         None => ("over", Icon::Restart, words::AGAIN, opens(number)),
     };
     html! {
-        <section class="scene-card" aria-labelledby="scene-title" data-testid="scene" data-scene={SCENES[number].example.name} data-state={state}>
-            <h2 id="scene-title" class="scene-title">{ words::numbered(number, SCENES[number].example.title) }</h2>
+        <section class="scene-card" aria-labelledby="scene-title" data-testid="scene" data-scene={LECTURE[number].example.name} data-state={state}>
+            <h2 id="scene-title" class="scene-title">{ words::numbered(number, LECTURE[number].example.title) }</h2>
             <button class={classes!("button", (cue.is_some() && !is_playing).then_some("is-primary"))} data-testid="cue" {onclick}>
                 { icon(picture) }{ label }
             </button>
-            <button class={classes!("button", cue.is_none().then_some("is-primary"))} hidden={number + 1 == SCENES.len()}
-                data-testid="next-scene" onclick={opens((number + 1) % SCENES.len())}>{ words::NEXT }</button>
+            <button class={classes!("button", cue.is_none().then_some("is-primary"))} hidden={number + 1 == LECTURE.len()}
+                data-testid="next-scene" onclick={opens((number + 1) % LECTURE.len())}>{ words::NEXT }</button>
         </section>
     }
 }

@@ -3,6 +3,7 @@
 use super::super::expect::{Expect, form, steps};
 use super::super::given::given;
 use super::super::step::Step;
+use super::keys::KeysWord;
 use crate::dynamo::policy::Quorum;
 use schemars::{JsonSchema, Schema};
 use serde::{Deserialize, Serialize};
@@ -38,6 +39,8 @@ pub struct Prediction {
     pub moved: Option<PartMoved>,
     /// Asks what N, R and W allow, counting only the key's replicas.
     pub quorum: Option<QuorumWord>,
+    /// Asks about the Keys view's picture at the end of this step.
+    pub keys: Option<KeysWord>,
     /// Asks whether this expectation holds.
     #[schemars(schema_with = "form")]
     pub holds: Option<Box<Expect>>,
@@ -63,6 +66,7 @@ impl Prediction {
         form_of("relation", &[], &[]),
         form_of("ring", &[], &[]),
         form_of("moved", &[], &[]),
+        form_of("keys", &[], &[]),
         form_of("holds", &[], &[]),
         form_of("quorum", &[], &[]),
         count_of(CountedWord::Messages, &[], &["op", "kind"]),

@@ -50,7 +50,7 @@ fn content(list: &LessonList, link: &AppLink) -> Html {
             <>
                 <div class="path-bar">{ progress(rows) }{ paths(*path, link) }</div>
                 { practice::entry() }
-                <ol class="path">{ for rows.iter().zip(1..).map(stop).chain([own_lesson(link)]) }</ol>
+                <ol class="path">{ for rows.iter().map(stop).chain([own_lesson(link)]) }</ol>
             </>
         },
         LessonList::Recording(panel) => recording(panel, link),
@@ -76,12 +76,12 @@ fn paths(shown: LessonPath, link: &AppLink) -> Html {
 /// Renders the link to the next lesson and the number completed.
 fn progress(rows: &[LessonRow]) -> Html {
     let done = rows.iter().filter(|row| row.progress == LessonProgress::Done).count();
-    let next = rows.iter().zip(1..).find(|(row, _)| row.is_next);
-    let href = next.map(|(row, _)| list_words::resume_address(&row.name, row.progress));
+    let next = rows.iter().find(|row| row.is_next);
+    let href = next.map(|row| list_words::resume_address(&row.name, row.progress));
     html! {
         <p class="path-progress">
             <a class="button is-primary" data-testid="path-next" hidden={next.is_none()} {href}>
-                { next.map(|(row, number)| list_words::go(row.progress, number)) }
+                { next.map(|row| list_words::go_to(row.progress, &row.number)) }
             </a>
             <span data-testid="path-done">{ list_words::done(done, rows.len()) }</span>
         </p>
@@ -89,7 +89,7 @@ fn progress(rows: &[LessonRow]) -> Html {
 }
 
 /// Renders a lesson's card. The whole card is clickable.
-fn stop((row, number): (&LessonRow, usize)) -> Html {
+fn stop(row: &LessonRow) -> Html {
     let is_done = row.progress == LessonProgress::Done;
     let class =
         classes!("path-stop", is_done.then_some("is-done"), row.is_next.then_some("is-next"));
@@ -97,13 +97,13 @@ fn stop((row, number): (&LessonRow, usize)) -> Html {
     let progress = words::progress(row.progress);
     html! {
         <li key={&*row.name} {class} data-testid="lesson-row" aria-current={row.is_next.then_some("step")}>
-            { line(if is_done { icon(Icon::Check) } else { number.into() }) }
+            { line(if is_done { icon(Icon::Check) } else { html! { { row.number.clone() } } }) }
             <div class="path-card">
                 <svg class="path-picture" aria-hidden="true"><use href={address_of(PICTURES) + &row.name} /></svg>
                 <div class="path-words">
                     <p class="path-head">
                         <a class="path-link" href={words::address(&row.name)}>{ row.title.clone() }</a>
-                        <span class="path-next" hidden={!row.is_next}>{ list_words::next(row.progress, number == 1) }</span>
+                        <span class="path-next" hidden={!row.is_next}>{ list_words::next(row.progress, &*row.number == "1") }</span>
                         <span class={tag} hidden={progress.is_none()}>{ progress }</span>
                     </p>
                     <p class="path-question">{ row.question.clone() }</p>

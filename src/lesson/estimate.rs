@@ -1,0 +1,67 @@
+//! Rounds counts of keys to answers that a learner can guess.
+
+use serde::{Deserialize, Serialize};
+use std::fmt;
+
+/// A rounded count of keys.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Estimate {
+    /// Exactly no key.
+    None,
+    /// About this many keys in that many.
+    Share(u16, u16),
+    /// About this multiple of a node's fair share.
+    Times(u16),
+}
+
+impl Estimate {
+    /// Rounds `count` of `all` keys to whole parts, with one part for each of the `nodes`.
+    pub(super) fn share(count: usize, all: usize, nodes: usize) -> Self {
+        match count {
+            0 => Self::None,
+            _ => Self::Share(parts(count, all, nodes), u16::try_from(nodes).unwrap_or(u16::MAX)),
+        }
+    }
+
+    /// Rounds a node's `load` to a multiple of its fair share of `all`.
+    pub(super) fn times(load: usize, all: usize, nodes: usize) -> Self {
+        match load {
+            0 => Self::None,
+            _ => Self::Times(parts(load, all, nodes)),
+        }
+    }
+}
+
+/// Returns `count * nodes / all`, rounded half up.
+fn parts(count: usize, all: usize, nodes: usize) -> u16 {
+    u16::try_from((2 * count * nodes + all) / (2 * all.max(1))).unwrap_or(u16::MAX)
+}
+
+impl fmt::Display for Estimate {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match *self {
+            Self::None => formatter.write_str("none"),
+            Self::Share(0, _) => formatter.write_str("very few"),
+            Self::Share(part, whole) if part == whole => formatter.write_str("all, or nearly all"),
+            Self::Share(part, whole) => write!(formatter, "about {part} in {whole}"),
+            Self::Times(1) => formatter.write_str("roughly the fair share"),
+            Self::Times(times) => write!(formatter, "about {times} times the fair share"),
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::Estimate;
+
+    #[test]
+    fn a_count_rounds_to_the_nearest_part_and_only_zero_is_none() {
+        let shares = [0, 1, 21, 22, 64, 65, 257, 300].map(|count| Estimate::share(count, 300, 7));
+        assert_eq!(shares[0], Estimate::None);
+        assert_eq!(shares[1..], [0, 0, 1, 1, 2, 6, 7].map(|part| Estimate::Share(part, 7)));
+        let loads = [50, 74, 75, 300].map(|load| Estimate::times(load, 300, 6));
+        assert_eq!(loads, [1, 1, 2, 6].map(Estimate::Times));
+        assert_eq!(Estimate::times(0, 0, 6), Estimate::None);
+    }
+}

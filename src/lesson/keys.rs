@@ -1,0 +1,188 @@
+//! A step's choice in the Keys view. Its texts and its answer read the same [`Placed`] as the picture.
+
+use super::answer::{Answer, Measure};
+use super::estimate::Estimate;
+use super::text::listed;
+use super::{Act, Lesson, Step};
+use crate::dynamo::ids::NodeId;
+use crate::limits::{NODES_MAX, VIRTUAL_NODES_MAX};
+use crate::scenario::format::{KeysShown, KeysWord, LessonStep};
+use crate::scenario::{Observed, Place, Scope};
+use crate::sim::preview::Placed;
+use crate::stage_view::{Copies, KeysChoice};
+use serde::Deserialize;
+use serde_json::Value;
+use std::collections::BTreeSet;
+
+/// What the Keys view shows before and after a step has played.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct StepKeys {
+    before: KeysChoice,
+    after: KeysChoice,
+}
+
+impl StepKeys {
+    pub(super) fn compile(scope: &mut Scope<'_>, given: &LessonStep, place: &Place<'_>) -> Self {
+        let before = choice(scope, given.keys.unwrap_or_default(), &place.field("keys"));
+        let place = &place.field("keys_after");
+        if given.keys_after.is_some()
+            && [&given.ask, &given.you] == [&None; 2]
+            && given.script.is_none()
+            && given.play.is_none()
+        {
+            scope.error(place, "nothing happens in this step; use \"keys\" instead");
+        }
+        Self { before, after: given.keys_after.map_or(before, |it| choice(scope, it, place)) }
+    }
+}
+
+fn choice(scope: &mut Scope<'_>, given: KeysShown, place: &Place<'_>) -> KeysChoice {
+    let KeysShown { copies, tokens, nodes, modulo } = given;
+    for (name, count, most) in [("tokens", tokens, VIRTUAL_NODES_MAX), ("nodes", nodes, NODES_MAX)]
+    {
+        if count.is_some_and(|count| !(1..=most).contains(&count)) {
+            scope.error(&place.field(name), format!("write a number from 1 to {most}"));
+        }
+    }
+    let copies = if copies == Some(true) { Copies::All } else { Copies::First };
+    KeysChoice { copies, tokens, nodes, is_modulo: modulo.unwrap_or_default() }
+}
+
+impl Lesson {
+    /// Returns the choice for the step at index `part`. The puzzle and the ending show the run itself.
+    pub(crate) fn keys(&self, part: usize, has_played: bool) -> KeysChoice {
+        let keys = self.steps.get(part).map(|step| step.keys);
+        keys.map(|keys| if has_played { keys.after } else { keys.before }).unwrap_or_default()
+    }
+}
+
+impl Step {
+    /// Points each text, and the measure, at the picture that it appears with.
+    pub(super) fn reading_its_keys(mut self) -> Self {
+        let StepKeys { before, after } = self.keys;
+        self.say.iter_mut().chain(&mut self.note).for_each(|text| text.read_keys(before));
+        self.after.iter_mut().for_each(|text| text.read_keys(after));
+        match &mut self.act {
+            Act::Ask(question) => {
+                question.text.read_keys(before);
+                question.others.iter_mut().for_each(|other| other.because.read_keys(after));
+                if let Measure::Keys(_, choice) = &mut question.measure {
+                    *choice = after;
+                }
+            }
+            Act::You(task) => {
+                task.hint.iter_mut().chain([&mut task.text]).for_each(|it| it.read_keys(before));
+            }
+            Act::Tell | Act::Do(_) => {}
+        }
+        self
+    }
+}
+
+pub(super) fn answer(run: Observed<'_>, word: KeysWord, choice: KeysChoice) -> Answer {
+    let placed = &Placed::of(run.history(), choice);
+    let (keys, nodes) = (placed.keys.len(), placed.members.nodes.len());
+    Answer::Estimate(match word {
+        KeysWord::Takers => return Answer::Nodes(takers(placed)),
+        KeysWord::Moved => {
+            let moved = (0..keys).filter(|at| gained(placed, *at).next().is_some()).count();
+            let left = placed.change.as_ref().map_or(0, |change| change.leaves.len());
+            Estimate::share(moved, keys, nodes + left)
+        }
+        KeysWord::Busiest => {
+            let loads = loads(placed);
+            Estimate::times(loads.last().map_or(0, |(load, _)| *load), total(&loads), nodes)
+        }
+        KeysWord::WithoutQuorum => Estimate::share(placed.without_quorum(), keys, nodes),
+    })
+}
+
+/// Parses a wrong answer that is an estimate. Also returns what a valid one looks like.
+pub(super) fn literal(word: KeysWord, given: &Value) -> (Option<Answer>, &'static str) {
+    let (estimate, expected) = match word {
+        KeysWord::Busiest => (
+            u16::deserialize(given).ok().filter(|times| *times > 0).map(Estimate::Times),
+            "a multiple of the fair share, such as 3",
+        ),
+        _ => {
+            let share = <(u16, u16)>::deserialize(given).ok();
+            let share = share.filter(|(part, whole)| part <= whole && *whole > 0);
+            let share = share.map(|(part, whole)| Estimate::Share(part, whole));
+            (share.or((*given == 0).then_some(Estimate::None)), "[1, 7] for one key in seven, or 0")
+        }
+    };
+    (estimate.map(Answer::Estimate), expected)
+}
+
+/// What a placeholder such as `{keys.moved}` shows.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, strum::EnumString, strum::VariantNames)]
+#[strum(serialize_all = "snake_case")]
+pub(super) enum KeysFact {
+    Count,
+    Copies,
+    Moved,
+    MovedByModulo,
+    Takers,
+    Displaced,
+    Busiest,
+    Most,
+    Least,
+    Fair,
+    WithoutQuorum,
+    FatalPairs,
+    Pairs,
+}
+
+impl KeysFact {
+    pub(super) fn named(name: &str) -> Result<Self, String> {
+        name.parse().map_err(|_| {
+            let known = <Self as strum::VariantNames>::VARIANTS.join(", ");
+            format!("unknown placeholder {{keys.{name}}}; the keys have {known}")
+        })
+    }
+
+    pub(super) fn said(self, run: Observed<'_>, choice: KeysChoice) -> String {
+        let placed = &Placed::of(run.history(), choice);
+        let (loads, members) = (loads(placed), &placed.members.nodes);
+        let number = match self {
+            Self::Takers => return listed(takers(placed)),
+            Self::Busiest => return listed(loads.last().map(|(_, node)| name(placed, *node))),
+            Self::Count => placed.keys.len(),
+            Self::Copies => total(&loads),
+            Self::Moved => placed.moved().map_or(0, |moved| moved.count),
+            Self::MovedByModulo => placed.moved_by_modulo().map_or(0, |moved| moved.count),
+            Self::Displaced => run.displaced(placed),
+            Self::Most => loads.last().map_or(0, |(load, _)| *load),
+            Self::Least => loads.first().map_or(0, |(load, _)| *load),
+            Self::Fair => (total(&loads) + members.len() / 2) / members.len().max(1),
+            Self::WithoutQuorum => placed.without_quorum(),
+            Self::FatalPairs => placed.spread.fatal_pairs(members, placed.needed()),
+            Self::Pairs => members.len() * members.len().saturating_sub(1) / 2,
+        };
+        number.to_string()
+    }
+}
+
+/// Returns the members and their loads, the busiest last.
+fn loads(placed: &Placed<'_>) -> BTreeSet<(usize, NodeId)> {
+    let loads = placed.loads();
+    placed.members.nodes.iter().map(|node| (loads[usize::from(node.0)], *node)).collect()
+}
+
+fn total(loads: &BTreeSet<(usize, NodeId)>) -> usize {
+    loads.iter().map(|(load, _)| load).sum()
+}
+
+/// Returns the nodes that the change of members gave the key at this index.
+fn gained<'a>(placed: &'a Placed<'_>, at: usize) -> impl Iterator<Item = NodeId> + 'a {
+    let (spread, copies) = (&placed.spread, placed.choice.copies);
+    placed.change.iter().flat_map(move |change| spread.gained(&change.before, at, copies))
+}
+
+fn takers(placed: &Placed<'_>) -> BTreeSet<String> {
+    (0..placed.keys.len()).flat_map(|at| gained(placed, at)).map(|it| name(placed, it)).collect()
+}
+
+fn name(placed: &Placed<'_>, node: NodeId) -> String {
+    placed.names[usize::from(node.0)].to_string()
+}
