@@ -14,6 +14,7 @@ mod forms;
 mod lessons;
 mod model;
 mod msg;
+mod own_ring;
 pub mod playback;
 mod runs;
 pub mod shortcuts;
@@ -41,6 +42,7 @@ pub use msg::{
     MergeChoice, MessageMsg, Msg, PracticeMsg, RecordField, RecordMsg, TimeMsg, ViewMsg, WhyMsg,
     WindowMove,
 };
+pub use own_ring::OwnRingCard;
 pub use playback::{Playback, Speed};
 #[cfg(target_arch = "wasm32")]
 pub(crate) use runs::figure::full_page_link;

@@ -27,6 +27,7 @@ mod panels;
 mod partition;
 mod path;
 mod pen;
+mod ranges;
 mod request;
 mod ring;
 mod route;

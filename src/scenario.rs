@@ -29,6 +29,7 @@ mod written;
 
 /// A backward-compatible alias for [`blank_from`].
 pub use blank::blank_from as anew;
+pub(crate) use blank::blank_on_ring;
 pub use blank::{Changes, blank_from};
 pub use compile::{Scope, letter_name};
 pub use compiled::{Claims, Scenario, Script};

@@ -3,3 +3,4 @@
 pub(super) mod cluster;
 pub(super) mod link;
 pub(super) mod partition;
+pub(super) mod ring;

@@ -2,6 +2,7 @@
 
 use super::{Draft, ExportChoice, Notice, Playback, Snapshot, Speed, Tone};
 use crate::app::lessons::state::Lessons;
+use crate::app::own_ring::RingForm;
 use crate::app::state::first_minute::FirstMinute;
 use crate::app::state::header::Header;
 use crate::app::state::lecture::Lecture;
@@ -35,6 +36,7 @@ pub struct Model {
     pub(super) selection: Selection,
     pub(super) timeline: TimelineState,
     pub(super) panel: Panel,
+    pub(super) ring_form: RingForm,
     pub(super) why: Option<Box<Why>>,
     pub(super) lecture: Option<Lecture>,
     pub(super) drafts: Vec<Rc<Draft>>,
@@ -104,6 +106,7 @@ impl Model {
             selection: Selection::default(),
             timeline: TimelineState::default(),
             panel: Panel::default(),
+            ring_form: RingForm::default(),
             lecture: None,
             why: None,
             drafts: Vec::new(),

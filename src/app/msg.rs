@@ -253,6 +253,10 @@ pub enum FileMsg {
     /// The copied link only works on this computer.
     LocalLinkCopied,
     BrowserFailed(BrowserFailure),
+    /// Sets the text of the form for your own ring.
+    TypeRing(String),
+    /// Starts a new run with that ring.
+    UseRing,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]

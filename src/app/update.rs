@@ -263,6 +263,8 @@ fn open_or_save(model: &mut Model, msg: FileMsg) -> Vec<Request> {
         FileMsg::BuildCluster(draft) => {
             remember_if(model, |model| model.build_cluster(&draft));
         }
+        FileMsg::TypeRing(text) => model.ring_form.type_text(text),
+        FileMsg::UseRing => remember_if(model, Model::use_ring),
         FileMsg::StartOver if model.is_in_lesson() => model.learn(LessonMsg::Again),
         FileMsg::StartOver => remember_if(model, Model::start_over),
         FileMsg::Replay => remember_if(model, Model::replay),

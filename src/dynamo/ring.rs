@@ -12,6 +12,7 @@ pub mod change;
 pub mod claim;
 pub(crate) mod given;
 pub mod placement;
+pub(crate) mod ranges;
 pub(crate) mod spread;
 
 use super::hash::md5;

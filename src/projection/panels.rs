@@ -166,6 +166,7 @@ pub fn node(world: &World, key: Key, node: u16) -> Option<NodePanel> {
         offset_us: host.node.skew_us(),
         member_status: member_status(world, id),
         share_thousandths: shares.get(usize::from(node)).copied().unwrap_or(0),
+        ranges: super::ranges::of_node(world, id),
         keys: store
             .own()
             .map(|(key, record)| {

@@ -7,6 +7,7 @@ mod conflicts;
 mod deletes;
 mod exchanges;
 mod faults;
+mod handovers;
 mod leaders;
 mod letters;
 mod lines;
@@ -87,6 +88,7 @@ pub struct TraceIndex {
     pub steps: Vec<LogLine>,
     pub pins: pins::Pins,
     pub members: members::MemberChanges,
+    handovers: handovers::Handovers,
     pub moments: Vec<LandmarkEvent>,
     /// Indexes into `moments`, grouped by severity.
     pub by_gravity: [Vec<usize>; LandmarkKind::GRAVITIES],
@@ -145,6 +147,7 @@ impl TraceIndex {
             stale: BTreeMap::new(),
             tracks: Vec::new(),
             members: members::MemberChanges::default(),
+            handovers: handovers::Handovers::default(),
             pins: pins::Pins::default(),
             is_cut: false,
             losses: Vec::new(),
@@ -196,7 +199,9 @@ impl TraceIndex {
             {
                 self.nodes.clone_from(&names.nodes);
             }
-            self.take(&EventContext { names: &names, read, rest, event, at });
+            let context = EventContext { names: &names, read, rest, event, at };
+            self.log_handovers(&context, history.edge_world().begun_changes());
+            self.take(&context);
             let is_landmark = self.moments.last().is_some_and(|moment| moment.event == event);
             self.activities.iter_mut().for_each(|one| one.take(&rest[0], is_landmark));
             self.read = event + 1;

@@ -84,6 +84,42 @@ pub fn blank_from(scenario: &Scenario, changes: Changes<'_>) -> Result<Scenario,
     parse(&json::compact(&file)?)
 }
 
+/// Returns an empty run on `cluster`, which has a given ring, with the network and clients of `scenario`.
+///
+/// # Errors
+/// If the resulting settings are invalid.
+pub(crate) fn blank_on_ring(
+    scenario: &Scenario,
+    mut cluster: Cluster,
+    policy: &Policy,
+    title: &str,
+) -> Result<Scenario, Problem> {
+    let usual = cluster.preset.as_deref().and_then(Policy::named).unwrap_or_default();
+    cluster.set_difference(policy, &usual);
+    (cluster.placement, cluster.partitions, cluster.virtual_nodes) = (None, None, None);
+    // A client gives up its name to a node.
+    let is_node = |name: &str| cluster.tokens.as_ref().is_some_and(|all| all.contains_key(name));
+    let clients = scenario.setup.names.clients.iter().map(|client| {
+        let numbered = (2_u16..).map(|count| format!("{client} {count}"));
+        std::iter::once(client.to_string()).chain(numbered).find(|name| !is_node(name))
+    });
+    let file: File = File {
+        version: 1,
+        title: Some(title.to_owned()),
+        seed: scenario.head.seed,
+        network: scenario.head.network.clone(),
+        clients: clients.collect(),
+        cluster: Some(cluster),
+        schema: None,
+        comment: None,
+        about: None,
+        view: None,
+        script: None,
+        lesson: None,
+    };
+    parse(&json::compact(&file)?)
+}
+
 /// Gives each of the new nodes one token on a given ring. Drops a ring that is too small for them.
 fn space_evenly(cluster: &mut Cluster, nodes: &Nodes, old: &[Rc<str>]) {
     let new: Vec<String> = match nodes {

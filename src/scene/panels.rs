@@ -408,6 +408,8 @@ pub struct NodePanel {
     pub member_status: MemberStatus,
     /// The share of the ring it owns, in thousandths.
     pub share_thousandths: u32,
+    /// The ranges whose first replica it is, or how many there are.
+    pub ranges: Vec<String>,
     /// Stored keys and their sibling counts.
     pub keys: Vec<(Rc<str>, u32)>,
     /// Shown instead of `keys`, in a run with many keys.

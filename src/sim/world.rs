@@ -9,6 +9,7 @@ mod beginning;
 mod by_hand;
 mod connections;
 mod handle;
+mod handovers;
 mod initial;
 mod membership;
 mod placement;
@@ -17,6 +18,7 @@ mod send;
 mod weight;
 
 pub use ahead::Ahead;
+pub(crate) use handovers::BegunChange;
 
 use super::client::Client;
 use super::faults::Faults;
@@ -99,6 +101,7 @@ pub struct World {
     /// The most recently started membership change.
     begun: ChangeRequest,
     before_change: Option<Rc<BeforeChange>>,
+    begun_changes: Rc<Vec<BegunChange>>,
     /// Membership changes queued behind the current one.
     waiting: Vec<ChangeRequest>,
     filled: Filled,
@@ -135,6 +138,7 @@ impl World {
             held: BTreeMap::new(),
             begun: ChangeRequest::default(),
             before_change: None,
+            begun_changes: Rc::default(),
             waiting: Vec::new(),
             filled: Filled::default(),
         };

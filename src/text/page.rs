@@ -23,6 +23,7 @@ pub mod link_code;
 mod members;
 mod messages;
 mod network;
+pub(crate) mod own_ring;
 mod partition;
 pub(crate) mod practice;
 pub(crate) mod put;

@@ -47,6 +47,7 @@ mod mistakes_of_habit;
 mod mistakes_of_lessons;
 mod network;
 mod one_of_each;
+mod own_ring;
 mod page_truths;
 mod paths;
 mod picture_and_engine;

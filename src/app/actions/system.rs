@@ -67,7 +67,11 @@ impl Model {
 
     /// Starts a new run with this preset.
     pub(in crate::app) fn choose_preset(&mut self, preset: &str) -> bool {
-        let policy = Policy::of_new_cluster(preset);
+        let mut policy = Policy::of_new_cluster(preset);
+        if let Some(given) = self.header.setup.names.numbered_ring() {
+            // The tokens stay, so the same nodes must own the keys on them.
+            policy.boundary = given.boundary;
+        }
         let changes = Changes { preset: Some(preset), policy: Some(&policy), ..Changes::default() };
         let has_begun = self.start_new_run(changes, log::new_system());
         if has_begun {

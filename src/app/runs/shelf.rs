@@ -3,6 +3,7 @@
 
 use crate::app::examples::QUORUM_LIMITS;
 use crate::app::model::Model;
+use crate::app::state::header::Header;
 use crate::app::state::run::{ReplacedRun, Shelved};
 use crate::app::{Playback, Tone};
 use crate::text::log;
@@ -47,7 +48,12 @@ impl Model {
                 .replaced
                 .as_ref()
                 .is_some_and(|it| it.begun_with == run.history.commands().len());
-        if run.has_commands() && !is_example {
+        // Typing a ring is work too, but it must not evict a run with commands.
+        let is_typed =
+            |header: &Header| !header.has_script && header.setup.names.numbered_ring().is_some();
+        let is_worth_keeping = (is_typed(&run.header) || is_typed(&self.header))
+            && self.replaced.as_ref().is_none_or(|earlier| !earlier.run.has_commands());
+        if (run.has_commands() && !is_example) || is_worth_keeping {
             self.replaced = Some(ReplacedRun { run, begun_with });
         } else if let Some(earlier) = &mut self.replaced {
             earlier.begun_with = begun_with;
@@ -71,7 +77,9 @@ impl Model {
         let Some(ReplacedRun { mut run, .. }) = self.replaced.take() else { return false };
         self.exchange(&mut run);
         // Make the next undo apply to the restored run instead of swapping back.
-        self.keep_replaced(run, usize::MAX);
+        if run.has_commands() {
+            self.keep_replaced(run, usize::MAX);
+        }
         self.notify(Tone::Information, log::run_brought_back());
         true
     }

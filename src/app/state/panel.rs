@@ -12,4 +12,6 @@ pub enum Panel {
     Rules,
     /// Partitions, delays and losses.
     Network,
+    /// The form for typing a ring.
+    OwnRing,
 }

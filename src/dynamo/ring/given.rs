@@ -2,6 +2,7 @@
 //! spread evenly over the engine's ring of 2^128, so everything else treats it like any other ring.
 
 use super::placement::start;
+use super::ranges::Range;
 use super::{Ring, Token, change};
 use crate::dynamo::ids::{NodeId, Position};
 use crate::dynamo::policy::Boundary;
@@ -48,6 +49,23 @@ impl GivenRing {
     /// Returns a token's number, or `None` if it joined a full ring and sits between two numbers.
     pub(crate) fn whole_number_at(&self, position: Position) -> Option<i64> {
         Some(self.number_at(position)).filter(|number| self.position(*number) == position)
+    }
+
+    /// Returns a range in numbers, or `None` if it holds no whole number.
+    pub(crate) fn numbers_of(&self, range: Range) -> Option<Range<i64>> {
+        // A token between two numbers owns the lower one under either boundary rule.
+        let edge = |position| match (self.whole_number_at(position), self.number_at(position)) {
+            (None, below) if self.boundary == Boundary::Next => {
+                if below == self.to {
+                    self.from
+                } else {
+                    below + 1
+                }
+            }
+            (_, number) => number,
+        };
+        let (start, end) = (edge(range.start), edge(range.end));
+        (start != end || range.start == range.end).then_some(Range { start, end })
     }
 
     /// Returns a key's position: the given one, or else its hash scaled to a number of the ring.

@@ -169,6 +169,9 @@ impl TraceIndex {
             _ => log::ring_changed(is_settled).to_owned(),
         };
         self.push_landmark(context, Importance::Outcome, LandmarkKind::Members, text);
-        self.pin(Subject::Members, CardTone::Idle);
+        match self.handovers.headline.clone() {
+            Some(text) => self.pin_again(context.event, Subject::Members, text),
+            None => self.pin(Subject::Members, CardTone::Idle),
+        }
     }
 }

@@ -102,6 +102,11 @@ impl TraceIndex {
         self.pins.add(Pin { event, until: None, subject, text, tone });
     }
 
+    /// Pins an earlier line from `event` on.
+    pub(super) fn pin_again(&mut self, event: u32, subject: Subject, text: Rc<str>) {
+        self.pins.add(Pin { event, until: None, subject, text, tone: CardTone::Idle });
+    }
+
     pub(super) fn pin_result(&mut self, op: OpId, outcome: Outcome) {
         let tone = match outcome {
             Outcome::Ok => CardTone::Idle,

@@ -233,6 +233,7 @@ impl World {
         }
         let n = self.cluster.policy.quorum.n;
         self.remember_before_change(view);
+        self.record_handovers(&view.ring, &ring, wanted);
         let view = match ring.has_full_replicas() {
             true => view.changed(ring, wanted),
             false => view.begin(ring, wanted, n),

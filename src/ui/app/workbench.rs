@@ -10,7 +10,7 @@ use crate::text::page::{self, labels};
 use crate::text::why;
 use crate::ui::components::{
     Caption, ClientCard, ClientName, ClusterCard, DeliveryBar, FoldButtons, MessageInspector,
-    NodeInspector, Notices, PanelSwitch, QuorumCard, ReplicasCard, RequestCard, SceneCard,
+    NodeInspector, Notices, OwnRing, PanelSwitch, QuorumCard, ReplicasCard, RequestCard, SceneCard,
     SceneMenu, Side, SystemCard, Transport, VersionList, ViewMenu, ViewSwitch, ViewSwitchProps,
     WHY_BUTTON, WaitingList, WhyCard, WorkbenchBar, panel_button,
 };
@@ -142,6 +142,9 @@ impl App {
         let settings = match panel {
             Panel::Rules => Some(self.all_rules(scene)),
             Panel::Network => Some(self.network(scene)),
+            Panel::OwnRing => {
+                Some(html! { <OwnRing key="own-ring" card={self.model.own_ring()} /> })
+            }
             _ => None,
         };
         let has_cards = settings.is_none();

@@ -7,7 +7,7 @@ use super::trees::tree;
 use super::why::prompts;
 use crate::app::ViewMsg;
 use crate::scene::{NodePanel, NodeState, Prompt};
-use crate::text::page::{self, labels};
+use crate::text::page::{self, labels, ranges};
 use crate::ui::link::{AppLink, use_link};
 use crate::ui::menu;
 use std::rc::Rc;
@@ -86,7 +86,7 @@ fn node_card(node: &NodePanel, props: &NodeInspectorProps, link: &AppLink) -> Ht
     }
 }
 
-/// Renders the usual rows: ring share, ring version, keys, hints or log entries, and suspects.
+/// Renders the usual rows: ranges, ring share, ring version, keys, hints or log entries, and suspects.
 fn node_facts(node: &NodePanel) -> Html {
     let keys = node.keys.iter().map(|(key, siblings)| page::stored_key(key, *siblings));
     let keys = match node.key_count {
@@ -95,7 +95,12 @@ fn node_facts(node: &NodePanel) -> Html {
     };
     let hints = node.hints.iter().map(|(primary, key)| page::kept_hint(primary, key));
     let suspects = node.suspects.iter().map(|name| name.to_string());
+    let owned = match node.ranges.is_empty() {
+        true => html! { <span class="muted">{ ranges::NO_RANGE }</span> },
+        false => node.ranges.iter().map(|range| text(range.clone())).collect(),
+    };
     let ring = [
+        fact(ranges::FIRST_REPLICA_FOR, owned),
         fact(labels::SHARE_OF_RING, text(page::share(node.share_thousandths))),
         fact(labels::NODE_RING, text(page::ring_known(node.ring, node.ring_is_old))),
     ];

@@ -21,6 +21,7 @@ impl Panel {
             Self::Rules => "rules",
             Self::Home | Self::Cards => "cards",
             Self::Network => "network",
+            Self::OwnRing => "own-ring",
         }
     }
 

@@ -2,6 +2,7 @@
 
 use super::choice::{Choice, SelectOption};
 use super::cluster_form::ClusterForm;
+use super::own_ring::own_ring_button;
 use super::quorum::add_node;
 use crate::app::{ClusterMsg, FileMsg};
 use crate::scene::{KnobRow, SystemPanel};
@@ -40,11 +41,13 @@ pub(crate) fn SystemCard(props: &SystemCardProps) -> Html {
 
 #[component]
 pub(crate) fn ClusterCard(props: &SystemCardProps) -> Html {
-    let panel = &props.panel;
+    let (link, panel) = (use_link(), &props.panel);
     html! {
         <section class="card" aria-labelledby="cluster-title" data-testid="cluster">
             <div class="card-head">
                 <h2 id="cluster-title" class="card-title">{ page::workbench::CLUSTER }</h2>
+                <span class="spring"></span>
+                { own_ring_button(&link) }
             </div>
             <ClusterForm nodes={panel.nodes.join(", ")} clients={panel.clients.join(", ")}
                 tokens={panel.virtual_nodes} seed={panel.seed} />

@@ -1,0 +1,164 @@
+//! The card for typing a ring, and the run that it starts.
+
+use super::Tone;
+use super::forms::ring::{TypedRing, written_key, written_node};
+use super::model::Model;
+use crate::dynamo::policy::{Boundary, Policy, Quorum, Topology};
+use crate::dynamo::ring::given::GivenRing;
+use crate::scenario::format::{Cluster, Nodes, Tokens};
+use crate::scenario::{self, Problem, Scenario};
+use crate::scene::StageView;
+use crate::sim::history::History;
+use crate::sim::names::Names;
+use crate::sim::setup::Setup;
+use crate::text::page::own_ring as words;
+use std::rc::Rc;
+
+/// The most keys that the card lists.
+const LISTED_KEYS_MAX: usize = 12;
+
+/// The form's input. It outlives the panel and the run.
+#[derive(Debug, Default)]
+pub(super) struct RingForm {
+    /// `None` until the user types.
+    text: Option<String>,
+    problem: Option<String>,
+    /// The ring that the text gave, unless it was edited since.
+    used: Option<Rc<GivenRing>>,
+}
+
+impl RingForm {
+    pub fn type_text(&mut self, text: String) {
+        (self.text, self.used) = (Some(text), None);
+    }
+}
+
+/// The contents of the card for typing a ring.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct OwnRingCard {
+    pub text: String,
+    /// Why the last attempt failed.
+    pub problem: Option<String>,
+    /// The current ring's range and N. `None` unless its tokens were given.
+    pub summary: Option<String>,
+    /// Each given key's name, and a line with its position and replicas.
+    pub keys: Vec<(Rc<str>, String)>,
+    pub selected_key: Rc<str>,
+    /// The label of the button that adds the next node with given tokens.
+    pub join: Option<String>,
+}
+
+impl Model {
+    #[must_use]
+    pub fn own_ring(&self) -> OwnRingCard {
+        let world = self.history.world();
+        let (names, cluster) = (world.names(), world.cluster());
+        let (given, n) = (names.numbered_ring(), cluster.policy.quorum.n);
+        let key = |(name, position): &(Rc<str>, i64)| {
+            let replicas = cluster.view.ring.primaries(names.key_or_unused(name), n);
+            let replicas: Vec<&str> = replicas.iter().map(|node| &**names.node(*node)).collect();
+            (Rc::clone(name), words::kept(name, *position, &replicas))
+        };
+        let keys = given.iter().flat_map(|given| &given.positions).take(LISTED_KEYS_MAX);
+        OwnRingCard {
+            text: self.ring_text(),
+            problem: self.ring_form.problem.clone(),
+            summary: given.map(|given| words::summary(given.from, given.to, n)),
+            keys: keys.map(key).collect(),
+            selected_key: Rc::clone(&self.selection.key),
+            join: next_given_node(names).map(|name| words::join(name)),
+        }
+    }
+
+    /// Returns the typed text, unless it was used and another given ring has been opened since.
+    fn ring_text(&self) -> String {
+        let (RingForm { text, used, .. }, setup) = (&self.ring_form, &self.header.setup);
+        match (text, setup.names.numbered_ring()) {
+            (Some(text), None) => text.clone(),
+            (Some(text), Some(given)) if used.as_ref().is_none_or(|used| used == given) => {
+                text.clone()
+            }
+            (_, Some(given)) => written(given, setup),
+            (None, None) => words::EXAMPLE.to_owned(),
+        }
+    }
+
+    /// Starts a new run with the form's ring. Keeps the run and the text if the text has a mistake.
+    pub(super) fn use_ring(&mut self) -> bool {
+        if self.keeps_cluster() {
+            return false;
+        }
+        let text = self.ring_text();
+        let typed =
+            TypedRing::parse(&text).map_err(|(line, mistake)| words::mistake(line, &mistake));
+        let scenario = typed.and_then(|typed| self.scenario_of(typed).map_err(|it| it.to_string()));
+        let used = scenario.as_ref().ok().and_then(|it| it.setup().names.given_ring.clone());
+        self.ring_form =
+            RingForm { text: Some(text), problem: scenario.as_ref().err().cloned(), used };
+        let Ok(scenario) = scenario else { return false };
+        let is_used = !self.history.commands().is_empty();
+        let history = History::new(scenario.setup());
+        self.replace(scenario, history);
+        self.show_view(StageView::Ring);
+        if is_used {
+            self.notify(Tone::Information, words::BEGUN);
+        }
+        true
+    }
+
+    /// Keeps the current rules, unless they have leaders.
+    fn scenario_of(&self, typed: TypedRing) -> Result<Scenario, Problem> {
+        let (preset, policy) = match &self.history.world().cluster().policy {
+            policy if policy.topology == Topology::Masterless => {
+                (self.header.preset, policy.clone())
+            }
+            _ => ("dynamo", Policy::default()),
+        };
+        let quorum = quorum(&typed, policy.quorum);
+        let tokens = typed.tokens.into_iter().map(|(name, numbers)| (name, Tokens::List(numbers)));
+        let cluster = Cluster {
+            preset: Some(preset.to_owned()),
+            nodes: Some(Nodes::Names(typed.nodes)),
+            ring: Some(typed.range),
+            tokens: Some(tokens.collect()),
+            positions: Some(typed.keys).filter(|keys| !keys.is_empty()),
+            ..Cluster::default()
+        };
+        let policy = Policy { boundary: Boundary::Own, quorum, ..policy };
+        scenario::blank_on_ring(self.header.scenario(), cluster, &policy, words::TITLE)
+    }
+}
+
+/// Returns the first node that has given tokens and hasn't joined yet.
+fn next_given_node(names: &Names) -> Option<&Rc<str>> {
+    let mut given = names.numbered_ring()?.tokens.iter().map(|(name, _)| name);
+    given.find(|name| !names.nodes.contains(name))
+}
+
+/// Keeps the current quorum if N stays. Otherwise R and W are majorities, unless they were typed.
+fn quorum(typed: &TypedRing, now: Quorum) -> Quorum {
+    let nodes = u8::try_from(typed.nodes.len()).unwrap_or(u8::MAX);
+    let n = typed.n.unwrap_or(now.n.min(nodes));
+    if n == now.n && typed.r.or(typed.w).is_none() {
+        return now;
+    }
+    Quorum::of(n, typed.r.unwrap_or(n / 2 + 1), typed.w.unwrap_or(n / 2 + 1))
+}
+
+/// Writes a run's initial ring as the form reads it.
+fn written(given: &GivenRing, setup: &Setup) -> String {
+    let initial = &setup.names.nodes;
+    let mut tokens: Vec<_> = given.tokens.iter().collect();
+    tokens.sort_by_cached_key(|(name, _)| {
+        initial.iter().position(|it| it == name).unwrap_or(usize::MAX)
+    });
+    let mut lines = vec![format!("ring: {} to {}", given.from, given.to)];
+    for (name, numbers) in tokens {
+        let join = if initial.contains(name) { "" } else { "join " };
+        let numbers: Vec<String> = numbers.iter().map(i64::to_string).collect();
+        lines.push(format!("{join}{}: {}", written_node(name), numbers.join(", ")));
+    }
+    lines.extend(given.positions.iter().map(|(name, at)| format!("{}: {at}", written_key(name))));
+    lines.push(format!("copies: {}", setup.policy.quorum.n));
+    lines.join("\n")
+}

@@ -1,0 +1,31 @@
+// Typing a ring from an exam.
+
+import { expect, test } from '@playwright/test';
+import { captionText } from './checks.mjs';
+import { axe, errorsOf, open } from './helpers.mjs';
+import { finish, showSystem } from './runs.mjs';
+
+test('a typed ring survives a mistake, places its key and lets a node join', async ({ page }) => {
+  const errors = errorsOf(page);
+  const ring = 'n1: 5, 8\nn2: 11, 15\nn3: −2, 12\nn4: −5, 20\nkey row: −1\njoin n5: −4, ';
+  const [text, problem] = [page.getByTestId('own-ring-text'), page.getByTestId('own-ring-problem')];
+  await open(page);
+  await showSystem(page);
+  await page.getByTestId('open-own-ring').click();
+  await text.fill(`${ring}8`);
+  await page.getByTestId('use-ring').click();
+  await expect(problem).toContainText('6');
+  await expect(text).toHaveValue(`${ring}8`);
+  await axe(page);
+
+  await text.press('Backspace');
+  await text.press('9');
+  await page.getByTestId('use-ring').click();
+  await expect(problem).toBeEmpty();
+  await expect(page.getByTestId('own-ring-key')).toContainText('n1, n2, n3');
+  await axe(page);
+  await page.getByTestId('own-ring-join').click();
+  await finish(page);
+  await expect(captionText(page)).toContainText(/−4\].*n3.*9\].*n2/);
+  expect(errors).toEqual([]);
+});
