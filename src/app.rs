@@ -102,3 +102,6 @@ pub enum Tone {
     /// The action failed.
     Error,
 }
+
+#[cfg(target_arch = "wasm32")]
+pub(crate) use actions::keys::KeysPanel;

@@ -41,7 +41,9 @@ pub use panels::*;
 pub use partition::*;
 pub use practice::{PracticeCard, PracticeKind, Withheld};
 pub(crate) use role::Role;
-pub use shapes::{Drawing, Hue, Shape, Spot, SpotTarget, StageAction, StageButton};
+pub use shapes::{
+    Drawing, Hue, KeyDot, LoadBar, Shape, Spot, SpotTarget, StageAction, StageButton,
+};
 pub use stage::*;
 pub use stroke::{Stroke, StrokePart, stroke_at};
 pub use system::{KnobRow, SystemPanel};
@@ -51,7 +53,9 @@ pub use timeline_overlay::*;
 pub use tree::{TreeCell, TreeFound, TreePanel};
 pub use why::*;
 
-pub use crate::stage_view::{Copies, KeysChoice, StageView};
+pub use crate::dynamo::ring::spread::Copies;
+pub use crate::sim::preview::KeysChoice;
+pub use crate::stage_view::StageView;
 
 use crate::time::SimTime;
 use std::rc::Rc;

@@ -40,34 +40,3 @@ impl StageView {
         self.into()
     }
 }
-
-/// Which copies of a key count toward a node's load.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Copies {
-    /// Only the first replica's.
-    #[default]
-    First,
-    All,
-}
-
-/// What the Keys view counts, and how its preview differs from the run.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct KeysChoice {
-    pub copies: Copies,
-    /// Previews a new ring with this many random tokens per node.
-    pub tokens: Option<u16>,
-    /// Previews nodes joining, or the newest leaving, until there are this many.
-    pub nodes: Option<u16>,
-    /// Previews hash mod N instead of a ring.
-    pub is_modulo: bool,
-}
-
-impl KeysChoice {
-    pub(crate) fn is_preview(self) -> bool {
-        self != self.without_preview()
-    }
-
-    pub(crate) fn without_preview(self) -> Self {
-        Self { copies: self.copies, ..Self::default() }
-    }
-}

@@ -3,6 +3,7 @@
 mod commands;
 mod drafts;
 mod faults;
+pub(super) mod keys;
 mod messages;
 mod network;
 mod panels;

@@ -179,6 +179,10 @@ impl Model {
 
     pub(super) fn show_view(&mut self, view: PageView) {
         self.selection.view = view;
+        // The Keys view's controls are among the cards.
+        if view == PageView::Keys && matches!(self.panel, Panel::Client(_)) {
+            self.panel = Panel::Home;
+        }
     }
 
     /// Returns the notices, oldest first.

@@ -133,6 +133,8 @@ pub enum ClusterMsg {
         text: String,
     },
     AddNode,
+    /// Makes the Keys view's preview real.
+    UsePreview,
     /// Stores the carts `cart:1` up to this number.
     Fill(u16),
     /// Removes the node permanently.

@@ -54,6 +54,9 @@ fn take(model: &mut Model, msg: Msg) -> Vec<Request> {
     // Actions happen at the playhead, so the timeline should show it afterward.
     let acts = matches!(msg, Msg::Client(..) | Msg::Cluster(_));
     model.timeline.span.take_if(|_| acts);
+    // Storing carts keeps a preview, because it has nothing to show without them.
+    let ends_preview = (acts && !matches!(msg, Msg::Cluster(ClusterMsg::Fill(_))))
+        || matches!(msg, Msg::Time(_) | Msg::Branch(_) | Msg::View(ViewMsg::ShowView(_)));
     let mut requests = Vec::new();
     match msg {
         Msg::Time(msg) => move_playhead(model, msg),
@@ -71,6 +74,9 @@ fn take(model: &mut Model, msg: Msg) -> Vec<Request> {
             }
             model.learn(msg);
         }
+    }
+    if ends_preview {
+        model.end_preview();
     }
     model.deselect_undone_message();
     model.follow_lecture();
@@ -172,6 +178,7 @@ fn change_cluster(model: &mut Model, msg: ClusterMsg) -> bool {
         ClusterMsg::Wipe(node) => model.wipe(node),
         ClusterMsg::Replace(node) => model.replace_node(node),
         ClusterMsg::Restore { node, text } => model.restore(node, &text),
+        ClusterMsg::UsePreview => model.use_preview(),
         ClusterMsg::AddNode => model.add_node(),
         ClusterMsg::Fill(count) => count > 0 && model.act(Command::Fill(count)),
         ClusterMsg::Leave(node) => model.leave(node),
@@ -219,6 +226,8 @@ fn look(model: &mut Model, msg: ViewMsg) {
     match msg {
         ViewMsg::ShowView(view) => model.show_view(view),
         ViewMsg::CompareVersion(version) => model.selection.compare(version),
+        ViewMsg::ChooseKeys(choice) => model.choose_keys(choice),
+        ViewMsg::SelectKey(key) => model.select_key(key),
         ViewMsg::SelectNode(node) => model.selection.node = node,
         ViewMsg::SelectMessage(message) => {
             model.selection.message = message;

@@ -16,8 +16,8 @@ use crate::scenario::format::{
 use crate::scenario::{Claims, Moment, Observed, OpIndex};
 use crate::sim::client::OpKind;
 use crate::sim::ledger::OpRecord;
+use crate::sim::preview::KeysChoice;
 use crate::sim::trace::{TraceKind, place};
-use crate::stage_view::KeysChoice;
 use crate::time::SimTime;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;

@@ -4,7 +4,7 @@ use super::answer::{Answer, Beginning, Measure};
 use super::keys::KeysFact;
 use crate::scenario::format::{FactWord, Value};
 use crate::scenario::{Moment, OpIndex, Place, Scope, write_us};
-use crate::stage_view::KeysChoice;
+use crate::sim::preview::KeysChoice;
 use std::collections::BTreeSet;
 use std::rc::Rc;
 

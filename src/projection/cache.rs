@@ -12,6 +12,7 @@ use super::live_versions::LiveVersions;
 use super::nodes::{self, NodesDrawing};
 use super::partition::Groups;
 use super::request::RequestView;
+use super::ring::has_ring;
 use super::stale::stale_read;
 use super::timeline::{FoldedTime, TimelineDrawing, TimelineKey, times_of};
 use super::trace_index::TraceIndex;
@@ -23,8 +24,8 @@ use super::{
 use crate::check::durability::lost_writes;
 use crate::dynamo::ids::OpId;
 use crate::scene::{
-    ClientForm, FlightGlyph, LogLine, Point, RequestPanel, Scene, Size, Stage, StageNeeds,
-    StageView, Timeline,
+    ClientForm, FlightGlyph, Headline, LogLine, Point, RequestPanel, Scene, Size, Stage,
+    StageNeeds, StageView, Timeline,
 };
 use crate::sim::history::{BranchId, Cursor, History};
 use crate::sim::ledger::Ledger;
@@ -77,6 +78,8 @@ struct StepPicture {
     stage: Stage,
     live: LiveVersions,
     lost: Vec<OpId>,
+    /// The view's own headline.
+    headline: Option<Headline>,
     has_panels: bool,
 }
 
@@ -179,6 +182,7 @@ impl SceneCache {
             NodesDrawing { index: &index, world, layout, key, live, now, selected, coordinators };
         let clients =
             ClientCards { index: &index, trace, world, layout, now, key: key.id, live, lost };
+        let shows_all_keys = selection.view == StageView::Keys && has_ring(world);
         let mut stage = Stage {
             size: layout.size,
             has_controls: layout.client_form == ClientForm::Controls,
@@ -189,7 +193,7 @@ impl SceneCache {
             middle: labels.middle,
             hides_ring_words: false,
             letters: tenths(pill_font(layout).size),
-            nodes: nodes.glyphs(&groups, is_blank),
+            nodes: nodes.glyphs(&groups, is_blank || shows_all_keys),
             clients: nodes::clients(&clients, &groups),
             flight_paths,
             is_crowded: false,
@@ -216,6 +220,7 @@ impl SceneCache {
             stage,
             live: versions,
             lost: lost_ops,
+            headline: arranged.headline,
             has_panels: false,
         }
     }
@@ -309,7 +314,10 @@ impl StepPicture {
             network: Rc::new(network::panel(world, Rc::clone(&ends))),
             partition: Rc::new(partition::panel(world, &Groups::of(world), ends)),
             request: request_view.as_ref().map(|request_view| request(index, world, request_view)),
-            headline: Headlines { index, history, key, lost: &versions.lost }.current(),
+            headline: self
+                .headline
+                .clone()
+                .or_else(|| Headlines { index, history, key, lost: &versions.lost }.current()),
             versions: Rc::new(versions),
             replicas: Rc::new(panels::replicas(index, world, name, (key, &self.live))),
             node: selection.node.and_then(|node| panels::node(world, key, node)).map(Rc::new),

@@ -1,6 +1,6 @@
 //! Facts about the ring that several parts of the scene share.
 
-use crate::dynamo::ids::NodeId;
+use crate::dynamo::ids::{NodeId, Position};
 use crate::dynamo::policy::Topology;
 use crate::scene::NodeColor;
 use crate::sim::world::World;
@@ -16,4 +16,10 @@ pub fn has_ring(world: &World) -> bool {
 #[must_use]
 pub fn color(node: NodeId) -> NodeColor {
     NodeColor(u8::try_from(node.0 % HUES).unwrap_or(0))
+}
+
+/// Converts a ring position to turns, from 0 to 1.
+pub(crate) fn turn(position: Position) -> f64 {
+    // An `f64` has only 53 bits of precision.
+    (position.0 >> 75) as f64 / (1_u64 << 53) as f64
 }

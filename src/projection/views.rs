@@ -1,6 +1,7 @@
 //! The stage's views. Each is one module whose `draw` places the cards and adds its own shapes. Cards,
 //! messages, links and partitions are then drawn the same way in every view.
 
+mod keys;
 mod leader;
 mod quorum;
 mod ring;
@@ -14,7 +15,7 @@ use super::ring::has_ring;
 use super::trace_index::TraceIndex;
 use super::view::Selection;
 use crate::dynamo::ids::{Key, OpId};
-use crate::scene::{Drawing, StageView};
+use crate::scene::{Drawing, Headline, StageView};
 use crate::sim::history::History;
 pub(super) use ring::{RingCache, RingParts};
 use std::rc::Rc;
@@ -40,6 +41,8 @@ pub(super) struct Arranged {
     /// Empty unless the view shows a ring.
     pub ring: RingParts,
     pub ground: Ground,
+    /// Replaces the run's headline.
+    pub headline: Option<Headline>,
 }
 
 /// Draws the selected view. `around_ring` has the cards around a ring; a view moves them as it needs.
@@ -49,7 +52,10 @@ pub(super) fn draw(
     cache: &mut RingCache,
 ) -> Arranged {
     let ((layout, drawing), ground) = match moment.selection.view {
-        StageView::Ring | StageView::Keys if has_ring(moment.history.world()) => {
+        StageView::Keys if has_ring(moment.history.world()) => {
+            return keys::draw(moment, around_ring);
+        }
+        StageView::Ring if has_ring(moment.history.world()) => {
             return cache.draw(moment, around_ring);
         }
         StageView::Ring | StageView::Keys => (leader::draw(moment, around_ring), Ground::Stage),
@@ -62,5 +68,6 @@ pub(super) fn draw(
         layout: layout.into(),
         drawing: drawing.into(),
         ground,
+        headline: None,
     }
 }

@@ -1,6 +1,6 @@
 //! What a view draws besides cards and messages. The page and the exports render it without knowing the view.
 
-use super::{Area, Mark, NodeColor, VersionLetter};
+use super::{Area, Mark, NodeColor, Point, VersionLetter};
 use std::rc::Rc;
 
 /// A view's own part of the stage.
@@ -12,6 +12,10 @@ pub struct Drawing {
     pub above: Vec<Shape>,
     pub buttons: Vec<StageButton>,
     pub spots: Vec<Spot>,
+    /// The keys that the shapes show as dots.
+    pub dots: Vec<KeyDot>,
+    /// The loads that the shapes show as bars.
+    pub bars: Vec<LoadBar>,
     /// What the picture shows, for screen readers.
     pub description: Rc<str>,
 }
@@ -21,6 +25,23 @@ impl Drawing {
     pub fn marks(&self) -> impl Iterator<Item = &Mark> {
         self.below.iter().chain(&self.above).flat_map(|shape| &shape.marks)
     }
+}
+
+/// One key in the Keys view.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct KeyDot {
+    pub key: Rc<str>,
+    pub place: Point,
+    /// Whether the shown change of members gives it a new replica, among those counted.
+    pub is_moved: bool,
+    pub lacks_quorum: bool,
+}
+
+/// One node in the Keys view.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct LoadBar {
+    pub node: u16,
+    pub keys: usize,
 }
 
 /// Marks that share a color.
@@ -57,6 +78,8 @@ pub enum SpotTarget {
     Node(u16),
     /// The list of the key's replicas.
     Key,
+    /// The key whose dot is nearest to the pointer.
+    Dots,
 }
 
 /// A part of the picture that can be pressed.

@@ -7,10 +7,31 @@ use super::world::{Health, World};
 use crate::dynamo::ids::{Key, NodeId, Position};
 use crate::dynamo::membership::ChangePhase;
 use crate::dynamo::quorum::plan::Replica;
-use crate::dynamo::ring::spread::{Moved, Spread};
+use crate::dynamo::ring::spread::{Copies, Moved, Spread};
 use crate::dynamo::ring::{Ring, position_of};
-use crate::stage_view::{Copies, KeysChoice};
 use std::rc::Rc;
+
+/// What the Keys view counts, and how its preview differs from the run.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct KeysChoice {
+    pub copies: Copies,
+    /// Previews a new ring with this many random tokens per node.
+    pub tokens: Option<u16>,
+    /// Previews nodes joining, or the newest leaving, until there are this many.
+    pub nodes: Option<u16>,
+    /// Previews hash mod N instead of a ring.
+    pub is_modulo: bool,
+}
+
+impl KeysChoice {
+    pub(crate) fn is_preview(self) -> bool {
+        self != self.without_preview()
+    }
+
+    pub(crate) fn without_preview(self) -> Self {
+        Self { copies: self.copies, ..Self::default() }
+    }
+}
 
 /// A ring and its members, sorted by ID.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -14,6 +14,7 @@ pub(crate) mod embed;
 pub mod export;
 pub mod first_minute;
 pub mod help;
+pub(crate) mod keys;
 mod knobs;
 pub mod labels;
 pub mod lecture;

@@ -368,6 +368,12 @@ impl App {
         }
         if let Some(lesson) = self.model.lesson() {
             self.announcer.tell(lesson.card.heard.clone());
+        } else if self.model.page_view() == crate::scene::StageView::Keys
+            && let Some(headline) = &self.model.scene().headline
+            && self.model.keys_panel().choice.is_preview()
+        {
+            // Previews aren't in the log.
+            self.announcer.tell(headline.text.clone());
         }
         if self.speech.is_none() {
             self.speak(context);

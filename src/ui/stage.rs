@@ -83,9 +83,12 @@ pub(crate) fn Stage(props: &StageProps) -> Html {
     let is_desk = use_media(DESK);
     let room = use_room(is_workbench && is_desk, is_workbench && props.presents, false);
     let open = if is_workbench { props.inspected.as_ref().map(|node| node.id) } else { props.menu };
-    let on_press = use_callback((link, props.on_show.clone()), |event, (link, on_show)| {
-        press::follow(&event, link, on_show);
-    });
+    let on_press = use_callback(
+        (link, props.on_show.clone(), props.stage.drawing.clone()),
+        |event, (link, on_show, drawing)| {
+            press::follow(&event, link, on_show, &drawing.dots);
+        },
+    );
     let cut = use_cut_drawing(&room, &props.stage);
     html! {
         <div ref={room} class="stage" data-testid="stage" data-view={props.stage.view.name()} onpointerdown={cut.on_down}

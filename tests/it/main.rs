@@ -22,6 +22,7 @@ mod hand_written_links;
 mod headlines;
 mod history;
 mod inspectors;
+mod keys_view;
 mod knobs;
 mod labels;
 mod layers;

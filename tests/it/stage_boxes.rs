@@ -17,7 +17,8 @@ use std::rc::Rc;
 use std::sync::LazyLock;
 use std::sync::atomic::{AtomicUsize, Ordering};
 
-pub const VIEWS: [StageView; 3] = [StageView::Ring, StageView::Quorum, StageView::Versions];
+pub const VIEWS: [StageView; 4] =
+    [StageView::Ring, StageView::Quorum, StageView::Versions, StageView::Keys];
 
 /// The stage sizes that `stage_sizes.spec.mjs` measures in a browser: desktop, small projector, phone in both
 /// orientations, and presenter view.

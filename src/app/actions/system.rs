@@ -128,7 +128,11 @@ impl Model {
     }
 
     /// Starts a new run. If the changes are invalid, keeps the old run and shows the error.
-    fn start_new_run(&mut self, changes: Changes<'_>, notice: &'static str) -> bool {
+    pub(in crate::app) fn start_new_run(
+        &mut self,
+        changes: Changes<'_>,
+        notice: &'static str,
+    ) -> bool {
         if self.keeps_cluster() {
             return false;
         }

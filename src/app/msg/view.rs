@@ -1,8 +1,9 @@
 //! Messages that change the view without affecting the run.
 
 use crate::app::Panel;
-use crate::scene::{FlightRole, Size, StageNeeds, StageView};
+use crate::scene::{FlightRole, KeysChoice, Size, StageNeeds, StageView};
 use crate::time::SimTime;
+use std::rc::Rc;
 
 /// A change to the selection or layout.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -10,6 +11,9 @@ pub enum ViewMsg {
     ShowView(StageView),
     /// Adds a version to the compared pair.
     CompareVersion(u32),
+    ChooseKeys(KeysChoice),
+    /// Makes this the key on the stage and in every client's draft.
+    SelectKey(Rc<str>),
     SelectNode(Option<u16>),
     SelectMessage(Option<u64>),
     /// `None` follows the newest request.

@@ -2,8 +2,16 @@
 
 use super::Ring;
 use crate::dynamo::ids::{Key, NodeId, Position};
-use crate::stage_view::Copies;
 use std::collections::BTreeSet;
+
+/// Which copies of a key count toward a node's load.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Copies {
+    /// Only the first replica's.
+    #[default]
+    First,
+    All,
+}
 
 /// The replicas of each key in a list, first replica first.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -9,7 +9,7 @@ use crate::scenario::format::{
     field_names,
 };
 use crate::scenario::{self, Place, Scope};
-use crate::stage_view::KeysChoice;
+use crate::sim::preview::KeysChoice;
 use serde::de::DeserializeOwned;
 use serde_json::Value;
 

@@ -132,5 +132,11 @@ fn draw(facts: &Facts, around_ring: &Layout) -> Arranged {
         key: band::key_values(facts, &layout, &walk, &discs, key_labels).map(Rc::new),
         middle: Rc::new(middle),
     };
-    Arranged { layout: layout.into(), drawing: drawing.into(), ring, ground: Ground::Stage }
+    Arranged {
+        layout: layout.into(),
+        drawing: drawing.into(),
+        ring,
+        ground: Ground::Stage,
+        headline: None,
+    }
 }

@@ -2,10 +2,11 @@
 
 use super::Observed;
 use super::comparison::FieldComparison;
+use crate::dynamo::ring::spread::Copies;
 use crate::dynamo::ring::spread::Spread;
 use crate::scenario::format::KeyCounts;
+use crate::sim::preview::KeysChoice;
 use crate::sim::preview::Placed;
-use crate::stage_view::{Copies, KeysChoice};
 
 pub(super) fn counts(run: Observed<'_>, expected: KeyCounts, comparison: &mut FieldComparison) {
     let placed = Placed::of(run.history, KeysChoice::default());

@@ -5,14 +5,14 @@ mod verdicts;
 
 use super::App;
 use crate::app::{Draft, Panel, WhyMsg};
-use crate::scene::{ClientPanel, Replaces, Scene};
+use crate::scene::{ClientPanel, Replaces, Scene, StageView};
 use crate::text::page::{self, labels};
 use crate::text::why;
 use crate::ui::components::{
-    Caption, ClientCard, ClientName, ClusterCard, DeliveryBar, FoldButtons, MessageInspector,
-    NodeInspector, Notices, OwnRing, PanelSwitch, QuorumCard, ReplicasCard, RequestCard, SceneCard,
-    SceneMenu, Side, SystemCard, Transport, VersionList, ViewMenu, ViewSwitch, ViewSwitchProps,
-    WHY_BUTTON, WaitingList, WhyCard, WorkbenchBar, panel_button,
+    Caption, ClientCard, ClientName, ClusterCard, DeliveryBar, FoldButtons, KeysCard,
+    MessageInspector, NodeInspector, Notices, OwnRing, PanelSwitch, QuorumCard, ReplicasCard,
+    RequestCard, SceneCard, SceneMenu, Side, SystemCard, Transport, VersionList, ViewMenu,
+    ViewSwitch, ViewSwitchProps, WHY_BUTTON, WaitingList, WhyCard, WorkbenchBar, panel_button,
 };
 use crate::ui::folds::Fold;
 use std::rc::Rc;
@@ -82,8 +82,13 @@ impl App {
         }
     }
 
+    fn shows_keys(&self, scene: &Scene) -> bool {
+        scene.stage.view == StageView::Keys && !scene.quorum.is_n_fixed && !self.is_timeline_main()
+    }
+
     fn shown_panel(&self, scene: &Scene) -> Panel {
-        let has_other_way_to_act = scene.stage.has_controls || self.model.lecture().is_some();
+        let has_other_way_to_act =
+            scene.stage.has_controls || self.model.lecture().is_some() || self.shows_keys(scene);
         match self.model.panel() {
             Panel::Home if has_other_way_to_act || scene.clients.is_empty() => Panel::Cards,
             Panel::Home => Panel::Client(0),
@@ -152,7 +157,7 @@ impl App {
             <>
                 <Side {panel} can_close={is_on_stage && panel != Panel::Cards && scene.node.is_none() && scene.message.is_none()}
                     step={(scene.request.clone(), scene.versions.clone(), scene.clients.clone())}
-                    is_empty={self.is_blank() && panel == Panel::Cards} on_panel={&self.callbacks.on_panel}>
+                    is_empty={self.is_blank() && panel == Panel::Cards && !self.shows_keys(scene)} on_panel={&self.callbacks.on_panel}>
                     <NodeInspector panel={scene.node.clone()}
                         prompts={scene.node.as_ref().map(|node| self.model.prompts(node.id)).unwrap_or_default()}
                         is_partitioned={scene.stage.partition_tag.is_some()}
@@ -160,6 +165,9 @@ impl App {
                     <MessageInspector panel={scene.message.clone()} />
                     <div class="cards">{ for scene.clients.iter().zip(self.model.drafts()).map(client) }</div>
                     <div class="cards">{ for settings }</div>
+                    <div class="cards" hidden={!has_cards}>
+                        { for self.shows_keys(scene).then(|| html! { <KeysCard panel={self.model.keys_panel()} /> }) }
+                    </div>
                     <div class="cards" hidden={!has_cards}>{ self.cards(scene) }</div>
                 </Side>
                 <FoldButtons unfolded={self.unfolded} is_offered={has_cards && !self.presents && !self.is_blank()}

@@ -17,6 +17,15 @@ pub(crate) struct ViewSwitchProps {
     pub has_ring: bool,
 }
 
+impl ViewSwitchProps {
+    /// A single leader stores every key on every node, so it has no spread to show.
+    fn offered(&self) -> impl Iterator<Item = &'static StageView> {
+        StageView::ALL
+            .iter()
+            .filter(|view| **view != StageView::Keys || self.has_ring || **view == self.shown)
+    }
+}
+
 #[component]
 pub(crate) fn ViewSwitch(props: &ViewSwitchProps) -> Html {
     let link = use_link();
@@ -28,7 +37,7 @@ pub(crate) fn ViewSwitch(props: &ViewSwitchProps) -> Html {
         }
     };
     html! {
-        <div class="view-switch" role="group" aria-label={views::SWITCH}>{ for StageView::ALL.iter().map(button) }</div>
+        <div class="view-switch" role="group" aria-label={views::SWITCH}>{ for props.offered().map(button) }</div>
     }
 }
 
@@ -47,7 +56,7 @@ pub(crate) fn ViewMenu(props: &ViewSwitchProps) -> Html {
         <div class="view-menu">
             <button class="button bar-button" popovertarget={MENU} title={views::SWITCH} aria-label={views::SWITCH}
                 data-testid={MENU}>{ icon(Icon::View) }</button>
-            <div id={MENU} popover="auto" class="menu menu-views">{ for StageView::ALL.iter().map(item) }</div>
+            <div id={MENU} popover="auto" class="menu menu-views">{ for props.offered().map(item) }</div>
         </div>
     }
 }

@@ -2,6 +2,7 @@
 //! opens its panel. Keyboard users reach the same panels through the tabs and node buttons.
 
 use crate::app::ViewMsg;
+use crate::scene::{KeyDot, Point};
 use crate::ui::browser;
 use crate::ui::link::AppLink;
 use crate::ui::shown::Shown;
@@ -20,13 +21,25 @@ pub(super) fn to_client(client: u16) -> String {
 }
 
 pub(super) const TO_KEY: &str = "key";
+pub(super) const TO_DOTS: &str = "dots";
 pub(super) const TO_LINKS: &str = "links";
 
 /// Opens the clicked element's target, if it has one.
-pub(super) fn follow(event: &MouseEvent, link: &AppLink, on_show: &Callback<Shown>) {
+pub(super) fn follow(
+    event: &MouseEvent,
+    link: &AppLink,
+    on_show: &Callback<Shown>,
+    dots: &[KeyDot],
+) {
     let Some(mark) = browser::nearest_attribute(event, LEADS_TO) else { return };
     match (mark.as_str(), mark.split_once('-')) {
         (TO_KEY, _) => on_show.emit(Shown::Key),
+        (TO_DOTS, _) => {
+            let picture = browser::closest_at((event.client_x(), event.client_y()), ".stage");
+            if let Some(dot) = picture.and_then(|it| nearest(dots, browser::place_in(event, &it))) {
+                link.send(ViewMsg::SelectKey(dot.key.clone()));
+            }
+        }
         (TO_LINKS, _) => on_show.emit(Shown::Links),
         (_, Some(("node", node))) => link.inspect(ViewMsg::SelectNode(node.parse().ok())),
         (_, Some(("client", client))) => {
@@ -36,4 +49,13 @@ pub(super) fn follow(event: &MouseEvent, link: &AppLink, on_show: &Callback<Show
         }
         _ => {}
     }
+}
+
+/// Returns the dot nearest to a press, if one is within a fingertip.
+fn nearest(dots: &[KeyDot], to: Point) -> Option<&KeyDot> {
+    /// In tenths of a CSS pixel.
+    const REACH: i64 = 220;
+    let squared =
+        |dot: &&KeyDot| i64::from(dot.place.x - to.x).pow(2) + i64::from(dot.place.y - to.y).pow(2);
+    dots.iter().min_by_key(squared).filter(|dot| squared(dot) <= REACH * REACH)
 }

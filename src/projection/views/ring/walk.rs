@@ -1,14 +1,9 @@
 //! Finds the tokens that the key's walk meets. Angles are in turns, clockwise from the top.
 
 use super::Facts;
-use crate::dynamo::ids::{NodeId, Position};
+use crate::dynamo::ids::NodeId;
+pub(super) use crate::projection::ring::turn;
 use crate::scene::ArcPart;
-
-/// Converts a ring position to turns, from 0 to 1.
-pub(super) fn turn(position: Position) -> f64 {
-    // An `f64` has only 53 bits of precision.
-    (position.0 >> 75) as f64 / (1_u64 << 53) as f64
-}
 
 #[derive(Debug, Default)]
 pub(super) struct Walk {

@@ -1,0 +1,118 @@
+//! The Keys view's previews, and making one real.
+
+use crate::app::model::Model;
+use crate::dynamo::ids::NodeId;
+use crate::dynamo::policy::{Placement, Policy};
+use crate::limits::VIRTUAL_NODES_MAX;
+use crate::scenario::Changes;
+use crate::scenario::format::Nodes;
+use crate::scene::KeysChoice;
+use crate::sim::command::Command;
+use crate::sim::preview::{Members, Placed};
+use crate::text::log;
+use std::ops::RangeInclusive;
+use std::rc::Rc;
+
+/// The most nodes that a preview adds.
+const ADDED_MAX: u16 = 32;
+
+/// What the Keys view's card shows.
+#[cfg(target_arch = "wasm32")]
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct KeysPanel {
+    pub choice: KeysChoice,
+    pub nodes: u16,
+    pub nodes_range: RangeInclusive<u16>,
+    /// The average, if nodes have different numbers.
+    pub tokens: u16,
+    /// How many carts the run was filled with.
+    pub filled: u16,
+}
+
+impl Model {
+    #[cfg(target_arch = "wasm32")]
+    pub(crate) fn keys_panel(&self) -> KeysPanel {
+        let (choice, now) = (self.selection.keys, Members::of(self.history.world()));
+        let tokens = now.ring.tokens().len().div_ceil(now.nodes.len().max(1));
+        KeysPanel {
+            choice,
+            nodes: choice.nodes.unwrap_or(now.nodes.len() as u16),
+            nodes_range: self.previewable_nodes(&now),
+            tokens: choice.tokens.unwrap_or(tokens as u16),
+            filled: self.filled(),
+        }
+    }
+
+    fn previewable_nodes(&self, now: &Members) -> RangeInclusive<u16> {
+        let count = now.nodes.len() as u16;
+        u16::from(self.history.world().cluster().policy.members_min()).min(count)
+            ..=count + ADDED_MAX
+    }
+
+    /// Returns the largest fill up to the cursor.
+    fn filled(&self) -> u16 {
+        let done = self.history.commands().iter().take_while(|it| it.after < self.history.cursor());
+        let counts = done.map(|it| if let Command::Fill(count) = *it.command { count } else { 0 });
+        counts.max().unwrap_or(0)
+    }
+
+    pub(in crate::app) fn choose_keys(&mut self, choice: KeysChoice) {
+        let now = Members::of(self.history.world());
+        let range = self.previewable_nodes(&now);
+        let nodes = choice.nodes.map(|nodes| nodes.clamp(*range.start(), *range.end()));
+        self.selection.keys = KeysChoice {
+            nodes: nodes.filter(|nodes| usize::from(*nodes) != now.nodes.len()),
+            tokens: choice.tokens.map(|tokens| tokens.clamp(1, VIRTUAL_NODES_MAX)),
+            ..choice
+        };
+    }
+
+    /// Shows the run again. A lesson's steps decide that themselves.
+    pub(in crate::app) fn end_preview(&mut self) {
+        if !self.is_in_lesson() {
+            self.selection.keys = self.selection.keys.without_preview();
+        }
+    }
+
+    pub(in crate::app) fn select_key(&mut self, key: Rc<str>) {
+        for client in 0..self.drafts.len() as u16 {
+            self.type_key(client, &key);
+        }
+        self.look_at(key);
+    }
+
+    /// Starts a run with the preview's tokens, nodes and carts. If only the nodes differ, they join or leave
+    /// this run instead, so that the keys can be seen moving.
+    pub(in crate::app) fn use_preview(&mut self) -> bool {
+        let (choice, filled) = (self.selection.keys, self.filled());
+        let Placed { names, members, change, .. } = Placed::of(&self.history, choice);
+        let name = |node: &NodeId| Rc::clone(&names[usize::from(node.0)]);
+        match (choice.tokens, change.filter(|_| choice.nodes.is_some())) {
+            _ if choice.is_modulo => false,
+            (None, None) => false,
+            (None, Some(change)) if change.joins.is_empty() => {
+                self.act(Command::Leave(change.leaves))
+            }
+            (None, Some(change)) => {
+                self.act(Command::Join(change.joins.iter().map(name).collect()))
+            }
+            (Some(tokens), _) => {
+                let policy = self.history.world().cluster().policy.clone();
+                let policy = Policy { placement: Placement::RandomTokens, ..policy };
+                let nodes = members.nodes.iter().map(|node| name(node).to_string()).collect();
+                let changes = Changes {
+                    policy: Some(&policy),
+                    nodes: Some(Nodes::Names(nodes)),
+                    virtual_nodes: Some(tokens),
+                    ..Changes::default()
+                };
+                let has_begun = self.start_new_run(changes, log::begun_anew());
+                self.selection.keys = choice;
+                if has_begun && filled > 0 {
+                    self.act(Command::Fill(filled));
+                }
+                has_begun
+            }
+        }
+    }
+}

@@ -1,0 +1,41 @@
+//! The Keys view: every stored key as a dot inside the ring, and each node's load as a bar (Dynamo paper,
+//! sections 4.2 and 6.2).
+
+mod band;
+mod bars;
+mod dots;
+mod middle;
+mod place;
+mod story;
+
+use super::{Arranged, Moment, RingParts};
+use crate::projection::layout::Layout;
+use crate::projection::partition::Ground;
+use crate::scene::Drawing;
+use crate::sim::preview::Placed;
+use story::Story;
+
+pub(super) fn draw(moment: Moment<'_>, around_ring: &Layout) -> Arranged {
+    let Moment { history, selection, .. } = moment;
+    let mut placed = Placed::of(history, selection.keys);
+    placed.change.take_if(|_| selection.hides_verdict || placed.keys.is_empty());
+    let story = Story::of(&placed, selection.hides_verdict);
+    let rows = placed.names.len().max(history.edge_world().hosts().len());
+    let (layout, chart) = place::place(around_ring, rows);
+    let mut drawing = Drawing::default();
+    // Lessons are about all keys, so they don't single one out.
+    let current = placed.keys.iter().position(|key| key.id == moment.key.id);
+    let current = current.filter(|_| selection.offers_settings);
+    band::draw(&story, &layout, &mut drawing);
+    dots::draw(&story, &layout, current, &mut drawing);
+    middle::draw(&story, &layout, current, &mut drawing);
+    bars::draw(&story, &layout, &chart, &mut drawing);
+    drawing.description = story.description().into();
+    Arranged {
+        ring: RingParts::none(&layout),
+        layout: layout.into(),
+        drawing: drawing.into(),
+        ground: Ground::Cards,
+        headline: story.headline(moment),
+    }
+}

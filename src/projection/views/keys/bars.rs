@@ -1,0 +1,190 @@
+//! Draws each node's load as a bar, next to the fair share and to its load before a change of members.
+
+use super::place::{Chart, LETTERS, LINE};
+use super::story::Story;
+use crate::dynamo::ids::NodeId;
+use crate::dynamo::ring::spread::Spread;
+use crate::projection::layout::Layout;
+use crate::projection::ring::color;
+use crate::projection::typeset::Font;
+use crate::projection::views::sketch::line;
+use crate::scene::{Anchor, Area, Drawing, Hue, LoadBar, Mark, Point, Role, Shape};
+use crate::text::page::keys as words;
+
+/// The shortest track that leaves room for texts beside it, in unscaled CSS pixels.
+const TRACK_LEAST: f64 = 26.0;
+
+/// The widths within a row: the disc, the count, the bar's track and a remark.
+struct Columns<'a> {
+    layout: &'a Layout,
+    chart: &'a Chart,
+    count: i32,
+    track: i32,
+    remark: i32,
+    /// The load that fills a track.
+    most: usize,
+}
+
+pub(super) fn draw(story: &Story<'_>, layout: &Layout, chart: &Chart, drawing: &mut Drawing) {
+    let placed = story.placed;
+    let loads = |spread: &Spread| spread.loads(placed.choice.copies, placed.names.len());
+    let before = placed.change.as_ref().map(|change| loads(&change.before));
+    // The final loads are included, so the scale holds still during a transfer.
+    let all =
+        [&story.loads, &loads(&placed.spread)].into_iter().chain(&before).flatten().copied().max();
+    let most = all.unwrap_or_default().max(story.fair_share() * 3 / 2).max(1);
+    let columns = Columns::new(layout, chart, story.copies, most);
+    for (node, (row, load)) in (0..).map(NodeId).zip(chart.rows.iter().zip(&story.loads)) {
+        let before = before.as_ref().map(|loads| loads[usize::from(node.0)]);
+        columns.draw_row(story, node, *row, (*load, before), drawing);
+        drawing.bars.push(LoadBar { node: node.0, keys: *load });
+    }
+    let titles = words::bars_title(placed.choice.copies);
+    let mut marks = Vec::from_iter(text(layout.font(13.0, 650), &titles, chart.title, Role::Muted));
+    if story.copies > 0 {
+        marks.extend(columns.fair_share(story));
+    }
+    drawing.below.push(Shape { hue: Hue::Neutral, marks });
+    drawing.below.extend(chart.note.and_then(|note| modulo_note(story, layout, note)));
+}
+
+impl<'a> Columns<'a> {
+    fn new(layout: &'a Layout, chart: &'a Chart, copies: usize, most: usize) -> Self {
+        let (row, gap) = (chart.rows[0], layout.units(6.0));
+        let mut track = row.width - chart.disc - gap.min(chart.disc / 3);
+        let mut take = |font: Font, text: &str| {
+            let width = font.width(text) + gap;
+            let is_high_enough = font.size * 10.5 <= f64::from(row.height);
+            let fits = is_high_enough && track - width >= layout.units(TRACK_LEAST);
+            let width = if fits { width } else { 0 };
+            track -= width;
+            width
+        };
+        // Zero is among the widest digits.
+        let widest = words::number(copies.max(100)).replace(|it: char| it.is_ascii_digit(), "0");
+        let count = take(count_font(layout), &widest);
+        let remark = words::was(0).replace('0', &widest);
+        let remark = if count > 0 { take(layout.font(LETTERS, 500), &remark) } else { 0 };
+        Self { layout, chart, count, track, remark, most }
+    }
+
+    fn bar(&self, row: Area, load: usize) -> Area {
+        let height = (self.chart.disc * 3 / 4).max(1);
+        Area {
+            left: row.right() - self.remark - self.track,
+            top: row.middle().y - height / 2,
+            width: (f64::from(self.track) * load as f64 / self.most as f64) as i32,
+            height,
+        }
+    }
+
+    fn draw_row(
+        &self,
+        story: &Story<'_>,
+        node: NodeId,
+        row: Area,
+        (load, before): (usize, Option<usize>),
+        drawing: &mut Drawing,
+    ) {
+        let (placed, layout) = (story.placed, self.layout);
+        let (is_down, corner) = (placed.is_down(node), layout.units(3.0));
+        let is_member = placed.members.nodes.binary_search(&node).is_ok();
+        let before = before.filter(|before| *before != load && *before > 0);
+        let mut marks = Vec::new();
+        marks.extend(before.map(|before| Role::Ghost.boxed(self.bar(row, before), corner)));
+        let role = if is_down { Role::Faint } else { Role::Solid };
+        marks.extend((load > 0).then(|| role.boxed(self.bar(row, load), corner)));
+        let at = |x: i32| Point { x, ..row.middle() };
+        if self.count > 0 && story.copies > 0 {
+            let at = at(self.bar(row, 0).left - layout.units(6.0));
+            marks.push(Mark::Text(count_font(layout).label(
+                &words::number(load),
+                at,
+                Anchor::End,
+                Role::Ink,
+            )));
+        }
+        let remark = match before {
+            _ if is_down && is_member => Some(words::DOWN.to_owned()),
+            Some(before) => Some(words::was(before)),
+            None => (!is_member && load == 0).then(|| words::GONE.to_owned()),
+        };
+        if let Some(remark) = remark.filter(|_| self.remark > 0) {
+            let at = at(row.right() - self.remark + layout.units(6.0));
+            marks.push(Mark::Text(layout.font(LETTERS, 500).label(
+                &remark,
+                at,
+                Anchor::Start,
+                Role::Muted,
+            )));
+        }
+        let hue = if is_down { Hue::Neutral } else { Hue::Node(color(node)) };
+        drawing.below.push(Shape { hue, marks });
+        // A node that only the preview has lacks a card.
+        if usize::from(node.0) >= layout.nodes.len() {
+            let (disc, name) = (self.chart.disc(row), story.name(node));
+            let size = (f64::from(disc.width) * 0.046).min(LETTERS * layout.scale);
+            let font = Font { size, weight: 700 };
+            let mut marks = vec![Role::Solid.boxed(disc, disc.width / 2)];
+            if size >= 9.0 && font.width(name) <= disc.width * 4 / 5 {
+                marks.push(Mark::Text(font.label(
+                    name,
+                    disc.middle(),
+                    Anchor::Middle,
+                    Role::OnSolid,
+                )));
+            }
+            drawing.above.push(Shape { hue, marks });
+        }
+    }
+
+    /// Returns a dashed line through each column of bars, and one label.
+    fn fair_share(&self, story: &Story<'_>) -> Vec<Mark> {
+        let (rows, fair) = (&self.chart.rows[..story.loads.len()], story.fair_share());
+        let ends = rows.chunk_by(|one, next| one.left == next.left).map(|column| {
+            let x = self.bar(column[0], fair).right();
+            [Point { x, y: column[0].top }, Point { x, y: column[column.len() - 1].bottom() }]
+        });
+        let ends: Vec<[Point; 2]> = ends.collect();
+        let mut marks: Vec<Mark> =
+            ends.iter().map(|[from, to]| line(*from, *to, Role::DashedLine)).collect();
+        let (font, room, foot) = (self.layout.font(LETTERS, 550), self.chart.title, ends[0][1]);
+        if let Some(text) = words::fair_share(fair).iter().find(|it| font.width(it) <= room.width) {
+            let half = font.width(text) / 2 + 1;
+            let x = foot.x.min(room.right() - half).max(room.left + half);
+            let at = Point { x, y: foot.y + self.layout.units(LINE / 2.0) };
+            marks.push(Mark::Text(font.label(text, at, Anchor::Middle, Role::Muted)));
+        }
+        marks
+    }
+}
+
+fn count_font(layout: &Layout) -> Font {
+    layout.font(13.0, 650)
+}
+
+/// Returns the first text that fits, at the left of `area`.
+fn text(font: Font, texts: &[impl AsRef<str>], area: Area, role: Role) -> Option<Mark> {
+    let text = texts.iter().map(AsRef::as_ref).find(|text| font.width(text) <= area.width)?;
+    Some(Mark::Text(font.label(text, Point { x: area.left, ..area.middle() }, Anchor::Start, role)))
+}
+
+fn modulo_note(story: &Story<'_>, layout: &Layout, note: Area) -> Option<Shape> {
+    let counts = story.moves.as_ref()?.under_modulo(story.by_modulo?);
+    let note =
+        Area { top: note.top + layout.units(2.0), height: note.height - layout.units(3.0), ..note };
+    let (padding, height) = (layout.units(8.0), note.height * 2 / 5);
+    let row =
+        |top| Area { left: note.left + padding, top, width: note.width - 2 * padding, height };
+    let marks = vec![
+        Role::Panel.boxed(note, padding),
+        text(
+            layout.font(LETTERS, 500),
+            &words::UNDER_MODULO,
+            row(note.middle().y - height),
+            Role::Muted,
+        )?,
+        text(layout.font(14.0, 700), &counts, row(note.middle().y), Role::Hued)?,
+    ];
+    Some(Shape { hue: Hue::Warning, marks })
+}

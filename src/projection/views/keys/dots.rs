@@ -1,0 +1,117 @@
+//! Draws each key as a dot at its position. Keys that are close stack toward the ring's center.
+
+use super::story::Story;
+use crate::dynamo::ids::{Key, NodeId};
+use crate::projection::layout::{Layout, tenths};
+use crate::projection::ring::{color, turn};
+use crate::scene::{
+    Area, Drawing, Hue, KeyDot, NodeColor, Point, Role, Shape, Spot, SpotTarget, push_point, px,
+};
+use std::collections::BTreeMap;
+use std::f64::consts::TAU;
+use std::rc::Rc;
+
+/// The share of the radius that stays free for the words in the middle.
+pub(super) const MIDDLE: f64 = 0.6;
+/// The least distance between dots in CSS pixels, and the greatest before scaling.
+const PITCH: (f64, f64) = (1.6, 10.0);
+
+/// How a dot looks, in paint order.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Look {
+    /// Other dots are highlighted.
+    Faint(NodeColor),
+    /// A replica doesn't have its copy.
+    Hollow(NodeColor),
+    Full(NodeColor),
+    /// The key lacks its quorum.
+    Cross,
+}
+
+pub(super) fn draw(
+    story: &Story<'_>,
+    layout: &Layout,
+    current: Option<usize>,
+    drawing: &mut Drawing,
+) {
+    let placed = story.placed;
+    let (places, pitch) = stack(&placed.keys, layout);
+    let radius = tenths(pitch * 0.41);
+    let (r, d, names) = (px(radius), px(2 * radius), placed.world.names());
+    let disc = format!("m-{r} 0a{r} {r} 0 1 0 {d} 0a{r} {r} 0 1 0-{d} 0");
+    let cross = format!("m-{r}-{r}l{d} {d}m0-{d}l-{d} {d}");
+    let outage = story.shown_outage().filter(|outage| outage.count > 0);
+    let mut paths: BTreeMap<Look, String> = BTreeMap::new();
+    for (at, (key, place)) in placed.keys.iter().zip(&places).enumerate() {
+        let gainer = story.gainer(at);
+        let node = gainer.unwrap_or_else(|| story.first_replica(at));
+        let has_copy = |node: &NodeId| placed.is_stored(at, *node);
+        let lacks_quorum = outage.is_some() && placed.lacks_quorum(at);
+        let look = match placed.spread.replicas(at, placed.choice.copies).iter().all(has_copy) {
+            _ if lacks_quorum => Look::Cross,
+            false => Look::Hollow(color(node)),
+            true if outage.is_some() || (story.moves.is_some() && gainer.is_none()) => {
+                Look::Faint(color(node))
+            }
+            true => Look::Full(color(node)),
+        };
+        let path = paths.entry(look).or_default();
+        path.push('M');
+        push_point(path, *place);
+        path.push_str(if look == Look::Cross { &cross } else { &disc });
+        let (key, is_moved) = (Rc::clone(names.key(key.id)), gainer.is_some());
+        drawing.dots.push(KeyDot { key, place: *place, is_moved, lacks_quorum });
+    }
+    drawing.below.extend(paths.into_iter().map(|(look, path)| {
+        let (hue, role) = match look {
+            Look::Faint(color) => (Hue::Node(color), Role::Faint),
+            Look::Hollow(color) => (Hue::Node(color), Role::ThinLine),
+            Look::Full(color) => (Hue::Node(color), Role::Solid),
+            Look::Cross => (Hue::Warning, Role::ThinLine),
+        };
+        Shape { hue, marks: vec![role.path(path)] }
+    }));
+    let marker = current.map(|at| marker(places[at], (2 * radius).max(tenths(4.0)) + tenths(6.0)));
+    drawing.below.extend(marker);
+    let across = tenths(2.0 * layout.radius);
+    let area = Area::around(layout.center.point(), across, across);
+    drawing.spots.extend(places.first().map(|_| Spot { area, target: SpotTarget::Dots }));
+}
+
+/// Returns the circle that marks the current key.
+pub(super) fn marker(place: Point, across: i32) -> Shape {
+    let marks = vec![Role::Line.boxed(Area::around(place, across, across), across / 2)];
+    Shape { hue: Hue::Accent, marks }
+}
+
+/// Returns each key's place, and the largest distance between dots at which all of them fit.
+fn stack(keys: &[Key], layout: &Layout) -> (Vec<Point>, f64) {
+    let outer = layout.radius - layout.thickness / 2.0 - 2.0;
+    let depth = (outer - layout.radius * MIDDLE).max(PITCH.0);
+    // The tallest stack is about twice the average, so start with half of the room filled.
+    let guess = (TAU * outer * depth / 2.0 / keys.len().max(1) as f64).sqrt();
+    let mut pitch = guess.clamp(PITCH.0, PITCH.1 * layout.scale).min(depth);
+    loop {
+        let radii =
+            (0..(depth / pitch).max(1.0) as u32).map(|row| outer - (f64::from(row) + 0.5) * pitch);
+        let mut rows: Vec<(f64, Vec<bool>)> = radii
+            .map(|radius| (radius, vec![false; (TAU * radius / pitch).max(1.0) as usize]))
+            .collect();
+        let (mut fits, last) = (true, rows.len() - 1);
+        let mut seat = |key: &Key| {
+            let seat_in = |seats: &[bool]| (turn(key.position) * seats.len() as f64) as usize;
+            let free = rows.iter().position(|(_, seats)| !seats[seat_in(seats)]);
+            fits &= free.is_some();
+            let (radius, seats) = &mut rows[free.unwrap_or(last)];
+            let seat = seat_in(seats);
+            seats[seat] = true;
+            (*radius, (seat as f64 + 0.5) / seats.len() as f64)
+        };
+        let seats: Vec<(f64, f64)> = keys.iter().map(&mut seat).collect();
+        if fits || pitch <= PITCH.0 {
+            let places = seats.iter().map(|(radius, turn)| layout.at(*turn, *radius).point());
+            return (places.collect(), pitch);
+        }
+        pitch = (pitch * 0.92).max(PITCH.0);
+    }
+}

@@ -1,0 +1,96 @@
+//! Writes the picture's one number in the middle of the ring.
+
+use super::dots::{MIDDLE, marker};
+use super::place::LETTERS;
+use super::story::Story;
+use crate::projection::layout::{Layout, tenths};
+use crate::projection::ring::color;
+use crate::projection::typeset::Font;
+use crate::scene::{Anchor, Copies, Drawing, Hue, Label, Mark, Point, Role, Shape};
+use crate::text::page::keys as words;
+
+/// The number's largest font size, in unscaled CSS pixels.
+const NUMBER: f64 = 30.0;
+
+pub(super) fn draw(
+    story: &Story<'_>,
+    layout: &Layout,
+    current: Option<usize>,
+    drawing: &mut Drawing,
+) {
+    let (placed, small) = (story.placed, layout.font(LETTERS, 500));
+    let medium =
+        layout.font(if layout.radius > 130.0 * layout.scale { 15.0 } else { LETTERS }, 500);
+    let mut write = |hue, label: Option<Label>| {
+        drawing.below.extend(label.map(|label| Shape { hue, marks: vec![Mark::Text(label)] }));
+    };
+    if placed.keys.is_empty() {
+        return write(Hue::Neutral, fitted(layout, medium, 0.0, &[words::NO_CARTS], Role::Muted));
+    }
+    let (hue, number, caption) = content(story);
+    let bold = Font { size: 10.0, weight: 700 };
+    let filling = layout.radius * MIDDLE * 1.6 * 100.0 / f64::from(bold.width(&number));
+    let big = Font { size: filling.min(NUMBER * layout.scale).max(small.size), ..bold };
+    let (above, role) = (-big.size * 0.3, if hue == Hue::Neutral { Role::Ink } else { Role::Hued });
+    write(hue, fitted(layout, big, above, &[number], role));
+    let below = above + big.size * 0.55 + medium.size * 0.75;
+    write(Hue::Neutral, fitted(layout, medium, below, &caption, Role::Muted));
+    if placed.choice.is_preview() {
+        let modulo = words::modulo(placed.members.nodes.len());
+        let tag = if placed.choice.is_modulo { &modulo } else { words::PREVIEW };
+        let y = above - big.size * 0.55 - small.size * 0.8;
+        write(Hue::Accent, fitted(layout, Font { weight: 650, ..small }, y, &[tag], Role::Hued));
+    }
+    let Some(at) = current else { return };
+    let replicas = placed.spread.replicas(at, Copies::All).iter().map(|node| story.name(*node));
+    let texts =
+        words::key_on(placed.world.names().key(placed.keys[at].id), &Vec::from_iter(replicas));
+    let label =
+        fitted(layout, small, below + (medium.size + small.size) * 0.85, &texts, Role::Hued);
+    let gap = tenths(small.size * 0.7);
+    let legend = label.as_ref().map(|it| Point { x: it.area.left - gap, ..it.area.middle() });
+    write(Hue::Accent, label);
+    drawing.below.extend(legend.map(|place| marker(place, tenths(small.size * 0.75))));
+}
+
+/// Returns the number with its hue, and its caption in several lengths.
+fn content(story: &Story<'_>) -> (Hue, String, Vec<String>) {
+    let placed = story.placed;
+    if let Some(outage) = story.shown_outage() {
+        let hue = if outage.count > 0 { Hue::Warning } else { Hue::Neutral };
+        return (
+            hue,
+            words::part(outage.count, outage.of),
+            outage.caption().map(str::to_owned).into(),
+        );
+    }
+    let (Some(moves), Some(change)) = (&story.moves, &placed.change) else {
+        let count = placed.keys.len();
+        return (Hue::Neutral, words::number(count), vec![words::carts(count).to_owned()]);
+    };
+    let hue = match *change.joins {
+        _ if placed.choice.is_modulo => Hue::Warning,
+        [node] => Hue::Node(color(node)),
+        _ => Hue::Neutral,
+    };
+    (
+        hue,
+        words::part(moves.moved.count, moves.moved.of),
+        moves.caption(placed.choice.is_modulo).into(),
+    )
+}
+
+/// Returns the first text that fits between the dots, `y` CSS pixels below the center.
+fn fitted(
+    layout: &Layout,
+    font: Font,
+    y: f64,
+    texts: &[impl AsRef<str>],
+    role: Role,
+) -> Option<Label> {
+    let (radius, reach) = (layout.radius * MIDDLE, y.abs() + font.size * 0.3);
+    let room = tenths(2.0 * (radius * radius - reach * reach).max(0.0).sqrt());
+    let text = texts.iter().map(AsRef::as_ref).find(|text| font.width(text) <= room)?;
+    let center = layout.center.point();
+    Some(font.label(text, Point { y: center.y + tenths(y), ..center }, Anchor::Middle, role))
+}

@@ -1,0 +1,262 @@
+//! The Keys view: its picture, its headline and its card.
+
+use crate::dynamo::ring::spread::Moved;
+use crate::scene::Copies;
+use crate::text::log;
+
+pub(crate) const PREVIEW: &str = "Preview";
+pub(crate) const NO_CARTS: &str = "No carts yet";
+pub(crate) const START: &str = "Store 300 carts to see how the ring spreads them.";
+pub(crate) const DOWN: &str = "down";
+pub(crate) const GONE: &str = "gone";
+pub(crate) const UNDER_MODULO: [&str; 2] = ["With hash mod N instead", "With hash mod N"];
+
+/// Formats a number with commas between the thousands.
+pub(crate) fn number(count: usize) -> String {
+    match count {
+        0..1_000 => count.to_string(),
+        _ => format!("{},{:03}", number(count / 1_000), count % 1_000),
+    }
+}
+
+fn counted(count: usize, one: &str, many: &str) -> String {
+    format!("{} {}", number(count), if count == 1 { one } else { many })
+}
+
+pub(crate) fn part(count: usize, of: usize) -> String {
+    format!("{} of {}", number(count), number(of))
+}
+
+fn percent(Moved { count, of }: Moved) -> String {
+    format!("({}%)", (count * 100 + of / 2) / of.max(1))
+}
+
+/// Names up to three nodes, and counts more.
+fn nodes(names: &[&str]) -> String {
+    if names.len() > 3 { format!("{} nodes", names.len()) } else { log::list(names) }
+}
+
+pub(crate) const fn carts(count: usize) -> &'static str {
+    if count == 1 { "cart" } else { "carts" }
+}
+
+pub(crate) fn modulo(nodes: usize) -> String {
+    format!("hash mod {nodes}")
+}
+
+pub(crate) const fn bars_title(copies: Copies) -> [&'static str; 2] {
+    match copies {
+        Copies::First => ["Carts per node (first copies)", "First copies"],
+        Copies::All => ["Carts per node (all copies)", "All copies"],
+    }
+}
+
+pub(crate) fn fair_share(count: usize) -> [String; 2] {
+    [format!("fair share: {}", number(count)), format!("fair: {}", number(count))]
+}
+
+pub(crate) fn was(count: usize) -> String {
+    format!("was {}", number(count))
+}
+
+pub(crate) fn key_on(key: &str, replicas: &[&str]) -> [String; 2] {
+    [format!("{key} on {}", replicas.join(", ")), key.to_owned()]
+}
+
+/// How far a change of members has got.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Tense {
+    Preview,
+    Running,
+    Done,
+}
+
+/// A change of members and what it moves.
+#[derive(Clone, Debug)]
+pub(crate) struct Move<'a> {
+    pub joins: Vec<&'a str>,
+    pub leaves: Vec<&'a str>,
+    pub tense: Tense,
+    pub copies: Copies,
+    pub moved: Moved,
+}
+
+impl Move<'_> {
+    fn event(&self) -> String {
+        let (who, whom, [one, many, running, done]) = match (&*self.joins, &*self.leaves) {
+            (who, []) => (who, String::new(), ["joins", "join", "joining", "joined"]),
+            ([], who) => (who, String::new(), ["leaves", "leave", "leaving", "left"]),
+            (who, old) => {
+                (who, format!(" {}", nodes(old)), ["replaces", "replace", "replacing", "replaced"])
+            }
+        };
+        let (simple, is) = if who.len() == 1 { (one, "is") } else { (many, "are") };
+        match self.tense {
+            Tense::Preview => format!("If {} {simple}{whom},", nodes(who)),
+            Tense::Running => format!("{} {is} {running}{whom}:", nodes(who)),
+            Tense::Done => format!("{} {done}{whom}:", nodes(who)),
+        }
+    }
+
+    pub(crate) fn headline(&self) -> String {
+        let Moved { count, of } = self.moved;
+        let (noun, effect) = match (self.copies, self.tense) {
+            (Copies::First, Tense::Done) => (carts(of), "got a new first replica"),
+            (Copies::First, _) if count == 1 => (carts(of), "gets a new first replica"),
+            (Copies::First, _) => (carts(of), "get a new first replica"),
+            (Copies::All, Tense::Done) => ("copies", "moved, counting every replica"),
+            (Copies::All, _) if count == 1 => ("copies", "moves, counting every replica"),
+            (Copies::All, _) => ("copies", "move, counting every replica"),
+        };
+        format!("{} {} {noun} {} {effect}.", self.event(), part(count, of), percent(self.moved))
+    }
+
+    const fn would(&self) -> &'static str {
+        if matches!(self.tense, Tense::Done) { "would have moved" } else { "would move" }
+    }
+
+    /// Says what the same change moves under hash mod N.
+    pub(crate) fn beside_modulo(&self, moved: Moved) -> String {
+        format!("With hash mod N, {} {} {}.", number(moved.count), percent(moved), self.would())
+    }
+
+    /// Says what the same change moves on the ring.
+    pub(crate) fn beside_ring(&self, moved: Moved) -> String {
+        let (count, would) = (number(moved.count), self.would());
+        format!("That's with hash mod N; on the ring, {count} {} {would}.", percent(moved))
+    }
+
+    pub(crate) fn under_modulo(&self, Moved { count, of }: Moved) -> [String; 3] {
+        let (part, would) = (part(count, of), self.would());
+        [format!("{part} {would}"), format!("{} {would}", number(count)), part]
+    }
+
+    /// Returns the words under the count in the ring's middle.
+    pub(crate) fn caption(&self, is_modulo: bool) -> [String; 3] {
+        let noun = if self.copies == Copies::First { "first copies" } else { "copies" };
+        let verb = if self.tense == Tense::Done { "moved" } else { "move" };
+        let way = match (&*self.joins, &*self.leaves) {
+            ([node], _) if !is_modulo => format!(" to {node}"),
+            ([], [node]) if !is_modulo => format!(" from {node}"),
+            _ => String::new(),
+        };
+        [format!("{noun} {verb}{way}"), format!("{verb}{way}"), verb.to_owned()]
+    }
+}
+
+/// The carts that have too few replicas up.
+#[derive(Clone, Debug)]
+pub(crate) struct Outage<'a> {
+    pub down: Vec<&'a str>,
+    pub count: usize,
+    pub of: usize,
+    pub needed: u8,
+    pub is_sloppy: bool,
+}
+
+impl Outage<'_> {
+    pub(crate) fn headline(&self) -> String {
+        let Self { count, of, needed, .. } = *self;
+        let down = format!(
+            "{} {} down",
+            nodes(&self.down),
+            if self.down.len() == 1 { "is" } else { "are" }
+        );
+        let enough = counted(needed.into(), "replica", "replicas");
+        if count == 0 {
+            return format!(
+                "{down}, and no cart lost its quorum. Each still has at least {enough} up."
+            );
+        }
+        let (part, their) = (part(count, of), if count == 1 { "its" } else { "their" });
+        let short = match needed {
+            1 => "Each has no replica up".to_owned(),
+            _ => format!("Each has fewer than {enough} up"),
+        };
+        match self.is_sloppy {
+            true => format!(
+                "{down}: {part} {} lost {their} strict quorum. {short}, so it depends on stand-ins.",
+                carts(of)
+            ),
+            false => format!("{down}: {part} {} lost {their} quorum. {short}.", carts(of)),
+        }
+    }
+
+    pub(crate) fn caption(&self) -> [&'static str; 2] {
+        match self.is_sloppy {
+            true => ["without a strict quorum", "no quorum"],
+            false => ["without a quorum", "no quorum"],
+        }
+    }
+}
+
+/// The load on the busiest node.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Busiest {
+    pub count: usize,
+    pub of: usize,
+    pub copies: Copies,
+}
+
+impl Busiest {
+    fn has(self) -> String {
+        let (one, many) = match self.copies {
+            Copies::First => ("first copy", "first copies"),
+            Copies::All => ("copy", "copies"),
+        };
+        format!("has {} of {}", number(self.count), counted(self.of, one, many))
+    }
+
+    pub(crate) fn in_run(self, fair: usize) -> String {
+        format!("The busiest node {}. A fair share is {}.", self.has(), number(fair))
+    }
+
+    pub(crate) fn by_modulo(self, nodes: usize) -> String {
+        let (modulo, has) = (modulo(nodes), self.has());
+        format!("With {modulo}, the busiest node {has}. Add a node to see what moves.")
+    }
+
+    pub(crate) fn with_one_token(self, fair: usize) -> String {
+        let (has, fair) = (self.has(), number(fair));
+        format!("With one random token each, the busiest node {has}. A fair share is {fair}.")
+    }
+
+    pub(crate) fn with_tokens(self, tokens: u16, with_one: usize) -> String {
+        let (has, with_one) = (self.has(), number(with_one));
+        format!(
+            "With {tokens} random tokens each, the busiest node {has}. With one random token each, the busiest has {with_one}."
+        )
+    }
+}
+
+/// Lists the bars for screen readers.
+pub(crate) fn describe(copies: Copies, loads: &[(&str, usize)], fair: usize) -> String {
+    let loads: Vec<String> = loads.iter().map(|(node, load)| format!("{node} {load}")).collect();
+    format!("{}: {}. A fair share is {fair}.", bars_title(copies)[0], loads.join(", "))
+}
+
+/// The card's labels.
+#[cfg(target_arch = "wasm32")]
+pub(crate) mod card {
+    pub(crate) const TITLE: &str = "Many carts";
+    pub(crate) const NODES: &str = "Nodes";
+    pub(crate) const TOKENS: &str = "Tokens per node";
+    pub(crate) const TOKENS_TIP: &str = "Each token is a virtual node.";
+    pub(crate) const VIRTUAL_NODES: &str = "(virtual nodes)";
+    pub(crate) const PLACEMENT: &str = "Placement";
+    pub(crate) const RING: &str = "Ring";
+    pub(crate) const MODULO: &str = "hash mod N";
+    pub(crate) const COUNT: &str = "Count";
+    pub(crate) const FIRST: &str = "First copies";
+    pub(crate) const ALL: &str = "All copies";
+    pub(crate) const USE: &str = "Use this";
+    pub(crate) const RESET: &str = "Back to the run";
+    pub(crate) const NOTE: &str = "These controls preview a change.";
+    pub(crate) const NOTE_MODULO: &str = "Hash mod N is only a preview.";
+    pub(crate) const NOTE_TOKENS: &str = "New tokens start a new run.";
+    pub(crate) const NOTE_NODES: &str = "Use this to watch the carts move.";
+
+    pub(crate) fn store(count: u16) -> String {
+        format!("Store {} carts", super::number(count.into()))
+    }
+}
