@@ -272,6 +272,34 @@ async function measureLongRun(browser) {
   ];
 }
 
+/** Times the frames while the slider for tokens per node is dragged. Every frame reaches another stop. */
+async function measureKeys(browser) {
+  const { fragment } = busy('', 0, 1, { cluster: { nodes: 12 }, clients: clients(2), script: [{ fill: 1_000 }] });
+  const page = await browser.newPage({ viewport: VIEWPORTS.desk });
+  await page.goto(`${pageAddress()}#view=keys&${fragment}`);
+  const slider = page.getByTestId('keys-tokens');
+  const [box, last] = [await slider.boundingBox(), Number(await slider.getAttribute('max'))];
+  // Half the thumb's width.
+  const inset = 7;
+  const at = (stop) => [box.x + inset + ((box.width - 2 * inset) * stop) / last, box.y + box.height / 2];
+  await page.evaluate(() => {
+    const frame = () => requestAnimationFrame(frame);
+    frame();
+  });
+  await page.mouse.move(...at(0));
+  await page.mouse.down();
+  await browser.startTracing(page, { categories: ['devtools.timeline', 'toplevel'] });
+  for (const stop of [last, 0, last, 0, last, 0, last]) await page.mouse.move(...at(stop), { steps: last });
+  const events = JSON.parse(await browser.stopTracing()).traceEvents;
+  const tokens = await slider.getAttribute('aria-valuetext');
+  await page.close();
+  if (tokens !== '256') throw new Error(`the slider ended at ${tokens} tokens`);
+  // Frames between two moves have nothing to do, so keep only the busiest one per move.
+  const moved = (frames) => frames.sort((left, right) => right - left).slice(0, 7 * last);
+  return [['script a frame while tokens are dragged, ms (12 nodes, 1,000 keys)', framesOf(events)], ['the same with style, layout and paint', framesOf(events, TASKS)]]
+    .map(([what, frames]) => ({ ...byMedian(what, 0, moved(frames), STEP_BUDGET_MS), judged: percentile(moved(frames), 95), by: 'p95' }));
+}
+
 /** Times "Why?" from the click to the frame with its causes, and the frames in which its forks run. */
 async function measureWhy(browser) {
   // The first command is the cause, so the forks replay all of the run's 10,000 events.
@@ -314,7 +342,7 @@ async function measureWhy(browser) {
 const browser = await chromium.launch(launchOptions());
 let failed = false;
 const rows = [];
-for (const measure of [measureVisits, measureSixNodes, measureFrames, measureLongRun, measureWhy]) {
+for (const measure of [measureVisits, measureSixNodes, measureFrames, measureLongRun, measureKeys, measureWhy]) {
   try {
     rows.push(...(await measure(browser)));
   } catch (error) {

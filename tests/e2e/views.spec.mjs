@@ -5,7 +5,7 @@ import { nodeIs } from './checks.mjs';
 import { axe, open } from './helpers.mjs';
 import { kill, press, siblings } from './runs.mjs';
 
-const VIEWS = ['ring', 'quorum', 'versions'];
+const VIEWS = ['ring', 'quorum', 'versions', 'keys'];
 const stage = (page) => page.getByTestId('stage');
 
 for (const view of VIEWS) {
