@@ -105,6 +105,14 @@ pub fn above(stage: Area, count: usize, scale: f64) -> Vec<Strip> {
     strips
 }
 
+/// Returns the lowest top strip that still shows each client's status, or else the lowest that fits.
+pub fn in_rows(stage: Area, count: usize, scale: f64) -> Option<Strip> {
+    let size =
+        (ClientForm::Row, units(ABOVE_LEAST, scale), units(ROW.0, scale), units(ROW.1, scale));
+    let one_row = (count > 0).then(|| grid(stage, count, size, Some(count), scale)).flatten();
+    one_row.or_else(|| above(stage, count, scale).pop())
+}
+
 /// Returns rows of clients above the cluster.
 fn grid(
     stage: Area,

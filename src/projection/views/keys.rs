@@ -20,7 +20,9 @@ pub(super) fn draw(moment: Moment<'_>, around_ring: &Layout) -> Arranged {
     let mut placed = Placed::of(history, selection.keys);
     placed.change.take_if(|_| selection.hides_verdict || placed.keys.is_empty());
     let story = Story::of(&placed, selection.hides_verdict);
-    let rows = placed.names.len().max(history.edge_world().hosts().len());
+    // One spare row keeps the bars in place when a node is added.
+    let rows = history.edge_world().hosts().len().max(history.beginning().hosts().len() + 1);
+    let rows = rows.max(placed.names.len());
     let (layout, chart) = place::place(around_ring, rows);
     let mut drawing = Drawing::default();
     // Lessons are about all keys, so they don't single one out.

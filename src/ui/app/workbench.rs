@@ -189,7 +189,9 @@ impl App {
 
     /// Renders the cards that have content or that the user expanded.
     fn cards(&self, scene: &Scene) -> Html {
-        let has_versions = !scene.versions.versions.is_empty();
+        // Among hundreds of keys, one key's versions matter only once a client has asked for it.
+        let has_versions = !scene.versions.versions.is_empty()
+            && (scene.request.is_some() || !self.shows_keys(scene));
         let waiting = html! { <WaitingList flights={scene.stage.flights.clone()} is_yours={scene.network.is_yours} /> };
         let list = has_versions.then(|| html! { <VersionList panel={scene.versions.clone()} /> });
         if self.presents {

@@ -1,6 +1,7 @@
 //! The Keys view's card: storing carts, and the controls that preview other placements.
 
 use super::icons::{Icon, icon};
+use super::own_ring::own_ring_button;
 use crate::app::{ClusterMsg, KeysPanel, ViewMsg};
 use crate::scene::{Copies, KeysChoice};
 use crate::text::page::{self, keys::card as words};
@@ -47,13 +48,15 @@ pub(crate) fn KeysCard(KeysCardProps { panel }: &KeysCardProps) -> Html {
                 { nodes(panel, &link) }
             </div>
             { tokens(panel, &link) }
-            <div class="segments" role="group" aria-label={words::PLACEMENT}>
-                { segment(words::RING, "keys-ring", KeysChoice { is_modulo: false, ..choice }) }
-                { segment(words::MODULO, "keys-modulo", KeysChoice { is_modulo: true, ..choice }) }
-            </div>
-            <div class="segments" role="group" aria-label={words::COUNT}>
-                { segment(words::FIRST, "keys-first", KeysChoice { copies: Copies::First, ..choice }) }
-                { segment(words::ALL, "keys-all", KeysChoice { copies: Copies::All, ..choice }) }
+            <div class="keys-row">
+                <div class="segments" role="group" aria-label={words::PLACEMENT}>
+                    { segment(words::RING, "keys-ring", KeysChoice { is_modulo: false, ..choice }) }
+                    { segment(words::MODULO, "keys-modulo", KeysChoice { is_modulo: true, ..choice }) }
+                </div>
+                <div class="segments" role="group" aria-label={words::COUNT}>
+                    { segment(words::FIRST, "keys-first", KeysChoice { copies: Copies::First, ..choice }) }
+                    { segment(words::ALL, "keys-all", KeysChoice { copies: Copies::All, ..choice }) }
+                </div>
             </div>
             <div class="keys-row">
                 <button class={classes!("button", can_use.then_some("is-primary"))} data-testid="use-preview"
@@ -64,6 +67,7 @@ pub(crate) fn KeysCard(KeysCardProps { panel }: &KeysCardProps) -> Html {
                     onclick={link.sends(ViewMsg::ChooseKeys(choice.without_preview()))}>{ words::RESET }</button>
             </div>
             <p class="keys-note">{ note }</p>
+            { own_ring_button(&link) }
         </section>
     }
 }

@@ -91,7 +91,8 @@ impl<'a> Columns<'a> {
         let is_member = placed.members.nodes.binary_search(&node).is_ok();
         let before = before.filter(|before| *before != load && *before > 0);
         let mut marks = Vec::new();
-        marks.extend(before.map(|before| Role::Ghost.boxed(self.bar(row, before), corner)));
+        let larger = before.filter(|before| *before > load);
+        marks.extend(larger.map(|before| Role::Ghost.boxed(self.bar(row, before), corner)));
         let role = if is_down { Role::Faint } else { Role::Solid };
         marks.extend((load > 0).then(|| role.boxed(self.bar(row, load), corner)));
         let at = |x: i32| Point { x, ..row.middle() };

@@ -1,10 +1,10 @@
 //! Divides the stage between the ring and the bars. Each node's card becomes the disc at the start of its bar.
 
 use crate::projection::layout::{Layout, MARGIN, clients, tenths};
-use crate::scene::{Area, CardForm, ClientForm, Point};
+use crate::scene::{Area, CardForm, Point};
 
 /// The ring's and the bars' room at which the scale is 1. Like all sizes below, it's in unscaled CSS pixels.
-const ORDINARY: (f64, f64) = (620.0, 420.0);
+const ORDINARY: (f64, f64) = (660.0, 440.0);
 const SCALE_MAX: f64 = 1.35;
 /// The view's smallest font size.
 pub(super) const LETTERS: f64 = 12.0;
@@ -40,7 +40,7 @@ impl Chart {
 pub(super) fn place(around_ring: &Layout, rows: usize) -> (Layout, Chart) {
     // Any form but `Dot` lets messages go around the discs between their ends.
     let mut layout = Layout { form: CardForm::Count, ..around_ring.clone() };
-    let room = beside_clients(&mut layout);
+    let room = below_clients(&mut layout);
     let rows = i32::try_from(rows).unwrap_or(i32::MAX);
     let (ring, bars) = if room.height * 10 > room.width * 11 {
         let wanted = rows * layout.units(30.0) + layout.units(2.0 * LINE + NOTE);
@@ -66,16 +66,13 @@ pub(super) fn place(around_ring: &Layout, rows: usize) -> (Layout, Chart) {
     (layout, chart)
 }
 
-/// Sets the scale, moves clients without buttons to the top, and returns the remaining room.
-fn beside_clients(layout: &mut Layout) -> Area {
+/// Sets the scale, lines the clients up at the top, and returns the room below them. Their buttons move to the
+/// side panel, because the ring needs the width.
+fn below_clients(layout: &mut Layout) -> Area {
     let stage = layout.stage().grown(-tenths(MARGIN));
-    if layout.client_form == ClientForm::Controls {
-        let left = layout.clients[0].right() + layout.units(MARGIN);
-        return Area { left, width: stage.right() - left, ..stage };
-    }
     let grown = (f64::from(stage.width) / ORDINARY.0).min(f64::from(stage.height) / ORDINARY.1);
     layout.scale = (grown / 10.0).clamp(1.0, SCALE_MAX).max(layout.least_letters / LETTERS);
-    let Some(strip) = clients::above(stage, layout.clients.len(), layout.scale).pop() else {
+    let Some(strip) = clients::in_rows(stage, layout.clients.len(), layout.scale) else {
         return stage;
     };
     (layout.client_form, layout.clients) = (strip.form, strip.clients);
