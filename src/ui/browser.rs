@@ -337,6 +337,15 @@ pub(crate) fn reveal(id: &str) {
     }
 }
 
+/// Scrolls an element's column down until the element's end is in view.
+pub(crate) fn reveal_end(id: &str) {
+    let Some(element) = element(id) else { return };
+    let Some(column) = element.closest(".right").ok().flatten() else { return };
+    let below =
+        element.get_bounding_client_rect().bottom() - column.get_bounding_client_rect().bottom();
+    column.scroll_by_with_x_and_y(0.0, (below + CLEARANCE).max(0.0));
+}
+
 /// The margin above a card that was scrolled into view, in CSS pixels.
 const CLEARANCE: f64 = 8.0;
 

@@ -132,11 +132,13 @@ fn range(all: &[Entry]) -> Result<RingRange, Located> {
     }
 }
 
-/// Returns a ring of four bits if the numbers fit, and otherwise rounds outward to their leading digit.
+/// Returns a ring of 4 or 64 bits if the numbers suit one, and otherwise rounds outward to their leading digit.
 fn range_around(low: i64, high: i64) -> RingRange {
     match (low, high) {
         (0, ..=15) => RingRange { from: 0, to: 15 },
         (-8.., ..=7) => RingRange { from: -8, to: 7 },
+        // Such numbers come from Cassandra.
+        (..-1_000_000_000_000_000_000, _) => RingRange::default(),
         _ => {
             let unit = 10_i64.pow(high.abs_diff(low).ilog10().min(18));
             let to = (high - high % unit).saturating_add(unit - 1);

@@ -38,7 +38,7 @@ pub(crate) fn OwnRing(OwnRingProps { card }: &OwnRingProps) -> Html {
     });
     let onsubmit = link.reads(|event: SubmitEvent| {
         event.prevent_default();
-        Timeout::new(0, || browser::reveal(RESULT_ID)).forget();
+        Timeout::new(0, || browser::reveal_end(RESULT_ID)).forget();
         Some(FileMsg::UseRing.into())
     });
     html! {
@@ -48,11 +48,10 @@ pub(crate) fn OwnRing(OwnRingProps { card }: &OwnRingProps) -> Html {
             </div>
             <form {onsubmit}>
                 <label for="own-ring-text">{ labels::PROMPT }</label>
-                <textarea id="own-ring-text" class="field" rows="7" value={card.text.clone()} {oninput}
+                <textarea id="own-ring-text" class="field" rows="6" value={card.text.clone()} {oninput}
                     spellcheck="false" autocapitalize="off" autocorrect="off" translate="no"
                     aria-invalid={aria_bool(card.problem.is_some())} aria-describedby="own-ring-problem own-ring-help"
                     data-testid="own-ring-text" />
-                <p id="own-ring-help" class="muted">{ labels::HELP }</p>
                 <button class="button is-primary" type="submit" data-testid="use-ring">{ labels::USE }</button>
             </form>
             <div id={RESULT_ID}>
@@ -63,6 +62,7 @@ pub(crate) fn OwnRing(OwnRingProps { card }: &OwnRingProps) -> Html {
                     { for card.join.as_deref().map(|label| join(label, &link)) }
                 </div>
             </div>
+            <p id="own-ring-help" class="muted">{ labels::HELP }</p>
         </section>
     }
 }

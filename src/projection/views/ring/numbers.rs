@@ -8,7 +8,7 @@ use super::walk::{Walk, turn};
 use crate::dynamo::ring::given::GivenRing;
 use crate::projection::layout::{Layout, PointF, sine_cosine};
 use crate::projection::typeset::Font;
-use crate::scene::{Anchor, Drawing, Hue, Label, Mark, Role, Shape};
+use crate::scene::{Anchor, Area, Drawing, Hue, Label, Mark, Role, Shape};
 use crate::text::page::ranges::short_number;
 
 /// The largest ring that shows every number.
@@ -108,13 +108,22 @@ impl<'a> Numbers<'a> {
         let cards = self.layout.nodes.iter().chain(&self.layout.clients).copied();
         // A disc doesn't fill the corners of its box.
         let discs = self.discs.shown.iter().map(|disc| disc.area.grown(-disc.area.height / 10));
-        let others = self.labels().map(|other| other.area.grown(self.layout.units(1.0)));
+        let others =
+            self.written.iter().map(|other| other.label.area.grown(self.layout.units(1.0)));
         self.layout.stage().contains(label.area)
             && !cards.chain(discs).chain(others).any(|area| area.meets(label.area))
     }
 
-    pub fn labels(&self) -> impl Iterator<Item = &Label> {
-        self.written.iter().map(|written| &written.label)
+    /// Returns the space that words must avoid. The key's name may only come close to the key's number.
+    pub fn taken(&self, key: Option<i64>) -> impl Iterator<Item = Area> {
+        self.written.iter().map(move |Written { number, label, .. }| {
+            let margin = if Some(*number) == key { 0 } else { self.layout.units(6.0) };
+            Area {
+                left: label.area.left - margin,
+                width: label.area.width + 2 * margin,
+                ..label.area
+            }
+        })
     }
 
     /// Returns how far a number extends beyond the ring's radius, or `None` if it isn't shown.

@@ -34,7 +34,7 @@ pub(super) fn draw(
     let cards =
         layout.nodes.iter().chain(&layout.clients).map(|card| card.grown(layout.units(2.0)));
     let taken = cards.chain(discs.shown.iter().map(|disc| disc.area)).chain(discs.key);
-    let taken = taken.chain(numbers.labels().map(|label| label.area)).collect();
+    let taken = taken.chain(numbers.taken(facts.key_number)).collect();
     let stem = |disc: &Disc| {
         let from = disc.area.middle();
         let to = layout.nodes.get(usize::from(disc.owner.0))?.nearest(from);
