@@ -90,6 +90,11 @@ impl Lesson {
             }
         }
         self.shuffle(question, &mut choices);
+        // Amounts are easier to compare in order. Other answers keep their places.
+        choices.sort_by_key(|choice| match choice.answer {
+            Answer::Estimate(estimate) => Some(estimate),
+            _ => None,
+        });
         let right = choices.iter().position(|choice| choice.answer == right).unwrap_or_default();
         Prediction { form, choices, left_out, right, began, about }
     }

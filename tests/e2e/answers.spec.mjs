@@ -59,6 +59,8 @@ async function answer(page, hand, wanted, isRight) {
   const nodes = page.locator('[data-testid^=answer-node-]');
   if (await nodes.count()) {
     const named = wanted.split(/, | and /);
+    // If every node is right, one alone is wrong.
+    if (!isRight && named.length === (await nodes.count())) return hand.press(page, nodes.first());
     for (const node of await nodes.all()) {
       const isMeant = named.includes((await node.innerText()).trim());
       if (isMeant === isRight) await hand.press(page, node);

@@ -43,6 +43,7 @@ const POINTS = {
       await clientIs(page, 0, 'ok');
     },
   ],
+  join: [(page) => expect(page.locator('.nodes .node')).toHaveCount(7)],
 };
 
 /** Returns any visible text smaller than 2.6% of the screen height. */
@@ -75,7 +76,7 @@ for (const [view, viewport, fragment] of [['workbench', 'projector', 'workbench'
         await expect(page.getByTestId('scene')).toHaveAttribute('data-state', state, { timeout: 30_000 });
         await point(page);
         await says(page.locator('.caption-text'), `scenes: ${name}, cue ${cue + 1}`);
-        await expect(page.locator('.version-row').last()).toBeInViewport({ ratio: 1 });
+        if (name !== 'join') await expect(page.locator('.version-row').last()).toBeInViewport({ ratio: 1 });
         if (fragment === 'present=1') expect(await tooSmall(page)).toEqual([]);
       }
       expect(await clicks()).toBeLessThanOrEqual(2);

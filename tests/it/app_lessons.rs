@@ -66,7 +66,12 @@ fn answer(model: &mut Model, was: &str, is_right: bool) {
         AnswerForm::Nodes(nodes) => {
             let names = was.replace(" and ", ", ");
             let names: Vec<&str> = names.split(", ").collect();
-            for choice in nodes.iter().filter(|one| names.contains(&&*one.node.name) == is_right) {
+            // If every node is right, one alone is wrong.
+            let is_only = |at| !is_right && at == 0 && names.len() == nodes.len();
+            let picked = nodes.iter().enumerate();
+            let picked = picked
+                .filter(|(at, one)| is_only(*at) || names.contains(&&*one.node.name) == is_right);
+            for (_, choice) in picked {
                 update(model, LessonMsg::ToggleNode(choice.node.id));
             }
         }

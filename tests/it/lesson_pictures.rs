@@ -30,7 +30,7 @@ struct Recipe {
     step: u32,
     /// The size of the stage that the parts are taken from, in pixels.
     stage: Option<[i32; 2]>,
-    /// The center and width of each part (a node, a client, `ring` or `versions`) on a 400 by 220 canvas.
+    /// The center and width of each part (a node, a client, `ring`, `keys` or `versions`) on a 400 by 220 canvas.
     parts: BTreeMap<String, [i32; 3]>,
 }
 
@@ -41,7 +41,9 @@ fn play(lesson: &str, recipe: &Recipe) -> (Model, BTreeSet<(String, String)>) {
     let [width, height] = recipe.stage.unwrap_or([900, 600]).map(|pixels| pixels * 10);
     update(&mut model, ViewMsg::ResizeStage(Size { width, height }));
     // The recipes place cards of the ring view's shape.
-    update(&mut model, ViewMsg::ShowView(StageView::Ring));
+    if !recipe.parts.contains_key("keys") {
+        update(&mut model, ViewMsg::ShowView(StageView::Ring));
+    }
     let mut requests = BTreeSet::new();
     while card(&model).onward != Onward::Next {
         update(&mut model, LessonMsg::Onward);
@@ -69,6 +71,12 @@ fn disc(at: Point, radius: i32, fill: &str) -> String {
     format!(
         "<circle cx='{x}' cy='{y}' r='{radius}' fill='{fill}' stroke='var(--panel)' stroke-width='1.5'/>\n"
     )
+}
+
+/// Rewrites a path of discs as strokes of no length, which take a quarter of the bytes.
+fn dots(path: &str) -> Option<String> {
+    let dot = |disc: &str| Some(format!("M{}h0", disc.split_once('m')?.0));
+    path.split('M').skip(1).map(dot).collect()
 }
 
 /// Draws an arrow between two parts, unless it would be too short or cross another part.
@@ -150,6 +158,34 @@ impl Recipes {
         (Area::around(band.center, size, size), out)
     }
 
+    /// Draws the Keys view's ring, dots and bars. Only its large number would be legible, so other texts go.
+    fn keys(&self, stage: &Stage) -> (Area, String) {
+        let mut out = String::new();
+        for shape in &stage.drawing.below {
+            let color = match shape.hue {
+                Hue::Node(color) => hue(color),
+                Hue::Warning => "var(--warn)".to_owned(),
+                _ => "var(--ink-3)".to_owned(),
+            };
+            let mut marks = shape.marks.clone();
+            marks.retain(|mark| match mark {
+                Mark::Text(label) => label.size >= 160,
+                Mark::Box { role, .. } | Mark::Path { role, .. } => *role != "panel-box",
+            });
+            if let [Mark::Path { path, role }] = &marks[..]
+                && let Some(dots) = dots(path)
+            {
+                let opacity = if *role == "faint" { 0.35 } else { 1.0 };
+                out += &format!(
+                    "<path d='{dots}' stroke='{color}' stroke-width='5' stroke-linecap='round' opacity='{opacity}'/>\n"
+                );
+            } else if !marks.is_empty() {
+                out += &self.card(&format!("color='{color}'"), &marks);
+            }
+        }
+        (Area { left: 0, top: 0, width: stage.size.width, height: stage.size.height }, out)
+    }
+
     /// Draws each live version's clock below the versions it superseded.
     fn versions(&self, panel: &VersionsPanel) -> (Area, String) {
         let is_live = |id: u32| panel.versions.iter().any(|one| one.id == id && one.live);
@@ -203,6 +239,7 @@ impl Recipes {
         match (name, stage.clients.iter().find(|client| *client.name == *name)) {
             (_, Some(client)) => (client.area, self.card("color='var(--line-3)'", &client.marks)),
             ("ring", _) => self.ring(stage),
+            ("keys", _) => self.keys(stage),
             ("versions", _) => self.versions(&scene.versions),
             _ => panic!("nothing on the stage is called {name}"),
         }

@@ -235,8 +235,8 @@ fn puzzles_have_more_than_one_solution() {
     let solutions = [
         ("ring", json!([copies(4), {"leave": ["B"]}])),
         ("ring", json!([copies(4), copies(5), get("Alice")])),
-        ("modulo", json!([{"leave": ["D"]}, wait, {"leave": ["E"]}, wait, {"leave": ["F"]}])),
-        ("virtual-nodes", json!([{"crash": ["D"]}, {"crash": ["G"]}, {"crash": ["H"]}])),
+        ("modulo", json!([{"leave": ["E"]}, wait, {"leave": ["A"]}])),
+        ("virtual-nodes", json!([{"crash": ["D"]}, {"crash": ["F"]}, {"crash": ["A"]}])),
         ("write-all", json!([{"pause": ["C"]}, put("Alice", "A"), wait, {"resume": ["C"]}])),
         ("clock-skew", json!([{"skew": {"node": "B", "offset": "2h"}}, put("Bob", "B")])),
         (
