@@ -145,7 +145,7 @@ fn an_open_question_hides_what_the_answered_one_explains() {
     let telltales = [
         ("ring", &["clockwise", "skip"][..]),
         ("clocks", &["came first", "ahead", "sibling", "replaced", "current", "<", ">"]),
-        ("quorum", &["overlap", "stored", "answered"]),
+        ("quorum", &["overlap", "confirmed", "answered"]),
     ];
     for (kind, telltales) in telltales {
         for seed in 0..40 {
