@@ -5,6 +5,7 @@ use super::run::LessonRun;
 use super::text::Text;
 use super::{Lesson, Other, OtherSource, Question};
 use crate::dynamo::ids::ClientId;
+use crate::scenario::format::RelationWord;
 use crate::scenario::{Moment, Script};
 use crate::sim::client::OpKind;
 use crate::sim::random::{Stream, StreamPurpose};
@@ -56,6 +57,17 @@ impl Prediction {
     #[must_use]
     pub fn right(&self) -> &Answer {
         &self.choices[self.right].answer
+    }
+
+    /// Puts relations in the order before, after, concurrent. In a series of questions, they mustn't move.
+    pub(crate) fn unshuffle(&mut self) {
+        let right = self.right().clone();
+        self.choices.sort_by_key(|choice| match choice.answer {
+            Answer::Relation(RelationWord::Before) => 0,
+            Answer::Relation(RelationWord::After) => 1,
+            _ => 2,
+        });
+        self.right = self.choices.iter().position(|it| it.answer == right).unwrap_or_default();
     }
 
     /// Returns the author's feedback for this answer.

@@ -132,6 +132,19 @@ fn quorum_questions_vary_and_agree_with_arithmetic() {
     assert_agrees("quorum", solve_quorum, (5, 100), 450);
 }
 
+#[test]
+fn a_link_keeps_its_question() {
+    let pinned: [(_, _, &[i64]); 3] = [
+        ("ring", 4, &[0, 63, 4, 42, 59, 20, 34, 11, 27, 51, 56]),
+        ("clocks", 2, &[4, 1, 2, 5, 3, 2]),
+        ("quorum", 1, &[10, 7, 4]),
+    ];
+    for (kind, seed, expected) in pinned {
+        let (say, ask) = text(&question(kind, seed));
+        assert_eq!(numbers(&format!("{say} {ask}")), expected, "{kind}");
+    }
+}
+
 /// Returns every text of the view, including its description for screen readers.
 fn words_of(stage: &Stage) -> String {
     let shapes = stage.drawing.below.iter().chain(&stage.drawing.above);
@@ -243,7 +256,9 @@ fn every_wrong_number_up_to_n_and_every_wrong_relation_is_explained() {
         }
         let mut model = question("clocks", seed);
         let card = model.lesson().expect("a lesson").card.clone();
-        assert!(matches!(&card.part, LessonPart::Asks(AnswerForm::Choice(all)) if all.len() == 3));
+        let LessonPart::Asks(AnswerForm::Choice(options)) = &card.part else { panic!("options") };
+        let options: Vec<&str> = options.iter().map(|option| &*option.text).collect();
+        assert_eq!(options, [words::BEFORE, words::AFTER, words::CONCURRENT]);
         for option in 0..3 {
             update(&mut model, LessonMsg::Choose(option));
             update(&mut model, LessonMsg::Onward);

@@ -264,9 +264,12 @@ impl Model {
     fn predict(&mut self) {
         let Some(open) = &self.lessons.open else { return };
         let Part::Step(Step { act: Act::Ask(question), .. }) = open.part() else { return };
-        let prediction = Some(open.lesson.predict(question, &self.described_moment(open)));
+        let mut prediction = open.lesson.predict(question, &self.described_moment(open));
+        if open.exercise.is_some() {
+            prediction.unshuffle();
+        }
         if let Some(open) = &mut self.lessons.open {
-            open.prediction = prediction;
+            open.prediction = Some(prediction);
         }
     }
 

@@ -180,12 +180,17 @@ pub fn nudge(onward: Onward) -> &'static str {
     }
 }
 
-/// Keeps formulas such as "R + W > N" on one line.
+/// Keeps formulas such as "R + W > N", and clocks in square brackets, on one line.
 #[must_use]
 pub fn unbroken(text: &str) -> String {
     let glue =
         |text: String, sign| text.replace(&format!(" {sign} "), &format!("\u{a0}{sign}\u{a0}"));
-    ['=', '+', '>'].into_iter().fold(text.to_owned(), glue)
+    let mut is_clock = false;
+    let clocks = text.chars().map(|letter| {
+        is_clock = letter == '[' || is_clock && letter != ']';
+        if is_clock && letter == ' ' { '\u{a0}' } else { letter }
+    });
+    ['=', '+', '>'].into_iter().fold(clocks.collect(), glue)
 }
 
 #[must_use]

@@ -128,7 +128,8 @@ pub(crate) mod clocks {
     pub(crate) const SAY: &str =
         "Alice's version has the vector clock [{alice.clock}]. Bob's has [{bob.clock}].";
     pub(crate) const ASK: &str = "Is Alice's version before Bob's, after it, or neither?";
-    pub(crate) const AFTER: &str = "Compare counter by counter; a missing one is 0. The later clock is never behind on any counter.";
+    pub(crate) const AFTER: &str = "The later clock is never behind on any counter; a missing one is 0. \
+        The picture leaves out the other writes that these clocks count.";
     /// Each relation, and why it doesn't hold if it's the wrong answer.
     pub(crate) const BECAUSE: [(&str, &str); 3] = [
         ("before", "Alice's clock is ahead on some counter, so hers can't be before Bob's."),
@@ -181,9 +182,9 @@ pub(crate) mod quorum {
         let requests = match requests {
             Requests::Reads => "reads",
             Requests::Writes => "writes",
-            Requests::Both => "both reads and writes",
+            Requests::Both => "reads and writes",
         };
-        format!("How many of a key's replicas can be down while {requests} still succeed?")
+        format!("At most how many of these replicas can be down while {requests} succeed?")
     }
 
     pub(crate) fn too_many_down(up: u8) -> String {
