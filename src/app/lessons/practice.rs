@@ -96,7 +96,7 @@ impl Model {
     pub(super) fn must_answer_first(&mut self) -> bool {
         let is_open = self.withheld().is_some();
         if is_open {
-            self.notify(Tone::Information, words::ANSWER_FIRST);
+            self.notify(Tone::Warning, words::ANSWER_FIRST);
         }
         is_open
     }

@@ -128,8 +128,8 @@ pub(crate) mod clocks {
     pub(crate) const SAY: &str =
         "Alice's version has the vector clock [{alice.clock}]. Bob's has [{bob.clock}].";
     pub(crate) const ASK: &str = "Is Alice's version before Bob's, after it, or neither?";
-    pub(crate) const AFTER: &str = "The later clock is never behind on any counter; a missing one is 0. \
-        The picture leaves out the other writes that these clocks count.";
+    pub(crate) const AFTER: &str =
+        "Compare counter by counter; a missing one is 0. Other writes aren't drawn.";
     /// Each relation, and why it doesn't hold if it's the wrong answer.
     pub(crate) const BECAUSE: [(&str, &str); 3] = [
         ("before", "Alice's clock is ahead on some counter, so hers can't be before Bob's."),
@@ -193,15 +193,11 @@ pub(crate) mod quorum {
 
     pub(crate) fn after_spare(requests: Requests, spare: u8) -> String {
         let needs = match requests {
-            Requests::Reads => "A read needs R = {R} of the {N} replicas.",
-            Requests::Writes => "A write needs W = {W} of the {N} replicas.",
-            Requests::Both => {
-                "Of the {N} replicas, reads need {R} and writes {W}: the larger number decides."
-            }
+            Requests::Reads => "A read waits for R = {R}.",
+            Requests::Writes => "A write waits for W = {W}.",
+            Requests::Both => "The larger of R = {R} and W = {W} decides.",
         };
-        match spare {
-            0 => format!("{needs} So none can be down."),
-            _ => format!("{needs} That leaves {spare} to spare."),
-        }
+        let spare = if spare == 0 { "none".to_owned() } else { spare.to_string() };
+        format!("{needs} So {spare} of the {{N}} replicas can be down.")
     }
 }
