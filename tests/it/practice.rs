@@ -194,6 +194,18 @@ fn an_open_ring_has_no_walk_and_no_colored_arc() {
 }
 
 #[test]
+fn an_open_ring_shows_every_position_that_the_question_gives() {
+    for seed in 0..40 {
+        let model = question("ring", seed);
+        let (say, ask) = text(&model);
+        let shown = numbers(&words_of(&model.scene().stage).replace('\u{2212}', "-"));
+        // The first two numbers are the ring's range.
+        let mut given = numbers(&say).into_iter().skip(2).chain([numbers(&ask)[0]]);
+        assert!(given.all(|number| shown.contains(&number)), "{seed}: {say} {ask} {shown:?}");
+    }
+}
+
+#[test]
 fn open_clocks_list_alice_first_whoever_wrote_first() {
     for seed in 0..40 {
         let shown = words_of(&question("clocks", seed).scene().stage);
