@@ -10,6 +10,7 @@ use crate::dynamo::quorum::level::{Level, Needed};
 use crate::dynamo::quorum::plan::Replica;
 use crate::dynamo::value::Value;
 use crate::limits::{BRANCHES_MAX, KEYS_MAX, NODES_MAX, REPLICAS_MAX};
+use crate::scene::StageView;
 use crate::sim::command::{self, ClientOp, Command, Invocation, WriteContext};
 use crate::sim::world::{Health, Host};
 use crate::text::log;
@@ -192,7 +193,11 @@ impl Model {
         }
         let command = command(vec![NodeId(node)]);
         let is_fault = !matches!(command, Command::Restart(_) | Command::Resume(_));
-        if is_fault && let Some(key) = self.lacks_shown_key(NodeId(node)) {
+        let shows_one_key = self.selection.view != StageView::Keys;
+        if is_fault
+            && shows_one_key
+            && let Some(key) = self.lacks_shown_key(NodeId(node))
+        {
             let text = log::had_no_copy(self.history.world().names().node(NodeId(node)), &key);
             self.notify(Tone::Information, text);
         }
