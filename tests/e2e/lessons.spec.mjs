@@ -130,6 +130,8 @@ const PARTS = [
 
 /** Needs a panel both for a step and for its puzzle, so it's tried after every part. The others take turns. */
 const NEEDS_PANELS = 'siblings';
+/** Its puzzle only needs the nodes' menus. */
+const NO_PANEL = 'virtual-nodes';
 
 for (const [turn, [viewport, opens]] of PARTS.entries()) {
   const lessons = LESSONS.filter((lesson, at) => lesson === NEEDS_PANELS || at % PARTS.length === turn);
@@ -141,7 +143,7 @@ for (const [turn, [viewport, opens]] of PARTS.entries()) {
       await page.evaluate((name) => window.location.assign(`#lesson=${name}`), lesson);
       await expect(card(page)).toBeVisible();
       for (let press = 0, here = await part(page); press < PRESSES_MAX && here !== 'ends'; press += 1, here = await part(page)) {
-        if (here === 'puzzles') await expect(page.getByTestId('lesson-panel').locator('.card')).toBeVisible();
+        if (here === 'puzzles' && lesson !== NO_PANEL) await expect(page.getByTestId('lesson-panel').locator('.card')).toBeVisible();
         const merge = page.getByTestId('merge-0');
         if (here === 'acts' && (await merge.count())) {
           await merge.click();
