@@ -252,7 +252,7 @@ pub(crate) mod card {
     pub(crate) const USE: &str = "Use this";
     pub(crate) const RESET: &str = "Back to the run";
     pub(crate) const NOTE: &str = "These controls preview a change.";
-    pub(crate) const NOTE_MODULO: &str = "Hash mod N is only a preview.";
+    pub(crate) const NOTE_MODULO: &str = "Only a preview. This N counts the nodes.";
     pub(crate) const NOTE_TOKENS: &str = "New tokens start a new run.";
     pub(crate) const NOTE_NODES: &str = "Use this to watch the carts move.";
 

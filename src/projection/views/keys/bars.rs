@@ -111,7 +111,9 @@ impl<'a> Columns<'a> {
             None => (!is_member && load == 0).then(|| words::GONE.to_owned()),
         };
         if let Some(remark) = remark.filter(|_| self.remark > 0) {
-            let at = at(row.right() - self.remark + layout.units(6.0));
+            // It starts past the fair share's line, so that the line never crosses it.
+            let longest = load.max(before.unwrap_or(0)).max(story.fair_share());
+            let at = at(self.bar(row, longest).right() + layout.units(6.0));
             marks.push(Mark::Text(layout.font(LETTERS, 500).label(
                 &remark,
                 at,
