@@ -10,6 +10,7 @@ pub mod flight;
 pub mod history;
 pub mod latency;
 pub mod ledger;
+pub(crate) mod letters;
 pub mod names;
 pub(crate) mod preview;
 pub mod random;

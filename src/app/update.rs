@@ -56,7 +56,8 @@ fn take(model: &mut Model, msg: Msg) -> Vec<Request> {
     model.timeline.span.take_if(|_| acts);
     // Storing carts keeps a preview, because it has nothing to show without them.
     let ends_preview = (acts && !matches!(msg, Msg::Cluster(ClusterMsg::Fill(_))))
-        || matches!(msg, Msg::Time(_) | Msg::Branch(_) | Msg::View(ViewMsg::ShowView(_)));
+        || matches!(msg, Msg::Time(msg) if msg != TimeMsg::Tick)
+        || matches!(msg, Msg::Branch(_) | Msg::View(ViewMsg::ShowView(_)));
     let mut requests = Vec::new();
     match msg {
         Msg::Time(msg) => move_playhead(model, msg),

@@ -18,7 +18,7 @@ mod step;
 mod timestamp;
 mod value;
 
-pub use crate::sim::names::letter_name;
+pub use crate::sim::letters::letter_name;
 pub use scope::Scope;
 pub(super) use step::changed_policy;
 

@@ -192,3 +192,9 @@ pub enum Command {
     /// Skips those that an earlier command wrote, seeded or filled.
     Fill(u16),
 }
+
+impl Command {
+    pub(crate) fn changes_members(&self) -> bool {
+        matches!(self, Self::Join(_) | Self::Leave(_) | Self::Replace(..))
+    }
+}

@@ -52,7 +52,7 @@ pub(crate) fn seed(cart: u16, has_clocks: bool) -> Seed {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Filled {
     /// The largest count of any fill.
-    count: u16,
+    pub count: u16,
     /// The carts that were written or seeded before a fill reached them.
     taken: Rc<BTreeSet<u16>>,
 }

@@ -109,8 +109,7 @@ impl History {
 
     /// Returns the latest command up to the cursor.
     pub(crate) fn last_command(&self) -> Option<&Command> {
-        let done = self.commands().iter().rfind(|logged| logged.after < self.cursor);
-        done.map(|logged| &*logged.command)
+        self.last_done().map(|logged| &*logged.command)
     }
 
     /// Returns the initial world.

@@ -1,5 +1,6 @@
 //! Maps the engine's numeric IDs to display names.
 
+use super::letters::letter_name;
 use crate::dynamo::clock::{Actor, VectorClock};
 use crate::dynamo::ids::{ClientId, Endpoint, Key, KeyId, NodeId, Position};
 use crate::dynamo::policy::KeyHash;
@@ -32,13 +33,6 @@ fn to_nfc(name: &str) -> Cow<'_, str> {
 #[cfg(not(target_arch = "wasm32"))]
 fn to_nfc(name: &str) -> Cow<'_, str> {
     icu_normalizer::ComposingNormalizerBorrowed::new_nfc().normalize(name)
-}
-
-/// Returns a node's default name: A to Z, then A1 to Z1, and so on.
-#[must_use]
-pub fn letter_name(node: u16) -> String {
-    let letter = char::from(b'A' + u8::try_from(node % 26).unwrap_or(0));
-    if node < 26 { letter.to_string() } else { format!("{letter}{}", node / 26) }
 }
 
 /// All names in a run. Keys are added on first use.

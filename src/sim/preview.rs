@@ -179,8 +179,10 @@ impl<'a> Placed<'a> {
 
     /// Returns how many replicas a key needs for both reads and writes.
     pub(crate) fn needed(&self) -> u8 {
-        let quorum = self.world.cluster().policy.quorum;
-        quorum.reads().max(quorum.writes())
+        let policy = &self.world.cluster().policy;
+        // A partition's replicas need a majority to elect its leader.
+        let voters = if policy.has_leaders() { policy.quorum.n / 2 + 1 } else { 0 };
+        policy.quorum.reads().max(policy.quorum.writes()).max(voters)
     }
 
     /// Returns true if the node is crashed or paused.
@@ -230,10 +232,7 @@ fn resized(world: &World, now: &Members, count: usize, names: &mut Vec<Rc<str>>)
 fn before_latest_change(history: &History, keys: &[Key]) -> Option<Members> {
     let world = history.world();
     let before = world.before_change().filter(|it| it.n == world.cluster().policy.quorum.n)?;
-    let is_latest = matches!(
-        history.last_command(),
-        Some(Command::Join(_) | Command::Leave(_) | Command::Replace(..))
-    );
+    let is_latest = history.last_command().is_some_and(Command::changes_members);
     let is_old = |key: &Key| before.keys.binary_search_by_key(&key.id, |old| old.id).is_ok();
     ((is_latest || !world.cluster().view.is_settled()) && keys.iter().all(is_old))
         .then(|| Members { ring: Rc::clone(&before.ring), nodes: before.members.to_vec() })

@@ -163,6 +163,44 @@ fn hash_mod_n_cannot_be_used_and_acting_ends_a_preview() {
     assert_eq!(shown(&model), run);
 }
 
+#[test]
+fn one_undo_takes_back_used_previews() {
+    let mut model = filled(30);
+    update(&mut model, ClusterMsg::Crash(2));
+    let saved = model.saved_run();
+    for tokens in [Some(4), Some(8)] {
+        update(&mut model, ViewMsg::ChooseKeys(KeysChoice { tokens, ..KeysChoice::default() }));
+        update(&mut model, ClusterMsg::UsePreview);
+        assert_ne!(model.saved_run(), saved);
+    }
+    update(&mut model, BranchMsg::Undo);
+    assert_eq!(model.saved_run(), saved);
+}
+
+#[test]
+fn previews_used_in_a_hurry_give_a_run_that_reopens() {
+    let mut model = filled(60);
+    for nodes in [7, 6, 6, 5, 8] {
+        let choice = KeysChoice { nodes: Some(nodes), ..KeysChoice::default() };
+        update(&mut model, ViewMsg::ChooseKeys(choice));
+        update(&mut model, ClusterMsg::UsePreview);
+        scenario::parse(&model.saved_run()).expect("a valid run");
+    }
+}
+
+#[test]
+fn reduced_motion_keeps_a_preview_while_it_plays() {
+    let mut model = filled(60);
+    update(&mut model, ClusterMsg::AddNode);
+    update(
+        &mut model,
+        ViewMsg::ChooseKeys(KeysChoice { tokens: Some(8), ..KeysChoice::default() }),
+    );
+    let preview = shown(&model);
+    update(&mut model, TimeMsg::Tick);
+    assert_eq!(shown(&model).bars, preview.bars);
+}
+
 /// Xu, System Design Interview, chapter 5: from ten servers to eleven, 10 keys in 11 move under hash mod N,
 /// and about 1 in 11 on a ring.
 #[test]

@@ -3,7 +3,7 @@
 use crate::app::model::Model;
 use crate::dynamo::ids::NodeId;
 use crate::dynamo::policy::{Placement, Policy};
-use crate::limits::VIRTUAL_NODES_MAX;
+use crate::limits::{NODES_MAX, VIRTUAL_NODES_MAX};
 use crate::scenario::Changes;
 use crate::scenario::format::Nodes;
 use crate::scene::KeysChoice;
@@ -39,21 +39,18 @@ impl Model {
             nodes: choice.nodes.unwrap_or(now.nodes.len() as u16),
             nodes_range: self.previewable_nodes(&now),
             tokens: choice.tokens.unwrap_or(tokens as u16),
-            filled: self.filled(),
+            filled: self.history.world().filled().count,
         }
     }
 
     fn previewable_nodes(&self, now: &Members) -> RangeInclusive<u16> {
-        let count = now.nodes.len() as u16;
-        u16::from(self.history.world().cluster().policy.members_min()).min(count)
-            ..=count + ADDED_MAX
-    }
-
-    /// Returns the largest fill up to the cursor.
-    fn filled(&self) -> u16 {
-        let done = self.history.commands().iter().take_while(|it| it.after < self.history.cursor());
-        let counts = done.map(|it| if let Command::Fill(count) = *it.command { count } else { 0 });
-        counts.max().unwrap_or(0)
+        let (world, count) = (self.history.world(), now.nodes.len() as u16);
+        // A preview starts from the current change's ring, which isn't the last one if others are queued.
+        if !world.waiting().is_empty() {
+            return count..=count;
+        }
+        let room = NODES_MAX - world.hosts().len() as u16;
+        u16::from(world.cluster().policy.members_min()).min(count)..=count + room.min(ADDED_MAX)
     }
 
     pub(in crate::app) fn choose_keys(&mut self, choice: KeysChoice) {
@@ -84,7 +81,7 @@ impl Model {
     /// Starts a run with the preview's tokens, nodes and carts. If only the nodes differ, they join or leave
     /// this run instead, so that the keys can be seen moving.
     pub(in crate::app) fn use_preview(&mut self) -> bool {
-        let (choice, filled) = (self.selection.keys, self.filled());
+        let (choice, filled) = (self.selection.keys, self.history.world().filled().count);
         let Placed { names, members, change, .. } = Placed::of(&self.history, choice);
         let name = |node: &NodeId| Rc::clone(&names[usize::from(node.0)]);
         match (choice.tokens, change.filter(|_| choice.nodes.is_some())) {
@@ -108,8 +105,9 @@ impl Model {
                 };
                 let has_begun = self.start_new_run(changes, log::begun_anew());
                 self.selection.keys = choice;
-                if has_begun && filled > 0 {
-                    self.act(Command::Fill(filled));
+                if has_begun && filled > 0 && self.act(Command::Fill(filled)) {
+                    // The carts are part of the new run, so one Undo brings back the old one.
+                    self.replaced.iter_mut().for_each(|replaced| replaced.begun_with = 1);
                 }
                 has_begun
             }

@@ -6,6 +6,7 @@ use crate::app::model::Model;
 use crate::app::state::header::Header;
 use crate::app::state::run::{ReplacedRun, Shelved};
 use crate::app::{Playback, Tone};
+use crate::sim::command::Command;
 use crate::text::log;
 use std::mem::swap;
 
@@ -41,8 +42,11 @@ impl Model {
     /// Keeps a replaced run for undo if the user acted in it. `begun_with` is the new run's initial command
     /// count.
     pub(in crate::app) fn keep_replaced(&mut self, run: Box<Shelved>, begun_with: usize) {
-        // An unchanged example from the quorum card must not evict the user's run.
-        let is_example = QUORUM_LIMITS.iter().any(|example| example.title == run.header.title)
+        // An unchanged example from the quorum card, or a used preview, must not evict the user's run.
+        let is_only_filled =
+            matches!(run.history.commands(), [only] if matches!(*only.command, Command::Fill(_)));
+        let is_example = (is_only_filled
+            || QUORUM_LIMITS.iter().any(|example| example.title == run.header.title))
             && run.history.branches().count() == 1
             && self
                 .replaced

@@ -1,24 +1,20 @@
 //! Sentences about many keys at once.
 
+use crate::text::page::keys::number;
+
 /// Writes a count with its noun, as in "1,000 carts".
 pub(crate) fn many(count: usize, noun: &str) -> String {
-    match count {
-        1 => format!("1 {noun}"),
-        1_000.. => format!("{},{:03} {noun}s", count / 1_000, count % 1_000),
-        _ => format!("{count} {noun}s"),
-    }
+    format!("{} {noun}{}", number(count), if count == 1 { "" } else { "s" })
 }
 
 /// Describes a fill of `asked` carts that stored `new` of them.
 pub(crate) fn filled(asked: u16, new: usize) -> String {
     match usize::from(asked) - new {
-        0 => format!("The cluster now stores {}.", many(new, "new cart")),
+        0 => format!("The cluster stored {}.", many(new, "new cart")),
         _ if new == 0 => "These carts were all written before, so nothing changes.".to_owned(),
-        old => format!(
-            "The cluster now stores {}. It leaves {} unchanged.",
-            many(new, "new cart"),
-            many(old, "earlier cart")
-        ),
+        old => {
+            format!("The cluster stored {}. It already had {}.", many(new, "new cart"), number(old))
+        }
     }
 }
 

@@ -8,6 +8,7 @@ pub(crate) const PREVIEW: &str = "Preview";
 pub(crate) const NO_CARTS: &str = "No carts yet";
 pub(crate) const START: &str = "Store 300 carts to see how the ring spreads them.";
 pub(crate) const DOWN: &str = "down";
+pub(crate) const WAITING: &str = "waiting";
 pub(crate) const GONE: &str = "gone";
 pub(crate) const UNDER_MODULO: [&str; 2] = ["With hash mod N instead", "With hash mod N"];
 
@@ -83,19 +84,20 @@ pub(crate) struct Move<'a> {
 
 impl Move<'_> {
     fn event(&self) -> String {
-        let (who, whom, [one, many, running, done]) = match (&*self.joins, &*self.leaves) {
-            (who, []) => (who, String::new(), ["joins", "join", "joining", "joined"]),
-            ([], who) => (who, String::new(), ["leaves", "leave", "leaving", "left"]),
-            (who, old) => {
-                (who, format!(" {}", nodes(old)), ["replaces", "replace", "replacing", "replaced"])
-            }
-        };
-        let (simple, is) = if who.len() == 1 { (one, "is") } else { (many, "are") };
-        match self.tense {
-            Tense::Preview => format!("If {} {simple}{whom},", nodes(who)),
-            Tense::Running => format!("{} {is} {running}{whom}:", nodes(who)),
-            Tense::Done => format!("{} {done}{whom}:", nodes(who)),
-        }
+        let sides = [
+            (&self.joins, ["joins", "join", "is joining", "are joining", "joined"]),
+            (&self.leaves, ["leaves", "leave", "is leaving", "are leaving", "left"]),
+        ];
+        let clauses = sides.iter().filter(|(who, _)| !who.is_empty()).map(|(who, verbs)| {
+            let form = match self.tense {
+                Tense::Preview => usize::from(who.len() > 1),
+                Tense::Running => 2 + usize::from(who.len() > 1),
+                Tense::Done => 4,
+            };
+            format!("{} {}", nodes(who), verbs[form])
+        });
+        let event = Vec::from_iter(clauses).join(" and ");
+        if self.tense == Tense::Preview { format!("If {event},") } else { format!("{event}:") }
     }
 
     pub(crate) fn headline(&self) -> String {
@@ -136,7 +138,7 @@ impl Move<'_> {
         let noun = if self.copies == Copies::First { "first copies" } else { "copies" };
         let verb = if self.tense == Tense::Done { "moved" } else { "move" };
         let way = match (&*self.joins, &*self.leaves) {
-            ([node], _) if !is_modulo => format!(" to {node}"),
+            ([node], []) if !is_modulo => format!(" to {node}"),
             ([], [node]) if !is_modulo => format!(" from {node}"),
             _ => String::new(),
         };
@@ -170,12 +172,12 @@ impl Outage<'_> {
         }
         let (part, their) = (part(count, of), if count == 1 { "its" } else { "their" });
         let short = match needed {
-            1 => "Each has no replica up".to_owned(),
-            _ => format!("Each has fewer than {enough} up"),
+            1 => "They have no replica up".to_owned(),
+            _ => format!("They have fewer than {enough} up"),
         };
         match self.is_sloppy {
             true => format!(
-                "{down}: {part} {} lost {their} strict quorum. {short}, so it depends on stand-ins.",
+                "{down}: {part} {} lost {their} strict quorum. {short}, so they depend on stand-ins.",
                 carts(of)
             ),
             false => format!("{down}: {part} {} lost {their} quorum. {short}.", carts(of)),

@@ -108,6 +108,9 @@ impl<'a> Columns<'a> {
         let remark = match before {
             _ if is_down && is_member => Some(words::DOWN.to_owned()),
             Some(before) => Some(words::was(before)),
+            None if placed.world.waiting().iter().any(|change| change.joins.contains(&node)) => {
+                Some(words::WAITING.to_owned())
+            }
             None => (!is_member && load == 0).then(|| words::GONE.to_owned()),
         };
         if let Some(remark) = remark.filter(|_| self.remark > 0) {

@@ -20,7 +20,7 @@ pub(super) struct Story<'a> {
     /// The number of counted copies once every replica has its own.
     pub copies: usize,
     pub moves: Option<Move<'a>>,
-    /// What the change moves under hash mod N. `None` for a replacement, which keeps N.
+    /// What the change moves under hash mod N. `None` if nodes both join and leave.
     pub by_modulo: Option<Moved>,
     /// `None` if every member is up.
     pub outage: Option<Outage<'a>>,
@@ -91,8 +91,7 @@ impl<'a> Story<'a> {
             last,
             Some(Command::Crash(_) | Command::Restart(_) | Command::Pause(_) | Command::Resume(_))
         );
-        let changes_members =
-            matches!(last, Some(Command::Join(_) | Command::Leave(_) | Command::Replace(..)));
+        let changes_members = last.is_some_and(Command::changes_members);
         match (self.shown_outage(), &self.moves) {
             (Some(outage), _) if is_preview || changes_health => line(
                 outage.headline(),
