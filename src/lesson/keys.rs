@@ -155,7 +155,7 @@ impl KeysFact {
             Self::Displaced => run.displaced(placed),
             Self::Most => loads.last().map_or(0, |(load, _)| *load),
             Self::Least => loads.first().map_or(0, |(load, _)| *load),
-            Self::Fair => (total(&loads) + members.len() / 2) / members.len().max(1),
+            Self::Fair => placed.fair_share(),
             Self::WithoutQuorum => placed.without_quorum(),
             Self::FatalPairs => placed.spread.fatal_pairs(members, placed.needed()),
             Self::Pairs => members.len() * members.len().saturating_sub(1) / 2,

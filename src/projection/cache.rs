@@ -157,12 +157,10 @@ impl SceneCache {
         let layout = self.layout(world, selection);
         let key = world.names().key_or_unused(&selection.key);
         let request_view = RequestView::of(&index, trace, selection.request);
-        let (versions, lost_ops) = (
-            LiveVersions::of(&index, world, key)
-                .with_clocks(selection.view == StageView::Versions)
-                .hiding_clocks(selection.key_alias.is_some()),
-            lost_writes(&index.ledger, world, world.now(), key),
-        );
+        let versions = LiveVersions::of(&index, world, key)
+            .with_clocks(selection.view == StageView::Versions)
+            .hiding_clocks(selection.key_alias.is_some());
+        let lost_ops = lost_writes(&index.ledger, world, world.now(), key);
         let (live, lost, selected) = (&versions, &lost_ops[..], selection.node);
         let moment = Moment { index: &index, history, selection, key, live, lost };
         let arranged = views::draw(moment, &layout, &mut self.ring);

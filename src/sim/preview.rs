@@ -170,6 +170,17 @@ impl<'a> Placed<'a> {
         loads
     }
 
+    /// Returns how many copies are counted once every replica has its own.
+    pub(crate) fn copies(&self) -> usize {
+        (0..self.keys.len()).map(|at| self.spread.replicas(at, self.choice.copies).len()).sum()
+    }
+
+    /// Returns the counted copies per member, rounded.
+    pub(crate) fn fair_share(&self) -> usize {
+        let members = self.members.nodes.len();
+        (self.copies() + members / 2) / members
+    }
+
     /// Returns the old replicas while they still serve the reads.
     fn transferring_from(&self) -> Option<&Spread> {
         let stage = self.world.cluster().view.change.as_ref()?.stage;

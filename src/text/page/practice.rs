@@ -54,6 +54,7 @@ pub(crate) const fn onward(onward: Onward, has_answer: bool) -> &'static str {
 }
 
 pub(crate) mod ring {
+    use crate::text::page::ranges::number;
     /// Where the key is, relative to the tokens.
     #[derive(Clone, Copy)]
     pub(crate) enum Start {
@@ -70,10 +71,6 @@ pub(crate) mod ring {
         Counterclockwise,
         OneTooMany,
         FollowsNames,
-    }
-
-    fn number(number: i64) -> String {
-        number.to_string().replace('-', "\u{2212}")
     }
 
     pub(crate) fn say((from, to): (i64, i64), tokens: &[(&str, Vec<i64>)]) -> String {
@@ -101,7 +98,7 @@ pub(crate) mod ring {
             Mistake::PassesOwnToken => "Don't skip the token at the key's own position.",
             Mistake::CountsNodeTwice => "A node counts only once, so skip its other tokens.",
             Mistake::StartsBehind => "A token owns the range before it, not the range after it.",
-            Mistake::Counterclockwise => "That's the way to lower numbers, counterclockwise.",
+            Mistake::Counterclockwise => "That's counterclockwise. Walk toward higher numbers.",
             Mistake::OneTooMany => "That's one too many: N includes the first node.",
             Mistake::FollowsNames => "Follow the order of the tokens, not of the names.",
         }

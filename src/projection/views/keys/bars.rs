@@ -32,7 +32,7 @@ pub(super) fn draw(story: &Story<'_>, layout: &Layout, chart: &Chart, drawing: &
     // The final loads are included, so the scale holds still during a transfer.
     let all =
         [&story.loads, &loads(&placed.spread)].into_iter().chain(&before).flatten().copied().max();
-    let most = all.unwrap_or_default().max(story.fair_share() * 3 / 2).max(1);
+    let most = all.unwrap_or_default().max(story.fair_share * 3 / 2).max(1);
     let columns = Columns::new(layout, chart, story.copies, most);
     for (node, (row, load)) in (0..).map(NodeId).zip(chart.rows.iter().zip(&story.loads)) {
         let before = before.as_ref().map(|loads| loads[usize::from(node.0)]);
@@ -115,7 +115,7 @@ impl<'a> Columns<'a> {
         };
         if let Some(remark) = remark.filter(|_| self.remark > 0) {
             // It starts past the fair share's line, so that the line never crosses it.
-            let longest = load.max(before.unwrap_or(0)).max(story.fair_share());
+            let longest = load.max(before.unwrap_or(0)).max(story.fair_share);
             let at = at(self.bar(row, longest).right() + layout.units(6.0));
             marks.push(Mark::Text(layout.font(LETTERS, 500).label(
                 &remark,
@@ -146,7 +146,7 @@ impl<'a> Columns<'a> {
 
     /// Returns a dashed line through each column of bars, and one label.
     fn fair_share(&self, story: &Story<'_>) -> Vec<Mark> {
-        let (rows, fair) = (&self.chart.rows[..story.loads.len()], story.fair_share());
+        let (rows, fair) = (&self.chart.rows[..story.loads.len()], story.fair_share);
         let ends = rows.chunk_by(|one, next| one.left == next.left).map(|column| {
             let x = self.bar(column[0], fair).right();
             [Point { x, y: column[0].top }, Point { x, y: column[column.len() - 1].bottom() }]

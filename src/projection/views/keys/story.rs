@@ -19,6 +19,7 @@ pub(super) struct Story<'a> {
     pub loads: Vec<usize>,
     /// The number of counted copies once every replica has its own.
     pub copies: usize,
+    pub fair_share: usize,
     pub moves: Option<Move<'a>>,
     /// What the change moves under hash mod N. `None` if nodes both join and leave.
     pub by_modulo: Option<Moved>,
@@ -50,12 +51,11 @@ impl<'a> Story<'a> {
             needed: placed.needed(),
             is_sloppy: cluster.policy.quorum_mode == QuorumMode::Sloppy,
         });
-        let copies =
-            (0..placed.keys.len()).map(|at| placed.spread.replicas(at, choice.copies).len());
         Self {
             placed,
             loads: placed.loads(),
-            copies: copies.sum(),
+            copies: placed.copies(),
+            fair_share: placed.fair_share(),
             moves,
             by_modulo: (resizes && !choice.is_modulo).then(|| placed.moved_by_modulo()).flatten(),
             outage,
@@ -64,11 +64,6 @@ impl<'a> Story<'a> {
 
     pub(super) fn name(&self, node: NodeId) -> &'a str {
         name(self.placed, node)
-    }
-
-    pub(super) fn fair_share(&self) -> usize {
-        let members = self.placed.members.nodes.len();
-        (self.copies + members / 2) / members
     }
 
     /// Returns the outage if the picture marks it. A change of members wins unless some key lacks its quorum.
@@ -127,8 +122,8 @@ impl<'a> Story<'a> {
         let busiest = Busiest { count, of: self.copies, copies: choice.copies };
         match choice.tokens {
             _ if choice.is_modulo => busiest.by_modulo(self.placed.members.nodes.len()),
-            None => busiest.in_run(self.fair_share()),
-            Some(1) => busiest.with_one_token(self.fair_share()),
+            None => busiest.in_run(self.fair_share),
+            Some(1) => busiest.with_one_token(self.fair_share),
             Some(tokens) => {
                 let with_one = Placed::of(history, KeysChoice { tokens: Some(1), ..choice });
                 busiest.with_tokens(tokens, most(&with_one.loads()).unwrap_or_default())
@@ -143,7 +138,7 @@ impl<'a> Story<'a> {
         let members = self.placed.members.nodes.iter().take(DESCRIBED_MAX);
         let loads: Vec<_> =
             members.map(|node| (self.name(*node), self.loads[usize::from(node.0)])).collect();
-        let bars = words::describe(self.placed.choice.copies, &loads, self.fair_share());
+        let bars = words::describe(self.placed.choice.copies, &loads, self.fair_share);
         let moves = self.moves.iter().map(Move::headline);
         let sentences = moves.chain(self.outage.iter().map(Outage::headline));
         Vec::from_iter(sentences.chain([bars])).join(" ")
