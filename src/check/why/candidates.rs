@@ -152,7 +152,10 @@ impl<'a> Candidates<'a> {
             self.list.push(Candidate { step, tests: tests.clone(), relevance: Relevance::Shown });
         }
         let candidate = &mut self.list[index];
-        if let Err(index) = candidate.step.places.binary_search(&place) {
+        if matches!(candidate.step.fact, Fact::Placement | Fact::FixedList) {
+            // These are told in the order of the walk.
+            candidate.step.places.push(place);
+        } else if let Err(index) = candidate.step.places.binary_search(&place) {
             candidate.step.places.insert(index, place);
         }
         candidate.tests.iter_mut().zip(tests).for_each(|(known, more)| known.merge(more));
