@@ -42,6 +42,7 @@ impl TypedRing {
             all.extend(read.map_err(|mistake| (Some(line), mistake))?);
         }
         entries::find_counts(&mut all);
+        entries::find_keys(&mut all);
         let mut ring = Self { range: range(&all)?, ..Self::default() };
         let mut owners = BTreeMap::new();
         for entry in &all {

@@ -10,7 +10,7 @@ pub(crate) const BEGUN: &str = "Started a new run with your ring. Undo brings ba
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod labels {
     pub(crate) const OPEN: &str = "Type your own ring";
-    pub(crate) const PROMPT: &str = "Type it as your book or exam has it.";
+    pub(crate) const PROMPT: &str = "List the nodes and keys from your book or exam.";
     pub(crate) const HELP: &str =
         "A node owns a key on its token. For a later node, write \"join n5: -4, 9\".";
     pub(crate) const USE: &str = "Use this ring";
@@ -38,6 +38,11 @@ pub(crate) enum Mistake {
     /// A dash that could be a minus sign or a separator.
     LooseDash,
     NotWhole(String),
+    Thousands,
+    Misspelled {
+        word: String,
+        meant: &'static str,
+    },
     TooLarge(String),
     NoName,
     NoNumber(String),
@@ -82,11 +87,15 @@ pub(crate) fn mistake(line: Option<usize>, mistake: &Mistake) -> String {
         Mistake::NotWhole(text) => {
             format!("\"{text}\" isn't a plain whole number. Write one such as 25, -3 or 1000.")
         }
+        Mistake::Thousands => "Commas separate tokens. Write 1000 instead of 1,000.".to_owned(),
+        Mistake::Misspelled { word, meant } => {
+            format!("Did you mean \"{meant}\"? If it's a node, write \"node {word}\".")
+        }
         Mistake::TooLarge(text) => {
             format!("{text} is too large. Use numbers from -2^63 to 2^63-1.")
         }
         Mistake::NoName => "A name is missing. Put it first, as in \"A: 10, 40\".".to_owned(),
-        Mistake::NoNumber(name) => format!("\"{name}\" has no number. Write \"{name}: 10\"."),
+        Mistake::NoNumber(name) => format!("\"{name}\" has no number. Write \"{name}: 2\"."),
         Mistake::SeveralWords(words) => format!(
             "Can't read \"{}\". Use a one-word name, with \"key\" or \"join\" before it if needed.",
             words.join(" ")

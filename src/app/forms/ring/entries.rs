@@ -6,7 +6,7 @@ use crate::text::page::own_ring::Mistake;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Kind {
-    /// A name alone. It's a node unless [`find_counts`] takes it for N, R or W.
+    /// A name alone. It's a node unless [`find_counts`] or [`find_keys`] decides otherwise.
     Bare,
     Node,
     Join,
@@ -52,6 +52,15 @@ fn keyword(word: &str) -> Option<Kind> {
         "nodes" | "servers" | "the" | "is" | "are" | "has" | "at" | "and" | "with" | "from"
         | "runs" | "of" | "size" | "factor" | "hash" | "position" | "positions" => Kind::Bare,
         _ => return None,
+    })
+}
+
+/// Returns the setting that a word is one slip away from.
+fn meant(word: &str) -> Option<&'static str> {
+    let is_close = |known: &&str| strsim::damerau_levenshtein(&word.to_lowercase(), known) == 1;
+    ["copies", "replicas", "replication", "range"].into_iter().find(is_close).filter(|_| {
+        // "replica1" is a node's name.
+        word.chars().all(char::is_alphabetic)
     })
 }
 
@@ -128,6 +137,10 @@ fn subject(head: &[Token], heading: Option<Kind>) -> Result<(Kind, String), Mist
             Ok((kind, word.to_owned()))
         }
         (_, [], _) => Err(Mistake::NoName),
+        (Kind::Bare, [name], _) if head.contains(&Token::Word(name.clone())) => match meant(name) {
+            Some(meant) => Err(Mistake::Misspelled { word: name.clone(), meant }),
+            None => Ok((kind, name.clone())),
+        },
         (_, [name], _) => Ok((kind, name.clone())),
         // In "A: B: 10", the first name lacks its number.
         _ if head.iter().filter(|token| **token == Token::Assign).count() > 1 => {
@@ -185,10 +198,27 @@ pub(super) fn find_counts(all: &mut [Entry]) {
     }
 }
 
+/// Makes `k1` and `key2` keys, as in most books, unless all names are like that.
+pub(super) fn find_keys(all: &mut [Entry]) {
+    let is_key = |entry: &Entry| entry.kind == Kind::Bare && is_key_name(&entry.name);
+    if all.iter().any(|entry| matches!(entry.kind, Kind::Bare | Kind::Node) && !is_key(entry)) {
+        all.iter_mut().filter(|entry| is_key(entry)).for_each(|entry| entry.kind = Kind::Key);
+    }
+}
+
+fn is_key_name(name: &str) -> bool {
+    let stem = name.trim_end_matches(|letter: char| letter.is_ascii_digit());
+    stem != name && ["k", "key"].contains(&stem)
+}
+
 /// Returns a node's name in a form that reads back as that node.
 pub(in crate::app) fn written_node(name: &str) -> String {
     let is_count = ["n", "r", "w"].iter().any(|letter| name.eq_ignore_ascii_case(letter));
-    if is_count { format!("node {name}") } else { written(name) }
+    if is_count || is_key_name(name) || meant(name).is_some() {
+        format!("node {name}")
+    } else {
+        written(name)
+    }
 }
 
 pub(in crate::app) fn written_key(name: &str) -> String {

@@ -124,6 +124,14 @@ fn word_or_number<'a>(
     let is_numeric = run.starts_with(|first: char| first.is_ascii_digit() || first == '.');
     let token = match run {
         _ if !sign.is_empty() || (is_numeric && !is_named) => Token::Number(number(sign, run)?),
+        _ if rest.trim_start().starts_with("cop") || rest.trim_start().starts_with("replicas") => {
+            // As in "two copies".
+            let counts = ["one", "two", "three", "four", "five"].into_iter().zip(1..);
+            let mut counts = counts.filter(|(word, _)| word.eq_ignore_ascii_case(run));
+            counts
+                .next()
+                .map_or_else(|| Token::Word(run.to_owned()), |(_, count)| Token::Number(count))
+        }
         "to" if matches!(last, Some(Token::Number(_))) => Token::To,
         _ => Token::Word(run.to_owned()),
     };
@@ -149,7 +157,7 @@ fn number(sign: &str, run: &str) -> Result<i64, Mistake> {
             (size.ok_or_else(too_large)?, whole(less, 10)?)
         }
         // This is the end of "1,000", and not a second token at zero.
-        _ if run == "000" => return Err(not_whole()),
+        _ if run == "000" => return Err(Mistake::Thousands),
         _ => (whole(run, 10)?, 0),
     };
     let signed = if sign == "-" { -size } else { size };
