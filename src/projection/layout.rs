@@ -141,6 +141,21 @@ impl Layout {
         })
     }
 
+    /// Returns the layout with small cards if full ones leave the ring's radius below `least` CSS pixels.
+    pub(super) fn with_ring_of(&self, least: f64) -> Self {
+        let is_cramped =
+            self.form == CardForm::Card && self.radius < least && self.least_letters == 0.0;
+        let small = nodes::ALL.iter().filter(|card| is_cramped && card.form == CardForm::Small);
+        let placed = small
+            .filter_map(|card| Some((card, nodes::around(self.region, self.nodes.len(), *card)?)));
+        let mut larger =
+            placed.filter(|(card, it)| card.scale == self.scale && it.radius > self.radius * 1.2);
+        let Some((card, placed)) = larger.next() else { return self.clone() };
+        let strip =
+            Strip { form: self.client_form, clients: self.clients.clone(), rest: self.region };
+        Self::of(self.size, (card.form, card.scale), strip, placed)
+    }
+
     fn of(size: Size, (form, scale): (CardForm, f64), strip: Strip, placed: Placed) -> Self {
         let Placed { cards, center, radius } = placed;
         Self {

@@ -115,7 +115,12 @@ impl RingCache {
     }
 }
 
+/// The radius in CSS pixels below which a ring's numbers matter more than full cards.
+const NUMBERED_RADIUS: f64 = 70.0;
+
 fn draw(facts: &Facts, around_ring: &Layout) -> Arranged {
+    let roomier = facts.numbered.as_ref().map(|_| around_ring.with_ring_of(NUMBERED_RADIUS));
+    let around_ring = roomier.as_ref().unwrap_or(around_ring);
     let (nodes, radius) =
         (seats::by_token(facts, around_ring), numbers::radius(facts, around_ring));
     let layout = Layout { nodes, radius, ..around_ring.clone() };
