@@ -12,7 +12,7 @@
 //! - `lessons`: the list of lessons.
 //! - `workbench`: the workbench as it was left.
 //!
-//! The options are `at=` (microseconds), `view=`, `theme=`, `present=1` (for a projector), `embed=1` (for a
+//! The options are `at=` (microseconds), `view=`, `preview=`, `theme=`, `present=1` (for a projector), `embed=1` (for a
 //! figure in another page) and `fp=` (the run's fingerprint). `app` reads the cluster settings of
 //! hand-written links, such as `preset=riak&r=1`.
 
@@ -56,6 +56,8 @@ pub struct PageLink {
     pub at: Option<SimTime>,
     /// Overrides the run's own view.
     pub view: Option<StageView>,
+    /// The Keys view's choice, as written.
+    pub preview: Option<String>,
     pub theme: Option<Theme>,
     /// Whether to open in presentation mode.
     pub presents: bool,
@@ -155,6 +157,7 @@ impl PageLink {
             step: None,
             at: None,
             view: None,
+            preview: None,
             theme: None,
             presents: false,
             embeds: false,
@@ -188,16 +191,17 @@ pub fn read(text: &str) -> Result<PageLink, LinkFault> {
     let step = reader.take_step();
     reader.take_seed();
     let (presents, embeds) = (reader.presents.is_some(), reader.embeds.is_some());
-    let PartReader { opens, at, view, theme, workbench, fingerprint, left_out, .. } = reader;
+    let PartReader { opens, at, view, preview, theme, workbench, fingerprint, left_out, .. } =
+        reader;
     let is_of_view = view.is_some() || theme.is_some() || presents || embeds || workbench.is_some();
     let opens = opens.or(is_of_view.then_some(Opens::Nothing)).ok_or(LinkFault::NoRun)?;
-    Ok(PageLink { opens, step, at, view, theme, presents, embeds, fingerprint, left_out })
+    Ok(PageLink { opens, step, at, view, preview, theme, presents, embeds, fingerprint, left_out })
 }
 
 /// The names of the parts of a link.
-pub(crate) const PARTS: [&str; 16] = [
+pub(crate) const PARTS: [&str; 17] = [
     "run", "z", "example", "scene", "lesson", "lessons", "receipt", "step", "at", "theme",
-    "present", "fp", "view", "embed", "practice", WORKBENCH,
+    "present", "fp", "view", "embed", "practice", "preview", WORKBENCH,
 ];
 
 /// Returns true if `text` is a URL fragment rather than a scenario.
@@ -217,6 +221,11 @@ pub const LESSONS: &str = "lessons";
 /// Makes a link open in `view`. Options go first, because `run=` must be last.
 pub(crate) fn with_view(link: &str, view: Option<StageView>) -> String {
     view.map_or_else(|| link.to_owned(), |view| format!("view={}&{link}", view.name()))
+}
+
+/// Makes a link open with a choice for the Keys view, unless that's empty.
+pub(crate) fn with_preview(link: String, preview: &str) -> String {
+    if preview.is_empty() { link } else { format!("preview={preview}&{link}") }
 }
 
 /// Writes the link that opens a step of a lesson.
@@ -323,6 +332,7 @@ struct PartReader {
     at: Option<SimTime>,
     theme: Option<Theme>,
     view: Option<StageView>,
+    preview: Option<String>,
     presents: Option<()>,
     embeds: Option<()>,
     workbench: Option<()>,
@@ -375,6 +385,7 @@ impl PartReader {
                 let is_meant = |known: &StageView| known.name().eq_ignore_ascii_case(value);
                 set(&mut self.view, StageView::ALL.iter().copied().find(is_meant))
             }
+            "preview" => set(&mut self.preview, Some(value.to_owned())),
             "embed" => set(&mut self.embeds, (value == "1").then_some(())),
             "present" => set(&mut self.presents, (value == "1").then_some(())),
             "fp" => set(&mut self.fingerprint, u64::from_str_radix(value, 16).ok()),

@@ -5,7 +5,7 @@ use super::source::{LoadError, Source};
 use crate::export::{Content, FORMATS, Format, Look};
 use crate::projection::{Selection, View};
 use crate::scenario::{self, parse_time};
-use crate::scene::StageView;
+use crate::scene::{KeysChoice, StageView};
 use crate::text::program;
 use crate::time::SimTime;
 use clap::builder::{PossibleValuesParser, TypedValueParser};
@@ -53,12 +53,13 @@ fn render(options: &Options) -> Result<Content, LoadError> {
     let link = source.link.as_ref().map(|read| &read.link);
     let time = options.at.or(link.and_then(|link| link.at)).map_or(end, |at| at.min(end));
     history.seek_time(time);
-    let first_key = history.edge_world().names().first_key().cloned();
+    let first_key = history.edge_world().first_key().cloned();
     let key = options.key.as_deref().map(Rc::from).or(first_key).unwrap_or_default();
     let client_keys = vec![Rc::clone(&key); history.world().clients().len()];
     let view =
         options.view.or(link.and_then(|link| link.view)).or(scenario.view()).unwrap_or_default();
-    let selection = Selection { key, view, client_keys, ..Selection::default() };
+    let keys = link.and_then(|link| KeysChoice::read(link.preview.as_ref()?)).unwrap_or_default();
+    let selection = Selection { key, view, keys, client_keys, ..Selection::default() };
     Ok((options.to.render)(
         &View { history: &history, time, selection: &selection },
         options.colors,

@@ -1,5 +1,6 @@
 //! Maps the engine's numeric IDs to display names.
 
+use super::fill::Filled;
 use super::letters::letter_name;
 use crate::dynamo::clock::{Actor, VectorClock};
 use crate::dynamo::ids::{ClientId, Endpoint, Key, KeyId, NodeId, Position};
@@ -172,10 +173,12 @@ impl Names {
         self.given_ring.as_ref().filter(|given| !given.tokens.is_empty())
     }
 
-    /// Returns the key to show by default: the first one used, or else the first with a given position.
-    pub(crate) fn first_key(&self) -> Option<&Rc<str>> {
+    /// Returns the key to show by default: the first one used, or else the first with a given position. Keys
+    /// that a fill stored come last.
+    pub(in crate::sim) fn first_key(&self, filled: &Filled) -> Option<&Rc<str>> {
         let given = || self.given_ring.as_ref()?.positions.first().map(|(name, _)| name);
-        self.keys.first().map(|(name, _)| name).or_else(given)
+        let mut used = self.keys.iter().map(|(name, _)| name);
+        used.clone().find(|name| !filled.has(name)).or_else(given).or_else(|| used.next())
     }
 
     /// Returns the key with this name, adding it if necessary.

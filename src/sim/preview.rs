@@ -9,6 +9,7 @@ use crate::dynamo::membership::ChangePhase;
 use crate::dynamo::quorum::plan::Replica;
 use crate::dynamo::ring::spread::{Copies, Moved, Spread};
 use crate::dynamo::ring::{Ring, position_of};
+use crate::limits::{NODES_MAX, VIRTUAL_NODES_MAX};
 use std::rc::Rc;
 
 /// What the Keys view counts, and how its preview differs from the run.
@@ -30,6 +31,34 @@ impl KeysChoice {
 
     pub(crate) fn without_preview(self) -> Self {
         Self { copies: self.copies, ..Self::default() }
+    }
+
+    /// Writes the choice for a link, as in `nodes:7,tokens:64,modulo,all`. The default is empty.
+    pub(crate) fn written(self) -> String {
+        let words = [
+            self.nodes.map(|nodes| format!("nodes:{nodes}")),
+            self.tokens.map(|tokens| format!("tokens:{tokens}")),
+            self.is_modulo.then(|| "modulo".to_owned()),
+            (self.copies == Copies::All).then(|| "all".to_owned()),
+        ];
+        Vec::from_iter(words.into_iter().flatten()).join(",")
+    }
+
+    /// Reverses [`Self::written`]. Returns `None` for an unknown word or a number outside the limits.
+    pub(crate) fn read(text: &str) -> Option<Self> {
+        let mut choice = Self::default();
+        for word in text.to_ascii_lowercase().split(',') {
+            let (name, number) = word.trim().split_once(':').unwrap_or((word.trim(), ""));
+            let up_to = |most| number.parse().ok().filter(|number| (1..=most).contains(number));
+            match name {
+                "nodes" => choice.nodes = Some(up_to(NODES_MAX)?),
+                "tokens" => choice.tokens = Some(up_to(VIRTUAL_NODES_MAX)?),
+                "modulo" => choice.is_modulo = true,
+                "all" => choice.copies = Copies::All,
+                _ => return None,
+            }
+        }
+        Some(choice)
     }
 }
 
@@ -168,6 +197,18 @@ impl<'a> Placed<'a> {
             }
         }
         loads
+    }
+
+    /// Returns true if a counted replica doesn't have the key at this index.
+    pub(crate) fn lacks_copy(&self, at: usize) -> bool {
+        self.spread.replicas(at, self.choice.copies).iter().any(|node| !self.is_stored(at, *node))
+    }
+
+    /// Counts the filled carts that no member stores anymore.
+    pub(crate) fn gone(&self) -> usize {
+        let (filled, names) = (self.world.filled(), self.world.names());
+        let is_stored = |key: &Key| self.keys.binary_search_by_key(&key.id, |it| it.id).is_ok();
+        names.keys().filter(|(name, key)| !is_stored(key) && filled.has(name)).count()
     }
 
     /// Returns how many copies are counted once every replica has its own.

@@ -3,11 +3,11 @@
 use crate::stage_boxes::{STAGES, faults};
 use proptest::prelude::*;
 use proptest::test_runner::RngSeed;
-use quorumscope::app::{BranchMsg, ClusterMsg, FileMsg, Model, TimeMsg, ViewMsg, update};
+use quorumscope::app::{BranchMsg, ClusterMsg, FileMsg, Model, Request, TimeMsg, ViewMsg, update};
 use quorumscope::dynamo::ids::NodeId;
 use quorumscope::projection::{Selection, View, scene};
 use quorumscope::scenario;
-use quorumscope::scene::{Copies, Drawing, KeysChoice, StageView};
+use quorumscope::scene::{CardTone, Copies, Drawing, KeysChoice, StageView};
 use quorumscope::sim::history::History;
 use serde_json::{Value, json};
 use std::collections::{BTreeMap, BTreeSet};
@@ -201,6 +201,36 @@ fn reduced_motion_keeps_a_preview_while_it_plays() {
     assert_eq!(shown(&model).bars, preview.bars);
 }
 
+#[test]
+fn a_link_keeps_the_preview_and_the_key() {
+    let mut model = filled(60);
+    let choice =
+        KeysChoice { tokens: Some(64), nodes: Some(7), is_modulo: true, copies: Copies::All };
+    update(&mut model, ViewMsg::ChooseKeys(choice));
+    let [Request::CopyLink(link)] = &update(&mut model, FileMsg::Share)[..] else {
+        panic!("no link")
+    };
+    let mut opened = Model::new();
+    update(&mut opened, FileMsg::OpenText(link.clone()));
+    assert_eq!((shown(&opened), opened.notices()), (shown(&model), &[][..]));
+    update(&mut opened, FileMsg::OpenText(link.replace("tokens:64", "tokens:0")));
+    assert_eq!(opened.notices().iter().filter(|it| it.text.contains("tokens:0")).count(), 1);
+}
+
+#[test]
+fn wiping_every_replica_of_some_carts_is_reported_as_a_loss() {
+    let mut model = filled(90);
+    for (node, tone) in [(1, CardTone::Warning), (2, CardTone::Warning), (3, CardTone::Bad)] {
+        update(&mut model, ClusterMsg::Wipe(node));
+        assert_eq!(model.scene().headline.as_ref().map(|headline| headline.tone), Some(tone));
+    }
+    let (gone, scene) = (90 - shown(&model).dots.len(), model.scene());
+    assert!(
+        gone > 0
+            && scene.headline.as_ref().is_some_and(|it| it.text.contains(&format!("{gone} of 90")))
+    );
+}
+
 /// Xu, System Design Interview, chapter 5: from ten servers to eleven, 10 keys in 11 move under hash mod N,
 /// and about 1 in 11 on a ring.
 #[test]
@@ -231,6 +261,7 @@ fn many_keys_have_room_at_every_size() {
     let any = KeysChoice::default();
     let choices = [
         any,
+        KeysChoice { tokens: Some(64), ..any },
         KeysChoice { copies: Copies::All, nodes: Some(12), ..any },
         KeysChoice { tokens: Some(1), nodes: Some(3), ..any },
         KeysChoice { tokens: Some(256), nodes: Some(38), is_modulo: true, ..any },

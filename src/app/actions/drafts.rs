@@ -19,7 +19,7 @@ impl Model {
     /// Resets every client's draft, using the run's first key.
     pub(in crate::app) fn begin_drafts(&mut self) {
         let world = self.history.edge_world();
-        let key = world.names().first_key().map_or_else(|| Rc::from(FIRST_KEY), Rc::clone);
+        let key = world.first_key().map_or_else(|| Rc::from(FIRST_KEY), Rc::clone);
         let clients = world.clients().len();
         self.drafts = (0..clients)
             .map(|client| {

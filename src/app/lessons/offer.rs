@@ -1,6 +1,6 @@
 //! Decides which controls and terms the page offers in a lesson.
 
-use super::open::{OpenLesson, Part};
+use super::open::{OpenLesson, Part, ScriptState};
 use crate::app::Model;
 use crate::lesson::{Act, Step};
 use crate::scenario::format::MoveWord;
@@ -47,11 +47,14 @@ impl Model {
         })
     }
 
-    /// Returns true if the Versions view's verdict could give away this step's answer, or the next step's.
+    /// Returns true if a view's verdict could give away this step's answer, or the next step's.
     pub(in crate::app) fn hides_verdict(&self) -> bool {
         self.lessons.open.as_ref().filter(|_| self.is_in_lesson()).is_some_and(|open| {
             let asks = matches!(open.part(), Part::Step(Step { act: Act::Ask(_), .. }));
-            asks && !open.is_over() || open.lesson.asks_order(open.at + 1)
+            // Keys are worth watching while they travel, and the learner has answered by then.
+            let shows_moves = open.lesson.view(open.at) == StageView::Keys
+                && !matches!(open.script_state, ScriptState::Ready);
+            asks && !open.is_over() && !shows_moves || open.lesson.asks_order(open.at + 1)
         })
     }
 }

@@ -38,7 +38,7 @@ pub(crate) fn full_page_link(text: &str) -> Option<String> {
         // Without a run, the full page would open the visitor's own.
         _ => link::write(crate::app::examples::SANDBOX, None, None),
     };
-    Some(link::with_view(&target, read.view))
+    Some(link::with_preview(link::with_view(&target, read.view), &read.preview.unwrap_or_default()))
 }
 
 #[cfg(all(test, not(target_arch = "wasm32")))]

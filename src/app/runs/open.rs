@@ -9,7 +9,7 @@ use crate::lesson;
 use crate::limits::{RUN_BYTES_MAX, RUN_STEPS_MAX};
 use crate::link::{self, Opens, PageLink};
 use crate::scenario::{self, CommandLog, Player, Scenario};
-use crate::scene::StageView;
+use crate::scene::{KeysChoice, StageView};
 use crate::sim::history::History;
 use crate::text::{self, log};
 use std::rc::Rc;
@@ -45,13 +45,17 @@ impl Model {
         if !read.as_ref().is_ok_and(|read| read.link.opens == Opens::Nothing) {
             self.forget_errors();
         }
-        let ReadLink { link, advice } = match read {
+        let ReadLink { mut link, mut advice } = match read {
             Ok(read) => read,
             Err(why) => {
                 self.notify(Tone::Error, log::not_opened(&why));
                 return Vec::new();
             }
         };
+        if let Some(preview) = link.preview.take_if(|it| KeysChoice::read(it).is_none()) {
+            link.left_out.extend(link::listed(&[&format!("preview={preview}")]));
+            advice = [&advice, text::page::keys::LINK_ADVICE].join(" ").trim().to_owned();
+        }
         self.open(&link);
         let has_failed = link.opens != Opens::Nothing
             && self.notices.iter().any(|notice| notice.tone == Tone::Error);
@@ -100,6 +104,7 @@ impl Model {
                 self.leave_lesson();
                 self.show_view(link.view.unwrap_or(self.selection.view));
                 self.selection.is_figure = link.embeds;
+                self.show_preview(link);
             }
         }
     }
@@ -145,6 +150,7 @@ impl Model {
             self.seek_to(at);
             self.recall_carts();
         }
+        self.show_preview(&link);
         if is_other {
             self.notify(Tone::Warning, log::made_by_another_version());
         }
@@ -166,6 +172,12 @@ impl Model {
         self.in_current_view(&link::write(&run, Some(self.time), fingerprint))
     }
 
+    fn show_preview(&mut self, link: &PageLink) {
+        if let Some(choice) = link.preview.as_deref().and_then(KeysChoice::read) {
+            self.choose_keys(choice);
+        }
+    }
+
     /// Returns the view in which the run opens if its link names none.
     fn own_view(&self) -> StageView {
         self.header.scenario().view().unwrap_or_default()
@@ -173,7 +185,11 @@ impl Model {
 
     /// Adds the current view to a link to this run, unless the run opens in it anyway.
     pub(super) fn in_current_view(&self, link: &str) -> String {
-        link::with_view(link, Some(self.selection.view).filter(|view| *view != self.own_view()))
+        let view = self.selection.view;
+        let link = link::with_view(link, Some(view).filter(|view| *view != self.own_view()));
+        let choice =
+            if view == StageView::Keys { self.selection.keys } else { KeysChoice::default() };
+        link::with_preview(link, &choice.written())
     }
 
     /// Returns the shortest link, for QR codes. It needs no fingerprint, since the audience runs the same

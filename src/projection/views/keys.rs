@@ -19,7 +19,7 @@ pub(super) fn draw(moment: Moment<'_>, around_ring: &Layout) -> Arranged {
     let Moment { history, selection, .. } = moment;
     let mut placed = Placed::of(history, selection.keys);
     placed.change.take_if(|_| selection.hides_verdict || placed.keys.is_empty());
-    let story = Story::of(&placed, selection.hides_verdict);
+    let story = Story::of(&placed, moment);
     // One spare row keeps the bars in place when a node is added.
     let rows = history.edge_world().hosts().len().max(history.beginning().hosts().len() + 1);
     let rows = rows.max(placed.names.len());

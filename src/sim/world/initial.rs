@@ -15,6 +15,11 @@ impl World {
         &self.filled
     }
 
+    /// Returns the key to show by default.
+    pub(crate) fn first_key(&self) -> Option<&Rc<str>> {
+        self.names.first_key(&self.filled)
+    }
+
     /// Returns false if the command would take the run past its limit on keys.
     pub(crate) fn has_keys_for(&self, command: &Command) -> bool {
         let is_new = |name: &Rc<str>| self.names.find_key(name).is_none();

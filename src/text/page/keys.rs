@@ -7,6 +7,10 @@ use crate::text::log;
 pub(crate) const PREVIEW: &str = "Preview";
 pub(crate) const NO_CARTS: &str = "No carts yet";
 pub(crate) const START: &str = "Store 300 carts to see how the ring spreads them.";
+pub(crate) const LINK_ADVICE: &str =
+    "Write preview=nodes:7,tokens:64,modulo,all or a part of that.";
+pub(crate) const ONE_TOKEN: [&str; 2] =
+    ["Dashed: with one random token each", "With one token each"];
 pub(crate) const DOWN: &str = "down";
 pub(crate) const WAITING: &str = "waiting";
 pub(crate) const GONE: &str = "gone";
@@ -58,6 +62,10 @@ pub(crate) fn fair_share(count: usize) -> [String; 2] {
 
 pub(crate) fn was(count: usize) -> String {
     format!("was {}", number(count))
+}
+
+pub(crate) fn busiest_has(count: usize) -> [String; 2] {
+    [format!("The busiest node has {}", number(count)), format!("busiest: {}", number(count))]
 }
 
 pub(crate) fn key_on(key: &str, replicas: &[&str]) -> [String; 2] {
@@ -157,7 +165,7 @@ pub(crate) struct Outage<'a> {
 }
 
 impl Outage<'_> {
-    pub(crate) fn headline(&self) -> String {
+    pub(crate) fn headline(&self, missing: Option<Missing>) -> String {
         let Self { count, of, needed, .. } = *self;
         let down = format!(
             "{} {} down",
@@ -165,6 +173,12 @@ impl Outage<'_> {
             if self.down.len() == 1 { "is" } else { "are" }
         );
         let enough = counted(needed.into(), "replica", "replicas");
+        if let Some(missing) = missing.filter(|it| count == 0 && it.gone > 0) {
+            return format!(
+                "{down}, and no stored cart lost its quorum. {}",
+                missing.without_copy()
+            );
+        }
         if count == 0 {
             return format!(
                 "{down}, and no cart lost its quorum. Each still has at least {enough} up."
@@ -192,6 +206,59 @@ impl Outage<'_> {
     }
 }
 
+/// The carts whose copies aren't all on their replicas' disks.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Missing {
+    /// Carts that lack a counted copy, but have another.
+    pub short: usize,
+    /// Carts without any copy.
+    pub gone: usize,
+    pub of: usize,
+    pub copies: Copies,
+}
+
+impl Missing {
+    /// Returns the count that the caption is about.
+    pub(crate) const fn count(self) -> usize {
+        if self.gone > 0 { self.gone } else { self.short }
+    }
+
+    pub(crate) const fn caption(self) -> [&'static str; 2] {
+        match self.copies {
+            _ if self.gone > 0 => ["with no copy left", "gone"],
+            Copies::First => ["without their first copy", "lack a copy"],
+            Copies::All => ["missing a copy", "lack a copy"],
+        }
+    }
+
+    fn without_copy(self) -> String {
+        let has = if self.gone == 1 { "has" } else { "have" };
+        format!(
+            "{} {} {has} no copy left on any replica.",
+            part(self.gone, self.of),
+            carts(self.of)
+        )
+    }
+
+    pub(crate) fn headline(self) -> String {
+        let lacks = match (self.copies, self.short) {
+            (Copies::First, 1) => "lacks its first copy",
+            (Copies::First, _) => "lack their first copy",
+            (Copies::All, 1) => "lacks a copy",
+            (Copies::All, _) => "lack a copy",
+        };
+        match (self.gone, self.short) {
+            (0, short) => format!(
+                "{} {} {lacks}, shown as hollow dots. Repair can refill the disk from other replicas.",
+                part(short, self.of),
+                carts(self.of)
+            ),
+            (_, 0) => self.without_copy(),
+            (_, short) => format!("{} Another {} {lacks}.", self.without_copy(), number(short)),
+        }
+    }
+}
+
 /// The load on the busiest node.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Busiest {
@@ -211,6 +278,13 @@ impl Busiest {
 
     pub(crate) fn in_run(self, fair: usize) -> String {
         format!("The busiest node {}. A fair share is {}.", self.has(), number(fair))
+    }
+
+    pub(crate) fn evenly_spaced(self) -> String {
+        format!(
+            "With evenly spaced tokens, the busiest node {}. Dynamo picks its tokens at random: try the slider.",
+            self.has()
+        )
     }
 
     pub(crate) fn by_modulo(self, nodes: usize) -> String {

@@ -29,13 +29,25 @@ pub(super) fn draw(story: &Story<'_>, layout: &Layout, chart: &Chart, drawing: &
     let placed = story.placed;
     let loads = |spread: &Spread| spread.loads(placed.choice.copies, placed.names.len());
     let before = placed.change.as_ref().map(|change| loads(&change.before));
+    // Dashed bars need the note that explains them.
+    let with_one = story.with_one_token.as_ref().filter(|_| chart.note.is_some());
     // The final loads are included, so the scale holds still during a transfer.
-    let all =
-        [&story.loads, &loads(&placed.spread)].into_iter().chain(&before).flatten().copied().max();
+    let all = [&story.loads, &loads(&placed.spread)]
+        .into_iter()
+        .chain(&before)
+        .chain(with_one)
+        .flatten()
+        .copied()
+        .max();
     let most = all.unwrap_or_default().max(story.fair_share * 3 / 2).max(1);
     let columns = Columns::new(layout, chart, story.copies, most);
     for (node, (row, load)) in (0..).map(NodeId).zip(chart.rows.iter().zip(&story.loads)) {
         let before = before.as_ref().map(|loads| loads[usize::from(node.0)]);
+        let larger = with_one.map(|loads| loads[usize::from(node.0)]).filter(|it| it > load);
+        drawing.below.extend(larger.map(|load| Shape {
+            hue: Hue::Node(color(node)),
+            marks: vec![Role::Ghost.boxed(columns.bar(*row, load), layout.units(3.0))],
+        }));
         columns.draw_row(story, node, *row, (*load, before), drawing);
         drawing.bars.push(LoadBar { node: node.0, keys: *load });
     }
@@ -45,7 +57,7 @@ pub(super) fn draw(story: &Story<'_>, layout: &Layout, chart: &Chart, drawing: &
         marks.extend(columns.fair_share(story));
     }
     drawing.below.push(Shape { hue: Hue::Neutral, marks });
-    drawing.below.extend(chart.note.and_then(|note| modulo_note(story, layout, note)));
+    drawing.below.extend(chart.note.and_then(|area| note(story, layout, area)));
 }
 
 impl<'a> Columns<'a> {
@@ -175,8 +187,14 @@ fn text(font: Font, texts: &[impl AsRef<str>], area: Area, role: Role) -> Option
     Some(Mark::Text(font.label(text, Point { x: area.left, ..area.middle() }, Anchor::Start, role)))
 }
 
-fn modulo_note(story: &Story<'_>, layout: &Layout, note: Area) -> Option<Shape> {
-    let counts = story.moves.as_ref()?.under_modulo(story.by_modulo?);
+/// Returns the box that compares the picture with hash mod N, or with one token per node.
+fn note(story: &Story<'_>, layout: &Layout, note: Area) -> Option<Shape> {
+    let (title, counts) = match &story.with_one_token {
+        Some(loads) => (words::ONE_TOKEN, words::busiest_has(*loads.iter().max()?).to_vec()),
+        None => {
+            (words::UNDER_MODULO, story.moves.as_ref()?.under_modulo(story.by_modulo?).to_vec())
+        }
+    };
     let note =
         Area { top: note.top + layout.units(2.0), height: note.height - layout.units(3.0), ..note };
     let (padding, height) = (layout.units(8.0), note.height * 2 / 5);
@@ -184,12 +202,7 @@ fn modulo_note(story: &Story<'_>, layout: &Layout, note: Area) -> Option<Shape> 
         |top| Area { left: note.left + padding, top, width: note.width - 2 * padding, height };
     let marks = vec![
         Role::Panel.boxed(note, padding),
-        text(
-            layout.font(LETTERS, 500),
-            &words::UNDER_MODULO,
-            row(note.middle().y - height),
-            Role::Muted,
-        )?,
+        text(layout.font(LETTERS, 500), &title, row(note.middle().y - height), Role::Muted)?,
         text(layout.font(14.0, 700), &counts, row(note.middle().y), Role::Hued)?,
     ];
     Some(Shape { hue: Hue::Warning, marks })

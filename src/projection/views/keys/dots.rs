@@ -1,7 +1,7 @@
 //! Draws each key as a dot at its position. Keys that are close stack toward the ring's center.
 
 use super::story::Story;
-use crate::dynamo::ids::{Key, NodeId};
+use crate::dynamo::ids::Key;
 use crate::projection::layout::{Layout, tenths};
 use crate::projection::ring::{color, turn};
 use crate::scene::{
@@ -45,15 +45,14 @@ pub(super) fn draw(
     for (at, (key, place)) in placed.keys.iter().zip(&places).enumerate() {
         let gainer = story.gainer(at);
         let node = gainer.unwrap_or_else(|| story.first_replica(at));
-        let has_copy = |node: &NodeId| placed.is_stored(at, *node);
         let lacks_quorum = outage.is_some() && placed.lacks_quorum(at);
-        let look = match placed.spread.replicas(at, placed.choice.copies).iter().all(has_copy) {
+        let look = match placed.lacks_copy(at) {
             _ if lacks_quorum => Look::Cross,
-            false => Look::Hollow(color(node)),
-            true if outage.is_some() || (story.moves.is_some() && gainer.is_none()) => {
+            true => Look::Hollow(color(node)),
+            false if outage.is_some() || (story.moves.is_some() && gainer.is_none()) => {
                 Look::Faint(color(node))
             }
-            true => Look::Full(color(node)),
+            false => Look::Full(color(node)),
         };
         let path = paths.entry(look).or_default();
         path.push('M');

@@ -24,7 +24,7 @@ pub(super) fn draw(
     let mut write = |hue, label: Option<Label>| {
         drawing.below.extend(label.map(|label| Shape { hue, marks: vec![Mark::Text(label)] }));
     };
-    if placed.keys.is_empty() {
+    if placed.keys.is_empty() && story.missing.is_none() {
         return write(Hue::Neutral, fitted(layout, medium, 0.0, &[words::NO_CARTS], Role::Muted));
     }
     let (hue, number, caption) = content(story);
@@ -56,6 +56,15 @@ pub(super) fn draw(
 /// Returns the number with its hue, and its caption in several lengths.
 fn content(story: &Story<'_>) -> (Hue, String, Vec<String>) {
     let placed = story.placed;
+    let is_calm = story.moves.is_none() && story.shown_outage().is_none_or(|it| it.count == 0);
+    if let Some(missing) = story.missing.filter(|_| is_calm) {
+        let hue = if missing.gone > 0 { Hue::Bad } else { Hue::Warning };
+        return (
+            hue,
+            words::part(missing.count(), missing.of),
+            missing.caption().map(str::to_owned).into(),
+        );
+    }
     if let Some(outage) = story.shown_outage() {
         let hue = if outage.count > 0 { Hue::Warning } else { Hue::Neutral };
         return (

@@ -27,7 +27,7 @@ pub(super) struct Chart {
     /// By node ID. Each starts with the node's disc.
     pub rows: Vec<Area>,
     pub disc: i32,
-    /// The space for the count under hash mod N, if the rows leave any.
+    /// The space for a comparison, if the rows leave any.
     pub note: Option<Area>,
 }
 

@@ -2,13 +2,14 @@
 
 use super::Moment;
 use crate::dynamo::ids::NodeId;
+use crate::dynamo::membership::RingVersion;
 use crate::dynamo::policy::QuorumMode;
 use crate::dynamo::ring::spread::Moved;
 use crate::scene::{CardTone, Copies, Headline, KeysChoice};
 use crate::sim::command::Command;
 use crate::sim::history::History;
 use crate::sim::preview::Placed;
-use crate::text::page::keys::{self as words, Busiest, Move, Outage, Tense};
+use crate::text::page::keys::{self as words, Busiest, Missing, Move, Outage, Tense};
 
 /// How many nodes the description lists.
 const DESCRIBED_MAX: usize = 32;
@@ -25,10 +26,17 @@ pub(super) struct Story<'a> {
     pub by_modulo: Option<Moved>,
     /// `None` if every member is up.
     pub outage: Option<Outage<'a>>,
+    /// `None` in a preview, and if the disks hold everything.
+    pub missing: Option<Missing>,
+    /// The loads with one random token per node, while a preview shows more.
+    pub with_one_token: Option<Vec<usize>>,
 }
 
 impl<'a> Story<'a> {
-    pub(super) fn of(placed: &'a Placed<'a>, hides_verdict: bool) -> Self {
+    pub(super) fn of(
+        placed: &'a Placed<'a>,
+        Moment { history, selection, .. }: Moment<'_>,
+    ) -> Self {
         let names = |nodes: &[NodeId]| nodes.iter().map(|node| name(placed, *node)).collect();
         let (choice, cluster) = (placed.choice, placed.world.cluster());
         let tense = match cluster.view.is_settled() {
@@ -43,7 +51,7 @@ impl<'a> Story<'a> {
         let resizes = moves.as_ref().is_some_and(|it| it.joins.is_empty() != it.leaves.is_empty());
         let mut down = placed.members.nodes.clone();
         down.retain(|node| placed.is_down(*node));
-        let has_outage = !down.is_empty() && !placed.keys.is_empty() && !hides_verdict;
+        let has_outage = !down.is_empty() && !placed.keys.is_empty() && !selection.hides_verdict;
         let outage = has_outage.then(|| Outage {
             down: names(&down),
             count: placed.without_quorum(),
@@ -51,7 +59,12 @@ impl<'a> Story<'a> {
             needed: placed.needed(),
             is_sloppy: cluster.policy.quorum_mode == QuorumMode::Sloppy,
         });
+        let has_tokens = choice.tokens > Some(1) && !choice.is_modulo && moves.is_none();
+        let one_token = || Placed::of(history, KeysChoice { tokens: Some(1), ..choice }).loads();
         Self {
+            missing: missing(placed).filter(|_| !selection.hides_verdict),
+            with_one_token: (has_tokens && outage.is_none() && !placed.keys.is_empty())
+                .then(one_token),
             placed,
             loads: placed.loads(),
             copies: placed.copies(),
@@ -78,6 +91,12 @@ impl<'a> Story<'a> {
     ) -> Option<Headline> {
         let line = |text: String, tone| Some(Headline { text: text.into(), tone, question: None });
         let (last, is_preview) = (history.last_command(), self.placed.choice.is_preview());
+        if let Some(missing) = self.missing.filter(|_| matches!(last, Some(Command::Wipe(..)))) {
+            return line(
+                missing.headline(),
+                if missing.gone > 0 { CardTone::Bad } else { CardTone::Warning },
+            );
+        }
         if self.placed.keys.is_empty() {
             let can_store = last.is_none() && history.is_at_edge() && selection.offers_settings;
             return line(words::START.to_owned(), CardTone::Idle).filter(|_| can_store);
@@ -89,7 +108,7 @@ impl<'a> Story<'a> {
         let changes_members = last.is_some_and(Command::changes_members);
         match (self.shown_outage(), &self.moves) {
             (Some(outage), _) if is_preview || changes_health => line(
-                outage.headline(),
+                outage.headline(self.missing),
                 if outage.count > 0 { CardTone::Warning } else { CardTone::Idle },
             ),
             // The run's own headline says if a change has to wait for a node that is down.
@@ -98,7 +117,7 @@ impl<'a> Story<'a> {
                 line(self.moves_headline(history, moves), CardTone::Idle)
             }
             _ if is_preview || matches!(last, Some(Command::Fill(_))) => {
-                line(self.load_headline(history), CardTone::Idle)
+                line(self.load_headline(), CardTone::Idle)
             }
             _ => None,
         }
@@ -116,18 +135,19 @@ impl<'a> Story<'a> {
         Vec::from_iter([moves.headline()].into_iter().chain(beside)).join(" ")
     }
 
-    fn load_headline(&self, history: &History) -> String {
+    fn load_headline(&self) -> String {
         let (choice, most) = (self.placed.choice, |loads: &[usize]| loads.iter().copied().max());
         let count = most(&self.loads).unwrap_or_default();
         let busiest = Busiest { count, of: self.copies, copies: choice.copies };
-        match choice.tokens {
+        let given = self.placed.world.names().given_ring.as_ref();
+        let is_even = given.is_some_and(|ring| ring.tokens.is_empty())
+            && self.placed.world.cluster().view.version == RingVersion::default();
+        match (choice.tokens, self.with_one_token.as_deref().and_then(most)) {
             _ if choice.is_modulo => busiest.by_modulo(self.placed.members.nodes.len()),
-            None => busiest.in_run(self.fair_share),
-            Some(1) => busiest.with_one_token(self.fair_share),
-            Some(tokens) => {
-                let with_one = Placed::of(history, KeysChoice { tokens: Some(1), ..choice });
-                busiest.with_tokens(tokens, most(&with_one.loads()).unwrap_or_default())
-            }
+            (Some(tokens), Some(with_one)) => busiest.with_tokens(tokens, with_one),
+            (Some(1), None) => busiest.with_one_token(self.fair_share),
+            (None, _) if is_even => busiest.evenly_spaced(),
+            _ => busiest.in_run(self.fair_share),
         }
     }
 
@@ -140,7 +160,8 @@ impl<'a> Story<'a> {
             members.map(|node| (self.name(*node), self.loads[usize::from(node.0)])).collect();
         let bars = words::describe(self.placed.choice.copies, &loads, self.fair_share);
         let moves = self.moves.iter().map(Move::headline);
-        let sentences = moves.chain(self.outage.iter().map(Outage::headline));
+        let sentences = moves.chain(self.outage.iter().map(|outage| outage.headline(None)));
+        let sentences = sentences.chain(self.missing.map(Missing::headline));
         Vec::from_iter(sentences.chain([bars])).join(" ")
     }
 
@@ -157,4 +178,18 @@ impl<'a> Story<'a> {
 
 fn name<'a>(placed: &'a Placed<'_>, node: NodeId) -> &'a str {
     &placed.names[usize::from(node.0)]
+}
+
+fn missing(placed: &Placed<'_>) -> Option<Missing> {
+    if placed.choice.is_preview() {
+        return None;
+    }
+    let (stored, gone) = (placed.keys.len(), placed.gone());
+    let short = (0..stored).filter(|at| placed.lacks_copy(*at)).count();
+    (short + gone > 0).then_some(Missing {
+        short,
+        gone,
+        of: stored + gone,
+        copies: placed.choice.copies,
+    })
 }
