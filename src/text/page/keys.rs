@@ -282,7 +282,7 @@ impl Busiest {
 
     pub(crate) fn evenly_spaced(self) -> String {
         format!(
-            "With evenly spaced tokens, the busiest node {}. Dynamo picks its tokens at random: try the slider.",
+            "With evenly spaced tokens, the busiest node {}. Many systems pick tokens at random instead: try the slider.",
             self.has()
         )
     }
