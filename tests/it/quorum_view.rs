@@ -176,7 +176,8 @@ fn nothing_moves_or_overlaps_in_the_scenes() {
     for path in files_of("runs") {
         let mut history = play(&read(&path));
         for selection in selections(&history) {
-            let mut first: Option<Vec<Area>> = None;
+            // Cards may move when the members change.
+            let mut first = std::collections::BTreeMap::new();
             each_step(&mut history, &selection, |history, stage| {
                 let at =
                     format!("{} at {:?} on {:?}", path.display(), history.cursor(), stage.size);
@@ -184,7 +185,8 @@ fn nothing_moves_or_overlaps_in_the_scenes() {
                 let clients = stage.clients.iter().map(|client| client.area);
                 let cards: Vec<Area> =
                     stage.nodes.iter().map(|it| it.area).chain(clients).collect();
-                assert_eq!(*first.get_or_insert_with(|| cards.clone()), cards, "{at}");
+                let members = history.world().cluster().view.version;
+                assert_eq!(*first.entry(members).or_insert_with(|| cards.clone()), cards, "{at}");
             });
         }
     }
