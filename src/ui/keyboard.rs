@@ -130,6 +130,7 @@ impl Keyboard {
                 !clicked
             }
             "ArrowLeft" | "ArrowRight" => element.matches(WITH_KEYS).unwrap_or(false),
+            "Home" | "End" if element.matches(WITH_ENDS).unwrap_or(false) => true,
             "Home" | "End" | "PageUp" | "PageDown" => element.matches(WITH_PAGES).unwrap_or(false),
             _ => false,
         }
@@ -156,6 +157,8 @@ fn name_of(event: &KeyboardEvent) -> String {
 
 /// Elements that handle arrow keys. Checkboxes don't, so arrows still step after clicking one.
 const WITH_KEYS: &str = "input:not([type=checkbox])";
+/// Sliders whose ends aren't the run's start and end.
+const WITH_ENDS: &str = ".keys-tokens input";
 /// Elements that handle paging keys. Inputs are excluded so that clickers keep working.
 const WITH_PAGES: &str = ".account-lines";
 

@@ -20,13 +20,13 @@ pub(super) enum Token {
 /// Replaces the look-alikes that word processors, PDFs and other keyboards produce.
 fn plain(letter: char) -> Option<char> {
     Some(match letter {
-        '\u{feff}' | '\u{200b}'..='\u{200f}' | '\u{2060}' | '\u{ad}' | '°' => return None,
+        '\u{feff}' | '\u{200b}'..='\u{200f}' | '\u{2060}' | '\u{ad}' | '\u{b0}' => return None,
         '\u{2010}'..='\u{2015}' | '\u{2212}' | '\u{fe63}' => '-',
-        '“' | '”' | '„' => '"',
+        '“' | '”' | '\u{201e}' => '"',
         '‘' | '’' => '\'',
-        '→' | '↦' | '@' => '=',
-        '、' => ',',
-        '•' => ' ',
+        '→' | '\u{21a6}' | '@' => '=',
+        '\u{3001}' => ',',
+        '\u{2022}' => ' ',
         // Full-width forms of ASCII.
         '\u{ff01}'..='\u{ff5e}' => char::from_u32(u32::from(letter) - 0xfee0)?,
         _ if letter.is_whitespace() => ' ',

@@ -38,7 +38,8 @@ pub(super) fn draw(
     let (places, pitch) = stack(&placed.keys, layout);
     let radius = tenths(pitch * 0.41);
     let (r, d, names) = (px(radius), px(2 * radius), placed.world.names());
-    let disc = format!("m-{r} 0a{r} {r} 0 1 0 {d} 0a{r} {r} 0 1 0-{d} 0");
+    // One arc with a tiny gap is half as much for the browser to parse as a true circle.
+    let disc = format!("m0-{r}a{r} {r} 0 1 0 .1 0z");
     let cross = format!("m-{r}-{r}l{d} {d}m0-{d}l-{d} {d}");
     let outage = story.shown_outage().filter(|outage| outage.count > 0);
     let mut paths: BTreeMap<Look, String> = BTreeMap::new();
