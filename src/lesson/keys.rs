@@ -86,7 +86,7 @@ pub(super) fn answer(run: Observed<'_>, word: KeysWord, choice: KeysChoice) -> A
     Answer::Estimate(match word {
         KeysWord::Takers => return Answer::Nodes(takers(placed)),
         KeysWord::Moved => {
-            let moved = (0..keys).filter(|at| gained(placed, *at).next().is_some()).count();
+            let moved = (0..keys).filter(|at| placed.gainers(*at).next().is_some()).count();
             let left = placed.change.as_ref().map_or(0, |change| change.leaves.len());
             Estimate::share(moved, keys, nodes + left)
         }
@@ -174,14 +174,8 @@ fn total(loads: &BTreeSet<(usize, NodeId)>) -> usize {
     loads.iter().map(|(load, _)| load).sum()
 }
 
-/// Returns the nodes that the change of members gave the key at this index.
-fn gained<'a>(placed: &'a Placed<'_>, at: usize) -> impl Iterator<Item = NodeId> + 'a {
-    let (spread, copies) = (&placed.spread, placed.choice.copies);
-    placed.change.iter().flat_map(move |change| spread.gained(&change.before, at, copies))
-}
-
 fn takers(placed: &Placed<'_>) -> BTreeSet<String> {
-    (0..placed.keys.len()).flat_map(|at| gained(placed, at)).map(|it| name(placed, it)).collect()
+    (0..placed.keys.len()).flat_map(|at| placed.gainers(at)).map(|it| name(placed, it)).collect()
 }
 
 fn name(placed: &Placed<'_>, node: NodeId) -> String {

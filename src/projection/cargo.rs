@@ -1,7 +1,6 @@
 //! What a message carries, as texts for its pill and its arrow.
 
 use super::chip::gist;
-use super::key_count;
 use super::live_versions::{LiveVersions, Source};
 use super::messages::label;
 use super::trace_index::TraceIndex;
@@ -50,8 +49,8 @@ pub(super) fn other_key<'a>(
     message: &Message,
     shown: &str,
 ) -> Option<&'a Rc<str>> {
-    let key = message.key().filter(|_| message.op().is_none() && key_count::has_many(world))?;
     let names = world.names();
+    let key = message.key().filter(|_| message.op().is_none() && names.has_many_keys())?;
     (names.find_key(shown) != Some(key)).then(|| names.key(key.id))
 }
 

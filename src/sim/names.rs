@@ -7,7 +7,7 @@ use crate::dynamo::ids::{ClientId, Endpoint, Key, KeyId, NodeId, Position};
 use crate::dynamo::policy::KeyHash;
 use crate::dynamo::ring::given::GivenRing;
 use crate::dynamo::ring::position_of;
-use crate::limits::NODES_MAX;
+use crate::limits::{KEYS_NAMED_MAX, NODES_MAX};
 use crate::sim::command::Command;
 use crate::sim::fill;
 use std::borrow::Cow;
@@ -200,6 +200,11 @@ impl Names {
 
     pub(crate) fn key_count(&self) -> usize {
         self.keys.len()
+    }
+
+    /// Returns true if the page counts the keys instead of naming them.
+    pub(crate) fn has_many_keys(&self) -> bool {
+        self.key_count() > KEYS_NAMED_MAX
     }
 
     /// Returns all keys in order of first use.

@@ -158,6 +158,12 @@ impl<'a> Placed<'a> {
         Some(self.spread.moved_since(&self.change.as_ref()?.before, self.choice.copies))
     }
 
+    /// Returns the nodes that the change of members gives the key at this index.
+    pub(crate) fn gainers(&self, at: usize) -> impl Iterator<Item = NodeId> {
+        let (spread, copies) = (&self.spread, self.choice.copies);
+        self.change.iter().flat_map(move |change| spread.gained(&change.before, at, copies))
+    }
+
     /// Returns what the same change would move under hash mod N.
     pub(crate) fn moved_by_modulo(&self) -> Option<Moved> {
         let before = &self.change.as_ref()?.members_before;
@@ -167,7 +173,7 @@ impl<'a> Placed<'a> {
     }
 
     /// Returns true if `node` has its copy of the key at this index. In a preview, every replica does.
-    pub(crate) fn is_stored(&self, at: usize, node: NodeId) -> bool {
+    fn is_stored(&self, at: usize, node: NodeId) -> bool {
         let store = self.world.node(node).map(|node| node.store());
         self.choice.is_preview()
             || store.is_some_and(|store| store.get(self.keys[at].id, Replica::own(node)).is_some())
@@ -182,7 +188,7 @@ impl<'a> Placed<'a> {
         match self.choice.copies {
             Copies::All => {
                 for node in self.world.cluster().view.members.iter() {
-                    let stored = self.world.node(*node).map(|node| node.store().own().count());
+                    let stored = self.world.node(*node).map(|node| node.store().own_count());
                     loads[usize::from(node.0)] = stored.unwrap_or_default();
                 }
             }

@@ -25,7 +25,7 @@ pub(super) struct Bulk {
 impl Bulk {
     /// Returns the work on many keys that is under way, unless a client's request is there to be watched.
     pub(super) fn of(world: &World) -> Option<Self> {
-        if world.names().key_count() <= KEYS_NAMED_MAX {
+        if !world.names().has_many_keys() {
             return None;
         }
         let (mut flights, mut total_us) = (0, 0);

@@ -44,7 +44,7 @@ pub(super) fn draw(
     let outage = story.shown_outage().filter(|outage| outage.count > 0);
     let mut paths: BTreeMap<Look, String> = BTreeMap::new();
     for (at, (key, place)) in placed.keys.iter().zip(&places).enumerate() {
-        let gainer = story.gainer(at);
+        let gainer = placed.gainers(at).next();
         let node = gainer.unwrap_or_else(|| story.first_replica(at));
         let lacks_quorum = outage.is_some() && placed.lacks_quorum(at);
         let look = match placed.lacks_copy(at) {

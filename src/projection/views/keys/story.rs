@@ -165,12 +165,6 @@ impl<'a> Story<'a> {
         Vec::from_iter(sentences.chain([bars])).join(" ")
     }
 
-    /// Returns the node that the change of members moves this key to.
-    pub(super) fn gainer(&self, at: usize) -> Option<NodeId> {
-        let Placed { spread, change, choice, .. } = self.placed;
-        spread.gained(&change.as_ref()?.before, at, choice.copies).next()
-    }
-
     pub(super) fn first_replica(&self, at: usize) -> NodeId {
         self.placed.spread.replicas(at, Copies::First)[0]
     }
