@@ -17,6 +17,7 @@ mod msg;
 mod own_ring;
 pub mod playback;
 mod runs;
+mod shop;
 pub mod shortcuts;
 mod state;
 mod stories;
@@ -39,8 +40,8 @@ pub use lessons::{Listed, Offer};
 pub use model::{Model, PageView, Playhead};
 pub use msg::{
     BranchMsg, BrowserFailure, ClientMsg, ClusterMsg, FileMsg, FirstMinuteMsg, LessonMsg,
-    MergeChoice, MessageMsg, Msg, PracticeMsg, RecordField, RecordMsg, TimeMsg, ViewMsg, WhyMsg,
-    WindowMove,
+    MergeChoice, MessageMsg, Msg, PracticeMsg, RecordField, RecordMsg, ShopMsg, TimeMsg, ViewMsg,
+    WhyMsg, WindowMove,
 };
 pub use own_ring::OwnRingCard;
 pub use playback::{Playback, Speed};

@@ -28,6 +28,13 @@ pub const GROUPS_MAX: u32 = 16;
 pub const KEYS_MAX: u32 = 4_096;
 /// The most keys that the page names one by one. It counts them if there are more.
 pub(crate) const KEYS_NAMED_MAX: usize = 8;
+/// Visits to the shop per run: over an hour at 50 a second.
+pub(crate) const VISITS_MAX: u32 = 200_000;
+pub(crate) const VISITS_PER_SECOND_MAX: u16 = 1_000;
+/// Visits under way at once.
+pub(crate) const SHOPPERS_MAX: u16 = 2_000;
+/// The hints, held messages and messages at paused nodes that may pile up while the shop is open.
+pub(crate) const BACKLOG_MAX: usize = 60_000;
 /// The longest a run may last, in simulated microseconds: a thousand years.
 pub const RUN_US_MAX: u64 = 31_557_600_000 * 1_000_000;
 /// The shortest period for recurring work such as anti-entropy, in simulated microseconds.

@@ -18,6 +18,7 @@ pub mod setup;
 pub mod summary;
 pub mod thin;
 pub mod trace;
+pub mod traffic;
 pub mod weather;
 pub mod world;
 

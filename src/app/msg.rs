@@ -1,9 +1,11 @@
 //! Every message the application handles, grouped by area. `update` matches each group exhaustively, so an
 //! unhandled message is a compile error.
 
+mod shop;
 mod view;
 mod why;
 
+pub use shop::ShopMsg;
 pub use view::{ViewMsg, WindowMove};
 pub use why::WhyMsg;
 
@@ -31,6 +33,7 @@ pub enum Msg {
     Lesson(LessonMsg),
     FirstMinute(FirstMinuteMsg),
     Why(WhyMsg),
+    Shop(ShopMsg),
 }
 
 /// A playback or seek action.

@@ -52,7 +52,7 @@ fn take(model: &mut Model, msg: Msg) -> Vec<Request> {
     }
     let before = (model.time, model.playback);
     // Actions happen at the playhead, so the timeline should show it afterward.
-    let acts = matches!(msg, Msg::Client(..) | Msg::Cluster(_));
+    let acts = matches!(msg, Msg::Client(..) | Msg::Cluster(_) | Msg::Shop(_));
     model.timeline.span.take_if(|_| acts);
     // Storing carts keeps a preview, because it has nothing to show without them.
     let ends_preview = (acts && !matches!(msg, Msg::Cluster(ClusterMsg::Fill(_))))
@@ -67,6 +67,7 @@ fn take(model: &mut Model, msg: Msg) -> Vec<Request> {
         Msg::Branch(msg) => remember_if(model, |model| change_branches(model, &msg)),
         Msg::View(msg) => look(model, msg),
         Msg::Why(msg) => model.update_why(msg),
+        Msg::Shop(msg) => remember_if(model, |model| model.run_shop(msg)),
         Msg::FirstMinute(msg) => model.update_first_minute(msg),
         Msg::File(msg) => requests = open_or_save(model, msg),
         Msg::Lesson(msg) => {

@@ -17,7 +17,7 @@ use crate::sim::command::{Command, Seed};
 use crate::sim::fill::{self, Filled};
 use crate::sim::history::Logged;
 use crate::sim::ledger::{Ledger, OpRecord};
-use crate::sim::world::{Health, Host, World};
+use crate::sim::world::{Health, World};
 use crate::time::SimTime;
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
@@ -218,35 +218,16 @@ pub(super) fn held(world: &World, at: SimTime, key: Key, ops: &[&OpRecord]) -> H
         if written.contains(&origin) { OperationId(origin.0) } else { OperationId::INITIAL }
     };
     let mut held = Held { writes: BTreeSet::new(), seeds: Vec::new() };
-    for host in world.hosts().iter().filter(|host| !is_gone(world, host)) {
-        let store = host.node.store();
-        let own = store.get(key.id, Replica::own(host.node.id())).into_iter();
-        let hinted = store.hinted().filter(|(_, of, _)| *of == key.id).map(|(_, _, record)| record);
-        // An unexpired hint counts, since it can still be delivered.
-        let hints = world.valid_hints(&host.node, at).filter(|hint| hint.key.id == key.id);
-        for record in own.chain(hinted).chain(hints.map(|hint| &hint.record)) {
-            for version in &record.siblings {
-                held.writes.extend(version.standing().into_iter().map(name));
-                let is_seed = !written.contains(&version.origin);
-                held.seeds.extend(version.dot.filter(|_| is_seed));
-                // The store records only one origin for identical writes, so credit them all.
-                let wrote = |op: &&&OpRecord| {
-                    op.written.as_ref().is_some_and(|written| version.holds_of(written))
-                };
-                held.writes.extend(ops.iter().filter(wrote).map(|op| OperationId(op.op.0)));
-            }
-        }
+    for version in world.surviving_copies(key.id, at).flat_map(|copy| &copy.siblings) {
+        held.writes.extend(version.standing().into_iter().map(name));
+        let is_seed = !written.contains(&version.origin);
+        held.seeds.extend(version.dot.filter(|_| is_seed));
+        // The store records only one origin for identical writes, so credit them all.
+        let wrote =
+            |op: &&&OpRecord| op.written.as_ref().is_some_and(|written| version.holds_of(written));
+        held.writes.extend(ops.iter().filter(wrote).map(|op| OperationId(op.op.0)));
     }
     held
-}
-
-/// Returns true if the node is down and has left or is leaving, so its data is unrecoverable. A running node
-/// can still hand data over, and a crashed member may restart.
-fn is_gone(world: &World, host: &Host) -> bool {
-    let (view, node) = (&world.cluster().view, host.node.id());
-    let is_leaving = view.change.as_ref().is_some_and(|change| change.leaves.contains(&node));
-    let is_member = view.members.binary_search(&node).is_ok() && !is_leaving;
-    host.health == Health::Down && !is_member
 }
 
 /// Returns true if the key's primaries hold equal copies, ignoring those that are down.

@@ -139,7 +139,11 @@ pub(crate) fn move_of(command: &Command) -> Option<MoveWord> {
         Command::Follow(..) => MoveWord::Follow,
         Command::AntiEntropy(..) => MoveWord::AntiEntropy,
         Command::Compact(_) => MoveWord::Compact,
-        Command::Seed(_) | Command::Fill(_) | Command::TimeOut(_) | Command::Finish(_) => {
+        Command::Seed(_)
+        | Command::Fill(_)
+        | Command::Traffic(_)
+        | Command::TimeOut(_)
+        | Command::Finish(_) => {
             return None;
         }
     })

@@ -39,6 +39,7 @@ use crate::sim::history::{BranchId, History};
 use crate::sim::ledger::Ledger;
 use crate::sim::names::Names;
 use crate::sim::trace::{TraceEvent, TraceKind, find, place};
+use crate::sim::traffic::Watch;
 use crate::time::SimTime;
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
@@ -64,6 +65,7 @@ pub struct Outage {
 #[derive(Debug)]
 pub struct TraceIndex {
     branch: BranchId,
+    watch: Option<Watch>,
     /// The number of events indexed, and where the unpruned part of the trace began at that time.
     read: u32,
     whole_from: u32,
@@ -136,6 +138,7 @@ impl TraceIndex {
         let beginning = history.beginning();
         Self {
             branch: history.current(),
+            watch: history.watched().cloned(),
             read: 0,
             whole_from: 0,
             policy: beginning.cluster().policy.clone(),
@@ -175,10 +178,12 @@ impl TraceIndex {
         self.policy.has_leaders()
     }
 
-    /// Returns true if the index was built for a different branch.
+    /// Returns true if the index was built for a different branch, or with other events of the traffic.
     #[must_use]
     pub fn is_for_other_branch(&self, history: &History) -> bool {
+        let start = |watch: &Watch| (watch.key, watch.first_visit);
         self.branch != history.current()
+            || self.watch.as_ref().map(start) != history.watched().map(start)
     }
 
     /// Indexes any new events.

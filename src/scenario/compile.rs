@@ -16,6 +16,7 @@ mod ring;
 mod scope;
 mod step;
 mod timestamp;
+mod traffic;
 mod value;
 
 pub use crate::sim::letters::letter_name;

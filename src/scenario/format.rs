@@ -16,6 +16,7 @@ mod network;
 mod request;
 mod ring;
 mod step;
+mod traffic;
 mod value;
 
 pub(super) use cluster::FileForm;
@@ -42,6 +43,7 @@ pub use network::{Conditions, Exponential, Latency, Manual, Network};
 pub use request::{Context, Get, Merge, MergeWord, Put, Seed};
 pub use ring::{RingRange, Tokens};
 pub use step::{Action, Idle, RunUntil, Step, Until};
+pub use traffic::{Shop, Traffic};
 pub use value::{Clock, Value};
 
 use crate::stage_view::StageView;

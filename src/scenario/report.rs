@@ -1,5 +1,7 @@
 //! The JSON report printed by `replay` and `run --json`.
 
+pub(crate) mod traffic;
+
 use super::format::{Clock, Expect, Value};
 use super::play::Played;
 use crate::check::judge;
@@ -16,6 +18,7 @@ use crate::sim::trace::name;
 use crate::sim::world::Health;
 use serde::Serialize;
 use std::collections::{BTreeMap, BTreeSet};
+use traffic::TrafficReport;
 
 /// The full results of a run.
 #[derive(Debug, Serialize)]
@@ -23,6 +26,8 @@ pub struct Report {
     ops: Vec<OpReport>,
     nodes: BTreeMap<String, NodeReport>,
     verdicts: BTreeMap<String, VerdictReport>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    traffic: Option<TrafficReport>,
     expectations: Vec<ExpectationReport>,
     warnings: Vec<String>,
     messages: BTreeMap<&'static str, u64>,
@@ -120,6 +125,7 @@ pub fn report(played: &Played) -> Report {
         ops: ledger.iter().map(|op| op_report(played, op)).collect(),
         nodes: nodes(played),
         verdicts: verdicts(played, &ledger, &mut warnings),
+        traffic: history.edge_world().shop().map(TrafficReport::of),
         expectations: expectations(played),
         warnings,
         messages,
@@ -216,8 +222,9 @@ fn verdicts(
     let world = played.history.edge_world();
     let mut verdicts = BTreeMap::new();
     let asked: BTreeSet<_> = ledger.iter().map(|op| op.key).collect();
-    // A filled cart that nobody asked for has no history to judge.
-    let keys = world.names().keys();
+    // A filled cart that nobody asked for has no history to judge, and the shop keeps none for its carts.
+    let is_of_shop = |key| world.shop().is_some_and(|shop| shop.has_key(key));
+    let keys = world.names().keys().filter(|(_, key)| !is_of_shop(key.id));
     for (name, key) in
         keys.filter(|(name, key)| asked.contains(&key.id) || !world.filled().has(name))
     {

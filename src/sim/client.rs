@@ -1,7 +1,7 @@
 //! A simulated client. It contacts one node at a time, remembers the last reply per key, and uses that as the
 //! context of its next write. It sees only replies, so it detects a dead coordinator by timing out.
 
-use super::random::Stream;
+use super::random::{Stream, StreamPurpose};
 use crate::dynamo::clock::VectorClock;
 use crate::dynamo::failure_detector::Beliefs;
 use crate::dynamo::ids::{ClientId, KeyId, NodeId, OpId};
@@ -74,6 +74,19 @@ pub struct Client {
 }
 
 impl Client {
+    pub(in crate::sim) fn new(id: ClientId, seed: u64) -> Self {
+        Self {
+            id,
+            pending: BTreeMap::new(),
+            held: BTreeMap::new(),
+            ended: None,
+            failure_detector: Beliefs::default(),
+            leader: None,
+            skew_us: 0,
+            stream: Stream::new(seed, StreamPurpose::Coordinators(id.0)),
+        }
+    }
+
     /// Returns the clock from the last reply for this key.
     #[must_use]
     pub fn context(&self, key: KeyId) -> VectorClock {

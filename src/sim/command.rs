@@ -18,6 +18,7 @@ use crate::dynamo::quorum::level::Needed;
 use crate::dynamo::value::Value;
 use crate::dynamo::version::Version;
 use crate::sim::setup::Network;
+use crate::sim::traffic::Traffic;
 use crate::time::{SimDuration, SimTime};
 use std::rc::Rc;
 
@@ -191,9 +192,16 @@ pub enum Command {
     /// Stores the carts `cart:1` up to this number as initial data, on all their replicas, running or not.
     /// Skips those that an earlier command wrote, seeded or filled.
     Fill(u16),
+    /// Opens the shop or changes its settings. `None` closes it, and visits under way finish.
+    Traffic(Option<Traffic>),
 }
 
 impl Command {
+    /// Returns true if the command can erase copies, or put them out of reach for good.
+    pub(in crate::sim) fn may_destroy_copies(&self) -> bool {
+        self.changes_members() || matches!(self, Self::Wipe(..) | Self::Restore(_) | Self::Crash(_))
+    }
+
     pub(crate) fn changes_members(&self) -> bool {
         matches!(self, Self::Join(_) | Self::Leave(_) | Self::Replace(..))
     }

@@ -1,11 +1,13 @@
 //! Time travel. A history stores a run's commands and periodic checkpoints, and seeks by replaying from the
 //! nearest one. A command issued in the past creates a branch and preserves the old future. Old background
-//! events ([`super::thin`]) and old checkpoints are thinned out, so idle time costs little memory.
+//! events ([`super::thin`]) and old checkpoints are thinned out, so idle time costs little memory. The trace
+//! has no events of [`super::traffic`], unless a visit is being watched.
 
 mod aside;
 mod branch;
 mod branches;
 mod checkpoints;
+mod excerpt;
 mod undo;
 
 pub use branches::BranchSummary;
@@ -19,6 +21,7 @@ use super::world::World;
 use crate::limits::{CHECKPOINTS_SHARE, RUN_BYTES_MAX, RUN_EVENTS_MAX, RUN_STEPS_MAX};
 use crate::time::SimTime;
 use branch::Branch;
+use excerpt::Excerpt;
 use std::rc::Rc;
 
 /// A position on a branch, in steps from the start of the run.
@@ -61,6 +64,7 @@ pub struct History {
     bytes: u64,
     max_bytes: u64,
     max_steps: u64,
+    excerpt: Option<Excerpt>,
 }
 
 impl History {
@@ -80,6 +84,7 @@ impl History {
             bytes: 0,
             max_bytes: RUN_BYTES_MAX,
             max_steps: RUN_STEPS_MAX,
+            excerpt: None,
         }
     }
 
@@ -156,20 +161,22 @@ impl History {
         while world.next_event_at().is_some_and(|next| next <= self.branch().last_at) {
             world.step(&mut rest);
         }
-        self.summary().and_then(rest.events()).fingerprint()
+        let trace = &self.branch().trace;
+        let summary = trace.summary.and_then(trace.events()).and_then(rest.events());
+        summary.with_traffic(world.shop()).fingerprint()
     }
 
     /// Returns the events up to the cursor, except thinned ones.
     #[must_use]
     pub fn trace(&self) -> &[TraceEvent] {
-        let events = self.branch().trace.events();
+        let events = self.whole_trace();
         &events[..place(events, self.here.trace_length())]
     }
 
     /// Returns the current branch's events up to its edge, except thinned ones.
     #[must_use]
     pub fn whole_trace(&self) -> &[TraceEvent] {
-        self.branch().trace.events()
+        self.excerpt().map_or(self.branch().trace.events(), |excerpt| &excerpt.events)
     }
 
     /// Returns the event number at which the unthinned part of the trace starts.
@@ -182,7 +189,7 @@ impl History {
     #[must_use]
     pub fn summary(&self) -> Summary {
         let trace = &self.branch().trace;
-        trace.summary.and_then(trace.events())
+        trace.summary.and_then(trace.events()).with_traffic(self.edge_world().shop())
     }
 
     /// Returns the current branch's fingerprint, up to its edge.
@@ -248,7 +255,12 @@ impl History {
     /// if no event is queued or the run has hit a limit.
     pub fn step(&mut self) -> bool {
         if !self.is_at_edge() {
-            self.seek(Cursor(self.cursor.0 + 1));
+            // Stepping in place spares a copy of the world and of a node's store.
+            self.branches[self.place].step_again(&mut self.here);
+            self.cursor = Cursor(self.here.steps());
+            if self.is_at_edge() {
+                self.go_to_edge();
+            }
             return true;
         }
         if self.is_full() {

@@ -7,9 +7,9 @@ use crate::dynamo::ids::{ClientId, Endpoint, Key, KeyId, NodeId, Position};
 use crate::dynamo::policy::KeyHash;
 use crate::dynamo::ring::given::GivenRing;
 use crate::dynamo::ring::position_of;
-use crate::limits::{KEYS_NAMED_MAX, NODES_MAX};
+use crate::limits::{KEYS_NAMED_MAX, NODES_MAX, SHOPPERS_MAX};
 use crate::sim::command::Command;
-use crate::sim::fill;
+use crate::sim::{fill, traffic};
 use std::borrow::Cow;
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -49,6 +49,8 @@ pub struct Names {
     pub hash: KeyHash,
     /// The positions that the scenario gives to nodes and keys, by name.
     pub(crate) given_ring: Option<Rc<GivenRing>>,
+    /// Empty until the shop opens.
+    shoppers: Rc<[Rc<str>]>,
     /// The placeholder for unknown IDs.
     unknown: Rc<str>,
     keys: Vec<(Rc<str>, Key)>,
@@ -112,7 +114,15 @@ impl Names {
 
     #[must_use]
     pub fn client(&self, client: ClientId) -> &Rc<str> {
-        self.clients.get(usize::from(client.0)).unwrap_or(&self.unknown)
+        let name = match client.0.checked_sub(traffic::FIRST_SHOPPER.0) {
+            Some(shopper) => self.shoppers.get(usize::from(shopper)),
+            None => self.clients.get(usize::from(client.0)),
+        };
+        name.unwrap_or(&self.unknown)
+    }
+
+    pub(in crate::sim) fn add_shoppers(&mut self) {
+        self.shoppers = (1..=SHOPPERS_MAX).map(|it| Rc::from(format!("Shopper {it}"))).collect();
     }
 
     #[must_use]
@@ -174,11 +184,16 @@ impl Names {
     }
 
     /// Returns the key to show by default: the first one used, or else the first with a given position. Keys
-    /// that a fill stored come last.
+    /// of a fill or of the shop come last.
     pub(in crate::sim) fn first_key(&self, filled: &Filled) -> Option<&Rc<str>> {
         let given = || self.given_ring.as_ref()?.positions.first().map(|(name, _)| name);
         let mut used = self.keys.iter().map(|(name, _)| name);
-        used.clone().find(|name| !filled.has(name)).or_else(given).or_else(|| used.next())
+        let is_of_shop =
+            |name: &str| !self.shoppers.is_empty() && traffic::cart_number(name).is_some();
+        used.clone()
+            .find(|name| !filled.has(name) && !is_of_shop(name))
+            .or_else(given)
+            .or_else(|| used.next())
     }
 
     /// Returns the key with this name, adding it if necessary.

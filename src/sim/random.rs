@@ -24,6 +24,8 @@ pub enum StreamPurpose {
     Practice,
     /// Latency, loss and duplication on the link between two numbered endpoints.
     Link(u32, u32),
+    /// The times and carts of the shop's visits.
+    Traffic,
 }
 
 impl StreamPurpose {
@@ -36,6 +38,7 @@ impl StreamPurpose {
             Self::Gossip(node) => (1 << 58) | u64::from(node),
             Self::Options(question) => (1 << 57) | u64::from(question),
             Self::Practice => 1 << 56,
+            Self::Traffic => 1 << 55,
             Self::Link(from, to) => (u64::from(from) << 24) | u64::from(to),
         }
     }

@@ -1,6 +1,7 @@
 //! A trace's fingerprint and message counts, which survive thinning.
 
 use super::trace::{TraceEvent, TraceKind, place};
+use super::traffic::Shop;
 use crate::dynamo::message::MessageKind;
 use std::collections::BTreeMap;
 use std::fmt::{self, Write};
@@ -64,6 +65,15 @@ impl Summary {
         let mut summary = self.clone();
         events[place(events, self.until)..].iter().for_each(|event| summary.take(event));
         summary
+    }
+
+    /// Adds what the shop counted instead of recording it. The result can't take further events.
+    pub(super) fn with_traffic(mut self, shop: Option<&Shop>) -> Self {
+        if let Some(shop) = shop {
+            let _ = writeln!(self.fingerprint, "traffic {}", shop.digest());
+            shop.sent().for_each(|(kind, count)| *self.sent.entry(kind).or_insert(0) += count);
+        }
+        self
     }
 
     #[must_use]

@@ -28,12 +28,13 @@ impl Trace {
         let Self { events, summary, .. } = self;
         let news = place(events, summary.until)..place(events, until);
         events[news].iter().for_each(|event| summary.take(event));
+        summary.until = summary.until.max(until);
     }
 
     /// Thins the summarized events, starting at number `from`. Returns the bytes freed.
     pub(super) fn thin(&mut self, from: u32) -> u64 {
         let first = place(&self.events, from);
-        let stays = stays(&self.events[..first], &self.events[first..], from);
+        let stays = stays(&self.events[..first], &self.events[first..]);
         let until = self.summary.until;
         let mut freed = 0;
         let (mut place, mut next) = (0, stays.into_iter());
@@ -47,10 +48,17 @@ impl Trace {
     }
 }
 
-/// Decides which of `events` to keep. They start at number `from` and have no gaps; `before` has already been
-/// thinned.
-fn stays(before: &[TraceEvent], events: &[TraceEvent], from: u32) -> Vec<bool> {
-    let place_of = |number: u32| number.checked_sub(from).map(|place| place as usize);
+/// Decides which of `events` to keep. They lack only the traffic's events;
+/// `before` has already been thinned.
+fn stays(before: &[TraceEvent], events: &[TraceEvent]) -> Vec<bool> {
+    let from = events.first().map_or(0, |first| first.number);
+    let place_of = |number: u32| {
+        let guess = number.checked_sub(from)? as usize;
+        match events.get(guess) {
+            Some(event) if event.number == number => Some(guess),
+            _ => events.binary_search_by_key(&number, |event| event.number).ok(),
+        }
+    };
     // `firsts` maps each event to the first event of its round, which indexes `keep_round`.
     let mut firsts: Vec<usize> = Vec::with_capacity(events.len());
     let mut keep_round = vec![false; events.len()];
@@ -59,7 +67,7 @@ fn stays(before: &[TraceEvent], events: &[TraceEvent], from: u32) -> Vec<bool> {
         let cause = event.cause.filter(|_| !starts_round(event));
         let first = match cause.map(|cause| (cause, place_of(cause))) {
             Some((_, Some(cause))) => firsts[cause],
-            // The round started before `from`, so follow the earlier decision.
+            // The round started before `events`, so follow the earlier decision.
             Some((cause, None)) => {
                 keep_round[place] = find(before, cause).is_some();
                 place

@@ -4,6 +4,7 @@
 use super::command::{Command, List};
 use super::flight::{Flight, Handling, Loss};
 pub use super::summary::{Summary, fingerprint};
+use super::traffic::Watch;
 use crate::dynamo::ids::{ClientId, Endpoint, NodeId, OpId};
 use crate::dynamo::message::{ClientReply, ClientRequest, Message, Outcome, Part};
 use crate::dynamo::node::{Effects, Timer};
@@ -52,7 +53,8 @@ pub enum TraceKind {
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct TraceEvent {
-    /// The sequence number, starting at 0. It equals the event's index until the trace is thinned.
+    /// The sequence number, starting at 0. It equals the event's index until the trace is thinned
+    /// or the run has traffic.
     pub number: u32,
     pub at: SimTime,
     /// The triggering event. See [`Self::further_causes`] for secondary causes.
@@ -119,6 +121,8 @@ pub struct Trace {
     pub(super) events: Vec<TraceEvent>,
     pub(super) summary: Summary,
     muted: bool,
+    /// Picks the traffic's events to record. Without it, none are.
+    watch: Option<Watch>,
     pub(super) effects: Effects,
 }
 
@@ -144,6 +148,20 @@ impl Trace {
     #[must_use]
     pub fn events(&self) -> &[TraceEvent] {
         &self.events
+    }
+
+    pub(crate) fn watching(self, watch: Option<Watch>) -> Self {
+        Self { watch, ..self }
+    }
+
+    pub(super) fn watch(&self) -> Option<&Watch> {
+        self.watch.as_ref()
+    }
+
+    pub(super) fn push_traffic(&mut self, event: TraceEvent) {
+        if self.watch.as_mut().is_some_and(|watch| watch.takes(&event, &self.events)) {
+            self.events.push(event);
+        }
     }
 
     pub(super) fn push(&mut self, event: TraceEvent) {

@@ -8,13 +8,16 @@ mod ask;
 mod beginning;
 mod by_hand;
 mod connections;
+mod copies;
 mod handle;
 mod handovers;
 mod initial;
 mod membership;
 mod placement;
 mod queue;
+mod quiet;
 mod send;
+mod visits;
 mod weight;
 
 pub use ahead::Ahead;
@@ -28,13 +31,12 @@ use super::names::Names;
 use super::random::Stream;
 use super::setup::{Network, Setup};
 use super::trace::{Connection, Trace, TraceEvent, TraceKind};
+use super::traffic::Shop;
 use crate::dynamo::ids::{ClientId, Endpoint, NodeId, OpId};
 use crate::dynamo::membership::{ChangeRequest, MembershipView};
-use crate::dynamo::node::{Cluster, Comparison, Effect, Input, Node, Timer};
-use crate::dynamo::policy::Topology;
+use crate::dynamo::node::{Cluster, Effect, Input, Node, Timer};
 use crate::dynamo::store::Hint;
 use crate::time::{SimDuration, SimTime};
-use beginning::new_client;
 use placement::BeforeChange;
 use queue::{Due, Queue};
 use std::collections::BTreeMap;
@@ -78,6 +80,10 @@ enum Event {
     /// A connection attempt times out. Ignored if `count` no longer matches the client's attempt or the
     /// node's incarnation.
     Unconnected { connection: Rc<Connection>, count: u32, event: u32 },
+    /// The shop's next visit begins. Ignored if the command at trace event `opening` is no longer in force.
+    Visit { opening: u32 },
+    /// A shopper's pause ends.
+    Reload { visit: u32, event: u32 },
 }
 
 /// The complete simulation state at one moment.
@@ -105,6 +111,7 @@ pub struct World {
     /// Membership changes queued behind the current one.
     waiting: Vec<ChangeRequest>,
     filled: Filled,
+    shop: Option<Box<Shop>>,
 }
 
 impl World {
@@ -132,7 +139,9 @@ impl World {
             network: setup.network.clone().map(Rc::new),
             faults: Rc::default(),
             hosts,
-            clients: (0..clients).map(|client| new_client(ClientId(client), setup.seed)).collect(),
+            clients: (0..clients)
+                .map(|client| Rc::new(Client::new(ClientId(client), setup.seed)))
+                .collect(),
             client_links: vec![Rc::default(); usize::from(clients)],
             queue: Queue::default(),
             held: BTreeMap::new(),
@@ -141,6 +150,7 @@ impl World {
             begun_changes: Rc::default(),
             waiting: Vec::new(),
             filled: Filled::default(),
+            shop: None,
         };
         world.schedule_anti_entropy(None);
         world.begin_gossip(None);
@@ -236,7 +246,7 @@ impl World {
     pub fn flights(&self) -> impl Iterator<Item = &Rc<Flight>> {
         self.queue.iter().filter_map(|due| match &due.event {
             Event::Flight(flight) => Some(flight),
-            Event::Timer { .. } | Event::ClientTimeout { .. } | Event::Unconnected { .. } => None,
+            _ => None,
         })
     }
 
@@ -262,53 +272,6 @@ impl World {
         self.queue.iter().find(|due| !self.is_canceled(&due.event)).map(|due| due.at)
     }
 
-    /// Returns true if the cluster is idle: no messages except gossip, and no requests, exchanges,
-    /// deliverable hints or key transfers. Future anti-entropy rounds don't count.
-    #[must_use]
-    pub fn is_quiet(&self) -> bool {
-        let asked = self.clients.iter().any(|client| !client.pending.is_empty());
-        let is_gossip = |flight: &Rc<Flight>| flight.envelope.message.kind().is_background();
-        if asked || self.flights().any(|flight| !is_gossip(flight)) {
-            return false;
-        }
-        self.hosts.iter().filter(|host| host.health == Health::Up).all(|host| {
-            let compares = host.node.anti_entropy().last().is_some_and(Comparison::is_under_way);
-            let node = &host.node;
-            let waits = node.forwarded_under().next().is_some() || node.seats().have_waiting();
-            let works = !node.work().is_empty() || waits;
-            let busy = (compares || works) && !self.is_by_hand();
-            !busy && !self.can_hand_off(&host.node) && !self.can_transfer(&host.node)
-        })
-    }
-
-    /// Returns true if the node has something to send that a reachable peer would accept: a hint, a
-    /// leadership announcement, a request to follow, or hints to pass on after leaving.
-    fn can_hand_off(&self, node: &Node) -> bool {
-        let id = node.id();
-        let leadership = node.leadership();
-        let takes_hints = |peer: &Node| {
-            self.cluster.policy.topology != Topology::SingleLeader || peer.leadership().follows(id)
-        };
-        let has_copies = |peer: &Node| {
-            let theirs = peer.leadership();
-            // A leader answers only members.
-            let is_member = self.cluster.view.members.contains(&id);
-            leadership.is_asking()
-                && is_member
-                && !theirs.is_awaiting()
-                && theirs.leader().is_some()
-        };
-        let stays = |peer: &Node| !peer.has_left();
-        let passes_hints_on = node.has_left() && !self.cluster.policy.has_leaders();
-        !self.is_by_hand()
-            && (node.store().kept_for().any(|to| self.reaches(id, to, takes_hints))
-                || leadership.unconfirmed().iter().any(|to| self.reaches(id, *to, |_| true))
-                || leadership.leader().is_some_and(|to| self.reaches(id, to, has_copies))
-                || (passes_hints_on
-                    && node.store().has_hints()
-                    && node.view().members.iter().any(|to| self.reaches(id, *to, stays))))
-    }
-
     /// Returns the node's hints that haven't expired by `at`.
     pub fn valid_hints<'a>(
         &self,
@@ -317,11 +280,6 @@ impl World {
     ) -> impl Iterator<Item = &'a Hint> + use<'a> {
         let grace = self.cluster.policy.hint_grace();
         node.store().hints().iter().filter(move |hint| hint.life.lasts(at, grace))
-    }
-
-    /// Returns true if `from` can reach `to` and `to` satisfies `fits`.
-    fn reaches(&self, from: NodeId, to: NodeId, fits: impl Fn(&Node) -> bool) -> bool {
-        self.node(to).is_some_and(|node| fits(node)) && self.can_reach(from, to)
     }
 
     /// Returns true if the node is down or doesn't exist.
@@ -348,6 +306,7 @@ impl World {
             self.now = self.now.max(at);
             self.steps += 1;
             self.process(event, trace);
+            self.count_losses();
             return Some(self.now);
         }
     }
@@ -355,7 +314,8 @@ impl World {
     /// Returns true if `event` is a timer or time-out that is no longer needed.
     fn is_canceled(&self, event: &Event) -> bool {
         match event {
-            Event::Flight(_) => false,
+            Event::Flight(_) | Event::Reload { .. } => false,
+            Event::Visit { opening } => self.shop().and_then(Shop::opening) != Some(*opening),
             Event::Timer { node, incarnation, timer, .. } => {
                 self.hosts.get(usize::from(node.0)).is_none_or(|host| {
                     host.incarnation != *incarnation
@@ -385,6 +345,8 @@ impl World {
     fn process(&mut self, event: Event, trace: &mut Trace) {
         match event {
             Event::Flight(flight) => self.arrive(&flight, trace),
+            Event::Visit { opening } => self.begin_visit(opening, trace),
+            Event::Reload { visit, event } => self.reload(visit, event, trace),
             Event::Timer { node, event: cause, timer, .. } => {
                 let at = usize::from(node.0);
                 if self.hosts[at].health == Health::Paused {
@@ -471,9 +433,13 @@ impl World {
     }
 
     fn record(&mut self, cause: Option<u32>, kind: TraceKind, trace: &mut Trace) -> u32 {
-        let event = self.next_event;
+        let number = self.next_event;
         self.next_event += 1;
-        trace.push(TraceEvent { number: event, at: self.now, cause, kind });
-        event
+        let event = TraceEvent { number, at: self.now, cause, kind };
+        match self.shop.as_mut().is_some_and(|shop| shop.observe(&event)) {
+            true => trace.push_traffic(event),
+            false => trace.push(event),
+        }
+        number
     }
 }

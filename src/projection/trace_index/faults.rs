@@ -37,6 +37,7 @@ impl TraceIndex {
             Command::Invoke(_) => return,
             Command::Seed(seed) => return self.on_seed(context, seed),
             Command::Fill(count) => return self.on_fill(context, *count),
+            Command::Traffic(traffic) => (log::traffic_set(*traffic), None),
             Command::Set(policy) => return self.on_policy(context, policy),
             Command::Join(_) | Command::Leave(_) | Command::Replace(..) => {
                 return self.on_change(context, command);
@@ -147,6 +148,7 @@ impl TraceIndex {
             Command::Invoke(_)
             | Command::Seed(_)
             | Command::Fill(_)
+            | Command::Traffic(_)
             | Command::Set(_)
             | Command::Join(_)
             | Command::Leave(_)

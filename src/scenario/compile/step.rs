@@ -3,7 +3,7 @@
 use super::cluster;
 use super::network;
 use super::scope::Scope;
-use super::{expect, fault, manual, message, request};
+use super::{expect, fault, manual, message, request, traffic};
 use crate::dynamo::ids::NodeId;
 use crate::dynamo::policy::Policy;
 use crate::limits::RUN_US_MAX;
@@ -68,6 +68,7 @@ fn task(scope: &mut Scope<'_>, action: &Action, place: &Place<'_>) -> Option<Tas
         Action::Merge(merge) => return request::merge(scope, merge, place),
         Action::Seed(seed) => request::seed(scope, seed, place),
         Action::Fill(count) => request::fill(scope, *count, place)?,
+        Action::Traffic(shop) => traffic::traffic(scope, shop, place),
         Action::Crash(nodes) => Command::Crash(crashed(scope, nodes, place)),
         Action::Restart(nodes) => Command::Restart(restarted(scope, nodes, place)),
         Action::Pause(nodes) => Command::Pause(named(scope, nodes, place)),

@@ -11,6 +11,7 @@ use super::manual::{
 };
 use super::network::Conditions;
 use super::request::{Get, Merge, Put, Seed};
+use super::traffic::Shop;
 use crate::limits::KEYS_MAX;
 use crate::scenario::kinds::{self, FromJson};
 use crate::scenario::words::FieldName;
@@ -134,6 +135,8 @@ pub enum Action {
     Compact(Vec<String>),
     /// Stores this many carts on their replicas, named `cart:1`, `cart:2` and so on.
     Fill(#[schemars(range(min = 1, max = KEYS_MAX))] u32),
+    /// Opens the shop, which starts a steady stream of visits, or closes it (`false`).
+    Traffic(Shop),
 }
 
 /// When to stop running.

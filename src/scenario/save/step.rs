@@ -15,6 +15,7 @@ use crate::sim::command::{ClientOp, Command, Invocation, MergeRule, Seed, WriteC
 use crate::sim::faults::{LinkConditions, LinkEffect, LinkRule};
 use crate::sim::flight::{FlightId, Handling};
 use crate::sim::names::Names;
+use crate::sim::traffic::Traffic;
 use crate::time::SimDuration;
 use std::rc::Rc;
 
@@ -24,6 +25,9 @@ pub(super) fn action(names: &Names, command: &Command) -> Action {
         Command::Invoke(invocation) => write.invoke(invocation),
         Command::Seed(seed) => Action::Seed(Box::new(write.seed(seed))),
         Command::Fill(count) => Action::Fill(u32::from(*count)),
+        Command::Traffic(traffic) => {
+            Action::Traffic(traffic.map_or(format::Shop::Switch(false), shop))
+        }
         Command::Crash(nodes) => Action::Crash(write.nodes(nodes)),
         Command::Restart(nodes) => Action::Restart(write.nodes(nodes)),
         Command::Pause(nodes) => Action::Pause(write.nodes(nodes)),
@@ -230,4 +234,13 @@ impl Writer<'_> {
 
 fn texts(names: &[Rc<str>]) -> Vec<String> {
     names.iter().map(ToString::to_string).collect()
+}
+
+fn shop(traffic: Traffic) -> format::Shop {
+    format::Shop::Open(format::Traffic {
+        visits_per_second: Some(traffic.visits_per_second.into()),
+        keys: Some(traffic.keys.into()),
+        pause: Some(traffic.pause).filter(|pause| *pause > SimDuration::ZERO),
+        hot_percent: Some(traffic.hot_percent.into()).filter(|percent| *percent > 0),
+    })
 }

@@ -6,6 +6,7 @@ use crate::dynamo::quorum::level::Needed;
 use crate::sim::faults::{LinkConditions, LinkEffect, LinkRule};
 use crate::sim::flight::Handling;
 use crate::sim::setup::{Network, Probability};
+use crate::sim::traffic::Traffic;
 use std::fmt::{self, Display};
 
 impl Display for Command {
@@ -14,6 +15,8 @@ impl Display for Command {
             Self::Invoke(invocation) => invocation.fmt(formatter),
             Self::Seed(seed) => seed.fmt(formatter),
             Self::Fill(count) => write!(formatter, "fill {count}"),
+            Self::Traffic(None) => formatter.write_str("traffic off"),
+            Self::Traffic(Some(traffic)) => traffic.fmt(formatter),
             Self::Crash(nodes) => write!(formatter, "crash {}", List(nodes)),
             Self::Restart(nodes) => write!(formatter, "restart {}", List(nodes)),
             Self::Wipe(nodes, key) => {
@@ -67,6 +70,17 @@ impl Display for Command {
             Self::AntiEntropy(from, to) => write!(formatter, "anti_entropy {from} {to}"),
             Self::Compact(nodes) => write!(formatter, "compact {}", List(nodes)),
         }
+    }
+}
+
+impl Display for Traffic {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let Self { visits_per_second, keys, pause, hot_percent } = self;
+        let pause = pause.as_us();
+        write!(
+            formatter,
+            "traffic {visits_per_second}/s keys={keys} pause={pause}us hot={hot_percent}%"
+        )
     }
 }
 

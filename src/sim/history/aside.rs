@@ -23,7 +23,9 @@ impl History {
     /// Returns an empty run with the same setup.
     #[must_use]
     pub fn restarted(&self) -> Self {
-        Self::starting_from(Rc::clone(self.beginning()))
+        let mut run = Self::starting_from(Rc::clone(self.beginning()));
+        run.branches[0].trace = self.new_trace();
+        run
     }
 
     /// Returns an independent copy of the run up to the cursor.
@@ -41,6 +43,7 @@ impl History {
             bytes,
             max_bytes: self.max_bytes,
             max_steps: self.max_steps,
+            excerpt: None,
         }
     }
 

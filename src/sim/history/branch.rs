@@ -4,6 +4,7 @@ use super::checkpoints::{self, Checkpoints};
 use super::{BranchId, Cursor, Logged};
 use crate::sim::thin::RECENT_EVENTS;
 use crate::sim::trace::{Trace, TraceEvent, place};
+use crate::sim::traffic::Watch;
 use crate::sim::world::World;
 use crate::time::SimTime;
 use std::rc::Rc;
@@ -186,6 +187,22 @@ impl Branch {
         let mut world = Rc::clone(if is_nearer { here } else { nearest });
         self.replay(&mut world, &mut Trace::muted(), keep_going);
         world
+    }
+
+    /// Replays the one step after `world`.
+    pub fn step_again(&self, world: &mut Rc<World>) {
+        let steps = world.steps();
+        self.replay(world, &mut Trace::muted(), |world, _| world.steps() == steps);
+    }
+
+    /// Replays from before the watch's first visit to `until`, and returns the traffic's events that it picks.
+    pub fn replay_watching(&self, watch: Watch, until: SimTime) -> (Watch, Vec<TraceEvent>) {
+        let is_before =
+            |world: &World| world.shop().is_none_or(|it| it.begun() <= watch.first_visit);
+        let mut world = Rc::clone(&self.checkpoints.last_with(is_before).world);
+        let mut trace = Trace::muted().watching(Some(watch.clone()));
+        self.replay(&mut world, &mut trace, |_, next| next <= until);
+        (trace.watch().cloned().unwrap_or(watch), trace.events)
     }
 
     /// Returns the time of the step after `world`, or `None` at the edge.

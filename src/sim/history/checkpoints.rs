@@ -3,17 +3,22 @@
 
 use crate::limits::CHECKPOINT_STEPS;
 use crate::sim::trace::Summary;
+use crate::sim::traffic::Shop;
 use crate::sim::world::World;
 use std::rc::Rc;
 
 /// The most keys for which checkpoints are [`CHECKPOINT_STEPS`] apart.
 const DENSE_KEYS_MAX: u64 = 256;
 
+/// Under traffic, every checkpoint copies all stores. This is about two seconds at 50 visits a second.
+const TRAFFIC_STEPS: u64 = 2_048;
+
 /// Returns the steps between recent checkpoints, a power of two. Each checkpoint copies the stores of busy
 /// nodes, so the distance grows with the keys. Otherwise moving all keys would cost their number squared.
 pub(super) fn steps_between(world: &World) -> u64 {
     let keys = world.names().key_count() as u64;
-    CHECKPOINT_STEPS * keys.div_ceil(DENSE_KEYS_MAX).next_power_of_two()
+    let steps = CHECKPOINT_STEPS * keys.div_ceil(DENSE_KEYS_MAX).next_power_of_two();
+    if world.shop().is_some_and(Shop::is_busy) { steps.max(TRAFFIC_STEPS) } else { steps }
 }
 
 #[derive(Clone, Debug)]

@@ -22,6 +22,7 @@ impl World {
         if !matches!(command.as_ref(), Command::Invoke(_)) {
             self.report_connections(cause, trace);
         }
+        self.count_losses();
     }
 
     fn execute(&mut self, command: &Command, cause: u32, trace: &mut Trace) {
@@ -30,6 +31,7 @@ impl World {
             Command::Invoke(invocation) => self.invoke(invocation, cause, trace),
             Command::Seed(seed) => self.seed(seed),
             Command::Fill(_) => self.fill(&carts),
+            Command::Traffic(traffic) => self.set_traffic(*traffic, cause),
             Command::Crash(nodes) => self.for_each(nodes, cause, trace, Self::crash),
             Command::Restart(nodes) => self.for_each(nodes, cause, trace, Self::restart),
             Command::Pause(nodes) => self.for_each(nodes, cause, trace, Self::pause),

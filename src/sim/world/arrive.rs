@@ -6,6 +6,7 @@ use crate::dynamo::message::{ClientReply, Message};
 use crate::dynamo::node::Input;
 use crate::sim::flight::{Flight, Loss};
 use crate::sim::trace::{Trace, TraceKind};
+use crate::sim::traffic::is_shopper;
 use std::rc::Rc;
 
 impl World {
@@ -46,10 +47,14 @@ impl World {
     }
 
     fn answer(&mut self, client: ClientId, reply: &Rc<ClientReply>, cause: u32, trace: &mut Trace) {
-        let Some(state) = self.clients.get_mut(usize::from(client.0)) else { return };
-        let awaited = Rc::make_mut(state).take(reply);
+        let Some(state) = self.client_mut(client) else { return };
+        let asked = is_shopper(client).then(|| Some(state.pending.get(&reply.op)?.asked));
+        let awaited = state.take(reply);
         let kind = TraceKind::Answered(client, Rc::clone(reply), awaited);
-        self.record(Some(cause), kind, trace);
+        let cause = self.record(Some(cause), kind, trace);
+        if let Some(node) = asked.flatten().filter(|_| awaited) {
+            self.continue_visit((reply.op, node), Some(reply), cause, trace);
+        }
     }
 
     pub(super) fn lose(&mut self, flight: &Rc<Flight>, loss: Loss, trace: &mut Trace) {

@@ -7,27 +7,58 @@ use crate::dynamo::ids::{ClientId, Endpoint, Key, NodeId, OpId};
 use crate::dynamo::message::{ClientRequest, Envelope, Message, ReadsFirst, RequestBody};
 use crate::dynamo::node::{Input, Node, Timer};
 use crate::dynamo::policy::ClientRetry;
+use crate::dynamo::quorum::level::Needed;
 use crate::sim::client::{Client, Ended, OpKind, Pending};
 use crate::sim::command::{ClientOp, Invocation, MergeRule, WriteContext};
 use crate::sim::trace::{Connection, Trace, TraceKind};
+use crate::sim::traffic::is_shopper;
 use crate::time::{SimDuration, SimTime};
 use std::rc::Rc;
 
 impl World {
     pub(super) fn invoke(&mut self, invocation: &Invocation, cause: u32, trace: &mut Trace) {
         let Invocation { client, key, via, operation, needed } = invocation;
-        let (key, now) = (self.key(key), self.now);
-        let Some(state) = self.clients.get_mut(usize::from(client.0)) else { return };
-        let op = OpId(self.next_op);
+        let key = self.key(key);
+        let Some(state) = self.clients.get(usize::from(client.0)) else { return };
+        let (op, body) = (OpId(self.next_op), ask(operation, state, key, self.now));
         self.next_op += 1;
-        let (kind, mut ask) = ask(operation, state, key, now);
+        self.begin_request((op, *client, key, body), (*via, *needed), cause, trace);
+    }
+
+    /// Returns a named client, or the client that all shoppers share.
+    fn client(&self, client: ClientId) -> Option<&Client> {
+        match is_shopper(client) {
+            true => Some(&self.shop.as_ref()?.front),
+            false => self.clients.get(usize::from(client.0)).map(Rc::as_ref),
+        }
+    }
+
+    pub(super) fn client_mut(&mut self, client: ClientId) -> Option<&mut Client> {
+        match is_shopper(client) {
+            true => Some(&mut self.shop.as_mut()?.front),
+            false => self.clients.get_mut(usize::from(client.0)).map(Rc::make_mut),
+        }
+    }
+
+    pub(super) fn begin_request(
+        &mut self,
+        (op, client, key, mut ask): (OpId, ClientId, Key, RequestBody),
+        (via, needed): (Option<NodeId>, Needed),
+        cause: u32,
+        trace: &mut Trace,
+    ) {
+        let now = self.now;
+        let kind = match &ask {
+            RequestBody::Get { .. } => OpKind::Get,
+            RequestBody::Put { value, .. } if value.is_tombstone() => OpKind::Delete,
+            RequestBody::Put { .. } => OpKind::Put,
+        };
         let retries = self.cluster.policy.client_retry == ClientRetry::Silent;
         if let (RequestBody::Put { timestamp_us, .. }, true, None) = (&mut ask, retries, via) {
             // Otherwise two coordinators could give the same write different timestamps.
-            *timestamp_us = timestamp_us.or_else(|| Some(state.wall_clock_us(now)));
+            *timestamp_us = timestamp_us.or_else(|| Some(self.client(client)?.wall_clock_us(now)));
         }
-        let asked = via.or_else(|| self.pick(*client, kind, &[])).unwrap_or_default();
-        let (client, needed) = (*client, *needed);
+        let asked = via.or_else(|| self.pick(client, kind, &[])).unwrap_or_default();
         let (quorum, attempt, may_have_begun) = (None, 0, false);
         let request =
             ClientRequest { op, client, key, ask, needed, quorum, attempt, may_have_begun };
@@ -42,8 +73,8 @@ impl World {
             is_named: via.is_some(),
             has_sent: false,
         };
-        if let Some(state) = self.clients.get_mut(usize::from(client.0)) {
-            Rc::make_mut(state).pending.insert(op, pending);
+        if let Some(state) = self.client_mut(client) {
+            state.pending.insert(op, pending);
         }
         let cause = self.record(Some(cause), TraceKind::Invoked(request, asked), trace);
         self.ask(client, op, cause, trace);
@@ -58,14 +89,13 @@ impl World {
         }
         let nodes = u16::try_from(self.hosts.len()).unwrap_or(u16::MAX);
         let (view, now) = (Rc::clone(&self.cluster.view), self.now);
-        let state = Rc::make_mut(self.clients.get_mut(usize::from(client.0))?);
+        let state = self.client_mut(client)?;
         state.pick(kind, nodes, now, |node| view.serves(node) && !tried.contains(&node))
     }
 
     /// Sends a client's pending request to its chosen node.
     fn ask(&mut self, client: ClientId, op: OpId, cause: u32, trace: &mut Trace) {
-        let Some(state) = self.clients.get_mut(usize::from(client.0)) else { return };
-        let Some(pending) = state.pending.get(&op) else { return };
+        let Some(pending) = self.pending(client, op) else { return };
         let (request, to) = (Rc::clone(&pending.request), pending.asked);
         let from = Endpoint::Client(client);
         if !self.connects(from, to) {
@@ -74,8 +104,8 @@ impl World {
         let attempt = request.attempt;
         let message = Message::Request(request);
         self.send(Envelope { from, to: Endpoint::Node(to), message }, cause, trace);
-        if let Some(state) = self.clients.get_mut(usize::from(client.0))
-            && let Some(pending) = Rc::make_mut(state).pending.get_mut(&op)
+        if let Some(state) = self.client_mut(client)
+            && let Some(pending) = state.pending.get_mut(&op)
         {
             pending.has_sent = true;
         }
@@ -91,7 +121,7 @@ impl World {
     }
 
     pub(super) fn pending(&self, client: ClientId, op: OpId) -> Option<&Pending> {
-        self.clients.get(usize::from(client.0))?.pending.get(&op)
+        self.client(client)?.pending.get(&op)
     }
 
     /// Returns true if the client will retry on another node when it gets no reply.
@@ -201,15 +231,14 @@ impl World {
     fn ask_another(&mut self, client: ClientId, op: OpId, cause: u32, trace: &mut Trace) -> bool {
         let until = self.now + self.cluster.policy.request_timeout;
         let now = self.now;
-        let Some(state) = self.clients.get_mut(usize::from(client.0)) else { return false };
-        let state = Rc::make_mut(state);
+        let Some(state) = self.client_mut(client) else { return false };
         let Some(pending) = state.pending.get(&op) else { return false };
         let (kind, asked, mut tried) = (pending.kind, pending.asked, pending.tried.clone());
         state.failure_detector.suspect(asked, now, Some(until));
         tried.push(asked);
         let Some(next) = self.pick(client, kind, &tried) else { return false };
-        let Some(state) = self.clients.get_mut(usize::from(client.0)) else { return false };
-        let Some(pending) = Rc::make_mut(state).pending.get_mut(&op) else { return false };
+        let Some(state) = self.client_mut(client) else { return false };
+        let Some(pending) = state.pending.get_mut(&op) else { return false };
         let request = Rc::make_mut(&mut pending.request);
         request.attempt = request.attempt.saturating_add(1);
         request.may_have_begun = pending.has_sent;
@@ -230,36 +259,37 @@ impl World {
     ) {
         let now = self.now;
         let again = now + self.cluster.policy.request_timeout;
-        let Some(state) = self.clients.get_mut(usize::from(client.0)) else { return };
-        let state = Rc::make_mut(state);
+        let Some(state) = self.client_mut(client) else { return };
         let Some(pending) = state.pending.remove(&op) else { return };
         let outcome = pending.outcome_without_answer();
         state.failure_detector.suspect(pending.asked, now, Some(again));
         state.ended = Some(Ended { op, kind: pending.kind, key: pending.key, outcome });
-        self.record(Some(cause), TraceKind::GaveUp(client, op, outcome), trace);
+        let cause = self.record(Some(cause), TraceKind::GaveUp(client, op, outcome), trace);
+        if is_shopper(client) {
+            self.continue_visit((op, pending.asked), None, cause, trace);
+        }
     }
 }
 
 /// Builds the request body for a client operation.
-fn ask(operation: &ClientOp, client: &Client, key: Key, now: SimTime) -> (OpKind, RequestBody) {
+fn ask(operation: &ClientOp, client: &Client, key: Key, now: SimTime) -> RequestBody {
     match operation {
         ClientOp::Get { contact, cells } => {
-            (OpKind::Get, RequestBody::Get { contact: contact.clone(), cells: cells.clone() })
+            RequestBody::Get { contact: contact.clone(), cells: cells.clone() }
         }
         ClientOp::Put { value, context: named, timestamp_us, ttl } => {
             let context = match named {
                 WriteContext::Last => client.context(key.id),
                 WriteContext::Given(clock) => clock.clone(),
             };
-            let kind = if value.is_tombstone() { OpKind::Delete } else { OpKind::Put };
             let timestamp_us = timestamp_us.or_else(|| client.stamp_us(now));
             let knows_none = *named == WriteContext::Last && context.is_empty();
-            let reads_first = match kind == OpKind::Delete && knows_none {
+            let reads_first = match value.is_tombstone() && knows_none {
                 true => ReadsFirst::Yes,
                 false => ReadsFirst::No,
             };
             let (value, ttl) = (value.clone(), *ttl);
-            (kind, RequestBody::Put { value, context, timestamp_us, ttl, reads_first })
+            RequestBody::Put { value, context, timestamp_us, ttl, reads_first }
         }
         ClientOp::Merge(rule) => {
             let value = match rule {
@@ -268,7 +298,7 @@ fn ask(operation: &ClientOp, client: &Client, key: Key, now: SimTime) -> (OpKind
             };
             let context = client.context(key.id);
             let (timestamp_us, reads_first) = (client.stamp_us(now), ReadsFirst::No);
-            (OpKind::Put, RequestBody::Put { value, context, timestamp_us, ttl: None, reads_first })
+            RequestBody::Put { value, context, timestamp_us, ttl: None, reads_first }
         }
     }
 }

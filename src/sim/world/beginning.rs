@@ -1,14 +1,11 @@
-//! The initial state of nodes and clients.
+//! The initial state of a node.
 
 use super::{Health, Host};
-use crate::dynamo::failure_detector::Beliefs;
-use crate::dynamo::ids::{ClientId, NodeId};
+use crate::dynamo::ids::NodeId;
 use crate::dynamo::membership::MembershipView;
 use crate::dynamo::node::Node;
-use crate::sim::client::Client;
 use crate::sim::random::{Stream, StreamPurpose};
 use crate::time::SimTime;
-use std::collections::BTreeMap;
 use std::rc::Rc;
 
 impl Host {
@@ -33,17 +30,4 @@ impl Host {
             gossip_stream: Stream::new(seed, StreamPurpose::Gossip(id.0)),
         }
     }
-}
-
-pub(super) fn new_client(id: ClientId, seed: u64) -> Rc<Client> {
-    Rc::new(Client {
-        id,
-        pending: BTreeMap::new(),
-        held: BTreeMap::new(),
-        ended: None,
-        failure_detector: Beliefs::default(),
-        leader: None,
-        skew_us: 0,
-        stream: Stream::new(seed, StreamPurpose::Coordinators(id.0)),
-    })
 }

@@ -8,6 +8,7 @@ use crate::dynamo::version::Record;
 use crate::limits::KEYS_MAX;
 use crate::sim::command::{Command, Seed};
 use crate::sim::fill::{self, Filled};
+use crate::sim::traffic;
 use std::rc::Rc;
 
 impl World {
@@ -25,6 +26,9 @@ impl World {
         let is_new = |name: &Rc<str>| self.names.find_key(name).is_none();
         let new = match command {
             Command::Fill(count) => (1..=*count).map(fill::name).filter(is_new).count(),
+            Command::Traffic(Some(traffic)) => {
+                (1..=traffic.keys).map(traffic::cart_name).filter(is_new).count()
+            }
             Command::Invoke(asked) => usize::from(is_new(&asked.key)),
             _ => 0,
         };

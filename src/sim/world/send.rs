@@ -8,6 +8,7 @@ use crate::sim::faults::LinkEffect;
 use crate::sim::flight::{Flight, FlightId, Handling, Loss};
 use crate::sim::random::{Stream, StreamPurpose};
 use crate::sim::trace::{Trace, TraceKind};
+use crate::sim::traffic::{FIRST_SHOPPER, is_shopper};
 use crate::time::SimDuration;
 use std::rc::Rc;
 
@@ -97,12 +98,15 @@ impl World {
             Some(LinkEffect::Delay(longer)) => (*longer, false),
             effect => (SimDuration::ZERO, effect == Some(&LinkEffect::Drop)),
         };
-        let links = match from {
-            Endpoint::Node(node) => &mut self.hosts[usize::from(node.0)].links,
-            Endpoint::Client(client) => &mut self.client_links[usize::from(client.0)],
+        let links = match (from, &mut self.shop) {
+            (Endpoint::Node(node), _) => Rc::make_mut(&mut self.hosts[usize::from(node.0)].links),
+            (Endpoint::Client(client), Some(shop)) if is_shopper(client) => &mut shop.links,
+            (Endpoint::Client(client), _) => {
+                Rc::make_mut(&mut self.client_links[usize::from(client.0)])
+            }
         };
         let new_stream = || Stream::new(self.seed, StreamPurpose::Link(number(from), number(to)));
-        let stream = Rc::make_mut(links).entry(number(to)).or_insert_with(new_stream);
+        let stream = links.entry(number(to)).or_insert_with(new_stream);
         let travel = self.faults.conditions(from, to, kind, network);
         let after = travel.latency.draw(stream) + longer;
         let lost = travel.loss.draw(stream);
@@ -121,10 +125,10 @@ impl World {
     }
 }
 
-/// Returns a unique number for an endpoint: even for nodes, odd for clients.
+/// Returns a unique number for an endpoint: even for nodes, odd for clients. All shoppers share one.
 fn number(endpoint: Endpoint) -> u32 {
     match endpoint {
         Endpoint::Node(node) => u32::from(node.0) * 2,
-        Endpoint::Client(client) => u32::from(client.0) * 2 + 1,
+        Endpoint::Client(client) => u32::from(client.min(FIRST_SHOPPER).0) * 2 + 1,
     }
 }

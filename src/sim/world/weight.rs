@@ -2,6 +2,7 @@
 
 use super::{Event, Host, World};
 use crate::dynamo::node::{Gossip, Node};
+use crate::sim::traffic::Shop;
 use std::rc::Rc;
 
 /// Estimated size of a map or list entry: a number or two and a pointer. The data it points to is counted in
@@ -32,7 +33,7 @@ impl World {
                 here.pending.len() + here.held.len() + here.failure_detector.suspicions()
             })
             .sum::<usize>();
-        entries as u64 * ENTRY_BYTES
+        entries as u64 * ENTRY_BYTES + self.shop().map_or(0, Shop::bytes)
     }
 }
 

@@ -17,6 +17,8 @@ pub fn command_name(names: &Names, command: &Command, flight: Option<&Flight>) -
         Command::Invoke(invocation) => request(names, invocation),
         Command::Seed(seed) => format!("the initial value of {}", seed.key),
         Command::Fill(_) => "storing the carts".to_owned(),
+        Command::Traffic(Some(_)) => "the shop's traffic".to_owned(),
+        Command::Traffic(None) => "closing the shop".to_owned(),
         Command::Crash(of) => format!("{}'s crash", nodes(of)),
         Command::Restart(of) => format!("{}'s restart", nodes(of)),
         Command::Pause(of) => format!("{}'s pause", nodes(of)),

@@ -1,0 +1,69 @@
+//! The report's totals of the shop's visits.
+
+use crate::sim::traffic::{Percentiles, Shop, Totals};
+use serde::Serialize;
+
+/// Up to this second, the list has an entry for every second, so that it can be indexed.
+const LISTED_SECONDS_MAX: u64 = 86_400;
+
+#[derive(Debug, Serialize)]
+pub(super) struct TrafficReport {
+    #[serde(flatten)]
+    totals: TotalsReport,
+    seconds: Vec<SecondReport>,
+}
+
+#[derive(Debug, Serialize)]
+struct SecondReport {
+    second: u64,
+    #[serde(flatten)]
+    totals: TotalsReport,
+}
+
+#[derive(Debug, Serialize)]
+pub(crate) struct TotalsReport {
+    visits: u32,
+    saved: u32,
+    not_saved: u32,
+    reloads: u32,
+    stale: u32,
+    lost: u32,
+    put: Option<LatencyReport>,
+    get: Option<LatencyReport>,
+}
+
+#[derive(Debug, Serialize)]
+struct LatencyReport {
+    typical_us: u64,
+    p99_us: u64,
+}
+
+impl TotalsReport {
+    pub(crate) fn of(totals: &Totals) -> Self {
+        let latency = |it: Percentiles| LatencyReport {
+            typical_us: it.typical.as_us(),
+            p99_us: it.p99.as_us(),
+        };
+        let Totals { visits, saved, not_saved, reloads, stale, lost, .. } = *totals;
+        let (put, get) = (totals.put_latency().map(latency), totals.get_latency().map(latency));
+        Self { visits, saved, not_saved, reloads, stale, lost, put, get }
+    }
+}
+
+impl TrafficReport {
+    pub(super) fn of(shop: &Shop) -> Self {
+        let mut seconds: Vec<SecondReport> = Vec::new();
+        for second in shop.seconds() {
+            if second.number <= LISTED_SECONDS_MAX {
+                let empty =
+                    |second| SecondReport { second, totals: TotalsReport::of(&Totals::default()) };
+                seconds.extend((seconds.len() as u64..second.number).map(empty));
+            }
+            seconds.push(SecondReport {
+                second: second.number,
+                totals: TotalsReport::of(&second.totals),
+            });
+        }
+        Self { totals: TotalsReport::of(&shop.totals()), seconds }
+    }
+}

@@ -1,0 +1,91 @@
+//! Traffic: a steady stream of visits to a shop. In a visit, a shopper reads a cart, adds an item, saves the
+//! cart and reloads it, each time through any node.
+//!
+//! A run can't hold the events of thousands of visits, so they never enter its trace. The world counts them
+//! instead ([`Shop`]), and a replay recovers the events of one cart when someone asks ([`Watch`]).
+
+mod carts;
+mod shop;
+mod subject;
+mod totals;
+mod watch;
+
+pub(in crate::sim) use carts::has_item;
+pub(crate) use shop::{Closing, Shop, Trip};
+pub(in crate::sim) use shop::{Next, Request};
+pub(in crate::sim) use subject::Subject;
+pub(crate) use totals::{Fate, Percentiles, Sample, Second, Totals};
+pub(crate) use watch::Watch;
+
+use crate::dynamo::ids::{ClientId, OpId};
+use crate::limits::{CLIENTS_MAX, SHOPPERS_MAX, VISITS_MAX};
+use crate::time::SimDuration;
+use std::rc::Rc;
+
+/// The shop's settings.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Traffic {
+    pub visits_per_second: u16,
+    /// The number of carts, named `shop:1`, `shop:2` and so on.
+    pub keys: u16,
+    /// The time from a put's acknowledgment to the reload.
+    pub pause: SimDuration,
+    /// The share of all visits that goes to `shop:1`. With zero, it's a cart like any other.
+    pub hot_percent: u8,
+}
+
+impl Default for Traffic {
+    fn default() -> Self {
+        Self { visits_per_second: 50, keys: 300, pause: SimDuration::ZERO, hot_percent: 0 }
+    }
+}
+
+const PREFIX: &str = "shop:";
+
+/// Returns the name of the cart with this number, counted from 1.
+pub(crate) fn cart_name(cart: u16) -> Rc<str> {
+    Rc::from(format!("{PREFIX}{cart}"))
+}
+
+/// Returns the cart's number, if a shop can have a key of this name.
+pub(crate) fn cart_number(key: &str) -> Option<u16> {
+    key.strip_prefix(PREFIX).filter(|digits| !digits.starts_with(['0', '+']))?.parse().ok()
+}
+
+/// One of a visit's three requests.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Phase {
+    Read,
+    Save,
+    Reload,
+}
+
+/// Visits have their own range of operation IDs. That way a request keeps its ID in a fork, and the named
+/// clients' requests are numbered as they would be without traffic.
+const FIRST_OP: u32 = 1 << 31;
+const _: () = assert!(VISITS_MAX < FIRST_OP / 4);
+
+impl Phase {
+    pub(crate) fn op(self, visit: u32) -> OpId {
+        OpId(FIRST_OP + 4 * visit + self as u32)
+    }
+}
+
+/// Returns the visit that a request belongs to, counted from 0, unless a named client made the request.
+pub(crate) fn visit_of(op: OpId) -> Option<(u32, Phase)> {
+    let number = op.0.checked_sub(FIRST_OP)?;
+    let phase = [Phase::Read, Phase::Save, Phase::Reload].get(number as usize % 4)?;
+    Some((number / 4, *phase))
+}
+
+/// Shoppers take turns, so that each visit has its own client.
+pub(in crate::sim) const FIRST_SHOPPER: ClientId = ClientId(1 << 15);
+const _: () = assert!(CLIENTS_MAX < FIRST_SHOPPER.0 && SHOPPERS_MAX < FIRST_SHOPPER.0);
+
+fn shopper_of(visit: u32) -> ClientId {
+    ClientId(FIRST_SHOPPER.0 + (visit % u32::from(SHOPPERS_MAX)) as u16)
+}
+
+pub(crate) fn is_shopper(client: ClientId) -> bool {
+    client >= FIRST_SHOPPER
+}

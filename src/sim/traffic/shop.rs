@@ -1,0 +1,209 @@
+//! The shop's state: when the next visit begins, the visits under way, and the totals.
+
+mod observe;
+mod visit;
+
+pub(in crate::sim) use visit::{Next, Request};
+
+use super::carts::{self, Cart};
+use super::totals::Seconds;
+use super::{FIRST_SHOPPER, Fate, Phase, Second, Totals, Traffic};
+use crate::dynamo::ids::{Key, KeyId, NodeId};
+use crate::sim::client::Client;
+use crate::sim::random::{Stream, StreamPurpose};
+use crate::time::{SimDuration, SimTime};
+use observe::Observed;
+use std::collections::{BTreeMap, VecDeque};
+use std::rc::Rc;
+use visit::Visit;
+
+/// Estimated size of the copies that one checkpoint keeps alive for each cart.
+const CART_BYTES: u64 = 512;
+
+/// Why the shop stopped letting shoppers in.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Closing {
+    Command,
+    /// It had [`crate::limits::VISITS_MAX`] visits.
+    Visits,
+    /// [`crate::limits::SHOPPERS_MAX`] shoppers were waiting at once.
+    Shoppers,
+    /// More than [`crate::limits::BACKLOG_MAX`] hints and messages were waiting.
+    Backlog,
+}
+
+/// A request that ended recently. The stage draws it as a dot.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct Trip {
+    pub ended: SimTime,
+    /// The last node that the shopper asked.
+    pub node: NodeId,
+    pub key: Key,
+    pub phase: Phase,
+    /// `Saved` for any request that went well, and `NotSaved` for any that failed.
+    pub fate: Fate,
+}
+
+impl Trip {
+    /// How long the shop remembers a trip.
+    pub(crate) const KEPT: SimDuration = SimDuration::from_ms(1_200);
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Shop {
+    traffic: Traffic,
+    /// The time and trace event of the last command that opened the shop or changed its settings.
+    opened: (SimTime, u32),
+    closed: Option<(SimTime, Closing)>,
+    /// The visits scheduled since `opened`.
+    slots: u64,
+    begun: u32,
+    /// Decides when visits begin and which carts they take, and nothing else. So all settings get the same
+    /// visits.
+    stream: Stream,
+    /// Sends all shoppers' requests, like a load balancer: a node that fails one shopper is avoided by all.
+    pub(in crate::sim) front: Client,
+    pub(in crate::sim) links: BTreeMap<u32, Stream>,
+    visits: BTreeMap<u32, Visit>,
+    carts: Rc<Vec<Rc<Cart>>>,
+    /// Each key's place in `carts`, indexed by key ID.
+    places: Rc<Vec<Option<u16>>>,
+    items: Rc<[Rc<str>]>,
+    seconds: Seconds,
+    trips: VecDeque<Trip>,
+    observed: Observed,
+}
+
+impl Shop {
+    pub(in crate::sim) fn new(seed: u64) -> Self {
+        Self {
+            traffic: Traffic::default(),
+            opened: (SimTime::ZERO, 0),
+            closed: None,
+            slots: 0,
+            begun: 0,
+            stream: Stream::new(seed, StreamPurpose::Traffic),
+            front: Client::new(FIRST_SHOPPER, seed),
+            links: BTreeMap::new(),
+            visits: BTreeMap::new(),
+            carts: Rc::default(),
+            places: Rc::default(),
+            items: carts::item_names(),
+            seconds: Seconds::default(),
+            trips: VecDeque::new(),
+            observed: Observed::default(),
+        }
+    }
+
+    /// Returns the latest settings, also after the shop has closed.
+    pub(crate) fn traffic(&self) -> Traffic {
+        self.traffic
+    }
+
+    pub(crate) fn is_open(&self) -> bool {
+        self.closed.is_none()
+    }
+
+    pub(crate) fn closed(&self) -> Option<(SimTime, Closing)> {
+        self.closed
+    }
+
+    /// Returns true while the shop is open or a shopper is still inside.
+    pub(crate) fn is_busy(&self) -> bool {
+        self.is_open() || !self.visits.is_empty()
+    }
+
+    /// Returns the number of visits that have begun.
+    pub(crate) fn begun(&self) -> u32 {
+        self.begun
+    }
+
+    pub(crate) fn shoppers_inside(&self) -> usize {
+        self.visits.len()
+    }
+
+    /// Returns the seconds in which a visit began, in order.
+    pub(crate) fn seconds(&self) -> &[Rc<Second>] {
+        self.seconds.all()
+    }
+
+    pub(crate) fn totals(&self) -> Totals {
+        Totals::of(self.seconds())
+    }
+
+    /// Returns the recent trips, oldest first. Above 50 visits a second, they are a sample.
+    pub(crate) fn trips(&self) -> impl Iterator<Item = &Trip> {
+        self.trips.iter()
+    }
+
+    /// Returns the carts that shoppers visit under the latest settings.
+    pub(crate) fn carts(&self) -> impl Iterator<Item = Key> {
+        self.carts.iter().take(self.traffic.keys.into()).map(|cart| cart.key)
+    }
+
+    /// Returns true if shoppers use this key, or did.
+    pub(crate) fn has_key(&self, key: KeyId) -> bool {
+        self.place_of(key).is_some()
+    }
+
+    fn place_of(&self, key: KeyId) -> Option<usize> {
+        self.places.get(key.0 as usize).copied().flatten().map(usize::from)
+    }
+
+    fn cart_mut(&mut self, place: usize) -> &mut Cart {
+        Rc::make_mut(&mut Rc::make_mut(&mut self.carts)[place])
+    }
+
+    pub(in crate::sim) fn cart_count(&self) -> u16 {
+        self.carts.len() as u16
+    }
+
+    pub(in crate::sim) fn add_cart(&mut self, key: Key) {
+        let (place, id) = (self.cart_count(), key.id.0 as usize);
+        let places = Rc::make_mut(&mut self.places);
+        places.resize(places.len().max(id + 1), None);
+        places[id] = Some(place);
+        Rc::make_mut(&mut self.carts).push(Rc::new(Cart::new(key)));
+    }
+
+    /// Opens the shop, or changes its settings. `event` is the command's.
+    pub(in crate::sim) fn open(&mut self, traffic: Traffic, now: SimTime, event: u32) {
+        (self.traffic, self.opened, self.closed, self.slots) = (traffic, (now, event), None, 0);
+    }
+
+    pub(in crate::sim) fn close(&mut self, now: SimTime, why: Closing) {
+        self.closed.get_or_insert((now, why));
+    }
+
+    /// Returns the trace event of the command whose settings are in force, while the shop is open.
+    pub(in crate::sim) fn opening(&self) -> Option<u32> {
+        self.is_open().then_some(self.opened.1)
+    }
+
+    /// Draws the next visit's start. Each visit has a slot of equal length and begins anywhere in it.
+    pub(in crate::sim) fn draw_start(&mut self) -> SimTime {
+        let second = Second::LENGTH.as_us();
+        let offset = self.slots * second + self.stream.below(second);
+        self.slots += 1;
+        self.opened.0 + SimDuration::from_us(offset / u64::from(self.traffic.visits_per_second))
+    }
+
+    fn draw_cart(&mut self) -> usize {
+        let (keys, hot) = (u64::from(self.traffic.keys), u64::from(self.traffic.hot_percent));
+        let place = match hot > 0 && keys > 1 {
+            true if self.stream.below(100) < hot => 0,
+            true => 1 + self.stream.below(keys - 1),
+            false => self.stream.below(keys),
+        };
+        place as usize
+    }
+
+    /// Estimates the bytes that a checkpoint needs for the shop, and for copies that no trace accounts for.
+    pub(in crate::sim) fn bytes(&self) -> u64 {
+        let own = size_of::<Self>()
+            + size_of_val(self.seconds())
+            + self.visits.len() * size_of::<Visit>()
+            + self.trips.len() * size_of::<Trip>();
+        own as u64 + if self.is_busy() { self.carts.len() as u64 * CART_BYTES } else { 0 }
+    }
+}

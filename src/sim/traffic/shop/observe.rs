@@ -1,0 +1,161 @@
+//! What the shop learns from events before they are dropped: message counts, load and losses.
+
+use super::Shop;
+use crate::dynamo::ids::{Endpoint, Key, NodeId, OpId};
+use crate::dynamo::message::{Message, MessageKind};
+use crate::dynamo::note::{HintFate, Note};
+use crate::sim::trace::{TraceEvent, TraceKind};
+use crate::sim::traffic::{Fate, Sample, Second, Subject, visit_of};
+use crate::time::SimTime;
+use std::rc::Rc;
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) struct Observed {
+    /// Indexed by message kind.
+    sent: [u64; MessageKind::ALL.len()],
+    /// A hash of when and how each request ended. It stands in for the dropped events in the fingerprint.
+    digest: u64,
+    /// The traffic's last event that ran a node.
+    trigger: Option<u32>,
+    /// The messages that each node received in the second `load_second`, and in the one before.
+    load: [Vec<u32>; 2],
+    load_second: u64,
+    /// The places of the carts that may have lost an item in this step.
+    doubts: Vec<usize>,
+}
+
+impl Default for Observed {
+    fn default() -> Self {
+        let (load, load_second, doubts) = Default::default();
+        Self { sent: [0; _], digest: 0, trigger: None, load, load_second, doubts }
+    }
+}
+
+impl Observed {
+    pub fn digest(&mut self, now: SimTime, op: OpId, fate: Fate) {
+        for word in [now.as_us(), u64::from(op.0) << 2 | fate as u64] {
+            // One round of FxHash.
+            self.digest = (self.digest.rotate_left(5) ^ word).wrapping_mul(0x517c_c1b7_2722_0a95);
+        }
+    }
+
+    pub fn doubt(&mut self, cart: usize) {
+        self.doubts.push(cart);
+    }
+
+    fn count_load(&mut self, node: NodeId, now: SimTime) {
+        let second = Second::number_at(now);
+        for _ in 0..(second - self.load_second).min(2) {
+            self.load.swap(0, 1);
+            self.load[0].clear();
+        }
+        self.load_second = second;
+        let (counts, place) = (&mut self.load[0], usize::from(node.0));
+        if counts.len() <= place {
+            counts.resize(place + 1, 0);
+        }
+        counts[place] += 1;
+    }
+}
+
+impl Shop {
+    /// Returns the traffic's messages by kind.
+    pub(crate) fn sent(&self) -> impl Iterator<Item = (MessageKind, u64)> {
+        MessageKind::ALL.into_iter().zip(self.observed.sent).filter(|(_, count)| *count > 0)
+    }
+
+    pub(in crate::sim) fn digest(&self) -> u64 {
+        self.observed.digest
+    }
+
+    /// Returns the traffic's messages that each node received in the last whole second before `now`. Nodes at
+    /// the end are left out if they received none.
+    pub(crate) fn load(&self, now: SimTime) -> &[u32] {
+        match Second::number_at(now).saturating_sub(self.observed.load_second) {
+            0 => &self.observed.load[1],
+            1 => &self.observed.load[0],
+            _ => &[],
+        }
+    }
+
+    /// Returns true if the message belongs to the traffic.
+    pub(crate) fn owns(&self, message: &Message) -> bool {
+        self.is_own(Subject::of_message(message), None)
+    }
+
+    fn is_own(&self, subject: Subject, cause: Option<u32>) -> bool {
+        match subject {
+            Subject::Request(op) => visit_of(op).is_some(),
+            Subject::Key(key) => self.has_key(key),
+            Subject::Belief => cause.is_some() && cause == self.observed.trigger,
+            Subject::Cluster => false,
+        }
+    }
+
+    /// Takes note of the world's next event. Returns true if it belongs to the traffic.
+    pub(in crate::sim) fn observe(&mut self, event: &TraceEvent) -> bool {
+        let is_own = self.is_own(Subject::of(&event.kind), event.cause);
+        match &event.kind {
+            TraceKind::Noted(_, note) => self.observe_note(note),
+            TraceKind::Commanded(command) if command.may_destroy_copies() => self.doubt_all(),
+            _ if !is_own => {}
+            TraceKind::Sent(flight) => {
+                self.observed.sent[flight.envelope.message.kind() as usize] += 1;
+            }
+            TraceKind::Delivered(flight) => {
+                self.observed.trigger = Some(event.number);
+                if let Endpoint::Node(node) = flight.envelope.to {
+                    self.observed.count_load(node, event.at);
+                }
+            }
+            TraceKind::Fired(..) | TraceKind::NoConnection(_) => {
+                self.observed.trigger = Some(event.number);
+            }
+            _ => {}
+        }
+        is_own
+    }
+
+    fn observe_note(&mut self, note: &Note) {
+        match note {
+            Note::Stored { key, before: Some(before), record, .. } => {
+                let place = self.place_of(*key);
+                let doubt = place.filter(|it| self.cart_mut(*it).follow_store(before, record));
+                self.observed.doubts.extend(doubt);
+            }
+            Note::Hint { fate: HintFate::Kept | HintFate::Refused, .. } => {}
+            Note::Hint { key, .. } | Note::HintDelivered { key, .. } | Note::Forgot { key, .. } => {
+                self.observed.doubts.extend(self.place_of(*key));
+            }
+            Note::DiscardsLog { .. } | Note::Follows { .. } | Note::RingChanged { .. } => {
+                self.doubt_all();
+            }
+            _ => {}
+        }
+    }
+
+    fn doubt_all(&mut self) {
+        self.observed.doubts.extend(0..self.carts.len());
+    }
+
+    pub(in crate::sim) fn has_doubts(&self) -> bool {
+        !self.observed.doubts.is_empty()
+    }
+
+    /// Counts the saved items that went missing in this step. `is_held` says if any copy has an item.
+    pub(in crate::sim) fn count_losses(
+        &mut self,
+        now: SimTime,
+        is_held: impl Fn(Key, &Rc<str>) -> bool,
+    ) {
+        while let Some(place) = self.observed.doubts.pop() {
+            let cart = &self.carts[place];
+            let lost = cart.lost_visits(|item| is_held(cart.key, item));
+            if !lost.is_empty() {
+                for sample @ Sample { began, .. } in self.cart_mut(place).take_lost(now, &lost) {
+                    self.seconds.at(began).count(Fate::Lost, sample);
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,169 @@
+//! One visit, from its first read to its reload.
+
+use super::{Shop, Trip};
+use crate::dynamo::ids::{ClientId, Key, NodeId, OpId};
+use crate::dynamo::message::{ClientReply, Outcome, ReadsFirst, RequestBody};
+use crate::dynamo::version::Record;
+use crate::sim::traffic::carts::SavedPut;
+use crate::sim::traffic::{Fate, Phase, Sample, shopper_of, visit_of};
+use crate::time::{SimDuration, SimTime};
+use std::rc::Rc;
+
+/// The most visits a second whose requests become trips.
+const TRIPS_A_SECOND: u16 = 50;
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) struct Visit {
+    /// The place of its cart.
+    cart: usize,
+    key: Key,
+    began: SimTime,
+    /// When its current request began.
+    asked_at: SimTime,
+    /// The earliest visit that wrote something this one read or should have read.
+    first_visit: u32,
+    put: Option<SavedPut>,
+}
+
+impl Visit {
+    fn sample(&self, op: OpId, ended: SimTime) -> Sample {
+        Sample { op, key: self.key.id, first_visit: self.first_visit, began: self.began, ended }
+    }
+}
+
+/// A request for the world to send.
+pub(in crate::sim) struct Request {
+    pub op: OpId,
+    pub client: ClientId,
+    pub key: Key,
+    pub body: RequestBody,
+}
+
+impl Request {
+    fn get(visit: u32, phase: Phase, key: Key) -> Self {
+        let body = RequestBody::Get { contact: None, cells: None };
+        Self { op: phase.op(visit), client: shopper_of(visit), key, body }
+    }
+}
+
+/// What a shopper does after a request.
+pub(in crate::sim) enum Next {
+    Ask(Request),
+    /// Waits this long before the visit's reload.
+    Pause(u32, SimDuration),
+    Leave,
+}
+
+impl Shop {
+    /// Lets the next shopper in, and returns the first read.
+    pub(in crate::sim) fn begin_visit(&mut self, now: SimTime) -> Request {
+        let (number, cart) = (self.begun, self.draw_cart());
+        let (key, first_visit) = (self.carts[cart].key, self.carts[cart].last_saved);
+        self.begun += 1;
+        self.seconds.at(now).totals.visits += 1;
+        let first_visit = first_visit.unwrap_or(number);
+        self.visits
+            .insert(number, Visit { cart, key, began: now, asked_at: now, first_visit, put: None });
+        Request::get(number, Phase::Read, key)
+    }
+
+    pub(in crate::sim) fn reload(&mut self, number: u32, now: SimTime) -> Option<Request> {
+        let visit = self.visits.get_mut(&number)?;
+        visit.asked_at = now;
+        Some(Request::get(number, Phase::Reload, visit.key))
+    }
+
+    /// Takes the end of a request that went to `node`. `reply` is `None` if the shopper gave up.
+    pub(in crate::sim) fn end_request(
+        &mut self,
+        (op, node): (OpId, NodeId),
+        reply: Option<&ClientReply>,
+        now: SimTime,
+    ) -> Next {
+        let Some((number, phase)) = visit_of(op) else { return Next::Leave };
+        let Some(mut visit) = self.visits.remove(&number) else { return Next::Leave };
+        self.front.held.remove(&visit.key.id);
+        let (fate, next) = match reply.filter(|reply| reply.outcome == Outcome::Ok) {
+            Some(reply) => self.succeed(&mut visit, (number, phase), reply.record.as_deref(), now),
+            None => {
+                if phase == Phase::Save {
+                    self.cart_mut(visit.cart).end_put(number, false);
+                }
+                if phase != Phase::Reload {
+                    self.seconds.at(visit.began).count(Fate::NotSaved, visit.sample(op, now));
+                }
+                (Fate::NotSaved, Next::Leave)
+            }
+        };
+        self.observed.digest(now, op, fate);
+        self.remember(number, Trip { ended: now, node, key: visit.key, phase, fate });
+        if !matches!(next, Next::Leave) {
+            self.visits.insert(number, Visit { asked_at: now, ..visit });
+        }
+        next
+    }
+
+    fn succeed(
+        &mut self,
+        visit: &mut Visit,
+        (number, phase): (u32, Phase),
+        copy: Option<&Record>,
+        now: SimTime,
+    ) -> (Fate, Next) {
+        let versions = copy.into_iter().flat_map(|copy| &copy.siblings);
+        let writers = versions.filter_map(|version| Some(visit_of(version.origin)?.0));
+        visit.first_visit = writers.fold(visit.first_visit, u32::min);
+        let latency_us = u32::try_from(now.since(visit.asked_at).as_us()).unwrap_or(u32::MAX);
+        let (second, op) = (self.seconds.at(visit.began), phase.op(number));
+        match phase {
+            Phase::Read => {
+                second.totals.gets_us.push(latency_us);
+                (Fate::Saved, Next::Ask(self.save(visit, number, copy)))
+            }
+            Phase::Save => {
+                second.totals.puts_us.push(latency_us);
+                second.count(Fate::Saved, visit.sample(op, now));
+                visit.put = Some(SavedPut::new(number, visit.asked_at, copy));
+                self.cart_mut(visit.cart).end_put(number, true);
+                self.observed.doubt(visit.cart);
+                match self.traffic.pause {
+                    SimDuration::ZERO => {
+                        (Fate::Saved, Next::Ask(Request::get(number, Phase::Reload, visit.key)))
+                    }
+                    pause => (Fate::Saved, Next::Pause(number, pause)),
+                }
+            }
+            Phase::Reload => {
+                second.totals.gets_us.push(latency_us);
+                second.totals.reloads += 1;
+                if visit.put.as_ref().is_some_and(|put| put.is_missed_by(copy)) {
+                    second.count(Fate::Stale, visit.sample(op, now));
+                    return (Fate::Stale, Next::Leave);
+                }
+                (Fate::Saved, Next::Leave)
+            }
+        }
+    }
+
+    fn save(&mut self, visit: &Visit, number: u32, read: Option<&Record>) -> Request {
+        let (op, items) = (Phase::Save.op(number), Rc::clone(&self.items));
+        let sample = visit.sample(op, visit.began);
+        let body = RequestBody::Put {
+            value: self.cart_mut(visit.cart).change(number, read, &items, sample),
+            context: read.map(|copy| copy.clock.clone()).unwrap_or_default(),
+            timestamp_us: None,
+            ttl: None,
+            reads_first: ReadsFirst::No,
+        };
+        Request { op, client: shopper_of(number), key: visit.key, body }
+    }
+
+    fn remember(&mut self, visit: u32, trip: Trip) {
+        while self.trips.front().is_some_and(|old| old.ended + Trip::KEPT < trip.ended) {
+            self.trips.pop_front();
+        }
+        if visit.is_multiple_of(self.traffic.visits_per_second.div_ceil(TRIPS_A_SECOND).into()) {
+            self.trips.push_back(trip);
+        }
+    }
+}

@@ -1,0 +1,166 @@
+//! What became of the visits, counted by the second in which each began.
+
+use crate::dynamo::ids::{KeyId, OpId};
+use crate::time::{SimDuration, SimTime};
+use std::rc::Rc;
+
+/// What can become of a visit, from best to worst. A stale or lost visit also counts as saved.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Fate {
+    /// The put was acknowledged.
+    Saved,
+    /// The reload missed the put.
+    Stale,
+    /// The first read or the put failed.
+    NotSaved,
+    /// The put was acknowledged, and then its item vanished although no shopper had removed it.
+    Lost,
+}
+
+/// A request that shows one fate, with what a replay needs to know.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct Sample {
+    /// The request that failed, the stale reload, or the put that was saved or lost.
+    pub op: OpId,
+    pub key: KeyId,
+    /// The earliest visit to the cart that is part of the story.
+    pub first_visit: u32,
+    pub began: SimTime,
+    /// When the fate was decided.
+    pub ended: SimTime,
+}
+
+/// The visits of any period.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(crate) struct Totals {
+    /// Includes the visits that are still under way.
+    pub visits: u32,
+    pub saved: u32,
+    pub not_saved: u32,
+    /// The reloads that succeeded. Only those can be stale.
+    pub reloads: u32,
+    pub stale: u32,
+    pub lost: u32,
+    /// The latencies of the requests that succeeded, as their shoppers saw them, in microseconds.
+    pub(super) puts_us: Vec<u32>,
+    pub(super) gets_us: Vec<u32>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct Percentiles {
+    /// The median.
+    pub typical: SimDuration,
+    pub p99: SimDuration,
+}
+
+impl Totals {
+    pub(crate) fn of<'a>(seconds: impl IntoIterator<Item = &'a Rc<Second>>) -> Self {
+        let mut sum = Self::default();
+        for Second { totals, .. } in seconds.into_iter().map(Rc::as_ref) {
+            sum.visits += totals.visits;
+            sum.saved += totals.saved;
+            sum.not_saved += totals.not_saved;
+            sum.reloads += totals.reloads;
+            sum.stale += totals.stale;
+            sum.lost += totals.lost;
+            sum.puts_us.extend(&totals.puts_us);
+            sum.gets_us.extend(&totals.gets_us);
+        }
+        sum
+    }
+
+    pub(crate) fn put_latency(&self) -> Option<Percentiles> {
+        percentiles(&self.puts_us)
+    }
+
+    pub(crate) fn get_latency(&self) -> Option<Percentiles> {
+        percentiles(&self.gets_us)
+    }
+}
+
+/// Uses the nearest rank, so each figure is the latency of a real request.
+fn percentiles(latencies_us: &[u32]) -> Option<Percentiles> {
+    let mut sorted = latencies_us.to_vec();
+    sorted.sort_unstable();
+    let at = |percent: usize| {
+        let rank = (sorted.len() * percent).div_ceil(100);
+        Some(SimDuration::from_us(sorted[rank.checked_sub(1)?].into()))
+    };
+    Some(Percentiles { typical: at(50)?, p99: at(99)? })
+}
+
+/// The visits that began in one second of the run.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(crate) struct Second {
+    /// Whole seconds since the start of the run.
+    pub number: u64,
+    pub totals: Totals,
+    /// The first example of each fate.
+    samples: [Option<Sample>; 4],
+}
+
+impl Second {
+    pub(crate) const LENGTH: SimDuration = SimDuration::from_s(1);
+
+    pub(crate) fn number_at(time: SimTime) -> u64 {
+        time.as_us() / Self::LENGTH.as_us()
+    }
+
+    pub(crate) fn sample(&self, fate: Fate) -> Option<Sample> {
+        self.samples[fate as usize]
+    }
+
+    /// Returns the worst fate of any visit, unless no visit has one yet.
+    pub(crate) fn worst(&self) -> Option<Fate> {
+        let worst_first = [Fate::Lost, Fate::NotSaved, Fate::Stale, Fate::Saved];
+        worst_first.into_iter().find(|fate| self.sample(*fate).is_some())
+    }
+
+    pub(super) fn count(&mut self, fate: Fate, sample: Sample) {
+        *match fate {
+            Fate::Saved => &mut self.totals.saved,
+            Fate::Stale => &mut self.totals.stale,
+            Fate::NotSaved => &mut self.totals.not_saved,
+            Fate::Lost => &mut self.totals.lost,
+        } += 1;
+        self.samples[fate as usize].get_or_insert(sample);
+    }
+}
+
+/// The seconds in which a visit began, in order. Checkpoints share the ones that didn't change.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(super) struct Seconds(Rc<Vec<Rc<Second>>>);
+
+impl Seconds {
+    pub fn all(&self) -> &[Rc<Second>] {
+        &self.0
+    }
+
+    /// Returns the second that contains `time`. Visits begin in order, so a new one goes last.
+    pub fn at(&mut self, time: SimTime) -> &mut Second {
+        let (all, number) = (Rc::make_mut(&mut self.0), Second::number_at(time));
+        let place = match all.last().map(|last| last.number) {
+            Some(last) if last == number => all.len() - 1,
+            Some(last) if last > number => all.partition_point(|one| one.number < number),
+            _ => {
+                all.push(Rc::new(Second { number, ..Second::default() }));
+                all.len() - 1
+            }
+        };
+        Rc::make_mut(&mut all[place])
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn percentiles_use_the_nearest_rank() {
+        let of = |all: Vec<u32>| percentiles(&all).map(|it| (it.typical.as_us(), it.p99.as_us()));
+        assert_eq!(of(vec![]), None);
+        assert_eq!(of(vec![7]), Some((7, 7)));
+        assert_eq!(of(vec![50, 15, 40, 20, 35]), Some((35, 50)));
+        assert_eq!(of((1..=200).rev().collect()), Some((100, 198)));
+    }
+}

@@ -1,0 +1,50 @@
+//! Picks the traffic's events about one cart, so that a visit can be shown and explained like any request.
+
+use super::{Phase, Subject, visit_of};
+use crate::dynamo::ids::KeyId;
+use crate::dynamo::message::Message;
+use crate::sim::trace::{TraceEvent, TraceKind, find};
+use std::collections::BTreeSet;
+use std::rc::Rc;
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Watch {
+    pub key: KeyId,
+    pub first_visit: u32,
+    /// The cart's visits from `first_visit` on, as far as they are known. Most events name only a request.
+    visits: Rc<BTreeSet<u32>>,
+}
+
+impl Watch {
+    pub(crate) fn new(key: KeyId, first_visit: u32) -> Self {
+        Self { key, first_visit, visits: Rc::default() }
+    }
+
+    /// Returns true if the message is one of those watched.
+    pub(crate) fn covers(&self, message: &Message) -> bool {
+        self.is_about(Subject::of_message(message))
+    }
+
+    fn is_about(&self, subject: Subject) -> bool {
+        match subject {
+            Subject::Request(op) => visit_of(op).is_some_and(|it| self.visits.contains(&it.0)),
+            Subject::Key(key) => key == self.key,
+            Subject::Belief | Subject::Cluster => false,
+        }
+    }
+
+    /// Returns true if the traffic's next event should join the events `kept` so far.
+    pub(in crate::sim) fn takes(&mut self, event: &TraceEvent, kept: &[TraceEvent]) -> bool {
+        if let TraceKind::Invoked(request, _) = &event.kind
+            && let Some((visit, Phase::Read)) = visit_of(request.op)
+            && request.key.id == self.key
+            && visit >= self.first_visit
+        {
+            Rc::make_mut(&mut self.visits).insert(visit);
+        }
+        match Subject::of(&event.kind) {
+            Subject::Belief => event.cause.is_some_and(|cause| find(kept, cause).is_some()),
+            subject => self.is_about(subject),
+        }
+    }
+}

@@ -1,0 +1,33 @@
+//! The copies of a key that the cluster could still recover.
+
+use super::{Health, Host, World};
+use crate::dynamo::ids::KeyId;
+use crate::dynamo::quorum::plan::Replica;
+use crate::dynamo::version::Record;
+use crate::time::SimTime;
+use std::rc::Rc;
+
+impl World {
+    /// Returns the key's copies and hints on nodes that are up or may restart, the nodes' own copies first.
+    /// A hint counts until it expires, since it can still be delivered.
+    pub(crate) fn surviving_copies(
+        &self,
+        key: KeyId,
+        at: SimTime,
+    ) -> impl Iterator<Item = &Rc<Record>> {
+        let nodes = || self.hosts.iter().filter(|host| !self.is_gone(host)).map(|host| &host.node);
+        let own = nodes().filter_map(move |node| node.store().get(key, Replica::own(node.id())));
+        let hinted = nodes().flat_map(|node| node.store().hinted());
+        let hinted = hinted.filter(move |(_, of, _)| *of == key).map(|(.., copy)| copy);
+        let hints = nodes().flat_map(move |node| self.valid_hints(node, at));
+        own.chain(hinted).chain(hints.filter(move |it| it.key.id == key).map(|it| &it.record))
+    }
+
+    /// Returns true if the node is down and has left or is leaving, so its data is unrecoverable. A running
+    /// node can still hand data over, and a crashed member may restart.
+    fn is_gone(&self, host: &Host) -> bool {
+        let (view, node) = (&self.cluster.view, host.node.id());
+        let is_leaving = || view.change.as_ref().is_some_and(|it| it.leaves.contains(&node));
+        host.health == Health::Down && (view.members.binary_search(&node).is_err() || is_leaving())
+    }
+}

@@ -1,0 +1,97 @@
+//! Runs the shop: begins visits, sends the shoppers' requests, and closes at a limit.
+
+use super::{Event, World};
+use crate::dynamo::ids::{NodeId, OpId};
+use crate::dynamo::message::ClientReply;
+use crate::dynamo::quorum::level::Needed;
+use crate::limits::{BACKLOG_MAX, KEYS_MAX, SHOPPERS_MAX, VISITS_MAX};
+use crate::sim::trace::Trace;
+use crate::sim::traffic::{self, Closing, Next, Request, Shop, Traffic};
+use std::rc::Rc;
+
+impl World {
+    /// Returns the shop, if it was ever open.
+    pub(crate) fn shop(&self) -> Option<&Shop> {
+        self.shop.as_deref()
+    }
+
+    pub(super) fn set_traffic(&mut self, traffic: Option<Traffic>, cause: u32) {
+        let is_possible =
+            |it: &Traffic| it.visits_per_second > 0 && it.keys > 0 && !self.is_by_hand();
+        let Some(mut traffic) = traffic.filter(is_possible) else {
+            return self.shop.iter_mut().for_each(|shop| shop.close(self.now, Closing::Command));
+        };
+        traffic.keys = traffic.keys.min(KEYS_MAX as u16);
+        let mut shop = self.shop.take().unwrap_or_else(|| {
+            Rc::make_mut(&mut self.names).add_shoppers();
+            Box::new(Shop::new(self.seed))
+        });
+        for cart in shop.cart_count()..traffic.keys {
+            shop.add_cart(self.key(&traffic::cart_name(cart + 1)));
+        }
+        shop.open(traffic, self.now, cause);
+        self.queue.insert(shop.draw_start(), Event::Visit { opening: cause });
+        self.shop = Some(shop);
+    }
+
+    pub(super) fn begin_visit(&mut self, opening: u32, trace: &mut Trace) {
+        let limit = self.shop_limit();
+        let Some(shop) = &mut self.shop else { return };
+        if let Some(limit) = limit {
+            return shop.close(self.now, limit);
+        }
+        let request = shop.begin_visit(self.now);
+        self.queue.insert(shop.draw_start(), Event::Visit { opening });
+        self.ask_for_shopper(request, opening, trace);
+    }
+
+    fn shop_limit(&self) -> Option<Closing> {
+        let shop = self.shop()?;
+        let waiting = self.hosts.iter().map(|it| it.backlog.len() + it.node.store().hints().len());
+        if shop.begun() >= VISITS_MAX {
+            Some(Closing::Visits)
+        } else if shop.shoppers_inside() >= SHOPPERS_MAX.into() {
+            Some(Closing::Shoppers)
+        } else {
+            (self.held.len() + waiting.sum::<usize>() > BACKLOG_MAX).then_some(Closing::Backlog)
+        }
+    }
+
+    /// Continues a visit after its request to `node` has ended.
+    pub(super) fn continue_visit(
+        &mut self,
+        request: (OpId, NodeId),
+        reply: Option<&ClientReply>,
+        cause: u32,
+        trace: &mut Trace,
+    ) {
+        let Some(shop) = &mut self.shop else { return };
+        match shop.end_request(request, reply, self.now) {
+            Next::Ask(request) => self.ask_for_shopper(request, cause, trace),
+            Next::Pause(visit, pause) => {
+                self.schedule(pause, Event::Reload { visit, event: cause })
+            }
+            Next::Leave => {}
+        }
+    }
+
+    pub(super) fn reload(&mut self, visit: u32, cause: u32, trace: &mut Trace) {
+        if let Some(request) = self.shop.as_mut().and_then(|shop| shop.reload(visit, self.now)) {
+            self.ask_for_shopper(request, cause, trace);
+        }
+    }
+
+    fn ask_for_shopper(&mut self, request: Request, cause: u32, trace: &mut Trace) {
+        let Request { op, client, key, body } = request;
+        self.begin_request((op, client, key, body), (None, Needed::default()), cause, trace);
+    }
+
+    /// Ends a step by counting the saved items that went missing in it.
+    pub(super) fn count_losses(&mut self) {
+        let Some(mut shop) = self.shop.take_if(|shop| shop.has_doubts()) else { return };
+        shop.count_losses(self.now, |key, item| {
+            self.surviving_copies(key.id, self.now).any(|copy| traffic::has_item(copy, item))
+        });
+        self.shop = Some(shop);
+    }
+}
