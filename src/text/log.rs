@@ -19,6 +19,7 @@ mod notices;
 mod path;
 mod reasons;
 mod results;
+mod shop;
 mod shortfall;
 
 pub use actions::*;
@@ -40,6 +41,7 @@ pub use notices::*;
 pub use path::*;
 pub use reasons::*;
 pub(crate) use results::*;
+pub(crate) use shop::*;
 pub use shortfall::*;
 
 use crate::dynamo::message::MessageKind;
