@@ -26,6 +26,7 @@ mod tests;
 mod time_travel;
 mod update;
 pub mod verdicts;
+mod visit;
 
 pub use crate::scenario::format::MoveWord;
 pub use drafts::Draft;
@@ -41,7 +42,7 @@ pub use model::{Model, PageView, Playhead};
 pub use msg::{
     BranchMsg, BrowserFailure, ClientMsg, ClusterMsg, FileMsg, FirstMinuteMsg, LessonMsg,
     MergeChoice, MessageMsg, Msg, PracticeMsg, RecordField, RecordMsg, ShopMsg, TimeMsg, ViewMsg,
-    WhyMsg, WindowMove,
+    VisitMsg, WhyMsg, WindowMove,
 };
 pub use own_ring::OwnRingCard;
 pub use playback::{Playback, Speed};

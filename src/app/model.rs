@@ -11,6 +11,7 @@ use crate::app::state::put::WaitingPut;
 use crate::app::state::run::{Opening, PendingRead, ReplacedRun, Shelved, Undone};
 use crate::app::state::timeline::TimelineState;
 use crate::app::state::why::Why;
+use crate::app::visit::Visit;
 use crate::check::findings::Findings;
 use crate::dynamo::ids::NodeId;
 use crate::dynamo::policy::Policy;
@@ -38,6 +39,7 @@ pub struct Model {
     pub(super) panel: Panel,
     pub(super) ring_form: RingForm,
     pub(super) why: Option<Box<Why>>,
+    pub(super) visit: Option<Box<Visit>>,
     pub(super) lecture: Option<Lecture>,
     pub(super) drafts: Vec<Rc<Draft>>,
     /// Overrides the draft's coordinator for the current request.
@@ -109,6 +111,7 @@ impl Model {
             ring_form: RingForm::default(),
             lecture: None,
             why: None,
+            visit: None,
             drafts: Vec::new(),
             coordinator_override: None,
             waiting_put: None,

@@ -3,10 +3,12 @@
 
 mod shop;
 mod view;
+mod visit;
 mod why;
 
 pub use shop::ShopMsg;
 pub use view::{ViewMsg, WindowMove};
+pub use visit::VisitMsg;
 pub use why::WhyMsg;
 
 use super::{ClusterDraft, LessonFile, PutAnswer, Tab};
@@ -33,6 +35,7 @@ pub enum Msg {
     Lesson(LessonMsg),
     FirstMinute(FirstMinuteMsg),
     Why(WhyMsg),
+    Visit(VisitMsg),
     Shop(ShopMsg),
 }
 

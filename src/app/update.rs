@@ -37,11 +37,14 @@ fn take(model: &mut Model, msg: Msg) -> Vec<Request> {
             )
     );
     model.why.take_if(|_| moves_on);
+    if moves_on && !matches!(msg, Msg::View(_)) {
+        model.return_from_visit();
+    }
     model.waiting_put.take_if(|_| outdates_choice(&msg));
     // Fast path: frames are frequent and usually change nothing while paused.
     if let Msg::Time(TimeMsg::Frame(passed_us)) = msg {
         let before = model.time;
-        if model.frame(passed_us) {
+        if model.move_in_visit(TimeMsg::Frame(passed_us)) || model.frame(passed_us) {
             model.follow_lecture();
             model.turn_page(Some(before));
             model.follow_lesson();
@@ -60,6 +63,7 @@ fn take(model: &mut Model, msg: Msg) -> Vec<Request> {
         || matches!(msg, Msg::Branch(_) | Msg::View(ViewMsg::ShowView(_)));
     let mut requests = Vec::new();
     match msg {
+        Msg::Time(msg) if model.move_in_visit(msg) => {}
         Msg::Time(msg) => move_playhead(model, msg),
         Msg::Client(client, msg) => remember_if(model, |model| act_as_client(model, client, msg)),
         Msg::Cluster(msg) => remember_if(model, |model| change_cluster(model, msg)),
@@ -67,6 +71,7 @@ fn take(model: &mut Model, msg: Msg) -> Vec<Request> {
         Msg::Branch(msg) => remember_if(model, |model| change_branches(model, &msg)),
         Msg::View(msg) => look(model, msg),
         Msg::Why(msg) => model.update_why(msg),
+        Msg::Visit(msg) => model.update_visit(msg),
         Msg::Shop(msg) => remember_if(model, |model| model.run_shop(msg)),
         Msg::FirstMinute(msg) => model.update_first_minute(msg),
         Msg::File(msg) => requests = open_or_save(model, msg),
@@ -80,6 +85,7 @@ fn take(model: &mut Model, msg: Msg) -> Vec<Request> {
     if ends_preview {
         model.end_preview();
     }
+    model.follow_visit();
     model.deselect_undone_message();
     model.follow_lecture();
     model.follow_first_minute();

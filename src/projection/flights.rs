@@ -77,7 +77,7 @@ impl Preparing<'_> {
     #[must_use]
     pub fn all(&self, history: &History, selection: &Selection) -> Vec<Prepared> {
         let world = history.world();
-        let is_shown = |flight: &&Rc<sim::Flight>| is_shown(flight, selection);
+        let is_shown = |flight: &&Rc<sim::Flight>| is_shown(flight, history, selection);
         let one = |flight: &Rc<sim::Flight>, status: FlightStatus| {
             let is_doomed = world.loss_ahead(flight).is_some();
             self.one(flight, if is_doomed { FlightStatus::Doomed } else { status })
@@ -180,7 +180,7 @@ impl Preparing<'_> {
             .rev()
             .take_while(|(_, at)| *at + CROSS > time)
             .filter_map(|(event, at)| match &find(trace, *event)?.kind {
-                TraceKind::Lost(flight, _) if is_shown(flight, selection) => {
+                TraceKind::Lost(flight, _) if is_shown(flight, history, selection) => {
                     Some((self.one(flight, FlightStatus::Lost), *at))
                 }
                 _ => None,
@@ -189,8 +189,9 @@ impl Preparing<'_> {
     }
 }
 
-fn is_shown(flight: &sim::Flight, selection: &Selection) -> bool {
-    (selection.show_background || !is_background(flight))
+fn is_shown(flight: &sim::Flight, history: &History, selection: &Selection) -> bool {
+    history.shows(&flight.envelope.message)
+        && (selection.show_background || !is_background(flight))
         && selection.hidden != Some(role(&flight.envelope.message))
 }
 

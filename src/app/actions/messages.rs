@@ -124,7 +124,9 @@ impl Model {
 
     /// Returns true if the message is drawn. Background traffic is hidden by default.
     pub(in crate::app) fn shows(&self, flight: &Flight) -> bool {
-        self.selection.show_background || !flight.envelope.message.kind().is_background()
+        let message = &flight.envelope.message;
+        self.history.shows(message)
+            && (self.selection.show_background || !message.kind().is_background())
     }
 
     /// Returns true if nothing will move until the user delivers a message.

@@ -13,6 +13,7 @@ use std::mem::swap;
 impl Model {
     /// Swaps the current run with `shelf` and pauses.
     pub(in crate::app) fn exchange(&mut self, shelf: &mut Shelved) {
+        self.return_from_visit();
         swap(&mut self.opening, &mut shelf.opening);
         swap(&mut self.header, &mut shelf.header);
         swap(&mut self.history, &mut shelf.history);

@@ -10,9 +10,9 @@ use crate::text::log;
 use crate::time::{SimDuration, SimTime};
 
 /// Caps the time between frames so that playback doesn't jump after the tab was in the background.
-const GAP_US_MAX: u64 = 100_000;
+pub(in crate::app) const GAP_US_MAX: u64 = 100_000;
 /// The speed multiplier while no messages are in flight.
-const WAITING: u64 = 20;
+pub(in crate::app) const WAITING: u64 = 20;
 /// Twice the default speed, so that the first minute fits in a minute.
 const FIRST_MINUTE: Speed = Speed(Speed::COMMON.0 + 1);
 /// The maximum number of steps per frame.

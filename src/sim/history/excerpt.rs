@@ -1,8 +1,10 @@
 //! Recovers the events of a visit, which the trace doesn't hold, by replaying them from a checkpoint.
 
 use super::{BranchId, Cursor, History};
+use crate::dynamo::message::Message;
 use crate::sim::trace::{Trace, TraceEvent};
 use crate::sim::traffic::{Sample, Watch};
+use crate::time::SimTime;
 
 /// A branch's trace together with the traffic's events about one cart.
 #[derive(Debug)]
@@ -10,6 +12,8 @@ pub(super) struct Excerpt {
     /// The branch and its edge. The excerpt ends when either changes.
     of: (BranchId, Cursor),
     watch: Watch,
+    /// The time in which no event about the cart is missing.
+    span: (SimTime, SimTime),
     pub events: Vec<TraceEvent>,
 }
 
@@ -20,9 +24,10 @@ impl History {
         let until = sample.ended + self.edge_world().cluster().policy.request_timeout;
         let watch = Watch::new(sample.key, sample.first_visit);
         let (watch, mut events) = self.branch().replay_watching(watch, until);
+        let span = (events.first().map_or(sample.began, |event| event.at), until);
         events.extend_from_slice(self.branch().trace.events());
         events.sort_unstable_by_key(|event| event.number);
-        self.excerpt = Some(Excerpt { of: (self.current(), self.edge()), watch, events });
+        self.excerpt = Some(Excerpt { of: (self.current(), self.edge()), watch, span, events });
     }
 
     pub(crate) fn unwatch(&mut self) {
@@ -35,6 +40,17 @@ impl History {
             Some(excerpt) => Some(&excerpt.watch),
             None => self.branch().trace.watch(),
         }
+    }
+
+    /// Returns true if a visit is watched, and the trace has its cart's events around `time`.
+    pub(crate) fn is_in_excerpt(&self, time: SimTime) -> bool {
+        self.excerpt().is_some_and(|excerpt| (excerpt.span.0..=excerpt.span.1).contains(&time))
+    }
+
+    /// Returns false for a message of the traffic, unless it is watched.
+    pub(crate) fn shows(&self, message: &Message) -> bool {
+        self.here.shop().is_none_or(|shop| !shop.owns(message))
+            || self.watched().is_some_and(|watch| watch.covers(message))
     }
 
     /// Returns an empty trace that records the same kinds of events as this run's, for a fork.

@@ -25,6 +25,11 @@ impl Watch {
         self.is_about(Subject::of_message(message))
     }
 
+    /// Returns true if the event is a command, or part of the cart's story.
+    pub(crate) fn is_step(&self, event: &TraceEvent) -> bool {
+        matches!(event.kind, TraceKind::Commanded(_)) || self.is_about(Subject::of(&event.kind))
+    }
+
     fn is_about(&self, subject: Subject) -> bool {
         match subject {
             Subject::Request(op) => visit_of(op).is_some_and(|it| self.visits.contains(&it.0)),

@@ -1,0 +1,17 @@
+//! Messages about going back to one of the shop's visits.
+
+use super::Msg;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum VisitMsg {
+    /// Replays a visit that began in this second of the run, one with the second's worst fate.
+    Watch(u64),
+    /// Returns to where the user was before watching.
+    Leave,
+}
+
+impl From<VisitMsg> for Msg {
+    fn from(msg: VisitMsg) -> Self {
+        Self::Visit(msg)
+    }
+}

@@ -1,0 +1,188 @@
+//! Goes back to one of the shop's visits, plays it alone in slow motion, and returns.
+
+mod story;
+
+use crate::app::model::Model;
+use crate::app::time_travel::play::{GAP_US_MAX, WAITING};
+use crate::app::{PageView, Playback, Speed, TimeMsg, VisitMsg};
+use crate::projection::TimeWindow;
+use crate::sim::history::{Cursor, History};
+use crate::sim::trace::TraceEvent;
+use crate::time::{SimDuration, SimTime};
+use std::rc::Rc;
+use story::Story;
+
+/// The visit being watched.
+#[derive(Debug)]
+pub(super) struct Visit {
+    story: Story,
+    before: Before,
+}
+
+/// Where the user was, and what watching changed.
+#[derive(Debug)]
+struct Before {
+    cursor: Cursor,
+    time: SimTime,
+    was_playing: bool,
+    speed: Speed,
+    key: Rc<str>,
+    request: Option<u32>,
+    window: TimeWindow,
+}
+
+impl Model {
+    pub(super) fn update_visit(&mut self, msg: VisitMsg) {
+        match msg {
+            VisitMsg::Watch(second) => _ = self.watch_visit(second),
+            VisitMsg::Leave => self.return_from_visit(),
+        }
+    }
+
+    fn watch_visit(&mut self, number: u64) -> Option<()> {
+        let seconds = self.history.edge_world().shop()?.seconds();
+        let second = seconds.iter().find(|second| second.number == number)?;
+        let fate = second.worst()?;
+        let sample = second.sample(fate)?;
+        self.return_from_visit();
+        self.history.watch(sample);
+        let Some(story) = Story::of(fate, sample, self.history.whole_trace()) else {
+            self.history.unwatch();
+            return None;
+        };
+        let before = Before {
+            cursor: self.history.cursor(),
+            time: self.time,
+            was_playing: self.playback != Playback::Paused,
+            speed: self.speed,
+            key: Rc::clone(&self.selection.key),
+            request: self.selection.request,
+            window: self.timeline.window_before.unwrap_or(self.selection.window),
+        };
+        self.clear_caches();
+        self.seek_to_event(story.first_event);
+        let selection = &mut self.selection;
+        selection.key = Rc::clone(self.history.world().names().key(sample.key));
+        selection.window = TimeWindow::Around(self.time, sample.ended);
+        (selection.node, selection.message) = (None, None);
+        selection.compared.clear();
+        if selection.view == PageView::Keys {
+            selection.view = PageView::Ring;
+        }
+        selection.request = Some(story.request_at(&self.history).0);
+        (self.speed, self.playback) = (Speed::COMMON, Playback::Playing);
+        self.visit = Some(Box::new(Visit { story, before }));
+        Some(())
+    }
+
+    pub(super) fn return_from_visit(&mut self) {
+        let Some(before) = self.end_visit() else { return };
+        self.pause();
+        self.history.seek(before.cursor);
+        self.time = before.time;
+        if before.was_playing {
+            self.playback = self.following();
+        }
+    }
+
+    /// Stops watching, and leaves the playhead where it is.
+    pub(super) fn stop_watching(&mut self) {
+        self.end_visit();
+    }
+
+    fn end_visit(&mut self) -> Option<Before> {
+        let Visit { story, before } = *self.visit.take()?;
+        self.history.unwatch();
+        let selection = &mut self.selection;
+        // A client's request may have just chosen another key.
+        if selection.key == *self.history.edge_world().names().key(story.sample.key) {
+            (selection.key, selection.request) = (Rc::clone(&before.key), before.request);
+        }
+        (selection.window, selection.message) = (before.window, None);
+        selection.compared.clear();
+        self.speed = before.speed;
+        self.clear_caches();
+        Some(before)
+    }
+
+    /// Stops watching once the run has changed, or the playhead has left the part that was replayed.
+    pub(super) fn follow_visit(&mut self) {
+        let Some(visit) = &self.visit else { return };
+        let plays_on = self.playback != Playback::Paused && self.time > visit.story.sample.ended;
+        if plays_on || self.waits_until.is_some() || !self.history.is_in_excerpt(self.time) {
+            self.stop_watching();
+        }
+    }
+
+    /// Moves the playhead through a watched visit, past the hidden steps of all others. Returns false if the
+    /// message needs no special care.
+    pub(super) fn move_in_visit(&mut self, msg: TimeMsg) -> bool {
+        let Some(story) = self.visit.as_ref().map(|visit| visit.story) else { return false };
+        let is_playing = self.playback != Playback::Paused;
+        let (request, next) = (story.request_at(&self.history), self.next_shown());
+        let next_at = next.map_or(story.sample.ended, |event| event.at);
+        match msg {
+            TimeMsg::Frame(passed_us) if is_playing => {
+                let us = passed_us.min(GAP_US_MAX) * self.speed.us_a_second() / 1_000_000;
+                let after = |pace| self.time + SimDuration::from_us(us * pace);
+                let to = match story.is_waiting(&self.history) {
+                    true => after(WAITING).min(next_at).max(after(1)),
+                    false => after(1),
+                };
+                self.play_visit_to(story, to);
+            }
+            TimeMsg::Tick if is_playing => self.play_visit_to(story, next_at),
+            TimeMsg::StepForward => match next.map(|event| event.number) {
+                Some(event) => self.seek_to_event(event),
+                None => self.stop_watching(),
+            },
+            TimeMsg::Play | TimeMsg::TogglePlay if !is_playing => {
+                if self.time >= story.sample.ended {
+                    self.stop_watching();
+                }
+                self.play();
+            }
+            TimeMsg::StepBack => self.step_back_in_visit(),
+            _ => return false,
+        }
+        let now = story.request_at(&self.history);
+        if now != request && self.visit.is_some() {
+            self.selection.request = Some(now.0);
+        }
+        true
+    }
+
+    fn next_shown(&self) -> Option<&TraceEvent> {
+        let future = &self.history.whole_trace()[self.history.trace().len()..];
+        future.iter().find(|event| is_step(&self.history, event))
+    }
+
+    fn step_back_in_visit(&mut self) {
+        let mut past = self.history.trace().iter().rev();
+        let last = past.find(|event| event.at < self.time && is_step(&self.history, event));
+        match last.map(|event| event.number) {
+            Some(event) => self.seek_to_event(event),
+            None => self.step_back(),
+        }
+    }
+
+    fn play_visit_to(&mut self, story: Story, to: SimTime) {
+        self.time = to.min(story.sample.ended);
+        if let Some((_, resumes)) = story.gap.filter(|gap| (gap.0..gap.1).contains(&self.time)) {
+            self.time = resumes;
+            self.history.seek_time(resumes);
+        }
+        // Simulating a new step would end the excerpt.
+        while !self.history.is_at_edge() && self.history.next_at() <= Some(self.time) {
+            self.history.step();
+        }
+        if self.time == story.sample.ended {
+            self.pause();
+        }
+    }
+}
+
+/// Returns true if the event is a command, or part of the watched cart's story.
+fn is_step(history: &History, event: &TraceEvent) -> bool {
+    history.watched().is_some_and(|watch| watch.is_step(event))
+}

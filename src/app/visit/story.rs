@@ -1,0 +1,73 @@
+//! Which stretches of the run show how a visit met its fate.
+
+use crate::dynamo::ids::OpId;
+use crate::projection::CROSS;
+use crate::sim::history::History;
+use crate::sim::trace::{TraceEvent, TraceKind, find};
+use crate::sim::traffic::{Fate, Phase, Sample, visit_of};
+use crate::time::{SimDuration, SimTime};
+use std::iter::successors;
+
+/// Playback skips a longer wait between a put and its reload or loss.
+const GAP_MIN: SimDuration = SimDuration::from_ms(100);
+/// Playback shows this much of what leads up to a loss.
+const LEAD_MAX: SimDuration = SimDuration::from_ms(80);
+
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Story {
+    pub fate: Fate,
+    pub sample: Sample,
+    /// The first request that is shown, and its invocation.
+    first: OpId,
+    pub first_event: u32,
+    /// The invocation of the sample's request.
+    sample_event: u32,
+    /// The time that playback skips.
+    pub gap: Option<(SimTime, SimTime)>,
+}
+
+impl Story {
+    pub fn of(fate: Fate, sample: Sample, events: &[TraceEvent]) -> Option<Self> {
+        let first = match fate {
+            Fate::Stale => Phase::Save.op(visit_of(sample.op)?.0),
+            _ => sample.op,
+        };
+        let invocation = |op: OpId| {
+            events
+                .iter()
+                .find(|event| matches!(&event.kind, TraceKind::Invoked(it, _) if it.op == op))
+        };
+        let (start, own) = (invocation(first)?, invocation(sample.op)?);
+        let answer = events.iter().find(
+            |event| matches!(&event.kind, TraceKind::Answered(_, it, true) if it.op == first),
+        );
+        let resumes = if fate == Fate::Lost { lead_up(events, sample.ended) } else { own.at };
+        let gap = answer.filter(|it| it.at + GAP_MIN < resumes).map(|it| (it.at + CROSS, resumes));
+        Some(Self { fate, sample, first, first_event: start.number, sample_event: own.number, gap })
+    }
+
+    /// Returns the request to select at the cursor.
+    pub fn request_at(self, history: &History) -> OpId {
+        if history.world().trace_length() > self.sample_event { self.sample.op } else { self.first }
+    }
+
+    /// Returns true if no message that matters is on its way. Other visits don't decide a failure.
+    pub fn is_waiting(self, history: &History) -> bool {
+        !history.world().flights().any(|flight| {
+            let message = &flight.envelope.message;
+            match self.fate {
+                Fate::NotSaved => message.op() == Some(self.sample.op),
+                _ => history.watched().is_some_and(|watch| watch.covers(message)),
+            }
+        })
+    }
+}
+
+/// Returns when the chain of events began that ends at `end`.
+fn lead_up(events: &[TraceEvent], end: SimTime) -> SimTime {
+    let last = events.iter().rfind(|event| event.at <= end);
+    let chain = successors(last, |event| find(events, event.cause?));
+    let first = chain.take_while(|event| event.at + LEAD_MAX >= end).last();
+    let just_before = SimTime(end.as_us().saturating_sub(CROSS.as_us()));
+    first.map_or(just_before, |event| event.at.min(just_before))
+}
