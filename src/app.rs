@@ -106,4 +106,4 @@ pub enum Tone {
 }
 
 #[cfg(target_arch = "wasm32")]
-pub(crate) use actions::keys::KeysPanel;
+pub(crate) use {actions::keys::KeysPanel, shop::ShopPanel};

@@ -31,6 +31,7 @@ mod ranges;
 mod request;
 mod ring;
 mod route;
+pub(crate) mod shop;
 mod stale;
 mod system;
 mod timeline;

@@ -19,6 +19,7 @@ mod partition;
 mod practice;
 mod role;
 mod shapes;
+mod shop;
 mod stage;
 mod stroke;
 mod system;
@@ -44,6 +45,7 @@ pub(crate) use role::Role;
 pub use shapes::{
     Drawing, Hue, KeyDot, LoadBar, Shape, Spot, SpotTarget, StageAction, StageButton,
 };
+pub(crate) use shop::{Figure, Figures, MarkSide, SecondBar, Strip, StripMark};
 pub use stage::*;
 pub use stroke::{Stroke, StrokePart, stroke_at};
 pub use system::{KnobRow, SystemPanel};
@@ -117,4 +119,6 @@ pub struct Scene {
     pub headline: Option<Headline>,
     /// The log, newest line last.
     pub account: Rc<Vec<LogLine>>,
+    /// `None` unless the branch has traffic.
+    pub(crate) strip: Option<Rc<Strip>>,
 }

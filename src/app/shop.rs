@@ -1,15 +1,74 @@
 //! Opens and closes the shop, and plays its traffic in real time.
 
-use crate::app::ShopMsg;
 use crate::app::model::Model;
+use crate::app::{Panel, Playback, ShopMsg, Speed, Tone};
+use crate::projection::shop::in_real_time;
 use crate::sim::command::Command;
+use crate::sim::traffic::{Shop, Traffic};
+use crate::text::page::shop as words;
+
+/// The speed multiplier at which the default speed is real time.
+const REAL_TIME: u64 = 1_000_000 / Speed::COMMON_US_A_SECOND;
+
+/// What the shop's card and its button show.
+#[cfg(target_arch = "wasm32")]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct ShopPanel {
+    pub traffic: Traffic,
+    pub is_open: bool,
+    /// Whether the branch has traffic at any time.
+    pub has_traffic: bool,
+}
 
 impl Model {
+    #[cfg(target_arch = "wasm32")]
+    pub(crate) fn shop_panel(&self) -> ShopPanel {
+        let (now, edge) = (self.history.world().shop(), self.history.edge_world().shop());
+        ShopPanel {
+            traffic: now.or(edge).map(Shop::traffic).unwrap_or_default(),
+            is_open: self.is_shop_open(),
+            has_traffic: edge.is_some(),
+        }
+    }
+
+    fn is_shop_open(&self) -> bool {
+        self.history.world().shop().is_some_and(Shop::is_open)
+    }
+
     /// Returns true if the run changed.
     pub(in crate::app) fn run_shop(&mut self, msg: ShopMsg) -> bool {
-        self.act(Command::Traffic(match msg {
-            ShopMsg::Open(traffic) => Some(traffic),
-            ShopMsg::Close => None,
-        }))
+        match msg {
+            ShopMsg::Open(traffic) => self.open_shop(traffic),
+            ShopMsg::Close => self.is_shop_open() && self.act(Command::Traffic(None)),
+        }
+    }
+
+    fn open_shop(&mut self, traffic: Traffic) -> bool {
+        let (world, was_open) = (self.history.world(), self.is_shop_open());
+        if world.is_by_hand() || world.faults().holds_all {
+            self.notify(Tone::Warning, words::NEEDS_NETWORK);
+            return false;
+        }
+        let has_changed = self.act(Command::Traffic(Some(traffic)));
+        if has_changed && !was_open {
+            self.playback = Playback::Following;
+            self.close_panels();
+            self.panel = Panel::Cards;
+        }
+        has_changed
+    }
+
+    /// Returns the speed multiplier, if the traffic sets the pace.
+    pub(in crate::app) fn traffic_pace(&self) -> Option<u64> {
+        in_real_time(&self.history).map(|_| REAL_TIME)
+    }
+
+    /// Closes the shop while the run still has room for the visits under way, and for asking why.
+    pub(in crate::app) fn close_shop_if_full(&mut self) {
+        if self.is_shop_open() && self.history.is_at_edge() && self.history.is_nearly_full() {
+            self.apply_at_playhead(Command::Traffic(None));
+            self.notify(Tone::Warning, words::RUN_IS_FULL);
+            self.remember();
+        }
     }
 }

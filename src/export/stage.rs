@@ -55,6 +55,7 @@ fn draw_on(size: Size, scene: &Scene, look: Look) -> Picture {
     for (flight, place) in stage.flights.iter().zip(&*stage.places) {
         drawing.flight(flight, *place);
     }
+    drawing.shapes(&stage.trips);
     drawing.tags();
     let mut out = drawing.out;
     stage.nodes.iter().for_each(|node| Card::node(node, colors).draw(&node.marks, &mut out));

@@ -13,6 +13,7 @@ use super::nodes::{self, NodesDrawing};
 use super::partition::Groups;
 use super::request::RequestView;
 use super::ring::has_ring;
+use super::shop::{self, StripCache};
 use super::stale::stale_read;
 use super::timeline::{FoldedTime, TimelineDrawing, TimelineKey, times_of};
 use super::trace_index::TraceIndex;
@@ -43,6 +44,7 @@ pub struct SceneCache {
     index: Option<TraceIndex>,
     layout: Option<(LayoutKey, Rc<Layout>)>,
     ring: RingCache,
+    strip: StripCache,
     timeline: Option<(TimelineKey, Rc<Timeline>)>,
     step: Option<StepPicture>,
     /// The last whole scene. Its panels are current if `step` says so.
@@ -51,16 +53,33 @@ pub struct SceneCache {
     flights: Option<Rc<[FlightGlyph]>>,
 }
 
-type LayoutKey = (Size, usize, usize, bool, StageNeeds);
+#[derive(Clone, Copy, Debug, PartialEq)]
+struct LayoutKey {
+    size: Size,
+    nodes: usize,
+    clients: usize,
+    has_shoppers: bool,
+    is_large: bool,
+    needs: StageNeeds,
+}
 
-fn layout_key(world: &World, selection: &Selection) -> LayoutKey {
-    (
-        selection.stage,
-        world.hosts().len(),
-        world.clients().len(),
-        selection.is_large,
-        selection.needs,
-    )
+impl LayoutKey {
+    fn of(history: &History, selection: &Selection) -> Self {
+        Self {
+            size: selection.stage,
+            nodes: history.world().hosts().len(),
+            clients: history.world().clients().len(),
+            has_shoppers: history.edge_world().shop().is_some(),
+            is_large: selection.is_large,
+            needs: selection.needs,
+        }
+    }
+
+    fn lay_out(self) -> Layout {
+        let clients = self.clients + usize::from(self.has_shoppers);
+        let layout = Layout::new(self.size, self.nodes, clients, self.is_large, self.needs);
+        if self.has_shoppers { layout.with_shoppers() } else { layout }
+    }
 }
 
 /// The parts that stay valid until the next step or a change of selection.
@@ -99,10 +118,26 @@ impl SceneCache {
         let timeline = self.timeline(&index, view);
         let kept = match self.scene.take() {
             Some(kept) if step.has_panels => kept,
-            before => step.add_panels(&index, view, Rc::clone(&timeline), before.as_ref()),
+            before => {
+                let scene = step.add_panels(&index, view, Rc::clone(&timeline), before.as_ref());
+                self.add_traffic(scene, view, before.as_ref())
+            }
         };
         let scene = Scene { now: view.time, stage, timeline, ..kept.clone() };
         (self.index, self.step, self.scene) = (Some(index), Some(step), Some(kept));
+        scene
+    }
+
+    /// Adds the strip, and the traffic's headline unless the stage is about something else.
+    fn add_traffic(&mut self, mut scene: Scene, view: &View<'_>, before: Option<&Scene>) -> Scene {
+        if view.history.edge_world().shop().is_some() {
+            let (strip, headline) = self.strip.draw(view.history, view.selection);
+            let known = before.and_then(|it| it.strip.clone()).filter(|known| **known == strip);
+            scene.strip = Some(known.unwrap_or_else(|| Rc::new(strip)));
+            if shop::on_stage(view.history).is_some() && !view.selection.keys.is_preview() {
+                scene.headline = headline;
+            }
+        }
         scene
     }
 
@@ -132,6 +167,12 @@ impl SceneCache {
             Some(before) if **before == *flights => Rc::clone(before),
             _ => flights.into(),
         };
+        if let Some(shop) = shop::on_stage(view.history)
+            .filter(|shop| shop.is_busy() && stage.view == StageView::Ring)
+        {
+            stage.trips =
+                shop::trips(shop, &step.layout, has_ring(view.history.world()), view.time);
+        }
         stage.hides_ring_words = covers_ring_words(&stage);
         self.flights = Some(Rc::clone(&stage.flights));
         self.step = Some(step);
@@ -154,7 +195,7 @@ impl SceneCache {
         let View { history, time: now, selection } = *view;
         let (world, trace) = (history.world(), history.trace());
         let index = self.take_index(history);
-        let layout = self.layout(world, selection);
+        let layout = self.layout(LayoutKey::of(history, selection));
         let key = world.names().key_or_unused(&selection.key);
         let request_view = RequestView::of(&index, trace, selection.request);
         let versions = LiveVersions::of(&index, world, key)
@@ -174,10 +215,21 @@ impl SceneCache {
         let coordinators =
             RequestView::all_coordinators(&index, world, trace, request_view.as_ref());
 
-        let (is_blank, no_versions) = (selection.withheld.is_some(), LiveVersions::default());
+        let shows_load = selection.view == StageView::Ring && shop::on_stage(history).is_some();
+        let (is_blank, no_versions) =
+            (selection.withheld.is_some() || shows_load, LiveVersions::default());
         let live = if is_blank { &no_versions } else { live };
-        let nodes =
-            NodesDrawing { index: &index, world, layout, key, live, now, selected, coordinators };
+        let nodes = NodesDrawing {
+            index: &index,
+            world,
+            layout,
+            key,
+            live,
+            now,
+            selected,
+            coordinators,
+            shows_load,
+        };
         let clients =
             ClientCards { index: &index, trace, world, layout, now, key: key.id, live, lost };
         let shows_all_keys = selection.view == StageView::Keys && has_ring(world);
@@ -197,6 +249,7 @@ impl SceneCache {
             is_crowded: false,
             flights: Rc::from([]),
             places: Rc::from([]),
+            trips: Rc::from([]),
             links: Rc::new(labels.links),
             cuts: Rc::new(partition::cuts(world, layout, &groups)),
             groups: Rc::new(partition::areas(layout, &groups, arranged.ground)),
@@ -227,18 +280,20 @@ impl SceneCache {
     fn take_index(&mut self, history: &History) -> TraceIndex {
         let mut index = match self.index.take() {
             Some(index) if !index.is_for_other_branch(history) => index,
-            _ => TraceIndex::new(history),
+            _ => {
+                self.strip = StripCache::default();
+                TraceIndex::new(history)
+            }
         };
         index.extend(history);
         index
     }
 
-    fn layout(&mut self, world: &World, selection: &Selection) -> Rc<Layout> {
-        let key = layout_key(world, selection);
+    fn layout(&mut self, key: LayoutKey) -> Rc<Layout> {
         match &self.layout {
             Some((made_for, layout)) if *made_for == key => Rc::clone(layout),
             _ => {
-                let layout = Rc::new(Layout::new(key.0, key.1, key.2, key.3, key.4));
+                let layout = Rc::new(key.lay_out());
                 self.layout = Some((key, Rc::clone(&layout)));
                 layout
             }
@@ -322,6 +377,7 @@ impl StepPicture {
             message: message_panel::selected(index, history, selection),
             timeline,
             account: Rc::new(account(index, history, selection.show_background)),
+            strip: None,
         };
         before.into_iter().for_each(|before| share_panels(&mut scene, before));
         self.has_panels = true;

@@ -2,6 +2,9 @@
 //! for failure.
 
 mod drawing;
+mod shoppers;
+
+pub(super) use shoppers::shoppers;
 
 use super::layout::Layout;
 use super::live_versions::{LiveVersions, Source};

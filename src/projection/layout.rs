@@ -30,7 +30,7 @@ pub struct Layout {
     /// Indexed by node ID.
     pub nodes: Vec<Area>,
     pub client_form: ClientForm,
-    /// Indexed by client ID.
+    /// Indexed by client ID. If the branch has traffic, the shoppers' card comes last.
     pub clients: Vec<Area>,
     /// The space that the clients leave for the nodes.
     pub region: Area,
@@ -139,6 +139,21 @@ impl Layout {
             let placed = nodes::dots(strip.rest, nodes, scale);
             Self::of(size, (CardForm::Dot, scale), strip, placed)
         })
+    }
+
+    /// Turns the last client's card into the shoppers'. It needs no room for buttons, and beside the cluster
+    /// it goes in the middle, since it talks to every node.
+    pub(super) fn with_shoppers(mut self) -> Self {
+        let is_column = self.clients.iter().all(|card| card.right() <= self.region.left);
+        let middle = self.clients.len() / 2;
+        if is_column && middle < self.clients.len() {
+            self.clients[middle..].rotate_left(1);
+        }
+        let height = self.units(clients::CARD.1);
+        if let Some(card) = self.clients.last_mut().filter(|card| card.height > height) {
+            *card = Area::around(card.middle(), card.width, height);
+        }
+        self
     }
 
     /// Returns the layout with small cards if full ones leave the ring's radius below `least` CSS pixels.

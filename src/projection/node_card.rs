@@ -22,6 +22,8 @@ pub struct CardContent<'a> {
     pub place: Option<String>,
     pub leads: bool,
     pub key_count: Option<KeyCount>,
+    /// The percentage of the traffic. A card that shows it holds nothing else.
+    pub load: Option<u32>,
 }
 
 fn status_role(status: &NodeStatus) -> Role {
@@ -122,6 +124,14 @@ impl Pen<'_> {
         let y = area.top + self.units(23.0);
         let left = self.name(content.name, y, (27.0, 14.5), content.leads);
         let room = Area { left, top: 0, width: area.right() - self.units(8.0) - left, height: 0 };
+        if let Some(percent) = content.load {
+            self.load(percent, Point { x: left, y: y - self.units(5.0) }, room.right());
+            let track = Area { top: y + self.units(6.0), height: self.units(5.0), ..room };
+            // Half the load fills the bar, so that differences among a few nodes are visible.
+            let width = (track.width * percent.min(50) as i32 / 50).max(track.height);
+            self.marks.push(Role::Chip.boxed(track, track.height / 2));
+            self.marks.push(Role::PlaceBack.boxed(Area { width, ..track }, track.height / 2));
+        }
         match content.holds {
             [] if content.status.is_some() => {
                 self.key_count(content, Point { x: left, y }, room.right())
@@ -187,6 +197,14 @@ impl Pen<'_> {
         self.text(font, &text, at, Anchor::Start, status_role(status));
     }
 
+    fn load(&mut self, percent: u32, at: Point, right: i32) {
+        let font = self.font(12.0, 600);
+        let texts = page::shop::load(percent);
+        if let Some(text) = texts.iter().find(|text| font.width(text) <= right - at.x) {
+            self.text(font, text, at, Anchor::Start, Role::Value);
+        }
+    }
+
     /// Draws the number of keys, if the run has many and the number fits.
     fn key_count(&mut self, content: &CardContent<'_>, at: Point, right: i32) {
         // Its status counts acknowledged keys, which lag behind the stored ones.
@@ -222,6 +240,14 @@ impl Pen<'_> {
         let area = self.area;
         let left = self.name(content.name, area.middle().y, (22.0, 12.5), content.leads);
         let right = area.right() - self.units(4.0);
+        if let Some(percent) = content.load {
+            let y = if content.status.is_some() {
+                area.top + self.units(12.0)
+            } else {
+                area.middle().y
+            };
+            self.load(percent, Point { x: left + self.units(1.0), y }, right);
+        }
         if let Some(first) = content.holds.first() {
             let height = self.units(16.5);
             let top = area.top + self.units(3.5);
@@ -262,6 +288,13 @@ impl Pen<'_> {
         let (area, font) = (self.area, self.font(12.0, 700));
         let left = self.name(content.name, area.middle().y, (19.0, 11.5), false);
         let count = content.holds.len() + usize::try_from(content.more).unwrap_or(0);
+        if let Some(percent) = content.load {
+            self.load(
+                percent,
+                Point { x: left, y: area.middle().y },
+                area.right() - self.units(3.0),
+            );
+        }
         if count > 0 {
             let room = area.right() - self.units(4.0) - left;
             let text = font.shortened(&count.to_string(), room);

@@ -1,6 +1,6 @@
 //! Nodes, clients and partitions on the stage.
 
-use super::client_card::ClientCards;
+use super::client_card::{ClientCards, shoppers};
 use super::layout::Layout;
 use super::live_versions::{LiveVersions, Source};
 use super::messages::outcome;
@@ -115,6 +115,8 @@ pub struct NodesDrawing<'a> {
     pub selected: Option<u16>,
     /// Active coordinators, plus those of the selected request even if it has finished.
     pub coordinators: Vec<Coordinator>,
+    /// Whether cards show their share of the traffic.
+    pub shows_load: bool,
 }
 
 impl NodesDrawing<'_> {
@@ -157,7 +159,11 @@ impl NodesDrawing<'_> {
         let replica = view.primaries.iter().position(|primary| *primary == id);
         let replica = replica.and_then(|at| u8::try_from(at + 1).ok());
         let (holds, more) = self.holds(host);
+        // Under traffic, a node can have thousands of hints for the same few peers.
+        let mut is_seen = vec![false; names.nodes.len()];
         let kept_for = host.node.store().kept_for();
+        let kept_for =
+            kept_for.filter(|it| !std::mem::replace(&mut is_seen[usize::from(it.0)], true));
         let kept_for: BTreeSet<Rc<str>> =
             kept_for.map(|primary| Rc::clone(names.node(primary))).collect();
         let kept_for: Vec<Rc<str>> = kept_for.into_iter().collect();
@@ -169,7 +175,10 @@ impl NodesDrawing<'_> {
         let area = self.layout.nodes.get(usize::from(id.0)).copied().unwrap_or_default();
         let key_count = super::key_count::of(self.world, host);
         let content = CardContent {
-            key_count,
+            key_count: key_count.filter(|_| !self.shows_load),
+            load: (self.shows_load && host.health == Health::Up)
+                .then(|| super::shop::load_percent(self.world, id))
+                .flatten(),
             name: names.node(id),
             holds: &holds,
             more,
@@ -293,5 +302,5 @@ pub fn clients(cards: &ClientCards<'_>, groups: &Groups) -> Rc<[Rc<ClientGlyph>]
             size: Size { width: area.width, height: area.height },
         })
     });
-    glyphs.collect()
+    glyphs.chain(shoppers(cards.world, cards.layout).map(Rc::new)).collect()
 }

@@ -3,6 +3,7 @@
 use super::layout::{Layout, PointF};
 use crate::dynamo::ids::Endpoint;
 use crate::scene::{Area, CardForm, Point};
+use crate::sim::traffic::is_shopper;
 
 /// Sideways offset that separates the two directions.
 const ASIDE: f64 = 5.0;
@@ -152,6 +153,7 @@ impl Route {
 pub fn area(layout: &Layout, end: Endpoint) -> Area {
     let area = match end {
         Endpoint::Node(node) => layout.nodes.get(usize::from(node.0)),
+        Endpoint::Client(client) if is_shopper(client) => layout.clients.last(),
         Endpoint::Client(client) => layout.clients.get(usize::from(client.0)),
     };
     area.copied().unwrap_or_else(|| Area::around(layout.center.point(), 0, 0))

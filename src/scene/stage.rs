@@ -2,8 +2,10 @@
 
 use super::{
     Anchor, Area, ClientGlyph, CutLine, Drawing, End, FlightGlyph, FlightPath, GroupArea, Label,
-    LinkMark, NodeColor, NodeGlyph, PartitionTag, Point, Size, StageView,
+    LinkMark, NodeColor, NodeGlyph, PartitionTag, Point, Shape, Size, StageView,
 };
+use crate::dynamo::ids::ClientId;
+use crate::sim::traffic::is_shopper;
 use std::rc::Rc;
 
 pub use crate::dynamo::message::RequestOutcome;
@@ -37,6 +39,8 @@ pub struct Stage {
     pub flights: Rc<[FlightGlyph]>,
     /// The position of each of `flights`. Kept separate because it changes every frame.
     pub places: Rc<[Point]>,
+    /// The dots of the shop's recent requests. They change every frame.
+    pub(crate) trips: Rc<[Shape]>,
     /// Links with fault rules.
     pub links: Rc<Vec<LinkMark>>,
     /// Partition boundaries.
@@ -61,8 +65,9 @@ impl Stage {
         };
         let nodes = self.nodes.iter().filter(|node| node.member_status != MemberStatus::Left);
         let nodes = nodes.map(|node| (End::Node(node.id), node.area.middle()));
-        let clients =
-            self.clients.iter().map(|client| (End::Client(client.id), client.area.middle()));
+        // Shoppers reach both sides of any partition.
+        let clients = self.clients.iter().filter(|client| !is_shopper(ClientId(client.id)));
+        let clients = clients.map(|client| (End::Client(client.id), client.area.middle()));
         let (mut left, mut right) = (Vec::new(), Vec::new());
         for (end, place) in nodes.chain(clients) {
             if is_left(place) { left.push(end) } else { right.push(end) }

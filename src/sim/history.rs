@@ -220,6 +220,11 @@ impl History {
         self.limit().is_some()
     }
 
+    /// Returns true if the run has used seven eighths of its memory.
+    pub(crate) fn is_nearly_full(&self) -> bool {
+        self.bytes >= self.max_bytes - self.max_bytes / 8
+    }
+
     /// Returns the limit that stops the current branch, if any.
     #[must_use]
     pub fn limit(&self) -> Option<Limit> {

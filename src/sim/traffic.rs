@@ -79,7 +79,7 @@ pub(crate) fn visit_of(op: OpId) -> Option<(u32, Phase)> {
 }
 
 /// Shoppers take turns, so that each visit has its own client.
-pub(in crate::sim) const FIRST_SHOPPER: ClientId = ClientId(1 << 15);
+pub(crate) const FIRST_SHOPPER: ClientId = ClientId(1 << 15);
 const _: () = assert!(CLIENTS_MAX < FIRST_SHOPPER.0 && SHOPPERS_MAX < FIRST_SHOPPER.0);
 
 fn shopper_of(visit: u32) -> ClientId {

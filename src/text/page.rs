@@ -33,6 +33,7 @@ pub(crate) mod ranges;
 pub mod recording;
 mod requests;
 pub(crate) mod ring;
+pub(crate) mod shop;
 mod stage;
 pub mod timeline;
 mod trees;

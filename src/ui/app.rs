@@ -374,6 +374,15 @@ impl App {
         {
             // Previews aren't in the log.
             self.announcer.tell(headline.text.clone());
+        } else if !self.model.is_in_first_minute() {
+            // Neither is the traffic. Its numbers keep changing, so say them once after each change.
+            let scene = self.model.scene();
+            let is_news = scene.strip.as_ref().is_some_and(|strip| strip.is_news);
+            if let Some(headline) =
+                scene.headline.as_ref().filter(|it| is_news && it.question.is_none())
+            {
+                self.announcer.tell(headline.text.clone());
+            }
         }
         if self.speech.is_none() {
             self.speak(context);

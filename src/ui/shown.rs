@@ -5,6 +5,8 @@ pub(crate) enum Shown {
     Client(u16),
     /// Opens the Replicas card.
     Key,
+    /// Opens the shop's card.
+    Shop,
     Partition,
     /// Opens the per-link rules.
     Links,

@@ -44,7 +44,7 @@ pub(crate) use node_button::button_id;
 use node_list::NodeList;
 use node_menu::NodeMenu;
 use partition_button::PartitionButton;
-use shapes::{Depth, ShapeLayer, StageButtons};
+use shapes::{Depth, ShapeLayer, StageButtons, TripLayer};
 use trails::TrailLayer;
 
 type Clients = (Vec<Rc<ClientPanel>>, Vec<Rc<Draft>>);
@@ -192,6 +192,7 @@ fn picture(stage: &scene::Stage, light: &Spotlight, onclick: Option<Callback<Mou
                 </g>
                 <g>{ for has_causes.then(|| causes::arrows(stage, light)) }</g>
                 <g>{ for has_buttons.then(|| shapes(Depth::Buttons)) }</g>
+                <TripLayer trips={stage.trips.clone()} />
                 <TagLayer tag={stage.partition_tag.clone()} />
                 <g>{ for stage.is_crowded.then(|| html! { <DotLayer flights={stage.flights.clone()} places={stage.places.clone()} /> }) }</g>
                 <FlightLayer letters={stage.letters} flights={stage.flights.clone()} places={stage.places.clone()} />

@@ -193,7 +193,7 @@ impl Model {
         }
         let command = command(vec![NodeId(node)]);
         let is_fault = !matches!(command, Command::Restart(_) | Command::Resume(_));
-        let shows_one_key = self.selection.view != StageView::Keys;
+        let shows_one_key = self.selection.view != StageView::Keys && self.traffic_pace().is_none();
         if is_fault
             && shows_one_key
             && let Some(key) = self.lacks_shown_key(NodeId(node))

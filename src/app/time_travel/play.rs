@@ -48,8 +48,11 @@ impl Model {
                 self.playback = Playback::Paused;
                 break;
             }
-            let pace = match Bulk::of(self.history.world()) {
-                Some(bulk) => bulk.pace(),
+            let pace = match self
+                .traffic_pace()
+                .or_else(|| Some(Bulk::of(self.history.world())?.pace()))
+            {
+                Some(pace) => pace,
                 None => self.lesson_pace(if self.is_waiting() { WAITING } else { 1 }),
             };
             let way = self.next_at().map(|next| next.since(self.time).as_us());
@@ -67,6 +70,7 @@ impl Model {
                 }
             }
         }
+        self.close_shop_if_full();
         self.apply_completed_reads();
         true
     }
@@ -83,6 +87,10 @@ impl Model {
         if let Some(until) = self.waits_until {
             self.wait_on(until, OPENED_IN_A_BEAT);
             return;
+        }
+        if self.traffic_pace().is_some() {
+            // A beat lasts a second, and traffic keeps its real pace.
+            return (0..1_000_000 / GAP_US_MAX).for_each(|_| _ = self.frame(GAP_US_MAX));
         }
         if self.is_quiet() || self.pauses_for_delivery() {
             self.playback = Playback::Paused;

@@ -13,7 +13,7 @@ pub struct Strip {
 /// Maximum number of clients drawn as full cards.
 const CARDS_MAX: usize = 3;
 /// Width and height of each client form, in CSS pixels.
-const CARD: (f64, f64) = (176.0, 74.0);
+pub const CARD: (f64, f64) = (176.0, 74.0);
 const NARROW: (f64, f64) = (148.0, 74.0);
 const ABOVE: (f64, f64) = (236.0, 62.0);
 const SHORT: (f64, f64) = (236.0, 44.0);

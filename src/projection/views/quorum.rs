@@ -26,9 +26,9 @@ pub(super) fn draw(moment: Moment<'_>, around_ring: &Layout) -> (Layout, Drawing
     let verdict = Verdict::of(moment, &bands);
     let row = row(moment, &bands);
     let description = paint::description(moment, &bands, &verdict).into();
-    // Leave room for the nodes and clients that join later.
-    let (nodes, clients) = (edge.hosts().len(), edge.clients().len());
-    let ring = match (nodes, clients) == (around_ring.nodes.len(), around_ring.clients.len()) {
+    // Leave room for the nodes that join later.
+    let (nodes, clients) = (edge.hosts().len(), around_ring.clients.len());
+    let ring = match nodes == around_ring.nodes.len() {
         true => around_ring.clone(),
         false => Layout::new(selection.stage, nodes, clients, selection.is_large, selection.needs),
     };
@@ -39,7 +39,6 @@ pub(super) fn draw(moment: Moment<'_>, around_ring: &Layout) -> (Layout, Drawing
         return (around_ring.clone(), Drawing { description, ..Drawing::default() });
     };
     places.layout.nodes.truncate(world.hosts().len());
-    places.layout.clients.truncate(world.clients().len());
     let mut drawing = Drawing { description, ..Drawing::default() };
     Painter { moment, places: &places, row: &row, bands: &bands }.paint(&verdict, &mut drawing);
     if let Some(area) = places.steppers {

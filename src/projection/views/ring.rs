@@ -5,6 +5,7 @@ mod band;
 mod discs;
 mod numbers;
 mod seats;
+mod shop;
 mod walk;
 mod words;
 
@@ -14,9 +15,11 @@ use crate::dynamo::ring::Ring;
 use crate::dynamo::ring::given::GivenRing;
 use crate::projection::layout::{Layout, tenths};
 use crate::projection::partition::Ground;
+use crate::projection::shop::on_stage;
 use crate::scene::{Band, Drawing, KeyMark, Label};
 use crate::sim::world::{Health, Host, World};
 use discs::Discs;
+use shop::ShopFacts;
 use std::rc::Rc;
 use walk::Walk;
 
@@ -63,6 +66,8 @@ struct Facts {
     /// The nodes that keep a copy of the key for a replica.
     stand_ins: Vec<NodeId>,
     down: Vec<NodeId>,
+    /// Set if the ring shows the shop's carts instead of one key.
+    shop: Option<ShopFacts>,
 }
 
 impl Facts {
@@ -71,18 +76,21 @@ impl Facts {
         let ring_of = |world: &World| Rc::clone(&world.cluster().view.ring);
         let has_copy = |host: &&Host| host.node.store().hinted().any(|(_, of, _)| of == key.id);
         let down = world.hosts().iter().filter(|host| host.health == Health::Down);
+        let shop = on_stage(history).map(|shop| ShopFacts::of(world, shop));
+        let key_name = selection.key_alias.as_ref().unwrap_or(&selection.key);
         Self {
             ring: ring_of(world),
             last_ring: ring_of(history.edge_world()),
             names: world.names().nodes.clone(),
             key,
-            key_name: Rc::clone(selection.key_alias.as_ref().unwrap_or(&selection.key)),
+            key_name: if shop.is_some() { Rc::default() } else { Rc::clone(key_name) },
             key_number: world.names().number_at(key.position),
             numbered: world.names().numbered_ring().cloned(),
             n: world.cluster().policy.quorum.n,
             hides_walk: selection.withheld.is_some(),
             stand_ins: world.hosts().iter().filter(has_copy).map(|host| host.node.id()).collect(),
             down: down.map(|host| host.node.id()).collect(),
+            shop,
         }
     }
 

@@ -46,10 +46,13 @@ impl App {
             (None, None) if action == Some(Action::Put) => (words::INVITE.into(), "is-prompt"),
             (None, None) => (self.model.title().into(), "is-prompt"),
         };
+        let stage = html! {
+            <PlainStage stage={scene.stage.clone()} light={Spotlight::default()} on_node={None::<Callback<u16>>} />
+        };
         html! {
             <main key="figure" class="page figure" data-testid="figure" data-now={scene.now.as_us().to_string()}>
                 <Headline {text} {tone} />
-                <PlainStage stage={scene.stage.clone()} light={Spotlight::default()} on_node={None::<Callback<u16>>} />
+                { super::view::with_strip(stage, scene, false) }
                 <div class="figure-bar">
                     <p class="figure-system" data-testid="figure-system">
                         { page::system_badge(system.preset, system.quorum, 0) }

@@ -5,7 +5,7 @@ use crate::app::{LessonMsg, Panel, PracticeMsg, ViewMsg};
 use crate::scene::{LessonPanel, Question};
 use crate::ui::browser;
 use crate::ui::components::{
-    COMPARISON_TITLE, HEAL_ALL, MESSAGE_CARD, NODE_ACTIONS, WHY_BUTTON, WHY_TITLE,
+    COMPARISON_TITLE, HEAL_ALL, MESSAGE_CARD, NODE_ACTIONS, SHOP_TITLE, WHY_BUTTON, WHY_TITLE,
 };
 use crate::ui::folds::Fold;
 use crate::ui::shown::Shown;
@@ -38,6 +38,7 @@ impl App {
             let panel = match shown {
                 Shown::Client(client) => LessonPanel::Client(client),
                 Shown::Key => LessonPanel::Replicas,
+                Shown::Shop => return,
                 Shown::Partition | Shown::Links => LessonPanel::Network,
             };
             self.apply(ViewMsg::SelectMessage(None), context);
@@ -49,6 +50,7 @@ impl App {
                     self.unfolded.set(Fold::Replicas, true);
                     Panel::Cards
                 }
+                Shown::Shop => Panel::Cards,
                 Shown::Partition | Shown::Links => Panel::Network,
             };
             self.open_panel(panel, context);
@@ -56,6 +58,7 @@ impl App {
         let title = match shown {
             Shown::Client(client) => format!("client-{client}"),
             Shown::Key => "replicas-title".to_owned(),
+            Shown::Shop => SHOP_TITLE.to_owned(),
             Shown::Partition => HEAL_ALL.to_owned(),
             Shown::Links => "links-title".to_owned(),
         };

@@ -7,7 +7,8 @@ use crate::text::page::{labels, link_code};
 use crate::ui::components::icons::{Icon, icon};
 use crate::ui::components::{
     Blank, BlankScreen, ComparisonView, FlightList, Help, Lessons, LinkCode, LiveRegion,
-    NetworkCard, Notices, PartitionCard, PutDialog, RulesCard, ShareDialog, TopBar, WaitCard,
+    NetworkCard, Notices, PartitionCard, PutDialog, RulesCard, ShareDialog, TopBar, TrafficStrip,
+    WaitCard,
 };
 use crate::ui::link::AppLink;
 use crate::ui::motion::Motion;
@@ -86,7 +87,7 @@ impl App {
     }
 
     pub(super) fn page_view(&self, scene: &Scene, lesson: Option<&LessonScene>) -> Html {
-        match self.is_timeline_main() {
+        let view = match self.is_timeline_main() {
             true => self.main_timeline(scene),
             false => html! {
                 <Stage stage={scene.stage.clone()} inspected={scene.node.clone()} menu={self.menu}
@@ -97,7 +98,8 @@ impl App {
                     passing={lesson.and_then(|lesson| lesson.passing.clone())}
                     on_menu={&self.callbacks.on_menu} on_show={&self.callbacks.on_show} />
             },
-        }
+        };
+        with_strip(view, scene, lesson.is_none())
     }
 
     /// Renders the button that heals all partitions.
@@ -157,5 +159,15 @@ impl App {
             <Help is_wanted={self.wants_help} choice={self.keyboard.choice()} on_choice={&self.callbacks.on_keys}
                 on_close={&self.callbacks.on_help_close} />
         }
+    }
+}
+
+/// Puts the traffic's strip under a view, if the run has one.
+pub(super) fn with_strip(view: Html, scene: &Scene, offers_visits: bool) -> Html {
+    match scene.strip.clone() {
+        Some(strip) => {
+            html! { <div class="with-strip">{ view }<TrafficStrip {strip} {offers_visits} /></div> }
+        }
+        None => view,
     }
 }

@@ -11,8 +11,9 @@ use crate::text::why;
 use crate::ui::components::{
     Caption, ClientCard, ClientName, ClusterCard, DeliveryBar, FoldButtons, KeysCard,
     MessageInspector, NodeInspector, Notices, OwnRing, PanelSwitch, QuorumCard, ReplicasCard,
-    RequestCard, SceneCard, SceneMenu, Side, SystemCard, Transport, VersionList, ViewMenu,
-    ViewSwitch, ViewSwitchProps, WHY_BUTTON, WaitingList, WhyCard, WorkbenchBar, panel_button,
+    RequestCard, SceneCard, SceneMenu, ShopCard, Side, SystemCard, Transport, VersionList,
+    ViewMenu, ViewSwitch, ViewSwitchProps, WHY_BUTTON, WaitingList, WhyCard, WorkbenchBar,
+    panel_button,
 };
 use crate::ui::folds::Fold;
 use std::rc::Rc;
@@ -52,7 +53,7 @@ impl App {
                 <section class="time" aria-label={labels::TIME}>
                     <Transport {position} picture={scene.timeline.clone()} waits={(scene.in_flight == 0).then(|| scene.waits.clone())}
                         branches={Rc::new(self.model.branches())} hidden={self.model.hidden_messages()}
-                        is_unfolded={has_timeline} {has_stage} on_fold={&self.callbacks.on_fold} />
+                        is_unfolded={has_timeline} {has_stage} shop={self.model.shop_panel()} on_fold={&self.callbacks.on_fold} />
                     <div class="time-lanes">{ for (has_timeline && has_stage).then(|| self.timeline(scene)) }</div>
                 </section>
                 <aside class="side" aria-label={labels::RIGHT}>
@@ -87,8 +88,10 @@ impl App {
     }
 
     fn shown_panel(&self, scene: &Scene) -> Panel {
-        let has_other_way_to_act =
-            scene.stage.has_controls || self.model.lecture().is_some() || self.shows_keys(scene);
+        let has_other_way_to_act = scene.stage.has_controls
+            || self.model.lecture().is_some()
+            || self.shows_keys(scene)
+            || scene.strip.is_some();
         match self.model.panel() {
             Panel::Home if has_other_way_to_act || scene.clients.is_empty() => Panel::Cards,
             Panel::Home => Panel::Client(0),
@@ -108,6 +111,7 @@ impl App {
             scene: self.model.lecture().map(|card| card.number),
             is_blank: self.is_blank(),
             can_replay: self.model.can_replay(),
+            shop: self.model.shop_panel(),
         }
     }
 
@@ -194,15 +198,18 @@ impl App {
             && (scene.request.is_some() || !self.shows_keys(scene));
         let waiting = html! { <WaitingList flights={scene.stage.flights.clone()} is_yours={scene.network.is_yours} /> };
         let list = has_versions.then(|| html! { <VersionList panel={scene.versions.clone()} /> });
+        let panel = self.model.shop_panel();
+        let shop = panel.has_traffic.then(|| html! { <ShopCard {panel}></ShopCard> });
         if self.presents {
             return html! {
-                <key="room">{ for list }</>
+                <key="room"><div class="cards">{ for list }</div><div class="cards">{ for shop }</div></>
             };
         }
         let is_open = |fold| self.unfolded.has(fold);
         // Lecture scenes lead with the version list, which an audience can read from a distance.
         let is_scene = self.model.lecture().is_some();
         let cards = [
+            shop,
             list.filter(|_| is_scene),
             Some(waiting),
             scene.request.as_ref().map(|panel| html! { <RequestCard panel={panel.clone()} /> }),

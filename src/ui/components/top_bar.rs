@@ -5,7 +5,7 @@ use super::more_menu::{MoreMenu, menu_item};
 use super::scenes::SceneMenu;
 use super::undo::Undo;
 use super::view_switch::{ViewMenu, ViewSwitchProps};
-use crate::app::{FileMsg, LessonMsg, Panel, Tab};
+use crate::app::{FileMsg, LessonMsg, Panel, ShopPanel, Tab};
 use crate::scene::{BranchPanel, NetworkPanel, SystemPanel};
 use crate::text::page::{self, export, labels, lesson, link_code, workbench};
 use crate::ui::attributes::aria_bool;
@@ -28,6 +28,7 @@ pub(crate) struct WorkbenchBar {
     pub is_blank: bool,
     /// Whether the run was opened with a script.
     pub can_replay: bool,
+    pub shop: ShopPanel,
 }
 
 #[derive(Properties, PartialEq)]
@@ -83,8 +84,10 @@ fn run_buttons(bar: &WorkbenchBar, link: &AppLink) -> Html {
 
 fn run_items(bar: &WorkbenchBar, link: &AppLink) -> Html {
     let replay = bar.can_replay && bar.scene.is_none();
+    let (label, switch) = bar.shop.switch();
     html! {
         <>
+            { menu_item("menu-shop", label, link.sends(switch)) }
             { menu_item("start-over", labels::START_OVER, link.sends(FileMsg::StartOver)) }
             { for replay.then(|| menu_item("replay", labels::REPLAY, link.sends(FileMsg::Replay))) }
             { menu_item("save-file", labels::SAVE_TIP, link.sends(FileMsg::Save)) }

@@ -5,7 +5,8 @@ use super::branches::Branches;
 use super::choice::{Choice, SelectOption};
 use super::icons::{Icon, icon};
 use super::seek::Seek;
-use crate::app::{LessonMsg, Playback, Playhead, Speed, TimeMsg, ViewMsg};
+use super::shop::ShopSwitch;
+use crate::app::{LessonMsg, Playback, Playhead, ShopPanel, Speed, TimeMsg, ViewMsg};
 use crate::scene::{BranchPanel, FlightRole, Timeline, Wait};
 use crate::text::page::{self, labels, timeline, workbench};
 use crate::time::SimTime;
@@ -25,6 +26,7 @@ pub(crate) struct TransportProps {
     pub hidden: Option<FlightRole>,
     pub is_unfolded: bool,
     pub has_stage: bool,
+    pub shop: ShopPanel,
     pub on_fold: Callback<Fold>,
 }
 
@@ -39,6 +41,7 @@ pub(crate) fn Transport(props: &TransportProps) -> Html {
     html! {
         <div class="transport" role="group" aria-label={labels::TIME}>
             { buttons(position) }
+            <ShopSwitch panel={props.shop} />
             { seek(position.now, &props.picture) }
             <span class="flight-count muted">{ waits.map(|waits| page::waits(waits)) }</span>
             <Branches panel={props.branches.clone()} />

@@ -35,6 +35,16 @@ pub(super) fn ShapeLayer(props: &ShapeLayerProps) -> Html {
     html! { <g class="view-drawing">{ shapes }</g> }
 }
 
+#[derive(Properties, PartialEq)]
+pub(super) struct TripLayerProps {
+    pub trips: Rc<[Shape]>,
+}
+
+#[component]
+pub(super) fn TripLayer(props: &TripLayerProps) -> Html {
+    html! { <g class="view-drawing trips">{ for props.trips.iter().map(shape) }</g> }
+}
+
 fn shape(shape: &Shape) -> Html {
     let class = match shape.hue {
         Hue::Neutral => "hue-neutral",

@@ -38,14 +38,19 @@ pub(super) fn along(layout: &Layout, pen: char, (from, to): (f64, f64), radius: 
     format!("{pen}{}{}", at(from), ends.map(piece).collect::<String>())
 }
 
+/// Returns the outline of the arc that ends at a token.
+pub(super) fn sector(ring: &Ring, token: usize, layout: &Layout, thickness: f64) -> String {
+    let (from, to) = range(ring, token);
+    let outer = along(layout, 'M', (from, to), layout.radius + thickness / 2.0);
+    outer + &along(layout, 'L', (to, from), layout.radius - thickness / 2.0) + "z"
+}
+
 /// Returns one faint shape per node, and the key's own arc in full color.
 pub(super) fn arcs(facts: &Facts, layout: &Layout, walk: &Walk) -> Vec<Shape> {
-    let half = layout.thickness / 2.0;
-    let sector = |token: usize| {
-        let (from, to) = range(&facts.ring, token);
-        let outer = along(layout, 'M', (from, to), layout.radius + half);
-        outer + &along(layout, 'L', (to, from), layout.radius - half) + "z"
-    };
+    if let Some(shop) = &facts.shop {
+        return shop.arcs(&facts.ring, layout);
+    }
+    let sector = |token: usize| sector(&facts.ring, token, layout, layout.thickness);
     let is_plain = |owner| facts.hides_walk || facts.down.contains(&owner);
     let hue = |owner| if is_plain(owner) { Hue::Neutral } else { Hue::Node(color(owner)) };
     let tokens = facts.ring.tokens();

@@ -24,6 +24,12 @@ pub(super) fn draw(
 ) -> (Vec<Label>, Vec<Label>) {
     let numbers = Numbers::place(facts, layout, walk, discs);
     numbers.draw(facts, drawing);
+    if let Some(shop) = &facts.shop {
+        return (
+            Vec::new(),
+            shop.middle(&facts.ring, layout, layout.radius - discs.radius - 2.0, drawing),
+        );
+    }
     let Some(begins) = walk.begins else {
         drawing.description = words::WITHOUT_KEY.into();
         return (Vec::new(), Vec::new());

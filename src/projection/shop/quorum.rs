@@ -1,0 +1,52 @@
+//! Finds the keys whose visits must fail because nodes are down or paused.
+
+use crate::dynamo::ids::{Key, NodeId};
+use crate::dynamo::policy::{HintHolder, Policy, Topology};
+use crate::dynamo::quorum::level::{Needed, Required};
+use crate::dynamo::quorum::plan::plan;
+use crate::dynamo::ring::Ring;
+use crate::sim::world::{Health, World};
+
+/// The nodes that don't answer, and the rules that decide what that means.
+#[derive(Clone, Debug, PartialEq)]
+pub(in crate::projection) struct Outage {
+    policy: Policy,
+    silent: Vec<NodeId>,
+}
+
+impl Outage {
+    pub fn of(world: &World) -> Self {
+        let silent = world.hosts().iter().filter(|host| host.health != Health::Up);
+        let silent = silent.map(|host| host.node.id()).collect();
+        Self { policy: world.cluster().policy.clone(), silent }
+    }
+
+    /// Returns how many answers the hardest request of a visit needs.
+    pub fn needed(&self) -> u8 {
+        let quorum = self.policy.quorum;
+        quorum.reads().max(quorum.writes()).max(self.voters())
+    }
+
+    /// A partition's replicas need a majority to elect its leader.
+    fn voters(&self) -> u8 {
+        let elects = self.policy.topology == Topology::LeaderPerPartition;
+        if elects { self.policy.quorum.n / 2 + 1 } else { 0 }
+    }
+
+    /// Returns true if a coordinator that knows of the outage refuses to read or to write the key.
+    pub fn fails(&self, ring: &Ring, key: Key) -> bool {
+        let (policy, n) = (&self.policy, self.policy.quorum.n);
+        let asked = plan(ring, key, n, policy.stand_ins(), |node| !self.silent.contains(&node));
+        let own = asked.iter().filter(|replica| !replica.is_stand_in()).count();
+        let counts = policy.hints_count || policy.hint_holder == HintHolder::Coordinator;
+        let read = Required::of_read(Needed::default(), policy.quorum);
+        let write = Required::of_write(Needed::default(), policy.quorum);
+        own < usize::from(self.voters())
+            || read.refusal(n, asked.len(), own).is_some()
+            || write.refusal(n, if counts { asked.len() } else { own }, own).is_some()
+    }
+
+    pub fn failing(&self, ring: &Ring, keys: impl Iterator<Item = Key>) -> usize {
+        keys.filter(|key| self.fails(ring, *key)).count()
+    }
+}

@@ -1,0 +1,172 @@
+//! The headline under traffic: what is different, what that does to the visits, and why. A reason is given only
+//! if the cluster's state proves it.
+
+use super::Outage;
+use crate::dynamo::policy::Topology;
+use crate::projection::nodes::member_status;
+use crate::scene::{CardTone, Headline, MemberStatus};
+use crate::sim::command::Command;
+use crate::sim::history::History;
+use crate::sim::traffic::{Closing, Shop, Totals};
+use crate::sim::world::{Health, World};
+use crate::text::log;
+use crate::text::page::shop::{self as words, Effect, Reason, State};
+
+pub(super) struct Story<'a> {
+    pub history: &'a History,
+    pub shop: &'a Shop,
+    /// The last command that the strip marks.
+    pub change: Option<&'a Command>,
+    /// The visits since then. `None` if it's too early to tell, or a lesson is asking.
+    pub totals: Option<&'a Totals>,
+    /// Whether the user may act on the nodes.
+    pub invites: bool,
+}
+
+impl Story<'_> {
+    pub fn headline(&self) -> Headline {
+        let effect = self.totals.map_or(Effect::Unknown, effect);
+        let tone = match effect {
+            Effect::Unknown | Effect::AllSaved => CardTone::Idle,
+            Effect::Lost(_) => CardTone::Bad,
+            Effect::Waiting | Effect::Fail { .. } | Effect::Stale { .. } => CardTone::Warning,
+        };
+        let (text, tone) = match (self.shop.closed(), self.totals) {
+            (Some((_, Closing::Command)), Some(totals)) => (words::closed(totals), CardTone::Idle),
+            (Some((_, Closing::Command)), None) => (log::traffic_set(None), CardTone::Idle),
+            (Some((_, limit)), _) => (log::shop_closed(limit), CardTone::Warning),
+            (None, _) => (words::headline(&self.state(), effect, self.reason(effect)), tone),
+        };
+        Headline { text: text.into(), tone, question: None }
+    }
+
+    fn world(&self) -> &World {
+        self.history.world()
+    }
+
+    fn members(&self, health: Health) -> Vec<&str> {
+        let (world, names) = (self.world(), self.world().names());
+        let nodes = world.hosts().iter().filter(|it| it.health == health).map(|it| it.node.id());
+        let members = nodes.filter(|node| member_status(world, *node) != MemberStatus::Left);
+        members.map(|node| &**names.node(node)).collect()
+    }
+
+    fn is_split(&self) -> bool {
+        !self.world().faults().cuts.is_empty()
+    }
+
+    fn state(&self) -> State<'_> {
+        let (down, paused) = (self.members(Health::Down), self.members(Health::Paused));
+        let (quorum, names) = (self.world().cluster().policy.quorum, self.world().names());
+        match self.change {
+            _ if self.is_split() => State::Split,
+            _ if !down.is_empty() => State::Down(down),
+            _ if !paused.is_empty() => State::Paused(paused),
+            Some(Command::Restart(nodes) | Command::Resume(nodes)) if !nodes.is_empty() => {
+                State::Back(nodes.iter().map(|node| &**names.node(*node)).collect())
+            }
+            Some(Command::Heal | Command::HealEnds(_)) => State::Healed,
+            Some(Command::Set(_)) => State::Quorum { r: quorum.reads(), w: quorum.writes() },
+            _ => State::AllUp,
+        }
+    }
+
+    fn reason(&self, effect: Effect) -> Option<Reason> {
+        let reason = match effect {
+            Effect::Unknown => return None,
+            Effect::AllSaved => return self.why_saved(),
+            Effect::Fail { .. } | Effect::Waiting => self.why_failing(),
+            Effect::Stale { .. } => self.why_stale(),
+            Effect::Lost(_) => self.why_lost(),
+        };
+        reason.or((self.invites && effect != Effect::Waiting).then_some(Reason::AskVisit))
+    }
+
+    fn why_saved(&self) -> Option<Reason> {
+        let (policy, hosts) = (&self.world().cluster().policy, self.world().hosts());
+        let is_whole =
+            self.members(Health::Down).is_empty() && self.members(Health::Paused).is_empty();
+        if is_whole && !self.is_split() {
+            return self.invites.then_some(Reason::Invitation);
+        }
+        if policy.uses_stand_ins()
+            && hosts.iter().any(|it| it.node.store().hinted().next().is_some())
+        {
+            return Some(Reason::StandIns);
+        }
+        let has_enough = !self.is_split() && !policy.uses_stand_ins() && self.failing() == 0;
+        has_enough.then_some(Reason::EnoughReplicas)
+    }
+
+    fn failing(&self) -> usize {
+        Outage::of(self.world()).failing(&self.world().cluster().view.ring, self.shop.carts())
+    }
+
+    fn why_failing(&self) -> Option<Reason> {
+        let (world, policy) = (self.world(), &self.world().cluster().policy);
+        let has_leader = world.hosts().iter().any(|it| it.health == Health::Up && it.node.leads());
+        if policy.topology == Topology::SingleLeader {
+            return (!has_leader).then_some(Reason::NoLeader);
+        }
+        let (carts, needed) = (self.failing(), Outage::of(world).needed());
+        let is_plain = policy.quorum.pr.is_none() && policy.quorum.pw.is_none();
+        match (carts, policy.uses_stand_ins()) {
+            (0, false) if self.is_split() => Some(Reason::OwnSide),
+            (0, _) => (!self.members(Health::Paused).is_empty()).then_some(Reason::PausedNode),
+            (_, false) if is_plain => {
+                Some(Reason::NoQuorum { carts, of: self.shop.traffic().keys.into(), needed })
+            }
+            _ => (self.members(Health::Up).len() < needed.into())
+                .then_some(Reason::TooFewNodes { needed }),
+        }
+    }
+
+    fn why_stale(&self) -> Option<Reason> {
+        let (world, policy) = (self.world(), &self.world().cluster().policy);
+        if self.has_other_losses() {
+            None
+        } else if policy.has_leaders() {
+            Some(Reason::Followers)
+        } else if policy.quorum.reads() + policy.quorum.writes() <= policy.quorum.n {
+            Some(Reason::NoOverlap)
+        } else {
+            let has_stood_in =
+                world.hosts().iter().any(|it| it.node.store().hinted().next().is_some());
+            has_stood_in.then_some(Reason::SloppyMiss)
+        }
+    }
+
+    fn why_lost(&self) -> Option<Reason> {
+        let policy = &self.world().cluster().policy;
+        let keeps_siblings = policy.has_clocks() && !policy.has_leaders();
+        (!keeps_siblings && !self.has_other_losses()).then_some(Reason::Overwrites)
+    }
+
+    /// Returns true if a write could have vanished in some other way than by a later put.
+    fn has_other_losses(&self) -> bool {
+        self.history.done().iter().any(|logged| {
+            logged.command.changes_members()
+                || matches!(
+                    *logged.command,
+                    Command::Wipe(..)
+                        | Command::Restore(_)
+                        | Command::Promote(..)
+                        | Command::Skew(..)
+                )
+        })
+    }
+}
+
+/// Picks what most visits suffer from. Failures win a tie.
+fn effect(totals: &Totals) -> Effect {
+    let Totals { visits, saved, not_saved, reloads, stale, lost, .. } = *totals;
+    let ended = saved + not_saved;
+    match not_saved.max(lost).max(stale) {
+        _ if visits == 0 => Effect::Unknown,
+        _ if 2 * ended < visits => Effect::Waiting,
+        0 => Effect::AllSaved,
+        most if most == not_saved => Effect::Fail { count: not_saved, of: ended },
+        most if most == lost => Effect::Lost(lost),
+        _ => Effect::Stale { count: stale, of: reloads },
+    }
+}

@@ -1,0 +1,247 @@
+//! Builds the strip and the headline from the shop's totals. Only the newest seconds change between frames, so
+//! the rest are reused.
+
+use super::story::Story;
+use crate::projection::typeset::Font;
+use crate::projection::view::Selection;
+use crate::scene::{Figure, Figures, Headline, MarkSide, SecondBar, Strip, StripMark};
+use crate::sim::command::Command;
+use crate::sim::history::History;
+use crate::sim::traffic::{Fate, Percentiles, Second, Shop, Totals};
+use crate::text::page::shop as words;
+use crate::time::{SimDuration, SimTime};
+use std::ops::Range;
+use std::rc::Rc;
+
+/// A stage this wide, in tenths of a CSS pixel, shows a whole minute. Others show half.
+const WIDE: i32 = 6_000;
+/// The figures count at most this many seconds, so they follow slow changes too.
+const COUNTED_SECONDS: u64 = 30;
+/// The least height of a part that isn't empty, in thousandths of the lane.
+const VISIBLE: u32 = 90;
+/// The font size of a mark's label in CSS pixels, as in `www/shop.css`.
+const MARK_LETTERS: f64 = 12.5;
+
+/// A command that the strip marks.
+struct Change<'a> {
+    at: SimTime,
+    command: &'a Command,
+    text: String,
+}
+
+/// The tops of the two lanes.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+struct Scale {
+    visits: u32,
+    latency: SimDuration,
+}
+
+#[derive(Debug)]
+struct Measured {
+    second: Rc<Second>,
+    puts: Option<Percentiles>,
+    bar: Option<(Scale, Rc<SecondBar>)>,
+}
+
+/// Everything that the figures and the headline depend on.
+#[derive(Debug, PartialEq)]
+struct SummaryKey {
+    seconds: Vec<Rc<Second>>,
+    second: u64,
+    commands: usize,
+    flags: [bool; 3],
+}
+
+#[derive(Debug, Default)]
+pub(in crate::projection) struct StripCache {
+    measured: Vec<Measured>,
+    summary: Option<(SummaryKey, Rc<Figures>, Option<Headline>)>,
+}
+
+impl StripCache {
+    /// Returns the strip, and the traffic's headline once the shop has opened.
+    pub fn draw(&mut self, history: &History, selection: &Selection) -> (Strip, Option<Headline>) {
+        // While one visit is watched, the strip stays whole, so that the user can pick another.
+        let is_watching = history.watched().is_some();
+        let world = if is_watching { history.edge_world() } else { history.world() };
+        let commands = if is_watching { history.commands().len() } else { history.done().len() };
+        let (shop, changes) = (world.shop(), changes(history, commands));
+        let all = shop.map_or(&[][..], Shop::seconds);
+        let slots = if selection.stage.width >= WIDE { 60 } else { 30 };
+        let last = all.last().map_or(Second::number_at(world.now()), |last| last.number);
+        let (start, now) = (all.first().map_or(last, |first| first.number), history.world().now());
+        let watched = is_watching.then(|| Second::number_at(now));
+        let first = (last + 1).saturating_sub(slots).min(watched.unwrap_or(u64::MAX)).max(start);
+        let (bars, scale) = self.bars(within(all, &(first..first + slots)));
+
+        let since =
+            changes.last().map_or(0, |it| Second::number_at(it.at + almost(Second::LENGTH)));
+        let is_closed = shop.is_some_and(|shop| !shop.is_open());
+        let counted = match is_closed {
+            true => start..last + 1,
+            false => since.max(last.saturating_sub(COUNTED_SECONDS)).max(start)..last,
+        };
+        let key = SummaryKey {
+            // Right after a change, the figures are those of the second before.
+            seconds: within(all, &(counted.start.min(last.saturating_sub(1))..counted.end))
+                .to_vec(),
+            second: last,
+            commands,
+            flags: [is_closed, selection.hides_verdict, selection.offers_settings],
+        };
+        let summary =
+            self.summary.take().filter(|(known, ..)| *known == key).unwrap_or_else(|| {
+                let totals = Totals::of(&key.seconds);
+                let headline = shop.map(|shop| {
+                    Story {
+                        history,
+                        shop,
+                        change: changes.last().map(|change| change.command),
+                        totals: Some(&totals)
+                            .filter(|_| !counted.is_empty() && !selection.hides_verdict),
+                        invites: selection.offers_settings,
+                    }
+                    .headline()
+                });
+                let figures = Rc::new(figures(&totals, &key.seconds));
+                (key, figures, headline)
+            });
+        let (_, figures, headline) = self.summary.insert(summary);
+        let strip = Strip {
+            slots,
+            first,
+            worst: bars
+                .iter()
+                .filter_map(|bar| Some((bar.worst?, bar.second)))
+                .max()
+                .map(|(fate, at)| (at, fate)),
+            bars,
+            marks: marks(&changes, first..first + slots, selection),
+            figures: (!selection.hides_verdict).then(|| Rc::clone(figures)),
+            slowest: words::latency(scale.latency).into(),
+            watched,
+            is_news: is_closed || counted.end == since + 2,
+        };
+        (strip, headline.clone())
+    }
+
+    fn bars(&mut self, seconds: &[Rc<Second>]) -> (Vec<Rc<SecondBar>>, Scale) {
+        let mut known = std::mem::take(&mut self.measured).into_iter().peekable();
+        for second in seconds {
+            while known.next_if(|it| it.second.number < second.number).is_some() {}
+            self.measured.push(known.next_if(|it| Rc::ptr_eq(&it.second, second)).unwrap_or_else(
+                || Measured {
+                    second: Rc::clone(second),
+                    puts: second.totals.put_latency(),
+                    bar: None,
+                },
+            ));
+        }
+        let slowest = self.measured.iter().filter_map(|it| Some(it.puts?.p99)).max();
+        let scale = Scale {
+            visits: seconds.iter().map(|second| second.totals.visits).max().unwrap_or(0).max(1),
+            latency: round_up(slowest.unwrap_or_default()),
+        };
+        let bars = self.measured.iter_mut().map(|it| {
+            it.bar.take_if(|(made_for, _)| *made_for != scale);
+            Rc::clone(
+                &it.bar.get_or_insert_with(|| (scale, Rc::new(bar(&it.second, it.puts, scale)))).1,
+            )
+        });
+        (bars.collect(), scale)
+    }
+}
+
+const fn almost(length: SimDuration) -> SimDuration {
+    SimDuration::from_us(length.as_us() - 1)
+}
+
+fn within<'a>(seconds: &'a [Rc<Second>], numbers: &Range<u64>) -> &'a [Rc<Second>] {
+    let place = |number: u64| seconds.partition_point(|second| second.number < number);
+    &seconds[place(numbers.start.min(numbers.end))..place(numbers.end)]
+}
+
+/// Lists the changes among the first `count` commands that came after the shop first opened.
+fn changes(history: &History, count: usize) -> Vec<Change<'_>> {
+    let (mut policy, mut has_opened) = (&history.beginning().cluster().policy, false);
+    let mut changes = Vec::new();
+    for logged in &history.commands()[..count] {
+        let command = &*logged.command;
+        let text = has_opened.then(|| words::mark(history.edge_world().names(), command, policy));
+        changes.extend(text.flatten().map(|text| Change { at: logged.at, command, text }));
+        match command {
+            Command::Set(next) => policy = next,
+            Command::Traffic(Some(_)) => has_opened = true,
+            _ => {}
+        }
+    }
+    changes
+}
+
+/// Returns the next of 10, 20, 50, 100 ms and so on.
+fn round_up(latency: SimDuration) -> SimDuration {
+    let steps = (1..12).flat_map(|power| [1, 2, 5].map(|digit| digit * 10_u64.pow(power)));
+    steps.map(SimDuration::from_ms).find(|step| *step >= latency).unwrap_or(latency)
+}
+
+fn bar(second: &Second, puts: Option<Percentiles>, scale: Scale) -> SecondBar {
+    let Totals { visits, saved, not_saved, stale, lost, .. } = second.totals;
+    let height = |count: u32| count * 1_000 / scale.visits;
+    let visible = |count: u32| if count == 0 { 0 } else { height(count).max(VISIBLE) };
+    // A visit can be both stale and lost.
+    let [stale, lost, failed] = [stale.min(saved - lost), lost, not_saved].map(visible);
+    let waiting = height(visits - saved - not_saved);
+    let fine = height(visits).saturating_sub(stale + lost + failed + waiting);
+    let length = |it: SimDuration| (it.as_us() * 1_000 / scale.latency.as_us()) as u32;
+    SecondBar {
+        second: second.number,
+        parts: [if saved > 0 { fine } else { 0 }, stale, lost, waiting, failed],
+        latency: puts.map_or([0; 2], |it| [it.typical, it.p99].map(length)),
+        worst: second.worst(),
+        text: words::second(second.number, &second.totals, puts).into(),
+    }
+}
+
+fn figures(totals: &Totals, seconds: &[Rc<Second>]) -> Figures {
+    let figure =
+        |(fate, count)| Figure { fate, count, text: words::figure(fate, count, totals).into() };
+    let counts = [
+        (Fate::Saved, totals.saved),
+        (Fate::NotSaved, totals.not_saved),
+        (Fate::Stale, totals.stale),
+        (Fate::Lost, totals.lost),
+    ];
+    let latency = totals.put_latency().map(|it| [it.typical, it.p99].map(words::latency));
+    let period =
+        seconds.first().zip(seconds.last()).map(|(first, last)| first.number..last.number + 1);
+    Figures {
+        counts: counts.map(figure),
+        latency: latency.unwrap_or([words::NOTHING_YET; 2].map(String::from)).map(Rc::from),
+        counted: period.map(|it| words::counted(totals.visits, &it)).unwrap_or_default().into(),
+    }
+}
+
+/// Places the changes within these seconds. Later labels get room first.
+fn marks(changes: &[Change<'_>], seconds: Range<u64>, selection: &Selection) -> Vec<StripMark> {
+    let size = MARK_LETTERS.max(f64::from(selection.needs.least_letters) / 10.0);
+    let font = Font { size: if selection.is_large { size * 1.3 } else { size }, weight: 600 };
+    let shown = changes.iter().rev().filter(|it| seconds.contains(&Second::number_at(it.at)));
+    let place = |at: SimTime| {
+        ((at.as_us() / 1_000 - seconds.start * 1_000) / (seconds.end - seconds.start)) as u32
+    };
+    let mut free_until = 1_000;
+    let mark = |change: &Change<'_>| {
+        // The strip is a little narrower than the stage, and labels need a gap.
+        let width =
+            (font.width(&change.text) + 140) as u32 * 1_100 / selection.stage.width.max(1) as u32;
+        let place = place(change.at);
+        let (side, start) = match place.checked_sub(width) {
+            _ if place + width <= free_until => (MarkSide::After, place),
+            Some(start) if place <= free_until => (MarkSide::Before, start),
+            _ => (MarkSide::Neither, place),
+        };
+        free_until = free_until.min(start);
+        StripMark { place, text: change.text.as_str().into(), side }
+    };
+    shown.map(mark).collect()
+}

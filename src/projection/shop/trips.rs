@@ -1,0 +1,74 @@
+//! Draws the shop's recent requests as dots. A real request takes a few frames, so each dot sets off when its
+//! request has ended and travels slowly enough to be seen: to the node it asked, then to its cart on the ring.
+
+use crate::projection::layout::{Layout, PointF, tenths};
+use crate::projection::ring::turn;
+use crate::scene::{Area, Hue, Point, Role, Shape, push_point, px};
+use crate::sim::traffic::{Fate, Shop, Trip};
+use crate::time::SimTime;
+use std::rc::Rc;
+
+/// The part of a trip that leads to the node, if the stage has a ring.
+const FIRST_LEG: f64 = 0.62;
+/// A dot's radius, in unscaled CSS pixels.
+const RADIUS: f64 = 3.0;
+
+pub(in crate::projection) fn trips(
+    shop: &Shop,
+    layout: &Layout,
+    has_ring: bool,
+    now: SimTime,
+) -> Rc<[Shape]> {
+    let Some(door) = layout.clients.last() else { return Rc::default() };
+    let radius = layout.units(RADIUS);
+    let (dot, ring, cross) = (circle(radius), circle(radius * 3 / 2), cross(radius * 3 / 2));
+    let mut paths: [String; 3] = Default::default();
+    for trip in shop.trips() {
+        let gone = now.since(trip.ended).as_us() as f64 / Trip::KEPT.as_us() as f64;
+        let Some(card) = layout.nodes.get(usize::from(trip.node.0)).filter(|_| gone < 1.0) else {
+            continue;
+        };
+        let (from, via) = (spot(*door, trip), spot(*card, trip));
+        let first_leg = if has_ring { FIRST_LEG } else { 1.0 };
+        let (place, fate) = if gone < first_leg {
+            // Without a second leg, a dot has to show its fate on the way.
+            (from.towards(via, gone / first_leg), if has_ring { Fate::Saved } else { trip.fate })
+        } else {
+            let cart = layout.at(turn(trip.key.position), layout.radius);
+            let edge = PointF::from(card.nearest(cart.point()));
+            (edge.towards(cart, (gone - first_leg) / (1.0 - first_leg)), trip.fate)
+        };
+        let (path, shape) = match fate {
+            Fate::Saved => (&mut paths[0], &dot),
+            Fate::Stale => (&mut paths[1], &ring),
+            Fate::NotSaved | Fate::Lost => (&mut paths[2], &cross),
+        };
+        path.push('M');
+        push_point(path, place.point());
+        path.push_str(shape);
+    }
+    let looks = [(Hue::Accent, Role::Solid), (Hue::Warning, Role::Line), (Hue::Bad, Role::Line)];
+    let shape =
+        |((hue, role), path): ((Hue, Role), String)| Shape { hue, marks: vec![role.path(path)] };
+    looks.into_iter().zip(paths).map(shape).collect()
+}
+
+/// Returns a point behind the card. Each trip has its own, so that the dots form a stream, not a line.
+fn spot(card: Area, trip: &Trip) -> PointF {
+    let spread = (card.height.min(card.width) / 2).max(1);
+    let offset = |bits: u64| (bits % spread as u64) as i32 - spread / 2;
+    let (middle, us) = (card.middle(), trip.ended.as_us());
+    Point { x: middle.x + offset(us / 1_000), y: middle.y + offset(us) }.into()
+}
+
+/// Returns the path of a circle around the pen.
+fn circle(radius: i32) -> String {
+    let (r, across) = (px(radius), px(2 * radius));
+    format!("m-{r} 0a{r} {r} 0 1 0 {across} 0a{r} {r} 0 1 0 -{across} 0")
+}
+
+fn cross(radius: i32) -> String {
+    let arm = tenths(f64::from(radius) / 10.0 * 0.8);
+    let (r, across) = (px(arm), px(2 * arm));
+    format!("m-{r} -{r}l{across} {across}m0 -{across}l-{across} {across}")
+}

@@ -1,0 +1,72 @@
+//! The strip under the stage: what became of the shop's visits, second by second.
+
+use crate::sim::traffic::Fate;
+use std::rc::Rc;
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Strip {
+    /// The number of seconds that fit.
+    pub slots: u64,
+    /// The second in the first slot.
+    pub first: u64,
+    pub bars: Vec<Rc<SecondBar>>,
+    pub marks: Vec<StripMark>,
+    /// `None` while a lesson's question is open.
+    pub figures: Option<Rc<Figures>>,
+    /// The label at the top of the latency lane.
+    pub slowest: Rc<str>,
+    /// The latest second that shows the worst fate on the strip.
+    pub worst: Option<(u64, Fate)>,
+    /// The playhead's second, while one visit is being watched.
+    pub watched: Option<u64>,
+    /// Whether the headline has just settled after a change, and is worth announcing.
+    pub is_news: bool,
+}
+
+/// One second. Heights are in thousandths of their lane.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct SecondBar {
+    pub second: u64,
+    /// From the bottom up: fine, stale, lost, waiting and not saved.
+    pub parts: [u32; 5],
+    /// The puts' typical and 99th-percentile latency.
+    pub latency: [u32; 2],
+    pub worst: Option<Fate>,
+    /// All of its numbers.
+    pub text: Rc<str>,
+}
+
+/// A fault or a change of settings.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct StripMark {
+    /// In thousandths of the strip's width.
+    pub place: u32,
+    pub text: Rc<str>,
+    pub side: MarkSide,
+}
+
+/// Where a mark's label has room.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, strum::IntoStaticStr)]
+#[strum(serialize_all = "kebab-case")]
+pub(crate) enum MarkSide {
+    Before,
+    After,
+    Neither,
+}
+
+/// The totals since the last change.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Figures {
+    pub counts: [Figure; 4],
+    /// The puts' typical and 99th-percentile latency.
+    pub latency: [Rc<str>; 2],
+    /// Which visits were counted.
+    pub counted: Rc<str>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Figure {
+    pub fate: Fate,
+    pub count: u32,
+    pub text: Rc<str>,
+}

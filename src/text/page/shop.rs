@@ -1,0 +1,329 @@
+//! The words about the shop's traffic: its headline, its strip and its card.
+
+use super::keys::{number, part};
+use crate::dynamo::ids::NodeId;
+use crate::dynamo::policy::{Policy, QuorumMode};
+use crate::sim::command::Command;
+use crate::sim::names::Names;
+use crate::sim::traffic::{Fate, Percentiles, Totals};
+use crate::text::log;
+use crate::time::SimDuration;
+use std::ops::Range;
+
+pub(crate) const SHOPPERS: &str = "Shoppers";
+pub(crate) const CLOSED: &str = "closed";
+pub(crate) const NOTHING_YET: &str = "–";
+pub(crate) const NEEDS_NETWORK: &str =
+    "The shop can't open while you deliver messages by hand. Switch to automatic delivery first.";
+pub(crate) const RUN_IS_FULL: &str =
+    "The shop closed, because this run is almost out of memory. Start over to open it again.";
+
+fn amount(count: u32) -> String {
+    number(count as usize)
+}
+
+pub(crate) fn rate(visits_per_second: u16) -> [String; 3] {
+    let (count, visits) = (amount(visits_per_second.into()), visits(visits_per_second.into()));
+    [format!("{count} {visits} a second"), format!("{count} {visits}/s"), format!("{count}/s")]
+}
+
+const fn visits(count: u32) -> &'static str {
+    if count == 1 { "visit" } else { "visits" }
+}
+
+pub(crate) fn carts(count: usize) -> String {
+    format!("{} {}", number(count), super::keys::carts(count))
+}
+
+pub(crate) fn load(percent: u32) -> [String; 3] {
+    [format!("{percent}% of the load"), format!("{percent}% load"), format!("{percent}%")]
+}
+
+/// Formats a share. Only none is 0% and only all is 100%.
+pub(crate) fn percent(count: u32, of: u32) -> String {
+    match (u64::from(count) * 100 + u64::from(of) / 2).checked_div(of.into()) {
+        None => NOTHING_YET.to_owned(),
+        Some(0) if count > 0 => "<1%".to_owned(),
+        Some(100) if count < of => ">99%".to_owned(),
+        Some(percent) => format!("{percent}%"),
+    }
+}
+
+/// Formats a latency in whole milliseconds, unless it's very short or long.
+pub(crate) fn latency(length: SimDuration) -> String {
+    let unit = if length < SimDuration::from_ms(10) { 100 } else { 1_000 };
+    log::length(SimDuration::from_us((length.as_us() + unit / 2) / unit * unit))
+}
+
+/// The words in the middle of the ring, the longest first.
+pub(crate) fn without_quorum(count: usize) -> [Vec<String>; 2] {
+    let have = if count == 1 { "has" } else { "have" };
+    [vec![carts(count), format!("{have} no quorum")], vec!["no quorum".to_owned()]]
+}
+
+pub(crate) fn describe(all: usize, failing: usize) -> String {
+    format!("Shoppers visit {} around the ring. Without a quorum: {}.", carts(all), number(failing))
+}
+
+/// What is different about the cluster.
+pub(crate) enum State<'a> {
+    Down(Vec<&'a str>),
+    Paused(Vec<&'a str>),
+    Split,
+    Back(Vec<&'a str>),
+    Healed,
+    Quorum { r: u8, w: u8 },
+    AllUp,
+}
+
+/// What happens to the visits.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Effect {
+    /// Too few visits have ended since the last change.
+    Unknown,
+    Waiting,
+    Fail {
+        count: u32,
+        of: u32,
+    },
+    Lost(u32),
+    Stale {
+        count: u32,
+        of: u32,
+    },
+    AllSaved,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Reason {
+    /// This many carts have too few replicas up.
+    NoQuorum {
+        carts: usize,
+        of: usize,
+        needed: u8,
+    },
+    TooFewNodes {
+        needed: u8,
+    },
+    NoLeader,
+    /// In a partition without stand-ins.
+    OwnSide,
+    PausedNode,
+    StandIns,
+    EnoughReplicas,
+    NoOverlap,
+    Followers,
+    SloppyMiss,
+    Overwrites,
+    /// Only the story of a visit can tell.
+    AskVisit,
+    Invitation,
+}
+
+pub(crate) fn headline(state: &State<'_>, effect: Effect, reason: Option<Reason>) -> String {
+    let are = |nodes: &[&str], what: &str| match nodes {
+        [one] => format!("{one} is {what}"),
+        [_, _] | [_, _, _] => format!("{} are {what}", log::list(nodes)),
+        _ => format!("{} nodes are {what}", nodes.len()),
+    };
+    let state = match state {
+        State::Down(nodes) => are(nodes, "down"),
+        State::Paused(nodes) => are(nodes, "paused"),
+        State::Back(nodes) => are(nodes, "back"),
+        State::Split => "The network is split".to_owned(),
+        State::Healed => "The network is whole again".to_owned(),
+        State::Quorum { r, w } => format!("R is {r} and W is {w}"),
+        State::AllUp => "All nodes are up".to_owned(),
+    };
+    let effect = match effect {
+        Effect::Unknown => String::new(),
+        Effect::Waiting => ": most shoppers are waiting".to_owned(),
+        Effect::Fail { count: 1, of } if of > 1 => format!(": 1 visit in {} failed", amount(of)),
+        Effect::Fail { count, of } if count == of => ": every visit fails".to_owned(),
+        Effect::Fail { count, of } => format!(": {} of the visits fail", fraction(count, of)),
+        Effect::Lost(1) => ": 1 saved visit was lost".to_owned(),
+        Effect::Lost(count) => format!(": {} saved visits were lost", amount(count)),
+        Effect::Stale { count: 1, of } => format!(": 1 reload in {} was stale", amount(of)),
+        Effect::Stale { count, of } => {
+            format!(": {} of the reloads are stale", fraction(count, of))
+        }
+        Effect::AllSaved => ": every visit is saved".to_owned(),
+    };
+    let reason = reason.map(|reason| format!(" {}", why(reason))).unwrap_or_default();
+    format!("{state}{effect}.{reason}")
+}
+
+/// Names a share in words if a simple fraction is within four points.
+fn fraction(count: u32, of: u32) -> String {
+    const WORDS: [(u64, &str); 5] = [
+        (250, "a quarter"),
+        (333, "a third"),
+        (500, "half"),
+        (667, "two thirds"),
+        (750, "three quarters"),
+    ];
+    let thousandths = u64::from(count) * 1_000 / u64::from(of.max(1));
+    match WORDS.iter().find(|(exact, _)| exact.abs_diff(thousandths) <= 41) {
+        Some((_, words)) => format!("about {words}"),
+        None if thousandths < 5 => "under 1%".to_owned(),
+        None => percent(count, of),
+    }
+}
+
+fn why(reason: Reason) -> String {
+    match reason {
+        Reason::NoQuorum { carts, of, needed } => {
+            let replicas =
+                if needed == 1 { "a replica".to_owned() } else { format!("{needed} replicas") };
+            let (carts, lack) = (part(carts, of), if carts == 1 { "doesn't" } else { "don't" });
+            return format!("A visit needs {replicas} up, and {carts} carts {lack} have that.");
+        }
+        Reason::TooFewNodes { needed } => {
+            return format!("A visit needs {needed} of the nodes up, even with stand-ins.");
+        }
+        Reason::NoLeader => "Only the leader takes writes. Restart it, or promote a follower.",
+        Reason::OwnSide => "A node can't reach a quorum if too few replicas are on its side.",
+        Reason::PausedNode => {
+            "A paused node accepts requests but doesn't answer, so they time out."
+        }
+        Reason::StandIns => "Other nodes stand in, and keep hints to hand back later.",
+        Reason::EnoughReplicas => "Every cart still has enough replicas up for a quorum.",
+        Reason::NoOverlap => "R + W isn't above N, so a read can miss the write.",
+        Reason::Followers => "A reload can reach a follower before the write does.",
+        Reason::SloppyMiss => "With stand-ins, a write and a read may use different nodes.",
+        Reason::Overwrites => {
+            "Without siblings, a put overwrites items that its shopper never saw."
+        }
+        Reason::AskVisit => "Pick a bad second below to find out why.",
+        Reason::Invitation => "Click a node to break it.",
+    }
+    .to_owned()
+}
+
+pub(crate) fn closed(totals: &Totals) -> String {
+    let Totals { visits: all, saved, stale, lost, .. } = *totals;
+    let saved = part(saved as usize, all as usize);
+    let (stale, lost) = (amount(stale), amount(lost));
+    format!(
+        "The shop is closed: it saved {saved} {}. Stale reloads: {stale}; saved, then lost: {lost}.",
+        visits(all)
+    )
+}
+
+/// Names a command in a few words, if the strip marks it. `before` is the policy that a `Set` replaces.
+pub(crate) fn mark(names: &Names, command: &Command, before: &Policy) -> Option<String> {
+    let does = |nodes: &[NodeId], verb: &str| match nodes {
+        [one] => format!("{} {verb}s", names.node(*one)),
+        [one, other] => format!("{}, {} {verb}", names.node(*one), names.node(*other)),
+        _ => format!("{} nodes {verb}", nodes.len()),
+    };
+    Some(match command {
+        Command::Crash(nodes) => does(nodes, "die"),
+        Command::Restart(nodes) => does(nodes, "restart"),
+        Command::Pause(nodes) => does(nodes, "pause"),
+        Command::Resume(nodes) => does(nodes, "resume"),
+        Command::Leave(nodes) => does(nodes, "leave"),
+        Command::Promote(node, _) => does(&[*node], "lead"),
+        Command::Follow(node, _) => does(&[*node], "follow"),
+        Command::Set(policy) => setting(before, policy),
+        command => match command {
+            Command::Join(_) | Command::Replace(..) => "new node",
+            Command::Wipe(..) => "wipe",
+            Command::Restore(_) => "restore",
+            Command::Partition(_) | Command::Cut(..) => "split",
+            Command::Heal | Command::HealEnds(_) => "heal",
+            Command::Link(_) | Command::ClearLink(..) | Command::Network(_) => "network",
+            Command::HoldAll | Command::ReleaseAll => "delivery",
+            Command::Skew(..) => "clock",
+            Command::Traffic(Some(_)) => "traffic",
+            _ => return None,
+        }
+        .to_owned(),
+    })
+}
+
+fn setting(before: &Policy, after: &Policy) -> String {
+    let counts =
+        |it: &Policy| [("N", it.quorum.n), ("R", it.quorum.reads()), ("W", it.quorum.writes())];
+    let changed = counts(after).into_iter().filter(|count| !counts(before).contains(count));
+    let mut words: Vec<String> =
+        changed.map(|(letter, count)| format!("{letter} = {count}")).collect();
+    if before.quorum_mode != after.quorum_mode {
+        words
+            .push(if after.quorum_mode == QuorumMode::Strict { "strict" } else { "sloppy" }.into());
+    }
+    if words.is_empty() { "rules".to_owned() } else { words.join(", ") }
+}
+
+pub(crate) fn counted(count: u32, seconds: &Range<u64>) -> String {
+    format!("{} {}, {}–{} s", amount(count), visits(count), seconds.start, seconds.end)
+}
+
+/// Gives all the numbers of one second.
+pub(crate) fn second(number: u64, totals: &Totals, puts: Option<Percentiles>) -> String {
+    let Totals { saved, not_saved, stale, lost, .. } = totals;
+    let puts = puts.map(|it| {
+        format!(
+            ". Puts: {} typical, {} at the 99th percentile",
+            latency(it.typical),
+            latency(it.p99)
+        )
+    });
+    format!(
+        "{number} s: {saved} saved, {not_saved} not saved, {stale} stale, {lost} lost{}.",
+        puts.unwrap_or_default()
+    )
+}
+
+/// Returns the number to show for a fate: a share of the visits that ended, or a count if it's rare.
+pub(crate) fn figure(fate: Fate, count: u32, totals: &Totals) -> String {
+    let ended = totals.saved + totals.not_saved;
+    match fate {
+        Fate::Saved | Fate::NotSaved => percent(count, ended),
+        _ if ended == 0 => NOTHING_YET.to_owned(),
+        Fate::Stale | Fate::Lost => amount(count),
+    }
+}
+
+#[cfg(target_arch = "wasm32")]
+pub(crate) mod controls {
+    use crate::sim::traffic::Fate;
+
+    pub(crate) const OPEN: &str = "Open the shop";
+    pub(crate) const OPEN_TIP: &str = "Start a steady stream of shoppers, in real time";
+    pub(crate) const CLOSE: &str = "Close the shop";
+    pub(crate) const TITLE: &str = "Shop";
+    pub(crate) const ABOUT: &str =
+        "Each shopper reads a cart, changes it, saves it and reloads it.";
+    pub(crate) const RATE: &str = "Visits a second";
+    pub(crate) const CARTS: &str = "Carts";
+    pub(crate) const PAUSE: &str = "Pause before the reload";
+    pub(crate) const HOT: &str = "Visits to one hot cart";
+    pub(crate) const NONE: &str = "none";
+    pub(crate) const STRIP: &str = "Visits, second by second";
+    pub(crate) const PUT: &str = "put";
+    pub(crate) const TYPICAL: &str = "typical";
+    pub(crate) const P99: &str = "99th percentile";
+
+    pub(crate) const fn fate(fate: Fate) -> (&'static str, &'static str) {
+        match fate {
+            Fate::Saved => ("saved", "The put was acknowledged"),
+            Fate::NotSaved => ("not saved", "The first read or the put failed"),
+            Fate::Stale => ("stale", "The reload missed the shopper's own put"),
+            Fate::Lost => ("lost", "The put was acknowledged, and then its item vanished"),
+        }
+    }
+
+    pub(crate) const fn watch(fate: Fate) -> &'static str {
+        match fate {
+            Fate::Saved => "Watch one visit",
+            Fate::NotSaved => "Watch a failed visit",
+            Fate::Stale => "Watch a stale reload",
+            Fate::Lost => "Watch a lost put",
+        }
+    }
+
+    pub(crate) fn tick(second: u64) -> String {
+        format!("{second} s")
+    }
+}

@@ -1,0 +1,164 @@
+//! The strip under the stage. Its bars are for the pointer; the figures and a button say the same for the
+//! keyboard and for screen readers.
+
+use crate::app::VisitMsg;
+use crate::scene::{Figures, SecondBar, Strip, StripMark};
+use crate::sim::traffic::Fate;
+use crate::text::page::shop::controls as words;
+use crate::ui::link::use_link;
+use std::rc::Rc;
+use yew::prelude::*;
+
+/// The seconds between two labels of the axis.
+const TICK: u64 = 10;
+
+#[derive(Properties, PartialEq)]
+pub(crate) struct StripProps {
+    pub strip: Rc<Strip>,
+    /// Whether the user may go back to a visit.
+    pub offers_visits: bool,
+}
+
+#[component]
+pub(crate) fn TrafficStrip(StripProps { strip, offers_visits }: &StripProps) -> Html {
+    let bar = |bar: &Rc<SecondBar>| {
+        html! {
+            <Bar key={bar.second} bar={bar.clone()} is_watched={strip.watched == Some(bar.second)} is_link={*offers_visits} />
+        }
+    };
+    html! {
+        <section class="strip" aria-label={words::STRIP} data-testid="strip" ~style={format!("--first:{};--slots:{}", strip.first, strip.slots)}>
+            <FigureRow figures={strip.figures.clone()} />
+            <div class="strip-chart" aria-hidden="true" translate="no">
+                <div class="strip-bars">{ for strip.bars.iter().map(bar) }</div>
+                <Frame first={strip.first} slots={strip.slots} marks={strip.marks.clone()} slowest={strip.slowest.clone()} />
+            </div>
+            <Footer figures={strip.figures.clone()} worst={strip.worst.filter(|_| *offers_visits)} />
+        </section>
+    }
+}
+
+const fn class_of(fate: Fate) -> &'static str {
+    match fate {
+        Fate::Saved => "is-saved",
+        Fate::NotSaved => "is-failed",
+        Fate::Stale => "is-stale",
+        Fate::Lost => "is-lost",
+    }
+}
+
+#[derive(Properties, PartialEq)]
+struct FigureRowProps {
+    figures: Option<Rc<Figures>>,
+}
+
+#[component]
+fn FigureRow(props: &FigureRowProps) -> Html {
+    let figures = props.figures.iter().flat_map(|it| &it.counts).map(|figure| {
+        let ((label, title), class) = (words::fate(figure.fate), class_of(figure.fate));
+        html! {
+            <p class={classes!("strip-figure", class, (figure.count == 0).then_some("is-none"))} {title}
+                data-testid={format!("figure-{class}")} data-count={figure.count.to_string()}>
+                <b translate="no">{ figure.text.clone() }</b>{ " " }<span><i></i>{ label }</span>
+            </p>
+        }
+    });
+    let latency = props.figures.iter().map(|it| {
+        html! {
+            <p class="strip-latency">
+                <span>{ words::PUT }{ " " }<b translate="no">{ it.latency[0].clone() }</b>{ " " }<i></i>{ words::TYPICAL }</span>{ " " }
+                <span><b translate="no">{ it.latency[1].clone() }</b>{ " " }<i></i>{ words::P99 }</span>
+            </p>
+        }
+    });
+    html! { <div class="strip-figures">{ for figures.chain(latency) }</div> }
+}
+
+#[derive(Properties, PartialEq)]
+struct BarProps {
+    bar: Rc<SecondBar>,
+    is_watched: bool,
+    is_link: bool,
+}
+
+#[component]
+fn Bar(BarProps { bar, is_watched, is_link }: &BarProps) -> Html {
+    let link = use_link();
+    let onclick =
+        (*is_link && bar.worst.is_some()).then(|| link.sends(VisitMsg::Watch(bar.second)));
+    let class = classes!(
+        "strip-bar",
+        onclick.as_ref().map(|_| "is-link"),
+        is_watched.then_some("is-watched")
+    );
+    let part = |(class, height): (&'static str, u32)| {
+        html! { <i {class} hidden={height == 0} ~style={format!("--height:{height}")}></i> }
+    };
+    let parts =
+        ["is-saved", "is-stale", "is-lost", "is-waiting", "is-failed"].into_iter().zip(bar.parts);
+    let latency = [("is-p99", bar.latency[1]), ("is-typical", bar.latency[0])];
+    html! {
+        <div {class} title={bar.text.clone()} data-testid={format!("second-{}", bar.second)} data-worst={bar.worst.map(class_of)}
+            ~style={format!("--second:{}", bar.second)} {onclick}>
+            <div class="strip-visits">{ for parts.map(part) }</div>
+            <div class="strip-waits">{ for latency.into_iter().map(part) }</div>
+        </div>
+    }
+}
+
+#[derive(Properties, PartialEq)]
+struct FrameProps {
+    first: u64,
+    slots: u64,
+    marks: Vec<StripMark>,
+    slowest: Rc<str>,
+}
+
+/// Renders the marks and the axes.
+#[component]
+fn Frame(props: &FrameProps) -> Html {
+    let mark = |mark: &StripMark| {
+        let side: &str = mark.side.into();
+        html! {
+            <div class="strip-mark" data-side={side} data-testid="strip-mark" ~style={format!("--place:{}", mark.place)}>
+                <span>{ mark.text.clone() }</span>
+            </div>
+        }
+    };
+    // The last label needs room after its tick.
+    let seconds =
+        (props.first..props.first + props.slots * 7 / 8).filter(|it| it.is_multiple_of(TICK));
+    let tick = |second: u64| {
+        html! { <span class="strip-tick" ~style={format!("--second:{second}")}>{ words::tick(second) }</span> }
+    };
+    html! {
+        <>
+            <div>{ for props.marks.iter().map(mark) }</div>
+            <div>{ for seconds.map(tick) }</div>
+            <span class="strip-scale">{ props.slowest.clone() }</span>
+        </>
+    }
+}
+
+#[derive(Properties, PartialEq)]
+struct FooterProps {
+    figures: Option<Rc<Figures>>,
+    worst: Option<(u64, Fate)>,
+}
+
+#[component]
+fn Footer(props: &FooterProps) -> Html {
+    let link = use_link();
+    let button = props.worst.map(|(second, fate)| {
+        html! {
+            <button class="button is-quiet strip-watch" data-testid="watch-visit"
+                onclick={link.sends(VisitMsg::Watch(second))}>{ words::watch(fate) }</button>
+        }
+    });
+    html! {
+        <div class="strip-footer">
+            <span class="strip-counted" data-testid="strip-counted">{ props.figures.as_ref().map(|it| it.counted.clone()) }</span>
+            <span>{ for button }</span>
+        </div>
+    }
+}
