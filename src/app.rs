@@ -8,6 +8,7 @@ pub use crate::link::{Theme, WORKBENCH};
 use std::rc::Rc;
 
 mod actions;
+mod compare;
 pub mod drafts;
 pub mod examples;
 mod forms;
@@ -29,6 +30,8 @@ pub mod verdicts;
 mod visit;
 
 pub use crate::scenario::format::MoveWord;
+#[cfg(target_arch = "wasm32")]
+pub(crate) use compare::{ComparePanel, CompareState};
 pub use drafts::Draft;
 pub use examples::Example;
 pub use forms::cluster::ClusterDraft;
@@ -40,9 +43,9 @@ pub use lessons::state::{LessonFile, Tab};
 pub use lessons::{Listed, Offer};
 pub use model::{Model, PageView, Playhead};
 pub use msg::{
-    BranchMsg, BrowserFailure, ClientMsg, ClusterMsg, FileMsg, FirstMinuteMsg, LessonMsg,
-    MergeChoice, MessageMsg, Msg, PracticeMsg, RecordField, RecordMsg, ShopMsg, TimeMsg, ViewMsg,
-    VisitMsg, WhyMsg, WindowMove,
+    BranchMsg, BrowserFailure, ClientMsg, ClusterMsg, CompareMsg, FileMsg, FirstMinuteMsg,
+    LessonMsg, MergeChoice, MessageMsg, Msg, PracticeMsg, RecordField, RecordMsg, ShopMsg, TimeMsg,
+    ViewMsg, VisitMsg, WhyMsg, WindowMove,
 };
 pub use own_ring::OwnRingCard;
 pub use playback::{Playback, Speed};

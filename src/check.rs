@@ -20,6 +20,7 @@ mod returned;
 mod search;
 mod session;
 pub mod staleness;
+pub(crate) mod sweep;
 mod table;
 pub mod why;
 mod zones;

@@ -2,6 +2,7 @@
 //! 1 if an expectation or a strict check fails, and 2 if something can't be read, run or written.
 
 mod check;
+mod compare;
 mod export;
 mod link;
 mod needs;
@@ -48,6 +49,8 @@ enum CliCommand {
     },
     #[command(about = text::why::program::ABOUT)]
     Why(why::Options),
+    #[command(about = text::page::compare::program::ABOUT)]
+    Compare(compare::Options),
     #[command(about = program::CHECK)]
     Check {
         #[arg(required = true, value_name = "FILE|LINK", help = program::FILES)]
@@ -97,6 +100,7 @@ pub fn main() -> ExitCode {
         CliCommand::Run { file, json, until } => run::run(&file, json, until),
         CliCommand::Check { files, json, strict, seed } => check::check(&files, json, strict, seed),
         CliCommand::Why(options) => why::why(&options),
+        CliCommand::Compare(options) => compare::compare(&options),
         CliCommand::Export(options) => export::export(&options),
         CliCommand::Link { file, at, base } => link::link(&file, at, base.as_deref()),
         CliCommand::Schema => CommandOutput {

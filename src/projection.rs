@@ -10,6 +10,7 @@ mod chip;
 mod client_card;
 mod clients;
 mod clocks;
+pub(crate) mod compare;
 mod flights;
 pub(crate) mod headline;
 mod key_count;

@@ -7,6 +7,7 @@
 
 mod branches;
 mod cards;
+mod compare;
 mod css;
 mod drawing;
 mod first_minute;
@@ -31,6 +32,7 @@ mod why;
 
 pub use branches::{BranchPanel, BranchRow};
 pub use cards::*;
+pub(crate) use compare::{Measure, SettingCell, SettingsTable};
 pub use css::{point_attr, push_point, px};
 pub use drawing::{Anchor, Area, Label, Mark};
 pub use first_minute::{Beat, FirstMinuteScene};

@@ -1,6 +1,7 @@
 //! Application state: the run, playhead, selection and drafts. The page changes it only through `update`.
 
 use super::{Draft, ExportChoice, Notice, Playback, Snapshot, Speed, Tone};
+use crate::app::compare::Compare;
 use crate::app::lessons::state::Lessons;
 use crate::app::own_ring::RingForm;
 use crate::app::state::first_minute::FirstMinute;
@@ -38,6 +39,7 @@ pub struct Model {
     pub(super) timeline: TimelineState,
     pub(super) panel: Panel,
     pub(super) ring_form: RingForm,
+    pub(super) compare: Option<Box<Compare>>,
     pub(super) why: Option<Box<Why>>,
     pub(super) visit: Option<Box<Visit>>,
     pub(super) lecture: Option<Lecture>,
@@ -109,6 +111,7 @@ impl Model {
             timeline: TimelineState::default(),
             panel: Panel::default(),
             ring_form: RingForm::default(),
+            compare: None,
             lecture: None,
             why: None,
             visit: None,
@@ -248,6 +251,7 @@ impl Model {
     pub(super) fn clear_caches(&mut self) {
         *self.cache.get_mut() = SceneCache::default();
         *self.findings.get_mut() = Findings::default();
+        self.compare = None;
         self.timeline = TimelineState::default();
         self.why = None;
         self.waiting_put = None;

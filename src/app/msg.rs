@@ -1,11 +1,13 @@
 //! Every message the application handles, grouped by area. `update` matches each group exhaustively, so an
 //! unhandled message is a compile error.
 
+mod compare;
 mod shop;
 mod view;
 mod visit;
 mod why;
 
+pub use compare::CompareMsg;
 pub use shop::ShopMsg;
 pub use view::{ViewMsg, WindowMove};
 pub use visit::VisitMsg;
@@ -34,6 +36,7 @@ pub enum Msg {
     File(FileMsg),
     Lesson(LessonMsg),
     FirstMinute(FirstMinuteMsg),
+    Compare(CompareMsg),
     Why(WhyMsg),
     Visit(VisitMsg),
     Shop(ShopMsg),

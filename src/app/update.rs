@@ -2,8 +2,8 @@
 
 use super::model::Model;
 use super::{
-    BranchMsg, ClientMsg, ClusterMsg, FileMsg, LessonMsg, Msg, Playback, Request, Snapshot, Speed,
-    TimeMsg, Tone, ViewMsg,
+    BranchMsg, ClientMsg, ClusterMsg, CompareMsg, FileMsg, LessonMsg, Msg, Playback, Request,
+    Snapshot, Speed, TimeMsg, Tone, ViewMsg,
 };
 use crate::dynamo::ids::NodeId;
 use crate::sim::command::Command;
@@ -24,6 +24,11 @@ pub fn update_lazily(model: &mut Model, msg: Msg) -> (Vec<Request>, Option<Snaps
 }
 
 fn take(model: &mut Model, msg: Msg) -> Vec<Request> {
+    // Fast path: a slice of the replays changes nothing else, so the scene stays cached.
+    if matches!(msg, Msg::Compare(CompareMsg::Work)) {
+        model.update_compare(CompareMsg::Work);
+        return Vec::new();
+    }
     if let (Msg::Time(msg), Some(_)) = (&msg, model.comparison()) {
         model.move_shared_clock(*msg);
         return Vec::new();
@@ -55,7 +60,10 @@ fn take(model: &mut Model, msg: Msg) -> Vec<Request> {
     }
     let before = (model.time, model.playback);
     // Actions happen at the playhead, so the timeline should show it afterward.
-    let acts = matches!(msg, Msg::Client(..) | Msg::Cluster(_) | Msg::Shop(_));
+    let acts = matches!(
+        msg,
+        Msg::Client(..) | Msg::Cluster(_) | Msg::Shop(_) | Msg::Compare(CompareMsg::Use(_))
+    );
     model.timeline.span.take_if(|_| acts);
     // Storing carts keeps a preview, because it has nothing to show without them.
     let ends_preview = (acts && !matches!(msg, Msg::Cluster(ClusterMsg::Fill(_))))
@@ -70,6 +78,7 @@ fn take(model: &mut Model, msg: Msg) -> Vec<Request> {
         Msg::Message(id, msg) => remember_if(model, |model| model.change_message(id, &msg)),
         Msg::Branch(msg) => remember_if(model, |model| change_branches(model, &msg)),
         Msg::View(msg) => look(model, msg),
+        Msg::Compare(msg) => remember_if(model, |model| model.update_compare(msg)),
         Msg::Why(msg) => model.update_why(msg),
         Msg::Visit(msg) => model.update_visit(msg),
         Msg::Shop(msg) => remember_if(model, |model| model.run_shop(msg)),

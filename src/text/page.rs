@@ -9,6 +9,7 @@ use std::rc::Rc;
 
 mod branches;
 pub(crate) mod carts;
+pub(crate) mod compare;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod embed;
 pub mod export;

@@ -10,7 +10,7 @@ use super::settings::{Settings, store_keys, stored_keys};
 use super::shown::Shown;
 use super::{browser, crash};
 use crate::app::{
-    self, FileMsg, FirstMinuteMsg, KeyChoice, LessonMsg, LinkDraft, Model, Msg, Panel,
+    self, CompareMsg, FileMsg, FirstMinuteMsg, KeyChoice, LessonMsg, LinkDraft, Model, Msg, Panel,
     PartitionDraft, PracticeMsg, Snapshot, Tab, TimeMsg, ViewMsg,
 };
 use crate::scene::StandingGroup;
@@ -320,7 +320,10 @@ impl App {
         if let Msg::View(looks) = &msg {
             show::reveal(looks);
         }
-        if !matches!(msg, Msg::Time(TimeMsg::Frame(_) | TimeMsg::Tick)) {
+        if !matches!(
+            msg,
+            Msg::Time(TimeMsg::Frame(_) | TimeMsg::Tick) | Msg::Compare(CompareMsg::Work)
+        ) {
             browser::keep_focus();
         }
         let message = if let Msg::Message(id, _) = msg { Some(id) } else { None };

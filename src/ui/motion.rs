@@ -3,7 +3,7 @@
 
 use super::hooks::{use_frame, use_media};
 use super::link::use_link;
-use crate::app::{TimeMsg, WhyMsg};
+use crate::app::{CompareMsg, TimeMsg, WhyMsg};
 use gloo_timers::callback::Interval;
 use yew::prelude::*;
 
@@ -16,6 +16,8 @@ pub(crate) struct MotionProps {
     pub is_moving: bool,
     /// Whether forks need frames to run in. They get them under reduced motion too.
     pub has_forks: bool,
+    /// The same for the replays of Compare settings.
+    pub is_comparing: bool,
 }
 
 /// Sends frames or ticks while `is_moving`. Renders nothing.
@@ -38,6 +40,8 @@ pub(crate) fn Motion(props: &MotionProps) -> Html {
     use_frame(has_frames, on_frame);
     let on_work = use_callback(link.clone(), |_: f64, link| link.send(WhyMsg::Work));
     use_frame(props.has_forks, on_work);
+    let on_compare = use_memo(link.clone(), |link| link.sends(CompareMsg::Work));
+    use_frame(props.is_comparing, Callback::clone(&on_compare));
     use_effect_with((has_beats, link), |(has_beats, link)| {
         let link = link.clone();
         let beats = has_beats.then(|| Interval::new(BEAT_MS, move || link.send(TimeMsg::Tick)));

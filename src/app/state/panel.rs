@@ -14,4 +14,6 @@ pub enum Panel {
     Network,
     /// The form for typing a ring.
     OwnRing,
+    /// The table that compares settings of R and W.
+    Compare,
 }

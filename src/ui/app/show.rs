@@ -72,7 +72,7 @@ impl App {
             (Panel::Network, _) => "network-title".to_owned(),
             (Panel::Client(client), _) => format!("client-{client}"),
             (_, Panel::Client(client)) => format!("open-client-{client}"),
-            (_, Panel::Rules | Panel::OwnRing) => "open-rules".to_owned(),
+            (_, Panel::Rules | Panel::OwnRing | Panel::Compare) => "open-rules".to_owned(),
             (_, Panel::Network) => "open-network".to_owned(),
             _ => String::new(),
         };

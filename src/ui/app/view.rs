@@ -42,7 +42,7 @@ impl App {
                     { for self.shared.clone().map(|shared| html! { <ShareDialog {shared} on_close={&self.callbacks.on_code_close} /> }) }
                 </div>
                 <div class="covers">{ for self.model.put_choice().map(|choice| html! { <PutDialog {choice} /> }) }</div>
-                <Motion has_forks={self.model.has_forks_to_run()}
+                <Motion has_forks={self.model.has_forks_to_run()} is_comparing={self.model.is_comparing()}
                     is_moving={self.model.is_moving() && !self.model.shows_list()} />
             </ContextProvider<AppLink>>
         }

@@ -9,7 +9,7 @@ use crate::scene::{ClientPanel, Replaces, Scene, StageView};
 use crate::text::page::{self, labels};
 use crate::text::why;
 use crate::ui::components::{
-    Caption, ClientCard, ClientName, ClusterCard, DeliveryBar, FoldButtons, KeysCard,
+    Caption, ClientCard, ClientName, ClusterCard, CompareCard, DeliveryBar, FoldButtons, KeysCard,
     MessageInspector, NodeInspector, Notices, OwnRing, PanelSwitch, QuorumCard, ReplicasCard,
     RequestCard, SceneCard, SceneMenu, ShopCard, Side, SystemCard, Transport, VersionList,
     ViewMenu, ViewSwitch, ViewSwitchProps, WHY_BUTTON, WaitingList, WhyCard, WorkbenchBar,
@@ -151,6 +151,9 @@ impl App {
         let settings = match panel {
             Panel::Rules => Some(self.all_rules(scene)),
             Panel::Network => Some(self.network(scene)),
+            Panel::Compare => {
+                Some(html! { <CompareCard key="compare" panel={self.model.compare_panel()} /> })
+            }
             Panel::OwnRing => {
                 Some(html! { <OwnRing key="own-ring" card={self.model.own_ring()} /> })
             }

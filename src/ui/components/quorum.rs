@@ -1,5 +1,6 @@
 //! The quorum card: steppers for N, R and W, and the resulting guarantee.
 
+use super::CompareButton;
 use super::choice::{Choice, SelectOption};
 use super::icons::{Icon, icon};
 use crate::app::examples::quorum_limit;
@@ -53,6 +54,8 @@ pub(crate) fn QuorumCard(props: &QuorumCardProps) -> Html {
         <section class="card quorum-card" aria-labelledby="quorum-title" data-testid="quorum">
             <div class="card-head">
                 <h2 id="quorum-title" class="card-title">{ labels::QUORUM }</h2>
+                <span class="spring"></span>
+                { for props.folds.then(|| html! { <CompareButton /> }) }
             </div>
             { steppers(panel, &link) }
             { rest }

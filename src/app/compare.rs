@@ -1,0 +1,145 @@
+//! Compare settings: runs the replays between frames, and notices when their table is out of date.
+
+#[cfg(all(test, not(target_arch = "wasm32")))]
+mod tests;
+
+use crate::app::model::Model;
+use crate::app::{CompareMsg, Panel, Tone};
+use crate::check::sweep::Sweep;
+use crate::projection::compare;
+use crate::scene::SettingsTable;
+use crate::text::page::compare::MANUAL;
+use std::rc::Rc;
+#[cfg(any(target_arch = "wasm32", test))]
+use {
+    crate::check::sweep::Setting,
+    crate::sim::command::Command,
+    crate::sim::history::{History, Logged},
+};
+
+/// About 10 ms in a browser.
+const STEPS_IN_A_FRAME: u32 = 3_500;
+
+#[derive(Debug)]
+pub(super) struct Compare {
+    sweep: Sweep,
+    table: Rc<SettingsTable>,
+    is_canceled: bool,
+    /// The run's [`essentials`] when the replays began.
+    #[cfg(any(target_arch = "wasm32", test))]
+    essentials: Vec<Logged>,
+}
+
+impl Compare {
+    fn is_running(&self) -> bool {
+        !self.is_canceled && !self.sweep.is_done()
+    }
+
+    fn work(&mut self) {
+        let finished = self.sweep.tallies.len();
+        self.sweep.advance(STEPS_IN_A_FRAME);
+        if self.sweep.tallies.len() > finished {
+            self.table = Rc::new(compare::table(&self.sweep));
+        }
+    }
+
+    #[cfg(any(target_arch = "wasm32", test))]
+    fn is_outdated(&self, history: &History) -> bool {
+        !essentials(history).eq(&self.essentials)
+    }
+}
+
+/// Lists the run's commands, except those that change only R and W.
+#[cfg(any(target_arch = "wasm32", test))]
+fn essentials(history: &History) -> impl Iterator<Item = &Logged> {
+    let mut before = history.beginning().cluster().policy.clone();
+    history.commands().iter().filter(move |logged| {
+        let Command::Set(policy) = &*logged.command else { return true };
+        (before.quorum.r, before.quorum.w) = (policy.quorum.r, policy.quorum.w);
+        // A single leader's N follows its members, without such a command.
+        before.count_replicas(policy.quorum.n.into());
+        std::mem::replace(&mut before, (**policy).clone()) != **policy
+    })
+}
+
+#[cfg(target_arch = "wasm32")]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(crate) enum CompareState {
+    #[default]
+    Idle,
+    Running {
+        percent: u32,
+    },
+    Canceled,
+    Done,
+}
+
+#[cfg(target_arch = "wasm32")]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(crate) struct ComparePanel {
+    pub state: CompareState,
+    pub table: Option<Rc<SettingsTable>>,
+    /// The cell with the R and W at the playhead.
+    pub current: Option<usize>,
+    pub is_outdated: bool,
+}
+
+impl Model {
+    /// Returns true while [`CompareMsg::Work`] has something to do.
+    #[cfg(any(target_arch = "wasm32", test))]
+    pub(crate) fn is_comparing(&self) -> bool {
+        self.compare.as_ref().is_some_and(|it| it.is_running())
+    }
+
+    #[cfg(target_arch = "wasm32")]
+    pub(crate) fn compare_panel(&self) -> ComparePanel {
+        let Some(compare) = &self.compare else { return ComparePanel::default() };
+        let state = match compare.sweep.is_done() {
+            true => CompareState::Done,
+            false if compare.is_canceled => CompareState::Canceled,
+            false => CompareState::Running { percent: compare.sweep.percent_done() },
+        };
+        ComparePanel {
+            state,
+            table: Some(Rc::clone(&compare.table)),
+            current: self.current_cell(),
+            is_outdated: compare.is_outdated(&self.history),
+        }
+    }
+
+    #[cfg(any(target_arch = "wasm32", test))]
+    fn current_cell(&self) -> Option<usize> {
+        let own = Setting::of(self.history.world().cluster().policy.quorum);
+        self.compare.as_ref()?.table.cells.iter().position(|cell| cell.setting == own)
+    }
+
+    /// Returns true if the run changed.
+    pub(in crate::app) fn update_compare(&mut self, msg: CompareMsg) -> bool {
+        match (msg, self.compare.as_deref_mut()) {
+            (CompareMsg::Start, _) => self.start_compare(),
+            (CompareMsg::Work, Some(compare)) if compare.is_running() => compare.work(),
+            (CompareMsg::Cancel, Some(compare)) => compare.is_canceled = true,
+            (CompareMsg::Use(cell), Some(compare)) => {
+                let setting = compare.table.cells.get(cell).map(|cell| cell.setting);
+                return setting.is_some_and(|it| self.set_policy(|policy| it.apply_to(policy)));
+            }
+            _ => {}
+        }
+        false
+    }
+
+    fn start_compare(&mut self) {
+        let Some(sweep) = Sweep::new(&self.history) else {
+            return self.notify(Tone::Warning, MANUAL);
+        };
+        self.close_panels();
+        (self.panel, self.why) = (Panel::Compare, None);
+        self.compare = Some(Box::new(Compare {
+            table: Rc::new(compare::table(&sweep)),
+            sweep,
+            is_canceled: false,
+            #[cfg(any(target_arch = "wasm32", test))]
+            essentials: essentials(&self.history).cloned().collect(),
+        }));
+    }
+}

@@ -1,0 +1,47 @@
+use crate::app::{BranchMsg, ClusterMsg, CompareMsg, FileMsg, Model, Panel, update};
+use crate::scene::SettingsTable;
+use std::rc::Rc;
+
+impl Model {
+    /// Starts Compare settings and sends it frames until it is done.
+    pub(crate) fn compare_to_the_end(&mut self) -> Rc<SettingsTable> {
+        update(self, CompareMsg::Start);
+        while self.is_comparing() {
+            update(self, CompareMsg::Work);
+        }
+        Rc::clone(&self.compare.as_ref().expect("a comparison").table)
+    }
+
+    fn is_table_outdated(&self) -> bool {
+        self.compare.as_ref().expect("a comparison").is_outdated(&self.history)
+    }
+}
+
+#[test]
+fn a_cell_sets_r_and_w_and_only_other_changes_outdate_the_table() {
+    let mut model = Model::new();
+    update(&mut model, CompareMsg::Start);
+    assert_eq!((model.panel(), model.current_cell()), (Panel::Compare, Some(4)));
+    update(&mut model, CompareMsg::Use(2));
+    let quorum = &model.scene().quorum;
+    assert_eq!((quorum.r, quorum.w, model.current_cell()), (1, 3, Some(2)));
+    assert!(!model.is_table_outdated());
+    for change in [ClusterMsg::Crash(1), ClusterMsg::SetQuorum { n: 4, r: 1, w: 3 }] {
+        update(&mut model, change);
+        assert!(model.is_table_outdated());
+        update(&mut model, BranchMsg::Undo);
+        assert!(!model.is_table_outdated());
+    }
+}
+
+#[test]
+fn canceling_or_another_run_stops_the_replays() {
+    let mut model = Model::new();
+    for stop in [CompareMsg::Cancel.into(), crate::app::Msg::File(FileMsg::ChoosePreset("riak"))] {
+        update(&mut model, CompareMsg::Start);
+        update(&mut model, CompareMsg::Work);
+        assert!(model.is_comparing());
+        update(&mut model, stop);
+        assert!(!model.is_comparing());
+    }
+}

@@ -1,0 +1,20 @@
+//! Messages about Compare settings.
+
+use super::Msg;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum CompareMsg {
+    /// Opens the panel and starts replaying the run with each R and W.
+    Start,
+    /// Runs the next slice of the replays.
+    Work,
+    Cancel,
+    /// Sets the R and W of the cell with this index, counted row by row.
+    Use(usize),
+}
+
+impl From<CompareMsg> for Msg {
+    fn from(msg: CompareMsg) -> Self {
+        Self::Compare(msg)
+    }
+}

@@ -1,0 +1,119 @@
+//! Decides which part of a run is replayed, and which visits count.
+
+use super::Setting;
+use crate::sim::command::Command;
+use crate::sim::faults::Faults;
+use crate::sim::history::{History, Logged};
+use crate::sim::traffic::{Second, Shop, Traffic};
+use crate::sim::world::{Health, World};
+use crate::time::SimTime;
+use std::rc::Rc;
+
+/// A run with fewer visits goes on until it has this many.
+pub(super) const VISITS_LEAST: u32 = 1_000;
+/// Only a long run's latest visits count, in whole seconds. These two limits bound the work.
+const VISITS_MOST: u32 = 5_000;
+const SECONDS_MOST: u64 = 600;
+
+/// What all replays have in common.
+#[derive(Debug)]
+pub(crate) struct Plan {
+    pub settings: Vec<Setting>,
+    /// Visits count from this second on. The replays begin there.
+    pub first_second: u64,
+    /// The run's visits that count.
+    pub own_visits: u32,
+    /// The run's visits before `first_second`.
+    pub earlier_visits: u32,
+    /// The run just before `first_second`.
+    pub(super) start: Rc<World>,
+    /// The run at its live edge, wherever the playhead is. A link holds as much.
+    pub end: Rc<World>,
+    pub(super) commands: Vec<Logged>,
+}
+
+impl Plan {
+    pub(super) fn new(history: &History) -> Self {
+        let end = Rc::clone(history.edge_world());
+        let last_second = Second::number_at(end.now());
+        let (mut first_second, mut own_visits) = (last_second, 0);
+        for second in end.shop().map_or(&[][..], Shop::seconds).iter().rev() {
+            let visits = own_visits + second.totals.visits;
+            let is_too_many = visits > VISITS_MOST && own_visits > 0;
+            if is_too_many || second.number + SECONDS_MOST < last_second {
+                break;
+            }
+            (first_second, own_visits) = (second.number, visits);
+        }
+        let start = match (first_second * Second::LENGTH.as_us()).checked_sub(1) {
+            Some(before) => history.world_as_of(SimTime(before)),
+            None => Rc::clone(history.beginning()),
+        };
+        let later = history.commands().iter().filter(|logged| logged.after.0 >= start.steps());
+        Self {
+            settings: Setting::choices(&end.cluster().policy),
+            commands: later.cloned().collect(),
+            earlier_visits: start.shop().map_or(0, Shop::begun),
+            first_second,
+            own_visits,
+            start,
+            end,
+        }
+    }
+
+    /// Returns the number of visits that each setting gets.
+    pub fn visits(&self) -> u32 {
+        self.own_visits.max(VISITS_LEAST)
+    }
+
+    /// Returns the shop's latest settings, or the default ones if it never opened.
+    pub fn traffic(&self) -> Traffic {
+        self.end.shop().map(Shop::traffic).unwrap_or_default()
+    }
+
+    /// Returns true if a fault is in force at the start, or a later command may be one.
+    pub fn has_faults(&self) -> bool {
+        use Command::{Fill, Invoke, Network, Seed, Set, Traffic};
+        let is_harmless = |it: &Command| {
+            matches!(it, Invoke(_) | Seed(_) | Fill(_) | Traffic(_) | Set(_) | Network(_))
+        };
+        **self.start.faults() != Faults::default()
+            || self.start.hosts().iter().any(|host| host.health != Health::Up)
+            || !self.commands.iter().all(|logged| is_harmless(&logged.command))
+    }
+
+    /// Returns true if the network differs from the final one while visits count.
+    pub fn changes_network(&self) -> bool {
+        self.changes_under_traffic(|command| matches!(command, Command::Network(_)))
+    }
+
+    pub fn changes_traffic(&self) -> bool {
+        self.changes_under_traffic(|command| matches!(command, Command::Traffic(Some(_))))
+    }
+
+    pub fn changes_n(&self) -> bool {
+        let mut n = self.start.cluster().policy.quorum.n;
+        self.changes_under_traffic(|command| match command {
+            Command::Set(policy) => std::mem::replace(&mut n, policy.quorum.n) != n,
+            _ => false,
+        })
+    }
+
+    /// Returns true if the run acts on single messages, which only some replays can repeat.
+    pub fn names_messages(&self) -> bool {
+        self.commands.iter().any(|logged| names_a_message(&logged.command))
+    }
+
+    fn changes_under_traffic(&self, mut is_change: impl FnMut(&Command) -> bool) -> bool {
+        let mut has_opened = self.start.shop().is_some_and(Shop::is_open);
+        self.commands.iter().any(|Logged { command, .. }| {
+            let changes = is_change(command) && has_opened;
+            has_opened |= matches!(**command, Command::Traffic(Some(_)));
+            changes
+        })
+    }
+}
+
+pub(super) fn names_a_message(command: &Command) -> bool {
+    matches!(command, Command::Deliver(_) | Command::Drop(_) | Command::Handle(..))
+}

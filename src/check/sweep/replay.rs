@@ -1,0 +1,141 @@
+//! Replays a run with one R and W.
+
+use super::plan::{VISITS_LEAST, names_a_message};
+use super::{Plan, Setting};
+use crate::dynamo::policy::Policy;
+use crate::sim::command::{Command, Restoration};
+use crate::sim::history::Logged;
+use crate::sim::trace::Trace;
+use crate::sim::traffic::{Shop, Totals};
+use crate::sim::world::World;
+use crate::time::SimTime;
+use std::collections::VecDeque;
+use std::rc::Rc;
+
+/// A replay stops after this many steps. 5,000 visits at N = 16 need about 600,000.
+const STEPS_MAX: u64 = 3_000_000;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Stage {
+    /// Repeats the run, up to its end.
+    Run,
+    /// Adds visits until there are enough.
+    MoreVisits,
+    /// Lets the visits under way finish.
+    Closed,
+}
+
+#[derive(Debug)]
+pub(super) struct Replay {
+    setting: Setting,
+    stage: Stage,
+    world: World,
+    trace: Trace,
+    /// The commands that are still to come.
+    commands: VecDeque<Logged>,
+    /// The earliest time of a backup that a later command restores and that isn't taken yet.
+    next_backup: Option<SimTime>,
+}
+
+impl Replay {
+    pub fn new(plan: &Plan, setting: Setting) -> Self {
+        let (world, commands) = (World::clone(&plan.start), plan.commands.clone().into());
+        let (stage, trace) = (Stage::Run, Trace::muted());
+        let mut replay = Self { setting, stage, world, trace, commands, next_backup: None };
+        replay.next_backup = replay.first_backup_from(plan.start.now());
+        replay.apply(plan.start.now(), replay.holding(&plan.start.cluster().policy));
+        replay
+    }
+
+    /// Takes one step. Returns false if the replay is over.
+    pub fn step(&mut self, plan: &Plan) -> bool {
+        let is_open = self.world.shop().is_some_and(Shop::is_open);
+        match self.stage {
+            _ if self.world.steps() - plan.start.steps() > STEPS_MAX => return false,
+            Stage::Run => self.repeat_run(plan),
+            Stage::MoreVisits if !is_open || self.visits(plan) >= VISITS_LEAST => {
+                self.apply(self.world.now().max(plan.end.now()), Command::Traffic(None));
+                self.stage = Stage::Closed;
+            }
+            Stage::Closed if !self.world.shop().is_some_and(Shop::is_busy) => return false,
+            _ => return self.world.step(&mut self.trace).is_some(),
+        }
+        true
+    }
+
+    /// Returns the number of visits that count and have begun.
+    pub fn visits(&self, plan: &Plan) -> u32 {
+        self.world.shop().map_or(0, Shop::begun) - plan.earlier_visits
+    }
+
+    pub fn totals(&self, plan: &Plan) -> Totals {
+        let seconds = self.world.shop().map_or(&[][..], Shop::seconds);
+        Totals::of(&seconds[seconds.partition_point(|it| it.number < plan.first_second)..])
+    }
+
+    fn repeat_run(&mut self, plan: &Plan) {
+        let due = self.commands.front().map_or(plan.end.now(), |logged| logged.at);
+        let event = self.world.next_event_at().filter(|at| *at <= due);
+        if let Some(as_of) = self.next_backup.filter(|as_of| *as_of < event.unwrap_or(due)) {
+            self.back_up(as_of);
+        } else if event.is_some() {
+            self.world.step(&mut self.trace);
+        } else if let Some(logged) = self.commands.pop_front() {
+            self.repeat(&logged);
+        } else {
+            self.stage = Stage::MoreVisits;
+            if self.visits(plan) < VISITS_LEAST && !self.world.shop().is_some_and(Shop::is_open) {
+                self.apply(due, Command::Traffic(Some(plan.traffic())));
+            }
+        }
+    }
+
+    fn repeat(&mut self, Logged { after, at, command }: &Logged) {
+        // A message's ID means the same only while the replay keeps step with the run. It is one step ahead,
+        // for setting R and W. Requests have the same IDs in every replay.
+        let keeps_step = self.world.steps() == after.0 + 1;
+        match &**command {
+            Command::Set(policy) => self.apply(*at, self.holding(policy)),
+            Command::Restore(disks) if self.next_backup.is_some_and(|it| it <= disks.as_of) => {
+                self.apply(*at, own_backup(&self.world, disks));
+            }
+            _ if names_a_message(command) && !keeps_step => {}
+            _ => self.world.apply(*at, command, &mut self.trace),
+        }
+    }
+
+    /// Replaces the run's disks in later restores with this replay's, which hold other versions.
+    fn back_up(&mut self, as_of: SimTime) {
+        for Logged { command, .. } in &mut self.commands {
+            if let Command::Restore(disks) = &**command
+                && disks.as_of == as_of
+            {
+                *command = Rc::new(own_backup(&self.world, disks));
+            }
+        }
+        self.next_backup = self.first_backup_from(SimTime(as_of.0 + 1));
+    }
+
+    fn first_backup_from(&self, time: SimTime) -> Option<SimTime> {
+        let times = self.commands.iter().filter_map(|logged| match &*logged.command {
+            Command::Restore(disks) if disks.as_of >= time => Some(disks.as_of),
+            _ => None,
+        });
+        times.min()
+    }
+
+    /// Returns the command that sets this policy, but with the replay's R and W.
+    fn holding(&self, policy: &Policy) -> Command {
+        let mut policy = Box::new(policy.clone());
+        self.setting.apply_to(&mut policy);
+        Command::Set(policy)
+    }
+
+    fn apply(&mut self, at: SimTime, command: Command) {
+        self.world.apply(at, &Rc::new(command), &mut self.trace);
+    }
+}
+
+fn own_backup(world: &World, disks: &Restoration) -> Command {
+    Command::Restore(Restoration::of(world, &disks.nodes(), disks.as_of, disks.key.clone()))
+}

@@ -1,0 +1,177 @@
+//! `quorumscope compare`: replays a run's traffic with each R and W, and prints the page's table.
+
+use super::CommandOutput;
+use super::source::{LoadError, Source, Why};
+use crate::check::sweep::{Setting, Sweep, Tally};
+use crate::dynamo::quorum::level::Level;
+use crate::projection::compare::table;
+use crate::scenario;
+use crate::scene::SettingsTable;
+use crate::sim::traffic::Percentiles;
+use crate::text::page::compare as words;
+use crate::text::program;
+use serde::Serialize;
+
+#[derive(Debug, clap::Args)]
+pub(super) struct Options {
+    #[arg(help = program::FILE)]
+    file: String,
+    #[arg(long, help = words::program::JSON)]
+    json: bool,
+}
+
+#[derive(Debug, Serialize)]
+struct Report {
+    n: u8,
+    visits: u32,
+    added_visits: u32,
+    earlier_visits: u32,
+    first_second: u64,
+    settings: Vec<Row>,
+    finding: Option<String>,
+    notes: Vec<String>,
+}
+
+#[derive(Debug, Serialize)]
+struct Row {
+    r: Choice,
+    w: Choice,
+    is_current: bool,
+    visits: u32,
+    saved: u32,
+    not_saved: u32,
+    reloads: u32,
+    stale: u32,
+    lost: u32,
+    put: Option<Latency>,
+    get: Option<Latency>,
+}
+
+#[derive(Debug, Serialize)]
+#[serde(untagged)]
+enum Choice {
+    Number(u8),
+    Word(&'static str),
+}
+
+#[derive(Debug, Serialize)]
+struct Latency {
+    typical_us: u64,
+    p99_us: u64,
+}
+
+pub(super) fn compare(options: &Options) -> CommandOutput {
+    match swept(&options.file) {
+        Err(error) => error.into(),
+        Ok(sweep) if options.json => CommandOutput::default().with_json(&report(&sweep)),
+        Ok(sweep) => CommandOutput { output: text(&sweep), ..CommandOutput::default() },
+    }
+}
+
+fn swept(file: &str) -> Result<Sweep, LoadError> {
+    let source = Source::read(file)?;
+    let played = scenario::play(&source.scenario()?);
+    let refusal = LoadError { name: source.name, why: Why::Unread(words::MANUAL.to_owned()) };
+    let mut sweep = Sweep::new(&played.history).ok_or(refusal)?;
+    while !sweep.is_done() {
+        sweep.advance(u32::MAX);
+    }
+    Ok(sweep)
+}
+
+fn is_current(sweep: &Sweep, setting: Setting) -> bool {
+    setting == Setting::of(sweep.plan.end.cluster().policy.quorum)
+}
+
+fn report(sweep: &Sweep) -> Report {
+    let (plan, SettingsTable { finding, notes, .. }) = (&sweep.plan, table(sweep));
+    let n = plan.end.cluster().policy.quorum.n;
+    let choice = |level: Level| level.word().map_or(Choice::Number(level.of(n)), Choice::Word);
+    let latency =
+        |it: Percentiles| Latency { typical_us: it.typical.as_us(), p99_us: it.p99.as_us() };
+    let row = |(setting, tally): (Setting, &Tally)| Row {
+        r: choice(setting.r),
+        w: choice(setting.w),
+        is_current: is_current(sweep, setting),
+        visits: tally.failed.of,
+        saved: tally.lost.of,
+        not_saved: tally.failed.count,
+        reloads: tally.stale.of,
+        stale: tally.stale.count,
+        lost: tally.lost.count,
+        put: tally.put.map(latency),
+        get: tally.get.map(latency),
+    };
+    Report {
+        n,
+        visits: plan.visits(),
+        added_visits: plan.visits() - plan.own_visits,
+        earlier_visits: plan.earlier_visits,
+        first_second: plan.first_second,
+        settings: sweep.results().map(row).collect(),
+        finding,
+        notes,
+    }
+}
+
+fn text(sweep: &Sweep) -> String {
+    let SettingsTable { intro, finding, notes, .. } = table(sweep);
+    let latency = |it: Option<Percentiles>| {
+        let typical = words::whole_ms(it.map(|it| it.typical));
+        it.map_or(typical.clone(), |it| format!("{typical} ({})", words::whole_ms(Some(it.p99))))
+    };
+    let [put, get] = words::program::LATENCIES;
+    let head = ["", "R", "W", words::STALE, words::FAILED, words::LOST, put, get];
+    let mut rows = vec![head.map(str::to_owned)];
+    rows.extend(sweep.results().map(|(setting, tally)| {
+        [
+            if is_current(sweep, setting) { "*" } else { "" }.to_owned(),
+            words::level(setting.r),
+            words::level(setting.w),
+            words::rate(tally.stale),
+            words::rate(tally.failed),
+            words::rate(tally.lost),
+            latency(tally.put),
+            latency(tally.get),
+        ]
+    }));
+    let parts = [intro.to_owned(), aligned(&rows), finding.unwrap_or_default(), notes.join("\n")];
+    format!("{}\n{}\n", parts.join("\n\n"), words::program::LEGEND)
+}
+
+fn aligned<const COLUMNS: usize>(rows: &[[String; COLUMNS]]) -> String {
+    let width = |column: usize| rows.iter().map(|row| row[column].chars().count()).max();
+    let line = |row: &[String; COLUMNS]| {
+        let cells = row.iter().enumerate();
+        let padded = cells.map(|(column, cell)| format!("{cell:0$}  ", width(column).unwrap_or(0)));
+        padded.collect::<String>().trim_end().to_owned()
+    };
+    rows.iter().map(line).collect::<Vec<_>>().join("\n")
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::app::{ClusterMsg, Model, Request, ShopMsg, TimeMsg, update};
+    use crate::sim::traffic::Traffic;
+    use crate::sim::weather::Weather;
+
+    #[test]
+    fn the_page_and_the_program_agree_on_a_link() {
+        let mut model = Model::new();
+        update(&mut model, ClusterMsg::SetQuorum { n: 2, r: 1, w: 1 });
+        update(&mut model, ClusterMsg::ChooseWeather(Weather::Rain));
+        update(&mut model, ShopMsg::Open(Traffic::default()));
+        for node in [1, 2] {
+            (0..300).for_each(|_| _ = update(&mut model, TimeMsg::StepForward));
+            update(&mut model, ClusterMsg::Crash(node));
+        }
+        // The playhead doesn't matter.
+        update(&mut model, TimeMsg::StepBack);
+        let shared = update(&mut model, crate::app::FileMsg::Share);
+        let [Request::CopyLink(link)] = &shared[..] else { panic!("no link in {shared:?}") };
+        let Ok(sweep) = swept(&format!("#{link}")) else { panic!("{link} is refused") };
+        assert!(sweep.plan.own_visits > 0 && sweep.tallies[0].stale.count > 0);
+        assert_eq!(table(&sweep), *model.compare_to_the_end());
+    }
+}

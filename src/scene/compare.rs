@@ -1,0 +1,42 @@
+//! The table that compares settings of R and W.
+
+use crate::check::sweep::Setting;
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct SettingsTable {
+    pub intro: &'static str,
+    /// Row by row, with one row for each R.
+    pub cells: Vec<SettingCell>,
+    /// What the numbers show, once all are there.
+    pub finding: Option<String>,
+    /// Which visits were counted, and under which conditions.
+    pub notes: Vec<String>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct SettingCell {
+    pub setting: Setting,
+    pub r: String,
+    pub w: String,
+    /// Failures and stale reads, the larger share first, and then lost writes if any setting has one. Empty
+    /// until the replay has finished.
+    pub measures: Vec<Measure>,
+    /// The median latencies of a put and a get, in milliseconds.
+    pub medians: [String; 2],
+    /// From 0, where nothing went wrong, to 3.
+    pub badness: u8,
+    /// Everything about the setting, in words.
+    pub description: String,
+}
+
+/// One way in which visits go wrong, and how often.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Measure {
+    pub name: &'static str,
+    /// Such as "3.2 %" or "none".
+    pub share: String,
+    /// Such as "32 in 1,000" or, after "none", "in 1,000".
+    pub count: String,
+    /// Whether this is worse than a stale read.
+    pub is_severe: bool,
+}

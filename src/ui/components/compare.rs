@@ -1,0 +1,133 @@
+//! The card that compares settings of R and W, and the button that opens it.
+
+use crate::app::{CompareMsg, ComparePanel, CompareState};
+use crate::scene::{Measure, SettingCell, SettingsTable};
+use crate::text::page::compare::labels;
+use crate::ui::attributes::aria_bool;
+use crate::ui::browser;
+use crate::ui::link::{AppLink, use_link};
+use gloo_timers::callback::Timeout;
+use std::rc::Rc;
+use yew::prelude::*;
+
+const TITLE_ID: &str = "compare-title";
+/// A table with more columns leaves out the counts and units.
+const ROOMY_COLUMNS: usize = 3;
+
+/// Opens the card and starts the replays.
+#[component]
+pub(crate) fn CompareButton() -> Html {
+    let onclick = use_link().reads(|_: MouseEvent| {
+        Timeout::new(0, || browser::reveal_and_focus(TITLE_ID)).forget();
+        Some(CompareMsg::Start.into())
+    });
+    html! {
+        <button class="button is-small" title={labels::TIP} data-testid="compare-settings" {onclick}>{ labels::TITLE }</button>
+    }
+}
+
+#[derive(Properties, PartialEq)]
+pub(crate) struct CompareCardProps {
+    pub panel: ComparePanel,
+}
+
+#[component]
+pub(crate) fn CompareCard(CompareCardProps { panel }: &CompareCardProps) -> Html {
+    let link = use_link();
+    let (state, status, percent) = match panel.state {
+        CompareState::Idle => ("idle", labels::IDLE, None),
+        CompareState::Running { percent } => ("running", labels::RUNNING, Some(percent)),
+        CompareState::Canceled => ("canceled", labels::CANCELED, None),
+        CompareState::Done => ("done", labels::DONE, None),
+    };
+    let is_outdated = panel.is_outdated && percent.is_none();
+    // One button does all three, so it keeps the focus.
+    let (label, id, msg) = match panel.state {
+        CompareState::Idle => (labels::START, "compare-again", CompareMsg::Start),
+        CompareState::Running { .. } => (labels::CANCEL, "compare-cancel", CompareMsg::Cancel),
+        _ => (labels::AGAIN, "compare-again", CompareMsg::Start),
+    };
+    html! {
+        <section class="card compare" aria-labelledby={TITLE_ID} data-testid="compare" data-state={state}
+            data-outdated={is_outdated.then_some("")}>
+            <div class="card-head">
+                <h2 id={TITLE_ID} class="card-title" tabindex="-1">{ labels::TITLE }</h2>
+            </div>
+            <div class="compare-status">
+                <p role="status">{ if is_outdated { labels::OUTDATED } else { status } }</p>
+                <progress max="100" value={percent.unwrap_or(0).to_string()} hidden={percent.is_none()}
+                    aria-label={labels::RUNNING} />
+                <button class={classes!("button", "is-small", is_outdated.then_some("is-primary"))} data-testid={id}
+                    onclick={link.sends(msg)}>{ label }</button>
+            </div>
+            { for panel.table.iter().map(|table| html! { <Results {table} current={panel.current} /> }) }
+        </section>
+    }
+}
+
+#[derive(Properties, PartialEq)]
+struct ResultsProps {
+    table: Rc<SettingsTable>,
+    current: Option<usize>,
+}
+
+#[component]
+fn Results(ResultsProps { table, current }: &ResultsProps) -> Html {
+    let link = use_link();
+    let columns = table.cells.iter().filter(|cell| cell.r == table.cells[0].r).count();
+    let rows = table.cells.chunks(columns).enumerate().map(|(row, cells)| {
+        let buttons = cells.iter().zip(row * columns..);
+        html! {
+            <tr>
+                <th scope="row">{ format!("R = {}", cells[0].r) }</th>
+                { for buttons.map(|(it, index)| cell(it, index, *current == Some(index), &link)) }
+            </tr>
+        }
+    });
+    let heading = |cell: &SettingCell| html! { <th scope="col">{ format!("W = {}", cell.w) }</th> };
+    html! {
+        <>
+            <table class={classes!("compare-table", (columns > ROOMY_COLUMNS).then_some("is-dense"))}
+                aria-labelledby={TITLE_ID} data-testid="compare-table">
+                <thead><tr><td></td>{ for table.cells[..columns].iter().map(heading) }</tr></thead>
+                <tbody>{ for rows }</tbody>
+            </table>
+            <p class="compare-finding" role="status" data-testid="compare-finding">{ table.finding.clone() }</p>
+            <div class="compare-notes">
+                <p>{ table.intro }</p>
+                { for table.notes.iter().map(|note| html! { <p>{ note.clone() }</p> }) }
+                <p>{ labels::LEGEND }</p>
+            </div>
+        </>
+    }
+}
+
+fn cell(cell: &SettingCell, index: usize, is_current: bool, link: &AppLink) -> Html {
+    let latency = |(request, ms): (&'static str, &String)| {
+        html! { <span>{ request }{ " " }<b>{ ms.clone() }</b><span class="compare-unit">{ labels::MS }</span></span> }
+    };
+    let other = |it: &Measure| {
+        html! { <span class={classes!(it.is_severe.then_some("is-severe"))}><b>{ it.share.clone() }</b>{ " " }{ it.name }</span> }
+    };
+    let content = match cell.measures.split_first() {
+        None => html! { labels::PENDING },
+        Some((first, others)) => html! {
+            <>
+                <b class="compare-share">{ first.share.clone() }</b>
+                <b>{ first.name }</b>
+                <span class="compare-count">{ first.count.clone() }</span>
+                { for others.iter().map(other) }
+                { for labels::REQUESTS.into_iter().zip(&cell.medians).map(latency) }
+            </>
+        },
+    };
+    let is_severe = cell.measures.first().is_some_and(|it| it.is_severe);
+    html! {
+        <td>
+            <button class={classes!("compare-cell", is_severe.then_some("is-severe"))} aria-pressed={aria_bool(is_current)}
+                title={cell.description.clone()} data-badness={cell.badness.to_string()}
+                data-testid={format!("compare-cell-{}-{}", cell.r, cell.w)}
+                onclick={link.sends(CompareMsg::Use(index))}>{ content }</button>
+        </td>
+    }
+}
