@@ -1,5 +1,6 @@
 //! Tests the CLI binary on files, links and pipes.
 
+mod compare;
 mod export;
 mod files;
 mod mistakes;

@@ -77,6 +77,8 @@ const LONG_RUN = busy('a long run', 0, 0, {
 const STEP_BUDGET_MS = 16;
 const STEPS = 20;
 const FRAME_BUDGET_MS = 8;
+const COMPARE_BUDGET_MS = 3_000;
+const COMPARE_RUNS = 3;
 const WATCHED_MS = 10_000;
 // Fewer frames mean that the page wasn't playing during the measurement.
 const FRAMES_LEAST = 60;
@@ -339,10 +341,33 @@ async function measureWhy(browser) {
     .map(([what, all, budget]) => ({ ...byMedian(what, 0, all, budget), judged: percentile(all, 95), by: 'p95' }));
 }
 
+/** Times "Compare settings" from the click to the finished table: nine settings of 1,000 visits. */
+async function measureCompare(browser) {
+  const measure = async () => {
+    const page = await browser.newPage({ viewport: VIEWPORTS.desk });
+    await page.goto(`${pageAddress()}#workbench`);
+    await page.locator('#open-rules').click();
+    const time = await page.getByTestId('compare-settings').first().evaluate(async (button) => {
+      const frame = () => new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)));
+      const begin = performance.now();
+      button.click();
+      do await frame(); while (!document.querySelector('[data-testid=compare][data-state=done]'));
+      return performance.now() - begin;
+    });
+    const cells = await page.getByTestId('compare-table').getByRole('button').filter({ hasText: 'in 1,000' }).count();
+    await page.close();
+    if (cells !== 9) throw new Error(`${cells} settings got 1,000 visits, not nine`);
+    return time;
+  };
+  const times = [];
+  while (times.length < COMPARE_RUNS) times.push(await measure());
+  return [byMedian('nine settings of 1,000 visits, ms', 0, times, COMPARE_BUDGET_MS)];
+}
+
 const browser = await chromium.launch(launchOptions());
 let failed = false;
 const rows = [];
-for (const measure of [measureVisits, measureSixNodes, measureFrames, measureLongRun, measureKeys, measureWhy]) {
+for (const measure of [measureVisits, measureSixNodes, measureFrames, measureLongRun, measureKeys, measureWhy, measureCompare]) {
   try {
     rows.push(...(await measure(browser)));
   } catch (error) {

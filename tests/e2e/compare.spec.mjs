@@ -1,0 +1,28 @@
+// Compare settings.
+
+import { expect, test } from '@playwright/test';
+import { axe, errorsOf, open } from './helpers.mjs';
+import { showSystem } from './runs.mjs';
+
+test('settings are compared and chosen by keyboard, with reduced motion', async ({ page }) => {
+  const errors = errorsOf(page);
+  const card = page.getByTestId('compare');
+  const cell = (r, w) => page.getByTestId(`compare-cell-${r}-${w}`);
+  await open(page, { fragment: 'n=2&r=2&w=2', reducedMotion: 'reduce', calm: true });
+  await showSystem(page);
+  await page.getByTestId('compare-settings').first().press('Enter');
+  await expect(card.getByRole('heading')).toBeFocused();
+  await expect(card).toHaveAttribute('data-state', 'done', { timeout: 30_000 });
+  await expect(page.getByTestId('compare-table').getByRole('button')).toHaveCount(4);
+  await expect(cell(2, 2)).toHaveAttribute('aria-pressed', 'true');
+  await expect(cell(2, 2)).toContainText('1,000');
+
+  await page.keyboard.press('Tab');
+  await page.keyboard.press('Tab');
+  await page.keyboard.press('Enter');
+  await expect(cell(1, 1)).toHaveAttribute('aria-pressed', 'true');
+  await expect(cell(2, 2)).toHaveAttribute('aria-pressed', 'false');
+  await expect(card).not.toHaveAttribute('data-outdated');
+  await axe(page);
+  expect(errors).toEqual([]);
+});
