@@ -24,6 +24,7 @@ mod predict;
 mod puzzle;
 mod run;
 mod text;
+mod traffic;
 mod views;
 mod why;
 

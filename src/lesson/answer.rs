@@ -5,13 +5,15 @@ use super::estimate::Estimate;
 use super::keys;
 use super::predict::Prediction;
 use super::text::{listed, quoted};
+use super::traffic;
 use crate::check::load::{self, Part};
 use crate::dynamo::ids::{NodeId, OpId};
 use crate::dynamo::message::{MessageKind, Outcome};
 use crate::dynamo::quorum::plan::Replica;
 use crate::dynamo::version::Record;
 use crate::scenario::format::{
-    Clock, FactWord, KeysWord, Millionths, OutcomeWord, QuorumWord, RelationWord, Value,
+    Clock, FactWord, KeysWord, Millionths, OutcomeWord, QuorumWord, RelationWord, TrafficWord,
+    Value,
 };
 use crate::scenario::{Claims, Moment, Observed, OpIndex};
 use crate::sim::client::OpKind;
@@ -42,7 +44,7 @@ pub enum Answer {
     /// A fraction or ratio.
     Part(Millionths),
     Is(bool),
-    /// A rounded count of keys.
+    /// A rounded count or ratio.
     Estimate(Estimate),
 }
 
@@ -76,6 +78,7 @@ pub(super) enum Measure {
     Moved(bool),
     /// A property of the Keys view with this choice.
     Keys(KeysWord, KeysChoice),
+    Traffic(TrafficWord),
     Holds(Claims),
     Quorum(QuorumWord),
 }
@@ -160,6 +163,7 @@ impl Measure {
             Self::Ring(node, copies) => Answer::Part(ring(run, *node, *copies)),
             Self::Moved(copies) => Answer::Part(moved(run, *copies, began.at)),
             Self::Keys(word, choice) => keys::answer(run, *word, *choice),
+            Self::Traffic(word) => traffic::answer(run, *word),
             Self::Holds(claims) => {
                 Answer::Is(moment.findings(claims).iter().all(|finding| finding.held))
             }

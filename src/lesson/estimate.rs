@@ -1,18 +1,20 @@
-//! Rounds counts of keys to answers that a learner can guess.
+//! Rounds counts and latencies to answers that a learner can guess.
 
 use serde::{Deserialize, Serialize};
 use std::fmt;
 
-/// A rounded count of keys.
+/// A rounded count of keys or visits, or a rounded ratio.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Estimate {
-    /// Exactly no key.
+    /// Exactly none.
     None,
-    /// About this many keys in that many.
+    /// About this many in that many.
     Share(u16, u16),
     /// About this multiple of a node's fair share.
     Times(u16),
+    /// About this multiple of an earlier latency. Zero means less than half.
+    AsLong(u16),
 }
 
 impl Estimate {
@@ -22,6 +24,12 @@ impl Estimate {
             0 => Self::None,
             _ => Self::Share(parts(count, all, nodes), u16::try_from(nodes).unwrap_or(u16::MAX)),
         }
+    }
+
+    /// Rounds a latency to a multiple of an earlier one.
+    pub(super) fn as_long(now_us: u64, before_us: u64) -> Self {
+        let times = (2 * now_us + before_us) / (2 * before_us).max(1);
+        Self::AsLong(u16::try_from(times).unwrap_or(u16::MAX))
     }
 
     /// Rounds a node's `load` to a multiple of its fair share of `all`.
@@ -45,6 +53,10 @@ impl fmt::Display for Estimate {
             Self::Share(0, _) => formatter.write_str("very few"),
             Self::Share(part, whole) if part == whole => formatter.write_str("all, or nearly all"),
             Self::Share(part, whole) => write!(formatter, "about {part} in {whole}"),
+            Self::AsLong(0) => formatter.write_str("less than half as long"),
+            Self::AsLong(1) => formatter.write_str("about as long"),
+            Self::AsLong(2) => formatter.write_str("about twice as long"),
+            Self::AsLong(times) => write!(formatter, "about {times} times as long"),
             Self::Times(1) => formatter.write_str("roughly the fair share"),
             Self::Times(times) => write!(formatter, "about {times} times the fair share"),
         }

@@ -101,18 +101,23 @@ pub(super) fn answer(run: Observed<'_>, word: KeysWord, choice: KeysChoice) -> A
 /// Parses a wrong answer that is an estimate. Also returns what a valid one looks like.
 pub(super) fn literal(word: KeysWord, given: &Value) -> (Option<Answer>, &'static str) {
     let (estimate, expected) = match word {
-        KeysWord::Busiest => (
-            u16::deserialize(given).ok().filter(|times| *times > 0).map(Estimate::Times),
-            "a multiple of the fair share, such as 3",
-        ),
-        _ => {
-            let share = <(u16, u16)>::deserialize(given).ok();
-            let share = share.filter(|(part, whole)| part <= whole && *whole > 0);
-            let share = share.map(|(part, whole)| Estimate::Share(part, whole));
-            (share.or((*given == 0).then_some(Estimate::None)), "[1, 7] for one key in seven, or 0")
+        KeysWord::Busiest => {
+            (times_literal(given).map(Estimate::Times), "a multiple of the fair share, such as 3")
         }
+        _ => (share_literal(given), "[1, 7] for one key in seven, or 0"),
     };
     (estimate.map(Answer::Estimate), expected)
+}
+
+pub(super) fn times_literal(given: &Value) -> Option<u16> {
+    u16::deserialize(given).ok().filter(|times| *times > 0)
+}
+
+pub(super) fn share_literal(given: &Value) -> Option<Estimate> {
+    let share = <(u16, u16)>::deserialize(given).ok();
+    let share = share.filter(|(part, whole)| part <= whole && *whole > 0);
+    let share = share.map(|(part, whole)| Estimate::Share(part, whole));
+    share.or((*given == 0).then_some(Estimate::None))
 }
 
 /// What a placeholder such as `{keys.moved}` shows.

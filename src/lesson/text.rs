@@ -2,6 +2,7 @@
 
 use super::answer::{Answer, Beginning, Measure};
 use super::keys::KeysFact;
+use super::traffic::TrafficFact;
 use crate::scenario::format::{FactWord, Value};
 use crate::scenario::{Moment, OpIndex, Place, Scope, write_us};
 use crate::sim::preview::KeysChoice;
@@ -31,6 +32,8 @@ enum Part {
     Replicas(Rc<str>),
     Siblings(Rc<str>),
     Keys(KeysFact, KeysChoice),
+    /// The number says how many openings of the shop to go back.
+    Traffic(TrafficFact, usize),
 }
 
 /// The property of an operation that a placeholder shows.
@@ -135,6 +138,7 @@ impl Text {
             Part::Replicas(key) => listed(run.names(&run.primaries(key))),
             Part::Siblings(key) => run.live_versions(key).to_string(),
             Part::Keys(fact, choice) => fact.said(run, *choice),
+            Part::Traffic(fact, back) => fact.said(run, *back),
         });
         parts.collect()
     }
@@ -182,6 +186,9 @@ fn part(name: &str, scope: &Scope<'_>) -> Result<Part, String> {
         (true, "siblings") => Ok(Part::Siblings(Rc::from(of))),
         _ if of == "keys" => {
             KeysFact::named(what).map(|fact| Part::Keys(fact, KeysChoice::default()))
+        }
+        _ if of == "traffic" || of == "traffic.before" => {
+            TrafficFact::named(what).map(|fact| Part::Traffic(fact, usize::from(of != "traffic")))
         }
         (true, _) => {
             Err(format!("unknown placeholder {{{name}}}; a key has replicas and siblings"))

@@ -10,9 +10,9 @@ use crate::scenario::format::FactWord;
 use crate::sim::ledger::Ledger;
 
 impl Question {
-    /// Returns false if the answer is about all keys at once. No chain of events explains it.
+    /// Returns false if the answer is about all keys or all visits. No chain of events explains it.
     pub(crate) fn has_why(&self) -> bool {
-        !matches!(self.measure, Measure::Keys(..))
+        !matches!(self.measure, Measure::Keys(..) | Measure::Traffic(_))
     }
 
     /// Returns what "Why?" asks after this question. Counts and verdicts ask about the last request.
@@ -24,7 +24,7 @@ impl Question {
             Measure::Node(node, name, _) => {
                 return Some(why::Question::Copy { node: *node, key: key(name) });
             }
-            Measure::Keys(..) => return None,
+            Measure::Keys(..) | Measure::Traffic(_) => return None,
             Measure::PreferenceList(name) => return Some(why::Question::Replicas(key(name))),
             Measure::Relation(a, b) => {
                 return Some(why::Question::Clock(

@@ -10,6 +10,7 @@ mod nested;
 mod observed;
 mod operations;
 mod ring;
+mod traffic;
 mod verify;
 mod watch;
 
@@ -22,7 +23,7 @@ pub(super) use watch::{Watched, Watches};
 use super::compiled::PlannedStep;
 use super::format::{
     Amount, BeliefWord, Clock, KeyCounts, KindWord, Measure, OutcomeWord, QuorumInForce,
-    RelationWord, Session, Value,
+    RelationWord, Session, Value, VisitCounts,
 };
 use crate::dynamo;
 use crate::dynamo::ids::{ClientId, NodeId};
@@ -138,6 +139,7 @@ pub(super) enum Expected {
     },
     Keys(KeyCounts),
     NodesDown(Amount),
+    Traffic(Box<VisitCounts>),
     All(AllOf),
     Any(Vec<Expected>),
     Not(Box<Expected>),

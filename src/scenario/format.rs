@@ -26,7 +26,7 @@ pub use expect::{
     Amount, BeliefWord, Bounds, Expect, Form, KeyCounts, KindWord, Knows, LiveVersions, Measure,
     MeasureBounds, Messages, Millionths, MostSiblings, Moved, Order, OutcomeWord, Plan,
     PreferenceList, QuorumInForce, Relation, RelationWord, Resurrected, RingLoad, Session,
-    SomeOperations, Stored, Trial, Verdict, Written,
+    SomeOperations, Stored, Trial, Verdict, VisitCounts, Written,
 };
 pub use fault::{Belief, Heal, Link, OneWay, Partition, Replace, Restore, Skew, Switch, Wipe};
 pub use forms::field_names;
@@ -34,6 +34,7 @@ pub use given::Nullable;
 pub use lesson::{
     CountedWord, FactWord, KeysShown, KeysWord, Landmark, Lesson, LessonStep, MoveWord, OfTwo,
     OtherAnswer, PartMoved, PartOfRing, PlayUntil, Prediction, PredictionForm, Puzzle, QuorumWord,
+    TrafficWord,
 };
 pub use manual::{
     AllMessages, AntiEntropy, Delay, Deliver, Drop, Finish, Follow, Handoff, HeldMessages,

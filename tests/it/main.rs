@@ -36,6 +36,7 @@ mod lesson_pictures;
 mod lesson_rules;
 mod lesson_staging;
 mod lesson_texts;
+mod lesson_traffic;
 mod lessons;
 mod long_runs;
 mod malformed;

@@ -51,8 +51,9 @@ impl Model {
     pub(in crate::app) fn hides_verdict(&self) -> bool {
         self.lessons.open.as_ref().filter(|_| self.is_in_lesson()).is_some_and(|open| {
             let asks = matches!(open.part(), Part::Step(Step { act: Act::Ask(_), .. }));
-            // Keys are worth watching while they travel, and the learner has answered by then.
-            let shows_moves = open.lesson.view(open.at) == StageView::Keys
+            // Keys and traffic are worth watching while they move, and the learner has answered by then.
+            let has_shop = self.history.world().shop().is_some();
+            let shows_moves = (has_shop || open.lesson.view(open.at) == StageView::Keys)
                 && !matches!(open.script_state, ScriptState::Ready);
             asks && !open.is_over() && !shows_moves || open.lesson.asks_order(open.at + 1)
         })

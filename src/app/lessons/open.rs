@@ -37,6 +37,8 @@ pub(super) struct OpenLesson {
     pub script_state: ScriptState,
     pub draft: AnswerDraft,
     pub prediction: Option<Prediction>,
+    /// Whether `prediction` comes from `described`. Then moving in time needs no new one.
+    pub is_predicted_as_described: bool,
     /// The answered questions, by step index.
     pub answers: BTreeMap<usize, Answered>,
     pub board: Option<Board>,
@@ -113,6 +115,7 @@ impl OpenLesson {
             script_state: ScriptState::Ready,
             draft: AnswerDraft::default(),
             prediction: None,
+            is_predicted_as_described: false,
             answers: BTreeMap::new(),
             board: None,
             solution: None,

@@ -138,10 +138,7 @@ impl Model {
     }
 
     fn go_on(&mut self) {
-        self.return_to_described();
-        if !self.history.is_at_edge() {
-            self.jump_to_end();
-        }
+        self.return_to_step_end();
         let Some(open) = &self.lessons.open else { return };
         if open.review.is_some() {
             return self.begin_at(1);
@@ -177,6 +174,18 @@ impl Model {
         match self.described(open) {
             Some(run) => run.moment(&open.lesson),
             None => open.lesson.moment(&self.history, self.time, &open.operations),
+        }
+    }
+
+    /// Moves to the live edge. A script may end with a wait after its last event, and rewinding mustn't
+    /// shorten that wait.
+    fn return_to_step_end(&mut self) {
+        self.return_to_described();
+        if !self.history.is_at_edge() {
+            self.jump_to_end();
+        }
+        if let Some(run) = self.lessons.open.as_ref().and_then(|open| self.described(open)) {
+            self.time = self.time.max(run.at);
         }
     }
 
@@ -268,18 +277,26 @@ impl Model {
         if open.exercise.is_some() {
             prediction.unshuffle();
         }
+        let is_as_described = self.described(open).is_some();
         if let Some(open) = &mut self.lessons.open {
             open.prediction = Some(prediction);
+            open.is_predicted_as_described = is_as_described;
+        }
+    }
+
+    /// Predicts again if the learner has changed the run. With traffic, that's too slow for every frame.
+    fn update_prediction(&mut self) {
+        let holds =
+            |open: &OpenLesson| open.is_predicted_as_described && self.described(open).is_some();
+        if !self.lessons.open.as_deref().is_some_and(holds) {
+            self.predict();
         }
     }
 
     /// Starts the part's script at the live edge.
     fn perform(&mut self) {
         self.pause();
-        self.return_to_described();
-        if !self.history.is_at_edge() {
-            self.jump_to_end();
-        }
+        self.return_to_step_end();
         self.predict();
         let Some(open) = &mut self.lessons.open else { return };
         let Some(script) = open.script() else { return };
@@ -374,7 +391,7 @@ impl Model {
         }
         open.judged = Some((now, is_quiet));
         match open.part() {
-            Part::Step(Step { act: Act::Ask(_), .. }) => self.predict(),
+            Part::Step(Step { act: Act::Ask(_), .. }) => self.update_prediction(),
             Part::Step(Step { act: Act::You(_), .. }) if is_quiet => self.judge_task(),
             Part::Puzzle(_) => self.judge_moves(is_quiet),
             _ => return,

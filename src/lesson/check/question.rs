@@ -1,10 +1,10 @@
 //! Plays a question to find answers that are duplicates or can't be picked.
 
 use super::Inspection;
-use crate::lesson::answer::{Answer, AnswerForm};
+use crate::lesson::answer::{Answer, AnswerForm, Measure};
 use crate::lesson::predict::{LeftOut, Prediction};
 use crate::lesson::run::LessonRun;
-use crate::lesson::{Lesson, OtherSource, Question};
+use crate::lesson::{Lesson, OtherSource, Question, traffic};
 use crate::scenario::Place;
 use crate::scenario::format::Value;
 use serde::Serialize;
@@ -22,6 +22,11 @@ impl Inspection<'_> {
         self.check_nodes_to_pick(&prediction, run, &place.field("measure"));
         let performance = run.play(lesson, &question.script);
         self.performed(&performance, &question.script, run, place, "do");
+        if let Measure::Traffic(word) = question.measure
+            && let Some(lack) = traffic::lack(run.moment(lesson).observed(), word)
+        {
+            self.fault(&place.field("measure"), lack);
+        }
         let outcome = question.outcome(&prediction, &run.moment(lesson));
         if outcome != *prediction.right() {
             let sentence = format!(

@@ -3,7 +3,7 @@
 use crate::check::load::Part;
 use crate::dynamo::message::MessageKind;
 use crate::lesson::answer::{Answer, Measure, hundredths};
-use crate::lesson::keys;
+use crate::lesson::{keys, traffic};
 use crate::scenario::format::{
     self, Clock, CountedWord, FactWord, KeysWord, Millionths, OutcomeWord, RelationWord,
     field_names,
@@ -69,6 +69,7 @@ pub(super) fn measure(
         }
         "moved" => Measure::Moved(given.moved.as_ref()?.copies.unwrap_or_default()),
         "keys" => Measure::Keys(given.keys?, KeysChoice::default()),
+        "traffic" => Measure::Traffic(given.traffic?),
         _ => Measure::Holds(scope.claims(std::slice::from_ref(given.holds.as_ref()?), field)?),
     })
 }
@@ -205,6 +206,7 @@ pub(super) fn literal(
             (part.map(shown).map(Answer::Part), "a fraction such as 0.25")
         }
         Measure::Keys(word, _) => keys::literal(*word, given),
+        Measure::Traffic(word) => traffic::literal(*word, given),
         Measure::Verdict(..) | Measure::Holds(_) => {
             (read::<bool>(given).map(Answer::Is), "true or false")
         }

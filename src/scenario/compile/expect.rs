@@ -6,6 +6,7 @@ mod keys;
 mod nested;
 mod operations;
 mod ring;
+mod traffic;
 mod trial;
 mod watched;
 
@@ -55,6 +56,7 @@ pub(super) fn claim(scope: &mut Scope<'_>, given: &Expect, place: &Place<'_>) ->
         "ring" => ring::load(scope, given.ring.as_ref()?, field),
         "moved" => ring::moved(scope, given.moved.as_ref()?, field),
         "keys" => keys::counts(scope, given.keys?, field),
+        "traffic" => traffic::counts(scope, given.traffic.as_ref()?, field),
         "nodes_down" => amount(scope, given.nodes_down, field).map(Expected::NodesDown),
         _ => nested::claim_of_forms(scope, given, field),
     }

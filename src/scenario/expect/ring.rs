@@ -48,7 +48,12 @@ fn replicas(run: Observed<'_>, copies: bool) -> u8 {
 
 /// Compares a fraction with its expected value. A number is compared at its own precision, with at least two
 /// decimal places. Bounds are compared exactly.
-fn measure(name: &str, found: Part, expected: Measure, comparison: &mut FieldComparison) {
+pub(super) fn measure(
+    name: &str,
+    found: Part,
+    expected: Measure,
+    comparison: &mut FieldComparison,
+) {
     let rounded = |places: u32| {
         let unit = 10_u128.pow(places);
         // Round half up. This can't overflow: `whole` has 96 bits and `2 * unit` has 21.

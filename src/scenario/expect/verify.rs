@@ -3,7 +3,7 @@
 use super::comparison::FieldComparison;
 use super::{
     Expected, ExpectedRecord, Finding, Observed, Subject, VerdictClaim, Work, cluster, judged,
-    keys, nested, operations, ring,
+    keys, nested, operations, ring, traffic,
 };
 use crate::check::lost_updates::count_lost_updates;
 use crate::dynamo::clock::Relation;
@@ -87,6 +87,7 @@ impl Expected {
             }
             Self::Keys(counts) => keys::counts(run, *counts, &mut comparison),
             Self::NodesDown(count) => cluster::nodes_down(run, *count, &mut comparison),
+            Self::Traffic(counts) => traffic::counts(run, counts, &mut comparison),
             Self::All(all) => return all.verify(run),
             Self::Any(forms) => nested::any(run, forms, &mut comparison),
             Self::Trial(trial) => return play::trial(run, trial),

@@ -7,6 +7,7 @@ mod keys;
 mod nested;
 mod operations;
 mod ring;
+mod traffic;
 mod versions;
 
 pub use crate::dynamo::message::RequestOutcome as OutcomeWord;
@@ -18,6 +19,7 @@ pub use nested::Trial;
 pub(super) use nested::{form, forms, steps};
 pub use operations::{KindWord, Order, SomeOperations, Stored, Written};
 pub use ring::{Measure, MeasureBounds, Millionths, Moved, RingLoad};
+pub use traffic::VisitCounts;
 pub use versions::{LiveVersions, MostSiblings};
 
 use super::given::{Nullable, given};
@@ -82,6 +84,8 @@ pub struct Expect {
     pub keys: Option<KeyCounts>,
     /// Checks how many of the cluster's nodes are down.
     pub nodes_down: Option<Amount>,
+    /// Checks what became of the shop's visits.
+    pub traffic: Option<Box<VisitCounts>>,
     /// Holds if all of these expectations hold.
     #[schemars(schema_with = "nested::forms")]
     pub all: Option<Vec<Expect>>,
@@ -170,6 +174,7 @@ impl Expect {
         Form { head: "moved", about: &[], claims: &[] },
         Form { head: "keys", about: &[], claims: &[] },
         Form { head: "nodes_down", about: &[], claims: &[] },
+        Form { head: "traffic", about: &[], claims: &[] },
         Form { head: "all", about: &[], claims: &[] },
         Form { head: "any", about: &[], claims: &[] },
         Form { head: "not", about: &[], claims: &[] },

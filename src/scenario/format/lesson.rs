@@ -7,7 +7,7 @@ mod puzzle;
 pub use keys::{KeysShown, KeysWord};
 pub use prediction::{
     CountedWord, FactWord, OfTwo, OtherAnswer, PartMoved, PartOfRing, Prediction, PredictionForm,
-    QuorumWord,
+    QuorumWord, TrafficWord,
 };
 pub use puzzle::{MoveWord, Puzzle};
 

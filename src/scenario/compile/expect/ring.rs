@@ -37,7 +37,7 @@ pub(super) fn moved(scope: &mut Scope<'_>, given: &Moved, place: &Place<'_>) -> 
 }
 
 /// Checks that the measure can both pass and fail for values from `least` to `most`.
-fn measure(
+pub(super) fn measure(
     scope: &mut Scope<'_>,
     given: Measure,
     (least, most): (u64, u64),

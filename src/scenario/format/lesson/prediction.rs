@@ -41,6 +41,8 @@ pub struct Prediction {
     pub quorum: Option<QuorumWord>,
     /// Asks about the Keys view's picture at the end of this step.
     pub keys: Option<KeysWord>,
+    /// Asks about the visits since the shop last opened.
+    pub traffic: Option<TrafficWord>,
     /// Asks whether this expectation holds.
     #[schemars(schema_with = "form")]
     pub holds: Option<Box<Expect>>,
@@ -67,6 +69,7 @@ impl Prediction {
         form_of("ring", &[], &[]),
         form_of("moved", &[], &[]),
         form_of("keys", &[], &[]),
+        form_of("traffic", &[], &[]),
         form_of("holds", &[], &[]),
         form_of("quorum", &[], &[]),
         count_of(CountedWord::Messages, &[], &["op", "kind"]),
@@ -174,6 +177,22 @@ impl QuorumWord {
             Self::SpareForBoth => quorum.spare_for_gets().min(quorum.spare_for_puts()),
         }
     }
+}
+
+/// A property of the visits since the shop last opened.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+#[serde(rename_all = "snake_case")]
+pub enum TrafficWord {
+    /// The share of the successful reloads that missed their put.
+    Stale,
+    /// The share of the visits whose first read or put failed.
+    NotSaved,
+    /// The share of the saved visits whose item vanished.
+    Lost,
+    /// The median put latency, as a multiple of that in the opening before.
+    PutSlowdown,
+    /// The same for gets.
+    GetSlowdown,
 }
 
 /// Two writes to compare.

@@ -1,0 +1,104 @@
+//! Answers and placeholders about the shop's visits. They count the visits since the shop last opened.
+
+use super::answer::Answer;
+use super::estimate::Estimate;
+use super::keys::{share_literal, times_literal};
+use crate::scenario::format::TrafficWord;
+use crate::scenario::{Observed, write_us};
+use crate::sim::traffic::{Percentiles, Totals};
+use serde_json::Value;
+
+/// Shares are rounded to tenths. A few hundred visits can't support a finer guess.
+const PARTS: usize = 10;
+
+pub(super) fn answer(run: Observed<'_>, word: TrafficWord) -> Answer {
+    let totals = run.visits_of_opening(0);
+    let share = |count: u32, all: u32| Estimate::share(count as usize, all as usize, PARTS);
+    let slowdown = |of: fn(&Totals) -> Option<Percentiles>| {
+        let typical_us = |totals: &Totals| of(totals).map_or(0, |it| it.typical.as_us());
+        Estimate::as_long(typical_us(&totals), typical_us(&run.visits_of_opening(1)))
+    };
+    Answer::Estimate(match word {
+        TrafficWord::Stale => share(totals.stale, totals.reloads),
+        TrafficWord::NotSaved => share(totals.not_saved, totals.saved + totals.not_saved),
+        TrafficWord::Lost => share(totals.lost, totals.saved),
+        TrafficWord::PutSlowdown => slowdown(Totals::put_latency),
+        TrafficWord::GetSlowdown => slowdown(Totals::get_latency),
+    })
+}
+
+/// Returns what the run lacks for this question to have an answer.
+pub(super) fn lack(run: Observed<'_>, word: TrafficWord) -> Option<&'static str> {
+    let both = |of: fn(&Totals) -> Option<Percentiles>| {
+        of(&run.visits_of_opening(0)).and(of(&run.visits_of_opening(1))).is_some()
+    };
+    let has_both = match word {
+        TrafficWord::PutSlowdown => both(Totals::put_latency),
+        TrafficWord::GetSlowdown => both(Totals::get_latency),
+        _ => true,
+    };
+    if run.visits_of_opening(0).visits == 0 {
+        return Some("there were no visits to count; open the shop with a \"traffic\" step");
+    }
+    (!has_both).then_some("a slowdown compares two openings of the shop; both need saved visits")
+}
+
+/// Parses a wrong answer. Also returns what a valid one looks like.
+pub(super) fn literal(word: TrafficWord, given: &Value) -> (Option<Answer>, &'static str) {
+    let (estimate, expected) = match word {
+        TrafficWord::PutSlowdown | TrafficWord::GetSlowdown => {
+            (times_literal(given).map(Estimate::AsLong), "a factor, such as 2 for twice as long")
+        }
+        _ => (
+            share_literal(given).filter(|share| match share {
+                Estimate::Share(_, whole) => usize::from(*whole) == PARTS,
+                _ => true,
+            }),
+            "tenths, such as [3, 10] for three visits in ten, or 0",
+        ),
+    };
+    (estimate.map(Answer::Estimate), expected)
+}
+
+/// What a placeholder such as `{traffic.stale}` shows.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, strum::EnumString, strum::VariantNames)]
+#[strum(serialize_all = "snake_case")]
+pub(super) enum TrafficFact {
+    Visits,
+    Saved,
+    NotSaved,
+    Reloads,
+    Stale,
+    Lost,
+    Put,
+    Get,
+}
+
+impl TrafficFact {
+    pub(super) fn named(name: &str) -> Result<Self, String> {
+        name.parse().map_err(|_| {
+            let known = <Self as strum::VariantNames>::VARIANTS.join(", ");
+            format!("unknown placeholder {{traffic.{name}}}; the traffic has {known}")
+        })
+    }
+
+    /// Describes the latest opening of the shop, or the one `back` openings before it.
+    pub(super) fn said(self, run: Observed<'_>, back: usize) -> String {
+        let totals = run.visits_of_opening(back);
+        let typical = |latency: Option<Percentiles>| match latency {
+            Some(it) => write_us((it.typical.as_us() + 500) / 1_000 * 1_000),
+            None => "...".to_owned(),
+        };
+        let count = match self {
+            Self::Put => return typical(totals.put_latency()),
+            Self::Get => return typical(totals.get_latency()),
+            Self::Visits => totals.visits,
+            Self::Saved => totals.saved,
+            Self::NotSaved => totals.not_saved,
+            Self::Reloads => totals.reloads,
+            Self::Stale => totals.stale,
+            Self::Lost => totals.lost,
+        };
+        count.to_string()
+    }
+}

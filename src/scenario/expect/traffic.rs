@@ -1,0 +1,78 @@
+//! Checks expectations about the shop's visits.
+
+use super::comparison::FieldComparison;
+use super::{Observed, ring};
+use crate::check::load::Part;
+use crate::scenario::format::VisitCounts;
+use crate::sim::command::Command;
+use crate::sim::traffic::{Second, Totals};
+use crate::time::SimTime;
+use std::ops::Range;
+
+pub(super) fn counts(run: Observed<'_>, expected: &VisitCounts, comparison: &mut FieldComparison) {
+    let since = expected.since.map_or(0, |since| Second::number_at(SimTime(since.as_us())));
+    let totals = match expected.latest {
+        Some(true) => run.visits_of_opening(0),
+        _ => run.visits_in(since..u64::MAX),
+    };
+    // Otherwise "no stale reload" would hold for a shop that never opened.
+    if totals.visits == 0 && expected.visits.is_none() {
+        return comparison.fail("there were no visits to count");
+    }
+    let Totals { visits, saved, not_saved, reloads, stale, lost, .. } = totals;
+    for (name, found, expected) in [
+        ("visits", visits, expected.visits),
+        ("saved", saved, expected.saved),
+        ("not_saved", not_saved, expected.not_saved),
+        ("stale", stale, expected.stale),
+        ("lost", lost, expected.lost),
+    ] {
+        comparison.amount(name, found.into(), expected);
+    }
+    for (name, of, whole, expected) in [
+        ("saved_share", saved, saved + not_saved, expected.saved_share),
+        ("stale_share", stale, reloads, expected.stale_share),
+        ("lost_share", lost, saved, expected.lost_share),
+    ] {
+        let found = Part { of: of.into(), whole: whole.into() };
+        match expected {
+            Some(_) if whole == 0 => comparison.fail(&format!("{name}: nothing to count")),
+            Some(expected) => ring::measure(name, found, expected, comparison),
+            None => {}
+        }
+    }
+    let (put, get) = (totals.put_latency(), totals.get_latency());
+    for (name, found, expected) in [
+        ("put_ms", put.map(|it| it.typical), expected.put_ms),
+        ("get_ms", get.map(|it| it.typical), expected.get_ms),
+        ("put_p99_ms", put.map(|it| it.p99), expected.put_p99_ms),
+        ("get_p99_ms", get.map(|it| it.p99), expected.get_p99_ms),
+    ] {
+        match found {
+            Some(found) => comparison.amount(name, (found.as_us() + 500) / 1_000, expected),
+            None if expected.is_some() => comparison.fail(&format!("{name}: none succeeded")),
+            None => {}
+        }
+    }
+}
+
+impl Observed<'_> {
+    /// Totals the visits between two commands that open the shop or change its settings, by whole seconds.
+    /// `back` is 0 for the latest such command, 1 for the one before, and so on.
+    pub(crate) fn visits_of_opening(self, back: usize) -> Totals {
+        let mut seconds = u64::MAX..u64::MAX;
+        let mut openings = (self.history.done().iter().rev())
+            .filter(|logged| matches!(*logged.command, Command::Traffic(Some(_))));
+        for _ in 0..=back {
+            let Some(opening) = openings.next() else { return Totals::default() };
+            seconds = Second::number_at(opening.at)..seconds.start;
+        }
+        self.visits_in(seconds)
+    }
+
+    fn visits_in(self, seconds: Range<u64>) -> Totals {
+        let all = self.world().shop().map_or(&[][..], |shop| shop.seconds());
+        let place = |number| all.partition_point(|second| second.number < number);
+        Totals::of(&all[place(seconds.start)..place(seconds.end)])
+    }
+}
