@@ -99,6 +99,8 @@ const IN_ORDER: &[LectureScene] = &[
     scene("fast-clock", include_str!("../../runs/fast-clock.json"), words::FAST_CLOCK, &[100]),
     scene("failover", include_str!("../../runs/failover.json"), words::FAILOVER, &[100, 400]),
     scene("join", include_str!("../../runs/join.json"), words::JOIN, &[100]),
+    scene("partition", include_str!("../../runs/partition.json"), words::PARTITION, &[100, 190]),
+    scene("shop", include_str!("../../runs/shop.json"), words::SHOP, &[3_000, 7_000]),
 ];
 
 const fn scene(

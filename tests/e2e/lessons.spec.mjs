@@ -32,7 +32,8 @@ const measured = (page) =>
   card(page).evaluate((words) => {
     const box = (selector) => document.querySelector(selector).getBoundingClientRect().toJSON();
     const hidden = Math.round(box('.lesson-part').bottom - box('.lesson-nav').top);
-    const [hasAnswer, hasHalo] = ['.told.is-over', '.halo'].map((one) => document.querySelector(one) !== null);
+    // An answer about the traffic is in the strip.
+    const [hasAnswer, hasHalo] = ['.told.is-over', '.halo, .strip'].map((one) => document.querySelector(one) !== null);
     return { ...words.dataset, stage: box('.stage'), onward: box('.lesson-onward'), hidden, hasAnswer, hasHalo };
   });
 

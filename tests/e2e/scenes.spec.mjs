@@ -44,6 +44,14 @@ const POINTS = {
     },
   ],
   join: [(page) => expect(page.locator('.nodes .node')).toHaveCount(7)],
+  partition: [
+    async (page) => {
+      await clientIs(page, 0, 'ok');
+      await clientIs(page, 1, 'ok');
+    },
+    (page) => hasLiveVersions(page, 2),
+  ],
+  shop: [(page) => nodeIs(page, 1, 'down'), (page) => nodeIs(page, 2, 'down')],
 };
 
 /** Returns any visible text smaller than 2.6% of the screen height. */
@@ -76,7 +84,7 @@ for (const [view, viewport, fragment] of [['workbench', 'projector', 'workbench'
         await expect(page.getByTestId('scene')).toHaveAttribute('data-state', state, { timeout: 30_000 });
         await point(page);
         await says(page.locator('.caption-text'), `scenes: ${name}, cue ${cue + 1}`);
-        if (name !== 'join') await expect(page.locator('.version-row').last()).toBeInViewport({ ratio: 1 });
+        if (!['join', 'shop'].includes(name)) await expect(page.locator('.version-row').last()).toBeInViewport({ ratio: 1 });
         if (fragment === 'present=1') expect(await tooSmall(page)).toEqual([]);
       }
       expect(await clicks()).toBeLessThanOrEqual(2);

@@ -7,8 +7,17 @@ use quorumscope::scenario;
 use quorumscope::scene::CardTone::{self, Bad, Idle, Warning};
 
 /// The headline's tone after each cue of each scene.
-const TONES: [&[CardTone]; 7] =
-    [&[Idle], &[Warning], &[Bad], &[Warning, Idle], &[Bad], &[Bad, Idle], &[Idle]];
+const TONES: [&[CardTone]; 9] = [
+    &[Idle],
+    &[Warning],
+    &[Bad],
+    &[Warning, Idle],
+    &[Bad],
+    &[Bad, Idle],
+    &[Idle],
+    &[Idle, Warning],
+    &[Idle, Warning],
+];
 const FRAME: TimeMsg = TimeMsg::Frame(100_000);
 
 fn open(model: &mut Model, number: usize) {

@@ -9,6 +9,7 @@ fn answers_are_highlighted_and_panels_stay_put_within_a_step() {
     for path in files_of("lessons") {
         let mut model = Model::new();
         update(&mut model, FileMsg::OpenText(read(&path)));
+        let has_traffic = read(&path).contains("\"traffic\"");
         let mut before = model.lesson().expect("a lesson");
         while !matches!(before.card.part, LessonPart::Ends(_)) {
             update(&mut model, LessonMsg::Onward);
@@ -22,9 +23,9 @@ fn answers_are_highlighted_and_panels_stay_put_within_a_step() {
                 );
             }
             match &now.card.part {
-                // The Keys view marks the keys of an answer itself.
+                // The Keys view marks the keys of an answer itself, and the strip shows the visits.
                 LessonPart::Reveals(Reveal { was: Some(_), .. })
-                    if model.page_view() != StageView::Keys =>
+                    if model.page_view() != StageView::Keys && !has_traffic =>
                 {
                     assert!(now.light.nodes.len() + now.light.clients.len() > 0, "{place}")
                 }

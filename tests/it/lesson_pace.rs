@@ -39,12 +39,14 @@ fn watch(model: &mut Model) -> Seen {
     let place = format!("{}, step {}", card(model).title, card(model).step);
     let mut seen = Seen { place, ..Seen::default() };
     let mut idle = 0;
+    let has_traffic = model.saved_run().contains("\"traffic\"");
     while model.is_moving() {
         let before = model.scene();
         update(model, TimeMsg::Frame(FRAME_US));
         let now = model.scene();
         seen.whole += FRAME_US;
-        let is_idle = now.stage.flights.is_empty() && before.account == now.account;
+        let dots_move = has_traffic && before.stage != now.stage;
+        let is_idle = now.stage.flights.is_empty() && before.account == now.account && !dots_move;
         idle = if is_idle { idle + FRAME_US } else { 0 };
         seen.longest_idle = seen.longest_idle.max(idle);
         let passing = model.lesson().expect("a lesson").passing.clone();

@@ -162,6 +162,7 @@ impl Learner {
                 let groups = what.as_array().expect("groups").iter().map(group).collect();
                 self.act(ClusterMsg::Partition { groups, one_way: false });
             }
+            "set" if what["quorum_mode"] == "sloppy" => self.act(ClusterMsg::SetSloppy(true)),
             "set" => {
                 let count = |name: &str| {
                     let count = what["quorum"][name].as_u64().expect("a count");
@@ -237,6 +238,9 @@ fn puzzles_have_more_than_one_solution() {
         ("ring", json!([copies(4), copies(5), get("Alice")])),
         ("modulo", json!([{"leave": ["E"]}, wait, {"leave": ["A"]}])),
         ("virtual-nodes", json!([{"crash": ["D"]}, {"crash": ["F"]}, {"crash": ["A"]}])),
+        ("stale-rate", json!([copies(3)])),
+        ("stale-rate", json!([{"set": {"quorum": {"n": 4, "r": 3, "w": 2}}}])),
+        ("cap", json!([{"set": {"quorum_mode": "sloppy"}}, put("Bob", "C"), wait, get("Alice")])),
         ("write-all", json!([{"pause": ["C"]}, put("Alice", "A"), wait, {"resume": ["C"]}])),
         ("clock-skew", json!([{"skew": {"node": "B", "offset": "2h"}}, put("Bob", "B")])),
         (

@@ -12,10 +12,13 @@ pub(crate) const VECTOR_CLOCKS: SceneWords =
 pub(crate) const FAST_CLOCK: SceneWords = ("A fast clock loses a write", &["Bob puts bread, jam"]);
 pub(crate) const FAILOVER: SceneWords = ("The leader dies", &["Kill the leader", "Promote B"]);
 pub(crate) const JOIN: SceneWords = ("A node joins", &["G joins"]);
+pub(crate) const PARTITION: SceneWords =
+    ("Both sides write", &["Split, both put", "Heal, Alice gets"]);
+pub(crate) const SHOP: SceneWords = ("The shop loses two nodes", &["Kill B", "Kill C too"]);
 
 pub const SCENES: &str = "Scenes";
-pub const MENU_TITLE: &str = "A lecture in seven scenes";
-pub const MENU_NOTE: &str = "V opens the presenter view. A clicker steps through all seven.";
+pub const MENU_TITLE: &str = "A lecture in nine scenes";
+pub const MENU_NOTE: &str = "V opens the presenter view. A clicker steps through all nine.";
 pub const NEXT: &str = "Next scene";
 pub const AGAIN: &str = "Replay scene";
 pub const SKIP: &str = "Skip ahead";
