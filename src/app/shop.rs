@@ -16,8 +16,6 @@ const REAL_TIME: u64 = 1_000_000 / Speed::COMMON_US_A_SECOND;
 pub(crate) struct ShopPanel {
     pub traffic: Traffic,
     pub is_open: bool,
-    /// Whether the branch has traffic at any time.
-    pub has_traffic: bool,
 }
 
 impl Model {
@@ -27,7 +25,6 @@ impl Model {
         ShopPanel {
             traffic: now.or(edge).map(Shop::traffic).unwrap_or_default(),
             is_open: self.is_shop_open(),
-            has_traffic: edge.is_some(),
         }
     }
 

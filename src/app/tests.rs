@@ -3,6 +3,7 @@
 
 mod branches;
 mod messages;
+mod shop;
 
 use super::{
     BranchMsg, ClientMsg, ClusterMsg, FileMsg, MergeChoice, MessageMsg, Model, Msg, PutAnswer,

@@ -49,13 +49,13 @@ fn draw_on(size: Size, scene: &Scene, look: Look) -> Picture {
     let mut drawing = Drawing { out: Picture::new(size, title, colors.ground), stage, colors };
     drawing.partition();
     drawing.shapes(&stage.drawing.below);
+    drawing.shapes(&stage.trips);
     drawing.links();
     drawing.wires();
     drawing.shapes(&stage.drawing.above);
     for (flight, place) in stage.flights.iter().zip(&*stage.places) {
         drawing.flight(flight, *place);
     }
-    drawing.shapes(&stage.trips);
     drawing.tags();
     let mut out = drawing.out;
     stage.nodes.iter().for_each(|node| Card::node(node, colors).draw(&node.marks, &mut out));

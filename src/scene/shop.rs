@@ -13,7 +13,7 @@ pub(crate) struct Strip {
     pub marks: Vec<StripMark>,
     /// `None` while a lesson's question is open.
     pub figures: Option<Rc<Figures>>,
-    /// The label at the top of the latency lane.
+    /// The range of the latency lane.
     pub slowest: Rc<str>,
     /// The latest second that shows the worst fate on the strip.
     pub worst: Option<(u64, Fate)>,

@@ -183,6 +183,7 @@ fn picture(stage: &scene::Stage, light: &Spotlight, onclick: Option<Callback<Mou
                 <g class={classes!("ring", light.panels.contains(&LessonPanel::Key).then_some("is-explained"),
                     stage.hides_ring_words.then_some("hides-words"))}>
                     { shapes(Depth::Below) }
+                    <TripLayer trips={stage.trips.clone()} />
                     <WireLayer flight_paths={stage.flight_paths.clone()} />
                     <TrailLayer flights={stage.flights.clone()} places={stage.places.clone()}
                         flight_paths={stage.flight_paths.clone()} />
@@ -192,7 +193,6 @@ fn picture(stage: &scene::Stage, light: &Spotlight, onclick: Option<Callback<Mou
                 </g>
                 <g>{ for has_causes.then(|| causes::arrows(stage, light)) }</g>
                 <g>{ for has_buttons.then(|| shapes(Depth::Buttons)) }</g>
-                <TripLayer trips={stage.trips.clone()} />
                 <TagLayer tag={stage.partition_tag.clone()} />
                 <g>{ for stage.is_crowded.then(|| html! { <DotLayer flights={stage.flights.clone()} places={stage.places.clone()} /> }) }</g>
                 <FlightLayer letters={stage.letters} flights={stage.flights.clone()} places={stage.places.clone()} />

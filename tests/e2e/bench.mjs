@@ -79,6 +79,7 @@ const STEPS = 20;
 const FRAME_BUDGET_MS = 8;
 const COMPARE_BUDGET_MS = 3_000;
 const COMPARE_RUNS = 3;
+const TRAFFIC_SECONDS = [10, 300, 600];
 const WATCHED_MS = 10_000;
 // Fewer frames mean that the page wasn't playing during the measurement.
 const FRAMES_LEAST = 60;
@@ -364,10 +365,31 @@ async function measureCompare(browser) {
   return [byMedian('nine settings of 1,000 visits, ms', 0, times, COMPARE_BUDGET_MS)];
 }
 
+/** Times the frames of the open shop early and late, with a node down. */
+async function measureTraffic(browser) {
+  const page = await browser.newPage({ viewport: VIEWPORTS.desk });
+  await page.goto(`${pageAddress()}#workbench`);
+  await page.getByTestId('shop-switch').click();
+  await page.getByTestId('node-1').click();
+  await page.getByTestId('kill-1').click();
+  await page.keyboard.press('Escape');
+  const measured = [];
+  for (const second of TRAFFIC_SECONDS) {
+    await page.getByTestId('speed').selectOption({ label: '16×' });
+    await page.waitForFunction((until) => parseFloat(document.querySelector('[data-testid=now]').textContent.replace(',', '')) >= until, second, { timeout: 120_000 });
+    await page.getByTestId('speed').selectOption({ label: '1×' });
+    const frames = framesOf(await traced(browser, page));
+    if (frames.length < FRAMES_LEAST) throw new Error(`the shop drew only ${frames.length} frames after ${second} s`);
+    measured.push({ ...byMedian(`script a frame, ms (50 visits a second, after ${second} s)`, 0, frames, FRAME_BUDGET_MS), judged: percentile(frames, 95), by: 'p95' });
+  }
+  await page.close();
+  return measured;
+}
+
 const browser = await chromium.launch(launchOptions());
 let failed = false;
 const rows = [];
-for (const measure of [measureVisits, measureSixNodes, measureFrames, measureLongRun, measureKeys, measureWhy, measureCompare]) {
+for (const measure of [measureVisits, measureSixNodes, measureFrames, measureLongRun, measureKeys, measureWhy, measureCompare, measureTraffic]) {
   try {
     rows.push(...(await measure(browser)));
   } catch (error) {

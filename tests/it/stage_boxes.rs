@@ -43,6 +43,8 @@ struct StageRow {
     window: [i32; 2],
     /// In the workbench.
     stage: [i32; 2],
+    /// In the workbench, with traffic.
+    above_strip: [i32; 2],
     /// In a lesson, without a panel and with one.
     lesson: Vec<[i32; 2]>,
     presents: bool,
@@ -298,6 +300,45 @@ fn the_numbers_of_exam_rings_are_shown_and_have_room() {
             shown.sort_unstable();
             if shown != expected {
                 wrong.push((format!("shows {shown:?}"), format!("{range:?} on {stage:?}")));
+            }
+        }
+    }
+    assert!(wrong.is_empty(), "{wrong:#?}");
+}
+
+#[test]
+fn the_shop_has_room_above_its_strip() {
+    let script = serde_json::json!([{"traffic": {"visits_per_second": 20}}, {"at": "1200ms", "crash": ["B", "C"]},
+        {"at": "2200ms", "partition": [["A", "B"], ["C", "D", "E"]]}, {"at": "3s", "traffic": false}, {"advance": "1s"}]);
+    let mut wrong = BTreeMap::new();
+    for (preset, nodes, clients) in [("dynamo", 6, 2), ("cassandra", 12, 0), ("mysql", 5, 3)] {
+        let clients = &["Alice", "Bob", "Carol"][..clients];
+        let file = serde_json::json!({"version": 1, "cluster": {"preset": preset, "nodes": nodes}, "clients": clients, "script": script});
+        let scenario = scenario::parse(&file.to_string()).expect("a well-formed file");
+        let mut history = scenario::play(&scenario).history;
+        for ms in [0, 1_100, 2_100, 2_900, 4_000] {
+            let time = quorumscope::time::SimTime(ms * 1_000);
+            history.seek_time(time);
+            for ((stage, is_large, needs), view) in stages(|row| vec![row.above_strip])
+                .into_iter()
+                .flat_map(|it| VIEWS.map(|view| (it, view)))
+            {
+                let selection = Selection {
+                    key: "cart".into(),
+                    view,
+                    stage,
+                    is_large,
+                    needs,
+                    offers_settings: true,
+                    ..Selection::default()
+                };
+                let scene = SceneCache::default().scene(&View {
+                    history: &history,
+                    time,
+                    selection: &selection,
+                });
+                let place = format!("{preset} at {ms} ms on {stage:?}, {view:?}");
+                wrong.extend(faults(&scene.stage).into_iter().map(|fault| (fault, place.clone())));
             }
         }
     }

@@ -43,36 +43,44 @@ impl Model {
         self.carry += passed_us.min(GAP_US_MAX) * speed.us_a_second();
         let mut left = self.carry / 1_000_000;
         self.carry %= 1_000_000;
+        // At a thousand steps a second, rounding the time left after each would make the clock slow.
+        let real_until =
+            self.traffic_pace().map(|pace| self.time + SimDuration::from_us(left * pace));
         for _ in 0..STEPS_MAX {
             if self.is_over() || self.pauses_for_delivery() {
                 self.playback = Playback::Paused;
                 break;
             }
-            let pace = match self
-                .traffic_pace()
-                .or_else(|| Some(Bulk::of(self.history.world())?.pace()))
-            {
-                Some(pace) => pace,
-                None => self.lesson_pace(if self.is_waiting() { WAITING } else { 1 }),
+            let (pace, until) = match (real_until, self.traffic_pace()) {
+                (Some(until), Some(pace)) => (pace, until),
+                // The next frame begins at the new pace.
+                (Some(_), None) | (None, Some(_)) => break,
+                (None, None) => {
+                    let pace = self.pace();
+                    (pace, self.time + SimDuration::from_us(left * pace))
+                }
             };
-            let way = self.next_at().map(|next| next.since(self.time).as_us());
-            match way {
-                Some(way) if way <= left * pace => {
-                    left -= way.div_ceil(pace).min(left);
-                    if !self.step_on() {
-                        self.stop();
-                        break;
-                    }
-                }
-                _ => {
-                    self.time += SimDuration::from_us(left * pace);
-                    break;
-                }
+            let Some(next) = self.next_at().filter(|next| *next <= until) else {
+                self.time = until;
+                break;
+            };
+            left -= next.since(self.time).as_us().div_ceil(pace).min(left);
+            if !self.step_on() {
+                self.stop();
+                break;
             }
         }
         self.close_shop_if_full();
         self.apply_completed_reads();
         true
+    }
+
+    /// Returns the speed multiplier while no traffic sets the pace.
+    fn pace(&mut self) -> u64 {
+        match Bulk::of(self.history.world()) {
+            Some(bulk) => bulk.pace(),
+            None => self.lesson_pace(if self.is_waiting() { WAITING } else { 1 }),
+        }
     }
 
     /// Jumps to the next event. Replaces `frame` under reduced motion.

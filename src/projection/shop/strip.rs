@@ -118,7 +118,7 @@ impl StripCache {
             bars,
             marks: marks(&changes, first..first + slots, selection),
             figures: (!selection.hides_verdict).then(|| Rc::clone(figures)),
-            slowest: words::latency(scale.latency).into(),
+            slowest: words::scale(scale.latency).into(),
             watched,
             is_news: is_closed || counted.end == since + 2,
         };

@@ -1,1 +1,89 @@
+use super::Outage;
+use crate::projection::{SceneCache, Selection, View, scene};
+use crate::scenario;
+use crate::scene::{CardTone, Hue, Scene};
+use crate::sim::history::History;
+use crate::sim::traffic::{Fate, Phase};
+use crate::time::SimTime;
+use serde_json::{Value, json};
+use std::collections::BTreeMap;
 
+/// Plays 50 visits a second on six equal arcs for five seconds, with these steps in between.
+fn shop(mut cluster: Value, steps: Value) -> History {
+    cluster["nodes"] = json!(6);
+    cluster["virtual_nodes"] = json!(1);
+    cluster["ring"] = json!({"from": 0, "to": 359});
+    let mut script = vec![json!({"traffic": {"keys": 60}})];
+    script.extend(steps.as_array().expect("a list").iter().cloned());
+    script.push(json!({"run_until": {"time": "5s"}}));
+    let file = json!({"version": 1, "cluster": cluster, "clients": ["Alice"], "script": script});
+    scenario::play(&scenario::parse(&file.to_string()).expect("a well-formed file")).history
+}
+
+fn now(history: &History) -> Scene {
+    let selection = Selection { key: "cart:42".into(), ..Selection::default() };
+    scene(&View { history, time: history.world().now(), selection: &selection })
+}
+
+#[test]
+fn the_marked_carts_are_those_whose_visits_fail() {
+    let cases = [
+        (json!({"quorum_mode": "strict"}), json!(["B", "C"]), true),
+        (json!({"quorum_mode": "strict", "quorum": {"n": 3, "r": 1, "w": 3}}), json!(["B"]), true),
+        (json!({"quorum": {"n": 3, "r": 2, "w": 2, "pw": 2}}), json!(["B", "C"]), true),
+        (json!({"preset": "dynamodb"}), json!(["B", "C"]), true),
+        (json!({"preset": "cassandra"}), json!(["B", "D"]), true),
+        (json!({}), json!(["B", "C"]), false),
+        (json!({}), json!(["A", "B", "C", "D", "E"]), true),
+    ];
+    for (cluster, down, has_failures) in cases {
+        let name = format!("{cluster} without {down}");
+        let history = shop(cluster, json!([{"crash": down}]));
+        let (world, mut seen) = (history.world(), BTreeMap::new());
+        for trip in world.shop().expect("a shop").trips() {
+            if trip.fate == Fate::NotSaved || trip.phase == Phase::Save {
+                seen.insert(trip.key, trip.fate == Fate::NotSaved);
+            }
+        }
+        assert!(seen.len() > 10, "{name}");
+        for (key, has_failed) in seen {
+            let is_marked = Outage::of(world).fails(&world.cluster().view.ring, key);
+            assert_eq!(is_marked, has_failed, "{name}: {key:?}");
+        }
+        let arcs = &now(&history).stage.drawing.below;
+        assert_eq!(arcs.iter().any(|shape| shape.hue == Hue::Bad), has_failures, "{name}");
+    }
+}
+
+#[test]
+fn the_figures_count_the_whole_seconds_since_the_last_change() {
+    let steps = json!([{"at": "500ms", "crash": ["B"]}, {"at": "1500ms", "crash": ["C"]}]);
+    let history = shop(json!({"quorum_mode": "strict"}), steps);
+    let (scene, seconds) = (now(&history), history.world().shop().expect("a shop").seconds());
+    let strip = scene.strip.expect("a strip");
+    let counts = strip.figures.as_ref().expect("figures").counts.each_ref().map(|it| it.count);
+    let (third, fourth) = (&seconds[2].totals, &seconds[3].totals);
+    assert_eq!(counts, [third.saved + fourth.saved, third.not_saved + fourth.not_saved, 0, 0]);
+    assert_eq!(strip.marks.iter().map(|mark| mark.place).collect::<Vec<_>>(), [25, 8]);
+    assert_eq!(strip.worst, Some((4, Fate::NotSaved)));
+    assert_eq!(scene.headline.expect("a headline").tone, CardTone::Warning);
+}
+
+#[test]
+fn a_scene_is_the_same_however_it_was_reached() {
+    let steps = json!([
+        {"at": "1s", "set": {"quorum": {"n": 3, "r": 1, "w": 1}}},
+        {"at": "1500ms", "crash": ["B"]},
+        {"at": "2500ms", "put": {"client": "Alice", "key": "cart:42", "value": ["tea"]}},
+        {"at": "3s", "restart": ["B"]},
+        {"at": "4200ms", "traffic": false},
+    ]);
+    let (mut history, mut cache) = (shop(json!({}), steps), SceneCache::default());
+    let selection = Selection { key: "cart:42".into(), ..Selection::default() };
+    for ms in (0..5_000).step_by(130).chain([900, 4_900, 0, 2_510]) {
+        let time = SimTime(ms * 1_000);
+        history.seek_time(time);
+        let view = View { history: &history, time, selection: &selection };
+        assert!(cache.scene(&view) == scene(&view), "at {ms} ms");
+    }
+}

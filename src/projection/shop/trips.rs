@@ -10,6 +10,8 @@ use std::rc::Rc;
 
 /// The part of a trip that leads to the node, if the stage has a ring.
 const FIRST_LEG: f64 = 0.62;
+/// A stage shows every dot if its shorter side is more than half of this, in tenths of a CSS pixel.
+const FULL_STAGE: i32 = 8_000;
 /// A dot's radius, in unscaled CSS pixels.
 const RADIUS: f64 = 3.0;
 
@@ -23,7 +25,9 @@ pub(in crate::projection) fn trips(
     let radius = layout.units(RADIUS);
     let (dot, ring, cross) = (circle(radius), circle(radius * 3 / 2), cross(radius * 3 / 2));
     let mut paths: [String; 3] = Default::default();
-    for trip in shop.trips() {
+    // A small stage shows a sample, or the dots would hide the ring.
+    let one_in = (FULL_STAGE / (layout.size.width.min(layout.size.height))).clamp(1, 3) as u64;
+    for trip in shop.trips().filter(|trip| (trip.ended.as_us() / 7).is_multiple_of(one_in)) {
         let gone = now.since(trip.ended).as_us() as f64 / Trip::KEPT.as_us() as f64;
         let Some(card) = layout.nodes.get(usize::from(trip.node.0)).filter(|_| gone < 1.0) else {
             continue;

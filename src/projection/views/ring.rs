@@ -85,7 +85,7 @@ impl Facts {
             key,
             key_name: if shop.is_some() { Rc::default() } else { Rc::clone(key_name) },
             key_number: world.names().number_at(key.position),
-            numbered: world.names().numbered_ring().cloned(),
+            numbered: world.names().numbered_ring().filter(|_| shop.is_none()).cloned(),
             n: world.cluster().policy.quorum.n,
             hides_walk: selection.withheld.is_some(),
             stand_ins: world.hosts().iter().filter(has_copy).map(|host| host.node.id()).collect(),

@@ -173,10 +173,13 @@ fn fraction(count: u32, of: u32) -> String {
 fn why(reason: Reason) -> String {
     match reason {
         Reason::NoQuorum { carts, of, needed } => {
-            let replicas =
-                if needed == 1 { "a replica".to_owned() } else { format!("{needed} replicas") };
-            let (carts, lack) = (part(carts, of), if carts == 1 { "doesn't" } else { "don't" });
-            return format!("A visit needs {replicas} up, and {carts} carts {lack} have that.");
+            let replicas = if needed == 1 {
+                "no replica".to_owned()
+            } else {
+                format!("fewer than {needed} replicas")
+            };
+            let have = if carts == 1 { "has" } else { "have" };
+            return format!("{} carts {have} {replicas} up.", part(carts, of));
         }
         Reason::TooFewNodes { needed } => {
             return format!("A visit needs {needed} of the nodes up, even with stand-ins.");
@@ -255,6 +258,10 @@ fn setting(before: &Policy, after: &Policy) -> String {
     if words.is_empty() { "rules".to_owned() } else { words.join(", ") }
 }
 
+pub(crate) fn scale(top: SimDuration) -> String {
+    format!("latency from 0 to {}", latency(top))
+}
+
 pub(crate) fn counted(count: u32, seconds: &Range<u64>) -> String {
     format!("{} {}, {}–{} s", amount(count), visits(count), seconds.start, seconds.end)
 }
@@ -303,7 +310,7 @@ pub(crate) mod controls {
     pub(crate) const STRIP: &str = "Visits, second by second";
     pub(crate) const PUT: &str = "put";
     pub(crate) const TYPICAL: &str = "typical";
-    pub(crate) const P99: &str = "99th percentile";
+    pub(crate) const P99: [&str; 2] = ["99th percentile", "p99"];
 
     pub(crate) const fn fate(fate: Fate) -> (&'static str, &'static str) {
         match fate {

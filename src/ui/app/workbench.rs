@@ -9,11 +9,11 @@ use crate::scene::{ClientPanel, Replaces, Scene, StageView};
 use crate::text::page::{self, labels};
 use crate::text::why;
 use crate::ui::components::{
-    Caption, ClientCard, ClientName, ClusterCard, CompareCard, DeliveryBar, FoldButtons, KeysCard,
-    MessageInspector, NodeInspector, Notices, OwnRing, PanelSwitch, QuorumCard, ReplicasCard,
-    RequestCard, SceneCard, SceneMenu, ShopCard, Side, SystemCard, Transport, VersionList,
-    ViewMenu, ViewSwitch, ViewSwitchProps, WHY_BUTTON, WaitingList, WhyCard, WorkbenchBar,
-    panel_button,
+    Caption, ClientCard, ClientName, ClusterCard, CompareButton, CompareCard, DeliveryBar,
+    FoldButtons, KeysCard, MessageInspector, NodeInspector, Notices, OwnRing, PanelSwitch,
+    QuorumCard, ReplicasCard, RequestCard, SceneCard, SceneMenu, ShopCard, Side, SystemCard,
+    Transport, VersionList, ViewMenu, ViewSwitch, ViewSwitchProps, WHY_BUTTON, WaitingList,
+    WatchButton, WhyCard, WorkbenchBar, panel_button,
 };
 use crate::ui::folds::Fold;
 use std::rc::Rc;
@@ -201,8 +201,7 @@ impl App {
             && (scene.request.is_some() || !self.shows_keys(scene));
         let waiting = html! { <WaitingList flights={scene.stage.flights.clone()} is_yours={scene.network.is_yours} /> };
         let list = has_versions.then(|| html! { <VersionList panel={scene.versions.clone()} /> });
-        let panel = self.model.shop_panel();
-        let shop = panel.has_traffic.then(|| html! { <ShopCard {panel}></ShopCard> });
+        let shop = self.shop_card(scene);
         if self.presents {
             return html! {
                 <key="room"><div class="cards">{ for list }</div><div class="cards">{ for shop }</div></>
@@ -229,6 +228,16 @@ impl App {
             .enumerate()
             .filter_map(|(slot, card)| card.map(|card| html! { <key={slot}>{ card }</> }));
         html! { <key="desk">{ for slots }</> }
+    }
+
+    fn shop_card(&self, scene: &Scene) -> Option<Html> {
+        let worst = scene.strip.as_ref()?.worst;
+        Some(html! {
+            <ShopCard panel={self.model.shop_panel()}>
+                <CompareButton />
+                <WatchButton {worst} />
+            </ShopCard>
+        })
     }
 
     fn panel_switch(&self, scene: &Scene, shown: Panel) -> Html {

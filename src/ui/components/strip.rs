@@ -11,6 +11,8 @@ use yew::prelude::*;
 
 /// The seconds between two labels of the axis.
 const TICK: u64 = 10;
+/// The last seconds get no label, because the latency lane's range is written there.
+const SCALE_SLOTS: u64 = 16;
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct StripProps {
@@ -63,15 +65,13 @@ fn FigureRow(props: &FigureRowProps) -> Html {
             </p>
         }
     });
-    let latency = props.figures.iter().map(|it| {
-        html! {
-            <p class="strip-latency">
-                <span>{ words::PUT }{ " " }<b translate="no">{ it.latency[0].clone() }</b>{ " " }<i></i>{ words::TYPICAL }</span>{ " " }
-                <span><b translate="no">{ it.latency[1].clone() }</b>{ " " }<i></i>{ words::P99 }</span>
-            </p>
-        }
-    });
-    html! { <div class="strip-figures">{ for figures.chain(latency) }</div> }
+    let counted = props.figures.as_ref().map(|it| it.counted.clone());
+    html! {
+        <div class="strip-figures">
+            { for figures }
+            <p class="strip-counted" data-testid="strip-counted">{ counted }</p>
+        </div>
+    }
 }
 
 #[derive(Properties, PartialEq)]
@@ -125,9 +125,8 @@ fn Frame(props: &FrameProps) -> Html {
             </div>
         }
     };
-    // The last label needs room after its tick.
     let seconds =
-        (props.first..props.first + props.slots * 7 / 8).filter(|it| it.is_multiple_of(TICK));
+        (props.first..props.first + props.slots - SCALE_SLOTS).filter(|it| it.is_multiple_of(TICK));
     let tick = |second: u64| {
         html! { <span class="strip-tick" ~style={format!("--second:{second}")}>{ words::tick(second) }</span> }
     };
@@ -148,17 +147,30 @@ struct FooterProps {
 
 #[component]
 fn Footer(props: &FooterProps) -> Html {
-    let link = use_link();
-    let button = props.worst.map(|(second, fate)| {
+    let latency = props.figures.iter().map(|it| {
+        let ([typical, p99], [long, short]) = (it.latency.clone(), words::P99);
         html! {
-            <button class="button is-quiet strip-watch" data-testid="watch-visit"
-                onclick={link.sends(VisitMsg::Watch(second))}>{ words::watch(fate) }</button>
+            <p class="strip-latency">
+                <span>{ words::PUT }{ " " }<b translate="no">{ typical }</b>{ " " }<i></i>{ words::TYPICAL }</span>{ " " }
+                <span><b translate="no">{ p99 }</b>{ " " }<i></i><span class="is-long">{ long }</span><span class="is-short">{ short }</span></span>
+            </p>
         }
     });
+    html! { <div class="strip-footer"><WatchButton worst={props.worst} />{ for latency }</div> }
+}
+
+#[derive(Properties, PartialEq)]
+pub(crate) struct WatchButtonProps {
+    /// A second and its worst fate. Without one, there is no button.
+    pub worst: Option<(u64, Fate)>,
+}
+
+#[component]
+pub(crate) fn WatchButton(props: &WatchButtonProps) -> Html {
+    let link = use_link();
+    let Some((second, fate)) = props.worst else { return Html::default() };
     html! {
-        <div class="strip-footer">
-            <span class="strip-counted" data-testid="strip-counted">{ props.figures.as_ref().map(|it| it.counted.clone()) }</span>
-            <span>{ for button }</span>
-        </div>
+        <button class="button watch-visit" data-testid="watch-visit"
+            onclick={link.sends(VisitMsg::Watch(second))}>{ words::watch(fate) }</button>
     }
 }

@@ -1,0 +1,90 @@
+//! Playing the shop's traffic.
+
+use crate::app::{
+    BranchMsg, ClientMsg, ClusterMsg, FileMsg, Model, Msg, Playback, ShopMsg, TimeMsg, update,
+};
+use crate::scenario::{self, report};
+use crate::sim::traffic::Traffic;
+use crate::time::{SimDuration, SimTime};
+
+fn open_shop() -> Model {
+    let mut model = Model::new();
+    update(&mut model, ShopMsg::Open(Traffic::default()));
+    model
+}
+
+fn watch(model: &mut Model, tenths: u32) {
+    for _ in 0..tenths {
+        update(model, TimeMsg::Frame(100_000));
+    }
+}
+
+#[test]
+fn traffic_plays_in_real_time_with_frames_and_with_beats() {
+    let (mut smooth, mut calm) = (open_shop(), open_shop());
+    watch(&mut smooth, 20);
+    update(&mut calm, TimeMsg::Tick);
+    update(&mut calm, TimeMsg::Tick);
+    for model in [smooth, calm] {
+        assert_eq!(model.time, SimTime(2_000_000));
+        assert!(model.scene().stage.flights.is_empty());
+    }
+}
+
+#[test]
+fn a_named_clients_request_plays_in_slow_motion() {
+    let mut model = open_shop();
+    watch(&mut model, 5);
+    let before = model.time;
+    update(&mut model, Msg::Client(0, ClientMsg::Put));
+    watch(&mut model, 10);
+    assert!(model.time.since(before).as_us() <= 10_000);
+    assert!(model.scene().stage.key.is_some() && !model.scene().stage.flights.is_empty());
+    watch(&mut model, 130);
+    assert!(model.history.world().clients()[0].ended.is_some());
+    assert!(model.scene().stage.key.is_none() && !model.scene().stage.trips.is_empty());
+}
+
+#[test]
+fn playback_stops_soon_after_closing_and_undo_opens_the_shop_again() {
+    let mut model = open_shop();
+    watch(&mut model, 10);
+    update(&mut model, ShopMsg::Close);
+    watch(&mut model, 10);
+    assert_eq!(model.playback, Playback::Paused);
+    update(&mut model, BranchMsg::Undo);
+    assert!(model.history.world().shop().is_some_and(|shop| shop.is_open()));
+}
+
+#[test]
+fn a_link_gives_the_same_numbers_in_the_page_and_in_the_report() {
+    let mut model = open_shop();
+    update(&mut model, ClusterMsg::SetSloppy(false));
+    watch(&mut model, 7);
+    update(&mut model, ClusterMsg::Crash(1));
+    update(&mut model, ClusterMsg::Crash(2));
+    watch(&mut model, 23);
+    let mut other = Model::new();
+    update(&mut other, FileMsg::OpenText(model.link()));
+    assert_eq!((other.notices(), other.history.cursor()), (&[][..], model.history.cursor()));
+    assert_eq!(other.scene().strip, model.scene().strip);
+
+    let played = scenario::play(&scenario::parse(&model.saved_run()).expect("a saved run"));
+    let printed = &serde_json::to_value(report(&played)).expect("JSON")["traffic"];
+    let totals = model.history.world().shop().expect("a shop").totals();
+    assert!(totals.not_saved > 10);
+    let shown = [totals.visits, totals.saved, totals.not_saved].map(|it| Some(u64::from(it)));
+    assert_eq!(["visits", "saved", "not_saved"].map(|name| printed[name].as_u64()), shown);
+}
+
+#[test]
+fn the_shop_closes_before_the_run_is_full() {
+    let mut model = Model::new();
+    model.history = model.history.restarted().within(3_000_000);
+    // The traffic leaves no events, but exchanges that find differences do.
+    model.set_policy(|policy| policy.anti_entropy = Some(SimDuration::from_ms(200)));
+    update(&mut model, ShopMsg::Open(Traffic::default()));
+    watch(&mut model, 200);
+    assert!(model.history.world().shop().is_some_and(|shop| !shop.is_open()));
+    assert!(!model.notices().is_empty() && model.time < SimTime(20_000_000));
+}
