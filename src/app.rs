@@ -15,6 +15,7 @@ mod forms;
 mod lessons;
 mod model;
 mod msg;
+mod other_system;
 mod own_ring;
 pub mod playback;
 mod runs;
@@ -42,6 +43,7 @@ pub(crate) use lessons::catalog::merged_progress;
 pub use lessons::state::{LessonFile, Tab};
 pub use lessons::{Listed, Offer};
 pub use model::{Model, PageView, Playhead};
+pub use msg::ReplayMsg;
 pub use msg::{
     BranchMsg, BrowserFailure, ClientMsg, ClusterMsg, CompareMsg, FileMsg, FirstMinuteMsg,
     LessonMsg, MergeChoice, MessageMsg, Msg, PracticeMsg, RecordField, RecordMsg, ShopMsg, TimeMsg,

@@ -35,6 +35,7 @@ mod route;
 pub(crate) mod shop;
 mod stale;
 mod system;
+pub(crate) mod systems;
 mod timeline;
 mod tolerance;
 mod trace_index;

@@ -29,8 +29,8 @@ mod written;
 
 /// A backward-compatible alias for [`blank_from`].
 pub use blank::blank_from as anew;
-pub(crate) use blank::blank_on_ring;
 pub use blank::{Changes, blank_from};
+pub(crate) use blank::{blank_on_ring, blank_on_system};
 pub use compile::{Scope, letter_name};
 pub use compiled::{Claims, Scenario, Script};
 pub use document::{decode, text_of};

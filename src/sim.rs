@@ -12,6 +12,7 @@ pub mod latency;
 pub mod ledger;
 pub(crate) mod letters;
 pub mod names;
+pub(crate) mod port;
 pub(crate) mod preview;
 pub mod random;
 pub mod setup;

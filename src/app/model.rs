@@ -7,6 +7,7 @@ use crate::app::own_ring::RingForm;
 use crate::app::state::first_minute::FirstMinute;
 use crate::app::state::header::Header;
 use crate::app::state::lecture::Lecture;
+use crate::app::state::other_system::OtherSystem;
 use crate::app::state::panel::Panel;
 use crate::app::state::put::WaitingPut;
 use crate::app::state::run::{Opening, PendingRead, ReplacedRun, Shelved, Undone};
@@ -42,6 +43,7 @@ pub struct Model {
     pub(super) compare: Option<Box<Compare>>,
     pub(super) why: Option<Box<Why>>,
     pub(super) visit: Option<Box<Visit>>,
+    pub(super) other_system: Option<Box<OtherSystem>>,
     pub(super) lecture: Option<Lecture>,
     pub(super) drafts: Vec<Rc<Draft>>,
     /// Overrides the draft's coordinator for the current request.
@@ -115,6 +117,7 @@ impl Model {
             lecture: None,
             why: None,
             visit: None,
+            other_system: None,
             drafts: Vec::new(),
             coordinator_override: None,
             waiting_put: None,
@@ -254,6 +257,7 @@ impl Model {
         self.compare = None;
         self.timeline = TimelineState::default();
         self.why = None;
+        self.other_system = None;
         self.waiting_put = None;
         *self.system.get_mut() = None;
         self.changed();

@@ -2,12 +2,14 @@
 //! unhandled message is a compile error.
 
 mod compare;
+mod replay;
 mod shop;
 mod view;
 mod visit;
 mod why;
 
 pub use compare::CompareMsg;
+pub use replay::ReplayMsg;
 pub use shop::ShopMsg;
 pub use view::{ViewMsg, WindowMove};
 pub use visit::VisitMsg;
@@ -39,6 +41,7 @@ pub enum Msg {
     Compare(CompareMsg),
     Why(WhyMsg),
     Visit(VisitMsg),
+    Replay(ReplayMsg),
     Shop(ShopMsg),
 }
 

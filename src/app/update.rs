@@ -29,7 +29,7 @@ fn take(model: &mut Model, msg: Msg) -> Vec<Request> {
         model.update_compare(CompareMsg::Work);
         return Vec::new();
     }
-    if let (Msg::Time(msg), Some(_)) = (&msg, model.comparison()) {
+    if let (Msg::Time(msg), true) = (&msg, model.shares_clock()) {
         model.move_shared_clock(*msg);
         return Vec::new();
     }
@@ -45,6 +45,7 @@ fn take(model: &mut Model, msg: Msg) -> Vec<Request> {
     if moves_on && !matches!(msg, Msg::View(_)) {
         model.return_from_visit();
     }
+    model.other_system.take_if(|_| moves_on);
     model.waiting_put.take_if(|_| outdates_choice(&msg));
     // Fast path: frames are frequent and usually change nothing while paused.
     if let Msg::Time(TimeMsg::Frame(passed_us)) = msg {
@@ -81,6 +82,7 @@ fn take(model: &mut Model, msg: Msg) -> Vec<Request> {
         Msg::Compare(msg) => remember_if(model, |model| model.update_compare(msg)),
         Msg::Why(msg) => model.update_why(msg),
         Msg::Visit(msg) => model.update_visit(msg),
+        Msg::Replay(msg) => remember_if(model, |model| model.update_replay(msg)),
         Msg::Shop(msg) => remember_if(model, |model| model.run_shop(msg)),
         Msg::FirstMinute(msg) => model.update_first_minute(msg),
         Msg::File(msg) => requests = open_or_save(model, msg),

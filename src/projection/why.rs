@@ -197,6 +197,15 @@ fn visible(event: &TraceEvent) -> Option<(SimTime, Visible<'_>)> {
 
 /// Finds the first event that only one run has. Order within one instant doesn't count.
 pub fn first_difference(run: &History, fork: &History) -> Option<Difference> {
+    first_difference_in_words(run, fork, &words::only_in)
+}
+
+/// `only_in` gets the event, and whether the second run has it.
+pub(super) fn first_difference_in_words(
+    run: &History,
+    fork: &History,
+    only_in: &dyn Fn(bool, &str) -> String,
+) -> Option<Difference> {
     let mut traces = [run, fork].map(|it| it.whole_trace().iter().filter_map(visible).peekable());
     let (at, what, is_in_fork) = loop {
         let at = traces.iter_mut().filter_map(|trace| Some(trace.peek()?.0)).min()?;
@@ -211,7 +220,8 @@ pub fn first_difference(run: &History, fork: &History) -> Option<Difference> {
         }
     };
     let name = |end| &**fork.edge_world().names().endpoint(end);
-    let terms = Terms::of_policy(&fork.edge_world().cluster().policy);
+    let owner = if is_in_fork { fork } else { run };
+    let terms = Terms::of_policy(&owner.edge_world().cluster().policy);
     let (place, text) = match what {
         Visible::Sends(from, to, kind) => {
             (from, words::sends_named(name(from), terms.message(kind), name(to)))
@@ -225,9 +235,5 @@ pub fn first_difference(run: &History, fork: &History) -> Option<Difference> {
         Visible::Wiped(node) => (node.into(), words::loses_data(name(node.into()))),
         Visible::Purges(node) => (node.into(), words::purges(name(node.into()))),
     };
-    Some(Difference {
-        at,
-        text: words::only_in(is_in_fork, &text).into(),
-        light: spotlight([end(place)]),
-    })
+    Some(Difference { at, text: only_in(is_in_fork, &text).into(), light: spotlight([end(place)]) })
 }

@@ -4,7 +4,8 @@ use super::compiled::Scenario;
 use super::error::Problem;
 use super::format::{Cluster, File, Nodes, Quorum};
 use super::{json, letter_name, parse};
-use crate::dynamo::policy::{PRESETS, Policy, Topology};
+use crate::dynamo::policy::{PRESETS, Placement, Policy, Topology};
+use crate::sim::command::Seed;
 use std::rc::Rc;
 
 /// Overrides for [`blank_from`]. `None` keeps the original setting.
@@ -82,6 +83,38 @@ pub fn blank_from(scenario: &Scenario, changes: Changes<'_>) -> Result<Scenario,
         (file.title, file.about) = (None, None);
     }
     parse(&json::compact(&file)?)
+}
+
+/// Returns an empty run of another system on the same ring. A single leader is the first replica of `key`.
+///
+/// # Errors
+/// If the resulting settings are invalid.
+pub(crate) fn blank_on_system(
+    scenario: &Scenario,
+    preset: &str,
+    policy: &Policy,
+    key: &str,
+) -> Result<Scenario, Problem> {
+    let (ring, names) = scenario.setup.ring();
+    let first = ring.walk(names.key_or_unused(key)).next();
+    let leader = first.filter(|_| policy.topology == Topology::SingleLeader);
+    let mut source = scenario.clone();
+    let cluster = source.head.cluster.get_or_insert_default();
+    cluster.preset = Some(preset.to_owned());
+    cluster.leader = leader.map(|node| names.node(node).to_string());
+    let mut policy = policy.clone();
+    if let (Placement::Claim { .. }, Some(usual)) = (policy.placement, Policy::named(preset)) {
+        // A number of tokens would override the number of partitions.
+        policy.virtual_nodes = usual.virtual_nodes;
+    }
+    let mut blank = blank_from(&source, Changes { policy: Some(&policy), ..Changes::default() })?;
+    // The commands' clocks refer to these actors by number.
+    let actors = &mut blank.setup.names.actors;
+    *actors = names.actors;
+    if actors.iter().all(|name| **name != *Seed::WRITER) {
+        actors.push(Seed::WRITER.into());
+    }
+    Ok(blank)
 }
 
 /// Returns an empty run on `cluster`, which has a given ring, with the network and clients of `scenario`.

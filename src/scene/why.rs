@@ -72,3 +72,23 @@ pub struct OutcomeRow {
     pub subject: Rc<str>,
     pub answers: [Rc<str>; 2],
 }
+
+/// What a [`Comparison`] adds when its second run is on another system.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct SystemReplay {
+    pub presets: [&'static str; 2],
+    /// How much of the runs has been played. There is no comparison until both are complete.
+    pub percent: u64,
+    pub titles: [Rc<str>; 2],
+    /// The traffic up to the shared clock. Empty if the shop never opens.
+    pub totals: Vec<OutcomeRow>,
+    pub notes: Rc<[Rc<str>]>,
+    pub skipped: Rc<[SkippedStep]>,
+}
+
+/// A step that the other system skips or does differently.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct SkippedStep {
+    pub step: Rc<str>,
+    pub reason: Rc<str>,
+}

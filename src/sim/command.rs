@@ -89,6 +89,8 @@ pub struct Seed {
 impl Seed {
     /// The default timestamp, older than any write's.
     pub const OLDEST_US: i64 = i64::MIN;
+    /// The actor in the default clock.
+    pub(crate) const WRITER: &str = "seed";
 
     /// Returns true if this seed wins over `other` as the key's initial value.
     #[must_use]

@@ -25,6 +25,7 @@ pub mod link_code;
 mod members;
 mod messages;
 mod network;
+pub mod other_system;
 pub(crate) mod own_ring;
 mod partition;
 pub(crate) mod practice;

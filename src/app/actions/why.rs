@@ -1,8 +1,9 @@
 //! Opens explanations, runs their forks between frames, and compares a fork with the run.
 
 use crate::app::model::Model;
+use crate::app::state::side_by_side::SideBySide;
 use crate::app::state::why::{Comparison, Why};
-use crate::app::{TimeMsg, Tone, WhyMsg};
+use crate::app::{Speed, TimeMsg, Tone, WhyMsg};
 use crate::check::why::{Inquiry, Question};
 use crate::dynamo::ids::{NodeId, OpId};
 use crate::projection::{Selection, why};
@@ -24,14 +25,23 @@ impl Model {
     }
 
     pub fn comparison(&self) -> Option<Rc<scene::Comparison>> {
-        self.why.as_ref()?.comparison.as_ref()?.scene.clone()
+        self.sides()?.scene.clone()
+    }
+
+    /// Returns true if the transport's keys and frames belong to the side-by-side view.
+    pub(crate) fn shares_clock(&self) -> bool {
+        self.other_system.is_some() || self.comparison().is_some()
+    }
+
+    fn sides(&self) -> Option<&SideBySide> {
+        let of_why = || Some(&self.why.as_ref()?.comparison.as_ref()?.sides);
+        self.other_system.as_ref().map(|it| &it.sides).or_else(of_why)
     }
 
     /// Returns true while [`WhyMsg::Work`] has something to do.
     pub fn has_forks_to_run(&self) -> bool {
-        self.why.as_ref().is_some_and(|why| {
-            !why.inquiry.is_done() || why.comparison.as_ref().is_some_and(|it| it.scene.is_none())
-        })
+        self.why.as_ref().is_some_and(|why| !why.inquiry.is_done())
+            || self.sides().is_some_and(|sides| sides.scene.is_none())
     }
 
     /// Lists the questions about a node and the key on the stage.
@@ -50,6 +60,7 @@ impl Model {
             }
             WhyMsg::Work => self.run_forks(),
             WhyMsg::Compare(index) => _ = self.open_fork(index),
+            WhyMsg::Close if self.other_system.is_some() => self.other_system = None,
             WhyMsg::Close => _ = self.why.take_if(|why| why.comparison.take().is_none()),
             WhyMsg::FitStages(size, needs) => {
                 self.change_comparison(|it| {
@@ -81,13 +92,17 @@ impl Model {
         let is_inspecting = self.selection.node.is_some() || self.selection.message.is_some();
         let stamp = self.run_stamp();
         self.why.take_if(|why| is_inspecting || why.run != stamp);
+        self.other_system.take_if(|replay| replay.run != stamp || self.why.is_some());
     }
 
     /// Applies the transport's keys and frames to the comparison's clock.
     pub(in crate::app) fn move_shared_clock(&mut self, msg: TimeMsg) {
         let us_per_second = self.speed.us_a_second();
         self.change_comparison(|it| match msg {
-            TimeMsg::Frame(us) => it.pass(SimDuration::from_us(us * us_per_second / 1_000_000)),
+            TimeMsg::Frame(us) => {
+                let length = |unit| SimDuration::from_us(us.saturating_mul(us_per_second) / unit);
+                it.pass(length(1_000_000), length(Speed::COMMON_US_A_SECOND));
+            }
             TimeMsg::Tick | TimeMsg::StepForward => it.now = it.next_event(),
             TimeMsg::TogglePlay => it.toggle(),
             TimeMsg::JumpToStart => it.now = SimTime::ZERO,
@@ -106,10 +121,12 @@ impl Model {
     }
 
     fn run_forks(&mut self) {
+        if let Some(replay) = self.other_system.as_mut().filter(|it| it.sides.scene.is_none()) {
+            return replay.build(&self.history);
+        }
         let Some(why) = self.why.as_deref_mut() else { return };
-        if let Some(comparison) = why.comparison.as_mut().filter(|it| it.scene.is_none()) {
-            comparison.build(&why.inquiry, SLICE_STEPS);
-            return comparison.draw();
+        if let Some(comparison) = why.comparison.as_mut().filter(|it| it.sides.scene.is_none()) {
+            return comparison.build(&why.inquiry, SLICE_STEPS);
         }
         (0..SLICES).for_each(|_| why.inquiry.advance(&self.history, SLICE_STEPS));
         why.panel = Rc::new(why::panel(&why.inquiry, &self.history));
@@ -132,10 +149,11 @@ impl Model {
         Some(())
     }
 
-    fn change_comparison(&mut self, change: impl FnOnce(&mut Comparison)) {
-        if let Some(comparison) = self.why.as_mut().and_then(|why| why.comparison.as_mut()) {
-            change(comparison);
-            comparison.draw();
+    fn change_comparison(&mut self, change: impl FnOnce(&mut SideBySide)) {
+        let of_why = self.why.as_mut().and_then(|why| Some(&mut why.comparison.as_mut()?.sides));
+        if let Some(sides) = self.other_system.as_mut().map(|it| &mut it.sides).or(of_why) {
+            change(sides);
+            sides.draw();
         }
     }
 }

@@ -15,7 +15,7 @@ pub enum WhyMsg {
     Work,
     /// Shows the alternative with this index next to the run.
     Compare(usize),
-    /// Closes the comparison, or else the explanation.
+    /// Closes the side-by-side view, or else the explanation.
     Close,
     FitStages(Size, StageNeeds),
     Seek(SimTime),

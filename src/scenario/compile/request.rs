@@ -134,7 +134,7 @@ pub(super) fn seed(scope: &mut Scope<'_>, seed: &format::Seed, place: &Place<'_>
     let on = seed.on.as_ref().map(|names| scope.nodes(names, &place.field("on")));
     let (mut known, mut dot) = (VectorClock::new(), None);
     if scope.policy.has_clocks() {
-        let default = || format::Clock::from([("seed".to_owned(), 1)]);
+        let default = || format::Clock::from([(Seed::WRITER.to_owned(), 1)]);
         let given = seed.clock.clone().unwrap_or_else(default);
         let last = given.iter().rev().find(|(_, counter)| **counter > 0);
         dot = last.map(|(name, counter)| Dot { actor: scope.actor(name), counter: *counter });

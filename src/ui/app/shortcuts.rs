@@ -151,7 +151,7 @@ impl App {
     /// Closes the selected message, or else the selected node, or else the open panel.
     fn close_topmost(&mut self, context: &Context<Self>) {
         let scene = self.model.scene();
-        if self.model.why().is_some() {
+        if self.model.why().is_some() || self.model.shares_clock() {
             self.apply(WhyMsg::Close, context);
         } else if scene.message.is_some() {
             self.apply(ViewMsg::SelectMessage(None), context);

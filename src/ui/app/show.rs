@@ -5,7 +5,8 @@ use crate::app::{LessonMsg, Panel, PracticeMsg, ViewMsg};
 use crate::scene::{LessonPanel, Question};
 use crate::ui::browser;
 use crate::ui::components::{
-    COMPARISON_TITLE, HEAL_ALL, MESSAGE_CARD, NODE_ACTIONS, SHOP_TITLE, WHY_BUTTON, WHY_TITLE,
+    COMPARISON_TITLE, HEAL_ALL, MESSAGE_CARD, NODE_ACTIONS, REPLAY_BUTTONS, SHOP_TITLE, WHY_BUTTON,
+    WHY_TITLE,
 };
 use crate::ui::folds::Fold;
 use crate::ui::shown::Shown;
@@ -15,17 +16,27 @@ use yew::Context;
 
 impl App {
     /// Returns the element that should have the focus at this stage of asking why, and the question.
-    pub(super) fn why_focus(&self) -> Option<(&'static str, Question)> {
+    /// A replay on another system has no question.
+    pub(super) fn why_focus(&self) -> Option<(&'static str, Option<Question>)> {
+        if self.model.shows_other_system() {
+            return Some((COMPARISON_TITLE, None));
+        }
         let title = if self.model.comparison().is_some() { COMPARISON_TITLE } else { WHY_TITLE };
-        Some((title, self.model.why()?.asked.question))
+        Some((title, Some(self.model.why()?.asked.question)))
     }
 
     /// Moves the focus into an explanation or comparison that has opened, and back when it closes.
-    pub(super) fn follow_why(&self, before: Option<(&'static str, Question)>) {
+    pub(super) fn follow_why(&self, before: Option<(&'static str, Option<Question>)>) {
         let now = self.why_focus();
         if now != before {
             Timeout::new(0, move || match now {
                 Some((title, _)) => browser::reveal_and_focus(title),
+                None if matches!(before, Some((_, None))) => {
+                    REPLAY_BUTTONS
+                        .into_iter()
+                        .chain(["open-rules"])
+                        .for_each(browser::focus_if_lost);
+                }
                 None => browser::focus_if_lost(WHY_BUTTON),
             })
             .forget();

@@ -24,8 +24,9 @@ impl App {
             self.figure_page(full_page)
         } else if let Some(list) = self.model.lesson_list() {
             self.lesson_list(list)
-        } else if let Some(comparison) = self.model.comparison() {
-            html! { <ComparisonView key="comparison" {comparison} presents={self.presents} /> }
+        } else if self.model.shares_clock() {
+            let (comparison, replay) = (self.model.comparison(), self.model.system_replay());
+            html! { <ComparisonView key="comparison" {comparison} {replay} presents={self.presents} /> }
         } else if let Some(lesson) = self.model.lesson() {
             self.lesson_page(&lesson)
         } else {

@@ -8,6 +8,7 @@ use crate::app::{Draft, Panel, WhyMsg};
 use crate::scene::{ClientPanel, Replaces, Scene, StageView};
 use crate::text::page::{self, labels};
 use crate::text::why;
+use crate::ui::components::ReplayOn;
 use crate::ui::components::{
     Caption, ClientCard, ClientName, ClusterCard, CompareButton, CompareCard, DeliveryBar,
     FoldButtons, KeysCard, MessageInspector, NodeInspector, Notices, OwnRing, PanelSwitch,
@@ -186,7 +187,7 @@ impl App {
     fn all_rules(&self, scene: &Scene) -> Html {
         html! {
             <key="all-rules">
-                <SystemCard panel={self.model.system()} />
+                <SystemCard panel={self.model.system()}><ReplayOn presets={self.model.other_systems()} /></SystemCard>
                 <QuorumCard panel={scene.quorum.clone()} folds=true />
                 <ClusterCard panel={self.model.system()} />
                 { self.rules() }

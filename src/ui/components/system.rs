@@ -16,6 +16,9 @@ use yew::prelude::*;
 #[derive(Properties, PartialEq)]
 pub(crate) struct SystemCardProps {
     pub panel: Rc<SystemPanel>,
+    /// Goes next to the system card's title.
+    #[prop_or_default]
+    pub children: Html,
 }
 
 #[component]
@@ -26,7 +29,9 @@ pub(crate) fn SystemCard(props: &SystemCardProps) -> Html {
         <section class="card system-card" aria-labelledby="system-title" data-testid="system">
             <div class="card-head">
                 <h2 id="system-title" class="card-title" tabindex="-1">{ labels::SYSTEM }</h2>
+                { props.children.clone() }
             </div>
+            <p class="system-new">{ page::other_system::NEW_RUN }</p>
             <div class="row" role="group" aria-label={labels::PRESETS}>
                 { for panel.presets.iter().map(|name| preset(name, panel, &link)) }
             </div>

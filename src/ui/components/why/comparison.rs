@@ -1,8 +1,8 @@
-//! A run and its fork: two stages on one clock, and a table of outcomes.
+//! A run next to its fork, or next to its replay on another system: two stages on one clock, and a table of outcomes.
 
-use crate::app::{TimeMsg, WhyMsg};
-use crate::scene::{Comparison, OutcomeRow};
-use crate::text::page::workbench;
+use crate::app::{ReplayMsg, TimeMsg, WhyMsg};
+use crate::scene::{Comparison, OutcomeRow, SkippedStep, SystemReplay};
+use crate::text::page::{self, other_system, workbench};
 use crate::text::why as words;
 use crate::time::SimTime;
 use crate::ui::link::{AppLink, use_link};
@@ -16,49 +16,108 @@ const SLIDER_STEPS: u64 = 200;
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct ComparisonViewProps {
-    pub comparison: Rc<Comparison>,
+    /// `None` while a replay is being built.
+    pub comparison: Option<Rc<Comparison>>,
+    /// `None` if the second run is a fork.
+    pub replay: Option<SystemReplay>,
     pub presents: bool,
 }
 
 #[component]
 pub(crate) fn ComparisonView(props: &ComparisonViewProps) -> Html {
-    let (link, it) = (use_link(), &props.comparison);
-    let light = it.difference.as_ref().filter(|first| first.at == it.now);
-    let light = light.map(|first| first.light.clone()).unwrap_or_default();
-    let run = |index: usize, title: &'static str| {
-        let (stage, headline) = &it.stages[index];
+    let (link, it, replay) = (use_link(), props.comparison.as_deref(), props.replay.as_ref());
+    let (title, close) = match replay {
+        Some(replay) => (other_system::title(replay.presets[1]), other_system::CLOSE),
+        None => (it.map(|it| words::what_if(&it.change)).unwrap_or_default(), words::BACK),
+    };
+    let onward = replay.map(|replay| {
         html! {
-            <section class="compared-run" aria-label={title} data-testid="compared-run">
-                <h2>{ title }</h2>
-                <p class={classes!("compared-headline", headline.as_ref().map(|line| line.tone.class()))}>
-                    { headline.as_ref().map(|line| workbench::split(&line.text).0.to_owned()) }
-                </p>
-                <ForkStage stage={stage.clone()} light={light.clone()} />
-            </section>
+            <button class="button" disabled={it.is_none()} data-testid="continue-replay" onclick={link.sends(ReplayMsg::Continue)}>
+                { other_system::continue_with(replay.presets[1]) }
+            </button>
         }
+    });
+    let body = match it {
+        Some(it) => html! {
+            <key="runs">
+                { run(it, replay, 0) }
+                { run(it, replay, 1) }
+                { clock(it, replay, &link) }
+                { replay.map_or_else(|| table([words::THIS_RUN, words::THE_FORK], &[], it), |replay| details(it, replay)) }
+            </>
+        },
+        None => html! {
+            <label key="progress" class="replay-progress">
+                { other_system::PROGRESS }
+                <progress max="100" value={replay.map_or(0, |replay| replay.percent).to_string()} data-testid="replay-progress" />
+            </label>
+        },
     };
     html! {
-        <main class="comparison" data-testid="comparison" data-presents={props.presents.then_some("")}>
+        <main class={classes!("comparison", replay.map(|_| "is-replay"))} data-testid="comparison" data-presents={props.presents.then_some("")}>
             <div class="comparison-head">
-                <h1 id={COMPARISON_TITLE} tabindex="-1">{ words::what_if(&it.change) }</h1>
-                <button class="button" data-testid="close-comparison" onclick={link.sends(WhyMsg::Close)}>{ words::BACK }</button>
+                <h1 id={COMPARISON_TITLE} tabindex="-1">{ title }</h1>
+                <div class="comparison-actions">
+                    { onward.unwrap_or_default() }
+                    <button class="button" data-testid="close-comparison" onclick={link.sends(WhyMsg::Close)}>{ close }</button>
+                </div>
             </div>
-            { run(0, words::THIS_RUN) }
-            { run(1, words::THE_FORK) }
-            { clock(it, &link) }
-            <table class="outcomes" data-testid="outcomes">
-                <thead><tr>
-                    <th scope="col">{ words::OUTCOMES }</th>
-                    <th scope="col">{ words::THIS_RUN }</th>
-                    <th scope="col">{ words::THE_FORK }</th>
-                </tr></thead>
-                <tbody>{ for it.outcomes.iter().enumerate().map(row) }</tbody>
-            </table>
+            { body }
         </main>
     }
 }
 
-fn clock(it: &Comparison, link: &AppLink) -> Html {
+fn run(it: &Comparison, replay: Option<&SystemReplay>, side: usize) -> Html {
+    let light = it.difference.as_ref().filter(|first| first.at == it.now);
+    let light = light.map(|first| first.light.clone()).unwrap_or_default();
+    let (stage, headline) = &it.stages[side];
+    let title: AttrValue = match replay {
+        Some(replay) => Rc::clone(&replay.titles[side]).into(),
+        None => [words::THIS_RUN, words::THE_FORK][side].into(),
+    };
+    html! {
+        <section class="compared-run" aria-label={&title} data-testid="compared-run">
+            <h2>{ &title }</h2>
+            <p class={classes!("compared-headline", headline.as_ref().map(|line| line.tone.class()))}>
+                { headline.as_ref().map(|line| workbench::split(&line.text).0.to_owned()) }
+            </p>
+            <ForkStage stage={stage.clone()} {light} />
+        </section>
+    }
+}
+
+fn table([run, other]: [&'static str; 2], totals: &[OutcomeRow], it: &Comparison) -> Html {
+    html! {
+        <table class="outcomes" data-testid="outcomes">
+            <thead><tr>
+                <th scope="col">{ words::OUTCOMES }</th>
+                <th scope="col">{ run }</th>
+                <th scope="col">{ other }</th>
+            </tr></thead>
+            <tbody>{ for totals.iter().chain(&it.outcomes).enumerate().map(row) }</tbody>
+        </table>
+    }
+}
+
+/// Renders the outcomes and the steps that don't apply. Both can be long, so the keyboard can scroll them.
+fn details(it: &Comparison, replay: &SystemReplay) -> Html {
+    let names = replay.presets.map(|preset| page::preset(preset).0);
+    let step = |one: &SkippedStep| html! { <li><b>{ one.step.clone() }{ ": " }</b>{ one.reason.clone() }</li> };
+    html! {
+        <>
+            <section class="replay-steps" tabindex="0" aria-labelledby="skipped-title" data-testid="skipped">
+                <h2 id="skipped-title">{ other_system::skipped_title(replay.presets[1], replay.skipped.len()) }</h2>
+                <ul>{ for replay.skipped.iter().map(step) }</ul>
+                <div>{ for replay.notes.iter().map(|note| html! { <p>{ note.clone() }</p> }) }</div>
+            </section>
+            <section class="replay-outcomes" tabindex="0" aria-label={words::OUTCOMES}>
+                { table(names, &replay.totals, it) }
+            </section>
+        </>
+    }
+}
+
+fn clock(it: &Comparison, replay: Option<&SystemReplay>, link: &AppLink) -> Html {
     let end = it.end.as_us().max(1);
     let position = |at: SimTime| (at.as_us() * SLIDER_STEPS + end / 2) / end;
     let oninput = link.reads(move |event: InputEvent| {
@@ -69,8 +128,9 @@ fn clock(it: &Comparison, link: &AppLink) -> Html {
         .difference
         .as_ref()
         .map(|first| format!("--at:calc({}/{SLIDER_STEPS})", position(first.at)));
+    let has_traffic = replay.is_some_and(|replay| !replay.totals.is_empty());
     let difference = it.difference.as_ref().map_or_else(
-        || words::NO_DIFFERENCE.into(),
+        || if has_traffic { other_system::SAME_COUNTS } else { words::NO_DIFFERENCE }.into(),
         |first| html! {
             <>
                 <button class="text-button" data-testid="first-difference" onclick={link.sends(WhyMsg::Seek(first.at))}>

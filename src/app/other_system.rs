@@ -1,0 +1,90 @@
+//! Replays the run on another system, next to itself.
+
+#[cfg(all(test, not(target_arch = "wasm32")))]
+mod tests;
+
+use crate::app::model::Model;
+use crate::app::state::other_system::OtherSystem;
+use crate::app::{ReplayMsg, Tone};
+use crate::dynamo::policy::PRESETS;
+use crate::projection::{Selection, systems};
+use crate::scene::SystemReplay;
+use crate::text::log;
+use crate::text::page::other_system as words;
+use std::rc::Rc;
+
+impl Model {
+    /// Returns what the side-by-side view adds for a replay on another system.
+    #[must_use]
+    pub fn system_replay(&self) -> Option<SystemReplay> {
+        let it = self.other_system.as_deref()?;
+        let worlds = it.sides.runs.each_ref().map(|run| &**run.history.world());
+        let is_built = it.sides.scene.is_some();
+        let has_traffic = it.sides.runs[0].history.edge_world().shop().is_some();
+        Some(SystemReplay {
+            presets: it.presets,
+            percent: it.percent(),
+            titles: systems::titles(it.presets, worlds),
+            totals: if is_built && has_traffic { systems::totals(worlds) } else { Vec::new() },
+            notes: Rc::clone(&it.notes),
+            skipped: Rc::clone(&it.skipped),
+        })
+    }
+
+    /// Lists the systems that the run can be replayed on. A run without commands has none.
+    #[must_use]
+    pub fn other_systems(&self) -> Vec<&'static str> {
+        let is_offered = !self.history.commands().is_empty() && !self.is_in_lesson();
+        let names = PRESETS.iter().map(|preset| preset.name);
+        names.filter(|name| is_offered && *name != self.header.preset).collect()
+    }
+
+    #[must_use]
+    pub fn shows_other_system(&self) -> bool {
+        self.other_system.is_some()
+    }
+
+    /// Returns true if the run was replaced.
+    pub(in crate::app) fn update_replay(&mut self, msg: ReplayMsg) -> bool {
+        match msg {
+            ReplayMsg::On(preset) if self.other_systems().contains(&preset) => {
+                self.replay_on(preset)
+            }
+            ReplayMsg::On(_) => {}
+            ReplayMsg::Continue => return self.continue_on_other_system(),
+        }
+        false
+    }
+
+    fn replay_on(&mut self, preset: &'static str) {
+        self.return_from_visit();
+        self.pause();
+        self.why = None;
+        let selection = Selection {
+            request: None,
+            node: None,
+            message: None,
+            compared: Vec::new(),
+            ..self.selection.clone()
+        };
+        match OtherSystem::new(&self.header, &self.history, self.time, preset, selection) {
+            Ok(replay) => self.other_system.insert(Box::new(replay)).build(&self.history),
+            Err(problem) => self.notify(Tone::Error, log::not_begun(&problem.to_string())),
+        }
+    }
+
+    fn continue_on_other_system(&mut self) -> bool {
+        let Some(it) = self.other_system.take_if(|it| it.sides.scene.is_some()) else {
+            return false;
+        };
+        let OtherSystem { presets: [_, preset], scenario, sides, .. } = *it;
+        let ([_, other], key) = (sides.runs, sides.selection.key);
+        self.replace(scenario, other.history);
+        self.seek_to(sides.end);
+        self.select_key(key);
+        self.recall_carts();
+        self.close_panels();
+        self.notify(Tone::Information, words::continued(preset, self.has_replaced_run()));
+        true
+    }
+}

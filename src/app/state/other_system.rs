@@ -1,0 +1,140 @@
+//! The current run, replayed on another system.
+
+use super::header::Header;
+use super::side_by_side::{Replay, SideBySide, Summary};
+use crate::projection::{Selection, systems};
+use crate::scenario::{self, Problem, Scenario};
+use crate::scene::SkippedStep;
+use crate::sim::history::{BranchId, History};
+use crate::sim::port::{Port, Rules};
+use crate::sim::trace::Trace;
+use crate::sim::world::World;
+use crate::text::page::other_system as words;
+use crate::time::SimTime;
+use std::collections::VecDeque;
+use std::rc::Rc;
+
+const SLICE_STEPS: u32 = 500;
+/// Translating a command can replay the original run from a checkpoint, so it counts as this many steps.
+const COMMAND_STEPS: u32 = 20;
+
+#[derive(Debug)]
+pub(in crate::app) struct OtherSystem {
+    /// The run's preset, then the other one.
+    pub presets: [&'static str; 2],
+    /// The other system's empty run.
+    pub scenario: Scenario,
+    /// The branch that is replayed, and its number of commands. A change ends the replay.
+    pub run: (BranchId, usize),
+    pub port: Port,
+    pub sides: SideBySide,
+    /// Both are empty until the runs are complete.
+    pub notes: Rc<[Rc<str>]>,
+    pub skipped: Rc<[SkippedStep]>,
+}
+
+impl OtherSystem {
+    /// Prepares to replay the whole current branch of `run`, at least until `now`.
+    pub fn new(
+        header: &Header,
+        run: &History,
+        now: SimTime,
+        preset: &'static str,
+        selection: Selection,
+    ) -> Result<Self, Problem> {
+        let (rules, mut misfits) = (Rules::new(header.preset, preset), Vec::new());
+        let policy =
+            rules.start(&header.setup.policy, header.setup.names.nodes.len(), &mut misfits);
+        let scenario =
+            scenario::blank_on_system(header.scenario(), preset, &policy, &selection.key)?;
+        let end = now.max(run.edge_world().now());
+        let runs = [
+            Replay::of(run, end, History::new(&header.setup)),
+            Replay::new(History::new(scenario.setup()), VecDeque::new()),
+        ];
+        Ok(Self {
+            presets: [header.preset, preset],
+            scenario,
+            run: (run.current(), run.commands().len()),
+            port: Port::new(run, rules, &misfits),
+            sides: SideBySide::new(runs, end, selection),
+            notes: Rc::default(),
+            skipped: Rc::default(),
+        })
+    }
+
+    /// Plays a slice of each run, and draws them once both are complete.
+    pub fn build(&mut self, run: &History) {
+        let is_built = self.sides.runs[0].build(self.sides.end, SLICE_STEPS);
+        if !(self.build_other(run) && is_built) {
+            return;
+        }
+        // The slower system gets the time to answer its last requests.
+        let answering = self.sides.runs.iter().filter_map(|it| answered_at(&it.history)).max();
+        match answering {
+            Some(end) => {
+                self.sides.end = end;
+                self.build(run);
+            }
+            None => self.summarize(),
+        }
+    }
+
+    /// Returns true if the other system has reached the end.
+    fn build_other(&mut self, run: &History) -> bool {
+        let other = &mut self.sides.runs[1];
+        let mut steps = other.slice(SLICE_STEPS);
+        while steps > 0 {
+            let due = self.port.next_at(run).filter(|_| !other.history.is_full());
+            if other.step(due.unwrap_or(self.sides.end)) {
+                steps -= 1;
+            } else if let Some(at) = due {
+                let command = self.port.translate(run, &other.history);
+                command.into_iter().for_each(|command| _ = other.history.act(at, command));
+                steps = steps.saturating_sub(COMMAND_STEPS);
+            } else {
+                break;
+            }
+        }
+        other.cache.ledger(&other.history);
+        steps > 0
+    }
+
+    fn summarize(&mut self) {
+        let SideBySide { runs, selection, summary, now, end, .. } = &mut self.sides;
+        let sides = runs.each_mut().map(|Replay { history, cache, .. }| systems::Side {
+            ledger: cache.ledger(history),
+            history,
+        });
+        let both = systems::Both { presets: self.presets, sides, port: &self.port };
+        (self.notes, self.skipped) = (both.notes(&selection.key).into(), both.skipped().into());
+        *summary = Some(Summary {
+            change: words::title(self.presets[1]).into(),
+            difference: both.first_difference(),
+            outcomes: both.outcomes(),
+        });
+        *now = *end;
+        self.sides.draw();
+    }
+
+    /// Returns the share of simulated time that both runs have played.
+    pub fn percent(&self) -> u64 {
+        let played = self.sides.runs.iter().map(|run| run.history.edge_world().now().as_us());
+        played.min().unwrap_or(0) * 100 / self.sides.end.as_us().max(1)
+    }
+}
+
+/// Returns when the named clients' open requests will have ended, if there are any. Requests whose messages
+/// are held would only time out, so they stay open.
+fn answered_at(run: &History) -> Option<SimTime> {
+    let is_waiting =
+        |world: &World| world.clients().iter().any(|client| !client.pending.is_empty());
+    let mut world = World::clone(run.world());
+    if !is_waiting(&world) || world.held().next().is_some() || run.is_full() {
+        return None;
+    }
+    while is_waiting(&world) {
+        world.step(&mut Trace::new())?;
+    }
+    Some(world.now())
+}

@@ -1,0 +1,155 @@
+//! Two runs on one clock. Both are first played in slices, and then drawn at any time.
+
+use crate::projection::{SceneCache, Selection, View};
+use crate::scene::{self, Difference, OutcomeRow};
+use crate::sim::command::Command;
+use crate::sim::history::History;
+use crate::sim::trace::{TraceEvent, TraceKind};
+use crate::sim::traffic::{Second, Shop};
+use crate::time::{SimDuration, SimTime};
+use std::collections::VecDeque;
+use std::rc::Rc;
+
+/// The steps that each run takes in a frame while it has traffic. They cost about 3 µs each in the page,
+/// because they leave nothing to index.
+const TRAFFIC_SLICE_STEPS: u32 = 2_500;
+
+#[derive(Debug)]
+pub(in crate::app) struct SideBySide {
+    /// The user's run comes first.
+    pub runs: [Replay; 2],
+    pub end: SimTime,
+    /// `None` until both runs have been played.
+    pub summary: Option<Summary>,
+    pub selection: Selection,
+    pub now: SimTime,
+    pub is_playing: bool,
+    /// `None` until there is a summary.
+    pub scene: Option<Rc<scene::Comparison>>,
+}
+
+/// What the view says about the whole of both runs.
+#[derive(Clone, Debug)]
+pub(in crate::app) struct Summary {
+    pub change: Rc<str>,
+    pub difference: Option<Difference>,
+    pub outcomes: Vec<OutcomeRow>,
+}
+
+/// A run with its own cursor, and the commands that it has yet to apply.
+#[derive(Debug)]
+pub(in crate::app) struct Replay {
+    pub history: History,
+    pub script: VecDeque<(SimTime, Rc<Command>)>,
+    pub cache: SceneCache,
+}
+
+impl Replay {
+    pub fn new(history: History, script: VecDeque<(SimTime, Rc<Command>)>) -> Self {
+        Self { history, script, cache: SceneCache::default() }
+    }
+
+    /// Returns the commands of `run` up to `until`, to be played in the empty run `history`.
+    pub fn of(run: &History, until: SimTime, history: History) -> Self {
+        let script = run.commands().iter().take_while(|logged| logged.at <= until);
+        Self::new(history, script.map(|logged| (logged.at, Rc::clone(&logged.command))).collect())
+    }
+
+    /// Returns how many steps to take in a frame. `steps` is the number without traffic.
+    pub fn slice(&self, steps: u32) -> u32 {
+        if self.has_traffic() { TRAFFIC_SLICE_STEPS.max(steps) } else { steps }
+    }
+
+    /// Takes one step toward `end`. Returns false once it's there.
+    pub fn step(&mut self, end: SimTime) -> bool {
+        let until = self.script.front().map_or(end, |(at, _)| *at);
+        if self.history.next_at().is_some_and(|next| next <= until) {
+            return self.history.step();
+        }
+        self.script
+            .pop_front()
+            .is_some_and(|(at, command)| self.history.act(at, Rc::unwrap_or_clone(command)))
+    }
+
+    /// Plays one slice. Returns true if the run has reached `end`.
+    pub fn build(&mut self, end: SimTime, steps: u32) -> bool {
+        let is_built = !(0..self.slice(steps)).all(|_| self.step(end));
+        // Indexes the new events now, so that the first picture doesn't index them all.
+        self.cache.ledger(&self.history);
+        is_built
+    }
+
+    /// Returns true if the stage shows the whole shop, not one visit.
+    fn has_traffic(&self) -> bool {
+        self.history.watched().is_none() && self.history.world().shop().is_some_and(Shop::is_busy)
+    }
+}
+
+impl SideBySide {
+    pub fn new(runs: [Replay; 2], end: SimTime, selection: Selection) -> Self {
+        Self { runs, end, summary: None, selection, now: end, is_playing: false, scene: None }
+    }
+
+    /// Starts or stops the clock. From the end, it restarts at the last command before the runs part.
+    pub fn toggle(&mut self) {
+        self.is_playing = !self.is_playing;
+        if self.now >= self.end {
+            let parted = self.summary.as_ref().and_then(|it| Some(it.difference.as_ref()?.at));
+            let mut times = self.runs[0].history.commands().iter().map(|logged| logged.at);
+            self.now = times.rfind(|at| Some(*at) <= parted).unwrap_or(SimTime::ZERO);
+        }
+    }
+
+    /// Moves the clock by a frame's length: `slow` in slow motion, or `real` under traffic. Skips ahead while
+    /// no message is on its way in either run.
+    pub fn pass(&mut self, slow: SimDuration, real: SimDuration) {
+        let mut flights = self.runs.iter().flat_map(|run| run.history.world().flights());
+        self.now = if self.has_traffic() {
+            self.now + real
+        } else if flights.all(|flight| flight.envelope.message.kind().is_background()) {
+            self.next_event()
+        } else {
+            self.now + slow
+        };
+    }
+
+    /// Returns the time of the next message, or the next second under traffic.
+    pub fn next_event(&self) -> SimTime {
+        if self.has_traffic() {
+            return self.now + Second::LENGTH;
+        }
+        let is_shown = |event: &&TraceEvent| match &event.kind {
+            TraceKind::Commanded(command) => matches!(**command, Command::Traffic(_)),
+            _ => event.flight().is_some_and(|it| !it.envelope.message.kind().is_background()),
+        };
+        let next = self.runs.iter().filter_map(|run| {
+            run.history.whole_trace()[run.history.trace().len()..].iter().find(is_shown)
+        });
+        next.map(|event| event.at).min().unwrap_or(self.end)
+    }
+
+    fn has_traffic(&self) -> bool {
+        self.runs.iter().any(Replay::has_traffic)
+    }
+
+    pub fn draw(&mut self) {
+        let Some(Summary { change, difference, outcomes }) = self.summary.clone() else { return };
+        self.now = self.now.min(self.end);
+        self.is_playing &= self.now < self.end;
+        let Self { now, end, is_playing, ref selection, .. } = *self;
+        let stages = self.runs.each_mut().map(|Replay { history, cache, .. }| {
+            history.seek_time(now);
+            let scene = cache.scene(&View { history, time: now, selection });
+            (scene.stage, scene.headline)
+        });
+        self.scene = Some(Rc::new(scene::Comparison {
+            change,
+            stages,
+            now,
+            end,
+            is_playing,
+            difference,
+            outcomes,
+        }));
+    }
+}

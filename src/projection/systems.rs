@@ -1,0 +1,163 @@
+//! Compares a run with its replay on another system.
+
+use super::why;
+use crate::check::why::{Answer, Question};
+use crate::dynamo::ids::OpId;
+use crate::scene::{Difference, OutcomeRow, SkippedStep, Spotlight};
+use crate::sim::history::History;
+use crate::sim::ledger::{Ledger, OpRecord};
+use crate::sim::port::{Port, Remark};
+use crate::sim::traffic::{Second, Shop, Totals};
+use crate::sim::world::World;
+use crate::text::page::{self, other_system as words};
+use crate::text::why::Wording;
+use crate::time::SimTime;
+use std::rc::Rc;
+
+/// Longer lists lose their oldest requests and their newest skipped steps, and say so.
+const ROWS_MAX: usize = 100;
+
+/// A complete run, with its cursor at the end.
+#[derive(Clone, Copy)]
+pub(crate) struct Side<'a> {
+    pub history: &'a History,
+    pub ledger: &'a Ledger,
+}
+
+/// In each pair, the user's run comes first.
+pub(crate) struct Both<'a> {
+    pub presets: [&'static str; 2],
+    pub sides: [Side<'a>; 2],
+    pub port: &'a Port,
+}
+
+impl<'a> Side<'a> {
+    fn words(self) -> Wording<'a> {
+        Wording { names: self.history.world().names(), ledger: self.ledger }
+    }
+
+    fn outcome(self, op: OpId) -> String {
+        let world = self.history.world();
+        let holds =
+            |it: Question| it.answer(self.ledger, world, world.now()) == Answer::Holds(true);
+        let is_write = self.ledger.get(op).is_some_and(OpRecord::is_write);
+        match is_write && (holds(Question::LostWrite(op)) || holds(Question::LostUpdate(op))) {
+            true => words::LOST.to_owned(),
+            false => self.words().outcome(op, world),
+        }
+    }
+
+    /// Names the nodes that store a key at the start, or returns `None` if all do because one node leads.
+    fn replicas(self, key: &str) -> Option<Vec<&'a Rc<str>>> {
+        let world = self.history.beginning();
+        let (cluster, names) = (world.cluster(), world.names());
+        let nodes = cluster.view.ring.primaries(names.key_or_unused(key), cluster.policy.quorum.n);
+        let nodes = nodes.into_iter().map(|node| names.node(node));
+        world.newest_leader().is_none().then(|| nodes.collect())
+    }
+}
+
+impl Both<'_> {
+    /// Lists the named clients' requests with both results.
+    pub fn outcomes(&self) -> Vec<OutcomeRow> {
+        let [run, other] = self.sides;
+        let row = |request: &OpRecord| {
+            let same = self.port.ops.get(&request.op);
+            let answer = same.map_or_else(|| words::NOT_SENT.to_owned(), |op| other.outcome(*op));
+            let subject = run.words().detailed(request.op);
+            OutcomeRow {
+                subject: words::step_at(&subject, request.invoked_at).into(),
+                answers: [run.outcome(request.op).into(), answer.into()],
+            }
+        };
+        run.ledger.iter().skip(self.unlisted_requests()).map(row).collect()
+    }
+
+    fn unlisted_requests(&self) -> usize {
+        self.sides[0].ledger.iter().count().saturating_sub(ROWS_MAX)
+    }
+
+    pub fn skipped(&self) -> Vec<SkippedStep> {
+        let (names, preset) = (self.sides[0].history.world().names(), self.presets[1]);
+        let line = |remark: &Remark| SkippedStep {
+            step: words::step(names, remark).into(),
+            reason: words::reason(preset, remark.misfit).into(),
+        };
+        self.port.remarks.iter().take(ROWS_MAX).map(line).collect()
+    }
+
+    /// Says where the other system stores `key`, and what the lists leave out.
+    pub fn notes(&self, key: &str) -> Vec<Rc<str>> {
+        let ([run, other], preset) = (self.sides, self.presets[1]);
+        let (start, end) = (other.history.beginning(), other.history.world());
+        let placement = match (start.newest_leader(), other.replicas(key)) {
+            (Some(leader), _) => words::led_by(preset, start.names().node(leader)),
+            (None, replicas) => {
+                let is_same = replicas == run.replicas(key);
+                words::stored_on(preset, key, &replicas.unwrap_or_default(), is_same)
+            }
+        };
+        let is_waiting = end.clients().iter().any(|client| !client.pending.is_empty());
+        let held = is_waiting && end.held().next().is_some();
+        let more = self.port.remarks.len().saturating_sub(ROWS_MAX);
+        let notes = [
+            Some(placement),
+            held.then(|| words::still_held(preset)),
+            other.history.is_full().then(|| words::stopped(preset, end.now())),
+            (more > 0).then(|| words::more_steps(more)),
+            (self.unlisted_requests() > 0).then(|| words::last_requests(ROWS_MAX)),
+        ];
+        notes.into_iter().flatten().map(Rc::from).collect()
+    }
+
+    /// Finds the first event that only one side has. Shoppers leave no events, so their counts stand in.
+    pub fn first_difference(&self) -> Option<Difference> {
+        let [run, other] = self.sides.map(|side| side.history);
+        let only_on =
+            |is_other, event: &str| words::only_on(self.presets[usize::from(is_other)], event);
+        let event = why::first_difference_in_words(run, other, &only_on);
+        let [ours, theirs] =
+            [run, other].map(|it| it.world().shop().map_or(&[][..], Shop::seconds));
+        let counts = |seconds: &[Rc<Second>], place: usize| {
+            let Second { number, totals: it, .. } = &**seconds.get(place)?;
+            Some((*number, [it.saved, it.not_saved, it.stale, it.lost]))
+        };
+        // Visits that are still under way don't count, so the last second of an open shop says little.
+        let is_busy = |it: &History| it.world().shop().is_some_and(Shop::is_busy);
+        let whole = ours.len().saturating_sub(usize::from(is_busy(run) || is_busy(other)));
+        let second = (0..whole).find(|place| counts(ours, *place) != counts(theirs, *place));
+        let second = second.map(|place| Difference {
+            at: SimTime(ours[place].number * Second::LENGTH.as_us()),
+            text: words::VISITS_DIFFER.into(),
+            light: Spotlight::default(),
+        });
+        match (event, second) {
+            (Some(event), Some(second)) if second.at < event.at => Some(second),
+            (event, second) => event.or(second),
+        }
+    }
+}
+
+/// Names each side's system with its current N, R and W.
+pub(crate) fn titles(presets: [&str; 2], worlds: [&World; 2]) -> [Rc<str>; 2] {
+    [0, 1].map(|side| {
+        let quorum = worlds[side].cluster().policy.quorum;
+        page::system_badge(presets[side], (quorum.n, quorum.r, quorum.w), 0).into()
+    })
+}
+
+/// Lists what became of the visits so far.
+pub(crate) fn totals(worlds: [&World; 2]) -> Vec<OutcomeRow> {
+    let totals = worlds.map(|world| world.shop().map(Shop::totals).unwrap_or_default());
+    let row = |subject: &str, cell: fn(&Totals) -> String| OutcomeRow {
+        subject: subject.into(),
+        answers: totals.each_ref().map(|side| cell(side).into()),
+    };
+    vec![
+        row(words::SAVED, |it| words::share(it.saved, it.saved + it.not_saved)),
+        row(words::NOT_SAVED, |it| words::share(it.not_saved, it.saved + it.not_saved)),
+        row(words::STALE, |it| words::share(it.stale, it.reloads)),
+        row(words::LOST_VISITS, |it| words::share(it.lost, it.saved)),
+        row(words::LATENCY, |it| words::latency(it.put_latency().map(|all| all.typical))),
+    ]
+}

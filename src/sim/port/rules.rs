@@ -1,0 +1,139 @@
+//! Decides which of the user's settings carry over to another system. What makes a system what it is, such as
+//! its way of resolving conflicts, never does.
+
+use super::Misfit;
+use crate::dynamo::policy::{Knob, KnobValue, Policy, QuorumCount, ReadRepair, Topology};
+use crate::dynamo::quorum::level::Level;
+
+#[derive(Debug)]
+pub(crate) struct Rules {
+    /// The original run's preset, as a file has it and as the page creates it.
+    source: [Policy; 2],
+    /// The other system's preset.
+    target: Policy,
+}
+
+impl Rules {
+    pub fn new(source: &str, target: &str) -> Self {
+        Self {
+            source: [Policy::named(source).unwrap_or_default(), Policy::of_new_cluster(source)],
+            target: Policy::of_new_cluster(target),
+        }
+    }
+
+    /// Returns the policy that the other system starts with. It places tokens and keys as `start` does, so
+    /// that the same faults hit the same replicas.
+    pub fn start(&self, start: &Policy, nodes: usize, misfits: &mut Vec<Misfit>) -> Policy {
+        let most = u8::try_from(nodes).unwrap_or(u8::MAX);
+        let mut usual = self.source[0].clone();
+        usual.quorum = usual.quorum.at_most(most);
+        for knob in Knob::ALL {
+            let value = knob.value(start);
+            if self.is_usual(*knob, value) {
+                knob.set(&mut usual, value);
+            }
+        }
+        let Policy { placement, hash, boundary, virtual_nodes, .. } = *start;
+        let quorum = self.target.quorum.at_most(most);
+        let mut policy =
+            Policy { placement, hash, boundary, virtual_nodes, quorum, ..self.target.clone() };
+        policy.count_replicas(nodes);
+        self.carry(&usual, start, policy, misfits)
+    }
+
+    /// Applies to `policy` what changed from `before` to `after`.
+    pub(super) fn carry(
+        &self,
+        before: &Policy,
+        after: &Policy,
+        mut policy: Policy,
+        misfits: &mut Vec<Misfit>,
+    ) -> Policy {
+        for &knob in Knob::ALL {
+            let value = knob.value(after);
+            if value == knob.value(before) || value == knob.value(&policy) {
+                continue;
+            }
+            match self.value(knob, value) {
+                Some(value) => knob.set(&mut policy, value),
+                None => misfits.push(Misfit::Rule(knob, value)),
+            }
+        }
+        let n = after.quorum.n;
+        if n != before.quorum.n && n != policy.quorum.n && after.topology != Topology::SingleLeader
+        {
+            match self.target.has_leaders() {
+                true => misfits.push(Misfit::Replicas(n)),
+                false => policy.quorum.n = n,
+            }
+        }
+        let n = policy.quorum.n;
+        for count in QuorumCount::ALL {
+            let level = count.level(after.quorum);
+            if level != count.level(before.quorum) {
+                let is_too_many = |level| matches!(level, Level::Count(count) if count > n);
+                match level.filter(|level| is_too_many(*level) || !self.offers(count, *level, n)) {
+                    Some(level) => misfits.push(Misfit::Count(count, level)),
+                    None => count.set(&mut policy.quorum, level),
+                }
+            }
+            // A lower N can leave the system's own R or W out of range.
+            if let Some(Level::Count(now)) = count.level(policy.quorum)
+                && !self.target.has_leaders()
+            {
+                count.set(&mut policy.quorum, Some(Level::Count(now.min(n))));
+            }
+        }
+        policy
+    }
+
+    /// Returns true if the other system's users can ask for this level. docs/systems.md has the sources.
+    pub(super) fn offers(&self, count: QuorumCount, level: Level, n: u8) -> bool {
+        let target = &self.target;
+        match (count, level, target.topology) {
+            (QuorumCount::R, Level::Leader, _) => target.has_leaders(),
+            (QuorumCount::R, ..) => !target.has_leaders() || level.of(n) == 1,
+            (QuorumCount::W, Level::Any, _) => !target.has_leaders() && !target.uses_stand_ins(),
+            (QuorumCount::W, _, Topology::LeaderPerPartition) => level.of(n) == Level::Quorum.of(n),
+            (QuorumCount::W, ..) => true,
+            _ => target.uses_stand_ins(),
+        }
+    }
+
+    fn is_usual(&self, knob: Knob, value: KnobValue) -> bool {
+        self.source.iter().any(|usual| knob.value(usual) == value)
+    }
+
+    /// Returns the other system's value for a knob, or `None` if it has no such choice.
+    fn value(&self, knob: Knob, value: KnobValue) -> Option<KnobValue> {
+        let target = &self.target;
+        let has_choice = match knob {
+            Knob::RequestTimeout
+            | Knob::ReplicaTimeout
+            | Knob::ConnectTimeout
+            | Knob::ClientRetry
+            | Knob::Suspicion
+            | Knob::HandoffEvery => true,
+            Knob::HintedHandoff | Knob::AntiEntropy | Knob::Gossip | Knob::TombstoneGrace => {
+                !target.has_leaders()
+            }
+            Knob::NotfoundOk | Knob::BasicQuorum | Knob::ClockLimit => target.uses_stand_ins(),
+            Knob::MaxHintWindow => target.max_hint_window.is_some(),
+            Knob::SemiSyncTimeout => target.topology == Topology::SingleLeader,
+            Knob::QuorumMode => return target.uses_stand_ins().then_some(value),
+            // Each system repairs in its own way, or not at all.
+            Knob::ReadRepair => {
+                let off =
+                    knob.value(&Policy { read_repair: ReadRepair::None, ..Policy::default() });
+                if value == off || value == knob.value(target) {
+                    return Some(value);
+                }
+                !target.has_leaders() && self.is_usual(knob, value)
+            }
+            _ => false,
+        };
+        // Going back to one system's default means going back to the other's.
+        let is_reset = value == knob.value(&self.source[1]);
+        has_choice.then(|| if is_reset { knob.value(target) } else { value })
+    }
+}

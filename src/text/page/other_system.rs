@@ -1,0 +1,148 @@
+//! The words of a replay on another system.
+
+use super::keys::number;
+use crate::dynamo::policy::{Policy, Topology};
+use crate::sim::names::Names;
+use crate::sim::port::{Misfit, Remark};
+use crate::text::{log, page, why};
+use crate::time::{SimDuration, SimTime};
+use std::rc::Rc;
+
+pub const REPLAY_ON: &str = "Replay on";
+pub const MENU_TITLE: &str = "Replay this run on";
+pub const MENU_NOTE: &str = "Plays the same actions side by side. Your run stays as it is.";
+pub const NEW_RUN: &str = "Start a new, empty run with";
+pub const CLOSE: &str = "Close";
+pub const PROGRESS: &str = "Replaying…";
+pub const SAME_COUNTS: &str = "Visits end the same way on both sides.";
+pub(crate) const LOST: &str = "succeeds, then is lost";
+pub(crate) const NOT_SENT: &str = "not sent";
+pub(crate) const VISITS_DIFFER: &str = "Some of this second's visits end differently.";
+pub(crate) const SAVED: &str = "Visits saved";
+pub(crate) const NOT_SAVED: &str = "Not saved";
+pub(crate) const STALE: &str = "Stale reloads";
+pub(crate) const LOST_VISITS: &str = "Saved, then lost";
+pub(crate) const LATENCY: &str = "Typical put";
+
+fn name(preset: &str) -> &'static str {
+    page::preset(preset).0
+}
+
+pub fn title(preset: &str) -> String {
+    format!("The same run on {}", name(preset))
+}
+
+pub fn continue_with(preset: &str) -> String {
+    format!("Continue with {}", name(preset))
+}
+
+pub fn skipped_title(preset: &str, count: usize) -> String {
+    match count {
+        0 => format!("Every step applies on {}", name(preset)),
+        _ => format!("What doesn't apply on {}", name(preset)),
+    }
+}
+
+pub(crate) fn continued(preset: &str, can_undo: bool) -> String {
+    let undo = if can_undo { " Undo brings the old one back." } else { "" };
+    format!("This run is on {} now.{undo}", name(preset))
+}
+
+pub(crate) fn only_on(preset: &str, event: &str) -> String {
+    format!("Only on {}: {event}.", name(preset))
+}
+
+pub(crate) fn share(count: u32, of: u32) -> String {
+    match (count, number(of as usize)) {
+        _ if of == 0 => NOTHING_YET.to_owned(),
+        (0, of) => format!("none in {of}"),
+        (_, of) => format!("{} of {of}", number(count as usize)),
+    }
+}
+
+const NOTHING_YET: &str = "none yet";
+
+pub(crate) fn latency(typical: Option<SimDuration>) -> String {
+    typical.map_or_else(|| NOTHING_YET.to_owned(), |it| page::milliseconds(it.as_us()))
+}
+
+pub(crate) fn led_by(preset: &str, leader: &str) -> String {
+    format!("{} stores every key on every node. {leader} starts as the leader.", name(preset))
+}
+
+pub(crate) fn stored_on(preset: &str, key: &str, replicas: &[&Rc<str>], is_same: bool) -> String {
+    let (system, replicas) = (name(preset), log::list(replicas));
+    match is_same {
+        true => format!("{system} uses your ring here, so {key} also starts on {replicas}."),
+        false => format!("On {system}, {key} starts on {replicas}."),
+    }
+}
+
+pub(crate) fn still_held(preset: &str) -> String {
+    format!("No step delivers some of {}'s messages, so requests are still waiting.", name(preset))
+}
+
+pub(crate) fn stopped(preset: &str, at: SimTime) -> String {
+    format!("The run on {} reached its size limit at {}.", name(preset), why::moment(at))
+}
+
+pub(crate) fn more_steps(count: usize) -> String {
+    format!("The list leaves out {} more.", number(count))
+}
+
+pub(crate) fn last_requests(count: usize) -> String {
+    format!("The table lists the last {count} requests.")
+}
+
+pub(crate) fn step_at(step: &str, at: SimTime) -> String {
+    format!("{step} at {}", why::moment(at))
+}
+
+pub(crate) fn step(names: &Names, remark: &Remark) -> String {
+    let Some(step) = &remark.step else { return "Your settings".to_owned() };
+    let text = step_at(&log::command_name(names, &step.command, remark.flight.as_deref()), step.at);
+    text.strip_prefix("the ").map_or_else(|| text.clone(), |rest| format!("The {rest}"))
+}
+
+/// Says why a step doesn't apply, and what happens instead.
+pub(crate) fn reason(preset: &str, misfit: Misfit) -> String {
+    let (system, topology) = (name(preset), Policy::named(preset).unwrap_or_default().topology);
+    let reason = match (misfit, topology) {
+        (Misfit::Rule(knob, value), _) => {
+            return format!("{system} keeps its own rule instead of “{}”.", log::rule(knob, value));
+        }
+        (Misfit::Count(count, level), _) => {
+            let (count, level) = (page::quorum_count_name(count).0, page::level(level));
+            return format!("{system} doesn't offer {count} = {level} here, so that's left out.");
+        }
+        (Misfit::Replicas(n), Topology::SingleLeader) => {
+            return format!("{system} stores every key on every node, so N = {n} is left out.");
+        }
+        (Misfit::Replicas(n), _) => {
+            return format!("{system} doesn't let you choose N, so N = {n} is left out.");
+        }
+        (Misfit::NoSingleLeader, Topology::Masterless) => "has no leader. Skipped",
+        (Misfit::NoSingleLeader, _) => "elects its leaders by itself. Skipped",
+        (Misfit::NotLeader, _) => "takes writes only at the leader, so the client asks the leader",
+        (Misfit::NoSiblings, _) => "returned no siblings, so the client has nothing to merge",
+        (Misfit::Context, _) => "has no contexts, so the write goes without one",
+        (Misfit::Timestamp, _) => "doesn't order writes by a client's timestamp, so it's left out",
+        (Misfit::SeedClock, _) => "has no vector clocks, so timestamps order the initial values",
+        (Misfit::SeedTimestamp, _) => "ignores timestamps here, so clocks order the initial values",
+        (Misfit::Ttl, _) => "has no TTL per write here, so the value never expires",
+        (Misfit::Cells, _) => {
+            "doesn't store cells separately here, so the get reads the whole value"
+        }
+        (Misfit::Contact, _) => {
+            "can't answer from just those nodes, so it picks the replicas itself"
+        }
+        (Misfit::NoMessage, _) => "has no such message on its way then. Skipped",
+        (Misfit::NoRequest, _) => "never got that request. Skipped",
+        (Misfit::NoHint, _) => "keeps nothing on that node to hand off. Skipped",
+        (Misfit::NoAntiEntropy, _) => {
+            "has no anti-entropy: followers copy the leader's log. Skipped"
+        }
+        (Misfit::TooFewNodes, _) => "would have fewer than N nodes left. Skipped",
+    };
+    format!("{system} {reason}.")
+}
