@@ -53,6 +53,10 @@ pub(crate) fn lines(
     key: KeyId,
     lost: &[LostWrite],
 ) -> Vec<VerdictLine> {
+    // The ledger has only a few of the requests for a shop's cart, and the checkers need them all.
+    if history.world().shop().is_some_and(|shop| shop.has_key(key)) {
+        return Vec::new();
+    }
     let lost: Vec<_> = lost.iter().map(|lost| OpId(lost.op)).collect();
     let wording = Wording { names: history.world().names(), ledger };
     let found = findings.newest(history, ledger, key, &lost);

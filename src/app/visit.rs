@@ -1,13 +1,17 @@
 //! Goes back to one of the shop's visits, plays it alone in slow motion, and returns.
 
 mod story;
+#[cfg(all(test, not(target_arch = "wasm32")))]
+mod tests;
 
 use crate::app::model::Model;
-use crate::app::time_travel::play::{GAP_US_MAX, WAITING};
+use crate::app::time_travel::play::GAP_US_MAX;
 use crate::app::{PageView, Playback, Speed, TimeMsg, VisitMsg};
 use crate::projection::TimeWindow;
 use crate::sim::history::{Cursor, History};
 use crate::sim::trace::TraceEvent;
+use crate::sim::traffic::Second;
+use crate::text::page::visit as words;
 use crate::time::{SimDuration, SimTime};
 use std::rc::Rc;
 use story::Story;
@@ -16,6 +20,7 @@ use story::Story;
 #[derive(Debug)]
 pub(super) struct Visit {
     story: Story,
+    cart: Rc<str>,
     before: Before,
 }
 
@@ -31,7 +36,22 @@ struct Before {
     window: TimeWindow,
 }
 
+/// What the page says about the visit being watched.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct WatchedVisit {
+    /// The second of the run in which the visit began.
+    pub second: u64,
+    pub title: String,
+}
+
 impl Model {
+    #[must_use]
+    pub fn watched_visit(&self) -> Option<WatchedVisit> {
+        let Visit { story, cart, .. } = self.visit.as_deref()?;
+        let title = words::watching(story.fate, cart);
+        Some(WatchedVisit { second: Second::number_at(story.sample.began), title })
+    }
+
     pub(super) fn update_visit(&mut self, msg: VisitMsg) {
         match msg {
             VisitMsg::Watch(second) => _ = self.watch_visit(second),
@@ -71,7 +91,7 @@ impl Model {
         }
         selection.request = Some(story.request_at(&self.history).0);
         (self.speed, self.playback) = (Speed::COMMON, Playback::Playing);
-        self.visit = Some(Box::new(Visit { story, before }));
+        self.visit = Some(Box::new(Visit { story, cart: Rc::clone(&self.selection.key), before }));
         Some(())
     }
 
@@ -91,11 +111,11 @@ impl Model {
     }
 
     fn end_visit(&mut self) -> Option<Before> {
-        let Visit { story, before } = *self.visit.take()?;
+        let Visit { cart, before, .. } = *self.visit.take()?;
         self.history.unwatch();
         let selection = &mut self.selection;
         // A client's request may have just chosen another key.
-        if selection.key == *self.history.edge_world().names().key(story.sample.key) {
+        if selection.key == cart {
             (selection.key, selection.request) = (Rc::clone(&before.key), before.request);
         }
         (selection.window, selection.message) = (before.window, None);
@@ -119,26 +139,30 @@ impl Model {
     pub(super) fn move_in_visit(&mut self, msg: TimeMsg) -> bool {
         let Some(story) = self.visit.as_ref().map(|visit| visit.story) else { return false };
         let is_playing = self.playback != Playback::Paused;
-        let (request, next) = (story.request_at(&self.history), self.next_shown());
-        let next_at = next.map_or(story.sample.ended, |event| event.at);
+        let (request, next_at) = (story.request_at(&self.history), story.next_at(&self.history));
         match msg {
             TimeMsg::Frame(passed_us) if is_playing => {
                 let us = passed_us.min(GAP_US_MAX) * self.speed.us_a_second() / 1_000_000;
                 let after = |pace| self.time + SimDuration::from_us(us * pace);
                 let to = match story.is_waiting(&self.history) {
-                    true => after(WAITING).min(next_at).max(after(1)),
+                    true => after(story.waiting_pace()).min(next_at).max(after(1)),
                     false => after(1),
                 };
                 self.play_visit_to(story, to);
             }
             TimeMsg::Tick if is_playing => self.play_visit_to(story, next_at),
-            TimeMsg::StepForward => match next.map(|event| event.number) {
+            TimeMsg::StepForward => match self.next_shown().map(|event| event.number) {
                 Some(event) => self.seek_to_event(event),
-                None => self.stop_watching(),
+                None => {
+                    self.stop_watching();
+                    self.step_forward();
+                }
             },
             TimeMsg::Play | TimeMsg::TogglePlay if !is_playing => {
-                if self.time >= story.sample.ended {
+                if self.history.has_passed(story.sample.ended) {
                     self.stop_watching();
+                } else if self.time < story.start {
+                    self.seek_to_event(story.first_event);
                 }
                 self.play();
             }

@@ -10,6 +10,7 @@ use crate::dynamo::clock::{Actor, Dot, VectorClock};
 use crate::dynamo::ids::{Key, OpId};
 use crate::dynamo::message::Outcome;
 use crate::sim::ledger::{Ledger, OpRecord};
+use crate::sim::traffic::visit_of;
 use crate::sim::world::World;
 use crate::time::SimTime;
 use std::collections::{BTreeMap, BTreeSet};
@@ -35,8 +36,15 @@ pub fn lost_writes(ledger: &Ledger, world: &World, at: SimTime, key: Key) -> Vec
         until,
     };
     let reached = kept.reached();
+    // A shopper's put that the ledger doesn't know may have replaced any earlier write.
+    let versions = world.surviving_copies(key.id, at).flat_map(|copy| &copy.siblings);
+    let unknown =
+        versions.filter(|it| visit_of(it.origin).is_some() && ledger.get(it.origin).is_none());
+    let judged_after = unknown.map(|version| version.written_at).max();
     let is_lost = |write: &&PossibleWrite<'_>| {
-        write.acknowledged.is_some() && !reached.contains(&write.op.op)
+        write.acknowledged.is_some()
+            && !reached.contains(&write.op.op)
+            && Some(write.op.invoked_at) > judged_after
     };
     let mut lost: Vec<&PossibleWrite<'_>> = kept.writes.iter().filter(is_lost).collect();
     lost.sort_by_key(|write| write.began);

@@ -18,6 +18,7 @@ use crate::dynamo::ids::OpId;
 use crate::dynamo::message::Outcome;
 use crate::dynamo::value::Value;
 use crate::sim::ledger::{Ledger, OpRecord};
+use crate::sim::traffic::missed_own_put;
 use crate::time::SimDuration;
 use std::collections::BTreeMap;
 
@@ -126,10 +127,10 @@ pub fn missed_by(ledger: &Ledger, read: OpId, initial: Option<&Value>) -> Option
     if read.is_write() || read.is_partial {
         return None;
     }
-    let write = match returned(ledger, read) {
+    let write = missed_own_put(ledger, read).or_else(|| match returned(ledger, read) {
         Some(returned) => siblings::missed_write(ledger, read, &returned),
         None => missed_in_register(ledger, read, answered, initial),
-    }?;
+    })?;
     Some(Missed { write, before: read.invoked_at.since(ledger.get(write)?.completed_at?) })
 }
 

@@ -21,6 +21,7 @@ mod placement;
 mod question;
 mod requests;
 mod setting;
+mod shoppers;
 mod step;
 mod versions;
 

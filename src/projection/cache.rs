@@ -230,8 +230,17 @@ impl SceneCache {
             coordinators,
             shows_load,
         };
-        let clients =
-            ClientCards { index: &index, trace, world, layout, now, key: key.id, live, lost };
+        let clients = ClientCards {
+            index: &index,
+            trace,
+            world,
+            layout,
+            now,
+            key: key.id,
+            live,
+            lost,
+            request: selection.request.map(OpId),
+        };
         let shows_all_keys = selection.view == StageView::Keys && has_ring(world);
         let mut stage = Stage {
             size: layout.size,
@@ -361,7 +370,7 @@ impl StepPicture {
             stage: self.stage.clone(),
             in_flight: self.prepared.iter().filter(|one| one.is_in_flight()).count(),
             coordinators: nodes::coordinators(world),
-            waits: Rc::new(waits::of_clients(world)),
+            waits: Rc::new(waits::with_shopper(world, selection.request.map(OpId))),
             clients: clients::clients(index, world, selection),
             quorum: Rc::new(panels::quorum(world)),
             network: Rc::new(network::panel(world, Rc::clone(&ends))),

@@ -33,6 +33,8 @@ pub struct ClientCards<'a> {
     pub trace: &'a [TraceEvent],
     /// Acknowledged writes of that key that no node holds anymore.
     pub lost: &'a [OpId],
+    /// The inspected request.
+    pub request: Option<OpId>,
 }
 
 /// Minimum time a failure stays visible, even if another request starts: 1.3 s at normal speed.

@@ -3,6 +3,7 @@
 
 mod causes;
 mod question;
+mod visit;
 
 use super::trace_index::{Pin, Subject, TraceIndex};
 use crate::check::why::Question;
@@ -27,7 +28,11 @@ pub(crate) struct Headlines<'a> {
 impl Headlines<'_> {
     pub fn current(self) -> Option<Headline> {
         let (steps, happened) = (&self.index.steps, self.history.world().trace_length());
-        if let Some(pin) = self.index.pins.standing(happened) {
+        if let Some((fate, sample)) = self.history.watched_visit() {
+            if let Some(headline) = self.of_visit(fate, sample) {
+                return Some(headline);
+            }
+        } else if let Some(pin) = self.index.pins.standing(happened) {
             return Some(self.of_pin(pin));
         }
         let line = steps[..steps.partition_point(|line| line.event < happened)].last()?;
@@ -43,7 +48,6 @@ impl Headlines<'_> {
     }
 
     /// Returns the headline about a request's result, even if something else took its place.
-    #[cfg(not(target_arch = "wasm32"))]
     pub fn of_request(self, op: OpId) -> Option<Headline> {
         self.index.pins.result_of(op).map(|pin| self.of_pin(pin))
     }

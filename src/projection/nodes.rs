@@ -159,14 +159,7 @@ impl NodesDrawing<'_> {
         let replica = view.primaries.iter().position(|primary| *primary == id);
         let replica = replica.and_then(|at| u8::try_from(at + 1).ok());
         let (holds, more) = self.holds(host);
-        // Under traffic, a node can have thousands of hints for the same few peers.
-        let mut is_seen = vec![false; names.nodes.len()];
-        let kept_for = host.node.store().kept_for();
-        let kept_for =
-            kept_for.filter(|it| !std::mem::replace(&mut is_seen[usize::from(it.0)], true));
-        let kept_for: BTreeSet<Rc<str>> =
-            kept_for.map(|primary| Rc::clone(names.node(primary))).collect();
-        let kept_for: Vec<Rc<str>> = kept_for.into_iter().collect();
+        let kept_for = self.kept_for(host);
         let is_up = host.health != Health::Down;
         let coordinator = self.coordinators.iter().find(|one| is_up && one.node == id);
         let unread = self.unread(id);
@@ -222,11 +215,32 @@ impl NodesDrawing<'_> {
         }
     }
 
+    /// Names the nodes for which a node has hints. While a visit is watched, only its cart counts.
+    fn kept_for(&self, host: &Host) -> Vec<Rc<str>> {
+        let store = host.node.store();
+        let copies = store.hinted().map(|(primary, key, _)| (primary, key));
+        let all = copies.chain(store.hints().iter().map(|hint| (hint.target, hint.key.id)));
+        let shown =
+            all.filter(|(_, key)| self.index.watch.as_ref().is_none_or(|it| it.key == *key));
+        // Under traffic, a node can have thousands of hints for the same few peers.
+        let mut is_seen = vec![false; self.world.names().nodes.len()];
+        let shown =
+            shown.filter(|(it, _)| !std::mem::replace(&mut is_seen[usize::from(it.0)], true));
+        let names: BTreeSet<Rc<str>> =
+            shown.map(|(node, _)| Rc::clone(self.world.names().node(node))).collect();
+        names.into_iter().collect()
+    }
+
     /// Counts the messages waiting at a paused node, excluding background traffic.
     fn unread(&self, node: NodeId) -> usize {
         let is_meant = |flight: &&Rc<Flight>| {
             flight.envelope.to == Endpoint::Node(node)
                 && !flight.envelope.message.kind().is_background()
+                && self
+                    .index
+                    .watch
+                    .as_ref()
+                    .is_none_or(|watch| watch.covers(&flight.envelope.message))
         };
         self.world.stalled().filter(is_meant).count()
     }
@@ -302,5 +316,5 @@ pub fn clients(cards: &ClientCards<'_>, groups: &Groups) -> Rc<[Rc<ClientGlyph>]
             size: Size { width: area.width, height: area.height },
         })
     });
-    glyphs.chain(shoppers(cards.world, cards.layout).map(Rc::new)).collect()
+    glyphs.chain(shoppers(cards).map(Rc::new)).collect()
 }

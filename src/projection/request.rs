@@ -114,7 +114,7 @@ impl<'a> RequestView<'a> {
             if found.iter().any(|other| other.node == node) {
                 continue;
             }
-            let newest = host.node.work().keys().next_back();
+            let newest = host.node.work().keys().rfind(|op| index.operations.contains_key(op));
             let request_view = newest.and_then(|op| RequestView::of(index, trace, Some(op.0)));
             let own = request_view.iter().flat_map(RequestView::coordinators);
             found.extend(own.filter(|other| other.node == node));

@@ -18,7 +18,7 @@ pub use window::{Stretch, TimeWindow, Zoom};
 
 use super::trace_index::{Activity, End, TraceIndex, Track};
 use super::view::{Selection, View};
-use crate::dynamo::ids::{Endpoint, OpId};
+use crate::dynamo::ids::OpId;
 use crate::scene::{FlightRole, Lane, Overview, Point, Size, Stroke, Timeline};
 use crate::sim::history::{BranchId, Cursor, History};
 use crate::sim::trace::find;
@@ -89,7 +89,7 @@ impl<'a> TimelineDrawing<'a> {
         let shown = viewport.edges();
         let messages = self.messages(&viewport);
         let crowd = messages.as_ref().err().copied().unwrap_or(0);
-        let lanes = lanes::lanes(&viewport, self.history.edge_world(), self.size, crowd > 0);
+        let lanes = lanes::lanes(&viewport, self.history, self.size, crowd > 0);
         let strokes = messages.unwrap_or_default();
         let strokes = strokes.iter().filter_map(|track| self.stroke(&viewport, &lanes, track));
         let (gaps, ticks) = viewport.axis(edge);
@@ -145,8 +145,7 @@ impl<'a> TimelineDrawing<'a> {
     /// Returns a message's stroke, or `None` if it's held and has no arrival time.
     fn stroke(&self, viewport: &Viewport<'_>, lanes: &[Lane], track: &Track) -> Option<Stroke> {
         let ended = track.ended?;
-        let clients = self.history.edge_world().clients().len();
-        let places = (lane_of(clients, track.from), lane_of(clients, track.to));
+        let places = (lanes::place(self.history, track.from), lanes::place(self.history, track.to));
         let (from, to) = (lanes.get(places.0)?.y, lanes.get(places.1)?.y);
         let y = from + (to - from) * i32::from(track.gone) / 1_000;
         Some(Stroke {
@@ -160,14 +159,6 @@ impl<'a> TimelineDrawing<'a> {
             times: (track.sent, ended),
             events: (track.event, track.end_event),
         })
-    }
-}
-
-/// Returns an endpoint's lane index.
-fn lane_of(clients: usize, end: Endpoint) -> usize {
-    match end {
-        Endpoint::Client(client) => usize::from(client.0),
-        Endpoint::Node(node) => clients + usize::from(node.0),
     }
 }
 

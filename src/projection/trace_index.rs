@@ -65,7 +65,7 @@ pub struct Outage {
 #[derive(Debug)]
 pub struct TraceIndex {
     branch: BranchId,
-    watch: Option<Watch>,
+    pub(super) watch: Option<Watch>,
     /// The number of events indexed, and where the unpruned part of the trace began at that time.
     read: u32,
     whole_from: u32,

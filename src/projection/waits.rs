@@ -1,11 +1,11 @@
 //! Reads from the engine which clients and nodes are waiting, and their deadlines.
 
 use super::nodes::state;
-use crate::dynamo::ids::{Endpoint, NodeId, OpId};
+use crate::dynamo::ids::{ClientId, Endpoint, NodeId, OpId};
 use crate::dynamo::node::{Coordination, RequestInFlight, Timer};
 use crate::dynamo::quorum::put::Asked;
 use crate::scene::{AfterWait, NodeState, Wait};
-use crate::sim::client::Client;
+use crate::sim::traffic::shopper_behind;
 use crate::sim::world::{Ahead, Host, World};
 use std::rc::Rc;
 
@@ -15,34 +15,42 @@ pub fn of_clients(world: &World) -> Vec<Wait> {
     let ahead = world.ahead();
     let mut waits: Vec<(OpId, Wait)> = Vec::new();
     for client in world.clients() {
-        let of_op = |op: &OpId| Some((*op, of_client(world, &ahead, client, *op)?));
+        let of_op = |op: &OpId| Some((*op, of_client(world, &ahead, client.id, *op)?));
         waits.extend(client.pending.keys().filter_map(of_op));
     }
     waits.sort_by_key(|(op, _)| *op);
     waits.into_iter().map(|(_, wait)| wait).collect()
 }
 
+/// Returns the waiting clients, and then the shopper who waits for `shown`.
+pub(super) fn with_shopper(world: &World, shown: Option<OpId>) -> Vec<Wait> {
+    let mut waits = of_clients(world);
+    waits.extend(shown.and_then(|op| of_client(world, &world.ahead(), shopper_behind(op)?, op)));
+    waits
+}
+
 /// Returns a `Wait` for each client, forwarder, leader candidate and coordinator waiting on a request.
 #[must_use]
 pub fn of_request(world: &World, op: OpId) -> Vec<Wait> {
     let ahead = &world.ahead();
-    let clients = world.clients().iter().filter_map(|client| of_client(world, ahead, client, op));
+    let clients = world.clients().iter().map(|client| client.id).chain(shopper_behind(op));
+    let clients = clients.filter_map(|client| of_client(world, ahead, client, op));
     let handing = world.hosts().iter().filter_map(|host| of_forwarder(world, ahead, host, op));
     let leading = world.hosts().iter().filter_map(|host| of_seat(world, host, op));
     let nodes = world.hosts().iter().filter_map(|host| of_coordinator(world, ahead, host, op));
     clients.chain(handing).chain(leading).chain(nodes).collect()
 }
 
-fn of_client(world: &World, ahead: &Ahead, client: &Client, op: OpId) -> Option<Wait> {
-    let pending = client.pending.get(&op)?;
-    let then = match world.asks_another_next(ahead, client.id, op) {
+fn of_client(world: &World, ahead: &Ahead, client: ClientId, op: OpId) -> Option<Wait> {
+    let pending = world.pending(client, op)?;
+    let then = match world.asks_another_next(ahead, client, op) {
         true => AfterWait::TriesAnother,
         false => AfterWait::GivesUp,
     };
     Some(Wait {
-        who: Rc::clone(world.names().client(client.id)),
+        who: Rc::clone(world.names().client(client)),
         whom: vec![named(world, pending.asked)],
-        until: ahead.gives_up_at(client.id, op),
+        until: ahead.gives_up_at(client, op),
         then,
     })
 }

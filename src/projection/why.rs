@@ -13,6 +13,7 @@ use crate::sim::command::Command;
 use crate::sim::history::History;
 use crate::sim::ledger::Ledger;
 use crate::sim::trace::{TraceEvent, TraceKind};
+use crate::sim::traffic::FIRST_SHOPPER;
 use crate::sim::world::World;
 use crate::text::terms::Terms;
 use crate::text::why::{self as words, Wording};
@@ -40,7 +41,10 @@ pub fn panel(inquiry: &Inquiry, history: &History) -> WhyPanel {
         | Question::Missing { node, .. }
         | Question::CatchUp { node, .. }
         | Question::Replica { node, .. } => Some(End::Node(node.0)),
-        _ => question.op().and_then(|op| words.ledger.get(op)).map(|op| End::Client(op.client.0)),
+        _ => question
+            .op()
+            .and_then(|op| words.ledger.get(op))
+            .map(|op| end(Endpoint::Client(op.client))),
     };
     let ends = story.iter().flat_map(|message| [message.from, message.to]).chain(subject);
     let mut light = spotlight(causes.iter().flat_map(|cause| cause.places.clone()).chain(ends));
@@ -111,7 +115,8 @@ fn undelivered(step: &Step) -> Vec<StoryMessage> {
 fn end(endpoint: Endpoint) -> End {
     match endpoint {
         Endpoint::Node(node) => End::Node(node.0),
-        Endpoint::Client(client) => End::Client(client.0),
+        // All shoppers share one card.
+        Endpoint::Client(client) => End::Client(client.min(FIRST_SHOPPER).0),
     }
 }
 

@@ -74,7 +74,7 @@ pub struct Client {
 }
 
 impl Client {
-    pub(in crate::sim) fn new(id: ClientId, seed: u64) -> Self {
+    pub(crate) fn new(id: ClientId, seed: u64) -> Self {
         Self {
             id,
             pending: BTreeMap::new(),

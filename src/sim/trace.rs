@@ -154,6 +154,11 @@ impl Trace {
         Self { watch, ..self }
     }
 
+    /// Drops the events so far, for a caller that has read them.
+    pub(crate) fn clear(&mut self) {
+        self.events.clear();
+    }
+
     pub(super) fn watch(&self) -> Option<&Watch> {
         self.watch.as_ref()
     }

@@ -11,11 +11,12 @@ mod totals;
 mod watch;
 
 pub(in crate::sim) use carts::has_item;
+pub(crate) use carts::missed_own_put;
 pub(crate) use shop::{Closing, Shop, Trip};
 pub(in crate::sim) use shop::{Next, Request};
 pub(in crate::sim) use subject::Subject;
 pub(crate) use totals::{Fate, Percentiles, Sample, Second, Totals};
-pub(crate) use watch::Watch;
+pub(crate) use watch::{Watch, request_of};
 
 use crate::dynamo::ids::{ClientId, OpId};
 use crate::limits::{CLIENTS_MAX, SHOPPERS_MAX, VISITS_MAX};
@@ -84,6 +85,11 @@ const _: () = assert!(CLIENTS_MAX < FIRST_SHOPPER.0 && SHOPPERS_MAX < FIRST_SHOP
 
 fn shopper_of(visit: u32) -> ClientId {
     ClientId(FIRST_SHOPPER.0 + (visit % u32::from(SHOPPERS_MAX)) as u16)
+}
+
+/// Returns the shopper who made a request, even if the trace doesn't have it.
+pub(crate) fn shopper_behind(op: OpId) -> Option<ClientId> {
+    visit_of(op).map(|(visit, _)| shopper_of(visit))
 }
 
 pub(crate) fn is_shopper(client: ClientId) -> bool {

@@ -43,6 +43,7 @@ pub(crate) mod version_view;
 mod versions;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod views;
+pub(crate) mod visit;
 pub mod workbench;
 
 pub use branches::*;

@@ -18,6 +18,7 @@ use crate::dynamo::value::Value;
 use crate::sim::client::OpKind;
 use crate::sim::ledger::Ledger;
 use crate::sim::names::Names;
+use crate::sim::traffic::{Phase, missed_own_put, shopper_behind, visit_of};
 use crate::sim::world::World;
 use crate::time::{SimDuration, SimTime};
 use std::rc::Rc;
@@ -112,7 +113,12 @@ pub struct Wording<'a> {
 impl<'a> Wording<'a> {
     pub fn question(self, question: Question, answer: &Answer) -> String {
         let node = |node| self.names.node(node);
+        let is_stale =
+            |op| self.ledger.get(op).and_then(|it| missed_own_put(self.ledger, it)).is_some();
         match (question, answer) {
+            (Question::Reply(op), Answer::Values(_)) if is_stale(op) => {
+                format!("Why was {} stale?", self.request(op))
+            }
             (Question::Reply(op), Answer::Values(all)) => {
                 format!("Why did {} get {}?", self.client(op), self.values(all))
             }
@@ -223,9 +229,11 @@ impl<'a> Wording<'a> {
     /// Names a request, as in "Bob's get".
     pub fn request(self, op: OpId) -> String {
         let verb = match self.ledger.get(op).map(|request| request.kind) {
+            _ if matches!(visit_of(op), Some((_, Phase::Reload))) => "reload",
             Some(OpKind::Get) => "get",
             Some(OpKind::Put) => "put",
             Some(OpKind::Delete) => "delete",
+            None if visit_of(op).is_some() => "put",
             None => return "the initial value".to_owned(),
         };
         format!("{}'s {verb}", self.client(op))
@@ -272,7 +280,8 @@ impl<'a> Wording<'a> {
     }
 
     fn client(self, op: OpId) -> &'a str {
-        self.ledger.get(op).map_or("", |request| self.names.client(request.client))
+        let client = self.ledger.get(op).map(|request| request.client).or(shopper_behind(op));
+        client.map_or("", |client| self.names.client(client))
     }
 
     fn letter(self, op: OpId) -> char {

@@ -50,6 +50,7 @@ mod trees;
 mod undo;
 mod version_list;
 mod view_switch;
+mod visit_bar;
 mod wait;
 mod why;
 

@@ -5,6 +5,7 @@ use super::{Change, Fact, Question, Rule, Trial};
 use crate::dynamo::policy::{ReadRepair, Topology};
 use crate::sim::command::Command;
 use crate::sim::ledger::OpRecord;
+use crate::sim::traffic::visit_of;
 use crate::time::SimDuration;
 
 const TRIED_MAX: usize = 8;
@@ -67,7 +68,10 @@ impl Candidates<'_> {
             {
                 continue;
             }
-            if all.len() < TRIED_MAX && all.iter().all(|known| known.change != change) {
+            if all.len() < TRIED_MAX
+                && change.is_possible(&self.policy)
+                && all.iter().all(|known| known.change != change)
+            {
                 all.push(Suggestion { change, listing });
             }
         }
@@ -147,7 +151,9 @@ impl Candidates<'_> {
         }
         let is_about_copies = self.missed.is_some()
             || matches!(self.run.question, Question::Missing { .. } | Question::LostWrite(_));
-        if is_about_copies && self.has(|fact| matches!(fact, Fact::Unreached { .. } | Fact::Purged))
+        if is_about_copies
+            && !self.depends_on_luck()
+            && self.has(|fact| matches!(fact, Fact::Unreached { .. } | Fact::Purged))
         {
             let every_ms = (self.run.now.as_us() / 1_000 / ROUNDS).max(SHORTEST_ROUND_MS);
             let reread = self.request().filter(|read| self.was_read_before(read));
@@ -172,6 +178,13 @@ impl Candidates<'_> {
             return Vec::new();
         }
         let (needed, n) = (self.needed(request).unwrap_or(u8::MAX), self.policy.quorum.n);
+        let is_shoppers = visit_of(request.op).is_some();
+        // No quorum keeps two shoppers from reading the same cart at once.
+        if is_shoppers && matches!(self.run.question, Question::LostUpdate(_)) {
+            return Vec::new();
+        } else if is_shoppers && self.missed.is_some() {
+            return Vec::from_iter(self.overlapping(request, needed));
+        }
         let counts =
             (needed.saturating_add(1)..=n).filter(|count| *count == needed + 1 || *count == n);
         counts.map(|count| Change::Quorum(request.op, count)).collect()

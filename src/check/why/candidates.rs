@@ -132,6 +132,9 @@ impl<'a> Candidates<'a> {
         found.list.sort_by_key(|candidate| candidate.relevance);
         found.list.truncate(CANDIDATES_MAX);
         found.add_overlap();
+        if found.depends_on_luck() {
+            found.remove_guesses();
+        }
         Some(found)
     }
 
@@ -143,7 +146,8 @@ impl<'a> Candidates<'a> {
         fact: Fact,
         tests: impl IntoIterator<Item = Change>,
     ) -> &mut Candidate {
-        let (place, tests) = (place.into(), Vec::from_iter(tests));
+        let (place, mut tests) = (place.into(), Vec::from_iter(tests));
+        tests.retain(|test| test.is_possible(&self.policy));
         let known = self.list.iter().position(|known| known.step.fact.says_same_as(&fact));
         let index = known.unwrap_or(self.list.len());
         if known.is_none() {

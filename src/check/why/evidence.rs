@@ -9,7 +9,7 @@ use crate::sim::command::Command;
 use crate::sim::flight::Flight;
 use crate::sim::history::{History, Logged};
 use crate::sim::ledger::{Ledger, OpRecord};
-use crate::sim::trace::{Trace, TraceKind};
+use crate::sim::trace::TraceKind;
 use crate::sim::world::World;
 use crate::time::SimTime;
 use std::rc::Rc;
@@ -63,7 +63,7 @@ impl Evidence {
         let is_due = |world: &World| world.next_event_at().is_some_and(|next| next <= now);
         if is_due(&world) {
             let (mut world, mut ledger, mut rest) =
-                ((*world).clone(), ledger.clone(), Trace::new());
+                ((*world).clone(), ledger.clone(), history.new_trace());
             while is_due(&world) {
                 world.step(&mut rest);
             }
@@ -82,6 +82,14 @@ impl Evidence {
             }
             _ => *answer != self.answer && *answer != self.final_answer,
         }
+    }
+
+    /// Returns the event that gave the answer.
+    pub fn last_event(&self) -> u32 {
+        let request = self.question.op().filter(|op| self.question == Question::Reply(*op));
+        request
+            .and_then(|op| self.ledger.get(op)?.completed_event)
+            .unwrap_or(self.world.trace_length())
     }
 
     pub fn command_of(&self, op: OpId) -> Option<&Scripted> {

@@ -3,6 +3,7 @@
 use super::aftermath::Aftermath;
 use super::evidence::{Evidence, Scripted};
 use super::{Answer, Change, Question, Rule};
+use crate::check::staleness::missed_by;
 use crate::dynamo::ids::OpId;
 use crate::dynamo::message::Outcome;
 use crate::sim::command::Command;
@@ -11,6 +12,7 @@ use crate::sim::history::History;
 use crate::sim::ledger::{Ledger, OpRecord};
 use crate::sim::setup::{Network, Probability};
 use crate::sim::trace::{Trace, place};
+use crate::sim::traffic::visit_of;
 use crate::sim::world::{Health, World};
 use crate::time::{SimDuration, SimTime};
 use std::collections::BTreeMap;
@@ -19,6 +21,8 @@ use std::rc::Rc;
 /// A fork gives up after this many steps more than twice the run's. A change can start retries
 /// that never end.
 const EXTRA_STEPS_MAX: u64 = 50_000;
+/// A fork doesn't replay more events of a run with traffic. That's about two minutes at 50 visits a second.
+const TRAFFIC_EVENTS_MAX: u32 = 600_000;
 /// Reading an event into the ledger costs about a tenth of a step.
 const EVENTS_PER_STEP: u32 = 10;
 
@@ -40,6 +44,8 @@ pub struct Trial {
     pub failed: Vec<OpId>,
     /// How much longer the request in question took in the fork, if the change is about its quorum.
     pub(crate) slower_by: SimDuration,
+    /// Whether the request in question is a shopper's read, and stale in the fork.
+    pub(crate) is_stale: bool,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -66,6 +72,9 @@ pub(super) struct Fork {
     aftermath: Aftermath,
     world: World,
     ledger: Ledger,
+    /// The fork's own events, until the ledger has read them. It reads the shared ones first.
+    trace: Trace,
+    is_too_long: bool,
     /// The shared events that the ledger still has to read.
     unread: std::ops::Range<u32>,
     /// The place of the next command in the run's script.
@@ -94,13 +103,26 @@ impl Fork {
             Change::Promote(op, _) => run.command_of(op).map(|one| one.event),
             _ => run.script.iter().find(is_edited).map(|one| one.event),
         };
-        let world = World::clone(&history.world_with_events(first.unwrap_or(0)));
+        let prelude_at = run.prelude_time(&change);
+        let world = Rc::unwrap_or_clone(match prelude_at {
+            Some(at) => history.world_at_time(at),
+            None => history.world_with_events(first.unwrap_or(0)),
+        });
+        let shoppers = run.ledger.iter().map(|it| it.op).filter(|op| visit_of(*op).is_some());
+        let events = run.last_event().saturating_sub(world.trace_length());
         let next = run.script.partition_point(|one| one.event < world.trace_length());
         let shared = &run.script[..next];
         let mut fork = Self {
             unread: 0..world.trace_length(),
             commands: shared.iter().map(|one| (one.at, Rc::clone(&one.command))).collect(),
-            ops: shared.iter().filter_map(|one| one.op.zip(one.op)).collect(),
+            ops: shared
+                .iter()
+                .filter_map(|one| one.op)
+                .chain(shoppers)
+                .map(|op| (op, op))
+                .collect(),
+            trace: history.new_trace(),
+            is_too_long: run.world.shop().is_some() && events > TRAFFIC_EVENTS_MAX,
             ledger: Ledger::default(),
             delay: SimDuration::ZERO,
             aftermath: Aftermath::of(history, run, &change),
@@ -109,7 +131,9 @@ impl Fork {
             next,
             awaited,
         };
-        if let Change::Rule(rule) = fork.change {
+        if let Some(at) = prelude_at {
+            fork.apply(at, run.prelude(&fork.change, &fork.world.cluster().policy));
+        } else if let Change::Rule(rule) = fork.change {
             let policy = rule.applied_to(&fork.world.cluster().policy);
             fork.apply_now(Command::Set(Box::new(policy)));
         } else if let (Change::NoFaults, Some(network)) = (&fork.change, fork.world.network()) {
@@ -138,7 +162,7 @@ impl Fork {
     }
 
     fn make_move(&mut self, run: &Evidence) -> Progress {
-        if self.world.steps() > 2 * run.world.steps() + EXTRA_STEPS_MAX {
+        if self.is_too_long || self.world.steps() > 2 * run.world.steps() + EXTRA_STEPS_MAX {
             return Progress::GaveUp;
         }
         let (next, delayed) = self.next_move(run);
@@ -172,7 +196,8 @@ impl Fork {
         let had_ended = |op: &OpId| {
             run.ledger.get(*op).and_then(|op| op.completed_event).is_some_and(|end| end < event)
         };
-        let slowed = self.change.slowed_request().filter(had_ended);
+        let slowed =
+            self.change.slowed_request().filter(|op| visit_of(*op).is_none() && had_ended(op));
         match (slowed.and_then(|op| self.move_toward_end(op, run)), next, asked) {
             (Some(wait), ..) => (Some(wait), Some(at)),
             (None, Some(next), _) => (Some(Move::Replay(next)), None),
@@ -185,6 +210,9 @@ impl Fork {
 
     /// Lets work in progress finish, if the run's had. Suspicions expire, so they can't wait.
     fn move_toward_quiet(&self, run: &Evidence) -> Option<Move<'static>> {
+        if let Some(visit) = run.visit() {
+            return self.move_through_visit(visit);
+        }
         if matches!(run.question, Question::Suspicion { .. }) || !run.world.is_quiet() {
             return None;
         }
@@ -197,9 +225,17 @@ impl Fork {
         self.step_by(end).or_else(|| self.step_by(limit).filter(|_| !self.world.is_quiet()))
     }
 
+    fn move_through_visit(&self, visit: u32) -> Option<Move<'static>> {
+        self.step_by(SimTime(u64::MAX))
+            .filter(|_| self.world.shop().is_some_and(|shop| shop.is_under_way(visit)))
+    }
+
     /// Returns `None` if the request has ended, or can't.
     fn move_toward_end(&self, op: OpId, run: &Evidence) -> Option<Move<'static>> {
         let own = *self.ops.get(&op).filter(|_| self.outcome(op).is_none())?;
+        if let Some((visit, _)) = visit_of(own) {
+            return self.move_through_visit(visit);
+        }
         let is_manual = self.world.is_by_hand() || run.world.faults().holds_all;
         let held = self.world.held().find(|flight| flight.envelope.message.op() == Some(own));
         match held.filter(|_| is_manual) {
@@ -294,9 +330,15 @@ impl Fork {
     }
 
     fn step(&mut self) {
-        let mut trace = Trace::new();
-        self.world.step(&mut trace);
-        self.ledger.catch_up(trace.events());
+        self.world.step(&mut self.trace);
+        self.read_events();
+    }
+
+    fn read_events(&mut self) {
+        if self.unread.is_empty() {
+            self.ledger.catch_up(self.trace.events());
+            self.trace.clear();
+        }
     }
 
     fn run_due_events(&mut self) {
@@ -311,9 +353,9 @@ impl Fork {
     }
 
     fn apply(&mut self, at: SimTime, command: Command) {
-        let (command, mut trace) = (Rc::new(command), Trace::new());
-        self.world.apply(at, &command, &mut trace);
-        self.ledger.catch_up(trace.events());
+        let command = Rc::new(command);
+        self.world.apply(at, &command, &mut self.trace);
+        self.read_events();
         self.commands.push((self.world.now(), command));
     }
 
@@ -336,9 +378,16 @@ impl Fork {
         let slower_us = slowed.and_then(|slowed| {
             latency(self.ledger.get(op?)?)?.checked_sub(latency(run.ledger.get(slowed)?)?)
         });
+        let differs = |answer| {
+            run.differs_for_shopper(answer, &self.ledger).unwrap_or_else(|| run.differs(answer))
+        };
         Trial {
             change: self.change.clone(),
-            differs: answer.as_ref().is_some_and(|answer| run.differs(answer)),
+            differs: answer.as_ref().is_some_and(differs),
+            is_stale: run
+                .visit()
+                .and(op)
+                .is_some_and(|op| missed_by(&self.ledger, op, None).is_some()),
             answer,
             slower_by: slower_us.map_or(SimDuration::ZERO, SimDuration::from_us),
             failed: succeeded.map(|op| op.op).filter(fails).collect(),

@@ -21,12 +21,12 @@ pub(super) const WRITERS_MAX: usize = 3;
 impl<'a> Candidates<'a> {
     /// Adds the write or the initial value behind a version.
     pub fn add_write(&mut self, op: OpId) {
-        let Some(scripted) = self.run.command_of(op) else { return };
+        let scripted = self.run.command_of(op);
         if let Some(write) = self.ledger.get(op) {
             self.write.get_or_insert(op);
-            let test = Change::Skip(vec![scripted.event]);
-            self.add(write.invoked_event, Endpoint::Client(write.client), Fact::Wrote(op), [test]);
-        } else {
+            let test = scripted.map(|it| Change::Skip(vec![it.event]));
+            self.add(write.invoked_event, Endpoint::Client(write.client), Fact::Wrote(op), test);
+        } else if let Some(scripted) = scripted {
             let on = match &*scripted.command {
                 Command::Seed(seed) => seed.on.clone(),
                 Command::Fill(_) => None,

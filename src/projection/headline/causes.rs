@@ -148,8 +148,8 @@ impl<'a> Headlines<'a> {
         let winner =
             self.index.ledger.iter().rfind(|op| op.key == loser.key && has_stamp(op, stamp_us));
         let clock = |write: &OpRecord| {
-            let client = world.clients().get(usize::from(write.client.0))?;
-            let (name, offset_us, read_at) = match client.skew_us {
+            let client = world.clients().get(usize::from(write.client.0));
+            let (name, offset_us, read_at) = match client.map_or(0, |client| client.skew_us) {
                 0 => {
                     let node = write.coordinator?;
                     (world.names().node(node), world.node(node)?.skew_us(), write.made?.0)

@@ -53,7 +53,7 @@ impl<'a> Headlines<'a> {
         }
     }
 
-    fn holds(self, question: Question) -> bool {
+    pub(super) fn holds(self, question: Question) -> bool {
         let world = self.history.world();
         question.answer(&self.index.ledger, world, world.now()) == Answer::Holds(true)
     }

@@ -5,7 +5,9 @@ use crate::dynamo::ids::{ClientId, Endpoint, NodeId};
 use crate::projection::ring::color;
 use crate::projection::trace_index::Outage;
 use crate::scene::{Lane, NodeState, Size};
-use crate::sim::world::World;
+use crate::sim::history::History;
+use crate::sim::traffic::FIRST_SHOPPER;
+use crate::text::page::shop::SHOPPERS;
 use std::rc::Rc;
 
 /// Maximum number of bars across all lanes. More lanes mean fewer, wider bars.
@@ -13,10 +15,30 @@ const BARS_MAX: i32 = 12_000;
 /// Minimum spacing between drawn outages, in tenths of a pixel.
 const OUTAGE_ROOM: i32 = 10;
 
+/// Returns an endpoint's lane index. While a visit is watched, all shoppers share the lane after the clients'.
+pub fn place(history: &History, end: Endpoint) -> usize {
+    let clients = history.edge_world().clients().len();
+    match end {
+        Endpoint::Client(client) => usize::from(client.0).min(clients),
+        Endpoint::Node(node) => {
+            clients + usize::from(history.watched().is_some()) + usize::from(node.0)
+        }
+    }
+}
+
 /// Returns one lane per client, then one per node.
-pub fn lanes(viewport: &Viewport<'_>, world: &World, size: Size, is_crowded: bool) -> Rc<[Lane]> {
+pub fn lanes(
+    viewport: &Viewport<'_>,
+    history: &History,
+    size: Size,
+    is_crowded: bool,
+) -> Rc<[Lane]> {
+    let world = history.edge_world();
     let names = world.names();
-    let count = world.clients().len() + world.hosts().len();
+    let count = place(history, NodeId(0).into()) + world.hosts().len();
+    let shoppers = history
+        .watched()
+        .map(|_| (Endpoint::Client(FIRST_SHOPPER), Rc::from(SHOPPERS), None, Vec::new()));
     let clients = names
         .clients
         .iter()
@@ -26,7 +48,7 @@ pub fn lanes(viewport: &Viewport<'_>, world: &World, size: Size, is_crowded: boo
         let id = host.node.id();
         (id.into(), Rc::clone(names.node(id)), Some(color(id)), outages(viewport, id))
     });
-    let lanes = clients.chain(nodes).enumerate();
+    let lanes = clients.chain(shoppers).chain(nodes).enumerate();
     let lanes = lanes.map(|(at, (end, name, color, outages))| {
         (end, Lane { name, color, y: height(size, count, at), outages, bars: Vec::new() })
     });

@@ -1,6 +1,7 @@
 //! Lays out what goes on top of the lanes. It's computed only while the timeline or a span is shown.
 
 use super::lineage;
+use crate::dynamo::ids::{ClientId, Endpoint, NodeId};
 use crate::projection::layout::tenths;
 use crate::projection::trace_index::{self, TraceIndex};
 use crate::projection::{View, arrow_texts};
@@ -72,10 +73,11 @@ impl OverlayDrawing<'_> {
     }
 
     fn lane_of(&self, end: End) -> usize {
-        match end {
-            End::Client(id) => usize::from(id),
-            End::Node(id) => self.view.history.edge_world().clients().len() + usize::from(id),
-        }
+        let end = match end {
+            End::Client(id) => Endpoint::Client(ClientId(id)),
+            End::Node(id) => Endpoint::Node(NodeId(id)),
+        };
+        super::lanes::place(self.view.history, end)
     }
 
     fn has_room(&self, area: Area, mut taken: impl Iterator<Item = Area>) -> bool {

@@ -5,6 +5,7 @@ use crate::dynamo::ids::Endpoint;
 use crate::projection::timeline::{Fold, FoldedTime};
 use crate::sim::flight::Flight;
 use crate::sim::trace::{TraceEvent, TraceKind};
+use crate::sim::traffic::FIRST_SHOPPER;
 use crate::time::SimTime;
 use std::collections::BTreeMap;
 
@@ -29,6 +30,14 @@ pub struct Activity {
     instants: Vec<SimTime>,
     /// The times at which each endpoint sent or received a message.
     touched: BTreeMap<Endpoint, Vec<SimTime>>,
+}
+
+/// All shoppers share one lane.
+fn lane(end: Endpoint) -> Endpoint {
+    match end {
+        Endpoint::Client(client) => Endpoint::Client(client.min(FIRST_SHOPPER)),
+        node => node,
+    }
 }
 
 impl Activity {
@@ -58,7 +67,7 @@ impl Activity {
             TraceKind::Handled(..) => {}
             _ => {
                 self.end(flight);
-                self.touched.entry(flight.envelope.to).or_default().push(event.at);
+                self.touched.entry(lane(flight.envelope.to)).or_default().push(event.at);
             }
         }
     }
@@ -69,7 +78,7 @@ impl Activity {
         }
         self.sent.push((at, flight.id.0));
         self.set_under_way(flight);
-        self.touched.entry(flight.envelope.from).or_default().push(at);
+        self.touched.entry(lane(flight.envelope.from)).or_default().push(at);
     }
 
     fn set_under_way(&mut self, flight: &Flight) {

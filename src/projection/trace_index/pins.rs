@@ -58,11 +58,13 @@ pub struct Pins {
 impl Pins {
     /// Returns the pin that stands after the first `happened` events.
     pub fn standing(&self, happened: u32) -> Option<&Pin> {
-        let past = &self.all[..self.all.partition_point(|one| one.event < happened)];
-        past.last().filter(|one| one.until.is_none_or(|until| until >= happened))
+        self.before(happened).last().filter(|one| one.until.is_none_or(|until| until >= happened))
     }
 
-    #[cfg(not(target_arch = "wasm32"))]
+    pub fn before(&self, happened: u32) -> &[Pin] {
+        &self.all[..self.all.partition_point(|one| one.event < happened)]
+    }
+
     pub fn result_of(&self, op: OpId) -> Option<&Pin> {
         self.results.iter().rfind(|pin| pin.subject == Subject::Request(op))
     }

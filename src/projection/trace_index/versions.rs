@@ -14,6 +14,7 @@ use crate::dynamo::version::{Record, Version};
 use crate::scene::{CardTone, Importance, LandmarkKind, VersionLetter};
 use crate::sim::ledger::{OpRecord, Resolution};
 use crate::sim::names::Names;
+use crate::sim::traffic::shopper_behind;
 use crate::text::log;
 use crate::time::SimTime;
 use std::rc::Rc;
@@ -189,10 +190,10 @@ impl TraceIndex {
     }
 
     fn client(&self, names: &Names, origin: OpId) -> Rc<str> {
-        self.operations.get(&origin).map_or_else(
-            || Rc::from(log::seed_author()),
-            |operation| Rc::clone(names.client(operation.request.client)),
-        )
+        let client = self.operations.get(&origin).map(|operation| operation.request.client);
+        client
+            .or(shopper_behind(origin))
+            .map_or_else(|| Rc::from(log::seed_author()), |it| Rc::clone(names.client(it)))
     }
 
     pub(super) fn on_version(

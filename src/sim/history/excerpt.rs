@@ -3,8 +3,11 @@
 use super::{BranchId, Cursor, History};
 use crate::dynamo::message::Message;
 use crate::sim::trace::{Trace, TraceEvent};
-use crate::sim::traffic::{Sample, Watch};
-use crate::time::SimTime;
+use crate::sim::traffic::{Fate, Sample, Watch};
+use crate::time::{SimDuration, SimTime};
+
+/// An excerpt goes on this long after the fate is decided, so that late messages arrive in it.
+const AFTERMATH: SimDuration = SimDuration::from_s(1);
 
 /// A branch's trace together with the traffic's events about one cart.
 #[derive(Debug)]
@@ -12,8 +15,9 @@ pub(super) struct Excerpt {
     /// The branch and its edge. The excerpt ends when either changes.
     of: (BranchId, Cursor),
     watch: Watch,
-    /// The time in which no event about the cart is missing.
-    span: (SimTime, SimTime),
+    visit: (Fate, Sample),
+    /// Later events about the cart are missing.
+    until: SimTime,
     pub events: Vec<TraceEvent>,
 }
 
@@ -21,13 +25,35 @@ impl History {
     /// Adds the sample's story to the trace, until [`Self::unwatch`] or until the branch grows or changes.
     /// The fingerprint stays the same.
     pub(crate) fn watch(&mut self, sample: Sample) {
-        let until = sample.ended + self.edge_world().cluster().policy.request_timeout;
+        let until = sample.ended + AFTERMATH;
         let watch = Watch::new(sample.key, sample.first_visit);
         let (watch, mut events) = self.branch().replay_watching(watch, until);
-        let span = (events.first().map_or(sample.began, |event| event.at), until);
+        let fate = self.fate_of(sample);
         events.extend_from_slice(self.branch().trace.events());
         events.sort_unstable_by_key(|event| event.number);
-        self.excerpt = Some(Excerpt { of: (self.current(), self.edge()), watch, span, events });
+        self.excerpt = Some(Excerpt {
+            of: (self.current(), self.edge()),
+            watch,
+            visit: (fate, sample),
+            until,
+            events,
+        });
+    }
+
+    /// Returns the worst fate for which this is a second's sample.
+    fn fate_of(&self, sample: Sample) -> Fate {
+        let seconds = self.edge_world().shop().map_or(&[][..], |shop| shop.seconds());
+        let is_it = |fate: &Fate| seconds.iter().any(|second| second.sample(*fate) == Some(sample));
+        [Fate::Lost, Fate::NotSaved, Fate::Stale].into_iter().find(is_it).unwrap_or(Fate::Saved)
+    }
+
+    pub(crate) fn watched_visit(&self) -> Option<(Fate, Sample)> {
+        self.excerpt().map(|excerpt| excerpt.visit)
+    }
+
+    /// Returns true if the cursor is past all recorded steps up to `time`.
+    pub(crate) fn has_passed(&self, time: SimTime) -> bool {
+        self.is_at_edge() || self.next_at() > Some(time)
     }
 
     pub(crate) fn unwatch(&mut self) {
@@ -42,9 +68,9 @@ impl History {
         }
     }
 
-    /// Returns true if a visit is watched, and the trace has its cart's events around `time`.
+    /// Returns true if a visit is watched, and the trace has its cart's events up to `time`.
     pub(crate) fn is_in_excerpt(&self, time: SimTime) -> bool {
-        self.excerpt().is_some_and(|excerpt| (excerpt.span.0..=excerpt.span.1).contains(&time))
+        self.excerpt().is_some_and(|excerpt| time <= excerpt.until)
     }
 
     /// Returns false for a message of the traffic, unless it is watched.

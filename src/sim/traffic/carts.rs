@@ -7,6 +7,7 @@ use super::{Phase, Sample, visit_of};
 use crate::dynamo::ids::{Key, OpId};
 use crate::dynamo::value::Value;
 use crate::dynamo::version::{Record, Version};
+use crate::sim::ledger::{Ledger, OpRecord};
 use crate::time::SimTime;
 use std::rc::Rc;
 
@@ -130,6 +131,14 @@ impl Cart {
 
 fn newest(copy: &Record) -> Option<&Rc<Version>> {
     copy.siblings.iter().max_by_key(|version| version.written_at)
+}
+
+/// Returns a shopper's put, if `read` is its reload and the shop counts that as stale.
+pub(crate) fn missed_own_put(ledger: &Ledger, read: &OpRecord) -> Option<OpId> {
+    let (visit, _) = visit_of(read.op).filter(|(_, phase)| *phase == Phase::Reload)?;
+    let put = ledger.get(Phase::Save.op(visit))?;
+    let saved = SavedPut::new(visit, put.invoked_at, put.record.as_deref());
+    saved.is_missed_by(read.record.as_deref()).then_some(put.op)
 }
 
 /// An acknowledged put, as its shopper remembers it.

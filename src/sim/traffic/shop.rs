@@ -118,6 +118,10 @@ impl Shop {
         self.begun
     }
 
+    pub(crate) fn is_under_way(&self, visit: u32) -> bool {
+        self.visits.contains_key(&visit)
+    }
+
     pub(crate) fn shoppers_inside(&self) -> usize {
         self.visits.len()
     }

@@ -1,7 +1,7 @@
 //! Picks the traffic's events about one cart, so that a visit can be shown and explained like any request.
 
 use super::{Phase, Subject, visit_of};
-use crate::dynamo::ids::KeyId;
+use crate::dynamo::ids::{KeyId, OpId};
 use crate::dynamo::message::Message;
 use crate::sim::trace::{TraceEvent, TraceKind, find};
 use std::collections::BTreeSet;
@@ -13,6 +13,11 @@ pub(crate) struct Watch {
     pub first_visit: u32,
     /// The cart's visits from `first_visit` on, as far as they are known. Most events name only a request.
     visits: Rc<BTreeSet<u32>>,
+}
+
+/// Returns the request that an event belongs to.
+pub(crate) fn request_of(event: &TraceEvent) -> Option<OpId> {
+    if let Subject::Request(op) = Subject::of(&event.kind) { Some(op) } else { None }
 }
 
 impl Watch {

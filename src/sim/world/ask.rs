@@ -120,7 +120,7 @@ impl World {
         if self.may_ask_another(client, op) { timeout } else { timeout + timeout }
     }
 
-    pub(super) fn pending(&self, client: ClientId, op: OpId) -> Option<&Pending> {
+    pub(crate) fn pending(&self, client: ClientId, op: OpId) -> Option<&Pending> {
         self.client(client)?.pending.get(&op)
     }
 

@@ -9,6 +9,7 @@ use crate::sim::command::Command;
 use crate::sim::flight::Flight;
 use crate::sim::ledger::Resolution;
 use crate::sim::trace::{TraceEvent, TraceKind, find};
+use crate::sim::traffic::visit_of;
 use crate::text::log;
 use crate::time::SimDuration;
 use std::collections::BTreeSet;
@@ -42,6 +43,12 @@ impl Wording<'_> {
             },
             Change::Drop(flight) => {
                 format!("The {} is lost", self.flights(std::slice::from_ref(flight)).0)
+            }
+            Change::Quorum(op, count) if visit_of(*op).is_some() => {
+                format!("{} = {count} from just before {}", self.letter(*op), self.request(*op))
+            }
+            Change::AskLeader(op, _) if visit_of(*op).is_some() => {
+                "Shoppers read from the leader".to_owned()
             }
             Change::Quorum(op, count) => {
                 format!("{} = {count} for {}", self.letter(*op), self.request(*op))
@@ -125,7 +132,17 @@ impl Wording<'_> {
         let restored =
             if let Question::Merge(op) = question { self.restored(op) } else { Vec::new() };
         let has_clocks = trial.change == Change::Rule(Rule::VectorClocks);
+        let is_shoppers = matches!(question, Question::Reply(op) if visit_of(op).is_some());
         match (answer, inquiry.answer()) {
+            // The other items in a shopper's cart differ by chance.
+            (Answer::Values(_), before) if is_shoppers => {
+                let is = match before {
+                    _ if trial.is_stale => "stale",
+                    Answer::Values(_) => "up to date",
+                    _ => "succeeds",
+                };
+                format!("{}{is}", if trial.differs { "" } else { "still " })
+            }
             (Answer::Values(_), _) if !restored.is_empty() => {
                 let does = if trial.differs { "would stay removed" } else { "still comes back" };
                 format!("“{}” {does}", restored.join(", "))

@@ -52,7 +52,7 @@ impl App {
         html! {
             <main key="figure" class="page figure" data-testid="figure" data-now={scene.now.as_us().to_string()}>
                 <Headline {text} {tone} />
-                { super::view::with_strip(stage, scene, false) }
+                { super::view::with_strip(stage, scene, false, None) }
                 <div class="figure-bar">
                     <p class="figure-system" data-testid="figure-system">
                         { page::system_badge(system.preset, system.quorum, 0) }

@@ -4,7 +4,7 @@ use super::App;
 use crate::app::examples::LECTURE;
 use crate::app::{
     BranchMsg, ClientMsg, ClusterMsg, FileMsg, FirstMinuteMsg, LessonMsg, Msg, Panel, TimeMsg,
-    ViewMsg, WhyMsg, WindowMove,
+    ViewMsg, VisitMsg, WhyMsg, WindowMove,
 };
 use crate::scene::NodeState;
 use crate::text::page::help::ShortcutAction;
@@ -158,6 +158,10 @@ impl App {
         } else if scene.node.is_some() {
             self.open_menu(None, context);
             self.apply(ViewMsg::SelectNode(None), context);
+        } else if self.model.watched_visit().is_some()
+            && matches!(self.model.panel(), Panel::Home | Panel::Cards)
+        {
+            self.apply(VisitMsg::Leave, context);
         } else {
             self.open_panel(Panel::Home, context);
         }

@@ -1,7 +1,7 @@
 //! Selects the current page and renders the shared layout.
 
 use super::App;
-use crate::app::{ClusterMsg, FileMsg, Tab};
+use crate::app::{ClusterMsg, FileMsg, Tab, WatchedVisit};
 use crate::scene::{LessonList, LessonScene, Scene};
 use crate::text::page::{labels, link_code};
 use crate::ui::components::icons::{Icon, icon};
@@ -100,7 +100,7 @@ impl App {
                     on_menu={&self.callbacks.on_menu} on_show={&self.callbacks.on_show} />
             },
         };
-        with_strip(view, scene, lesson.is_none())
+        with_strip(view, scene, lesson.is_none(), self.model.watched_visit())
     }
 
     /// Renders the button that heals all partitions.
@@ -164,10 +164,15 @@ impl App {
 }
 
 /// Puts the traffic's strip under a view, if the run has one.
-pub(super) fn with_strip(view: Html, scene: &Scene, offers_visits: bool) -> Html {
+pub(super) fn with_strip(
+    view: Html,
+    scene: &Scene,
+    offers_visits: bool,
+    visit: Option<WatchedVisit>,
+) -> Html {
     match scene.strip.clone() {
         Some(strip) => {
-            html! { <div class="with-strip">{ view }<TrafficStrip {strip} {offers_visits} /></div> }
+            html! { <div class="with-strip">{ view }<TrafficStrip {strip} {offers_visits} {visit} /></div> }
         }
         None => view,
     }

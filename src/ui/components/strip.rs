@@ -1,7 +1,8 @@
 //! The strip under the stage. Its bars are for the pointer; the figures and a button say the same for the
 //! keyboard and for screen readers.
 
-use crate::app::VisitMsg;
+use super::visit_bar::VisitBar;
+use crate::app::{VisitMsg, WatchedVisit};
 use crate::scene::{Figures, SecondBar, Strip, StripMark};
 use crate::sim::traffic::Fate;
 use crate::text::page::shop::controls as words;
@@ -19,10 +20,11 @@ pub(crate) struct StripProps {
     pub strip: Rc<Strip>,
     /// Whether the user may go back to a visit.
     pub offers_visits: bool,
+    pub visit: Option<WatchedVisit>,
 }
 
 #[component]
-pub(crate) fn TrafficStrip(StripProps { strip, offers_visits }: &StripProps) -> Html {
+pub(crate) fn TrafficStrip(StripProps { strip, offers_visits, visit }: &StripProps) -> Html {
     let bar = |bar: &Rc<SecondBar>| {
         html! {
             <Bar key={bar.second} bar={bar.clone()} is_watched={strip.watched == Some(bar.second)} is_link={*offers_visits} />
@@ -35,7 +37,11 @@ pub(crate) fn TrafficStrip(StripProps { strip, offers_visits }: &StripProps) -> 
                 <div class="strip-bars">{ for strip.bars.iter().map(bar) }</div>
                 <Frame first={strip.first} slots={strip.slots} marks={strip.marks.clone()} slowest={strip.slowest.clone()} />
             </div>
-            <Footer figures={strip.figures.clone()} worst={strip.worst.filter(|_| *offers_visits)} />
+            if let Some(visit) = visit.clone() {
+                <VisitBar {visit} />
+            } else {
+                <Footer figures={strip.figures.clone()} worst={strip.worst.filter(|_| *offers_visits)} />
+            }
         </section>
     }
 }

@@ -76,7 +76,7 @@ impl<'a> Bands<'a> {
                 (missed.or_else(before).or_else(|| writes().next()), Some(read))
             }
             Some(write) if write.is_write() => {
-                let after = reads().find(|read| read.op > write.op);
+                let after = reads().find(|read| read.invoked_event > write.invoked_event);
                 (Some(write), after.or_else(|| reads().next_back()))
             }
             _ => (writes().next_back(), reads().next_back()),

@@ -8,6 +8,7 @@ use super::place::{NOTE_LINE, Places};
 use super::verdict::{Verdict, holders, hue_of_failure, request, values};
 use crate::dynamo::ids::{Endpoint, NodeId};
 use crate::dynamo::quorum::plan::Replica;
+use crate::projection::route;
 use crate::projection::typeset::Font;
 use crate::scene::{Anchor, Area, CardForm, Drawing, Hue, Mark, Point, Role, Shape, Withheld};
 use crate::sim::world::Health;
@@ -116,7 +117,7 @@ impl Painter<'_> {
     /// Connects a band to its client, if the client's card is right next to the bar.
     fn client_arrow(&self, side: Side, band: &Band<'_>) -> Option<[Mark; 2]> {
         let (layout, bar) = (&self.places.layout, self.bar(side));
-        let card = layout.clients.get(usize::from(band.record.client.0))?;
+        let card = route::area(layout, Endpoint::Client(band.record.client));
         let (from, to) = match side {
             Side::Write => (card.bottom(), bar.top),
             Side::Read => (bar.bottom(), card.top),

@@ -1,0 +1,122 @@
+//! What is different about a run with traffic.
+//!
+//! A shopper's request has no command that a fork could edit, so the fork changes the cluster just before it.
+//! Any change also shifts the other shoppers' random draws. A fork can then end differently by luck, so it
+//! only tries changes that address what the trace shows.
+
+use super::candidates::{Candidates, Relevance};
+use super::evidence::Evidence;
+use super::{Answer, Change, Fact, Obstacle, Question, Rule};
+use crate::check::staleness::missed_by;
+use crate::dynamo::ids::OpId;
+use crate::dynamo::message::Outcome;
+use crate::dynamo::policy::{Policy, Topology};
+use crate::dynamo::quorum::level::Level;
+use crate::sim::command::Command;
+use crate::sim::ledger::{Ledger, OpRecord};
+use crate::sim::traffic::{Phase, visit_of};
+use crate::time::SimTime;
+
+impl Change {
+    /// Returns false if the change would have to edit a shopper's request.
+    pub(super) fn is_possible(&self, policy: &Policy) -> bool {
+        match *self {
+            Self::Via(op, _) | Self::Blind(op, _) | Self::ReadFirst { write: op, .. } => {
+                visit_of(op).is_none()
+            }
+            // A follower would refuse the read instead of forwarding it.
+            Self::AskLeader(op, _) => {
+                visit_of(op).is_none() || policy.topology != Topology::SingleLeader
+            }
+            _ => true,
+        }
+    }
+}
+
+impl Evidence {
+    /// Returns the visit that the question is about, if any.
+    pub fn visit(&self) -> Option<u32> {
+        Some(visit_of(self.question.op()?)?.0)
+    }
+
+    /// Returns when a fork makes its change, if that is just before a shopper's request.
+    pub fn prelude_time(&self, change: &Change) -> Option<SimTime> {
+        let op = match *change {
+            Change::Quorum(op, _) | Change::AskLeader(op, _) | Change::Promote(op, _) => op,
+            Change::Rule(_) => Phase::Read.op(self.visit()?),
+            _ => return None,
+        };
+        let request = visit_of(op).and(self.ledger.get(op))?;
+        Some(SimTime(request.invoked_at.as_us().saturating_sub(1)))
+    }
+
+    /// Returns the command that makes the change at [`Self::prelude_time`].
+    pub fn prelude(&self, change: &Change, policy: &Policy) -> Command {
+        let mut policy = policy.clone();
+        match *change {
+            Change::Promote(_, node) => return Command::Promote(node, true),
+            Change::Rule(rule) => policy = rule.applied_to(&policy),
+            Change::Quorum(op, count) if self.ledger.get(op).is_some_and(OpRecord::is_write) => {
+                policy.quorum.w = Level::Count(count);
+            }
+            Change::Quorum(_, count) => policy.quorum.r = Level::Count(count),
+            _ => policy.quorum.r = Level::Leader,
+        }
+        Command::Set(Box::new(policy))
+    }
+
+    /// Returns whether a shopper's request ended better or worse in a fork. Other items in the cart don't
+    /// count, and neither does a request that the visit never got to.
+    pub fn differs_for_shopper(&self, answer: &Answer, fork: &Ledger) -> Option<bool> {
+        let op = self.visit().and(self.question.op())?;
+        match (self.question, answer) {
+            (_, Answer::Absent) => Some(false),
+            (Question::Reply(_), _) => Some(ending(&self.ledger, op) != ending(fork, op)),
+            _ => None,
+        }
+    }
+}
+
+/// Returns whether a request succeeded, and whether it was stale.
+fn ending(ledger: &Ledger, op: OpId) -> (bool, bool) {
+    let is_ok = ledger.get(op).is_some_and(|it| it.outcome == Some(Outcome::Ok));
+    (is_ok, missed_by(ledger, op, None).is_some())
+}
+
+impl Candidates<'_> {
+    /// Returns true if other shoppers' draws could change the answer in a fork.
+    pub fn depends_on_luck(&self) -> bool {
+        self.run.visit().is_some()
+            || self.run.world.shop().is_some() && self.has_obstacle(is_chance)
+    }
+
+    fn has_obstacle(&self, fits: fn(Obstacle) -> bool) -> bool {
+        self.has(|fact| matches!(*fact, Fact::Unreached { obstacle, .. } if fits(obstacle)))
+    }
+
+    /// Drops the facts that only a fork could confirm. Stand-ins do help against a fault.
+    pub fn remove_guesses(&mut self) {
+        let has_fault = self.has_obstacle(|obstacle| !is_chance(obstacle));
+        self.list.retain(|it| {
+            it.relevance == Relevance::Shown
+                || has_fault && it.step.fact == Fact::Without(Rule::Sloppy)
+        });
+    }
+
+    /// Returns the least R or W above `needed` with which a shopper's put and reload must overlap. With
+    /// stand-ins, none makes sure of that.
+    pub fn overlapping(&self, request: &OpRecord, needed: u8) -> Option<Change> {
+        let quorum = self.policy.quorum;
+        let other = if request.is_write() { quorum.r } else { quorum.w }.of(quorum.n);
+        let count = (quorum.n + 1).saturating_sub(other);
+        let mut answers =
+            request.told_by.iter().chain(self.missed.iter().flat_map(|it| &it.told_by));
+        let must_overlap = (needed.saturating_add(1)..=quorum.n).contains(&count)
+            && !answers.any(|it| it.is_stand_in());
+        must_overlap.then_some(Change::Quorum(request.op, count))
+    }
+}
+
+fn is_chance(obstacle: Obstacle) -> bool {
+    matches!(obstacle, Obstacle::Late | Obstacle::Lost)
+}
