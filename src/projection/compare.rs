@@ -7,7 +7,7 @@ use crate::scene::{Measure, SettingCell, SettingsTable};
 use crate::text::page::compare::{self as words, Staleness};
 
 /// A cell's tint deepens at each of these shares of bad visits, in thousandths.
-const TINTS: [u32; 3] = [0, 10, 100];
+const TINTS: [u32; 4] = [0, 10, 100, 300];
 
 pub(crate) fn table(sweep: &Sweep) -> SettingsTable {
     let has_losses = sweep.tallies.iter().any(|tally| tally.lost.count > 0);
@@ -38,7 +38,7 @@ fn cell(setting: Setting, tally: Option<&Tally>, has_losses: bool) -> SettingCel
     for &(name, rate) in &rates[..2 + usize::from(has_losses)] {
         let (share, count) = (words::share(rate), words::count(rate));
         let is_severe = rate.count > 0 && name != words::STALE;
-        cell.measures.push(Measure { name, share, count, is_severe });
+        cell.measures.push(Measure { name, share, count, is_zero: rate.count == 0, is_severe });
         let tints = TINTS.iter().filter(|least| rate.count > 0 && rate.thousandths() >= **least);
         cell.badness = cell.badness.max(tints.count() as u8);
     }
@@ -70,6 +70,7 @@ fn notes(sweep: &Sweep) -> Vec<String> {
     let is_masterless = policy.topology == Topology::Masterless;
     let is_extended = plan.own_visits < plan.visits();
     let remarks = [
+        (sweep.tallies.iter().any(|it| it.lost.count > 0), words::LOSSES),
         (is_extended && plan.has_faults(), words::FAULTS_STAY),
         (sweep.tallies.iter().any(|it| it.failed.of != plan.visits()), words::LIMIT),
         (is_masterless && plan.settings.len() < usize::from(quorum.n).pow(2), words::LARGE_N),

@@ -23,7 +23,7 @@ pub(crate) struct SettingCell {
     pub measures: Vec<Measure>,
     /// The median latencies of a put and a get, in milliseconds.
     pub medians: [String; 2],
-    /// From 0, where nothing went wrong, to 3.
+    /// From 0, where nothing went wrong, to 4.
     pub badness: u8,
     /// Everything about the setting, in words.
     pub description: String,
@@ -33,10 +33,11 @@ pub(crate) struct SettingCell {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Measure {
     pub name: &'static str,
-    /// Such as "3.2 %" or "none".
+    /// Such as "3.2%" or "none".
     pub share: String,
     /// Such as "32 in 1,000" or, after "none", "in 1,000".
     pub count: String,
+    pub is_zero: bool,
     /// Whether this is worse than a stale read.
     pub is_severe: bool,
 }

@@ -57,6 +57,8 @@ pub(crate) const SINGLE_LEADER: &str =
     "A read asks any one server, or the leader. W above 1 means semi-synchronous replication.";
 pub(crate) const N_CHANGED: &str =
     "N changed during the run. R and W were capped at the N of the moment.";
+pub(crate) const LOSSES: &str =
+    "Lost: a saved item vanished, as when two shoppers overwrite each other.";
 pub(crate) const PRIMARIES_STAY: &str = "PR, PW and DW stay as they are in the run.";
 pub(crate) const SINGLE_MESSAGES: &str =
     "A replay skips actions on single messages once it differs from the run.";
@@ -64,7 +66,7 @@ pub(crate) const SINGLE_MESSAGES: &str =
 pub(crate) const fn intro(has_faults: bool) -> &'static str {
     match has_faults {
         true => "The same shoppers and faults, with each R and W.",
-        false => "The same shoppers, with each R and W. All nodes are up.",
+        false => "The same shoppers with each R and W, and no faults.",
     }
 }
 
@@ -81,10 +83,10 @@ pub(crate) fn share(rate: Rate) -> String {
     match rate.thousandths() {
         _ if rate.of == 0 => NO_NUMBER.to_owned(),
         _ if rate.count == 0 => "none".to_owned(),
-        0 => "<0.1 %".to_owned(),
-        995.. if rate.count < rate.of => ">99 %".to_owned(),
-        small @ ..100 => super::share(small),
-        _ => format!("{} %", (rate.count * 100 + rate.of / 2) / rate.of),
+        0 => "<0.1%".to_owned(),
+        995.. if rate.count < rate.of => ">99%".to_owned(),
+        small @ ..100 => format!("{}.{}%", small / 10, small % 10),
+        _ => format!("{}%", (rate.count * 100 + rate.of / 2) / rate.of),
     }
 }
 
@@ -186,7 +188,7 @@ pub(crate) fn traffic(traffic: Traffic, has_changed: bool) -> String {
     let carts = match (traffic.keys, traffic.hot_percent) {
         (1, _) => "one cart".to_owned(),
         (_, 0) => format!("{keys} carts"),
-        (_, hot) => format!("{keys} carts ({hot} % to one)"),
+        (_, hot) => format!("{keys} carts ({hot}% to one)"),
     };
     let reload = match traffic.pause {
         SimDuration::ZERO => "at once".to_owned(),
@@ -216,11 +218,11 @@ mod tests {
     fn rounding_never_hides_a_visit() {
         let cases = [
             (0, "none"),
-            (1, "<0.1 %"),
-            (160, "3.2 %"),
-            (1_667, "33 %"),
-            (4_999, ">99 %"),
-            (5_000, "100 %"),
+            (1, "<0.1%"),
+            (160, "3.2%"),
+            (1_667, "33%"),
+            (4_999, ">99%"),
+            (5_000, "100%"),
         ];
         for (count, expected) in cases {
             assert_eq!(share(Rate { count, of: 5_000 }), expected);

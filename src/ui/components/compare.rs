@@ -11,7 +11,7 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 const TITLE_ID: &str = "compare-title";
-/// A table with more columns leaves out the counts and units.
+/// A table with more columns leaves out the units, and measures that are zero.
 const ROOMY_COLUMNS: usize = 3;
 
 /// Opens the card and starts the replays.
@@ -79,7 +79,7 @@ fn Results(ResultsProps { table, current }: &ResultsProps) -> Html {
         let buttons = cells.iter().zip(row * columns..);
         html! {
             <tr>
-                <th scope="row">{ format!("R = {}", cells[0].r) }</th>
+                <th scope="row" class={classes!((cells[0].r.len() > 2).then_some("is-word"))}>{ format!("R = {}", cells[0].r) }</th>
                 { for buttons.map(|(it, index)| cell(it, index, *current == Some(index), &link)) }
             </tr>
         }
@@ -104,10 +104,10 @@ fn Results(ResultsProps { table, current }: &ResultsProps) -> Html {
 
 fn cell(cell: &SettingCell, index: usize, is_current: bool, link: &AppLink) -> Html {
     let latency = |(request, ms): (&'static str, &String)| {
-        html! { <span>{ request }{ " " }<b>{ ms.clone() }</b><span class="compare-unit">{ labels::MS }</span></span> }
+        html! { <span class="compare-latency">{ request }{ " " }<b>{ ms.clone() }</b><span class="compare-unit">{ labels::MS }</span></span> }
     };
     let other = |it: &Measure| {
-        html! { <span class={classes!(it.is_severe.then_some("is-severe"))}><b>{ it.share.clone() }</b>{ " " }{ it.name }</span> }
+        html! { <span class={classes!(it.is_severe.then_some("is-severe"), it.is_zero.then_some("is-zero"))}><b>{ it.share.clone() }</b>{ " " }{ it.name }</span> }
     };
     let content = match cell.measures.split_first() {
         None => html! { labels::PENDING },
