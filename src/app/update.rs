@@ -33,20 +33,7 @@ fn take(model: &mut Model, msg: Msg) -> Vec<Request> {
         model.move_shared_clock(*msg);
         return Vec::new();
     }
-    let moves_on = matches!(
-        msg,
-        Msg::View(ViewMsg::OpenPanel(_))
-            | Msg::Time(TimeMsg::Cue)
-            | Msg::Lesson(
-                LessonMsg::Onward | LessonMsg::Back | LessonMsg::Again | LessonMsg::ShowTab(_)
-            )
-    );
-    model.why.take_if(|_| moves_on);
-    if moves_on && !matches!(msg, Msg::View(_)) {
-        model.return_from_visit();
-    }
-    model.other_system.take_if(|_| moves_on);
-    model.waiting_put.take_if(|_| outdates_choice(&msg));
+    close_outdated(model, &msg);
     // Fast path: frames are frequent and usually change nothing while paused.
     if let Msg::Time(TimeMsg::Frame(passed_us)) = msg {
         let before = model.time;
@@ -70,29 +57,7 @@ fn take(model: &mut Model, msg: Msg) -> Vec<Request> {
     let ends_preview = (acts && !matches!(msg, Msg::Cluster(ClusterMsg::Fill(_))))
         || matches!(msg, Msg::Time(msg) if msg != TimeMsg::Tick)
         || matches!(msg, Msg::Branch(_) | Msg::View(ViewMsg::ShowView(_)));
-    let mut requests = Vec::new();
-    match msg {
-        Msg::Time(msg) if model.move_in_visit(msg) => {}
-        Msg::Time(msg) => move_playhead(model, msg),
-        Msg::Client(client, msg) => remember_if(model, |model| act_as_client(model, client, msg)),
-        Msg::Cluster(msg) => remember_if(model, |model| change_cluster(model, msg)),
-        Msg::Message(id, msg) => remember_if(model, |model| model.change_message(id, &msg)),
-        Msg::Branch(msg) => remember_if(model, |model| change_branches(model, &msg)),
-        Msg::View(msg) => look(model, msg),
-        Msg::Compare(msg) => remember_if(model, |model| model.update_compare(msg)),
-        Msg::Why(msg) => model.update_why(msg),
-        Msg::Visit(msg) => model.update_visit(msg),
-        Msg::Replay(msg) => remember_if(model, |model| model.update_replay(msg)),
-        Msg::Shop(msg) => remember_if(model, |model| model.run_shop(msg)),
-        Msg::FirstMinute(msg) => model.update_first_minute(msg),
-        Msg::File(msg) => requests = open_or_save(model, msg),
-        Msg::Lesson(msg) => {
-            if matches!(msg, LessonMsg::ShowTab(_)) {
-                model.leave_first_minute();
-            }
-            model.learn(msg);
-        }
-    }
+    let mut requests = dispatch(model, msg);
     if ends_preview {
         model.end_preview();
     }
@@ -111,6 +76,50 @@ fn take(model: &mut Model, msg: Msg) -> Vec<Request> {
     model.changed();
     requests.extend(model.take_requests());
     requests
+}
+
+/// Closes the explanations and questions that the message leaves behind.
+fn close_outdated(model: &mut Model, msg: &Msg) {
+    let moves_on = matches!(
+        msg,
+        Msg::View(ViewMsg::OpenPanel(_))
+            | Msg::Time(TimeMsg::Cue)
+            | Msg::Lesson(
+                LessonMsg::Onward | LessonMsg::Back | LessonMsg::Again | LessonMsg::ShowTab(_)
+            )
+    );
+    model.why.take_if(|_| moves_on);
+    if moves_on && !matches!(msg, Msg::View(_)) {
+        model.return_from_visit();
+    }
+    model.other_system.take_if(|_| moves_on);
+    model.waiting_put.take_if(|_| outdates_choice(msg));
+}
+
+fn dispatch(model: &mut Model, msg: Msg) -> Vec<Request> {
+    match msg {
+        Msg::Time(msg) if model.move_in_visit(msg) => {}
+        Msg::Time(msg) => move_playhead(model, msg),
+        Msg::Client(client, msg) => remember_if(model, |model| act_as_client(model, client, msg)),
+        Msg::Cluster(msg) => remember_if(model, |model| change_cluster(model, msg)),
+        Msg::Message(id, msg) => remember_if(model, |model| model.change_message(id, &msg)),
+        Msg::Branch(msg) => remember_if(model, |model| change_branches(model, &msg)),
+        Msg::View(msg) => look(model, msg),
+        Msg::Compare(msg) => remember_if(model, |model| model.update_compare(msg)),
+        Msg::Why(msg) => model.update_why(msg),
+        Msg::Visit(msg) => model.update_visit(msg),
+        Msg::Replay(msg) => remember_if(model, |model| model.update_replay(msg)),
+        Msg::Shop(msg) => remember_if(model, |model| model.run_shop(msg)),
+        Msg::FirstMinute(msg) => model.update_first_minute(msg),
+        Msg::File(msg) => return open_or_save(model, msg),
+        Msg::Lesson(msg) => {
+            if matches!(msg, LessonMsg::ShowTab(_)) {
+                model.leave_first_minute();
+            }
+            model.learn(msg);
+        }
+    }
+    Vec::new()
 }
 
 /// Returns true if the message can change what a waiting put would write or replace.

@@ -25,8 +25,8 @@ use super::{
 use crate::check::durability::lost_writes;
 use crate::dynamo::ids::OpId;
 use crate::scene::{
-    ClientForm, FlightGlyph, Headline, LogLine, Point, RequestPanel, Scene, Size, Stage,
-    StageNeeds, StageView, Timeline,
+    ClientForm, ClientGlyph, FlightGlyph, Headline, LogLine, NodeGlyph, Point, RequestPanel, Scene,
+    Size, Stage, StageNeeds, StageView, Timeline,
 };
 use crate::sim::history::{BranchId, Cursor, History};
 use crate::sim::ledger::Ledger;
@@ -202,7 +202,7 @@ impl SceneCache {
             .with_clocks(selection.view == StageView::Versions)
             .hiding_clocks(selection.key_alias.is_some());
         let lost_ops = lost_writes(&index.ledger, world, world.now(), key);
-        let (live, lost, selected) = (&versions, &lost_ops[..], selection.node);
+        let (live, lost) = (&versions, &lost_ops[..]);
         let moment = Moment { index: &index, history, selection, key, live, lost };
         let arranged = views::draw(moment, &layout, &mut self.ring);
         let (layout, groups) = (&*arranged.layout, Groups::of(world));
@@ -212,36 +212,7 @@ impl SceneCache {
             Preparing { index: &index, names, layout, obstacles, live }.all(history, selection);
         let flight_paths =
             prepared.iter().filter(|one| !one.is_still()).map(Prepared::flight_path).collect();
-        let coordinators =
-            RequestView::all_coordinators(&index, world, trace, request_view.as_ref());
-
-        let shows_load = selection.view == StageView::Ring && shop::on_stage(history).is_some();
-        let (is_blank, no_versions) =
-            (selection.withheld.is_some() || shows_load, LiveVersions::default());
-        let live = if is_blank { &no_versions } else { live };
-        let nodes = NodesDrawing {
-            index: &index,
-            world,
-            layout,
-            key,
-            live,
-            now,
-            selected,
-            coordinators,
-            shows_load,
-        };
-        let clients = ClientCards {
-            index: &index,
-            trace,
-            world,
-            layout,
-            now,
-            key: key.id,
-            live,
-            lost,
-            request: selection.request.map(OpId),
-        };
-        let shows_all_keys = selection.view == StageView::Keys && has_ring(world);
+        let (nodes, clients) = cards(moment, (layout, &groups), request_view.as_ref(), now);
         let mut stage = Stage {
             size: layout.size,
             has_controls: layout.client_form == ClientForm::Controls,
@@ -252,8 +223,8 @@ impl SceneCache {
             middle: labels.middle,
             hides_ring_words: false,
             letters: tenths(pill_font(layout).size),
-            nodes: nodes.glyphs(&groups, is_blank || shows_all_keys),
-            clients: nodes::clients(&clients, &groups),
+            nodes,
+            clients,
             flight_paths,
             is_crowded: false,
             flights: Rc::from([]),
@@ -402,6 +373,28 @@ impl StepPicture {
             && self.since <= view.time
             && self.selection.differs_in_window_alone(view.selection)
     }
+}
+
+type Cards = (Rc<[Rc<NodeGlyph>]>, Rc<[Rc<ClientGlyph>]>);
+
+fn cards(
+    Moment { index, history, selection, key, live, lost }: Moment<'_>,
+    (layout, groups): (&Layout, &Groups),
+    request_view: Option<&RequestView<'_>>,
+    now: SimTime,
+) -> Cards {
+    let (world, trace, selected) = (history.world(), history.trace(), selection.node);
+    let coordinators = RequestView::all_coordinators(index, world, trace, request_view);
+    let shows_load = selection.view == StageView::Ring && shop::on_stage(history).is_some();
+    let shows_all_keys = selection.view == StageView::Keys && has_ring(world);
+    let (is_blank, no_versions) =
+        (selection.withheld.is_some() || shows_load, LiveVersions::default());
+    let live = if is_blank { &no_versions } else { live };
+    let nodes =
+        NodesDrawing { index, world, layout, key, live, now, selected, coordinators, shows_load };
+    let (key, request) = (key.id, selection.request.map(OpId));
+    let clients = ClientCards { index, trace, world, layout, now, key, live, lost, request };
+    (nodes.glyphs(groups, is_blank || shows_all_keys), nodes::clients(&clients, groups))
 }
 
 fn request(index: &TraceIndex, world: &World, request_view: &RequestView<'_>) -> Rc<RequestPanel> {

@@ -193,7 +193,13 @@ impl Pen<'_> {
 
     fn status(&mut self, content: &CardContent<'_>, font: Font, at: Point, right: i32) {
         let Some(status) = content.status else { return self.key_count(content, at, right) };
-        let text = font.fitted(&page::status_of(content.name, status), right - at.x);
+        let texts = match status {
+            NodeStatus::KeepsFor(nodes) if content.load.is_some() => {
+                page::shop::keeps_for(nodes).into()
+            }
+            _ => page::status_of(content.name, status),
+        };
+        let text = font.fitted(&texts, right - at.x);
         self.text(font, &text, at, Anchor::Start, status_role(status));
     }
 

@@ -124,7 +124,11 @@ impl Pen<'_> {
     }
 
     fn row(&mut self, line: Line, name: &str, content: &CardText) {
-        let rest = self.client_name(line, 12.5, name, line.width * 40 / 100);
+        // A long name may take the room that the shortest wording of the result leaves.
+        let shortest = content.result.last().map_or(0, |text| self.font(12.0, 650).width(text));
+        let room = (line.width - shortest - self.units(8.0))
+            .clamp(line.width * 40 / 100, line.width * 60 / 100);
+        let rest = self.client_name(line, 12.5, name, room);
         self.result(rest, 12.0, content);
     }
 

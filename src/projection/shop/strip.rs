@@ -13,7 +13,7 @@ use crate::time::{SimDuration, SimTime};
 use std::ops::Range;
 use std::rc::Rc;
 
-/// A stage this wide, in tenths of a CSS pixel, shows a whole minute. Others show half.
+/// A stage this wide, in tenths of a CSS pixel, can show a whole minute. Others show half.
 const WIDE: i32 = 6_000;
 /// The figures count at most this many seconds, so they follow slow changes too.
 const COUNTED_SECONDS: u64 = 30;
@@ -67,7 +67,7 @@ impl StripCache {
         let commands = if is_watching { history.commands().len() } else { history.done().len() };
         let (shop, changes) = (world.shop(), changes(history, commands));
         let all = shop.map_or(&[][..], Shop::seconds);
-        let slots = if selection.stage.width >= WIDE { 60 } else { 30 };
+        let slots = slots(history, selection);
         let last = all.last().map_or(Second::number_at(world.now()), |last| last.number);
         let (start, now) = (all.first().map_or(last, |first| first.number), history.world().now());
         let watched = is_watching.then(|| Second::number_at(now));
@@ -149,6 +149,17 @@ impl StripCache {
             )
         });
         (bars.collect(), scale)
+    }
+}
+
+/// Returns how many seconds to show. A short run gets wide bars, so that a scene or a lesson fills the strip.
+fn slots(history: &History, selection: &Selection) -> u64 {
+    let all = history.edge_world().shop().map_or(&[][..], Shop::seconds);
+    let span = all.first().zip(all.last()).map_or(0, |(first, last)| last.number - first.number);
+    match span {
+        ..20 => 20,
+        _ if selection.stage.width >= WIDE => 60,
+        _ => 30,
     }
 }
 

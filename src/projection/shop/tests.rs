@@ -64,7 +64,7 @@ fn the_figures_count_the_whole_seconds_since_the_last_change() {
     let counts = strip.figures.as_ref().expect("figures").counts.each_ref().map(|it| it.count);
     let (third, fourth) = (&seconds[2].totals, &seconds[3].totals);
     assert_eq!(counts, [third.saved + fourth.saved, third.not_saved + fourth.not_saved, 0, 0]);
-    assert_eq!(strip.marks.iter().map(|mark| mark.place).collect::<Vec<_>>(), [25, 8]);
+    assert_eq!(strip.marks.iter().map(|mark| mark.place).collect::<Vec<_>>(), [75, 25]);
     assert_eq!(strip.worst, Some((4, Fate::NotSaved)));
     assert_eq!(scene.headline.expect("a headline").tone, CardTone::Warning);
 }

@@ -61,14 +61,7 @@ pub(super) fn action(names: &Names, command: &Command) -> Action {
         Command::Network(network) => Action::Network(Box::new(super::network::network(network))),
         Command::Suspect(node, peer) => Action::Suspect(write.belief(*node, *peer)),
         Command::Trust(node, peer) => Action::Trust(write.belief(*node, *peer)),
-        Command::Skew(of, us) => {
-            let name = Some(write.endpoint(*of));
-            let (node, client) = match of {
-                Endpoint::Node(_) => (name, None),
-                Endpoint::Client(_) => (None, name),
-            };
-            Action::Skew(Skew { node, client, offset: SignedDuration { us: *us } })
-        }
+        Command::Skew(of, us) => Action::Skew(write.skew(*of, *us)),
         Command::Join(names) => Action::Join(texts(names)),
         Command::Leave(nodes) => Action::Leave(write.nodes(nodes)),
         Command::Replace(node, name) => {
@@ -138,6 +131,15 @@ impl Writer<'_> {
     fn clock(self, clock: &VectorClock) -> Clock {
         let entries = self.0.clock(clock).into_iter();
         entries.map(|(name, counter)| (name.to_string(), counter)).collect()
+    }
+
+    fn skew(&self, of: Endpoint, us: i64) -> Skew {
+        let name = Some(self.endpoint(of));
+        let (node, client) = match of {
+            Endpoint::Node(_) => (name, None),
+            Endpoint::Client(_) => (None, name),
+        };
+        Skew { node, client, offset: SignedDuration { us } }
     }
 
     fn belief(self, node: NodeId, peer: NodeId) -> Belief {

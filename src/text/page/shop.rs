@@ -9,6 +9,7 @@ use crate::sim::traffic::{Fate, Percentiles, Totals};
 use crate::text::log;
 use crate::time::SimDuration;
 use std::ops::Range;
+use std::rc::Rc;
 
 pub(crate) const SHOPPERS: &str = "Shoppers";
 pub(crate) const CLOSED: &str = "closed";
@@ -37,6 +38,16 @@ pub(crate) fn carts(count: usize) -> String {
 
 pub(crate) fn load(percent: u32) -> [String; 3] {
     [format!("{percent}% of the load"), format!("{percent}% load"), format!("{percent}%")]
+}
+
+pub(crate) fn keeps_for(nodes: &[Rc<str>]) -> [String; 4] {
+    let all = log::list(nodes);
+    [
+        format!("keeps copies for {all}"),
+        format!("copies for {all}"),
+        format!("for {all}"),
+        "hints".to_owned(),
+    ]
 }
 
 /// Formats a share. Only none is 0% and only all is 100%.

@@ -236,6 +236,7 @@ impl App {
         Some(html! {
             <ShopCard panel={self.model.shop_panel()}>
                 <CompareButton />
+                <ReplayOn presets={self.model.other_systems()} in_shop=true />
                 <WatchButton {worst} />
             </ShopCard>
         })

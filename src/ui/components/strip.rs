@@ -131,8 +131,8 @@ fn Frame(props: &FrameProps) -> Html {
             </div>
         }
     };
-    let seconds =
-        (props.first..props.first + props.slots - SCALE_SLOTS).filter(|it| it.is_multiple_of(TICK));
+    let seconds = (props.first..props.first + props.slots - SCALE_SLOTS.min(props.slots * 2 / 5))
+        .filter(|it| it.is_multiple_of(TICK));
     let tick = |second: u64| {
         html! { <span class="strip-tick" ~style={format!("--second:{second}")}>{ words::tick(second) }</span> }
     };
