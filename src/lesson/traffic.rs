@@ -3,8 +3,8 @@
 use super::answer::Answer;
 use super::estimate::Estimate;
 use super::keys::{share_literal, times_literal};
+use crate::scenario::Observed;
 use crate::scenario::format::TrafficWord;
-use crate::scenario::{Observed, write_us};
 use crate::sim::traffic::{Percentiles, Totals};
 use serde_json::Value;
 
@@ -86,7 +86,7 @@ impl TrafficFact {
     pub(super) fn said(self, run: Observed<'_>, back: usize) -> String {
         let totals = run.visits_of_opening(back);
         let typical = |latency: Option<Percentiles>| match latency {
-            Some(it) => write_us((it.typical.as_us() + 500) / 1_000 * 1_000),
+            Some(it) => format!("{} ms", (it.typical.as_us() + 500) / 1_000),
             None => "...".to_owned(),
         };
         let count = match self {

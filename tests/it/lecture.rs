@@ -60,7 +60,7 @@ fn each_cue_ends_on_its_point_whether_it_is_played_stepped_or_skipped() {
                 assert_eq!(faults(&scene.stage), [""; 0]);
             }
             assert!(model.lecture().expect("a scene").is_over);
-            (model.position().now, model.drafts().to_vec())
+            (model.position().now, model.saved_run(), model.drafts().to_vec())
         });
         assert!(ends.iter().all(|end| *end == ends[0]), "scene {number}: {ends:?}");
     }

@@ -7,6 +7,7 @@ use crate::app_lessons::{card, open};
 use crate::pinned;
 use crate::scenarios::{files_of, read};
 use quorumscope::app::{LessonMsg, Model, TimeMsg, ViewMsg, update};
+use quorumscope::scenario;
 use quorumscope::scene::{
     ArcPart, Area, FlightRole, Hue, Label, Mark, NodeColor, NodeState, Onward, Point, Scene, Size,
     Stage, StageView, VersionsPanel, point_attr, px,
@@ -30,7 +31,8 @@ struct Recipe {
     step: u32,
     /// The size of the stage that the parts are taken from, in pixels.
     stage: Option<[i32; 2]>,
-    /// The center and width of each part (a node, a client, `ring`, `keys` or `versions`) on a 400 by 220 canvas.
+    /// The center and width of each part (a node, a client, `ring`, `keys`, `versions` or `visits`) on a
+    /// 400 by 220 canvas.
     parts: BTreeMap<String, [i32; 3]>,
 }
 
@@ -93,6 +95,24 @@ fn arrow(from: Area, to: Area, parts: &BTreeMap<&String, Area>) -> Option<String
              <path transform='translate({end}) rotate({angle:.0})' d='{ARROWHEAD}'/></g>\n"
         )
     })
+}
+
+/// Draws a bar for each second of traffic, with its stale visits on top.
+fn visits(model: &Model) -> (Area, String) {
+    let played = scenario::play(&scenario::parse(&model.saved_run()).expect("a run"));
+    let report = serde_json::json!(scenario::report(&played));
+    let seconds = report["traffic"]["seconds"].as_array().expect("traffic");
+    let mut out = String::new();
+    for (second, x) in seconds.iter().zip((0..).step_by(25)) {
+        let count = |name: &str| second[name].as_u64().expect("a count");
+        let Some(stale) = (160 * count("stale")).checked_div(count("visits")) else { continue };
+        out += &format!(
+            "<path d='M{x} 0h21v{stale}h-21z' fill='var(--warn-line)'/>\
+             <path d='M{x} {stale}h21V160h-21z' fill='var(--good)' opacity='0.42'/>\n"
+        );
+    }
+    let width = 250 * i32::try_from(seconds.len()).expect("a few seconds");
+    (Area { left: 0, top: 0, width, height: 1_600 }, out)
 }
 
 impl Recipes {
@@ -253,7 +273,8 @@ impl Recipes {
         let mut placed: BTreeMap<&String, Area> = BTreeMap::new();
         for (name, place) in &recipe.parts {
             let [x, y, width] = place.map(|pixels| pixels * 10);
-            let (own, drawing) = self.part(name, &model.scene());
+            let (own, drawing) =
+                if name == "visits" { visits(&model) } else { self.part(name, &model.scene()) };
             let area = Area::around(Point { x, y }, width, own.height * width / own.width);
             assert!(
                 placed.values().all(|other| !other.meets(area)),

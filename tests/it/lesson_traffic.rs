@@ -59,9 +59,9 @@ fn answers_and_placeholders_describe_the_latest_opening() {
             5,
             "about 11 times as long",
             "{traffic.put} {traffic.before.put}",
-            "22ms 2ms"
+            "22 ms 2 ms"
         ],
-        ["get_slowdown", 5, "about as long", "{traffic.get} {traffic.visits}", "2ms 10"],
+        ["get_slowdown", 5, "about as long", "{traffic.get} {traffic.visits}", "2 ms 10"],
         ["stale", [5, 10], "none", "{traffic.stale} of {traffic.reloads}", "0 of 10"],
         [
             "not_saved",

@@ -53,6 +53,12 @@ impl Model {
         self.lecture.as_ref().is_some_and(stops)
     }
 
+    /// Returns true if a cue has played all of the scene's run. An open shop would go on by itself.
+    pub(in crate::app) fn is_at_scene_end(&self) -> bool {
+        let until = self.lecture.as_ref().and_then(|lecture| lecture.until);
+        until.is_some_and(|until| self.time >= until) && self.history.is_at_edge()
+    }
+
     fn is_as_written(&self, lecture: &Lecture) -> bool {
         self.history.current().0 == 0 && self.history.commands().len() == lecture.commands
     }

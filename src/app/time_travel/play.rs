@@ -47,7 +47,7 @@ impl Model {
         let real_until =
             self.traffic_pace().map(|pace| self.time + SimDuration::from_us(left * pace));
         for _ in 0..STEPS_MAX {
-            if self.is_over() || self.pauses_for_delivery() {
+            if self.is_over() || self.is_at_scene_end() || self.pauses_for_delivery() {
                 self.playback = Playback::Paused;
                 break;
             }
