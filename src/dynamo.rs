@@ -15,6 +15,7 @@ pub mod merkle;
 pub mod message;
 pub mod node;
 pub mod note;
+pub(crate) mod op_set;
 pub mod policy;
 pub mod precedence;
 pub mod quorum;

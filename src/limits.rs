@@ -33,7 +33,13 @@ pub(crate) const VISITS_MAX: u32 = 200_000;
 pub(crate) const VISITS_PER_SECOND_MAX: u16 = 1_000;
 /// Visits under way at once.
 pub(crate) const SHOPPERS_MAX: u16 = 2_000;
-/// The hints, held messages and messages at paused nodes that may pile up while the shop is open.
+/// The seconds in which a visit may begin: four hours. Each has its own totals.
+pub(crate) const SHOP_SECONDS_MAX: usize = 14_400;
+/// The siblings that a shopper may read. Riak refuses writes beyond the same number (`max_siblings`).
+pub(crate) const CART_SIBLINGS_MAX: usize = 100;
+/// The entries in a clock that a shopper may read.
+pub(crate) const CART_CLOCK_MAX: usize = 250;
+/// The hints, messages and unfinished requests that may pile up while the shop is open.
 pub(crate) const BACKLOG_MAX: usize = 60_000;
 /// The longest a run may last, in simulated microseconds: a thousand years.
 pub const RUN_US_MAX: u64 = 31_557_600_000 * 1_000_000;

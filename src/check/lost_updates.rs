@@ -69,7 +69,7 @@ fn drops(
 ) -> Vec<(&OpRecord, Vec<Dropped<'_>>)> {
     let is_made = |op: &&OpRecord| op.key == key && op.made.is_some_and(|(_, event)| event < until);
     let mut writes: Vec<&OpRecord> = ledger.iter().rev().filter(is_made).take(count).collect();
-    writes.retain(|write| write.resolution != Some(Resolution::Siblings));
+    writes.retain(|write| !write.is_partial && write.resolution != Some(Resolution::Siblings));
     writes.sort_by_key(|write| rank(write));
     let mut acknowledged: Vec<(&Rc<str>, &OpRecord)> = Vec::new();
     let mut found = Vec::new();

@@ -127,11 +127,22 @@ pub fn missed_by(ledger: &Ledger, read: OpId, initial: Option<&Value>) -> Option
     if read.is_write() || read.is_partial {
         return None;
     }
-    let write = missed_own_put(ledger, read).or_else(|| match returned(ledger, read) {
+    let write = missed_own_put(ledger, read)
+        .or_else(|| missed_in_history(ledger, read, answered, initial))?;
+    Some(Missed { write, before: read.invoked_at.since(ledger.get(write)?.completed_at?) })
+}
+
+/// Judges a read that succeeded at trace event `answered` by the ledger alone, without the shop's rule.
+pub(crate) fn missed_in_history(
+    ledger: &Ledger,
+    read: &OpRecord,
+    answered: u32,
+    initial: Option<&Value>,
+) -> Option<OpId> {
+    match returned(ledger, read) {
         Some(returned) => siblings::missed_write(ledger, read, &returned),
         None => missed_in_register(ledger, read, answered, initial),
-    })?;
-    Some(Missed { write, before: read.invoked_at.since(ledger.get(write)?.completed_at?) })
+    }
 }
 
 fn missed_in_register(

@@ -45,6 +45,7 @@ use super::ids::{Endpoint, KeyId, NodeId, OpId};
 use super::membership::{MembershipView, RingVersion};
 use super::message::{Envelope, Message};
 use super::note::Note;
+use super::op_set::OpSet;
 use super::policy::{Policy, Topology, Versioning};
 use super::store::Store;
 use crate::time::SimTime;
@@ -60,6 +61,9 @@ pub struct Cluster {
     pub view: Rc<MembershipView>,
     /// Whether delivery is manual. If so, suspicions change and post-read work runs only on command.
     pub manual: bool,
+    /// Whether nodes retry only a few hints at a time. Traffic turns this on, because each retry
+    /// would otherwise resend everything that a dead node has missed.
+    pub paces_hints: bool,
 }
 
 /// The read-only context of a step.
@@ -97,7 +101,7 @@ pub struct Node {
     /// Requests that this node received from a peer and forwarded again, with the ring version it last used.
     passed_on_under: BTreeMap<OpId, RingVersion>,
     /// The writes that this node has accepted as leader.
-    applied_requests: BTreeSet<OpId>,
+    applied_requests: OpSet,
     /// Per-key leadership state, if each partition has a leader.
     seats: Seats,
     /// Tombstones that a read found on every primary and that are scheduled for removal.
@@ -137,7 +141,7 @@ impl Node {
             semi_sync: SemiSync::default(),
             forwarded: BTreeMap::new(),
             passed_on_under: BTreeMap::new(),
-            applied_requests: BTreeSet::new(),
+            applied_requests: OpSet::default(),
             seats: Seats::default(),
             reaping: BTreeMap::new(),
             anti_entropy: Rc::default(),
@@ -187,6 +191,14 @@ impl Node {
         &self.work
     }
 
+    /// Estimates the bytes of what the node remembers about past requests.
+    pub(crate) fn bytes_of_past_requests(&self) -> usize {
+        // A B-tree's nodes are about half full.
+        let counted = self.counted.len() * size_of::<((KeyId, NodeId), ActorCounter)>();
+        let passed_on = self.passed_on_under.len() * size_of::<(OpId, RingVersion)>();
+        2 * (counted + passed_on) + self.applied_requests.bytes()
+    }
+
     /// Returns the wall clock's offset, in microseconds.
     #[must_use]
     pub fn skew_us(&self) -> i64 {
@@ -212,7 +224,7 @@ impl Node {
         self.work.clear();
         self.forwarded.clear();
         self.passed_on_under.clear();
-        self.applied_requests.clear();
+        self.applied_requests = OpSet::default();
         self.seats.clear();
         self.reaping.clear();
         self.failure_detector = Beliefs::default();

@@ -237,7 +237,7 @@ impl Store {
 
     /// Returns the stand-in copies for one primary.
     pub fn hinted_for(&self, primary: NodeId) -> impl Iterator<Item = (Key, &Rc<Record>)> {
-        let kept = self.hinted.iter().filter(move |((for_whom, _), _)| *for_whom == primary);
+        let kept = self.hinted.range((primary, KeyId(0))..=(primary, KeyId(u32::MAX)));
         kept.map(|((_, id), kept)| (Key { id: *id, position: kept.position }, &kept.record))
     }
 
@@ -284,6 +284,11 @@ impl Store {
     pub fn kept_for(&self) -> impl Iterator<Item = NodeId> + '_ {
         let copies = self.hinted.keys().map(|(primary, _)| *primary);
         copies.chain(self.hints.iter().map(|hint| hint.target))
+    }
+
+    /// Works like [`Self::kept_for`], but lists each target of the coordinator's hints only once.
+    pub(crate) fn hint_targets(&self) -> impl Iterator<Item = NodeId> + '_ {
+        self.hinted.keys().map(|(primary, _)| *primary).chain(self.hints.targets())
     }
 
     /// Returns true if the store holds any stand-in copy or hint.

@@ -7,7 +7,7 @@
 
 use super::cell::{Row, Stamp};
 use super::clock::{Actor, Dot, Relation, VectorClock};
-use super::ids::OpId;
+use super::ids::{KeyId, OpId};
 use super::policy::Versioning;
 use super::term::Term;
 use super::value::Value;
@@ -203,6 +203,12 @@ impl Record {
         self.taken.as_ref()?.last().copied()
     }
 
+    /// Returns the log position, key and ID of this copy's last write, if it comes before `position`.
+    pub(crate) fn logged_before(&self, key: KeyId, position: u64) -> Option<(u64, (KeyId, OpId))> {
+        let write = self.last_taken().filter(|_| self.log_position < position)?;
+        Some((self.log_position, (key, write)))
+    }
+
     /// Counts the applied writes that are missing from `other`. Writes that have aged out of `other`'s list
     /// are assumed to be present. A version written without a leader counts as one write if `other` hasn't
     /// seen it.
@@ -365,6 +371,10 @@ impl Record {
         let holds = |record: &Self, version: &Version| {
             record.siblings.iter().any(|sibling| sibling.same_as(version))
         };
+        // Replicas usually share one copy.
+        if std::ptr::eq(self, other) {
+            return true;
+        }
         self.siblings.len() == other.siblings.len()
             && self.siblings.iter().all(|version| holds(other, version))
             && other.siblings.iter().all(|version| holds(self, version))
@@ -379,7 +389,7 @@ impl Record {
             let all = record.siblings.iter().flat_map(|version| version.writers());
             all.collect::<Vec<OpId>>()
         };
-        self.same_as(other) && writers(self) == writers(other)
+        std::ptr::eq(self, other) || self.same_as(other) && writers(self) == writers(other)
     }
 }
 

@@ -31,7 +31,8 @@ pub struct OpRecord {
     /// The value to write. `None` for a read.
     pub value: Option<Value>,
     /// True for a read that says nothing about the whole value: one of selected cells, or one of a cart that
-    /// a fill stored later.
+    /// a fill stored later. Also true for a named client's request for one of the shop's carts, since the
+    /// ledger lacks the shoppers' writes.
     pub is_partial: bool,
     /// The context that a write sent.
     pub context: VectorClock,
@@ -257,8 +258,8 @@ impl Ledger {
             TraceKind::Invoked(request, node) => {
                 let mut record = begin(request, number, event.at);
                 record.asked.push(*node);
+                record.is_partial |= self.initial.note_request(request.op);
                 self.ops.insert(request.op, record);
-                self.initial.note_request(request.op);
             }
             TraceKind::Answered(_, reply, true) => {
                 self.complete(reply.op, number, event.at, reply.outcome);

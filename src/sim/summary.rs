@@ -68,7 +68,7 @@ impl Summary {
     }
 
     /// Adds what the shop counted instead of recording it. The result can't take further events.
-    pub(super) fn with_traffic(mut self, shop: Option<&Shop>) -> Self {
+    pub(crate) fn with_traffic(mut self, shop: Option<&Shop>) -> Self {
         if let Some(shop) = shop {
             let _ = writeln!(self.fingerprint, "traffic {}", shop.digest());
             shop.sent().for_each(|(kind, count)| *self.sent.entry(kind).or_insert(0) += count);

@@ -6,12 +6,13 @@
 
 mod carts;
 mod shop;
+mod stale;
 mod subject;
 mod totals;
 mod watch;
 
 pub(in crate::sim) use carts::has_item;
-pub(crate) use carts::missed_own_put;
+pub(crate) use stale::missed_own_put;
 pub(crate) use shop::{Closing, Shop, Trip};
 pub(in crate::sim) use shop::{Next, Request};
 pub(in crate::sim) use subject::Subject;

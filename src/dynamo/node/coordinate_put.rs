@@ -120,7 +120,7 @@ impl Node {
             purpose: Purpose::Write,
             version,
             leader_term: self.leadership.since(),
-            after: self.backlog(env, replica.holder).before(request.key.id, record),
+            after: self.write_before(env, replica.holder, request.key.id, record),
         }
     }
 

@@ -112,9 +112,8 @@ impl Node {
         // copy includes its writes. It checks them against the first copy that it missed.
         let first_missed = |(key, record): (Key, &Rc<Record>)| {
             let has_forgotten = asked.is_none() && record.taken_count() == TAKEN_MAX;
-            let mut log = self.store.hints().iter();
             let missed =
-                has_forgotten.then(|| log.find(|hint| hint.target == node && hint.key == key));
+                has_forgotten.then(|| self.store.hints().of(node).find(|hint| hint.key == key));
             Some((key, Rc::clone(&missed??.record)))
         };
         let first_missed = self.store.placed().filter_map(first_missed).collect();

@@ -50,8 +50,10 @@ impl Node {
         let mut primaries: Vec<NodeId> =
             self.store.hinted().map(|(primary, _, _)| primary).collect();
         primaries.dedup();
+        // A paced node tries one copy while rounds get no answer. The rest follow once that's acknowledged.
+        let count = if env.cluster.paces_hints && rounds > 0 { 1 } else { usize::MAX };
         for primary in primaries {
-            self.hand_off_copies(primary, effects);
+            self.hand_off_copies(primary, count, effects);
         }
         self.resend_leader_messages(effects);
         self.replay_all_hints(env, effects);
@@ -64,7 +66,7 @@ impl Node {
 
     /// Sends the hints for one primary, except those already in flight.
     pub(super) fn hand_off_to(&mut self, env: Env<'_>, primary: NodeId, effects: &mut Effects) {
-        self.hand_off_copies(primary, effects);
+        self.hand_off_copies(primary, usize::MAX, effects);
         self.replay_hints(env, primary, effects);
     }
 
@@ -99,10 +101,10 @@ impl Node {
         if !self.knows_the_ring() {
             return Vec::new();
         }
-        let before: Vec<NodeId> = self.store.kept_for().collect();
+        let before: Vec<NodeId> = self.store.hint_targets().collect();
         self.rehome_copies(env, effects);
         self.readdress_hints(env, effects);
-        let mut targets: Vec<NodeId> = self.store.kept_for().collect();
+        let mut targets: Vec<NodeId> = self.store.hint_targets().collect();
         targets.retain(|target| !before.contains(target));
         targets.sort_unstable();
         targets.dedup();
@@ -139,11 +141,12 @@ impl Node {
         self.store.hints_mut().send_again();
     }
 
-    fn hand_off_copies(&mut self, primary: NodeId, effects: &mut Effects) {
+    fn hand_off_copies(&mut self, primary: NodeId, count: usize, effects: &mut Effects) {
         let due: Vec<_> = self
             .store
             .hinted_for(primary)
             .filter(|(key, _)| !self.handing_off.contains(&(primary, key.id)))
+            .take(count)
             .map(|(key, record)| (key, Rc::clone(record)))
             .collect();
         let replica = Replica { holder: self.id, primary };
@@ -158,6 +161,7 @@ impl Node {
     /// duplicate acknowledgement may refer to an older copy.
     pub(super) fn on_handoff_ack(
         &mut self,
+        env: Env<'_>,
         key: Key,
         replica: Replica,
         home: &Record,
@@ -168,7 +172,7 @@ impl Node {
             self.store.remove(key.id, replica);
             effects.note(Note::HintDelivered { key: key.id, replica });
         }
-        self.drop_delivered_hint(key.id, replica.primary, home, effects);
+        self.drop_delivered_hint(env, key.id, replica.primary, home, effects);
         if self.handoff_rounds.is_some() {
             self.handoff_rounds = Some(0);
         }

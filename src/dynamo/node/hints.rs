@@ -4,13 +4,22 @@
 //! because nothing was sent.
 
 use super::{Coordination, Effects, Env, Node};
-use crate::dynamo::ids::{Endpoint, Key, KeyId, NodeId, OpId, by_number};
+use crate::dynamo::ids::{Endpoint, Key, KeyId, NodeId, OpId};
 use crate::dynamo::message::{ClientRequest, Purpose};
 use crate::dynamo::note::{HintFate, Note};
 use crate::dynamo::quorum::plan::Replica;
 use crate::dynamo::store::{Hint, HintLife};
 use crate::dynamo::version::Record;
 use std::rc::Rc;
+
+/// The hints in flight to one target while hints are paced. Cassandra also sends a page of hints and waits
+/// for the answers.
+const PACED_HINTS: usize = 64;
+
+/// Returns how many of a target's oldest hints may be in flight.
+fn hints_at_once(env: Env<'_>) -> usize {
+    if env.cluster.paces_hints { PACED_HINTS } else { usize::MAX }
+}
 
 impl Node {
     /// Stores a hint for a replica that missed a write, if the policy and the hint window allow it. Returns
@@ -99,13 +108,9 @@ impl Node {
             return;
         }
         let replica = Replica { holder: self.id, primary: target };
-        let due = self.store.hints_mut().send(target);
-        if due.is_empty() {
-            return;
-        }
-        let backlog = self.backlog(env, target);
-        for (key, record, life) in due {
-            let after = backlog.before(key.id, &record);
+        for hint in self.store.hints_mut().send_first(hints_at_once(env), target) {
+            let Hint { key, record, life, .. } = hint;
+            let after = self.write_before(env, target, key.id, &record);
             let message =
                 self.replica_put(None, key, replica, record, Purpose::Replay(life), after);
             effects.send(self.id, Endpoint::Node(target), message);
@@ -115,7 +120,7 @@ impl Node {
     /// Sends hints to all trusted targets. A departed node isn't told about recoveries, so it tries every
     /// target.
     pub(super) fn replay_all_hints(&mut self, env: Env<'_>, effects: &mut Effects) {
-        let mut targets = by_number(self.store.hints().iter().map(|hint| hint.target).collect());
+        let mut targets: Vec<NodeId> = self.store.hints().targets().collect();
         targets.retain(|target| self.has_left() || self.failure_detector.trusts(*target, env.now));
         for target in targets {
             self.replay_hints(env, target, effects);
@@ -124,7 +129,7 @@ impl Node {
 
     pub(super) fn drop_expired_hints(&mut self, env: Env<'_>, effects: &mut Effects) {
         let (now, grace) = (env.now, env.cluster.policy.hint_grace());
-        for hint in self.store.hints_mut().take_where(|hint| !hint.life.lasts(now, grace)) {
+        for hint in self.store.hints_mut().take_expired(now, grace) {
             let (key, target, fate) = (hint.key.id, hint.target, HintFate::Expired);
             effects.note(Note::Hint { op: None, key, target, fate });
         }
@@ -136,8 +141,7 @@ impl Node {
     pub(super) fn readdress_hints(&mut self, env: Env<'_>, effects: &mut Effects) {
         let n = env.cluster.policy.quorum.n;
         let ring = Rc::clone(&self.view.ring);
-        let is_astray = |hint: &Hint| !ring.primaries(hint.key, n).contains(&hint.target);
-        for hint in self.store.hints_mut().take_where(is_astray) {
+        for hint in self.store.hints_mut().take_stray(&ring, n) {
             let (key, record) = (hint.key, &hint.record);
             let (target, fate) = (hint.target, HintFate::Readdressed);
             effects.note(Note::Hint { op: None, key: key.id, target, fate });
@@ -170,17 +174,21 @@ impl Node {
         is_late
     }
 
-    /// Drops a hint that its target has acknowledged.
+    /// Drops a hint that its target has acknowledged. While hints are paced, that makes room for the next.
     pub(super) fn drop_delivered_hint(
         &mut self,
+        env: Env<'_>,
         key: KeyId,
         target: NodeId,
         home: &Record,
         effects: &mut Effects,
     ) {
-        if self.store.hints_mut().delivered(target, key, home) {
+        if self.store.hints_mut().delivered_of_first(hints_at_once(env), target, key, home) {
             let fate = HintFate::Delivered;
             effects.note(Note::Hint { op: None, key, target, fate });
+            if env.cluster.paces_hints {
+                self.replay_hints(env, target, effects);
+            }
         }
     }
 }

@@ -37,57 +37,28 @@ pub(super) struct EarlyWrite {
 /// Early writes by log position. The original message and a resent one get separate acknowledgements.
 pub(super) type EarlyWrites = BTreeMap<(u64, Purpose), EarlyWrite>;
 
-/// The writes that one follower hasn't acknowledged, in log order.
-#[derive(Default)]
-pub(super) struct Backlog(Vec<BacklogEntry>);
-
-struct BacklogEntry {
-    position: u64,
-    write: WriteId,
-    /// The last earlier write to another key.
-    after: Option<WriteId>,
-}
-
-impl Backlog {
-    /// Returns the write that the follower must apply before this copy of `key`.
-    pub(super) fn before(&self, key: KeyId, record: &Record) -> Option<WriteId> {
-        let earlier = self.0.partition_point(|entry| entry.position < record.log_position);
-        self.0[..earlier].last()?.last_besides(key)
-    }
-}
-
-impl BacklogEntry {
-    /// Returns the last write up to this entry that isn't to `key`.
-    fn last_besides(&self, key: KeyId) -> Option<WriteId> {
-        if self.write.0 == key { self.after } else { Some(self.write) }
-    }
-}
-
 impl Node {
-    /// Collects the writes that are in flight to `follower` or kept for it. Only a single leader has any.
-    pub(super) fn backlog(&self, env: Env<'_>, follower: NodeId) -> Backlog {
-        let mut backlog = Backlog::default();
+    /// Returns the write that `follower` must apply before this copy of `key`: the last earlier write to
+    /// another key that is in flight to it or kept for it. Only a single leader has any.
+    pub(super) fn write_before(
+        &self,
+        env: Env<'_>,
+        follower: NodeId,
+        key: KeyId,
+        copy: &Record,
+    ) -> Option<WriteId> {
         if env.cluster.policy.topology != Topology::SingleLeader {
-            return backlog;
+            return None;
         }
         let in_flight = self.work.values().filter_map(|work| {
             let Coordination::Put { put, record } = &work.coordination else { return None };
-            let mut asked = put.asked().iter();
+            let (mut asked, other) = (put.asked().iter(), work.request.key.id);
             let waits =
                 asked.any(|one| one.replica.holder == follower && one.state == Asked::Waiting);
-            waits.then_some((work.request.key.id, record))
+            record.logged_before(other, copy.log_position).filter(|_| waits && other != key)
         });
-        let kept = self.store.hints().iter().filter(|hint| hint.target == follower);
-        let copies = kept.map(|hint| (hint.key.id, &hint.record)).chain(in_flight);
-        let mut writes: Vec<(u64, WriteId)> = copies
-            .filter_map(|(key, record)| Some((record.log_position, (key, record.last_taken()?))))
-            .collect();
-        writes.sort_unstable();
-        for (position, write) in writes {
-            let after = backlog.0.last().and_then(|last| last.last_besides(write.0));
-            backlog.0.push(BacklogEntry { position, write, after });
-        }
-        backlog
+        let kept = self.store.hints().last_before(follower, copy.log_position, key);
+        in_flight.max().max(kept).map(|(_, write)| write)
     }
 
     /// Applies a write from the leader's log and any that were waiting for it, or keeps it if it's early.

@@ -281,11 +281,11 @@ impl Node {
             Purpose::Entrust(_) => self.on_hint_transfer_ack(key, replica, home, effects),
             Purpose::Transfer => self.on_transfer_ack(env, key, replica.primary, home, effects),
             Purpose::CatchUp => {
-                self.drop_delivered_hint(key.id, replica.primary, home, effects);
+                self.drop_delivered_hint(env, key.id, replica.primary, home, effects);
                 self.on_catch_up_ack(env, replica.primary, (key, term), home, effects);
             }
             Purpose::Handoff | Purpose::Replay(_) | Purpose::Write | Purpose::Repair => {
-                self.on_handoff_ack(key, replica, home, effects);
+                self.on_handoff_ack(env, key, replica, home, effects);
                 if term <= home.term {
                     self.record_copy_ack(key.id, home, replica.primary, effects);
                     self.acknowledge_from_log(env, replica.primary, home, effects);

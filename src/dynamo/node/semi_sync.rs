@@ -177,7 +177,7 @@ impl Node {
         };
         !self.leadership.leaves_out(peer)
             && self.failure_detector.trusts(peer, env.now)
-            && !self.store.hints().iter().any(|hint| hint.target == peer)
+            && self.store.hints().of(peer).next().is_none()
             && !self.work.values().any(is_awaited)
     }
 }

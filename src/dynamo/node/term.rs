@@ -171,7 +171,7 @@ impl Node {
     pub(super) fn begin_waiting(&mut self, env: Env<'_>, key: Key, effects: &mut Effects) {
         let Some(seat) = self.seats.get_mut(key.id) else { return };
         for Waiting { request, until } in std::mem::take(&mut seat.waiting) {
-            self.applied_requests.remove(&request.op);
+            self.applied_requests.remove(request.op);
             let client = Endpoint::Client(request.client);
             self.coordinate(env, client, &request, &[], effects);
             if let Some(work) = self.work.get_mut(&request.op) {

@@ -2,9 +2,13 @@
 //! queued for later delivery. It isn't a copy: reads can't see it, and it doesn't count as a replica. Without
 //! hints, writes during a short outage would have to wait for read repair or anti-entropy.
 
-use crate::dynamo::ids::{Key, KeyId, NodeId};
+mod queue;
+
+use crate::dynamo::ids::{Key, KeyId, NodeId, OpId};
+use crate::dynamo::ring::Ring;
 use crate::dynamo::version::Record;
 use crate::time::{SimDuration, SimTime};
+use queue::{Page, Queue};
 use std::rc::Rc;
 
 /// A write queued for a replica that missed it.
@@ -36,85 +40,190 @@ impl HintLife {
         let graces = [self.grace, grace].into_iter().flatten();
         graces.min().is_none_or(|grace| now < self.kept_at + grace)
     }
+
+    /// Returns a life that ends no later than either.
+    fn or_shorter(self, other: Self) -> Self {
+        let grace = [self.grace, other.grace].into_iter().flatten().min();
+        Self { kept_at: self.kept_at.min(other.kept_at), grace }
+    }
 }
 
 /// One node's hints, oldest first.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Hints(Vec<Hint>);
+#[derive(Clone, Debug, Default)]
+pub struct Hints {
+    /// Sorted by target, and never empty.
+    queues: Vec<Queue>,
+    /// The number of hints ever kept.
+    kept: u64,
+    /// The ring and N of the last search for stray hints, and `kept` at that time.
+    searched: Option<(Rc<Ring>, u8, u64)>,
+}
+
+impl PartialEq for Hints {
+    fn eq(&self, other: &Self) -> bool {
+        self.iter().eq(other.iter())
+    }
+}
+
+impl Eq for Hints {}
 
 impl Hints {
     pub fn keep(&mut self, hint: Hint) {
-        self.0.push(hint);
+        let place = self.place_of(hint.target).unwrap_or_else(|place| {
+            self.queues.insert(place, Queue::new(&hint));
+            place
+        });
+        self.queues[place].push(self.kept, hint);
+        self.kept += 1;
+    }
+
+    fn place_of(&self, target: NodeId) -> Result<usize, usize> {
+        self.queues.binary_search_by_key(&target, |queue| queue.target)
+    }
+
+    fn queue(&self, target: NodeId) -> Option<&Queue> {
+        self.place_of(target).ok().map(|place| &self.queues[place])
     }
 
     pub fn iter(&self) -> impl Iterator<Item = &Hint> {
-        self.0.iter()
+        let mut queues: Vec<_> = self.queues.iter().map(|queue| queue.iter().peekable()).collect();
+        std::iter::from_fn(move || {
+            let heads = queues.iter_mut().filter_map(|queue| Some((queue.peek()?.0, queue)));
+            heads.min_by_key(|(number, _)| *number)?.1.next().map(|(_, hint)| hint)
+        })
+    }
+
+    /// Returns one target's hints, oldest first.
+    pub(crate) fn of(&self, target: NodeId) -> impl Iterator<Item = &Hint> {
+        self.queue(target).into_iter().flat_map(Queue::iter).map(|(_, hint)| hint)
+    }
+
+    /// Returns each target once, in order.
+    pub(crate) fn targets(&self) -> impl Iterator<Item = NodeId> {
+        self.queues.iter().map(|queue| queue.target)
     }
 
     pub(crate) fn len(&self) -> usize {
-        self.0.len()
+        self.queues.iter().map(|queue| queue.len).sum()
+    }
+
+    /// Counts the hints whose memory isn't shared with `other`, an earlier state of the same node.
+    pub(crate) fn len_beside(&self, other: &Self) -> usize {
+        self.queues.iter().map(|queue| queue.len_beside(other.queue(queue.target))).sum()
     }
 
     #[must_use]
     pub fn is_empty(&self) -> bool {
-        self.0.is_empty()
+        self.queues.is_empty()
     }
 
     /// Returns true if a hint for this target is older than the window. A node that has been unreachable that
     /// long needs a repair instead of more hints (CASSANDRA-14309).
     #[must_use]
     pub fn is_overdue(&self, target: NodeId, now: SimTime, window: SimDuration) -> bool {
-        let is_old = |hint: &Hint| now.since(hint.life.kept_at) > window;
-        self.0.iter().any(|hint| hint.target == target && is_old(hint))
+        let is_old = |life: HintLife| now.since(life.kept_at) > window;
+        self.queue(target).is_some_and(|queue| is_old(queue.shortest))
+            && self.of(target).any(|hint| is_old(hint.life))
     }
 
     /// Removes and returns the matching hints.
     pub fn take_where(&mut self, is_taken: impl Fn(&Hint) -> bool) -> Vec<Hint> {
-        if !self.0.iter().any(&is_taken) {
+        self.take_from(0, &is_taken)
+    }
+
+    /// Removes and returns the matching hints. Those numbered below `from` must not match.
+    fn take_from(&mut self, from: u64, is_taken: &dyn Fn(&Hint) -> bool) -> Vec<Hint> {
+        let mut taken = Vec::new();
+        for queue in &mut self.queues {
+            queue.take(&mut |page| page.reaches_number(from), is_taken, &mut taken);
+        }
+        self.queues.retain(|queue| queue.len > 0);
+        let mut in_order: Vec<Option<Hint>> = vec![None; taken.len()];
+        let mut numbers: Vec<u64> = taken.iter().map(|(number, _)| *number).collect();
+        // Sorting only the numbers keeps another sort function out of the page.
+        numbers.sort_unstable();
+        for (number, hint) in taken {
+            in_order[numbers.partition_point(|other| *other < number)] = Some(hint);
+        }
+        in_order.into_iter().flatten().collect()
+    }
+
+    pub(crate) fn take_expired(&mut self, now: SimTime, grace: Option<SimDuration>) -> Vec<Hint> {
+        if self.queues.iter().all(|queue| queue.shortest.lasts(now, grace)) {
             return Vec::new();
         }
-        let (taken, rest) = std::mem::take(&mut self.0).into_iter().partition(is_taken);
-        self.0 = rest;
-        taken
+        let expired = self.take_where(|hint| !hint.life.lasts(now, grace));
+        self.queues.iter_mut().for_each(Queue::measure_lives);
+        expired
+    }
+
+    /// Removes and returns the hints whose target isn't a replica of their key.
+    pub(crate) fn take_stray(&mut self, ring: &Rc<Ring>, n: u8) -> Vec<Hint> {
+        let last = self.searched.replace((Rc::clone(ring), n, self.kept));
+        let last = last.filter(|last| Rc::ptr_eq(&last.0, ring) && last.1 == n);
+        let is_stray = |hint: &Hint| !ring.primaries(hint.key, n).contains(&hint.target);
+        self.take_from(last.map_or(0, |(.., kept)| kept), &is_stray)
     }
 
     #[must_use]
     pub fn has(&self, target: NodeId, key: KeyId, record: &Record) -> bool {
-        let is_it = |hint: &Hint| {
-            hint.target == target && hint.key.id == key && hint.record.same_as(record)
-        };
-        self.0.iter().any(is_it)
+        self.of(target).any(|hint| hint.key.id == key && hint.record.same_as(record))
+    }
+
+    /// Returns the target's last write before a log position that isn't to `key`, with its own position.
+    pub(crate) fn last_before(
+        &self,
+        target: NodeId,
+        position: u64,
+        key: KeyId,
+    ) -> Option<(u64, (KeyId, OpId))> {
+        self.queue(target)?.last_before(position, key)
     }
 
     /// Returns the target's unsent hints and marks them as sent.
     pub fn send(&mut self, target: NodeId) -> Vec<(Key, Rc<Record>, HintLife)> {
-        let due = self.0.iter_mut().filter(|hint| hint.target == target && !hint.is_sent);
-        due.map(|hint| {
-            hint.is_sent = true;
-            (hint.key, Rc::clone(&hint.record), hint.life)
-        })
-        .collect()
+        let due = self.send_first(usize::MAX, target).into_iter();
+        due.map(|hint| (hint.key, hint.record, hint.life)).collect()
+    }
+
+    /// Marks the target's first `count` hints as sent, with any that they depend on. Returns those that weren't.
+    pub(crate) fn send_first(&mut self, count: usize, target: NodeId) -> Vec<Hint> {
+        self.place_of(target).map(|place| self.queues[place].send(count)).unwrap_or_default()
     }
 
     /// Marks all hints as unsent, because the messages may have been lost.
     pub fn send_again(&mut self) {
-        for hint in &mut self.0 {
-            hint.is_sent = false;
-        }
+        self.queues.iter_mut().for_each(Queue::send_again);
     }
 
     /// Removes an acknowledged hint. Returns true if it existed.
     pub fn delivered(&mut self, target: NodeId, key: KeyId, record: &Record) -> bool {
-        let before = self.0.len();
-        self.0.retain(|hint| {
-            hint.target != target || hint.key.id != key || !hint.record.same_as(record)
-        });
-        self.0.len() < before
+        self.delivered_of_first(usize::MAX, target, key, record)
+    }
+
+    /// Works like [`Self::delivered`], for a hint that [`Self::send_first`] sent.
+    pub(crate) fn delivered_of_first(
+        &mut self,
+        count: usize,
+        target: NodeId,
+        key: KeyId,
+        record: &Record,
+    ) -> bool {
+        let Ok(place) = self.place_of(target) else { return false };
+        let is_it = |hint: &Hint| hint.key.id == key && hint.record.same_as(record);
+        let (mut taken, mut seen) = (Vec::new(), 0);
+        let mut may_match = |page: &Page| {
+            seen += page.len();
+            seen - page.len() < count || page.spans(record.log_position)
+        };
+        self.queues[place].take(&mut may_match, &is_it, &mut taken);
+        self.queues.retain(|queue| queue.len > 0);
+        !taken.is_empty()
     }
 
     /// Removes the hints for one key, or all hints if `key` is `None`.
     pub fn wipe(&mut self, key: Option<KeyId>) {
-        self.0.retain(|hint| key.is_some_and(|key| hint.key.id != key));
+        self.take_where(|hint| key.is_none_or(|key| hint.key.id == key));
     }
 }
 
@@ -146,6 +255,46 @@ mod tests {
         assert_eq!(kept(&hints), [(1, 2)]);
         hints.wipe(None);
         assert!(hints.is_empty());
+    }
+
+    #[test]
+    fn many_pages_behave_like_one_list() {
+        let (mut hints, mut plain) = (Hints::default(), Vec::<Hint>::new());
+        for turn in 0..1_500_u32 {
+            let (target, key) = (NodeId((turn % 3 / 2) as u16), KeyId(turn * 7 % 11));
+            let (log_position, now) = (u64::from(turn + turn * 13 % 40), SimTime(turn.into()));
+            let taken = Some(Rc::new(vec![OpId(turn)]));
+            let record = Rc::new(Record { log_position, taken, ..Record::default() });
+            let life = HintLife { kept_at: now, grace: Some(SimDuration::from_us(700)) };
+            plain.push(Hint { record, life, ..hint(target.0, key.0) });
+            hints.keep(plain[plain.len() - 1].clone());
+            if turn % 97 != 0 {
+                continue;
+            }
+            let expired: Vec<_> = plain.extract_if(.., |it| !it.life.lasts(now, None)).collect();
+            assert_eq!(hints.take_expired(now, None), expired);
+            let position = log_position * 2 / 3;
+            let others = plain.iter().filter(|it| it.target == target && it.key.id != key);
+            let last = others.filter_map(|it| it.record.logged_before(it.key.id, position)).max();
+            assert_eq!(hints.last_before(target, position, key), last);
+            let own = || plain.iter().filter(|it| it.target == target);
+            let highest = own().take(150).map(|it| it.record.log_position).max();
+            let own = plain.iter_mut().filter(|it| it.target == target).enumerate();
+            let first = own.filter(|(at, it)| *at < 150 || Some(it.record.log_position) < highest);
+            let due =
+                first.map(|(_, it)| std::mem::replace(&mut it.is_sent, true)).filter(|was| !was);
+            assert_eq!(hints.send_first(150, target).len(), due.count());
+            if turn % 4 == 0 {
+                hints.send_again();
+                plain.iter_mut().for_each(|it| it.is_sent = false);
+                hints.delivered(target, key, &Record::default());
+                plain.retain(|it| (it.target, it.key.id) != (target, key));
+            }
+            assert!(hints.iter().eq(&plain) && hints.len() == plain.len(), "turn {turn}");
+        }
+        let before = hints.clone();
+        hints.keep(hint(0, 0));
+        assert!(hints.len_beside(&before) * 4 < hints.len(), "a copy shares full pages");
     }
 
     #[test]

@@ -1,10 +1,11 @@
-//! What the ledger knows about initial data: seeds and fills.
+//! What the ledger knows about initial data: seeds and fills. The shop also writes outside the trace.
 
 use super::Ledger;
 use crate::dynamo::clock::Dot;
 use crate::dynamo::ids::OpId;
 use crate::sim::command::Command;
 use crate::sim::fill::{self, Filled};
+use crate::sim::traffic;
 use std::rc::Rc;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -18,12 +19,21 @@ pub(super) struct InitialData {
     asked: Option<u16>,
     /// The requests for carts that weren't filled at the time.
     early: Vec<(u16, OpId)>,
+    /// The most carts that the shop has had.
+    shop_carts: u16,
+    /// The number of the shop's cart that the last command asked for.
+    asked_of_shop: Option<u16>,
+    /// The named clients' requests for carts that the shop didn't have at the time.
+    before_shop: Vec<(u16, OpId)>,
 }
 
 impl InitialData {
-    /// Takes note of the request that the last command started.
-    pub(super) fn note_request(&mut self, op: OpId) {
+    /// Takes note of the request that the last command started. Returns true if shoppers use its key.
+    pub(super) fn note_request(&mut self, op: OpId) -> bool {
         self.early.extend(self.asked.take().map(|cart| (cart, op)));
+        let Some(cart) = self.asked_of_shop.take() else { return false };
+        self.before_shop.extend((cart > self.shop_carts).then_some((cart, op)));
+        cart <= self.shop_carts
     }
 }
 
@@ -48,6 +58,14 @@ impl Ledger {
             Command::Invoke(asked) => {
                 initial.asked =
                     fill::number(&asked.key).filter(|_| !initial.filled.has(&asked.key));
+                initial.asked_of_shop = traffic::cart_number(&asked.key);
+            }
+            Command::Traffic(Some(traffic)) => {
+                // Shoppers will replace these writes, and that would look like a loss.
+                initial.shop_carts = initial.shop_carts.max(traffic.keys);
+                for (_, op) in initial.before_shop.extract_if(.., |it| it.0 <= traffic.keys) {
+                    self.ops.entry(op).and_modify(|request| request.is_partial = true);
+                }
             }
             Command::Fill(_) => {
                 // A cart's history starts with the fill. Reads before it were right to find nothing.

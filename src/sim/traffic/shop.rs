@@ -9,6 +9,7 @@ use super::carts::{self, Cart};
 use super::totals::Seconds;
 use super::{FIRST_SHOPPER, Fate, Phase, Second, Totals, Traffic};
 use crate::dynamo::ids::{Key, KeyId, NodeId};
+use crate::dynamo::op_set::OpSet;
 use crate::sim::client::Client;
 use crate::sim::random::{Stream, StreamPurpose};
 use crate::time::{SimDuration, SimTime};
@@ -17,11 +18,14 @@ use std::collections::{BTreeMap, VecDeque};
 use std::rc::Rc;
 use visit::Visit;
 
-/// Estimated size of the copies that one checkpoint keeps alive for each cart.
-const CART_BYTES: u64 = 512;
+/// Estimated size of a cart with the items that it follows.
+const CART_BYTES: usize = 384;
+/// Estimated size of a visit under way, with its pending request.
+const VISIT_BYTES: usize = 512;
 
 /// Why the shop stopped letting shoppers in.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, strum::IntoStaticStr)]
+#[strum(serialize_all = "kebab-case")]
 pub(crate) enum Closing {
     Command,
     /// It had [`crate::limits::VISITS_MAX`] visits.
@@ -30,6 +34,12 @@ pub(crate) enum Closing {
     Shoppers,
     /// More than [`crate::limits::BACKLOG_MAX`] hints and messages were waiting.
     Backlog,
+    /// It had visits in more than [`crate::limits::SHOP_SECONDS_MAX`] seconds.
+    Seconds,
+    /// A shopper read more than [`crate::limits::CART_SIBLINGS_MAX`] siblings.
+    Siblings,
+    /// A shopper read a clock with more than [`crate::limits::CART_CLOCK_MAX`] entries.
+    Clock,
 }
 
 /// A request that ended recently. The stage draws it as a dot.
@@ -55,6 +65,8 @@ pub(crate) struct Shop {
     /// The time and trace event of the last command that opened the shop or changed its settings.
     opened: (SimTime, u32),
     closed: Option<(SimTime, Closing)>,
+    /// The last time that a limit closed the shop, even if it has reopened since.
+    limited: Option<(SimTime, Closing)>,
     /// The visits scheduled since `opened`.
     slots: u64,
     begun: u32,
@@ -65,6 +77,8 @@ pub(crate) struct Shop {
     pub(in crate::sim) front: Client,
     pub(in crate::sim) links: BTreeMap<u32, Stream>,
     visits: BTreeMap<u32, Visit>,
+    /// The puts that were acknowledged.
+    saved: OpSet,
     carts: Rc<Vec<Rc<Cart>>>,
     /// Each key's place in `carts`, indexed by key ID.
     places: Rc<Vec<Option<u16>>>,
@@ -80,12 +94,14 @@ impl Shop {
             traffic: Traffic::default(),
             opened: (SimTime::ZERO, 0),
             closed: None,
+            limited: None,
             slots: 0,
             begun: 0,
             stream: Stream::new(seed, StreamPurpose::Traffic),
             front: Client::new(FIRST_SHOPPER, seed),
             links: BTreeMap::new(),
             visits: BTreeMap::new(),
+            saved: OpSet::default(),
             carts: Rc::default(),
             places: Rc::default(),
             items: carts::item_names(),
@@ -106,6 +122,11 @@ impl Shop {
 
     pub(crate) fn closed(&self) -> Option<(SimTime, Closing)> {
         self.closed
+    }
+
+    /// Returns the last time that a limit closed the shop, even if it has reopened since.
+    pub(crate) fn closed_at_limit(&self) -> Option<(SimTime, Closing)> {
+        self.limited
     }
 
     /// Returns true while the shop is open or a shopper is still inside.
@@ -176,7 +197,10 @@ impl Shop {
     }
 
     pub(in crate::sim) fn close(&mut self, now: SimTime, why: Closing) {
-        self.closed.get_or_insert((now, why));
+        if self.is_open() {
+            self.closed = Some((now, why));
+            self.limited = self.closed.filter(|_| why != Closing::Command).or(self.limited);
+        }
     }
 
     /// Returns the trace event of the command whose settings are in force, while the shop is open.
@@ -202,12 +226,24 @@ impl Shop {
         place as usize
     }
 
-    /// Estimates the bytes that a checkpoint needs for the shop, and for copies that no trace accounts for.
-    pub(in crate::sim) fn bytes(&self) -> u64 {
+    /// Estimates the bytes that the shop doesn't share with `earlier`.
+    pub(in crate::sim) fn bytes_beside(&self, earlier: Option<&Self>) -> usize {
         let own = size_of::<Self>()
-            + size_of_val(self.seconds())
-            + self.visits.len() * size_of::<Visit>()
-            + self.trips.len() * size_of::<Trip>();
-        own as u64 + if self.is_busy() { self.carts.len() as u64 * CART_BYTES } else { 0 }
+            + self.visits.len() * VISIT_BYTES
+            + self.trips.len() * size_of::<Trip>()
+            + self.saved.bytes();
+        let (carts, seconds) = earlier.map_or((&[][..], &[][..]), |it| (&it.carts, it.seconds()));
+        own + unshared_bytes(&self.carts, carts, |_| CART_BYTES)
+            + unshared_bytes(self.seconds(), seconds, Second::bytes)
     }
+}
+
+/// Adds up a list and the entries that `earlier` doesn't have in the same place.
+fn unshared_bytes<T>(list: &[Rc<T>], earlier: &[Rc<T>], bytes: fn(&T) -> usize) -> usize {
+    if std::ptr::eq(list, earlier) {
+        return 0;
+    }
+    let is_new =
+        |(at, it): &(usize, &Rc<T>)| earlier.get(*at).is_none_or(|old| !Rc::ptr_eq(old, it));
+    size_of_val(list) + list.iter().enumerate().filter(is_new).map(|it| bytes(it.1)).sum::<usize>()
 }

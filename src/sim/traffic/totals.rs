@@ -97,6 +97,9 @@ pub(crate) struct Second {
     pub totals: Totals,
     /// The first example of each fate.
     samples: [Option<Sample>; 4],
+    /// Every example, so that tests can compare each visit with the checkers.
+    #[cfg(test)]
+    pub all_samples: Vec<(Fate, Sample)>,
 }
 
 impl Second {
@@ -124,6 +127,14 @@ impl Second {
             Fate::Lost => &mut self.totals.lost,
         } += 1;
         self.samples[fate as usize].get_or_insert(sample);
+        #[cfg(test)]
+        self.all_samples.push((fate, sample));
+    }
+
+    pub(super) fn bytes(&self) -> usize {
+        // Lists grow by doubling, so a third is unused on average.
+        let latencies = (self.totals.puts_us.len() + self.totals.gets_us.len()) * 3 / 2;
+        size_of::<Self>() + latencies * size_of::<u32>()
     }
 }
 

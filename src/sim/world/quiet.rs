@@ -51,7 +51,7 @@ impl World {
         let stays = |peer: &Node| !peer.has_left();
         let passes_hints_on = node.has_left() && !self.cluster.policy.has_leaders();
         !self.is_by_hand()
-            && (node.store().kept_for().any(|to| self.reaches(id, to, takes_hints))
+            && (node.store().hint_targets().any(|to| self.reaches(id, to, takes_hints))
                 || leadership.unconfirmed().iter().any(|to| self.reaches(id, *to, |_| true))
                 || leadership.leader().is_some_and(|to| self.reaches(id, to, has_copies))
                 || (passes_hints_on

@@ -3,11 +3,15 @@
 use super::{Event, World};
 use crate::dynamo::ids::{NodeId, OpId};
 use crate::dynamo::message::ClientReply;
+use crate::dynamo::node::Timer;
 use crate::dynamo::quorum::level::Needed;
-use crate::limits::{BACKLOG_MAX, KEYS_MAX, SHOPPERS_MAX, VISITS_MAX};
+use crate::limits::{BACKLOG_MAX, KEYS_MAX, SHOP_SECONDS_MAX, SHOPPERS_MAX, VISITS_MAX};
 use crate::sim::trace::Trace;
 use crate::sim::traffic::{self, Closing, Next, Request, Shop, Traffic};
 use std::rc::Rc;
+
+/// The visits between two sweeps of the event queue.
+const SWEEP_VISITS: u32 = 8;
 
 impl World {
     /// Returns the shop, if it was ever open.
@@ -24,6 +28,7 @@ impl World {
         traffic.keys = traffic.keys.min(KEYS_MAX as u16);
         let mut shop = self.shop.take().unwrap_or_else(|| {
             Rc::make_mut(&mut self.names).add_shoppers();
+            Rc::make_mut(&mut self.cluster).paces_hints = true;
             Box::new(Shop::new(self.seed))
         });
         for cart in shop.cart_count()..traffic.keys {
@@ -42,19 +47,44 @@ impl World {
         }
         let request = shop.begin_visit(self.now);
         self.queue.insert(shop.draw_start(), Event::Visit { opening });
+        if shop.begun().is_multiple_of(SWEEP_VISITS.max(shop.shoppers_inside() as u32)) {
+            self.sweep_queue();
+        }
         self.ask_for_shopper(request, opening, trace);
+    }
+
+    /// Drops the time-outs of the shoppers' finished requests. Each would otherwise stay queued until it's
+    /// due, and slow down every insertion and checkpoint.
+    fn sweep_queue(&mut self) {
+        let mut queue = std::mem::take(&mut self.queue);
+        queue.retain(|event| match event {
+            Event::ClientTimeout { op, .. }
+            | Event::Timer { timer: Timer::Request(op) | Timer::Replicas(op), .. } => {
+                traffic::visit_of(*op).is_none() || !self.is_canceled(event)
+            }
+            _ => true,
+        });
+        self.queue = queue;
     }
 
     fn shop_limit(&self) -> Option<Closing> {
         let shop = self.shop()?;
-        let waiting = self.hosts.iter().map(|it| it.backlog.len() + it.node.store().hints().len());
         if shop.begun() >= VISITS_MAX {
             Some(Closing::Visits)
+        } else if shop.seconds().len() > SHOP_SECONDS_MAX {
+            Some(Closing::Seconds)
         } else if shop.shoppers_inside() >= SHOPPERS_MAX.into() {
             Some(Closing::Shoppers)
         } else {
-            (self.held.len() + waiting.sum::<usize>() > BACKLOG_MAX).then_some(Closing::Backlog)
+            (self.backlog() > BACKLOG_MAX).then_some(Closing::Backlog)
         }
+    }
+
+    /// Counts the hints, the requests that nodes still work on, and the traffic's outstanding messages.
+    pub(super) fn backlog(&self) -> usize {
+        let nodes = self.hosts.iter().map(|host| &host.node);
+        let waiting = nodes.map(|node| node.work().len() + node.store().hints().len());
+        waiting.sum::<usize>() + self.shop().map_or(0, Shop::outstanding_messages)
     }
 
     /// Continues a visit after its request to `node` has ended.

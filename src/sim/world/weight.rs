@@ -2,12 +2,21 @@
 
 use super::{Event, Host, World};
 use crate::dynamo::node::{Gossip, Node};
-use crate::sim::traffic::Shop;
+use crate::dynamo::quorum::plan::Replica;
+use crate::dynamo::version::Record;
 use std::rc::Rc;
 
 /// Estimated size of a map or list entry: a number or two and a pointer. The data it points to is counted in
 /// the trace.
 const ENTRY_BYTES: u64 = 64;
+
+/// Estimated sizes of what only traffic leaves out of the trace: a message or a queued hint without its copy,
+/// a copy without its versions, and a version with its cart.
+const MESSAGE_BYTES: usize = 192;
+const COPY_BYTES: usize = 128;
+const VERSION_BYTES: usize = 192;
+/// The cells of a version under last-write-wins: one node of a B-tree.
+const ROW_BYTES: usize = 1_024;
 
 impl World {
     /// Estimates the bytes this world doesn't share with `other`.
@@ -33,8 +42,40 @@ impl World {
                 here.pending.len() + here.held.len() + here.failure_detector.suspicions()
             })
             .sum::<usize>();
-        entries as u64 * ENTRY_BYTES + self.shop().map_or(0, Shop::bytes)
+        entries as u64 * ENTRY_BYTES + self.traffic_bytes_beside(other) as u64
     }
+
+    /// Estimates the bytes of the shop, and of the data that no trace accounts for.
+    fn traffic_bytes_beside(&self, other: &Self) -> usize {
+        let Some(shop) = self.shop() else { return 0 };
+        let (mut bytes, mut copies, mut copy_bytes) = (shop.bytes_beside(other.shop()), 0, 0);
+        for (here, there) in self.hosts.iter().zip(&other.hosts) {
+            if Rc::ptr_eq(&here.node, &there.node) {
+                continue;
+            }
+            let (store, before) = (here.node.store(), there.node.store());
+            for (key, copy) in store.own() {
+                let old = before.get(key, Replica::own(here.node.id()));
+                if old.is_none_or(|old| !Rc::ptr_eq(old, copy)) {
+                    (copies, copy_bytes) = (copies + 1, copy_bytes + bytes_of(copy));
+                }
+            }
+            bytes += here.node.bytes_of_past_requests();
+        }
+        // Replicas usually share a copy, and so do the hints and messages for one write.
+        bytes += copy_bytes / usize::from(self.cluster.policy.quorum.n.max(1));
+        let each = MESSAGE_BYTES + copy_bytes / copies.max(1) / 2;
+        bytes + self.backlog().saturating_sub(other.backlog()) * each
+    }
+}
+
+fn bytes_of(copy: &Record) -> usize {
+    let versions = copy.siblings.iter().map(|version| {
+        let row = if version.row.is_some() { ROW_BYTES } else { 0 };
+        VERSION_BYTES + row + size_of_val(version.context.entries())
+    });
+    let taken = copy.taken_count() * size_of::<u32>();
+    COPY_BYTES + size_of_val(copy.clock.entries()) + taken + versions.sum::<usize>()
 }
 
 fn entries_of(host: &Host, other: &Host) -> usize {
@@ -48,7 +89,8 @@ fn entries_of(host: &Host, other: &Host) -> usize {
     let own = size_of::<Node>() / ENTRY_BYTES as usize;
     // Each unacknowledged write lists the nodes that hold it.
     let led = store.unacknowledged().count() * 2 + store.promises() + node.seats().entries();
-    let kept = store.own().count() + store.kept_for().count() + led;
+    let hints = store.hinted().count() + store.hints().len_beside(other.node.store().hints());
+    let kept = store.own_count() + hints + led;
     let peers = heard + node.failure_detector().suspicions() + node.unreachable().len();
     own + kept + waits.count() + work + peers
 }

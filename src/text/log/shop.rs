@@ -1,7 +1,9 @@
 //! Why the shop closed.
 
 use super::many;
-use crate::limits::{SHOPPERS_MAX, VISITS_MAX};
+use crate::limits::{
+    CART_CLOCK_MAX, CART_SIBLINGS_MAX, SHOP_SECONDS_MAX, SHOPPERS_MAX, VISITS_MAX,
+};
 use crate::sim::traffic::Closing;
 
 pub(crate) fn shop_closed(why: Closing) -> String {
@@ -14,6 +16,18 @@ pub(crate) fn shop_closed(why: Closing) -> String {
         Closing::Shoppers => format!(
             "The shop closed with {} waiting at once. Try fewer visits or shorter waits.",
             many(SHOPPERS_MAX.into(), "shopper")
+        ),
+        Closing::Seconds => format!(
+            "The shop closed after {}, the limit for one run.",
+            many(SHOP_SECONDS_MAX / 3_600, "hour")
+        ),
+        Closing::Siblings => format!(
+            "The shop closed because a cart has over {}. Give each cart fewer visits.",
+            many(CART_SIBLINGS_MAX, "sibling")
+        ),
+        Closing::Clock => format!(
+            "The shop closed because a cart's clock has over {}. Set a clock limit.",
+            many(CART_CLOCK_MAX, "counter")
         ),
         Closing::Backlog => {
             "The shop closed because too many hints and messages piled up. Let the nodes catch up first."

@@ -13,6 +13,8 @@ use std::rc::Rc;
 pub(super) struct Observed {
     /// Indexed by message kind.
     sent: [u64; MessageKind::ALL.len()],
+    /// The messages that were sent, and neither delivered nor lost yet.
+    outstanding: u32,
     /// A hash of when and how each request ended. It stands in for the dropped events in the fingerprint.
     digest: u64,
     /// The traffic's last event that ran a node.
@@ -27,7 +29,7 @@ pub(super) struct Observed {
 impl Default for Observed {
     fn default() -> Self {
         let (load, load_second, doubts) = Default::default();
-        Self { sent: [0; _], digest: 0, trigger: None, load, load_second, doubts }
+        Self { sent: [0; _], outstanding: 0, digest: 0, trigger: None, load, load_second, doubts }
     }
 }
 
@@ -41,6 +43,11 @@ impl Observed {
 
     pub fn doubt(&mut self, cart: usize) {
         self.doubts.push(cart);
+    }
+
+    fn end_message(&mut self) {
+        // A message about a cart may be older than the shop.
+        self.outstanding = self.outstanding.saturating_sub(1);
     }
 
     fn count_load(&mut self, node: NodeId, now: SimTime) {
@@ -62,6 +69,10 @@ impl Shop {
     /// Returns the traffic's messages by kind.
     pub(crate) fn sent(&self) -> impl Iterator<Item = (MessageKind, u64)> {
         MessageKind::ALL.into_iter().zip(self.observed.sent).filter(|(_, count)| *count > 0)
+    }
+
+    pub(in crate::sim) fn outstanding_messages(&self) -> usize {
+        self.observed.outstanding as usize
     }
 
     pub(in crate::sim) fn digest(&self) -> u64 {
@@ -101,8 +112,14 @@ impl Shop {
             _ if !is_own => {}
             TraceKind::Sent(flight) => {
                 self.observed.sent[flight.envelope.message.kind() as usize] += 1;
+                self.observed.outstanding += 1;
+                if let Message::Request(request) = &flight.envelope.message {
+                    self.note_sent(request.op, event.at);
+                }
             }
+            TraceKind::Lost(..) => self.observed.end_message(),
             TraceKind::Delivered(flight) => {
+                self.observed.end_message();
                 self.observed.trigger = Some(event.number);
                 if let Endpoint::Node(node) = flight.envelope.to {
                     self.observed.count_load(node, event.at);
@@ -120,8 +137,11 @@ impl Shop {
         match note {
             Note::Stored { key, before: Some(before), record, .. } => {
                 let place = self.place_of(*key);
-                let doubt = place.filter(|it| self.cart_mut(*it).follow_store(before, record));
-                self.observed.doubts.extend(doubt);
+                if let Some(place) = place.filter(|it| self.carts[*it].misses_item(before, record))
+                {
+                    self.cart_mut(place).follow_store(before, record);
+                    self.observed.doubt(place);
+                }
             }
             Note::Hint { fate: HintFate::Kept | HintFate::Refused, .. } => {}
             Note::Hint { key, .. } | Note::HintDelivered { key, .. } | Note::Forgot { key, .. } => {

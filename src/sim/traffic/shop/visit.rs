@@ -1,10 +1,11 @@
 //! One visit, from its first read to its reload.
 
-use super::{Shop, Trip};
+use super::{Closing, Shop, Trip};
 use crate::dynamo::ids::{ClientId, Key, NodeId, OpId};
 use crate::dynamo::message::{ClientReply, Outcome, ReadsFirst, RequestBody};
 use crate::dynamo::version::Record;
-use crate::sim::traffic::carts::SavedPut;
+use crate::limits::{CART_CLOCK_MAX, CART_SIBLINGS_MAX};
+use crate::sim::traffic::stale::SentPut;
 use crate::sim::traffic::{Fate, Phase, Sample, shopper_of, visit_of};
 use crate::time::{SimDuration, SimTime};
 use std::rc::Rc;
@@ -22,7 +23,7 @@ pub(super) struct Visit {
     asked_at: SimTime,
     /// The earliest visit that wrote something this one read or should have read.
     first_visit: u32,
-    put: Option<SavedPut>,
+    put: Option<SentPut>,
 }
 
 impl Visit {
@@ -73,6 +74,15 @@ impl Shop {
         Some(Request::get(number, Phase::Reload, visit.key))
     }
 
+    /// Takes note that a request was sent to a node. A put begins when that first happens.
+    pub(super) fn note_sent(&mut self, op: OpId, now: SimTime) {
+        let Some((number, Phase::Save)) = visit_of(op) else { return };
+        let Some(visit) = self.visits.get_mut(&number).filter(|it| it.put.is_none()) else {
+            return;
+        };
+        visit.put = Some(SentPut::new(op, now, self.carts[visit.cart].open_puts(number)));
+    }
+
     /// Takes the end of a request that went to `node`. `reply` is `None` if the shopper gave up.
     pub(in crate::sim) fn end_request(
         &mut self,
@@ -84,7 +94,7 @@ impl Shop {
         let Some(mut visit) = self.visits.remove(&number) else { return Next::Leave };
         self.front.held.remove(&visit.key.id);
         let (fate, next) = match reply.filter(|reply| reply.outcome == Outcome::Ok) {
-            Some(reply) => self.succeed(&mut visit, (number, phase), reply.record.as_deref(), now),
+            Some(reply) => self.succeed(&mut visit, (number, phase), reply.record.as_ref(), now),
             None => {
                 if phase == Phase::Save {
                     self.cart_mut(visit.cart).end_put(number, false);
@@ -107,7 +117,7 @@ impl Shop {
         &mut self,
         visit: &mut Visit,
         (number, phase): (u32, Phase),
-        copy: Option<&Record>,
+        copy: Option<&Rc<Record>>,
         now: SimTime,
     ) -> (Fate, Next) {
         let versions = copy.into_iter().flat_map(|copy| &copy.siblings);
@@ -118,12 +128,16 @@ impl Shop {
         match phase {
             Phase::Read => {
                 second.totals.gets_us.push(latency_us);
-                (Fate::Saved, Next::Ask(self.save(visit, number, copy)))
+                if let Some(limit) = copy.and_then(|copy| limit_of(copy)) {
+                    self.close(now, limit);
+                }
+                (Fate::Saved, Next::Ask(self.save(visit, number, copy.map(Rc::as_ref))))
             }
             Phase::Save => {
                 second.totals.puts_us.push(latency_us);
                 second.count(Fate::Saved, visit.sample(op, now));
-                visit.put = Some(SavedPut::new(number, visit.asked_at, copy));
+                visit.put.iter_mut().for_each(|put| put.reply = copy.cloned());
+                self.saved.insert(op);
                 self.cart_mut(visit.cart).end_put(number, true);
                 self.observed.doubt(visit.cart);
                 match self.traffic.pause {
@@ -136,7 +150,8 @@ impl Shop {
             Phase::Reload => {
                 second.totals.gets_us.push(latency_us);
                 second.totals.reloads += 1;
-                if visit.put.as_ref().is_some_and(|put| put.is_missed_by(copy)) {
+                let versions = copy.map_or(&[][..], |copy| &copy.siblings);
+                if visit.put.as_ref().is_some_and(|put| put.is_missed_by(versions, &|op| self.saved.contains(op))) {
                     second.count(Fate::Stale, visit.sample(op, now));
                     return (Fate::Stale, Next::Leave);
                 }
@@ -166,4 +181,10 @@ impl Shop {
             self.trips.push_back(trip);
         }
     }
+}
+
+/// Returns the limit that a cart has outgrown. Every request costs time and memory in proportion to both.
+fn limit_of(cart: &Record) -> Option<Closing> {
+    let siblings = (cart.siblings.len() > CART_SIBLINGS_MAX).then_some(Closing::Siblings);
+    siblings.or((cart.clock.entries().len() > CART_CLOCK_MAX).then_some(Closing::Clock))
 }
