@@ -66,6 +66,8 @@ fn text_report(text: &str, scenario: &Scenario, played: &Played) -> String {
         lines.push(program::NOTHING_HAPPENED.to_owned());
     }
     lines.push(String::new());
+    lines
+        .extend(played.history.edge_world().shop().into_iter().flat_map(program::traffic::summary));
     lines.extend(played.warnings.iter().map(|warning| program::warning(&warning.to_string())));
     lines.extend(played.checked.iter().filter(|checked| !checked.finding.held).map(|checked| {
         let position = scenario::step_position(text, checked.step);

@@ -44,7 +44,7 @@ pub use network::{Conditions, Exponential, Latency, Manual, Network};
 pub use request::{Context, Get, Merge, MergeWord, Put, Seed};
 pub use ring::{RingRange, Tokens};
 pub use step::{Action, Idle, RunUntil, Step, Until};
-pub use traffic::{Shop, Traffic};
+pub use traffic::{Percent, Shop, Traffic};
 pub use value::{Clock, Value};
 
 use crate::stage_view::StageView;

@@ -1,5 +1,8 @@
 //! Help text and messages for the command-line program.
 
+#[cfg(not(target_arch = "wasm32"))]
+pub(crate) mod traffic;
+
 pub const ABOUT: &str = "Run, check and share scenarios for a simulated Dynamo-style cluster";
 pub const AFTER_HELP: &str = "\
 Exit codes: 0 success; 1 an expectation failed, or check --strict found a warning; \

@@ -39,7 +39,7 @@ const BLIND: &str = r#""context": "none""#;
 
 /// Returns files that push each size to its limit.
 pub fn extremes() -> Vec<Extreme> {
-    [of_the_text(), of_the_cluster(), of_the_run()].concat()
+    [of_the_text(), of_the_cluster(), of_the_run(), of_the_shop()].concat()
 }
 
 fn of_the_text() -> Vec<Extreme> {
@@ -104,5 +104,20 @@ fn of_the_run() -> Vec<Extreme> {
         ),
         ("hints that never come home", scenario(r#""cluster": {"nodes": 5}"#, hinted)),
         ("merges", scenario(SMALL, std::iter::once(cart).chain(merges))),
+    ]
+}
+
+fn of_the_shop() -> Vec<Extreme> {
+    let shop = |cluster: &str, traffic: &str, fault: &str| {
+        let open = format!(r#"{{"traffic": {{"visits_per_second": 1000, {traffic}}}}}"#);
+        let steps = [open, fault.to_owned(), r#"{"advance": "1h"}"#.to_owned()];
+        scenario(&format!(r#""cluster": {{{cluster}}}"#), steps)
+    };
+    let (one, all) = (r#""keys": 1"#, r#""keys": 4096"#);
+    let slow = r#"{"network": {"latency": {"fixed": "1d"}}}"#;
+    vec![
+        ("a cart's siblings", shop(r#""versioning": "vector-clock""#, one, r#"{"heal": true}"#)),
+        ("messages that take a day", shop(r#""preset": "riak""#, all, slow)),
+        ("a log for a dead follower", shop(r#""preset": "mysql""#, all, r#"{"crash": ["B"]}"#)),
     ]
 }

@@ -37,6 +37,7 @@ pub const OF_OTHER_SYSTEMS: &[(&str, &str)] = &[
     ("a quorum at the top", r#"{"version": 1, "N": 3}"#),
     ("a latency at the top", r#"{"version": 1, "latency": {"fixed": "5ms"}}"#),
     ("a step at the top", r#"{"version": 1, "crash": ["A"]}"#),
+    ("traffic by hand", r#"{"version": 1, "network": "manual", "script": [{"traffic": true}]}"#),
     ("steps by another name", r#"{"version": 1, "steps": []}"#),
     ("a quorum in the cluster", r#"{"version": 1, "cluster": {"n": 3, "r": 2, "w": 2}}"#),
     ("a seed with a capital", r#"{"version": 1, "Seed": 1}"#),
@@ -51,6 +52,18 @@ pub const OF_OTHER_SYSTEMS: &[(&str, &str)] = &[
 
 /// Scripts in the same format as in `mistakes.rs`.
 pub const OF_OTHER_SCRIPTS: &[(&str, &str)] = &[
+    (
+        "traffic in other words",
+        r#"{"shop": true}, {"traffic": 50}, {"traffic": {"rate": 50}}, {"traffic": {"carts": 9}}, {"traffic": {"hot_percent": 0.2}}, {"traffic": {"pause": 5}}, {"traffic": true, "visits_per_second": 5}"#,
+    ),
+    (
+        "traffic out of range",
+        r#"{"traffic": {"visits_per_second": 0, "hot_percent": "20%"}}, {"traffic": {"hot_percent": 101}}"#,
+    ),
+    ("traffic and a fill", r#"{"fill": 4000}, {"traffic": true}"#),
+    ("idle under traffic", r#"{"traffic": true}, {"run_until": "idle"}"#),
+    ("a shop that isn't open", r#"{"traffic": false}"#),
+    ("a pause that fills the shop", r#"{"traffic": {"pause": "1m"}}"#),
     (
         "steps of other systems",
         r#"{"write": {}}, {"read": {}}, {"kill": ["A"]}, {"recover": ["A"]}, {"wait": "1s"}, {"sleep": 1}, {"time": "1s", "heal": true}"#,

@@ -9,13 +9,14 @@ use crate::dynamo::ring::Ring;
 use crate::limits::{KEYS_MAX, NAME_BYTES_MAX};
 use crate::scenario::error::{Problems, unknown};
 use crate::scenario::expect::{OpIndex, Watched};
-use crate::scenario::format::{Action, Cluster, Step};
+use crate::scenario::format::{Action, Cluster, Shop, Step};
 use crate::scenario::place::Place;
 use crate::scenario::read::Unread;
 use crate::sim::fill;
 use crate::sim::names::{Names, composed};
 use crate::sim::setup::Network;
 use crate::sim::setup::Setup;
+use crate::sim::traffic::{self, Traffic};
 use crate::time::SimDuration;
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
@@ -29,7 +30,7 @@ pub struct Scope<'a> {
     /// The parts that failed to parse. Errors that depend on them are suppressed.
     pub(super) unread: Unread,
     /// Whether every step parsed. If not, an unreadable step may use any key.
-    knows_steps: bool,
+    pub(super) knows_steps: bool,
     /// The key for steps that omit `key`.
     default_key: Option<Rc<str>>,
     /// The keys that any step reads, writes or seeds.
@@ -37,6 +38,8 @@ pub struct Scope<'a> {
     pub(super) keys: BTreeSet<Rc<str>>,
     /// Whether any step is a fill.
     fills: bool,
+    /// Whether the shop is open as of the current step.
+    pub(super) is_shop_open: bool,
     /// The keys that each client has requested, and so may have versions to merge.
     pub(super) asked_for: BTreeSet<(ClientId, Rc<str>)>,
     /// Named operations by id.
@@ -90,17 +93,27 @@ fn keys_of(action: &Action) -> Vec<Option<&str>> {
     }
 }
 
-/// Returns the carts of the largest fill, including fills in trials.
-fn filled_carts(steps: &[&Step]) -> BTreeSet<Rc<str>> {
+/// Returns the largest number of carts that any step asks for, including steps in trials.
+fn most_carts(steps: &[&Step], carts: fn(&Action) -> Option<u32>) -> u16 {
     let trials = steps.iter().flat_map(|step| match &step.action {
         Action::Expect(expect) => steps_of(expect),
         _ => Vec::new(),
     });
-    let counts = steps.iter().copied().chain(trials).filter_map(|step| match step.action {
-        Action::Fill(count) => u16::try_from(count.min(KEYS_MAX)).ok(),
-        _ => None,
-    });
-    (1..=counts.max().unwrap_or(0)).map(fill::name).collect()
+    let counts = steps.iter().copied().chain(trials).filter_map(|step| carts(&step.action));
+    counts.max().unwrap_or(0).min(KEYS_MAX) as u16
+}
+
+fn filled_carts(action: &Action) -> Option<u32> {
+    if let Action::Fill(count) = action { Some(*count) } else { None }
+}
+
+fn shop_carts(action: &Action) -> Option<u32> {
+    let given = match action {
+        Action::Traffic(Shop::Open(given)) => given.keys,
+        Action::Traffic(Shop::Switch(true)) => None,
+        _ => return None,
+    };
+    given.or(Some(Traffic::default().keys.into()))
 }
 
 impl<'a> Scope<'a> {
@@ -119,10 +132,13 @@ impl<'a> Scope<'a> {
             Some(first) => named.all(|other| other == first).then(|| Rc::from(first)),
         };
         let used = asked().filter_map(|key| key.or(default_key.as_deref()));
-        let carts = filled_carts(steps);
+        let filled = most_carts(steps, filled_carts);
+        let mut carts: BTreeSet<Rc<str>> = (1..=filled).map(fill::name).collect();
+        carts.extend((1..=most_carts(steps, shop_carts)).map(traffic::cart_name));
         Self {
             used_keys: used.chain(carts.iter().map(AsRef::as_ref)).map(str::to_owned).collect(),
-            fills: !carts.is_empty(),
+            fills: filled > 0,
+            is_shop_open: false,
             names: setup.names.clone(),
             policy: setup.policy.clone(),
             unread: Unread { cluster: unread.cluster || setup.names.nodes.is_empty(), ..unread },
@@ -159,7 +175,7 @@ impl<'a> Scope<'a> {
         let (policy, network) = (self.policy.clone(), self.network.clone());
         let (ops, begun) = (self.ops.clone(), self.op_names.len());
         let (left, down, rows) = (self.left.clone(), self.down.clone(), self.rows.clone());
-        let asked_for = self.asked_for.clone();
+        let (asked_for, is_shop_open) = (self.asked_for.clone(), self.is_shop_open);
         let (latest_at, has_first_ring) = (self.latest_at, self.has_first_ring);
         let done = self.elsewhere((head, false), within);
         self.names.nodes = nodes;
@@ -167,7 +183,7 @@ impl<'a> Scope<'a> {
         self.ops = ops;
         self.op_names.truncate(begun);
         (self.left, self.down, self.rows) = (left, down, rows);
-        self.asked_for = asked_for;
+        (self.asked_for, self.is_shop_open) = (asked_for, is_shop_open);
         (self.latest_at, self.has_first_ring) = (latest_at, has_first_ring);
         done
     }

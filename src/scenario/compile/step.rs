@@ -99,7 +99,10 @@ fn task(scope: &mut Scope<'_>, action: &Action, place: &Place<'_>) -> Option<Tas
         Action::Advance(length) => {
             return Some(Task::Advance(within_a_run(scope, *length, place)));
         }
-        Action::RunUntil(RunUntil::Idle(_)) => return Some(Task::UntilIdle),
+        Action::RunUntil(RunUntil::Idle(_)) => {
+            traffic::check_idle_wait(scope, place);
+            return Some(Task::UntilIdle);
+        }
         Action::RunUntil(RunUntil::Until(until)) => return run_until(scope, until, place),
         Action::Expect(expect) => {
             let claim = Box::new(expect::claim(scope, expect, place)?);

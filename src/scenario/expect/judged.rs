@@ -71,12 +71,18 @@ fn verdicts(
     };
     match key {
         Some(key) => judge(key).map(|verdict| vec![verdict]),
-        None => Some(run.world().names().keys().filter_map(|(name, _)| judge(name)).collect()),
+        None => {
+            let keys = run.world().names().keys().filter(|(_, key)| !run.is_of_shop(*key));
+            Some(keys.filter_map(|(name, _)| judge(name)).collect())
+        }
     }
 }
 
 pub(super) fn why_no_verdict(run: Observed<'_>, key: &str) -> &'static str {
     match run.world().names().find_key(key) {
+        Some(key) if run.is_of_shop(key) => {
+            "the run doesn't keep the shoppers' requests, so their carts have no verdict; use another key"
+        }
         Some(_) => "internal error: the key's history contradicts itself",
         None => "the key has not been used yet",
     }

@@ -176,7 +176,15 @@ impl<'a> Observed<'a> {
             None if self.is_moment => self.key(key),
             known => known?,
         };
+        if self.is_of_shop(key) {
+            return None;
+        }
         judge::judge(self.ledger, world, self.at, key, initial)
+    }
+
+    /// Returns true if shoppers use the key. The run doesn't keep their requests.
+    pub(super) fn is_of_shop(self, key: Key) -> bool {
+        self.world().shop().is_some_and(|shop| shop.has_key(key.id))
     }
 
     /// Counts the key's siblings across all nodes that are up.

@@ -24,7 +24,7 @@ pub enum Shop {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields, expecting = "an object such as {\"visits_per_second\": 50}")]
 pub struct Traffic {
-    /// Default: 50.
+    /// How many visits begin each second. Default: 50.
     #[schemars(range(min = 1, max = VISITS_PER_SECOND_MAX))]
     pub visits_per_second: Option<u32>,
     /// The number of carts, named `shop:1`, `shop:2` and so on. Default: 300.
@@ -33,9 +33,27 @@ pub struct Traffic {
     /// How long a shopper waits between saving and reloading. Default: no time.
     pub pause: Option<SimDuration>,
     /// The percentage of all visits that goes to the cart `shop:1`. Default: no more than to any other.
-    #[schemars(range(max = 100))]
-    pub hot_percent: Option<u32>,
+    pub hot_percent: Option<Percent>,
 }
+
+/// A whole percentage.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, JsonSchema)]
+#[schemars(inline)]
+pub struct Percent(#[schemars(range(max = 100))] pub u8);
+
+impl FromJson<'_> for Percent {
+    const EXPECTED: &'static str = "a whole percentage from 0 to 100, such as 20 for one in five";
+
+    fn from_number(number: u64) -> Option<Self> {
+        (number <= 100).then_some(Self(number as u8))
+    }
+
+    fn from_spelling(text: &str) -> Option<Self> {
+        Self::from_number(text.trim().strip_suffix('%')?.trim_end().parse().ok()?)
+    }
+}
+
+kinds::deserialize!(Percent);
 
 impl<'de> FromJson<'de> for Shop {
     const EXPECTED: &'static str = "an object such as {\"visits_per_second\": 50}, true or false";

@@ -4,6 +4,9 @@ use super::super::duration::write_us;
 use super::performer::Goal;
 use crate::dynamo::policy::Policy;
 use crate::sim::history::{History, Limit};
+use crate::sim::traffic::Shop;
+
+const LESS_TRAFFIC: &str = "use fewer visits or carts, or close the shop earlier";
 
 /// Returns a message if the run hit its step or memory limit.
 pub(super) fn ended_by(history: &History) -> Option<String> {
@@ -12,11 +15,16 @@ pub(super) fn ended_by(history: &History) -> Option<String> {
     let (at, steps) = (write_us(world.now().as_us()), history.edge().0);
     Some(match limit {
         Limit::Steps => {
-            let cure = rounds(&world.cluster().policy);
+            let cure = if world.shop().is_some_and(Shop::is_busy) {
+                LESS_TRAFFIC.to_owned()
+            } else {
+                rounds(&world.cluster().policy)
+            };
             format!("the run hit the limit of {steps} steps at {at}; {cure}")
         }
         Limit::Bytes => {
             let what = match history.bytes_of_copies() > history.bytes() / 2 {
+                true if world.shop().is_some() => LESS_TRAFFIC,
                 true => "cluster snapshots take most of it, so use fewer nodes or keys",
                 false => "the trace takes most of it, so use fewer requests or a shorter script",
             };

@@ -10,7 +10,14 @@ const LISTED_SECONDS_MAX: u64 = 86_400;
 pub(super) struct TrafficReport {
     #[serde(flatten)]
     totals: TotalsReport,
+    closed_at_limit: Option<LimitReport>,
     seconds: Vec<SecondReport>,
+}
+
+#[derive(Debug, Serialize)]
+struct LimitReport {
+    at_us: u64,
+    limit: &'static str,
 }
 
 #[derive(Debug, Serialize)]
@@ -64,6 +71,9 @@ impl TrafficReport {
                 totals: TotalsReport::of(&second.totals),
             });
         }
-        Self { totals: TotalsReport::of(&shop.totals()), seconds }
+        let limit = shop.closed_at_limit();
+        let closed_at_limit =
+            limit.map(|(at, why)| LimitReport { at_us: at.as_us(), limit: why.into() });
+        Self { totals: TotalsReport::of(&shop.totals()), closed_at_limit, seconds }
     }
 }

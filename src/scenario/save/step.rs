@@ -243,6 +243,6 @@ fn shop(traffic: Traffic) -> format::Shop {
         visits_per_second: Some(traffic.visits_per_second.into()),
         keys: Some(traffic.keys.into()),
         pause: Some(traffic.pause).filter(|pause| *pause > SimDuration::ZERO),
-        hot_percent: Some(traffic.hot_percent.into()).filter(|percent| *percent > 0),
+        hot_percent: (traffic.hot_percent > 0).then_some(format::Percent(traffic.hot_percent)),
     })
 }

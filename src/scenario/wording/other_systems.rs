@@ -68,6 +68,11 @@ const FIELDS: &[OtherFields] = &[
     (&["split", "disconnect"], "partition", "[[\"A\"], [\"B\", \"C\"]]"),
     (&["assert"], "expect", "{\"op\": \"p1\", \"outcome\": \"ok\"}"),
     (&["repair"], "anti_entropy", "{\"between\": [\"A\", \"B\"]}"),
+    (&["shop", "open_shop", "load", "workload"], "traffic", "{\"visits_per_second\": 50}"),
+    // Traffic.
+    (&["rate", "visits", "rps", "qps", "requests_per_second"], "visits_per_second", "50"),
+    (&["carts"], "keys", "300"),
+    (&["hot", "hot_cart", "hot_key", "hot_share"], "hot_percent", "20"),
 ];
 
 /// Other systems' keywords and our equivalent.

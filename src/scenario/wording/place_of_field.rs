@@ -1,6 +1,6 @@
 //! Detects valid fields that were put in the wrong object.
 
-use super::super::format::{Cluster, Conditions, File, Put, Quorum, Step};
+use super::super::format::{Cluster, Conditions, File, Put, Quorum, Step, Traffic};
 use super::super::place::Place;
 use super::super::written::{ReadError, Reason, WrittenValue};
 use serde::de::{DeserializeOwned, IgnoredAny};
@@ -16,7 +16,7 @@ struct Home {
 
 type Top = File<IgnoredAny, IgnoredAny, IgnoredAny, IgnoredAny, IgnoredAny>;
 
-const HOMES: [Home; 10] = [
+const HOMES: [Home; 11] = [
     Home { stray_in: "cluster", fields: fields_of::<Cluster>, place: "in \"cluster\"" },
     Home { stray_in: "cluster", fields: fields_of::<Conditions>, place: "in \"network\"" },
     Home {
@@ -34,6 +34,7 @@ const HOMES: [Home; 10] = [
     },
     Home { stray_in: "id", fields: fields_of::<Step>, place: "in a separate step" },
     Home { stray_in: "run_until", fields: fields_of::<Put>, place: "in an action such as \"put\"" },
+    Home { stray_in: "run_until", fields: fields_of::<Traffic>, place: "in \"traffic\"" },
     Home { stray_in: "say", fields: fields_of::<Step>, place: "in a step of \"do\"" },
 ];
 
