@@ -5,3 +5,5 @@ pub mod pbs;
 // The page doesn't run swarm tests.
 #[cfg(not(target_arch = "wasm32"))]
 pub mod swarm;
+#[cfg(test)]
+mod traffic_tests;

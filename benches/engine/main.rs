@@ -4,11 +4,13 @@
 //! Both simulators run the same quorum writes (`puts`), measured in messages per second. Ours records a full
 //! trace; turmoil records none. Turmoil runs every host on each 1 ms tick, so its rate depends on latency: 10
 //! ms is the mean in the lessons, and 1 ms is its best case, with a message on every tick. The final
-//! comparison alternates between the two, so machine load affects both equally.
+//! comparison alternates between the two, so machine load affects both equally. Another compares the
+//! shop's traffic with the quorum writes in the same way. To run only those: `cargo bench --bench engine -- none`.
 
 mod hosts;
 #[path = "../../examples/engine_rate/puts.rs"]
 mod puts;
+mod traffic;
 
 use std::hint::black_box;
 use std::time::{Duration, Instant};
@@ -112,11 +114,6 @@ fn check_both(latency_ms: u64) {
 
 /// Alternates between the simulators and prints their median rates and the median ratio.
 fn compare(latency_ms: u64) {
-    let timed = |run: &mut dyn FnMut()| {
-        let start = Instant::now();
-        run();
-        start.elapsed()
-    };
     let mut rows = Vec::new();
     for _ in 0..ROUNDS {
         let mut engine = Engine::new(5, latency_ms);
@@ -132,6 +129,32 @@ fn compare(latency_ms: u64) {
         median(rows.iter().map(|row| row.1)),
         median(rows.iter().map(|row| row.2)),
     );
+}
+
+/// Alternates between quorum writes and traffic, and prints their median rates and the median ratio.
+fn compare_traffic(latency_ms: u64) {
+    let messages = traffic::messages(latency_ms) as f64;
+    let mut rows = Vec::new();
+    for _ in 0..ROUNDS {
+        let mut engine = Engine::new(5, latency_ms);
+        let writes = rate(timed(&mut || engine.run(u64::from(PUTS))));
+        let mut world = traffic::world(latency_ms);
+        let visits = messages / timed(&mut || traffic::run(&mut world)).as_secs_f64();
+        rows.push((visits, writes, visits / writes));
+    }
+    println!(
+        "traffic, {latency_ms} ms per message, medians of {ROUNDS}: \
+         traffic {:.0} messages/s, quorum writes {:.0} messages/s, ratio {:.2}",
+        median(rows.iter().map(|row| row.0)),
+        median(rows.iter().map(|row| row.1)),
+        median(rows.iter().map(|row| row.2)),
+    );
+}
+
+fn timed(run: &mut dyn FnMut()) -> Duration {
+    let start = Instant::now();
+    run();
+    start.elapsed()
 }
 
 fn rate(time: Duration) -> f64 {
@@ -153,5 +176,6 @@ fn main() {
     let has = |wanted: &str| arguments.iter().any(|argument| argument == wanted);
     if has("--bench") && !has("--list") && !has("--test") {
         LATENCIES_MS.into_iter().for_each(compare);
+        compare_traffic(LATENCIES_MS[0]);
     }
 }
