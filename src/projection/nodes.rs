@@ -218,16 +218,18 @@ impl NodesDrawing<'_> {
     /// Names the nodes for which a node has hints. While a visit is watched, only its cart counts.
     fn kept_for(&self, host: &Host) -> Vec<Rc<str>> {
         let store = host.node.store();
+        let Some(watch) = &self.index.watch else {
+            return self.names_of(store.hint_targets().collect());
+        };
         let copies = store.hinted().map(|(primary, key, _)| (primary, key));
         let all = copies.chain(store.hints().iter().map(|hint| (hint.target, hint.key.id)));
-        let shown =
-            all.filter(|(_, key)| self.index.watch.as_ref().is_none_or(|it| it.key == *key));
-        // Under traffic, a node can have thousands of hints for the same few peers.
-        let mut is_seen = vec![false; self.world.names().nodes.len()];
-        let shown =
-            shown.filter(|(it, _)| !std::mem::replace(&mut is_seen[usize::from(it.0)], true));
+        self.names_of(all.filter(|(_, key)| *key == watch.key).map(|(node, _)| node).collect())
+    }
+
+    fn names_of(&self, mut nodes: Vec<NodeId>) -> Vec<Rc<str>> {
+        nodes.dedup();
         let names: BTreeSet<Rc<str>> =
-            shown.map(|(node, _)| Rc::clone(self.world.names().node(node))).collect();
+            nodes.into_iter().map(|node| Rc::clone(self.world.names().node(node))).collect();
         names.into_iter().collect()
     }
 

@@ -12,9 +12,9 @@ mod totals;
 mod watch;
 
 pub(in crate::sim) use carts::has_item;
-pub(crate) use stale::missed_own_put;
 pub(crate) use shop::{Closing, Shop, Trip};
 pub(in crate::sim) use shop::{Next, Request};
+pub(crate) use stale::missed_own_put;
 pub(in crate::sim) use subject::Subject;
 pub(crate) use totals::{Fate, Percentiles, Sample, Second, Totals};
 pub(crate) use watch::{Watch, request_of};

@@ -3,11 +3,11 @@
 use super::{PRESETS, file, play, shop};
 use crate::check::durability::lost_writes;
 use crate::check::lost_updates::lost_updates_of;
-use crate::check::staleness::missed_by;
+use crate::check::staleness::missed_in_history;
 use crate::dynamo::ids::Key;
 use crate::scenario::Played;
 use crate::sim::ledger::{Ledger, OpRecord};
-use crate::sim::traffic::{Fate, Phase, Sample, visit_of};
+use crate::sim::traffic::{Fate, Phase, Sample, missed_own_put, visit_of};
 use std::rc::Rc;
 
 const CLUSTERS: [&str; 6] = [
@@ -75,8 +75,11 @@ impl Cart {
     fn check_stale(&self) -> Vec<String> {
         let stale = self.samples(Fate::Stale);
         let wrong = self.requests(Phase::Reload).filter_map(|(visit, reload)| {
-            let missed = missed_by(&self.ledger, reload.op, None).map(|missed| missed.write);
-            match stale.iter().any(|sample| sample.op == reload.op) {
+            let answered = reload.completed_event.filter(|_| reload.is_acknowledged())?;
+            let missed = missed_in_history(&self.ledger, reload, answered, None);
+            let is_stale = stale.iter().any(|sample| sample.op == reload.op);
+            assert_eq!(missed_own_put(&self.ledger, reload).is_some(), is_stale, "visit {visit}");
+            match is_stale {
                 true => missed.is_none().then(|| format!("visit {visit} isn't stale")),
                 false => (missed == Some(Phase::Save.op(visit)))
                     .then(|| format!("visit {visit} is stale")),

@@ -151,7 +151,11 @@ impl Shop {
                 second.totals.gets_us.push(latency_us);
                 second.totals.reloads += 1;
                 let versions = copy.map_or(&[][..], |copy| &copy.siblings);
-                if visit.put.as_ref().is_some_and(|put| put.is_missed_by(versions, &|op| self.saved.contains(op))) {
+                if visit
+                    .put
+                    .as_ref()
+                    .is_some_and(|put| put.is_missed_by(versions, &|op| self.saved.contains(op)))
+                {
                     second.count(Fate::Stale, visit.sample(op, now));
                     return (Fate::Stale, Next::Leave);
                 }
