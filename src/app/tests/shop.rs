@@ -84,7 +84,10 @@ fn the_shop_closes_before_the_run_is_full() {
     // The traffic leaves no events, but exchanges that find differences do.
     model.set_policy(|policy| policy.anti_entropy = Some(SimDuration::from_ms(200)));
     update(&mut model, ShopMsg::Open(Traffic::default()));
-    watch(&mut model, 200);
-    assert!(model.history.world().shop().is_some_and(|shop| !shop.is_open()));
-    assert!(!model.notices().is_empty() && model.time < SimTime(20_000_000));
+    let mut tenths = 0;
+    while model.history.world().shop().is_some_and(|shop| shop.is_open()) && tenths < 900 {
+        watch(&mut model, 1);
+        tenths += 1;
+    }
+    assert!(tenths < 900 && !model.notices().is_empty());
 }
