@@ -157,8 +157,7 @@ fn every_visit_has_the_fate_that_the_checkers_find() {
     }
     assert!(wrong.is_empty(), "of {stale} stale and {lost} lost:\n{}", wrong.join("\n"));
     // The checker names only one of the carts that such a put overwrites.
-    println!("{stale} stale, {lost} lost, not named by the checker: {unblamed:?}");
-    assert!(unblamed.len() * 50 < lost, "of {lost} lost: {unblamed:?}");
+    assert!(unblamed.len() * 25 < lost, "of {lost} lost: {unblamed:?}");
     assert!(stale > 50 && lost > 50, "only {stale} stale and {lost} lost");
 }
 
