@@ -122,5 +122,5 @@ pub struct Scene {
     /// The log, newest line last.
     pub account: Rc<Vec<LogLine>>,
     /// `None` unless the branch has traffic.
-    pub(crate) strip: Option<Rc<Strip>>,
+    pub strip: Option<Rc<Strip>>,
 }

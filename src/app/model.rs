@@ -252,9 +252,14 @@ impl Model {
 
     /// Clears the caches after switching runs.
     pub(super) fn clear_caches(&mut self) {
+        self.compare = None;
+        self.clear_trace_caches();
+    }
+
+    /// Clears what was built from the trace, after it gained or lost a visit's events.
+    pub(super) fn clear_trace_caches(&mut self) {
         *self.cache.get_mut() = SceneCache::default();
         *self.findings.get_mut() = Findings::default();
-        self.compare = None;
         self.timeline = TimelineState::default();
         self.why = None;
         self.other_system = None;

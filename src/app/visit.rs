@@ -79,7 +79,7 @@ impl Model {
             request: self.selection.request,
             window: self.timeline.window_before.unwrap_or(self.selection.window),
         };
-        self.clear_caches();
+        self.clear_trace_caches();
         self.seek_to_event(story.first_event);
         let selection = &mut self.selection;
         selection.key = Rc::clone(self.history.world().names().key(sample.key));
@@ -121,7 +121,7 @@ impl Model {
         (selection.window, selection.message) = (before.window, None);
         selection.compared.clear();
         self.speed = before.speed;
-        self.clear_caches();
+        self.clear_trace_caches();
         Some(before)
     }
 

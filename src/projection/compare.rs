@@ -47,7 +47,7 @@ fn cell(setting: Setting, tally: Option<&Tally>, has_losses: bool) -> SettingCel
 }
 
 fn finding(sweep: &Sweep) -> String {
-    let n = sweep.plan.end.cluster().policy.quorum.n;
+    let n = sweep.plan.largest_n();
     let (mut staleness, mut failed) = (Staleness::NoReloads, Rate { count: 0, of: 0 });
     for (setting, tally) in sweep.results() {
         staleness = staleness.max(match tally.stale {

@@ -3,24 +3,25 @@
 use crate::sim::traffic::Fate;
 use std::rc::Rc;
 
+/// Opaque to library users, who get the same numbers from the report.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Strip {
+pub struct Strip {
     /// The number of seconds that fit.
-    pub slots: u64,
+    pub(crate) slots: u64,
     /// The second in the first slot.
-    pub first: u64,
-    pub bars: Vec<Rc<SecondBar>>,
-    pub marks: Vec<StripMark>,
+    pub(crate) first: u64,
+    pub(crate) bars: Vec<Rc<SecondBar>>,
+    pub(crate) marks: Vec<StripMark>,
     /// `None` while a lesson's question is open.
-    pub figures: Option<Rc<Figures>>,
+    pub(crate) figures: Option<Rc<Figures>>,
     /// The range of the latency lane.
-    pub slowest: Rc<str>,
+    pub(crate) slowest: Rc<str>,
     /// The latest second that shows the worst fate on the strip.
-    pub worst: Option<(u64, Fate)>,
+    pub(crate) worst: Option<(u64, Fate)>,
     /// The playhead's second, while one visit is being watched.
-    pub watched: Option<u64>,
+    pub(crate) watched: Option<u64>,
     /// Whether the headline has just settled after a change, and is worth announcing.
-    pub is_news: bool,
+    pub(crate) is_news: bool,
 }
 
 /// One second. Heights are in thousandths of their lane.

@@ -40,7 +40,7 @@ pub struct Stage {
     /// The position of each of `flights`. Kept separate because it changes every frame.
     pub places: Rc<[Point]>,
     /// The dots of the shop's recent requests. They change every frame.
-    pub(crate) trips: Rc<[Shape]>,
+    pub trips: Rc<[Shape]>,
     /// Links with fault rules.
     pub links: Rc<Vec<LinkMark>>,
     /// Partition boundaries.

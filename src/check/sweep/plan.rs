@@ -91,6 +91,17 @@ impl Plan {
         self.changes_under_traffic(|command| matches!(command, Command::Traffic(Some(_))))
     }
 
+    /// Returns the largest N that is in force at any time during the replays.
+    pub fn largest_n(&self) -> u8 {
+        let later = self.commands.iter().filter_map(|logged| match &*logged.command {
+            Command::Set(policy) => Some(policy.quorum.n),
+            _ => None,
+        });
+        let first =
+            if self.changes_n() { &self.start } else { &self.end }.cluster().policy.quorum.n;
+        later.filter(|_| self.changes_n()).fold(first, u8::max)
+    }
+
     pub fn changes_n(&self) -> bool {
         let mut n = self.start.cluster().policy.quorum.n;
         self.changes_under_traffic(|command| match command {

@@ -2,7 +2,9 @@
 //! if the cluster's state proves it.
 
 use super::Outage;
+use crate::dynamo::ids::Endpoint;
 use crate::dynamo::policy::Topology;
+use crate::dynamo::quorum::level::Level;
 use crate::projection::nodes::member_status;
 use crate::scene::{CardTone, Headline, MemberStatus};
 use crate::sim::command::Command;
@@ -51,8 +53,10 @@ impl Story<'_> {
         members.map(|node| &**names.node(node)).collect()
     }
 
+    /// Returns true if a partition separates nodes. Cutting off a client doesn't concern the shoppers.
     fn is_split(&self) -> bool {
-        !self.world().faults().cuts.is_empty()
+        let has_node = |ends: &[Endpoint]| ends.iter().any(|end| matches!(end, Endpoint::Node(_)));
+        self.world().faults().cuts.iter().any(|cut| has_node(&cut.from) && has_node(&cut.to))
     }
 
     fn state(&self) -> State<'_> {
@@ -66,7 +70,7 @@ impl Story<'_> {
                 State::Back(nodes.iter().map(|node| &**names.node(*node)).collect())
             }
             Some(Command::Heal | Command::HealEnds(_)) => State::Healed,
-            Some(Command::Set(_)) => State::Quorum { r: quorum.reads(), w: quorum.writes() },
+            Some(Command::Set(_)) => State::Quorum { r: quorum.r, w: quorum.w },
             _ => State::AllUp,
         }
     }
@@ -104,9 +108,11 @@ impl Story<'_> {
 
     fn why_failing(&self) -> Option<Reason> {
         let (world, policy) = (self.world(), &self.world().cluster().policy);
-        let has_leader = world.hosts().iter().any(|it| it.health == Health::Up && it.node.leads());
         if policy.topology == Topology::SingleLeader {
-            return (!has_leader).then_some(Reason::NoLeader);
+            let leads =
+                |health| world.hosts().iter().any(|it| it.health == health && it.node.leads());
+            let reason = if leads(Health::Paused) { Reason::PausedNode } else { Reason::NoLeader };
+            return (!leads(Health::Up)).then_some(reason);
         }
         let (carts, needed) = (self.failing(), Outage::of(world).needed());
         let is_plain = policy.quorum.pr.is_none() && policy.quorum.pw.is_none();
@@ -126,7 +132,7 @@ impl Story<'_> {
         if self.has_other_losses() {
             None
         } else if policy.has_leaders() {
-            Some(Reason::Followers)
+            (policy.quorum.r != Level::Leader).then_some(Reason::Followers)
         } else if policy.quorum.reads() + policy.quorum.writes() <= policy.quorum.n {
             Some(Reason::NoOverlap)
         } else {
@@ -164,6 +170,8 @@ fn effect(totals: &Totals) -> Effect {
     match not_saved.max(lost).max(stale) {
         _ if visits == 0 => Effect::Unknown,
         _ if 2 * ended < visits => Effect::Waiting,
+        // More visits hang than a second's end leaves open, and they may still fail.
+        0 if 5 * ended < 4 * visits => Effect::Unknown,
         0 => Effect::AllSaved,
         most if most == not_saved => Effect::Fail { count: not_saved, of: ended },
         most if most == lost => Effect::Lost(lost),

@@ -87,3 +87,15 @@ fn a_scene_is_the_same_however_it_was_reached() {
         assert!(cache.scene(&view) == scene(&view), "at {ms} ms");
     }
 }
+
+#[test]
+fn cutting_off_a_client_changes_no_headline() {
+    let headline = |cut: Value| {
+        let steps = json!([{"crash": ["B", "C"]}, cut]);
+        now(&shop(json!({"quorum_mode": "strict"}), steps)).headline.expect("a headline").text
+    };
+    let nodes = ["A", "B", "C", "D", "E", "F"];
+    let usual = headline(json!({"advance": "0s"}));
+    assert_eq!(headline(json!({"partition": [["Alice"], nodes]})), usual);
+    assert_ne!(headline(json!({"partition": [["A"], nodes[1..]]})), usual);
+}

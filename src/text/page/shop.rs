@@ -1,8 +1,10 @@
 //! The words about the shop's traffic: its headline, its strip and its card.
 
 use super::keys::{number, part};
+use super::level;
 use crate::dynamo::ids::NodeId;
 use crate::dynamo::policy::{Policy, QuorumMode};
+use crate::dynamo::quorum::level::Level;
 use crate::sim::command::Command;
 use crate::sim::names::Names;
 use crate::sim::traffic::{Fate, Percentiles, Totals};
@@ -83,7 +85,7 @@ pub(crate) enum State<'a> {
     Split,
     Back(Vec<&'a str>),
     Healed,
-    Quorum { r: u8, w: u8 },
+    Quorum { r: Level, w: Level },
     AllUp,
 }
 
@@ -143,7 +145,7 @@ pub(crate) fn headline(state: &State<'_>, effect: Effect, reason: Option<Reason>
         State::Back(nodes) => are(nodes, "back"),
         State::Split => "The network is split".to_owned(),
         State::Healed => "The network is whole again".to_owned(),
-        State::Quorum { r, w } => format!("R is {r} and W is {w}"),
+        State::Quorum { r, w } => format!("R is {} and W is {}", level(*r), level(*w)),
         State::AllUp => "All nodes are up".to_owned(),
     };
     let effect = match effect {
@@ -258,10 +260,10 @@ pub(crate) fn mark(names: &Names, command: &Command, before: &Policy) -> Option<
 
 fn setting(before: &Policy, after: &Policy) -> String {
     let counts =
-        |it: &Policy| [("N", it.quorum.n), ("R", it.quorum.reads()), ("W", it.quorum.writes())];
+        |it: &Policy| [("N", Level::Count(it.quorum.n)), ("R", it.quorum.r), ("W", it.quorum.w)];
     let changed = counts(after).into_iter().filter(|count| !counts(before).contains(count));
     let mut words: Vec<String> =
-        changed.map(|(letter, count)| format!("{letter} = {count}")).collect();
+        changed.map(|(letter, count)| format!("{letter} = {}", level(count))).collect();
     if before.quorum_mode != after.quorum_mode {
         words
             .push(if after.quorum_mode == QuorumMode::Strict { "strict" } else { "sloppy" }.into());
