@@ -38,6 +38,9 @@ use std::rc::Rc;
 /// Maximum number of log lines in a scene.
 const LINES_MAX: usize = 300;
 
+/// A stage narrower than this, in tenths of a CSS pixel, has no room for the shoppers beside the ring.
+const NARROW: i32 = 4_500;
+
 /// Cached scene parts for one run.
 #[derive(Debug, Default)]
 pub struct SceneCache {
@@ -76,6 +79,9 @@ impl LayoutKey {
     }
 
     fn lay_out(self) -> Layout {
+        if self.has_shoppers && self.clients == 0 && self.size.width < NARROW && !self.is_large {
+            return Layout::under_shoppers(self.size, self.nodes, self.needs);
+        }
         let clients = self.clients + usize::from(self.has_shoppers);
         let layout = Layout::new(self.size, self.nodes, clients, self.is_large, self.needs);
         if self.has_shoppers { layout.with_shoppers() } else { layout }

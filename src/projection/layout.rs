@@ -156,6 +156,20 @@ impl Layout {
         self
     }
 
+    /// Lays out a stage whose only client card is the shoppers', as one line above the nodes.
+    pub(super) fn under_shoppers(size: Size, nodes: usize, needs: StageNeeds) -> Self {
+        let (margin, (width, height)) = (tenths(MARGIN), clients::ROW);
+        let taken = tenths(height) + margin;
+        let mut layout =
+            Self::new(Size { height: size.height - taken, ..size }, nodes, 0, false, needs);
+        layout.size.height += taken;
+        layout.center.y += f64::from(taken) / 10.0;
+        layout.nodes.iter_mut().chain([&mut layout.region]).for_each(|area| area.top += taken);
+        let middle = Point { x: layout.size.width / 2, y: margin / 2 + tenths(height) / 2 };
+        let card = Area::around(middle, tenths(width).min(layout.size.width), tenths(height));
+        Self { client_form: ClientForm::Row, clients: vec![card], ..layout }
+    }
+
     /// Returns the layout with small cards if full ones leave the ring's radius below `least` CSS pixels.
     pub(super) fn with_ring_of(&self, least: f64) -> Self {
         let is_cramped =

@@ -1,5 +1,6 @@
 //! The shop's traffic on the page: dots and loads on the stage, the strip under it, and the headline.
 
+mod marks;
 mod quorum;
 mod story;
 mod strip;

@@ -1,15 +1,14 @@
 //! Builds the strip and the headline from the shop's totals. Only the newest seconds change between frames, so
 //! the rest are reused.
 
+use super::marks::{changes, marks};
 use super::story::Story;
-use crate::projection::typeset::Font;
 use crate::projection::view::Selection;
-use crate::scene::{Figure, Figures, Headline, MarkSide, SecondBar, Strip, StripMark};
-use crate::sim::command::Command;
+use crate::scene::{Figure, Figures, Headline, SecondBar, Strip};
 use crate::sim::history::History;
 use crate::sim::traffic::{Fate, Percentiles, Second, Shop, Totals};
 use crate::text::page::shop as words;
-use crate::time::{SimDuration, SimTime};
+use crate::time::SimDuration;
 use std::ops::Range;
 use std::rc::Rc;
 
@@ -19,15 +18,6 @@ const WIDE: i32 = 6_000;
 const COUNTED_SECONDS: u64 = 30;
 /// The least height of a part that isn't empty, in thousandths of the lane.
 const VISIBLE: u32 = 90;
-/// The font size of a mark's label in CSS pixels, as in `www/shop.css`.
-const MARK_LETTERS: f64 = 12.5;
-
-/// A command that the strip marks.
-struct Change<'a> {
-    at: SimTime,
-    command: &'a Command,
-    text: String,
-}
 
 /// The tops of the two lanes.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -65,7 +55,7 @@ impl StripCache {
         let is_watching = history.watched().is_some();
         let world = if is_watching { history.edge_world() } else { history.world() };
         let commands = if is_watching { history.commands().len() } else { history.done().len() };
-        let (shop, changes) = (world.shop(), changes(history, commands));
+        let (shop, (changes, opened_at)) = (world.shop(), changes(history, commands));
         let all = shop.map_or(&[][..], Shop::seconds);
         let slots = slots(history, selection);
         let last = all.last().map_or(Second::number_at(world.now()), |last| last.number);
@@ -74,17 +64,21 @@ impl StripCache {
         let first = (last + 1).saturating_sub(slots).min(watched.unwrap_or(u64::MAX)).max(start);
         let (bars, scale) = self.bars(within(all, &(first..first + slots)));
 
-        let since =
-            changes.last().map_or(0, |it| Second::number_at(it.at + almost(Second::LENGTH)));
+        let changed_at = changes.last().map_or(opened_at, |it| it.at.max(opened_at));
+        let since = changed_at.as_us().div_ceil(Second::LENGTH.as_us());
         let is_closed = shop.is_some_and(|shop| !shop.is_open());
         let counted = match is_closed {
-            true => start..last + 1,
+            true => Second::number_at(opened_at)..last + 1,
             false => since.max(last.saturating_sub(COUNTED_SECONDS)).max(start)..last,
         };
+        // Right after a change, the figures are those of the second before.
+        let shown = if counted.is_empty() && !is_closed {
+            last.saturating_sub(1)..last
+        } else {
+            counted.clone()
+        };
         let key = SummaryKey {
-            // Right after a change, the figures are those of the second before.
-            seconds: within(all, &(counted.start.min(last.saturating_sub(1))..counted.end))
-                .to_vec(),
+            seconds: within(all, &shown).to_vec(),
             second: last,
             commands,
             flags: [is_closed, selection.hides_verdict, selection.offers_settings],
@@ -163,30 +157,9 @@ fn slots(history: &History, selection: &Selection) -> u64 {
     }
 }
 
-const fn almost(length: SimDuration) -> SimDuration {
-    SimDuration::from_us(length.as_us() - 1)
-}
-
 fn within<'a>(seconds: &'a [Rc<Second>], numbers: &Range<u64>) -> &'a [Rc<Second>] {
     let place = |number: u64| seconds.partition_point(|second| second.number < number);
     &seconds[place(numbers.start.min(numbers.end))..place(numbers.end)]
-}
-
-/// Lists the changes among the first `count` commands that came after the shop first opened.
-fn changes(history: &History, count: usize) -> Vec<Change<'_>> {
-    let (mut policy, mut has_opened) = (&history.beginning().cluster().policy, false);
-    let mut changes = Vec::new();
-    for logged in &history.commands()[..count] {
-        let command = &*logged.command;
-        let text = has_opened.then(|| words::mark(history.edge_world().names(), command, policy));
-        changes.extend(text.flatten().map(|text| Change { at: logged.at, command, text }));
-        match command {
-            Command::Set(next) => policy = next,
-            Command::Traffic(Some(_)) => has_opened = true,
-            _ => {}
-        }
-    }
-    changes
 }
 
 /// Returns the next of 10, 20, 50, 100 ms and so on.
@@ -230,29 +203,4 @@ fn figures(totals: &Totals, seconds: &[Rc<Second>]) -> Figures {
         latency: latency.unwrap_or([words::NOTHING_YET; 2].map(String::from)).map(Rc::from),
         counted: period.map(|it| words::counted(totals.visits, &it)).unwrap_or_default().into(),
     }
-}
-
-/// Places the changes within these seconds. Later labels get room first.
-fn marks(changes: &[Change<'_>], seconds: Range<u64>, selection: &Selection) -> Vec<StripMark> {
-    let size = MARK_LETTERS.max(f64::from(selection.needs.least_letters) / 10.0);
-    let font = Font { size: if selection.is_large { size * 1.3 } else { size }, weight: 600 };
-    let shown = changes.iter().rev().filter(|it| seconds.contains(&Second::number_at(it.at)));
-    let place = |at: SimTime| {
-        ((at.as_us() / 1_000 - seconds.start * 1_000) / (seconds.end - seconds.start)) as u32
-    };
-    let mut free_until = 1_000;
-    let mark = |change: &Change<'_>| {
-        // The strip is a little narrower than the stage, and labels need a gap.
-        let width =
-            (font.width(&change.text) + 140) as u32 * 1_100 / selection.stage.width.max(1) as u32;
-        let place = place(change.at);
-        let (side, start) = match place.checked_sub(width) {
-            _ if place + width <= free_until => (MarkSide::After, place),
-            Some(start) if place <= free_until => (MarkSide::Before, start),
-            _ => (MarkSide::Neither, place),
-        };
-        free_until = free_until.min(start);
-        StripMark { place, text: change.text.as_str().into(), side }
-    };
-    shown.map(mark).collect()
 }

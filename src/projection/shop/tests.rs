@@ -99,3 +99,11 @@ fn cutting_off_a_client_changes_no_headline() {
     assert_eq!(headline(json!({"partition": [["Alice"], nodes]})), usual);
     assert_ne!(headline(json!({"partition": [["A"], nodes[1..]]})), usual);
 }
+
+#[test]
+fn a_closed_shop_counts_the_visits_since_it_last_opened() {
+    let steps = json!([{"at": "1s", "traffic": false}, {"at": "2s", "traffic": true}, {"at": "4s", "traffic": false}]);
+    let strip = now(&shop(json!({}), steps)).strip.expect("a strip");
+    assert_eq!(strip.figures.as_ref().expect("figures").counts[0].count, 100);
+    assert_eq!((strip.bars.len(), strip.marks.len()), (3, 0));
+}

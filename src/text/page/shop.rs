@@ -139,6 +139,10 @@ pub(crate) fn headline(state: &State<'_>, effect: Effect, reason: Option<Reason>
         [_, _] | [_, _, _] => format!("{} are {what}", log::list(nodes)),
         _ => format!("{} nodes are {what}", nodes.len()),
     };
+    // A colon would blame the state for what happens without it too.
+    let is_usual =
+        matches!(reason, Some(Reason::NoOverlap | Reason::Followers | Reason::Overwrites));
+    let link = if is_usual && !matches!(state, State::Quorum { .. }) { ", and" } else { ":" };
     let state = match state {
         State::Down(nodes) => are(nodes, "down"),
         State::Paused(nodes) => are(nodes, "paused"),
@@ -149,21 +153,21 @@ pub(crate) fn headline(state: &State<'_>, effect: Effect, reason: Option<Reason>
         State::AllUp => "All nodes are up".to_owned(),
     };
     let effect = match effect {
-        Effect::Unknown => String::new(),
-        Effect::Waiting => ": most shoppers are waiting".to_owned(),
-        Effect::Fail { count: 1, of } if of > 1 => format!(": 1 visit in {} failed", amount(of)),
-        Effect::Fail { count, of } if count == of => ": every visit fails".to_owned(),
-        Effect::Fail { count, of } => format!(": {} of the visits fail", fraction(count, of)),
-        Effect::Lost(1) => ": 1 saved visit was lost".to_owned(),
-        Effect::Lost(count) => format!(": {} saved visits were lost", amount(count)),
-        Effect::Stale { count: 1, of } => format!(": 1 reload in {} was stale", amount(of)),
+        Effect::Unknown => return format!("{state}."),
+        Effect::Waiting => "most shoppers are waiting".to_owned(),
+        Effect::Fail { count: 1, of } if of > 1 => format!("1 visit in {} failed", amount(of)),
+        Effect::Fail { count, of } if count == of => "every visit fails".to_owned(),
+        Effect::Fail { count, of } => format!("{} of the visits fail", fraction(count, of)),
+        Effect::Lost(1) => "1 saved visit was lost".to_owned(),
+        Effect::Lost(count) => format!("{} saved visits were lost", amount(count)),
+        Effect::Stale { count: 1, of } => format!("1 reload in {} was stale", amount(of)),
         Effect::Stale { count, of } => {
-            format!(": {} of the reloads are stale", fraction(count, of))
+            format!("{} of the reloads are stale", fraction(count, of))
         }
-        Effect::AllSaved => ": every visit is saved".to_owned(),
+        Effect::AllSaved => "every visit is saved".to_owned(),
     };
     let reason = reason.map(|reason| format!(" {}", why(reason))).unwrap_or_default();
-    format!("{state}{effect}.{reason}")
+    format!("{state}{link} {effect}.{reason}")
 }
 
 /// Names a share in words if a simple fraction is within four points.

@@ -1,0 +1,71 @@
+//! The faults and changes of settings that the strip marks.
+
+use crate::projection::typeset::Font;
+use crate::projection::view::Selection;
+use crate::scene::{MarkSide, StripMark};
+use crate::sim::command::Command;
+use crate::sim::history::History;
+use crate::sim::traffic::Second;
+use crate::text::page::shop as words;
+use crate::time::SimTime;
+use std::ops::Range;
+
+/// The font size of a mark's label in CSS pixels, as in `www/shop.css`.
+const MARK_LETTERS: f64 = 12.5;
+
+pub(super) struct Change<'a> {
+    pub at: SimTime,
+    pub command: &'a Command,
+    text: String,
+}
+
+/// Lists the changes among the first `count` commands that came after the shop first opened. Also returns when
+/// it last opened. The gap in the bars shows that, so it gets no mark.
+pub(super) fn changes(history: &History, count: usize) -> (Vec<Change<'_>>, SimTime) {
+    let (mut policy, names) = (&history.beginning().cluster().policy, history.edge_world().names());
+    let (mut changes, mut opened_at, mut is_open) = (Vec::new(), None, false);
+    for logged in &history.commands()[..count] {
+        let command = &*logged.command;
+        if matches!(command, Command::Traffic(Some(_))) && !is_open {
+            opened_at = Some(logged.at);
+        } else if opened_at.is_some() {
+            let text = words::mark(names, command, policy);
+            changes.extend(text.map(|text| Change { at: logged.at, command, text }));
+        }
+        match command {
+            Command::Set(next) => policy = next,
+            Command::Traffic(traffic) => is_open = traffic.is_some(),
+            _ => {}
+        }
+    }
+    (changes, opened_at.unwrap_or_default())
+}
+
+/// Places the changes within these seconds. Later labels get room first.
+pub(super) fn marks(
+    changes: &[Change<'_>],
+    seconds: Range<u64>,
+    selection: &Selection,
+) -> Vec<StripMark> {
+    let size = MARK_LETTERS.max(f64::from(selection.needs.least_letters) / 10.0);
+    let font = Font { size: if selection.is_large { size * 1.3 } else { size }, weight: 600 };
+    let shown = changes.iter().rev().filter(|it| seconds.contains(&Second::number_at(it.at)));
+    let place = |at: SimTime| {
+        ((at.as_us() / 1_000 - seconds.start * 1_000) / (seconds.end - seconds.start)) as u32
+    };
+    let mut free_until = 1_000;
+    let mark = |change: &Change<'_>| {
+        // The strip is a little narrower than the stage, and labels need a gap.
+        let width =
+            (font.width(&change.text) + 140) as u32 * 1_100 / selection.stage.width.max(1) as u32;
+        let place = place(change.at);
+        let (side, start) = match place.checked_sub(width) {
+            _ if place + width <= free_until => (MarkSide::After, place),
+            Some(start) if place <= free_until => (MarkSide::Before, start),
+            _ => (MarkSide::Neither, place),
+        };
+        free_until = free_until.min(start);
+        StripMark { place, text: change.text.as_str().into(), side }
+    };
+    shown.map(mark).collect()
+}
