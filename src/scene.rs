@@ -56,6 +56,11 @@ pub use timeline::*;
 pub use timeline_overlay::*;
 pub use tree::{TreeCell, TreeFound, TreePanel};
 pub use why::*;
+#[cfg(target_arch = "wasm32")]
+pub(crate) use {
+    crate::sim::traffic::{FIRST_SHOPPER, Traffic},
+    shop::Fate,
+};
 
 pub use crate::dynamo::ring::spread::Copies;
 pub use crate::sim::preview::KeysChoice;

@@ -4,6 +4,7 @@
 mod branches;
 mod messages;
 mod shop;
+mod strip;
 
 use super::{
     BranchMsg, ClientMsg, ClusterMsg, FileMsg, MergeChoice, MessageMsg, Model, Msg, PutAnswer,

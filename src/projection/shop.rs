@@ -4,11 +4,9 @@ mod marks;
 mod quorum;
 mod story;
 mod strip;
-#[cfg(all(test, not(target_arch = "wasm32")))]
-mod tests;
 mod trips;
 
-pub(super) use quorum::Outage;
+pub(crate) use quorum::Outage;
 pub(super) use strip::StripCache;
 pub(super) use trips::trips;
 

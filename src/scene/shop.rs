@@ -1,6 +1,6 @@
 //! The strip under the stage: what became of the shop's visits, second by second.
 
-use crate::sim::traffic::Fate;
+pub(crate) use crate::sim::traffic::Fate;
 use std::rc::Rc;
 
 /// Opaque to library users, who get the same numbers from the report.

@@ -9,7 +9,7 @@ use crate::sim::world::{Health, World};
 
 /// The nodes that don't answer, and the rules that decide what that means.
 #[derive(Clone, Debug, PartialEq)]
-pub(in crate::projection) struct Outage {
+pub(crate) struct Outage {
     policy: Policy,
     silent: Vec<NodeId>,
 }

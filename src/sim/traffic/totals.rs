@@ -80,11 +80,10 @@ impl Totals {
 
 /// Uses the nearest rank, so each figure is the latency of a real request.
 fn percentiles(latencies_us: &[u32]) -> Option<Percentiles> {
-    let mut sorted = latencies_us.to_vec();
-    sorted.sort_unstable();
-    let at = |percent: usize| {
-        let rank = (sorted.len() * percent).div_ceil(100);
-        Some(SimDuration::from_us(sorted[rank.checked_sub(1)?].into()))
+    let mut all = latencies_us.to_vec();
+    let mut at = |percent: usize| {
+        let place = (all.len() * percent).div_ceil(100).checked_sub(1)?;
+        Some(SimDuration::from_us((*all.select_nth_unstable(place).1).into()))
     };
     Some(Percentiles { typical: at(50)?, p99: at(99)? })
 }

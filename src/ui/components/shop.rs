@@ -2,7 +2,7 @@
 
 use super::choice::{Choice, SelectOption};
 use crate::app::{ShopMsg, ShopPanel};
-use crate::sim::traffic::Traffic;
+use crate::scene::Traffic;
 use crate::text::log;
 use crate::text::page::keys::number;
 use crate::text::page::shop::controls as words;

@@ -3,8 +3,7 @@
 
 use super::visit_bar::VisitBar;
 use crate::app::{VisitMsg, WatchedVisit};
-use crate::scene::{Figures, SecondBar, Strip, StripMark};
-use crate::sim::traffic::Fate;
+use crate::scene::{Fate, Figures, SecondBar, Strip, StripMark};
 use crate::text::page::shop::controls as words;
 use crate::ui::link::use_link;
 use std::rc::Rc;

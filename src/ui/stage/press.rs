@@ -2,9 +2,7 @@
 //! opens its panel. Keyboard users reach the same panels through the tabs and node buttons.
 
 use crate::app::ViewMsg;
-use crate::dynamo::ids::ClientId;
-use crate::scene::{KeyDot, Point};
-use crate::sim::traffic::is_shopper;
+use crate::scene::{FIRST_SHOPPER, KeyDot, Point};
 use crate::ui::browser;
 use crate::ui::link::AppLink;
 use crate::ui::shown::Shown;
@@ -46,7 +44,7 @@ pub(super) fn follow(
         (_, Some(("node", node))) => link.inspect(ViewMsg::SelectNode(node.parse().ok())),
         (_, Some(("client", client))) => {
             if let Ok(client) = client.parse() {
-                let is_shop = is_shopper(ClientId(client));
+                let is_shop = client == FIRST_SHOPPER.0;
                 on_show.emit(if is_shop { Shown::Shop } else { Shown::Client(client) });
             }
         }

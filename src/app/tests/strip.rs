@@ -1,4 +1,6 @@
-use super::Outage;
+//! What the page draws of the shop's traffic.
+
+use crate::projection::shop::Outage;
 use crate::projection::{SceneCache, Selection, View, scene};
 use crate::scenario;
 use crate::scene::{CardTone, Hue, Scene};
