@@ -149,6 +149,9 @@ fn row(index: &TraceIndex, world: &World, key: Key, replica: Replica) -> Option<
     })
 }
 
+/// In a run with many keys, a node's panel names this many hints and counts the rest.
+const HINTS_NAMED_MAX: usize = 3;
+
 #[must_use]
 pub fn node(world: &World, key: Key, node: u16) -> Option<NodePanel> {
     let host = world.hosts().get(usize::from(node))?;
@@ -157,6 +160,9 @@ pub fn node(world: &World, key: Key, node: u16) -> Option<NodePanel> {
     let nodes = u16::try_from(world.hosts().len()).unwrap_or(u16::MAX);
     let shares = world.cluster().view.ring.shares_thousandths(nodes);
     let store = host.node.store();
+    let all_hints = store.hinted().count() + store.hints().len();
+    let named_hints =
+        if names.has_many_keys() { all_hints.min(HINTS_NAMED_MAX) } else { all_hints };
     Some(NodePanel {
         id: node,
         name: Rc::clone(names.node(id)),
@@ -181,8 +187,10 @@ pub fn node(world: &World, key: Key, node: u16) -> Option<NodePanel> {
             .hinted()
             .map(|(primary, key, _)| (primary, key))
             .chain(store.hints().iter().map(|hint| (hint.target, hint.key.id)))
+            .take(named_hints)
             .map(|(primary, key)| (Rc::clone(names.node(primary)), Rc::clone(names.key(key))))
             .collect(),
+        more_hints: all_hints - named_hints,
         has_log: world.cluster().policy.has_leaders(),
         has_ring: has_ring(world),
         ring: host.node.view().version.0,

@@ -416,6 +416,8 @@ pub struct NodePanel {
     pub key_count: Option<super::KeyCount>,
     /// Stored hints as (target, key).
     pub hints: Vec<(Rc<str>, Rc<str>)>,
+    /// The number of hints that `hints` leaves out.
+    pub more_hints: usize,
     /// Whether `hints` are entries of a leader's log.
     pub has_log: bool,
     /// False with a single leader, where every node stores every key.

@@ -18,7 +18,7 @@ const LESSON = {
   lesson: { question: 'How large?', minutes: 1, steps: [{ say: 'No panel.' }, TASK] },
 };
 
-for (const { window, stage, lesson, presents } of STAGES) {
+for (const { window, stage, above_strip: aboveStrip, lesson, presents } of STAGES) {
   const [width, height] = window;
   test(`a window of ${width} x ${height}${presents ? ' in the presenter view' : ''} has the stages that are tested`, async ({ page }) => {
     const hasSize = async (size) => {
@@ -30,6 +30,9 @@ for (const { window, stage, lesson, presents } of STAGES) {
     await open(page, { calm: true, fragment: presents ? 'present=1' : '' });
     await page.setViewportSize({ width, height });
     await hasSize(stage);
+    await page.getByTestId('shop-switch').click();
+    await page.getByTestId('strip').waitFor();
+    await hasSize(aboveStrip);
     await page.evaluate((fragment) => location.assign(`#${fragment}`), opened(LESSON, 0));
     await expect(page.getByTestId('lesson')).toBeVisible();
     for (const size of lesson) {

@@ -112,6 +112,10 @@ fn acting_where_a_scene_stopped_starts_playback() {
         {
             let mut model = Model::new();
             open(&mut model, number);
+            // A scene without clients has only its nodes to act on.
+            if model.drafts().is_empty() && !matches!(act[0], Msg::Cluster(_)) {
+                continue;
+            }
             for _ in 0..2 * cues {
                 update(&mut model, TimeMsg::Cue);
             }

@@ -87,3 +87,8 @@ mod versions_view;
 mod waiting;
 mod why_cases;
 mod wording;
+
+/// Returns the scenario files without traffic. Only their traces and stages hold every message and version.
+fn traced_files() -> impl Iterator<Item = std::path::PathBuf> {
+    scenarios::files().filter(|path| !scenarios::read(path).contains(r#""traffic":"#))
+}

@@ -1,7 +1,7 @@
 //! The scene matches the engine at every step of every file: coordinators, quorum progress, contacted
 //! replicas, deadlines and messages.
 
-use crate::scenarios::files;
+use crate::traced_files;
 use crate::wording::count_lines;
 use quorumscope::dynamo::ids::{Endpoint, NodeId, OpId};
 use quorumscope::dynamo::message::{self, Message, Part};
@@ -26,7 +26,7 @@ use std::rc::Rc;
 
 #[test]
 fn the_scene_matches_the_engine_at_every_step_of_every_file() {
-    let paths: Vec<PathBuf> = files().collect();
+    let paths: Vec<PathBuf> = traced_files().collect();
     let differs = |path: &&PathBuf| std::panic::catch_unwind(|| compare_all(path)).is_err();
     let differing: Vec<&PathBuf> = paths.iter().filter(differs).collect();
     assert!(differing.is_empty(), "{differing:?}");

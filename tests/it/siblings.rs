@@ -1,7 +1,7 @@
 //! With dots, siblings are always concurrent. No copy or reply contains both a version and one that
 //! supersedes it.
 
-use crate::scenarios::files;
+use crate::traced_files;
 use quorumscope::dynamo::clock::Relation;
 use quorumscope::dynamo::policy::Versioning;
 use quorumscope::dynamo::version::Record;
@@ -72,7 +72,7 @@ fn watch(name: &str, played: &Played) -> usize {
 #[test]
 fn no_sibling_supersedes_another() {
     let mut siblings = 0;
-    for path in files() {
+    for path in traced_files() {
         let text = std::fs::read_to_string(&path).expect("a readable file");
         let played = scenario::play(&scenario::parse(&text).expect("a well-formed file"));
         siblings += watch(&path.display().to_string(), &played);

@@ -2,7 +2,8 @@
 //! lesson in every view, at every stage size.
 
 use crate::practice::{KINDS, look_up};
-use crate::scenarios::{files, files_of, read};
+use crate::scenarios::{files_of, read};
+use crate::traced_files;
 use quorumscope::app::{ClusterMsg, FileMsg, LessonMsg, Model, TimeMsg, ViewMsg, update};
 use quorumscope::projection::{SceneCache, Selection, View};
 use quorumscope::scenario;
@@ -233,7 +234,7 @@ fn assert_clear(paths: &[PathBuf], play: fn(&str) -> History) {
 
 #[test]
 fn nothing_covers_anything_at_any_step_of_any_file() {
-    let paths: Vec<PathBuf> = files().collect();
+    let paths: Vec<PathBuf> = traced_files().collect();
     assert_clear(&paths, |text| {
         scenario::play(&scenario::parse(text).expect("a well-formed file")).history
     });

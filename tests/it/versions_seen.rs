@@ -3,7 +3,7 @@
 
 mod graph;
 
-use crate::scenarios::files;
+use crate::traced_files;
 use quorumscope::check::judge;
 use quorumscope::check::staleness::missed_by;
 use quorumscope::dynamo::clock::{Dot, VectorClock};
@@ -47,7 +47,7 @@ struct Moment<'a> {
 #[test]
 fn displayed_versions_match_the_engine() {
     let mut seen = BTreeSet::new();
-    for path in files() {
+    for path in traced_files() {
         let text = std::fs::read_to_string(&path).expect("a readable file");
         let mut history = scenario::play(&scenario::parse(&text).expect("well formed")).history;
         let file = path.file_stem().unwrap_or_default().to_string_lossy().into_owned();

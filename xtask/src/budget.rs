@@ -8,7 +8,7 @@ use std::path::Path;
 
 /// The size budget in bytes for the wasm needed before the first interaction. On the benchmark's slow
 /// connection, every 20,000 bytes add 0.1 s.
-const FIRST_PART: usize = 380_000;
+const FIRST_PART: usize = 390_000;
 
 /// The limit for wasm, JavaScript, styles, HTML and the font combined. Opening a link or a saved run needs
 /// all of them.

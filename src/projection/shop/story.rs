@@ -131,6 +131,8 @@ impl Story<'_> {
         let (world, policy) = (self.world(), &self.world().cluster().policy);
         if self.has_other_losses() {
             None
+        } else if self.is_split() {
+            Some(Reason::OtherSide)
         } else if policy.has_leaders() {
             (policy.quorum.r != Level::Leader).then_some(Reason::Followers)
         } else if policy.quorum.reads() + policy.quorum.writes() <= policy.quorum.n {

@@ -17,7 +17,7 @@ const WIDE: i32 = 6_000;
 /// The figures count at most this many seconds, so they follow slow changes too.
 const COUNTED_SECONDS: u64 = 30;
 /// The least height of a part that isn't empty, in thousandths of the lane.
-const VISIBLE: u32 = 90;
+const VISIBLE: u32 = 45;
 
 /// The tops of the two lanes.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -71,11 +71,11 @@ impl StripCache {
             true => Second::number_at(opened_at)..last + 1,
             false => since.max(last.saturating_sub(COUNTED_SECONDS)).max(start)..last,
         };
-        // Right after a change, the figures are those of the second before.
-        let shown = if counted.is_empty() && !is_closed {
-            last.saturating_sub(1)..last
-        } else {
-            counted.clone()
+        let shown = match watched {
+            Some(second) => second..second + 1,
+            // Right after a change, the figures are those of the second before.
+            None if counted.is_empty() && !is_closed => last.saturating_sub(1)..last,
+            None => counted.clone(),
         };
         let key = SummaryKey {
             seconds: within(all, &shown).to_vec(),
@@ -171,7 +171,9 @@ fn round_up(latency: SimDuration) -> SimDuration {
 fn bar(second: &Second, puts: Option<Percentiles>, scale: Scale) -> SecondBar {
     let Totals { visits, saved, not_saved, stale, lost, .. } = second.totals;
     let height = |count: u32| count * 1_000 / scale.visits;
-    let visible = |count: u32| if count == 0 { 0 } else { height(count).max(VISIBLE) };
+    let visible = |count: u32| {
+        if count == 0 { 0 } else { VISIBLE + height(count) * (1_000 - VISIBLE) / 1_000 }
+    };
     // A visit can be both stale and lost.
     let [stale, lost, failed] = [stale.min(saved - lost), lost, not_saved].map(visible);
     let waiting = height(visits - saved - not_saved);

@@ -8,6 +8,7 @@ use crate::dynamo::quorum::level::Level;
 use crate::sim::command::Command;
 use crate::sim::names::Names;
 use crate::sim::traffic::{Fate, Percentiles, Totals};
+use crate::sim::weather::Weather;
 use crate::text::log;
 use crate::time::SimDuration;
 use std::ops::Range;
@@ -121,6 +122,8 @@ pub(crate) enum Reason {
     NoLeader,
     /// In a partition without stand-ins.
     OwnSide,
+    /// A put and its reload fall on different sides of a partition.
+    OtherSide,
     PausedNode,
     StandIns,
     EnoughReplicas,
@@ -203,6 +206,7 @@ fn why(reason: Reason) -> String {
         }
         Reason::NoLeader => "Only the leader takes writes. Restart it, or promote a follower.",
         Reason::OwnSide => "A node can't reach a quorum if too few replicas are on its side.",
+        Reason::OtherSide => "A reload can't see a put that was saved on the other side.",
         Reason::PausedNode => {
             "A paused node accepts requests but doesn't answer, so they time out."
         }
@@ -246,13 +250,16 @@ pub(crate) fn mark(names: &Names, command: &Command, before: &Policy) -> Option<
         Command::Promote(node, _) => does(&[*node], "lead"),
         Command::Follow(node, _) => does(&[*node], "follow"),
         Command::Set(policy) => setting(before, policy),
+        Command::Network(network) => {
+            Weather::of(network).map_or("network", |it| super::weather(it).0).to_ascii_lowercase()
+        }
         command => match command {
             Command::Join(_) | Command::Replace(..) => "new node",
             Command::Wipe(..) => "wipe",
             Command::Restore(_) => "restore",
             Command::Partition(_) | Command::Cut(..) => "split",
             Command::Heal | Command::HealEnds(_) => "heal",
-            Command::Link(_) | Command::ClearLink(..) | Command::Network(_) => "network",
+            Command::Link(_) | Command::ClearLink(..) => "link",
             Command::HoldAll | Command::ReleaseAll => "delivery",
             Command::Skew(..) => "clock",
             Command::Traffic(Some(_)) => "traffic",
@@ -299,13 +306,15 @@ pub(crate) fn second(number: u64, totals: &Totals, puts: Option<Percentiles>) ->
     )
 }
 
-/// Returns the number to show for a fate: a share of the visits that ended, or a count if it's rare.
+/// Returns the number to show for a fate: a share of the visits that ended or of their reloads. Losses are rare,
+/// so they are counted.
 pub(crate) fn figure(fate: Fate, count: u32, totals: &Totals) -> String {
     let ended = totals.saved + totals.not_saved;
     match fate {
         Fate::Saved | Fate::NotSaved => percent(count, ended),
-        _ if ended == 0 => NOTHING_YET.to_owned(),
-        Fate::Stale | Fate::Lost => amount(count),
+        Fate::Stale => percent(count, totals.reloads),
+        Fate::Lost if ended == 0 => NOTHING_YET.to_owned(),
+        Fate::Lost => amount(count),
     }
 }
 
@@ -317,8 +326,7 @@ pub(crate) mod controls {
     pub(crate) const OPEN_TIP: &str = "Start a steady stream of shoppers, in real time";
     pub(crate) const CLOSE: &str = "Close the shop";
     pub(crate) const TITLE: &str = "Shop";
-    pub(crate) const ABOUT: &str =
-        "Each shopper reads a cart, changes it, saves it and reloads it.";
+    pub(crate) const ABOUT: &str = "Each shopper reads a cart, changes it, saves it and reloads it. Crosses are failed requests, and circles stale ones.";
     pub(crate) const RATE: &str = "Visits a second";
     pub(crate) const CARTS: &str = "Carts";
     pub(crate) const PAUSE: &str = "Pause before the reload";
@@ -333,7 +341,7 @@ pub(crate) mod controls {
         match fate {
             Fate::Saved => ("saved", "The put was acknowledged"),
             Fate::NotSaved => ("not saved", "The first read or the put failed"),
-            Fate::Stale => ("stale", "The reload missed the shopper's own put"),
+            Fate::Stale => ("stale", "The reloads that missed the shopper's own put"),
             Fate::Lost => ("lost", "The put was acknowledged, and then its item vanished"),
         }
     }
@@ -345,6 +353,10 @@ pub(crate) mod controls {
             Fate::Stale => "Watch a stale reload",
             Fate::Lost => "Watch a lost put",
         }
+    }
+
+    pub(crate) fn more(hints: usize) -> String {
+        format!("and {} more", super::number(hints))
     }
 
     pub(crate) fn tick(second: u64) -> String {

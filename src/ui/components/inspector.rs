@@ -94,6 +94,8 @@ fn node_facts(node: &NodePanel) -> Html {
         None => listed(keys, labels::NODE_NO_KEYS),
     };
     let hints = node.hints.iter().map(|(primary, key)| page::kept_hint(primary, key));
+    let hints =
+        hints.chain((node.more_hints > 0).then(|| page::shop::controls::more(node.more_hints)));
     let suspects = node.suspects.iter().map(|name| name.to_string());
     let owned = match node.ranges.is_empty() {
         true => html! { <span class="muted">{ ranges::NO_RANGE }</span> },
