@@ -62,7 +62,8 @@ pub use state::panel::Panel;
 pub use state::put::{PutAnswer, PutChoice, PutOption};
 pub use state::snapshot::Snapshot;
 pub use update::{update, update_lazily};
-pub use visit::WatchedVisit;
+#[cfg(target_arch = "wasm32")]
+pub(crate) use visit::WatchedVisit;
 
 /// A side effect for the browser to perform.
 #[derive(Clone, Debug, PartialEq, Eq)]

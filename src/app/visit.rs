@@ -38,15 +38,15 @@ struct Before {
 
 /// What the page says about the visit being watched.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct WatchedVisit {
+pub(crate) struct WatchedVisit {
     /// The second of the run in which the visit began.
     pub second: u64,
     pub title: String,
 }
 
 impl Model {
-    #[must_use]
-    pub fn watched_visit(&self) -> Option<WatchedVisit> {
+    #[cfg_attr(not(target_arch = "wasm32"), allow(dead_code, reason = "only the page calls it"))]
+    pub(crate) fn watched_visit(&self) -> Option<WatchedVisit> {
         let Visit { story, cart, .. } = self.visit.as_deref()?;
         let title = words::watching(story.fate, cart);
         Some(WatchedVisit { second: Second::number_at(story.sample.began), title })

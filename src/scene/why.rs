@@ -75,7 +75,7 @@ pub struct OutcomeRow {
 
 /// What a [`Comparison`] adds when its second run is on another system.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct SystemReplay {
+pub(crate) struct SystemReplay {
     pub presets: [&'static str; 2],
     /// How much of the runs has been played. There is no comparison until both are complete.
     pub percent: u64,
@@ -88,7 +88,7 @@ pub struct SystemReplay {
 
 /// A step that the other system skips or does differently.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct SkippedStep {
+pub(crate) struct SkippedStep {
     pub step: Rc<str>,
     pub reason: Rc<str>,
 }
