@@ -11,6 +11,7 @@ use crate::dynamo::value::Value;
 use crate::dynamo::version::Record;
 use crate::sim::client::OpKind;
 use crate::sim::ledger::Ledger;
+use crate::sim::traffic::visit_of;
 use crate::sim::world::World;
 use crate::time::SimTime;
 use std::rc::Rc;
@@ -91,8 +92,16 @@ impl Question {
                 && op.made.is_some_and(|(_, event)| event < world.trace_length())
         });
         let missing = newest.map(|write| Self::Missing { node, write: write.op });
-        let copy = own_copy(world, node, key).map(|_| Self::Copy { node, key });
+        // The trace lacks the shoppers' puts, unless one of their visits is being watched.
+        let is_traced = |copy: &Record| {
+            let mut writes = copy.siblings.iter().map(|version| version.origin);
+            writes.all(|write| visit_of(write).is_none() || ledger.get(write).is_some())
+        };
+        let copy = own_copy(world, node, key).filter(|copy| is_traced(copy));
+        let copy = copy.map(|_| Self::Copy { node, key });
         let peers = world.hosts().iter().map(|host| host.node.id());
+        let peers =
+            peers.filter(|peer| hint(world, node, *peer, key).is_some_and(|it| is_traced(it)));
         let hints = peers.map(|target| Self::Hint { holder: node, target, key });
         let suspects = state.failure_detector().suspected(now);
         let suspicions = suspects.map(|peer| Self::Suspicion { node, peer });
