@@ -43,12 +43,15 @@ for (const size of SIZES) {
       await page.goto(`#embed=1&scene=${name}&at=0`);
       await page.goto(`#embed=1&scene=${name}`);
       await expect(button(page)).toHaveAttribute('data-action', 'cue');
+      const atStart = await page.getByTestId('stage').boundingBox();
       while ((await button(page).getAttribute('data-action')) !== 'reset-scene') {
         expect(await overflowing(page)).toEqual([]);
         await button(page).click();
       }
       expect(await overflowing(page)).toEqual([]);
-      expect(await page.getByTestId('stage').boundingBox()).toEqual(stage);
+      expect(await page.getByTestId('stage').boundingBox()).toEqual(atStart);
+      // With traffic, the stage shares its room with the strip.
+      expect(await page.locator('.with-strip, [data-testid=stage]').first().boundingBox()).toEqual(stage);
     }
     await axe(page);
     await targets(page, 44);
