@@ -14,7 +14,7 @@ const run = {
 const fragment = `at=7500000&run=${encodeURIComponent(JSON.stringify(run))}`;
 
 test('the keyboard opens the shop, changes a setting and closes it', async ({ page }) => {
-  await open(page, { calm: true });
+  await open(page, { calm: true, plays: true });
   await page.getByTestId('shop-switch').focus();
   await page.keyboard.press('Enter');
   await isPlaying(page);
@@ -32,7 +32,7 @@ test('the keyboard opens the shop, changes a setting and closes it', async ({ pa
 });
 
 test('a node can be killed while the dots move, and the stage keeps its size', async ({ page }) => {
-  await open(page);
+  await open(page, { plays: true });
   await press(page, 'shop-switch');
   await expect(page.locator('.trips .solid')).toHaveAttribute('d', /^M/);
   const before = await page.getByTestId('stage').boundingBox();
