@@ -14,7 +14,7 @@ const run = {
 const fragment = `at=7500000&run=${encodeURIComponent(JSON.stringify(run))}`;
 
 test('the keyboard opens the shop, changes a setting and closes it', async ({ page }) => {
-  await open(page, { calm: true, plays: true });
+  await open(page, { calm: true, plays: true, reducedMotion: 'reduce' });
   await page.getByTestId('shop-switch').focus();
   await page.keyboard.press('Enter');
   await isPlaying(page);
