@@ -106,6 +106,7 @@ fn acting_where_a_scene_stopped_starts_playback() {
         vec![Msg::Client(1, ClientMsg::Get)],
         vec![ClusterMsg::Crash(1).into(), put()],
     ];
+    let kill_a_live_node = vec![ClusterMsg::Crash(4).into()];
     for (number, tones) in TONES.into_iter().enumerate() {
         for (cues, act) in
             (0..=tones.len()).flat_map(|cues| acts.iter().map(move |act| (cues, act)))
@@ -113,9 +114,7 @@ fn acting_where_a_scene_stopped_starts_playback() {
             let mut model = Model::new();
             open(&mut model, number);
             // A scene without clients has only its nodes to act on.
-            if model.drafts().is_empty() && !matches!(act[0], Msg::Cluster(_)) {
-                continue;
-            }
+            let act = if model.drafts().is_empty() { &kill_a_live_node } else { act };
             for _ in 0..2 * cues {
                 update(&mut model, TimeMsg::Cue);
             }
