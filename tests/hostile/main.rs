@@ -40,7 +40,9 @@ fn try_out(text: &str, reports: bool) -> Result<bool, String> {
     }
     // The peak included other threads, so measure again in isolation.
     let _alone = ALONE.write();
-    let (_, peak) = run(text, reports)?;
+    // The tests' own inputs, which grow with every new file, aren't the run's memory.
+    let inputs = ALLOCATOR.current_usage();
+    let peak = run(text, reports)?.1.saturating_sub(inputs);
     match peak {
         0..=BYTES_MAX => Ok(accepted),
         _ => Err(format!("{peak} bytes at once are more than {BYTES_MAX}")),
