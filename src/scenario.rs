@@ -43,6 +43,8 @@ pub use play::{
     play_within,
 };
 pub use read::LessonParts;
+#[cfg(not(target_arch = "wasm32"))]
+pub(crate) use report::traffic::LatencyReport;
 pub use report::{Report, report};
 pub(crate) use save::CommandLog;
 pub use save::{save, saved, try_save, try_written_for_people, written_for_people};

@@ -5,7 +5,7 @@ use super::source::{LoadError, Source, Why};
 use crate::check::sweep::{Setting, Sweep, Tally};
 use crate::dynamo::quorum::level::Level;
 use crate::projection::compare::table;
-use crate::scenario;
+use crate::scenario::{self, LatencyReport};
 use crate::scene::SettingsTable;
 use crate::sim::traffic::Percentiles;
 use crate::text::page::compare as words;
@@ -43,8 +43,8 @@ struct Row {
     reloads: u32,
     stale: u32,
     lost: u32,
-    put: Option<Latency>,
-    get: Option<Latency>,
+    put: Option<LatencyReport>,
+    get: Option<LatencyReport>,
 }
 
 #[derive(Debug, Serialize)]
@@ -52,12 +52,6 @@ struct Row {
 enum Choice {
     Number(u8),
     Word(&'static str),
-}
-
-#[derive(Debug, Serialize)]
-struct Latency {
-    typical_us: u64,
-    p99_us: u64,
 }
 
 pub(super) fn compare(options: &Options) -> CommandOutput {
@@ -87,8 +81,6 @@ fn report(sweep: &Sweep) -> Report {
     let (plan, SettingsTable { finding, notes, .. }) = (&sweep.plan, table(sweep));
     let n = plan.end.cluster().policy.quorum.n;
     let choice = |level: Level| level.word().map_or(Choice::Number(level.of(n)), Choice::Word);
-    let latency =
-        |it: Percentiles| Latency { typical_us: it.typical.as_us(), p99_us: it.p99.as_us() };
     let row = |(setting, tally): (Setting, &Tally)| Row {
         r: choice(setting.r),
         w: choice(setting.w),
@@ -99,8 +91,8 @@ fn report(sweep: &Sweep) -> Report {
         reloads: tally.stale.of,
         stale: tally.stale.count,
         lost: tally.lost.count,
-        put: tally.put.map(latency),
-        get: tally.get.map(latency),
+        put: tally.put.map(LatencyReport::of),
+        get: tally.get.map(LatencyReport::of),
     };
     Report {
         n,

@@ -28,7 +28,7 @@ struct SecondReport {
 }
 
 #[derive(Debug, Serialize)]
-pub(crate) struct TotalsReport {
+struct TotalsReport {
     visits: u32,
     saved: u32,
     not_saved: u32,
@@ -40,19 +40,22 @@ pub(crate) struct TotalsReport {
 }
 
 #[derive(Debug, Serialize)]
-struct LatencyReport {
+pub(crate) struct LatencyReport {
     typical_us: u64,
     p99_us: u64,
 }
 
+impl LatencyReport {
+    pub(crate) fn of(latency: Percentiles) -> Self {
+        Self { typical_us: latency.typical.as_us(), p99_us: latency.p99.as_us() }
+    }
+}
+
 impl TotalsReport {
-    pub(crate) fn of(totals: &Totals) -> Self {
-        let latency = |it: Percentiles| LatencyReport {
-            typical_us: it.typical.as_us(),
-            p99_us: it.p99.as_us(),
-        };
+    fn of(totals: &Totals) -> Self {
         let Totals { visits, saved, not_saved, reloads, stale, lost, .. } = *totals;
-        let (put, get) = (totals.put_latency().map(latency), totals.get_latency().map(latency));
+        let put = totals.put_latency().map(LatencyReport::of);
+        let get = totals.get_latency().map(LatencyReport::of);
         Self { visits, saved, not_saved, reloads, stale, lost, put, get }
     }
 }
