@@ -31,13 +31,14 @@ fn cell(setting: Setting, tally: Option<&Tally>, has_losses: bool) -> SettingCel
         description: words::description(setting, tally),
     };
     let Some(&Tally { failed, stale, lost, put, get }) = tally else { return cell };
-    let mut rates = [(words::STALE, stale), (words::FAILED, failed), (words::LOST, lost)];
+    let mut rates =
+        [(words::STALE, stale, false), (words::FAILED, failed, true), (words::LOST, lost, true)];
     if failed.count > 0 && failed.thousandths() >= stale.thousandths() {
         rates.swap(0, 1);
     }
-    for &(name, rate) in &rates[..2 + usize::from(has_losses)] {
+    for &(name, rate, is_severe_kind) in &rates[..2 + usize::from(has_losses)] {
         let (share, count) = (words::share(rate), words::count(rate));
-        let is_severe = rate.count > 0 && name != words::STALE;
+        let is_severe = rate.count > 0 && is_severe_kind;
         cell.measures.push(Measure { name, share, count, is_zero: rate.count == 0, is_severe });
         let tints = TINTS.iter().filter(|least| rate.count > 0 && rate.thousandths() >= **least);
         cell.badness = cell.badness.max(tints.count() as u8);

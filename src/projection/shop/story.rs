@@ -87,19 +87,21 @@ impl Story<'_> {
     }
 
     fn why_saved(&self) -> Option<Reason> {
-        let (policy, hosts) = (&self.world().cluster().policy, self.world().hosts());
+        let policy = &self.world().cluster().policy;
         let is_whole =
             self.members(Health::Down).is_empty() && self.members(Health::Paused).is_empty();
         if is_whole && !self.is_split() {
             return self.invites.then_some(Reason::Invitation);
         }
-        if policy.uses_stand_ins()
-            && hosts.iter().any(|it| it.node.store().hinted().next().is_some())
-        {
+        if policy.uses_stand_ins() && self.has_hinted_copies() {
             return Some(Reason::StandIns);
         }
         let has_enough = !self.is_split() && !policy.uses_stand_ins() && self.failing() == 0;
         has_enough.then_some(Reason::EnoughReplicas)
+    }
+
+    fn has_hinted_copies(&self) -> bool {
+        self.world().hosts().iter().any(|host| host.node.store().hinted().next().is_some())
     }
 
     fn failing(&self) -> usize {
@@ -128,7 +130,7 @@ impl Story<'_> {
     }
 
     fn why_stale(&self) -> Option<Reason> {
-        let (world, policy) = (self.world(), &self.world().cluster().policy);
+        let policy = &self.world().cluster().policy;
         if self.has_other_losses() {
             None
         } else if self.is_split() {
@@ -138,9 +140,7 @@ impl Story<'_> {
         } else if policy.quorum.reads() + policy.quorum.writes() <= policy.quorum.n {
             Some(Reason::NoOverlap)
         } else {
-            let has_stood_in =
-                world.hosts().iter().any(|it| it.node.store().hinted().next().is_some());
-            has_stood_in.then_some(Reason::SloppyMiss)
+            self.has_hinted_copies().then_some(Reason::SloppyMiss)
         }
     }
 

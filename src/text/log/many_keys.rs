@@ -30,11 +30,3 @@ pub(crate) fn moved_many<T: AsRef<str>>(node: &str, keys: usize, heirs: &[T]) ->
 pub(crate) fn many_keys_differ(node: &str, peer: &str, keys: usize) -> String {
     super::keys_differ(node, peer, &[many(keys, "key")])
 }
-
-pub(crate) fn traffic_set(traffic: Option<crate::sim::traffic::Traffic>) -> String {
-    match traffic.map(|it| it.visits_per_second) {
-        Some(1) => "The shop is open, with 1 visit a second.".to_owned(),
-        Some(visits) => format!("The shop is open, with {visits} visits a second."),
-        None => "The shop closes.".to_owned(),
-    }
-}

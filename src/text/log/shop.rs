@@ -1,10 +1,18 @@
-//! Why the shop closed.
+//! What the log says when the shop opens or closes.
 
 use super::many;
 use crate::limits::{
     CART_CLOCK_MAX, CART_SIBLINGS_MAX, SHOP_SECONDS_MAX, SHOPPERS_MAX, VISITS_MAX,
 };
-use crate::sim::traffic::Closing;
+use crate::sim::traffic::{Closing, Traffic};
+
+pub(crate) fn traffic_set(traffic: Option<Traffic>) -> String {
+    match traffic.map(|it| it.visits_per_second) {
+        Some(1) => "The shop is open, with 1 visit a second.".to_owned(),
+        Some(visits) => format!("The shop is open, with {visits} visits a second."),
+        None => "The shop closes.".to_owned(),
+    }
+}
 
 pub(crate) fn shop_closed(why: Closing) -> String {
     match why {
