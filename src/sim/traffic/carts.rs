@@ -79,8 +79,8 @@ impl Cart {
         cart
     }
 
-    /// Returns an item that this cart never had: "milk" first, and "milk 2" once the names run out. A stale
-    /// copy can be arbitrarily old, so a reused name could be taken for the new item.
+    /// Returns an item that this cart never had: "milk" first, and "milk 2" once the names run out.
+    /// Names never repeat, because an old copy with the same name would hide the loss of the new item.
     fn new_item(&mut self, names: &[Rc<str>]) -> Rc<str> {
         let count = self.next_item as usize;
         self.next_item += 1;
