@@ -29,11 +29,16 @@ pub enum StageView {
     Versions,
     /// How many keys are spread over the nodes, and which of them move.
     Keys,
+    /// How two replicas find the keys that differ, by comparing Merkle trees.
+    Repair,
+    /// Who knows about a change of members, and who suspects a silent node.
+    Gossip,
 }
 
 impl StageView {
     /// In the order of the page's switch.
-    pub(crate) const ALL: &[Self] = &[Self::Ring, Self::Quorum, Self::Versions, Self::Keys];
+    pub(crate) const ALL: &[Self] =
+        &[Self::Ring, Self::Quorum, Self::Versions, Self::Keys, Self::Repair, Self::Gossip];
 
     /// Returns the name used in links and files.
     pub(crate) fn name(self) -> &'static str {

@@ -55,6 +55,7 @@ pub(super) fn draw(
         StageView::Keys if has_ring(moment.history.world()) => {
             return keys::draw(moment, around_ring);
         }
+        StageView::Repair => (leader::draw(moment, around_ring), Ground::Stage),
         StageView::Ring if has_ring(moment.history.world()) => {
             return cache.draw(moment, around_ring);
         }
@@ -62,6 +63,7 @@ pub(super) fn draw(
         // Tinted sides look like bands, so this view draws its own dividers.
         StageView::Quorum => (quorum::draw(moment, around_ring), Ground::None),
         StageView::Versions => (versions::draw(moment, around_ring), Ground::Cards),
+        StageView::Gossip => (leader::draw(moment, around_ring), Ground::Stage),
     };
     Arranged {
         ring: RingParts::none(&layout),

@@ -12,5 +12,7 @@ pub(crate) const fn name(view: StageView, has_ring: bool) -> (&'static str, &'st
         StageView::Quorum => ("Quorum", "Did the read meet the write?"),
         StageView::Versions => ("Versions", "Which came first, or neither?"),
         StageView::Keys => ("Keys", "How are many carts spread, and what moves?"),
+        StageView::Repair => ("Repair", "How do replicas catch up?"),
+        StageView::Gossip => ("Gossip", "How does news travel?"),
     }
 }
