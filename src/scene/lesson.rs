@@ -96,6 +96,8 @@ pub struct LessonRow {
     pub progress: LessonProgress,
     /// Whether this is the lesson to take next on the path.
     pub is_next: bool,
+    /// The title of the chapter that begins with this lesson.
+    pub chapter: Option<Rc<str>>,
 }
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]

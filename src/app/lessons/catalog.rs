@@ -22,6 +22,9 @@ pub struct Listed {
     /// Numbers the lesson after the one before it, as in `3a`. Links to later lessons then keep their numbers.
     #[serde(default)]
     pub is_inserted: bool,
+    /// The title of the chapter that begins with this lesson. It lasts until another begins.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub chapter: Option<Rc<str>>,
 }
 
 /// Pairs each lesson with its number.
@@ -114,6 +117,8 @@ impl Catalog {
             needs: one.needs.iter().map(title).collect(),
             progress: progress.of(&one.name),
             is_next: next == Some(&*one.name),
+            // The other paths are short, and skip lessons that begin chapters.
+            chapter: one.chapter.clone().filter(|_| path == LessonPath::Everything),
         };
         let rows = numbered(on_path()).map(row).collect();
         LessonList::There { path, rows }
@@ -210,6 +215,23 @@ mod tests {
         assert!(catalog().after("siblings").is_none());
         let none = Catalog::read(Some("<html>")).list(LessonPath::Everything, &progress);
         assert!(matches!(none, LessonList::Failed(_)));
+    }
+
+    #[test]
+    fn chapters_are_optional_and_change_no_number() {
+        let rows = |catalog: &Catalog, path| match catalog.list(path, &Progress::default()) {
+            LessonList::There { rows, .. } => rows,
+            other => panic!("{other:?}"),
+        };
+        let plain = rows(&catalog(), LessonPath::Everything);
+        assert!(plain.iter().all(|row| row.chapter.is_none()));
+        let Catalog::There(mut listed) = catalog() else { panic!("a catalog") };
+        listed[1].chapter = Some("Conflicts".into());
+        let grouped = Catalog::read(serde_json::to_string(&listed).ok().as_deref());
+        let second = LessonRow { chapter: Some("Conflicts".into()), ..plain[1].clone() };
+        assert_eq!(*rows(&grouped, LessonPath::Everything), [plain[0].clone(), second]);
+        assert_eq!(rows(&grouped, LessonPath::OneLecture)[0].chapter, None);
+        assert_eq!(grouped.meant("2"), Some(Ok("siblings".into())));
     }
 
     #[test]

@@ -1,4 +1,4 @@
-//! The list of lessons, as numbered stops on a path.
+//! The list of lessons, as numbered stops on a path, grouped into chapters.
 
 use super::practice;
 use super::record::recording;
@@ -50,7 +50,8 @@ fn content(list: &LessonList, link: &AppLink) -> Html {
             <>
                 <div class="path-bar">{ progress(rows) }{ paths(*path, link) }</div>
                 { practice::entry() }
-                <ol class="path">{ for rows.iter().map(stop).chain([own_lesson(link)]) }</ol>
+                { for rows.chunk_by(|_, next| next.chapter.is_none()).map(chapter) }
+                { own_lesson(link) }
             </>
         },
         LessonList::Recording(panel) => recording(panel, link),
@@ -75,7 +76,6 @@ fn paths(shown: LessonPath, link: &AppLink) -> Html {
 
 /// Renders the link to the next lesson and the number completed.
 fn progress(rows: &[LessonRow]) -> Html {
-    let done = rows.iter().filter(|row| row.progress == LessonProgress::Done).count();
     let next = rows.iter().find(|row| row.is_next);
     let href = next.map(|row| list_words::resume_address(&row.name, row.progress));
     html! {
@@ -83,8 +83,27 @@ fn progress(rows: &[LessonRow]) -> Html {
             <a class="button is-primary" data-testid="path-next" hidden={next.is_none()} {href}>
                 { next.map(|row| list_words::go_to(row.progress, &row.number)) }
             </a>
-            <span data-testid="path-done">{ list_words::done(done, rows.len()) }</span>
+            <span data-testid="path-done">{ done(rows) }</span>
         </p>
+    }
+}
+
+fn done(rows: &[LessonRow]) -> String {
+    let done = rows.iter().filter(|row| row.progress == LessonProgress::Done).count();
+    list_words::done(done, rows.len())
+}
+
+/// Renders a chapter's lessons. A list without chapters is one group without a heading.
+fn chapter(rows: &[LessonRow]) -> Html {
+    let title = rows.first().and_then(|row| row.chapter.clone());
+    html! {
+        <section class="chapter" data-testid="chapter">
+            <div class="chapter-head" hidden={title.is_none()}>
+                <h3>{ title }</h3>
+                <span>{ done(rows) }</span>
+            </div>
+            <ol class="path">{ for rows.iter().map(stop) }</ol>
+        </section>
     }
 }
 
@@ -97,7 +116,9 @@ fn stop(row: &LessonRow) -> Html {
     let progress = words::progress(row.progress);
     html! {
         <li key={&*row.name} {class} data-testid="lesson-row" aria-current={row.is_next.then_some("step")}>
-            { line(if is_done { icon(Icon::Check) } else { html! { { row.number.clone() } } }) }
+            <div class="path-line" aria-hidden="true">
+                <span class="path-number">{ if is_done { icon(Icon::Check) } else { html! { { row.number.clone() } } } }</span>
+            </div>
             <div class="path-card">
                 <svg class="path-picture" aria-hidden="true"><use href={address_of(PICTURES) + &row.name} /></svg>
                 <div class="path-words">
@@ -120,20 +141,11 @@ fn stop(row: &LessonRow) -> Html {
 /// Renders the last entry, which opens the lesson editor.
 fn own_lesson(link: &AppLink) -> Html {
     html! {
-        <li key="own lesson" class="path-stop">
-            { line(icon(Icon::Plus)) }
-            <div class="path-own">
-                <p class="path-question">{ list_words::OWN }</p>
-                <p class="muted">{ recording_words::BEGIN_MEANING }</p>
-                <button class="button" data-testid="record" onclick={link.sends(LessonMsg::Record(RecordMsg::Begin))}>
-                    { recording_words::BEGIN }
-                </button>
-            </div>
-        </li>
+        <div class="practice-entry own-entry">
+            <p><b>{ list_words::OWN }</b>{ " · " }{ recording_words::BEGIN_MEANING }</p>
+            <button class="button" data-testid="record" onclick={link.sends(LessonMsg::Record(RecordMsg::Begin))}>
+                { recording_words::BEGIN }
+            </button>
+        </div>
     }
-}
-
-/// Draws a stop's marker and the line to the next stop.
-fn line(mark: Html) -> Html {
-    html! { <div class="path-line" aria-hidden="true"><span class="path-number">{ mark }</span></div> }
 }
