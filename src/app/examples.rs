@@ -101,6 +101,7 @@ const IN_ORDER: &[LectureScene] = &[
     scene("join", include_str!("../../runs/join.json"), words::JOIN, &[100]),
     scene("partition", include_str!("../../runs/partition.json"), words::PARTITION, &[100, 190]),
     scene("shop", include_str!("../../runs/shop.json"), words::SHOP, &[3_000, 7_000]),
+    scene("handoff", include_str!("../../runs/handoff.json"), words::HANDOFF, &[100, 300]),
 ];
 
 const fn scene(

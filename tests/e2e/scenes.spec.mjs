@@ -52,6 +52,16 @@ const POINTS = {
     (page) => hasLiveVersions(page, 2),
   ],
   shop: [(page) => nodeIs(page, 1, 'down'), (page) => nodeIs(page, 2, 'down')],
+  handoff: [
+    async (page) => {
+      await clientIs(page, 0, 'ok');
+      await expect(node(page, 3)).toContainText('eggs');
+    },
+    async (page) => {
+      await expect(node(page, 2)).toContainText('eggs');
+      await expect(node(page, 3).locator('.chip')).toHaveCount(0);
+    },
+  ],
 };
 
 /** Returns any visible text smaller than 2.6% of the screen height. */

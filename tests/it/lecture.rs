@@ -7,7 +7,7 @@ use quorumscope::scenario;
 use quorumscope::scene::CardTone::{self, Bad, Idle, Warning};
 
 /// The headline's tone after each cue of each scene.
-const TONES: [&[CardTone]; 9] = [
+const TONES: [&[CardTone]; LECTURE.len()] = [
     &[Idle],
     &[Warning],
     &[Bad],
@@ -17,6 +17,7 @@ const TONES: [&[CardTone]; 9] = [
     &[Idle],
     &[Idle, Warning],
     &[Idle, Warning],
+    &[Idle, Idle],
 ];
 const FRAME: TimeMsg = TimeMsg::Frame(100_000);
 

@@ -15,10 +15,12 @@ pub(crate) const JOIN: SceneWords = ("A node joins", &["G joins"]);
 pub(crate) const PARTITION: SceneWords =
     ("Both sides write", &["Split, both put", "Heal, Alice gets"]);
 pub(crate) const SHOP: SceneWords = ("The shop loses two nodes", &["Kill B", "Kill C too"]);
+pub(crate) const HANDOFF: SceneWords =
+    ("A stand-in hands off", &["Kill C, Alice puts", "Restart C"]);
 
 pub const SCENES: &str = "Scenes";
-pub const MENU_TITLE: &str = "A lecture in nine scenes";
-pub const MENU_NOTE: &str = "V opens the presenter view. A clicker steps through all nine.";
+pub const MENU_TITLE: &str = "A lecture, scene by scene";
+pub const MENU_NOTE: &str = "V opens the presenter view. A clicker steps through every scene.";
 pub const NEXT: &str = "Next scene";
 pub const AGAIN: &str = "Replay scene";
 pub const SKIP: &str = "Skip ahead";

@@ -39,7 +39,7 @@ pub(crate) fn SceneMenu(props: &SceneMenuProps) -> Html {
             <button class="button opener" popovertarget={MENU} data-testid="scenes">{ words::SCENES }</button>
             <div id={MENU} popover="auto" class="menu menu-scenes" data-testid={MENU} onkeydown={|event| menu::on_key(&event)}>
                 <h2 class="menu-title">{ words::MENU_TITLE }</h2>
-                <div>{ for (0..LECTURE.len()).map(item) }</div>
+                <div class="scene-list">{ for (0..LECTURE.len()).map(item) }</div>
                 <p class="menu-note">{ words::MENU_NOTE }</p>
             </div>
         </>
