@@ -20,6 +20,7 @@ pub use object::object_hash;
 
 use super::hash::md5;
 use super::ids::Key;
+use super::policy::TreeShape;
 use std::collections::BTreeMap;
 
 /// The hash of an empty subtree.
@@ -71,6 +72,25 @@ impl Shape {
     #[must_use]
     pub const fn leaves(self) -> u32 {
         self.nodes_on(self.levels - 1)
+    }
+
+    /// Returns the index of the node on `level` that covers the key.
+    pub(crate) fn index_above(self, key: Key, level: u8) -> u32 {
+        leaf_of(self, key) / self.nodes_on(self.levels - 1 - level)
+    }
+}
+
+impl From<TreeShape> for Shape {
+    fn from(shape: TreeShape) -> Self {
+        let binary = |depth: u8| Self { width: 2, levels: depth + 1 };
+        match shape {
+            TreeShape::FourWay16 => Self::SMALL,
+            TreeShape::Binary4 => binary(2),
+            TreeShape::Binary8 => binary(3),
+            TreeShape::Binary16 => binary(4),
+            TreeShape::Binary1024 => binary(10),
+            TreeShape::BinaryMillion => binary(20),
+        }
     }
 }
 
@@ -131,6 +151,14 @@ impl MerkleTree {
     pub fn keys_in_leaf(&self, leaf: u32) -> &[(Key, u64)] {
         let found = self.leaves.binary_search_by_key(&leaf, |(at, _)| *at);
         found.map_or(&[], |at| &self.leaves[at].1)
+    }
+
+    /// Returns the keys that a node's hash covers, leaf by leaf.
+    pub(crate) fn keys_below(&self, level: u8, index: u32) -> impl Iterator<Item = Key> {
+        let leaves = self.shape.nodes_on(self.shape.levels - 1 - level);
+        let first = self.leaves.partition_point(|(leaf, _)| leaf / leaves < index);
+        let below = self.leaves[first..].iter().take_while(move |(leaf, _)| leaf / leaves == index);
+        below.flat_map(|(_, keys)| keys).map(|(key, _)| *key)
     }
 }
 

@@ -34,6 +34,7 @@ fn rules() -> Vec<(&'static str, Value, &'static str, bool)> {
         ("max_hint_window", json!("1s"), "max_hint_window=1000000us", true),
         ("hints_count", json!(false), "hints_count=false", true),
         ("anti_entropy", json!({"every": "2s"}), "anti_entropy=2000000us", true),
+        ("merkle_tree", json!("binary-8"), "merkle_tree=binary-8", true),
         ("gossip", json!({"every": "1s"}), "gossip=1000000us", true),
         ("detector", json!("phi"), "detector=phi", true),
         ("suspicion", json!("90ms"), "suspicion=90000us", true),

@@ -2,7 +2,7 @@
 //! need the scenario parser or writer.
 
 use crate::app::examples::SANDBOX;
-use crate::dynamo::policy::Policy;
+use crate::dynamo::policy::{Policy, TreeShape};
 use crate::dynamo::ring::given::GivenRing;
 use crate::scenario::{self, Scenario, letter_name};
 use crate::sim::latency::Latency;
@@ -39,7 +39,8 @@ impl Header {
     pub(in crate::app) fn of_default_cluster() -> Self {
         let latency = Latency::Uniform(SimDuration::from_ms(5), SimDuration::from_ms(15));
         let nodes = (0..6).map(|node| letter_name(node).into()).collect();
-        let policy = Policy { virtual_nodes: 1, ..Policy::default() };
+        let policy =
+            Policy { virtual_nodes: 1, merkle_tree: TreeShape::Binary8, ..Policy::default() };
         let mut names = Names::new(nodes, vec!["Alice".into(), "Bob".into()]);
         // Positions are degrees. The cart is between A and B, and before a node that joins there.
         names.given_ring = Some(Rc::new(GivenRing {

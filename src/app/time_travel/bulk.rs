@@ -2,6 +2,7 @@
 //! each hop takes a second on screen, so that would otherwise take minutes.
 
 use crate::app::Speed;
+use crate::dynamo::merkle::Shape;
 use crate::dynamo::message::{Message, MessageKind};
 use crate::dynamo::node::KEYS_AT_ONCE;
 use crate::limits::KEYS_NAMED_MAX;
@@ -10,8 +11,6 @@ use crate::sim::world::World;
 
 /// The most real time that the work should take at the default speed.
 const SECONDS: u64 = 12;
-/// An exchange whose leaves all differ asks for 21 hashes and 16 lists of keys, and then sends the copies.
-const EXCHANGE_HOPS: usize = 2 * (21 + 16 + 1);
 
 /// The size of a transfer or exchange, including the part that is done.
 pub(super) struct Bulk {
@@ -47,8 +46,9 @@ impl Bulk {
             let exchange = host.node.anti_entropy().last().filter(|last| last.is_under_way());
             let keys = exchange.map_or(0, |last| last.exchange.differences().len());
             if keys > KEYS_NAMED_MAX {
-                hops = hops.max(EXCHANGE_HOPS);
-                messages += EXCHANGE_HOPS + 2 * keys;
+                let asked = exchange_hops(world.cluster().policy.merkle_tree.into(), keys);
+                hops = hops.max(asked);
+                messages += asked + 2 * keys;
             }
         }
         let bulk = Self { hops: hops as u64, messages: messages as u64, hop_us };
@@ -64,6 +64,14 @@ impl Bulk {
     pub(super) fn steps_a_beat(&self) -> u64 {
         self.messages.div_ceil(SECONDS)
     }
+}
+
+/// Returns the most hops that an exchange needs for this many differing keys: the hashes on their paths, the
+/// key lists of their leaves, and then all copies at once.
+fn exchange_hops(shape: Shape, keys: usize) -> usize {
+    let differing = |level: u8| keys.min(shape.nodes_on(level) as usize);
+    let opened: usize = (0..shape.levels() - 1).map(differing).sum();
+    2 * (1 + opened * usize::from(shape.width()) + differing(shape.levels() - 1) + 1)
 }
 
 fn is_bulk(flight: &Flight) -> bool {

@@ -22,7 +22,7 @@ use crate::dynamo::note::Note;
 use crate::dynamo::quorum::plan::Replica;
 use crate::dynamo::version::Record;
 use crate::time::SimTime;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
 /// The state of an exchange at its initiator.
@@ -55,6 +55,16 @@ impl Comparison {
     pub const fn is_under_way(&self) -> bool {
         matches!(self.progress, Progress::Comparing | Progress::Mending)
     }
+
+    /// Counts the keys that the initiator has sent a copy of, or has received because it had none.
+    pub(crate) fn keys_sent(&self) -> usize {
+        if self.exchange.ask().is_some() {
+            return 0;
+        }
+        let open: BTreeSet<KeyId> = self.open.iter().copied().collect();
+        let is_awaited = |found: &&Difference| matches!(found, Difference::Missing(key) if open.contains(&key.id));
+        self.exchange.differences().iter().filter(|found| !is_awaited(found)).count()
+    }
 }
 
 /// A node's anti-entropy state.
@@ -75,6 +85,12 @@ impl AntiEntropy {
     #[must_use]
     pub fn last(&self) -> Option<&Comparison> {
         self.last.as_ref()
+    }
+
+    /// Returns the snapshot that answers the latest exchange of `initiator`, once its first query has arrived.
+    pub(crate) fn snapshot_for(&self, initiator: &Node) -> Option<&Rc<MerkleTree>> {
+        let (exchange, tree) = self.answering.get(&initiator.id)?;
+        (*exchange == initiator.anti_entropy.begun).then_some(tree)
     }
 
     pub(super) fn crash(&mut self) {
@@ -211,6 +227,11 @@ impl Node {
         let Some(one) = Rc::make_mut(&mut self.anti_entropy).current(peer, exchange) else {
             return;
         };
+        // The peer may have built its tree after the setting changed, and different shapes can't be compared.
+        if one.exchange.local().shape() != env.cluster.policy.merkle_tree.into() {
+            Rc::make_mut(&mut self.anti_entropy).last = None;
+            return self.begin_exchange(env, peer, effects);
+        }
         if !one.exchange.take(ask, answer) {
             return;
         }

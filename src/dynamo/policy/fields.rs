@@ -98,6 +98,9 @@ macro_rules! policy_fields {
                     file(Nullable<Every>,
                         "How often anti-entropy runs; null turns it off."),
                     check(0, every);
+                merkle_tree: TreeShape = TreeShape::FourWay16, trace(34),
+                    knob(MerkleTree = 32, word),
+                    file(TreeShape, "The shape of the Merkle trees: children per hash, and number of leaves.");
                 /// The time between gossip rounds. `None` turns them off.
                 gossip: Option<SimDuration> = None, trace(21),
                     knob(Gossip = 14, bound 200 1_000),
@@ -277,6 +280,34 @@ words! {
         StandIn,
         /// On the coordinator, as a message to send later (Cassandra).
         Coordinator,
+    }
+
+    /// The shape of the Merkle trees that anti-entropy compares (section 4.7).
+    pub enum TreeShape {
+        /// Four children per hash, and 16 leaves.
+        #[serde(rename = "four-way-16")]
+        #[strum(serialize = "four-way-16")]
+        FourWay16,
+        /// Two children per hash, and 4 leaves.
+        #[serde(rename = "binary-4")]
+        #[strum(serialize = "binary-4")]
+        Binary4,
+        /// Two children per hash, and 8 leaves.
+        #[serde(rename = "binary-8")]
+        #[strum(serialize = "binary-8")]
+        Binary8,
+        /// Two children per hash, and 16 leaves.
+        #[serde(rename = "binary-16")]
+        #[strum(serialize = "binary-16")]
+        Binary16,
+        /// Two children per hash, and 1,024 leaves.
+        #[serde(rename = "binary-1024")]
+        #[strum(serialize = "binary-1024")]
+        Binary1024,
+        /// Two children per hash, and 2^20 leaves.
+        #[serde(rename = "binary-million")]
+        #[strum(serialize = "binary-million")]
+        BinaryMillion,
     }
 
     /// How many replicas a read asks.

@@ -3,7 +3,7 @@
 use super::fields::DYNAMO;
 use super::{
     ActorRule, Boundary, Detector, HintHolder, KeyHash, Placement, Policy, Quorum, QuorumMode,
-    ReadContacts, ReadRepair, Repeats, Topology, Versioning,
+    ReadContacts, ReadRepair, Repeats, Topology, TreeShape, Versioning,
 };
 use crate::time::SimDuration;
 
@@ -99,6 +99,8 @@ impl Policy {
     #[must_use]
     pub fn of_new_cluster(name: &str) -> Self {
         let mut policy = Self::named(name).unwrap_or_default();
+        // Courses teach binary trees, and eight leaves fit on a slide.
+        policy.merkle_tree = TreeShape::Binary8;
         if name == "dynamo" {
             // The paper has both (sections 4.7 and 4.8.1). It specifies gossip once a second but no
             // anti-entropy interval, so use Riak's.

@@ -113,6 +113,7 @@ impl Rules {
             | Knob::ConnectTimeout
             | Knob::ClientRetry
             | Knob::Suspicion
+            | Knob::MerkleTree
             | Knob::HandoffEvery => true,
             Knob::HintedHandoff | Knob::AntiEntropy | Knob::Gossip | Knob::TombstoneGrace => {
                 !target.has_leaders()

@@ -56,10 +56,10 @@ pub fn hash_asked(level: u8, index: u32) -> String {
     format!("hash {level}.{index}?")
 }
 
-/// Returns the first four hex digits of a hash, or "none" for 0.
+/// Returns the first four hex digits of a hash, or "empty" for 0.
 #[must_use]
 pub fn short_hash(hash: u64) -> String {
-    if hash == 0 { "none".to_owned() } else { format!("{:04x}", hash >> 48) }
+    if hash == 0 { "empty".to_owned() } else { format!("{:04x}", hash >> 48) }
 }
 
 #[must_use]

@@ -65,6 +65,10 @@ pub const fn knob(knob: Knob) -> (&'static str, &'static str) {
             "How often a node compares its copies with a peer's (Cassandra: only manually). Riak \
              compares one pair of partitions every 15 seconds: about 20 minutes for five nodes.",
         ),
+        Knob::MerkleTree => (
+            "Merkle tree",
+            "More leaves mean more hashes to compare, and fewer keys in each leaf. Real trees have up to a million.",
+        ),
         Knob::Gossip => (
             "Gossip every",
             "How often each node shares its view of the cluster with a peer (Cassandra: every second).",
@@ -158,6 +162,12 @@ fn choice(knob: Knob, word: &str) -> Option<&'static str> {
         (Knob::ReadContacts, "needed") => "as many as needed",
         (Knob::HintHolder, "stand-in") => "on a stand-in",
         (Knob::HintHolder, "coordinator") => "on the coordinator",
+        (Knob::MerkleTree, "four-way-16") => "4 children, 16 leaves",
+        (Knob::MerkleTree, "binary-4") => "binary, 4 leaves",
+        (Knob::MerkleTree, "binary-8") => "binary, 8 leaves",
+        (Knob::MerkleTree, "binary-16") => "binary, 16 leaves",
+        (Knob::MerkleTree, "binary-1024") => "binary, 1,024 leaves",
+        (Knob::MerkleTree, "binary-million") => "binary, a million leaves",
         (Knob::Detector, "lazy") => "by time-outs",
         (Knob::Detector, "phi") => "by heartbeats",
         (Knob::Detector, "net-tick") => "by lost connections",

@@ -2,7 +2,7 @@
 
 use super::{Effects, Env, Node};
 use crate::dynamo::ids::{Endpoint, Key, NodeId};
-use crate::dynamo::merkle::{MerkleTree, Shape, TreeQuestion, object_hash};
+use crate::dynamo::merkle::{MerkleTree, TreeQuestion, object_hash};
 use crate::dynamo::message::{ExchangeStep, Message};
 use crate::dynamo::node::Cluster;
 use crate::dynamo::policy::Policy;
@@ -11,10 +11,6 @@ use crate::dynamo::reconcile;
 use crate::dynamo::version::Record;
 use crate::time::SimTime;
 use std::rc::Rc;
-
-/// The shape of every tree. Riak uses a million leaves, but 16 are enough for a lesson and are easy to follow
-/// on screen.
-const SHAPE: Shape = Shape::SMALL;
 
 /// Returns the copy without its purgeable tombstones.
 fn lasting(policy: &Policy, record: &Rc<Record>, now: SimTime) -> Option<Rc<Record>> {
@@ -37,7 +33,7 @@ impl Node {
         let hashes = shared.filter_map(|(key, record)| {
             lasting(policy, record, now).map(|record| (key, object_hash(&record)))
         });
-        MerkleTree::of(SHAPE, hashes)
+        MerkleTree::of(policy.merkle_tree.into(), hashes)
     }
 
     /// Answers from the snapshot taken when the exchange started. Ignores older exchanges, which the
