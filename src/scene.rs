@@ -18,6 +18,7 @@ mod network;
 mod panels;
 mod partition;
 mod practice;
+mod repair;
 mod role;
 mod shapes;
 mod shop;
@@ -43,6 +44,7 @@ pub use network::{Chance, LinkChange, LinkFate, LinkMark, LinkRow, NetworkPanel,
 pub use panels::*;
 pub use partition::*;
 pub use practice::{PracticeCard, PracticeKind, Withheld};
+pub use repair::{RepairChoice, ShownTrees, TreePlace};
 pub(crate) use role::Role;
 pub use shapes::{
     Drawing, Hue, KeyDot, LoadBar, Shape, Spot, SpotTarget, StageAction, StageButton,
@@ -58,6 +60,7 @@ pub use tree::{TreeCell, TreeFound, TreePanel};
 pub use why::*;
 #[cfg(target_arch = "wasm32")]
 pub(crate) use {
+    crate::dynamo::policy::Knob,
     crate::sim::traffic::{FIRST_SHOPPER, Traffic},
     shop::Fate,
 };

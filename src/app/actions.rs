@@ -8,5 +8,6 @@ mod messages;
 mod network;
 mod panels;
 mod put;
+mod repair;
 mod system;
 mod why;

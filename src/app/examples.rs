@@ -102,6 +102,7 @@ const IN_ORDER: &[LectureScene] = &[
     scene("partition", include_str!("../../runs/partition.json"), words::PARTITION, &[100, 190]),
     scene("shop", include_str!("../../runs/shop.json"), words::SHOP, &[3_000, 7_000]),
     scene("handoff", include_str!("../../runs/handoff.json"), words::HANDOFF, &[100, 300]),
+    scene("merkle", include_str!("../../runs/merkle.json"), words::MERKLE, &[100, 200]),
 ];
 
 const fn scene(

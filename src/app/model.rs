@@ -188,8 +188,10 @@ impl Model {
 
     pub(super) fn show_view(&mut self, view: PageView) {
         self.selection.view = view;
-        // The Keys view's controls are among the cards.
-        if view == PageView::Keys && matches!(self.panel, Panel::Client(_)) {
+        // These views have their controls among the cards.
+        if matches!(view, PageView::Keys | PageView::Repair)
+            && matches!(self.panel, Panel::Client(_))
+        {
             self.panel = Panel::Home;
         }
     }

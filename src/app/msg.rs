@@ -147,6 +147,10 @@ pub enum ClusterMsg {
     AddNode,
     /// Makes the Keys view's preview real.
     UsePreview,
+    /// Changes the Repair view's key with a put.
+    ChangeShownKey,
+    /// Wipes the Repair view's key from the right replica.
+    WipeShownKey,
     /// Stores the carts `cart:1` up to this number.
     Fill(u16),
     /// Removes the node permanently.

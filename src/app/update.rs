@@ -207,6 +207,8 @@ fn change_cluster(model: &mut Model, msg: ClusterMsg) -> bool {
         ClusterMsg::Replace(node) => model.replace_node(node),
         ClusterMsg::Restore { node, text } => model.restore(node, &text),
         ClusterMsg::UsePreview => model.use_preview(),
+        ClusterMsg::ChangeShownKey => model.change_shown_key(),
+        ClusterMsg::WipeShownKey => model.wipe_shown_key(),
         ClusterMsg::AddNode => model.add_node(),
         ClusterMsg::Fill(count) => count > 0 && model.act(Command::Fill(count)),
         ClusterMsg::Leave(node) => model.leave(node),
@@ -255,6 +257,9 @@ fn look(model: &mut Model, msg: ViewMsg) {
         ViewMsg::ShowView(view) => model.show_view(view),
         ViewMsg::CompareVersion(version) => model.selection.compare(version),
         ViewMsg::ChooseKeys(choice) => model.choose_keys(choice),
+        ViewMsg::ChoosePair(pair) => model.choose_pair(pair),
+        ViewMsg::PointAtHash(place) => model.selection.repair.pointed = place,
+        ViewMsg::PinHash(place) => model.pin_hash(place),
         ViewMsg::SelectKey(key) => model.select_key(key),
         ViewMsg::SelectNode(node) => model.selection.node = node,
         ViewMsg::SelectMessage(message) => {

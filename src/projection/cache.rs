@@ -392,7 +392,8 @@ fn cards(
     let (world, trace, selected) = (history.world(), history.trace(), selection.node);
     let coordinators = RequestView::all_coordinators(index, world, trace, request_view);
     let shows_load = selection.view == StageView::Ring && shop::on_stage(history).is_some();
-    let shows_all_keys = selection.view == StageView::Keys && has_ring(world);
+    let shows_all_keys =
+        matches!(selection.view, StageView::Keys | StageView::Repair) && has_ring(world);
     let (is_blank, no_versions) =
         (selection.withheld.is_some() || shows_load, LiveVersions::default());
     let live = if is_blank { &no_versions } else { live };

@@ -1,7 +1,7 @@
 //! The inputs to a scene.
 
 use super::timeline::{TimeWindow, Zoom};
-use crate::scene::{FlightRole, KeysChoice, Size, StageNeeds, StageView, Withheld};
+use crate::scene::{FlightRole, KeysChoice, RepairChoice, Size, StageNeeds, StageView, Withheld};
 use crate::sim::history::History;
 use crate::time::SimTime;
 use std::rc::Rc;
@@ -27,6 +27,7 @@ pub struct Selection {
     /// The versions picked for comparison, oldest pick first.
     pub compared: Vec<u32>,
     pub keys: KeysChoice,
+    pub repair: RepairChoice,
     /// Whether a view may add buttons that change settings, such as R and W.
     pub offers_settings: bool,
     /// Whether the run is shown as a figure, whose stage has no buttons.
@@ -90,6 +91,7 @@ impl Default for Selection {
             view: StageView::default(),
             compared: Vec::new(),
             keys: KeysChoice::default(),
+            repair: RepairChoice::default(),
             offers_settings: false,
             is_figure: false,
             hides_verdict: false,

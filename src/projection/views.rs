@@ -4,6 +4,7 @@
 mod keys;
 mod leader;
 mod quorum;
+mod repair;
 mod ring;
 mod sketch;
 mod versions;
@@ -55,11 +56,16 @@ pub(super) fn draw(
         StageView::Keys if has_ring(moment.history.world()) => {
             return keys::draw(moment, around_ring);
         }
-        StageView::Repair => (leader::draw(moment, around_ring), Ground::Stage),
+        StageView::Repair if has_ring(moment.history.world()) => {
+            return repair::draw(moment, around_ring)
+                .unwrap_or_else(|| cache.draw(moment, around_ring));
+        }
         StageView::Ring if has_ring(moment.history.world()) => {
             return cache.draw(moment, around_ring);
         }
-        StageView::Ring | StageView::Keys => (leader::draw(moment, around_ring), Ground::Stage),
+        StageView::Ring | StageView::Keys | StageView::Repair => {
+            (leader::draw(moment, around_ring), Ground::Stage)
+        }
         // Tinted sides look like bands, so this view draws its own dividers.
         StageView::Quorum => (quorum::draw(moment, around_ring), Ground::None),
         StageView::Versions => (versions::draw(moment, around_ring), Ground::Cards),

@@ -1,6 +1,6 @@
 //! What a view draws besides cards and messages. The page and the exports render it without knowing the view.
 
-use super::{Area, Mark, NodeColor, Point, VersionLetter};
+use super::{Area, Mark, NodeColor, Point, ShownTrees, TreePlace, VersionLetter};
 use std::rc::Rc;
 
 /// A view's own part of the stage.
@@ -16,6 +16,8 @@ pub struct Drawing {
     pub dots: Vec<KeyDot>,
     /// The loads that the shapes show as bars.
     pub bars: Vec<LoadBar>,
+    /// The Merkle trees that the shapes show.
+    pub trees: Option<Rc<ShownTrees>>,
     /// What the picture shows, for screen readers.
     pub description: Rc<str>,
 }
@@ -80,6 +82,8 @@ pub enum SpotTarget {
     Key,
     /// The key whose dot is nearest to the pointer.
     Dots,
+    /// The keys that a hash covers.
+    Hash(TreePlace),
 }
 
 /// A part of the picture that can be pressed.

@@ -34,6 +34,7 @@ pub(crate) mod put;
 pub(crate) mod quorum;
 pub(crate) mod ranges;
 pub mod recording;
+pub(crate) mod repair;
 mod requests;
 pub(crate) mod ring;
 pub(crate) mod shop;

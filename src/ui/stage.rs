@@ -83,6 +83,14 @@ pub(crate) fn Stage(props: &StageProps) -> Html {
     let is_desk = use_media(DESK);
     let room = use_room(is_workbench && is_desk, is_workbench && props.presents, false);
     let open = if is_workbench { props.inspected.as_ref().map(|node| node.id) } else { props.menu };
+    // A finger never leaves what it touched, so only a mouse points.
+    let onpointerover = props.stage.drawing.trees.as_ref().map(|_| {
+        link.reads(|event: PointerEvent| {
+            (event.pointer_type() == "mouse")
+                .then(|| ViewMsg::PointAtHash(press::hash_at(&event)).into())
+        })
+    });
+    let onpointerleave = onpointerover.as_ref().map(|_| link.sends(ViewMsg::PointAtHash(None)));
     let on_press = use_callback(
         (link, props.on_show.clone(), props.stage.drawing.clone()),
         |event, (link, on_show, drawing)| {
@@ -92,7 +100,7 @@ pub(crate) fn Stage(props: &StageProps) -> Html {
     let cut = use_cut_drawing(&room, &props.stage);
     html! {
         <div ref={room} class="stage" data-testid="stage" data-view={props.stage.view.name()} onpointerdown={cut.on_down}
-            onpointermove={cut.on_move} onpointerup={cut.on_up} onpointercancel={cut.on_cancel}>
+            onpointermove={cut.on_move} onpointerup={cut.on_up} onpointercancel={cut.on_cancel} {onpointerover} {onpointerleave}>
             { picture(&props.stage, &props.light, Some(on_press)) }
             <span id={LEAST_LETTERS}></span>
             <div>{ for controls(props) }</div>

@@ -62,6 +62,7 @@ mod puzzles_by_hand;
 mod quorum_view;
 mod receipts;
 mod remarks_of_runs;
+mod repair_view;
 mod replaced;
 mod replay;
 mod ring_view;

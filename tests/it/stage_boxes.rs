@@ -18,8 +18,8 @@ use std::rc::Rc;
 use std::sync::LazyLock;
 use std::sync::atomic::{AtomicUsize, Ordering};
 
-pub const VIEWS: [StageView; 4] =
-    [StageView::Ring, StageView::Quorum, StageView::Versions, StageView::Keys];
+pub const VIEWS: [StageView; 5] =
+    [StageView::Ring, StageView::Quorum, StageView::Versions, StageView::Keys, StageView::Repair];
 
 /// The stage sizes that `stage_sizes.spec.mjs` measures in a browser: desktop, small projector, phone in both
 /// orientations, and presenter view.

@@ -193,7 +193,8 @@ impl Model {
         }
         let command = command(vec![NodeId(node)]);
         let is_fault = !matches!(command, Command::Restart(_) | Command::Resume(_));
-        let shows_one_key = self.selection.view != StageView::Keys && self.traffic_pace().is_none();
+        let shows_one_key = !matches!(self.selection.view, StageView::Keys | StageView::Repair)
+            && self.traffic_pace().is_none();
         if is_fault
             && shows_one_key
             && let Some(key) = self.lacks_shown_key(NodeId(node))
@@ -265,12 +266,20 @@ impl Model {
         self.act(Command::Partition(vec![inside, outside]))
     }
 
-    /// Starts anti-entropy between a running node and a peer.
+    /// Starts anti-entropy between a running node and a peer, and shows it unless a lesson chooses the view.
     pub(in crate::app) fn compare(&mut self, node: u16, peer: u16) -> bool {
         let hosts = self.history.world().hosts();
         let runs = hosts.get(usize::from(node)).is_some_and(|host| host.health == Health::Up);
         let command = Command::AntiEntropy(NodeId(node), NodeId(peer));
-        runs && node != peer && usize::from(peer) < hosts.len() && self.act(command)
+        if !(runs && node != peer && usize::from(peer) < hosts.len() && self.act(command)) {
+            return false;
+        }
+        self.choose_pair([node, peer]);
+        self.selection.repair.pinned = None;
+        if !self.is_in_lesson() {
+            self.show_view(StageView::Repair);
+        }
+        true
     }
 
     pub(in crate::app) fn set_quorum(&mut self, n: u8, r: u8, w: u8) -> bool {

@@ -1,7 +1,7 @@
 //! Messages that change the view without affecting the run.
 
 use crate::app::Panel;
-use crate::scene::{FlightRole, KeysChoice, Size, StageNeeds, StageView};
+use crate::scene::{FlightRole, KeysChoice, Size, StageNeeds, StageView, TreePlace};
 use crate::time::SimTime;
 use std::rc::Rc;
 
@@ -12,6 +12,12 @@ pub enum ViewMsg {
     /// Adds a version to the compared pair.
     CompareVersion(u32),
     ChooseKeys(KeysChoice),
+    /// Shows these two replicas in the Repair view.
+    ChoosePair([u16; 2]),
+    /// Shows what a hash covers while the pointer is on it.
+    PointAtHash(Option<TreePlace>),
+    /// Keeps showing what a hash covers, and selects one of its keys. Pinning it again lets go.
+    PinHash(Option<TreePlace>),
     /// Makes this the key on the stage and in every client's draft.
     SelectKey(Rc<str>),
     SelectNode(Option<u16>),

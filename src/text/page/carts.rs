@@ -61,13 +61,6 @@ pub(crate) fn of_other_key(label: &FlightLabel, key: &str) -> String {
     }
 }
 
-/// Returns the keys that a list names, and the line that counts the others.
-#[cfg(target_arch = "wasm32")]
-pub(crate) fn some_keys<T>(keys: &[T]) -> (&[T], Option<String>) {
-    let (named, more) = keys.split_at(keys.len().min(crate::limits::KEYS_NAMED_MAX));
-    (named, (!more.is_empty()).then(|| format!("and {}", log::many(more.len(), "more key"))))
-}
-
 /// Returns what goes before a message's values, longest first. Plain writes and answers need nothing.
 pub(crate) fn cargo_prefixes(label: &FlightLabel) -> Vec<String> {
     match label {

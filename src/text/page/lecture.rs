@@ -17,6 +17,8 @@ pub(crate) const PARTITION: SceneWords =
 pub(crate) const SHOP: SceneWords = ("The shop loses two nodes", &["Kill B", "Kill C too"]);
 pub(crate) const HANDOFF: SceneWords =
     ("A stand-in hands off", &["Kill C, Alice puts", "Restart C"]);
+pub(crate) const MERKLE: SceneWords =
+    ("Two trees find one cart", &["Alice adds eggs", "B is back: compare"]);
 
 pub const SCENES: &str = "Scenes";
 pub const MENU_TITLE: &str = "A lecture, scene by scene";

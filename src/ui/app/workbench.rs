@@ -5,16 +5,16 @@ mod verdicts;
 
 use super::App;
 use crate::app::{Draft, Panel, WhyMsg};
-use crate::scene::{ClientPanel, Replaces, Scene, StageView};
+use crate::scene::{ClientPanel, Knob, NodeState, Replaces, Scene, StageView};
 use crate::text::page::{self, labels};
 use crate::text::why;
 use crate::ui::components::ReplayOn;
 use crate::ui::components::{
     Caption, ClientCard, ClientName, ClusterCard, CompareButton, CompareCard, DeliveryBar,
     FoldButtons, KeysCard, MessageInspector, NodeInspector, Notices, OwnRing, PanelSwitch,
-    QuorumCard, ReplicasCard, RequestCard, SceneCard, SceneMenu, ShopCard, Side, SystemCard,
-    Transport, VersionList, ViewMenu, ViewSwitch, ViewSwitchProps, WHY_BUTTON, WaitingList,
-    WatchButton, WhyCard, WorkbenchBar, panel_button,
+    QuorumCard, RepairCard, ReplicasCard, RequestCard, SceneCard, SceneMenu, ShopCard, Side,
+    SystemCard, Transport, VersionList, ViewMenu, ViewSwitch, ViewSwitchProps, WHY_BUTTON,
+    WaitingList, WatchButton, WhyCard, WorkbenchBar, panel_button,
 };
 use crate::ui::folds::Fold;
 use std::rc::Rc;
@@ -84,8 +84,24 @@ impl App {
         }
     }
 
+    /// Returns true if the view is about many keys, and has a card of its own.
     fn shows_keys(&self, scene: &Scene) -> bool {
-        scene.stage.view == StageView::Keys && !scene.quorum.is_n_fixed && !self.is_timeline_main()
+        let has_keys = scene.stage.view == StageView::Keys && !scene.quorum.is_n_fixed;
+        (has_keys || scene.stage.drawing.trees.is_some()) && !self.is_timeline_main()
+    }
+
+    fn view_card(&self, scene: &Scene) -> Html {
+        let panel = self.model.keys_panel();
+        let Some(trees) = scene.stage.drawing.trees.clone() else {
+            return html! { <KeysCard {panel} /> };
+        };
+        let shape =
+            self.model.system().knobs.iter().find(|row| row.knob == Knob::MerkleTree).cloned();
+        let left = scene.stage.nodes.get(usize::from(trees.pair[0]));
+        html! {
+            <RepairCard {trees} nodes={scene.coordinators.clone()} {shape} filled={panel.filled}
+                can_compare={left.is_some_and(|node| node.state == NodeState::Up)} has_client={!scene.clients.is_empty()} />
+        }
     }
 
     fn shown_panel(&self, scene: &Scene) -> Panel {
@@ -174,7 +190,7 @@ impl App {
                     <div class="cards">{ for scene.clients.iter().zip(self.model.drafts()).map(client) }</div>
                     <div class="cards">{ for settings }</div>
                     <div class="cards" hidden={!has_cards}>
-                        { for self.shows_keys(scene).then(|| html! { <KeysCard panel={self.model.keys_panel()} /> }) }
+                        { for self.shows_keys(scene).then(|| self.view_card(scene)) }
                     </div>
                     <div class="cards" hidden={!has_cards}>{ self.cards(scene) }</div>
                 </Side>

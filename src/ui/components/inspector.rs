@@ -3,7 +3,6 @@
 use super::clock::pip;
 use super::icons::{Icon, icon};
 use super::node_actions::{NODE_ACTIONS, Target, node_actions};
-use super::trees::tree;
 use super::why::prompts;
 use crate::app::ViewMsg;
 use crate::scene::{NodePanel, NodeState, Prompt};
@@ -81,7 +80,6 @@ fn node_card(node: &NodePanel, props: &NodeInspectorProps, link: &AppLink) -> Ht
                 { node_facts(node) }
                 { for rare_node_facts(node) }
             </dl>
-            <div>{ for node.tree.iter().map(tree) }</div>
         </section>
     }
 }

@@ -18,11 +18,13 @@ pub(crate) struct ViewSwitchProps {
 }
 
 impl ViewSwitchProps {
-    /// A single leader stores every key on every node, so it has no spread to show.
+    /// A single leader stores every key on every node, so it has no spread to show and no trees to compare.
     fn offered(&self) -> impl Iterator<Item = &'static StageView> {
-        StageView::ALL
-            .iter()
-            .filter(|view| **view != StageView::Keys || self.has_ring || **view == self.shown)
+        StageView::ALL.iter().filter(|view| {
+            !matches!(view, StageView::Keys | StageView::Repair)
+                || self.has_ring
+                || **view == self.shown
+        })
     }
 }
 

@@ -2,7 +2,7 @@
 //! opens its panel. Keyboard users reach the same panels through the tabs and node buttons.
 
 use crate::app::ViewMsg;
-use crate::scene::{FIRST_SHOPPER, KeyDot, Point};
+use crate::scene::{FIRST_SHOPPER, KeyDot, Point, TreePlace};
 use crate::ui::browser;
 use crate::ui::link::AppLink;
 use crate::ui::shown::Shown;
@@ -18,6 +18,17 @@ pub(super) fn to_node(node: u16) -> String {
 
 pub(super) fn to_client(client: u16) -> String {
     format!("client-{client}")
+}
+
+pub(super) fn to_hash(place: TreePlace) -> String {
+    format!("hash-{}.{}", place.level, place.index)
+}
+
+/// Returns the hash under the pointer.
+pub(super) fn hash_at(event: &MouseEvent) -> Option<TreePlace> {
+    let mark = browser::nearest_attribute(event, LEADS_TO)?;
+    let (level, index) = mark.strip_prefix("hash-")?.split_once('.')?;
+    Some(TreePlace { level: level.parse().ok()?, index: index.parse().ok()? })
 }
 
 pub(super) const TO_KEY: &str = "key";
@@ -41,6 +52,7 @@ pub(super) fn follow(
             }
         }
         (TO_LINKS, _) => on_show.emit(Shown::Links),
+        (_, Some(("hash", _))) => link.send(ViewMsg::PinHash(hash_at(event))),
         (_, Some(("node", node))) => link.inspect(ViewMsg::SelectNode(node.parse().ok())),
         (_, Some(("client", client))) => {
             if let Ok(client) = client.parse() {

@@ -2,7 +2,7 @@
 
 use super::marks::marks;
 use super::node_button::over;
-use super::press::{TO_DOTS, TO_KEY, to_node};
+use super::press::{TO_DOTS, TO_KEY, to_hash, to_node};
 use crate::app::{ClusterMsg, Msg, ViewMsg};
 use crate::scene::{Drawing, Hue, Shape, Spot, SpotTarget, StageAction, StageButton, px};
 use crate::ui::attributes::{aria_bool, color_class, version_class};
@@ -63,6 +63,7 @@ fn spot(&Spot { area, target }: &Spot) -> Html {
         SpotTarget::Node(node) => to_node(node),
         SpotTarget::Key => TO_KEY.to_owned(),
         SpotTarget::Dots => TO_DOTS.to_owned(),
+        SpotTarget::Hash(place) => to_hash(place),
     };
     html! {
         <rect class="spot" data-leads-to={target} x={px(area.left)} y={px(area.top)} width={px(area.width)}

@@ -1,0 +1,68 @@
+//! The Repair view's choices, and its ways to change a cart.
+
+use crate::app::model::Model;
+use crate::dynamo::ids::NodeId;
+use crate::dynamo::quorum::plan::Replica;
+use crate::dynamo::value::Value;
+use crate::scene::{RepairChoice, ShownTrees, TreePlace};
+use crate::sim::command::{ClientOp, Command, WriteContext};
+use std::rc::Rc;
+
+/// The item that a change adds to a cart, or takes out of it.
+const ITEM: &str = "eggs";
+
+impl Model {
+    fn shown_trees(&mut self) -> Option<Rc<ShownTrees>> {
+        self.changed();
+        self.scene().stage.drawing.trees.clone()
+    }
+
+    pub(in crate::app) fn choose_pair(&mut self, pair: [u16; 2]) {
+        let picked_after = self.history.done().len();
+        self.selection.repair =
+            RepairChoice { pair: Some(pair), picked_after, ..self.selection.repair };
+    }
+
+    /// Pins a hash, or lets go of it if it's pinned already, and hands one of its keys to the clients.
+    pub(in crate::app) fn pin_hash(&mut self, place: Option<TreePlace>) {
+        let pinned = place.filter(|_| place != self.selection.repair.pinned);
+        self.selection.repair.pinned = pinned;
+        let Some(trees) = self.shown_trees().filter(|_| pinned.is_some()) else { return };
+        // Another key would otherwise bring its own replicas.
+        self.choose_pair(trees.pair);
+        trees.key.iter().for_each(|key| self.select_key(Rc::clone(key)));
+    }
+
+    /// Has the first client put a change to the shown replicas' copy. Returns true if it put.
+    pub(in crate::app) fn change_shown_key(&mut self) -> bool {
+        let Some((pair, name)) = self.keep_shown_key() else { return false };
+        let world = self.history.world();
+        let key = world.names().key_or_unused(&name);
+        let copy = |node| world.node(node)?.store().get(key.id, Replica::own(node)).cloned();
+        let copy = pair.into_iter().map(NodeId).find_map(copy).unwrap_or_default();
+        let mut items: Vec<&str> =
+            copy.values().flat_map(Value::items).map(AsRef::as_ref).collect();
+        match items.contains(&ITEM) {
+            true => items.retain(|item| *item != ITEM),
+            false => items.push(ITEM),
+        }
+        let (value, context) = (Value::cart(items), WriteContext::Given(copy.clock.clone()));
+        self.draft_mut(0).into_iter().for_each(|draft| draft.items = value.items().to_vec());
+        self.invoke(0, ClientOp::Put { value, context, timestamp_us: None, ttl: None })
+    }
+
+    /// Removes the key from the right replica's disk. Returns true if the run changed.
+    pub(in crate::app) fn wipe_shown_key(&mut self) -> bool {
+        let Some(([_, right], key)) = self.keep_shown_key() else { return false };
+        self.act(Command::Wipe(vec![NodeId(right)], Some(key)))
+    }
+
+    /// Selects the key that the card offers to change, and keeps its pair on the stage.
+    fn keep_shown_key(&mut self) -> Option<([u16; 2], Rc<str>)> {
+        let trees = self.shown_trees()?;
+        let key = trees.key.clone()?;
+        self.choose_pair(trees.pair);
+        self.select_key(Rc::clone(&key));
+        Some((trees.pair, key))
+    }
+}

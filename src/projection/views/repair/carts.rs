@@ -1,0 +1,78 @@
+//! Lists the carts that matter beside each replica's disc, as that replica stores them now.
+
+use super::pair::Pair;
+use super::place::{LETTERS, LINE, Parts};
+use crate::dynamo::ids::Key;
+use crate::projection::layout::Layout;
+use crate::scene::{Anchor, Area, Drawing, Hue, Mark, Point, Role, Shape, TreePlace};
+use crate::text::page::repair as words;
+
+pub(super) fn draw(
+    pair: &Pair<'_>,
+    pointed: Option<TreePlace>,
+    (layout, parts): (&Layout, &Parts),
+    drawing: &mut Drawing,
+) {
+    let (differing, changed) = (pair.differing(), pair.all_changed());
+    let (keys, hue) = match pointed {
+        Some(place) => (pair.keys_below(place), Hue::Accent),
+        None if !differing.is_empty() => {
+            let is_same = |key: &Key| match (pair.copy(0, *key), pair.copy(1, *key)) {
+                (Some(left), Some(right)) => left.same_as(right),
+                _ => false,
+            };
+            let hue = if differing.iter().all(is_same) { Hue::Good } else { Hue::Warning };
+            (differing, hue)
+        }
+        None if !changed.is_empty() => (changed, Hue::Accent),
+        None => (pair.keys_below(TreePlace::default()), Hue::Neutral),
+    };
+    for (side, area) in parts.lists.into_iter().enumerate() {
+        let back = if hue == Hue::Neutral { Role::Panel } else { Role::Frame };
+        let mut marks = vec![back.boxed(area, layout.units(9.0))];
+        marks.extend(lines(pair, side, &keys, layout, area));
+        drawing.above.push(Shape { hue, marks });
+    }
+}
+
+/// Returns a line for each cart that fits. A single cart gets its items on a second line.
+fn lines(pair: &Pair<'_>, side: usize, keys: &[Key], layout: &Layout, area: Area) -> Vec<Mark> {
+    let (line, padding) = (layout.units(LINE), layout.units(5.0));
+    let (plain, bold) = (layout.font(LETTERS, 500), layout.font(LETTERS, 650));
+    let (room, most) = (area.width - 2 * padding, (area.height / line) as usize);
+    let items = |key: Key| words::items(pair.copy(side, key).map(AsRef::as_ref));
+    let mut rows: Vec<(String, String)> = match keys {
+        [] => vec![(words::NO_CARTS.to_owned(), String::new())],
+        [only] => {
+            vec![(pair.key_name(*only).to_string(), String::new()), (String::new(), items(*only))]
+        }
+        _ => {
+            let named = if keys.len() > most { most - 1 } else { keys.len() };
+            let row = |key: &Key| (format!("{} ", pair.key_name(*key)), items(*key));
+            keys[..named].iter().map(row).collect()
+        }
+    };
+    if keys.len() > most {
+        rows.push((words::more(keys.len() - rows.len()), String::new()));
+    }
+    let mut y = area.middle().y - line * (rows.len() as i32 - 1) / 2;
+    let mut marks = Vec::new();
+    for (name, items) in rows {
+        let name = plain.shortened(&name, room);
+        let items = bold.shortened(&items, room - plain.width(&name));
+        let left = match keys.len() {
+            0 | 1 => area.middle().x - (plain.width(&name) + bold.width(&items)) / 2,
+            _ => area.left + padding,
+        };
+        let after = left + plain.width(&name);
+        for (font, text, x, role) in
+            [(plain, name, left, Role::Muted), (bold, items, after, Role::Ink)]
+        {
+            if !text.is_empty() && x + font.width(&text) <= area.right() {
+                marks.push(Mark::Text(font.label(&text, Point { x, y }, Anchor::Start, role)));
+            }
+        }
+        y += line;
+    }
+    marks
+}

@@ -1,0 +1,76 @@
+//! The view's words: the counts above the trees, the note below them, and the headline.
+
+use super::pair::{Pair, Shown};
+use super::place::{LETTERS, Parts};
+use super::window::Window;
+use crate::dynamo::node::Progress;
+use crate::projection::layout::Layout;
+use crate::scene::{Anchor, CardTone, Drawing, Headline, Hue, Mark, Role, Shape, TreePlace};
+use crate::text::page::repair as words;
+
+pub(super) fn draw(
+    pair: &Pair<'_>,
+    window: &Window,
+    pointed: Option<TreePlace>,
+    (layout, parts): (&Layout, &Parts),
+    drawing: &mut Drawing,
+) {
+    let names = [0, 1].map(|side| &**pair.name(side));
+    let title = title(pair);
+    let note = match pointed {
+        Some(place) => {
+            let hashes = [0, 1].map(|side| pair.hash(side, place));
+            words::covers(names, hashes, pair.keys_below(place).len())
+        }
+        None if !window.is_whole() => words::levels(&window.levels, window.shape),
+        None if pair.comparison.is_some_and(|it| it.state.keys_sent() > 0) => words::as_compared(),
+        None => words::legend(),
+    };
+    let roots = [0, 1].map(|side| pair.hash(side, TreePlace::default()));
+    drawing.description = words::describe(names, roots, &title[0], &note[0]).into();
+    let (large, small) = (layout.font(16.0, 700), layout.font(LETTERS + 0.5, 500));
+    let lines = match parts.note {
+        Some(area) => {
+            vec![(large, title, parts.title, Role::Ink), (small, note, area, Role::Muted)]
+        }
+        None if pointed.is_some() => vec![(small, note, parts.title, Role::Ink)],
+        None => vec![(large, title, parts.title, Role::Ink)],
+    };
+    let marks = lines.into_iter().map(|(font, texts, area, role)| {
+        Mark::Text(font.label(
+            &font.fitted(&texts, area.width),
+            area.middle(),
+            Anchor::Middle,
+            role,
+        ))
+    });
+    drawing.above.push(Shape { hue: Hue::Neutral, marks: marks.collect() });
+}
+
+fn title(pair: &Pair<'_>) -> Vec<String> {
+    if let Some(Shown { state, .. }) = pair.comparison {
+        return words::counts(state.exchange.compared().len(), state.keys_sent());
+    }
+    match pair.all_changed()[..] {
+        [] => {
+            words::shared(pair.name(0), pair.name(1), pair.keys_below(TreePlace::default()).len())
+        }
+        [only] => words::changed(pair.key_name(only)),
+        ref several => words::many_changed(several.len()),
+    }
+}
+
+/// Returns the headline of a comparison. At other times, the run's own says more.
+pub(super) fn headline(pair: &Pair<'_>) -> Option<Headline> {
+    let Shown { side, state } = pair.comparison?;
+    let (node, peer) = (pair.name(side), pair.name(1 - side));
+    let (hashes, carts) = (state.exchange.compared().len(), state.exchange.differences().len());
+    let (text, tone) = match state.progress {
+        Progress::Comparing => (words::comparing(node, peer), CardTone::Idle),
+        Progress::Mending => (words::mending(node, peer, carts), CardTone::Idle),
+        Progress::Done if carts == 0 => (words::in_sync(node, peer), CardTone::Idle),
+        Progress::Done => (words::repaired(node, peer, carts, hashes), CardTone::Idle),
+        Progress::GivenUp => (words::given_up(node, peer), CardTone::Warning),
+    };
+    Some(Headline { text: text.into(), tone, question: None })
+}

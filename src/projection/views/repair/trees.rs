@@ -1,0 +1,214 @@
+//! Draws the trees: a box for each hash, and a sign on those that were compared.
+
+use super::pair::Pair;
+use super::place::{LETTERS, LINE, Parts};
+use super::window::Window;
+use crate::dynamo::merkle::EMPTY;
+use crate::projection::layout::Layout;
+use crate::projection::ring::color;
+use crate::projection::typeset::Font;
+use crate::projection::views::sketch::line;
+use crate::scene::{
+    Anchor, Area, Drawing, Hue, Mark, Point, Role, Shape, Spot, SpotTarget, TreeFound, TreePlace,
+};
+use crate::text::log::short_hash;
+use crate::text::page::repair as words;
+
+/// The largest box of a hash, and the sign on its corner, in unscaled CSS pixels.
+const BOX: (f64, f64) = (48.0, 27.0);
+const SIGN: f64 = 14.0;
+
+struct Tree<'a> {
+    pair: &'a Pair<'a>,
+    window: &'a Window,
+    layout: &'a Layout,
+    side: usize,
+    room: Area,
+}
+
+pub(super) fn draw(
+    pair: &Pair<'_>,
+    window: &Window,
+    pointed: Option<TreePlace>,
+    (layout, parts): (&Layout, &Parts),
+    drawing: &mut Drawing,
+) {
+    for (side, room) in parts.trees.into_iter().enumerate() {
+        let tree = Tree { pair, window, layout, side, room };
+        drawing.below.extend(pointed.map(|place| tree.cover(place)));
+        drawing.above.extend(tree.heading());
+        let mut signs = Vec::new();
+        for place in window.places() {
+            let look = tree.look(place);
+            drawing.below.push(tree.edges(place, look));
+            drawing.above.push(tree.hash(place, look));
+            drawing.above.extend(tree.caption(place));
+            signs.extend(tree.sign(place, look));
+            drawing.spots.push(Spot { area: tree.cell(place), target: SpotTarget::Hash(place) });
+        }
+        drawing.above.extend(signs);
+    }
+}
+
+#[derive(Clone, Copy, PartialEq)]
+enum Look {
+    Plain,
+    /// Not compared, or not yet.
+    Skipped,
+    Changed,
+    Asked,
+    Equal,
+    Different,
+}
+
+impl Look {
+    fn hue(self) -> Hue {
+        match self {
+            Self::Plain | Self::Skipped => Hue::Neutral,
+            Self::Changed | Self::Asked => Hue::Accent,
+            Self::Equal => Hue::Good,
+            Self::Different => Hue::Warning,
+        }
+    }
+}
+
+impl Tree<'_> {
+    fn look(&self, place: TreePlace) -> Look {
+        match self.pair.found(place) {
+            TreeFound::Asked => Look::Asked,
+            TreeFound::Equal => Look::Equal,
+            TreeFound::Different(_) => Look::Different,
+            TreeFound::Nothing if self.pair.comparison.is_some() => Look::Skipped,
+            TreeFound::Nothing if self.pair.has_changed(self.side, place) => Look::Changed,
+            TreeFound::Nothing => Look::Plain,
+        }
+    }
+
+    fn font(&self, weight: u16) -> Font {
+        self.layout.font(LETTERS, weight)
+    }
+
+    /// Returns the space for a hash: as wide as its subtree, and one level high.
+    fn cell(&self, place: TreePlace) -> Area {
+        let (row, levels) = (self.window.row(place.level), &self.window.levels);
+        let width = self.room.width / row.len() as i32;
+        let (above, below) = (self.layout.units(SIGN / 2.0), self.layout.units(LINE + 3.0));
+        let (room, count) = (self.room.height - above - below, levels.len() as i32);
+        let height = (room / count).clamp(1, self.layout.units(BOX.1 + 4.0));
+        let down = (room - height) * i32::from(place.level - levels.start) / (count - 1);
+        let left = self.room.left + (place.index - row.start) as i32 * width;
+        Area { left, top: self.room.top + above + down, width, height }
+    }
+
+    fn area(&self, place: TreePlace) -> Area {
+        let cell = self.cell(place);
+        let width = (cell.width - self.layout.units(2.5)).min(self.layout.units(BOX.0));
+        Area::around(cell.middle(), width, cell.height * 5 / 6)
+    }
+
+    fn has_room_for_hash(&self, area: Area) -> bool {
+        let font = self.font(650);
+        font.width("0000") + self.layout.units(1.0) <= area.width
+            && font.size * 10.4 <= f64::from(area.height)
+    }
+
+    fn hash(&self, place: TreePlace, look: Look) -> Shape {
+        let (area, hash) = (self.area(place), self.pair.hash(self.side, place));
+        let corner = self.layout.units(6.0).min(area.width / 4);
+        let (back, ink, weight) = match look {
+            Look::Plain | Look::Skipped if hash == EMPTY => (Role::Ghost, Role::Muted, 500),
+            Look::Plain => (Role::Panel, Role::Ink, 550),
+            Look::Skipped => (Role::Panel, Role::Muted, 500),
+            Look::Changed => (Role::Solid, Role::OnSolid, 650),
+            Look::Asked | Look::Equal | Look::Different => (Role::Frame, Role::Hued, 650),
+        };
+        let mut marks = vec![back.boxed(area, corner)];
+        if self.has_room_for_hash(area) {
+            let font = self.font(weight);
+            let text = font.fitted(&[&short_hash(hash), words::NO_HASH], area.width);
+            marks.push(Mark::Text(font.label(&text, area.middle(), Anchor::Middle, ink)));
+        }
+        Shape { hue: look.hue(), marks }
+    }
+
+    /// Returns = or ≠, on the corner of a box with a hash and inside a smaller one.
+    fn sign(&self, place: TreePlace, look: Look) -> Option<Shape> {
+        if !matches!(look, Look::Equal | Look::Different) {
+            return None;
+        }
+        let (area, size) = (self.area(place), self.layout.units(SIGN));
+        let corner = Point { x: area.right() - size / 4, y: area.top - size / 6 };
+        let (mut marks, at, size) = match self.has_room_for_hash(area) {
+            true => {
+                (vec![Role::Frame.boxed(Area::around(corner, size, size), size / 2)], corner, size)
+            }
+            false => (Vec::new(), area.middle(), area.width.min(area.height)),
+        };
+        let stroke = |(x, y): (i32, i32), (across, down): (i32, i32)| {
+            let point =
+                |x: i32, y: i32| Point { x: at.x + size * x / 100, y: at.y + size * y / 100 };
+            line(point(x, y), point(across, down), Role::ThinLine)
+        };
+        marks.extend([stroke((-23, -11), (23, -11)), stroke((-23, 11), (23, 11))]);
+        marks.extend((look == Look::Different).then(|| stroke((-13, 28), (13, -28))));
+        Some(Shape { hue: look.hue(), marks })
+    }
+
+    /// Returns the line to a hash's parent, and stubs toward the levels that aren't shown.
+    fn edges(&self, place: TreePlace, look: Look) -> Shape {
+        let is_open = matches!(look, Look::Changed | Look::Asked | Look::Different);
+        let (hue, role) =
+            if is_open { (look.hue(), Role::Line) } else { (Hue::Neutral, Role::ThinLine) };
+        let (area, stub) = (self.area(place), self.layout.units(7.0));
+        let (top, bottom) =
+            (Point { y: area.top, ..area.middle() }, Point { y: area.bottom(), ..area.middle() });
+        let parent = self.window.parent(place).map(|parent| self.area(parent));
+        let up = parent.map(|parent| Point { y: parent.bottom(), ..parent.middle() });
+        let up = up.or((place.level > 0).then_some(Point { y: top.y - stub, ..top }));
+        let mut marks = Vec::from_iter(up.map(|up| line(up, top, role)));
+        if place.level + 1 == self.window.levels.end && !self.window.is_leaf(place) {
+            let end = |side: i32| Point { x: bottom.x + side * stub, y: bottom.y + stub };
+            marks.extend([-1, 1].map(|side| line(bottom, end(side), Role::ThinLine)));
+        }
+        Shape { hue, marks }
+    }
+
+    /// Names a leaf's cart, or counts its carts.
+    fn caption(&self, place: TreePlace) -> Option<Shape> {
+        let mut keys = self.pair.own_keys(self.side, place).filter(|_| self.window.is_leaf(place));
+        let texts = words::leaf(self.pair.key_name(keys.next()?), 1 + keys.count());
+        let (cell, font) = (self.cell(place), self.font(500));
+        // The widest name decides, so that all leaves use the same form.
+        let room = cell.width - self.layout.units(3.0);
+        let skipped = usize::from(font.width(words::WIDE_LEAF) > room);
+        let text = texts[skipped..].iter().find(|text| font.width(text) <= room)?;
+        let at = Point { y: cell.bottom() + self.layout.units(LINE / 2.0), ..cell.middle() };
+        let marks = vec![Mark::Text(font.label(text, at, Anchor::Middle, Role::Muted))];
+        Some(Shape { hue: Hue::Neutral, marks })
+    }
+
+    /// Names the tree's replica, on the outer side of the root.
+    fn heading(&self) -> Option<Shape> {
+        let root = self.area(self.window.places().next()?);
+        let (font, gap) = (self.layout.font(13.5, 700), self.layout.units(10.0));
+        let (x, anchor) = match self.side {
+            0 => (root.left - gap, Anchor::End),
+            _ => (root.right() + gap, Anchor::Start),
+        };
+        let carts = self.pair.own_keys(self.side, TreePlace::default()).count();
+        let texts = words::heading(self.pair.name(self.side), carts);
+        let text = font.fitted(&texts, root.left - gap - self.room.left);
+        let label = font.label(&text, Point { x, ..root.middle() }, anchor, Role::Hued);
+        Some(Shape {
+            hue: Hue::Node(color(self.pair.nodes[self.side])),
+            marks: vec![Mark::Text(label)],
+        })
+    }
+
+    /// Returns the ground behind everything that a hash covers.
+    fn cover(&self, place: TreePlace) -> Shape {
+        let cell = self.cell(place);
+        let area = Area { height: self.room.bottom() - self.layout.units(2.0) - cell.top, ..cell };
+        Shape { hue: Hue::Accent, marks: vec![Role::Soft.boxed(area, self.layout.units(7.0))] }
+    }
+}

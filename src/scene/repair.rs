@@ -1,0 +1,40 @@
+//! What the user picks in the Repair view, and what its card needs to know about the picture.
+
+use std::rc::Rc;
+
+/// One hash of a Merkle tree.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct TreePlace {
+    /// 0 for the root.
+    pub level: u8,
+    /// Counted from the left, starting at 0.
+    pub index: u32,
+}
+
+/// The user's choices in the Repair view.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct RepairChoice {
+    /// The replicas to show. By default, those of the latest comparison, or else the first two of the key.
+    pub pair: Option<[u16; 2]>,
+    /// How many commands had run when `pair` was picked. A comparison that is ordered later replaces it.
+    pub picked_after: usize,
+    /// The hash that was pressed.
+    pub pinned: Option<TreePlace>,
+    /// The hash under the pointer. It's shown instead of the pinned one.
+    pub pointed: Option<TreePlace>,
+}
+
+/// The two trees on the stage.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct ShownTrees {
+    /// The left and the right replica.
+    pub pair: [u16; 2],
+    pub is_comparing: bool,
+    /// The hashes drawn for each replica, level by level.
+    pub places: Vec<TreePlace>,
+    pub pinned: Option<TreePlace>,
+    /// The key to change: one below the pinned hash, or else any that the replicas share.
+    pub key: Option<Rc<str>>,
+    /// Whether the right replica stores `key`.
+    pub right_has_key: bool,
+}

@@ -1,0 +1,180 @@
+//! The Repair view's words. A function that returns several wordings lists the longest first.
+
+use super::carts::BETWEEN_SIBLINGS;
+use crate::dynamo::merkle::Shape;
+use crate::dynamo::version::Record;
+use crate::text::log::{self, many, short_hash};
+use crate::text::page::keys::number;
+use std::ops::Range;
+
+/// Stands for the hash of an empty subtree, where "empty" doesn't fit.
+pub(crate) const NO_HASH: &str = "–";
+pub(crate) const NO_CARTS: &str = "no carts";
+/// A typical label of a leaf, to measure whether full labels fit.
+pub(crate) const WIDE_LEAF: &str = "cart:00";
+
+fn carts(count: usize) -> String {
+    many(count, "cart")
+}
+
+fn hashes(count: usize) -> String {
+    if count == 1 { "1 hash".to_owned() } else { format!("{} hashes", number(count)) }
+}
+
+pub(crate) fn heading(node: &str, count: usize) -> [String; 3] {
+    let carts = carts(count);
+    [format!("{node}'s tree, {carts}"), format!("{node}'s tree"), node.to_owned()]
+}
+
+/// Labels a leaf with `count` carts, of which `first` is one.
+pub(crate) fn leaf(first: &str, count: usize) -> [String; 2] {
+    match count {
+        1 => [first.to_owned(), first.rsplit(':').next().unwrap_or(first).to_owned()],
+        _ => [carts(count), format!("×{count}")],
+    }
+}
+
+pub(crate) fn items(copy: Option<&Record>) -> String {
+    let Some(copy) = copy else { return "missing".to_owned() };
+    let siblings = copy.siblings.iter().map(|version| log::value(&version.value));
+    siblings.collect::<Vec<_>>().join(BETWEEN_SIBLINGS)
+}
+
+pub(crate) fn more(count: usize) -> String {
+    format!("and {} more", number(count))
+}
+
+pub(crate) fn counts(compared: usize, sent: usize) -> Vec<String> {
+    let (hashes, carts) = (hashes(compared), carts(sent));
+    vec![format!("{hashes} compared, {carts} sent"), format!("{hashes}, {carts}")]
+}
+
+pub(crate) fn shared(left: &str, right: &str, count: usize) -> Vec<String> {
+    let carts = if count == 0 { NO_CARTS.to_owned() } else { carts(count) };
+    vec![format!("{left} and {right} share {carts}"), carts]
+}
+
+pub(crate) fn changed(key: &str) -> Vec<String> {
+    vec![
+        format!("{key} changed, and so did every hash above it"),
+        format!("{key} changes the hashes above it"),
+        format!("{key} changed"),
+    ]
+}
+
+pub(crate) fn many_changed(count: usize) -> Vec<String> {
+    let carts = carts(count);
+    vec![format!("{carts} changed, and so did the hashes above"), format!("{carts} changed")]
+}
+
+pub(crate) fn legend() -> Vec<String> {
+    let texts = [
+        "A leaf is the hash of its carts. A parent is the hash of its children.",
+        "Leaves hash carts. Parents hash their children.",
+        "Each hash covers all below it.",
+    ];
+    texts.map(str::to_owned).into()
+}
+
+pub(crate) fn as_compared() -> Vec<String> {
+    let texts =
+        ["The trees show the hashes from before the repair.", "Hashes from before the repair"];
+    texts.map(str::to_owned).into()
+}
+
+/// Says which part of a deep tree is shown. Levels count from 1 here.
+pub(crate) fn levels(shown: &Range<u8>, shape: Shape) -> Vec<String> {
+    let part = format!("{} to {} of {}", shown.start + 1, shown.end, shape.levels());
+    let leaves = number(shape.leaves() as usize);
+    vec![format!("The tree has {leaves} leaves. You see levels {part}."), format!("Levels {part}")]
+}
+
+pub(crate) fn covers([left, right]: [&str; 2], hashes: [u64; 2], count: usize) -> Vec<String> {
+    let (carts, [one, other]) = (carts(count), hashes.map(short_hash));
+    vec![
+        format!("This hash covers {carts}. It's {one} on {left} and {other} on {right}."),
+        format!("Covers {carts}: {one} on {left}, {other} on {right}"),
+        format!("Covers {carts}"),
+    ]
+}
+
+pub(crate) fn describe(
+    [left, right]: [&str; 2],
+    roots: [u64; 2],
+    title: &str,
+    note: &str,
+) -> String {
+    let [one, other] = roots.map(short_hash);
+    format!(
+        "The Merkle trees of {left} and {right}, with the roots {one} and {other}. {title}. {note}"
+    )
+}
+
+pub(crate) fn comparing(node: &str, peer: &str) -> String {
+    format!(
+        "{node} compares hashes with {peer}, from the root down. Equal hashes close a branch, and different \
+         ones open it."
+    )
+}
+
+pub(crate) fn mending(node: &str, peer: &str, count: usize) -> String {
+    let differ = if count == 1 { "differs" } else { "differ" };
+    format!(
+        "{} {differ}. {node} and {peer} merge their copies, and send no other carts.",
+        carts(count)
+    )
+}
+
+pub(crate) fn repaired(node: &str, peer: &str, count: usize, compared: usize) -> String {
+    let (carts, hashes, them) =
+        (carts(count), hashes(compared), if count == 1 { "it" } else { "them" });
+    format!(
+        "{carts} differed, and {hashes} found {them}. {node} and {peer} have merged their copies."
+    )
+}
+
+pub(crate) fn in_sync(node: &str, peer: &str) -> String {
+    format!(
+        "The roots are equal, so {node} and {peer} agree on their shared carts. One hash was enough."
+    )
+}
+
+pub(crate) fn given_up(node: &str, peer: &str) -> String {
+    format!(
+        "{peer} didn't answer, so {node} gave up. The next comparison starts again at the root."
+    )
+}
+
+/// The card beside the stage.
+#[cfg(target_arch = "wasm32")]
+pub(crate) mod card {
+    use crate::scene::TreePlace;
+
+    pub(crate) const TITLE: &str = "Merkle trees";
+    pub(crate) const REPLICAS: [&str; 2] = ["Left replica", "Right replica"];
+    pub(crate) const COMPARE: &str = "Compare";
+    pub(crate) const AND: &str = "and";
+    pub(crate) const HASH: &str = "Hash to inspect";
+    pub(crate) const NO_HASH: &str = "Pick a hash";
+    pub(crate) const NO_CART: &str = "a cart";
+    pub(crate) const NOTE: &str =
+        "Point at a hash to see what it covers. Press it to change one of its carts.";
+    pub(crate) const NOTE_EMPTY: &str =
+        "The trees hold only the carts that both nodes are replicas of.";
+
+    /// Names a hash. Levels and positions count from 1 here.
+    pub(crate) fn hash(place: TreePlace) -> String {
+        match place.level {
+            0 => "Root".to_owned(),
+            level => format!("Level {}, hash {}", level + 1, place.index + 1),
+        }
+    }
+
+    pub(crate) fn change(key: &str) -> String {
+        format!("Change {key}")
+    }
+
+    pub(crate) fn wipe(node: &str) -> String {
+        format!("Wipe it on {node}")
+    }
+}
