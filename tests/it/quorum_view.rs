@@ -286,7 +286,7 @@ fn the_verdict_names_the_cause_in_hard_cases() {
     for (name, hue, cause) in [
         ("runs/stale-read", Hue::Warning, "don't overlap"),
         ("runs/sloppy-read", Hue::Warning, "Stand-in C"),
-        ("runs/new-then-old", Hue::Warning, "hadn't succeeded"),
+        ("runs/new-then-old", Hue::Warning, "hadn't succeeded, but Bob had already seen it"),
         ("runs/write-all", Hue::Bad, "refused"),
         ("a-clock-that-runs-ahead-loses-a-later-write", Hue::Warning, "kept another version"),
     ] {

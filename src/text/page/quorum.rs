@@ -73,6 +73,8 @@ pub(crate) enum Finding<'a> {
         is_saved: bool,
     },
     MissedUnconfirmed,
+    /// The write hadn't succeeded, but this client's earlier read had returned it.
+    MissedAfterSeen(&'a str),
     /// The stand-in's name, and the letter of the quorum that it counted toward.
     MissedByStandIn(&'a str, char),
     Missed(&'a str),
@@ -319,6 +321,9 @@ pub(crate) fn finding(
         }
         Finding::NotReturned { got, .. } => vec![despite(got), unconfirmed],
         Finding::MissedUnconfirmed => vec![misses, unconfirmed],
+        Finding::MissedAfterSeen(client) => {
+            vec![misses, format!("The {noun} hadn't succeeded, but {client} had already seen it.")]
+        }
         Finding::MissedByStandIn(node, letter) => {
             vec![misses, format!("Stand-in {node} counted toward {letter}.")]
         }

@@ -199,7 +199,8 @@ impl Pair<'_> {
                 false => Finding::KeptAnother(got),
             }
         } else if !is_saved {
-            Finding::MissedUnconfirmed
+            self.earlier_witness(moment)
+                .map_or(Finding::MissedUnconfirmed, Finding::MissedAfterSeen)
         } else if let Some(node) = stand_in(write) {
             Finding::MissedByStandIn(node, 'W')
         } else if let Some(node) = stand_in(read) {
@@ -208,6 +209,18 @@ impl Pair<'_> {
             Finding::Missed(got)
         };
         (Hue::Warning, finding)
+    }
+
+    /// Returns the client of the last read that returned the write before this read began.
+    fn earlier_witness(&self, moment: Moment<'_>) -> Option<&str> {
+        let (write, read) = (self.write.record, self.read.record);
+        let saw_it = |it: &&OpRecord| {
+            (it.kind, it.key, it.outcome) == (OpKind::Get, read.key, Some(Outcome::Ok))
+                && it.completed_event.is_some_and(|end| end < read.invoked_event)
+                // Finding nothing doesn't prove that a read saw a delete.
+                && it.record.iter().flat_map(|copy| &copy.siblings).any(|version| version.standing().contains(&write.op))
+        };
+        Some(self.names.client(moment.index.ledger.iter().rfind(saw_it)?.client))
     }
 
     fn sent_write(&self, member: &Member<'_>) -> bool {
