@@ -1,6 +1,6 @@
 // Navigating lessons by clicker, keyboard, touch and link.
 
-import { readdirSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
 import { ROOMS } from './browser.mjs';
 import { isPlaying } from './checks.mjs';
@@ -131,8 +131,13 @@ const PARTS = [
 
 /** Needs a panel both for a step and for its puzzle, so it's tried after every part. The others take turns. */
 const NEEDS_PANELS = 'siblings';
-/** Its puzzle only needs the nodes' menus. */
-const NO_PANEL = 'virtual-nodes';
+/** The moves that have a panel. The others are in the nodes' menus. */
+const PANEL_MOVES = ['put', 'get', 'delete', 'merge', 'skew', 'set', 'join', 'partition', 'heal', 'network', 'link'];
+
+function puzzleHasPanel(name) {
+  const { lesson } = JSON.parse(readFileSync(new URL(`../../lessons/${name}.json`, import.meta.url)));
+  return lesson.puzzle.allow.some((move) => PANEL_MOVES.includes(move));
+}
 
 for (const [turn, [viewport, opens]] of PARTS.entries()) {
   const lessons = LESSONS.filter((lesson, at) => lesson === NEEDS_PANELS || at % PARTS.length === turn);
@@ -144,7 +149,7 @@ for (const [turn, [viewport, opens]] of PARTS.entries()) {
       await page.evaluate((name) => window.location.assign(`#lesson=${name}`), lesson);
       await expect(card(page)).toBeVisible();
       for (let press = 0, here = await part(page); press < PRESSES_MAX && here !== 'ends'; press += 1, here = await part(page)) {
-        if (here === 'puzzles' && lesson !== NO_PANEL) await expect(page.getByTestId('lesson-panel').locator('.card')).toBeVisible();
+        if (here === 'puzzles' && puzzleHasPanel(lesson)) await expect(page.getByTestId('lesson-panel').locator('.card')).toBeVisible();
         const merge = page.getByTestId('merge-0');
         if (here === 'acts' && (await merge.count())) {
           await merge.click();

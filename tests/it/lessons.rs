@@ -74,7 +74,7 @@ fn a_link_to_a_step_matches_playing_up_to_it() {
     }
 }
 
-/// Plays a script as the page does, in frames of one millisecond.
+/// Plays a script as the page does, in frames of one millisecond. It skips idle time.
 fn shown(
     lesson: &Lesson,
     script: &quorumscope::scenario::Script,
@@ -85,7 +85,9 @@ fn shown(
     let mut performance = lesson.perform(script, history, at, operations);
     let mut frame = at;
     while !performance.go_on(history, frame) {
-        frame = SimTime(frame.as_us() + 1_000);
+        let next = performance.next_at(history).unwrap_or(frame);
+        let idle_ms = next.as_us().saturating_sub(frame.as_us()) / 1_000;
+        frame = SimTime(frame.as_us() + 1_000 * idle_ms.max(1));
     }
     (performance.now(), performance.operations().to_vec())
 }

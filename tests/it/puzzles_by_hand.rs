@@ -6,6 +6,7 @@ use crate::scenarios::{files_of, read};
 use quorumscope::app::{
     ClientMsg, ClusterMsg, MergeChoice, Model, Msg, PutAnswer, TimeMsg, update,
 };
+use quorumscope::dynamo::policy::{Knob, KnobValue};
 use quorumscope::scene::{Activity, End, PuzzleCard};
 use quorumscope::time::SimDuration;
 use serde_json::{Value, json};
@@ -32,6 +33,20 @@ fn verdict(card: &PuzzleCard) -> Verdict {
         (1.., false, false, false) => Verdict::NotYet,
         _ => panic!("the card says nothing, or two things: {card:?}"),
     }
+}
+
+/// Returns the control that makes a `set` step's change.
+fn setting(set: &Value) -> ClusterMsg {
+    if set["quorum_mode"] == "sloppy" {
+        return ClusterMsg::SetSloppy(true);
+    }
+    if let Some(word) = ["async", "blocking"].into_iter().find(|word| set["read_repair"] == *word) {
+        return ClusterMsg::SetKnob(Knob::ReadRepair, KnobValue::Word(word));
+    }
+    let [n, r, w] = ["n", "r", "w"].map(|name| {
+        u8::try_from(set["quorum"][name].as_u64().expect("a count")).expect("a small count")
+    });
+    ClusterMsg::SetQuorum { n, r, w }
 }
 
 struct Learner {
@@ -162,15 +177,11 @@ impl Learner {
                 let groups = what.as_array().expect("groups").iter().map(group).collect();
                 self.act(ClusterMsg::Partition { groups, one_way: false });
             }
-            "set" if what["quorum_mode"] == "sloppy" => self.act(ClusterMsg::SetSloppy(true)),
-            "set" => {
-                let count = |name: &str| {
-                    let count = what["quorum"][name].as_u64().expect("a count");
-                    u8::try_from(count).expect("a small count")
-                };
-                let (n, r, w) = (count("n"), count("r"), count("w"));
-                self.act(ClusterMsg::SetQuorum { n, r, w });
+            "anti_entropy" => {
+                let [node, peer] = [0, 1].map(|end| self.node(&what["between"][end]));
+                self.act(ClusterMsg::Compare { node, peer });
             }
+            "set" => self.act(setting(what)),
             "advance" => {
                 let ms = what.as_str().and_then(|length| length.strip_suffix("ms"));
                 let length = SimDuration::from_ms(ms.expect("ms").parse().expect("a number"));
@@ -232,6 +243,7 @@ fn puzzles_have_more_than_one_solution() {
         |client: &str, via: &str| json!({"put": {"client": client, "value": ["tea"], "via": via}});
     let get = |client: &str| json!({"get": {"client": client}});
     let copies = |n: u8| json!({"set": {"quorum": {"n": n, "r": 2, "w": 2}}});
+    let compare = |node: &str, peer: &str| json!({"anti_entropy": {"between": [node, peer]}});
     let wait = json!({"run_until": "idle"});
     let solutions = [
         ("ring", json!([copies(4), {"leave": ["B"]}])),
@@ -241,6 +253,9 @@ fn puzzles_have_more_than_one_solution() {
         ("stale-rate", json!([copies(3)])),
         ("stale-rate", json!([{"set": {"quorum": {"n": 4, "r": 3, "w": 2}}}])),
         ("cap", json!([{"set": {"quorum_mode": "sloppy"}}, put("Bob", "C"), wait, get("Alice")])),
+        ("strong-consistency", json!([{"set": {"quorum": {"n": 3, "r": 3, "w": 2}}}])),
+        ("repair", json!([compare("A", "B"), wait, compare("B", "C")])),
+        ("deleted-item", json!([{"restart": ["C"]}, get("Bob")])),
         ("write-all", json!([{"pause": ["C"]}, put("Alice", "A"), wait, {"resume": ["C"]}])),
         ("clock-skew", json!([{"skew": {"node": "B", "offset": "2h"}}, put("Bob", "B")])),
         (
