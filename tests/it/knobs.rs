@@ -36,6 +36,7 @@ fn rules() -> Vec<(&'static str, Value, &'static str, bool)> {
         ("anti_entropy", json!({"every": "2s"}), "anti_entropy=2000000us", true),
         ("merkle_tree", json!("binary-8"), "merkle_tree=binary-8", true),
         ("gossip", json!({"every": "1s"}), "gossip=1000000us", true),
+        ("gossip_only", json!(true), "gossip_only=true", true),
         ("detector", json!("phi"), "detector=phi", true),
         ("suspicion", json!("90ms"), "suspicion=90000us", true),
         ("delete_reads", json!(true), "delete_reads=true", true),

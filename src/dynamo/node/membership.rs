@@ -73,10 +73,14 @@ impl Node {
         }
     }
 
-    /// Broadcasts this node's view. Riak uses a broadcast tree, but here it goes directly to each peer.
+    /// Broadcasts this node's view. Riak uses a broadcast tree, but here it goes directly to each peer. With
+    /// `gossip_only`, the next gossip rounds carry it instead.
     pub(super) fn spread(&self, env: Env<'_>, effects: &mut Effects) {
         if env.cluster.policy.gossip.is_none() || env.cluster.manual {
             effects.0.push(Effect::Publish(Rc::clone(&self.view)));
+            return;
+        }
+        if env.cluster.policy.gossip_only {
             return;
         }
         let news = Rc::new(GossipMessage::Ring(Rc::clone(&self.view)));

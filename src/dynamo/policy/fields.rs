@@ -24,15 +24,15 @@ macro_rules! policy_fields {
         $generate! {
             layout {
                 placement: Placement = Placement::RandomTokens, trace(3),
-                    knob(Placement = 31, word);
+                    knob(Placement = 32, word);
                 hash: KeyHash = KeyHash::Md5, trace(0),
-                    knob(Hash = 28, word);
+                    knob(Hash = 29, word);
                 /// Which token owns a key that hashes exactly to a token.
                 boundary: Boundary = Boundary::Next, trace(1),
-                    knob(Boundary = 29, word);
+                    knob(Boundary = 30, word);
                 /// Whether one node may stand in more than once.
                 repeats: Repeats = Repeats::Skipped, trace(2),
-                    knob(Repeats = 30, word);
+                    knob(Repeats = 31, word);
                 /// Tokens per node, unless the placement determines them.
                 virtual_nodes: u16 = 8, trace(4);
                 topology: Topology = Topology::Masterless, trace(7),
@@ -48,7 +48,7 @@ macro_rules! policy_fields {
                     knob(Versioning = 0, word),
                     file(Versioning, "How versions are ordered and conflicts are resolved.");
                 actor: ActorRule = ActorRule::Node, trace(9),
-                    knob(Actor = 17, word),
+                    knob(Actor = 18, word),
                     file(ActorRule, "Which actor increments the vector clock.");
                 read_repair: ReadRepair = ReadRepair::Async, trace(10),
                     knob(ReadRepair = 3, word),
@@ -99,7 +99,7 @@ macro_rules! policy_fields {
                         "How often anti-entropy runs; null turns it off."),
                     check(0, every);
                 merkle_tree: TreeShape = TreeShape::FourWay16, trace(34),
-                    knob(MerkleTree = 32, word),
+                    knob(MerkleTree = 33, word),
                     file(TreeShape, "The shape of the Merkle trees: children per hash, and number of leaves.");
                 /// The time between gossip rounds. `None` turns them off.
                 gossip: Option<SimDuration> = None, trace(21),
@@ -107,64 +107,69 @@ macro_rules! policy_fields {
                     file(Nullable<Every>,
                         "How often nodes gossip; null turns it off."),
                     check(1, every);
+                /// Whether a membership change spreads by gossip alone (section 4.8.1), without a broadcast.
+                /// It has no effect without gossip.
+                gossip_only: bool = false, trace(35),
+                    knob(GossipOnly = 15, flag),
+                    file(bool, "Whether a join or leave spreads by gossip alone, without a broadcast.");
                 /// How a node finds out that another is down.
                 detector: Detector = Detector::Lazy, trace(22),
-                    knob(Detector = 15, word),
+                    knob(Detector = 16, word),
                     file(Detector, "How a node finds out that another is down: `lazy`, `phi` or `net-tick`.");
                 /// How long a suspected node is skipped.
                 suspicion: SimDuration = SimDuration::from_ms(500), trace(30),
-                    knob(Suspicion = 16, length 500 2_000 10_000),
+                    knob(Suspicion = 17, length 500 2_000 10_000),
                     file(SimDuration, "How long a suspected node is skipped."),
                     check(5, timeout);
                 /// Whether a delete without a context reads one first, so that its tombstone supersedes the
                 /// stored versions (Riak).
                 delete_reads: bool = false, trace(23),
-                    knob(DeleteReads = 19, flag),
+                    knob(DeleteReads = 20, flag),
                     file(bool, "Whether a delete without a context reads one first.");
                 /// Whether a tombstone that a read finds on all primaries is removed after the grace period.
                 /// If so, a delete reads back its tombstone (Riak).
                 reaps_tombstones: bool = false, trace(24),
-                    knob(ReapsTombstones = 20, flag),
+                    knob(ReapsTombstones = 21, flag),
                     file(bool,
                         "Whether a tombstone is removed after a read finds it on all primaries.");
                 /// Whether replicas omit tombstones past their grace period from answers (Cassandra). A
                 /// read's result then depends on the replicas it contacts, even before compaction.
                 tombstones_expire: bool = false, trace(25),
-                    knob(TombstonesExpire = 21, flag),
+                    knob(TombstonesExpire = 22, flag),
                     file(bool, "Whether an old tombstone is left out of answers.");
                 /// How long a tombstone is kept after the delete. With reaping, the time counts from the read
                 /// that found it on all primaries (Riak's `delete_mode`). `None` means forever.
                 tombstone_grace: Option<SimDuration> = None, trace(26),
-                    knob(TombstoneGrace = 22, bound 3_000 60_000 864_000_000),
+                    knob(TombstoneGrace = 23, bound 3_000 60_000 864_000_000),
                     file(Nullable<SimDuration>, "How long a tombstone is kept; null for forever.");
                 /// The number of entries above which a clock is truncated. `None` means no limit.
                 clock_limit: Option<u16> = None, trace(27),
-                    knob(ClockLimit = 18, limit 2 10 50),
+                    knob(ClockLimit = 19, limit 2 10 50),
                     file(Nullable<u16>, "Maximum entries per vector clock; null for no limit.");
                 request_timeout: SimDuration = SimDuration::from_ms(500), trace(28),
-                    knob(RequestTimeout = 23, length 200 500 2_000 10_000),
+                    knob(RequestTimeout = 24, length 200 500 2_000 10_000),
                     file(SimDuration, "The time-out for a whole request."),
                     check(3, timeout);
                 /// How long to wait for a replica before suspecting it and trying the next node.
                 replica_timeout: SimDuration = SimDuration::from_ms(60), trace(29),
-                    knob(ReplicaTimeout = 24, length 30 60 200 1_000),
+                    knob(ReplicaTimeout = 25, length 30 60 200 1_000),
                     file(SimDuration, "How long to wait for a replica before suspecting it."),
                     check(4, timeout);
                 /// How long a failed connection attempt takes. Defaults to `replica_timeout`.
                 connect_timeout: Option<SimDuration> = None, trace(31),
-                    knob(ConnectTimeout = 25, bound 20 60 200),
+                    knob(ConnectTimeout = 26, bound 20 60 200),
                     file(Nullable<SimDuration>,
                         "How long a failed connection attempt takes; null to use \
                          `replica_timeout`."),
                     check(6, timeout);
                 client_retry: ClientRetry = ClientRetry::None, trace(32),
-                    knob(ClientRetry = 26, word),
+                    knob(ClientRetry = 27, word),
                     file(ClientRetry,
                         "`none`, or `silent` to retry on other nodes, once each, after a time-out.");
                 /// How long a single leader waits for acknowledgements before continuing without them. `None`
                 /// means forever. MySQL's `rpl_semi_sync_source_timeout` defaults to ten seconds.
                 semi_sync_timeout: Option<SimDuration> = Some(SimDuration::from_s(10)), trace(33),
-                    knob(SemiSyncTimeout = 27, bound 1_000 10_000 60_000),
+                    knob(SemiSyncTimeout = 28, bound 1_000 10_000 60_000),
                     file(Nullable<SimDuration>,
                         "How long a single leader with W above 1 waits for acknowledgements before \
                          continuing without them; null for forever."),

@@ -73,6 +73,10 @@ pub const fn knob(knob: Knob) -> (&'static str, &'static str) {
             "Gossip every",
             "How often each node shares its view of the cluster with a peer (Cassandra: every second).",
         ),
+        Knob::GossipOnly => (
+            "Joins by gossip alone",
+            "Only gossip spreads a join or leave (Dynamo paper). Otherwise it's announced to everyone.",
+        ),
         Knob::Detector => (
             "Detect failures",
             "A node is suspected after a time-out, late heartbeats (Cassandra) or 45 s unreachable (Riak).",
