@@ -21,6 +21,7 @@ mod live_versions;
 mod message_panel;
 mod messages;
 mod network;
+pub(crate) mod news;
 mod node_card;
 mod node_status;
 mod nodes;

@@ -4,5 +4,6 @@ pub(super) mod branches;
 mod bulk;
 mod overlay;
 pub(super) mod play;
+mod rounds;
 mod wait;
 mod window;

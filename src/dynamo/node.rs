@@ -35,6 +35,7 @@ pub use gossip::Gossip;
 pub use in_flight::{Coordination, RequestInFlight};
 pub use input::{Effect, Effects, Input, Timer};
 pub use leader::{Following, Leadership};
+pub(crate) use net_tick::NET_TICK_TIMEOUT;
 pub use semi_sync::SemiSync;
 pub use term::{Seat, Seats, TermPhase, Waiting};
 pub(crate) use transfer::KEYS_AT_ONCE;

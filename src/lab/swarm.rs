@@ -14,6 +14,8 @@ mod deletes;
 mod dice;
 mod failure;
 mod further;
+#[cfg(test)]
+mod gossip_only;
 mod hints;
 mod kept_writes;
 mod leaders;
@@ -127,12 +129,21 @@ fn run_with(seed: u64, further: Option<Further>) -> Result<u64, Box<Failure>> {
 fn play(seed: u64, further: Option<&Further>) -> (Scenario, Harness, CheckResult) {
     let mut dice = Dice::new(seed);
     let drawn = cluster::draw(seed, further, &mut dice);
+    play_drawn(seed, &drawn, further, dice)
+}
+
+fn play_drawn(
+    seed: u64,
+    drawn: &cluster::Drawn,
+    further: Option<&Further>,
+    mut dice: Dice,
+) -> (Scenario, Harness, CheckResult) {
     let scenario = scenario::parse(&drawn.scenario).unwrap_or_else(|error| {
         panic!("seed {seed} generated an invalid scenario: {error}\n{}", drawn.scenario)
     });
     let mut harness = Harness::new(&scenario);
     harness.acknowledged = further.map(|_| Acknowledgements::default());
-    let workload = Workload::draw(&drawn, &mut dice);
+    let workload = Workload::draw(drawn, &mut dice);
     let checks_silence = dice.percent(25);
     let mut outcome = harness.run_safety_phase(&workload, further, &mut dice);
     if outcome.is_ok() && !drawn.is_lossy {

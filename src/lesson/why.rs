@@ -10,9 +10,14 @@ use crate::scenario::format::FactWord;
 use crate::sim::ledger::Ledger;
 
 impl Question {
-    /// Returns false if the answer is about all keys or all visits. No chain of events explains it.
+    /// Returns false if the answer is about all keys, all visits or what nodes believe. No request's chain of
+    /// events explains it.
     pub(crate) fn has_why(&self) -> bool {
-        !matches!(self.measure, Measure::Keys(..) | Measure::Traffic(_))
+        match &self.measure {
+            Measure::Keys(..) | Measure::Traffic(_) => false,
+            Measure::Holds(claims) => !claims.are_about_beliefs(),
+            _ => true,
+        }
     }
 
     /// Returns what "Why?" asks after this question. Counts and verdicts ask about the last request.

@@ -209,7 +209,7 @@ impl SceneCache {
             .hiding_clocks(selection.key_alias.is_some());
         let lost_ops = lost_writes(&index.ledger, world, world.now(), key);
         let (live, lost) = (&versions, &lost_ops[..]);
-        let moment = Moment { index: &index, history, selection, key, live, lost };
+        let moment = Moment { index: &index, history, selection, key, live, lost, now };
         let arranged = views::draw(moment, &layout, &mut self.ring);
         let (layout, groups) = (&*arranged.layout, Groups::of(world));
         let labels = Labels::of(world, &arranged, &groups);
@@ -218,7 +218,7 @@ impl SceneCache {
             Preparing { index: &index, names, layout, obstacles, live }.all(history, selection);
         let flight_paths =
             prepared.iter().filter(|one| !one.is_still()).map(Prepared::flight_path).collect();
-        let (nodes, clients) = cards(moment, (layout, &groups), request_view.as_ref(), now);
+        let (nodes, clients) = cards(moment, (layout, &groups), request_view.as_ref());
         let mut stage = Stage {
             size: layout.size,
             has_controls: layout.client_form == ClientForm::Controls,
@@ -250,7 +250,7 @@ impl SceneCache {
             cursor: history.cursor(),
             edge: history.edge(),
             selection: selection.clone(),
-            until: changes.into_iter().flatten().min(),
+            until: changes.into_iter().chain([views::next_change(selection, now)]).flatten().min(),
             since: now,
             layout: arranged.layout,
             prepared,
@@ -384,16 +384,16 @@ impl StepPicture {
 type Cards = (Rc<[Rc<NodeGlyph>]>, Rc<[Rc<ClientGlyph>]>);
 
 fn cards(
-    Moment { index, history, selection, key, live, lost }: Moment<'_>,
+    Moment { index, history, selection, key, live, lost, now }: Moment<'_>,
     (layout, groups): (&Layout, &Groups),
     request_view: Option<&RequestView<'_>>,
-    now: SimTime,
 ) -> Cards {
     let (world, trace, selected) = (history.world(), history.trace(), selection.node);
     let coordinators = RequestView::all_coordinators(index, world, trace, request_view);
     let shows_load = selection.view == StageView::Ring && shop::on_stage(history).is_some();
     let shows_all_keys =
         matches!(selection.view, StageView::Keys | StageView::Repair) && has_ring(world);
+    let shows_no_key = shows_all_keys || selection.view == StageView::Gossip;
     let (is_blank, no_versions) =
         (selection.withheld.is_some() || shows_load, LiveVersions::default());
     let live = if is_blank { &no_versions } else { live };
@@ -401,7 +401,7 @@ fn cards(
         NodesDrawing { index, world, layout, key, live, now, selected, coordinators, shows_load };
     let (key, request) = (key.id, selection.request.map(OpId));
     let clients = ClientCards { index, trace, world, layout, now, key, live, lost, request };
-    (nodes.glyphs(groups, is_blank || shows_all_keys), nodes::clients(&clients, groups))
+    (nodes.glyphs(groups, is_blank || shows_no_key), nodes::clients(&clients, groups))
 }
 
 fn request(index: &TraceIndex, world: &World, request_view: &RequestView<'_>) -> Rc<RequestPanel> {

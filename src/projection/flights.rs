@@ -290,6 +290,8 @@ pub fn make_room(
         let (pill, part) = (this.pill_at(places[at]), this.part(time));
         let is_clear = this.clear.is_some_and(|(first, last)| (first..=last).contains(&part))
             && this.status != FlightStatus::Waiting
+            // Routine gossip needs a label only if the user has to deliver it.
+            && (this.status == FlightStatus::Held || !is_background(&this.flight))
             && !pills.iter().any(|other| other.meets(pill));
         if is_clear || flights[at].selected {
             pills.push(pill);

@@ -1,6 +1,7 @@
 //! The stage's views. Each is one module whose `draw` places the cards and adds its own shapes. Cards,
 //! messages, links and partitions are then drawn the same way in every view.
 
+mod gossip;
 mod keys;
 mod leader;
 mod quorum;
@@ -18,6 +19,8 @@ use super::view::Selection;
 use crate::dynamo::ids::{Key, OpId};
 use crate::scene::{Drawing, Headline, StageView};
 use crate::sim::history::History;
+use crate::time::SimTime;
+pub(super) use gossip::next_change;
 pub(super) use ring::{RingCache, RingParts};
 use std::rc::Rc;
 
@@ -32,6 +35,8 @@ pub(super) struct Moment<'a> {
     pub live: &'a LiveVersions,
     /// The key's lost writes.
     pub lost: &'a [OpId],
+    /// The playhead. A view that reads it must say when its picture expires, as [`next_change`] does.
+    pub now: SimTime,
 }
 
 /// A view's result.
@@ -69,7 +74,7 @@ pub(super) fn draw(
         // Tinted sides look like bands, so this view draws its own dividers.
         StageView::Quorum => (quorum::draw(moment, around_ring), Ground::None),
         StageView::Versions => (versions::draw(moment, around_ring), Ground::Cards),
-        StageView::Gossip => (leader::draw(moment, around_ring), Ground::Stage),
+        StageView::Gossip => return gossip::draw(moment, around_ring),
     };
     Arranged {
         ring: RingParts::none(&layout),

@@ -86,6 +86,13 @@ impl Script {
 #[derive(Clone, Debug)]
 pub struct Claims(pub(super) Vec<Expected>);
 
+impl Claims {
+    /// Returns true if they check what some node believes about a peer.
+    pub(crate) fn are_about_beliefs(&self) -> bool {
+        self.0.iter().any(Expected::is_about_beliefs)
+    }
+}
+
 /// When a step happens.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum When {

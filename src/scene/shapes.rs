@@ -1,6 +1,7 @@
 //! What a view draws besides cards and messages. The page and the exports render it without knowing the view.
 
 use super::{Area, Mark, NodeColor, Point, ShownTrees, TreePlace, VersionLetter};
+use crate::dynamo::policy::{Knob, KnobValue};
 use std::rc::Rc;
 
 /// A view's own part of the stage.
@@ -110,4 +111,5 @@ pub enum StageAction {
     },
     /// Adds a version to the compared pair.
     CompareVersion(u32),
+    SetKnob(Knob, KnobValue),
 }

@@ -22,6 +22,7 @@ mod weight;
 
 pub use ahead::Ahead;
 pub(crate) use handovers::BegunChange;
+pub(crate) use placement::LastChange;
 
 use super::client::Client;
 use super::faults::Faults;
@@ -288,7 +289,7 @@ impl World {
     }
 
     /// Returns true if `to` is up and neither direction is partitioned.
-    fn can_reach(&self, from: NodeId, to: NodeId) -> bool {
+    pub(crate) fn can_reach(&self, from: NodeId, to: NodeId) -> bool {
         let host = self.hosts.get(usize::from(to.0));
         let (from, to) = (Endpoint::Node(from), Endpoint::Node(to));
         host.is_some_and(|host| host.health == Health::Up)

@@ -14,6 +14,7 @@ pub(crate) mod compare;
 pub(crate) mod embed;
 pub mod export;
 pub mod first_minute;
+pub(crate) mod gossip;
 pub mod help;
 pub(crate) mod keys;
 mod knobs;

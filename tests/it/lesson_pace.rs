@@ -3,7 +3,7 @@
 use crate::app_lessons::{card, open};
 use crate::scenarios::files_of;
 use quorumscope::app::{LessonMsg, Model, TimeMsg, update};
-use quorumscope::scene::LessonPart;
+use quorumscope::scene::{LessonPart, StageView};
 
 const FRAME_US: u64 = 20_000;
 /// The longest real time allowed without a visible change.
@@ -45,7 +45,8 @@ fn watch(model: &mut Model) -> Seen {
         update(model, TimeMsg::Frame(FRAME_US));
         let now = model.scene();
         seen.whole += FRAME_US;
-        let dots_move = has_traffic && before.stage != now.stage;
+        let shows_rounds = now.stage.view == StageView::Gossip;
+        let dots_move = (has_traffic || shows_rounds) && before.stage != now.stage;
         let is_idle = now.stage.flights.is_empty() && before.account == now.account && !dots_move;
         idle = if is_idle { idle + FRAME_US } else { 0 };
         seen.longest_idle = seen.longest_idle.max(idle);

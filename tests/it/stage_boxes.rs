@@ -18,8 +18,14 @@ use std::rc::Rc;
 use std::sync::LazyLock;
 use std::sync::atomic::{AtomicUsize, Ordering};
 
-pub const VIEWS: [StageView; 5] =
-    [StageView::Ring, StageView::Quorum, StageView::Versions, StageView::Keys, StageView::Repair];
+pub const VIEWS: [StageView; 6] = [
+    StageView::Ring,
+    StageView::Quorum,
+    StageView::Versions,
+    StageView::Keys,
+    StageView::Repair,
+    StageView::Gossip,
+];
 
 /// The stage sizes that `stage_sizes.spec.mjs` measures in a browser: desktop, small projector, phone in both
 /// orientations, and presenter view.

@@ -77,6 +77,9 @@ impl Model {
 
     /// Returns the speed multiplier while no traffic sets the pace.
     fn pace(&mut self) -> u64 {
+        if let Some(pace) = self.rounds_pace() {
+            return pace;
+        }
         match Bulk::of(self.history.world()) {
             Some(bulk) => bulk.pace(),
             None => self.lesson_pace(if self.is_waiting() { WAITING } else { 1 }),
@@ -96,8 +99,8 @@ impl Model {
             self.wait_on(until, OPENED_IN_A_BEAT);
             return;
         }
-        if self.traffic_pace().is_some() {
-            // A beat lasts a second, and traffic keeps its real pace.
+        if self.traffic_pace().is_some() || self.rounds_pace().is_some() {
+            // A beat lasts a second, and traffic and gossip keep their pace.
             return (0..1_000_000 / GAP_US_MAX).for_each(|_| _ = self.frame(GAP_US_MAX));
         }
         if self.is_quiet() || self.pauses_for_delivery() {
@@ -165,11 +168,12 @@ impl Model {
     pub(in crate::app) fn is_quiet(&self) -> bool {
         let world = self.history.world();
         let is_idle = world.is_quiet() && !self.is_spreading() && !self.is_performing();
-        self.history.is_at_edge() && is_idle
+        // A lesson's script decides how long the nodes wait.
+        self.history.is_at_edge() && is_idle && (self.is_in_lesson() || !self.is_deciding())
     }
 
     /// Returns true while gossip is spreading a membership change.
-    fn is_spreading(&self) -> bool {
+    pub(super) fn is_spreading(&self) -> bool {
         let world = self.history.world();
         let newest = &world.cluster().view;
         let is_behind = |host: &Host| {

@@ -107,6 +107,11 @@ impl ArrivalWindow {
         }
     }
 
+    /// Returns when the latest heartbeat arrived.
+    pub(crate) const fn last(&self) -> Option<SimTime> {
+        self.last
+    }
+
     fn forget_oldest(&mut self) {
         let first = self.pieces.front().map_or(&self.newest, Rc::as_ref);
         let Some(oldest) = first.get(usize::from(self.gone)) else { return };

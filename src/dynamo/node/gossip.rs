@@ -53,6 +53,11 @@ impl Gossip {
         window.suspicion_milli(now)
     }
 
+    /// Returns the time from which the peer's silence is measured.
+    pub(crate) fn silent_since(&self, peer: NodeId) -> Option<SimTime> {
+        self.heard.get(&peer).map_or_else(|| self.awaited_since(peer), |heard| heard.window.last())
+    }
+
     /// Returns when this node started expecting heartbeats from `peer`. Silence is measured from that time,
     /// whereas Cassandra waits for the first heartbeat.
     fn awaited_since(&self, peer: NodeId) -> Option<SimTime> {

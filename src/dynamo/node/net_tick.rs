@@ -13,7 +13,7 @@ use std::collections::BTreeMap;
 
 /// How long a peer is unreachable before it counts as down. With the default `net_ticktime` of 60 seconds,
 /// Erlang takes 45 to 75.
-const NET_TICK_TIMEOUT: SimDuration = SimDuration::from_s(45);
+pub(crate) const NET_TICK_TIMEOUT: SimDuration = SimDuration::from_s(45);
 
 /// The state of a broken connection.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -46,6 +46,14 @@ impl Node {
     /// Returns the peers that were last reported as unreachable, sorted by id.
     pub(crate) fn unreachable(&self) -> impl ExactSizeIterator<Item = NodeId> + '_ {
         self.outages.by_peer.keys().copied()
+    }
+
+    /// Returns the timer after which the peer will count as down.
+    pub(crate) fn net_tick_for(&self, peer: NodeId) -> Option<Timer> {
+        match self.outages.by_peer.get(&peer)? {
+            Outage::Timed(timer) => Some(Timer::NetTick(*timer)),
+            Outage::Unwatched | Outage::Noticed => None,
+        }
     }
 
     /// Returns true if the peer counts as down until its connection is back.

@@ -2,10 +2,11 @@
 
 use super::World;
 use crate::dynamo::ids::{Key, NodeId};
-use crate::dynamo::membership::MembershipView;
+use crate::dynamo::membership::{ChangeRequest, MembershipView, RingVersion};
 use crate::dynamo::policy::{Placement, Policy};
 use crate::dynamo::ring::{Ring, Token, change, placement};
 use crate::sim::random::{Stream, StreamPurpose};
+use crate::time::SimTime;
 use std::rc::Rc;
 
 /// The cluster just before its latest change of members began. No node reads it.
@@ -16,6 +17,21 @@ pub(in crate::sim) struct BeforeChange {
     pub n: u8,
     /// Sorted by ID.
     pub keys: Vec<Key>,
+    version: RingVersion,
+    at: SimTime,
+    /// The number of trace events.
+    events: u32,
+}
+
+/// The latest change of members that has begun.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct LastChange<'a> {
+    pub wanted: &'a ChangeRequest,
+    /// The first ring version that has it.
+    pub version: RingVersion,
+    pub at: SimTime,
+    /// The number of its first trace event.
+    pub event: u32,
 }
 
 impl World {
@@ -77,12 +93,21 @@ impl World {
         self.before_change.as_deref()
     }
 
+    pub(crate) fn last_change(&self) -> Option<LastChange<'_>> {
+        let BeforeChange { version, at, events, .. } = *self.before_change()?;
+        let version = RingVersion(version.0.saturating_add(1));
+        Some(LastChange { wanted: &self.begun, version, at, event: events })
+    }
+
     pub(super) fn remember_before_change(&mut self, view: &MembershipView) {
         self.before_change = Some(Rc::new(BeforeChange {
             ring: Rc::clone(&view.ring),
             members: Rc::clone(&view.members),
             n: self.cluster.policy.quorum.n,
             keys: self.stored_keys(),
+            version: view.version,
+            at: self.now,
+            events: self.trace_length(),
         }));
     }
 }

@@ -1,0 +1,45 @@
+//! Paces the Gossip view by rounds. A round is a hundred times as long as a message's trip, so at the usual
+//! speed its picture would hardly change.
+
+use crate::app::{Model, Speed};
+use crate::dynamo::message::MessageKind;
+use crate::dynamo::policy::Detector;
+use crate::projection::news::{self, Topic};
+use crate::scene::StageView;
+use crate::time::SimDuration;
+
+/// The real time per round at the default speed, in milliseconds: while news spreads, and otherwise.
+const SPREADING_MS: u64 = 2_500;
+const WAITING_MS: u64 = 500;
+/// What counts as a round while nodes wait for a lost connection.
+const NET_TICK_ROUND: SimDuration = SimDuration::from_ms(2_500);
+
+impl Model {
+    /// Returns the speed multiplier while the Gossip view shows news that spreads or nodes that wait.
+    /// Requests and broadcasts keep the usual pace.
+    pub(super) fn rounds_pace(&self) -> Option<u64> {
+        if self.selection.view != StageView::Gossip {
+            return None;
+        }
+        let world = self.history.world();
+        let is_asked = world.clients().iter().any(|client| !client.pending.is_empty())
+            || world.hosts().iter().any(|host| !host.node.work().is_empty());
+        let is_announced =
+            world.flights().any(|flight| flight.envelope.message.kind() == MessageKind::Ring);
+        let (round, ms) = match news::detector(world) {
+            _ if is_asked || is_announced => return None,
+            _ if news::is_spreading(world) => (news::period(world)?, SPREADING_MS),
+            Some(Detector::NetTick) if self.is_deciding() => (NET_TICK_ROUND, WAITING_MS),
+            _ if self.is_deciding() || self.is_spreading() => (news::period(world)?, WAITING_MS),
+            _ => return None,
+        };
+        Some((round.as_us() / (Speed::COMMON_US_A_SECOND * ms / 1_000)).max(1))
+    }
+
+    /// Returns true while the Gossip view shows nodes that will change their minds about a peer.
+    pub(super) fn is_deciding(&self) -> bool {
+        self.selection.view == StageView::Gossip
+            && matches!(Topic::of(&self.history), Topic::Failure(node)
+                if news::awaits_verdict(&self.history, node, self.time))
+    }
+}

@@ -1,0 +1,112 @@
+//! Reads what each node's own failure detector makes of one peer.
+
+use super::{detector, period};
+use crate::dynamo::failure_detector::phi::THRESHOLD;
+use crate::dynamo::ids::NodeId;
+use crate::dynamo::node::{NET_TICK_TIMEOUT, Node};
+use crate::dynamo::policy::Detector;
+use crate::dynamo::quorum::put::Asked;
+use crate::sim::history::History;
+use crate::sim::world::{Ahead, Health, Host, World};
+use crate::time::{SimDuration, SimTime};
+
+/// The accrual detector convicts after at most 37 periods. The rest lets the last heartbeat spread.
+const VERDICT_ROUNDS: u64 = 50;
+
+/// One node's opinion of the subject.
+#[derive(Clone, Copy, Debug)]
+pub(in crate::projection) struct Watcher {
+    pub node: NodeId,
+    pub health: Health,
+    pub suspects: bool,
+    /// Whether its suspicion has expired, and it hasn't heard from the subject since.
+    pub will_retry: bool,
+    /// How long it has waited, or had waited when it gave up. `None` if it isn't counting.
+    pub waited: Option<SimDuration>,
+    /// How near it is to giving up, in thousandths.
+    pub near: u64,
+}
+
+pub(in crate::projection) struct Silence {
+    pub subject: NodeId,
+    /// The other members, sorted by ID.
+    pub watchers: Vec<Watcher>,
+}
+
+fn watchers(world: &World, subject: NodeId) -> impl Iterator<Item = &Host> {
+    let others = world.cluster().view.members.iter().filter(move |node| **node != subject);
+    others.filter_map(|node| world.hosts().get(usize::from(node.0)))
+}
+
+/// Returns true if some node is likely to change its mind about `subject` just by waiting.
+pub(crate) fn awaits_verdict(history: &History, subject: NodeId, now: SimTime) -> bool {
+    let world = history.world();
+    let longest = match (detector(world), period(world)) {
+        (Some(Detector::Phi), Some(every)) => {
+            SimDuration::from_us(every.as_us().saturating_mul(VERDICT_ROUNDS))
+        }
+        (Some(Detector::NetTick), _) => NET_TICK_TIMEOUT,
+        _ => return false,
+    };
+    let is_wrong = |host: &Host| {
+        let has_given_up = host.node.failure_detector().is_given_up(subject);
+        host.health == Health::Up && has_given_up == world.can_reach(host.node.id(), subject)
+    };
+    history.last_done().is_some_and(|last| now.since(last.at) <= longest)
+        && watchers(world, subject).any(is_wrong)
+}
+
+impl Silence {
+    pub fn of(world: &World, subject: NodeId, now: SimTime) -> Self {
+        let ahead = world.ahead();
+        let watcher = |host: &Host| {
+            let (node, beliefs) = (&*host.node, host.node.failure_detector());
+            let suspects = !beliefs.trusts(subject, now);
+            let wait = match detector(world) {
+                Some(Detector::Phi) => for_heartbeats(node, subject, now),
+                Some(Detector::NetTick) if beliefs.is_given_up(subject) => None,
+                Some(Detector::NetTick) => for_reply(world, node, subject, now)
+                    .or_else(|| for_connection(&ahead, node, subject, now)),
+                Some(Detector::Lazy) if !suspects => for_reply(world, node, subject, now),
+                _ => None,
+            };
+            let near = wait.map_or(if suspects { 1_000 } else { 0 }, |(_, near)| near.min(1_000));
+            let waited = wait.map(|(waited, _)| waited);
+            let will_retry = !suspects && beliefs.silent_since(subject).is_some();
+            Watcher { node: node.id(), health: host.health, suspects, will_retry, waited, near }
+        };
+        Self { subject, watchers: watchers(world, subject).map(watcher).collect() }
+    }
+
+    pub fn suspecting(&self) -> usize {
+        self.watchers.iter().filter(|watcher| watcher.suspects).count()
+    }
+}
+
+/// A wait, and the thousandths of the node's patience that it has used up.
+type Wait = (SimDuration, u64);
+
+fn of_limit(waited: SimDuration, limit: SimDuration) -> Wait {
+    (waited, waited.as_us().saturating_mul(1_000) / limit.as_us().max(1))
+}
+
+fn for_heartbeats(node: &Node, subject: NodeId, now: SimTime) -> Option<Wait> {
+    let (gossip, beliefs) = (node.gossip()?, node.failure_detector());
+    let silent_since = gossip.silent_since(subject)?;
+    if beliefs.is_given_up(subject) {
+        return Some((beliefs.silent_since(subject)?.since(silent_since), 1_000));
+    }
+    Some((now.since(silent_since), gossip.suspicion_milli(subject, now)? / u64::from(THRESHOLD)))
+}
+
+fn for_reply(world: &World, node: &Node, subject: NodeId, now: SimTime) -> Option<Wait> {
+    let asked = node.work().values().flat_map(|work| work.asked());
+    let open = asked.filter(|it| it.replica.holder == subject && it.state == Asked::Waiting);
+    let since = open.map(|it| it.asked_at).min()?;
+    Some(of_limit(now.since(since), world.cluster().policy.replica_timeout))
+}
+
+fn for_connection(ahead: &Ahead, node: &Node, subject: NodeId, now: SimTime) -> Option<Wait> {
+    let left = ahead.fires_at(node.id(), node.net_tick_for(subject)?)?.since(now);
+    Some(of_limit(NET_TICK_TIMEOUT - left.min(NET_TICK_TIMEOUT), NET_TICK_TIMEOUT))
+}

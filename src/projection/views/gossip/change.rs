@@ -1,0 +1,105 @@
+//! Draws a change of members: who knows it, who told whom, and the count by round.
+
+use super::place::{LETTERS, take_top};
+use super::sheet::{Sheet, stroke};
+use crate::dynamo::ids::NodeId;
+use crate::projection::news::{Spread, Way};
+use crate::projection::route::Route;
+use crate::projection::views::sketch::{HEAD, arrowhead};
+use crate::scene::{Anchor, Area, Hue, Role};
+use crate::text::page::gossip as words;
+
+const NEWS: Hue = Hue::Accent;
+/// The chart has room for this many rounds from the start, so its width doesn't tell how many there will be.
+const COLUMNS_LEAST: usize = 6;
+/// Beyond this many columns, the last one shows the current round.
+const COLUMNS_MAX: u64 = 10;
+/// In a larger cluster, only the latest round has arrows.
+const ARROWS_MAX: usize = 32;
+
+pub(super) fn draw(sheet: &mut Sheet<'_>, spread: &Spread<'_>) {
+    let wanted = spread.change.wanted;
+    let names = |nodes: &[NodeId]| Vec::from_iter(nodes.iter().map(|node| sheet.name(*node)));
+    let titles = words::change_title(&names(&wanted.joins), &names(&wanted.leaves));
+    let rule = match spread.way {
+        Way::Gossip => words::BY_GOSSIP,
+        Way::Broadcast => words::BY_BROADCAST,
+        Way::AtOnce => words::AT_ONCE,
+    };
+    sheet.heading(&titles, &rule.map(str::to_owned));
+    for listener in &spread.listeners {
+        let node = listener.node;
+        if let Some(teller) = listener.told_by {
+            let is_latest = listener.round == Some(spread.round);
+            if is_latest || spread.listeners.len() <= ARROWS_MAX {
+                arrow(sheet, teller, node, is_latest);
+            }
+        }
+        sheet.caption_outage(node);
+        if !listener.knows {
+            sheet.caption(node, &[words::NOT_YET], Hue::Neutral);
+            continue;
+        }
+        sheet.halo(node, NEWS);
+        let caption = match (wanted.joins.contains(&node), wanted.leaves.contains(&node)) {
+            (true, _) => words::JOINS,
+            (_, true) => words::LEAVES,
+            _ => words::KNOWS,
+        };
+        sheet.caption(node, &[caption], NEWS);
+    }
+    let room = sheet.count(&words::know(spread.knowing(), spread.listeners.len()), NEWS);
+    if spread.way == Way::AtOnce {
+        let font = sheet.layout.font(LETTERS, 500);
+        return sheet.paragraph(font, &[words::NO_ROUNDS.to_owned()], room, Role::Muted);
+    }
+    chart(sheet, spread, room);
+}
+
+/// Draws who told whom. The latest round's arrows are heavier.
+fn arrow(sheet: &mut Sheet<'_>, from: NodeId, to: NodeId, is_latest: bool) {
+    let (line, scale) = (sheet.between(from, to), sheet.layout.scale);
+    // Dots are smaller than an arrowhead.
+    let has_head = sheet.disc(to).width >= sheet.layout.units(HEAD);
+    let neck = line.beside(line.to, if has_head { (1.0 - HEAD) * scale } else { 0.0 }, 0.0);
+    let half_width = if is_latest { 1.5 } else { 0.8 } * if has_head { scale } else { 0.3 };
+    sheet.add(NEWS, stroke(Route { to: neck, ..line }, half_width, Role::Solid));
+    if has_head {
+        sheet.add(NEWS, arrowhead(sheet.layout, line.from, line.to));
+    }
+}
+
+fn chart(sheet: &mut Sheet<'_>, spread: &Spread<'_>, mut room: Area) {
+    let (layout, line) = (sheet.layout, sheet.line_height());
+    let (small, bold) = (layout.font(LETTERS, 500), layout.font(LETTERS + 1.0, 700));
+    let (muted, ink) = ((Hue::Neutral, Role::Muted), (Hue::Neutral, Role::Ink));
+    sheet.line(small, &words::BY_ROUND, take_top(&mut room, line), Anchor::Start, muted);
+    let rounds = (0..spread.round.min(COLUMNS_MAX - 1)).chain([spread.round]);
+    let counts: Vec<(u64, usize)> = rounds.map(|round| (round, spread.known_by(round))).collect();
+    sheet.description += &words::rounds(&counts);
+    let (columns, tallest) = (counts.len().max(COLUMNS_LEAST) as i32, room.height - 2 * line);
+    if tallest <= 0 {
+        return;
+    }
+    let (width, foot) = (room.width / columns, room.bottom() - line);
+    for at in 0..columns {
+        let column = Area { left: room.left + at * width, top: foot, width, height: line };
+        let bar = |height: i32| Area {
+            left: column.left + width / 10,
+            top: foot - height,
+            width: width * 4 / 5,
+            height,
+        };
+        sheet.add(Hue::Neutral, Role::Soft.boxed(bar(tallest), layout.units(3.0)));
+        let (round, count) = match counts.get(at as usize) {
+            Some((round, count)) => (*round, Some(*count)),
+            None => (at as u64, None),
+        };
+        sheet.line(small, &[&round.to_string()], column, Anchor::Middle, muted);
+        let Some(count) = count else { continue };
+        let height = (tallest * count as i32 / spread.listeners.len().max(1) as i32).max(10);
+        sheet.add(NEWS, Role::Solid.boxed(bar(height), layout.units(3.0)));
+        let above = Area { top: foot - height - line, ..column };
+        sheet.line(bold, &[&count.to_string()], above, Anchor::Middle, ink);
+    }
+}

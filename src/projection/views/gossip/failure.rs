@@ -1,0 +1,115 @@
+//! Draws a failure: what each node believes, how long it has waited, and how near it is to giving up.
+
+use super::place::{LETTERS, take_top};
+use super::sheet::Sheet;
+use crate::projection::news::{Silence, Watcher, detector};
+use crate::projection::nodes::state;
+use crate::projection::ring::color;
+use crate::projection::views::sketch::line;
+use crate::scene::{Anchor, Area, Hue, NodeState, Point, Role};
+use crate::sim::world::Health;
+use crate::text::log;
+use crate::text::page::{self, gossip as words};
+use crate::time::SimDuration;
+
+const SUSPICION: Hue = Hue::Warning;
+/// In unscaled CSS pixels.
+const ROW_MAX: f64 = 30.0;
+const TIME: f64 = 46.0;
+
+pub(super) fn draw(sheet: &mut Sheet<'_>, silence: &Silence) {
+    let (world, subject) = (sheet.world, silence.subject);
+    let name = sheet.name(subject);
+    let is_down = world.hosts()[usize::from(subject.0)].health == Health::Down;
+    sheet.heading(&words::failure_title(name, is_down), &words::rule(detector(world), name));
+    sheet.caption_outage(subject);
+    match silence.watchers.iter().all(|watcher| world.can_reach(watcher.node, subject)) {
+        true => sheet.caption(subject, &[page::node_state(NodeState::Up)], Hue::Good),
+        false => sheet.caption(subject, &[words::CUT_OFF], Hue::Bad),
+    }
+    for watcher in &silence.watchers {
+        let (verb, hue) = match watcher.suspects {
+            true => (words::SUSPECTS, SUSPICION),
+            false if watcher.will_retry => (words::RETRIES, Hue::Neutral),
+            false => (words::TRUSTS, Hue::Neutral),
+        };
+        if watcher.suspects {
+            sheet.halo(watcher.node, hue);
+        }
+        sheet.caption_outage(watcher.node);
+        sheet.caption(watcher.node, &[&format!("{verb} {name}"), verb], hue);
+    }
+    let count = silence.suspecting();
+    let hue = if count > 0 { SUSPICION } else { Hue::Neutral };
+    let room = sheet.count(&words::suspect(count, silence.watchers.len(), name), hue);
+    rows(sheet, silence, room);
+}
+
+fn rows(sheet: &mut Sheet<'_>, silence: &Silence, mut room: Area) {
+    let (layout, muted) = (sheet.layout, (Hue::Neutral, Role::Muted));
+    let (small, bold) = (layout.font(LETTERS, 500), layout.font(LETTERS, 700));
+    let header = take_top(&mut room, sheet.line_height());
+    let count = silence.watchers.len() as i32;
+    let pitch = room.height.checked_div(count).unwrap_or(0).min(layout.units(ROW_MAX));
+    if pitch <= 0 {
+        return;
+    }
+    let limit = small.width(words::LIMIT) + layout.units(6.0);
+    let [long, short] = words::waited_for(sheet.name(silence.subject));
+    let left = Area { width: header.width - limit, ..header };
+    sheet.line(small, &[&long, &short], left, Anchor::Start, muted);
+    sheet.line(small, &[words::LIMIT], header, Anchor::End, (SUSPICION, Role::Hued));
+    let has_words = f64::from(pitch) >= bold.size * 10.5;
+    let widest = silence.watchers.iter().map(|it| bold.width(sheet.name(it.node))).max();
+    let names = (widest.unwrap_or(0) + layout.units(5.0)).min(room.width / 3);
+    let names = if has_words { names } else { 0 };
+    let (top, edge) = (room.top, room.right() - layout.units(1.0));
+    for watcher in &silence.watchers {
+        let row = take_top(&mut room, pitch);
+        let ink = (Hue::Node(color(watcher.node)), Role::Hued);
+        let name = bold.fitted_name(sheet.name(watcher.node), names - layout.units(4.0));
+        if has_words && !name.is_empty() {
+            sheet.line(bold, &[&name], row, Anchor::Start, ink);
+        }
+        bar(sheet, watcher, Area { left: row.left + names, width: edge - row.left - names, ..row });
+    }
+    let [from, to] = [top, room.top].map(|y| Point { x: edge, y });
+    sheet.add(SUSPICION, line(from, to, Role::Line));
+}
+
+/// Draws one node's wait as a bar that is full when the node gives up.
+fn bar(sheet: &mut Sheet<'_>, watcher: &Watcher, row: Area) {
+    let layout = sheet.layout;
+    let (font, corner) = (layout.font(LETTERS, 600), layout.units(3.0));
+    let track = Area::around(row.middle(), row.width, row.height - row.height / 7);
+    let filled = Area { width: track.width * watcher.near as i32 / 1_000, ..track };
+    sheet.add(Hue::Neutral, Role::Soft.boxed(track, corner));
+    let is_over = watcher.suspects && filled == track;
+    if filled.width > 0 {
+        let role = if is_over { Role::Solid } else { Role::Faint };
+        sheet.add(SUSPICION, role.boxed(filled, corner));
+    }
+    let inside = Area::around(row.middle(), row.width - layout.units(10.0), row.height);
+    let ink = (Hue::Neutral, if is_over { Role::OnSolid } else { Role::Ink });
+    match watcher.waited {
+        _ if watcher.health == Health::Down => {
+            let down = page::node_state(state(watcher.health));
+            sheet.line(font, &[down], inside, Anchor::Start, (Hue::Bad, Role::Hued));
+        }
+        Some(waited) => {
+            let waited = log::length(SimDuration::from_ms(waited.as_us() / 1_000));
+            sheet.line(font, &[&waited], inside, Anchor::Start, ink);
+        }
+        None if is_over => {}
+        None => {
+            let font = layout.font(LETTERS, 500);
+            let texts = if watcher.will_retry { words::WILL_RETRY } else { words::NOT_WAITING };
+            sheet.line(font, &texts, inside, Anchor::Start, (ink.0, Role::Muted));
+        }
+    }
+    if is_over {
+        let time = if watcher.waited.is_some() { layout.units(TIME) } else { 0 };
+        let rest = Area { left: inside.left + time, width: inside.width - time, ..inside };
+        sheet.line(font, &[words::GAVE_UP], rest, Anchor::End, ink);
+    }
+}

@@ -1,0 +1,200 @@
+//! Draws the parts that every topic has. A text that doesn't fit is left out.
+
+use super::place::{LETTERS, LINE, Places, TITLE, caption_font, take_top};
+use crate::dynamo::ids::{Endpoint, NodeId};
+use crate::dynamo::message::MessageKind;
+use crate::projection::layout::{Layout, PointF, tenths};
+use crate::projection::news::period;
+use crate::projection::nodes::{member_status, state};
+use crate::projection::route::{Route, area};
+use crate::projection::typeset::Font;
+use crate::scene::{
+    Anchor, Area, Drawing, Hue, Mark, MemberStatus, Point, Role, Shape, point_attr,
+};
+use crate::sim::trace::{TraceEvent, TraceKind};
+use crate::sim::world::{Health, World};
+use crate::text::page::{self, gossip as words};
+use crate::time::SimTime;
+
+/// The calls of a larger cluster would fill the circle.
+const CALLERS_MAX: usize = 32;
+
+pub(super) struct Sheet<'a> {
+    pub layout: &'a Layout,
+    pub places: Places,
+    pub world: &'a World,
+    pub drawing: Drawing,
+    pub description: String,
+    /// Whether the rule could answer a lesson's open question.
+    hides_rule: bool,
+    /// The nodes that have a caption, by ID.
+    captioned: Vec<bool>,
+}
+
+impl<'a> Sheet<'a> {
+    pub fn new(layout: &'a Layout, places: Places, world: &'a World, hides_rule: bool) -> Self {
+        let (drawing, description) = (Drawing::default(), String::new());
+        let captioned = vec![false; world.hosts().len()];
+        Self { layout, places, world, drawing, description, hides_rule, captioned }
+    }
+
+    pub fn name(&self, node: NodeId) -> &'a str {
+        self.world.names().node(node)
+    }
+
+    pub fn add(&mut self, hue: Hue, mark: Mark) {
+        match self.drawing.below.last_mut() {
+            Some(last) if last.hue == hue => last.marks.push(mark),
+            _ => self.drawing.below.push(Shape { hue, marks: vec![mark] }),
+        }
+    }
+
+    /// Writes the first text that fits on one line of `room`.
+    pub fn line(
+        &mut self,
+        font: Font,
+        texts: &[&str],
+        room: Area,
+        anchor: Anchor,
+        ink: (Hue, Role),
+    ) {
+        let fits = |text: &&&str| font.width(text) <= room.width;
+        let Some(text) = texts.iter().find(fits) else { return };
+        let x = match anchor {
+            Anchor::Start => room.left,
+            Anchor::Middle => room.middle().x,
+            Anchor::End => room.right(),
+        };
+        if tenths(font.size * 1.05) <= room.height {
+            self.add(
+                ink.0,
+                Mark::Text(font.label(text, Point { x, ..room.middle() }, anchor, ink.1)),
+            );
+        }
+    }
+
+    /// Writes the first text that fits in `room` when it's wrapped.
+    pub fn paragraph(&mut self, font: Font, texts: &[String], mut room: Area, role: Role) {
+        let height = tenths(font.size * 1.25);
+        let fits = |lines: &Vec<&str>| lines.len() as i32 * height <= room.height;
+        let lines = texts.iter().map(|text| wrapped(font, text, room.width)).find(fits);
+        for line in lines.unwrap_or_default() {
+            let row = take_top(&mut room, height);
+            self.line(font, &[line], row, Anchor::Start, (Hue::Neutral, role));
+        }
+    }
+
+    pub fn heading(&mut self, titles: &[String], rules: &[String]) {
+        let (font, room) = (self.layout.font(18.0, 700), self.places.title);
+        let title = font.fitted(titles, room.width);
+        self.line(font, &[&title], room, Anchor::Start, (Hue::Neutral, Role::Ink));
+        self.description.clone_from(&titles[0]);
+        if !self.hides_rule {
+            let font = self.layout.font(LETTERS + 0.5, 500);
+            self.paragraph(font, rules, self.places.rule, Role::Muted);
+            self.description = format!("{} {}", self.description, rules[0]);
+        }
+    }
+
+    /// Writes the picture's one count at the top of the panel, and returns the rest of the panel.
+    pub fn count(&mut self, texts: &[String; 2], hue: Hue) -> Area {
+        let mut panel = self.places.panel;
+        let row = take_top(&mut panel, self.layout.units(TITLE));
+        let fonts = [20.0, 17.0, 15.0].map(|size| self.layout.font(size, 700));
+        let font = fonts.into_iter().find(|font| font.width(&texts[0]) <= row.width);
+        let ink = (hue, if hue == Hue::Neutral { Role::Ink } else { Role::Hued });
+        self.line(font.unwrap_or(fonts[2]), &[&texts[0], &texts[1]], row, Anchor::Start, ink);
+        self.description = format!("{} {}.", self.description, texts[0]);
+        panel
+    }
+
+    pub fn disc(&self, node: NodeId) -> Area {
+        area(self.layout, Endpoint::Node(node))
+    }
+
+    pub fn halo(&mut self, node: NodeId, hue: Hue) {
+        let halo = self.disc(node).grown(self.places.halo);
+        self.add(hue, Role::Solid.boxed(halo, halo.width / 2));
+    }
+
+    /// Writes a node's caption, unless it has one.
+    pub fn caption(&mut self, node: NodeId, texts: &[&str], hue: Hue) {
+        let at = usize::from(node.0);
+        let Some(room) = self.places.captions.get(at).copied() else { return };
+        if !std::mem::replace(&mut self.captioned[at], true) {
+            let role = if hue == Hue::Neutral { Role::Muted } else { Role::Hued };
+            self.line(caption_font(self.layout), texts, room, Anchor::Middle, (hue, role));
+        }
+    }
+
+    /// Captions a node that is down or paused.
+    pub fn caption_outage(&mut self, node: NodeId) {
+        let health = self.world.hosts()[usize::from(node.0)].health;
+        if health != Health::Up {
+            self.caption(node, &[page::node_state(state(health))], Hue::Bad);
+        }
+    }
+
+    /// Returns the line from one halo to another.
+    pub fn between(&self, from: NodeId, to: NodeId) -> Route {
+        let (from, to) = (self.disc(from), self.disc(to));
+        let reach = f64::from(from.width / 2 + self.places.halo) / 10.0 + 1.0;
+        let line = Route { from: PointF::from(from.middle()), to: to.middle().into() };
+        Route { from: line.beside(line.from, reach, 0.0), to: line.beside(line.to, -reach, 0.0) }
+    }
+
+    /// Draws a pale line for each gossip call within the last period.
+    pub fn calls(&mut self, trace: &[TraceEvent], now: SimTime) {
+        let Some(every) = period(self.world).filter(|_| self.captioned.len() <= CALLERS_MAX) else {
+            return;
+        };
+        for event in trace.iter().rev().take_while(|event| event.at + every > now) {
+            if let TraceKind::Sent(flight) = &event.kind
+                && flight.envelope.message.kind() == MessageKind::GossipSyn
+                && let (Endpoint::Node(from), Endpoint::Node(to)) =
+                    (flight.envelope.from, flight.envelope.to)
+            {
+                let line = self.between(from, to);
+                self.add(Hue::Neutral, stroke(line, 0.6 * self.layout.scale, Role::Faint));
+            }
+        }
+    }
+
+    /// Captions the nodes that the topic has left out.
+    pub fn finish(mut self) -> Drawing {
+        for host in self.world.hosts() {
+            let node = host.node.id();
+            match member_status(self.world, node) {
+                MemberStatus::Left => self.caption(node, &[words::LEFT], Hue::Neutral),
+                MemberStatus::Joining { .. } => self.caption(node, &[words::QUEUED], Hue::Neutral),
+                _ => self.caption_outage(node),
+            }
+        }
+        Drawing { description: self.description.into(), ..self.drawing }
+    }
+
+    pub fn line_height(&self) -> i32 {
+        self.layout.units(LINE)
+    }
+}
+
+/// Returns a line as a filled shape, so that it can have any width and a fill's pale color.
+pub(super) fn stroke(line: Route, half_width: f64, role: Role) -> Mark {
+    let corner = |end, side: f64| point_attr(line.beside(end, 0.0, side * half_width).point());
+    let (from, to) = (line.from, line.to);
+    let [a, b, c, d] = [corner(from, 1.0), corner(to, 1.0), corner(to, -1.0), corner(from, -1.0)];
+    role.path(format!("M{a}L{b}L{c}L{d}z"))
+}
+
+/// Breaks a text into lines at its spaces.
+fn wrapped(font: Font, mut text: &str, width: i32) -> Vec<&str> {
+    let mut lines = Vec::new();
+    while font.width(text) > width {
+        let mut ends = text.rmatch_indices(' ').map(|(at, _)| at);
+        let Some(end) = ends.find(|end| font.width(&text[..*end]) <= width) else { break };
+        lines.push(&text[..end]);
+        text = &text[end + 1..];
+    }
+    lines.push(text);
+    lines
+}

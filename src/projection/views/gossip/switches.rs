@@ -1,0 +1,78 @@
+//! The buttons for the settings that decide what this view has to show.
+
+use super::place::LETTERS;
+use super::sheet::Sheet;
+use crate::dynamo::policy::{Detector, Knob, KnobValue};
+use crate::projection::layout::tenths;
+use crate::projection::news::{Topic, period};
+use crate::projection::views::sketch::line;
+use crate::scene::{Anchor, Area, Hue, Mark, Point, Role, Shape, StageAction, StageButton};
+use crate::text::page::gossip as words;
+use crate::time::SimDuration;
+
+/// A button's least height under a finger, in CSS pixels.
+const TOUCH: f64 = 44.0;
+/// A button's height, and the height that the panel keeps for itself, in unscaled CSS pixels.
+const BUTTON: f64 = 32.0;
+const PANEL_LEAST: f64 = 110.0;
+
+pub(super) fn draw(sheet: &mut Sheet<'_>, topic: Topic, is_touched: bool) {
+    let cluster = sheet.world.cluster();
+    let height = sheet.layout.units(BUTTON).max(if is_touched { tenths(TOUCH) } else { 0 });
+    if period(sheet.world).is_none() {
+        if !cluster.manual {
+            let every = KnobValue::Duration(Some(SimDuration::from_s(1)));
+            add(sheet, height, &[words::GOSSIP_ON], None, (Knob::Gossip, every));
+        }
+        return;
+    }
+    if topic != Topic::Change {
+        let is_on = cluster.policy.detector == Detector::Phi;
+        let other = KnobValue::Word(if is_on { Detector::Lazy } else { Detector::Phi }.into());
+        add(sheet, height, &words::HEARTBEATS, Some(is_on), (Knob::Detector, other));
+    }
+    if !matches!(topic, Topic::Failure(_)) {
+        let is_on = cluster.policy.gossip_only;
+        let setting = (Knob::GossipOnly, KnobValue::Flag(!is_on));
+        add(sheet, height, &words::GOSSIP_ONLY, Some(is_on), setting);
+    }
+}
+
+/// Takes a button's room from the bottom of the panel. One that toggles gets a check box.
+fn add(
+    sheet: &mut Sheet<'_>,
+    height: i32,
+    texts: &[&str],
+    is_pressed: Option<bool>,
+    (knob, value): (Knob, KnobValue),
+) {
+    let (layout, panel) = (sheet.layout, &mut sheet.places.panel);
+    if panel.height - height < layout.units(PANEL_LEAST) {
+        return;
+    }
+    panel.height -= height;
+    let area = Area { top: panel.bottom(), height, ..*panel };
+    let face = Area::around(area.middle(), area.width, layout.units(BUTTON - 6.0));
+    let mut marks = vec![Role::Panel.boxed(face, layout.units(7.0))];
+    let mut at = Point { x: face.left + layout.units(9.0), ..face.middle() };
+    if let Some(is_on) = is_pressed {
+        let size = layout.units(12.0);
+        let check = Area::around(Point { x: at.x + size / 2, ..at }, size, size);
+        marks.push(Role::Frame.boxed(check, size / 5));
+        let point = |x, y| Point { x: check.left + size * x / 12, y: check.top + size * y / 12 };
+        let tick = [(point(3, 6), point(5, 9)), (point(5, 9), point(9, 3))];
+        marks.extend(tick.iter().filter(|_| is_on).map(|(from, to)| line(*from, *to, Role::Line)));
+        at.x += size * 3 / 2;
+    }
+    let font = layout.font(LETTERS, 600);
+    let text = font.fitted(texts, face.right() - layout.units(4.0) - at.x);
+    marks.push(Mark::Text(font.label(&text, at, Anchor::Start, Role::Ink)));
+    sheet.drawing.buttons.push(StageButton {
+        area,
+        label: texts[0].into(),
+        face: vec![Shape { hue: Hue::Accent, marks }],
+        is_pressed,
+        is_enabled: true,
+        action: StageAction::SetKnob(knob, value),
+    });
+}
