@@ -43,7 +43,7 @@ fn play(lesson: &str, recipe: &Recipe) -> (Model, BTreeSet<(String, String)>) {
     let [width, height] = recipe.stage.unwrap_or([900, 600]).map(|pixels| pixels * 10);
     update(&mut model, ViewMsg::ResizeStage(Size { width, height }));
     // The recipes place cards of the ring view's shape.
-    if !recipe.parts.contains_key("keys") {
+    if !recipe.parts.contains_key("keys") && !recipe.parts.contains_key("gossip") {
         update(&mut model, ViewMsg::ShowView(StageView::Ring));
     }
     let mut requests = BTreeSet::new();
@@ -206,6 +206,20 @@ impl Recipes {
         (Area { left: 0, top: 0, width: stage.size.width, height: stage.size.height }, out)
     }
 
+    /// Draws the Gossip view's news, without its heading and its small texts.
+    fn gossip(&self, stage: &Stage) -> (Area, String) {
+        let news = stage.drawing.below.iter().filter(|shape| shape.hue == Hue::Accent);
+        let mut marks: Vec<Mark> = news.flat_map(|shape| shape.marks.clone()).collect();
+        marks.retain(|mark| !matches!(mark, Mark::Text(label) if label.size < 160));
+        let mut out = self.card("color='var(--accent)'", &marks);
+        for node in stage.nodes.iter() {
+            out += &disc(node.area.middle(), node.area.width / 2, &hue(node.color));
+            out += &self.card("", &node.marks[1..]);
+        }
+        let top = stage.nodes[0].area.top - stage.nodes[0].area.height * 3 / 4;
+        (Area { left: 0, top, width: stage.size.width, height: stage.size.height - top }, out)
+    }
+
     /// Draws each live version's clock below the versions it superseded.
     fn versions(&self, panel: &VersionsPanel) -> (Area, String) {
         let is_live = |id: u32| panel.versions.iter().any(|one| one.id == id && one.live);
@@ -260,6 +274,7 @@ impl Recipes {
             (_, Some(client)) => (client.area, self.card("color='var(--line-3)'", &client.marks)),
             ("ring", _) => self.ring(stage),
             ("keys", _) => self.keys(stage),
+            ("gossip", _) => self.gossip(stage),
             ("versions", _) => self.versions(&scene.versions),
             _ => panic!("nothing on the stage is called {name}"),
         }

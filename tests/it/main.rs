@@ -18,6 +18,7 @@ mod filled_carts;
 mod fingerprints;
 mod first_minute;
 mod given_ring;
+mod gossip_view;
 mod hand_written_links;
 mod headlines;
 mod history;

@@ -242,6 +242,7 @@ fn puzzles_have_more_than_one_solution() {
     let put =
         |client: &str, via: &str| json!({"put": {"client": client, "value": ["tea"], "via": via}});
     let get = |client: &str| json!({"get": {"client": client}});
+    let get_via = |via: &str| json!({"get": {"client": "Alice", "via": via}});
     let copies = |n: u8| json!({"set": {"quorum": {"n": n, "r": 2, "w": 2}}});
     let compare = |node: &str, peer: &str| json!({"anti_entropy": {"between": [node, peer]}});
     let wait = json!({"run_until": "idle"});
@@ -256,6 +257,8 @@ fn puzzles_have_more_than_one_solution() {
         ("strong-consistency", json!([{"set": {"quorum": {"n": 3, "r": 3, "w": 2}}}])),
         ("repair", json!([compare("A", "B"), wait, compare("B", "C")])),
         ("deleted-item", json!([{"restart": ["C"]}, get("Bob")])),
+        ("gossip", json!([{"crash": ["B"]}, get_via("A"), wait, {"restart": ["B"]}])),
+        ("gossip", json!([{"partition": [["A", "D"], ["B", "C", "E", "F", "G"]]}, get_via("A")])),
         ("write-all", json!([{"pause": ["C"]}, put("Alice", "A"), wait, {"resume": ["C"]}])),
         ("clock-skew", json!([{"skew": {"node": "B", "offset": "2h"}}, put("Bob", "B")])),
         (

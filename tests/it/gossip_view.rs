@@ -1,0 +1,114 @@
+//! The Gossip view in the page: its counts, its pace and its switches. `projection/news/tests.rs` checks what
+//! it reads from the run.
+
+use crate::app_lessons::{onward, open};
+use crate::stage_boxes::{STAGES, texts};
+use quorumscope::app::{ClusterMsg, Model, TimeMsg, ViewMsg, update};
+use quorumscope::dynamo::policy::PRESETS;
+use quorumscope::projection::{self, Selection, View};
+use quorumscope::scenario;
+use quorumscope::scene::{FlightShape, StageAction, StageView};
+use quorumscope::time::SimTime;
+
+const FRAME_US: u64 = 50_000;
+
+fn opened(link: &str) -> Model {
+    let mut model = Model::new();
+    open(&mut model, link);
+    update(&mut model, ViewMsg::ShowView(StageView::Gossip));
+    model
+}
+
+/// Returns the two numbers of the text that begins like "3 of 8".
+fn count(model: &Model) -> Option<(usize, usize)> {
+    let drawing = model.scene().stage.drawing.clone();
+    drawing.below.iter().flat_map(|shape| texts(&shape.marks)).find_map(|label| {
+        let (part, rest) = label.text.split_once(" of ")?;
+        Some((part.parse().ok()?, rest.split(' ').next()?.parse().ok()?))
+    })
+}
+
+/// Plays until the page stops by itself, and returns the real time in seconds.
+fn watch(model: &mut Model, mut look: impl FnMut(&Model)) -> u64 {
+    let mut us = 0;
+    while model.is_moving() {
+        update(model, TimeMsg::Frame(FRAME_US));
+        look(model);
+        us += FRAME_US;
+        assert!(us < 60_000_000, "it plays on and on");
+    }
+    us / 1_000_000
+}
+
+#[test]
+fn the_switch_makes_a_join_spread_in_rounds_that_can_be_followed() {
+    let mut model = opened("nodes=8");
+    let buttons = model.scene().stage.drawing.buttons.clone();
+    for button in &buttons {
+        let StageAction::SetKnob(knob, value) = button.action else { panic!("{button:?}") };
+        update(&mut model, ClusterMsg::SetKnob(knob, value));
+    }
+    let pressed = model.scene().stage.drawing.buttons.clone();
+    assert_eq!(Vec::from_iter(pressed.iter().map(|it| it.is_pressed)), [Some(true); 2]);
+    update(&mut model, ClusterMsg::AddNode);
+    assert_eq!(count(&model), Some((1, 9)));
+    let mut spreading_us = 0;
+    watch(&mut model, |model| spreading_us += FRAME_US * u64::from(count(model) != Some((9, 9))));
+    assert_eq!(count(&model), Some((9, 9)));
+    assert!((2_000_000..15_000_000).contains(&spreading_us), "{spreading_us}");
+}
+
+#[test]
+fn a_crash_plays_until_every_detector_has_decided() {
+    for preset in ["cassandra", "riak"] {
+        let mut model = opened(&format!("preset={preset}&nodes=5"));
+        update(&mut model, ClusterMsg::Crash(1));
+        let seconds = watch(&mut model, |model| {
+            let suspecting = model.scene().stage.nodes[1].suspected_by.len();
+            assert_eq!(count(model), Some((suspecting, 4)), "{preset}");
+        });
+        assert_eq!(count(&model), Some((4, 4)), "{preset}");
+        assert!((5..30).contains(&seconds), "{preset}: {seconds} s");
+    }
+}
+
+#[test]
+fn every_preset_shows_its_count_on_every_stage() {
+    for (preset, &(size, is_large, needs)) in
+        PRESETS.iter().flat_map(|preset| STAGES.iter().map(|stage| (preset.name, stage)))
+    {
+        let mut model = opened(&format!("preset={preset}&nodes=6"));
+        update(&mut model, ViewMsg::FitStage(size, needs));
+        update(&mut model, ViewMsg::Enlarge(is_large));
+        assert_eq!(count(&model), None);
+        update(&mut model, ClusterMsg::AddNode);
+        update(&mut model, TimeMsg::JumpToEnd);
+        assert_eq!(count(&model), Some((7, 7)), "{preset} on {size:?}");
+        update(&mut model, ClusterMsg::Crash(1));
+        assert_eq!(count(&model), Some((0, 6)), "{preset} on {size:?}");
+    }
+}
+
+#[test]
+fn an_open_question_hides_how_nodes_decide() {
+    let mut model = Model::new();
+    open(&mut model, "lesson=gossip&step=2");
+    let asked = model.scene().stage.drawing.description.clone();
+    onward(&mut model);
+    assert!(model.scene().stage.drawing.description.len() > asked.len() + 40, "{asked}");
+}
+
+#[test]
+fn routine_gossip_has_no_labels() {
+    let file = r#"{"version": 1, "cluster": {"nodes": 4, "gossip": {"every": "100ms"}},
+        "network": {"latency": {"fixed": "10ms"}}, "script": [{"advance": "200ms"}]}"#;
+    let mut history = scenario::play(&scenario::parse(file).expect("a well-formed file")).history;
+    let selection = Selection { show_background: true, ..Selection::default() };
+    let mut shapes = Vec::new();
+    for time in (0..200).map(|ms| SimTime(ms * 1_000)) {
+        history.seek_time(time);
+        let scene = projection::scene(&View { history: &history, time, selection: &selection });
+        shapes.extend(scene.stage.flights.iter().map(|flight| flight.shape));
+    }
+    assert!(!shapes.is_empty() && !shapes.contains(&FlightShape::Pill));
+}
