@@ -35,6 +35,7 @@ pub use compile::{Scope, letter_name};
 pub use compiled::{Claims, Scenario, Script};
 pub use document::{decode, text_of};
 pub use duration::{SignedDuration, parse_time, read_share, read_signed_us, read_us, write_us};
+pub(crate) use error::did_you_mean;
 pub use error::{Problem, ProblemKind, unknown};
 pub use expect::{Finding, Observed, OpIndex};
 pub use place::Place;

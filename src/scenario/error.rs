@@ -152,7 +152,7 @@ pub fn unknown(what: &str, name: &str, known: &[&str]) -> String {
 }
 
 /// Returns a message suffix that suggests the closest name, or an empty string.
-pub(super) fn did_you_mean(name: &str, known: &[&str]) -> String {
+pub(crate) fn did_you_mean(name: &str, known: &[&str]) -> String {
     let seen = |name: &str| name.chars().filter(|letter| !is_blank(*letter)).collect::<String>();
     if let Some(alike) = known.iter().find(|known| seen(known) == seen(name)) {
         return format!("; it differs from \"{alike}\" only by a space or an invisible character");

@@ -53,6 +53,13 @@ pub(crate) fn no_lesson(why: &str) -> String {
     format!("Couldn't open this link. {}", invalid(why))
 }
 
+/// Suggests the closest name. All the names are too many for a notice, and would cut the suggestion off.
+pub(crate) fn unknown_lesson(name: &str, names: &[&str]) -> String {
+    let meant = crate::scenario::did_you_mean(name, names);
+    let advice = if meant.is_empty() { "; choose one from the list" } else { &meant };
+    format!("unknown lesson \"{name}\"{advice}")
+}
+
 pub(crate) fn past_the_end(step: u32, steps: usize) -> String {
     format!("The link asks for step {step}, but this lesson has {steps} steps. This is its end.")
 }

@@ -77,7 +77,7 @@ impl Catalog {
     }
 
     /// Looks up what a link's author meant: a name in any letter case, or a lesson's number. Returns `None`
-    /// until the list has loaded, and an error with the names to choose from.
+    /// until the list has loaded, and an error that suggests the closest name.
     pub(super) fn meant(&self, name: &str) -> Option<Result<Rc<str>, String>> {
         let Self::There(listed) = self else { return None };
         let is_meant = |(one, number): &(&Listed, String)| {
@@ -86,7 +86,7 @@ impl Catalog {
         };
         let found = numbered(listed.iter()).find(is_meant).map(|(one, _)| Rc::clone(&one.name));
         let names: Vec<&str> = listed.iter().map(|one| &*one.name).collect();
-        Some(found.ok_or_else(|| crate::scenario::unknown("lesson", name, &names)))
+        Some(found.ok_or_else(|| crate::text::link::unknown_lesson(name, &names)))
     }
 
     pub(super) fn after(&self, name: &str) -> Option<&Listed> {
