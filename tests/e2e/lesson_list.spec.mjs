@@ -4,7 +4,8 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
 import { axe, errorsOf, open, THEMES } from './helpers.mjs';
 
-const LESSONS = JSON.parse(readFileSync(new URL('../../www/lessons.json', import.meta.url))).map(({ name }) => name);
+const CATALOG = JSON.parse(readFileSync(new URL('../../www/lessons.json', import.meta.url)));
+const LESSONS = CATALOG.map(({ name }) => name);
 
 let errors;
 test.beforeEach(async ({ page }) => {
@@ -34,6 +35,10 @@ for (const viewport of ['desk', 'phone']) {
         await expect(row.getByRole('link')).toHaveAttribute('href', `#lesson=${name}`);
         await expect.poll(() => row.locator('use').evaluate((use) => use.getBBox().width), name).toBeGreaterThan(100);
       }
+      const starts = CATALOG.filter(({ chapter }) => chapter);
+      await expect(page.getByTestId('chapter').getByRole('heading')).toHaveText(starts.map(({ chapter }) => chapter));
+      const firstLinks = await page.getByTestId('chapter').evaluateAll((all) => all.map((one) => one.querySelector('a').hash));
+      expect(firstLinks).toEqual(starts.map(({ name }) => `#lesson=${name}`));
       expect(await scrollsSideways(page)).toBe(false);
       await axe(page);
     });
@@ -56,6 +61,7 @@ test('the path starts at the first lesson, and moves on when that is done', asyn
   // The shortest path contains only the tour, so it is already complete.
   await page.locator('.path-bar .segment').first().click();
   await expect(rows(page)).toHaveCount(1);
+  await expect(page.getByTestId('chapter').getByRole('heading')).toHaveCount(0);
   await expect(page.getByTestId('path-next')).toBeHidden();
 });
 

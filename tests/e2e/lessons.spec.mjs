@@ -34,7 +34,8 @@ const measured = (page) =>
     const hidden = Math.round(box('.lesson-part').bottom - box('.lesson-nav').top);
     // An answer about the traffic is in the strip.
     const [hasAnswer, hasHalo] = ['.told.is-over', '.halo, .strip'].map((one) => document.querySelector(one) !== null);
-    return { ...words.dataset, stage: box('.stage'), onward: box('.lesson-onward'), hidden, hasAnswer, hasHalo };
+    const { view } = document.querySelector('.stage').dataset;
+    return { ...words.dataset, view, stage: box('.stage'), onward: box('.lesson-onward'), hidden, hasAnswer, hasHalo };
   });
 
 /** Skips to a question's result without answering. */
@@ -87,8 +88,8 @@ for (const [viewport, way] of [['projector', 'keyboard'], ['hall', 'clicker'], [
           expect.soft(now.hidden, here).toBeLessThanOrEqual(0);
           if (now.step === before.step) expect.soft(now.stage, here).toEqual(before.stage);
           if (now.hasAnswer) expect.soft(now.hasHalo, here).toBe(true);
-          // axe is slow, so check each kind of step once per screen size (once per lesson for the keyboard).
-          const kind = [now.part, now.hasAnswer, way === 'keyboard' && lesson].join();
+          // axe is slow, so check each kind of step once per screen size (for the keyboard, once per view).
+          const kind = [now.part, now.hasAnswer, way === 'keyboard' && now.view].join();
           if (!judged.has(kind)) await axe(page);
           judged.add(kind);
           before = now;

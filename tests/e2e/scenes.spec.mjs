@@ -119,6 +119,18 @@ test('a clicker alone gives the lecture, and a reload stays in the scene', async
   }
 });
 
+test('a phone shows every scene without scrolling, upright or sideways', async ({ browser }) => {
+  const context = await browser.newContext({ hasTouch: true });
+  const page = await context.newPage();
+  for (const viewport of ['phone', 'sideways']) {
+    await open(page, { viewport, fragment: 'workbench' });
+    await press(page, 'scenes');
+    for (const item of await page.getByTestId('scenes-menu').getByRole('button').all()) await expect(item).toBeInViewport({ ratio: 1 });
+    await page.keyboard.press('Escape');
+  }
+  await context.close();
+});
+
 for (const [width, height] of [[1280, 720], [1024, 768], [1920, 1080]]) {
   test(`up to eight nodes, no text is smaller than 2.6 % of ${width} x ${height}`, async ({ page }) => {
     await open(page, { fragment: 'present=1' });

@@ -134,7 +134,11 @@ fn a_lesson_opens_by_its_number_or_in_any_case_and_a_wrong_name_shows_the_list()
     for link in ["Lesson=Ring", "lesson=3"] {
         assert!(title(link).is_some() && title(link) == title("lesson=ring"), "{link}");
     }
-    for (number, name) in [("lesson=3B", "lesson=virtual-nodes"), ("lesson=4", "lesson=any-node")] {
+    for (number, name) in [
+        ("lesson=3B", "lesson=virtual-nodes"),
+        ("lesson=4", "lesson=any-node"),
+        ("lesson=13", "lesson=cap"),
+    ] {
         assert!(title(number).is_some() && title(number) == title(name), "{number}");
     }
     for (link, is_open, named) in [
