@@ -1,10 +1,13 @@
-//! Builds the inspector's Merkle tree from an anti-entropy exchange.
+//! Describes a node's anti-entropy exchange for library users. The page draws it in `views/repair.rs`.
 
 use crate::dynamo::ids::NodeId;
 use crate::dynamo::merkle::{Exchange, TreeQuestion};
 use crate::scene::{TreeCell, TreeFound, TreePanel};
 use crate::sim::world::World;
 use std::rc::Rc;
+
+/// The widest level that is listed. A tree can have a million leaves.
+const ROW_MAX: u32 = 16;
 
 /// Returns the node's current or most recent exchange.
 #[must_use]
@@ -17,6 +20,7 @@ pub fn tree(world: &World, node: NodeId) -> Option<TreePanel> {
     });
     let (began, one) = exchanges.max_by_key(|(_, one)| one.begun_at)?;
     let shape = one.exchange.local().shape();
+    let has_room = |level: &u8| shape.nodes_on(*level) <= ROW_MAX;
     let level = |level: u8| {
         let indices = 0..shape.nodes_on(level);
         indices.map(|index| cell(&one.exchange, level, index)).collect()
@@ -27,7 +31,7 @@ pub fn tree(world: &World, node: NodeId) -> Option<TreePanel> {
         peer: Rc::clone(names.node(one.peer)),
         begun: one.begun_at,
         progress: one.progress,
-        levels: (0..shape.levels()).map(level).collect(),
+        levels: (0..shape.levels()).take_while(has_room).map(level).collect(),
         keys: differences.map(|found| (Rc::clone(names.key(found.key().id)), *found)).collect(),
     })
 }

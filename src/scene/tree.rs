@@ -1,4 +1,4 @@
-//! The inspector's Merkle tree, showing which hashes and keys differ in an anti-entropy exchange.
+//! Which hashes and keys differ in a node's anti-entropy exchange.
 
 use crate::dynamo::merkle::Difference;
 use crate::dynamo::node::Progress;
@@ -13,7 +13,7 @@ pub struct TreePanel {
     pub peer: Rc<str>,
     pub begun: SimTime,
     pub progress: Progress,
-    /// Tree nodes by level, starting at the root.
+    /// Tree nodes by level, starting at the root. Levels of more than 16 nodes are left out.
     pub levels: Vec<Vec<TreeCell>>,
     /// The keys found to differ, and how.
     pub keys: Vec<(Rc<str>, Difference)>,

@@ -43,7 +43,7 @@ fn play(lesson: &str, recipe: &Recipe) -> (Model, BTreeSet<(String, String)>) {
     let [width, height] = recipe.stage.unwrap_or([900, 600]).map(|pixels| pixels * 10);
     update(&mut model, ViewMsg::ResizeStage(Size { width, height }));
     // The recipes place cards of the ring view's shape.
-    if !recipe.parts.contains_key("keys") && !recipe.parts.contains_key("gossip") {
+    if !["keys", "gossip", "trees"].iter().any(|view| recipe.parts.contains_key(*view)) {
         update(&mut model, ViewMsg::ShowView(StageView::Ring));
     }
     let mut requests = BTreeSet::new();
@@ -220,6 +220,35 @@ impl Recipes {
         (Area { left: 0, top, width: stage.size.width, height: stage.size.height - top }, out)
     }
 
+    /// Draws the Repair view's trees. Their digits would be too small, so the colors and signs tell the story.
+    fn trees(&self, stage: &Stage) -> (Area, String) {
+        let spots = || stage.drawing.spots.iter().map(|spot| spot.area);
+        let top = spots().map(|area| area.top).min().expect("hashes") - 150;
+        let height = spots().map(Area::bottom).max().expect("hashes") - top;
+        let mut marks: BTreeMap<&str, Vec<Mark>> = BTreeMap::new();
+        for shape in stage.drawing.below.iter().chain(&stage.drawing.above) {
+            let color = match shape.hue {
+                Hue::Warning => "var(--warn-line)",
+                Hue::Good => "var(--good)",
+                _ => "var(--line-3)",
+            };
+            marks.entry(color).or_default().extend(shape.marks.iter().filter_map(
+                |mark| match *mark {
+                    Mark::Box { area, corner, role }
+                        if role != "wash" && area.top < top + height =>
+                    {
+                        Some(Mark::Box { area, corner, role: "card" })
+                    }
+                    Mark::Path { .. } => Some(mark.clone()),
+                    Mark::Box { .. } | Mark::Text(_) => None,
+                },
+            ));
+        }
+        let out = ["var(--line-3)", "var(--good)", "var(--warn-line)"]
+            .map(|color| self.card(&format!("color='{color}'"), &marks[color]));
+        (Area { left: 0, top, width: stage.size.width, height }, out.concat())
+    }
+
     /// Draws each live version's clock below the versions it superseded.
     fn versions(&self, panel: &VersionsPanel) -> (Area, String) {
         let is_live = |id: u32| panel.versions.iter().any(|one| one.id == id && one.live);
@@ -274,6 +303,7 @@ impl Recipes {
             (_, Some(client)) => (client.area, self.card("color='var(--line-3)'", &client.marks)),
             ("ring", _) => self.ring(stage),
             ("keys", _) => self.keys(stage),
+            ("trees", _) => self.trees(stage),
             ("gossip", _) => self.gossip(stage),
             ("versions", _) => self.versions(&scene.versions),
             _ => panic!("nothing on the stage is called {name}"),

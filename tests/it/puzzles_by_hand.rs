@@ -136,6 +136,9 @@ impl Learner {
         let (word, what) = step.as_object().and_then(|step| step.iter().next()).expect("a step");
         let request = |learner: &mut Self, msg: ClientMsg| {
             let client = learner.client(&what["client"]);
+            if let Some(key) = what["key"].as_str() {
+                update(&mut learner.model, Msg::Client(client, ClientMsg::TypeKey(key.to_owned())));
+            }
             let msg = match &what["via"] {
                 Value::Null => msg,
                 via => ClientMsg::AskOnce(learner.node(via), Box::new(msg)),
@@ -245,6 +248,7 @@ fn puzzles_have_more_than_one_solution() {
     let get_via = |via: &str| json!({"get": {"client": "Alice", "via": via}});
     let copies = |n: u8| json!({"set": {"quorum": {"n": n, "r": 2, "w": 2}}});
     let compare = |node: &str, peer: &str| json!({"anti_entropy": {"between": [node, peer]}});
+    let get_key = |key: &str| json!({"get": {"client": "Alice", "key": key}});
     let wait = json!({"run_until": "idle"});
     let solutions = [
         ("ring", json!([copies(4), {"leave": ["B"]}])),
@@ -256,6 +260,7 @@ fn puzzles_have_more_than_one_solution() {
         ("cap", json!([{"set": {"quorum_mode": "sloppy"}}, put("Bob", "C"), wait, get("Alice")])),
         ("strong-consistency", json!([{"set": {"quorum": {"n": 3, "r": 3, "w": 2}}}])),
         ("repair", json!([compare("A", "B"), wait, compare("B", "C")])),
+        ("merkle", json!([get_key("cart:3"), get_key("cart:4"), wait, compare("B", "C")])),
         ("deleted-item", json!([{"restart": ["C"]}, get("Bob")])),
         ("gossip", json!([{"crash": ["B"]}, get_via("A"), wait, {"restart": ["B"]}])),
         ("gossip", json!([{"partition": [["A", "D"], ["B", "C", "E", "F", "G"]]}, get_via("A")])),

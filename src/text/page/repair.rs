@@ -26,12 +26,12 @@ pub(crate) fn heading(node: &str, count: usize) -> [String; 3] {
     [format!("{node}'s tree, {carts}"), format!("{node}'s tree"), node.to_owned()]
 }
 
-/// Labels a leaf with `count` carts, of which `first` is one.
-pub(crate) fn leaf(first: &str, count: usize) -> [String; 2] {
-    match count {
-        1 => [first.to_owned(), first.rsplit(':').next().unwrap_or(first).to_owned()],
-        _ => [carts(count), format!("×{count}")],
-    }
+pub(crate) fn leaf_name(key: &str) -> [String; 2] {
+    [key.to_owned(), key.rsplit(':').next().unwrap_or(key).to_owned()]
+}
+
+pub(crate) fn leaf_count(count: usize) -> [String; 2] {
+    [carts(count), format!("×{count}")]
 }
 
 pub(crate) fn items(copy: Option<&Record>) -> String {
@@ -159,8 +159,7 @@ pub(crate) mod card {
     pub(crate) const NO_CART: &str = "a cart";
     pub(crate) const NOTE: &str =
         "Point at a hash to see what it covers. Press it to change one of its carts.";
-    pub(crate) const NOTE_EMPTY: &str =
-        "The trees hold only the carts that both nodes are replicas of.";
+    pub(crate) const NOTE_EMPTY: &str = "The trees cover only carts that both nodes should store.";
 
     /// Names a hash. Levels and positions count from 1 here.
     pub(crate) fn hash(place: TreePlace) -> String {

@@ -50,12 +50,12 @@ pub(crate) fn RepairCard(props: &RepairCardProps) -> Html {
                 { button(words::COMPARE.to_owned(), "compare-trees", !is_empty, compare) }
             </div>
             <div class="keys-row">
-                { button(words::change(trees.key.as_deref().unwrap_or(words::NO_CART)), "change-cart", false, change) }
-                { button(words::wipe(right), "wipe-cart", false, trees.right_has_key.then_some(ClusterMsg::WipeShownKey)) }
+                { button(store(CARTS), "store-carts", is_empty, (props.filled < CARTS).then_some(ClusterMsg::Fill(CARTS))) }
+                { hashes(trees, &link) }
             </div>
             <div class="keys-row">
-                { hashes(trees, &link) }
-                { button(store(CARTS), "store-carts", is_empty, (props.filled < CARTS).then_some(ClusterMsg::Fill(CARTS))) }
+                { button(words::change(trees.key.as_deref().unwrap_or(words::NO_CART)), "change-cart", false, change) }
+                { button(words::wipe(right), "wipe-cart", false, trees.right_has_key.then_some(ClusterMsg::WipeShownKey)) }
             </div>
             <div class="keys-row">{ for props.shape.iter().map(|row| shapes(row, &link)) }</div>
             <p class="keys-note">{ if is_empty { words::NOTE_EMPTY } else { words::NOTE } }</p>

@@ -21,7 +21,7 @@ const OTHER: f64 = 29.0;
 const CLIENT: f64 = 124.0;
 /// The least width for messages, and the greatest for a list of carts.
 const LANE: f64 = 104.0;
-const LIST: f64 = 230.0;
+const LIST: f64 = 190.0;
 /// The trees' height below which the note and the lists give up their room, and their greatest height.
 const TREES: (f64, f64) = (118.0, 330.0);
 
@@ -45,20 +45,20 @@ pub(super) fn place(around_ring: &Layout, pair: [NodeId; 2]) -> (Layout, Parts) 
     let (note, lines) = (if spare > 2 { line } else { 0 }, (spare - 1).clamp(2, 3));
     let row = lines * line + gap;
     let free = bottom - stage.top - title - note - row - gap;
-    let height = free.clamp(1, layout.units(TREES.1));
-    let top = stage.top + (free - height).max(0) / 3;
+    // The trees keep their distance from the title and the lists, unless they need the room.
+    let air = ((free - layout.units(TREES.0 + 20.0)) / 10).clamp(0, 2 * gap);
+    let height = (free - 3 * air).clamp(1, layout.units(TREES.1));
+    let top = stage.top + (free - 3 * air - height).max(0) / 3;
     let width = (stage.width - (stage.width / 30).max(gap)) / 2;
     let trees = [stage.left, stage.right() - width].map(|left| Area {
         left,
-        top: top + title + note,
+        top: top + title + note + air,
         width,
         height,
     });
-    let list =
-        ((stage.width - layout.units(LANE)) / 2 - disc - gap / 2).clamp(1, layout.units(LIST));
-    // Centered below its tree, if that leaves room for the messages.
-    let lane = layout.units(LANE).max(stage.width - width - list - 2 * disc - gap);
-    let middle = Point { y: trees[0].bottom() + row / 2, ..stage.middle() };
+    let lane = layout.units(LANE).max(stage.width / 3);
+    let list = ((stage.width - lane) / 2 - disc - gap / 2).clamp(1, layout.units(LIST));
+    let middle = Point { y: trees[0].bottom() + air + row / 2, ..stage.middle() };
     let beside = |side: i32, apart: i32| Point { x: middle.x + side * apart, ..middle };
     for (node, side) in pair.into_iter().zip([-1, 1]) {
         let area = Area::around(beside(side, (lane + disc) / 2), disc, disc);

@@ -6,10 +6,12 @@ use super::window::Window;
 use crate::dynamo::merkle::EMPTY;
 use crate::projection::layout::Layout;
 use crate::projection::ring::color;
+use crate::projection::route::Route;
 use crate::projection::typeset::Font;
 use crate::projection::views::sketch::line;
 use crate::scene::{
     Anchor, Area, Drawing, Hue, Mark, Point, Role, Shape, Spot, SpotTarget, TreeFound, TreePlace,
+    point_attr,
 };
 use crate::text::log::short_hash;
 use crate::text::page::repair as words;
@@ -17,6 +19,8 @@ use crate::text::page::repair as words;
 /// The largest box of a hash, and the sign on its corner, in unscaled CSS pixels.
 const BOX: (f64, f64) = (48.0, 27.0);
 const SIGN: f64 = 14.0;
+/// The width of the edges that lead to a difference, in the same unit.
+const OPEN_EDGE: f64 = 3.2;
 
 struct Tree<'a> {
     pair: &'a Pair<'a>,
@@ -44,7 +48,10 @@ pub(super) fn draw(
             drawing.above.push(tree.hash(place, look));
             drawing.above.extend(tree.caption(place));
             signs.extend(tree.sign(place, look));
-            drawing.spots.push(Spot { area: tree.cell(place), target: SpotTarget::Hash(place) });
+            let cell = tree.cell(place);
+            let area =
+                Area::around(cell.middle(), cell.width.min(layout.units(BOX.0)), cell.height);
+            drawing.spots.push(Spot { area, target: SpotTarget::Hash(place) });
         }
         drawing.above.extend(signs);
     }
@@ -62,6 +69,10 @@ enum Look {
 }
 
 impl Look {
+    fn is_compared(self) -> bool {
+        matches!(self, Self::Equal | Self::Different)
+    }
+
     fn hue(self) -> Hue {
         match self {
             Self::Plain | Self::Skipped => Hue::Neutral,
@@ -92,7 +103,7 @@ impl Tree<'_> {
     fn cell(&self, place: TreePlace) -> Area {
         let (row, levels) = (self.window.row(place.level), &self.window.levels);
         let width = self.room.width / row.len() as i32;
-        let (above, below) = (self.layout.units(SIGN / 2.0), self.layout.units(LINE + 3.0));
+        let (above, below) = (self.layout.units(SIGN / 2.0), self.layout.units(LINE + 2.0));
         let (room, count) = (self.room.height - above - below, levels.len() as i32);
         let height = (room / count).clamp(1, self.layout.units(BOX.1 + 4.0));
         let down = (room - height) * i32::from(place.level - levels.start) / (count - 1);
@@ -106,12 +117,13 @@ impl Tree<'_> {
         Area::around(cell.middle(), width, cell.height * 5 / 6)
     }
 
-    fn has_room_for_hash(&self, area: Area) -> bool {
+    fn has_room_for(&self, digits: &str, area: Area) -> bool {
         let font = self.font(650);
-        font.width("0000") + self.layout.units(1.0) <= area.width
+        font.width(digits) + self.layout.units(1.0) <= area.width
             && font.size * 10.4 <= f64::from(area.height)
     }
 
+    /// Draws four digits, or two in a narrow box. Two could look equal, so a compared box gets its sign instead.
     fn hash(&self, place: TreePlace, look: Look) -> Shape {
         let (area, hash) = (self.area(place), self.pair.hash(self.side, place));
         let corner = self.layout.units(6.0).min(area.width / 4);
@@ -123,22 +135,27 @@ impl Tree<'_> {
             Look::Asked | Look::Equal | Look::Different => (Role::Frame, Role::Hued, 650),
         };
         let mut marks = vec![back.boxed(area, corner)];
-        if self.has_room_for_hash(area) {
-            let font = self.font(weight);
-            let text = font.fitted(&[&short_hash(hash), words::NO_HASH], area.width);
-            marks.push(Mark::Text(font.label(&text, area.middle(), Anchor::Middle, ink)));
-        }
+        marks.extend(look.is_compared().then(|| Role::Wash.boxed(area, corner)));
+        let (font, digits) = (self.font(weight), short_hash(hash));
+        let text = match hash {
+            _ if !self.has_room_for(if look.is_compared() { "0000" } else { "00" }, area) => None,
+            EMPTY if self.has_room_for("000000", area) => Some(&digits[..]),
+            EMPTY => Some(words::NO_HASH),
+            _ => digits.get(..if self.has_room_for("0000", area) { 4 } else { 2 }),
+        };
+        let label = |text| Mark::Text(font.label(text, area.middle(), Anchor::Middle, ink));
+        marks.extend(text.map(label));
         Shape { hue: look.hue(), marks }
     }
 
     /// Returns = or ≠, on the corner of a box with a hash and inside a smaller one.
     fn sign(&self, place: TreePlace, look: Look) -> Option<Shape> {
-        if !matches!(look, Look::Equal | Look::Different) {
+        if !look.is_compared() {
             return None;
         }
         let (area, size) = (self.area(place), self.layout.units(SIGN));
         let corner = Point { x: area.right() - size / 4, y: area.top - size / 6 };
-        let (mut marks, at, size) = match self.has_room_for_hash(area) {
+        let (mut marks, at, size) = match self.has_room_for("0000", area) {
             true => {
                 (vec![Role::Frame.boxed(Area::around(corner, size, size), size / 2)], corner, size)
             }
@@ -157,15 +174,18 @@ impl Tree<'_> {
     /// Returns the line to a hash's parent, and stubs toward the levels that aren't shown.
     fn edges(&self, place: TreePlace, look: Look) -> Shape {
         let is_open = matches!(look, Look::Changed | Look::Asked | Look::Different);
-        let (hue, role) =
-            if is_open { (look.hue(), Role::Line) } else { (Hue::Neutral, Role::ThinLine) };
+        let hue = if is_open { look.hue() } else { Hue::Neutral };
+        let edge = |from: Point, to: Point| match is_open {
+            true => thick_line(from, to, OPEN_EDGE * self.layout.scale),
+            false => line(from, to, Role::ThinLine),
+        };
         let (area, stub) = (self.area(place), self.layout.units(7.0));
         let (top, bottom) =
             (Point { y: area.top, ..area.middle() }, Point { y: area.bottom(), ..area.middle() });
         let parent = self.window.parent(place).map(|parent| self.area(parent));
         let up = parent.map(|parent| Point { y: parent.bottom(), ..parent.middle() });
         let up = up.or((place.level > 0).then_some(Point { y: top.y - stub, ..top }));
-        let mut marks = Vec::from_iter(up.map(|up| line(up, top, role)));
+        let mut marks = Vec::from_iter(up.map(|up| edge(up, top)));
         if place.level + 1 == self.window.levels.end && !self.window.is_leaf(place) {
             let end = |side: i32| Point { x: bottom.x + side * stub, y: bottom.y + stub };
             marks.extend([-1, 1].map(|side| line(bottom, end(side), Role::ThinLine)));
@@ -176,7 +196,14 @@ impl Tree<'_> {
     /// Names a leaf's cart, or counts its carts.
     fn caption(&self, place: TreePlace) -> Option<Shape> {
         let mut keys = self.pair.own_keys(self.side, place).filter(|_| self.window.is_leaf(place));
-        let texts = words::leaf(self.pair.key_name(keys.next()?), 1 + keys.count());
+        let (first, count) = (self.pair.key_name(keys.next()?), 1 + keys.count());
+        // A cart's number among counts would read as a count.
+        let has_several =
+            |index| self.pair.own_keys(self.side, TreePlace { index, ..place }).nth(1).is_some();
+        let texts = match self.window.row(place.level).any(has_several) {
+            true => words::leaf_count(count),
+            false => words::leaf_name(first),
+        };
         let (cell, font) = (self.cell(place), self.font(500));
         // The widest name decides, so that all leaves use the same form.
         let room = cell.width - self.layout.units(3.0);
@@ -211,4 +238,12 @@ impl Tree<'_> {
         let area = Area { height: self.room.bottom() - self.layout.units(2.0) - cell.top, ..cell };
         Shape { hue: Hue::Accent, marks: vec![Role::Soft.boxed(area, self.layout.units(7.0))] }
     }
+}
+
+fn thick_line(from: Point, to: Point, width: f64) -> Mark {
+    let route = Route { from: from.into(), to: to.into() };
+    let corners = [(route.from, -0.5), (route.to, -0.5), (route.to, 0.5), (route.from, 0.5)];
+    let corners =
+        corners.map(|(end, side)| point_attr(route.beside(end, 0.0, side * width).point()));
+    Role::Solid.path(format!("M{}z", corners.join("L")))
 }
