@@ -22,7 +22,7 @@ use crate::dynamo::note::Note;
 use crate::dynamo::quorum::plan::Replica;
 use crate::dynamo::version::Record;
 use crate::time::SimTime;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::rc::Rc;
 
 /// The state of an exchange at its initiator.
@@ -44,8 +44,10 @@ pub struct Comparison {
     pub begun_at: SimTime,
     pub exchange: Exchange,
     pub progress: Progress,
-    /// The keys that still need repair.
-    open: Vec<KeyId>,
+    /// The keys that the initiator has sent a copy of, or has received because it had none.
+    pub(crate) keys_sent: u32,
+    /// The keys that still need repair, and whether the initiator sent a copy of each.
+    open: Vec<(KeyId, bool)>,
     /// When the exchange is abandoned unless the peer answers.
     deadline: SimTime,
 }
@@ -54,16 +56,6 @@ impl Comparison {
     #[must_use]
     pub const fn is_under_way(&self) -> bool {
         matches!(self.progress, Progress::Comparing | Progress::Mending)
-    }
-
-    /// Counts the keys that the initiator has sent a copy of, or has received because it had none.
-    pub(crate) fn keys_sent(&self) -> usize {
-        if self.exchange.ask().is_some() {
-            return 0;
-        }
-        let open: BTreeSet<KeyId> = self.open.iter().copied().collect();
-        let is_awaited = |found: &&Difference| matches!(found, Difference::Missing(key) if open.contains(&key.id));
-        self.exchange.differences().iter().filter(|found| !is_awaited(found)).count()
     }
 }
 
@@ -158,6 +150,7 @@ impl Node {
             begun_at: env.now,
             exchange: Exchange::new(tree),
             progress: Progress::Comparing,
+            keys_sent: 0,
             open: Vec::new(),
             deadline: env.now + timeout,
         });
@@ -178,14 +171,18 @@ impl Node {
         }
         let keys: Vec<Key> =
             one.exchange.differences().iter().copied().map(Difference::key).collect();
-        one.open = keys.iter().map(|key| key.id).collect();
         one.progress = Progress::Mending;
-        effects.note(Note::KeysDiffer { peer: one.peer, keys: one.open.as_slice().into() });
+        effects.note(Note::KeysDiffer {
+            peer: one.peer,
+            keys: keys.iter().map(|key| key.id).collect(),
+        });
         if keys.is_empty() {
             one.progress = Progress::Done;
         }
         for key in keys {
             let record = self.store.get(key.id, Replica::own(from)).cloned();
+            one.open.push((key.id, record.is_some()));
+            one.keys_sent += u32::from(record.is_some());
             let step = ExchangeStep::Copy(key, record);
             effects.send(from, to, Message::Compare { exchange, step });
         }
@@ -256,8 +253,9 @@ impl Node {
         let Some(one) = Rc::make_mut(&mut self.anti_entropy).current(peer, exchange) else {
             return;
         };
-        let Some(at) = one.open.iter().position(|open| *open == key.id) else { return };
-        one.open.swap_remove(at);
+        let Some(at) = one.open.iter().position(|(open, _)| *open == key.id) else { return };
+        let (_, was_sent) = one.open.swap_remove(at);
+        one.keys_sent += u32::from(!was_sent && record.is_some());
         one.deadline = env.now + env.cluster.policy.request_timeout;
         let is_last = one.open.is_empty();
         if let Some(record) = record {

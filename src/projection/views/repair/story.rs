@@ -23,7 +23,7 @@ pub(super) fn draw(
             words::covers(names, hashes, pair.keys_below(place).len())
         }
         None if !window.is_whole() => words::levels(&window.levels, window.shape),
-        None if pair.comparison.is_some_and(|it| it.state.keys_sent() > 0) => words::as_compared(),
+        None if pair.comparison.is_some_and(|it| it.state.keys_sent > 0) => words::as_compared(),
         None => words::legend(),
     };
     let roots = [0, 1].map(|side| pair.hash(side, TreePlace::default()));
@@ -49,7 +49,7 @@ pub(super) fn draw(
 
 fn title(pair: &Pair<'_>) -> Vec<String> {
     if let Some(Shown { state, .. }) = pair.comparison {
-        return words::counts(state.exchange.compared().len(), state.keys_sent());
+        return words::counts(state.exchange.compared().len(), state.keys_sent as usize);
     }
     match pair.all_changed()[..] {
         [] => {
