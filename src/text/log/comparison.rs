@@ -53,7 +53,7 @@ pub fn told_to_compare(node: &str, peer: &str) -> String {
 
 #[must_use]
 pub fn hash_asked(level: u8, index: u32) -> String {
-    format!("hash {level}.{index}?")
+    if level == 0 { "root hash?".to_owned() } else { format!("hash {level}.{index}?") }
 }
 
 /// Returns the first four hex digits of a hash, or "empty" for 0.

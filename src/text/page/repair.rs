@@ -54,17 +54,19 @@ pub(crate) fn shared(left: &str, right: &str, count: usize) -> Vec<String> {
     vec![format!("{left} and {right} share {carts}"), carts]
 }
 
-pub(crate) fn changed(key: &str) -> Vec<String> {
-    vec![
-        format!("{key} changed, and so did every hash above it"),
-        format!("{key} changes the hashes above it"),
-        format!("{key} changed"),
-    ]
+/// Says where a change happened, if it has reached only one replica.
+pub(crate) fn on(node: &str) -> String {
+    format!(" on {node}")
 }
 
-pub(crate) fn many_changed(count: usize) -> Vec<String> {
-    let carts = carts(count);
-    vec![format!("{carts} changed, and so did the hashes above"), format!("{carts} changed")]
+pub(crate) fn changed(key: &str, place: &str) -> Vec<String> {
+    let start = format!("{key} changed{place}");
+    vec![format!("{start}, and so did every hash above it"), start]
+}
+
+pub(crate) fn many_changed(count: usize, place: &str) -> Vec<String> {
+    let start = format!("{} changed{place}", carts(count));
+    vec![format!("{start}, and so did the hashes above"), start]
 }
 
 pub(crate) fn legend() -> Vec<String> {
@@ -82,11 +84,14 @@ pub(crate) fn as_compared() -> Vec<String> {
     texts.map(str::to_owned).into()
 }
 
-/// Says which part of a deep tree is shown. Levels count from 1 here.
+/// Says which part of a deep tree is shown.
 pub(crate) fn levels(shown: &Range<u8>, shape: Shape) -> Vec<String> {
-    let part = format!("{} to {} of {}", shown.start + 1, shown.end, shape.levels());
+    let (part, depth) = (format!("{} to {}", shown.start, shown.end - 1), shape.levels() - 1);
     let leaves = number(shape.leaves() as usize);
-    vec![format!("The tree has {leaves} leaves. You see levels {part}."), format!("Levels {part}")]
+    vec![
+        format!("You see levels {part}. The {leaves} leaves are on level {depth}."),
+        format!("Levels {part} of {depth}"),
+    ]
 }
 
 pub(crate) fn covers([left, right]: [&str; 2], hashes: [u64; 2], count: usize) -> Vec<String> {
@@ -161,11 +166,11 @@ pub(crate) mod card {
         "Point at a hash to see what it covers. Press it to change one of its carts.";
     pub(crate) const NOTE_EMPTY: &str = "The trees cover only carts that both nodes should store.";
 
-    /// Names a hash. Levels and positions count from 1 here.
+    /// Names a hash as the messages do.
     pub(crate) fn hash(place: TreePlace) -> String {
         match place.level {
             0 => "Root".to_owned(),
-            level => format!("Level {}, hash {}", level + 1, place.index + 1),
+            level => format!("Hash {level}.{}", place.index),
         }
     }
 

@@ -168,7 +168,7 @@ fn choose(Moment { history, selection, key, .. }: Moment<'_>) -> Option<[NodeId;
     [ordered, picked, latest, replicas, Some([0, 1].map(NodeId))].into_iter().flatten().find(exists)
 }
 
-/// What has happened to a pair since the last command.
+/// What has happened to a pair since the last command. Wiping several keys in a row counts as one command.
 #[derive(Default)]
 struct Recent {
     /// The side whose comparison with the other has ended, if no copy has changed after that.
@@ -180,23 +180,24 @@ impl Recent {
     fn of(moment: Moment<'_>, nodes: [NodeId; 2]) -> Self {
         let mut recent = Self::default();
         let side_of = |node: &NodeId| nodes.iter().position(|one| one == node);
+        let mut has_wiped = false;
         for event in moment.history.trace().iter().rev() {
             let (side, note) = match &event.kind {
                 TraceKind::Commanded(command) => {
-                    if let Command::Wipe(wiped, Some(name)) = &**command {
-                        let key = moment.history.world().names().find_key(name);
-                        for side in wiped.iter().filter_map(side_of) {
-                            recent.changed[side].extend(key.map(|key| key.id));
-                        }
+                    let Command::Wipe(wiped, Some(name)) = &**command else { break };
+                    let key = moment.history.world().names().find_key(name);
+                    for side in wiped.iter().filter_map(side_of) {
+                        recent.changed[side].extend(key.map(|key| key.id));
                     }
-                    break;
+                    has_wiped = true;
+                    continue;
                 }
                 TraceKind::Noted(node, note) => (side_of(node), note),
                 _ => continue,
             };
             let Some(side) = side else { continue };
             match note {
-                Note::Stored { key, replica, .. } if !replica.is_stand_in() => {
+                Note::Stored { key, replica, .. } if !replica.is_stand_in() && !has_wiped => {
                     recent.changed[side].insert(*key);
                 }
                 // Equal trees end an exchange with an empty `KeysDiffer`.

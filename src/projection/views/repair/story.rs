@@ -51,12 +51,17 @@ fn title(pair: &Pair<'_>) -> Vec<String> {
     if let Some(Shown { state, .. }) = pair.comparison {
         return words::counts(state.exchange.compared().len(), state.keys_sent as usize);
     }
+    let place = match pair.changed.each_ref().map(Vec::is_empty) {
+        [false, true] => words::on(pair.name(0)),
+        [true, false] => words::on(pair.name(1)),
+        _ => String::new(),
+    };
     match pair.all_changed()[..] {
         [] => {
             words::shared(pair.name(0), pair.name(1), pair.keys_below(TreePlace::default()).len())
         }
-        [only] => words::changed(pair.key_name(only)),
-        ref several => words::many_changed(several.len()),
+        [only] => words::changed(pair.key_name(only), &place),
+        ref several => words::many_changed(several.len(), &place),
     }
 }
 
