@@ -112,4 +112,5 @@ pub enum StageAction {
     /// Adds a version to the compared pair.
     CompareVersion(u32),
     SetKnob(Knob, KnobValue),
+    AddNode,
 }

@@ -3,7 +3,7 @@
 
 use crate::app_lessons::{onward, open};
 use crate::stage_boxes::{STAGES, texts};
-use quorumscope::app::{ClusterMsg, Model, TimeMsg, ViewMsg, update};
+use quorumscope::app::{ClusterMsg, LessonMsg, Model, TimeMsg, ViewMsg, update};
 use quorumscope::dynamo::policy::PRESETS;
 use quorumscope::projection::{self, Selection, View};
 use quorumscope::scenario;
@@ -42,14 +42,15 @@ fn watch(model: &mut Model, mut look: impl FnMut(&Model)) -> u64 {
 
 #[test]
 fn the_switch_makes_a_join_spread_in_rounds_that_can_be_followed() {
-    let mut model = opened("nodes=8");
+    let mut model = opened("nodes=8&gossip=1s");
     let buttons = model.scene().stage.drawing.buttons.clone();
     for button in &buttons {
-        let StageAction::SetKnob(knob, value) = button.action else { panic!("{button:?}") };
-        update(&mut model, ClusterMsg::SetKnob(knob, value));
+        if let StageAction::SetKnob(knob, value) = button.action {
+            update(&mut model, ClusterMsg::SetKnob(knob, value));
+        }
     }
     let pressed = model.scene().stage.drawing.buttons.clone();
-    assert_eq!(Vec::from_iter(pressed.iter().map(|it| it.is_pressed)), [Some(true); 2]);
+    assert_eq!(Vec::from_iter(pressed.iter().filter_map(|it| it.is_pressed)), [true; 2]);
     update(&mut model, ClusterMsg::AddNode);
     assert_eq!(count(&model), Some((1, 9)));
     let mut spreading_us = 0;
@@ -94,6 +95,7 @@ fn an_open_question_hides_how_nodes_decide() {
     let mut model = Model::new();
     open(&mut model, "lesson=gossip&step=2");
     let asked = model.scene().stage.drawing.description.clone();
+    update(&mut model, LessonMsg::Choose(0));
     onward(&mut model);
     assert!(model.scene().stage.drawing.description.len() > asked.len() + 40, "{asked}");
 }

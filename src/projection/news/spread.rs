@@ -74,10 +74,11 @@ impl<'a> Spread<'a> {
         for event in &trace[place(trace, change.event)..] {
             match &event.kind {
                 _ if missing == 0 && event.at > change.at => break,
-                TraceKind::Sent(flight) if event.at == change.at => {
-                    if flight.envelope.message.kind() == MessageKind::Ring {
-                        spread.way = Way::Broadcast;
-                    }
+                TraceKind::Sent(flight)
+                    if event.at == change.at
+                        && flight.envelope.message.kind() == MessageKind::Ring =>
+                {
+                    spread.way = Way::Broadcast;
                 }
                 TraceKind::Noted(node, Note::LearnsRing { version, .. })
                     if *version >= change.version =>

@@ -1,26 +1,36 @@
 //! Checks the Gossip view's numbers against the nodes' own state, watched step by step.
 
 use super::*;
-use crate::dynamo::policy::Policy;
+use crate::dynamo::note::Note;
+use crate::dynamo::policy::{Policy, Topology};
+use crate::sim::latency::Latency;
+use crate::sim::names::Names;
+use crate::sim::setup::{Network, Probability, Setup};
 use crate::sim::trace::TraceKind;
+use crate::sim::weather::Weather;
 use crate::time::SimTime;
 
 const SECOND: u64 = 1_000_000;
 const B: NodeId = NodeId(1);
 
 /// Starts a run in which every hop takes 5 to 15 ms.
-fn run(seed: u64, cluster: &str) -> History {
-    let file = format!(
-        r#"{{"version": 1, "seed": {seed}, "cluster": {{{cluster}}},
-            "network": {{"latency": {{"uniform": ["5ms", "15ms"]}}}}}}"#
-    );
-    let scenario = crate::scenario::parse(&file).expect("a well-formed file");
-    History::new(scenario.setup())
+fn run(seed: u64, nodes: u64, mut policy: Policy) -> History {
+    let names = Names::new((0..nodes).map(|node| format!("n{node}").into()).collect(), Vec::new());
+    policy.count_replicas(names.nodes.len());
+    let leader = (policy.topology == Topology::SingleLeader).then_some(NodeId(0));
+    let latency = Latency::Uniform(SimDuration::from_ms(5), SimDuration::from_ms(15));
+    let (loss, duplicate) = (Probability::NONE, Probability::NONE);
+    let network = Some(Network { latency, loss, duplicate, ..Weather::Breeze.network() });
+    History::new(&Setup { seed, names, policy, leader, preference: Vec::new(), network })
 }
 
-fn gossiping(seed: u64, nodes: u64, is_alone: bool) -> History {
-    let gossip = format!(r#""gossip": {{"every": "1s"}}, "gossip_only": {is_alone}"#);
-    run(seed, &format!(r#""nodes": {nodes}, "virtual_nodes": 1, {gossip}"#))
+fn gossiping(seed: u64, nodes: u64, gossip_only: bool) -> History {
+    let gossip = Some(SimDuration::from_s(1));
+    run(seed, nodes, Policy { virtual_nodes: 1, gossip, gossip_only, ..Policy::default() })
+}
+
+fn of_preset(seed: u64, preset: &str) -> History {
+    run(seed, 5, Policy { anti_entropy: None, ..Policy::named(preset).expect("a preset") })
 }
 
 fn run_to(history: &mut History, us: u64) {
@@ -78,7 +88,7 @@ fn counts_and_arrows_follow_the_nodes_own_lists_of_members() {
 #[test]
 fn without_gossip_every_node_knows_at_once() {
     for preset in ["dynamo", "riak", "dynamodb", "mysql"] {
-        let mut history = run(1, &format!(r#""preset": "{preset}", "nodes": 5"#));
+        let mut history = of_preset(1, preset);
         assert_eq!(Topic::of(&history), Topic::Nothing);
         join(&mut history, 0);
         assert_eq!((spread(&history).way, spread(&history).knowing()), (Way::AtOnce, 6));
@@ -92,8 +102,7 @@ fn without_gossip_every_node_knows_at_once() {
 #[test]
 fn a_node_gives_up_when_its_bar_is_full_and_not_before() {
     for (preset, crashed) in [("cassandra", 20 * SECOND), ("riak", SECOND)] {
-        let mut history =
-            run(3, &format!(r#""preset": "{preset}", "nodes": 5, "anti_entropy": null"#));
+        let mut history = of_preset(3, preset);
         run_to(&mut history, crashed);
         history.act(SimTime(crashed), Command::Crash(vec![B]));
         assert_eq!(Topic::of(&history), Topic::Failure(B));
@@ -105,8 +114,7 @@ fn a_node_gives_up_when_its_bar_is_full_and_not_before() {
             history.step();
             for watcher in before.watchers.iter().filter(|watcher| !watcher.suspects) {
                 let events = &history.trace()[known..];
-                let suspects =
-                    TraceKind::Noted(watcher.node, crate::dynamo::note::Note::Suspects(B));
+                let suspects = TraceKind::Noted(watcher.node, Note::Suspects(B));
                 if events.iter().any(|event| event.kind == suspects) {
                     verdicts += 1;
                     assert_eq!(watcher.near, 1_000, "{preset}: {watcher:?}");

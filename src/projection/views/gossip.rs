@@ -37,6 +37,7 @@ pub(super) fn draw(moment: Moment<'_>, around_ring: &Layout) -> Arranged {
     if selection.offers_settings {
         switches::draw(&mut sheet, topic, !selection.needs.controls);
     }
+    sheet.sides();
     sheet.calls(history.trace(), now);
     match topic {
         Topic::Nothing => idle(&mut sheet, selection.offers_settings),
@@ -50,7 +51,7 @@ pub(super) fn draw(moment: Moment<'_>, around_ring: &Layout) -> Arranged {
         ring: RingParts::none(&layout),
         layout: layout.into(),
         drawing: drawing.into(),
-        ground: Ground::Cards,
+        ground: Ground::None,
         headline: None,
     }
 }

@@ -45,6 +45,7 @@ pub(crate) const SUSPECTS: &str = "suspects";
 pub(crate) const RETRIES: &str = "retries";
 pub(crate) const TRUSTS: &str = "trusts";
 
+pub(crate) const ADD_NODE: &str = "Add a node";
 pub(crate) const GOSSIP_ON: &str = "Turn on gossip";
 pub(crate) const GOSSIP_ONLY: [&str; 2] = ["Joins by gossip alone", "Gossip alone"];
 pub(crate) const HEARTBEATS: [&str; 2] = ["Detect by heartbeats", "Heartbeats"];

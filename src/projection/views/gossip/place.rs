@@ -1,9 +1,11 @@
 //! Divides the stage into a heading, a circle of discs and a panel. The places depend only on the stage and
 //! on the numbers of nodes and clients, so nothing moves when the topic changes.
 
-use crate::projection::layout::{Layout, MARGIN, PointF, clients, nodes, tenths};
+use crate::projection::layout::nodes::Placed;
+use crate::projection::layout::{Layout, MARGIN, PointF, clients, tenths};
 use crate::projection::typeset::Font;
 use crate::scene::{Area, CardForm, Point};
+use std::f64::consts::TAU;
 
 /// The stage at which the scale is 1. Like all sizes below, it's in unscaled CSS pixels.
 const ORDINARY: (f64, f64) = (560.0, 390.0);
@@ -15,10 +17,11 @@ pub(super) const TITLE: f64 = 25.0;
 /// The length of the longest rule under the title.
 const RULE: f64 = 560.0;
 const HALO: f64 = 5.0;
-/// The discs' size, compared with the dots of a crowded ring.
-const DISCS: f64 = 1.2;
+/// The discs' largest size, and the size below which they get another circle.
+const DISC: (f64, f64) = (32.0, 6.0);
+const CIRCLES_MAX: usize = 5;
 /// The widths to try for the captions.
-const CAPTIONS: [f64; 2] = [68.0, 54.0];
+const CAPTIONS: [f64; 3] = [68.0, 54.0, 44.0];
 const PANEL_MAX: (f64, f64) = (270.0, 290.0);
 
 pub(super) struct Places {
@@ -50,6 +53,8 @@ pub(super) fn place(around_ring: &Layout, count: usize) -> (Layout, Places) {
     if let Some(strip) = clients::in_rows(room, layout.clients.len(), layout.scale) {
         (layout.client_form, layout.clients, room) = (strip.form, strip.clients, strip.rest);
     }
+    let margin = layout.units(MARGIN) - tenths(MARGIN);
+    room = Area { left: room.left + 2 * margin, width: room.width - 4 * margin, ..room };
     let lines = match room.height < layout.units(230.0) {
         true => 1,
         false => (layout.units(RULE) / room.width.max(1) + 1).min(3),
@@ -60,9 +65,8 @@ pub(super) fn place(around_ring: &Layout, count: usize) -> (Layout, Places) {
     let (circle, panel) = split(&layout, room);
     let with_captions = CAPTIONS.iter().find_map(|width| captioned(&layout, circle, count, *width));
     let halo = layout.units(HALO);
-    let (discs, captions) = with_captions.unwrap_or_else(|| {
-        (nodes::dots(circle.grown(-halo), count, layout.scale * DISCS), Vec::new())
-    });
+    let (discs, captions) =
+        with_captions.unwrap_or_else(|| (discs(&layout, circle.grown(-halo), count), Vec::new()));
     let gap = match discs.cards[..] {
         [one, next, ..] => {
             tenths(PointF::from(one.middle()).distance(next.middle().into())) - one.width
@@ -91,16 +95,32 @@ fn split(layout: &Layout, mut room: Area) -> (Area, Area) {
     (Area { left, width, ..room }, panel)
 }
 
+/// Places the nodes clockwise from the top. Large clusters alternate between concentric circles.
+fn discs(layout: &Layout, room: Area, count: usize) -> Placed {
+    let center = PointF::from(room.middle());
+    let half = f64::from(room.width.min(room.height).max(1)) / 20.0;
+    // The innermost circle limits the size: its discs take 80% of its length.
+    let size = |circles: usize| {
+        let share = 0.8 * TAU / count.div_ceil(circles).max(3) as f64;
+        share * half / (1.0 + share * (1.15 * circles as f64 - 0.65))
+    };
+    let circles = (1..CIRCLES_MAX).find(|circles| size(*circles) >= DISC.1).unwrap_or(CIRCLES_MAX);
+    let (size, slots) = (size(circles).min(DISC.0 * layout.scale), count.next_multiple_of(circles));
+    // A disc at the very left or right would have no room for its caption.
+    let first = if count.is_multiple_of(4) { 0.5 } else { 0.0 };
+    let cards = (0..count).map(|node| {
+        let distance = half - size * (0.5 + 1.15 * (node % circles) as f64);
+        let place = center.at_turn((first + node as f64) / slots as f64, distance);
+        Area::around(place.point(), tenths(size), tenths(size))
+    });
+    Placed { cards: cards.collect(), center, radius: half - size * 1.15 * circles as f64 }
+}
+
 /// Places the discs with a caption outside each, or returns `None` if a caption would cover something.
-fn captioned(
-    layout: &Layout,
-    room: Area,
-    count: usize,
-    width: f64,
-) -> Option<(nodes::Placed, Vec<Area>)> {
+fn captioned(layout: &Layout, room: Area, count: usize, width: f64) -> Option<(Placed, Vec<Area>)> {
     let (width, line, halo) = (layout.units(width), layout.units(LINE), layout.units(HALO));
     let inner = Area::around(room.middle(), room.width - 2 * halo, room.height - 2 * (line + halo));
-    let discs = nodes::dots(inner, count, layout.scale * DISCS);
+    let discs = discs(layout, inner, count);
     let mut captions: Vec<Area> = Vec::new();
     for disc in &discs.cards {
         let (middle, center) = (disc.middle(), room.middle());

@@ -1,4 +1,4 @@
-//! The buttons for the settings that decide what this view has to show.
+//! The buttons that give this view something to show: a new node, and the settings that it depends on.
 
 use super::place::LETTERS;
 use super::sheet::Sheet;
@@ -12,29 +12,45 @@ use crate::time::SimDuration;
 
 /// A button's least height under a finger, in CSS pixels.
 const TOUCH: f64 = 44.0;
-/// A button's height, and the height that the panel keeps for itself, in unscaled CSS pixels.
+/// In unscaled CSS pixels.
 const BUTTON: f64 = 32.0;
-const PANEL_LEAST: f64 = 110.0;
 
 pub(super) fn draw(sheet: &mut Sheet<'_>, topic: Topic, is_touched: bool) {
-    let cluster = sheet.world.cluster();
-    let height = sheet.layout.units(BUTTON).max(if is_touched { tenths(TOUCH) } else { 0 });
-    if period(sheet.world).is_none() {
-        if !cluster.manual {
-            let every = KnobValue::Duration(Some(SimDuration::from_s(1)));
-            add(sheet, height, &[words::GOSSIP_ON], None, (Knob::Gossip, every));
+    let (cluster, layout) = (sheet.world.cluster(), sheet.layout);
+    let mut buttons: Vec<(&[&str], Option<bool>, StageAction)> = Vec::new();
+    if period(sheet.world).is_some() {
+        if topic != Topic::Change {
+            let is_on = cluster.policy.detector == Detector::Phi;
+            let other = KnobValue::Word(if is_on { Detector::Lazy } else { Detector::Phi }.into());
+            buttons.push((
+                &words::HEARTBEATS,
+                Some(is_on),
+                StageAction::SetKnob(Knob::Detector, other),
+            ));
         }
-        return;
+        if !matches!(topic, Topic::Failure(_)) {
+            let is_on = cluster.policy.gossip_only;
+            let action = StageAction::SetKnob(Knob::GossipOnly, KnobValue::Flag(!is_on));
+            buttons.push((&words::GOSSIP_ONLY, Some(is_on), action));
+        }
+    } else if !cluster.manual {
+        let every = KnobValue::Duration(Some(SimDuration::from_s(1)));
+        buttons.push((&[words::GOSSIP_ON], None, StageAction::SetKnob(Knob::Gossip, every)));
     }
-    if topic != Topic::Change {
-        let is_on = cluster.policy.detector == Detector::Phi;
-        let other = KnobValue::Word(if is_on { Detector::Lazy } else { Detector::Phi }.into());
-        add(sheet, height, &words::HEARTBEATS, Some(is_on), (Knob::Detector, other));
+    let height = layout.units(BUTTON).max(if is_touched { tenths(TOUCH) } else { 0 });
+    // The height that the panel keeps for itself.
+    let least = layout.units(match topic {
+        Topic::Nothing => 60.0,
+        Topic::Change => 110.0,
+        Topic::Failure(_) => 140.0,
+    });
+    let room = ((sheet.places.panel.height - least) / height).max(0) as usize;
+    // It goes at the bottom, where it stays when the other buttons change.
+    if room > buttons.len() {
+        buttons.insert(0, (&[words::ADD_NODE], None, StageAction::AddNode));
     }
-    if !matches!(topic, Topic::Failure(_)) {
-        let is_on = cluster.policy.gossip_only;
-        let setting = (Knob::GossipOnly, KnobValue::Flag(!is_on));
-        add(sheet, height, &words::GOSSIP_ONLY, Some(is_on), setting);
+    for (texts, is_pressed, action) in buttons.into_iter().take(room) {
+        add(sheet, height, texts, is_pressed, action);
     }
 }
 
@@ -44,12 +60,9 @@ fn add(
     height: i32,
     texts: &[&str],
     is_pressed: Option<bool>,
-    (knob, value): (Knob, KnobValue),
+    action: StageAction,
 ) {
     let (layout, panel) = (sheet.layout, &mut sheet.places.panel);
-    if panel.height - height < layout.units(PANEL_LEAST) {
-        return;
-    }
     panel.height -= height;
     let area = Area { top: panel.bottom(), height, ..*panel };
     let face = Area::around(area.middle(), area.width, layout.units(BUTTON - 6.0));
@@ -73,6 +86,6 @@ fn add(
         face: vec![Shape { hue: Hue::Accent, marks }],
         is_pressed,
         is_enabled: true,
-        action: StageAction::SetKnob(knob, value),
+        action,
     });
 }
