@@ -33,7 +33,8 @@ for (const viewport of ['desk', 'phone']) {
       for (const [place, name] of LESSONS.entries()) {
         const row = rows(page).nth(place);
         await expect(row.getByRole('link')).toHaveAttribute('href', `#lesson=${name}`);
-        await expect.poll(() => row.locator('use').evaluate((use) => use.getBBox().width), name).toBeGreaterThan(100);
+        const share = () => row.locator('use').evaluate((use) => use.getBBox().width / use.ownerSVGElement.clientWidth);
+        await expect.poll(share, name).toBeGreaterThan(1 / 3);
       }
       const starts = CATALOG.filter(({ chapter }) => chapter);
       await expect(page.getByTestId('chapter').getByRole('heading')).toHaveText(starts.map(({ chapter }) => chapter));
