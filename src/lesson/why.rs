@@ -10,11 +10,12 @@ use crate::scenario::format::FactWord;
 use crate::sim::ledger::Ledger;
 
 impl Question {
-    /// Returns false if the answer is about all keys, all visits or what nodes believe. No request's chain of
-    /// events explains it.
+    /// Returns false if the answer is about all keys, all visits, what nodes believe or messages that no
+    /// request sends. No request's chain of events explains it.
     pub(crate) fn has_why(&self) -> bool {
         match &self.measure {
             Measure::Keys(..) | Measure::Traffic(_) => false,
+            Measure::Messages(None, Some(kind)) => !kind.is_background() && !kind.is_anti_entropy(),
             Measure::Holds(claims) => !claims.are_about_beliefs(),
             _ => true,
         }

@@ -53,10 +53,9 @@ pub(crate) fn no_lesson(why: &str) -> String {
     format!("Couldn't open this link. {}", invalid(why))
 }
 
-/// Suggests the closest name. All the names are too many for a notice, and would cut the suggestion off.
-pub(crate) fn unknown_lesson(name: &str, names: &[&str]) -> String {
-    let meant = crate::scenario::did_you_mean(name, names);
-    let advice = if meant.is_empty() { "; choose one from the list" } else { &meant };
+/// Passes on `meant`, the closest name. A list of all names would be too long for a notice.
+pub(crate) fn unknown_lesson(name: &str, meant: &str) -> String {
+    let advice = if meant.is_empty() { "; choose one from the list" } else { meant };
     format!("unknown lesson \"{name}\"{advice}")
 }
 

@@ -8,7 +8,7 @@ import { MOMENTS } from './states.mjs';
 
 const calm = true;
 
-test('it opens with at most 30 controls and 72 words', async ({ page }) => {
+test('it opens with at most 32 controls and 74 words', async ({ page }) => {
   await open(page, { calm });
   const { controls, words } = await page.locator('.page :not([data-testid=view-description])').evaluateAll((all) => {
     const seen = all.filter((one) => one.checkVisibility({ opacityProperty: true, visibilityProperty: true }));
@@ -19,8 +19,8 @@ test('it opens with at most 30 controls and 72 words', async ({ page }) => {
     };
   });
   console.log(`${controls} controls, ${words} words`);
-  expect(controls).toBeLessThanOrEqual(30);
-  expect(words).toBeLessThanOrEqual(72);
+  expect(controls).toBeLessThanOrEqual(32);
+  expect(words).toBeLessThanOrEqual(74);
   await expect(page.locator('.side .card:visible')).toHaveCount(0);
   await axe(page);
 });

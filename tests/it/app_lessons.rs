@@ -441,7 +441,8 @@ fn a_lesson_shows_its_key_before_the_first_put() {
         let mut model = Model::new();
         open(&mut model, &format!("lesson={}", name_of(&path)));
         // These lessons store numbered carts.
-        if model.page_view() == quorumscope::scene::StageView::Keys || model.drafts().is_empty() {
+        use quorumscope::scene::StageView::{Keys, Repair};
+        if matches!(model.page_view(), Keys | Repair) || model.drafts().is_empty() {
             continue;
         }
         assert_eq!(&*model.scene().versions.key, "cart", "{}", path.display());

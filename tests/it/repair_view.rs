@@ -1,9 +1,10 @@
 //! The Repair view draws what the engine's messages say, and its controls reach the exercises of courses.
 
+use crate::app_lessons::{onward, open, reveal};
 use crate::playing::{opened, play, walk_both_ways};
 use crate::stage_boxes::{STAGES, faults, texts};
 use proptest::prelude::*;
-use quorumscope::app::{ClusterMsg, FileMsg, Model, TimeMsg, ViewMsg, update};
+use quorumscope::app::{ClusterMsg, FileMsg, LessonMsg, Model, TimeMsg, ViewMsg, update};
 use quorumscope::dynamo::ids::{Endpoint, NodeId};
 use quorumscope::dynamo::merkle::{Answer, TreeQuestion};
 use quorumscope::dynamo::message::{ExchangeStep, Message};
@@ -190,6 +191,7 @@ fn the_last_two_of_eight_leaves_take_seven_hashes() {
         update(&mut model, ViewMsg::PinHash(Some(TreePlace { level: 3, index })));
         update(&mut model, ClusterMsg::WipeShownKey);
     }
+    assert_eq!(counts(&model.scene().stage), [2], "both wiped carts have changed");
     assert_eq!(compare(&mut model), [7, 2]);
     assert_eq!(compare(&mut model), [1, 0]);
     walk_both_ways(&mut model);
@@ -227,6 +229,8 @@ fn the_view_follows_what_the_user_did_last() {
     update(&mut model, ViewMsg::ChoosePair([1, 2]));
     play(&mut model);
     assert_eq!(pair(&model), [1, 2]);
+    update(&mut model, ClusterMsg::Compare { node: 2, peer: 1 });
+    assert_eq!(pair(&model), [1, 2], "the trees keep their sides");
     update(&mut model, ViewMsg::ChoosePair([1, 60]));
     assert!(pair(&model)[1] < 6);
 }
@@ -248,4 +252,13 @@ fn files_keep_four_children_and_sixteen_leaves() {
     assert_eq!(hashes(&model.scene().stage).len(), 1 + 4 + 16);
     update(&mut model, FileMsg::ChoosePreset("cassandra"));
     assert_eq!(hashes(&model.scene().stage).len(), 1 + 2 + 4 + 8);
+}
+
+#[test]
+fn a_count_of_hashes_has_no_request_to_explain_it() {
+    let mut model = Model::new();
+    open(&mut model, "lesson=merkle&step=4");
+    update(&mut model, LessonMsg::TypeNumber("7".to_owned()));
+    onward(&mut model);
+    assert!(!reveal(&model).has_why);
 }

@@ -272,10 +272,13 @@ impl Model {
         let hosts = self.history.world().hosts();
         let runs = hosts.get(usize::from(node)).is_some_and(|host| host.health == Health::Up);
         let command = Command::AntiEntropy(NodeId(node), NodeId(peer));
-        if !(runs && node != peer && usize::from(peer) < hosts.len() && self.act(command)) {
+        let is_possible = runs && node != peer && usize::from(peer) < hosts.len();
+        // Trees that are on the stage already keep their sides.
+        let shown = self.shown_trees().map(|trees| trees.pair).filter(|pair| *pair == [peer, node]);
+        if !(is_possible && self.act(command)) {
             return false;
         }
-        self.choose_pair([node, peer]);
+        self.choose_pair(shown.unwrap_or([node, peer]));
         self.selection.repair.pinned = None;
         if !self.is_in_lesson() {
             self.show_view(StageView::Repair);

@@ -4,7 +4,7 @@ use crate::app::model::Model;
 use crate::dynamo::ids::NodeId;
 use crate::dynamo::quorum::plan::Replica;
 use crate::dynamo::value::Value;
-use crate::scene::{RepairChoice, ShownTrees, TreePlace};
+use crate::scene::{RepairChoice, ShownTrees, StageView, TreePlace};
 use crate::sim::command::{ClientOp, Command, WriteContext};
 use std::rc::Rc;
 
@@ -12,7 +12,10 @@ use std::rc::Rc;
 const ITEM: &str = "eggs";
 
 impl Model {
-    fn shown_trees(&mut self) -> Option<Rc<ShownTrees>> {
+    pub(super) fn shown_trees(&mut self) -> Option<Rc<ShownTrees>> {
+        if self.selection.view != StageView::Repair {
+            return None;
+        }
         self.changed();
         self.scene().stage.drawing.trees.clone()
     }

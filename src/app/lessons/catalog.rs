@@ -86,7 +86,8 @@ impl Catalog {
         };
         let found = numbered(listed.iter()).find(is_meant).map(|(one, _)| Rc::clone(&one.name));
         let names: Vec<&str> = listed.iter().map(|one| &*one.name).collect();
-        Some(found.ok_or_else(|| crate::text::link::unknown_lesson(name, &names)))
+        let closest = || crate::scenario::did_you_mean(name, &names);
+        Some(found.ok_or_else(|| crate::text::link::unknown_lesson(name, &closest())))
     }
 
     pub(super) fn after(&self, name: &str) -> Option<&Listed> {

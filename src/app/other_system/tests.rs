@@ -194,7 +194,7 @@ fn a_rule_change_carries_over_only_what_it_changed() {
     let model = replayed(&file(&json!({"hinted_handoff": false}), &script), "cassandra");
     let written = json!({
         "preset": "cassandra", "boundary": "next", "hinted_handoff": false, "read_repair": "none",
-        "quorum": {"n": 3, "r": 1, "w": 2},
+        "quorum": {"n": 3, "r": 1, "w": 2}, "merkle_tree": "binary-8",
     });
     let expected = parsed(&file(&written, &json!([])));
     assert_eq!(other(&model).world().cluster().policy, expected.setup().policy);

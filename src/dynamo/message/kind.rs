@@ -130,6 +130,18 @@ impl MessageKind {
         )
     }
 
+    pub(crate) const fn is_anti_entropy(self) -> bool {
+        matches!(
+            self,
+            Self::TreeHash
+                | Self::TreeHashReply
+                | Self::TreeKeys
+                | Self::TreeKeysReply
+                | Self::AntiEntropy
+                | Self::AntiEntropyReply
+        )
+    }
+
     /// Returns true for periodic gossip. It runs forever, so nothing waits for it to finish.
     #[must_use]
     pub const fn is_background(self) -> bool {

@@ -51,7 +51,7 @@ pub(crate) fn counts(compared: usize, sent: usize) -> Vec<String> {
 
 pub(crate) fn shared(left: &str, right: &str, count: usize) -> Vec<String> {
     let carts = if count == 0 { NO_CARTS.to_owned() } else { carts(count) };
-    vec![format!("{left} and {right} share {carts}"), carts]
+    vec![format!("{left} and {right} are both replicas of {carts}"), format!("{carts} to compare")]
 }
 
 /// Says where a change happened, if it has reached only one replica.
@@ -142,6 +142,10 @@ pub(crate) fn in_sync(node: &str, peer: &str) -> String {
     format!(
         "The roots are equal, so {node} and {peer} agree on their shared carts. One hash was enough."
     )
+}
+
+pub(crate) fn both_empty(node: &str, peer: &str) -> String {
+    format!("Both trees are empty. {node} and {peer} store no cart that belongs on both.")
 }
 
 pub(crate) fn given_up(node: &str, peer: &str) -> String {

@@ -3,6 +3,7 @@
 use super::pair::{Pair, Shown};
 use super::place::{LETTERS, Parts};
 use super::window::Window;
+use crate::dynamo::merkle::EMPTY;
 use crate::dynamo::node::Progress;
 use crate::projection::layout::Layout;
 use crate::scene::{Anchor, CardTone, Drawing, Headline, Hue, Mark, Role, Shape, TreePlace};
@@ -73,6 +74,9 @@ pub(super) fn headline(pair: &Pair<'_>) -> Option<Headline> {
     let (text, tone) = match state.progress {
         Progress::Comparing => (words::comparing(node, peer), CardTone::Idle),
         Progress::Mending => (words::mending(node, peer, carts), CardTone::Idle),
+        Progress::Done if carts == 0 && state.exchange.local().root() == EMPTY => {
+            (words::both_empty(node, peer), CardTone::Idle)
+        }
         Progress::Done if carts == 0 => (words::in_sync(node, peer), CardTone::Idle),
         Progress::Done => (words::repaired(node, peer, carts, hashes), CardTone::Idle),
         Progress::GivenUp => (words::given_up(node, peer), CardTone::Warning),
