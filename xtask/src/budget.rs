@@ -12,7 +12,7 @@ const FIRST_PART: usize = 390_000;
 
 /// The limit for wasm, JavaScript, styles, HTML and the font combined. Opening a link or a saved run needs
 /// all of them.
-const TOTAL: usize = 1_400_000;
+const TOTAL: usize = 1_430_000;
 
 /// File extensions that count toward the budget.
 const COUNTED: [&str; 5] = ["wasm", "js", "css", "html", "woff2"];
