@@ -7,6 +7,7 @@
 
 pub mod cell;
 pub mod clock;
+pub(crate) mod data_centers;
 pub mod failure_detector;
 pub mod hash;
 pub mod ids;

@@ -8,6 +8,8 @@ pub const CLIENTS_MAX: u16 = 64;
 pub const VIRTUAL_NODES_MAX: u16 = 512;
 /// Replicas per key.
 pub const REPLICAS_MAX: u8 = 16;
+/// Data centers per cluster.
+pub(crate) const DATA_CENTERS_MAX: usize = 8;
 pub const SCRIPT_STEPS_MAX: u32 = 4_096;
 pub const SCENARIO_BYTES_MAX: u32 = 1_048_576;
 /// Applies to the names of nodes, clients, keys and operations.

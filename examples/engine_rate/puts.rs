@@ -93,6 +93,7 @@ pub fn setup(nodes: u16, latency_ms: u64) -> Setup {
     let network = Network {
         client_latency: latency.clone(),
         latency,
+        remote_latency: None,
         loss: Probability::NONE,
         duplicate: Probability::NONE,
     };

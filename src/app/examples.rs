@@ -40,9 +40,13 @@ pub(super) static QUORUM_LIMITS: [Example; 2] = [
 #[must_use]
 pub const fn quorum_limit(verdict: QuorumVerdict) -> &'static str {
     match verdict {
-        QuorumVerdict::Overlap { .. } => "example=new-then-old&at=156000",
+        QuorumVerdict::Overlap { .. } | QuorumVerdict::ByDataCenter { everywhere: true, .. } => {
+            "example=new-then-old&at=156000"
+        }
         QuorumVerdict::SloppyOverlap { .. } => "example=sloppy-read&at=248000",
-        QuorumVerdict::Gap | QuorumVerdict::FollowerReads => "example=stale-read&at=145000",
+        QuorumVerdict::Gap | QuorumVerdict::FollowerReads | QuorumVerdict::ByDataCenter { .. } => {
+            "example=stale-read&at=145000"
+        }
         QuorumVerdict::LeaderOverlap { .. } | QuorumVerdict::LeaderReads { .. } => {
             "example=failover"
         }

@@ -69,6 +69,9 @@ impl Model {
         };
         match OtherSystem::new(&self.header, &self.history, self.time, preset, selection) {
             Ok(replay) => self.other_system.insert(Box::new(replay)).build(&self.history),
+            Err(_) if self.header.setup.names.data_centers.is_some() => {
+                self.notify(Tone::Warning, log::CENTERS_NEED_CASSANDRA);
+            }
             Err(problem) => self.notify(Tone::Error, log::not_begun(&problem.to_string())),
         }
     }

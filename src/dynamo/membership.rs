@@ -18,6 +18,8 @@
 //! can declare a node gone, by removing or replacing it. The change then restarts without that node.
 //! Otherwise two dead nodes could never be replaced.
 
+mod handovers;
+
 use super::ids::{Key, KeyId, NodeId, by_number};
 use super::ring::Ring;
 use std::rc::Rc;
@@ -243,7 +245,7 @@ impl MembershipView {
 
     /// Returns the nodes that `node` must stream a key to, because it's losing the key or holds a stray copy.
     /// A dead node's successor gets the key from all replicas, because the dead node may have acknowledged a
-    /// write that only one of them holds.
+    /// write that only one of them holds. So does a node that adds a replica to a key with fewer than N.
     #[must_use]
     pub fn heirs(&self, node: NodeId, key: Key, n: u8) -> Vec<NodeId> {
         if self.ring.has_full_replicas() {
@@ -252,36 +254,40 @@ impl MembershipView {
         let Some(change) = &self.change else {
             let primaries = self.ring.primaries(key, n);
             let is_stray = !primaries.contains(&node);
-            return primaries.first().copied().filter(|_| is_stray).into_iter().collect();
+            let heir = is_stray.then(|| self.preferring_neighbors(node, primaries.into_iter()));
+            return heir.flatten().into_iter().collect();
         };
         let (old, new) = match change.stage {
             ChangePhase::Transferring => (&self.ring, &change.other),
             ChangePhase::HandingOver => (&change.other, &self.ring),
         };
         let (old, new) = (old.primaries(key, n), new.primaries(key, n));
-        let gained: Vec<(NodeId, NodeId)> = pairs(&old, &new).collect();
-        let of_dead = gained.iter().filter(|(loser, _)| change.dead.contains(loser));
+        let gained = self.handovers(&old, &new);
+        let of_dead = gained.iter().filter(|(loser, _)| change.has_no_sender(*loser));
         let mut heirs: Vec<NodeId> = of_dead.map(|(_, gainer)| *gainer).collect();
         if new.contains(&node) {
             heirs.retain(|_| old.contains(&node));
             return heirs;
         }
-        let own = gained.iter().find(|(loser, _)| *loser == node).map(|(_, gainer)| *gainer);
+        let own = gained.iter().find(|(loser, _)| *loser == Some(node)).map(|(_, gainer)| *gainer);
         // Send a stray copy to a replica that serves reads.
         let read = if change.stage == ChangePhase::Transferring { &old } else { &new };
-        let own = own.or(read.iter().copied().find(|node| !change.dead.contains(node)));
+        let alive = read.iter().copied().filter(|node| !change.dead.contains(node));
+        let own = own.or_else(|| self.preferring_neighbors(node, alive));
         heirs.extend(own.filter(|own| *own != node && !heirs.contains(own)));
         heirs
     }
 
     /// Returns the nodes that have ranges to stream, sorted by id.
     fn senders(&self, n: u8) -> Vec<NodeId> {
-        let dead = |node: &NodeId| self.change.as_ref().is_some_and(|it| it.dead.contains(node));
+        let Some(change) = &self.change else { return Vec::new() };
         self.everywhere(n, &|old, new| {
-            let mut losers: Vec<NodeId> = pairs(old, new).map(|(loser, _)| loser).collect();
-            if losers.iter().any(dead) {
+            let handovers = self.handovers(old, new);
+            let mut losers: Vec<NodeId> =
+                handovers.iter().filter_map(|(loser, _)| *loser).collect();
+            if handovers.iter().any(|(loser, _)| change.has_no_sender(*loser)) {
                 losers.extend(old.iter().copied().filter(|node| new.contains(node)));
-                losers.retain(|node| !dead(node));
+                losers.retain(|node| !change.dead.contains(node));
             }
             losers
         })
@@ -292,9 +298,9 @@ impl MembershipView {
     pub fn needed(&self, n: u8) -> Vec<NodeId> {
         let Some(change) = &self.change else { return Vec::new() };
         let gainers = match change.stage {
-            ChangePhase::Transferring => {
-                self.everywhere(n, &|old, new| pairs(old, new).map(|(_, gainer)| gainer).collect())
-            }
+            ChangePhase::Transferring => self.everywhere(n, &|old, new| {
+                self.handovers(old, new).iter().map(|(_, gainer)| *gainer).collect()
+            }),
             ChangePhase::HandingOver => Vec::new(),
         };
         by_number([change.awaited.as_slice(), &gainers].concat())
@@ -304,7 +310,7 @@ impl MembershipView {
     fn losers(&self, n: u8) -> Vec<NodeId> {
         let dead = self.change.as_ref().map(|change| Rc::clone(&change.dead)).unwrap_or_default();
         self.everywhere(n, &|new, old| {
-            let losers = pairs(old, new).map(|(loser, _)| loser);
+            let losers = self.handovers(old, new).into_iter().filter_map(|(loser, _)| loser);
             losers.filter(|node| !dead.contains(node)).collect()
         })
     }
@@ -350,12 +356,6 @@ impl MembershipView {
             _ => self.version,
         }
     }
-}
-
-/// Pairs each of a key's outgoing replicas with its replacement.
-fn pairs<'a>(old: &'a [NodeId], new: &'a [NodeId]) -> impl Iterator<Item = (NodeId, NodeId)> + 'a {
-    let losers = old.iter().filter(|node| !new.contains(node));
-    losers.copied().zip(new.iter().filter(|node| !old.contains(node)).copied())
 }
 
 #[cfg(test)]

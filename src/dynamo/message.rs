@@ -263,13 +263,32 @@ pub enum Message {
         step: ExchangeStep,
     },
     Gossip(Rc<GossipMessage>),
+    /// A write on its way into another data center, or passed on inside it.
+    Relay(Rc<RelayedWrite>),
+}
+
+/// A write for the replicas in a remote data center (Cassandra's `FORWARD_TO` and `RESPOND_TO`).
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct RelayedWrite {
+    /// The receiver's own [`Message::ReplicaPut`].
+    pub(crate) put: Message,
+    /// The node that every replica answers.
+    pub(crate) coordinator: NodeId,
+    /// The replicas that the receiver passes the write on to.
+    pub(crate) others: Vec<NodeId>,
 }
 
 impl Message {
+    /// Returns the write inside a relay, or else the message itself.
+    pub(crate) fn without_relay(&self) -> &Self {
+        if let Self::Relay(relayed) = self { &relayed.put } else { self }
+    }
+
     #[must_use]
     pub fn kind(&self) -> MessageKind {
         match self {
             Self::Gossip(news) => news.kind(),
+            Self::Relay(_) => MessageKind::Put,
             Self::Request(_) => MessageKind::Request,
             Self::Reply(_) => MessageKind::Reply,
             Self::Reap { .. } => MessageKind::Reap,
@@ -330,6 +349,7 @@ impl Message {
             | Self::LeaderAnnounceAck { .. }
             | Self::FollowRequest { .. } => None,
             Self::Gossip(news) => news.op(),
+            Self::Relay(relayed) => relayed.put.op(),
         }
     }
 
@@ -355,6 +375,7 @@ impl Message {
             | Self::LeaderAnnounceAck { .. }
             | Self::FollowRequest { .. } => None,
             Self::Gossip(news) => news.key(),
+            Self::Relay(relayed) => relayed.put.key(),
         }
     }
 
@@ -365,6 +386,7 @@ impl Message {
             Self::ReplicaPut { record, .. } | Self::Reap { record, .. } => Some(record),
             Self::ReplicaGetDone { record, .. } | Self::Promise { record, .. } => record.as_ref(),
             Self::Compare { step, .. } => step.record(),
+            Self::Relay(relayed) => relayed.put.record(),
             Self::Request(_)
             | Self::ReplicaPutDone { .. }
             | Self::ReplicaGet { .. }

@@ -9,6 +9,7 @@ mod compaction;
 mod coordinate;
 mod coordinate_get;
 mod coordinate_put;
+mod data_centers;
 mod delete;
 mod expiry;
 mod follow;
@@ -41,6 +42,7 @@ pub use term::{Seat, Seats, TermPhase, Waiting};
 pub(crate) use transfer::KEYS_AT_ONCE;
 pub use transfer::Moves;
 
+use super::data_centers::DataCenters;
 use super::failure_detector::Beliefs;
 use super::ids::{Endpoint, KeyId, NodeId, OpId};
 use super::membership::{MembershipView, RingVersion};
@@ -65,6 +67,7 @@ pub struct Cluster {
     /// Whether nodes retry only a few hints at a time. Traffic turns this on, because each retry
     /// would otherwise resend everything that a dead node has missed.
     pub paces_hints: bool,
+    pub(crate) data_centers: Option<Rc<DataCenters>>,
 }
 
 /// The read-only context of a step.
@@ -363,24 +366,8 @@ impl Node {
             Message::Request(request) => {
                 self.take_request(env, envelope.from, request, effects);
             }
-            &Message::ReplicaPut {
-                op,
-                key,
-                replica,
-                ref record,
-                purpose,
-                version,
-                leader_term,
-                after,
-            } => {
-                let put =
-                    replica::Incoming { op, key, replica, record, purpose, leader_term, after };
-                self.heard_of = self.heard_of.max(version);
-                if self.refuses_put(env, &put, version) {
-                    return self.refuse_old(envelope.from, op, key, replica, effects);
-                }
-                self.serve_put(env, envelope.from, put, effects);
-            }
+            put @ Message::ReplicaPut { .. } => self.receive_put(env, envelope.from, put, effects),
+            Message::Relay(relayed) => self.receive_relayed(env, relayed, effects),
             Message::ReplicaGet { op, key, replica, cells, digest, part, n, version } => {
                 let (op, key, replica, cells) = (*op, *key, *replica, cells.as_ref());
                 let (digest, part, n) = (*digest, *part, *n);

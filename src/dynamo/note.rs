@@ -62,6 +62,14 @@ pub enum Note {
         op: OpId,
         to: NodeId,
     },
+    /// A write takes one message into a remote data center. Both the coordinator and the relay report it.
+    Relays {
+        op: OpId,
+        /// The replica that passes the write on.
+        relay: NodeId,
+        /// The other replicas in its data center.
+        others: Rc<[NodeId]>,
+    },
     /// A forwarded request wasn't acknowledged in time.
     Unheard {
         op: OpId,

@@ -8,9 +8,11 @@ mod knobs;
 mod presets;
 mod text;
 
+pub use super::quorum::centers::CenterCopies;
 pub use counts::QuorumCount;
 pub use fields::*;
 pub use knobs::{Knob, KnobValue};
+pub(crate) use presets::KEYSPACE_PRESET;
 pub use presets::{PRESETS, Preset};
 
 use super::quorum::level::Level;
@@ -32,6 +34,8 @@ pub struct Quorum {
     pub pw: Option<Level>,
     /// Replicas that must durably store a put.
     pub dw: Option<Level>,
+    /// How N is split among data centers.
+    pub centers: CenterCopies,
 }
 
 impl Quorum {
@@ -39,7 +43,7 @@ impl Quorum {
     #[must_use]
     pub const fn of(n: u8, r: u8, w: u8) -> Self {
         let (r, w) = (Level::Count(r), Level::Count(w));
-        Self { n, r, w, pr: None, pw: None, dw: None }
+        Self { n, r, w, pr: None, pw: None, dw: None, centers: CenterCopies::NONE }
     }
 
     /// Caps N, R and W at `most`.
@@ -52,20 +56,25 @@ impl Quorum {
     /// Returns R as a number.
     #[must_use]
     pub const fn reads(self) -> u8 {
-        self.r.of(self.n)
+        self.count(self.r)
     }
 
     /// Returns the larger of W and DW as a number.
     #[must_use]
     pub fn writes(self) -> u8 {
-        self.w.of(self.n).max(self.dw.map_or(0, |level| level.of(self.n)))
+        self.count(self.w).max(self.dw.map_or(0, |level| level.of(self.n)))
     }
 
     /// Returns the minimum overlap between a read quorum and a write quorum. Hints don't count, because reads
-    /// can't see them.
+    /// can't see them. With data centers, it holds wherever the two coordinators are.
     #[must_use]
     pub fn overlap(self) -> u8 {
-        self.reads().saturating_add(self.stored()).saturating_sub(self.n)
+        let centers = self.centers;
+        let pairs =
+            centers.ids().flat_map(|writer| centers.ids().map(move |reader| (writer, reader)));
+        pairs.fold(self.overlap_between(0, 0), |least, (writer, reader)| {
+            least.min(self.overlap_between(writer, reader))
+        })
     }
 
     /// Returns the minimum number of replicas that hold an acknowledged put. That's 0 if a hint is enough.
@@ -133,6 +142,24 @@ impl Policy {
     #[must_use]
     pub fn members_min(&self) -> u8 {
         if self.topology == Topology::SingleLeader { 1 } else { self.quorum.n }
+    }
+
+    /// Returns the name of a setting that can't be combined with data centers, if the policy has one. Only
+    /// Cassandra's requests are modeled there: any node coordinates, and only replicas answer.
+    pub(crate) fn conflict_with_data_centers(&self) -> Option<&'static str> {
+        let Quorum { pr, pw, dw, .. } = self.quorum;
+        let conflicts = [
+            (self.has_leaders(), "topology"),
+            (self.versioning != Versioning::LastWriteWins, "versioning"),
+            (self.uses_stand_ins(), "quorum_mode"),
+            (!self.notfound_ok, "notfound_ok"),
+            (self.delete_reads, "delete_reads"),
+            (self.reaps_tombstones, "reaps_tombstones"),
+            (pr.is_some(), "pr"),
+            (pw.is_some(), "pw"),
+            (dw.is_some(), "dw"),
+        ];
+        conflicts.into_iter().find(|(conflicts, _)| *conflicts).map(|(_, name)| name)
     }
 
     /// Returns true if a delete without a context reads one first. Leaders don't need to, because their

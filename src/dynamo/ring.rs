@@ -12,13 +12,16 @@ pub mod change;
 pub mod claim;
 pub(crate) mod given;
 pub mod placement;
+mod racks;
 pub(crate) mod ranges;
 pub(crate) mod spread;
 
+use super::data_centers::DataCenters;
 use super::hash::md5;
 use super::ids::{Key, KeyId, NodeId, Position};
 use super::policy::{Boundary, KeyHash, Repeats};
 use super::token::{murmur3, riak};
+use racks::RackAware;
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
@@ -64,6 +67,7 @@ pub struct Ring {
     fixed_for_all: Option<Vec<NodeId>>,
     /// Whether every member holds every key, regardless of N.
     is_full: bool,
+    rack_aware: Option<Rc<RackAware>>,
 }
 
 impl Ring {
@@ -90,6 +94,16 @@ impl Ring {
     #[must_use]
     pub fn has_full_replicas(&self) -> bool {
         self.is_full
+    }
+
+    /// Places replicas by data center and rack. Call it again after the token owners change.
+    pub(crate) fn in_data_centers(self, centers: Option<&Rc<DataCenters>>) -> Self {
+        let rack_aware = centers.map(|centers| Rc::new(RackAware::new(centers, &self.tokens)));
+        Self { rack_aware, ..self }
+    }
+
+    pub(crate) fn data_centers(&self) -> Option<&DataCenters> {
+        self.rack_aware.as_ref().map(|rule| &*rule.centers)
     }
 
     /// Splits the ring into 2^`bits` equal partitions by rounding each token down to a boundary. A partition
@@ -153,17 +167,21 @@ impl Ring {
         after.iter().chain(before).map(|token| token.owner)
     }
 
-    /// Returns the preference list: the distinct nodes clockwise from the key.
+    /// Returns the preference list: the distinct nodes clockwise from the key. With data centers, the
+    /// replicas come first.
     pub fn walk(&self, key: Key) -> impl Iterator<Item = NodeId> + '_ {
         let fixed = self.fixed_walk(key.id).unwrap_or(&[]);
         let mut met: Vec<NodeId> = Vec::with_capacity(8);
-        fixed.iter().copied().chain(self.owners_from(key.position)).filter(move |node| {
-            let is_new = !met.contains(node);
-            if is_new {
-                met.push(*node);
-            }
-            is_new
-        })
+        let placed = self.rack_aware.as_ref().map_or(Vec::new(), |_| self.primaries(key, u8::MAX));
+        fixed.iter().copied().chain(placed).chain(self.owners_from(key.position)).filter(
+            move |node| {
+                let is_new = !met.contains(node);
+                if is_new {
+                    met.push(*node);
+                }
+                is_new
+            },
+        )
     }
 
     /// Returns the candidate stand-ins in order, normally the rest of the walk. With [`Repeats::Kept`], it
@@ -207,6 +225,9 @@ impl Ring {
     /// Returns the first `n` nodes of the key's preference list, or all nodes with full replication.
     #[must_use]
     pub fn primaries(&self, key: Key, n: u8) -> Vec<NodeId> {
+        if let Some(rule) = &self.rack_aware {
+            return rule.replicas(&mut self.owners_from(key.position), n);
+        }
         let count = if self.is_full { usize::MAX } else { usize::from(n) };
         // This is a hot path. Unlike `walk`, it needs no second list of visited nodes.
         let mut primaries = Vec::with_capacity(usize::from(n));

@@ -5,11 +5,14 @@
 //! writes, vector clocks must not go backward, and every message must be accounted for. The liveness phase
 //! heals all faults. The cluster must then go idle, deliver its hints and converge in bounded time.
 //!
+//! Seeds from 1,000,000,000 on have racks and data centers.
+//!
 //! A failing seed can be replayed, opened in the page and saved as a scenario.
 
 mod acknowledged;
 mod acts;
 mod cluster;
+mod data_centers;
 mod deletes;
 mod dice;
 mod failure;
@@ -62,7 +65,7 @@ struct Harness {
     reached: Reached,
     one_rule: OneRule,
     log_order: LogOrder,
-    /// Set only in runs with extra faults.
+    /// Set only in runs with extra faults or data centers.
     acknowledged: Option<Acknowledgements>,
     commands: Vec<(SimTime, Command)>,
     /// The original network conditions, restored for the liveness phase.
@@ -142,7 +145,8 @@ fn play_drawn(
         panic!("seed {seed} generated an invalid scenario: {error}\n{}", drawn.scenario)
     });
     let mut harness = Harness::new(&scenario);
-    harness.acknowledged = further.map(|_| Acknowledgements::default());
+    harness.acknowledged =
+        (further.is_some() || seed >= data_centers::FIRST_SEED).then(Acknowledgements::default);
     let workload = Workload::draw(drawn, &mut dice);
     let checks_silence = dice.percent(25);
     let mut outcome = harness.run_safety_phase(&workload, further, &mut dice);
@@ -201,7 +205,9 @@ impl Harness {
                 self.earlier.push((as_of, self.world.clone()));
             }
             self.run_to(at)?;
-            for command in self.next_act(workload, further, dice) {
+            let mut commands = self.next_act(workload, further, dice);
+            data_centers::adapt(&mut commands, &self.world, dice);
+            for command in commands {
                 self.act(at, command)?;
             }
         }

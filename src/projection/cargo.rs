@@ -21,7 +21,7 @@ pub fn carried(
     (message, label): (&Message, &FlightLabel),
 ) -> Vec<HeldValue> {
     let is_read = *label == FlightLabel::ClientReply(RequestKind::Get, RequestOutcome::Ok);
-    let (key, record) = match message {
+    let (key, record) = match message.without_relay() {
         Message::Request(request) => {
             return match &request.ask {
                 RequestBody::Put { value, .. } if !value.is_tombstone() => vec![live.bare(value)],

@@ -1,7 +1,7 @@
 //! Turns the replays with each R and W into a table.
 
 use crate::check::sweep::{Plan, Rate, Setting, Sweep, Tally};
-use crate::dynamo::policy::Topology;
+use crate::dynamo::policy::{Quorum, Topology};
 use crate::dynamo::quorum::level::Level;
 use crate::scene::{Measure, SettingCell, SettingsTable};
 use crate::text::page::compare::{self as words, Staleness};
@@ -48,14 +48,14 @@ fn cell(setting: Setting, tally: Option<&Tally>, has_losses: bool) -> SettingCel
 }
 
 fn finding(sweep: &Sweep) -> String {
-    let n = sweep.plan.largest_n();
+    let quorum = Quorum { n: sweep.plan.largest_n(), ..sweep.plan.end.cluster().policy.quorum };
     let (mut staleness, mut failed) = (Staleness::NoReloads, Rate { count: 0, of: 0 });
     for (setting, tally) in sweep.results() {
         staleness = staleness.max(match tally.stale {
             Rate { of: 0, .. } => Staleness::NoReloads,
             Rate { count: 0, .. } => Staleness::Nowhere,
             _ if setting.r == Level::Leader => Staleness::FromLeader,
-            _ if setting.overlaps(n) => Staleness::DespiteOverlap,
+            _ if setting.overlaps(quorum) => Staleness::DespiteOverlap,
             _ => Staleness::WithoutOverlap,
         });
         if tally.failed.count > failed.count {

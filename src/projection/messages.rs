@@ -36,7 +36,7 @@ pub const fn outcome(outcome: message::Outcome) -> RequestOutcome {
 pub fn label(index: &TraceIndex, names: &Names, envelope: &Envelope) -> FlightLabel {
     let kind_of =
         |op: OpId| index.operations.get(&op).map_or(RequestKind::Get, RequestRecord::kind);
-    match &envelope.message {
+    match envelope.message.without_relay() {
         Message::Request(request) => {
             let kind = kind_of(request.op);
             match envelope.from {
@@ -177,6 +177,10 @@ fn why_of_request(operation: &RequestRecord, names: &Names, envelope: &Envelope)
         Message::ReplicaPut { replica, .. } if replica.is_stand_in() => {
             log::why_hinted_write(from, to, names.node(replica.primary))
         }
+        Message::Relay(relayed) if relayed.others.is_empty() => {
+            log::why_passed_on(from, ask, names.node(relayed.coordinator), to)
+        }
+        Message::Relay(_) => log::why_across(from, ask, to),
         Message::Reap { .. } => log::why_reap(from, ask),
         Message::ReplicaGet { digest: true, .. } => log::why_digest_read(from, ask, to),
         Message::ReplicaPut { .. } => log::why_write(from, ask, to),

@@ -100,7 +100,7 @@ impl StatusView<'_> {
         let mut messages = self.world.messages();
         let is_coming = messages.any(|flight| {
             flight.envelope.to == Endpoint::Node(id)
-                && brings(&flight.envelope.message)
+                && brings(flight.envelope.message.without_relay())
                 && self.world.loss_ahead(flight).is_none()
         });
         Some(NodeStatus::Lacks { items, is_coming })

@@ -4,7 +4,7 @@ use super::clocks::{clock, order, time_stamp, version_clock};
 use super::live_versions::LiveVersions;
 use super::nodes::{leader_role, member_status, ring_is_old, state};
 use super::ring::{color, has_ring};
-use super::tolerance::{tolerance, verdict};
+use super::tolerance::{tolerance_of, verdict};
 use super::trace_index::TraceIndex;
 use super::tree::tree;
 use crate::dynamo::ids::{Key, NodeId};
@@ -82,8 +82,8 @@ pub fn quorum(world: &World) -> QuorumPanel {
     };
     QuorumPanel {
         n: quorum.n,
-        r: quorum.r.of(quorum.n),
-        w: quorum.w.of(quorum.n),
+        r: quorum.reads(),
+        w: quorum.count(quorum.w),
         stored: quorum.stored(),
         n_most: most.min(crate::limits::REPLICAS_MAX),
         answers_most: quorum.n.min(crate::limits::REPLICAS_MAX),
@@ -91,7 +91,7 @@ pub fn quorum(world: &World) -> QuorumPanel {
         counts: QuorumCount::ALL.into_iter().map(count).collect(),
         sloppy,
         verdict: verdict(policy),
-        tolerance: tolerance(policy, world.cluster().view.members.len()),
+        tolerance: tolerance_of(world),
     }
 }
 

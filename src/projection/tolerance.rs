@@ -4,10 +4,15 @@
 use crate::dynamo::policy::{Policy, QuorumMode, Repeats, Topology};
 use crate::dynamo::quorum::level::Level;
 use crate::scene::{LeaderRisk, QuorumVerdict, Tolerance};
+use crate::sim::world::World;
 
 /// Returns what a read is guaranteed to see.
 pub fn verdict(policy: &Policy) -> QuorumVerdict {
     let quorum = policy.quorum;
+    if quorum.counts_by_center() {
+        let locally = quorum.centers.ids().all(|center| quorum.overlap_between(center, center) > 0);
+        return QuorumVerdict::ByDataCenter { locally, everywhere: quorum.overlap() > 0 };
+    }
     match (leader_risk(policy), quorum.overlap()) {
         (Some(risk), _) if quorum.r == Level::Leader => QuorumVerdict::LeaderReads { risk },
         (Some(_), 0) => QuorumVerdict::FollowerReads,
@@ -34,10 +39,36 @@ fn leader_risk(policy: &Policy) -> Option<LeaderRisk> {
     }
 }
 
+/// Returns the worst case for the current members, and for a client in any data center.
+pub(super) fn tolerance_of(world: &World) -> Tolerance {
+    let cluster = world.cluster();
+    let (quorum, members) = (cluster.policy.quorum, &cluster.view.members);
+    let Some(all) = &cluster.data_centers else { return tolerance(&cluster.policy, members.len()) };
+    let replicas = |center: u8| {
+        let nodes = all.count_in(center, members.iter().copied());
+        nodes.min(all.centers[usize::from(center)].n.into())
+    };
+    let centers = || quorum.centers.ids();
+    // Some client's request needs each data center, so the one with the least to spare decides.
+    let spare = |level: Level| match quorum.centers.needed(level) {
+        Some(_) => {
+            let needed = |center: u8| level.of(all.centers[usize::from(center)].n).into();
+            centers().map(|it| replicas(it).saturating_sub(needed(it))).min().unwrap_or(0)
+        }
+        None => centers().map(replicas).sum::<usize>().saturating_sub(quorum.count(level).into()),
+    };
+    let stored = centers().map(|center| quorum.at(center).stored()).min().unwrap_or(0);
+    Tolerance {
+        writes: spare(quorum.w),
+        reads: spare(quorum.r),
+        data: stored.saturating_sub(1).into(),
+    }
+}
+
 /// Returns the worst case: the leader fails first, then the key's replicas.
 pub fn tolerance(policy: &Policy, members: usize) -> Tolerance {
     let quorum = policy.quorum;
-    let n = usize::from(quorum.n);
+    let n = usize::from(quorum.n).min(members);
     let spare = |needed: u8, others_count: bool, primaries: Option<Level>| {
         let needed = usize::from(needed.max(1));
         let spare = match (others_count, policy.repeats) {

@@ -4,6 +4,7 @@
 mod activity;
 mod answers;
 mod conflicts;
+mod data_centers;
 mod deletes;
 mod exchanges;
 mod faults;

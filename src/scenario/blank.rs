@@ -2,9 +2,9 @@
 
 use super::compiled::Scenario;
 use super::error::Problem;
-use super::format::{Cluster, File, Nodes, Quorum};
+use super::format::{Cluster, File, Network, Nodes, Quorum};
 use super::{json, letter_name, parse};
-use crate::dynamo::policy::{PRESETS, Placement, Policy, Topology};
+use crate::dynamo::policy::{KEYSPACE_PRESET, PRESETS, Placement, Policy, Topology};
 use crate::sim::command::Seed;
 use std::rc::Rc;
 
@@ -29,6 +29,11 @@ pub struct Changes<'a> {
 pub fn blank_from(scenario: &Scenario, changes: Changes<'_>) -> Result<Scenario, Problem> {
     let head = &scenario.head;
     let mut cluster = head.cluster.clone().unwrap_or_default();
+    let mut network = head.network.clone();
+    let old = &scenario.setup.names.nodes;
+    if changes.preset.is_some() || changes.nodes.as_ref().is_some_and(|new| !are_same(new, old)) {
+        drop_data_centers(&mut cluster, &mut network, scenario);
+    }
     if let Some(preset) = changes.preset {
         // Another system places tokens its own way, unless the file lists them.
         if cluster.tokens.is_none() && preset != scenario.preset() {
@@ -47,6 +52,17 @@ pub fn blank_from(scenario: &Scenario, changes: Changes<'_>) -> Result<Scenario,
     let usual = cluster.preset.as_deref().and_then(Policy::named).unwrap_or_default();
     if let Some(policy) = changes.policy {
         cluster.set_difference(policy, &usual);
+        let exceeds = |policy: &Policy| usize::from(policy.quorum.n) > old.len();
+        let is_same_keyspace =
+            changes.preset.is_none() && cluster.preset.as_deref() == Some(KEYSPACE_PRESET);
+        // Omitted fields would adapt to the nodes and the distance.
+        if cluster.data_centers.is_some() {
+            cluster.quorum = Some(Quorum::of(policy.quorum));
+            cluster.request_timeout = Some(policy.request_timeout);
+            cluster.replica_timeout = Some(policy.replica_timeout);
+        } else if is_same_keyspace && exceeds(policy) && exceeds(&scenario.setup.policy) {
+            cluster.quorum = Some(Quorum::of(policy.quorum));
+        }
     }
     if changes.virtual_nodes.is_some() {
         cluster.drop_given_ring();
@@ -58,7 +74,9 @@ pub fn blank_from(scenario: &Scenario, changes: Changes<'_>) -> Result<Scenario,
         space_evenly(&mut cluster, &nodes, &scenario.setup.names.nodes);
         let quorum = changes.policy.unwrap_or(&usual).quorum;
         // N can't exceed the number of nodes.
-        if let Some(count) = nodes.count().filter(|count| (1..quorum.n).contains(count)) {
+        let is_too_few =
+            |count: &u8| cluster.data_centers.is_none() && (1..quorum.n).contains(count);
+        if let Some(count) = nodes.count().filter(is_too_few) {
             cluster.quorum = Some(Quorum::of(quorum.at_most(count)));
         }
         cluster.nodes = Some(nodes);
@@ -76,8 +94,13 @@ pub fn blank_from(scenario: &Scenario, changes: Changes<'_>) -> Result<Scenario,
         quorum.n = count;
     }
     let clients = changes.clients.or_else(|| head.clients.clone());
+    for (_, center) in cluster.data_centers.iter_mut().flat_map(|all| &mut all.0) {
+        let stays = |name: &String| clients.iter().flatten().any(|client| client == name);
+        center.clients.iter_mut().for_each(|names| names.retain(stays));
+    }
     let seed = changes.seed.or(head.seed);
-    let mut file = File { cluster: Some(cluster), clients, seed, script: None, ..head.clone() };
+    let mut file =
+        File { cluster: Some(cluster), network, clients, seed, script: None, ..head.clone() };
     if !scenario.is_blank() {
         // The title and description applied to the old script.
         (file.title, file.about) = (None, None);
@@ -140,7 +163,7 @@ pub(crate) fn blank_on_ring(
         version: 1,
         title: Some(title.to_owned()),
         seed: scenario.head.seed,
-        network: scenario.head.network.clone(),
+        network: without_distance(scenario.head.network.clone()),
         clients: clients.collect(),
         cluster: Some(cluster),
         schema: None,
@@ -153,18 +176,42 @@ pub(crate) fn blank_on_ring(
     parse(&json::compact(&file)?)
 }
 
-/// Gives each of the new nodes one token on a given ring. Drops a ring that is too small for them.
-fn space_evenly(cluster: &mut Cluster, nodes: &Nodes, old: &[Rc<str>]) {
-    let new: Vec<String> = match nodes {
+/// Turns a cluster with data centers into a plain ring of the same nodes.
+fn drop_data_centers(cluster: &mut Cluster, network: &mut Option<Network>, scenario: &Scenario) {
+    if cluster.data_centers.take().is_some() {
+        let names = scenario.setup.names.nodes.iter().map(ToString::to_string);
+        cluster.nodes.get_or_insert_with(|| Nodes::Names(names.collect()));
+        cluster.quorum = cluster.quorum.map(|_| Quorum::of(scenario.setup.policy.quorum));
+        *network = without_distance(network.take());
+    }
+}
+
+fn without_distance(mut network: Option<Network>) -> Option<Network> {
+    if let Some(Network::Conditions(conditions)) = &mut network {
+        conditions.remote_latency = None;
+    }
+    network
+}
+
+fn names_of(nodes: &Nodes) -> Vec<String> {
+    match nodes {
         Nodes::Count(count) => (0..*count).map(letter_name).collect(),
         Nodes::Names(names) => names.clone(),
-    };
-    if !cluster.has_given_ring() || new.iter().map(String::as_str).eq(old.iter().map(Rc::as_ref)) {
+    }
+}
+
+fn are_same(new: &Nodes, old: &[Rc<str>]) -> bool {
+    names_of(new).iter().map(String::as_str).eq(old.iter().map(Rc::as_ref))
+}
+
+/// Gives each of the new nodes one token on a given ring. Drops a ring that is too small for them.
+fn space_evenly(cluster: &mut Cluster, nodes: &Nodes, old: &[Rc<str>]) {
+    if !cluster.has_given_ring() || are_same(nodes, old) {
         return;
     }
     let range = cluster.ring.unwrap_or_default();
     (cluster.ring, cluster.tokens) = (Some(range), None);
-    if range.to.abs_diff(range.from) < new.len().saturating_sub(1) as u64 {
+    if range.to.abs_diff(range.from) < names_of(nodes).len().saturating_sub(1) as u64 {
         cluster.drop_given_ring();
         cluster.virtual_nodes = Some(1);
     }

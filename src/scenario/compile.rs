@@ -3,6 +3,7 @@
 
 mod cluster;
 mod count;
+mod data_centers;
 mod expect;
 mod fault;
 mod lesson;
@@ -45,6 +46,7 @@ pub(super) fn compile<T>(
     let knows_all = steps.iter().all(Result::is_ok)
         && lesson.as_ref().is_none_or(|lesson| lesson.steps.iter().all(Result::is_ok));
     let mut scope = Scope::new(&all, knows_all, unread, &setup, has_sound_setup, problems);
+    scope.is_keyspace = head.cluster.as_ref().is_some_and(data_centers::is_keyspace);
     let script = Place::Root.field("script");
     let mut planned = Vec::with_capacity(steps.len());
     for (at, step) in steps.iter().enumerate() {
@@ -55,6 +57,7 @@ pub(super) fn compile<T>(
     }
     let lesson = lesson.map(|lesson| compile_lesson(&mut scope, lesson));
     scope.check_preference_keys(head.cluster.as_ref());
+    data_centers::check_later_nodes(&mut scope, &all);
     let keys = scope.keys.len();
     if keys > KEYS_MAX as usize {
         scope.problems.too_many(&script, keys, "keys", KEYS_MAX);

@@ -6,6 +6,7 @@
 
 mod cluster;
 mod count;
+mod data_centers;
 mod expect;
 mod fault;
 mod forms;
@@ -22,6 +23,7 @@ mod value;
 pub(super) use cluster::FileForm;
 pub use cluster::{Cluster, Every, Nodes, PlacementWord, Quorum};
 pub use count::{AmongCount, Count, CountWords, ReadCount, WriteCount};
+pub use data_centers::{DataCenter, InOrder};
 pub use expect::{
     Amount, BeliefWord, Bounds, Expect, Form, KeyCounts, KindWord, Knows, LiveVersions, Measure,
     MeasureBounds, Messages, Millionths, MostSiblings, Moved, Order, OutcomeWord, Plan,

@@ -95,6 +95,7 @@ impl CommandLog {
         let nodes = scenario.setup.names.nodes.clone();
         let mut names = Names::clone(&self.names);
         names.nodes = nodes;
+        names.data_centers.clone_from(&scenario.setup.names.data_centers);
         let mut operations = Operations::of(&self.commands);
         let mut script = Vec::new();
         for logged in &self.commands {

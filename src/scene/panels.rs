@@ -162,6 +162,13 @@ pub enum QuorumVerdict {
     LeaderReads { risk: LeaderRisk },
     /// R + W <= N in a cluster with leaders: a read may ask a follower that is behind.
     FollowerReads,
+    /// R or W counts by data center.
+    ByDataCenter {
+        /// Whether a read overlaps the writes from its own data center.
+        locally: bool,
+        /// Whether it overlaps the writes from all of them.
+        everywhere: bool,
+    },
 }
 
 /// What limits the guarantee of a cluster with leaders.

@@ -167,6 +167,17 @@ impl Faults {
             (Endpoint::Node(_), Endpoint::Node(_)) => &network.latency,
             _ => &network.client_latency,
         };
+        self.conditions_at((from, to), kind, network, latency)
+    }
+
+    /// Works like [`Self::conditions`] for a link whose usual latency is `latency`.
+    pub(crate) fn conditions_at<'a>(
+        &'a self,
+        (from, to): (Endpoint, Endpoint),
+        kind: MessageKind,
+        network: &Network,
+        latency: &'a Latency,
+    ) -> Travel<'a> {
         let usual = Travel { latency, loss: network.loss, duplicate: network.duplicate };
         let rules = self.rules.iter().filter(|rule| rule.fits(from, to, kind));
         rules.fold(usual, |travel, rule| match &rule.effect {

@@ -3,6 +3,7 @@
 use super::fill::Filled;
 use super::letters::letter_name;
 use crate::dynamo::clock::{Actor, VectorClock};
+use crate::dynamo::data_centers::DataCenters;
 use crate::dynamo::ids::{ClientId, Endpoint, Key, KeyId, NodeId, Position};
 use crate::dynamo::policy::KeyHash;
 use crate::dynamo::ring::given::GivenRing;
@@ -49,6 +50,8 @@ pub struct Names {
     pub hash: KeyHash,
     /// The positions that the scenario gives to nodes and keys, by name.
     pub(crate) given_ring: Option<Rc<GivenRing>>,
+    /// Where the nodes and clients are, if the cluster has data centers.
+    pub(crate) data_centers: Option<Rc<DataCenters>>,
     /// Empty until the shop opens.
     shoppers: Rc<[Rc<str>]>,
     /// The placeholder for unknown IDs.
@@ -73,7 +76,22 @@ impl Names {
         let is_taken = self.nodes.contains(name) || self.nodes.len() >= usize::from(NODES_MAX);
         let node = NodeId(u16::try_from(self.nodes.len()).ok().filter(|_| !is_taken)?);
         self.nodes.push(Rc::clone(name));
+        if let Some(centers) = &mut self.data_centers {
+            Rc::make_mut(centers).add_node(name);
+        }
         Some(node)
+    }
+
+    /// Notes that nodes were told to leave, which makes room in their racks.
+    pub(crate) fn vacate(&mut self, nodes: &[NodeId]) {
+        if let Some(centers) = &mut self.data_centers {
+            nodes.iter().for_each(|node| Rc::make_mut(centers).remove(*node));
+        }
+    }
+
+    /// Returns true if the two are in different data centers.
+    pub(crate) fn are_apart(&self, one: Endpoint, other: Endpoint) -> bool {
+        self.data_centers.as_ref().is_some_and(|centers| centers.are_apart(one, other))
     }
 
     /// Returns the names for nodes that join, in order: a given ring's, then the unused letters.
@@ -93,14 +111,22 @@ impl Names {
         if has_room && self.nodes.get(place)? == name {
             self.nodes[place] = self.old_name(name);
         }
-        self.add_node(name)
+        let node = self.add_node(name)?;
+        if let Some(centers) = &mut self.data_centers {
+            Rc::make_mut(centers).replace(old);
+        }
+        Some(node)
     }
 
-    /// Applies a command's name changes, for callers that have no world. Returns true if anything changed.
+    /// Applies a command's name changes, for callers that have no world. Returns true if a name changed.
     pub fn follow(&mut self, command: &Command) -> bool {
         match command {
             Command::Join(names) => names.iter().filter_map(|name| self.add_node(name)).count() > 0,
             Command::Replace(old, name) => self.replace_node(*old, name).is_some(),
+            Command::Leave(nodes) => {
+                self.vacate(nodes);
+                false
+            }
             _ => false,
         }
     }

@@ -6,6 +6,7 @@ use super::history::History;
 use super::world::{Health, World};
 use crate::dynamo::ids::{Key, NodeId, Position};
 use crate::dynamo::membership::ChangePhase;
+use crate::dynamo::quorum::centers::CenterQuorum;
 use crate::dynamo::quorum::plan::Replica;
 use crate::dynamo::ring::spread::{Copies, Moved, Spread};
 use crate::dynamo::ring::{Ring, position_of};
@@ -122,7 +123,8 @@ impl<'a> Placed<'a> {
         };
         let with_tokens = |members: Members| match choice.tokens {
             Some(tokens) => {
-                Members { ring: world.random_ring(&members.nodes, tokens).into(), ..members }
+                let ring = world.with_racks(world.random_ring(&members.nodes, tokens), &names);
+                Members { ring: ring.into(), ..members }
             }
             None => members,
         };
@@ -248,10 +250,19 @@ impl<'a> Placed<'a> {
         self.world.hosts().get(usize::from(node.0)).is_some_and(|host| host.health != Health::Up)
     }
 
-    /// Returns true if the key at this index has too few of its own replicas up. Stand-ins don't count.
+    /// Returns true if the key at this index has too few of its own replicas up, for the clients of any data
+    /// center. Stand-ins don't count.
     pub(crate) fn lacks_quorum(&self, at: usize) -> bool {
         let replicas = self.transferring_from().unwrap_or(&self.spread).replicas(at, Copies::All);
-        replicas.iter().filter(|node| !self.is_down(**node)).count() < usize::from(self.needed())
+        let up = || replicas.iter().copied().filter(|node| !self.is_down(*node));
+        let (cluster, quorum) = (self.world.cluster(), self.world.cluster().policy.quorum);
+        let is_short = |local, level| {
+            let centers = cluster.data_centers.as_ref();
+            let each = centers.and_then(|it| CenterQuorum::of(it, quorum.at(local), level));
+            each.is_some_and(|each| each.shortfall(&mut up()).is_some())
+        };
+        up().count() < usize::from(self.needed())
+            || quorum.centers.ids().any(|it| is_short(it, quorum.r) || is_short(it, quorum.w))
     }
 
     pub(crate) fn without_quorum(&self) -> usize {

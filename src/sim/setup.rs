@@ -33,6 +33,8 @@ pub struct Network {
     pub latency: Latency,
     /// Delay between clients and nodes.
     pub client_latency: Latency,
+    /// Delay between data centers. `None` uses the other two, or keeps the current value in a command.
+    pub remote_latency: Option<Latency>,
     pub loss: Probability,
     pub duplicate: Probability,
 }
@@ -74,6 +76,6 @@ impl Setup {
             let key = key.as_ref().map(|name| names.add_key(name).id);
             ring.fix_walk(key, walk.clone());
         }
-        (ring, names)
+        (ring.in_data_centers(names.data_centers.as_ref()), names)
     }
 }

@@ -274,6 +274,9 @@ fn write_note(formatter: &mut fmt::Formatter<'_>, node: NodeId, note: &Note) -> 
             write_replicas(formatter, plan)
         }
         Note::Forwards { op, to } => write!(formatter, "{node} forwards {op} to {to}"),
+        Note::Relays { op, relay, others } => {
+            write!(formatter, "{node} relays {op} through {relay} to {}", List(others))
+        }
         Note::Unheard { op, peer } => write!(formatter, "{node} hears nothing of {peer} of {op}"),
         Note::GoesOn { op, asked, filled, needed, .. } => {
             write!(formatter, "{node} goes on with {op} {filled}/{needed}:")?;
@@ -364,6 +367,9 @@ fn write_shortfall(formatter: &mut fmt::Formatter<'_>, shortfall: Shortfall) -> 
         Shortfall::Answers | Shortfall::Majority => Ok(()),
         Shortfall::Primaries { filled, needed } => {
             write!(formatter, " primaries {filled}/{needed}")
+        }
+        Shortfall::DataCenter { center, filled, needed } => {
+            write!(formatter, " center {center} {filled}/{needed}")
         }
         Shortfall::MoreThanN { n, asked } => write!(formatter, " {asked} of n={n}"),
     }

@@ -34,15 +34,17 @@ impl Weather {
         Network {
             client_latency: latency.clone(),
             latency,
+            remote_latency: None,
             loss: per_mille(lost),
             duplicate: per_mille(doubled),
         }
     }
 
-    /// Returns the preset that matches `network`, if any.
+    /// Returns the preset that matches `network`, if any. The distance between data centers isn't weather.
     #[must_use]
     pub fn of(network: &Network) -> Option<Self> {
-        Self::ALL.into_iter().find(|weather| weather.network() == *network)
+        let nearby = Network { remote_latency: None, ..network.clone() };
+        Self::ALL.into_iter().find(|weather| weather.network() == nearby)
     }
 }
 

@@ -126,7 +126,8 @@ impl World {
         let leader = setup.leader.map(|leader| (leader, 0));
         let host = |node| Host::new(NodeId(node), setup.seed, &view, leader);
         let hosts = (0..nodes).map(host).collect();
-        let cluster = Cluster { policy, view, manual: setup.network.is_none(), paces_hints: false };
+        let (manual, data_centers) = (setup.network.is_none(), names.data_centers.clone());
+        let cluster = Cluster { policy, view, manual, paces_hints: false, data_centers };
         let clients = u16::try_from(names.clients.len()).unwrap_or(u16::MAX);
         let mut world = Self {
             now: SimTime::ZERO,

@@ -7,6 +7,7 @@ mod answers;
 mod cells;
 mod comparison;
 mod conflicts;
+mod data_centers;
 mod deletes;
 mod faults;
 mod followers;
@@ -29,6 +30,7 @@ pub use answers::*;
 pub use cells::*;
 pub use comparison::*;
 pub use conflicts::*;
+pub(crate) use data_centers::*;
 pub use deletes::*;
 pub use faults::*;
 pub(crate) use followers::*;
@@ -343,6 +345,10 @@ pub fn quorum_failed(
         }
         (RequestOutcome::Unknown, Shortfall::Primaries { filled, needed }) => {
             primaries_missing(node, ask, filled, needed)
+        }
+        (_, Shortfall::DataCenter { filled, needed, .. }) => {
+            let is_refusal = outcome == RequestOutcome::Unavailable;
+            short_in_center(node, ask, is_refusal, "one data center", (filled, needed))
         }
         (_, Shortfall::Majority) => {
             format!("{node} refuses {}: it sees too few replicas up to elect a leader.", ask.of())

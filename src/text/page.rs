@@ -127,6 +127,21 @@ pub fn verdict(verdict: QuorumVerdict) -> (&'static str, String, &'static str) {
             ),
             "Once a stand-in counts toward the quorum, a read can miss the write.",
         ),
+        QuorumVerdict::ByDataCenter { everywhere: true, .. } => (
+            "Overlap across data centers",
+            "Every read overlaps the last completed write, wherever it was made.".to_string(),
+            "There's no guarantee about the order of concurrent writes, or about failed writes.",
+        ),
+        QuorumVerdict::ByDataCenter { locally: true, .. } => (
+            "Overlap inside a data center",
+            "A read overlaps the completed writes from its own data center.".to_string(),
+            "It can miss a write from another data center.",
+        ),
+        QuorumVerdict::ByDataCenter { .. } => (
+            "No overlap",
+            "Reads can be stale: they may miss the last completed write.".to_string(),
+            "The only guarantee is that replicas agree eventually, after repairs.",
+        ),
         QuorumVerdict::Gap => (
             "R + W ≤ N: no overlap",
             "Reads are fast but can be stale: they may miss the last completed write.".to_string(),

@@ -8,6 +8,7 @@ mod clusters;
 #[path = "../shared/composed.rs"]
 mod composed;
 mod crowds;
+mod data_centers;
 mod digests;
 mod exchanges;
 mod expectations;

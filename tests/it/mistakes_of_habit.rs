@@ -70,11 +70,11 @@ pub const OF_OTHER_SCRIPTS: &[(&str, &str)] = &[
     ),
     (
         "levels of Cassandra",
-        r#"{"put": {"client": "Bob", "value": "v", "consistency": "QUORUM"}}, {"get": {"client": "Bob", "consistency": "ONE"}}, {"put": {"client": "Bob", "value": "v", "w": "LOCAL_QUORUM"}}"#,
+        r#"{"put": {"client": "Bob", "value": "v", "consistency": "QUORUM"}}, {"get": {"client": "Bob", "consistency": "ONE"}}, {"put": {"client": "Bob", "value": "v", "consistency": "LOCAL_QUORUM"}}"#,
     ),
     (
         "levels that aren't simulated",
-        r#"{"get": {"client": "Bob", "r": "local_one"}}, {"get": {"client": "Bob", "r": "SERIAL"}}, {"put": {"client": "Bob", "value": "v", "consistency": "EACH_QUORUM"}}"#,
+        r#"{"get": {"client": "Bob", "r": "SERIAL"}}, {"put": {"client": "Bob", "value": "v", "consistency": "LOCAL_SERIAL"}}"#,
     ),
     (
         "counters",

@@ -21,6 +21,9 @@ const SEEDS: u64 = 2_000;
 /// it gets no extra fault.
 const FURTHER_SEEDS: u64 = 2_000;
 
+/// The seeds with racks and data centers.
+const DATA_CENTER_SEEDS: Range<u64> = 1_000_000_000..1_000_000_300;
+
 /// Regression seeds for cases that occur a few times per million seeds.
 #[rustfmt::skip]
 const ONCE_BROKEN: [u64; 15] = [
@@ -72,6 +75,12 @@ fn every_seed_keeps_every_promise() {
 fn every_seed_with_further_trouble_keeps_every_promise() {
     let seeds = asked_for().unwrap_or(FURTHER_SEEDS);
     hold(SEEDS..SEEDS + seeds, swarm::run_further);
+}
+
+#[test]
+fn every_seed_with_data_centers_keeps_every_promise() {
+    let Range { start, end } = DATA_CENTER_SEEDS;
+    hold(start..asked_for().map_or(end, |seeds| start + seeds), swarm::run_further);
 }
 
 /// Pins the first seeds, ten to a line, so that a seed that failed elsewhere can be replayed here.

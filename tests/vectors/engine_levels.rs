@@ -1,7 +1,8 @@
 //! Runs the published cases for consistency levels and Riak puts against the engine. Skips those that need
-//! separate data centers or a count of distinct machines.
+//! transactions or a count of distinct machines.
 
-use crate::data::{Case, cases, small_or_zero, smalls, text};
+use crate::data::{cases, small_or_zero, smalls, text};
+use crate::engine_centers;
 use quorumscope::dynamo::ids::NodeId;
 use quorumscope::dynamo::policy::{Policy, Quorum};
 use quorumscope::dynamo::quorum::level::{Level, Needed, Required, Shortfall};
@@ -11,15 +12,9 @@ use quorumscope::time::SimTime;
 use serde_json::Value;
 use std::cell::Cell;
 
-/// Parses a Cassandra level. Returns `None` for levels that involve data centers or transactions.
+/// Parses a Cassandra level. Returns `None` for levels that involve transactions.
 fn level(name: &str) -> Option<Level> {
     Level::named(&name.to_lowercase())
-}
-
-/// Returns the total number of replicas, treating all data centers as one.
-fn replicas(case: &Case) -> u8 {
-    let all: u16 = smalls(case.get("rf")).iter().sum();
-    u8::try_from(all).expect("a few replicas")
 }
 
 fn policy(n: u8) -> Policy {
@@ -30,26 +25,46 @@ fn policy(n: u8) -> Policy {
 fn the_engine_has_the_published_consistency_levels() {
     let judged = Cell::new(0);
     cases("cl").iter().for_each(|case| {
-        let n = replicas(case);
+        let copies = smalls(case.get("rf"));
+        let quorum = engine_centers::quorum(&copies);
         let found = match case.text("fn") {
             "required" => level(case.text("cl")).map(|level| {
-                assert_eq!(u16::from(level.of(n)), case.small("expect"), "{case:?}");
+                assert_eq!(case.small("dc"), 0, "{case:?}");
+                // The published number for EACH_QUORUM is per data center.
+                let times = if level == Level::EachQuorum { copies.len() } else { 1 };
+                let answers = Required::of_write(Needed::answers(level), quorum).answers;
+                assert_eq!(
+                    usize::from(answers),
+                    usize::from(case.small("expect")) * times,
+                    "{case:?}"
+                );
             }),
             "strong" => level(case.text("write")).zip(level(case.text("read"))).map(|(w, r)| {
-                let quorum = Quorum { n, r, w, ..Quorum::of(n, 1, 1) };
-                assert_eq!(quorum.overlap() > 0, case.is("expect"), "{case:?}");
+                let quorum = Quorum { r, w, ..quorum };
+                assert_eq!(
+                    quorum.stored() + quorum.reads() > quorum.n,
+                    case.is("expect"),
+                    "{case:?}"
+                );
+                // The published rule only adds up numbers, so it misses that these two share a data center.
+                let meet_anyway = (w, r) == (Level::EachQuorum, Level::LocalQuorum);
+                assert_eq!(quorum.overlap() > 0, case.is("expect") || meet_anyway, "{case:?}");
             }),
-            "available" => level(case.text("cl")).map(|level| {
-                let alive: u16 = smalls(case.get("alive")).iter().sum();
-                let required = Required::of_write(Needed::answers(level), &policy(n));
-                let refusal = required.refusal(n, alive.into(), alive.into());
-                assert_eq!(refusal.is_none(), case.is("expect"), "{case:?}");
+            "available" => level(case.text("cl")).map(|_| {
+                let alive = smalls(case.get("alive"));
+                engine_centers::assert_available(
+                    case.text("cl"),
+                    &copies,
+                    &alive,
+                    0,
+                    case.is("expect"),
+                );
             }),
             _ => case.unknown(),
         };
         judged.set(judged.get() + u32::from(found.is_some()));
     });
-    assert!(judged.get() >= 20, "only {} cases judged the engine", judged.get());
+    assert!(judged.get() >= 39, "only {} cases judged the engine", judged.get());
 }
 
 /// Builds a put in this state. Replicas that stored come first (primaries before stand-ins), then failed

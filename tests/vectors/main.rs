@@ -9,6 +9,7 @@ mod coordinators;
 mod cores;
 mod coverage;
 mod data;
+mod engine_centers;
 mod engine_levels;
 mod engine_rings;
 mod engine_siblings;

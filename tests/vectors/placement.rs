@@ -10,7 +10,7 @@ use quorumscope::dynamo::token::riak;
 use serde_json::Value;
 
 use crate::data::{Case, each, list, number, small_or_zero, text, texts};
-use crate::engine_rings;
+use crate::{engine_centers, engine_rings};
 use quorumscope::dynamo::ids::NodeId;
 
 #[test]
@@ -243,6 +243,10 @@ fn network_topology<'a>(
             _ => case.unknown(),
         })
         .collect();
+    let narrow = |token: i128| i64::try_from(token).unwrap();
+    let tokens = case.list("ring").iter().map(|pair| (narrow(token(&pair[0])), text(&pair[1])));
+    let (tokens, n) = (tokens.collect::<Vec<_>>(), |center: &str| small_or_zero(&copies[center]));
+    let by_the_engine = engine_centers::replicas(&tokens, &places, n, narrow(key));
     let centers = copies.keys().map(String::as_str).chain(places.iter().map(|place| place.1));
     let centers = numbered(centers);
     let racks = numbered(places.iter().map(|place| place.2));
@@ -253,7 +257,9 @@ fn network_topology<'a>(
         .iter()
         .map(|(center, copies)| (centers[center.as_str()], small_or_zero(copies)))
         .collect();
-    ring.network_topology(key, &locations, &copies)
+    let replicas = ring.network_topology(key, &locations, &copies);
+    assert_eq!(by_the_engine, replicas, "{case:?}");
+    replicas
 }
 
 /// Numbers the distinct names in sorted order.

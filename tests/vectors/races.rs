@@ -45,6 +45,7 @@ fn world(quorum: Quorum, fit: LatencyFit) -> World {
     let network = Network {
         latency: Latency::Table(fit.table()),
         client_latency: Latency::Fixed(SimDuration::ZERO),
+        remote_latency: None,
         loss: Probability::NONE,
         duplicate: Probability::NONE,
     };

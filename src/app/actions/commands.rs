@@ -244,12 +244,25 @@ impl Model {
         if members.binary_search(&id).is_err() || self.is_removal_queued(id) {
             return false;
         }
-        if members.len() <= usize::from(n) {
+        if members.len() <= usize::from(n) && world.names().data_centers.is_none() {
             let name = world.names().node(id);
             self.notify(Tone::Warning, log::must_stay(name, n));
             return false;
         }
-        self.act(Command::Leave(vec![id]))
+        self.remove_nodes(vec![id])
+    }
+
+    /// Makes members leave, unless their data center needs them.
+    pub(in crate::app) fn remove_nodes(&mut self, nodes: Vec<NodeId>) -> bool {
+        if let Some(all) = self.history.world().names().data_centers.clone() {
+            let (before, mut after) = (all.staying(), all.staying());
+            after.retain(|node| !nodes.contains(node));
+            if let Some(center) = all.too_small(&before, &after) {
+                self.notify(Tone::Warning, log::center_must_stay(&center.name, center.n));
+                return false;
+            }
+        }
+        self.act(Command::Leave(nodes))
     }
 
     pub(in crate::app) fn cut_off(&mut self, nodes: &[u16]) -> bool {
@@ -292,14 +305,15 @@ impl Model {
         let n = match now.topology {
             // Every node stores every key.
             Topology::SingleLeader => now.quorum.n,
-            _ => n.clamp(1, nodes.clamp(1, REPLICAS_MAX)),
+            // Cassandra's N may exceed the number of nodes.
+            _ => n.clamp(1, nodes.max(now.quorum.n).clamp(1, REPLICAS_MAX)),
         };
         self.set_policy(|policy| {
             let now = policy.quorum;
             // Keep a named level such as "quorum" unless the user changed it, so that it scales with N.
             let level = |level: Level, number: u8| match level.word().is_some()
                 && level.of(n) <= n
-                && level.of(now.n).min(n) == number
+                && now.count(level).min(n) == number
             {
                 true => level,
                 false => Level::Count(number.clamp(1, n.min(REPLICAS_MAX))),
@@ -318,6 +332,7 @@ impl Model {
                 pr: among(now.pr),
                 pw: among(now.pw),
                 dw: among(now.dw),
+                centers: now.centers,
             };
         })
     }
@@ -331,6 +346,15 @@ impl Model {
         let now = &self.history.world().cluster().policy;
         let mut policy = now.clone();
         change(&mut policy);
+        let refusal = match policy.conflict_with_data_centers() {
+            _ if !now.quorum.centers.has_any() => None,
+            Some(_) => Some(log::CENTERS_NEED_CASSANDRA),
+            None => (policy.quorum.n != now.quorum.n).then_some(log::CENTERS_FIX_N),
+        };
+        if let Some(text) = refusal {
+            self.notify(Tone::Warning, text);
+            return false;
+        }
         policy != *now && self.act(Command::Set(Box::new(policy)))
     }
 }

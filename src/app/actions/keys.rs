@@ -87,9 +87,7 @@ impl Model {
         match (choice.tokens, change.filter(|_| choice.nodes.is_some())) {
             _ if choice.is_modulo => false,
             (None, None) => false,
-            (None, Some(change)) if change.joins.is_empty() => {
-                self.act(Command::Leave(change.leaves))
-            }
+            (None, Some(change)) if change.joins.is_empty() => self.remove_nodes(change.leaves),
             (None, Some(change)) => {
                 self.act(Command::Join(change.joins.iter().map(name).collect()))
             }

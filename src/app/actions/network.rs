@@ -16,7 +16,10 @@ use crate::time::SimDuration;
 
 impl Model {
     pub(in crate::app) fn choose_weather(&mut self, weather: Weather) -> bool {
-        self.set_network(|network| *network = weather.network())
+        self.set_network(|network| {
+            *network =
+                Network { remote_latency: network.remote_latency.take(), ..weather.network() };
+        })
     }
 
     pub(in crate::app) fn choose_law(&mut self, route: Route, law: LatencyLaw) -> bool {

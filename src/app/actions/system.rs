@@ -53,7 +53,13 @@ impl Model {
 
     /// Resets every knob that can change at run time to the preset's value.
     pub(in crate::app) fn reset_knobs(&mut self) -> bool {
-        let usual = Policy::of_new_cluster(self.header.preset);
+        let (mut usual, first) =
+            (Policy::of_new_cluster(self.header.preset), &self.header.setup.policy);
+        if first.quorum.centers.has_any() {
+            // These depend on the data centers.
+            (usual.quorum, usual.replica_timeout) = (first.quorum, first.replica_timeout);
+            usual.request_timeout = first.request_timeout;
+        }
         let nodes = u8::try_from(self.history.world().hosts().len()).unwrap_or(u8::MAX);
         self.set_policy(|policy| {
             for knob in Knob::ALL.iter().filter(|knob| !knob.is_fixed()) {

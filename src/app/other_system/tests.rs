@@ -292,7 +292,9 @@ fn runs_and_a_sample_of_scenarios_replay_on_every_system() {
         let model = opened(&std::fs::read_to_string(&path).expect("a file"));
         assert!(model.notices().iter().all(|it| it.tone != Tone::Error), "{}", path.display());
         let world = model.history.edge_world();
-        if world.now() <= LONGEST && world.steps() < 20_000 {
+        // Only Cassandra has data centers.
+        if world.names().data_centers.is_none() && world.now() <= LONGEST && world.steps() < 20_000
+        {
             replays_everywhere(&model, &path);
         }
     }

@@ -59,6 +59,7 @@ impl Header {
             network: Some(Network {
                 client_latency: latency.clone(),
                 latency,
+                remote_latency: None,
                 loss: Probability::NONE,
                 duplicate: Probability::NONE,
             }),

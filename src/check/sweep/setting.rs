@@ -9,7 +9,8 @@ const EVERY_NUMBER_UP_TO: u8 = 5;
 /// A single leader rarely waits for more than two followers.
 const SEMI_SYNC_UP_TO: u8 = 3;
 
-/// One R and one W. Each is a number, unless it is `leader` or `any`, which no number can express.
+/// One R and one W. Each is a number, unless no number can express it: `leader`, `any`, and the levels
+/// that count by data center.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Setting {
     pub r: Level,
@@ -20,6 +21,7 @@ impl Setting {
     pub fn of(quorum: Quorum) -> Self {
         let plain = |level| match level {
             Level::Leader | Level::Any => level,
+            _ if quorum.centers.needed(level).is_some() => level,
             _ => Level::Count(level.of(quorum.n)),
         };
         Self { r: plain(quorum.r), w: plain(quorum.w) }
@@ -64,8 +66,8 @@ impl Setting {
     }
 
     /// Returns true if R + W > N. `any` counts as 0, because a hint is enough for it.
-    pub fn overlaps(self, n: u8) -> bool {
-        self.w != Level::Any && self.r.of(n).saturating_add(self.w.of(n)) > n
+    pub fn overlaps(self, quorum: Quorum) -> bool {
+        self.w != Level::Any && quorum.count(self.r).saturating_add(quorum.count(self.w)) > quorum.n
     }
 }
 

@@ -208,6 +208,7 @@ impl Candidates<'_> {
         let (policy, changed) = (&self.policy, rule.applied_to(&self.policy));
         changed != *policy
             && !policy.has_leaders()
+            && !(policy.quorum.centers.has_any() && changed.conflict_with_data_centers().is_some())
             && match rule {
                 Rule::Strict | Rule::Sloppy => {
                     self.run.world.hosts().len() > usize::from(policy.quorum.n)

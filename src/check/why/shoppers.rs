@@ -107,7 +107,7 @@ impl Candidates<'_> {
     /// stand-ins, none makes sure of that.
     pub fn overlapping(&self, request: &OpRecord, needed: u8) -> Option<Change> {
         let quorum = self.policy.quorum;
-        let other = if request.is_write() { quorum.r } else { quorum.w }.of(quorum.n);
+        let other = quorum.count(if request.is_write() { quorum.r } else { quorum.w });
         let count = (quorum.n + 1).saturating_sub(other);
         let mut answers =
             request.told_by.iter().chain(self.missed.iter().flat_map(|it| &it.told_by));

@@ -47,8 +47,16 @@ impl ClientRequest {
 
     #[must_use]
     pub fn reads_from_leader(&self, policy: &Policy) -> bool {
-        let level = self.needed.answers.unwrap_or(self.counts_by(policy).r);
-        matches!(self.ask, RequestBody::Get { .. }) && level == Level::Leader
+        matches!(self.ask, RequestBody::Get { .. }) && self.level(policy) == Level::Leader
+    }
+
+    /// Returns the request's R or W.
+    pub(crate) fn level(&self, policy: &Policy) -> Level {
+        let quorum = self.counts_by(policy);
+        self.needed.answers.unwrap_or(match self.ask {
+            RequestBody::Put { .. } => quorum.w,
+            RequestBody::Get { .. } => quorum.r,
+        })
     }
 
     /// Returns the number of answers the request needs under this policy.

@@ -16,11 +16,17 @@ use crate::dynamo::version::Record;
 use crate::time::SimTime;
 use std::rc::Rc;
 
-/// Pins the current N, R and W on a request, unless a forwarding node already did.
-fn pin_quorum(request: &Rc<ClientRequest>, policy: &Policy) -> Rc<ClientRequest> {
+/// Pins the current N, R and W on a request, unless a forwarding node already did. Local levels refer to
+/// this node's data center.
+fn pin_quorum(
+    request: &Rc<ClientRequest>,
+    cluster: &super::Cluster,
+    node: NodeId,
+) -> Rc<ClientRequest> {
     let mut request = Rc::clone(request);
     if request.quorum.is_none() {
-        Rc::make_mut(&mut request).quorum = Some(policy.quorum);
+        let local = cluster.data_centers.as_ref().map_or(0, |centers| centers.center_of(node));
+        Rc::make_mut(&mut request).quorum = Some(cluster.policy.quorum.at(local));
     }
     request
 }
@@ -92,7 +98,7 @@ impl Node {
         effects: &mut Effects,
     ) {
         let policy = &env.cluster.policy;
-        let request = &pin_quorum(request, policy);
+        let request = &pin_quorum(request, env.cluster, self.id);
         let n = request.counts_by(policy).n;
         let mut plan = self.plan_without((env.now, policy), request.key, n, tried);
         if Self::has_terms(env) && request.is_for_leader(policy) {
@@ -252,9 +258,13 @@ impl Node {
             let plan = self.plan_of(env, &work.request);
             let leader = self.leader_of(cluster.policy.topology, &plan);
             leader.filter(|leader| !asked(*leader)).map(Replica::own)
-        } else if matches!(work.coordination, Coordination::Get { .. }) {
-            let primaries = ring.primaries(key, n);
-            primaries.into_iter().find(|peer| trusts(*peer) && !asked(*peer)).map(Replica::own)
+        } else if let Coordination::Get { get, .. } = &work.coordination {
+            // If answers count by data center, only a neighbor can make up for the silent replica.
+            let centers = get.by_center().and(cluster.data_centers.as_ref());
+            let helps = |peer| centers.is_none_or(|it| !it.are_apart(peer, silent.holder));
+            let primaries = ring.primaries(key, n).into_iter();
+            let mut free = primaries.filter(|peer| trusts(*peer) && !asked(*peer) && helps(*peer));
+            self.nearest(env, &mut free).map(Replica::own)
         } else {
             None
         };

@@ -2,13 +2,14 @@
 //! superseded. It then waits for the stragglers and repairs stale copies. Blocking read repair (Cassandra)
 //! runs before the reply, so a version returned by one quorum read can't be missing from the next.
 
+use super::data_centers::center_quorum;
 use super::in_flight::Repairing;
 use super::{Coordination, Effects, Env, Node, RequestInFlight, Timer};
 use crate::dynamo::ids::{Endpoint, Key, NodeId, OpId};
 use crate::dynamo::membership::RingVersion;
 use crate::dynamo::message::{ClientRequest, Message, Outcome, Part, Purpose, RequestBody};
 use crate::dynamo::note::Note;
-use crate::dynamo::policy::{Policy, ReadContacts, ReadRepair};
+use crate::dynamo::policy::{ReadContacts, ReadRepair};
 use crate::dynamo::quorum::get::{Decision, GetQuorum, Repair};
 use crate::dynamo::quorum::plan::Replica;
 use crate::dynamo::version::Record;
@@ -44,17 +45,23 @@ impl Node {
         let (n, required) = (request.counts_by(policy).n, request.required(policy));
         let needed = required.answers;
         let plan = match request.names_replicas() {
-            true => self.contacts(policy, request, plan, needed),
+            true => self.contacts(env, request, plan, needed),
             false => plan,
         };
-        if let Some(shortfall) = self.refusal(n, required, &plan, plan.len()) {
+        let by_center = center_quorum(env, request);
+        let refusal = match &by_center {
+            Some(each) => each.shortfall(&mut plan.iter().map(|replica| replica.holder)),
+            None => self.refusal(n, required, &plan, plan.len()),
+        };
+        if let Some(shortfall) = refusal {
             let why = (Outcome::Unavailable, needed, shortfall);
             return self.refuse(env, from, request, why, effects);
         }
-        let plan = self.contacts(policy, request, plan, needed.max(required.primaries));
+        let plan = self.contacts(env, request, plan, needed.max(required.primaries));
         let mut get = GetQuorum::new(policy, needed, &plan, env.now)
             .of_replicas(n)
             .with_primaries(required.primaries);
+        get.count_by_center(by_center);
         if env.cluster.manual {
             get = get.without_digests();
         }
@@ -82,7 +89,7 @@ impl Node {
     /// Selects the replicas in the plan that this read contacts.
     pub(super) fn contacts(
         &self,
-        policy: &Policy,
+        env: Env<'_>,
         request: &ClientRequest,
         mut plan: Vec<Replica>,
         needed: u8,
@@ -90,6 +97,11 @@ impl Node {
         if let RequestBody::Get { contact: Some(only), .. } = &request.ask {
             plan.retain(|replica| only.contains(&replica.holder));
             return plan;
+        }
+        let policy = &env.cluster.policy;
+        if env.cluster.data_centers.is_some() {
+            let needed = (policy.read_contacts == ReadContacts::Needed).then_some(needed);
+            return self.nearest_replicas(env, request, plan, needed);
         }
         if policy.read_contacts == ReadContacts::Needed {
             // Rotate through the replicas. Otherwise the leader would answer every read and none would ever
@@ -190,9 +202,17 @@ impl Node {
         if let (Some(record), false) = (&record, stale.is_empty()) {
             let all = u8::try_from(get.answers().count()).unwrap_or(u8::MAX);
             let open = u8::try_from(stale.len()).unwrap_or(u8::MAX);
-            let current = all.saturating_sub(open);
+            let mut holders = Vec::new();
+            if env.cluster.data_centers.is_some() {
+                let is_current = |node: &NodeId| stale.iter().all(|it| it.replica.holder != *node);
+                holders.extend(get.holders().filter(is_current));
+            }
+            let current = match get.by_center() {
+                Some(each) => each.filled(&mut holders.iter().copied()),
+                None => all.saturating_sub(open),
+            };
             let (record, sent_at) = (Rc::clone(record), env.now);
-            *repairing = Some(Repairing { record, current, open: stale.clone(), sent_at });
+            *repairing = Some(Repairing { record, current, open: stale.clone(), sent_at, holders });
             let left = work.deadline.since(env.now);
             effects.timer(Timer::Replicas(op), env.cluster.policy.replica_timeout.min(left));
             return self.send_repairs(op, request.key, &stale, (Some(current), false), effects);
@@ -246,8 +266,14 @@ impl Node {
         let trusts = |peer: NodeId| self.failure_detector.trusts(peer, env.now);
         let n = work.request.counts_by(&env.cluster.policy).n;
         let primaries = work.view.ring.primaries(key, n);
-        let next = primaries.into_iter().find(|peer| trusts(*peer) && !is_asked(*peer));
-        let Some(replica) = next.map(Replica::own) else { return };
+        let helps = |peer: NodeId| {
+            let mut holders = repairing.holders.iter().copied();
+            !repairing.holders.contains(&peer)
+                && get.by_center().is_none_or(|each| each.has_room(peer, &mut holders))
+        };
+        let mut free =
+            primaries.into_iter().filter(|it| trusts(*it) && !is_asked(*it) && helps(*it));
+        let Some(replica) = self.nearest(env, &mut free).map(Replica::own) else { return };
         let repair = Repair { replica, record: Rc::clone(&repairing.record) };
         repairing.open.push(repair.clone());
         repairing.sent_at = env.now;
@@ -270,7 +296,11 @@ impl Node {
         let before = repairing.open.len();
         repairing.open.retain(|repair| repair.replica != replica);
         if repairing.open.len() < before {
-            repairing.current = repairing.current.saturating_add(1);
+            repairing.holders.extend(env.cluster.data_centers.as_ref().map(|_| replica.holder));
+            repairing.current = match get.by_center() {
+                Some(each) => each.filled(&mut repairing.holders.iter().copied()),
+                None => repairing.current.saturating_add(1),
+            };
             effects.note(Note::Mended { op, replica, filled: repairing.current });
         }
         if repairing.current >= get.needed() && !work.replied {

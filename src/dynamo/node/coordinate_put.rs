@@ -2,6 +2,7 @@
 //! preference list and replies after W acknowledgements. A node that doesn't hold the key forwards the
 //! request, because an increment that isn't stored first could be issued twice.
 
+use super::data_centers::with_pending;
 use super::semi_sync::replicas_of_write;
 use super::{ActorCounter, Coordination, Effects, Env, Node};
 use crate::dynamo::clock::{Actor, VectorClock};
@@ -48,14 +49,20 @@ impl Node {
         // During a membership change, also write to the nodes that gain or lose the key, and raise the quorum
         // to match.
         let besides = self.view.besides(request.key, n);
-        let more = u8::try_from(besides.len()).unwrap_or(u8::MAX);
+        let (by_center, more) = with_pending(env, request, &besides);
         let is_down = |peer: &&NodeId| !self.failure_detector.trusts(**peer, env.now);
         let able = able.saturating_sub(besides.iter().filter(is_down).count());
         // A single leader writes to its log before it checks for followers.
         let may_wait = |shortfall: &Shortfall| {
             *shortfall == Shortfall::Answers && policy.topology == Topology::SingleLeader
         };
-        let refusal = self.refusal(n, required, &plan, able);
+        let refusal = match &by_center {
+            Some(each) => {
+                let pending = besides.iter().filter(|peer| !is_down(peer)).copied();
+                each.shortfall(&mut plan.iter().map(|replica| replica.holder).chain(pending))
+            }
+            None => self.refusal(n, required, &plan, able),
+        };
         if let Some(shortfall) = refusal.filter(|shortfall| !may_wait(shortfall)) {
             let why = (Outcome::Unavailable, required.with_more(more).answers, shortfall);
             return self.refuse(env, from, request, why, effects);
@@ -71,12 +78,14 @@ impl Node {
         self.confirm_request(env, from, request, effects);
         let own = own.filter(|_| policy.stores_first());
         let record = self.new_record(env, request, own);
-        let (n, required) = (n.saturating_add(more), required.with_more(more));
+        let n = n.saturating_add(u8::try_from(besides.len()).unwrap_or(u8::MAX));
+        let required = required.with_more(more);
         let needed = required.answers;
         plan.extend(besides.into_iter().map(Replica::own));
-        let put = PutQuorum::new(n, needed, counts, &plan, env.now)
+        let mut put = PutQuorum::new(n, needed, counts, &plan, env.now)
             .with_primaries(required.primaries)
             .or_any_hint(required.hint_is_enough);
+        put.count_by_center(by_center);
         let coordination = Coordination::Put { put, record: Rc::clone(&record) };
         let has_read =
             matches!(&request.ask, RequestBody::Put { reads_first: ReadsFirst::Done, .. });
@@ -86,21 +95,31 @@ impl Node {
         self.answer_put_if_met(env, request.op, effects);
         if let Some(own) = own {
             self.open_write(env, request, needed, &record);
-            self.time_semi_sync(env, effects);
-            // With last-write-wins, a write may cover only some cells, so merge it.
-            if policy.versioning_of_copies() == Versioning::LastWriteWins {
-                self.keep(env, Some(request.op), request.key, own, &record, effects);
-            } else {
-                self.replace(env, request, own, &record, effects);
-            }
-            self.put_answered(env, request.op, own, effects);
+            self.store_first(env, request, own, &record, effects);
         }
-        for replica in plan.iter().filter(|replica| Some(**replica) != own) {
-            let message = self.write_to(env, request, *replica, &record, self.view.version);
-            effects.send(self.id, Endpoint::Node(replica.holder), message);
-        }
+        let others = plan.iter().copied().filter(|replica| Some(*replica) != own);
+        self.send_write(env, (request, &record), others, effects);
         // If hints alone met the quorum, no replica will answer and finish the request.
         self.settle(env, request.op, effects);
+    }
+
+    /// Stores the coordinator's own copy, which counts as the first acknowledgement.
+    fn store_first(
+        &mut self,
+        env: Env<'_>,
+        request: &ClientRequest,
+        own: Replica,
+        record: &Rc<Record>,
+        effects: &mut Effects,
+    ) {
+        self.time_semi_sync(env, effects);
+        // With last-write-wins, a write may cover only some cells, so merge it.
+        if env.cluster.policy.versioning_of_copies() == Versioning::LastWriteWins {
+            self.keep(env, Some(request.op), request.key, own, record, effects);
+        } else {
+            self.replace(env, request, own, record, effects);
+        }
+        self.put_answered(env, request.op, own, effects);
     }
 
     /// Builds the write message for one replica.

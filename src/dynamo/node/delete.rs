@@ -47,7 +47,7 @@ impl Node {
             return self.refuse(env, from, request, why, effects);
         }
         self.confirm_request(env, from, request, effects);
-        let plan = self.contacts(policy, request, plan, needed.max(required.primaries));
+        let plan = self.contacts(env, request, plan, needed.max(required.primaries));
         self.read_for_delete(env, request, Part::ReadsFirst, &plan, effects);
     }
 

@@ -1,5 +1,6 @@
 //! The coordinator's state for a request in flight.
 
+use crate::dynamo::ids::NodeId;
 use crate::dynamo::membership::MembershipView;
 use crate::dynamo::message::{ClientRequest, Part};
 use crate::dynamo::policy::Policy;
@@ -58,6 +59,8 @@ pub struct Repairing {
     pub open: Vec<Repair>,
     /// When the latest repair was sent.
     pub sent_at: SimTime,
+    /// The replicas that hold the result. Only tracked in a cluster with data centers.
+    pub(crate) holders: Vec<NodeId>,
 }
 
 impl RequestInFlight {
@@ -94,7 +97,11 @@ impl RequestInFlight {
         match &self.coordination {
             Coordination::Put { put, .. } => put.shortfall(),
             Coordination::Get { get, repairing: None } => get.shortfall(),
-            Coordination::Get { repairing: Some(_), .. } => Shortfall::Answers,
+            Coordination::Get { get, repairing: Some(repairing) } => {
+                let mut holders = repairing.holders.iter().copied();
+                let short = get.by_center().and_then(|each| each.shortfall(&mut holders));
+                short.unwrap_or(Shortfall::Answers)
+            }
         }
     }
 

@@ -2,6 +2,7 @@
 //! it's done, and retries requests that replicas refused. Without those refusals, a coordinator with an old
 //! view would count copies that are no longer read.
 
+use super::data_centers::with_pending;
 use super::semi_sync::replicas_of_write;
 use super::{Coordination, Effect, Effects, Env, Node, RequestInFlight, Timer};
 use crate::dynamo::ids::{Endpoint, Key, NodeId, OpId};
@@ -153,12 +154,14 @@ impl Node {
         match &mut work.coordination {
             Coordination::Put { put, record } => {
                 let besides = self.view.besides(key, n);
-                let more = u8::try_from(besides.len()).unwrap_or(u8::MAX);
+                let (by_center, more) = with_pending(env, &work.request, &besides);
+                let pending = u8::try_from(besides.len()).unwrap_or(u8::MAX);
                 let primaries: Vec<NodeId> = first.iter().chain(&besides).copied().collect();
                 let required = self.required_now(required).with_more(more);
                 let needed = required.answers;
                 let replicas = replicas_of_write(&work.request, policy);
-                put.go_on(replicas.saturating_add(more), required, &primaries);
+                put.go_on(replicas.saturating_add(pending), required, &primaries);
+                put.count_by_center(by_center);
                 let kept = put.asked().iter().map(|one| one.replica).collect();
                 let mut asked = plan;
                 asked.extend(besides.into_iter().map(Replica::own));
@@ -168,17 +171,13 @@ impl Node {
                 let (all, filled) = (asked.as_slice().into(), put.filled());
                 let primaries = first;
                 effects.note(Note::GoesOn { op, asked: all, primaries, kept, filled, needed });
-                for replica in asked {
-                    put.ask(replica, now);
-                    let version = self.view.version;
-                    let message = self.write_to(env, &work.request, replica, record, version);
-                    effects.send(self.id, Endpoint::Node(replica.holder), message);
-                }
+                asked.iter().for_each(|replica| put.ask(*replica, now));
+                self.send_write(env, (&work.request, record), asked.into_iter(), effects);
             }
             Coordination::Get { get, repairing } => {
                 let needed = required.answers;
                 let most = needed.max(required.primaries);
-                let plan = self.contacts(policy, &work.request, plan, most);
+                let plan = self.contacts(env, &work.request, plan, most);
                 get.begin_anew(n, required, &plan, now);
                 *repairing = None;
                 let all = plan.as_slice().into();

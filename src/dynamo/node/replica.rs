@@ -65,6 +65,36 @@ impl Node {
         Message::ReplicaPut { op, key, replica, record, purpose, version, leader_term, after }
     }
 
+    /// Handles a `ReplicaPut` and answers `from`.
+    #[inline]
+    pub(super) fn receive_put(
+        &mut self,
+        env: Env<'_>,
+        from: Endpoint,
+        message: &Message,
+        effects: &mut Effects,
+    ) {
+        let &Message::ReplicaPut {
+            op,
+            key,
+            replica,
+            ref record,
+            purpose,
+            version,
+            leader_term,
+            after,
+        } = message
+        else {
+            return;
+        };
+        let put = Incoming { op, key, replica, record, purpose, leader_term, after };
+        self.heard_of = self.heard_of.max(version);
+        if self.refuses_put(env, &put, version) {
+            return self.refuse_old(from, op, key, replica, effects);
+        }
+        self.serve_put(env, from, put, effects);
+    }
+
     /// Returns true if the sender's view of the ring is too old for this write.
     pub(super) fn refuses_put(
         &self,

@@ -44,10 +44,16 @@ impl QuorumCount {
             (_, Level::Any | Level::Leader) => false,
             _ => true,
         };
-        let words = Level::WORDS.into_iter().map(|(_, level)| level).filter(|level| is_own(*level));
+        let has_centers = quorum.centers.has_any() && matches!(self, Self::W | Self::R);
+        let by_center = Level::CENTER_WORDS.into_iter().filter(|_| has_centers);
+        let words = Level::WORDS
+            .into_iter()
+            .chain(by_center)
+            .map(|(_, level)| level)
+            .filter(|level| is_own(*level));
         let numbers = match self {
             // R and W have separate steppers for numeric values.
-            Self::W | Self::R => vec![now.map(|level| Level::Count(level.of(quorum.n)))],
+            Self::W | Self::R => vec![now.map(|level| Level::Count(quorum.count(level)))],
             _ => {
                 let counts = (1..=quorum.n).map(|count| Some(Level::Count(count)));
                 [None].into_iter().chain(counts).collect()

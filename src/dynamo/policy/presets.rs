@@ -13,6 +13,10 @@ pub struct Preset {
     pub policy: Policy,
 }
 
+/// The preset that sets replication as a Cassandra keyspace does: per data center, and regardless of how many
+/// nodes there are.
+pub(crate) const KEYSPACE_PRESET: &str = "cassandra";
+
 pub const PRESETS: [Preset; 5] = [
     Preset { name: "dynamo", policy: DYNAMO },
     Preset { name: "riak", policy: RIAK },

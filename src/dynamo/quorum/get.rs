@@ -8,9 +8,11 @@
 //! differs, even by just a timestamp or a tombstone, it requests full copies from all of them
 //! (`AbstractReadExecutor`, `DigestResolver`).
 
+use super::centers::CenterQuorum;
 use super::level::{Required, Shortfall};
 use super::plan::Replica;
 use super::put::{Asked, AskedReplica, note_answer, silence};
+use crate::dynamo::ids::NodeId;
 use crate::dynamo::merkle::object_hash;
 use crate::dynamo::policy::{Policy, Versioning};
 use crate::dynamo::reconcile;
@@ -53,6 +55,7 @@ pub struct GetQuorum {
     copies: Vec<(Replica, Option<Rc<Record>>)>,
     wants_digests: bool,
     digests: Vec<(Replica, Option<u64>)>,
+    by_center: Option<Box<CenterQuorum>>,
 }
 
 impl GetQuorum {
@@ -71,7 +74,22 @@ impl GetQuorum {
             copies: Vec::with_capacity(plan.len()),
             wants_digests: policy.digest_reads && plan.len() > 1,
             digests: Vec::new(),
+            by_center: None,
         }
+    }
+
+    /// Sets which data centers the replies must come from.
+    pub(crate) fn count_by_center(&mut self, by_center: Option<Box<CenterQuorum>>) {
+        self.by_center = by_center;
+    }
+
+    pub(crate) fn by_center(&self) -> Option<&CenterQuorum> {
+        self.by_center.as_deref()
+    }
+
+    /// Returns the nodes that have replied.
+    pub(crate) fn holders(&self) -> impl Iterator<Item = NodeId> + '_ {
+        self.answers().map(|(replica, _)| replica.holder)
     }
 
     /// Sets how many primaries must answer (Riak's `pr`).
@@ -171,15 +189,22 @@ impl GetQuorum {
         &self.asked
     }
 
-    /// Returns true if this reply counts toward R.
+    /// Returns true if this reply counts toward R, given the others so far.
     #[must_use]
     pub fn counts(&self, replica: Replica, found: bool) -> bool {
+        if let Some(each) = &self.by_center {
+            let mut others = self.holders().filter(|node| *node != replica.holder);
+            return each.has_room(replica.holder, &mut others);
+        }
         (self.notfound_ok || found) && (self.stand_ins_count || !replica.is_stand_in())
     }
 
     /// Returns the number of replies that count toward R.
     #[must_use]
     pub fn filled(&self) -> u8 {
+        if let Some(each) = &self.by_center {
+            return each.filled(&mut self.holders());
+        }
         let counts = |(replica, found): &(Replica, bool)| self.counts(*replica, *found);
         u8::try_from(self.answers().filter(counts).count()).unwrap_or(u8::MAX)
     }
@@ -202,6 +227,9 @@ impl GetQuorum {
     /// (`riak_kv_get_core:response`).
     #[must_use]
     pub fn shortfall(&self) -> Shortfall {
+        if let Some(each) = &self.by_center {
+            return each.shortfall(&mut self.holders()).unwrap_or(Shortfall::Answers);
+        }
         let (filled, needed) = (self.primaries(), self.primaries_needed);
         let is_enough = self.filled() >= self.needed;
         match filled < needed && (is_enough || needed >= self.needed) {
@@ -299,7 +327,6 @@ impl GetQuorum {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::dynamo::ids::NodeId;
     use crate::dynamo::value::Value;
     use crate::dynamo::version::plain;
 

@@ -21,10 +21,16 @@ pub enum Level {
     Any,
     /// For reads: only the leader answers.
     Leader,
+    /// One replica in the coordinator's data center.
+    LocalOne,
+    /// More than half of the replicas in the coordinator's data center.
+    LocalQuorum,
+    /// More than half of the replicas in every data center.
+    EachQuorum,
 }
 
 impl Level {
-    /// The named levels.
+    /// The named levels that ignore data centers.
     pub const WORDS: [(&'static str, Self); 7] = [
         ("one", Self::One),
         ("two", Self::Two),
@@ -35,26 +41,41 @@ impl Level {
         ("leader", Self::Leader),
     ];
 
+    /// The levels that count by data center. Without data centers, they mean `one` and `quorum`.
+    pub(crate) const CENTER_WORDS: [(&'static str, Self); 3] = [
+        ("local_one", Self::LocalOne),
+        ("local_quorum", Self::LocalQuorum),
+        ("each_quorum", Self::EachQuorum),
+    ];
+
+    fn words() -> impl Iterator<Item = (&'static str, Self)> {
+        Self::WORDS.into_iter().chain(Self::CENTER_WORDS)
+    }
+
+    pub(crate) const fn names_data_centers(self) -> bool {
+        matches!(self, Self::LocalOne | Self::LocalQuorum | Self::EachQuorum)
+    }
+
     #[must_use]
     pub fn named(word: &str) -> Option<Self> {
-        Self::WORDS.into_iter().find(|(name, _)| *name == word).map(|(_, level)| level)
+        Self::words().find(|(name, _)| *name == word).map(|(_, level)| level)
     }
 
     /// Returns the level's name, or `None` for a plain number.
     #[must_use]
     pub fn word(self) -> Option<&'static str> {
-        Self::WORDS.into_iter().find(|(_, level)| *level == self).map(|(name, _)| name)
+        Self::words().find(|(_, level)| *level == self).map(|(name, _)| name)
     }
 
-    /// Resolves the level for `n` replicas. The result may exceed `n`.
+    /// Resolves the level for `n` replicas in one data center. The result may exceed `n`.
     #[must_use]
     pub const fn of(self, n: u8) -> u8 {
         match self {
             Self::Count(count) => count,
-            Self::One | Self::Any | Self::Leader => 1,
+            Self::One | Self::Any | Self::Leader | Self::LocalOne => 1,
             Self::Two => 2,
             Self::Three => 3,
-            Self::Quorum => n / 2 + 1,
+            Self::Quorum | Self::LocalQuorum | Self::EachQuorum => n / 2 + 1,
             Self::All => n,
         }
     }
@@ -93,7 +114,7 @@ impl Required {
     pub fn of_read(needed: Needed, quorum: impl Into<Quorum>) -> Self {
         let quorum = quorum.into();
         let primaries = needed.primaries.or(quorum.pr).map_or(0, |level| level.of(quorum.n));
-        let answers = needed.answers.unwrap_or(quorum.r).of(quorum.n);
+        let answers = quorum.count(needed.answers.unwrap_or(quorum.r));
         Self { answers, primaries, hint_is_enough: false }
     }
 
@@ -104,7 +125,7 @@ impl Required {
         let number = |level: Option<Level>| level.map_or(0, |level| level.of(quorum.n));
         let (stored, primaries) =
             (number(needed.stored.or(quorum.dw)), number(needed.primaries.or(quorum.pw)));
-        let answers = level.of(quorum.n).max(stored);
+        let answers = quorum.count(level).max(stored);
         // A hint satisfies neither DW nor PW.
         let hint_is_enough = level == Level::Any && stored == 0 && primaries == 0;
         Self { answers, primaries, hint_is_enough }
@@ -165,4 +186,11 @@ pub enum Shortfall {
     },
     /// The request needs more answers than there are replicas.
     MoreThanN { n: u8, asked: u8 },
+    /// Too few of one data center's replicas are up, or have answered.
+    DataCenter {
+        /// The data center's index, in the order of the scenario file.
+        center: u8,
+        filled: u8,
+        needed: u8,
+    },
 }

@@ -4,6 +4,7 @@
 //! Writes are never rolled back. If too few replicas answer, the stored copies remain and the client is told
 //! that the outcome is unknown.
 
+use super::centers::CenterQuorum;
 use super::level::{Required, Shortfall};
 use super::plan::Replica;
 use crate::dynamo::ids::NodeId;
@@ -45,6 +46,7 @@ pub struct PutQuorum {
     /// Whether a hint has been stored. `None` unless the level is `ANY`.
     any_hint: Option<bool>,
     asked: Vec<AskedReplica>,
+    by_center: Option<Box<CenterQuorum>>,
 }
 
 impl PutQuorum {
@@ -52,7 +54,25 @@ impl PutQuorum {
     #[must_use]
     pub fn new(n: u8, needed: u8, stand_ins_count: bool, plan: &[Replica], now: SimTime) -> Self {
         let asked = plan.iter().map(|replica| AskedReplica::new(*replica, now)).collect();
-        Self { n, needed, primaries_needed: 0, stand_ins_count, any_hint: None, asked }
+        Self {
+            n,
+            needed,
+            primaries_needed: 0,
+            stand_ins_count,
+            any_hint: None,
+            asked,
+            by_center: None,
+        }
+    }
+
+    /// Sets which data centers the acknowledgements must come from.
+    pub(crate) fn count_by_center(&mut self, by_center: Option<Box<CenterQuorum>>) {
+        self.by_center = by_center;
+    }
+
+    /// Returns the nodes that have acknowledged.
+    fn holders(&self) -> impl Iterator<Item = NodeId> + '_ {
+        self.asked.iter().filter(|one| one.state == Asked::Answered).map(|one| one.replica.holder)
     }
 
     /// Sets how many primaries must acknowledge (Riak's `pw`).
@@ -113,15 +133,24 @@ impl PutQuorum {
         &self.asked
     }
 
-    /// Returns true if this replica's acknowledgement counts toward W.
+    /// Returns true if this replica's acknowledgement counts toward W, given the others so far.
     #[must_use]
     pub fn counts(&self, replica: Replica) -> bool {
-        self.stand_ins_count || !replica.is_stand_in()
+        match &self.by_center {
+            Some(each) => {
+                let mut others = self.holders().filter(|node| *node != replica.holder);
+                each.has_room(replica.holder, &mut others)
+            }
+            None => self.stand_ins_count || !replica.is_stand_in(),
+        }
     }
 
     /// Returns the number of acknowledgements that count toward W.
     #[must_use]
     pub fn filled(&self) -> u8 {
+        if let Some(each) = &self.by_center {
+            return each.filled(&mut self.holders());
+        }
         let counts =
             |asked: &&AskedReplica| asked.state == Asked::Answered && self.counts(asked.replica);
         u8::try_from(self.asked.iter().filter(counts).count()).unwrap_or(u8::MAX)
@@ -139,6 +168,9 @@ impl PutQuorum {
     /// (`riak_kv_put_core:response`).
     #[must_use]
     pub fn shortfall(&self) -> Shortfall {
+        if let Some(each) = &self.by_center {
+            return each.shortfall(&mut self.holders()).unwrap_or(Shortfall::Answers);
+        }
         let (filled, needed) = (self.primaries(), self.primaries_needed);
         let refused = self.asked.iter().filter(|asked| asked.state == Asked::Refused).count();
         let is_hopeless = refused + usize::from(needed) > usize::from(self.n);

@@ -5,14 +5,17 @@
 //!   coordinator. Either counts, since they differ only in timestamp or counter.
 //! - *found by time*: with last write wins and no leader, a read returns every earlier acknowledged write
 //!   whose quorum overlaps its own, or a successor.
+//! - *found locally*: a LOCAL_QUORUM read returns every earlier LOCAL_QUORUM write from its own data center.
+//! - *found everywhere*: a LOCAL_QUORUM read returns every earlier EACH_QUORUM write.
 
 use super::observer::{CheckResult, Violation};
 use super::one_rule::quorum_after_ring_change;
+use crate::dynamo::data_centers::{CenterId, DataCenters};
 use crate::dynamo::ids::{KeyId, NodeId, OpId};
 use crate::dynamo::message::{ClientReply, ClientRequest, Outcome};
 use crate::dynamo::note::Note;
 use crate::dynamo::policy::{HintHolder, Policy, Quorum, Versioning};
-use crate::dynamo::quorum::level::Required;
+use crate::dynamo::quorum::level::{Level, Required};
 use crate::dynamo::quorum::plan::Replica;
 use crate::dynamo::reconcile;
 use crate::dynamo::version::Record;
@@ -39,13 +42,19 @@ struct Acknowledged {
     answers: u8,
     n: u8,
     event: u32,
+    /// `None` if coordinators disagreed.
+    asked: Option<LevelAt>,
 }
+
+/// A request's level, and its coordinator's data center.
+type LevelAt = (Level, CenterId);
 
 /// A read in progress.
 struct Read {
     invoked: u32,
     answers: u8,
     n: u8,
+    asked: Option<LevelAt>,
 }
 
 /// The checker's state.
@@ -64,6 +73,9 @@ pub struct Acknowledgements {
     /// Whether the single leader was restored and now reuses write numbers. Like MySQL replicas, its
     /// followers mistake the new writes for old ones and acknowledge them.
     reuses_numbers: bool,
+    centers: Option<Rc<DataCenters>>,
+    /// How many pairs of a read and a write fell under the rules for data centers.
+    pub checked_by_center: u32,
 }
 
 impl Acknowledgements {
@@ -71,6 +83,7 @@ impl Acknowledgements {
     pub fn observe(&mut self, news: &[TraceEvent], world: &World) -> CheckResult {
         let policy = &world.cluster().policy;
         self.has_lost |= policy.tombstones_expire && policy.tombstone_grace.is_some();
+        self.centers.clone_from(&world.cluster().data_centers);
         for event in news {
             match &event.kind {
                 TraceKind::Commanded(command) => self.read_command(command, world),
@@ -124,7 +137,10 @@ impl Acknowledgements {
             Note::Coordinates { request, needed, .. } => {
                 let invoked = self.invoked[&request.op];
                 let (answers, n) = (*needed, request.counts_by(policy).n);
-                let read = self.reads.entry(request.op).or_insert(Read { invoked, answers, n });
+                let asked = self.level_at(request, node, policy);
+                let read =
+                    self.reads.entry(request.op).or_insert(Read { invoked, answers, n, asked });
+                read.asked = read.asked.filter(|_| read.asked == asked);
                 (read.answers, read.n) = (read.answers.min(answers), read.n.max(n));
             }
             Note::Stored { key, replica, record, .. } => {
@@ -166,7 +182,11 @@ impl Acknowledgements {
             let n = written.iter().map(|written| written.n).max();
             let records = written.iter().flat_map(|written| &written.records).cloned().collect();
             let (answers, n) = (answers.unwrap_or_default(), n.unwrap_or_default());
-            let acknowledged = Acknowledged { records, answers, n, event };
+            let coordinators = self.written.range(of_op.clone());
+            let each =
+                coordinators.map(|((_, node), it)| self.level_at(&it.request, *node, policy));
+            let asked = each.reduce(|one, other| one.filter(|_| one == other)).flatten();
+            let acknowledged = Acknowledged { records, answers, n, event, asked };
             self.acknowledged.entry(key).or_default().push(acknowledged);
         }
         let ended: Vec<(OpId, NodeId)> = self.written.range(of_op).map(|(name, _)| *name).collect();
@@ -178,7 +198,23 @@ impl Acknowledgements {
         }
     }
 
-    fn check_found(&self, reply: &ClientReply, read: &Read) -> CheckResult {
+    fn level_at(&self, request: &ClientRequest, node: NodeId, policy: &Policy) -> Option<LevelAt> {
+        Some((request.level(policy), self.centers.as_ref()?.center_of(node)))
+    }
+
+    /// Returns the rule for data centers that makes the read see the write, if one does.
+    fn rule_by_center(&self, write: &Acknowledged, read: &Read) -> Option<&'static str> {
+        let (Level::LocalQuorum, center) = read.asked? else { return None };
+        // If a dead node was a data center's only replica, the write may be gone there.
+        let n = self.centers.as_ref()?.centers[usize::from(center)].n;
+        match write.asked.filter(|_| n > 1 || !self.replaced_crashed_node)? {
+            (Level::LocalQuorum, writer) if writer == center => Some("found locally"),
+            (Level::EachQuorum, _) => Some("found everywhere"),
+            _ => None,
+        }
+    }
+
+    fn check_found(&mut self, reply: &ClientReply, read: &Read) -> CheckResult {
         let fewest = if self.replaced_crashed_node { 2 } else { 1 };
         for write in self.acknowledged.get(&reply.key.id).into_iter().flatten() {
             let n = write.n.max(read.n);
@@ -187,10 +223,13 @@ impl Acknowledgements {
                 let record = reply.record.as_ref();
                 record.is_some_and(|record| has(Versioning::LastWriteWins, record, written))
             };
-            if overlaps && write.event < read.invoked && !write.records.iter().any(shows) {
+            let (by_center, is_before) =
+                (self.rule_by_center(write, read), write.event < read.invoked);
+            self.checked_by_center += u32::from(by_center.is_some() && is_before);
+            if (overlaps || by_center.is_some()) && is_before && !write.records.iter().any(shows) {
                 let (op, missed) = (reply.op, &write.records[0]);
                 let detail = format!("{op} returned {:?} and missed {missed}", reply.record);
-                return Err(Violation::new("found by time", detail));
+                return Err(Violation::new(by_center.unwrap_or("found by time"), detail));
             }
         }
         Ok(())

@@ -2,6 +2,7 @@
 //! kept as a test.
 
 use super::acts::SPANS;
+use super::data_centers;
 use super::dice::Dice;
 use super::further::Further;
 use serde_json::{Value, json};
@@ -23,7 +24,8 @@ pub struct Drawn {
 
 pub fn draw(seed: u64, further: Option<&Further>, dice: &mut Dice) -> Drawn {
     let is_lossy = dice.percent(10);
-    let family = *dice.pick(&Family::DRAWN);
+    let has_centers = seed >= data_centers::FIRST_SEED;
+    let family = if has_centers { Family::Timestamps } else { *dice.pick(&Family::DRAWN) };
     let wipes = family == Family::Clocks && dice.percent(5);
     let restores = family == Family::Clocks && !wipes && dice.percent(8);
     let has_leaders = matches!(family, Family::OneLeader | Family::LeaderPerPartition);
@@ -37,7 +39,7 @@ pub fn draw(seed: u64, further: Option<&Further>, dice: &mut Dice) -> Drawn {
     if let Some(further) = further {
         further.change_cluster(&mut cluster, dice);
     }
-    let scenario = json!({
+    let mut scenario = json!({
         "version": 1,
         "title": format!("Swarm seed {seed}"),
         "seed": seed,
@@ -45,6 +47,9 @@ pub fn draw(seed: u64, further: Option<&Further>, dice: &mut Dice) -> Drawn {
         "network": network(is_lossy, dice),
         "clients": clients,
     });
+    if has_centers {
+        data_centers::add_to(&mut scenario, dice);
+    }
     Drawn { scenario: scenario.to_string(), is_lossy, wipes, restores, reads_leader }
 }
 

@@ -168,6 +168,7 @@ fn network(dice: &mut Dice) -> Network {
     Network {
         latency: latency(dice),
         client_latency: latency(dice),
+        remote_latency: None,
         loss: share(dice, 200),
         duplicate: share(dice, 200),
     }
@@ -264,7 +265,7 @@ fn replace(world: &World, dice: &mut Dice) -> Option<Command> {
 /// Changes N, R and W.
 fn quorum(world: &World, dice: &mut Dice) -> Option<Command> {
     let cluster = world.cluster();
-    if cluster.policy.topology != Topology::Masterless {
+    if cluster.policy.topology != Topology::Masterless || cluster.data_centers.is_some() {
         return None;
     }
     let serving = world.hosts().iter().filter(|host| cluster.view.serves(host.node.id())).count();
@@ -274,6 +275,6 @@ fn quorum(world: &World, dice: &mut Dice) -> Option<Command> {
         1 => Level::All,
         _ => Level::Count(u8::try_from(dice.between(1, n.into())).unwrap_or(1)),
     };
-    let quorum = Quorum { n, r: level(), w: level(), pr: None, pw: None, dw: None };
+    let quorum = Quorum { n, r: level(), w: level(), ..Quorum::of(n, 1, 1) };
     Some(Command::Set(Box::new(Policy { quorum, ..cluster.policy.clone() })))
 }

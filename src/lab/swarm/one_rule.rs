@@ -9,7 +9,7 @@ use crate::dynamo::ids::{Endpoint, NodeId, OpId};
 use crate::dynamo::message::{ClientRequest, Message, Part, RequestBody};
 use crate::dynamo::note::Note;
 use crate::dynamo::policy::{Policy, Quorum, Repeats, Topology};
-use crate::dynamo::quorum::level::{Needed, Required};
+use crate::dynamo::quorum::level::{Level, Needed, Required};
 use crate::dynamo::quorum::plan::Replica;
 use crate::sim::trace::{TraceEvent, TraceKind};
 use crate::sim::world::World;
@@ -55,7 +55,9 @@ impl OneRule {
                     if let (Endpoint::Client(_), Message::Request(request)) =
                         (flight.envelope.from, &flight.envelope.message)
                     {
-                        self.begun.entry(request.op).or_default().push(policy.quorum);
+                        let centers = world.cluster().data_centers.as_ref();
+                        let local = centers.map_or(0, |it| it.center_of(flight.envelope.to));
+                        self.begun.entry(request.op).or_default().push(policy.quorum.at(local));
                     }
                 }
                 TraceKind::Noted(node, note) => self.read_note(*node, note, world)?,
@@ -135,9 +137,14 @@ impl OneRule {
         // Pair each matching rule with its extra write targets during a membership change.
         let explained = asking.rules.iter().filter_map(|rule| {
             let besides = if asking.is_write() { view.besides(key, rule.n) } else { Vec::new() };
+            let level = asking.request.needed.answers.unwrap_or(rule.w);
+            let is_local = matches!(level, Level::LocalOne | Level::LocalQuorum);
+            let counts =
+                |it: &&NodeId| !(is_local && world.names().are_apart(node.into(), (**it).into()));
+            let more = besides.iter().filter(counts).count();
             let is_explained = *asking.primaries == *view.ring.primaries(key, rule.n)
-                // Each extra target adds one required answer.
-                && usize::from(needed) == usize::from(asking.required(*rule)) + besides.len();
+                // Each extra target that counts adds one required answer.
+                && usize::from(needed) == usize::from(asking.required(*rule)) + more;
             is_explained.then_some((*rule, besides))
         });
         let (rules, besides): (Vec<Quorum>, Vec<Vec<NodeId>>) = explained.unzip();

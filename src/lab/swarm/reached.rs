@@ -51,6 +51,8 @@ struct Open {
     takers: BTreeSet<NodeId>,
     /// How many times the request was forwarded.
     forwards: u64,
+    /// Each relay, with a replica that gets the write only through it.
+    relays: Vec<(NodeId, NodeId)>,
     /// The nodes that were down or paused at any point during the request.
     failed: BTreeSet<NodeId>,
     /// Endpoint pairs that were partitioned at any point, in either direction.
@@ -164,7 +166,11 @@ impl Reached {
                         true => leaders,
                         false => [leaders, others].concat(),
                     };
-                    !open.is_named && meant.iter().any(|node| !open.asked.contains(&node.id()))
+                    let is_near = |node: NodeId| {
+                        !world.names().are_apart(Endpoint::Client(*client), node.into())
+                    };
+                    let is_left = |node: NodeId| is_near(node) && !open.asked.contains(&node);
+                    !open.is_named && meant.iter().any(|node| is_left(node.id()))
                 };
                 let is_unsent = *outcome == Outcome::Unavailable && !self.changed;
                 if is_unsent && self.open.get(op).is_some_and(is_early) {
@@ -214,6 +220,11 @@ impl Reached {
                     let reads = is_get || *part == Part::ReadsFirst;
                     let plan = Plan { replicas: plan.to_vec(), needed: *needed, reads };
                     open.plans.insert(node, plan);
+                }
+            }
+            Note::Relays { op, relay, others } if *relay != node => {
+                if let Some(open) = self.open.get_mut(op) {
+                    open.relays.extend(others.iter().map(|other| (*relay, *other)));
                 }
             }
             Note::Forwards { op, .. } => {
@@ -282,6 +293,7 @@ impl Open {
             plans: BTreeMap::new(),
             takers: BTreeSet::new(),
             forwards: 0,
+            relays: Vec::new(),
             failed: BTreeSet::new(),
             cut: BTreeSet::new(),
             troubled: BTreeSet::new(),
@@ -323,6 +335,15 @@ impl Open {
         };
         let pair = (one.min(other), one.max(other));
         is_up(one) && is_up(other) && !self.cut.contains(&pair) && !self.troubled.contains(&pair)
+    }
+
+    /// Returns true if a coordinator and a replica could talk, and any relay between them worked.
+    fn reaches(&self, by: Endpoint, replica: NodeId) -> bool {
+        let mut relays = self.relays.iter().filter(|(_, to)| *to == replica);
+        self.is_good(by, replica.into())
+            && relays.all(|(relay, _)| {
+                self.is_good(by, (*relay).into()) && self.is_good((*relay).into(), replica.into())
+            })
     }
 
     /// Returns an explanation if the request should have succeeded.
@@ -387,7 +408,8 @@ impl Open {
             return (enough && all_talk)
                 .then(|| format!("timed out at {at:?}: sent to {entry} but never coordinated"));
         }
-        let blocks = is_get && policy.read_repair == ReadRepair::Blocking;
+        let needs_all = is_get && policy.read_repair == ReadRepair::Blocking
+            || self.request.level(policy).names_data_centers();
         let counts = |plan: &Plan, replica: &Replica| {
             plan.reads
                 || policy.hints_count
@@ -396,11 +418,11 @@ impl Open {
         };
         let all_could = self.plans.iter().all(|(node, plan)| {
             let by = Endpoint::Node(*node);
-            let is_good = |replica: &&Replica| self.is_good(by, Endpoint::Node(replica.holder));
+            let is_good = |replica: &&Replica| self.reaches(by, replica.holder);
             let replicas = &plan.replicas;
             let counting = replicas.iter().filter(|replica| counts(plan, replica));
             let good = counting.filter(is_good).count();
-            let whole = !blocks || replicas.iter().filter(is_good).count() == replicas.len();
+            let whole = !needs_all || replicas.iter().filter(is_good).count() == replicas.len();
             let told = self.is_good(client, by) && self.is_good(entry_end, by);
             let primaries = replicas.iter().filter(|replica| !replica.is_stand_in());
             let least_primaries = if plan.reads { reading } else { required }.primaries;

@@ -1,24 +1,32 @@
 //! Finds the keys whose visits must fail because nodes are down or paused.
 
+use crate::dynamo::data_centers::DataCenters;
 use crate::dynamo::ids::{Key, NodeId};
 use crate::dynamo::policy::{HintHolder, Policy, Topology};
+use crate::dynamo::quorum::centers::CenterQuorum;
 use crate::dynamo::quorum::level::{Needed, Required};
 use crate::dynamo::quorum::plan::plan;
 use crate::dynamo::ring::Ring;
 use crate::sim::world::{Health, World};
+use std::rc::Rc;
 
 /// The nodes that don't answer, and the rules that decide what that means.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Outage {
     policy: Policy,
     silent: Vec<NodeId>,
+    centers: Option<Rc<DataCenters>>,
 }
 
 impl Outage {
     pub fn of(world: &World) -> Self {
         let silent = world.hosts().iter().filter(|host| host.health != Health::Up);
         let silent = silent.map(|host| host.node.id()).collect();
-        Self { policy: world.cluster().policy.clone(), silent }
+        Self {
+            policy: world.cluster().policy.clone(),
+            silent,
+            centers: world.cluster().data_centers.clone(),
+        }
     }
 
     /// Returns how many answers the hardest request of a visit needs.
@@ -41,7 +49,15 @@ impl Outage {
         let counts = policy.hints_count || policy.hint_holder == HintHolder::Coordinator;
         let read = Required::of_read(Needed::default(), policy.quorum);
         let write = Required::of_write(Needed::default(), policy.quorum);
+        // Shoppers use the first data center, as the policy's quorum does.
+        let is_short = |level| {
+            let each =
+                self.centers.as_ref().and_then(|it| CenterQuorum::of(it, policy.quorum, level));
+            each.is_some_and(|each| each.shortfall(&mut asked.iter().map(|it| it.holder)).is_some())
+        };
         own < usize::from(self.voters())
+            || is_short(policy.quorum.r)
+            || is_short(policy.quorum.w)
             || read.refusal(n, asked.len(), own).is_some()
             || write.refusal(n, if counts { asked.len() } else { own }, own).is_some()
     }

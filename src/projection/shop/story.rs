@@ -117,7 +117,9 @@ impl Story<'_> {
             return (!leads(Health::Up)).then_some(reason);
         }
         let (carts, needed) = (self.failing(), Outage::of(world).needed());
-        let is_plain = policy.quorum.pr.is_none() && policy.quorum.pw.is_none();
+        let is_plain = policy.quorum.pr.is_none()
+            && policy.quorum.pw.is_none()
+            && !policy.quorum.counts_by_center();
         match (carts, policy.uses_stand_ins()) {
             (0, false) if self.is_split() => Some(Reason::OwnSide),
             (0, _) => (!self.members(Health::Paused).is_empty()).then_some(Reason::PausedNode),
@@ -137,6 +139,8 @@ impl Story<'_> {
             Some(Reason::OtherSide)
         } else if policy.has_leaders() {
             (policy.quorum.r != Level::Leader).then_some(Reason::Followers)
+        } else if policy.quorum.counts_by_center() && policy.quorum.overlap_between(0, 0) > 0 {
+            None
         } else if policy.quorum.reads() + policy.quorum.writes() <= policy.quorum.n {
             Some(Reason::NoOverlap)
         } else {

@@ -165,6 +165,9 @@ impl TraceIndex {
                 }
             },
             Note::Forwards { op, to } => self.on_forwards(context, node, *op, *to),
+            Note::Relays { op, relay, others } => {
+                self.on_relays(context, node, *op, (*relay, others))
+            }
             Note::Unheard { op, peer } => self.on_unheard(context, node, *op, *peer),
             Note::AsksStandIn { op, .. } => self.on_one_more(context, *op),
             // The request's final log line gives the number of responses.

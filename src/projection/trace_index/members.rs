@@ -56,7 +56,7 @@ impl TraceIndex {
                 self.outages.resize_with(self.outages.len() + names.len(), Vec::new);
                 let text =
                     if self.has_ring() { log::joins(names) } else { log::join_as_followers(names) };
-                (Some(next), text, log::has_joined(names))
+                (Some(next), context.with_racks(text, next, names.len()), log::has_joined(names))
             }
             Command::Replace(node, name) => {
                 self.outages.push(Vec::new());

@@ -43,8 +43,8 @@ impl TraceIndex {
         let but = stores_first.then_some(node);
         let asked = names(context, plan.iter().filter(|replica| Some(replica.holder) != but));
         let n = request.counts_by(&self.policy).n;
-        let node = context.node(node);
-        let text = log::coordinates(node, named.ask, stores_first, &asked, needed, n);
+        let text = log::coordinates(context.node(node), named.ask, stores_first, &asked, needed, n);
+        let text = self.with_level(context, text, node, request);
         let version = self
             .made
             .get(&op)
@@ -151,6 +151,16 @@ impl TraceIndex {
         let text = match (how, shortfall) {
             (message::Outcome::Unknown, Shortfall::Answers) if self.lacks_confirmation(tally) => {
                 log::no_majority(by, named.ask)
+            }
+            (_, Shortfall::DataCenter { center, filled, needed }) => {
+                let is_refusal = how == message::Outcome::Unavailable;
+                log::short_in_center(
+                    by,
+                    named.ask,
+                    is_refusal,
+                    context.center(center),
+                    (filled, needed),
+                )
             }
             _ => log::quorum_failed(by, named.ask, outcome(how), tally, shortfall),
         };

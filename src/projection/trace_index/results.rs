@@ -89,6 +89,9 @@ impl TraceIndex {
             (_, Outcome::Unavailable, Some(Shortfall::Primaries { .. })) => {
                 log::refused_without_primaries(named.ask)
             }
+            (_, Outcome::Unavailable, Some(Shortfall::DataCenter { center, .. })) => {
+                log::refused_for_center(named.ask, context.center(center))
+            }
             (_, Outcome::Unavailable, Some(Shortfall::MoreThanN { n, asked })) => {
                 log::refused_above_n(named.ask, n, asked)
             }

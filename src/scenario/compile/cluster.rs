@@ -1,6 +1,7 @@
 //! Compiles the initial setup: names, a preset and its overrides.
 
 use super::count::quorum;
+use super::data_centers::{self, data_centers, is_keyspace};
 use super::network::network;
 use super::ring::given_ring;
 use super::scope::checked_name;
@@ -34,7 +35,8 @@ pub(super) const COMPARES_NOTHING: &str = "a single-leader cluster has no anti-e
 pub(super) fn setup(file: &File, problems: &mut Problems) -> Setup {
     let default = Cluster::default();
     let cluster = file.cluster.as_ref().unwrap_or(&default);
-    let nodes = node_names(cluster.nodes.as_ref(), problems);
+    let listed = data_centers::listed_nodes(cluster);
+    let nodes = node_names(cluster.nodes.as_ref().or(listed.as_ref()), problems);
     let mut names = Names::new(nodes, client_names(file, problems));
     no_name_twice(&names, problems);
     let nodes = u16::try_from(names.nodes.len()).unwrap_or(u16::MAX);
@@ -47,10 +49,23 @@ pub(super) fn setup(file: &File, problems: &mut Problems) -> Setup {
     placement(cluster, &mut policy, nodes, problems);
     names.given_ring = given_ring(cluster, &names, &mut policy, problems).map(Rc::new);
     policy.count_replicas(usize::from(nodes));
-    rules(cluster, &mut policy, nodes, &CLUSTER, problems);
+    names.data_centers = data_centers(cluster, &names, &mut policy, problems).map(Rc::new);
+    // The network's problems are reported after the cluster's.
+    let mut of_network = Problems::default();
+    let network = network(file.network.as_ref(), &names, &mut of_network);
+    if let Some(remote) = network.as_ref().and_then(|network| network.remote_latency.as_ref()) {
+        data_centers::allow_for_distance(&mut policy, remote);
+    }
+    // Invalid data centers leave N unknown.
+    if cluster.data_centers.is_none() || names.data_centers.is_some() {
+        rules(cluster, &mut policy, (nodes, is_keyspace(cluster)), &CLUSTER, problems);
+    }
+    if cluster.quorum.is_some() && nodes > 0 {
+        warn_of_few_nodes(&policy, nodes, &CLUSTER, problems);
+    }
     let preference = preference(cluster.preference.as_ref(), &names, problems);
     let leader = leader(cluster.leader.as_deref(), &policy, &names, &preference, problems);
-    let network = network(file.network.as_ref(), problems);
+    of_network.into_vec().into_iter().for_each(|problem| problems.push(problem));
     Setup { seed: file.seed.unwrap_or_default(), names, policy, leader, preference, network }
 }
 
@@ -211,16 +226,17 @@ macro_rules! set_rules {
 }
 policy_fields!(set_rules);
 
-/// Validates and applies the settings that can change during a run.
+/// Validates and applies the settings that can change during a run. `may_exceed` allows an N above the
+/// number of nodes.
 pub(super) fn rules(
     cluster: &Cluster,
     policy: &mut Policy,
-    nodes: u16,
+    (nodes, may_exceed): (u16, bool),
     place: &Place<'_>,
     problems: &mut Problems,
 ) {
     if let Some(given) = cluster.quorum {
-        quorum(given, policy, nodes, &place.field("quorum"), problems);
+        quorum(given, policy, (nodes, may_exceed), &place.field("quorum"), problems);
     }
     set(&mut policy.repeats, cluster.repeats);
     set_rules(cluster, policy);
@@ -229,6 +245,21 @@ pub(super) fn rules(
         if name == Knob::AntiEntropy.name() && !policy.compares_copies() {
             problems.error(&place.field(name), COMPARES_NOTHING);
         }
+    }
+    data_centers::check_rules(policy, place, problems);
+}
+
+/// Warns if the quorum of the cluster at `place` has more replicas than there are nodes.
+pub(super) fn warn_of_few_nodes(
+    policy: &Policy,
+    nodes: u16,
+    place: &Place<'_>,
+    problems: &mut Problems,
+) {
+    // Each data center has its own warning, and invalid files have errors instead.
+    if !policy.quorum.centers.has_any() && !problems.has_errors() {
+        let place = &place.field("quorum");
+        data_centers::warn_of_few_nodes(policy.quorum.n, nodes.into(), &place.field("n"), problems);
     }
 }
 

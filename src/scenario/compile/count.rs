@@ -1,5 +1,6 @@
 //! Validates quorum sizes for the cluster and for individual requests.
 
+use super::data_centers::not_with_data_centers;
 use super::scope::Scope;
 use crate::dynamo::policy::{Policy, Quorum, Topology};
 use crate::dynamo::quorum::level::{Level, Needed};
@@ -14,14 +15,27 @@ const NO_LEADER: &str = "a masterless cluster has no leader; use a number or \"q
 pub(super) fn quorum(
     given: format::Quorum,
     policy: &mut Policy,
-    nodes: u16,
+    (nodes, may_exceed): (u16, bool),
     place: &Place<'_>,
     problems: &mut Problems,
 ) {
     let format::Quorum { mut n, r, w, pr, pw, dw } = given;
     let members = u8::try_from(nodes).unwrap_or(u8::MAX);
-    let mut most = members.min(REPLICAS_MAX);
-    if policy.topology == Topology::SingleLeader && n > 0 {
+    let (centers, sum) = (policy.quorum.centers, policy.quorum.n);
+    let may_exceed = may_exceed && !policy.has_leaders() || centers.has_any();
+    let mut most = if may_exceed { REPLICAS_MAX } else { members.min(REPLICAS_MAX) };
+    if centers.has_any() {
+        if n != 0 && n != sum {
+            let sentence = format!(
+                "n = {n} isn't the sum of the data centers' n; write {sum}, or remove \"n\""
+            );
+            problems.error(&place.field("n"), sentence);
+        }
+        n = sum;
+    } else if n == 0 {
+        return problems.error(place, "the field \"n\" is missing");
+    }
+    if policy.topology == Topology::SingleLeader && !centers.has_any() {
         if n != members {
             let sentence = format!(
                 "with a single leader, every node stores every key, so n = {n} is treated as n = \
@@ -31,7 +45,10 @@ pub(super) fn quorum(
         }
         (n, most) = (members, members);
     }
-    if n == 0 || n > most {
+    if n > most && may_exceed {
+        return problems
+            .error(&place.field("n"), format!("n = {n} is out of range; use 1 to {most}"));
+    } else if n > most {
         let sentence =
             format!("n = {n} is out of range for a {nodes}-node cluster; use 1 to {most}");
         return problems.error(&place.field("n"), sentence);
@@ -62,7 +79,7 @@ pub(super) fn quorum(
     if r == Level::Leader && policy.topology == Topology::Masterless {
         problems.error(&place.field("r"), NO_LEADER);
     }
-    policy.quorum = Quorum { n, r, w, pr, pw, dw };
+    policy.quorum = Quorum { n, r, w, pr, pw, dw, centers };
 }
 
 /// Compiles a read's quorum overrides.
@@ -104,6 +121,9 @@ fn checked<K>(
 ) -> Option<Level> {
     let level = count?.level;
     let (place, n) = (place.field(name), scope.policy.quorum.n);
+    if scope.policy.quorum.centers.has_any() && !matches!(name, "r" | "w") {
+        scope.error(&place, not_with_data_centers(name));
+    }
     if let Level::Count(count) = level
         && !(least..=REPLICAS_MAX).contains(&count)
     {

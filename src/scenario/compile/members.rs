@@ -1,6 +1,7 @@
 //! Tracks cluster membership at compile time.
 
 use super::scope::Scope;
+use crate::dynamo::data_centers::DataCenter;
 use crate::dynamo::ids::{Endpoint, NodeId};
 use crate::limits::NODES_MAX;
 use crate::scenario::format::Replace;
@@ -22,7 +23,7 @@ impl Scope<'_> {
             } else if self.names.nodes.len() >= usize::from(NODES_MAX) {
                 self.error(place, too_many());
             } else {
-                self.names.nodes.push(Rc::clone(&name));
+                self.names.add_node(&name);
             }
             joined.push(name);
         }
@@ -87,6 +88,18 @@ impl Scope<'_> {
             } else {
                 self.leaves(*node);
             }
+        }
+        if let Some(centers) = self.names.data_centers.clone() {
+            self.names.vacate(&leaves);
+            let before = centers.staying();
+            let after: Vec<NodeId> =
+                before.iter().copied().filter(|it| !self.left.contains(it)).collect();
+            if let Some(DataCenter { name, n }) = centers.too_small(&before, &after) {
+                let sentence =
+                    format!("\"{name}\" would shrink below its n = {n}; add a node there first");
+                self.cluster_error(place, sentence);
+            }
+            return leaves;
         }
         let (stay, least) = (self.members(), self.policy.members_min());
         self.policy.count_replicas(stay);

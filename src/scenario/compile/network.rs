@@ -7,13 +7,22 @@ use crate::scenario::format::{self, Conditions, Exponential};
 use crate::scenario::place::Place;
 use crate::sim::command::Command;
 use crate::sim::latency::Latency;
+use crate::sim::names::Names;
 use crate::sim::setup::Network;
 use crate::sim::weather::Weather;
+use crate::time::SimDuration;
 
 const NETWORK: Place<'_> = Place::Root.field("network");
 
+/// The default one-way latency between data centers, about that across a continent or the Atlantic.
+const REMOTE: Latency = Latency::Uniform(SimDuration::from_ms(40), SimDuration::from_ms(50));
+
 /// Returns `None` for a manual network.
-pub(super) fn network(given: Option<&format::Network>, problems: &mut Problems) -> Option<Network> {
+pub(super) fn network(
+    given: Option<&format::Network>,
+    names: &Names,
+    problems: &mut Problems,
+) -> Option<Network> {
     let default = Conditions::default();
     let given = match given {
         Some(format::Network::Manual(_)) => return None,
@@ -22,6 +31,8 @@ pub(super) fn network(given: Option<&format::Network>, problems: &mut Problems) 
     };
     let mut network = Weather::Calm.network();
     take(given, &mut network, &NETWORK, problems);
+    let remote = remote_latency(given, names, &NETWORK, problems);
+    network.remote_latency = remote.or(has_distance(names).then_some(REMOTE));
     if given.client_latency.is_none() {
         network.client_latency = network.latency.clone();
     }
@@ -46,11 +57,32 @@ pub(super) fn change(
         scope.error(place, sentence);
     }
     take(given, &mut network, place, scope.problems);
+    // An omitted value stays out of the command, so that a saved run replays the same command.
+    network.remote_latency = remote_latency(given, &scope.names, place, scope.problems);
     scope.network = Some(network.clone());
     Some(Command::Network(Box::new(network)))
 }
 
-/// Copies the given fields into `network`.
+fn has_distance(names: &Names) -> bool {
+    names.data_centers.as_ref().is_some_and(|all| all.centers.len() > 1)
+}
+
+fn remote_latency(
+    given: &Conditions,
+    names: &Names,
+    place: &Place<'_>,
+    problems: &mut Problems,
+) -> Option<Latency> {
+    let place = &place.field("remote_latency");
+    let remote = latency(given.remote_latency.as_ref()?, place, problems);
+    if !has_distance(names) {
+        problems
+            .warn(place, "this has no effect without two or more \"data_centers\" in \"cluster\"");
+    }
+    has_distance(names).then_some(remote)
+}
+
+/// Copies the given fields into `network`, except the latency between data centers.
 fn take(given: &Conditions, network: &mut Network, place: &Place<'_>, problems: &mut Problems) {
     if let Some(distribution) = &given.latency {
         network.latency = latency(distribution, &place.field("latency"), problems);

@@ -70,6 +70,8 @@ pub struct Scope<'a> {
     pub(super) has_sound_setup: bool,
     /// Whether membership is still unchanged.
     pub(super) has_first_ring: bool,
+    /// Whether N may exceed the number of nodes.
+    pub(super) is_keyspace: bool,
 }
 
 /// Returns the optional `key` field of a request or seed, or `None` for other actions.
@@ -162,6 +164,7 @@ impl<'a> Scope<'a> {
             ring: None,
             has_sound_setup,
             has_first_ring: true,
+            is_keyspace: false,
         }
     }
 
@@ -171,14 +174,14 @@ impl<'a> Scope<'a> {
         head: &'static str,
         within: impl FnOnce(&mut Self) -> T,
     ) -> T {
-        let nodes = self.names.nodes.clone();
+        let (nodes, centers) = (self.names.nodes.clone(), self.names.data_centers.clone());
         let (policy, network) = (self.policy.clone(), self.network.clone());
         let (ops, begun) = (self.ops.clone(), self.op_names.len());
         let (left, down, rows) = (self.left.clone(), self.down.clone(), self.rows.clone());
         let (asked_for, is_shop_open) = (self.asked_for.clone(), self.is_shop_open);
         let (latest_at, has_first_ring) = (self.latest_at, self.has_first_ring);
         let done = self.elsewhere((head, false), within);
-        self.names.nodes = nodes;
+        (self.names.nodes, self.names.data_centers) = (nodes, centers);
         (self.policy, self.network) = (policy, network);
         self.ops = ops;
         self.op_names.truncate(begun);

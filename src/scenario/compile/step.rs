@@ -152,6 +152,7 @@ fn set(scope: &mut Scope<'_>, cluster: &Cluster, place: &Place<'_>) -> Task {
     let fixed = [
         ("preset", cluster.preset.is_some()),
         ("nodes", cluster.nodes.is_some()),
+        ("data_centers", cluster.data_centers.is_some()),
         ("preference", cluster.preference.is_some()),
         ("ring", cluster.ring.is_some()),
         ("tokens", cluster.tokens.is_some()),
@@ -172,7 +173,11 @@ fn set(scope: &mut Scope<'_>, cluster: &Cluster, place: &Place<'_>) -> Task {
         scope.error(&place.field(field), sentence);
     }
     let nodes = u16::try_from(scope.members()).unwrap_or(u16::MAX);
-    cluster::rules(cluster, &mut scope.policy, nodes, place, scope.problems);
+    let n = scope.policy.quorum.n;
+    cluster::rules(cluster, &mut scope.policy, (nodes, scope.is_keyspace), place, scope.problems);
+    if scope.policy.quorum.n != n {
+        cluster::warn_of_few_nodes(&scope.policy, nodes, place, scope.problems);
+    }
     Task::Set { rules: Box::new(cluster.clone()), policy: Box::new(scope.policy.clone()) }
 }
 
@@ -183,7 +188,8 @@ pub(in crate::scenario) fn changed_policy(
     nodes: u16,
 ) -> Option<Policy> {
     let (mut policy, mut problems) = (policy.clone(), Problems::default());
-    cluster::rules(rules, &mut policy, nodes, &Place::Root, &mut problems);
+    let exceeds = u16::from(policy.quorum.n) > nodes;
+    cluster::rules(rules, &mut policy, (nodes, exceeds), &Place::Root, &mut problems);
     (!problems.has_errors()).then_some(policy)
 }
 

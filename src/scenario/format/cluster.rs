@@ -1,6 +1,7 @@
 //! Cluster settings: a preset and overrides.
 
 use super::count::{AmongCount, ReadCount, WriteCount};
+use super::data_centers::{DataCenter, InOrder};
 use super::given::{Nullable, given};
 use super::ring::{RingRange, Tokens};
 use crate::dynamo::policy::{self, *};
@@ -33,6 +34,8 @@ macro_rules! cluster {
             pub preset: Option<String>,
             /// A list of node names, or a number of nodes named A, B, C and so on. Default: 5.
             pub nodes: Option<Nodes>,
+            /// Maps each data center to its `n`, `racks` and `clients`. Needs the `cassandra` preset.
+            pub data_centers: Option<InOrder<DataCenter>>,
             /// Fixed preference lists. Maps a key, or `*` for all keys, to its nodes in order.
             pub preference: Option<BTreeMap<String, Vec<String>>>,
             /// The range of a ring with given positions. Default: Cassandra's signed 64 bits.
@@ -231,8 +234,9 @@ pub enum PlacementWord {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields, expecting = "an object such as {\"n\": 3, \"r\": 2, \"w\": 2}")]
 pub struct Quorum {
-    /// The number of replicas per key.
+    /// The number of replicas per key. Required without `data_centers`. With them, it's their sum.
     #[schemars(range(min = 1))]
+    #[serde(default, deserialize_with = "replicas", skip_serializing_if = "is_omitted")]
     pub n: u8,
     /// How many replies a get waits for.
     pub r: ReadCount,
@@ -246,10 +250,22 @@ pub struct Quorum {
     pub dw: Option<AmongCount>,
 }
 
+/// Reads N. Zero stands for an omitted N, so a file can't give it.
+fn replicas<'de, D: Deserializer<'de>>(deserializer: D) -> Result<u8, D::Error> {
+    match u8::deserialize(deserializer)? {
+        0 => Err(serde::de::Error::custom("n = 0 is out of range; a key needs at least 1 replica")),
+        n => Ok(n),
+    }
+}
+
+fn is_omitted(n: &u8) -> bool {
+    *n == 0
+}
+
 impl Quorum {
     #[must_use]
     pub fn of(quorum: policy::Quorum) -> Self {
-        let policy::Quorum { n, r, w, pr, pw, dw } = quorum;
+        let policy::Quorum { n, r, w, pr, pw, dw, .. } = quorum;
         let among = |level: Option<Level>| level.map(AmongCount::of);
         let (pr, pw, dw) = (among(pr), among(pw), among(dw));
         Self { n, r: ReadCount::of(r), w: WriteCount::of(w), pr, pw, dw }

@@ -33,18 +33,38 @@ pub struct Among;
 
 impl CountWords for Replies {
     const NAME: &'static str = "ReadCount";
-    const WORDS: &'static [&'static str] = &["one", "two", "three", "quorum", "all", "leader"];
+    const WORDS: &'static [&'static str] = &[
+        "one",
+        "two",
+        "three",
+        "quorum",
+        "all",
+        "leader",
+        "local_one",
+        "local_quorum",
+        "each_quorum",
+    ];
     const LEAST: u8 = 1;
-    const EXPECTED: &'static str =
-        "a number, or \"one\", \"two\", \"three\", \"quorum\", \"all\" or \"leader\"";
+    const EXPECTED: &'static str = "a number, or \"one\", \"two\", \"three\", \"quorum\", \"all\", \"leader\", \
+         \"local_one\", \"local_quorum\" or \"each_quorum\"";
 }
 
 impl CountWords for Acknowledgements {
     const NAME: &'static str = "WriteCount";
-    const WORDS: &'static [&'static str] = &["one", "two", "three", "quorum", "all", "any"];
+    const WORDS: &'static [&'static str] = &[
+        "one",
+        "two",
+        "three",
+        "quorum",
+        "all",
+        "any",
+        "local_one",
+        "local_quorum",
+        "each_quorum",
+    ];
     const LEAST: u8 = 1;
-    const EXPECTED: &'static str =
-        "a number, or \"one\", \"two\", \"three\", \"quorum\", \"all\" or \"any\"";
+    const EXPECTED: &'static str = "a number, or \"one\", \"two\", \"three\", \"quorum\", \"all\", \"any\", \
+         \"local_one\", \"local_quorum\" or \"each_quorum\"";
 }
 
 impl CountWords for Among {

@@ -54,6 +54,8 @@ pub struct Conditions {
     pub latency: Option<Latency>,
     /// The one-way latency between clients and nodes. Starts out equal to `latency` if omitted.
     pub client_latency: Option<Latency>,
+    /// The one-way latency between data centers. Default: 40 to 50 ms.
+    pub remote_latency: Option<Latency>,
     /// The probability that a message is lost, such as `1/100`.
     pub loss: Option<Probability>,
     /// The probability that a message arrives twice, such as `1/100`.

@@ -9,6 +9,7 @@ pub(super) fn network(network: &Network) -> Conditions {
     Conditions {
         latency: Some(latency(&network.latency)),
         client_latency: Some(latency(&network.client_latency)),
+        remote_latency: network.remote_latency.as_ref().map(latency),
         loss: Some(network.loss),
         duplicate: Some(network.duplicate),
     }

@@ -3,8 +3,6 @@
 
 use serde_json::Value;
 
-const DATA_CENTERS: &str =
-    "a cluster has no data centers; to study one alone, list only its nodes and replicas";
 const CONDITIONS: &str =
     "there are no conditional writes or transactions; leave out the steps that depend on them";
 const COUNTERS: &str = "there are no counters or other CRDTs; leave out the steps that use them";
@@ -18,20 +16,11 @@ const NULL_CELL: &str = "null cells aren't simulated: every cell holds a string,
 type Features = &'static [(&'static [&'static str], &'static str)];
 
 /// Consistency levels and other keywords.
-const WORDS: Features = &[
-    (&["localquorum", "eachquorum", "localone", "networktopologystrategy"], DATA_CENTERS),
-    (&["serial", "localserial"], CONDITIONS),
-    (&["counter", "crdt"], COUNTERS),
-];
+const WORDS: Features =
+    &[(&["serial", "localserial"], CONDITIONS), (&["counter", "crdt"], COUNTERS)];
 
 /// Fields of any object.
-const FIELDS: Features = &[
-    (
-        &["datacenter", "datacenters", "dc", "dcs", "rack", "racks", "region", "regions"],
-        DATA_CENTERS,
-    ),
-    (&["counter", "counters", "crdt", "datatype"], COUNTERS),
-];
+const FIELDS: Features = &[(&["counter", "counters", "crdt", "datatype"], COUNTERS)];
 
 /// Actions, and fields of a request.
 const REQUEST_FIELDS: Features = &[

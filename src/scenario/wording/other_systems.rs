@@ -27,6 +27,22 @@ const FIELDS: &[OtherFields] = &[
         "quorum",
         "{\"n\": 3, \"r\": 2, \"w\": 2}",
     ),
+    (
+        &[
+            "datacenter",
+            "datacenters",
+            "data_center",
+            "dc",
+            "dcs",
+            "rack",
+            "racks",
+            "region",
+            "regions",
+            "replication",
+        ],
+        "data_centers",
+        "{\"east\": {\"n\": 3, \"racks\": {\"r1\": [\"A\", \"B\", \"C\"]}}}",
+    ),
     (&["gc_grace_seconds", "gc_grace"], "tombstone_grace", "\"10d\""),
     (&["max_hint_window_in_ms", "hint_window"], "max_hint_window", "\"3h\""),
     (&["sloppy_quorum"], "quorum_mode", "\"sloppy\""),
@@ -37,6 +53,9 @@ const FIELDS: &[OtherFields] = &[
     (&["ring_size", "ring_creation_size"], "partitions", "64"),
     (&["active_anti_entropy", "aae"], "anti_entropy", "{\"every\": \"1s\"}"),
     (&["timeout", "write_request_timeout", "read_request_timeout"], "request_timeout", "\"500ms\""),
+    // Data centers.
+    (&["replication_factor", "replicas", "rf"], "n", "3"),
+    (&["nodes", "rack", "zones"], "racks", "{\"r1\": [\"A\", \"B\", \"C\"]}"),
     // Requests.
     (&["consistency", "consistency_level", "cl"], "w", "\"quorum\""),
     (&["consistency", "consistency_level", "cl"], "r", "\"quorum\""),

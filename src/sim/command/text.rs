@@ -128,10 +128,11 @@ impl Display for Needed {
 
 impl Display for Network {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let Self { latency, client_latency, loss, duplicate } = self;
+        let Self { latency, client_latency, remote_latency, loss, duplicate } = self;
         let ((lost, of), (doubled, among)) =
             ((loss.of, loss.out_of), (duplicate.of, duplicate.out_of));
         write!(formatter, "network latency={latency} client_latency={client_latency}")?;
+        remote_latency.iter().try_for_each(|far| write!(formatter, " remote_latency={far}"))?;
         write!(formatter, " loss={lost}/{of} duplicate={doubled}/{among}")
     }
 }

@@ -49,6 +49,7 @@ impl Subject {
         match *note {
             Note::Coordinates { ref request, .. } => Self::Request(request.op),
             Note::Forwards { op, .. }
+            | Note::Relays { op, .. }
             | Note::Unheard { op, .. }
             | Note::AsksStandIn { op, .. }
             | Note::GoesOn { op, .. }

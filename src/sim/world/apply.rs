@@ -8,6 +8,7 @@ use crate::dynamo::node::{Input, Timer};
 use crate::dynamo::policy::{Policy, Topology};
 use crate::sim::command::{Command, Restoration};
 use crate::sim::flight::{Flight, FlightId, Loss};
+use crate::sim::setup::Network;
 use crate::sim::trace::{Trace, TraceKind};
 use crate::time::SimTime;
 use std::rc::Rc;
@@ -55,11 +56,7 @@ impl World {
                 Rc::make_mut(&mut self.faults).reunite(ends);
                 self.sync_suspects(cause, trace);
             }
-            Command::Network(network) => {
-                if self.network.is_some() {
-                    self.network = Some(Rc::new((**network).clone()));
-                }
-            }
+            Command::Network(network) => self.set_network(network),
             Command::Link(rule) => {
                 Rc::make_mut(&mut self.faults).add_rule(rule.clone());
                 self.release_link(rule.from, rule.to);
@@ -97,12 +94,24 @@ impl World {
         }
     }
 
+    fn set_network(&mut self, given: &Network) {
+        if let Some(network) = &mut self.network {
+            let remote_latency = given.remote_latency.clone().or(network.remote_latency.clone());
+            *network = Rc::new(Network { remote_latency, ..given.clone() });
+        }
+    }
+
     /// Replaces the policy, and restarts the anti-entropy timers if their period changed.
     fn set(&mut self, policy: &Policy, cause: u32) {
         let by_heartbeats = self.cluster.policy.judges_by_heartbeats() && !self.is_by_hand();
         let before = self.cluster.policy.anti_entropy;
         let cluster = Rc::make_mut(&mut self.cluster);
-        cluster.policy = policy.clone();
+        let old = std::mem::replace(&mut cluster.policy, policy.clone()).quorum;
+        // Each data center's N is fixed.
+        cluster.policy.quorum.centers = old.centers;
+        if old.centers.has_any() {
+            cluster.policy.quorum.n = old.n;
+        }
         cluster.policy.count_replicas(cluster.view.members.len());
         if by_heartbeats && !policy.judges_by_heartbeats() {
             for host in &mut self.hosts {

@@ -80,8 +80,8 @@ impl World {
         self.ask(client, op, cause, trace);
     }
 
-    /// Picks a node the client hasn't tried. Writes go to the single leader if there is one, since an
-    /// operator who promotes a node also redirects the clients.
+    /// Picks a node the client hasn't tried, in its own data center. Writes go to the single leader if there
+    /// is one, since an operator who promotes a node also redirects the clients.
     fn pick(&mut self, client: ClientId, kind: OpKind, tried: &[NodeId]) -> Option<NodeId> {
         let serves = |node: &Node| self.cluster.view.serves(node.id());
         if kind != OpKind::Get && self.last_promoted(serves).is_some() {
@@ -89,8 +89,12 @@ impl World {
         }
         let nodes = u16::try_from(self.hosts.len()).unwrap_or(u16::MAX);
         let (view, now) = (Rc::clone(&self.cluster.view), self.now);
+        let (centers, own) = (self.names.data_centers.clone(), Endpoint::Client(client));
+        let is_near = |node| centers.as_ref().is_none_or(|it| !it.are_apart(own, node));
         let state = self.client_mut(client)?;
-        state.pick(kind, nodes, now, |node| view.serves(node) && !tried.contains(&node))
+        state.pick(kind, nodes, now, |node| {
+            view.serves(node) && is_near(node) && !tried.contains(&node)
+        })
     }
 
     /// Sends a client's pending request to its chosen node.
@@ -134,8 +138,9 @@ impl World {
     pub(super) fn can_ask_another(&self, client: ClientId, op: OpId) -> bool {
         let Some(pending) = self.pending(client, op) else { return false };
         let is_left = |node: NodeId| node != pending.asked && !pending.tried.contains(&node);
+        let is_near = |node: NodeId| !self.names.are_apart(Endpoint::Client(client), node.into());
         let hosts = self.hosts.iter().map(|host| host.node.id());
-        let mut serving = hosts.filter(|node| self.cluster.view.serves(*node));
+        let mut serving = hosts.filter(|node| self.cluster.view.serves(*node) && is_near(*node));
         !pending.is_named && !self.is_by_hand() && serving.any(is_left)
     }
 

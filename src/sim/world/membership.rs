@@ -43,6 +43,9 @@ impl World {
     }
 
     fn start_empty(&mut self, node: NodeId, cause: u32, trace: &mut Trace) {
+        if self.names.data_centers.is_some() {
+            Rc::make_mut(&mut self.cluster).data_centers = self.names.data_centers.clone();
+        }
         let mut host = Host::new(node, self.seed, &self.cluster.view, self.leader());
         // The new node has missed all earlier writes.
         Rc::make_mut(&mut host.node).ask_for_what_is_missing(&self.cluster.policy);
@@ -58,6 +61,9 @@ impl World {
     }
 
     pub(super) fn leave(&mut self, nodes: &[NodeId], cause: u32, trace: &mut Trace) {
+        if self.names.data_centers.is_some() {
+            Rc::make_mut(&mut self.names).vacate(nodes);
+        }
         self.change(
             ChangeRequest { leaves: nodes.to_vec(), ..ChangeRequest::default() },
             cause,
@@ -193,7 +199,7 @@ impl World {
     }
 
     /// Returns the valid part of a change. Only members can leave, and enough must remain to hold every key's
-    /// replicas.
+    /// replicas. A cluster that is already too small may grow.
     fn possible(&self, view: &MembershipView, mut wanted: ChangeRequest) -> Option<ChangeRequest> {
         let leaves = wanted.leaves.iter().copied();
         wanted.leaves =
@@ -202,7 +208,15 @@ impl World {
         let stay = (view.members.len() + wanted.joins.len()).saturating_sub(wanted.leaves.len());
         let is_change = !wanted.joins.is_empty() || !wanted.leaves.is_empty();
         wanted.dead.retain(|node| wanted.leaves.contains(node) && self.is_down(*node));
-        (is_change && stay >= usize::from(self.cluster.policy.members_min())).then_some(wanted)
+        let has_enough = match &self.names.data_centers {
+            Some(centers) => {
+                let mut after = [&view.members, wanted.joins.as_slice()].concat();
+                after.retain(|node| !wanted.leaves.contains(node));
+                centers.too_small(&view.members, &after).is_none()
+            }
+            None => stay >= view.members.len().min(self.cluster.policy.members_min().into()),
+        };
+        (is_change && has_enough).then_some(wanted)
     }
 
     fn begin_change(
@@ -231,7 +245,7 @@ impl World {
             ring = self.ring_without(&ring, &members, *node);
             members.retain(|member| member != node);
         }
-        let n = self.cluster.policy.quorum.n;
+        let (ring, n) = (self.with_racks(ring, &[]), self.cluster.policy.quorum.n);
         self.remember_before_change(view);
         self.record_handovers(&view.ring, &ring, wanted);
         let view = match ring.has_full_replicas() {

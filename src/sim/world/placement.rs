@@ -44,12 +44,23 @@ impl World {
         names: &[Rc<str>],
     ) -> Ring {
         let mut stream = Stream::new(self.seed, StreamPurpose::Joins(node.0));
-        match &self.names.given_ring {
+        let ring = match &self.names.given_ring {
             Some(given) => given.joined(ring, node, names),
             None => {
                 change::joined(&self.cluster.policy, ring, members, node, || stream.next_u128())
             }
+        };
+        self.with_racks(ring, names)
+    }
+
+    /// Places a ring's replicas by rack, if the cluster has data centers. `names` is indexed by node ID, and
+    /// may include nodes that only join in a preview.
+    pub(in crate::sim) fn with_racks(&self, ring: Ring, names: &[Rc<str>]) -> Ring {
+        let Some(mut centers) = self.names.data_centers.clone() else { return ring };
+        for name in names.iter().skip(centers.node_count()) {
+            Rc::make_mut(&mut centers).add_node(name);
         }
+        ring.in_data_centers(Some(&centers))
     }
 
     /// Returns the ring after `node` leaves `members`.
@@ -60,10 +71,11 @@ impl World {
         node: NodeId,
     ) -> Ring {
         let mut stream = Stream::new(self.seed, StreamPurpose::Leaves(node.0));
-        match &self.names.given_ring {
+        let ring = match &self.names.given_ring {
             Some(_) => change::without_tokens(ring, node),
             None => change::left(&self.cluster.policy, ring, members, node, || stream.next_u128()),
-        }
+        };
+        self.with_racks(ring, &[])
     }
 
     /// Returns the ring that a new run of `members` would start with, given this many random tokens each.

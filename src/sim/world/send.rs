@@ -107,7 +107,12 @@ impl World {
         };
         let new_stream = || Stream::new(self.seed, StreamPurpose::Link(number(from), number(to)));
         let stream = links.entry(number(to)).or_insert_with(new_stream);
-        let travel = self.faults.conditions(from, to, kind, network);
+        let travel = match &network.remote_latency {
+            Some(far) if self.names.are_apart(from, to) => {
+                self.faults.conditions_at((from, to), kind, network, far)
+            }
+            _ => self.faults.conditions(from, to, kind, network),
+        };
         let after = travel.latency.draw(stream) + longer;
         let lost = travel.loss.draw(stream);
         let again = travel.duplicate.draw(stream).then(|| travel.latency.draw(stream));

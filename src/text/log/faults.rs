@@ -110,7 +110,7 @@ pub fn policy_set(quorum: Quorum, stand_ins_count: bool) -> String {
     let mode = if stand_ins_count { "stand-ins count" } else { "only primaries count" };
     let n = quorum.n;
     let asked = |level: Level| match level.word() {
-        Some(word) => format!("{word} ({})", level.of(n)),
+        Some(word) => format!("{word} ({})", quorum.count(level)),
         None => level.of(n).to_string(),
     };
     let (r, w) = (asked(quorum.r), asked(quorum.w));

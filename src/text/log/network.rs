@@ -10,7 +10,7 @@ use crate::time::SimDuration;
 
 #[must_use]
 pub fn network_changed(network: &Network) -> String {
-    let Network { latency, client_latency, loss, duplicate } = network;
+    let Network { latency, client_latency, remote_latency, loss, duplicate } = network;
     let delays = match latency == client_latency {
         true => delay(latency),
         false => {
@@ -21,8 +21,11 @@ pub fn network_changed(network: &Network) -> String {
             )
         }
     };
+    let remote =
+        remote_latency.as_ref().map(|it| format!(", or {} between data centers", delay(it)));
+    let remote = remote.unwrap_or_default();
     format!(
-        "Messages now take {delays}. Lost: {}. Duplicated: {}.",
+        "Messages now take {delays}{remote}. Lost: {}. Duplicated: {}.",
         share(*loss),
         share(*duplicate)
     )

@@ -161,6 +161,8 @@ pub(crate) struct Outage<'a> {
     pub count: usize,
     pub of: usize,
     pub needed: u8,
+    /// Whether R or W counts by data center.
+    pub is_by_center: bool,
     pub is_sloppy: bool,
 }
 
@@ -186,6 +188,7 @@ impl Outage<'_> {
         }
         let (part, their) = (part(count, of), if count == 1 { "its" } else { "their" });
         let short = match needed {
+            _ if self.is_by_center => "Too few replicas are up for some clients".to_owned(),
             1 => "They have no replica up".to_owned(),
             _ => format!("They have fewer than {enough} up"),
         };

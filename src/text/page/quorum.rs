@@ -242,6 +242,9 @@ pub(crate) fn status(
                 Shortfall::Answers => format!("fewer than {needed} replicas seem to be up"),
                 Shortfall::Majority => "too few replicas are up to have a leader".to_owned(),
                 Shortfall::Primaries { .. } => "too few primaries seem to be up".to_owned(),
+                Shortfall::DataCenter { .. } => {
+                    "too few replicas seem to be up in a data center".to_owned()
+                }
                 Shortfall::MoreThanN { n, asked } => {
                     format!("it needs {asked} replicas, but N = {n}")
                 }

@@ -167,10 +167,14 @@ pub const EXAMPLE_TIP: &str = "Opens an example. Undo brings your run back";
 /// Labels the button that shows the limits of the quorum's guarantee.
 pub const fn see_limit(verdict: QuorumVerdict) -> &'static str {
     match verdict {
-        QuorumVerdict::Overlap { .. } => "See two reads disagree in Dynamo",
+        QuorumVerdict::Overlap { .. } | QuorumVerdict::ByDataCenter { everywhere: true, .. } => {
+            "See two reads disagree in Dynamo"
+        }
         QuorumVerdict::SloppyOverlap { .. } => "See a stale read despite R + W > N",
         QuorumVerdict::Gap => "See a stale read",
-        QuorumVerdict::FollowerReads => "See a stale read in Dynamo",
+        QuorumVerdict::FollowerReads | QuorumVerdict::ByDataCenter { .. } => {
+            "See a stale read in Dynamo"
+        }
         QuorumVerdict::LeaderOverlap { .. } | QuorumVerdict::LeaderReads { .. } => {
             "See a failover in MySQL"
         }

@@ -56,6 +56,9 @@ impl Wording<'_> {
             Fact::EmptyStandIn => {
                 format!("{who} stood in for the read, but had never received the write.")
             }
+            Fact::Placement if self.names.data_centers.is_some() => format!(
+                "Going clockwise, each data center takes nodes from as many racks as it can: {who}."
+            ),
             Fact::Placement if count == 1 => {
                 format!("Going clockwise from the key's hash, {who} comes first.")
             }
@@ -155,6 +158,11 @@ impl Wording<'_> {
                     format!("heard from {filled}")
                 }
             ),
+            Shortfall::DataCenter { center, filled, needed } => {
+                let center = self.names.data_centers.as_ref().map_or("?", |all| all.name(center));
+                let had = if is_refusal { "could use" } else { "heard from" };
+                format!("{who} needed {needed} of the replicas in {center}, and {had} {filled}.")
+            }
             Shortfall::Answers if is_refusal => {
                 format!(
                     "{who} needed {count} of the key's replicas, and saw fewer up. So it didn't try."

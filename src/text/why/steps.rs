@@ -202,6 +202,9 @@ impl Wording<'_> {
             MessageKind::Put | MessageKind::Request if who == from => {
                 format!("{who} coordinated the write and stored it too.")
             }
+            MessageKind::Put if self.names.data_centers.is_some() => {
+                format!("{who} got its copy with the write, which {from} coordinated.")
+            }
             MessageKind::Put => format!("{who} got its copy from the coordinator, {from}."),
             MessageKind::Repair => format!("Read repair brought the value to {who}."),
             MessageKind::Handoff => {

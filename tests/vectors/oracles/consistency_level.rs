@@ -5,8 +5,8 @@
 //! coordinator already knows that too few replicas are up, it refuses without sending anything. Otherwise a
 //! request that is bound to fail would leave its value on some replicas.
 //!
-//! The engine implements the levels for one data center (`dynamo/quorum/level.rs`, tested in
-//! `engine_levels.rs`). This oracle adds those for multiple data centers and transactions.
+//! The engine's levels are tested in `engine_levels.rs`, and against this oracle in `engine_centers.rs`. Only
+//! the oracle has the levels for transactions.
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum ConsistencyLevel {

@@ -57,6 +57,7 @@ impl<'a> Story<'a> {
             count: placed.without_quorum(),
             of: placed.keys.len(),
             needed: placed.needed(),
+            is_by_center: cluster.policy.quorum.counts_by_center(),
             is_sloppy: cluster.policy.quorum_mode == QuorumMode::Sloppy,
         });
         let has_tokens = choice.tokens > Some(1) && !choice.is_modulo && moves.is_none();

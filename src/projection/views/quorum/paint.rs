@@ -132,8 +132,8 @@ impl Painter<'_> {
         let (layout, bar) = (&self.places.layout, self.bar(side));
         let quorum = self.moment.history.world().cluster().policy.quorum;
         let (text, letter, level) = match side {
-            Side::Write => (words::NO_WRITE, 'W', quorum.w.of(quorum.n)),
-            Side::Read => (words::NO_READ, 'R', quorum.r.of(quorum.n)),
+            Side::Write => (words::NO_WRITE, 'W', quorum.count(quorum.w)),
+            Side::Read => (words::NO_READ, 'R', quorum.reads()),
         };
         let (level_text, level) = match (self.moment.selection.withheld, side) {
             (Some(Withheld::W), Side::Write) | (Some(Withheld::R), Side::Read) => {

@@ -28,7 +28,7 @@ pub(super) fn width(layout: &Layout, button: i32) -> i32 {
 
 pub(super) fn add(layout: &Layout, area: Area, quorum: Quorum, drawing: &mut Drawing) {
     let Quorum { n, .. } = quorum;
-    let (r, w) = (quorum.r.of(n), quorum.w.of(n));
+    let (r, w) = (quorum.reads(), quorum.count(quorum.w));
     let each = 2 * area.height + value_width(layout);
     let steppers = [('W', w, Hue::Accent, area.left), ('R', r, Hue::Good, area.right() - each)];
     for (letter, value, hue, left) in steppers {

@@ -102,6 +102,9 @@ fn write_alone(moment: Moment<'_>, write: &Band<'_>) -> (Hue, Vec<String>) {
     let counted = replicas.iter().filter(|node| write.has(**node)).count();
     // A leader, or the only replica, leaves a read no choice of nodes.
     let has_choice = replicas.len() > 1 && !policy.has_leaders();
+    // A read that counts by data center can't take just any replicas.
+    let has_choice = has_choice && policy.quorum.centers.needed(policy.quorum.r).is_none();
+    let has_choice = has_choice && usize::from(policy.quorum.reads()) <= replicas.len();
     match write.progress {
         Progress::Met if sentences.len() == 1 && counted > 0 && has_choice => {
             let r = policy.quorum.r.of(policy.quorum.n);

@@ -29,7 +29,7 @@ pub struct QuorumInForce {
     pub r: Option<Amount>,
     /// How many acknowledgments a put waits for.
     pub w: Option<Amount>,
-    /// Whether R + W > N. This doesn't guarantee an overlap if stand-ins count toward the quorum.
+    /// Whether R + W > N, or whether levels that count by data center always overlap. This doesn't guarantee an overlap if stand-ins count toward the quorum.
     pub overlap: Option<bool>,
 }
 

@@ -1,0 +1,59 @@
+//! Logs what is particular to clusters with data centers.
+
+use super::{EventContext, TraceIndex};
+use crate::dynamo::ids::{NodeId, OpId};
+use crate::dynamo::message::ClientRequest;
+use crate::scene::Importance;
+use crate::text::log;
+
+impl<'a> EventContext<'a> {
+    pub(super) fn center(&self, center: u8) -> &'a str {
+        self.names.data_centers.as_ref().map_or("?", |all| all.name(center))
+    }
+
+    fn center_of(&self, node: NodeId) -> &'a str {
+        self.center(self.names.data_centers.as_ref().map_or(0, |all| all.center_of(node)))
+    }
+
+    /// Adds the racks of `count` joining nodes to their log line.
+    pub(super) fn with_racks(&self, text: String, first: NodeId, count: usize) -> String {
+        let Some(all) = &self.names.data_centers else { return text };
+        (first.0..).take(count).map(NodeId).fold(text, |text, node| {
+            let rack = &all.racks[all.rack_of(node)].name;
+            log::with_rack(&text, self.node(node), rack, self.center_of(node))
+        })
+    }
+}
+
+impl TraceIndex {
+    /// Adds which data centers count to a coordinator's log line, if that matters.
+    pub(super) fn with_level(
+        &self,
+        context: &EventContext<'_>,
+        text: String,
+        node: NodeId,
+        request: &ClientRequest,
+    ) -> String {
+        let level = request.level(&self.policy);
+        match request.counts_by(&self.policy).centers.needed(level) {
+            Some(_) => log::with_level(&text, level, context.center_of(node)),
+            None => text,
+        }
+    }
+
+    pub(super) fn on_relays(
+        &mut self,
+        context: &EventContext<'_>,
+        node: NodeId,
+        op: OpId,
+        (relay, others): (NodeId, &[NodeId]),
+    ) {
+        let Some(named) = self.attach_event(context, op) else { return };
+        let (by, others) = (context.node(node), context.nodes(others));
+        let text = match node == relay {
+            true => log::passes_on(by, named.ask, &others),
+            false => log::sends_across(by, context.center_of(relay), context.node(relay), &others),
+        };
+        self.push_line(context, Importance::Step, text);
+    }
+}

@@ -1,0 +1,79 @@
+//! Sentences about racks and data centers.
+
+use super::{RequestSubject, list};
+use crate::dynamo::quorum::level::Level;
+
+/// Says which answers count toward a level. `local` is the coordinator's data center.
+pub(crate) fn with_level(text: &str, level: Level, local: &str) -> String {
+    match level {
+        Level::LocalOne => format!("{text} LOCAL_ONE counts only {local}."),
+        Level::LocalQuorum => format!("{text} LOCAL_QUORUM counts only {local}."),
+        _ => format!("{text} EACH_QUORUM needs a majority in every data center."),
+    }
+}
+
+pub(crate) fn sends_across<T: AsRef<str>>(
+    node: &str,
+    center: &str,
+    relay: &str,
+    others: &[T],
+) -> String {
+    format!("{node} sends one copy to {center}, for {relay} to pass on to {}.", list(others))
+}
+
+pub(crate) fn passes_on<T: AsRef<str>>(
+    relay: &str,
+    ask: RequestSubject<'_>,
+    others: &[T],
+) -> String {
+    format!("{relay} passes {} on to {}.", ask.of(), list(others))
+}
+
+pub(crate) fn why_across(node: &str, ask: RequestSubject<'_>, relay: &str) -> String {
+    format!("{node} coordinates {}. {relay} passes it on inside its own data center.", ask.of())
+}
+
+pub(crate) fn why_passed_on(
+    relay: &str,
+    ask: RequestSubject<'_>,
+    coordinator: &str,
+    to: &str,
+) -> String {
+    format!("{relay} passes {} on to {to}, which answers {coordinator} directly.", ask.of())
+}
+
+/// Reports a request that fell short in one data center.
+pub(crate) fn short_in_center(
+    node: &str,
+    ask: RequestSubject<'_>,
+    is_refusal: bool,
+    center: &str,
+    (filled, needed): (u8, u8),
+) -> String {
+    let of = ask.of();
+    match is_refusal {
+        true => format!(
+            "{node} refuses {of}: it needs {needed} up in {center}, and sees {filled}. Nothing was sent."
+        ),
+        false => {
+            format!("{node} gives up on {of}: it needs {needed} from {center}, and has {filled}.")
+        }
+    }
+}
+
+pub(crate) fn refused_for_center(ask: RequestSubject<'_>, center: &str) -> String {
+    format!("Refused: too few replicas seem to be up in {center}. {} changed nothing.", ask.of())
+}
+
+pub(crate) fn with_rack(text: &str, node: &str, rack: &str, center: &str) -> String {
+    format!("{text} {node} is in rack {rack} of {center}.")
+}
+
+pub(crate) fn center_must_stay(center: &str, n: u8) -> String {
+    format!("Too few nodes would stay in {center}, which has N = {n}.")
+}
+
+pub(crate) const CENTERS_FIX_N: &str =
+    "Each data center has its own N. Change it in the scenario file.";
+pub(crate) const CENTERS_NEED_CASSANDRA: &str =
+    "Data centers only work with Cassandra's own rules.";
