@@ -55,9 +55,9 @@ pub(super) fn compile<T>(
             Err(text) => scope.skip_unreadable(text),
         }
     }
+    data_centers::check_later_nodes(&mut scope, &all);
     let lesson = lesson.map(|lesson| compile_lesson(&mut scope, lesson));
     scope.check_preference_keys(head.cluster.as_ref());
-    data_centers::check_later_nodes(&mut scope, &all);
     let keys = scope.keys.len();
     if keys > KEYS_MAX as usize {
         scope.problems.too_many(&script, keys, "keys", KEYS_MAX);
