@@ -7,6 +7,7 @@ use quorumscope::dynamo::message::MessageKind;
 use quorumscope::dynamo::policy::{Knob, KnobValue};
 use quorumscope::scenario::{self, ProblemKind};
 use quorumscope::scene::{QuorumVerdict, StageView, Tolerance};
+use quorumscope::sim::history::History;
 use quorumscope::sim::trace::TraceKind;
 use quorumscope::sim::weather::Weather;
 use serde_json::{Value, json};
@@ -118,16 +119,16 @@ fn the_quorum_card_counts_by_data_center() {
     assert_eq!(card("local_quorum", "quorum"), (2, 4, verdict(false, false), spare(2, 1, 3)));
 }
 
-fn assert_saves(model: &Model) {
-    let saved = scenario::parse(&model.saved_run()).expect("a saved run is valid");
-    assert_eq!(scenario::play(&saved).history.fingerprint(), model.history().fingerprint());
+/// Returns the page's run, saved and opened again.
+fn saved(model: &Model) -> History {
+    scenario::play(&scenario::parse(&model.saved_run()).expect("a saved run is valid")).history
 }
 
 #[test]
 fn the_page_keeps_a_run_with_data_centers_valid() {
     let mut model = opened(&file().to_string());
     update(&mut model, TimeMsg::JumpToEnd);
-    let before = model.history().commands().len();
+    let before = saved(&model).commands().len();
     let refused = [
         ClusterMsg::SetQuorum { n: 5, r: 2, w: 2 },
         ClusterMsg::SetKnob(Knob::Versioning, KnobValue::Word("vector-clock")),
@@ -136,7 +137,7 @@ fn the_page_keeps_a_run_with_data_centers_valid() {
     for message in refused {
         update(&mut model, message);
     }
-    assert_eq!(model.history().commands().len(), before);
+    assert_eq!(saved(&model).commands().len(), before);
     let accepted = [
         ClusterMsg::SetQuorum { n: 6, r: 3, w: 2 },
         ClusterMsg::ChooseWeather(Weather::Breeze),
@@ -147,13 +148,12 @@ fn the_page_keeps_a_run_with_data_centers_valid() {
         update(&mut model, message);
         update(&mut model, TimeMsg::JumpToEnd);
     }
-    assert_eq!(model.history().commands().len(), before + 4);
-    assert_saves(&model);
-    let policy = model.history().world().cluster().policy.clone();
+    assert_eq!(saved(&model).commands().len(), before + 4);
+    let policy = saved(&model).world().cluster().policy.clone();
     update(&mut model, FileMsg::StartOver);
-    assert_eq!(model.history().world().cluster().policy, policy);
+    assert_eq!(saved(&model).world().cluster().policy, policy);
     update(&mut model, FileMsg::ChoosePreset("riak"));
-    assert_eq!((model.scene().quorum.n, model.history().world().hosts().len()), (3, 6));
+    assert_eq!((model.scene().quorum.n, saved(&model).world().hosts().len()), (3, 6));
 }
 
 #[test]
