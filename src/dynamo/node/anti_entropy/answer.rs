@@ -26,8 +26,8 @@ impl Node {
     pub fn tree_with(&self, now: SimTime, cluster: &Cluster, peer: NodeId) -> MerkleTree {
         let (policy, ring) = (&cluster.policy, &self.view.ring);
         let is_shared = |key: Key| {
-            let primaries = ring.walk(key).take(usize::from(policy.quorum.n));
-            primaries.filter(|node| *node == self.id || *node == peer).count() == 2
+            let primaries = ring.primaries(key, policy.quorum.n);
+            self.id != peer && primaries.contains(&self.id) && primaries.contains(&peer)
         };
         let shared = self.store.placed().filter(|(key, _)| is_shared(*key));
         let hashes = shared.filter_map(|(key, record)| {
