@@ -61,3 +61,4 @@ pub use system::system;
 pub(crate) use timeline::{Focus, OverlayDrawing, times_of_steps};
 pub use timeline::{FoldedTime, Stretch, TimeWindow, Zoom};
 pub use view::{Selection, View};
+pub(crate) use views::nodes_at;

@@ -31,6 +31,7 @@ mod written;
 pub use blank::blank_from as anew;
 pub use blank::{Changes, blank_from};
 pub(crate) use blank::{blank_on_ring, blank_on_system};
+pub(crate) use compile::allow_for_distance;
 pub use compile::{Scope, letter_name};
 pub use compiled::{Claims, Scenario, Script};
 pub use document::{decode, text_of};

@@ -17,6 +17,7 @@ mod lesson;
 mod network;
 mod panels;
 mod partition;
+mod places;
 mod practice;
 mod repair;
 mod role;
@@ -43,6 +44,7 @@ pub use lesson::*;
 pub use network::{Chance, LinkChange, LinkFate, LinkMark, LinkRow, NetworkPanel, Route, RouteRow};
 pub use panels::*;
 pub use partition::*;
+pub use places::{Place, PlaceAction, PlaceButton, Places};
 pub use practice::{PracticeCard, PracticeKind, Withheld};
 pub use repair::{RepairChoice, ShownTrees, TreePlace};
 pub(crate) use role::Role;
@@ -60,7 +62,7 @@ pub use tree::{TreeCell, TreeFound, TreePanel};
 pub use why::*;
 #[cfg(target_arch = "wasm32")]
 pub(crate) use {
-    crate::dynamo::policy::Knob,
+    crate::dynamo::policy::{Knob, QuorumCount},
     crate::sim::traffic::{FIRST_SHOPPER, Traffic},
     shop::Fate,
 };

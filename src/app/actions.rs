@@ -7,6 +7,7 @@ pub(super) mod keys;
 mod messages;
 mod network;
 mod panels;
+mod places;
 mod put;
 mod repair;
 mod system;

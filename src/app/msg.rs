@@ -165,6 +165,8 @@ pub enum ClusterMsg {
     Follow(u16),
     /// Isolates these nodes from all other nodes and all clients.
     CutOff(Vec<u16>),
+    /// Kills, restarts or cuts off a whole rack or data center.
+    AtPlace(crate::scene::PlaceAction),
     /// Runs anti-entropy between a node and a peer.
     Compare {
         node: u16,
@@ -248,6 +250,8 @@ pub enum FileMsg {
     OpenFile(Vec<u8>),
     /// Starts a new run with this preset and the same nodes, clients and network.
     ChoosePreset(&'static str),
+    /// Starts a new run of Cassandra with these racks and data centers.
+    ChoosePlaces(crate::scene::Places),
     /// Starts a new run with this cluster.
     BuildCluster(ClusterDraft),
     /// Starts an empty run with the current policy.

@@ -214,6 +214,7 @@ fn change_cluster(model: &mut Model, msg: ClusterMsg) -> bool {
         ClusterMsg::Leave(node) => model.leave(node),
         ClusterMsg::Promote { node, fence } => model.act(Command::Promote(NodeId(node), fence)),
         ClusterMsg::Follow(node) => model.follow(node),
+        ClusterMsg::AtPlace(action) => model.act_at_place(action),
         ClusterMsg::CutOff(nodes) => model.cut_off(&nodes),
         ClusterMsg::Compare { node, peer } => model.compare(node, peer),
         ClusterMsg::Partition { groups, one_way } => model.partition(&groups, one_way),
@@ -305,6 +306,7 @@ fn open_or_save(model: &mut Model, msg: FileMsg) -> Vec<Request> {
         FileMsg::BuildCluster(draft) => {
             remember_if(model, |model| model.build_cluster(&draft));
         }
+        FileMsg::ChoosePlaces(places) => remember_if(model, |model| model.choose_places(places)),
         FileMsg::TypeRing(text) => model.ring_form.type_text(text),
         FileMsg::UseRing => remember_if(model, Model::use_ring),
         FileMsg::StartOver if model.is_in_lesson() => model.learn(LessonMsg::Again),

@@ -144,6 +144,15 @@ impl Policy {
         if self.topology == Topology::SingleLeader { 1 } else { self.quorum.n }
     }
 
+    /// Takes the settings that depend on the data centers from `other`, if it has any.
+    pub(crate) fn adopt_distance(&mut self, other: &Self) {
+        if other.quorum.centers.has_any() {
+            self.quorum = other.quorum;
+            self.replica_timeout = other.replica_timeout;
+            self.request_timeout = other.request_timeout;
+        }
+    }
+
     /// Returns the name of a setting that can't be combined with data centers, if the policy has one. Only
     /// Cassandra's requests are modeled there: any node coordinates, and only replicas answer.
     pub(crate) fn conflict_with_data_centers(&self) -> Option<&'static str> {

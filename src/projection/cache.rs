@@ -176,8 +176,9 @@ impl SceneCache {
         if let Some(shop) = shop::on_stage(view.history)
             .filter(|shop| shop.is_busy() && stage.view == StageView::Ring)
         {
-            stage.trips =
-                shop::trips(shop, &step.layout, has_ring(view.history.world()), view.time);
+            let world = view.history.world();
+            let shows_ring = has_ring(world) && world.names().data_centers.is_none();
+            stage.trips = shop::trips(shop, &step.layout, shows_ring, view.time);
         }
         stage.hides_ring_words = covers_ring_words(&stage);
         self.flights = Some(Rc::clone(&stage.flights));

@@ -11,13 +11,12 @@ use std::rc::Rc;
 #[must_use]
 pub fn panel(world: &World, ends: Rc<[NamedEnd]>) -> NetworkPanel {
     let Some(network) = world.network() else { return NetworkPanel::default() };
+    let remote = network.remote_latency.iter().map(|far| row(Route::DataCenters, far));
+    let near = [row(Route::Nodes, &network.latency), row(Route::Clients, &network.client_latency)];
     NetworkPanel {
         weathers: Weather::ALL.to_vec(),
         weather: Weather::of(network),
-        routes: vec![
-            row(Route::Nodes, &network.latency),
-            row(Route::Clients, &network.client_latency),
-        ],
+        routes: remote.chain(near).collect(),
         chances: vec![(Chance::Loss, network.loss), (Chance::Duplicate, network.duplicate)],
         ends,
         links: links(world),

@@ -80,6 +80,7 @@ pub fn quorum(world: &World) -> QuorumPanel {
         level: count.level(quorum),
         choices: count.choices(policy),
     };
+    let centers = world.names().data_centers.iter();
     QuorumPanel {
         n: quorum.n,
         r: quorum.reads(),
@@ -88,6 +89,7 @@ pub fn quorum(world: &World) -> QuorumPanel {
         n_most: most.min(crate::limits::REPLICAS_MAX),
         answers_most: quorum.n.min(crate::limits::REPLICAS_MAX),
         is_n_fixed: policy.topology == Topology::SingleLeader,
+        n_by_center: centers.flat_map(|all| &all.centers).map(|center| center.n).collect(),
         counts: QuorumCount::ALL.into_iter().map(count).collect(),
         sloppy,
         verdict: verdict(policy),

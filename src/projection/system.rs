@@ -1,7 +1,7 @@
 //! The system panel, which compares the current policy with its preset.
 
 use crate::dynamo::policy::{Knob, KnobValue, PRESETS, Policy};
-use crate::scene::{KnobRow, SystemPanel};
+use crate::scene::{KnobRow, Places, SystemPanel};
 use crate::sim::setup::Setup;
 
 /// Builds the system panel. A setting counts as unchanged if it matches the preset or the page's default for
@@ -10,6 +10,7 @@ use crate::sim::setup::Setup;
 pub fn system(preset: &'static str, policy: &Policy, setup: &Setup) -> SystemPanel {
     let mut usual = Policy::named(preset).unwrap_or_default();
     usual.count_replicas(usize::from(policy.quorum.n));
+    usual.adopt_distance(&setup.policy);
     let created = &Policy::of_new_cluster(preset);
     let row = |knob: &Knob| KnobRow {
         knob: *knob,
@@ -40,5 +41,12 @@ pub fn system(preset: &'static str, policy: &Policy, setup: &Setup) -> SystemPan
         clients: setup.names.clients.clone(),
         virtual_nodes: policy.virtual_nodes,
         seed: setup.seed,
+        places: match setup.names.data_centers.as_ref() {
+            None => Some(Places::OneDataCenter),
+            Some(all) if all.centers.len() == 2 => Some(Places::TwoRegions),
+            Some(all) => {
+                (all.centers.len() == 1 && all.racks.len() == 3).then_some(Places::ThreeRacks)
+            }
+        },
     }
 }

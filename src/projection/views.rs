@@ -4,6 +4,7 @@
 mod gossip;
 mod keys;
 mod leader;
+mod places;
 mod quorum;
 mod repair;
 mod ring;
@@ -21,6 +22,7 @@ use crate::scene::{Drawing, Headline, StageView};
 use crate::sim::history::History;
 use crate::time::SimTime;
 pub(super) use gossip::next_change;
+pub(crate) use places::nodes_at;
 pub(super) use ring::{RingCache, RingParts};
 use std::rc::Rc;
 
@@ -64,6 +66,9 @@ pub(super) fn draw(
         StageView::Repair if has_ring(moment.history.world()) => {
             return repair::draw(moment, around_ring)
                 .unwrap_or_else(|| cache.draw(moment, around_ring));
+        }
+        StageView::Ring if moment.history.world().names().data_centers.is_some() => {
+            return places::draw(moment, around_ring, cache);
         }
         StageView::Ring if has_ring(moment.history.world()) => {
             return cache.draw(moment, around_ring);

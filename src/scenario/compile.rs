@@ -21,6 +21,7 @@ mod traffic;
 mod value;
 
 pub use crate::sim::letters::letter_name;
+pub(crate) use data_centers::allow_for_distance;
 pub use scope::Scope;
 pub(super) use step::changed_policy;
 

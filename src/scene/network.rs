@@ -15,6 +15,8 @@ pub enum Route {
     Nodes,
     /// Between a client and a node.
     Clients,
+    /// From one data center to another. Without data centers, it means [`Self::Nodes`].
+    DataCenters,
 }
 
 /// A random message fault.

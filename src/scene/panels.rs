@@ -85,6 +85,8 @@ pub struct QuorumPanel {
     pub answers_most: u8,
     /// Whether N must equal the number of nodes, as it does with a single leader.
     pub is_n_fixed: bool,
+    /// The N of each data center, if the cluster has any. They can't change.
+    pub n_by_center: Vec<u8>,
     /// Advanced settings, such as consistency levels and primary counts.
     pub counts: Vec<CountRow>,
     /// Whether stand-ins count.

@@ -1,6 +1,8 @@
 //! What a view draws besides cards and messages. The page and the exports render it without knowing the view.
 
-use super::{Area, Mark, NodeColor, Point, ShownTrees, TreePlace, VersionLetter};
+use super::{
+    Area, Mark, NodeColor, PlaceAction, PlaceButton, Point, ShownTrees, TreePlace, VersionLetter,
+};
 use crate::dynamo::policy::{Knob, KnobValue};
 use std::rc::Rc;
 
@@ -12,6 +14,8 @@ pub struct Drawing {
     /// Painted over the routes. Message labels avoid these boxes and texts.
     pub above: Vec<Shape>,
     pub buttons: Vec<StageButton>,
+    /// The actions on racks and data centers, if the stage has no room for their buttons.
+    pub place_buttons: Vec<PlaceButton>,
     pub spots: Vec<Spot>,
     /// The keys that the shapes show as dots.
     pub dots: Vec<KeyDot>,
@@ -113,4 +117,5 @@ pub enum StageAction {
     CompareVersion(u32),
     SetKnob(Knob, KnobValue),
     AddNode,
+    AtPlace(PlaceAction),
 }

@@ -22,6 +22,8 @@ pub struct SystemPanel {
     pub virtual_nodes: u16,
     /// The random seed.
     pub seed: u64,
+    /// `None` if a file gave other racks and data centers than the panel offers.
+    pub places: Option<super::Places>,
 }
 
 /// One policy setting.

@@ -30,6 +30,7 @@ mod network;
 pub(crate) mod other_system;
 pub(crate) mod own_ring;
 mod partition;
+pub(crate) mod places;
 pub(crate) mod practice;
 pub(crate) mod put;
 pub(crate) mod quorum;
@@ -50,6 +51,7 @@ pub(crate) mod visit;
 pub mod workbench;
 
 pub use branches::*;
+pub(crate) use knobs::levels;
 pub use knobs::{
     count_choice, knob, knob_value, level, preset, quorum_count_name, system_badge, usual,
 };

@@ -5,7 +5,7 @@ import { pageAddress } from './browser.mjs';
 import { axe, errorsOf, open, reload, started, targets } from './helpers.mjs';
 import { finish, press } from './runs.mjs';
 
-const SCENES = ['quorum', 'stale-read', 'write-all', 'vector-clocks', 'fast-clock', 'failover', 'join', 'partition', 'shop', 'handoff', 'merkle'];
+const SCENES = ['quorum', 'stale-read', 'write-all', 'vector-clocks', 'fast-clock', 'failover', 'join', 'partition', 'shop', 'handoff', 'merkle', 'regions'];
 const SIZES = [{ width: 360, height: 400 }, { width: 700, height: 450 }];
 
 const button = (figure) => figure.getByTestId('figure-button');

@@ -19,6 +19,7 @@ const TONES: [&[CardTone]; LECTURE.len()] = [
     &[Idle, Warning],
     &[Idle, Idle],
     &[Idle, Idle],
+    &[Idle, Idle],
 ];
 const FRAME: TimeMsg = TimeMsg::Frame(100_000);
 

@@ -57,6 +57,7 @@ mod paths;
 mod picture_and_engine;
 #[path = "../shared/pinned.rs"]
 mod pinned;
+mod places;
 mod playing;
 mod practice;
 mod put_choice;

@@ -6,7 +6,8 @@ use crate::scenarios::{files_of, read};
 use quorumscope::app::{
     ClientMsg, ClusterMsg, MergeChoice, Model, Msg, PutAnswer, TimeMsg, update,
 };
-use quorumscope::dynamo::policy::{Knob, KnobValue};
+use quorumscope::dynamo::policy::{Knob, KnobValue, QuorumCount};
+use quorumscope::dynamo::quorum::level::Level;
 use quorumscope::scene::{Activity, End, PuzzleCard};
 use quorumscope::time::SimDuration;
 use serde_json::{Value, json};
@@ -42,6 +43,9 @@ fn setting(set: &Value) -> ClusterMsg {
     }
     if let Some(word) = ["async", "blocking"].into_iter().find(|word| set["read_repair"] == *word) {
         return ClusterMsg::SetKnob(Knob::ReadRepair, KnobValue::Word(word));
+    }
+    if let Some(level) = set["quorum"]["w"].as_str() {
+        return ClusterMsg::SetCount(QuorumCount::W, Level::named(level));
     }
     let [n, r, w] = ["n", "r", "w"].map(|name| {
         u8::try_from(set["quorum"][name].as_u64().expect("a count")).expect("a small count")
@@ -264,6 +268,7 @@ fn puzzles_have_more_than_one_solution() {
         ("deleted-item", json!([{"restart": ["C"]}, get("Bob")])),
         ("gossip", json!([{"crash": ["B"]}, get_via("A"), wait, {"restart": ["B"]}])),
         ("gossip", json!([{"partition": [["A", "D"], ["B", "C", "E", "F", "G"]]}, get_via("A")])),
+        ("regions", json!([{"set": {"quorum": {"w": "all"}}}])),
         ("write-all", json!([{"pause": ["C"]}, put("Alice", "A"), wait, {"resume": ["C"]}])),
         ("clock-skew", json!([{"skew": {"node": "B", "offset": "2h"}}, put("Bob", "B")])),
         (

@@ -32,7 +32,7 @@ pub const VIEWS: [StageView; 6] = [
 pub static STAGES: LazyLock<Vec<(Size, bool, StageNeeds)>> =
     LazyLock::new(|| stages(|row| vec![row.stage]));
 
-fn stages(sizes: fn(&StageRow) -> Vec<[i32; 2]>) -> Vec<(Size, bool, StageNeeds)> {
+pub fn stages(sizes: fn(&StageRow) -> Vec<[i32; 2]>) -> Vec<(Size, bool, StageNeeds)> {
     let rows: Vec<StageRow> =
         serde_json::from_str(include_str!("../e2e/stage-sizes.json")).expect("a list of stages");
     let size = |[width, height]: [i32; 2]| Size { width: width * 10, height: height * 10 };
@@ -46,12 +46,12 @@ fn stages(sizes: fn(&StageRow) -> Vec<[i32; 2]>) -> Vec<(Size, bool, StageNeeds)
 }
 
 #[derive(serde::Deserialize)]
-struct StageRow {
+pub struct StageRow {
     window: [i32; 2],
     /// In the workbench.
     stage: [i32; 2],
     /// In the workbench, with traffic.
-    above_strip: [i32; 2],
+    pub above_strip: [i32; 2],
     /// In a lesson, without a panel and with one.
     lesson: Vec<[i32; 2]>,
     presents: bool,
@@ -185,7 +185,7 @@ pub fn faults(stage: &Stage) -> Vec<String> {
 }
 
 /// Returns a run's layout errors, each with the first step that shows it.
-fn faults_of_run(history: &mut History, place: &str) -> BTreeMap<String, String> {
+pub fn faults_of_run(history: &mut History, place: &str) -> BTreeMap<String, String> {
     let key = history.edge_world().names().keys().next().map(|(name, _)| Rc::clone(name));
     let stages = STAGES.iter().flat_map(|stage| VIEWS.map(|view| (*stage, view)));
     let stages = stages.map(|((stage, is_large, needs), view)| {

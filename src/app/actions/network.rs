@@ -131,14 +131,19 @@ impl Model {
         let Some(now) = self.history.world().network() else { return false };
         let mut next = now.clone();
         change(&mut next);
-        let differs = next != *now;
-        differs && self.act(Command::Network(Box::new(next)))
+        let before = now.remote_latency.clone();
+        let has_changed = next != *now && self.act(Command::Network(Box::new(next)));
+        if let Some(before) = before.filter(|_| has_changed) {
+            self.follow_distance(&before);
+        }
+        has_changed
     }
 }
 
 fn latency_of(network: &mut Network, route: Route) -> &mut Latency {
     match route {
         Route::Nodes => &mut network.latency,
+        Route::DataCenters => network.remote_latency.as_mut().unwrap_or(&mut network.latency),
         Route::Clients => &mut network.client_latency,
     }
 }

@@ -53,13 +53,8 @@ impl Model {
 
     /// Resets every knob that can change at run time to the preset's value.
     pub(in crate::app) fn reset_knobs(&mut self) -> bool {
-        let (mut usual, first) =
-            (Policy::of_new_cluster(self.header.preset), &self.header.setup.policy);
-        if first.quorum.centers.has_any() {
-            // These depend on the data centers.
-            (usual.quorum, usual.replica_timeout) = (first.quorum, first.replica_timeout);
-            usual.request_timeout = first.request_timeout;
-        }
+        let mut usual = Policy::of_new_cluster(self.header.preset);
+        usual.adopt_distance(&self.header.setup.policy);
         let nodes = u8::try_from(self.history.world().hosts().len()).unwrap_or(u8::MAX);
         self.set_policy(|policy| {
             for knob in Knob::ALL.iter().filter(|knob| !knob.is_fixed()) {
@@ -164,7 +159,7 @@ impl Model {
     }
 
     /// Starts an empty run of a scenario, keeping the remaining clients' drafts.
-    fn begin(&mut self, scenario: Scenario, notice: &'static str) {
+    pub(super) fn begin(&mut self, scenario: Scenario, notice: &'static str) {
         let history = History::new(scenario.setup());
         let typed = self.drafts.clone();
         let is_used = !self.history.commands().is_empty();

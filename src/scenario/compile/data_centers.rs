@@ -196,7 +196,7 @@ pub(super) fn warn_of_few_nodes(n: u8, nodes: usize, place: &Place<'_>, problems
 
 /// Lengthens the default time-outs by the distance. A replica gets one more round trip. A request gets four:
 /// a read may ask for digests, for full copies and for a repair, and one replica may time out.
-pub(super) fn allow_for_distance(policy: &mut Policy, remote: &Latency) {
+pub(crate) fn allow_for_distance(policy: &mut Policy, remote: &Latency) {
     let slow = match remote {
         Latency::Fixed(delay) | Latency::Uniform(_, delay) => delay.as_us(),
         // Over 99% of the messages are faster.

@@ -212,12 +212,25 @@ pub fn usual(knob: Knob, value: KnobValue, preset_name: &str) -> String {
 /// Summarizes the preset, N, R, W and the number of changed rules.
 #[must_use]
 pub fn system_badge(preset_name: &str, (n, r, w): (u8, Level, Level), changes: usize) -> String {
-    let (name, r, w) = (preset(preset_name).0, level(r), level(w));
+    let name = preset(preset_name).0;
+    let counts = match levels(r, w) {
+        (both, _) if r == w && r.names_data_centers() => both,
+        (r, w) => format!("N {n} · R {r} · W {w}"),
+    };
     match changes {
-        0 => format!("{name} · N {n} · R {r} · W {w}"),
-        1 => format!("{name} · N {n} · R {r} · W {w} · 1 change"),
-        _ => format!("{name} · N {n} · R {r} · W {w} · {changes} changes"),
+        0 => format!("{name} · {counts}"),
+        1 => format!("{name} · {counts} · 1 change"),
+        _ => format!("{name} · {counts} · {changes} changes"),
     }
+}
+
+/// Names R and W. Next to a level for data centers, both are in Cassandra's capitals.
+pub(crate) fn levels(r: Level, w: Level) -> (String, String) {
+    let name = |one: Level| match r.names_data_centers() || w.names_data_centers() {
+        true => level(one).to_ascii_uppercase(),
+        false => level(one).into_owned(),
+    };
+    (name(r), name(w))
 }
 
 #[must_use]

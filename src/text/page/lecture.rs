@@ -19,6 +19,8 @@ pub(crate) const HANDOFF: SceneWords =
     ("A stand-in hands off", &["Kill C, Alice puts", "Restart C"]);
 pub(crate) const MERKLE: SceneWords =
     ("Two trees find one cart", &["Alice adds eggs", "B is back: compare"]);
+pub(crate) const REGIONS: SceneWords =
+    ("A region goes dark", &["Alice adds eggs", "Kill Virginia, Alice puts"]);
 
 pub const SCENES: &str = "Scenes";
 pub const MENU_TITLE: &str = "A lecture, scene by scene";

@@ -200,11 +200,8 @@ pub fn quorum((n, r, w): (u8, Level, Level)) -> String {
 
 /// Lists those of N, R and W that are shown.
 pub(crate) fn counts((n, r, w): (u8, Level, Level), shown: [bool; 3]) -> String {
-    let all = [
-        format!("N = {n}"),
-        format!("R = {}", super::level(r)),
-        format!("W = {}", super::level(w)),
-    ];
+    let (r, w) = super::levels(r, w);
+    let all = [format!("N = {n}"), format!("R = {r}"), format!("W = {w}")];
     let all = all.into_iter().zip(shown).filter_map(|(text, is_shown)| is_shown.then_some(text));
     all.collect::<Vec<_>>().join(" · ")
 }

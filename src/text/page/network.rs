@@ -41,6 +41,7 @@ pub const fn weather(weather: Weather) -> (&'static str, &'static str) {
 pub const fn route(route: Route) -> &'static str {
     match route {
         Route::Nodes => "Between nodes",
+        Route::DataCenters => "Between data centers",
         Route::Clients => "To and from clients",
     }
 }
@@ -77,6 +78,7 @@ pub fn bound_of(of: Route, of_law: LatencyLaw, place: usize) -> String {
 pub const fn law_of(route: Route) -> &'static str {
     match route {
         Route::Nodes => "Latency between nodes",
+        Route::DataCenters => "Latency between data centers",
         Route::Clients => "Latency to and from clients",
     }
 }

@@ -4,11 +4,22 @@ use crate::scene::StageView;
 
 pub(crate) const SWITCH: &str = "View";
 
+/// What the first view draws.
+#[derive(Clone, Copy, PartialEq)]
+pub(crate) enum Picture {
+    Ring,
+    Leader,
+    Places,
+}
+
 /// Returns a view's name and the question that it answers.
-pub(crate) const fn name(view: StageView, has_ring: bool) -> (&'static str, &'static str) {
+pub(crate) const fn name(view: StageView, picture: Picture) -> (&'static str, &'static str) {
     match view {
-        StageView::Ring if has_ring => ("Ring", "Who keeps this cart?"),
-        StageView::Ring => ("Leader", "How far behind is each follower?"),
+        StageView::Ring => match picture {
+            Picture::Ring => ("Ring", "Who keeps this cart?"),
+            Picture::Leader => ("Leader", "How far behind is each follower?"),
+            Picture::Places => ("Places", "Where are the copies of this cart?"),
+        },
         StageView::Quorum => ("Quorum", "Did the read meet the write?"),
         StageView::Versions => ("Versions", "Which came first, or neither?"),
         StageView::Keys => ("Keys", "How are many carts spread, and what moves?"),

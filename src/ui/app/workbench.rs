@@ -6,14 +6,15 @@ mod verdicts;
 use super::App;
 use crate::app::{Draft, Panel, WhyMsg};
 use crate::scene::{ClientPanel, Knob, NodeState, Replaces, Scene, StageView};
+use crate::text::page::views::Picture;
 use crate::text::page::{self, labels};
 use crate::text::why;
 use crate::ui::components::ReplayOn;
 use crate::ui::components::{
     Caption, ClientCard, ClientName, ClusterCard, CompareButton, CompareCard, DeliveryBar,
     FoldButtons, KeysCard, MessageInspector, NodeInspector, Notices, OwnRing, PanelSwitch,
-    QuorumCard, RepairCard, ReplicasCard, RequestCard, SceneCard, SceneMenu, ShopCard, Side,
-    SystemCard, Transport, VersionList, ViewMenu, ViewSwitch, ViewSwitchProps, WHY_BUTTON,
+    PlacesCard, QuorumCard, RepairCard, ReplicasCard, RequestCard, SceneCard, SceneMenu, ShopCard,
+    Side, SystemCard, Transport, VersionList, ViewMenu, ViewSwitch, ViewSwitchProps, WHY_BUTTON,
     WaitingList, WatchButton, WhyCard, WorkbenchBar, panel_button,
 };
 use crate::ui::folds::Fold;
@@ -133,10 +134,12 @@ impl App {
     }
 
     fn views(&self) -> ViewSwitchProps {
-        ViewSwitchProps {
-            shown: self.model.page_view(),
-            has_ring: !self.model.scene().quorum.is_n_fixed,
-        }
+        let picture = match &*self.model.scene().quorum {
+            quorum if quorum.is_n_fixed => Picture::Leader,
+            quorum if quorum.n_by_center.is_empty() => Picture::Ring,
+            _ => Picture::Places,
+        };
+        ViewSwitchProps { shown: self.model.page_view(), picture }
     }
 
     fn presenter_bar(&self) -> Html {
@@ -176,7 +179,8 @@ impl App {
             }
             _ => None,
         };
-        let has_cards = settings.is_none();
+        let (has_cards, place_buttons) = (settings.is_none(), &scene.stage.drawing.place_buttons);
+        let has_places = !place_buttons.is_empty();
         html! {
             <>
                 <Side {panel} can_close={is_on_stage && panel != Panel::Cards && scene.node.is_none() && scene.message.is_none()}
@@ -191,6 +195,9 @@ impl App {
                     <div class="cards">{ for settings }</div>
                     <div class="cards" hidden={!has_cards}>
                         { for self.shows_keys(scene).then(|| self.view_card(scene)) }
+                    </div>
+                    <div class="cards" hidden={!has_cards}>
+                        { for has_places.then(|| html! { <PlacesCard buttons={place_buttons.clone()} /> }) }
                     </div>
                     <div class="cards" hidden={!has_cards}>{ self.cards(scene) }</div>
                 </Side>

@@ -5,7 +5,7 @@ use super::choice::{Choice, SelectOption};
 use super::icons::{Icon, icon};
 use crate::app::examples::quorum_limit;
 use crate::app::{ClusterMsg, FileMsg, MoveWord, Panel, ViewMsg};
-use crate::scene::{CountRow, LeaderRisk, QuorumPanel, QuorumVerdict};
+use crate::scene::{CountRow, LeaderRisk, QuorumCount, QuorumPanel, QuorumVerdict};
 use crate::text::page::{self, labels, workbench};
 use crate::ui::attributes::aria_bool;
 use crate::ui::hooks::use_brief_opening;
@@ -25,11 +25,15 @@ pub(crate) fn QuorumCard(props: &QuorumCardProps) -> Html {
     let link = use_link();
     let panel = &props.panel;
     let fold = use_brief_opening((panel.n, panel.r, panel.w));
-    // Leaders never use stand-ins.
-    let has_switch = matches!(
-        panel.verdict,
-        QuorumVerdict::Overlap { .. } | QuorumVerdict::SloppyOverlap { .. } | QuorumVerdict::Gap
-    );
+    let has_centers = !panel.n_by_center.is_empty();
+    // Leaders and data centers never use stand-ins.
+    let has_switch = !has_centers
+        && matches!(
+            panel.verdict,
+            QuorumVerdict::Overlap { .. }
+                | QuorumVerdict::SloppyOverlap { .. }
+                | QuorumVerdict::Gap
+        );
     let title = if has_switch { workbench::promises(panel.sloppy) } else { workbench::READ_RULE };
     let promises = html! {
         <>{ for (has_switch && link.offer.has_sloppy_switch).then(|| sloppy_switch(panel.sloppy, &link)) }{ verdict(panel.verdict) }</>
@@ -46,7 +50,7 @@ pub(crate) fn QuorumCard(props: &QuorumCardProps) -> Html {
                     { promises }
                     { see_limit(panel.verdict, &link) }
                 </details>
-                { counts(panel, &link) }
+                { for (!has_centers).then(|| counts(panel, &link)) }
             </>
         },
     };
@@ -57,7 +61,7 @@ pub(crate) fn QuorumCard(props: &QuorumCardProps) -> Html {
                 <span class="spring"></span>
                 { for props.folds.then(|| html! { <CompareButton /> }) }
             </div>
-            { steppers(panel, &link) }
+            { if has_centers { levels(panel, &link) } else { steppers(panel, &link) } }
             { rest }
         </section>
     }
@@ -163,16 +167,31 @@ fn counts(panel: &QuorumPanel, link: &AppLink) -> Html {
     html! {
         <details class="counts" open={is_open} data-testid="counts">
             <summary>{ labels::COUNTS }</summary>
-            <ul>{ for panel.counts.iter().map(|row| count(row, link)) }</ul>
+            <ul>{ for panel.counts.iter().map(|row| count(row, false, link)) }</ul>
         </details>
     }
 }
 
-fn count(row: &CountRow, link: &AppLink) -> Html {
+/// Renders R and W as menus, because with data centers it matters where the answers come from.
+fn levels(panel: &QuorumPanel, link: &AppLink) -> Html {
+    let rows =
+        panel.counts.iter().filter(|row| matches!(row.count, QuorumCount::W | QuorumCount::R));
+    html! {
+        <div class="levels" data-testid="levels">
+            <p>{ page::places::card::copies(&panel.n_by_center) }</p>
+            <ul>{ for rows.map(|row| count(row, true, link)) }</ul>
+        </div>
+    }
+}
+
+fn count(row: &CountRow, has_capitals: bool, link: &AppLink) -> Html {
     let (letters, meaning) = page::quorum_count_name(row.count);
     let options = row.choices.iter().enumerate().map(|(place, choice)| SelectOption {
         value: place.to_string().into(),
-        text: page::count_choice(*choice).into_owned().into(),
+        text: match page::count_choice(*choice) {
+            text if has_capitals => text.to_ascii_uppercase().into(),
+            text => text.into_owned().into(),
+        },
     });
     let chosen = row.choices.iter().position(|choice| *choice == row.level).unwrap_or_default();
     let (count, choices, link) = (row.count, row.choices.clone(), link.clone());

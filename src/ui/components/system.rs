@@ -3,6 +3,7 @@
 use super::choice::{Choice, SelectOption};
 use super::cluster_form::ClusterForm;
 use super::own_ring::own_ring_button;
+use super::places::choose_places;
 use super::quorum::add_node;
 use crate::app::{ClusterMsg, FileMsg};
 use crate::scene::{KnobRow, SystemPanel};
@@ -35,6 +36,7 @@ pub(crate) fn SystemCard(props: &SystemCardProps) -> Html {
             <div class="row" role="group" aria-label={labels::PRESETS}>
                 { for panel.presets.iter().map(|name| preset(name, panel, &link)) }
             </div>
+            { choose_places(panel.places, &link) }
             <div class="row system-nodes">
                 { add_node(&link) }
                 <a class="text-button systems-link" href={address_of("systems.html")} target="_blank" rel="noopener"

@@ -3,7 +3,7 @@
 use super::icons::{Icon, icon};
 use crate::app::ViewMsg;
 use crate::scene::StageView;
-use crate::text::page::views;
+use crate::text::page::views::{self, Picture};
 use crate::ui::attributes::aria_bool;
 use crate::ui::link::use_link;
 use yew::prelude::*;
@@ -13,8 +13,7 @@ const MENU: &str = "view-menu";
 #[derive(Clone, Properties, PartialEq)]
 pub(crate) struct ViewSwitchProps {
     pub shown: StageView,
-    /// False with a single leader, whose picture takes the ring's place.
-    pub has_ring: bool,
+    pub picture: Picture,
 }
 
 impl ViewSwitchProps {
@@ -22,7 +21,7 @@ impl ViewSwitchProps {
     fn offered(&self) -> impl Iterator<Item = &'static StageView> {
         StageView::ALL.iter().filter(|view| {
             !matches!(view, StageView::Keys | StageView::Repair)
-                || self.has_ring
+                || self.picture != Picture::Leader
                 || **view == self.shown
         })
     }
@@ -32,7 +31,7 @@ impl ViewSwitchProps {
 pub(crate) fn ViewSwitch(props: &ViewSwitchProps) -> Html {
     let link = use_link();
     let button = |&view: &StageView| {
-        let (name, question) = views::name(view, props.has_ring);
+        let (name, question) = views::name(view, props.picture);
         html! {
             <button class="panel-tab" aria-pressed={aria_bool(view == props.shown)} title={question}
                 data-testid={format!("view-{}", view.name())} onclick={link.sends(ViewMsg::ShowView(view))}>{ name }</button>
@@ -47,7 +46,7 @@ pub(crate) fn ViewSwitch(props: &ViewSwitchProps) -> Html {
 pub(crate) fn ViewMenu(props: &ViewSwitchProps) -> Html {
     let link = use_link();
     let item = |&view: &StageView| {
-        let (name, question) = views::name(view, props.has_ring);
+        let (name, question) = views::name(view, props.picture);
         html! {
             <button class="menu-item" aria-pressed={aria_bool(view == props.shown)} popovertarget={MENU}
                 popovertargetaction="hide" data-testid={format!("menu-view-{}", view.name())}

@@ -1,0 +1,263 @@
+//! The picture of a cluster with data centers, which takes the ring's place: the cards grouped by rack, and the
+//! long link between the data centers.
+
+mod seats;
+
+use super::sketch::line;
+use super::{Arranged, Moment, RingCache, RingParts};
+use crate::dynamo::data_centers::{CenterId, DataCenters};
+use crate::projection::layout::Layout;
+use crate::projection::nodes::member_status;
+use crate::projection::partition::Ground;
+use crate::projection::typeset::Font;
+use crate::scene::{
+    Anchor, Area, ClientForm, Drawing, Hue, Mark, MemberStatus, Place, PlaceAction, PlaceButton,
+    Point, Role, Shape, StageAction, StageButton,
+};
+use crate::sim::world::{Health, Host, World};
+use crate::text::page::places as words;
+use seats::{Band, Seats, Wanted};
+use std::rc::Rc;
+
+/// A button's height, and the space beside a text, in unscaled CSS pixels.
+const BUTTON: f64 = 24.0;
+const SPACE: f64 = 8.0;
+
+/// Returns the members of the cluster that are in a place.
+pub(crate) fn nodes_at<'a>(
+    world: &'a World,
+    all: &'a DataCenters,
+    place: Place,
+) -> impl Iterator<Item = &'a Host> {
+    world.hosts().iter().filter(move |host| {
+        let node = host.node.id();
+        let is_there = match place {
+            Place::Rack(rack) => all.rack_of(node) == usize::from(rack),
+            Place::DataCenter(center) => all.center_of(node) == center,
+        };
+        is_there && member_status(world, node) != MemberStatus::Left
+    })
+}
+
+/// Draws the places, or the ring if their cards don't fit.
+pub(super) fn draw(
+    moment: Moment<'_>,
+    around_ring: &Rc<Layout>,
+    cache: &mut RingCache,
+) -> Arranged {
+    let (world, selection) = (moment.history.world(), moment.selection);
+    let Some(all) = &world.names().data_centers else { return cache.draw(moment, around_ring) };
+    let state = State { world, all };
+    let buttons = if selection.offers_settings { state.buttons() } else { Vec::new() };
+    // Only a mouse can hit buttons as small as a rack's label.
+    let has_buttons = !buttons.is_empty() && around_ring.client_form == ClientForm::Controls;
+    let wanted =
+        Wanted { all, clients: world.clients().len(), has_buttons, is_large: selection.is_large };
+    let Some(seats) = seats::arrange(around_ring, &wanted) else {
+        let mut ring = cache.draw(moment, around_ring);
+        Rc::make_mut(&mut ring.drawing).place_buttons = buttons;
+        return ring;
+    };
+    let mut painter = Painter {
+        state,
+        seats: &seats,
+        buttons: &buttons,
+        has_buttons,
+        drawing: Drawing::default(),
+    };
+    painter.paint();
+    let mut drawing = painter.drawing;
+    if drawing.buttons.len() < buttons.len() {
+        drawing.place_buttons = buttons;
+    }
+    Arranged {
+        ring: RingParts::none(&seats.layout),
+        layout: seats.layout.into(),
+        drawing: drawing.into(),
+        ground: Ground::Stage,
+        headline: None,
+    }
+}
+
+#[derive(Clone, Copy)]
+struct State<'a> {
+    world: &'a World,
+    all: &'a DataCenters,
+}
+
+impl State<'_> {
+    fn is_pair(self) -> bool {
+        self.all.centers.len() == 2
+    }
+
+    fn is_down(self, place: Place) -> bool {
+        nodes_at(self.world, self.all, place).all(|host| host.health == Health::Down)
+    }
+
+    /// Returns true if none of the data center's nodes reaches a node elsewhere.
+    fn is_cut_off(self, center: CenterId) -> bool {
+        let cuts = self.world.faults();
+        let ids = || self.world.hosts().iter().map(|host| host.node.id());
+        let side =
+            |is_inside| ids().filter(move |it| (self.all.center_of(*it) == center) == is_inside);
+        !cuts.cuts.is_empty()
+            && side(true).all(|one| side(false).all(|other| cuts.blocks(one.into(), other.into())))
+    }
+
+    fn power(self, place: Place) -> PlaceAction {
+        if self.is_down(place) { PlaceAction::Restart(place) } else { PlaceAction::Kill(place) }
+    }
+
+    fn cut(self, center: CenterId) -> PlaceAction {
+        if self.is_cut_off(center) {
+            PlaceAction::Reconnect(center)
+        } else {
+            PlaceAction::CutOff(center)
+        }
+    }
+
+    /// Lists each data center's buttons: its own, that of its link, and those of its racks.
+    fn buttons(self) -> Vec<PlaceButton> {
+        let mut buttons = Vec::new();
+        for (center, it) in (0..).zip(&self.all.centers) {
+            let mut add = |action, name: &str| {
+                let [text, label] =
+                    words::button(action, self.is_pair(), name, &it.name).map(Rc::from);
+                buttons.push(PlaceButton { center, text, label, action });
+            };
+            add(self.power(Place::DataCenter(center)), &it.name);
+            if self.all.centers.len() > 2 || center == 1 {
+                add(self.cut(center), &it.name);
+            }
+            for (id, rack) in (0..).zip(&self.all.racks).filter(|(_, rack)| rack.center == center) {
+                if nodes_at(self.world, self.all, Place::Rack(id)).next().is_some() {
+                    add(self.power(Place::Rack(id)), &rack.name);
+                }
+            }
+        }
+        buttons
+    }
+}
+
+struct Painter<'a> {
+    state: State<'a>,
+    seats: &'a Seats,
+    buttons: &'a [PlaceButton],
+    has_buttons: bool,
+    drawing: Drawing,
+}
+
+impl Painter<'_> {
+    fn paint(&mut self) {
+        let (State { world, all }, seats) = (self.state, self.seats);
+        let (layout, mut description) = (&seats.layout, String::new());
+        for ((id, center), Band { area, mut title }) in
+            (0..).zip(&all.centers).zip(seats.bands.iter().copied())
+        {
+            let (place, corner) = (Place::DataCenter(id), layout.units(12.0));
+            let (role, hue, note) = match self.state.is_down(place) {
+                true => (Role::DashedLine, Hue::Bad, words::DOWN.to_owned()),
+                // A fill would hide the sides of a partition.
+                false if world.faults().cuts.is_empty() => {
+                    (Role::Panel, Hue::Neutral, words::copies(center.n))
+                }
+                false => (Role::ThinLine, Hue::Neutral, words::copies(center.n)),
+            };
+            self.add(hue, role.boxed(area, corner));
+            self.button(&mut title, self.state.power(place));
+            if !self.state.is_pair() {
+                self.button(&mut title, self.state.cut(id));
+            }
+            self.text(&mut title, layout.font(14.0, 700), &center.name, (Role::Ink, hue));
+            let font = layout.font(12.0, 600);
+            if font.width(&note) <= title.width {
+                self.text(
+                    &mut title,
+                    font,
+                    &note,
+                    (if hue == Hue::Bad { Role::Hued } else { Role::Muted }, hue),
+                );
+            }
+            for &(rack, Band { area, mut title }) in
+                seats.racks.iter().filter(|(it, _)| all.racks[*it].center == id)
+            {
+                let (place, name) = (Place::Rack(rack as u16), &all.racks[rack].name);
+                let hue = if self.state.is_down(place) { Hue::Bad } else { Hue::Neutral };
+                self.add(hue, Role::Soft.boxed(area, corner * 3 / 4));
+                self.button(&mut title, self.state.power(place));
+                self.text(&mut title, layout.font(12.0, 500), name, (Role::Muted, hue));
+                let nodes: Vec<&str> = nodes_at(world, all, place)
+                    .map(|host| &**world.names().node(host.node.id()))
+                    .collect();
+                description += &words::rack_description(&center.name, name, &nodes);
+            }
+            if let Some(link) = seats.link(id.into()) {
+                self.link(link, id + 1);
+            }
+        }
+        self.drawing.description = description.into();
+    }
+
+    /// Draws the link in the space above a data center. With more than two, every pair has one, so a line
+    /// would mislead.
+    fn link(&mut self, area: Area, below: CenterId) {
+        let (layout, Point { x, y }) = (&self.seats.layout, area.middle());
+        let (space, is_cut) = (layout.units(SPACE), self.state.is_cut_off(below));
+        let side = area.width / 2 - space;
+        if self.state.is_pair() {
+            // A cut link leaves the middle to the partition's tag.
+            let mut left = Area { width: side * 3 / 4, ..area };
+            self.button(&mut left, self.state.cut(below));
+            if !is_cut {
+                let [top, bottom] = [area.top, area.bottom()].map(|y| Point { x, y });
+                self.add(Hue::Neutral, line(top, bottom, Role::Line));
+            }
+        }
+        let remote = self.state.world.network().and_then(|it| it.remote_latency.as_ref());
+        let font = layout.font(12.0, 600);
+        let mut texts = remote.filter(|_| !is_cut).into_iter().flat_map(words::distance);
+        if let Some(text) = texts.find(|text| font.width(text) <= side) {
+            let label = font.label(&text, Point { x: x + space, y }, Anchor::Start, Role::Muted);
+            self.add(Hue::Neutral, Mark::Text(label));
+        }
+    }
+
+    fn add(&mut self, hue: Hue, mark: Mark) {
+        self.drawing.below.push(Shape { hue, marks: vec![mark] });
+    }
+
+    /// Writes a name at the start of `room`, and takes its width from it.
+    fn text(&mut self, room: &mut Area, font: Font, text: &str, (role, hue): (Role, Hue)) {
+        let at = Point { x: room.left, ..room.middle() };
+        let label = font.label(&font.fitted_name(text, room.width), at, Anchor::Start, role);
+        let taken = label.area.width + self.seats.layout.units(SPACE);
+        (room.left, room.width) = (room.left + taken, room.width - taken);
+        self.add(hue, Mark::Text(label));
+    }
+
+    /// Puts an action's button at the end of `room`, if it leaves enough for a name.
+    fn button(&mut self, room: &mut Area, action: PlaceAction) {
+        let (layout, text) = (&self.seats.layout, words::verb(action, self.state.is_pair()));
+        let (font, space) = (layout.font(12.0, 600), layout.units(SPACE));
+        let width = font.width(text) + 2 * space;
+        let is_offered = self.has_buttons && room.width >= width + 3 * space;
+        let Some(button) = self.buttons.iter().find(|it| is_offered && it.action == action) else {
+            return;
+        };
+        let area = Area {
+            left: room.right() - width,
+            ..Area::around(room.middle(), width, layout.units(BUTTON))
+        };
+        room.width -= width + space / 2;
+        let label = Mark::Text(font.label(text, area.middle(), Anchor::Middle, Role::Ink));
+        let marks = vec![Role::Panel.boxed(area.grown(-space / 4), space * 3 / 4), label];
+        self.drawing.buttons.push(StageButton {
+            area,
+            label: Rc::clone(&button.label),
+            face: vec![Shape { hue: Hue::Neutral, marks }],
+            is_pressed: None,
+            is_enabled: true,
+            action: StageAction::AtPlace(action),
+        });
+    }
+}

@@ -1,0 +1,42 @@
+//! Racks and data centers: which ones a new cluster has, and what can be done to them.
+
+use std::rc::Rc;
+
+/// The arrangements that the system panel offers.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Places {
+    OneDataCenter,
+    ThreeRacks,
+    TwoRegions,
+}
+
+/// A rack or a data center, by its index in the order of the scenario file.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Place {
+    /// Counts through the racks of all data centers.
+    Rack(u16),
+    DataCenter(u8),
+}
+
+/// One action on all nodes of a place.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum PlaceAction {
+    Kill(Place),
+    Restart(Place),
+    /// Cuts a data center's nodes and clients off from all others.
+    CutOff(u8),
+    /// Reconnects them.
+    Reconnect(u8),
+}
+
+/// A button for a [`PlaceAction`].
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct PlaceButton {
+    /// The data center that it belongs to.
+    pub center: u8,
+    /// The visible text, next to the data center's other buttons.
+    pub text: Rc<str>,
+    /// The accessible name.
+    pub label: Rc<str>,
+    pub action: PlaceAction,
+}

@@ -1,0 +1,46 @@
+//! The choice of racks and data centers, and their buttons where the stage has no room for them.
+
+use super::data::variant;
+use crate::app::{ClusterMsg, FileMsg};
+use crate::scene::{PlaceButton, Places};
+use crate::text::page::places::card as words;
+use crate::ui::attributes::aria_bool;
+use crate::ui::link::{AppLink, use_link};
+use yew::prelude::*;
+
+pub(super) fn choose_places(chosen: Option<Places>, link: &AppLink) -> Html {
+    let segment = |(places, text): (Places, &'static str)| {
+        html! {
+            <button class="segment" aria-pressed={aria_bool(chosen == Some(places))}
+                data-testid={format!("places-{}", variant(places))}
+                onclick={link.sends(FileMsg::ChoosePlaces(places))}>{ text }</button>
+        }
+    };
+    html! {
+        <div class="segments system-places" role="group" aria-label={words::TITLE} title={words::NOTE}>
+            { for words::CHOICES.map(segment) }
+        </div>
+    }
+}
+
+#[derive(Properties, PartialEq)]
+pub(crate) struct PlacesCardProps {
+    pub buttons: Vec<PlaceButton>,
+}
+
+#[component]
+pub(crate) fn PlacesCard(props: &PlacesCardProps) -> Html {
+    let link = use_link();
+    let button = |button: &PlaceButton| {
+        html! {
+            <button class="button is-small" aria-label={button.label.clone()}
+                onclick={link.sends(ClusterMsg::AtPlace(button.action))}>{ button.text.clone() }</button>
+        }
+    };
+    let rows = props.buttons.chunk_by(|one, next| one.center == next.center);
+    html! {
+        <section class="card places-card" aria-label={words::TITLE} data-testid="places-card">
+            { for rows.map(|row| html! { <div class="row">{ for row.iter().map(button) }</div> }) }
+        </section>
+    }
+}
