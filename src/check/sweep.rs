@@ -1,13 +1,18 @@
 //! Compares settings: replays a run's visits and faults once for each R and W, and counts what became of the
 //! visits. The page and the command line share this, so they give the same numbers.
+//!
+//! With several data centers, each consistency level gets two trials on a healthy cluster instead. The run's
+//! own faults would hide the trade-off: once a data center is lost, QUORUM has no latency to measure.
 
+#[cfg(all(test, not(target_arch = "wasm32")))]
+mod level_tests;
 mod plan;
 mod replay;
 mod setting;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests;
 
-pub(crate) use plan::Plan;
+pub(crate) use plan::{OUTAGE_VISITS, Plan};
 pub(crate) use setting::Setting;
 
 use crate::sim::history::History;
@@ -58,6 +63,8 @@ pub(crate) struct Sweep {
     pub plan: Plan,
     /// One for each finished replay, in the order of [`Plan::settings`].
     pub tallies: Vec<Tally>,
+    /// With several data centers, each setting's trial without the last one. It runs before the other trial.
+    pub outages: Vec<Tally>,
     replay: Option<Replay>,
 }
 
@@ -65,7 +72,7 @@ impl Sweep {
     /// Returns `None` under manual delivery, where the shop can't open.
     pub fn new(history: &History) -> Option<Self> {
         let plan = (!history.edge_world().is_by_hand()).then(|| Plan::new(history))?;
-        Some(Self { plan, tallies: Vec::new(), replay: None })
+        Some(Self { plan, tallies: Vec::new(), outages: Vec::new(), replay: None })
     }
 
     pub fn is_done(&self) -> bool {
@@ -76,18 +83,26 @@ impl Sweep {
     pub fn advance(&mut self, steps: u32) {
         for _ in 0..steps {
             let Some(setting) = self.plan.settings.get(self.tallies.len()) else { return };
-            let replay = self.replay.get_or_insert_with(|| Replay::new(&self.plan, *setting));
+            let is_outage = self.is_in_outage();
+            let replay =
+                self.replay.get_or_insert_with(|| Replay::new(&self.plan, *setting, is_outage));
             if !replay.step(&self.plan) {
-                self.tallies.push(Tally::from(&replay.totals(&self.plan)));
+                let results = if is_outage { &mut self.outages } else { &mut self.tallies };
+                results.push(Tally::from(&replay.totals(&self.plan)));
                 self.replay = None;
             }
         }
     }
 
+    fn is_in_outage(&self) -> bool {
+        self.plan.centers().is_some() && self.outages.len() == self.tallies.len()
+    }
+
     #[cfg(target_arch = "wasm32")]
     pub fn percent_done(&self) -> u32 {
         let each = self.plan.visits();
-        let current = self.replay.as_ref().map_or(0, |replay| replay.visits(&self.plan));
+        let replay = self.replay.as_ref().filter(|_| !self.is_in_outage());
+        let current = replay.map_or(0, |replay| replay.visits(&self.plan));
         let done = self.tallies.len() as u32 * each + current.min(each);
         done * 100 / (self.plan.settings.len() as u32 * each)
     }

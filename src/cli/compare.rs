@@ -6,7 +6,7 @@ use crate::check::sweep::{Setting, Sweep, Tally};
 use crate::dynamo::quorum::level::Level;
 use crate::projection::compare::table;
 use crate::scenario::{self, LatencyReport};
-use crate::scene::SettingsTable;
+use crate::scene::{SettingCell, SettingsTable};
 use crate::sim::traffic::Percentiles;
 use crate::text::page::compare as words;
 use crate::text::program;
@@ -27,6 +27,8 @@ struct Report {
     added_visits: u32,
     earlier_visits: u32,
     first_second: u64,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    far_data_center: Option<String>,
     settings: Vec<Row>,
     finding: Option<String>,
     notes: Vec<String>,
@@ -45,6 +47,16 @@ struct Row {
     lost: u32,
     put: Option<LatencyReport>,
     get: Option<LatencyReport>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    outage: Option<Outage>,
+}
+
+/// The trial without the far data center.
+#[derive(Debug, Serialize)]
+struct Outage {
+    visits: u32,
+    saved: u32,
+    reads_work: bool,
 }
 
 #[derive(Debug, Serialize)]
@@ -58,6 +70,9 @@ pub(super) fn compare(options: &Options) -> CommandOutput {
     match swept(&options.file) {
         Err(error) => error.into(),
         Ok(sweep) if options.json => CommandOutput::default().with_json(&report(&sweep)),
+        Ok(sweep) if sweep.plan.centers().is_some() => {
+            CommandOutput { output: levels(&sweep), ..CommandOutput::default() }
+        }
         Ok(sweep) => CommandOutput { output: text(&sweep), ..CommandOutput::default() },
     }
 }
@@ -81,7 +96,7 @@ fn report(sweep: &Sweep) -> Report {
     let (plan, SettingsTable { finding, notes, .. }) = (&sweep.plan, table(sweep));
     let n = plan.end.cluster().policy.quorum.n;
     let choice = |level: Level| level.word().map_or(Choice::Number(level.of(n)), Choice::Word);
-    let row = |(setting, tally): (Setting, &Tally)| Row {
+    let row = |(at, (setting, tally)): (usize, (Setting, &Tally))| Row {
         r: choice(setting.r),
         w: choice(setting.w),
         is_current: is_current(sweep, setting),
@@ -93,6 +108,11 @@ fn report(sweep: &Sweep) -> Report {
         lost: tally.lost.count,
         put: tally.put.map(LatencyReport::of),
         get: tally.get.map(LatencyReport::of),
+        outage: sweep.outages.get(at).map(|it| Outage {
+            visits: it.failed.of,
+            saved: it.lost.of,
+            reads_work: it.get.is_some(),
+        }),
     };
     Report {
         n,
@@ -100,7 +120,8 @@ fn report(sweep: &Sweep) -> Report {
         added_visits: plan.visits() - plan.own_visits,
         earlier_visits: plan.earlier_visits,
         first_second: plan.first_second,
-        settings: sweep.results().map(row).collect(),
+        far_data_center: plan.centers().map(|all| all.name(all.last()).to_owned()),
+        settings: sweep.results().enumerate().map(row).collect(),
         finding,
         notes,
     }
@@ -129,6 +150,23 @@ fn text(sweep: &Sweep) -> String {
     }));
     let parts = [intro.to_owned(), aligned(&rows), finding.unwrap_or_default(), notes.join("\n")];
     format!("{}\n{}\n", parts.join("\n\n"), words::program::LEGEND)
+}
+
+fn levels(sweep: &Sweep) -> String {
+    let SettingsTable { intro, cells, finding, notes, .. } = table(sweep);
+    let mut rows = Vec::new();
+    for SettingCell { setting, measures, .. } in &cells {
+        let mark = if is_current(sweep, *setting) { "*" } else { "" };
+        let values = std::array::from_fn(|at| measures[at].share.as_str());
+        let captions = std::array::from_fn(|at| measures[at].count.as_str());
+        for (mark, [name, latency, outage, stale]) in
+            [(mark, values), ("", captions), ("", [""; 4])]
+        {
+            rows.push([mark, name, latency, outage, stale].map(str::to_owned));
+        }
+    }
+    let (finding, notes) = (finding.unwrap_or_default(), notes.join("\n"));
+    format!("{finding}\n\n{}\n{intro}\n{notes}\n{}\n", aligned(&rows), words::program::LEVEL_LEGEND)
 }
 
 fn aligned<const COLUMNS: usize>(rows: &[[String; COLUMNS]]) -> String {

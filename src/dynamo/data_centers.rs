@@ -1,12 +1,15 @@
 //! The data center and rack of every node, as Cassandra's snitch reports them. A node never moves, so all
 //! nodes share this table instead of learning it.
 
-use super::ids::{Endpoint, NodeId};
+use super::ids::{ClientId, Endpoint, NodeId};
 use super::quorum::centers::CenterCopies;
 use std::rc::Rc;
 
 /// A data center's index, in the order of the scenario file.
 pub(crate) type CenterId = u8;
+
+/// The one unlisted client that uses the last data center instead of the first.
+pub(crate) const FAR_CLIENT: ClientId = ClientId(u16::MAX);
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct DataCenter {
@@ -51,6 +54,10 @@ impl DataCenters {
         CenterCopies::new(self.centers.iter().map(|center| center.n))
     }
 
+    pub fn last(&self) -> CenterId {
+        self.centers.len().saturating_sub(1) as CenterId
+    }
+
     pub fn name(&self, center: CenterId) -> &str {
         self.centers.get(usize::from(center)).map_or("?", |center| &center.name)
     }
@@ -68,6 +75,7 @@ impl DataCenters {
     pub fn center_of(&self, end: impl Into<Endpoint>) -> CenterId {
         match end.into() {
             Endpoint::Node(node) => self.racks.get(self.rack_of(node)).map_or(0, |it| it.center),
+            Endpoint::Client(FAR_CLIENT) => self.last(),
             Endpoint::Client(client) => self.clients.get(usize::from(client.0)).map_or(0, |it| *it),
         }
     }

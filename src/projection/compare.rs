@@ -1,5 +1,7 @@
 //! Turns the replays with each R and W into a table.
 
+mod levels;
+
 use crate::check::sweep::{Plan, Rate, Setting, Sweep, Tally};
 use crate::dynamo::policy::{Quorum, Topology};
 use crate::dynamo::quorum::level::Level;
@@ -10,6 +12,9 @@ use crate::text::page::compare::{self as words, Staleness};
 const TINTS: [u32; 4] = [0, 10, 100, 300];
 
 pub(crate) fn table(sweep: &Sweep) -> SettingsTable {
+    if let Some(centers) = sweep.plan.centers() {
+        return levels::table(sweep, centers);
+    }
     let has_losses = sweep.tallies.iter().any(|tally| tally.lost.count > 0);
     let settings = sweep.plan.settings.iter().enumerate();
     SettingsTable {
@@ -17,6 +22,7 @@ pub(crate) fn table(sweep: &Sweep) -> SettingsTable {
         cells: settings.map(|(at, it)| cell(*it, sweep.tallies.get(at), has_losses)).collect(),
         finding: sweep.is_done().then(|| finding(sweep)),
         notes: notes(sweep),
+        is_by_level: false,
     }
 }
 

@@ -11,6 +11,8 @@ pub(crate) struct SettingsTable {
     pub finding: Option<String>,
     /// Which visits were counted, and under which conditions.
     pub notes: Vec<String>,
+    /// Whether each cell is a row that shows one consistency level.
+    pub is_by_level: bool,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -19,7 +21,8 @@ pub(crate) struct SettingCell {
     pub r: String,
     pub w: String,
     /// Failures and stale reads, the larger share first, and then lost writes if any setting has one. Empty
-    /// until the replay has finished.
+    /// until the replay has finished. A level always has four: its name, its latencies, how it fares without the
+    /// last data center, and the stale reads there. Each has a value in `share` and a caption in `count`.
     pub measures: Vec<Measure>,
     /// The median latencies of a put and a get, in milliseconds.
     pub medians: [String; 2],

@@ -89,6 +89,11 @@ impl Names {
         }
     }
 
+    /// Returns the data centers if there are at least two.
+    pub(crate) fn several_centers(&self) -> Option<&DataCenters> {
+        self.data_centers.as_deref().filter(|all| all.last() > 0)
+    }
+
     /// Returns true if the two are in different data centers.
     pub(crate) fn are_apart(&self, one: Endpoint, other: Endpoint) -> bool {
         self.data_centers.as_ref().is_some_and(|centers| centers.are_apart(one, other))

@@ -31,3 +31,29 @@ fn manual_delivery_is_refused() {
     assert_eq!((ended.code, &*ended.output), (2, ""));
     assert!(ended.complaints.contains("Shoppers"), "{}", ended.complaints);
 }
+
+#[test]
+fn two_data_centers_get_one_row_for_each_level() {
+    let center = |node| json!({"n": 1, "racks": {"r1": [node]}});
+    let centers = json!({"east": center("A"), "west": center("B")});
+    let cluster =
+        json!({"preset": "cassandra", "data_centers": centers, "quorum": {"r": "one", "w": "all"}});
+    let file = json!({"version": 1, "cluster": cluster, "script": []}).to_string();
+    let report: Value =
+        serde_json::from_str(&piped(&["compare", "-", "--json"], &file).output).expect("JSON");
+    let rows = report["settings"].as_array().expect("a list").iter();
+    let rows: Value =
+        rows.map(|it| json!([it["r"], it["w"], it["is_current"], it["outage"]["saved"]])).collect();
+    let expected = json!([
+        ["local_one", "local_one", false, 200],
+        ["local_quorum", "local_quorum", false, 200],
+        ["quorum", "quorum", false, 0],
+        ["each_quorum", "each_quorum", false, 0],
+        ["local_quorum", "each_quorum", false, 0],
+        ["one", "all", true, 0],
+    ]);
+    assert_eq!((rows, &report["far_data_center"]), (expected, &json!("west")));
+
+    let text = piped(&["compare", "-"], &file).output;
+    assert!(text.starts_with(report["finding"].as_str().expect("a finding")), "{text}");
+}

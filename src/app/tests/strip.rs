@@ -109,3 +109,42 @@ fn a_closed_shop_counts_the_visits_since_it_last_opened() {
     assert_eq!(strip.figures.as_ref().expect("figures").counts[0].count, 100);
     assert_eq!((strip.bars.len(), strip.marks.len()), (3, 0));
 }
+
+#[test]
+fn headlines_with_data_centers_blame_the_right_place() {
+    let (east, west) = (["A", "B", "C"], ["D", "E", "F"]);
+    let cut = json!({"partition": [["A", "B", "C", "Alice"], ["D", "E", "F", "Bob"]]});
+    // The level, the fault, whether visits are saved, and the names in the headline.
+    let cases = [
+        ("local_quorum", json!({"crash": west}), true, &["West", "East"][..]),
+        ("local_quorum", json!({"crash": east}), false, &["East"]),
+        ("local_quorum", json!({"crash": ["A"]}), true, &[]),
+        ("local_quorum", json!({"crash": ["A", "B"]}), false, &["LOCAL_QUORUM"]),
+        ("local_quorum", cut.clone(), true, &["East"]),
+        ("quorum", json!({"crash": west}), false, &["West", "East", "QUORUM"]),
+        ("quorum", cut.clone(), false, &["East", "QUORUM"]),
+        ("each_quorum", json!({"crash": ["D", "E"]}), false, &["EACH_QUORUM"]),
+        ("each_quorum", cut, false, &["East", "EACH_QUORUM"]),
+    ];
+    for (level, fault, is_saved, names) in cases {
+        let centers = json!({
+            "East": {"n": 3, "racks": {"r1": ["A"], "r2": ["B"], "r3": ["C"]}},
+            "West": {"n": 3, "racks": {"r1": west}, "clients": ["Bob"]},
+        });
+        let file = json!({
+            "version": 1,
+            "cluster": {"preset": "cassandra", "data_centers": centers, "quorum": {"r": level, "w": level}},
+            "clients": ["Alice", "Bob"],
+            "script": [{"traffic": {"visits_per_second": 10, "keys": 3000}}, fault, {"run_until": {"time": "6s"}}],
+        });
+        let history = scenario::play(&scenario::parse(&file.to_string()).expect("a file")).history;
+        let totals = history.world().shop().expect("a shop").totals();
+        let text = now(&history).headline.expect("a headline").text;
+        assert_eq!((totals.saved > 0, totals.not_saved == 0), (is_saved, is_saved), "{text}");
+        let words: Vec<&str> = text.split([' ', '.', ',', ':']).collect();
+        let all = ["West", "East", "QUORUM", "LOCAL_QUORUM", "EACH_QUORUM"];
+        let named: Vec<&str> = all.into_iter().filter(|name| words.contains(name)).collect();
+        println!("{text}");
+        assert_eq!(named, names, "{level}, {fault}: {text}");
+    }
+}

@@ -1,6 +1,7 @@
 //! Decides which part of a run is replayed, and which visits count.
 
 use super::Setting;
+use crate::dynamo::data_centers::DataCenters;
 use crate::sim::command::Command;
 use crate::sim::faults::Faults;
 use crate::sim::history::{History, Logged};
@@ -11,6 +12,8 @@ use std::rc::Rc;
 
 /// A run with fewer visits goes on until it has this many.
 pub(super) const VISITS_LEAST: u32 = 1_000;
+/// The visits of a trial without the last data center. Nearly always, all of them end alike.
+pub(crate) const OUTAGE_VISITS: u32 = 200;
 /// Only a long run's latest visits count, in whole seconds. These two limits bound the work.
 const VISITS_MOST: u32 = 5_000;
 const SECONDS_MOST: u64 = 600;
@@ -35,6 +38,17 @@ pub(crate) struct Plan {
 impl Plan {
     pub(super) fn new(history: &History) -> Self {
         let end = Rc::clone(history.edge_world());
+        if end.names().several_centers().is_some() {
+            return Self {
+                settings: Setting::levels(end.cluster().policy.quorum),
+                commands: Vec::new(),
+                earlier_visits: 0,
+                first_second: 0,
+                own_visits: 0,
+                start: Rc::clone(history.beginning()),
+                end,
+            };
+        }
         let last_second = Second::number_at(end.now());
         let (mut first_second, mut own_visits) = (last_second, 0);
         for second in end.shop().map_or(&[][..], Shop::seconds).iter().rev() {
@@ -59,6 +73,11 @@ impl Plan {
             start,
             end,
         }
+    }
+
+    /// Returns the data centers, if there are several and so levels are compared.
+    pub fn centers(&self) -> Option<&DataCenters> {
+        self.start.names().several_centers()
     }
 
     /// Returns the number of visits that each setting gets.

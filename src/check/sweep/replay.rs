@@ -1,7 +1,8 @@
 //! Replays a run with one R and W.
 
-use super::plan::{VISITS_LEAST, names_a_message};
+use super::plan::{OUTAGE_VISITS, VISITS_LEAST, names_a_message};
 use super::{Plan, Setting};
+use crate::dynamo::data_centers::DataCenters;
 use crate::dynamo::policy::Policy;
 use crate::sim::command::{Command, Restoration};
 use crate::sim::history::Logged;
@@ -29,6 +30,8 @@ enum Stage {
 pub(super) struct Replay {
     setting: Setting,
     stage: Stage,
+    /// The shop stays open until this time, and until it has had this many visits.
+    until: (SimTime, u32),
     world: World,
     trace: Trace,
     /// The commands that are still to come.
@@ -38,13 +41,38 @@ pub(super) struct Replay {
 }
 
 impl Replay {
-    pub fn new(plan: &Plan, setting: Setting) -> Self {
+    pub fn new(plan: &Plan, setting: Setting, is_outage: bool) -> Self {
         let (world, commands) = (World::clone(&plan.start), plan.commands.clone().into());
         let (stage, trace) = (Stage::Run, Trace::muted());
-        let mut replay = Self { setting, stage, world, trace, commands, next_backup: None };
+        let until = (plan.end.now(), VISITS_LEAST);
+        let mut replay = Self { setting, stage, until, world, trace, commands, next_backup: None };
+        if let Some(centers) = plan.centers() {
+            replay.begin_trial(plan, centers, is_outage);
+            return replay;
+        }
         replay.next_backup = replay.first_backup_from(plan.start.now());
         replay.apply(plan.start.now(), replay.holding(&plan.start.cluster().policy));
         replay
+    }
+
+    /// Opens the shop at once, under the run's final rules and network. The last data center is either down,
+    /// or serves the reloads.
+    fn begin_trial(&mut self, plan: &Plan, centers: &DataCenters, is_outage: bool) {
+        let now = self.world.now();
+        self.stage = Stage::MoreVisits;
+        self.until = (now, if is_outage { OUTAGE_VISITS } else { VISITS_LEAST });
+        self.apply(now, self.holding(&plan.end.cluster().policy));
+        if let Some(network) = plan.end.network() {
+            self.apply(now, Command::Network(Box::new(network.clone())));
+        }
+        self.apply(now, Command::Traffic(Some(plan.traffic())));
+        if is_outage {
+            let mut nodes = centers.staying();
+            nodes.retain(|node| centers.center_of(*node) == centers.last());
+            self.apply(now, Command::Crash(nodes));
+        } else {
+            self.world.reload_far_away();
+        }
     }
 
     /// Takes one step. Returns false if the replay is over.
@@ -53,8 +81,8 @@ impl Replay {
         match self.stage {
             _ if self.world.steps() - plan.start.steps() > STEPS_MAX => return false,
             Stage::Run => self.repeat_run(plan),
-            Stage::MoreVisits if !is_open || self.visits(plan) >= VISITS_LEAST => {
-                self.apply(self.world.now().max(plan.end.now()), Command::Traffic(None));
+            Stage::MoreVisits if !is_open || self.visits(plan) >= self.until.1 => {
+                self.apply(self.world.now().max(self.until.0), Command::Traffic(None));
                 self.stage = Stage::Closed;
             }
             Stage::Closed if !self.world.shop().is_some_and(Shop::is_busy) => return false,

@@ -9,8 +9,8 @@ const EVERY_NUMBER_UP_TO: u8 = 5;
 /// A single leader rarely waits for more than two followers.
 const SEMI_SYNC_UP_TO: u8 = 3;
 
-/// One R and one W. Each is a number, unless no number can express it: `leader`, `any`, and the levels
-/// that count by data center.
+/// One R and one W. Each is a number, unless no number can express it: `leader`, `any`, and all levels
+/// with several data centers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Setting {
     pub r: Level,
@@ -21,10 +21,22 @@ impl Setting {
     pub fn of(quorum: Quorum) -> Self {
         let plain = |level| match level {
             Level::Leader | Level::Any => level,
-            _ if quorum.centers.needed(level).is_some() => level,
+            _ if quorum.centers.ids().nth(1).is_some() => level,
             _ => Level::Count(level.of(quorum.n)),
         };
         Self { r: plain(quorum.r), w: plain(quorum.w) }
+    }
+
+    /// Lists the levels that people with several data centers choose between, and then the quorum's own.
+    pub(super) fn levels(quorum: Quorum) -> Vec<Self> {
+        use Level::{EachQuorum, LocalOne, LocalQuorum};
+        let mut all =
+            [LocalOne, LocalQuorum, Level::Quorum, EachQuorum].map(|w| Self { r: w, w }).to_vec();
+        all.push(Self { r: LocalQuorum, w: EachQuorum });
+        if !all.contains(&Self::of(quorum)) {
+            all.push(Self::of(quorum));
+        }
+        all
     }
 
     /// Lists the settings row by row, R first. The policy's own is always among them.

@@ -29,6 +29,15 @@ const FAULTS: [&str; 6] = [
 const FAILOVER: &str = r#"{"at": "500ms", "partition": [["A"], ["B", "C", "D"]]},
     {"at": "1s", "promote": {"node": "B"}}, {"at": "1500ms", "heal": true},
     {"at": "1700ms", "follow": {"node": "A", "leader": "B"}}"#;
+const REGIONS: &str = r#""preset": "cassandra", "data_centers": {
+    "east": {"n": 3, "racks": {"r1": ["A"], "r2": ["B"], "r3": ["C"]}},
+    "west": {"n": 3, "racks": {"r1": ["D", "E", "F"]}}}"#;
+/// A lost region, a lost rack and a cut link.
+const REGION_FAULTS: [&str; 3] = [
+    r#"{"at": "500ms", "crash": ["D", "E", "F"]}, {"at": "1500ms", "restart": ["D", "E", "F"]}"#,
+    r#"{"at": "500ms", "crash": ["A"]}, {"at": "1500ms", "restart": ["A"]}"#,
+    r#"{"at": "500ms", "partition": [["A", "B", "C"], ["D", "E", "F"]]}, {"at": "1500ms", "heal": true}"#,
+];
 const NETWORK: &str = r#""latency": {"exponential": {"min": "1ms", "mean": "12ms"}},
     "client_latency": {"fixed": "1ms"}"#;
 
@@ -159,6 +168,24 @@ fn every_visit_has_the_fate_that_the_checkers_find() {
     // The checker names only one of the carts that such a put overwrites.
     assert!(unblamed.len() * 25 < lost, "of {lost} lost: {unblamed:?}");
     assert!(stale > 50 && lost > 50, "only {stale} stale and {lost} lost");
+}
+
+#[test]
+fn visits_have_the_checkers_fates_with_data_centers_too() {
+    for level in ["local_one", "local_quorum", "quorum"] {
+        for fault in REGION_FAULTS {
+            let cluster = format!(r#"{REGIONS}, "quorum": {{"r": "{level}", "w": "{level}"}}"#);
+            let steps = format!(
+                r#"{{"traffic": {{"visits_per_second": 25, "keys": 1}}}}, {fault},
+                {{"at": "2s", "traffic": false}}, {{"advance": "4s"}}"#
+            );
+            let cart = Cart::of(&file(1, &cluster, NETWORK, &steps));
+            let wrong = [cart.check_saved(), cart.check_stale(), cart.check_items()].concat();
+            assert!(wrong.is_empty(), "{level}, {fault}: {wrong:?}");
+            let stale = cart.samples(Fate::Stale).len();
+            assert!(stale == 0 || level == "local_one", "{level}, {fault}: {stale} stale");
+        }
+    }
 }
 
 #[test]

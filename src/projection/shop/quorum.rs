@@ -4,7 +4,7 @@ use crate::dynamo::data_centers::DataCenters;
 use crate::dynamo::ids::{Key, NodeId};
 use crate::dynamo::policy::{HintHolder, Policy, Topology};
 use crate::dynamo::quorum::centers::CenterQuorum;
-use crate::dynamo::quorum::level::{Needed, Required};
+use crate::dynamo::quorum::level::{Level, Needed, Required};
 use crate::dynamo::quorum::plan::plan;
 use crate::dynamo::ring::Ring;
 use crate::sim::world::{Health, World};
@@ -27,6 +27,13 @@ impl Outage {
             silent,
             centers: world.cluster().data_centers.clone(),
         }
+    }
+
+    /// Returns this outage for visits that read and write at `level`. Only a read can't use `any`.
+    pub(super) fn at(mut self, level: Level) -> Self {
+        let quorum = &mut self.policy.quorum;
+        (quorum.r, quorum.w) = (if level == Level::Any { Level::One } else { level }, level);
+        self
     }
 
     /// Returns how many answers the hardest request of a visit needs.

@@ -2,7 +2,9 @@
 //! if the cluster's state proves it.
 
 use super::Outage;
-use crate::dynamo::ids::Endpoint;
+use super::places::Places;
+use crate::check::sweep::Setting;
+use crate::dynamo::ids::{Endpoint, NodeId};
 use crate::dynamo::policy::Topology;
 use crate::dynamo::quorum::level::Level;
 use crate::projection::nodes::member_status;
@@ -46,11 +48,22 @@ impl Story<'_> {
         self.history.world()
     }
 
-    fn members(&self, health: Health) -> Vec<&str> {
-        let (world, names) = (self.world(), self.world().names());
+    fn places(&self) -> Option<Places<'_>> {
+        Places::of(self.world())
+    }
+
+    fn members(&self, health: Health) -> Vec<NodeId> {
+        let world = self.world();
         let nodes = world.hosts().iter().filter(|it| it.health == health).map(|it| it.node.id());
-        let members = nodes.filter(|node| member_status(world, *node) != MemberStatus::Left);
-        members.map(|node| &**names.node(node)).collect()
+        nodes.filter(|node| member_status(world, *node) != MemberStatus::Left).collect()
+    }
+
+    /// Names the nodes, or the data center that they make up.
+    fn named(&self, nodes: &[NodeId]) -> Vec<&str> {
+        match self.places().and_then(|places| places.name_of(nodes)) {
+            Some(center) => vec![center],
+            None => nodes.iter().map(|node| &**self.world().names().node(*node)).collect(),
+        }
     }
 
     /// Returns true if a partition separates nodes. Cutting off a client doesn't concern the shoppers.
@@ -61,21 +74,24 @@ impl Story<'_> {
 
     fn state(&self) -> State<'_> {
         let (down, paused) = (self.members(Health::Down), self.members(Health::Paused));
-        let (quorum, names) = (self.world().cluster().policy.quorum, self.world().names());
+        let quorum = self.world().cluster().policy.quorum;
         match self.change {
             _ if self.is_split() => State::Split,
-            _ if !down.is_empty() => State::Down(down),
-            _ if !paused.is_empty() => State::Paused(paused),
+            _ if !down.is_empty() => State::Down(self.named(&down)),
+            _ if !paused.is_empty() => State::Paused(self.named(&paused)),
             Some(Command::Restart(nodes) | Command::Resume(nodes)) if !nodes.is_empty() => {
-                State::Back(nodes.iter().map(|node| &**names.node(*node)).collect())
+                State::Back(self.named(nodes))
             }
             Some(Command::Heal | Command::HealEnds(_)) => State::Healed,
+            Some(Command::Set(_)) if quorum.centers.has_any() => {
+                State::Levels(Setting { r: quorum.r, w: quorum.w })
+            }
             Some(Command::Set(_)) => State::Quorum { r: quorum.r, w: quorum.w },
             _ => State::AllUp,
         }
     }
 
-    fn reason(&self, effect: Effect) -> Option<Reason> {
+    fn reason(&self, effect: Effect) -> Option<Reason<'_>> {
         let reason = match effect {
             Effect::Unknown => return None,
             Effect::AllSaved => return self.why_saved(),
@@ -86,12 +102,15 @@ impl Story<'_> {
         reason.or((self.invites && effect != Effect::Waiting).then_some(Reason::AskVisit))
     }
 
-    fn why_saved(&self) -> Option<Reason> {
+    fn why_saved(&self) -> Option<Reason<'_>> {
         let policy = &self.world().cluster().policy;
         let is_whole =
             self.members(Health::Down).is_empty() && self.members(Health::Paused).is_empty();
         if is_whole && !self.is_split() {
             return self.invites.then_some(Reason::Invitation);
+        }
+        if let Some(reason) = self.places().and_then(Places::why_unaffected) {
+            return Some(reason);
         }
         if policy.uses_stand_ins() && self.has_hinted_copies() {
             return Some(Reason::StandIns);
@@ -108,7 +127,7 @@ impl Story<'_> {
         Outage::of(self.world()).failing(&self.world().cluster().view.ring, self.shop.carts())
     }
 
-    fn why_failing(&self) -> Option<Reason> {
+    fn why_failing(&self) -> Option<Reason<'_>> {
         let (world, policy) = (self.world(), &self.world().cluster().policy);
         if policy.topology == Topology::SingleLeader {
             let leads =
@@ -116,10 +135,14 @@ impl Story<'_> {
             let reason = if leads(Health::Paused) { Reason::PausedNode } else { Reason::NoLeader };
             return (!leads(Health::Up)).then_some(reason);
         }
+        if let Some(places) = self.places() {
+            let reason = places.why_failing(self.shop);
+            if reason.is_some() || places.why_unaffected().is_some() {
+                return reason;
+            }
+        }
         let (carts, needed) = (self.failing(), Outage::of(world).needed());
-        let is_plain = policy.quorum.pr.is_none()
-            && policy.quorum.pw.is_none()
-            && !policy.quorum.counts_by_center();
+        let is_plain = policy.quorum.pr.is_none() && policy.quorum.pw.is_none();
         match (carts, policy.uses_stand_ins()) {
             (0, false) if self.is_split() => Some(Reason::OwnSide),
             (0, _) => (!self.members(Health::Paused).is_empty()).then_some(Reason::PausedNode),
@@ -131,11 +154,11 @@ impl Story<'_> {
         }
     }
 
-    fn why_stale(&self) -> Option<Reason> {
+    fn why_stale(&self) -> Option<Reason<'_>> {
         let policy = &self.world().cluster().policy;
         if self.has_other_losses() {
             None
-        } else if self.is_split() {
+        } else if self.places().map_or_else(|| self.is_split(), Places::is_home_split) {
             Some(Reason::OtherSide)
         } else if policy.has_leaders() {
             (policy.quorum.r != Level::Leader).then_some(Reason::Followers)
@@ -148,7 +171,7 @@ impl Story<'_> {
         }
     }
 
-    fn why_lost(&self) -> Option<Reason> {
+    fn why_lost(&self) -> Option<Reason<'_>> {
         let policy = &self.world().cluster().policy;
         let keeps_siblings = policy.has_clocks() && !policy.has_leaders();
         (!keeps_siblings && !self.has_other_losses()).then_some(Reason::Overwrites)

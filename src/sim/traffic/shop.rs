@@ -76,6 +76,8 @@ pub(crate) struct Shop {
     /// Sends all shoppers' requests, like a load balancer: a node that fails one shopper is avoided by all.
     pub(in crate::sim) front: Client,
     pub(in crate::sim) links: BTreeMap<u32, Stream>,
+    /// Whether shoppers reload in the last data center. All their other requests go to the first.
+    pub(in crate::sim) reloads_far: bool,
     visits: BTreeMap<u32, Visit>,
     /// The puts that were acknowledged.
     saved: OpSet,
@@ -100,6 +102,7 @@ impl Shop {
             stream: Stream::new(seed, StreamPurpose::Traffic),
             front: Client::new(FIRST_SHOPPER, seed),
             links: BTreeMap::new(),
+            reloads_far: false,
             visits: BTreeMap::new(),
             saved: OpSet::default(),
             carts: Rc::default(),

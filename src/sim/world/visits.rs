@@ -1,13 +1,14 @@
 //! Runs the shop: begins visits, sends the shoppers' requests, and closes at a limit.
 
 use super::{Event, World};
+use crate::dynamo::data_centers::FAR_CLIENT;
 use crate::dynamo::ids::{NodeId, OpId};
 use crate::dynamo::message::ClientReply;
 use crate::dynamo::node::Timer;
 use crate::dynamo::quorum::level::Needed;
 use crate::limits::{BACKLOG_MAX, KEYS_MAX, SHOP_SECONDS_MAX, SHOPPERS_MAX, VISITS_MAX};
 use crate::sim::trace::Trace;
-use crate::sim::traffic::{self, Closing, Next, Request, Shop, Traffic};
+use crate::sim::traffic::{self, Closing, Next, Phase, Request, Shop, Traffic};
 use std::rc::Rc;
 
 /// The visits between two sweeps of the event queue.
@@ -17,6 +18,12 @@ impl World {
     /// Returns the shop, if it was ever open.
     pub(crate) fn shop(&self) -> Option<&Shop> {
         self.shop.as_deref()
+    }
+
+    /// Sends the shoppers' reloads to the last data center. No command does this, so it's only for a world
+    /// that isn't saved.
+    pub(crate) fn reload_far_away(&mut self) {
+        self.shop.iter_mut().for_each(|shop| shop.reloads_far = true);
     }
 
     pub(super) fn set_traffic(&mut self, traffic: Option<Traffic>, cause: u32) {
@@ -113,6 +120,9 @@ impl World {
 
     fn ask_for_shopper(&mut self, request: Request, cause: u32, trace: &mut Trace) {
         let Request { op, client, key, body } = request;
+        let is_far = self.shop().is_some_and(|shop| shop.reloads_far)
+            && matches!(traffic::visit_of(op), Some((_, Phase::Reload)));
+        let client = if is_far { FAR_CLIENT } else { client };
         self.begin_request((op, client, key, body), (None, Needed::default()), cause, trace);
     }
 

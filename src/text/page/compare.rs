@@ -1,5 +1,7 @@
 //! The wording of Compare settings, in the page and on the command line.
 
+pub(crate) mod levels;
+
 use super::keys;
 use super::network::{share_field, weather};
 use crate::check::sweep::{Rate, Setting, Tally};
@@ -21,6 +23,7 @@ pub(crate) mod labels {
     pub(crate) const RUNNING: &str = "Replaying…";
     pub(crate) const CANCELED: &str = "Canceled before the end.";
     pub(crate) const DONE: &str = "Click a cell to use its setting.";
+    pub(crate) const DONE_BY_LEVEL: &str = "Click a row to use its level.";
     pub(crate) const OUTDATED: &str = "Out of date: the run has changed.";
     pub(crate) const PENDING: &str = "…";
     pub(crate) const REQUESTS: [&str; 2] = ["put", "get"];
@@ -37,6 +40,7 @@ pub(crate) mod program {
     pub(crate) const LATENCIES: [&str; 2] = ["put ms (p99)", "get ms (p99)"];
     pub(crate) const LEGEND: &str =
         "* marks the run's own setting. A visit fails if its cart isn't saved.";
+    pub(crate) const LEVEL_LEGEND: &str = "* marks the run's own setting.";
 }
 
 pub(crate) const STALE: &str = "stale";

@@ -1,7 +1,9 @@
 //! The words about the shop's traffic: its headline, its strip and its card.
 
+use super::compare::levels;
 use super::keys::{number, part};
 use super::level;
+use crate::check::sweep::Setting;
 use crate::dynamo::ids::NodeId;
 use crate::dynamo::policy::{Policy, QuorumMode};
 use crate::dynamo::quorum::level::Level;
@@ -86,7 +88,12 @@ pub(crate) enum State<'a> {
     Split,
     Back(Vec<&'a str>),
     Healed,
-    Quorum { r: Level, w: Level },
+    Quorum {
+        r: Level,
+        w: Level,
+    },
+    /// R and W in a cluster with data centers.
+    Levels(Setting),
     AllUp,
 }
 
@@ -109,7 +116,7 @@ pub(crate) enum Effect {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Reason {
+pub(crate) enum Reason<'a> {
     /// This many carts have too few replicas up.
     NoQuorum {
         carts: usize,
@@ -119,6 +126,16 @@ pub(crate) enum Reason {
     TooFewNodes {
         needed: u8,
     },
+    /// With data centers, this many carts have too few replicas up where the level counts them.
+    ShortFor {
+        carts: usize,
+        of: usize,
+        level: Level,
+    },
+    /// The shoppers' data center can't reach any other, and the level needs one.
+    NeedsRemote(Level, &'a str),
+    HomeDown(&'a str),
+    StaysHome(&'a str),
     NoLeader,
     /// In a partition without stand-ins.
     OwnSide,
@@ -136,7 +153,7 @@ pub(crate) enum Reason {
     Invitation,
 }
 
-pub(crate) fn headline(state: &State<'_>, effect: Effect, reason: Option<Reason>) -> String {
+pub(crate) fn headline(state: &State<'_>, effect: Effect, reason: Option<Reason<'_>>) -> String {
     let are = |nodes: &[&str], what: &str| match nodes {
         [one] => format!("{one} is {what}"),
         [_, _] | [_, _, _] => format!("{} are {what}", log::list(nodes)),
@@ -145,7 +162,11 @@ pub(crate) fn headline(state: &State<'_>, effect: Effect, reason: Option<Reason>
     // A colon would blame the state for what happens without it too.
     let is_usual =
         matches!(reason, Some(Reason::NoOverlap | Reason::Followers | Reason::Overwrites));
-    let link = if is_usual && !matches!(state, State::Quorum { .. }) { ", and" } else { ":" };
+    let link = if is_usual && !matches!(state, State::Quorum { .. } | State::Levels(_)) {
+        ", and"
+    } else {
+        ":"
+    };
     let state = match state {
         State::Down(nodes) => are(nodes, "down"),
         State::Paused(nodes) => are(nodes, "paused"),
@@ -153,6 +174,7 @@ pub(crate) fn headline(state: &State<'_>, effect: Effect, reason: Option<Reason>
         State::Split => "The network is split".to_owned(),
         State::Healed => "The network is whole again".to_owned(),
         State::Quorum { r, w } => format!("R is {} and W is {}", level(*r), level(*w)),
+        State::Levels(setting) => levels::name(*setting),
         State::AllUp => "All nodes are up".to_owned(),
     };
     let effect = match effect {
@@ -190,7 +212,7 @@ fn fraction(count: u32, of: u32) -> String {
     }
 }
 
-fn why(reason: Reason) -> String {
+fn why(reason: Reason<'_>) -> String {
     match reason {
         Reason::NoQuorum { carts, of, needed } => {
             let replicas = if needed == 1 {
@@ -204,6 +226,15 @@ fn why(reason: Reason) -> String {
         Reason::TooFewNodes { needed } => {
             return format!("A visit needs {needed} of the nodes up, even with stand-ins.");
         }
+        Reason::ShortFor { carts, of, level } => {
+            let (have, level) = (if carts == 1 { "has" } else { "have" }, levels::capitals(level));
+            return format!("{} carts {have} too few replicas up for {level}.", part(carts, of));
+        }
+        Reason::NeedsRemote(level, home) => {
+            return format!("{} needs replicas outside {home}.", levels::capitals(level));
+        }
+        Reason::HomeDown(home) => return format!("All shoppers use {home}, and don't fail over."),
+        Reason::StaysHome(home) => return format!("Shoppers wait only for replicas in {home}."),
         Reason::NoLeader => "Only the leader takes writes. Restart it, or promote a follower.",
         Reason::OwnSide => "A node can't reach a quorum if too few replicas are on its side.",
         Reason::OtherSide => "A reload can't see a put that was saved on the other side.",
@@ -275,6 +306,9 @@ fn setting(before: &Policy, after: &Policy) -> String {
     let changed = counts(after).into_iter().filter(|count| !counts(before).contains(count));
     let mut words: Vec<String> =
         changed.map(|(letter, count)| format!("{letter} = {}", level(count))).collect();
+    if after.quorum.centers.has_any() && !words.is_empty() {
+        return levels::name(Setting { r: after.quorum.r, w: after.quorum.w });
+    }
     if before.quorum_mode != after.quorum_mode {
         words
             .push(if after.quorum_mode == QuorumMode::Strict { "strict" } else { "sloppy" }.into());

@@ -38,6 +38,9 @@ pub(crate) fn CompareCard(CompareCardProps { panel }: &CompareCardProps) -> Html
         CompareState::Idle => ("idle", labels::IDLE, None),
         CompareState::Running { percent } => ("running", labels::RUNNING, Some(percent)),
         CompareState::Canceled => ("canceled", labels::CANCELED, None),
+        CompareState::Done if panel.table.as_ref().is_some_and(|it| it.is_by_level) => {
+            ("done", labels::DONE_BY_LEVEL, None)
+        }
         CompareState::Done => ("done", labels::DONE, None),
     };
     let is_outdated = panel.is_outdated && percent.is_none();
@@ -74,6 +77,22 @@ struct ResultsProps {
 #[component]
 fn Results(ResultsProps { table, current }: &ResultsProps) -> Html {
     let link = use_link();
+    let finding = html! { <p class="compare-finding" role="status" data-testid="compare-finding">{ table.finding.clone() }</p> };
+    let notes = html! {
+        <div class="compare-notes">
+            <p>{ table.intro }</p>
+            { for table.notes.iter().map(|note| html! { <p>{ note.clone() }</p> }) }
+            if !table.is_by_level { <p>{ labels::LEGEND }</p> }
+        </div>
+    };
+    if table.is_by_level {
+        let mut parts = vec![finding];
+        for (index, it) in table.cells.iter().enumerate() {
+            parts.push(button(it, index, *current == Some(index), &link, level(it)));
+        }
+        parts.push(notes);
+        return html! { <div class="compare-levels" data-testid="compare-levels">{ parts }</div> };
+    }
     let columns = table.cells.iter().filter(|cell| cell.r == table.cells[0].r).count();
     let rows = table.cells.chunks(columns).enumerate().map(|(row, cells)| {
         let buttons = cells.iter().zip(row * columns..);
@@ -92,12 +111,8 @@ fn Results(ResultsProps { table, current }: &ResultsProps) -> Html {
                 <thead><tr><td></td>{ for table.cells[..columns].iter().map(heading) }</tr></thead>
                 <tbody>{ for rows }</tbody>
             </table>
-            <p class="compare-finding" role="status" data-testid="compare-finding">{ table.finding.clone() }</p>
-            <div class="compare-notes">
-                <p>{ table.intro }</p>
-                { for table.notes.iter().map(|note| html! { <p>{ note.clone() }</p> }) }
-                <p>{ labels::LEGEND }</p>
-            </div>
+            { finding }
+            { notes }
         </>
     }
 }
@@ -121,13 +136,35 @@ fn cell(cell: &SettingCell, index: usize, is_current: bool, link: &AppLink) -> H
             </>
         },
     };
+    html! { <td>{ button(cell, index, is_current, link, content) }</td> }
+}
+
+fn level(cell: &SettingCell) -> Html {
+    let part = |it: &Measure| {
+        let class = if it.is_severe {
+            "is-severe"
+        } else if it.is_zero {
+            "is-zero"
+        } else {
+            "is-stale"
+        };
+        html! { <span {class}><b>{ it.share.clone() }</b>{ " " }<span>{ it.count.clone() }</span>{ " " }</span> }
+    };
+    cell.measures.iter().map(part).collect()
+}
+
+fn button(
+    cell: &SettingCell,
+    index: usize,
+    is_current: bool,
+    link: &AppLink,
+    content: Html,
+) -> Html {
     let is_severe = cell.measures.first().is_some_and(|it| it.is_severe);
     html! {
-        <td>
-            <button class={classes!("compare-cell", is_severe.then_some("is-severe"))} aria-pressed={aria_bool(is_current)}
-                title={cell.description.clone()} data-badness={cell.badness.to_string()}
-                data-testid={format!("compare-cell-{}-{}", cell.r, cell.w)}
-                onclick={link.sends(CompareMsg::Use(index))}>{ content }</button>
-        </td>
+        <button class={classes!("compare-cell", is_severe.then_some("is-severe"))} aria-pressed={aria_bool(is_current)}
+            title={cell.description.clone()} data-badness={cell.badness.to_string()}
+            data-testid={format!("compare-cell-{}-{}", cell.r, cell.w)}
+            onclick={link.sends(CompareMsg::Use(index))}>{ content }</button>
     }
 }
