@@ -23,7 +23,7 @@ pub const EXAMPLES: [Example; 1] = [Example {
 }];
 
 /// The runs that show what R + W > N doesn't guarantee.
-pub(super) static QUORUM_LIMITS: [Example; 2] = [
+pub(super) static QUORUM_LIMITS: [Example; 3] = [
     Example {
         name: "sloppy-read",
         title: "Stale despite R + W > N",
@@ -33,6 +33,11 @@ pub(super) static QUORUM_LIMITS: [Example; 2] = [
         name: "new-then-old",
         title: "New, then old",
         text: include_str!("../../runs/new-then-old.json"),
+    },
+    Example {
+        name: "other-region",
+        title: "Stale in the other region",
+        text: include_str!("../../runs/other-region.json"),
     },
 ];
 
@@ -44,9 +49,8 @@ pub const fn quorum_limit(verdict: QuorumVerdict) -> &'static str {
             "example=new-then-old&at=156000"
         }
         QuorumVerdict::SloppyOverlap { .. } => "example=sloppy-read&at=248000",
-        QuorumVerdict::Gap | QuorumVerdict::FollowerReads | QuorumVerdict::ByDataCenter { .. } => {
-            "example=stale-read&at=145000"
-        }
+        QuorumVerdict::ByDataCenter { .. } => "example=other-region&at=23000",
+        QuorumVerdict::Gap | QuorumVerdict::FollowerReads => "example=stale-read&at=145000",
         QuorumVerdict::LeaderOverlap { .. } | QuorumVerdict::LeaderReads { .. } => {
             "example=failover"
         }

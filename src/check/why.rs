@@ -9,6 +9,7 @@ mod alternatives;
 mod candidates;
 mod change;
 mod conflicts;
+mod data_centers;
 mod evidence;
 mod failures;
 mod fork;

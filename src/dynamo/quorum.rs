@@ -2,6 +2,7 @@
 //! when a [`put`] or [`get`] is complete. These modules only count and decide. They send nothing.
 
 pub(crate) mod centers;
+pub(crate) mod counting;
 pub mod get;
 pub mod level;
 mod limits;

@@ -2,6 +2,7 @@
 //! asks, so that both have one subject.
 
 mod causes;
+mod data_centers;
 mod question;
 mod visit;
 

@@ -81,6 +81,7 @@ pub fn quorum(world: &World) -> QuorumPanel {
         choices: count.choices(policy),
     };
     let centers = world.names().data_centers.iter();
+    let (tolerance, outages) = tolerance_of(world);
     QuorumPanel {
         n: quorum.n,
         r: quorum.reads(),
@@ -93,7 +94,8 @@ pub fn quorum(world: &World) -> QuorumPanel {
         counts: QuorumCount::ALL.into_iter().map(count).collect(),
         sloppy,
         verdict: verdict(policy),
-        tolerance: tolerance_of(world),
+        tolerance,
+        outages,
     }
 }
 

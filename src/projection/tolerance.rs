@@ -1,9 +1,11 @@
 //! What a policy guarantees, and how many servers can fail under it. `tests/it/tolerance.rs` checks both
 //! against the engine.
 
+mod places;
+
 use crate::dynamo::policy::{Policy, QuorumMode, Repeats, Topology};
 use crate::dynamo::quorum::level::Level;
-use crate::scene::{LeaderRisk, QuorumVerdict, Tolerance};
+use crate::scene::{LeaderRisk, Outages, QuorumVerdict, Tolerance};
 use crate::sim::world::World;
 
 /// Returns what a read is guaranteed to see.
@@ -40,29 +42,24 @@ fn leader_risk(policy: &Policy) -> Option<LeaderRisk> {
 }
 
 /// Returns the worst case for the current members, and for a client in any data center.
-pub(super) fn tolerance_of(world: &World) -> Tolerance {
+pub(super) fn tolerance_of(world: &World) -> (Tolerance, [Outages; 2]) {
     let cluster = world.cluster();
-    let (quorum, members) = (cluster.policy.quorum, &cluster.view.members);
-    let Some(all) = &cluster.data_centers else { return tolerance(&cluster.policy, members.len()) };
-    let replicas = |center: u8| {
-        let nodes = all.count_in(center, members.iter().copied());
-        nodes.min(all.centers[usize::from(center)].n.into())
+    let (policy, members) = (&cluster.policy, &cluster.view.members);
+    let quorum = policy.quorum;
+    let Some(all) = &cluster.data_centers else {
+        let outages = |needed: u8| Outages {
+            lacks_nodes: members.len() < needed.min(quorum.n).into(),
+            ..Outages::default()
+        };
+        return (
+            tolerance(policy, members.len()),
+            [outages(quorum.writes()), outages(quorum.reads())],
+        );
     };
-    let centers = || quorum.centers.ids();
-    // Some client's request needs each data center, so the one with the least to spare decides.
-    let spare = |level: Level| match quorum.centers.needed(level) {
-        Some(_) => {
-            let needed = |center: u8| level.of(all.centers[usize::from(center)].n).into();
-            centers().map(|it| replicas(it).saturating_sub(needed(it))).min().unwrap_or(0)
-        }
-        None => centers().map(replicas).sum::<usize>().saturating_sub(quorum.count(level).into()),
-    };
-    let stored = centers().map(|center| quorum.at(center).stored()).min().unwrap_or(0);
-    Tolerance {
-        writes: spare(quorum.w),
-        reads: spare(quorum.r),
-        data: stored.saturating_sub(1).into(),
-    }
+    let (writes, of_writes) = places::spare(all, members, policy, quorum.w);
+    let (reads, of_reads) = places::spare(all, members, policy, quorum.r);
+    let stored = quorum.centers.ids().map(|center| quorum.at(center).stored()).min().unwrap_or(0);
+    (Tolerance { writes, reads, data: stored.saturating_sub(1).into() }, [of_writes, of_reads])
 }
 
 /// Returns the worst case: the leader fails first, then the key's replicas.

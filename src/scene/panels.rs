@@ -93,6 +93,19 @@ pub struct QuorumPanel {
     pub sloppy: bool,
     pub verdict: QuorumVerdict,
     pub tolerance: Tolerance,
+    /// For writes, and for reads.
+    pub outages: [Outages; 2],
+}
+
+/// The failures of whole racks or data centers that one kind of request tolerates in the worst case.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Outages {
+    /// `None` unless there are several racks.
+    pub racks: Option<usize>,
+    /// `None` unless there are several data centers. Their own clients fail with them.
+    pub data_centers: Option<usize>,
+    /// Whether the level needs more replicas than there are nodes for.
+    pub lacks_nodes: bool,
 }
 
 /// The number of server failures tolerated in the worst case.

@@ -3,7 +3,8 @@
 use super::{
     Area, Mark, NodeColor, PlaceAction, PlaceButton, Point, ShownTrees, TreePlace, VersionLetter,
 };
-use crate::dynamo::policy::{Knob, KnobValue};
+use crate::dynamo::policy::{Knob, KnobValue, QuorumCount};
+use crate::dynamo::quorum::level::Level;
 use std::rc::Rc;
 
 /// A view's own part of the stage.
@@ -113,6 +114,8 @@ pub enum StageAction {
         r: u8,
         w: u8,
     },
+    /// Sets W or R to a consistency level.
+    SetLevel(QuorumCount, Level),
     /// Adds a version to the compared pair.
     CompareVersion(u32),
     SetKnob(Knob, KnobValue),

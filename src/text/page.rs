@@ -34,6 +34,7 @@ pub(crate) mod places;
 pub(crate) mod practice;
 pub(crate) mod put;
 pub(crate) mod quorum;
+pub(crate) mod quorum_centers;
 pub(crate) mod ranges;
 pub mod recording;
 pub(crate) mod repair;

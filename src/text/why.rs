@@ -1,6 +1,7 @@
 //! The words of "Why?": questions, the steps of an explanation, changes and their results.
 
 mod changes;
+mod data_centers;
 mod leaders;
 #[cfg(not(target_arch = "wasm32"))]
 pub(crate) mod program;

@@ -9,6 +9,7 @@ mod clusters;
 mod composed;
 mod crowds;
 mod data_centers;
+mod data_centers_seen;
 mod digests;
 mod exchanges;
 mod expectations;

@@ -16,17 +16,17 @@ fn play(text: &str) -> History {
     scenario::play(&scenario::parse(text).expect("a well-formed file")).history
 }
 
-fn selection(history: &History) -> Selection {
+pub fn selection(history: &History) -> Selection {
     let key = history.edge_world().names().keys().next().map(|(name, _)| name.clone());
     Selection { key: key.unwrap_or_default(), view: StageView::Quorum, ..Selection::default() }
 }
 
-fn stage(history: &History, selection: &Selection) -> Stage {
+pub fn stage(history: &History, selection: &Selection) -> Stage {
     scene(&View { history, time: history.world().now(), selection }).stage
 }
 
 /// Calls `check` with the stage at every step, or at about 40 steps of a longer run.
-fn each_step(
+pub fn each_step(
     history: &mut History,
     selection: &Selection,
     mut check: impl FnMut(&History, &Stage),
@@ -43,7 +43,7 @@ fn each_step(
 }
 
 /// Returns the nodes whose cards lie inside the outline of the write's band and of the read's.
-fn bands(stage: &Stage) -> [BTreeSet<u16>; 2] {
+pub fn bands(stage: &Stage) -> [BTreeSet<u16>; 2] {
     let mut found = [BTreeSet::new(), BTreeSet::new()];
     for mark in stage.drawing.marks() {
         let Mark::Path { path, role: "line" | "dashed-line" } = mark else { continue };
@@ -155,7 +155,7 @@ fn has_gap(stage: &Stage, band: &BTreeSet<u16>) -> bool {
 }
 
 /// The workbench's stages with steppers, and an embed's without.
-fn selections(history: &History) -> Vec<Selection> {
+pub fn selections(history: &History) -> Vec<Selection> {
     let workbench = STAGES.iter().map(|&(stage, is_large, needs)| Selection {
         stage,
         is_large,

@@ -24,7 +24,7 @@ pub(super) struct Suggestion {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Listing {
     IfItDiffers,
-    /// A larger quorum is also worth showing for the time that it costs.
+    /// Another quorum is also worth showing for the time that it costs or saves.
     IfItDiffersOrDelays,
     /// People expect the change to help, so it's also worth knowing that it doesn't.
     Expected,
@@ -47,7 +47,9 @@ pub(super) fn listed<'a>(suggestions: &[Suggestion], trials: &'a [Trial]) -> Vec
     let mut shown = all.clone();
     shown.retain(|(trial, listing)| match listing {
         Listing::IfItDiffers => trial.differs,
-        Listing::IfItDiffersOrDelays => trial.differs || trial.slower_by > SimDuration::ZERO,
+        Listing::IfItDiffersOrDelays => {
+            trial.differs || trial.slower_by.max(trial.faster_by) > SimDuration::ZERO
+        }
         Listing::Expected => !is_excessive(trial),
         Listing::Always => true,
     });
@@ -95,10 +97,17 @@ impl Candidates<'_> {
             || self.has(|fact| matches!(fact, Fact::Unseen { .. }))
             || matches!(self.run.question, Question::LostWrite(_));
         let write = write.filter(|write| loses_write && write.is_acknowledged());
-        let of_request = self.request().and_then(|request| match request.is_acknowledged() {
-            false => Some((self.smaller(request).into_iter().next()?, Listing::IfItDiffers)),
-            true if loses_write && self.missed.is_none() => None,
-            true => {
+        // Neighboring levels differ in kind, so two of them are worth trying.
+        let most = if self.run.world.names().several_centers().is_some() { 2 } else { 1 };
+        let mut all = Vec::new();
+        let mut add = |changes: Vec<Change>, listing| {
+            all.extend(changes.into_iter().take(most).map(|change| (change, listing)));
+        };
+        match self.request() {
+            Some(request) if !request.is_acknowledged() => {
+                add(self.smaller(request), Listing::IfItDiffers)
+            }
+            Some(request) if !loses_write || self.missed.is_some() => {
                 let is_plain =
                     !self.has(|fact| !matches!(fact, Fact::Wrote(_) | Fact::Answered { .. }));
                 let listing = match is_plain || request.is_write() {
@@ -106,11 +115,15 @@ impl Candidates<'_> {
                     true => Listing::IfItDiffersOrDelays,
                     false => Listing::IfItDiffers,
                 };
-                Some((self.larger(request).into_iter().next()?, listing))
+                if self.has(|fact| matches!(fact, Fact::Distant { .. })) {
+                    add(self.smaller(request), Listing::IfItDiffersOrDelays);
+                }
+                add(self.larger(request), listing);
             }
-        });
-        let of_write = write.and_then(|write| self.larger(write).into_iter().next());
-        of_request.into_iter().chain(of_write.map(|change| (change, Listing::Expected))).collect()
+            _ => {}
+        }
+        write.into_iter().for_each(|write| add(self.larger(write), Listing::Expected));
+        all
     }
 
     /// Returns the changes that take a step away, if somebody could make them.
@@ -182,6 +195,8 @@ impl Candidates<'_> {
         // No quorum keeps two shoppers from reading the same cart at once.
         if is_shoppers && matches!(self.run.question, Question::LostUpdate(_)) {
             return Vec::new();
+        } else if let Some(levels) = self.other_levels(request, true) {
+            return levels;
         } else if is_shoppers && self.missed.is_some() {
             return Vec::from_iter(self.overlapping(request, needed));
         }
@@ -192,6 +207,9 @@ impl Candidates<'_> {
 
     /// Returns the changes that make a request wait for one answer less, and for only one.
     pub fn smaller(&self, request: &OpRecord) -> Vec<Change> {
+        if let Some(levels) = self.other_levels(request, false) {
+            return levels;
+        }
         let needed = self.needed(request).unwrap_or(0);
         let counts = (1..needed).rev().filter(|count| count + 1 == needed || *count == 1);
         counts.map(|count| Change::Quorum(request.op, count)).collect()

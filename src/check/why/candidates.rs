@@ -152,7 +152,12 @@ impl<'a> Candidates<'a> {
         let index = known.unwrap_or(self.list.len());
         if known.is_none() {
             let at = find(self.history.trace(), event).map_or(self.run.now, |event| event.at);
-            let step = Step { event, at, places: Vec::new(), fact, proof: None };
+            let about = match fact {
+                Fact::Acknowledged { write: op, .. } | Fact::TooFew { op, .. } => Some(op),
+                _ => self.run.question.op(),
+            };
+            let counting = about.and_then(|op| self.counting(op));
+            let step = Step { event, at, places: Vec::new(), fact, proof: None, counting };
             self.list.push(Candidate { step, tests: tests.clone(), relevance: Relevance::Shown });
         }
         let candidate = &mut self.list[index];

@@ -42,6 +42,8 @@ pub enum Change {
     Promote(OpId, NodeId),
     /// The promotion at this event picks this node, and fences the old leader.
     PromoteInstead(u32, NodeId),
+    /// One request has this consistency level. Commands that came after its reply still wait for it.
+    Level(OpId, Level),
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -117,7 +119,11 @@ impl Change {
 
     /// Returns the request that commands wait for, because the change makes it slower.
     pub(super) fn slowed_request(&self) -> Option<OpId> {
-        if let Self::Quorum(op, _) | Self::AskLeader(op, _) = self { Some(*op) } else { None }
+        if let Self::Quorum(op, _) | Self::Level(op, _) | Self::AskLeader(op, _) = self {
+            Some(*op)
+        } else {
+            None
+        }
     }
 
     /// Returns the fork's version of the command at `event`, or `None` to leave it out.
@@ -150,6 +156,12 @@ impl Change {
                 request.needed.answers = Some(Level::Count(*count));
                 if let ClientOp::Get { contact, .. } = &mut request.operation {
                     contact.take_if(|nodes| nodes.len() < usize::from(*count));
+                }
+            }
+            (Self::Level(of, level), Command::Invoke(request)) if op == Some(*of) => {
+                request.needed.answers = Some(*level);
+                if let ClientOp::Get { contact, .. } = &mut request.operation {
+                    *contact = None;
                 }
             }
             (Self::AskLeader(of, leader), Command::Invoke(request)) if op == Some(*of) => {

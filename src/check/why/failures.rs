@@ -31,6 +31,12 @@ impl Candidates<'_> {
             Some((event, node, fact)) => self.add(event, node, fact, self.smaller(request)),
             None => self.add(self.end - 1, client, Fact::NoReply(request.op), []),
         };
+        let (replicas, n) = (self.replicas(until), self.policy.quorum.n);
+        if replicas.len() < self.needed(request).unwrap_or(0).min(n).into() {
+            replicas
+                .into_iter()
+                .for_each(|node| _ = self.add(until - 1, node, Fact::FewerThanN(n), []));
+        }
         let contacted = self.add_undelivered_messages(request, until);
         let last = decision.map(|(_, node, _)| node).or(request.coordinator);
         if let Some(node) = last.or(request.asked.last().copied().filter(|_| self.list.len() == 1))
@@ -113,7 +119,11 @@ impl Candidates<'_> {
                     let is_answer = flight.envelope.message.kind().role() == MessageRole::Reply;
                     contacted.push(flight.envelope.to);
                     let cargo = if is_answer { Cargo::Answer } else { Cargo::Request };
-                    self.add_undelivered(flight, cargo, until);
+                    let (from, to) = (flight.envelope.from, flight.envelope.to);
+                    let counts = |end| !matches!(end, Endpoint::Node(node) if !self.counts_for(request, node));
+                    if counts(from) && counts(to) {
+                        self.add_undelivered(flight, cargo, until);
+                    }
                 }
                 TraceKind::Connects(link) if link.op == request.op => {
                     contacted.push(link.to.into());
@@ -144,7 +154,9 @@ impl Candidates<'_> {
         for other in
             usable.into_iter().filter(|it| *it != node && !contacted.contains(&(*it).into()))
         {
-            self.add_unsent(node, other, Cargo::Request, at);
+            if self.counts_for(request, other) {
+                self.add_unsent(node, other, Cargo::Request, at);
+            }
         }
         self.add_missing_rule(Rule::Sloppy, at, node);
     }

@@ -44,6 +44,8 @@ pub struct Trial {
     pub failed: Vec<OpId>,
     /// How much longer the request in question took in the fork, if the change is about its quorum.
     pub(crate) slower_by: SimDuration,
+    /// How much sooner it ended, if the change is another level.
+    pub(crate) faster_by: SimDuration,
     /// Whether the request in question is a shopper's read, and stale in the fork.
     pub(crate) is_stale: bool,
 }
@@ -375,9 +377,11 @@ impl Fork {
         let latency =
             |request: &OpRecord| Some(request.completed_at?.since(request.invoked_at).as_us());
         let slowed = self.change.slowed_request().filter(|op| run.question == Question::Reply(*op));
-        let slower_us = slowed.and_then(|slowed| {
-            latency(self.ledger.get(op?)?)?.checked_sub(latency(run.ledger.get(slowed)?)?)
+        let both = slowed.and_then(|slowed| {
+            latency(self.ledger.get(op?)?).zip(latency(run.ledger.get(slowed)?))
         });
+        let (fork_us, run_us) = both.unwrap_or_default();
+        let is_level = matches!(self.change, Change::Level(..));
         let differs = |answer| {
             run.differs_for_shopper(answer, &self.ledger).unwrap_or_else(|| run.differs(answer))
         };
@@ -389,7 +393,12 @@ impl Fork {
                 .and(op)
                 .is_some_and(|op| missed_by(&self.ledger, op, None).is_some()),
             answer,
-            slower_by: slower_us.map_or(SimDuration::ZERO, SimDuration::from_us),
+            slower_by: SimDuration::from_us(fork_us.saturating_sub(run_us)),
+            faster_by: SimDuration::from_us(if is_level {
+                run_us.saturating_sub(fork_us)
+            } else {
+                0
+            }),
             failed: succeeded.map(|op| op.op).filter(fails).collect(),
             commands: std::mem::take(&mut self.commands),
             ops: std::mem::take(&mut self.ops),

@@ -215,6 +215,9 @@ impl<'a> Candidates<'a> {
     /// Adds why the coordinator's own copy of a write wasn't stored at a node.
     pub fn explain_first_copy(&mut self, node: NodeId, write: &OpRecord, until: u32) {
         let cargo = if write.is_delete() { Cargo::Tombstone } else { Cargo::Copy };
+        if self.add_crossing(node, write, cargo, until).is_some() {
+            return;
+        }
         let made = write.place().1.min(until - 1);
         let is_put = |flight: &&Rc<Flight>| flight.envelope.message.kind() == MessageKind::Put;
         let sent = self.copies(node, write, until).find(is_put);

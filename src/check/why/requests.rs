@@ -19,6 +19,9 @@ impl<'a> Candidates<'a> {
             (true, true) => self.explain_write(request),
             (false, _) => self.explain_failure(request),
         }
+        if request.is_acknowledged() {
+            self.add_distance(request);
+        }
         self.add_election(request);
         self.add_split_brain(self.decided_at(request));
     }
@@ -148,7 +151,9 @@ impl<'a> Candidates<'a> {
         // Where there are leaders, a read asks one node and doesn't miss the others.
         if let Some(coordinator) = read.coordinator.filter(|_| !self.policy.has_leaders()) {
             for store in holders {
-                self.add_untold_fault(coordinator, store.node, Cargo::Request, event);
+                if self.counts_for(read, store.node) {
+                    self.add_untold_fault(coordinator, store.node, Cargo::Request, event);
+                }
             }
         }
         let has_shown = |other: &&OpRecord| {

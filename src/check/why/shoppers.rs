@@ -42,7 +42,10 @@ impl Evidence {
     /// Returns when a fork makes its change, if that is just before a shopper's request.
     pub fn prelude_time(&self, change: &Change) -> Option<SimTime> {
         let op = match *change {
-            Change::Quorum(op, _) | Change::AskLeader(op, _) | Change::Promote(op, _) => op,
+            Change::Quorum(op, _)
+            | Change::Level(op, _)
+            | Change::AskLeader(op, _)
+            | Change::Promote(op, _) => op,
             Change::Rule(_) => Phase::Read.op(self.visit()?),
             _ => return None,
         };
@@ -60,6 +63,10 @@ impl Evidence {
                 policy.quorum.w = Level::Count(count);
             }
             Change::Quorum(_, count) => policy.quorum.r = Level::Count(count),
+            Change::Level(op, level) if self.ledger.get(op).is_some_and(OpRecord::is_write) => {
+                policy.quorum.w = level;
+            }
+            Change::Level(_, level) => policy.quorum.r = level,
             _ => policy.quorum.r = Level::Leader,
         }
         Command::Set(Box::new(policy))

@@ -4,9 +4,10 @@ use super::{Change, Rule};
 use crate::dynamo::ids::{Endpoint, NodeId, OpId};
 use crate::dynamo::message::MessageKind;
 use crate::dynamo::note::HintFate;
+use crate::dynamo::quorum::counting::Counting;
 use crate::dynamo::quorum::level::Shortfall;
 use crate::sim::command::Command;
-use crate::time::SimTime;
+use crate::time::{SimDuration, SimTime};
 use std::rc::Rc;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -19,6 +20,8 @@ pub struct Step {
     pub fact: Fact,
     /// A change that takes this step away and gives another answer.
     pub proof: Option<Change>,
+    /// The level of the request that the fact is about, if there are several data centers.
+    pub(crate) counting: Option<Counting>,
 }
 
 impl Step {
@@ -40,6 +43,7 @@ impl Step {
             | Fact::OwnTimestamp(_)
             | Fact::FromLeader { .. }
             | Fact::FromFollower { .. }
+            | Fact::Relayed { .. }
             | Fact::KeptAnyway => true,
             _ => false,
         };
@@ -244,6 +248,19 @@ pub enum Fact {
     ChangeUnderWay,
     /// A change of members waits for the places, which are down.
     ChangeWaits,
+    /// This request waited for the place, which is in another data center.
+    Distant {
+        op: OpId,
+        one_way: SimDuration,
+    },
+    /// One copy of a write left for the place's data center, and didn't get there.
+    Relayed {
+        relay: Endpoint,
+        /// `None` if the copy is lost or held.
+        one_way: Option<SimDuration>,
+    },
+    /// The places are all of the key's replicas, because there are too few nodes for this N.
+    FewerThanN(u8),
 }
 
 /// What a message that didn't arrive was carrying.

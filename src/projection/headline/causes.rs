@@ -22,7 +22,11 @@ impl<'a> Headlines<'a> {
         let (operation, outcome) =
             (self.index.operations.get(&op)?, self.index.ledger.get(op)?.outcome?);
         let (text, cause) = match outcome {
-            Outcome::Ok => return self.with_unreachable_holders(operation, pin),
+            Outcome::Ok => {
+                return self
+                    .saved_locally(operation)
+                    .or_else(|| self.with_unreachable_holders(operation, pin));
+            }
             Outcome::Unknown => (None, self.cause_of_time_out(operation, pin.event)),
             Outcome::Unavailable => (self.too_few_up(operation), self.cause_of_refusal(operation)),
             Outcome::NotLeader => (None, None),
@@ -37,14 +41,28 @@ impl<'a> Headlines<'a> {
     fn with_unreachable_holders(self, read: &RequestRecord, pin: &Pin) -> Option<String> {
         let write = self.index.ledger.get(self.index.stale.get(&read.request.op)?.missed.write)?;
         let holders = write.stores_before(read.event).map(|store| store.node).collect();
-        let cause = self.faults_between(read.coordinator?.into(), holders)?;
+        let elsewhere =
+            self.index.operations.get(&write.op).and_then(|it| self.read_elsewhere(read, it));
+        let cause = elsewhere.or(self.faults_between(read.coordinator?.into(), holders))?;
         let (first, rest) = page::workbench::split(&pin.text);
         Some(format!("{first} {cause}{rest}"))
     }
 
-    fn replicas(self, operation: &RequestRecord) -> Vec<NodeId> {
+    pub(super) fn replicas(self, operation: &RequestRecord) -> Vec<NodeId> {
         let cluster = self.history.world().cluster();
         cluster.view.ring.primaries(operation.request.key, cluster.policy.quorum.n)
+    }
+
+    /// Returns the replicas among which a request fell short, and how many of them it needed.
+    fn short_among(self, operation: &RequestRecord) -> (Vec<NodeId>, u8) {
+        let mut replicas = self.replicas(operation);
+        match (operation.shortfall, self.history.world().names().several_centers()) {
+            (Some(Shortfall::DataCenter { center, needed, .. }), Some(all)) => {
+                replicas.retain(|node| all.center_of(*node) == center);
+                (replicas, needed)
+            }
+            _ => (replicas, operation.tally.needed),
+        }
     }
 
     fn names(self, nodes: Vec<NodeId>, fits: impl Fn(NodeId) -> bool) -> Vec<&'a Rc<str>> {
@@ -87,7 +105,7 @@ impl<'a> Headlines<'a> {
     fn cause_of_refusal(self, operation: &RequestRecord) -> Option<String> {
         let (from, needed) = match (operation.shortfall, operation.coordinator) {
             (Some(Shortfall::MoreThanN { .. }), _) => return None,
-            (Some(_), Some(node)) => (Endpoint::Node(node), self.replicas(operation)),
+            (Some(_), Some(node)) => (Endpoint::Node(node), self.short_among(operation).0),
             _ => (Endpoint::Client(operation.request.client), operation.asked.clone()),
         };
         self.faults_between(from, needed)
@@ -112,9 +130,9 @@ impl<'a> Headlines<'a> {
     /// Describes the fault that caused the client's time-out at event `until`.
     fn cause_of_time_out(self, operation: &RequestRecord, until: u32) -> Option<String> {
         let (policy, losses) = (&self.history.world().cluster().policy, &self.index.losses);
-        let down = self.names(self.replicas(operation), |node| self.is_down(node));
-        let up = usize::from(policy.quorum.n).saturating_sub(down.len());
-        if up < operation.tally.needed.into() && !down.is_empty() && !policy.uses_stand_ins() {
+        let (replicas, needed) = self.short_among(operation);
+        let (count, down) = (replicas.len(), self.names(replicas, |node| self.is_down(node)));
+        if count - down.len() < needed.into() && !down.is_empty() && !policy.uses_stand_ins() {
             let could_stand_in = policy.hint_holder == HintHolder::StandIn && !policy.has_leaders();
             return Some(if could_stand_in {
                 log::down_without_stand_in(&down)

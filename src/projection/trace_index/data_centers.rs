@@ -3,6 +3,8 @@
 use super::{EventContext, TraceIndex};
 use crate::dynamo::ids::{NodeId, OpId};
 use crate::dynamo::message::ClientRequest;
+use crate::dynamo::policy::Policy;
+use crate::dynamo::quorum::counting::Counting;
 use crate::scene::Importance;
 use crate::text::log;
 
@@ -13,6 +15,27 @@ impl<'a> EventContext<'a> {
 
     fn center_of(&self, node: NodeId) -> &'a str {
         self.center(self.names.data_centers.as_ref().map_or(0, |all| all.center_of(node)))
+    }
+
+    pub(super) fn counting(
+        &self,
+        request: &ClientRequest,
+        policy: &Policy,
+        node: NodeId,
+    ) -> Option<Counting> {
+        Counting::of(self.names.several_centers(), request, policy, node.into())
+    }
+
+    /// Returns N, or the N of the coordinator's data center if only that counts.
+    pub(super) fn replicas_that_count(
+        &self,
+        request: &ClientRequest,
+        policy: &Policy,
+        node: NodeId,
+    ) -> u8 {
+        let local = self.counting(request, policy, node).filter(|it| it.is_local());
+        let local = local.zip(self.names.several_centers());
+        local.map_or(request.counts_by(policy).n, |(it, all)| all.centers[usize::from(it.local)].n)
     }
 
     /// Adds the racks of `count` joining nodes to their log line.

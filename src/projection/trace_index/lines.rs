@@ -89,6 +89,7 @@ impl TraceIndex {
             tally: log::Tally { filled: 0, needed: 0, mends: false, reads_first },
             final_tally: None,
             met_tally: None,
+            counting: None,
             events: Vec::new(),
         };
         self.operations.insert(op, operation);

@@ -34,6 +34,7 @@ impl TraceIndex {
             operation.coordinator = Some(node);
             operation.tally = log::Tally { filled: 0, needed, mends: false, reads_first: false };
             operation.planned = plan.len();
+            operation.counting = context.counting(request, &self.policy, node);
         }
         let Some(named) = self.attach_event(context, op) else { return };
         let is_write = named.ask.kind != RequestKind::Get;
@@ -42,7 +43,7 @@ impl TraceIndex {
             && plan.iter().any(|replica| replica.holder == node);
         let but = stores_first.then_some(node);
         let asked = names(context, plan.iter().filter(|replica| Some(replica.holder) != but));
-        let n = request.counts_by(&self.policy).n;
+        let n = context.replicas_that_count(request, &self.policy, node);
         let text = log::coordinates(context.node(node), named.ask, stores_first, &asked, needed, n);
         let text = self.with_level(context, text, node, request);
         let version = self
@@ -144,6 +145,9 @@ impl TraceIndex {
             operation.coordinator = Some(node);
             operation.tally = log::Tally { filled, needed, ..operation.tally };
             operation.shortfall = Some(shortfall);
+            if operation.begun_by != Some(node) {
+                operation.counting = context.counting(&operation.request, &self.policy, node);
+            }
             operation.final_tally = Some(operation.tally);
         }
         let Some(named) = self.attach_event(context, op) else { return };

@@ -2,6 +2,7 @@
 
 use crate::dynamo::ids::NodeId;
 use crate::dynamo::message::{ClientRequest, RequestBody};
+use crate::dynamo::quorum::counting::Counting;
 use crate::dynamo::quorum::level::Shortfall;
 use crate::scene::RequestKind;
 use crate::sim::names::Names;
@@ -39,6 +40,8 @@ pub struct RequestRecord {
     pub met_tally: Option<log::Tally>,
     /// Related events, such as the coordinator's notes and the reply.
     pub events: Vec<u32>,
+    /// Its level at its last coordinator, if there are several data centers.
+    pub(crate) counting: Option<Counting>,
 }
 
 impl RequestRecord {

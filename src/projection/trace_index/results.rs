@@ -48,6 +48,8 @@ impl TraceIndex {
             self.operations.get(&write.op).and_then(|it| it.met_tally).unwrap_or(named.tally);
         let mut holders = by_number(write.told_by.iter().map(|replica| replica.holder).collect());
         holders.retain(|node| write.was_stored_on(*node, context.event));
+        let counting = self.operations.get(&write.op).and_then(|it| it.counting);
+        let by_center = counting.filter(|it| it.level.names_data_centers());
         let text = match holders[..] {
             _ if write.found_nothing => log::nothing_to_delete(named.ask),
             _ if tally.filled < tally.needed => log::ended(named.ask, outcome(Outcome::Ok), tally),
@@ -65,7 +67,15 @@ impl TraceIndex {
             [leader] if self.policy.has_leaders() => {
                 log::saved_by_leader(named.ask, context.node(leader))
             }
-            _ => log::ended(named.ask, outcome(Outcome::Ok), tally),
+            _ => match by_center {
+                Some(it) => log::saved_by_center(
+                    named.ask,
+                    it.level,
+                    tally.filled,
+                    context.center(it.local),
+                ),
+                None => log::ended(named.ask, outcome(Outcome::Ok), tally),
+            },
         };
         write.told_by.iter().filter(|replica| replica.is_stand_in()).fold(text, |text, replica| {
             log::with_stand_in(&text, context.node(replica.holder), context.node(replica.primary))
@@ -88,6 +98,10 @@ impl TraceIndex {
             }
             (_, Outcome::Unavailable, Some(Shortfall::Primaries { .. })) => {
                 log::refused_without_primaries(named.ask)
+            }
+            (_, Outcome::Unknown, Some(Shortfall::DataCenter { center, filled, needed })) => {
+                let tally = log::Tally { filled, needed, ..tally };
+                log::timed_out_in_center(named.ask, tally, context.center(center))
             }
             (_, Outcome::Unavailable, Some(Shortfall::DataCenter { center, .. })) => {
                 log::refused_for_center(named.ask, context.center(center))

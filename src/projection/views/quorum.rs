@@ -2,6 +2,7 @@
 //! around those that counted for a read.
 
 mod band;
+mod centers;
 mod outline;
 mod paint;
 mod place;
@@ -33,7 +34,9 @@ pub(super) fn draw(moment: Moment<'_>, around_ring: &Layout) -> (Layout, Drawing
         false => Layout::new(selection.stage, nodes, clients, selection.is_large, selection.needs),
     };
     let others = words::others(&selection.key);
-    let wanted = Wanted { row: &row, others: &others, has_steppers: selection.offers_settings };
+    let has_centers = world.names().several_centers().is_some();
+    let wanted =
+        Wanted { row: &row, others: &others, has_steppers: selection.offers_settings, has_centers };
     let without_steppers = || place::arrange(&ring, Wanted { has_steppers: false, ..wanted });
     let Some(mut places) = place::arrange(&ring, wanted).or_else(without_steppers) else {
         return (around_ring.clone(), Drawing { description, ..Drawing::default() });
@@ -42,7 +45,8 @@ pub(super) fn draw(moment: Moment<'_>, around_ring: &Layout) -> (Layout, Drawing
     let mut drawing = Drawing { description, ..Drawing::default() };
     Painter { moment, places: &places, row: &row, bands: &bands }.paint(&verdict, &mut drawing);
     if let Some(area) = places.steppers {
-        steppers::add(&places.layout, area, world.cluster().policy.quorum, &mut drawing);
+        let add = if has_centers { steppers::add_levels } else { steppers::add };
+        add(&places.layout, area, world.cluster().policy.quorum, &mut drawing);
     }
     (places.layout, drawing)
 }
@@ -54,24 +58,28 @@ fn replicas(world: &World, key: Key) -> Vec<NodeId> {
 }
 
 /// Returns the nodes in the row: the replicas, then every other node that answers for the key anywhere on the
-/// branch. Looking ahead keeps the cards still between steps.
+/// branch. Looking ahead keeps the cards still between steps. Each data center's nodes stay together.
 fn row(moment: Moment<'_>, bands: &Bands<'_>) -> Vec<NodeId> {
     let Moment { index, history, selection, .. } = moment;
     // The key may not be in use yet at the cursor.
     let key = history.edge_world().names().key_or_unused(&selection.key);
+    let centers = history.edge_world().names().several_centers();
+    let center = |node: NodeId| centers.map_or(0, |all| all.center_of(node));
+    let mut row = Vec::new();
+    let mut add = |node| {
+        if !row.contains(&node) {
+            row.insert(row.partition_point(|it| center(*it) <= center(node)), node);
+        }
+    };
     if selection.key.is_empty() {
-        return history.edge_world().hosts().iter().map(|host| host.node.id()).collect();
+        history.edge_world().hosts().iter().for_each(|host| add(host.node.id()));
+        return row;
     }
     let ends = [history.beginning(), history.edge_world()];
     let requests = index.ledger.iter().filter(|record| record.key == key.id);
     let answered = requests.flat_map(|record| &record.answered).map(|replica| replica.holder);
     let members = bands.both().flat_map(|band| &band.members).map(|member| member.replica.holder);
     let all = ends.into_iter().flat_map(|world| replicas(world, key)).chain(answered);
-    let mut row = Vec::new();
-    for node in all.chain(replicas(history.world(), key)).chain(members) {
-        if !row.contains(&node) {
-            row.push(node);
-        }
-    }
+    all.chain(replicas(history.world(), key)).chain(members).for_each(add);
     row
 }

@@ -1,13 +1,23 @@
 //! Sentences about racks and data centers.
 
-use super::{RequestSubject, list};
+use super::answers::counted;
+use super::{RequestSubject, Tally, ended, list};
 use crate::dynamo::quorum::level::Level;
+use crate::scene::RequestOutcome;
+
+/// Writes a level as Cassandra does, or as its number.
+pub(crate) fn level_name(level: Level) -> String {
+    level.word().map_or_else(|| level.of(0).to_string(), str::to_ascii_uppercase)
+}
+
+pub(crate) fn counts_only(level: Level, local: &str) -> String {
+    format!("{} counts only {local}.", level_name(level))
+}
 
 /// Says which answers count toward a level. `local` is the coordinator's data center.
 pub(crate) fn with_level(text: &str, level: Level, local: &str) -> String {
     match level {
-        Level::LocalOne => format!("{text} LOCAL_ONE counts only {local}."),
-        Level::LocalQuorum => format!("{text} LOCAL_QUORUM counts only {local}."),
+        Level::LocalOne | Level::LocalQuorum => format!("{text} {}", counts_only(level, local)),
         _ => format!("{text} EACH_QUORUM needs a majority in every data center."),
     }
 }
@@ -58,6 +68,43 @@ pub(crate) fn short_in_center(
         false => {
             format!("{node} gives up on {of}: it needs {needed} from {center}, and has {filled}.")
         }
+    }
+}
+
+pub(crate) fn saved_by_center(
+    ask: RequestSubject<'_>,
+    level: Level,
+    filled: u8,
+    local: &str,
+) -> String {
+    let enough = match level {
+        Level::EachQuorum => "a majority in every data center".to_owned(),
+        _ => format!("{} in {local}", counted(filled, "node", "nodes")),
+    };
+    format!(
+        "Saved as soon as {enough} had it ({}). {} is acknowledged.",
+        level_name(level),
+        ask.of()
+    )
+}
+
+/// Returns `None` if no other data center is `lacking` the write or was `reached` by it.
+pub(crate) fn saved_locally(local: &str, lacking: &[&str], reached: &[&str]) -> Option<String> {
+    let (others, how) = match (lacking, reached) {
+        ([], []) => return None,
+        ([], _) => (reached, "got it later"),
+        ([_], _) => (lacking, "doesn't have it yet"),
+        _ => (lacking, "don't have it yet"),
+    };
+    Some(format!("Saved in {local}. {} {how}.", list(others)))
+}
+
+/// Reports a time-out. The tally is that of one data center.
+pub(crate) fn timed_out_in_center(ask: RequestSubject<'_>, tally: Tally, center: &str) -> String {
+    let text = ended(ask, RequestOutcome::Unknown, tally);
+    match text.split_once(" nodes ") {
+        Some((count, rest)) => format!("{count} nodes in {center} {rest}"),
+        None => text,
     }
 }
 

@@ -2,6 +2,7 @@
 
 use crate::dynamo::quorum::level::Shortfall;
 use crate::sim::client::OpKind;
+use crate::sim::names::Names;
 use crate::text::log::list;
 use std::fmt;
 
@@ -219,6 +220,7 @@ pub(crate) fn status(
     progress: Progress,
     members: &[&str],
     (count, needed): (usize, u8),
+    names: &Names,
 ) -> String {
     let verb = request.verb();
     match progress {
@@ -242,8 +244,9 @@ pub(crate) fn status(
                 Shortfall::Answers => format!("fewer than {needed} replicas seem to be up"),
                 Shortfall::Majority => "too few replicas are up to have a leader".to_owned(),
                 Shortfall::Primaries { .. } => "too few primaries seem to be up".to_owned(),
-                Shortfall::DataCenter { .. } => {
-                    "too few replicas seem to be up in a data center".to_owned()
+                Shortfall::DataCenter { center, .. } => {
+                    let center = names.several_centers().map_or("?", |all| all.name(center));
+                    format!("too few replicas seem to be up in {center}")
                 }
                 Shortfall::MoreThanN { n, asked } => {
                     format!("it needs {asked} replicas, but N = {n}")

@@ -3,7 +3,7 @@
 use super::weather;
 use crate::check::findings::Finding;
 use crate::dynamo::ids::OpId;
-use crate::scene::{FlightRole, NetworkPanel, QuorumVerdict, Tolerance};
+use crate::scene::{FlightRole, NetworkPanel, Outages, QuorumPanel, QuorumVerdict, Tolerance};
 use crate::sim::ledger::OpRecord;
 use crate::sim::world::World;
 use crate::text::log;
@@ -60,6 +60,39 @@ pub const fn tolerance(tolerance: Tolerance) -> [(usize, &'static str, &'static 
             if tolerance.data == 1 { "lost disk" } else { "lost disks" },
         ),
     ]
+}
+
+pub const NO_FAILOVER: &str = "Clients of a lost data center aren't served by another.";
+
+/// Returns the rows under [`CAN_FAIL`]. Each has its first words, and its figures with the words after them.
+#[must_use]
+pub fn can_fail(panel: &QuorumPanel) -> Vec<(&'static str, Vec<(usize, String)>)> {
+    const TOO_FEW: [&str; 2] =
+        ["Writes can fail already: too few nodes", "Reads can fail already: too few nodes"];
+    let mut rows = Vec::new();
+    for (at, (nodes, start, end)) in tolerance(panel.tolerance).into_iter().enumerate() {
+        let Outages { racks, data_centers, lacks_nodes } =
+            panel.outages.get(at).copied().unwrap_or_default();
+        let figure = |count: usize, noun: &str, next: &str| {
+            (count, format!("{noun}{}{next}", if count == 1 { "" } else { "s" }))
+        };
+        rows.push(match (racks, data_centers) {
+            _ if lacks_nodes => (TOO_FEW[at], Vec::new()),
+            (None, _) => (start, vec![(nodes, end.to_owned())]),
+            (Some(racks), None) => {
+                (start, vec![figure(nodes, "node", " or"), figure(racks, "rack", " down")])
+            }
+            (Some(racks), Some(centers)) => (
+                start,
+                vec![
+                    figure(nodes, "node", ","),
+                    figure(racks, "rack", " or"),
+                    figure(centers, "data center", " down"),
+                ],
+            ),
+        });
+    }
+    rows
 }
 
 /// Returns the title of the collapsible section on quorum guarantees.
@@ -172,9 +205,8 @@ pub const fn see_limit(verdict: QuorumVerdict) -> &'static str {
         }
         QuorumVerdict::SloppyOverlap { .. } => "See a stale read despite R + W > N",
         QuorumVerdict::Gap => "See a stale read",
-        QuorumVerdict::FollowerReads | QuorumVerdict::ByDataCenter { .. } => {
-            "See a stale read in Dynamo"
-        }
+        QuorumVerdict::ByDataCenter { .. } => "See a stale read in another region",
+        QuorumVerdict::FollowerReads => "See a stale read in Dynamo",
         QuorumVerdict::LeaderOverlap { .. } | QuorumVerdict::LeaderReads { .. } => {
             "See a failover in MySQL"
         }

@@ -53,6 +53,10 @@ impl Wording<'_> {
             Change::Quorum(op, count) => {
                 format!("{} = {count} for {}", self.letter(*op), self.request(*op))
             }
+            Change::Level(op, level) => {
+                let when = if visit_of(*op).is_some() { "from just before" } else { "for" };
+                format!("{} {when} {}", log::level_name(*level), self.request(*op))
+            }
             Change::Via(op, node) => {
                 format!("{} asks {}", self.client(*op), self.names.node(*node))
             }
@@ -121,6 +125,9 @@ impl Wording<'_> {
             Some(write) => format!("{result}, but {} isn't acknowledged", self.request(write)),
             None if !trial.differs && trial.slower_by > SimDuration::ZERO && !is_stale => {
                 format!("{result}, but later: +{}", log::length(trial.slower_by))
+            }
+            None if !trial.differs && trial.faster_by > SimDuration::ZERO && !is_stale => {
+                format!("{result}, {} sooner", log::length(trial.faster_by))
             }
             None => result,
         }

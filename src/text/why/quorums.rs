@@ -49,6 +49,9 @@ impl Wording<'_> {
                 format!("{who} couldn't connect, so nothing was sent.")
             }
             Fact::NoReply(_) => format!("{who} got no reply."),
+            Fact::FewerThanN(n) => {
+                format!("N is {n}, but there are too few nodes: only {who} can store the key.")
+            }
             Fact::NotReplica => format!("{who} {is}n't among this key's replicas."),
             Fact::NewReplica => {
                 format!("{who} became {} only after the write.", either("a replica", "replicas"))
@@ -139,8 +142,7 @@ impl Wording<'_> {
         shortfall: Shortfall,
     ) -> String {
         let (letter, count) = (self.letter(op), self.count(op, needed));
-        let is_refusal =
-            self.ledger.get(op).is_some_and(|it| it.outcome == Some(Outcome::Unavailable));
+        let is_refusal = self.is_refusal(op);
         match shortfall {
             Shortfall::MoreThanN { n, asked } => {
                 format!("The request needed {asked} replicas, but N is only {n}.")
@@ -173,6 +175,10 @@ impl Wording<'_> {
             }
             Shortfall::Answers => format!("{who} needed {count} answers, and got only {filled}."),
         }
+    }
+
+    pub(super) fn is_refusal(self, op: OpId) -> bool {
+        self.ledger.get(op).is_some_and(|it| it.outcome == Some(Outcome::Unavailable))
     }
 
     /// Returns "W = 2". A delete that wrote nothing may have failed in its read, so it gets no letter.

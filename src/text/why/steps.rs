@@ -20,6 +20,9 @@ const CELLS_COMBINED: &str =
 impl Wording<'_> {
     pub fn step(self, step: &Step) -> String {
         let who = self.ends(&step.places);
+        if let Some(text) = self.across_centers(&who, step) {
+            return text;
+        }
         let of = |op: &OpId, say: &dyn Fn(&OpRecord) -> String| {
             self.ledger.get(*op).map(say).unwrap_or_default()
         };

@@ -89,11 +89,15 @@ fn see_limit(verdict: QuorumVerdict, link: &AppLink) -> Html {
 }
 
 fn tolerance(panel: &QuorumPanel) -> Html {
-    let row = |(count, before, after): (usize, &'static str, &'static str)| html! { <li>{ before }{ " " }<b>{ count }</b>{ " " }{ after }</li> };
+    let figure =
+        |(count, after): (usize, String)| html! { <>{ " " }<b>{ count }</b>{ " " }{ after }</> };
+    let mut rows = workbench::can_fail(panel);
+    rows.extend(panel.outages[0].data_centers.map(|_| (workbench::NO_FAILOVER, Vec::new())));
+    let row = |(start, figures): (&'static str, Vec<_>)| html! { <li>{ start }{ for figures.into_iter().map(figure) }</li> };
     html! {
         <div class="tolerance" data-testid="tolerance">
             <h3>{ workbench::CAN_FAIL }</h3>
-            <ul>{ for workbench::tolerance(panel.tolerance).map(row) }</ul>
+            <ul>{ for rows.into_iter().map(row) }</ul>
         </div>
     }
 }
@@ -228,6 +232,7 @@ fn verdict(verdict: QuorumVerdict) -> Html {
     let (formula, promise, limit) = page::verdict(verdict);
     let class = match verdict {
         QuorumVerdict::Overlap { .. }
+        | QuorumVerdict::ByDataCenter { everywhere: true, .. }
         | QuorumVerdict::LeaderOverlap { risk: LeaderRisk::Outage, .. }
         | QuorumVerdict::LeaderReads { risk: LeaderRisk::Outage } => "verdict is-good",
         _ => "verdict",

@@ -84,6 +84,7 @@ pub(super) fn StageButtons(props: &StageButtonsProps) -> Html {
         let msg: Msg = match button.action {
             StageAction::SetQuorum { n, r, w } => ClusterMsg::SetQuorum { n, r, w }.into(),
             StageAction::AtPlace(action) => ClusterMsg::AtPlace(action).into(),
+            StageAction::SetLevel(count, level) => ClusterMsg::SetCount(count, Some(level)).into(),
             StageAction::AddNode => ClusterMsg::AddNode.into(),
             StageAction::SetKnob(knob, value) => ClusterMsg::SetKnob(knob, value).into(),
             StageAction::CompareVersion(version) => ViewMsg::CompareVersion(version).into(),

@@ -1,9 +1,10 @@
 //! Which nodes counted for a request, as its coordinator reported them up to the cursor.
 
 use super::super::Moment;
-use crate::dynamo::ids::{NodeId, OpId};
+use crate::dynamo::ids::{Endpoint, NodeId, OpId};
 use crate::dynamo::message::Outcome;
 use crate::dynamo::note::Note;
+use crate::dynamo::quorum::counting::Counting;
 use crate::dynamo::quorum::level::{Required, Shortfall};
 use crate::dynamo::quorum::plan::Replica;
 use crate::dynamo::version::Record;
@@ -29,6 +30,8 @@ pub(super) struct Band<'a> {
     /// Differs from `level` during a change of members, or once a leader stops waiting for followers.
     pub needed: u8,
     pub progress: Progress,
+    /// Its consistency level, if there are several data centers.
+    pub counting: Option<Counting>,
     /// The trace event and the outcome with which the request ended for its client.
     pub ended: Option<(u32, Outcome)>,
 }
@@ -137,7 +140,10 @@ impl<'a> Band<'a> {
         let is_refused =
             matches!(progress, Progress::Refused(Some(why)) if why != Shortfall::Majority);
         let level = if is_refused { needed } else { level };
-        Some(Self { record, members, level, needed, progress, ended })
+        let (centers, client) = (world.names().several_centers(), Endpoint::Client(record.client));
+        let counting =
+            operation.counting.or(Counting::of(centers, request, &world.cluster().policy, client));
+        Some(Self { record, members, level, needed, progress, counting, ended })
     }
 
     pub fn member(&self, node: NodeId) -> Option<&Member<'a>> {

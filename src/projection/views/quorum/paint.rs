@@ -7,6 +7,7 @@ use super::outline::outline;
 use super::place::{NOTE_LINE, Places};
 use super::verdict::{Verdict, holders, hue_of_failure, request, values};
 use crate::dynamo::ids::{Endpoint, NodeId};
+use crate::dynamo::quorum::counting::Counting;
 use crate::dynamo::quorum::plan::Replica;
 use crate::projection::route;
 use crate::projection::typeset::Font;
@@ -14,12 +15,16 @@ use crate::scene::{Anchor, Area, CardForm, Drawing, Hue, Mark, Point, Role, Shap
 use crate::sim::world::Health;
 use crate::text::log;
 use crate::text::page::quorum::{self as words, Progress};
+use crate::text::page::quorum_centers;
 
 /// A larger quorum is given only as a number.
 const SLOTS_MAX: usize = 8;
+/// A slot's size and the space between two, in unscaled CSS pixels.
+const SLOT: f64 = 10.0;
+const SLOT_GAP: f64 = 4.0;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Side {
+pub(super) enum Side {
     Write,
     Read,
 }
@@ -54,6 +59,7 @@ impl Painter<'_> {
             drawing.above.push(Shape { hue, marks: self.heading(side, band) });
         }
         drawing.below.append(&mut outlines);
+        drawing.below.extend(self.borders());
         drawing.below.push(self.cuts());
         drawing.above.extend(self.notes());
         drawing.above.push(self.verdict(verdict));
@@ -63,7 +69,7 @@ impl Painter<'_> {
         }
     }
 
-    const fn bar(&self, side: Side) -> Area {
+    pub(super) const fn bar(&self, side: Side) -> Area {
         match side {
             Side::Write => self.places.write_bar,
             Side::Read => self.places.read_bar,
@@ -139,44 +145,51 @@ impl Painter<'_> {
             (Some(Withheld::W), Side::Write) | (Some(Withheld::R), Side::Read) => {
                 (words::unknown_level(letter), 0)
             }
+            _ if self.moment.history.world().names().several_centers().is_some() => {
+                let level = if side == Side::Write { quorum.w } else { quorum.r };
+                (quorum_centers::needs(Counting { level, local: 0, quorum }), 0)
+            }
             _ => (words::level(letter, level), level),
         };
         let hue = Hue::Neutral;
         drawing.below.push(Shape { hue, marks: vec![Role::Ghost.boxed(bar, layout.units(11.0))] });
-        let marks = self.bar_marks(bar, &[text.to_owned()], &level_text, (0, level.into()));
+        let mut marks = self.bar_marks(side, &[text.to_owned()], &level_text, (0, level.into()));
+        marks.extend(self.shares(side, None));
         drawing.above.push(Shape { hue, marks });
     }
 
     fn heading(&self, side: Side, band: &Band<'_>) -> Vec<Mark> {
         let (headings, level) = heading(self.moment, self.bands, side, band);
-        self.bar_marks(self.bar(side), &headings, &level, (band.members.len(), band.needed.into()))
+        let slots = match band.counting {
+            // Each data center has its own slots.
+            Some(it) if it.level.names_data_centers() => (0, 0),
+            _ => (band.members.len(), band.needed.into()),
+        };
+        let mut marks = self.bar_marks(side, &headings, &level, slots);
+        marks.extend(self.shares(side, Some(band)));
+        marks
     }
 
     /// Draws a bar's heading, its W or R, and one slot for each answer it needs.
     fn bar_marks(
         &self,
-        bar: Area,
+        side: Side,
         headings: &[String],
         level: &str,
-        (filled, needed): (usize, usize),
+        slots: (usize, usize),
     ) -> Vec<Mark> {
-        let Places { layout, spacing, .. } = self.places;
-        let font = layout.font(spacing.letters.min(13.5), 700);
-        let (padding, size, y) = (layout.units(9.0), layout.units(10.0), bar.middle().y);
+        let Places { layout, spacing, heading, .. } = self.places;
+        let (font, bar) = (layout.font(spacing.letters.min(13.5), 700), self.bar(side));
+        let top = if side == Side::Write { bar.top } else { bar.bottom() - heading };
+        let (padding, y) = (layout.units(9.0), top + heading / 2);
         let (left, mut right) = (bar.left + padding, bar.right() - padding);
-        let (slots, pitch) = (needed.max(filled), size + layout.units(4.0));
         let shortest = headings.last().map_or(0, |text| font.width(text));
-        let room = right - left - shortest - font.width(level) - 2 * padding;
+        let taken =
+            self.slots_width(slots, right - left - shortest - font.width(level) - 2 * padding);
         let mut marks = Vec::new();
-        if slots <= SLOTS_MAX && usize::try_from(room / pitch).is_ok_and(|most| slots <= most) {
-            for slot in (0..slots).rev() {
-                let area =
-                    Area { left: right - size, top: y - size / 2, width: size, height: size };
-                let role = if slot < filled { Role::Solid } else { Role::Frame };
-                marks.push(role.boxed(area, size / 2));
-                right -= pitch;
-            }
-            right -= padding / 3;
+        self.add_slots(&mut marks, Point { x: right, y }, slots, taken);
+        if taken > 0 || slots == (0, 0) {
+            right -= taken + padding / 3;
         }
         let level = font.label(level, Point { x: right, y }, Anchor::End, Role::Hued);
         let text = font.fitted(headings, level.area.left - padding - left);
@@ -184,6 +197,30 @@ impl Painter<'_> {
         marks.extend((heading.area.right() < level.area.left).then_some(Mark::Text(heading)));
         marks.push(Mark::Text(level));
         marks
+    }
+
+    /// Returns the width of one slot for each answer, or 0 if they don't fit.
+    pub(super) fn slots_width(&self, (filled, needed): (usize, usize), room: i32) -> i32 {
+        let (layout, slots) = (&self.places.layout, needed.max(filled));
+        let width = (layout.units(SLOT) + layout.units(SLOT_GAP)) * slots as i32;
+        if slots <= SLOTS_MAX && width <= room { width } else { 0 }
+    }
+
+    /// Adds the slots that take up `width` to the left of `end`.
+    pub(super) fn add_slots(
+        &self,
+        marks: &mut Vec<Mark>,
+        end: Point,
+        (filled, _): (usize, usize),
+        width: i32,
+    ) {
+        let (size, gap) = (self.places.layout.units(SLOT), self.places.layout.units(SLOT_GAP));
+        for slot in (0..width / (size + gap)).rev() {
+            let left = end.x - width + gap + slot * (size + gap);
+            let area = Area { left, top: end.y - size / 2, width: size, height: size };
+            let role = if (slot as usize) < filled { Role::Solid } else { Role::Frame };
+            marks.push(role.boxed(area, size / 2));
+        }
     }
 
     fn notes(&self) -> Vec<Shape> {
@@ -304,7 +341,8 @@ fn heading(
     let progress = (band.progress, &members[..]);
     let headings = words::heading(request(names, band), progress, value.as_deref(), is_past);
     let letter = if side == Side::Write { 'W' } else { 'R' };
-    (headings, words::needs(letter, band.level, band.needed))
+    let named = band.counting.filter(|_| band.level == band.needed).map(quorum_centers::needs);
+    (headings, named.unwrap_or_else(|| words::needs(letter, band.level, band.needed)))
 }
 
 pub(super) fn description(moment: Moment<'_>, bands: &Bands<'_>, verdict: &Verdict) -> String {
@@ -321,6 +359,7 @@ pub(super) fn description(moment: Moment<'_>, bands: &Bands<'_>, verdict: &Verdi
             &level,
             &holders(names, &band.members),
         ));
+        sentences.extend(super::centers::described(moment, band));
     }
     sentences.extend_from_slice(&verdict.sentences);
     sentences.join(" ")

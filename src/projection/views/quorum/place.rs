@@ -11,6 +11,8 @@ pub(super) struct Wanted<'a> {
     /// The label of the other nodes, longest first.
     pub others: &'a [&'static str],
     pub has_steppers: bool,
+    /// Whether the bars need a second line for the data centers.
+    pub has_centers: bool,
 }
 
 pub(super) struct Places {
@@ -22,6 +24,8 @@ pub(super) struct Places {
     pub gap: i32,
     pub write_bar: Area,
     pub read_bar: Area,
+    /// The height of a bar without its line of data centers.
+    pub heading: i32,
     /// The top of the notes under the cards.
     pub notes: i32,
     pub verdict: Area,
@@ -152,7 +156,9 @@ impl Frame {
         let column = (region.width / count).min(units(CARD_WIDTHS.1 + GAPS.1));
         let (width, height, gap) = card_size(&self.layout, form, column)?;
         let verdict_lines = spacing.verdict_lines + i32::from(region.width < units(NARROW));
-        let spacing = Spacing { verdict_lines, ..spacing };
+        let heading = units(spacing.bar);
+        let bar = spacing.bar + if wanted.has_centers { NOTE_LINE + 1.0 } else { 0.0 };
+        let spacing = Spacing { bar, verdict_lines, ..spacing };
         let mut layout = Layout { form, radius: 0.0, thickness: 0.0, ..self.layout.clone() };
         let footer = footer(&mut layout, wanted, spacing, disc)?;
         let client = |least: usize| match self.is_split && layout.clients.len() >= least {
@@ -198,6 +204,7 @@ impl Frame {
             gap,
             write_bar,
             read_bar,
+            heading,
             notes,
             verdict,
             others,
@@ -248,7 +255,10 @@ fn footer(layout: &mut Layout, wanted: Wanted<'_>, spacing: Spacing, disc: f64) 
     let pitch = size + size / 6;
     let steppers = wanted.has_steppers.then(|| {
         let height = layout.units(spacing.stepper);
-        let width = super::steppers::width(layout, height);
+        let width = match wanted.has_centers {
+            true => super::steppers::levels_width(layout),
+            false => super::steppers::width(layout, height),
+        };
         Area { left: region.right() - width, top: region.bottom() - height, width, height }
     });
     if steppers.is_some_and(|area| area.left < region.left) {

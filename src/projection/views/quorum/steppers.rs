@@ -1,6 +1,8 @@
 //! The buttons that change W and R for the next requests.
 
-use crate::dynamo::policy::Quorum;
+use crate::dynamo::policy::{Quorum, QuorumCount};
+use crate::dynamo::quorum::counting::Counting;
+use crate::dynamo::quorum::level::Level;
 use crate::limits::REPLICAS_MAX;
 use crate::projection::layout::Layout;
 use crate::projection::typeset::Font;
@@ -8,7 +10,7 @@ use crate::projection::views::sketch::line;
 use crate::scene::{
     Anchor, Area, Drawing, Hue, Mark, Point, Role, Shape, StageAction, StageButton,
 };
-use crate::text::page::{self, quorum as words};
+use crate::text::page::{self, quorum as words, quorum_centers};
 
 /// The space between the two steppers, and around a value, in unscaled CSS pixels.
 const GAP: f64 = 10.0;
@@ -52,6 +54,40 @@ pub(super) fn add(layout: &Layout, area: Area, quorum: Quorum, drawing: &mut Dra
                 action: StageAction::SetQuorum { n, r, w },
             });
         }
+    }
+}
+
+/// Returns the width of a button that shows a level.
+fn level_width(layout: &Layout) -> i32 {
+    layout.font(12.0, 700).width(&quorum_centers::setting('W', Level::LocalQuorum))
+        + layout.units(2.0 * GAP)
+}
+
+pub(super) fn levels_width(layout: &Layout) -> i32 {
+    2 * level_width(layout) + layout.units(GAP / 2.0)
+}
+
+/// Adds one button each for W and R, which switches to the next level. A number can't say where answers
+/// must come from.
+pub(super) fn add_levels(layout: &Layout, area: Area, quorum: Quorum, drawing: &mut Drawing) {
+    let width = level_width(layout);
+    for (letter, count, level, hue, left) in [
+        ('W', QuorumCount::W, quorum.w, Hue::Accent, area.left),
+        ('R', QuorumCount::R, quorum.r, Hue::Good, area.right() - width),
+    ] {
+        let (area, text) = (Area { left, width, ..area }, quorum_centers::setting(letter, level));
+        let at = Counting::LEVELS.iter().position(|it| *it == level);
+        let next = Counting::LEVELS[at.map_or(0, |at| (at + 1) % Counting::LEVELS.len())];
+        let label = layout.font(12.0, 700).label(&text, area.middle(), Anchor::Middle, Role::Hued);
+        let back = Role::Panel.boxed(area.grown(-area.height / 16), layout.units(7.0));
+        drawing.buttons.push(StageButton {
+            area,
+            label: quorum_centers::switch(&text, next).into(),
+            face: vec![Shape { hue, marks: vec![back, Mark::Text(label)] }],
+            is_pressed: None,
+            is_enabled: true,
+            action: StageAction::SetLevel(count, next),
+        });
     }
 }
 

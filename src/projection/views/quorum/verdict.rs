@@ -81,7 +81,7 @@ fn result(read: &Band<'_>) -> Option<String> {
 fn status(names: &Names, band: &Band<'_>) -> (Hue, Vec<String>) {
     let (request, members) = (request(names, band), holders(names, &band.members));
     let answers = (band.members.len(), band.needed);
-    let mut sentences = vec![words::status(request, band.progress, &members, answers)];
+    let mut sentences = vec![words::status(request, band.progress, &members, answers, names)];
     if band.progress == Progress::Met && has_failed(band) {
         sentences.push(words::reply_missed(request.client));
         return (Hue::Warning, sentences);
@@ -102,14 +102,15 @@ fn write_alone(moment: Moment<'_>, write: &Band<'_>) -> (Hue, Vec<String>) {
     let counted = replicas.iter().filter(|node| write.has(**node)).count();
     // A leader, or the only replica, leaves a read no choice of nodes.
     let has_choice = replicas.len() > 1 && !policy.has_leaders();
-    // A read that counts by data center can't take just any replicas.
-    let has_choice = has_choice && policy.quorum.centers.needed(policy.quorum.r).is_none();
     let has_choice = has_choice && usize::from(policy.quorum.reads()) <= replicas.len();
     match write.progress {
         Progress::Met if sentences.len() == 1 && counted > 0 && has_choice => {
             let r = policy.quorum.r.of(policy.quorum.n);
             let must_overlap = counted + usize::from(r) > replicas.len();
-            sentences.push(words::next_read(r, replicas.len(), must_overlap));
+            let by_center = super::centers::next_read(moment, write, &replicas);
+            sentences.push(
+                by_center.unwrap_or_else(|| words::next_read(r, replicas.len(), must_overlap)),
+            );
         }
         Progress::TimedOut if !write.members.is_empty() => sentences.push(words::not_undone()),
         _ => {}
@@ -166,7 +167,15 @@ impl Pair<'_> {
             }
             Some(got) => self.unseen(moment, got, &senders),
         };
-        (hue, words::finding(writing, reader, &shared, finding))
+        let mut sentences = words::finding(writing, reader, &shared, finding);
+        if let (Finding::Missed(_), Some(all), Some(it)) =
+            (finding, names.several_centers(), read.counting)
+            && it.is_local()
+            && all.count_in(it.local, write.members.iter().map(|it| it.replica.holder)) == 0
+        {
+            sentences[1] = log::counts_only(it.level, all.name(it.local));
+        }
+        (hue, sentences)
     }
 
     /// Explains a result that doesn't show the write.

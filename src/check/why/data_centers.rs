@@ -1,0 +1,105 @@
+//! The facts and changes that are particular to several data centers: levels, distance and relays.
+
+use super::candidates::Candidates;
+use super::{Cargo, Change, Fact};
+use crate::dynamo::ids::{NodeId, OpId};
+use crate::dynamo::message::Message;
+use crate::dynamo::note::Note;
+use crate::dynamo::quorum::counting::Counting;
+use crate::dynamo::quorum::level::Level;
+use crate::sim::flight::Flight;
+use crate::sim::ledger::OpRecord;
+use crate::sim::trace::TraceKind;
+use crate::time::SimDuration;
+
+/// Returns how long a message travels, unless it's held or lost.
+fn travel_time(flight: &Flight) -> Option<SimDuration> {
+    Some(flight.ends_at.filter(|_| flight.drop_reason.is_none())?.since(flight.sent_at))
+}
+
+impl Candidates<'_> {
+    /// Returns a request's level, if there are several data centers.
+    pub fn counting(&self, op: OpId) -> Option<Counting> {
+        let (all, record) = (self.run.world.names().several_centers()?, self.ledger.get(op)?);
+        let (start, decided) = (record.invoked_event, self.decided_at(record));
+        let TraceKind::Invoked(sent, _) = &self.events(start..start + 1).first()?.kind else {
+            return None;
+        };
+        let accepted = self.notes(start..decided + 1).rev().find_map(|(.., note)| match note {
+            Note::Coordinates { request, .. } if request.op == op => Some(request),
+            _ => None,
+        });
+        let at = record.coordinator.or(record.asked.last().copied())?.into();
+        match accepted {
+            Some(request) => Counting::of(Some(all), request, &self.policy, at),
+            None => {
+                let then = self.history.world_with_events(decided);
+                Counting::of(Some(all), sent, &then.cluster().policy, at)
+            }
+        }
+    }
+
+    /// Returns false if the request's level ignores the node's data center.
+    pub fn counts_for(&self, request: &OpRecord, node: NodeId) -> bool {
+        let local = self.counting(request.op).filter(|it| it.is_local());
+        let all = self.run.world.names().several_centers();
+        local.zip(all).is_none_or(|(it, all)| all.center_of(node) == it.local)
+    }
+
+    /// Returns the changes to a stronger or a weaker level, the nearest first.
+    pub fn other_levels(&self, request: &OpRecord, is_stronger: bool) -> Option<Vec<Change>> {
+        let own = self.counting(request.op)?;
+        // QUORUM and EACH_QUORUM can need the same number, but EACH_QUORUM has less choice.
+        let strength = |level| (Counting { level, ..own }.total(), level == Level::EachQuorum);
+        let mut changes = Vec::new();
+        for level in Counting::LEVELS {
+            let change = Change::Level(request.op, level);
+            if is_stronger && strength(level) > strength(own.level) {
+                changes.push(change);
+            } else if !is_stronger && strength(level) < strength(own.level) {
+                changes.insert(0, change);
+            }
+        }
+        Some(changes)
+    }
+
+    /// Adds the last answer that a successful request awaited from another data center.
+    pub fn add_distance(&mut self, request: &OpRecord) -> Option<()> {
+        let all = self.run.world.names().several_centers()?;
+        let mut notes = self.notes(request.invoked_event..self.decided_at(request)).rev();
+        let (event, node) = notes.find_map(|(event, by, note)| match *note {
+            Note::Answered { op, replica, counts: true, .. }
+            | Note::HeardDigest { op, replica, counts: true, .. } => (op == request.op
+                && all.are_apart(by, replica.holder))
+            .then_some((event, replica.holder)),
+            _ => None,
+        })?;
+        let one_way = travel_time(self.carrier(event)?)?;
+        self.add(event, node, Fact::Distant { op: request.op, one_way }, []);
+        Some(())
+    }
+
+    /// Adds why the one copy of a write for a node's data center didn't get there. Returns `None` if it did,
+    /// or if none was sent.
+    pub fn add_crossing(
+        &mut self,
+        node: NodeId,
+        write: &OpRecord,
+        cargo: Cargo,
+        until: u32,
+    ) -> Option<()> {
+        self.run.world.names().several_centers()?;
+        let flight = self.events(write.invoked_event..until).iter().find_map(|event| {
+            let TraceKind::Sent(flight) = &event.kind else { return None };
+            let Message::Relay(relayed) = &flight.envelope.message else { return None };
+            let is_for_node = relayed.others.contains(&node)
+                || (flight.envelope.to == node.into() && !relayed.others.is_empty());
+            (is_for_node && relayed.put.op() == Some(write.op)).then_some(flight)
+        })?;
+        let blockage = self.undelivered(flight, cargo, until)?;
+        let relay = flight.envelope.to;
+        self.add(flight.event, relay, Fact::Relayed { one_way: travel_time(flight), relay }, []);
+        self.add_blockage(blockage);
+        Some(())
+    }
+}

@@ -1,0 +1,42 @@
+//! Headlines about a request that succeeded in one of several data centers.
+
+use super::Headlines;
+use crate::check::why::Question;
+use crate::projection::trace_index::RequestRecord;
+use crate::text::log;
+
+impl Headlines<'_> {
+    /// Says where a write was saved, if it was acknowledged before any other data center had it.
+    pub(super) fn saved_locally(self, operation: &RequestRecord) -> Option<String> {
+        let (world, op) = (self.history.world(), operation.request.op);
+        let (all, local) = (world.names().several_centers()?, operation.counting?.local);
+        let write = self.index.ledger.get(op)?;
+        let copies =
+            |center, until| all.count_in(center, write.stores_before(until).map(|it| it.node));
+        let (mut lacking, mut reached) = (Vec::new(), Vec::new());
+        for center in all.copies().ids() {
+            if (copies(center, write.completed_event?) > 0) != (center == local) {
+                return None;
+            }
+            let mut replicas = self.replicas(operation);
+            replicas.retain(|node| all.center_of(*node) == center);
+            if replicas.iter().all(|&node| self.holds(Question::Missing { node, write: op })) {
+                lacking.push(all.name(center));
+            } else if center != local && copies(center, world.trace_length()) > 0 {
+                reached.push(all.name(center));
+            }
+        }
+        log::saved_locally(all.name(local), &lacking, &reached)
+    }
+
+    /// Returns the reason for a stale read, if its level ignored the data center of the write.
+    pub(super) fn read_elsewhere(
+        self,
+        read: &RequestRecord,
+        write: &RequestRecord,
+    ) -> Option<String> {
+        let (all, counting) = (self.history.world().names().several_centers()?, read.counting?);
+        (counting.is_local() && counting.local != write.counting?.local)
+            .then(|| log::counts_only(counting.level, all.name(counting.local)))
+    }
+}
