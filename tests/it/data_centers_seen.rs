@@ -153,9 +153,10 @@ fn a_promised_overlap_happens_for_every_pair_of_levels() {
     }
 }
 
-/// Returns true if puts of several keys succeed for each client that has a node left.
+/// Returns true if puts of several keys succeed for each client that has a node left, once gossip has
+/// reported the crash.
 fn survives(centers: &Value, level: &str, down: &[&str]) -> bool {
-    let mut script = vec![json!({"crash": down})];
+    let mut script = vec![json!({"at": "2s", "crash": down}), json!({"advance": "30s"})];
     for (client, own) in [("Alice", FRANKFURT), ("Bob", VIRGINIA)] {
         let is_there = |node: &&str| centers.to_string().contains(&format!("\"{node}\""));
         let Some(via) = own.into_iter().filter(is_there).find(|it| !down.contains(it)) else {

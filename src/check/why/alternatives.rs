@@ -98,7 +98,8 @@ impl Candidates<'_> {
             || matches!(self.run.question, Question::LostWrite(_));
         let write = write.filter(|write| loses_write && write.is_acknowledged());
         // Neighboring levels differ in kind, so two of them are worth trying.
-        let most = if self.run.world.names().several_centers().is_some() { 2 } else { 1 };
+        let has_levels = self.run.world.names().several_centers().is_some();
+        let most = if has_levels && self.missed.is_none() { 2 } else { 1 };
         let mut all = Vec::new();
         let mut add = |changes: Vec<Change>, listing| {
             all.extend(changes.into_iter().take(most).map(|change| (change, listing)));

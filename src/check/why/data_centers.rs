@@ -5,6 +5,7 @@ use super::{Cargo, Change, Fact};
 use crate::dynamo::ids::{NodeId, OpId};
 use crate::dynamo::message::Message;
 use crate::dynamo::note::Note;
+use crate::dynamo::policy::Quorum;
 use crate::dynamo::quorum::counting::Counting;
 use crate::dynamo::quorum::level::Level;
 use crate::sim::flight::Flight;
@@ -54,13 +55,25 @@ impl Candidates<'_> {
         let mut changes = Vec::new();
         for level in Counting::LEVELS {
             let change = Change::Level(request.op, level);
-            if is_stronger && strength(level) > strength(own.level) {
+            if is_stronger
+                && strength(level) > strength(own.level)
+                && self.overlaps(request, level) != Some(false)
+            {
                 changes.push(change);
             } else if !is_stronger && strength(level) < strength(own.level) {
                 changes.insert(0, change);
             }
         }
         Some(changes)
+    }
+
+    /// Returns whether a stale read and the write that it missed must overlap if one of them has this level.
+    /// Other levels can only help by luck.
+    fn overlaps(&self, request: &OpRecord, level: Level) -> Option<bool> {
+        let (write, read) =
+            (self.counting(self.missed?.op)?, self.counting(self.run.question.op()?)?);
+        let (w, r) = if request.is_write() { (level, read.level) } else { (write.level, level) };
+        Some(Quorum { r, w, ..read.quorum }.overlap_between(write.local, read.local) > 0)
     }
 
     /// Adds the last answer that a successful request awaited from another data center.
@@ -80,7 +93,7 @@ impl Candidates<'_> {
     }
 
     /// Adds why the one copy of a write for a node's data center didn't get there. Returns `None` if it did,
-    /// or if none was sent.
+    /// if none was sent, or if the node couldn't have got it anyway.
     pub fn add_crossing(
         &mut self,
         node: NodeId,
@@ -96,9 +109,17 @@ impl Candidates<'_> {
                 || (flight.envelope.to == node.into() && !relayed.others.is_empty());
             (is_for_node && relayed.put.op() == Some(write.op)).then_some(flight)
         })?;
+        if self.fault_at(flight.envelope.from, node.into(), flight.event).is_some() {
+            return None;
+        }
         let blockage = self.undelivered(flight, cargo, until)?;
         let relay = flight.envelope.to;
-        self.add(flight.event, relay, Fact::Relayed { one_way: travel_time(flight), relay }, []);
+        self.add(
+            flight.event - 1,
+            relay,
+            Fact::Relayed { one_way: travel_time(flight), relay },
+            [],
+        );
         self.add_blockage(blockage);
         Some(())
     }

@@ -5,7 +5,7 @@ use crate::check::why::{Fact, Step};
 use crate::dynamo::ids::{Endpoint, OpId, by_number};
 use crate::dynamo::quorum::counting::Counting;
 use crate::dynamo::quorum::level::{Level, Shortfall};
-use crate::text::log::{self, length, level_name};
+use crate::text::log::{length, level_name};
 use crate::time::SimDuration;
 
 impl Wording<'_> {
@@ -71,7 +71,7 @@ impl Wording<'_> {
             _ => return None,
         };
         Some(match counting.is_local() {
-            true => log::with_level(&text, counting.level, local),
+            true => format!("{text} That level counts only {local}."),
             false => text,
         })
     }
