@@ -99,9 +99,15 @@ impl StatusView<'_> {
         let brings = |message: &Message| matches!(message, Message::ReplicaPut { key, replica, .. } if key.id == self.key.id && replica.primary == id);
         let mut messages = self.world.messages();
         let is_coming = messages.any(|flight| {
-            flight.envelope.to == Endpoint::Node(id)
-                && brings(flight.envelope.message.without_relay())
-                && self.world.loss_ahead(flight).is_none()
+            let is_for_node = match &flight.envelope.message {
+                Message::Relay(relayed) if relayed.others.contains(&id) => {
+                    relayed.put.key() == Some(self.key)
+                }
+                message => {
+                    flight.envelope.to == Endpoint::Node(id) && brings(message.without_relay())
+                }
+            };
+            is_for_node && self.world.loss_ahead(flight).is_none()
         });
         Some(NodeStatus::Lacks { items, is_coming })
     }
