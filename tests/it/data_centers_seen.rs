@@ -153,16 +153,17 @@ fn a_promised_overlap_happens_for_every_pair_of_levels() {
     }
 }
 
-/// Returns true if puts of several keys succeed for each client that has a node left, once gossip has
-/// reported the crash.
+/// Returns true if puts of several keys succeed for each client that has a node left, once that node
+/// knows of the crash.
 fn survives(centers: &Value, level: &str, down: &[&str]) -> bool {
-    let mut script = vec![json!({"at": "2s", "crash": down}), json!({"advance": "30s"})];
+    let mut script = vec![json!({"crash": down})];
     for (client, own) in [("Alice", FRANKFURT), ("Bob", VIRGINIA)] {
         let is_there = |node: &&str| centers.to_string().contains(&format!("\"{node}\""));
         let Some(via) = own.into_iter().filter(is_there).find(|it| !down.contains(it)) else {
             continue;
         };
         let put = |key: u8| json!({"put": {"client": client, "key": format!("k{key}"), "value": "v", "via": via}});
+        script.extend(down.iter().map(|peer| json!({"suspect": {"node": via, "peer": peer}})));
         script.extend((0..12).map(put));
     }
     script.push(json!({"advance": "120ms"}));
