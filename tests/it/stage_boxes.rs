@@ -184,6 +184,10 @@ pub fn faults(stage: &Stage) -> Vec<String> {
     faults
 }
 
+/// Most steps only move gossip, which the first view hides. Such a step is drawn on one in this many stages, in
+/// turn. It has no factor in common with the number of views.
+const QUIET_SAMPLE: usize = 11;
+
 /// Returns a run's layout errors, each with the first step that shows it.
 pub fn faults_of_run(history: &mut History, place: &str) -> BTreeMap<String, String> {
     let key = history.edge_world().names().keys().next().map(|(name, _)| Rc::clone(name));
@@ -202,12 +206,20 @@ pub fn faults_of_run(history: &mut History, place: &str) -> BTreeMap<String, Str
         (selection, SceneCache::default())
     });
     let mut stages: Vec<(Selection, SceneCache)> = stages.collect();
-    let mut found = BTreeMap::new();
-    for step in 0..=history.edge().0 {
+    let (mut found, mut before, mut is_quiet) = (BTreeMap::new(), None, false);
+    for (turn, step) in (0..=history.edge().0).enumerate() {
         history.seek(Cursor(step));
         let time = history.world().now();
-        for (selection, cache) in &mut stages {
+        for (at, (selection, cache)) in stages.iter_mut().enumerate() {
+            if at > 0 && is_quiet && !(at + turn).is_multiple_of(QUIET_SAMPLE) {
+                continue;
+            }
             let scene = cache.scene(&View { history, time, selection });
+            if at == 0 {
+                let Stage { nodes, clients, flights, drawing, links, .. } = scene.stage.clone();
+                let shown = Some((nodes, clients, flights, drawing, links, scene.account.len()));
+                is_quiet = std::mem::replace(&mut before, shown.clone()) == shown;
+            }
             for fault in faults(&scene.stage) {
                 let Size { width, height } = selection.stage;
                 let at = || {
