@@ -111,7 +111,7 @@ const IN_ORDER: &[LectureScene] = &[
     scene("shop", include_str!("../../runs/shop.json"), words::SHOP, &[3_000, 7_000]),
     scene("handoff", include_str!("../../runs/handoff.json"), words::HANDOFF, &[100, 300]),
     scene("merkle", include_str!("../../runs/merkle.json"), words::MERKLE, &[100, 200]),
-    scene("regions", include_str!("../../runs/regions.json"), words::REGIONS, &[150, 270]),
+    scene("regions", include_str!("../../runs/regions.json"), words::REGIONS, &[150, 175]),
 ];
 
 const fn scene(

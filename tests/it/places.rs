@@ -10,7 +10,7 @@ use quorumscope::dynamo::quorum::level::Level;
 use quorumscope::scenario;
 use quorumscope::scene::Place::{DataCenter, Rack};
 use quorumscope::scene::PlaceAction::{self, CutOff, Kill, Reconnect, Restart};
-use quorumscope::scene::{Area, NodeState, Places, RequestOutcome, Route, StageAction};
+use quorumscope::scene::{Area, NodeState, NodeStatus, Places, RequestOutcome, Route, StageAction};
 use quorumscope::sim::traffic::Traffic;
 use serde_json::json;
 use std::collections::BTreeMap;
@@ -194,4 +194,14 @@ fn any_shape_of_places_has_room() {
             assert!(offered(&model).contains(&Kill(Rack(0))), "{shape}");
         }
     }
+}
+
+#[test]
+fn a_copy_that_a_relay_will_pass_on_counts_as_on_its_way() {
+    let scene = opened("example=regions&at=174000").scene();
+    let lacks = scene.stage.nodes.iter().filter_map(|node| match node.status {
+        Some(NodeStatus::Lacks { is_coming, .. }) => Some(is_coming),
+        _ => None,
+    });
+    assert_eq!(lacks.collect::<Vec<_>>(), [true; 3]);
 }

@@ -3,7 +3,6 @@
 
 mod seats;
 
-use super::sketch::line;
 use super::{Arranged, Moment, RingCache, RingParts};
 use crate::dynamo::data_centers::{CenterId, DataCenters};
 use crate::projection::layout::Layout;
@@ -164,9 +163,9 @@ impl Painter<'_> {
                 false => (Role::ThinLine, Hue::Neutral, words::copies(center.n)),
             };
             self.add(hue, role.boxed(area, corner));
-            self.button(&mut title, self.state.power(place));
+            self.button(&mut title, self.state.power(place), &center.name);
             if !self.state.is_pair() {
-                self.button(&mut title, self.state.cut(id));
+                self.button(&mut title, self.state.cut(id), "");
             }
             self.text(&mut title, layout.font(14.0, 700), &center.name, (Role::Ink, hue));
             let font = layout.font(12.0, 600);
@@ -184,7 +183,7 @@ impl Painter<'_> {
                 let (place, name) = (Place::Rack(rack as u16), &all.racks[rack].name);
                 let hue = if self.state.is_down(place) { Hue::Bad } else { Hue::Neutral };
                 self.add(hue, Role::Soft.boxed(area, corner * 3 / 4));
-                self.button(&mut title, self.state.power(place));
+                self.button(&mut title, self.state.power(place), "");
                 self.text(&mut title, layout.font(12.0, 500), name, (Role::Muted, hue));
                 let nodes: Vec<&str> = nodes_at(world, all, place)
                     .map(|host| &**world.names().node(host.node.id()))
@@ -198,27 +197,25 @@ impl Painter<'_> {
         self.drawing.description = description.into();
     }
 
-    /// Draws the link in the space above a data center. With more than two, every pair has one, so a line
-    /// would mislead.
+    /// Draws the distance to the data center below as a sea. Its words stay at the ends, where few messages cross.
     fn link(&mut self, area: Area, below: CenterId) {
-        let (layout, Point { x, y }) = (&self.seats.layout, area.middle());
-        let (space, is_cut) = (layout.units(SPACE), self.state.is_cut_off(below));
-        let side = area.width / 2 - space;
+        let (layout, is_cut) = (&self.seats.layout, self.state.is_cut_off(below));
+        let space = layout.units(SPACE);
+        let sea = Area::around(area.middle(), area.width - 3 * space, area.height);
+        let mut room = Area::around(area.middle(), sea.width - 2 * space, area.height);
+        if self.state.world.faults().cuts.is_empty() {
+            self.drawing
+                .below
+                .insert(0, Shape { hue: Hue::Accent, marks: vec![Role::Soft.boxed(sea, 0)] });
+        }
         if self.state.is_pair() {
-            // A cut link leaves the middle to the partition's tag.
-            let mut left = Area { width: side * 3 / 4, ..area };
-            self.button(&mut left, self.state.cut(below));
-            if !is_cut {
-                let [top, bottom] = [area.top, area.bottom()].map(|y| Point { x, y });
-                self.add(Hue::Neutral, line(top, bottom, Role::Line));
-            }
+            self.button(&mut room, self.state.cut(below), "");
         }
         let remote = self.state.world.network().and_then(|it| it.remote_latency.as_ref());
-        let font = layout.font(12.0, 600);
+        let (font, at) = (layout.font(12.0, 600), Point { x: room.right(), ..room.middle() });
         let mut texts = remote.filter(|_| !is_cut).into_iter().flat_map(words::distance);
-        if let Some(text) = texts.find(|text| font.width(text) <= side) {
-            let label = font.label(&text, Point { x: x + space, y }, Anchor::Start, Role::Muted);
-            self.add(Hue::Neutral, Mark::Text(label));
+        if let Some(text) = texts.find(|text| font.width(text) <= room.width / 2) {
+            self.add(Hue::Neutral, Mark::Text(font.label(&text, at, Anchor::End, Role::Muted)));
         }
     }
 
@@ -235,10 +232,13 @@ impl Painter<'_> {
         self.add(hue, Mark::Text(label));
     }
 
-    /// Puts an action's button at the end of `room`, if it leaves enough for a name.
-    fn button(&mut self, room: &mut Area, action: PlaceAction) {
-        let (layout, text) = (&self.seats.layout, words::verb(action, self.state.is_pair()));
+    /// Puts an action's button at the end of `room`, if it leaves enough for a title. It adds `name` if that fits.
+    fn button(&mut self, room: &mut Area, action: PlaceAction, name: &str) {
+        let (layout, verb) = (&self.seats.layout, words::verb(action, self.state.is_pair()));
         let (font, space) = (layout.font(12.0, 600), layout.units(SPACE));
+        let named = words::named(verb, name);
+        let text =
+            if !name.is_empty() && font.width(&named) <= room.width / 3 { &named } else { verb };
         let width = font.width(text) + 2 * space;
         let is_offered = self.has_buttons && room.width >= width + 3 * space;
         let Some(button) = self.buttons.iter().find(|it| is_offered && it.action == action) else {

@@ -47,10 +47,14 @@ pub(crate) const fn verb(action: PlaceAction, is_pair: bool) -> &'static str {
     }
 }
 
+pub(crate) fn named(verb: &str, place: &str) -> String {
+    format!("{verb} {place}")
+}
+
 /// Returns a button's text in a panel, and its accessible name. `name` is the place's own.
 pub(crate) fn button(action: PlaceAction, is_pair: bool, name: &str, center: &str) -> [String; 2] {
     let verb = verb(action, is_pair);
-    let text = format!("{verb} {name}");
+    let text = named(verb, name);
     match action {
         PlaceAction::Kill(Place::Rack(_)) | PlaceAction::Restart(Place::Rack(_)) => {
             [text.clone(), format!("{text} in {center}")]

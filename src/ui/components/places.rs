@@ -9,16 +9,18 @@ use crate::ui::link::{AppLink, use_link};
 use yew::prelude::*;
 
 pub(super) fn choose_places(chosen: Option<Places>, link: &AppLink) -> Html {
-    let segment = |(places, text): (Places, &'static str)| {
+    let button = |(places, text): (Places, &'static str)| {
+        let class =
+            classes!("button", "is-small", (chosen == Some(places)).then_some("is-primary"));
         html! {
-            <button class="segment" aria-pressed={aria_bool(chosen == Some(places))}
+            <button {class} aria-pressed={aria_bool(chosen == Some(places))}
                 data-testid={format!("places-{}", variant(places))}
                 onclick={link.sends(FileMsg::ChoosePlaces(places))}>{ text }</button>
         }
     };
     html! {
-        <div class="segments system-places" role="group" aria-label={words::TITLE} title={words::NOTE}>
-            { for words::CHOICES.map(segment) }
+        <div class="row system-places" role="group" aria-label={words::TITLE} title={words::NOTE}>
+            { for words::CHOICES.map(button) }
         </div>
     }
 }

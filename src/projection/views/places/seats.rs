@@ -13,16 +13,16 @@ const CARDS: [(CardForm, f64); 8] = [
     (CardForm::Card, 124.0),
     (CardForm::Small, 128.0),
     (CardForm::Small, 108.0),
-    (CardForm::Small, 88.0),
+    (CardForm::Small, 86.0),
     (CardForm::Count, 64.0),
     (CardForm::Count, 50.0),
 ];
 /// The heights of a band's title line and of a rack's, in the same unit: plain, and with buttons or clients.
-const TITLE: (f64, f64) = (22.0, 30.0);
+const TITLE: (f64, f64) = (22.0, 28.0);
 const LABEL: (f64, f64) = (16.0, 26.0);
 /// The least space around a card and between two bands: on an ordinary stage, and on an enlarged one.
 const GAP: (f64, f64) = (4.0, 16.0);
-const LINK: (f64, f64) = (28.0, 72.0);
+const LINK: (f64, f64) = (24.0, 72.0);
 /// The most that spare room adds to a column, to a row and to a link.
 const SPARE: (f64, f64, f64) = (70.0, 24.0, 110.0);
 /// The width that a title keeps for itself, and the least that a client in its line needs.
