@@ -26,3 +26,19 @@ test('settings are compared and chosen by keyboard, with reduced motion', async 
   await axe(page);
   expect(errors).toEqual([]);
 });
+
+test('two regions are compared level by level on a phone', async ({ page }) => {
+  const row = (level) => page.getByTestId(`compare-cell-${level}-${level}`);
+  await page.setViewportSize({ width: 390, height: 844 });
+  await open(page, { fragment: 'n=3', reducedMotion: 'reduce', calm: true });
+  await showSystem(page);
+  await page.getByTestId('places-two-regions').click();
+  await showSystem(page);
+  await page.getByTestId('compare-settings').filter({ visible: true }).first().click();
+  await expect(page.getByTestId('compare')).toHaveAttribute('data-state', 'done', { timeout: 30_000 });
+  await expect(page.getByTestId('compare-finding')).toContainText('Virginia');
+  await expect(row('local_quorum')).toHaveAttribute('aria-pressed', 'true');
+  await row('quorum').click();
+  await expect(row('quorum')).toHaveAttribute('aria-pressed', 'true');
+  await axe(page);
+});
