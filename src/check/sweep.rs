@@ -4,8 +4,6 @@
 //! With several data centers, each consistency level gets two trials on a healthy cluster instead. The run's
 //! own faults would hide the trade-off: once a data center is lost, QUORUM has no latency to measure.
 
-#[cfg(all(test, not(target_arch = "wasm32")))]
-mod level_tests;
 mod plan;
 mod replay;
 mod setting;

@@ -1,6 +1,7 @@
 //! Tests the shop's traffic against the ring's geometry, the checkers and the PBS model.
 
 mod fates;
+mod levels;
 mod limits;
 mod runs;
 mod staleness;

@@ -1,7 +1,7 @@
 //! The shop's traffic on the page: dots and loads on the stage, the strip under it, and the headline.
 
+mod centers;
 mod marks;
-mod places;
 mod quorum;
 mod story;
 mod strip;

@@ -2,7 +2,7 @@
 //! if the cluster's state proves it.
 
 use super::Outage;
-use super::places::Places;
+use super::centers::Centers;
 use crate::check::sweep::Setting;
 use crate::dynamo::ids::{Endpoint, NodeId};
 use crate::dynamo::policy::Topology;
@@ -48,8 +48,8 @@ impl Story<'_> {
         self.history.world()
     }
 
-    fn places(&self) -> Option<Places<'_>> {
-        Places::of(self.world())
+    fn centers(&self) -> Option<Centers<'_>> {
+        Centers::of(self.world())
     }
 
     fn members(&self, health: Health) -> Vec<NodeId> {
@@ -60,7 +60,7 @@ impl Story<'_> {
 
     /// Names the nodes, or the data center that they make up.
     fn named(&self, nodes: &[NodeId]) -> Vec<&str> {
-        match self.places().and_then(|places| places.name_of(nodes)) {
+        match self.centers().and_then(|centers| centers.name_of(nodes)) {
             Some(center) => vec![center],
             None => nodes.iter().map(|node| &**self.world().names().node(*node)).collect(),
         }
@@ -109,7 +109,7 @@ impl Story<'_> {
         if is_whole && !self.is_split() {
             return self.invites.then_some(Reason::Invitation);
         }
-        if let Some(reason) = self.places().and_then(Places::why_unaffected) {
+        if let Some(reason) = self.centers().and_then(Centers::why_unaffected) {
             return Some(reason);
         }
         if policy.uses_stand_ins() && self.has_hinted_copies() {
@@ -135,9 +135,9 @@ impl Story<'_> {
             let reason = if leads(Health::Paused) { Reason::PausedNode } else { Reason::NoLeader };
             return (!leads(Health::Up)).then_some(reason);
         }
-        if let Some(places) = self.places() {
-            let reason = places.why_failing(self.shop);
-            if reason.is_some() || places.why_unaffected().is_some() {
+        if let Some(centers) = self.centers() {
+            let reason = centers.why_failing(self.shop);
+            if reason.is_some() || centers.why_unaffected().is_some() {
                 return reason;
             }
         }
@@ -158,7 +158,7 @@ impl Story<'_> {
         let policy = &self.world().cluster().policy;
         if self.has_other_losses() {
             None
-        } else if self.places().map_or_else(|| self.is_split(), Places::is_home_split) {
+        } else if self.centers().map_or_else(|| self.is_split(), Centers::is_home_split) {
             Some(Reason::OtherSide)
         } else if policy.has_leaders() {
             (policy.quorum.r != Level::Leader).then_some(Reason::Followers)

@@ -10,12 +10,12 @@ use crate::text::page::shop::Reason;
 
 /// A world with several data centers.
 #[derive(Clone, Copy)]
-pub(super) struct Places<'a> {
+pub(super) struct Centers<'a> {
     world: &'a World,
     centers: &'a DataCenters,
 }
 
-impl<'a> Places<'a> {
+impl<'a> Centers<'a> {
     pub fn of(world: &'a World) -> Option<Self> {
         Some(Self { world, centers: world.names().several_centers()? })
     }

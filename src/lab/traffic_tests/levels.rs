@@ -1,6 +1,7 @@
 //! Checks the trials of consistency levels against Cassandra's rules and the network's fixed delays.
 
-use super::{Setting, Sweep};
+use crate::check::sweep::Sweep;
+use crate::dynamo::quorum::level::Level;
 use crate::scenario;
 use serde_json::{Value, json};
 
@@ -68,7 +69,8 @@ fn quorum_survives_the_loss_of_one_data_center_in_three() {
 
 #[test]
 fn one_data_center_keeps_the_grid() {
-    let sweep = compared(1, json!([]), &[]);
-    assert!(sweep.plan.centers().is_none());
-    assert_eq!(Setting::choices(&sweep.plan.end.cluster().policy).len(), 9);
+    let sweep = compared(1, json!([]), &[8]);
+    let all = Level::Count(3);
+    assert_eq!((sweep.plan.settings[0].r, sweep.plan.settings[0].w), (all, all));
+    assert!(sweep.outages.is_empty());
 }
