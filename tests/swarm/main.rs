@@ -67,6 +67,15 @@ fn seeds_in_which_a_ring_cannot_spread_pass() {
 }
 
 #[test]
+fn rare_seeds_with_data_centers_pass() {
+    // Two reads restart with a node that has just joined. A retried write meets its own expired value. The
+    // replica that should send the full copy is cut off.
+    for seed in [1_000_016_318, 1_000_023_823, 1_000_004_909, 1_000_025_849] {
+        hold(seed..seed + 1, swarm::run_further);
+    }
+}
+
+#[test]
 fn every_seed_keeps_every_promise() {
     hold(0..asked_for().unwrap_or(SEEDS), swarm::run);
 }

@@ -2,7 +2,7 @@
 //! it's done, and retries requests that replicas refused. Without those refusals, a coordinator with an old
 //! view would count copies that are no longer read.
 
-use super::data_centers::with_pending;
+use super::data_centers::{center_quorum, with_pending};
 use super::semi_sync::replicas_of_write;
 use super::{Coordination, Effect, Effects, Env, Node, RequestInFlight, Timer};
 use crate::dynamo::ids::{Endpoint, Key, NodeId, OpId};
@@ -179,6 +179,8 @@ impl Node {
                 let most = needed.max(required.primaries);
                 let plan = self.contacts(env, &work.request, plan, most);
                 get.begin_anew(n, required, &plan, now);
+                // The earlier count doesn't know where the new members are.
+                get.count_by_center(center_quorum(env, &work.request));
                 *repairing = None;
                 let all = plan.as_slice().into();
                 let (primaries, kept, filled) = (first, Rc::default(), 0);

@@ -143,15 +143,10 @@ impl Acknowledgements {
                 read.asked = read.asked.filter(|_| read.asked == asked);
                 (read.answers, read.n) = (read.answers.min(answers), read.n.max(n));
             }
-            Note::Stored { key, replica, record, .. } => {
-                let versioning = policy.versioning_of_copies();
-                for written in
-                    self.written.values_mut().filter(|written| written.request.key.id == *key)
-                {
-                    if written.records.iter().any(|made| has(versioning, record, made)) {
-                        written.held_by.insert(*replica);
-                    }
-                }
+            Note::Stored { key, replica, record, .. } => self.hold(*key, *replica, record, policy),
+            // An expired value is a tombstone, which wins over a retry with the same timestamp.
+            Note::Expired { key, record, .. } => {
+                self.hold(*key, Replica::own(node), record, policy)
             }
             // A write made under a larger N may now have only N copies left.
             Note::Forgot { key, .. } => {
@@ -169,6 +164,16 @@ impl Acknowledgements {
             _ => {}
         }
         Ok(())
+    }
+
+    /// Counts a replica for each write in progress that its copy contains or supersedes.
+    fn hold(&mut self, key: KeyId, replica: Replica, copy: &Rc<Record>, policy: &Policy) {
+        let versioning = policy.versioning_of_copies();
+        for written in self.written.values_mut().filter(|written| written.request.key.id == key) {
+            if written.records.iter().any(|made| has(versioning, copy, made)) {
+                written.held_by.insert(replica);
+            }
+        }
     }
 
     fn answered(&mut self, reply: &ClientReply, event: u32, policy: &Policy) -> CheckResult {

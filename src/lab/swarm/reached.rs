@@ -14,7 +14,7 @@ use crate::dynamo::message::{
     ClientRequest, Envelope, Message, MessageKind, Outcome, Part, RequestBody,
 };
 use crate::dynamo::note::Note;
-use crate::dynamo::policy::{HintHolder, Policy, ReadRepair, Topology};
+use crate::dynamo::policy::{HintHolder, Policy, ReadContacts, ReadRepair, Topology};
 use crate::dynamo::quorum::level::{Needed, Required};
 use crate::dynamo::quorum::plan::Replica;
 use crate::sim::command::Command;
@@ -408,6 +408,8 @@ impl Open {
             return (enough && all_talk)
                 .then(|| format!("timed out at {at:?}: sent to {entry} but never coordinated"));
         }
+        // If all replicas were asked, none is left to replace the one that sends the full copy.
+        let needs_one = reads && policy.digest_reads && policy.read_contacts == ReadContacts::All;
         let needs_all = is_get && policy.read_repair == ReadRepair::Blocking
             || self.request.level(policy).names_data_centers();
         let counts = |plan: &Plan, replica: &Replica| {
@@ -427,7 +429,12 @@ impl Open {
             let primaries = replicas.iter().filter(|replica| !replica.is_stand_in());
             let least_primaries = if plan.reads { reading } else { required }.primaries;
             let has_primaries = primaries.filter(is_good).count() >= usize::from(least_primaries);
-            told && whole && has_primaries && good >= usize::from(plan.needed) && is_backed(by)
+            let has_copy = !needs_one || replicas.first().is_some_and(|first| is_good(&first));
+            told && whole
+                && has_copy
+                && has_primaries
+                && good >= usize::from(plan.needed)
+                && is_backed(by)
         });
         all_could.then(|| format!("timed out at {at:?} despite a viable plan: {:?}", self.plans))
     }
