@@ -52,16 +52,10 @@ pub fn blank_from(scenario: &Scenario, changes: Changes<'_>) -> Result<Scenario,
     let usual = cluster.preset.as_deref().and_then(Policy::named).unwrap_or_default();
     if let Some(policy) = changes.policy {
         cluster.set_difference(policy, &usual);
-        let exceeds = |policy: &Policy| usize::from(policy.quorum.n) > old.len();
         let is_same_keyspace =
             changes.preset.is_none() && cluster.preset.as_deref() == Some(KEYSPACE_PRESET);
-        // Omitted fields would adapt to the nodes and the distance.
-        if cluster.data_centers.is_some() {
-            cluster.quorum = Some(Quorum::of(policy.quorum));
-            cluster.request_timeout = Some(policy.request_timeout);
-            cluster.replica_timeout = Some(policy.replica_timeout);
-        } else if is_same_keyspace && exceeds(policy) && exceeds(&scenario.setup.policy) {
-            cluster.quorum = Some(Quorum::of(policy.quorum));
+        if is_same_keyspace {
+            pin_keyspace(&mut cluster, policy, scenario);
         }
     }
     if changes.virtual_nodes.is_some() {
@@ -174,6 +168,18 @@ pub(crate) fn blank_on_ring(
         lesson: None,
     };
     parse(&json::compact(&file)?)
+}
+
+/// Writes out the settings that would otherwise adapt to the nodes and the distance.
+fn pin_keyspace(cluster: &mut Cluster, policy: &Policy, scenario: &Scenario) {
+    let exceeds = |policy: &Policy| usize::from(policy.quorum.n) > scenario.setup.names.nodes.len();
+    if cluster.data_centers.is_some() {
+        cluster.quorum = Some(Quorum::of(policy.quorum));
+        cluster.request_timeout = Some(policy.request_timeout);
+        cluster.replica_timeout = Some(policy.replica_timeout);
+    } else if exceeds(policy) && exceeds(&scenario.setup.policy) {
+        cluster.quorum = Some(Quorum::of(policy.quorum));
+    }
 }
 
 /// Turns a cluster with data centers into a plain ring of the same nodes.

@@ -269,8 +269,7 @@ fn write_replicas(formatter: &mut fmt::Formatter<'_>, replicas: &[Replica]) -> f
 fn write_note(formatter: &mut fmt::Formatter<'_>, node: NodeId, note: &Note) -> fmt::Result {
     match note {
         Note::Coordinates { request, part, plan, needed, .. } => {
-            let does = coordinates(*part);
-            write!(formatter, "{node} {does} {} needs {needed}:", request.op)?;
+            write!(formatter, "{node} {} {} needs {needed}:", coordinates(*part), request.op)?;
             write_replicas(formatter, plan)
         }
         Note::Forwards { op, to } => write!(formatter, "{node} forwards {op} to {to}"),
@@ -282,8 +281,8 @@ fn write_note(formatter: &mut fmt::Formatter<'_>, node: NodeId, note: &Note) -> 
             write!(formatter, "{node} goes on with {op} {filled}/{needed}:")?;
             write_replicas(formatter, asked)
         }
-        Note::AsksStandIn { op, replica } => {
-            write!(formatter, "{node} asks {}/{} for {op}", replica.holder, replica.primary)
+        Note::AsksStandIn { op, replica: Replica { holder, primary } } => {
+            write!(formatter, "{node} asks {holder}/{primary} for {op}")
         }
         Note::Answered { .. }
         | Note::HeardDigest { .. }

@@ -64,12 +64,13 @@ impl TraceIndex {
         }
     }
 
-    pub(super) fn on_relays(
+    pub(super) fn on_relay(
         &mut self,
         context: &EventContext<'_>,
         node: NodeId,
         op: OpId,
-        (relay, others): (NodeId, &[NodeId]),
+        relay: NodeId,
+        others: &[NodeId],
     ) {
         let Some(named) = self.attach_event(context, op) else { return };
         let (by, others) = (context.node(node), context.nodes(others));

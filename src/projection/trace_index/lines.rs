@@ -166,9 +166,7 @@ impl TraceIndex {
                 }
             },
             Note::Forwards { op, to } => self.on_forwards(context, node, *op, *to),
-            Note::Relays { op, relay, others } => {
-                self.on_relays(context, node, *op, (*relay, others))
-            }
+            Note::Relays { op, relay, others } => self.on_relay(context, node, *op, *relay, others),
             Note::Unheard { op, peer } => self.on_unheard(context, node, *op, *peer),
             Note::AsksStandIn { op, .. } => self.on_one_more(context, *op),
             // The request's final log line gives the number of responses.
@@ -200,16 +198,12 @@ impl TraceIndex {
             Note::HasReadBack { op, is_everywhere } => {
                 self.on_has_read_back(context, node, *op, *is_everywhere);
             }
-            Note::Reaps { op, key } => {
-                self.attach_event(context, *op);
-                let (node, key) = (context.node(node), context.names.key(*key));
-                self.push_line(context, Importance::Step, log::reaps(node, key));
+            Note::Reaps { .. }
+            | Note::Reaped { .. }
+            | Note::Expired { .. }
+            | Note::Purged { .. } => {
+                self.on_gone(context, node, note);
             }
-            Note::Reaped { key, .. } => {
-                let (node, key) = (context.node(node), context.names.key(*key));
-                self.push_line(context, Importance::Detail, log::reaped(node, key));
-            }
-            Note::Expired { .. } | Note::Purged { .. } => self.on_gone(context, node, note),
             Note::HintDelivered { key, replica } => {
                 let (holder, primary) = (context.node(node), context.node(replica.primary));
                 let text = log::hint_delivered(holder, context.names.key(*key), primary);
@@ -233,10 +227,25 @@ impl TraceIndex {
 }
 
 impl TraceIndex {
-    /// Logs an expired value or a purged tombstone.
+    /// Logs an expired value, or a reaped or purged tombstone.
     fn on_gone(&mut self, context: &EventContext<'_>, node: NodeId, note: &Note) {
         let node = context.node(node);
         match note {
+            Note::Reaps { op, key } => {
+                self.attach_event(context, *op);
+                self.push_line(
+                    context,
+                    Importance::Step,
+                    log::reaps(node, context.names.key(*key)),
+                );
+            }
+            Note::Reaped { key, .. } => {
+                self.push_line(
+                    context,
+                    Importance::Detail,
+                    log::reaped(node, context.names.key(*key)),
+                );
+            }
             Note::Expired { key, record, writes } => {
                 self.on_record(context, *key, None, record);
                 let (key, row) = (context.names.key(*key), record.to_row());

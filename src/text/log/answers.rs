@@ -66,7 +66,7 @@ pub fn stale(missed: &str, before: SimDuration) -> String {
 /// Reports the outcome of a write or a failed read.
 #[must_use]
 pub fn ended(ask: RequestSubject<'_>, outcome: RequestOutcome, tally: Tally) -> String {
-    let Tally { filled, needed, mends, reads_first } = tally;
+    let Tally { filled, needed, .. } = tally;
     let letter = ask.letter(tally);
     let (of, nodes) = (ask.of(), counted(filled, "node", "nodes"));
     match (outcome, ask.kind) {
@@ -76,20 +76,7 @@ pub fn ended(ask: RequestSubject<'_>, outcome: RequestOutcome, tally: Tally) -> 
         (RequestOutcome::Ok, _) => {
             format!("Saved as soon as {nodes} had it ({letter} = {needed}). {of} is acknowledged.")
         }
-        (RequestOutcome::Unknown, RequestKind::Get) if mends => {
-            format!("Timed out: {filled} of {needed} nodes were repaired in time. {of} failed.")
-        }
-        (RequestOutcome::Unknown, RequestKind::Get) => {
-            format!("Timed out: {filled} of {needed} nodes answered. {of} failed.")
-        }
-        (RequestOutcome::Unknown, _) if reads_first => format!(
-            "Timed out: {filled} of {needed} nodes answered. {of} had to read first, and wrote nothing."
-        ),
-        (RequestOutcome::Unknown, _) => {
-            format!(
-                "Timed out: {filled} of {needed} nodes answered. Nodes that stored {of} keep it."
-            )
-        }
+        (RequestOutcome::Unknown, _) => too_few_answers(ask, tally, "nodes"),
         (RequestOutcome::Unavailable, _) => {
             format!("Refused: too few nodes up. {of} changed nothing.")
         }
@@ -97,6 +84,17 @@ pub fn ended(ask: RequestSubject<'_>, outcome: RequestOutcome, tally: Tally) -> 
             format!("Refused: that node isn't the leader. {of} changed nothing.")
         }
         (RequestOutcome::Pending, _) => format!("{of} is in progress."),
+    }
+}
+
+pub(super) fn too_few_answers(ask: RequestSubject<'_>, tally: Tally, nodes: &str) -> String {
+    let Tally { filled, needed, mends, reads_first } = tally;
+    let (start, of) = (format!("Timed out: {filled} of {needed} {nodes}"), ask.of());
+    match ask.kind {
+        RequestKind::Get if mends => format!("{start} were repaired in time. {of} failed."),
+        RequestKind::Get => format!("{start} answered. {of} failed."),
+        _ if reads_first => format!("{start} answered. {of} had to read first, and wrote nothing."),
+        _ => format!("{start} answered. Nodes that stored {of} keep it."),
     }
 }
 

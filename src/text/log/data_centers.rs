@@ -1,9 +1,8 @@
 //! Sentences about racks and data centers.
 
-use super::answers::counted;
-use super::{RequestSubject, Tally, ended, list};
+use super::answers::{counted, too_few_answers};
+use super::{RequestSubject, Tally, list};
 use crate::dynamo::quorum::level::Level;
-use crate::scene::RequestOutcome;
 
 /// Writes a level as Cassandra does, or as its number.
 pub(crate) fn level_name(level: Level) -> String {
@@ -101,11 +100,7 @@ pub(crate) fn saved_locally(local: &str, lacking: &[&str], reached: &[&str]) -> 
 
 /// Reports a time-out. The tally is that of one data center.
 pub(crate) fn timed_out_in_center(ask: RequestSubject<'_>, tally: Tally, center: &str) -> String {
-    let text = ended(ask, RequestOutcome::Unknown, tally);
-    match text.split_once(" nodes ") {
-        Some((count, rest)) => format!("{count} nodes in {center} {rest}"),
-        None => text,
-    }
+    too_few_answers(ask, tally, &format!("nodes in {center}"))
 }
 
 pub(crate) fn refused_for_center(ask: RequestSubject<'_>, center: &str) -> String {
