@@ -346,6 +346,14 @@ impl Open {
             })
     }
 
+    /// Returns false if a digest read can't get its full copy. Once it has asked all replicas, none is left to
+    /// replace the one that should send it.
+    fn gets_copy(&self, by: Endpoint, plan: &Plan, policy: &Policy) -> bool {
+        let needs_first =
+            plan.reads && policy.digest_reads && policy.read_contacts == ReadContacts::All;
+        !needs_first || plan.replicas.first().is_some_and(|first| self.reaches(by, first.holder))
+    }
+
     /// Returns an explanation if the request should have succeeded.
     fn could_be_done(
         &self,
@@ -408,8 +416,6 @@ impl Open {
             return (enough && all_talk)
                 .then(|| format!("timed out at {at:?}: sent to {entry} but never coordinated"));
         }
-        // If all replicas were asked, none is left to replace the one that sends the full copy.
-        let needs_one = reads && policy.digest_reads && policy.read_contacts == ReadContacts::All;
         let needs_all = is_get && policy.read_repair == ReadRepair::Blocking
             || self.request.level(policy).names_data_centers();
         let counts = |plan: &Plan, replica: &Replica| {
@@ -422,19 +428,14 @@ impl Open {
             let by = Endpoint::Node(*node);
             let is_good = |replica: &&Replica| self.reaches(by, replica.holder);
             let replicas = &plan.replicas;
-            let counting = replicas.iter().filter(|replica| counts(plan, replica));
-            let good = counting.filter(is_good).count();
+            let good = replicas.iter().filter(|it| counts(plan, it)).filter(is_good).count();
             let whole = !needs_all || replicas.iter().filter(is_good).count() == replicas.len();
             let told = self.is_good(client, by) && self.is_good(entry_end, by);
             let primaries = replicas.iter().filter(|replica| !replica.is_stand_in());
             let least_primaries = if plan.reads { reading } else { required }.primaries;
             let has_primaries = primaries.filter(is_good).count() >= usize::from(least_primaries);
-            let has_copy = !needs_one || replicas.first().is_some_and(|first| is_good(&first));
-            told && whole
-                && has_copy
-                && has_primaries
-                && good >= usize::from(plan.needed)
-                && is_backed(by)
+            let has_enough = good >= usize::from(plan.needed) && self.gets_copy(by, plan, policy);
+            told && whole && has_primaries && has_enough && is_backed(by)
         });
         all_could.then(|| format!("timed out at {at:?} despite a viable plan: {:?}", self.plans))
     }
