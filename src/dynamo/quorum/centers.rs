@@ -126,6 +126,8 @@ impl CenterQuorum {
     }
 
     /// Counts the answers from these nodes. A data center's surplus doesn't make up for another's.
+    // Out of line, so that the callers' loops without data centers stay small.
+    #[inline(never)]
     pub fn filled(&self, nodes: &mut dyn Iterator<Item = NodeId>) -> u8 {
         total(self.counted(nodes))
     }

@@ -119,6 +119,7 @@ impl Required {
     }
 
     #[must_use]
+    #[inline]
     pub fn of_write(needed: Needed, quorum: impl Into<Quorum>) -> Self {
         let quorum = quorum.into();
         let level = needed.answers.unwrap_or(quorum.w);

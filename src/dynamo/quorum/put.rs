@@ -147,6 +147,7 @@ impl PutQuorum {
 
     /// Returns the number of acknowledgements that count toward W.
     #[must_use]
+    #[inline]
     pub fn filled(&self) -> u8 {
         if let Some(each) = &self.by_center {
             return each.filled(&mut self.holders());

@@ -62,7 +62,8 @@ pub const fn tolerance(tolerance: Tolerance) -> [(usize, &'static str, &'static 
     ]
 }
 
-pub const NO_FAILOVER: &str = "Clients of a lost data center aren't served by another.";
+#[cfg(target_arch = "wasm32")]
+pub(crate) const NO_FAILOVER: &str = "Clients of a lost data center aren't served by another.";
 
 /// Returns the rows under [`CAN_FAIL`]. Each has its first words, and its figures with the words after them.
 #[must_use]
