@@ -187,10 +187,10 @@ fn picture(stage: &scene::Stage, light: &Spotlight, onclick: Option<Callback<Mou
             <svg {class} translate="no" viewBox={view_box(stage.size)} aria-hidden="true" {onclick}>
                 <Definitions />
                 <GroupLayer groups={stage.groups.clone()} cuts={stage.cuts.clone()} />
-                <LightLayer light={light.clone()} nodes={stage.nodes.clone()} clients={stage.clients.clone()} />
                 <g class={classes!("ring", light.panels.contains(&LessonPanel::Key).then_some("is-explained"),
                     stage.hides_ring_words.then_some("hides-words"))}>
                     { shapes(Depth::Below) }
+                    <LightLayer light={light.clone()} nodes={stage.nodes.clone()} clients={stage.clients.clone()} />
                     <TripLayer trips={stage.trips.clone()} />
                     <WireLayer flight_paths={stage.flight_paths.clone()} />
                     <TrailLayer flights={stage.flights.clone()} places={stage.places.clone()}

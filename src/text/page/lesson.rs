@@ -295,7 +295,7 @@ pub fn not_a_lesson(name: &str, problem: &str) -> String {
 
 fn move_name(step: &str) -> String {
     match step {
-        "set" => "change settings such as N".to_owned(),
+        "set" => "change the settings".to_owned(),
         "crash" => "kill a node".to_owned(),
         "leave" => "make a node leave".to_owned(),
         "partition" => "cut the network".to_owned(),

@@ -3,7 +3,7 @@
 use super::weather;
 use crate::check::findings::Finding;
 use crate::dynamo::ids::OpId;
-use crate::scene::{FlightRole, NetworkPanel, Outages, QuorumPanel, QuorumVerdict, Tolerance};
+use crate::scene::{FlightRole, NetworkPanel, QuorumVerdict, Tolerance};
 use crate::sim::ledger::OpRecord;
 use crate::sim::world::World;
 use crate::text::log;
@@ -66,13 +66,15 @@ pub const fn tolerance(tolerance: Tolerance) -> [(usize, &'static str, &'static 
 pub(crate) const NO_FAILOVER: &str = "Clients of a lost data center aren't served by another.";
 
 /// Returns the rows under [`CAN_FAIL`]. Each has its first words, and its figures with the words after them.
-#[must_use]
-pub fn can_fail(panel: &QuorumPanel) -> Vec<(&'static str, Vec<(usize, String)>)> {
+#[cfg(target_arch = "wasm32")]
+pub(crate) fn can_fail(
+    panel: &crate::scene::QuorumPanel,
+) -> Vec<(&'static str, Vec<(usize, String)>)> {
     const TOO_FEW: [&str; 2] =
         ["Writes can fail already: too few nodes", "Reads can fail already: too few nodes"];
     let mut rows = Vec::new();
     for (at, (nodes, start, end)) in tolerance(panel.tolerance).into_iter().enumerate() {
-        let Outages { racks, data_centers, lacks_nodes } =
+        let crate::scene::Outages { racks, data_centers, lacks_nodes } =
             panel.outages.get(at).copied().unwrap_or_default();
         let figure = |count: usize, noun: &str, next: &str| {
             (count, format!("{noun}{}{next}", if count == 1 { "" } else { "s" }))

@@ -66,7 +66,8 @@ pub(super) fn arrange(around_ring: &Layout, wanted: &Wanted<'_>) -> Option<Seats
             true => Vec::from_iter(clients::with_controls(stage, count, scale)),
             false => clients::left(stage, count, scale),
         };
-        if !has_controls && scale == least {
+        // Full cards for the clients matter more than the widest ones for the nodes.
+        if !has_controls && width < CARDS[0].1 {
             strips.push(clients::Strip { form: ClientForm::Row, clients: Vec::new(), rest: stage });
         }
         strips.into_iter().find_map(|strip| {
