@@ -147,7 +147,7 @@ pub fn verdict(verdict: QuorumVerdict) -> (&'static str, String, &'static str) {
         ),
         QuorumVerdict::Gap => (
             "R + W ≤ N: no overlap",
-            "Reads are fast but can be stale: they may miss the last completed write.".to_string(),
+            "Reads can be stale: they may miss the last completed write.".to_string(),
             "The only guarantee is that replicas agree eventually, after repairs.",
         ),
         QuorumVerdict::LeaderOverlap { by, risk } => (

@@ -18,14 +18,17 @@ const TWO_REGIONS: &str = include_str!("../../../runs/two-regions.json");
 const PLAIN_NODES: u16 = 6;
 
 impl Model {
-    /// Starts a new run with these places, unless it has them already.
+    /// Starts a new run with these places.
     pub(in crate::app) fn choose_places(&mut self, places: Places) -> bool {
-        if self.system().places == Some(places) || self.keeps_cluster() {
+        if self.keeps_cluster() {
             return false;
         }
         let file = match places {
             Places::ThreeRacks => THREE_RACKS,
             Places::TwoRegions => TWO_REGIONS,
+            Places::OneDataCenter if self.system().places == Some(places) => {
+                return self.start_over();
+            }
             Places::OneDataCenter => {
                 let changes = Changes {
                     preset: Some(KEYSPACE_PRESET),

@@ -7,6 +7,7 @@ use crate::dynamo::quorum::level::Level;
 use crate::scene::{Measure, SettingCell, SettingsTable};
 use crate::text::log;
 use crate::text::page::compare::{self as common, levels as words};
+use crate::time::SimDuration;
 
 pub(super) fn table(sweep: &Sweep, centers: &DataCenters) -> SettingsTable {
     let (plan, far) = (&sweep.plan, centers.name(centers.last()));
@@ -22,6 +23,9 @@ pub(super) fn table(sweep: &Sweep, centers: &DataCenters) -> SettingsTable {
         words::outage(far),
         common::traffic(plan.traffic(), false),
     ];
+    if plan.traffic().pause == SimDuration::ZERO {
+        notes.push(words::PAUSE.to_owned());
+    }
     if let Some(network) = plan.end.network() {
         notes.push(common::network(network, false));
         notes.extend(network.remote_latency.as_ref().map(words::distance));

@@ -62,8 +62,12 @@ pub const fn tolerance(tolerance: Tolerance) -> [(usize, &'static str, &'static 
     ]
 }
 
+/// What the numbers under [`CAN_FAIL`] leave out if there are several data centers.
 #[cfg(target_arch = "wasm32")]
-pub(crate) const NO_FAILOVER: &str = "Clients of a lost data center aren't served by another.";
+pub(crate) const CENTER_LIMITS: [&str; 2] = [
+    "Before gossip notices, a write that must cross can hit a dead node and fail.",
+    "Clients of a lost data center aren't served by another.",
+];
 
 /// Returns the rows under [`CAN_FAIL`]. Each has its first words, and its figures with the words after them.
 #[cfg(target_arch = "wasm32")]

@@ -92,7 +92,9 @@ fn tolerance(panel: &QuorumPanel) -> Html {
     let figure =
         |(count, after): (usize, String)| html! { <>{ " " }<b>{ count }</b>{ " " }{ after }</> };
     let mut rows = workbench::can_fail(panel);
-    rows.extend(panel.outages[0].data_centers.map(|_| (workbench::NO_FAILOVER, Vec::new())));
+    if panel.outages[0].data_centers.is_some() {
+        rows.extend(workbench::CENTER_LIMITS.map(|text| (text, Vec::new())));
+    }
     let row = |(start, figures): (&'static str, Vec<_>)| html! { <li>{ start }{ for figures.into_iter().map(figure) }</li> };
     html! {
         <div class="tolerance" data-testid="tolerance">

@@ -88,9 +88,9 @@ pub(crate) fn verdict(
         false => "mostly fails",
     };
     let (is_fresh, misses) = match tally.stale.count {
-        0 if overlaps => (true, "missed no put".to_owned()),
-        0 => (false, "can miss a put".to_owned()),
-        _ => (false, format!("missed {} of puts", share(tally.stale))),
+        0 if overlaps => (true, "was never stale".to_owned()),
+        0 => (false, "can be stale".to_owned()),
+        _ => (false, format!("was stale {} of the time", share(tally.stale))),
     };
     let link = if survives == is_fresh { "and" } else { "but" };
     format!(
@@ -105,6 +105,9 @@ pub(crate) fn shoppers(home: &str, far: &str, visits: u32) -> String {
         number(visits)
     )
 }
+
+pub(crate) const PAUSE: &str =
+    "To give a put time to cross, open the shop and set a pause before the reload.";
 
 pub(crate) fn outage(far: &str) -> String {
     format!("In a second trial, {far} is down and {OUTAGE_VISITS} shoppers do without it.")
