@@ -19,15 +19,17 @@ fn link_of(file: &str) -> String {
     output.trim_end().to_owned()
 }
 
-/// This file triggers a warning on purpose.
-const WARNED: &str = "any-follower-has-the-whole-data-set.json";
+/// Returns true if the file triggers a warning on purpose.
+fn is_warned(path: &std::path::Path) -> bool {
+    ["any-follower-has-the-whole-data-set.json", "three-replicas-on-one-node-have-no-quorum.json"]
+        .iter()
+        .any(|name| path.ends_with(name))
+}
 
 #[test]
 fn no_file_has_a_fault() {
-    let files: Vec<String> = files()
-        .filter(|path| !path.ends_with(WARNED))
-        .map(|path| path.display().to_string())
-        .collect();
+    let files: Vec<String> =
+        files().filter(|path| !is_warned(path)).map(|path| path.display().to_string()).collect();
     let arguments: Vec<&str> =
         ["check", "--strict"].into_iter().chain(files.iter().map(String::as_str)).collect();
     let Ended { code, output, complaints } = quorumscope(&arguments);
@@ -59,7 +61,7 @@ fn every_file_runs_as_it_expects_and_its_link_is_the_same_run() {
         assert_eq!(is_packed, !link.contains("&run="), "{file}: {link}");
         assert!(is_packed || link.len() < 2_000, "{file}: {link}");
         let checked = quorumscope(&["check", "--strict", &link]);
-        let warnings = usize::from(path.ends_with(WARNED));
+        let warnings = usize::from(is_warned(&path));
         let found = (checked.code, checked.complaints.lines().count());
         assert_eq!(found, (i32::from(warnings > 0), warnings), "{file}: {link}");
         let behind = quorumscope(&["run", &format!("https://example.org/#{link}"), "--json"]);

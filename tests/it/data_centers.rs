@@ -73,6 +73,15 @@ fn each_mistake_is_reported_once_and_where_it_is() {
 }
 
 #[test]
+fn levels_may_be_written_in_any_letter_case() {
+    let policy = |r: &str, w: &str| {
+        let file = scenario::parse(&with("cluster.quorum", json!({"r": r, "w": w})));
+        file.expect("a valid file").setup().policy.clone()
+    };
+    assert_eq!(policy("LOCAL_ONE", "Each_Quorum"), policy("local_one", "each_quorum"));
+}
+
+#[test]
 fn only_cassandra_accepts_more_replicas_than_nodes() {
     let kinds = |preset: &str| {
         let cluster = json!({"preset": preset, "nodes": 1, "quorum": {"n": 3, "r": 1, "w": 1}});

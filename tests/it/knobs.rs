@@ -53,8 +53,17 @@ fn rules() -> Vec<(&'static str, Value, &'static str, bool)> {
 }
 
 /// Cluster fields that aren't rules: names, and parameters of other fields.
-const NO_RULES: [&str; 8] =
-    ["preset", "nodes", "preference", "leader", "partitions", "ring", "tokens", "positions"];
+const NO_RULES: [&str; 9] = [
+    "data_centers",
+    "preset",
+    "nodes",
+    "preference",
+    "leader",
+    "partitions",
+    "ring",
+    "tokens",
+    "positions",
+];
 
 fn read(file: &Value) -> Scenario {
     scenario::parse(&file.to_string()).unwrap_or_else(|error| panic!("{error}: {file}"))

@@ -44,8 +44,11 @@ fn setting(set: &Value) -> ClusterMsg {
     if let Some(word) = ["async", "blocking"].into_iter().find(|word| set["read_repair"] == *word) {
         return ClusterMsg::SetKnob(Knob::ReadRepair, KnobValue::Word(word));
     }
-    if let Some(level) = set["quorum"]["w"].as_str() {
-        return ClusterMsg::SetCount(QuorumCount::W, Level::named(level));
+    // Levels have one menu each, and both start at LOCAL_QUORUM.
+    for (name, count) in [("w", QuorumCount::W), ("r", QuorumCount::R)] {
+        if let Some(level) = set["quorum"][name].as_str().filter(|it| *it != "local_quorum") {
+            return ClusterMsg::SetCount(count, Level::named(level));
+        }
     }
     let [n, r, w] = ["n", "r", "w"].map(|name| {
         u8::try_from(set["quorum"][name].as_u64().expect("a count")).expect("a small count")
