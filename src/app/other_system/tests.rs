@@ -271,6 +271,12 @@ fn replays_everywhere(model: &Model, name: &Path) {
     for preset in PRESETS.map(|it| it.name).into_iter().filter(|it| *it != model.header.preset) {
         let (run, selection) = (&model.history, model.selection.clone());
         let about = format!("{} on {preset}", name.display());
+        // Only Cassandra has data centers.
+        if model.header.setup.names.data_centers.is_some() {
+            let replay = OtherSystem::new(&model.header, run, model.time, preset, selection);
+            assert!(replay.is_err(), "{about}");
+            continue;
+        }
         let mut it =
             OtherSystem::new(&model.header, run, model.time, preset, selection).expect(&about);
         while it.sides.scene.is_none() {
@@ -292,9 +298,7 @@ fn runs_and_a_sample_of_scenarios_replay_on_every_system() {
         let model = opened(&std::fs::read_to_string(&path).expect("a file"));
         assert!(model.notices().iter().all(|it| it.tone != Tone::Error), "{}", path.display());
         let world = model.history.edge_world();
-        // Only Cassandra has data centers.
-        if world.names().data_centers.is_none() && world.now() <= LONGEST && world.steps() < 20_000
-        {
+        if world.now() <= LONGEST && world.steps() < 20_000 {
             replays_everywhere(&model, &path);
         }
     }

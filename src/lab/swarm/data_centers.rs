@@ -99,7 +99,10 @@ mod tests {
     #[test]
     fn the_seeds_check_reads_against_local_writes_and_save_without_loss() {
         let mut checked = 0;
-        for seed in FIRST_SEED..FIRST_SEED + 16 {
+        for seed in FIRST_SEED..FIRST_SEED + 200 {
+            if checked >= 50 {
+                break;
+            }
             let (drawn, harness, _) = play(seed, Further::draw(seed).as_ref());
             checked += harness.acknowledged.map_or(0, |it| it.checked_by_center);
             let history = history_of(seed);
