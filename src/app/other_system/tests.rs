@@ -310,9 +310,15 @@ fn lessons_replay_on_every_system() {
         let text = std::fs::read_to_string(&path).expect("a file");
         let lesson: Value = serde_json::from_str(&text).expect("JSON");
         let steps = lesson["lesson"]["steps"].as_array().expect("steps").len();
-        let mut model = Model::new();
-        model.open_own_lesson(&text, steps.try_into().expect("a few steps"), None);
-        assert!(model.is_in_lesson(), "{}", path.display());
+        let open_at = |step: usize| {
+            let mut model = Model::new();
+            model.open_own_lesson(&text, step.try_into().expect("a few steps"), None);
+            assert!(model.is_in_lesson(), "{}", path.display());
+            model
+        };
+        // A lesson that skips hours or days is replayed up to the step before.
+        let is_short = |model: &Model| model.history.edge_world().now().0 <= 10 * LONGEST.0;
+        let model = (1..=steps).rev().map(open_at).find(is_short).expect("a short first step");
         if model.history.edge().0 < 20_000 {
             replays_everywhere(&model, &path);
         }
