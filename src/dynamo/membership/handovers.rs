@@ -5,15 +5,15 @@ use super::{Change, MembershipView};
 use crate::dynamo::ids::NodeId;
 
 impl Change {
-    /// Returns true if a handover has no outgoing replica that could stream the key.
+    /// Returns true if the old replica can't stream the key, because it's dead or there isn't one.
     pub(super) fn has_no_sender(&self, loser: Option<NodeId>) -> bool {
         loser.is_none_or(|node| self.dead.contains(&node))
     }
 }
 
 impl MembershipView {
-    /// Lists a key's incoming replicas, each after the outgoing one that it replaces. There is none if the
-    /// key had fewer than N replicas.
+    /// Pairs each of a key's new replicas with the old one that it replaces. If the key had fewer than N
+    /// replicas, a new one may replace nobody.
     pub(super) fn handovers(
         &self,
         old: &[NodeId],
@@ -28,7 +28,7 @@ impl MembershipView {
         gainers.map(pair).collect()
     }
 
-    /// Returns the first of `nodes` in the data center of `node`, or else the first.
+    /// Picks one of `nodes`, from the same data center as `node` if possible.
     pub(super) fn preferring_neighbors(
         &self,
         node: NodeId,

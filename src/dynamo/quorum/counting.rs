@@ -40,8 +40,7 @@ impl Counting {
         Some(self.quorum.at(self.local).centers.needed(self.level)?[usize::from(center)])
     }
 
-    /// Returns true if only the coordinator's data center counts.
     pub const fn is_local(self) -> bool {
-        matches!(self.level, Level::LocalOne | Level::LocalQuorum)
+        self.level.is_local()
     }
 }

@@ -52,6 +52,11 @@ impl Level {
         Self::WORDS.into_iter().chain(Self::CENTER_WORDS)
     }
 
+    /// Returns true if only the coordinator's data center counts.
+    pub(crate) const fn is_local(self) -> bool {
+        matches!(self, Self::LocalOne | Self::LocalQuorum)
+    }
+
     pub(crate) const fn names_data_centers(self) -> bool {
         matches!(self, Self::LocalOne | Self::LocalQuorum | Self::EachQuorum)
     }

@@ -36,7 +36,7 @@ impl<'a> Centers<'a> {
     pub fn why_unaffected(self) -> Option<Reason<'a>> {
         let quorum = self.world.cluster().policy.quorum;
         let is_whole = self.home().all(|node| self.is_up(node)) && !self.is_home_split();
-        (is_whole && is_local(quorum.r) && is_local(quorum.w))
+        (is_whole && quorum.r.is_local() && quorum.w.is_local())
             .then(|| Reason::StaysHome(self.centers.name(0)))
     }
 
@@ -76,8 +76,4 @@ impl<'a> Centers<'a> {
         let (one, other) = (Endpoint::Node(one), Endpoint::Node(other));
         self.world.faults().blocks(one, other) || self.world.faults().blocks(other, one)
     }
-}
-
-const fn is_local(level: Level) -> bool {
-    matches!(level, Level::LocalOne | Level::LocalQuorum)
 }

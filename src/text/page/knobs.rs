@@ -227,7 +227,7 @@ pub fn system_badge(preset_name: &str, (n, r, w): (u8, Level, Level), changes: u
 /// Names R and W. Next to a level for data centers, both are in Cassandra's capitals.
 pub(crate) fn levels(r: Level, w: Level) -> (String, String) {
     let name = |one: Level| match r.names_data_centers() || w.names_data_centers() {
-        true => level(one).to_ascii_uppercase(),
+        true => crate::text::log::level_name(one),
         false => level(one).into_owned(),
     };
     (name(r), name(w))

@@ -227,11 +227,11 @@ fn why(reason: Reason<'_>) -> String {
             return format!("A visit needs {needed} of the nodes up, even with stand-ins.");
         }
         Reason::ShortFor { carts, of, level } => {
-            let (have, level) = (if carts == 1 { "has" } else { "have" }, levels::capitals(level));
+            let (have, level) = (if carts == 1 { "has" } else { "have" }, log::level_name(level));
             return format!("{} carts {have} too few replicas up for {level}.", part(carts, of));
         }
         Reason::NeedsRemote(level, home) => {
-            return format!("{} needs replicas outside {home}.", levels::capitals(level));
+            return format!("{} needs replicas outside {home}.", log::level_name(level));
         }
         Reason::HomeDown(home) => return format!("All shoppers use {home}, and don't fail over."),
         Reason::StaysHome(home) => return format!("Shoppers wait only for replicas in {home}."),

@@ -5,20 +5,16 @@ use crate::check::sweep::{OUTAGE_VISITS, Rate, Setting, Tally};
 use crate::dynamo::quorum::level::Level;
 use crate::sim::latency::Latency;
 use crate::sim::traffic::Percentiles;
-use crate::text::log;
+use crate::text::log::{self, level_name};
 
 pub(crate) const INTRO: &str =
     "Each level starts with this run's first nodes, all healthy. Your faults aren't replayed.";
 const PENDING: &str = "…";
 
-pub(crate) fn capitals(level: Level) -> String {
-    super::level(level).to_ascii_uppercase()
-}
-
 pub(crate) fn name(Setting { r, w }: Setting) -> String {
     match r == w && w.word().is_some() {
-        true => capitals(w),
-        false => format!("W = {}, R = {}", capitals(w), capitals(r)),
+        true => level_name(w),
+        false => format!("W = {}, R = {}", level_name(w), level_name(r)),
     }
 }
 
@@ -76,7 +72,7 @@ pub(crate) fn verdict(
     far: &str,
     overlaps: bool,
 ) -> String {
-    let (level, Rate { count: failed, of: visits }) = (capitals(level), outage.failed);
+    let (level, Rate { count: failed, of: visits }) = (level_name(level), outage.failed);
     if tally.stale.of == 0 {
         return format!("At {level}, no visit got as far as a read in {far}.");
     }
