@@ -69,7 +69,6 @@ pub struct Verdict {
 }
 
 /// Runs all checkers on one key.
-#[must_use]
 pub fn verdict(history: &KeyHistory, ending: &Ending) -> Verdict {
     Verdict {
         linearizability: linearizable(history),
@@ -110,7 +109,6 @@ pub struct Counts {
 }
 
 impl Verdict {
-    #[must_use]
     pub fn counts(&self) -> Counts {
         Counts {
             irregular_reads: count(&self.regularity.irregular_reads),

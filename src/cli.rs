@@ -89,7 +89,6 @@ struct CommandOutput {
 const FAULT: u8 = 2;
 
 /// Parses the arguments and runs the command.
-#[must_use]
 pub fn main() -> ExitCode {
     if serve::is_implied() {
         return serve::serve("", &serve::Options::default()).print();
@@ -112,7 +111,6 @@ pub fn main() -> ExitCode {
 }
 
 /// Runs a file and prints its report, like `run --json`.
-#[must_use]
 pub fn replay(file: &str) -> ExitCode {
     run::run(file, true, None).print()
 }

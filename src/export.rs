@@ -63,7 +63,6 @@ pub enum Content {
 }
 
 /// Renders the scene's stage as an SVG document, at the scene's size and on white.
-#[must_use]
 pub fn svg(scene: &Scene) -> String {
     stage::draw(scene, Look::White).svg()
 }

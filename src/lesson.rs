@@ -48,7 +48,6 @@ use answer::Measure;
 use keys::StepKeys;
 
 /// Returns true if the file has a `lesson` field.
-#[must_use]
 pub fn is_meant(text: &str) -> bool {
     scenario::has_field(text, "lesson")
 }
@@ -188,39 +187,32 @@ pub enum Look {
 }
 
 impl Lesson {
-    #[must_use]
     pub fn title(&self) -> &str {
         self.scenario.title()
     }
 
-    #[must_use]
     pub fn question(&self) -> &str {
         &self.question
     }
 
-    #[must_use]
     pub fn minutes(&self) -> u8 {
         self.minutes
     }
 
     /// Returns the names of the prerequisite lessons.
-    #[must_use]
     pub fn needs(&self) -> &[String] {
         &self.needs
     }
 
     /// Returns the scenario that runs before the first step.
-    #[must_use]
     pub fn scenario(&self) -> &Scenario {
         &self.scenario
     }
 
-    #[must_use]
     pub fn steps(&self) -> &[Step] {
         &self.steps
     }
 
-    #[must_use]
     pub fn puzzle(&self) -> Option<&Puzzle> {
         self.puzzle.as_ref()
     }
@@ -250,7 +242,6 @@ impl Lesson {
 
 impl Step {
     /// Returns the script that this step plays automatically, if any.
-    #[must_use]
     pub fn script(&self) -> Option<&Script> {
         match &self.act {
             Act::Do(script) | Act::Ask(Question { script, .. }) => Some(script),

@@ -111,7 +111,6 @@ impl Theme {
     pub const ALL: [Self; 3] = [Self::System, Self::Light, Self::Dark];
 
     /// Returns the name used in storage, CSS and links.
-    #[must_use]
     pub fn name(self) -> &'static str {
         match self {
             Self::System => "system",
@@ -150,7 +149,6 @@ impl fmt::Display for LinkFault {
 
 impl PageLink {
     /// Creates a link without options.
-    #[must_use]
     pub const fn to(opens: Opens) -> Self {
         Self {
             opens,
@@ -205,7 +203,6 @@ pub(crate) const PARTS: [&str; 17] = [
 ];
 
 /// Returns true if `text` is a URL fragment rather than a scenario.
-#[must_use]
 pub fn is_meant(text: &str) -> bool {
     let text = text.trim().trim_start_matches('#');
     let name = text.split(['=', '&']).next().unwrap_or_default();
@@ -229,7 +226,6 @@ pub(crate) fn with_preview(link: String, preview: &str) -> String {
 }
 
 /// Writes the link that opens a step of a lesson.
-#[must_use]
 pub fn to_lesson(name: &str, step: u32) -> String {
     match step {
         0 | 1 => format!("lesson={name}"),
@@ -243,7 +239,6 @@ pub(crate) fn to_practice(kind: &str, seed: u32) -> String {
 }
 
 /// Writes a link that embeds a custom lesson and opens it at `step`.
-#[must_use]
 pub fn to_own_lesson(text: &str, step: u32) -> String {
     let link = if step > 1 { format!("step={step}&") } else { String::new() };
     let readable = format!("{link}run={text}");
@@ -251,7 +246,6 @@ pub fn to_own_lesson(text: &str, step: u32) -> String {
 }
 
 /// Writes a link to a run. Compresses a long run if that shortens the link.
-#[must_use]
 pub fn write(run: &str, at: Option<SimTime>, fingerprint: Option<u64>) -> String {
     let mut link = String::new();
     if let Some(at) = at {
@@ -265,7 +259,6 @@ pub fn write(run: &str, at: Option<SimTime>, fingerprint: Option<u64>) -> String
 }
 
 /// Writes the shortest link to a run at time `at`, for a QR code.
-#[must_use]
 pub fn write_shortest(run: &str, at: SimTime) -> String {
     let link = format!("at={}&", at.as_us());
     let readable = format!("{link}run={run}");
@@ -279,7 +272,6 @@ fn shorter(link: String, run: &str, readable: String) -> String {
 }
 
 /// Writes a link to a receipt.
-#[must_use]
 pub fn to_receipt(text: &str) -> String {
     format!("receipt={}", pack(text))
 }
@@ -293,7 +285,6 @@ fn encoded_length(text: &str) -> usize {
 
 /// Compresses text and encodes it as base64url. The result ends in a letter or digit, because Markdown and
 /// chat apps cut punctuation off the end of a link.
-#[must_use]
 pub fn pack(run: &str) -> String {
     let bytes = compress_to_vec(run.as_bytes(), EFFORT);
     let packed = BASE64.encode(&bytes);

@@ -79,7 +79,6 @@ pub fn parse(text: &str) -> Result<Scenario, Problem> {
 
 /// Returns the problems in a file. Invalid JSON yields only the first syntax error. Otherwise the list has
 /// the first structural error in each part, followed by every invalid name and number.
-#[must_use]
 pub fn check(text: &str) -> Vec<Problem> {
     match read_and_compile(text, |_, _| ()) {
         Err(problem) => vec![problem],
@@ -121,14 +120,12 @@ pub fn as_json(text: &str) -> Result<Cow<'_, str>, Problem> {
 }
 
 /// Returns true if the file has a non-null top-level field called `name`.
-#[must_use]
 pub fn has_field(text: &str, name: &str) -> bool {
     let text = WrittenText::read(text);
     text.is_ok_and(|text| text.document().field(name).is_some_and(|value| value != "null"))
 }
 
 /// Deserializes `value` as if it appeared under `field` in a file.
-#[must_use]
 pub fn read_value<T: DeserializeOwned>(value: &serde_json::Value, field: &str) -> Option<T> {
     let text = value.to_string();
     let place = Place::Root.field(field);
@@ -136,7 +133,6 @@ pub fn read_value<T: DeserializeOwned>(value: &serde_json::Value, field: &str) -
 }
 
 /// Creates a problem and looks up its line and column in `text`.
-#[must_use]
 pub fn problem_at(
     text: &str,
     place: &Place<'_>,
@@ -151,7 +147,6 @@ pub fn problem_at(
 }
 
 /// Returns the 1-based line and column of a script step.
-#[must_use]
 pub fn step_position(text: &str, step: usize) -> Option<(usize, usize)> {
     let path = Place::Root.field("script").item(step).path();
     let problem = Problem::new(ProblemKind::Warning, path, "");

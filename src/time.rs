@@ -14,13 +14,11 @@ pub struct SimDuration(pub u64);
 impl SimTime {
     pub const ZERO: Self = Self(0);
 
-    #[must_use]
     pub const fn as_us(self) -> u64 {
         self.0
     }
 
     /// Returns the time elapsed since `earlier`, saturating at zero.
-    #[must_use]
     pub const fn since(self, earlier: Self) -> SimDuration {
         SimDuration(self.0.saturating_sub(earlier.0))
     }
@@ -29,22 +27,18 @@ impl SimTime {
 impl SimDuration {
     pub const ZERO: Self = Self(0);
 
-    #[must_use]
     pub const fn from_us(us: u64) -> Self {
         Self(us)
     }
 
-    #[must_use]
     pub const fn from_ms(ms: u64) -> Self {
         Self(ms * 1_000)
     }
 
-    #[must_use]
     pub const fn from_s(s: u64) -> Self {
         Self(s * 1_000_000)
     }
 
-    #[must_use]
     pub const fn as_us(self) -> u64 {
         self.0
     }

@@ -42,7 +42,6 @@ pub(super) static QUORUM_LIMITS: [Example; 3] = [
 ];
 
 /// Returns a link to the moment at which a quorum of this kind gives a surprising answer.
-#[must_use]
 pub const fn quorum_limit(verdict: QuorumVerdict) -> &'static str {
     match verdict {
         QuorumVerdict::Overlap { .. } | QuorumVerdict::ByDataCenter { everywhere: true, .. } => {
@@ -58,7 +57,6 @@ pub const fn quorum_limit(verdict: QuorumVerdict) -> &'static str {
 }
 
 /// Looks up an example or lecture scene by name.
-#[must_use]
 pub fn example(name: &str) -> Option<&'static Example> {
     all().find(|example| example.name == name)
 }

@@ -39,13 +39,11 @@ use state::{Awaited, LessonFile, Tab};
 use std::rc::Rc;
 
 impl Model {
-    #[must_use]
     pub fn tab(&self) -> Tab {
         self.lessons.tab
     }
 
     /// Returns the lesson list if it is visible.
-    #[must_use]
     pub fn lesson_list(&self) -> Option<LessonList> {
         let lessons = &self.lessons;
         self.shows_list().then(|| match (&lessons.awaited, &lessons.recording) {
@@ -59,20 +57,17 @@ impl Model {
     }
 
     /// Returns true if the page shows the lesson list instead of a run.
-    #[must_use]
     pub fn shows_list(&self) -> bool {
         self.lessons.tab == Tab::Lessons && !self.is_in_lesson()
     }
 
     /// Returns the active lesson's scene, if any.
-    #[must_use]
     pub fn lesson(&self) -> Option<Rc<LessonScene>> {
         let open = self.lessons.open.as_ref().filter(|_| self.is_in_lesson())?;
         let mut drawn = self.lessons.drawn.borrow_mut();
         Some(Rc::clone(drawn.get_or_insert_with(|| Rc::new(self.lesson_scene(open)))))
     }
 
-    #[must_use]
     pub fn is_in_lesson(&self) -> bool {
         self.lessons.tab == Tab::Lessons && self.lessons.open.is_some()
     }

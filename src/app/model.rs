@@ -98,7 +98,6 @@ const NOTICES_MAX: usize = 5;
 
 impl Model {
     /// Creates an empty sandbox with six nodes and two clients.
-    #[must_use]
     pub fn new() -> Self {
         let header = Rc::new(Header::of_default_cluster());
         let history = History::new(&header.setup);
@@ -145,7 +144,6 @@ impl Model {
     }
 
     /// Returns the current scene, computed at most once per update.
-    #[must_use]
     pub fn scene(&self) -> Rc<Scene> {
         let mut drawn = self.drawn.borrow_mut();
         Rc::clone(drawn.get_or_insert_with(|| {
@@ -162,12 +160,10 @@ impl Model {
         self.cache.borrow_mut().stage(&view)
     }
 
-    #[must_use]
     pub fn drafts(&self) -> &[Rc<Draft>] {
         &self.drafts
     }
 
-    #[must_use]
     pub fn position(&self) -> Playhead {
         let at_edge = self.history.is_at_edge();
         Playhead {
@@ -181,7 +177,6 @@ impl Model {
         }
     }
 
-    #[must_use]
     pub fn page_view(&self) -> PageView {
         self.selection.view
     }
@@ -197,13 +192,11 @@ impl Model {
     }
 
     /// Returns the notices, oldest first.
-    #[must_use]
     pub fn notices(&self) -> &[Notice] {
         &self.notices
     }
 
     /// Returns true while the model needs animation frames, for playback or loading.
-    #[must_use]
     pub fn is_moving(&self) -> bool {
         self.playback != Playback::Paused
             || self.is_opening()
@@ -211,18 +204,15 @@ impl Model {
     }
 
     /// Returns true while a long run is loading.
-    #[must_use]
     pub fn is_opening(&self) -> bool {
         self.opening.is_some()
     }
 
     /// Serializes the current branch as a scenario.
-    #[must_use]
     pub fn saved_run(&self) -> String {
         scenario::save(self.header.scenario(), &self.history)
     }
 
-    #[must_use]
     pub fn title(&self) -> &str {
         match self.header.title.as_str() {
             "" => page::no_title(),

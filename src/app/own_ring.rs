@@ -49,7 +49,6 @@ pub struct OwnRingCard {
 }
 
 impl Model {
-    #[must_use]
     pub fn own_ring(&self) -> OwnRingCard {
         let world = self.history.world();
         let (names, cluster) = (world.names(), world.cluster());

@@ -14,7 +14,6 @@ impl Speed {
     pub const COMMON_US_A_SECOND: u64 = 10_000;
 
     /// Returns the simulated microseconds per real second.
-    #[must_use]
     pub fn us_a_second(self) -> u64 {
         let gear = usize::from(self.0).min(Self::GEARS_HUNDREDTHS.len() - 1);
         Self::COMMON_US_A_SECOND * u64::from(Self::GEARS_HUNDREDTHS[gear]) / 100

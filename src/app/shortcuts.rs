@@ -88,7 +88,6 @@ impl Key {
     }
 
     /// Returns true for character keys, which speech input can trigger by accident.
-    #[must_use]
     pub fn is_single(&self) -> bool {
         let writes = |name: &&str| {
             let name = name.trim_start_matches("Shift ");
@@ -125,7 +124,6 @@ impl KeyChoice {
         key.if_dots_step.is_none_or(|if_so| if_so == self.dots_step)
     }
 
-    #[must_use]
     pub fn is_on(&self, key: &Key) -> bool {
         !key.is_single() || !(self.all_off || self.off.contains(key.shown))
     }
@@ -138,7 +136,6 @@ impl KeyChoice {
     }
 
     /// Returns the action bound to a key, unless the key is disabled.
-    #[must_use]
     pub fn act_of(&self, name: &str, with_shift: bool) -> Option<ShortcutAction> {
         let shifted = with_shift.then(|| format!("Shift {name}"));
         let shifted = shifted.and_then(|name| self.find(&name));
@@ -156,7 +153,6 @@ impl KeyChoice {
     }
 
     /// Serializes the preferences. The defaults produce an empty string.
-    #[must_use]
     pub fn to_text(&self) -> String {
         let flags = [(self.all_off, ALL_OFF), (self.dots_step, DOTS_STEP)];
         let flags = flags.into_iter().filter_map(|(is_so, word)| is_so.then_some(word));
@@ -164,7 +160,6 @@ impl KeyChoice {
     }
 
     /// Parses stored preferences, ignoring unknown keys.
-    #[must_use]
     pub fn from_text(text: &str) -> Self {
         let keys = SHORTCUTS.iter().flat_map(|shortcut| shortcut.keys);
         let known = keys.filter(|key| key.is_single()).map(|key| key.shown);

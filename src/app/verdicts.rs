@@ -36,7 +36,6 @@ pub struct Interval {
 
 impl Model {
     /// Returns the last few findings up to the cursor, newest first.
-    #[must_use]
     pub fn verdicts(&self) -> Vec<VerdictLine> {
         let (scene, names) = (self.scene(), self.history.world().names());
         let Some(key) = names.find_key(&self.selection.key) else { return Vec::new() };

@@ -17,7 +17,6 @@ use std::collections::{BTreeMap, BTreeSet};
 
 /// Returns a key's acknowledged writes that are lost as of `at`, in send order. The ledger may extend past
 /// `world`.
-#[must_use]
 pub fn lost_writes(ledger: &Ledger, world: &World, at: SimTime, key: Key) -> Vec<OpId> {
     let until = world.trace_length();
     let is_asked = |op: &&OpRecord| op.key == key.id && !op.is_partial && op.invoked_event < until;

@@ -199,13 +199,11 @@ impl KeyHistory {
         self.returned.as_ref()?.get(&read)
     }
 
-    #[must_use]
     pub const fn initial(&self) -> Option<ValueId> {
         self.initial
     }
 
     /// Returns the operations in invocation order.
-    #[must_use]
     pub fn operations(&self) -> &[Operation] {
         &self.operations
     }

@@ -24,7 +24,6 @@ use std::rc::Rc;
 
 /// Checks a key's history up to time `at`. `initial` is its value before the first operation. Returns `None`
 /// if the ledger is inconsistent, which would be a simulator bug.
-#[must_use]
 pub fn judge(
     ledger: &Ledger,
     world: &World,
@@ -91,7 +90,6 @@ pub(super) fn version_order(world: &World) -> VersionOrder {
 
 /// Returns a key's initial value: the newest seed before its first operation. Later seeds count as restored
 /// copies. A fill counts as a seed, and reads before it don't count.
-#[must_use]
 pub fn initial(commands: &[Logged], key: &str) -> Option<Value> {
     let is_of_key = |command: &Command| match command {
         Command::Invoke(invocation) => invocation.key.as_ref() == key,
@@ -231,7 +229,6 @@ pub(super) fn held(world: &World, at: SimTime, key: Key, ops: &[&OpRecord]) -> H
 }
 
 /// Returns true if the key's primaries hold equal copies, ignoring those that are down.
-#[must_use]
 pub fn has_converged(world: &World, key: Key) -> bool {
     let n = world.cluster().policy.quorum.n;
     let primaries = world.cluster().view.ring.primaries(key, n);
@@ -246,7 +243,6 @@ pub fn has_converged(world: &World, key: Key) -> bool {
 }
 
 /// Reconciles the key's copies on all nodes that aren't down, as a read from all of them would.
-#[must_use]
 pub fn whole(world: &World, key: Key) -> Option<Rc<Record>> {
     let up = world.hosts().iter().filter(|host| host.health != Health::Down);
     let copies = up.flat_map(|host| {

@@ -40,20 +40,17 @@ pub struct Linearizability {
 }
 
 impl Linearizability {
-    #[must_use]
     pub fn holds(&self) -> bool {
         self.judgement == Judgement::Holds
     }
 }
 
 /// Checks a history, giving up after [`STEP_LIMIT`] steps.
-#[must_use]
 pub fn linearizable(history: &KeyHistory) -> Linearizability {
     linearizable_within(history, STEP_LIMIT)
 }
 
 /// Checks a history, giving up after `step_limit` steps.
-#[must_use]
 pub fn linearizable_within(history: &KeyHistory, step_limit: u32) -> Linearizability {
     let table = Table::new(history);
     let replies = Replies::new(&table);

@@ -19,13 +19,11 @@ pub struct Part {
 const BITS_LEFT_OUT: u32 = 32;
 
 /// Returns the nodes that own tokens.
-#[must_use]
 pub fn members(ring: &Ring) -> BTreeSet<NodeId> {
     ring.tokens().iter().map(|token| token.owner).collect()
 }
 
 /// Returns each member's share of the first `copies` replicas of all keys.
-#[must_use]
 pub fn shares(ring: &Ring, copies: u8) -> BTreeMap<NodeId, Part> {
     let mut lengths: BTreeMap<NodeId, u128> =
         members(ring).into_iter().map(|node| (node, 0)).collect();
@@ -40,7 +38,6 @@ pub fn shares(ring: &Ring, copies: u8) -> BTreeMap<NodeId, Part> {
 }
 
 /// Returns the fraction of copies that move to a new node, counting the first `copies` replicas per key.
-#[must_use]
 pub fn moved(before: &Ring, after: &Ring, copies: u8) -> Part {
     let (mut of, mut whole) = (0, 0);
     for arc in arcs([before, after]) {

@@ -29,7 +29,6 @@ pub struct ResurrectedDelete {
 /// A write is kept if it survives or a kept write replaces it. A delete is also kept if nothing it replaced
 /// survives, so purging its tombstone isn't a loss. A write replaced only by a lost write is lost too,
 /// because the key has reverted to a state before both.
-#[must_use]
 pub fn lost_acknowledged_writes(
     history: &KeyHistory,
     surviving: &BTreeSet<OperationId>,
@@ -58,7 +57,6 @@ pub fn lost_acknowledged_writes(
 
 /// Lists the values that a read returned after an acknowledged delete had replaced every write they could
 /// have come from.
-#[must_use]
 pub fn resurrected_deletes(history: &KeyHistory, order: VersionOrder) -> Vec<ResurrectedDelete> {
     let table = Table::new(history);
     let relation = Supersession::new(history, &table, order);

@@ -45,14 +45,12 @@ pub struct Regularity {
 
 impl Regularity {
     /// Returns true if every answered read is regular.
-    #[must_use]
     pub fn holds(&self) -> bool {
         self.irregular_reads.is_empty()
     }
 }
 
 /// Checks each answered read independently.
-#[must_use]
 pub fn regular(history: &KeyHistory) -> Regularity {
     let table = Table::new(history);
     let irregular_reads = table

@@ -66,7 +66,6 @@ pub struct SessionGuarantees {
 }
 
 /// Checks every client's session.
-#[must_use]
 pub fn session_guarantees(history: &KeyHistory, order: VersionOrder) -> SessionGuarantees {
     let table = Table::new(history);
     let relation = Supersession::new(history, &table, order);

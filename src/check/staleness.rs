@@ -65,7 +65,6 @@ pub struct StaleRead {
 
 /// Lists the reads of a register that missed a write acknowledged before they began. For a store with
 /// siblings, use [`super::verdict`].
-#[must_use]
 pub fn stale_reads(history: &KeyHistory) -> Vec<StaleRead> {
     let table = Table::new(history);
     table.reads.iter().filter_map(register(history, &table)).collect()
@@ -120,7 +119,6 @@ pub struct Missed {
 
 /// Returns the acknowledged write that a read missed, if any. `initial` is the key's value before the first
 /// operation.
-#[must_use]
 pub fn missed_by(ledger: &Ledger, read: OpId, initial: Option<&Value>) -> Option<Missed> {
     let read = ledger.get(read)?;
     let answered = read.completed_event.filter(|_| read.outcome == Some(Outcome::Ok))?;

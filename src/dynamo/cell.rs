@@ -56,18 +56,15 @@ impl Cell {
     }
 
     /// Compares only what a real replica stores: timestamp and content.
-    #[must_use]
     pub fn same_as(&self, other: &Self) -> bool {
         self.timestamp_us == other.timestamp_us && self.content == other.content
     }
 
-    #[must_use]
     pub fn stamp(&self) -> Stamp {
         let Self { timestamp_us, written_at, origin, .. } = *self;
         Stamp { timestamp_us, written_at, origin }
     }
 
-    #[must_use]
     pub fn expires_at(&self) -> Option<SimTime> {
         match &self.content {
             Content::Expiring { expires_at, .. } => Some(*expires_at),
@@ -77,7 +74,6 @@ impl Cell {
 
     /// Returns true if the cell was deleted or expired more than `grace` ago. Once it's purged, a replica
     /// that missed the deletion can resurrect the old value.
-    #[must_use]
     pub fn is_purgeable_at(&self, now: SimTime, grace: SimDuration) -> bool {
         match &self.content {
             Content::Live(_) => false,
@@ -110,7 +106,6 @@ const UNNAMED: &str = "";
 
 impl Row {
     /// Creates a row from a single write.
-    #[must_use]
     pub fn written(value: &Value, stamp: Stamp) -> Self {
         let mut row = Self::default();
         let cell = |value: Value| Cell {
@@ -154,7 +149,6 @@ impl Row {
     }
 
     /// Returns the time when the next value expires.
-    #[must_use]
     pub fn expires_at(&self) -> Option<SimTime> {
         self.cells.values().filter_map(Cell::expires_at).min()
     }
@@ -205,7 +199,6 @@ impl Row {
     /// Compares what a digest covers: each cell's name, value and timestamp, and the deletion's timestamp
     /// (`AbstractCell.digest`, `DeletionTime.digest`). Writer and write time are ignored, so a retry with the
     /// original timestamp writes the same cell through any coordinator.
-    #[must_use]
     pub fn same_as(&self, other: &Self) -> bool {
         let is_same = |((name, cell), (other_name, other)): ((_, &Cell), (_, &Cell))| {
             name == other_name && cell.same_as(other)
@@ -216,7 +209,6 @@ impl Row {
     }
 
     /// Returns true if one of `other`'s cells, or its deletion, is still in effect in this row.
-    #[must_use]
     pub fn holds_of(&self, other: &Self) -> bool {
         let is_here = |(name, cell): (&Rc<str>, &Cell)| {
             self.cells.get(name).is_some_and(|kept| kept.same_as(cell))
@@ -237,19 +229,16 @@ impl Row {
         self.deletion.map(|deletion| deletion.timestamp_us)
     }
 
-    #[must_use]
     pub fn deletion(&self) -> Option<Stamp> {
         self.deletion
     }
 
     /// Returns all cells, including tombstones.
-    #[must_use]
     pub fn cells(&self) -> &BTreeMap<Rc<str>, Cell> {
         &self.cells
     }
 
     /// Returns true if the row holds nothing, not even a tombstone.
-    #[must_use]
     pub fn is_empty(&self) -> bool {
         self.deletion.is_none() && self.cells.is_empty()
     }
@@ -267,7 +256,6 @@ impl Row {
 
     /// Returns what a reader sees: a plain value if only the unnamed cell is live, a tombstone if everything
     /// is deleted, and otherwise the live cells as text.
-    #[must_use]
     pub fn value(&self) -> Value {
         let mut texts = BTreeMap::new();
         let mut plain = None;
@@ -292,7 +280,6 @@ impl Row {
     }
 
     /// Returns the stamp of the newest surviving write, which identifies the row.
-    #[must_use]
     pub fn newest(&self) -> Stamp {
         self.stamps().max().unwrap_or_default()
     }
@@ -303,7 +290,6 @@ impl Row {
     }
 
     /// Returns the distinct operations that are still at least partly in effect.
-    #[must_use]
     pub fn standing(&self) -> Vec<OpId> {
         let cells = self.cells.values().map(Cell::stamp);
         let stamps = cells.chain(self.deletion_in_force());
@@ -312,7 +298,6 @@ impl Row {
     }
 
     /// Returns the distinct operations that wrote the cells and the deletion.
-    #[must_use]
     pub fn writers(&self) -> Vec<OpId> {
         let writers: BTreeSet<OpId> = self.stamps().map(|stamp| stamp.origin).collect();
         writers.into_iter().collect()

@@ -60,13 +60,11 @@ pub struct VectorClock {
 }
 
 impl VectorClock {
-    #[must_use]
     pub const fn new() -> Self {
         Self { entries: None }
     }
 
     /// Builds a clock from entries. If an actor appears twice, the larger counter wins.
-    #[must_use]
     pub fn from_entries(entries: impl IntoIterator<Item = Entry>) -> Self {
         let mut clock = Self::new();
         for entry in entries {
@@ -76,18 +74,15 @@ impl VectorClock {
     }
 
     /// Returns the entries, sorted by actor.
-    #[must_use]
     pub fn entries(&self) -> &[Entry] {
         self.entries.as_deref().unwrap_or_default()
     }
 
-    #[must_use]
     pub fn is_empty(&self) -> bool {
         self.entries.is_none()
     }
 
     /// Returns the actor's counter, or 0 if it has no entry.
-    #[must_use]
     pub fn counter(&self, actor: Actor) -> u64 {
         self.entries().iter().find(|entry| entry.actor == actor).map_or(0, |entry| entry.counter)
     }
@@ -105,7 +100,6 @@ impl VectorClock {
     }
 
     /// Returns true if this clock contains every event in `other`. A clock descends from itself.
-    #[must_use]
     pub fn descends(&self, other: &Self) -> bool {
         // Both lists are sorted by actor, so a single pass is enough.
         let mut mine = self.entries().iter();
@@ -116,17 +110,14 @@ impl VectorClock {
     }
 
     /// Returns true if this clock is strictly newer than `other`.
-    #[must_use]
     pub fn dominates(&self, other: &Self) -> bool {
         self.descends(other) && !other.descends(self)
     }
 
-    #[must_use]
     pub fn contains(&self, dot: Dot) -> bool {
         self.counter(dot.actor) >= dot.counter
     }
 
-    #[must_use]
     pub fn relation(&self, other: &Self) -> Relation {
         match (self.descends(other), other.descends(self)) {
             (true, true) => Relation::Equal,

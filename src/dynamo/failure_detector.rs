@@ -24,7 +24,6 @@ pub struct Beliefs {
 
 impl Beliefs {
     /// Returns true if the peer isn't suspected or is due for a retry.
-    #[must_use]
     pub fn trusts(&self, peer: NodeId, now: SimTime) -> bool {
         self.suspicions
             .get(&peer)
@@ -45,7 +44,6 @@ impl Beliefs {
     }
 
     /// Returns true if the peer is suspected indefinitely.
-    #[must_use]
     pub fn is_given_up(&self, peer: NodeId) -> bool {
         self.suspicions.get(&peer).is_some_and(|suspicion| suspicion.until.is_none())
     }
@@ -67,19 +65,16 @@ impl Beliefs {
     }
 
     /// Returns when this node started to suspect the peer.
-    #[must_use]
     pub fn silent_since(&self, peer: NodeId) -> Option<SimTime> {
         self.suspicions.get(&peer).map(|suspicion| suspicion.since)
     }
 
     /// Returns when the next suspicion expires.
-    #[must_use]
     pub fn next_trial(&self, now: SimTime) -> Option<SimTime> {
         self.suspicions.values().filter_map(|one| one.until).filter(|until| *until > now).min()
     }
 
     /// Counts the stored suspicions, including expired ones.
-    #[must_use]
     pub fn suspicions(&self) -> usize {
         self.suspicions.len()
     }

@@ -5,12 +5,10 @@
 use md5::Md5;
 use sha1::{Digest, Sha1};
 
-#[must_use]
 pub fn md5(message: &[u8]) -> [u8; 16] {
     Md5::digest(message).into()
 }
 
-#[must_use]
 pub fn sha1(message: &[u8]) -> [u8; 20] {
     Sha1::digest(message).into()
 }

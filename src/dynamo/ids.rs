@@ -6,7 +6,6 @@ use std::fmt;
 pub struct NodeId(pub u16);
 
 /// Sorts nodes by id and removes duplicates.
-#[must_use]
 pub fn by_number(mut nodes: Vec<NodeId>) -> Vec<NodeId> {
     nodes.sort_unstable();
     nodes.dedup();

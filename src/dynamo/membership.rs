@@ -105,7 +105,6 @@ type Found<'a> = dyn Fn(&[NodeId], &[NodeId]) -> Vec<NodeId> + 'a;
 
 impl MembershipView {
     /// Creates the initial view, which all nodes share.
-    #[must_use]
     pub fn first(ring: Rc<Ring>, nodes: u16) -> Self {
         let members = (0..nodes).map(NodeId).collect();
         Self { ring, members, ..Self::default() }
@@ -151,7 +150,6 @@ impl MembershipView {
 
     /// Aborts a change that is still transferring, and returns the old ring without the joining nodes.
     /// Returns `None` if there is no such change.
-    #[must_use]
     pub fn before_change(&self) -> Option<Self> {
         let change = self.change.as_ref()?;
         let stays = |node: &NodeId| !change.joins.contains(node);
@@ -163,7 +161,6 @@ impl MembershipView {
     }
 
     /// Returns the view after `node` has finished its part, or `None` if the change isn't waiting for it.
-    #[must_use]
     pub fn without(&self, node: NodeId, n: u8) -> Option<Self> {
         let change = self.change.as_ref()?;
         let place = change.awaited.binary_search(&node).ok()?;
@@ -173,7 +170,6 @@ impl MembershipView {
     }
 
     /// Merges two views. Returns `None` if `other` adds nothing.
-    #[must_use]
     pub fn merged(&self, other: &Self, n: u8) -> Option<Self> {
         if other.version > self.version {
             return Some(other.clone());
@@ -189,7 +185,6 @@ impl MembershipView {
     }
 
     /// Returns true if this view has a higher version, or the same version with fewer nodes to wait for.
-    #[must_use]
     pub fn is_newer_than(&self, other: &Self) -> bool {
         let awaited = |view: &Self| view.change.as_ref().map_or(0, |change| change.awaited.len());
         (self.version, awaited(other)) > (other.version, awaited(self))
@@ -216,13 +211,11 @@ impl MembershipView {
     }
 
     /// Returns true if no change is in progress.
-    #[must_use]
     pub fn is_settled(&self) -> bool {
         self.change.is_none()
     }
 
     /// Returns true if the node serves requests: it's a member and is neither bootstrapping nor leaving.
-    #[must_use]
     pub fn serves(&self, node: NodeId) -> bool {
         let is_member = self.members.binary_search(&node).is_ok();
         is_member
@@ -234,7 +227,6 @@ impl MembershipView {
     }
 
     /// Returns the extra targets of a write during a change: the nodes that gain or lose the key.
-    #[must_use]
     pub fn besides(&self, key: Key, n: u8) -> Vec<NodeId> {
         let Some(change) = &self.change else { return Vec::new() };
         let read = self.ring.primaries(key, n);
@@ -246,7 +238,6 @@ impl MembershipView {
     /// Returns the nodes that `node` must stream a key to, because it's losing the key or holds a stray copy.
     /// A dead node's successor gets the key from all replicas, because the dead node may have acknowledged a
     /// write that only one of them holds. So does a node that adds a replica to a key with fewer than N.
-    #[must_use]
     pub fn heirs(&self, node: NodeId, key: Key, n: u8) -> Vec<NodeId> {
         if self.ring.has_full_replicas() {
             return Vec::new();
@@ -294,7 +285,6 @@ impl MembershipView {
     }
 
     /// Returns the nodes that the current change depends on, both senders and receivers.
-    #[must_use]
     pub fn needed(&self, n: u8) -> Vec<NodeId> {
         let Some(change) = &self.change else { return Vec::new() };
         let gainers = match change.stage {
@@ -332,7 +322,6 @@ impl MembershipView {
 
     /// Returns true if `node` refuses a write sent with this ring version, because the coordinator would
     /// count copies that readers won't look at.
-    #[must_use]
     pub fn refuses_write(&self, node: NodeId, key: Key, n: u8, version: RingVersion) -> bool {
         if version >= self.joint_since() {
             return false;
@@ -342,7 +331,6 @@ impl MembershipView {
     }
 
     /// Returns true if `node` refuses a read sent with this ring version.
-    #[must_use]
     pub fn refuses_read(&self, node: NodeId, key: Key, n: u8, version: RingVersion) -> bool {
         version < self.version && !self.ring.primaries(key, n).contains(&node)
     }

@@ -40,7 +40,6 @@ impl Shape {
     /// Creates a shape with `width` children per node and `levels` levels, including the root and the leaves.
     ///
     /// Returns `None` if the width is below 2, `levels` is 0, or there would be more than 2^31 leaves.
-    #[must_use]
     pub const fn new(width: u16, levels: u8) -> Option<Self> {
         if width < 2 || levels < 1 {
             return None;
@@ -52,24 +51,20 @@ impl Shape {
     }
 
     /// Returns the number of children per inner node.
-    #[must_use]
     pub const fn width(self) -> u16 {
         self.width
     }
 
     /// Returns the number of levels, including the root and the leaves.
-    #[must_use]
     pub const fn levels(self) -> u8 {
         self.levels
     }
 
     /// Returns the number of nodes on a level. The root is on level 0.
-    #[must_use]
     pub const fn nodes_on(self, level: u8) -> u32 {
         (self.width as u32).saturating_pow(level as u32)
     }
 
-    #[must_use]
     pub const fn leaves(self) -> u32 {
         self.nodes_on(self.levels - 1)
     }
@@ -109,7 +104,6 @@ pub struct MerkleTree {
 
 impl MerkleTree {
     /// Builds a tree from keys and their object hashes. The keys must be in ascending order.
-    #[must_use]
     pub fn of(shape: Shape, objects: impl IntoIterator<Item = (Key, u64)>) -> Self {
         let mut leaves: BTreeMap<u32, Vec<(Key, u64)>> = BTreeMap::new();
         for (key, hash) in objects {
@@ -129,25 +123,21 @@ impl MerkleTree {
         Self { shape, levels, leaves }
     }
 
-    #[must_use]
     pub fn shape(&self) -> Shape {
         self.shape
     }
 
-    #[must_use]
     pub fn root(&self) -> u64 {
         self.hash_at(0, 0)
     }
 
     /// Returns a node's hash, or [`EMPTY`] if the node doesn't exist or has no keys below it.
-    #[must_use]
     pub fn hash_at(&self, level: u8, index: u32) -> u64 {
         let Some(hashes) = self.levels.get(usize::from(level)) else { return EMPTY };
         hashes.binary_search_by_key(&index, |(at, _)| *at).map_or(EMPTY, |at| hashes[at].1)
     }
 
     /// Returns a leaf's keys in ascending order, each with its object hash.
-    #[must_use]
     pub fn keys_in_leaf(&self, leaf: u32) -> &[(Key, u64)] {
         let found = self.leaves.binary_search_by_key(&leaf, |(at, _)| *at);
         found.map_or(&[], |at| &self.leaves[at].1)

@@ -72,7 +72,6 @@ pub enum Part {
 }
 
 impl Part {
-    #[must_use]
     pub const fn is_read_of_delete(self) -> bool {
         matches!(self, Self::ReadsFirst | Self::ReadsBack)
     }
@@ -284,7 +283,6 @@ impl Message {
         if let Self::Relay(relayed) = self { &relayed.put } else { self }
     }
 
-    #[must_use]
     pub fn kind(&self) -> MessageKind {
         match self {
             Self::Gossip(news) => news.kind(),
@@ -327,7 +325,6 @@ impl Message {
         }
     }
 
-    #[must_use]
     pub fn op(&self) -> Option<OpId> {
         match self {
             Self::Request(request) => Some(request.op),
@@ -353,7 +350,6 @@ impl Message {
         }
     }
 
-    #[must_use]
     pub fn key(&self) -> Option<Key> {
         match self {
             Self::Request(request) => Some(request.key),
@@ -379,7 +375,6 @@ impl Message {
         }
     }
 
-    #[must_use]
     pub fn record(&self) -> Option<&Rc<Record>> {
         match self {
             Self::Reply(reply) => reply.record.as_ref(),

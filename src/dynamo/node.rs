@@ -126,7 +126,6 @@ pub struct Node {
 
 impl Node {
     /// Creates an empty node with the given membership view.
-    #[must_use]
     pub fn new(id: NodeId, view: Rc<MembershipView>) -> Self {
         Self {
             id,
@@ -158,12 +157,10 @@ impl Node {
         }
     }
 
-    #[must_use]
     pub fn id(&self) -> NodeId {
         self.id
     }
 
-    #[must_use]
     pub fn store(&self) -> &Store {
         &self.store
     }
@@ -173,24 +170,20 @@ impl Node {
         &mut self.store
     }
 
-    #[must_use]
     pub fn view(&self) -> &Rc<MembershipView> {
         &self.view
     }
 
     /// Returns the progress of range transfers.
-    #[must_use]
     pub fn moves(&self) -> &Moves {
         &self.moves
     }
 
-    #[must_use]
     pub fn failure_detector(&self) -> &Beliefs {
         &self.failure_detector
     }
 
     /// Returns the requests that this node is coordinating.
-    #[must_use]
     pub fn work(&self) -> &BTreeMap<OpId, RequestInFlight> {
         &self.work
     }
@@ -204,7 +197,6 @@ impl Node {
     }
 
     /// Returns the wall clock's offset, in microseconds.
-    #[must_use]
     pub fn skew_us(&self) -> i64 {
         self.skew_us
     }
@@ -244,7 +236,6 @@ impl Node {
     }
 
     /// Returns true if a previously set timer is still relevant.
-    #[must_use]
     pub fn awaits(&self, timer: Timer) -> bool {
         match timer {
             // If all replicas answered without reaching a quorum, this timer starts the request timer.

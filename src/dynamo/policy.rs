@@ -40,7 +40,6 @@ pub struct Quorum {
 
 impl Quorum {
     /// Creates a quorum without PR, PW or DW.
-    #[must_use]
     pub const fn of(n: u8, r: u8, w: u8) -> Self {
         let (r, w) = (Level::Count(r), Level::Count(w));
         Self { n, r, w, pr: None, pw: None, dw: None, centers: CenterCopies::NONE }
@@ -54,20 +53,17 @@ impl Quorum {
     }
 
     /// Returns R as a number.
-    #[must_use]
     pub const fn reads(self) -> u8 {
         self.count(self.r)
     }
 
     /// Returns the larger of W and DW as a number.
-    #[must_use]
     pub fn writes(self) -> u8 {
         self.count(self.w).max(self.dw.map_or(0, |level| level.of(self.n)))
     }
 
     /// Returns the minimum overlap between a read quorum and a write quorum. Hints don't count, because reads
     /// can't see them. With data centers, it holds wherever the two coordinators are.
-    #[must_use]
     pub fn overlap(self) -> u8 {
         let centers = self.centers;
         let pairs =
@@ -78,7 +74,6 @@ impl Quorum {
     }
 
     /// Returns the minimum number of replicas that hold an acknowledged put. That's 0 if a hint is enough.
-    #[must_use]
     pub fn stored(self) -> u8 {
         if self.w == Level::Any && self.dw.is_none() { 0 } else { self.writes() }
     }
@@ -110,7 +105,6 @@ pub enum Placement {
 impl Placement {
     /// Creates a claim placement, rounding up to a ring size that Riak accepts: a power of two from 8 to 1024
     /// (riak_core `priv/riak_core.schema`).
-    #[must_use]
     pub fn claim(partitions: u32) -> Self {
         let size = partitions.clamp(8, u32::from(LARGEST_RING)).next_power_of_two();
         Self::Claim { partitions: u16::try_from(size).unwrap_or(LARGEST_RING) }
@@ -139,7 +133,6 @@ impl Policy {
     }
 
     /// Returns the minimum cluster size needed to fully replicate every key.
-    #[must_use]
     pub fn members_min(&self) -> u8 {
         if self.topology == Topology::SingleLeader { 1 } else { self.quorum.n }
     }
@@ -173,12 +166,10 @@ impl Policy {
 
     /// Returns true if a delete without a context reads one first. Leaders don't need to, because their
     /// writes supersede everything they hold.
-    #[must_use]
     pub fn reads_before_deletes(&self) -> bool {
         self.delete_reads && !self.has_leaders()
     }
 
-    #[must_use]
     pub fn replacing(&self) -> Replacing {
         match self.versioning {
             _ if self.has_leaders() => Replacing::Anything,
@@ -190,12 +181,10 @@ impl Policy {
     }
 
     /// Returns how long a failed connection attempt takes.
-    #[must_use]
     pub fn connect_timeout(&self) -> SimDuration {
         self.connect_timeout.unwrap_or(self.replica_timeout)
     }
 
-    #[must_use]
     pub fn has_clocks(&self) -> bool {
         matches!(self.versioning, Versioning::VectorClock | Versioning::DottedVersionVector)
     }
@@ -204,26 +193,22 @@ impl Policy {
     /// as the first acknowledgement. Vector clocks need this because the coordinator increments its own copy,
     /// and leaders need it to order writes. Riak also does it for last-arrival-wins (`riak_kv_vnode` with
     /// `last_write_wins`). Cassandra's timestamped writes don't need it.
-    #[must_use]
     pub fn stores_first(&self) -> bool {
         self.versioning != Versioning::LastWriteWins || self.has_leaders()
     }
 
-    #[must_use]
     pub fn has_leaders(&self) -> bool {
         self.topology != Topology::Masterless
     }
 
     /// Returns true if anti-entropy is allowed. With a single leader it isn't, because it could bring a
     /// former leader's writes back to the followers.
-    #[must_use]
     pub fn compares_copies(&self) -> bool {
         self.topology != Topology::SingleLeader
     }
 
     /// Returns the rule that replicas use to merge copies. With leaders, timestamps replace arrival order,
     /// because messages can be reordered.
-    #[must_use]
     pub fn versioning_of_copies(&self) -> Versioning {
         match self.versioning {
             Versioning::LastArrivalWins if self.has_leaders() => Versioning::LastWriteWins,
@@ -233,19 +218,16 @@ impl Policy {
 
     /// Returns true if coordinators store hints. Leaders always do, because hints model their replication
     /// log.
-    #[must_use]
     pub fn keeps_hints(&self) -> bool {
         self.has_leaders() || (self.hinted_handoff && self.hint_holder == HintHolder::Coordinator)
     }
 
     /// Returns true if the accrual detector is in use. It needs gossip for its heartbeats.
-    #[must_use]
     pub fn judges_by_heartbeats(&self) -> bool {
         self.detector == Detector::Phi && self.gossip.is_some()
     }
 
     /// Returns true if a tombstone is eventually reaped after a read finds it on all primaries.
-    #[must_use]
     pub fn forgets_tombstones(&self) -> bool {
         self.reaps_tombstones && self.tombstone_grace.is_some()
     }
@@ -253,26 +235,22 @@ impl Policy {
     /// Returns the lifetime of a coordinator's hint, or `None` for no limit. A hint must not outlive a
     /// tombstone. A leader's log never expires, because followers need all of its writes and deletes, in
     /// order.
-    #[must_use]
     pub fn hint_grace(&self) -> Option<SimDuration> {
         self.tombstone_grace.filter(|_| !self.has_leaders())
     }
 
     /// Returns how long a coordinator keeps creating hints for a silent node, or `None` for no limit. A
     /// leader's log has no limit.
-    #[must_use]
     pub fn hint_window(&self) -> Option<SimDuration> {
         self.max_hint_window.filter(|_| !self.has_leaders())
     }
 
     /// Returns the rule for reusing stand-ins, or `None` if the policy has no stand-ins.
-    #[must_use]
     pub fn stand_ins(&self) -> Option<Repeats> {
         self.uses_stand_ins().then_some(self.repeats)
     }
 
     /// Returns true if stand-ins replace suspected primaries.
-    #[must_use]
     pub fn uses_stand_ins(&self) -> bool {
         self.quorum_mode == QuorumMode::Sloppy
             && self.hinted_handoff

@@ -7,7 +7,6 @@ use super::reconcile;
 use super::version::{Record, Version};
 
 /// Returns true if merging the two versions keeps nothing of `other`. Always false with last-arrival-wins.
-#[must_use]
 pub fn replaces(versioning: Versioning, one: &Version, other: &Version) -> bool {
     match versioning {
         Versioning::VectorClock | Versioning::DottedVersionVector => {

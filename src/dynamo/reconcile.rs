@@ -33,7 +33,6 @@ pub struct ClientWrite<'a> {
 
 /// Merges two copies of a key. A copy from a later term wins outright, because it contains every write
 /// acknowledged before that term.
-#[must_use]
 pub fn merge(versioning: Versioning, mine: &Record, theirs: &Record) -> Record {
     match mine.term.cmp(&theirs.term) {
         Ordering::Less => return theirs.clone(),
@@ -54,7 +53,6 @@ pub fn merge(versioning: Versioning, mine: &Record, theirs: &Record) -> Record {
 ///
 /// Dominated copies are removed first (`riak_object:reconcile/2`, `remove_dominated`). With truncated clocks
 /// or reused dots, merging two of them could look as new as their descendant.
-#[must_use]
 pub fn of_answers<'a>(
     versioning: Versioning,
     copies: impl IntoIterator<Item = &'a Rc<Record>>,
@@ -95,7 +93,6 @@ pub fn of_answers<'a>(
 
 /// Merges two copies for a read. With last-arrival-wins, the order of replies is meaningless, so the later
 /// timestamp wins (Riak uses `X-Riak-Last-Modified`).
-#[must_use]
 pub fn of_readers(versioning: Versioning, mine: &Rc<Record>, theirs: &Rc<Record>) -> Rc<Record> {
     if versioning != Versioning::LastArrivalWins {
         return absorb(versioning, mine, theirs);
@@ -110,7 +107,6 @@ pub fn of_readers(versioning: Versioning, mine: &Rc<Record>, theirs: &Rc<Record>
 
 /// Merges an incoming copy into a stored one. Reuses the winner's allocation when it can, so that replicas
 /// share memory.
-#[must_use]
 pub fn absorb(versioning: Versioning, mine: &Rc<Record>, incoming: &Rc<Record>) -> Rc<Record> {
     match mine.term.cmp(&incoming.term) {
         Ordering::Less => return Rc::clone(incoming),
@@ -137,7 +133,6 @@ pub fn absorb(versioning: Versioning, mine: &Rc<Record>, incoming: &Rc<Record>) 
 
 /// Keeps only the sibling with the latest timestamp. If two nodes led at the same time, every replica keeps
 /// the same write and readers never see siblings.
-#[must_use]
 pub fn one_version(record: &Record) -> Record {
     let order = |version: &&Rc<Version>| (version.timestamp_us, version.origin);
     let last = record.siblings.iter().max_by_key(order);
@@ -146,7 +141,6 @@ pub fn one_version(record: &Record) -> Record {
 }
 
 /// Applies a client's write to the coordinator's copy and returns the record to store.
-#[must_use]
 pub fn update(
     versioning: Versioning,
     local: Option<&Record>,
@@ -159,7 +153,6 @@ pub fn update(
 
 /// Works like [`update`] on a coordinator whose clock is `skew_us` microseconds ahead, which shifts the end
 /// of a time to live.
-#[must_use]
 pub(crate) fn update_with_skew(
     versioning: Versioning,
     local: Option<&Record>,
@@ -201,7 +194,6 @@ pub(crate) fn update_with_skew(
 ///
 /// Followers merge cell by cell and would keep the cells that the write doesn't name. A row deletion one
 /// microsecond before the write removes those, as when Cassandra overwrites a collection.
-#[must_use]
 pub(crate) fn replace_row(local: &Record, written: &Record) -> Record {
     let merged = merge(Versioning::LastWriteWins, local, written);
     let (mut row, new) = (merged.to_row(), written.to_row());

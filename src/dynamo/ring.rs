@@ -32,7 +32,6 @@ const BUCKET: &[u8] = b"default";
 ///
 /// The mapping preserves each hash's order. MD5 fills the ring (section 4.2), Riak's 160 bits are cut to the
 /// upper 128, and Cassandra's 64 bits become the upper 64.
-#[must_use]
 pub fn position_of(hash: KeyHash, name: &str) -> Position {
     match hash {
         KeyHash::Md5 => Position(u128::from_be_bytes(md5(name.as_bytes()))),
@@ -46,7 +45,6 @@ pub fn position_of(hash: KeyHash, name: &str) -> Position {
 }
 
 /// Converts a Cassandra token to a position. `i64::MIN` maps to zero.
-#[must_use]
 pub fn position_of_token(token: i64) -> Position {
     let from_the_smallest = token.cast_unsigned() ^ (1 << 63);
     Position(u128::from(from_the_smallest) << 64)
@@ -72,7 +70,6 @@ pub struct Ring {
 
 impl Ring {
     /// Creates a ring. If two tokens have the same position, the lower node id wins.
-    #[must_use]
     pub fn new(mut tokens: Vec<Token>) -> Self {
         tokens.sort_unstable();
         tokens.dedup_by_key(|token| token.position);
@@ -91,7 +88,6 @@ impl Ring {
         Self { is_full: true, ..self }
     }
 
-    #[must_use]
     pub fn has_full_replicas(&self) -> bool {
         self.is_full
     }
@@ -119,7 +115,6 @@ impl Ring {
     }
 
     /// Returns the tokens clockwise from zero. Each marks the end of the range it owns.
-    #[must_use]
     pub fn tokens(&self) -> &[Token] {
         &self.tokens
     }
@@ -144,13 +139,11 @@ impl Ring {
         self.fixed.keys().map(|id| Key { id: *id, position: Position::default() })
     }
 
-    #[must_use]
     pub fn fixed_walk(&self, key: KeyId) -> Option<&[NodeId]> {
         self.fixed.get(&key).or(self.fixed_for_all.as_ref()).map(Vec::as_slice)
     }
 
     /// Returns the index of the first token clockwise from a position. [`Boundary`] decides exact matches.
-    #[must_use]
     pub fn first_token(&self, position: Position) -> u32 {
         let at = self.tokens.partition_point(|token| match self.boundary {
             Boundary::Next => token.position <= position,
@@ -223,7 +216,6 @@ impl Ring {
     }
 
     /// Returns the first `n` nodes of the key's preference list, or all nodes with full replication.
-    #[must_use]
     pub fn primaries(&self, key: Key, n: u8) -> Vec<NodeId> {
         if let Some(rule) = &self.rack_aware {
             return rule.replicas(&mut self.owners_from(key.position), n);
@@ -244,7 +236,6 @@ impl Ring {
     }
 
     /// Returns the nodes that share at least one range with `node`, sorted by id.
-    #[must_use]
     pub fn replica_peers(&self, node: NodeId, n: u8) -> Vec<NodeId> {
         // A placeholder key with an unused id represents each range.
         let range = |token: &Token| Key { id: KeyId(u32::MAX), position: token.position };
@@ -260,13 +251,11 @@ impl Ring {
     }
 
     /// Calls [`Self::replica_peers`]. Kept for compatibility.
-    #[must_use]
     pub fn fellows(&self, node: NodeId, n: u8) -> Vec<NodeId> {
         self.replica_peers(node, n)
     }
 
     /// Returns each node's share of the ring in thousandths, indexed by node id.
-    #[must_use]
     pub fn shares_thousandths(&self, nodes: u16) -> Vec<u32> {
         let mut owned = vec![0_u128; usize::from(nodes)];
         let last = self.tokens.last().map_or(Position::default(), |token| token.position);

@@ -42,7 +42,6 @@ pub struct Store {
 
 impl Store {
     /// Returns the copy held in the given role, as primary or stand-in.
-    #[must_use]
     pub fn get(&self, key: KeyId, replica: Replica) -> Option<&Rc<Record>> {
         let kept = if replica.is_stand_in() {
             self.hinted.get(&(replica.primary, key))
@@ -53,7 +52,6 @@ impl Store {
     }
 
     /// Returns the copy that readers see, which excludes a leader's unacknowledged writes.
-    #[must_use]
     pub fn shown(&self, key: KeyId, replica: Replica) -> Option<&Rc<Record>> {
         let withheld = self.unacknowledged.shown(key).filter(|_| !replica.is_stand_in());
         withheld.unwrap_or_else(|| self.get(key, replica))
@@ -132,7 +130,6 @@ impl Store {
     }
 
     /// Returns a lower bound on the next expiry, by the wall clock.
-    #[must_use]
     pub fn expires_at(&self) -> Option<SimTime> {
         self.expires_at
     }
@@ -217,7 +214,6 @@ impl Store {
     }
 
     /// Counts the writes in this node's own copies that `other` lacks.
-    #[must_use]
     pub fn writes_beyond(&self, other: &Self) -> u32 {
         self.writes_beyond_copies(|key| other.own.get(&key).map(|kept| &kept.record))
     }
@@ -242,7 +238,6 @@ impl Store {
     }
 
     /// Returns the hints that this node stored as a coordinator.
-    #[must_use]
     pub fn hints(&self) -> &Hints {
         &self.hints
     }
@@ -253,13 +248,11 @@ impl Store {
 
     /// Returns the latest term that this node has promised or seen for a key. It doesn't acknowledge older
     /// terms.
-    #[must_use]
     pub fn promised(&self, key: KeyId) -> Term {
         self.promised.get(&key).copied().unwrap_or_default()
     }
 
     /// Counts the keys that have a promised term.
-    #[must_use]
     pub fn promises(&self) -> usize {
         self.promised.len()
     }
@@ -271,7 +264,6 @@ impl Store {
         }
     }
 
-    #[must_use]
     pub fn unacknowledged(&self) -> &Unacknowledged {
         &self.unacknowledged
     }
@@ -292,7 +284,6 @@ impl Store {
     }
 
     /// Returns true if the store holds any stand-in copy or hint.
-    #[must_use]
     pub fn has_hints(&self) -> bool {
         !self.hinted.is_empty() || !self.hints.is_empty()
     }

@@ -21,7 +21,6 @@ pub enum Value {
 
 impl Value {
     /// Creates a cart, dropping duplicate items.
-    #[must_use]
     pub fn cart<'a>(items: impl IntoIterator<Item = &'a str>) -> Self {
         let mut kept: Vec<Rc<str>> = Vec::new();
         for item in items {
@@ -32,7 +31,6 @@ impl Value {
         Self::Cart(kept.into())
     }
 
-    #[must_use]
     pub fn is_tombstone(&self) -> bool {
         matches!(self, Self::Tombstone)
     }
@@ -43,14 +41,12 @@ impl Value {
     }
 
     /// Returns the value, or `None` for a tombstone.
-    #[must_use]
     pub fn living(&self) -> Option<&Self> {
         (!self.is_tombstone()).then_some(self)
     }
 }
 
 /// Sorts a cart's items for comparison.
-#[must_use]
 pub fn sorted(items: &[Rc<str>]) -> Cow<'_, [Rc<str>]> {
     if items.is_sorted() {
         return Cow::Borrowed(items);

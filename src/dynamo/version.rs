@@ -37,7 +37,6 @@ pub struct Version {
 }
 
 impl Version {
-    #[must_use]
     pub fn of_row(row: Row) -> Self {
         let Stamp { timestamp_us, written_at, origin } = row.newest();
         Self {
@@ -59,19 +58,16 @@ impl Version {
     }
 
     /// Returns the operations that contributed to this version.
-    #[must_use]
     pub fn writers(&self) -> Vec<OpId> {
         self.row.as_ref().map_or_else(|| vec![self.origin], |row| row.writers())
     }
 
     /// Returns the writers whose changes are still at least partly in effect.
-    #[must_use]
     pub fn standing(&self) -> Vec<OpId> {
         self.row.as_ref().map_or_else(|| vec![self.origin], |row| row.standing())
     }
 
     /// Returns true if this version is what remains of `written` after its values expire.
-    #[must_use]
     pub fn is_left_of(&self, written: &Self) -> bool {
         let (Some(row), Some(whole)) = (&self.row, &written.row) else { return false };
         let mut whole = Row::clone(whole);
@@ -79,7 +75,6 @@ impl Version {
     }
 
     /// Returns true if any part of `written` is still in effect in this version.
-    #[must_use]
     pub fn holds_of(&self, written: &Self) -> bool {
         match (&self.row, &written.row) {
             (Some(row), Some(other)) => row.holds_of(other),
@@ -90,7 +85,6 @@ impl Version {
     /// Returns true if a real store would treat the versions as equal, regardless of their writers. Versions
     /// with clocks compare by dot and value, because a reused dot can have two values. Rows compare by cells,
     /// and plain values by value and timestamp.
-    #[must_use]
     pub fn same_as(&self, other: &Self) -> bool {
         if self.dot != other.dot {
             return false;
@@ -105,13 +99,11 @@ impl Version {
 
     /// Returns true if this version's writer had seen `other` but not vice versa. Reused dots can make both
     /// true. With dots, no copy or reply contains a version along with one that supersedes it.
-    #[must_use]
     pub fn supersedes(&self, other: &Self) -> bool {
         self.has_seen(other) && !other.has_seen(self)
     }
 
     /// Returns true if this version's context contains `other`'s dot.
-    #[must_use]
     pub fn has_seen(&self, other: &Self) -> bool {
         other.dot.is_some_and(|dot| self.context.contains(dot))
     }
@@ -119,7 +111,6 @@ impl Version {
     /// Returns the causal order of two versions, or `None` without clocks. The stage, the log and
     /// expectations all use this. Without dots it compares clocks as the paper does, which can overstate what
     /// a writer saw.
-    #[must_use]
     pub fn relation(&self, other: &Self, versioning: Versioning) -> Option<Relation> {
         let (Some(mine), Some(theirs)) = (self.dot, other.dot) else { return None };
         Some(match versioning {
@@ -135,7 +126,6 @@ impl Version {
     }
 
     /// Returns the writer's context.
-    #[must_use]
     pub fn past(&self) -> &VectorClock {
         &self.context
     }
@@ -143,20 +133,17 @@ impl Version {
     /// Returns true if the dot directly follows the context, so that a plain vector clock describes the
     /// version exactly. Otherwise the dot must be shown separately, or the clock would include events that
     /// the writer never saw.
-    #[must_use]
     pub fn is_contiguous(&self) -> bool {
         self.dot.is_none_or(|dot| dot.counter == self.context.counter(dot.actor) + 1)
     }
 
     /// Compares siblings by write order.
-    #[must_use]
     pub fn cmp_place(&self, other: &Self) -> Ordering {
         let place = |version: &Self| (version.origin, version.dot);
         place(self).cmp(&place(other)).then_with(|| self.value.cmp(&other.value))
     }
 
     /// Returns the context plus the version's own dot.
-    #[must_use]
     pub fn clock(&self) -> VectorClock {
         let mut clock = self.context.clone();
         if let Some(dot) = self.dot {
@@ -187,13 +174,11 @@ pub struct Record {
 }
 
 impl Record {
-    #[must_use]
     pub fn single(version: Version) -> Self {
         Self { clock: version.clock(), siblings: vec![Rc::new(version)], ..Self::default() }
     }
 
     /// Returns true if `op` is among the recently applied writes.
-    #[must_use]
     pub fn has_taken(&self, op: OpId) -> bool {
         self.taken.as_ref().is_some_and(|taken| taken.contains(&op))
     }
@@ -212,7 +197,6 @@ impl Record {
     /// Counts the applied writes that are missing from `other`. Writes that have aged out of `other`'s list
     /// are assumed to be present. A version written without a leader counts as one write if `other` hasn't
     /// seen it.
-    #[must_use]
     pub fn writes_beyond(&self, other: Option<&Self>) -> u32 {
         // A tombstone that the other side has purged isn't a missing write.
         if other.map_or(self.is_deleted(), |other| other.same_as(self)) {
@@ -231,7 +215,6 @@ impl Record {
         u32::try_from(beyond.max(usize::from(is_alone))).unwrap_or(u32::MAX)
     }
 
-    #[must_use]
     pub fn taken_count(&self) -> usize {
         self.taken.as_ref().map_or(0, |taken| taken.len())
     }
@@ -272,7 +255,6 @@ impl Record {
 
     /// Merges the applied writes of two copies from the same term. The later copy's list already includes the
     /// earlier one's, apart from entries that aged out.
-    #[must_use]
     pub fn taken_with(&self, other: &Self) -> Option<Rc<Vec<OpId>>> {
         let (Some(mine), Some(theirs)) = (&self.taken, &other.taken) else {
             return self.taken.clone().or_else(|| other.taken.clone());
@@ -289,13 +271,11 @@ impl Record {
         both.taken
     }
 
-    #[must_use]
     pub fn of_row(row: Row) -> Self {
         Self::single(Version::of_row(row))
     }
 
     /// Merges all siblings into one row.
-    #[must_use]
     pub fn to_row(&self) -> Row {
         let mut versions = self.siblings.iter().map(|version| version.to_row());
         let mut row = versions.next().unwrap_or_default();
@@ -304,7 +284,6 @@ impl Record {
     }
 
     /// Returns a record with only the named cells and the row deletion, or `None` if it would be empty.
-    #[must_use]
     pub fn of_cells(&self, names: &[Rc<str>]) -> Option<Rc<Self>> {
         let mut row = self.to_row();
         row.keep_only(names);
@@ -313,7 +292,6 @@ impl Record {
 
     /// Returns the record without tombstones older than `grace`. Returns the same `Rc` if nothing changes,
     /// and `None` if nothing is left.
-    #[must_use]
     pub fn purged(self: &Rc<Self>, now: SimTime, grace: SimDuration) -> Option<Rc<Self>> {
         let [version] = self.siblings.as_slice() else {
             let is_old = |version: &Rc<Version>| version.written_at + grace < now;
@@ -331,7 +309,6 @@ impl Record {
     }
 
     /// Returns the time when the next value expires.
-    #[must_use]
     pub fn expires_at(&self) -> Option<SimTime> {
         let rows = self.siblings.iter().filter_map(|version| version.row.as_ref());
         rows.filter_map(|row| row.expires_at()).min()
@@ -339,7 +316,6 @@ impl Record {
 
     /// Returns the record with expired values turned into tombstones, and the affected writes. Returns `None`
     /// if nothing has expired.
-    #[must_use]
     pub fn expired(&self, wall_clock: SimTime) -> Option<(Self, BTreeSet<OpId>)> {
         self.expires_at().filter(|at| *at <= wall_clock)?;
         let mut row = self.to_row();
@@ -354,19 +330,16 @@ impl Record {
     }
 
     /// Returns true if all siblings are tombstones.
-    #[must_use]
     pub fn is_deleted(&self) -> bool {
         self.siblings.iter().all(|version| version.value.is_tombstone())
     }
 
-    #[must_use]
     pub fn has_tombstone(&self) -> bool {
         self.siblings.iter().any(|version| version.value.is_tombstone())
     }
 
     /// Returns true if both records have the same clock and versions. A request that was coordinated twice
     /// counts as two versions with different dots.
-    #[must_use]
     pub fn same_as(&self, other: &Self) -> bool {
         let holds = |record: &Self, version: &Version| {
             record.siblings.iter().any(|sibling| sibling.same_as(version))
@@ -383,7 +356,6 @@ impl Record {
     }
 
     /// Returns true if the records are the same and also list the same writers.
-    #[must_use]
     pub fn is_remembered_as(&self, other: &Self) -> bool {
         let writers = |record: &Self| {
             let all = record.siblings.iter().flat_map(|version| version.writers());

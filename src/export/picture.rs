@@ -60,7 +60,6 @@ impl Picture {
     }
 
     /// Returns the PNG's width and height in pixels.
-    #[must_use]
     pub fn png_size(&self) -> [u32; 2] {
         [self.size.width, self.size.height]
             .map(|side| side.unsigned_abs() * u32::from(Self::PNG_SCALE) / 10)

@@ -19,7 +19,6 @@ pub struct QrPicture {
 }
 
 /// Encodes a link. Returns `None` if the code would be too dense to scan from a distance.
-#[must_use]
 pub fn qr(link: &str) -> Option<QrPicture> {
     let segments = QrSegment::make_segments(link);
     // Raise the error correction level if that doesn't enlarge the code.

@@ -6,7 +6,6 @@ use crate::scene::px;
 impl Picture {
     /// Returns an SVG document. It asks for Arial, which is about as wide as the page's font and is widely
     /// installed.
-    #[must_use]
     pub fn svg(&self) -> String {
         let (width, height) = (px(self.size.width), px(self.size.height));
         let figures: String = self.figures.iter().map(element).collect();
@@ -48,7 +47,6 @@ fn attributes(paint: &Paint) -> String {
 }
 
 /// Returns the HTML that shows `link` inside another page.
-#[must_use]
 pub fn embed_code(link: &str) -> String {
     // A lesson has text beside its stage, so it needs more room than a figure.
     let height = if link.contains("#embed=1&") { 450 } else { 640 };

@@ -22,7 +22,6 @@ pub const ONE: u64 = 1_000_000_000_000_000_000;
 /// to `w` replicas: `1 - (C(n - w, r) / C(n, r))^k`, scaled by [`ONE`].
 ///
 /// The rounding error is below `n + k` units. Returns `None` if `r` or `w` exceeds `n`.
-#[must_use]
 pub fn within_versions(n: u16, r: u16, w: u16, k: u16) -> Option<u64> {
     if r > n || w > n {
         return None;

@@ -109,7 +109,6 @@ pub fn trace_of(seed: u64, further: bool) -> Trace {
 }
 
 /// Returns a seed's run as a history, up to its last command.
-#[must_use]
 pub fn history_of(seed: u64) -> History {
     let (scenario, harness, _) = play(seed, Further::draw(seed).as_ref());
     let mut history = History::new(scenario.setup());

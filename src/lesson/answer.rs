@@ -91,13 +91,11 @@ pub(super) struct Beginning {
 }
 
 impl Question {
-    #[must_use]
     pub fn form(&self) -> AnswerForm {
         self.measure.form()
     }
 
     /// Returns the actual answer after the question's steps have played.
-    #[must_use]
     pub fn outcome(&self, prediction: &Prediction, moment: &Moment<'_>) -> Answer {
         self.measure.of(moment, prediction.began)
     }

@@ -9,7 +9,6 @@ use crate::scenario::{self, Performance, Place, Problem, ProblemKind, Script};
 
 /// Returns all problems in a file. If it has a lesson and compiles, also plays the lesson, using `seed` if
 /// given.
-#[must_use]
 pub fn check(text: &str, seed: Option<u64>) -> Vec<Problem> {
     match read(text) {
         Err(problem) => vec![problem],

@@ -54,7 +54,6 @@ struct Measured {
 }
 
 impl Prediction {
-    #[must_use]
     pub fn right(&self) -> &Answer {
         &self.choices[self.right].answer
     }
@@ -71,7 +70,6 @@ impl Prediction {
     }
 
     /// Returns the author's feedback for this answer.
-    #[must_use]
     pub fn because(&self, answer: &Answer) -> Option<&Text> {
         self.choices.iter().find(|choice| choice.answer == *answer)?.because.as_ref()
     }
@@ -79,7 +77,6 @@ impl Prediction {
 
 impl Lesson {
     /// Computes the right and wrong answers from the current state of the run.
-    #[must_use]
     pub fn predict(&self, question: &Question, moment: &Moment<'_>) -> Prediction {
         let Measured { answer: right, began, about } = self.measured(question, None, moment);
         let form = question.form();

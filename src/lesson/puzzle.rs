@@ -30,7 +30,6 @@ const LOOKS_MAX: u32 = 50_000;
 
 impl Puzzle {
     /// Judges the current state. The result is only final once the cluster is idle; see [`Self::foresee`].
-    #[must_use]
     pub fn judge(&self, moment: &Moment<'_>) -> Judgment {
         let findings = moment.findings(&self.expect);
         let has_names = findings.len() == self.names.len();
@@ -49,7 +48,6 @@ impl Puzzle {
 
     /// Predicts the result if the learner stops now, by advancing a copy of the run until it's idle and
     /// judging it.
-    #[must_use]
     pub fn foresee(&self, lesson: &Lesson, moment: &Moment<'_>) -> Judgment {
         let LessonRun { mut history, mut at, operations } = LessonRun::aside(moment);
         for _ in 0..LOOKS_MAX {
@@ -62,7 +60,6 @@ impl Puzzle {
     }
 
     /// Returns true if the command is an allowed move.
-    #[must_use]
     pub fn allows(&self, command: &Command) -> bool {
         move_of(command).is_some_and(|word| self.allow.contains(&word))
     }
@@ -70,7 +67,6 @@ impl Puzzle {
 
 impl Lesson {
     /// Returns the puzzle's run before the first move.
-    #[must_use]
     pub fn board(&self, puzzle: &Puzzle) -> LessonRun {
         let mut run = self.beginning();
         run.play(self, &puzzle.board);

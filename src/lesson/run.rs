@@ -20,7 +20,6 @@ pub struct LessonRun {
 impl Lesson {
     /// Returns the run at the start of `step`, including its setup. Earlier tasks are completed with their
     /// "show me" scripts.
-    #[must_use]
     pub fn begin(&self, step: usize) -> LessonRun {
         let mut run = self.beginning();
         for (at, one) in self.steps.iter().enumerate().take_while(|(at, _)| *at <= step) {
@@ -46,13 +45,11 @@ impl Lesson {
     }
 
     /// Returns a view of the run at `at`, given the operations that the file has started.
-    #[must_use]
     pub fn moment<'a>(&self, history: &'a History, at: SimTime, operations: &[OpId]) -> Moment<'a> {
         Moment::new(&self.scenario, history, at, operations)
     }
 
     /// Starts `script` at time `at`. Any later events stay on another branch.
-    #[must_use]
     pub fn perform(
         &self,
         script: &Script,
@@ -64,7 +61,6 @@ impl Lesson {
     }
 
     /// Returns true if the learner has completed the task.
-    #[must_use]
     pub fn is_done(&self, task: &Task, moment: &Moment<'_>) -> bool {
         moment.findings(&task.until).iter().all(|finding| finding.held)
     }
@@ -90,7 +86,6 @@ impl LessonRun {
         performance
     }
 
-    #[must_use]
     pub fn moment(&self, lesson: &Lesson) -> Moment<'_> {
         lesson.moment(&self.history, self.at, &self.operations)
     }

@@ -125,7 +125,6 @@ impl Text {
     }
 
     /// Fills in the placeholders. Values that aren't known yet appear as "...".
-    #[must_use]
     pub fn fill(&self, moment: &Moment<'_>) -> String {
         let run = moment.observed();
         let quorum = run.world().cluster().policy.quorum;

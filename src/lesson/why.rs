@@ -69,7 +69,6 @@ impl Question {
     }
 
     /// Returns the trace events of the explanation, in order.
-    #[must_use]
     pub fn story(&self, _: &Prediction, moment: &Moment<'_>) -> Vec<u32> {
         let history = moment.observed().history();
         let inquiry =

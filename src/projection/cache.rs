@@ -109,7 +109,6 @@ struct StepPicture {
 }
 
 /// Builds a scene from scratch.
-#[must_use]
 pub fn scene(view: &View<'_>) -> Scene {
     SceneCache::default().scene(view)
 }
@@ -416,7 +415,6 @@ fn next_trial(world: &World, time: SimTime) -> Option<SimTime> {
 }
 
 /// Returns the full log up to the cursor.
-#[must_use]
 pub fn whole_account(history: &History) -> Vec<LogLine> {
     let mut index = TraceIndex::new(history);
     index.extend(history);

@@ -48,7 +48,6 @@ fn failure_until(index: &TraceIndex, ended: Ended) -> Option<SimTime> {
 }
 
 /// Returns the next time a card switches from a failure to a pending request.
-#[must_use]
 pub fn next_change(index: &TraceIndex, world: &World, time: SimTime) -> Option<SimTime> {
     let waiting = world.clients().iter().filter(|client| !client.pending.is_empty());
     let until = waiting.filter_map(|client| failure_until(index, client.ended?));
@@ -64,7 +63,6 @@ struct CardText {
 }
 
 impl ClientCards<'_> {
-    #[must_use]
     pub fn activity(&self, client: &Client) -> Activity {
         let ended = client.ended.filter(|_| self.shows_failure(client));
         ended.map_or_else(|| activity(self.index, client), |ended| activity_of(self.index, ended))
@@ -77,7 +75,6 @@ impl ClientCards<'_> {
     }
 
     /// Returns the drawing primitives and tone for a client's card.
-    #[must_use]
     pub fn draw(&self, client: &Client, activity: Activity, area: Area) -> (Vec<Mark>, CardTone) {
         let content = self.content(client, activity);
         let name = self.world.names().client(client.id);

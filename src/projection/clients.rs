@@ -14,7 +14,6 @@ use crate::sim::world::World;
 use crate::text::log;
 use std::rc::Rc;
 
-#[must_use]
 pub fn clients(index: &TraceIndex, world: &World, selection: &Selection) -> Vec<Rc<ClientPanel>> {
     let card = |client: &Rc<Client>| Rc::new(card(index, world, selection, client));
     world.clients().iter().map(card).collect()

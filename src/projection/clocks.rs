@@ -8,13 +8,11 @@ use crate::scene::{ClockEntry, Order, VersionClock};
 use crate::sim::names::Names;
 use crate::sim::world::World;
 
-#[must_use]
 pub fn clock(names: &Names, clock: &VectorClock) -> Vec<ClockEntry> {
     clock.entries().iter().map(|entry| clock_entry(names, entry.actor, entry.counter)).collect()
 }
 
 /// Returns how the current policy orders versions.
-#[must_use]
 pub fn order(world: &World) -> Order {
     let policy = &world.cluster().policy;
     match policy.versioning_of_copies() {
@@ -28,7 +26,6 @@ pub fn order(world: &World) -> Order {
 
 /// Returns a version's clock. The dot is listed separately unless it directly follows the context. A leader's
 /// log orders writes without clocks, so its versions show none.
-#[must_use]
 pub fn version_clock(world: &World, version: &Version) -> VersionClock {
     if order(world) == Order::Leader {
         return VersionClock::default();
@@ -46,13 +43,11 @@ pub fn version_clock(world: &World, version: &Version) -> VersionClock {
 }
 
 /// Returns a version's timestamp if versions are ordered by time or arrival.
-#[must_use]
 pub fn time_stamp(world: &World, version: &Version) -> Option<i64> {
     matches!(order(world), Order::Time | Order::Arrival).then_some(version.timestamp_us)
 }
 
 /// Returns a clock entry with its actor's name and color.
-#[must_use]
 pub fn clock_entry(names: &Names, actor: Actor, counter: u64) -> ClockEntry {
     let color = match actor {
         Actor::Node(node, _) => Some(color(node)),

@@ -74,7 +74,6 @@ pub struct Preparing<'a> {
 
 impl Preparing<'_> {
     /// Prepares the messages that are in flight, held or unread at the cursor.
-    #[must_use]
     pub fn all(&self, history: &History, selection: &Selection) -> Vec<Prepared> {
         let world = history.world();
         let is_shown = |flight: &&Rc<sim::Flight>| is_shown(flight, history, selection);
@@ -110,7 +109,6 @@ impl Preparing<'_> {
         prepared
     }
 
-    #[must_use]
     fn one(&self, flight: &Rc<sim::Flight>, status: FlightStatus) -> Prepared {
         let envelope = &flight.envelope;
         let label = label(self.index, self.names, envelope);
@@ -165,7 +163,6 @@ impl Preparing<'_> {
     }
 
     /// Returns the messages lost shortly before `time`, and when each was lost.
-    #[must_use]
     pub fn lost(
         &self,
         history: &History,
@@ -196,7 +193,6 @@ fn is_shown(flight: &sim::Flight, history: &History, selection: &Selection) -> b
 }
 
 impl Prepared {
-    #[must_use]
     pub fn place(&self, time: SimTime) -> Point {
         self.route.at(self.part(time)).point()
     }
@@ -211,7 +207,6 @@ impl Prepared {
         }
     }
 
-    #[must_use]
     pub fn flight(&self, selected: Option<u64>) -> FlightGlyph {
         FlightGlyph {
             id: self.flight.id.0,
@@ -244,19 +239,16 @@ impl Prepared {
     }
 
     /// Returns true if the message can still be delivered.
-    #[must_use]
     pub fn is_in_flight(&self) -> bool {
         self.status.is_in_flight()
     }
 
     /// Returns true if the sender is also the recipient.
-    #[must_use]
     pub fn is_still(&self) -> bool {
         self.flight.envelope.from == self.flight.envelope.to
     }
 
     /// Returns the line the message travels along.
-    #[must_use]
     pub fn flight_path(&self) -> FlightPath {
         let (from, to) = (self.route.from.point(), self.route.to.point());
         let ends = [self.cards[0].nearest(from), self.cards[1].nearest(to)];
@@ -265,7 +257,6 @@ impl Prepared {
 }
 
 /// Returns true if there are too many messages to draw pills.
-#[must_use]
 pub fn is_crowd(flights: &[FlightGlyph]) -> bool {
     flights.len() > PILLS_MAX
 }
@@ -302,7 +293,6 @@ pub fn make_room(
 }
 
 /// Returns true if a message covers the ring's labels. Assumed to be true on a crowded stage.
-#[must_use]
 pub fn covers_ring_words(stage: &Stage) -> bool {
     stage.is_crowded
         || stage.flights.iter().zip(&*stage.places).any(|(flight, place)| {
@@ -316,13 +306,11 @@ pub fn covers_ring_words(stage: &Stage) -> bool {
         })
 }
 
-#[must_use]
 pub fn pill_font(layout: &Layout) -> Font {
     Font { size: LETTERS * layout.scale, weight: PILL_WEIGHT }
 }
 
 /// Returns the width and height of a pill with this text, in tenths of a CSS pixel.
-#[must_use]
 pub fn pill_size(layout: &Layout, text: &str) -> (i32, i32) {
     let width = pill_font(layout).width(text) + layout.units(2.0 * PILL_PADDING);
     (width, layout.units(PILL_HEIGHT))
@@ -331,7 +319,6 @@ pub fn pill_size(layout: &Layout, text: &str) -> (i32, i32) {
 /// Returns the width of an unscaled pill with this text, in tenths of a CSS pixel.
 #[deprecated(note = "the stage scales its pills; use their sizes from the scene")]
 #[doc(hidden)]
-#[must_use]
 pub fn pill_width(text: &str) -> i32 {
     Font { size: LETTERS, weight: PILL_WEIGHT }.width(text) + tenths(2.0 * PILL_PADDING)
 }

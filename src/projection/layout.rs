@@ -56,7 +56,6 @@ const SMALLEST_LETTERS: f64 = 120.0;
 
 impl Layout {
     /// Lays out the stage. `is_large` selects large text for presenting.
-    #[must_use]
     pub fn new(
         size: Size,
         nodes: usize,
@@ -203,30 +202,25 @@ impl Layout {
     }
 
     /// Returns the point `distance` from the ring's center, `turn` turns clockwise from the top.
-    #[must_use]
     pub fn at(&self, turn: f64, distance: f64) -> PointF {
         self.center.at_turn(turn, distance)
     }
 
     /// Returns the direction from the ring's center to a point, in turns clockwise from the top.
-    #[must_use]
     pub fn turn_of(&self, point: PointF) -> f64 {
         libm::atan2(point.x - self.center.x, self.center.y - point.y) / TAU
     }
 
-    #[must_use]
     pub const fn stage(&self) -> Area {
         Area { left: 0, top: 0, width: self.size.width, height: self.size.height }
     }
 
     /// Returns a font scaled to the stage, no smaller than the layout's minimum.
-    #[must_use]
     pub fn font(&self, size: f64, weight: u16) -> Font {
         Font { size: (size * self.scale).max(self.least_letters), weight }
     }
 
     /// Scales a length in CSS pixels and converts it to tenths.
-    #[must_use]
     pub fn units(&self, length: f64) -> i32 {
         units(length, self.scale)
     }
@@ -234,7 +228,6 @@ impl Layout {
 
 impl PointF {
     /// Rounds to tenths of a pixel.
-    #[must_use]
     pub fn point(self) -> Point {
         Point { x: tenths(self.x), y: tenths(self.y) }
     }
@@ -252,7 +245,6 @@ impl PointF {
         Self { x: self.x + (other.x - self.x) * part, y: self.y + (other.y - self.y) * part }
     }
 
-    #[must_use]
     pub fn distance(self, other: Self) -> f64 {
         let (x, y) = (self.x - other.x, self.y - other.y);
         (x * x + y * y).sqrt()
@@ -266,7 +258,6 @@ impl From<Point> for PointF {
 }
 
 /// Converts CSS pixels to tenths.
-#[must_use]
 pub fn tenths(length: f64) -> i32 {
     (length * 10.0).round() as i32
 }

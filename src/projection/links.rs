@@ -20,7 +20,6 @@ const LINKS_MAX: usize = 40;
 const PLACES: [f64; 11] = [0.5, 0.42, 0.58, 0.34, 0.66, 0.26, 0.74, 0.18, 0.82, 0.1, 0.9];
 
 /// Returns the link arrows in rule order. Labels avoid the areas in `taken` and are added to it.
-#[must_use]
 pub fn marks(world: &World, layout: &Layout, taken: &mut Vec<Area>) -> Vec<LinkMark> {
     let mut links: Vec<(Endpoint, Endpoint, LinkFate)> = Vec::new();
     for rule in &world.faults().rules {

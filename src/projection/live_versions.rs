@@ -38,7 +38,6 @@ pub struct Source<'a> {
 }
 
 impl LiveVersions {
-    #[must_use]
     pub fn of(index: &TraceIndex, world: &World, key: Key) -> Self {
         let whole = whole(world, key);
         let siblings = whole.as_ref().map_or(&[][..], |whole| &whole.siblings);
@@ -71,20 +70,17 @@ impl LiveVersions {
     }
 
     /// Returns all live versions as one record.
-    #[must_use]
     pub fn whole(&self) -> Option<&Rc<Record>> {
         self.whole.as_ref()
     }
 
     /// Returns true if a copy is out of date.
-    #[must_use]
     pub fn is_behind(&self, copy: Option<&Record>) -> bool {
         let is_level = |whole: &Rc<Record>| copy.is_some_and(|copy| copy.same_as(whole));
         self.whole.as_ref().is_some_and(|whole| !is_level(whole))
     }
 
     /// Returns a version's letter, if it's one of several live siblings.
-    #[must_use]
     pub fn letter(&self, version: &Version) -> Option<VersionLetter> {
         self.lettered.iter().find(|(live, _)| live.same_as(version)).map(|(_, letter)| *letter)
     }
@@ -95,7 +91,6 @@ impl LiveVersions {
     }
 
     /// Formats a key's versions for a card or a message, sorted by color.
-    #[must_use]
     pub fn values(&self, source: Source<'_>, versions: &[Rc<Version>]) -> Vec<HeldValue> {
         let value = |one: &Rc<Version>| self.value(source, one, versions.len() > 1);
         let mut values: Vec<HeldValue> = versions.iter().map(value).collect();
@@ -120,7 +115,6 @@ impl LiveVersions {
     }
 
     /// Formats a value without its version, listing its distinguishing items first.
-    #[must_use]
     pub fn bare(&self, value: &Value) -> HeldValue {
         let mut items = items(value);
         items.sort_by_key(|item| self.common.contains(item));
@@ -129,7 +123,6 @@ impl LiveVersions {
     }
 
     /// Returns the items missing from a copy (possibly none), or `None` if the copy is up to date.
-    #[must_use]
     pub fn missing(&self, copy: Option<&Record>) -> Option<Vec<Rc<str>>> {
         let whole = self.whole.as_ref().filter(|_| self.is_behind(copy))?;
         // The other leader's cart may have items that this side removed on purpose.

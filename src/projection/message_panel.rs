@@ -46,7 +46,6 @@ fn message_end(
     }
 }
 
-#[must_use]
 pub fn selected(
     index: &TraceIndex,
     history: &History,
@@ -55,7 +54,6 @@ pub fn selected(
     selection.message.and_then(|id| message(index, history, id)).map(Rc::new)
 }
 
-#[must_use]
 fn message(index: &TraceIndex, history: &History, id: u64) -> Option<MessagePanel> {
     let world = history.world();
     let track = index.track_of(id);

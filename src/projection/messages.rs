@@ -11,7 +11,6 @@ use crate::text::{log, page};
 use std::rc::Rc;
 
 /// Returns the role that determines how a message is drawn.
-#[must_use]
 pub fn role(message: &Message) -> FlightRole {
     match message {
         // A copy sent by a leaving node counts as a transfer, but is drawn as a write.
@@ -27,12 +26,10 @@ pub fn role(message: &Message) -> FlightRole {
     }
 }
 
-#[must_use]
 pub const fn outcome(outcome: message::Outcome) -> RequestOutcome {
     RequestOutcome::of(outcome)
 }
 
-#[must_use]
 pub fn label(index: &TraceIndex, names: &Names, envelope: &Envelope) -> FlightLabel {
     let kind_of =
         |op: OpId| index.operations.get(&op).map_or(RequestKind::Get, RequestRecord::kind);
@@ -105,7 +102,6 @@ fn why_kept(purpose: Purpose, is_stand_in: bool, from: &str, to: &str) -> Option
 }
 
 /// Explains why a message was sent.
-#[must_use]
 pub fn why(index: &TraceIndex, names: &Names, envelope: &Envelope) -> Option<String> {
     let (from, to) = (names.endpoint(envelope.from), names.endpoint(envelope.to));
     let message = &envelope.message;

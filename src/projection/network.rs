@@ -8,7 +8,6 @@ use crate::sim::world::World;
 use crate::text::page;
 use std::rc::Rc;
 
-#[must_use]
 pub fn panel(world: &World, ends: Rc<[NamedEnd]>) -> NetworkPanel {
     let Some(network) = world.network() else { return NetworkPanel::default() };
     let remote = network.remote_latency.iter().map(|far| row(Route::DataCenters, far));

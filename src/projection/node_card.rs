@@ -47,7 +47,6 @@ fn status_role(status: &NodeStatus) -> Role {
     }
 }
 
-#[must_use]
 pub fn marks(layout: &Layout, area: Area, content: &CardContent<'_>) -> Vec<Mark> {
     let mut pen = Pen::new(layout, area);
     // A view may shrink some cards to discs.

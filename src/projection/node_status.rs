@@ -20,7 +20,6 @@ pub struct StatusView<'a> {
 }
 
 impl StatusView<'_> {
-    #[must_use]
     pub fn of(
         &self,
         host: &Host,
@@ -76,7 +75,6 @@ impl StatusView<'_> {
     }
 
     /// Returns the names of the nodes that believe this one is down.
-    #[must_use]
     pub fn suspected_by(&self, id: NodeId) -> Vec<Rc<str>> {
         let by = self.suspects.iter().filter(|(_, peer)| *peer == id);
         by.map(|(by, _)| Rc::clone(self.world.names().node(*by))).collect()
@@ -114,7 +112,6 @@ impl StatusView<'_> {
 }
 
 /// Counts the nodes that the coordinator may use for the key and believes are up.
-#[must_use]
 pub fn reachable(world: &World, coordinator: &Host, primaries: &[NodeId]) -> u8 {
     let is_sloppy = world.cluster().policy.uses_stand_ins();
     let members = &world.cluster().view.members;

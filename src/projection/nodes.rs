@@ -28,7 +28,6 @@ use std::rc::Rc;
 /// Maximum number of siblings listed on a card.
 const NAMED_MAX: usize = 2;
 
-#[must_use]
 pub const fn state(health: Health) -> NodeState {
     match health {
         Health::Up => NodeState::Up,
@@ -37,7 +36,6 @@ pub const fn state(health: Health) -> NodeState {
     }
 }
 
-#[must_use]
 pub const fn request_kind(kind: OpKind) -> RequestKind {
     match kind {
         OpKind::Get => RequestKind::Get,
@@ -47,7 +45,6 @@ pub const fn request_kind(kind: OpKind) -> RequestKind {
 }
 
 /// Returns a node's membership status in the cluster's newest view.
-#[must_use]
 pub fn member_status(world: &World, node: NodeId) -> MemberStatus {
     let view = &world.cluster().view;
     let is_in = |joins: &[NodeId], leaves: &[NodeId]| {
@@ -72,7 +69,6 @@ pub fn member_status(world: &World, node: NodeId) -> MemberStatus {
 }
 
 /// Returns true if this member's view of the ring is out of date.
-#[must_use]
 pub fn ring_is_old(world: &World, host: &Host) -> bool {
     let newest = &world.cluster().view;
     let is_member = newest.members.binary_search(&host.node.id()).is_ok();
@@ -80,7 +76,6 @@ pub fn ring_is_old(world: &World, host: &Host) -> bool {
 }
 
 /// Returns a node's leadership role for the key.
-#[must_use]
 pub fn leader_role(world: &World, host: &Host, key: Key) -> LeaderRole {
     let (node, cluster) = (&host.node, world.cluster());
     let is_up = host.health == Health::Up;
@@ -121,7 +116,6 @@ pub struct NodesDrawing<'a> {
 
 impl NodesDrawing<'_> {
     /// Draws the cards. Blank ones say nothing about the key: no replica order, no copy and no request.
-    #[must_use]
     pub fn glyphs(mut self, groups: &Groups, is_blank: bool) -> Rc<[Rc<NodeGlyph>]> {
         let n = self.world.cluster().policy.quorum.n;
         let mut primaries = self.world.cluster().view.ring.primaries(self.key, n);
@@ -275,7 +269,6 @@ impl NodesDrawing<'_> {
     }
 }
 
-#[must_use]
 pub fn activity(index: &TraceIndex, client: &crate::sim::client::Client) -> Activity {
     if let Some(pending) = client.pending.values().next_back() {
         return Activity::Waiting(request_kind(pending.kind));
@@ -283,7 +276,6 @@ pub fn activity(index: &TraceIndex, client: &crate::sim::client::Client) -> Acti
     client.ended.map_or(Activity::Idle, |ended| activity_of(index, ended))
 }
 
-#[must_use]
 pub fn activity_of(index: &TraceIndex, ended: Ended) -> Activity {
     match index.stale.contains_key(&ended.op) {
         true => Activity::Stale,
@@ -292,14 +284,12 @@ pub fn activity_of(index: &TraceIndex, ended: Ended) -> Activity {
 }
 
 /// Returns the nodes a client can pick as coordinator: all that haven't left.
-#[must_use]
 pub fn coordinators(world: &World) -> Rc<[NodeName]> {
     let nodes = world.hosts().iter().map(|host| host.node.id());
     let stay = nodes.filter(|node| member_status(world, *node) != MemberStatus::Left);
     stay.map(|node| NodeName { id: node.0, name: Rc::clone(world.names().node(node)) }).collect()
 }
 
-#[must_use]
 #[expect(deprecated, reason = "fills in released fields")]
 pub fn clients(cards: &ClientCards<'_>, groups: &Groups) -> Rc<[Rc<ClientGlyph>]> {
     let glyphs = cards.world.clients().iter().zip(&cards.layout.clients).map(|(client, area)| {

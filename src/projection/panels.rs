@@ -23,7 +23,6 @@ use std::rc::Rc;
 /// Maximum number of siblings listed. The newest are kept.
 const SIBLINGS_MAX: usize = 40;
 
-#[must_use]
 pub fn siblings(index: &TraceIndex, world: &World, key: Key, record: &Record) -> Vec<Sibling> {
     let newest = record.siblings.len().saturating_sub(SIBLINGS_MAX);
     let shown = record.siblings[newest..].iter();
@@ -37,7 +36,6 @@ fn shares_clock(world: &World, record: &Record) -> bool {
 }
 
 /// Returns the siblings' shared clock, or an empty list if they don't share one.
-#[must_use]
 pub fn shared_clock(world: &World, record: Option<&Record>) -> Vec<ClockEntry> {
     let record = record.filter(|record| shares_clock(world, record));
     record.map_or_else(Vec::new, |record| clock(world.names(), &record.clock))
@@ -69,7 +67,6 @@ fn sibling(
     }
 }
 
-#[must_use]
 pub fn quorum(world: &World) -> QuorumPanel {
     let policy = &world.cluster().policy;
     let quorum = policy.quorum;
@@ -100,7 +97,6 @@ pub fn quorum(world: &World) -> QuorumPanel {
 }
 
 /// Lists the copies held by the key's replicas and stand-ins.
-#[must_use]
 pub fn replicas(
     index: &TraceIndex,
     world: &World,
@@ -156,7 +152,6 @@ fn row(index: &TraceIndex, world: &World, key: Key, replica: Replica) -> Option<
 /// In a run with many keys, a node's panel names this many hints and counts the rest.
 const HINTS_NAMED_MAX: usize = 3;
 
-#[must_use]
 pub fn node(world: &World, key: Key, node: u16) -> Option<NodePanel> {
     let host = world.hosts().get(usize::from(node))?;
     let names = world.names();

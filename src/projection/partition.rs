@@ -21,7 +21,6 @@ pub struct Groups {
 
 impl Groups {
     /// Finds the groups, in the order the cuts mention them.
-    #[must_use]
     pub fn of(world: &World) -> Self {
         let faults = world.faults();
         let mut found = Self::default();
@@ -102,7 +101,6 @@ fn are_alike(faults: &Faults, all: &[Endpoint], one: Endpoint, other: Endpoint) 
         })
 }
 
-#[must_use]
 pub fn panel(world: &World, groups: &Groups, ends: Rc<[NamedEnd]>) -> PartitionPanel {
     let faults = world.faults();
     let standing = groups.groups.iter().zip(1..).map(|(group, number)| {
@@ -122,7 +120,6 @@ pub fn panel(world: &World, groups: &Groups, ends: Rc<[NamedEnd]>) -> PartitionP
 }
 
 /// Returns the nodes that haven't left, followed by the clients.
-#[must_use]
 pub fn ends(world: &World) -> Rc<[NamedEnd]> {
     let nodes = coordinators(world);
     let nodes = nodes.iter().map(|node| named(world, Endpoint::Node(NodeId(node.id))));
@@ -130,7 +127,6 @@ pub fn ends(world: &World) -> Rc<[NamedEnd]> {
     nodes.chain(clients).collect()
 }
 
-#[must_use]
 pub fn named(world: &World, end: Endpoint) -> NamedEnd {
     let name = Rc::clone(world.names().endpoint(end));
     match end {

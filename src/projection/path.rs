@@ -124,7 +124,6 @@ impl RequestPath {
 
     /// Returns the chains of hops at the cursor, counting duplicated messages once. A new chain starts when a
     /// sender retries elsewhere or coordinates a request it had forwarded.
-    #[must_use]
     pub fn chains(&self, world: &World) -> Vec<HopChain> {
         let names = world.names();
         let mut chains: Vec<HopChain> = Vec::new();

@@ -12,19 +12,16 @@ pub struct Pen<'a> {
 }
 
 impl<'a> Pen<'a> {
-    #[must_use]
     pub const fn new(layout: &'a Layout, area: Area) -> Self {
         Self { layout, area, marks: Vec::new() }
     }
 
     /// Scales a length in CSS pixels and converts it to tenths.
-    #[must_use]
     pub fn units(&self, length: f64) -> i32 {
         self.layout.units(length)
     }
 
     /// Returns a scaled font, no smaller than the layout's minimum.
-    #[must_use]
     pub fn font(&self, size: f64, weight: u16) -> Font {
         self.layout.font(size, weight)
     }

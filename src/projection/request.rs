@@ -53,7 +53,6 @@ pub struct Coordinator {
 
 impl Coordinator {
     /// Returns the request's latest coordinator.
-    #[must_use]
     pub fn of(index: &TraceIndex, trace: &[TraceEvent], op: OpId) -> Option<Self> {
         let request_view = RequestView::of(index, trace, Some(op.0))?;
         let is_it = request_view.operation.request.op == op;
@@ -77,7 +76,6 @@ pub struct RequestView<'a> {
 
 impl<'a> RequestView<'a> {
     /// Reconstructs the chosen request, falling back to the newest one.
-    #[must_use]
     pub fn of(index: &'a TraceIndex, trace: &[TraceEvent], chosen: Option<u32>) -> Option<Self> {
         let happened = |operation: &&RequestRecord| find(trace, operation.event).is_some();
         let chosen = chosen.and_then(|op| index.operations.get(&OpId(op))).filter(happened);
@@ -101,7 +99,6 @@ impl<'a> RequestView<'a> {
 
     /// Returns the coordinators of `shown`, even if it has finished, and every other busy node with its
     /// newest request.
-    #[must_use]
     pub fn all_coordinators(
         index: &TraceIndex,
         world: &World,
@@ -186,7 +183,6 @@ impl<'a> RequestView<'a> {
         self.coordinations.iter_mut().rev().find(|one| one.node == node)
     }
 
-    #[must_use]
     pub fn panel(&self, world: &World) -> RequestPanel {
         let names = world.names();
         let request = &self.operation.request;

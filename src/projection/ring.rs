@@ -13,7 +13,6 @@ pub fn has_ring(world: &World) -> bool {
     world.cluster().policy.topology != Topology::SingleLeader
 }
 
-#[must_use]
 pub fn color(node: NodeId) -> NodeColor {
     NodeColor(u8::try_from(node.0 % HUES).unwrap_or(0))
 }

@@ -24,7 +24,6 @@ pub struct Route {
 impl Route {
     /// Returns the route between two cards, offset slightly to the right. If the direct line is hidden by a
     /// card or too short, uses the sides or corners facing the ring.
-    #[must_use]
     pub fn between(layout: &Layout, from: Endpoint, to: Endpoint) -> Self {
         let (a, b) = (area(layout, from), area(layout, to));
         if from == to || a == b {
@@ -53,7 +52,6 @@ impl Route {
     }
 
     /// Returns the line between the edges of two boxes.
-    #[must_use]
     pub fn direct(from: Area, to: Area) -> Self {
         let edges = (from.edge_towards(to.middle()), to.edge_towards(from.middle()));
         Self { from: edges.0.into(), to: edges.1.into() }
@@ -74,21 +72,18 @@ impl Route {
     }
 
     /// Returns the unit direction vector.
-    #[must_use]
     pub fn direction(self) -> (f64, f64) {
         let length = self.length();
         ((self.to.x - self.from.x) / length, (self.to.y - self.from.y) / length)
     }
 
     /// Offsets a point along the route and to its right.
-    #[must_use]
     pub fn beside(self, place: PointF, onward: f64, right: f64) -> PointF {
         let (x, y) = self.direction();
         PointF { x: place.x + x * onward - y * right, y: place.y + y * onward + x * right }
     }
 
     /// Returns the point at a fraction of the route.
-    #[must_use]
     pub fn at(self, part: f64) -> PointF {
         self.from.towards(self.to, part)
     }
@@ -115,7 +110,6 @@ impl Route {
     }
 
     /// Returns the longest interval where a label of this size stays on the stage and avoids all obstacles.
-    #[must_use]
     pub fn clear_part(
         self,
         (width, height): (i32, i32),
@@ -149,7 +143,6 @@ impl Route {
 }
 
 /// Returns the bounds of an endpoint's card.
-#[must_use]
 pub fn area(layout: &Layout, end: Endpoint) -> Area {
     let area = match end {
         Endpoint::Node(node) => layout.nodes.get(usize::from(node.0)),

@@ -8,7 +8,6 @@ use crate::sim::world::World;
 use std::rc::Rc;
 
 /// Describes the write that a read missed. Returns `None` if the read is pending or wasn't stale.
-#[must_use]
 pub fn stale_read(index: &TraceIndex, world: &World, read: OpId) -> Option<Rc<StaleReadPanel>> {
     let stale = index.stale.get(&read).filter(|stale| stale.event < world.trace_length())?;
     let names = world.names();

@@ -6,7 +6,6 @@ use crate::sim::setup::Setup;
 
 /// Builds the system panel. A setting counts as unchanged if it matches the preset or the page's default for
 /// a new cluster of that preset.
-#[must_use]
 pub fn system(preset: &'static str, policy: &Policy, setup: &Setup) -> SystemPanel {
     let mut usual = Policy::named(preset).unwrap_or_default();
     usual.count_replicas(usize::from(policy.quorum.n));

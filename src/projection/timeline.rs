@@ -56,7 +56,6 @@ pub struct TimelineDrawing<'a> {
 }
 
 impl<'a> TimelineDrawing<'a> {
-    #[must_use]
     pub fn new(index: &'a TraceIndex, view: &View<'a>) -> Self {
         let View { history, time: now, selection } = *view;
         let Selection { timeline: size, show_background, window, .. } = *selection;
@@ -77,7 +76,6 @@ impl<'a> TimelineDrawing<'a> {
     }
 
     /// Draws the timeline, reusing the previous overview if it's unchanged.
-    #[must_use]
     pub fn draw(&self, before: Option<&(TimelineKey, Rc<Timeline>)>) -> Timeline {
         let is_same = |key: &TimelineKey| TimelineKey { shown: self.key.shown, ..*key } == self.key;
         let overview = match before.filter(|(key, _)| is_same(key)) {
@@ -163,7 +161,6 @@ impl<'a> TimelineDrawing<'a> {
 }
 
 /// Returns the times of a request's first and last events.
-#[must_use]
 pub fn times_of(index: &TraceIndex, history: &History, op: u32) -> Option<(SimTime, SimTime)> {
     let operation = index.operations.get(&OpId(op))?;
     let events = operation.events.iter().rev();

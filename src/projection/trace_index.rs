@@ -134,7 +134,6 @@ struct EventContext<'a> {
 }
 
 impl TraceIndex {
-    #[must_use]
     pub fn new(history: &History) -> Self {
         let beginning = history.beginning();
         Self {
@@ -180,7 +179,6 @@ impl TraceIndex {
     }
 
     /// Returns true if the index was built for a different branch, or with other events of the traffic.
-    #[must_use]
     pub fn is_for_other_branch(&self, history: &History) -> bool {
         let start = |watch: &Watch| (watch.key, watch.first_visit);
         self.branch != history.current()
@@ -233,7 +231,6 @@ impl TraceIndex {
         }
     }
 
-    #[must_use]
     pub fn activity(&self, has_background: bool) -> &Activity {
         &self.activities[usize::from(has_background)]
     }

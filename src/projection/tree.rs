@@ -10,7 +10,6 @@ use std::rc::Rc;
 const ROW_MAX: u32 = 16;
 
 /// Returns the node's current or most recent exchange.
-#[must_use]
 pub fn tree(world: &World, node: NodeId) -> Option<TreePanel> {
     let names = world.names();
     let exchanges = world.hosts().iter().filter_map(|host| {

@@ -20,20 +20,17 @@ const TO_BASELINE: f64 = 0.36;
 
 impl Font {
     /// Measures text, in tenths of a pixel.
-    #[must_use]
     pub fn width(self, text: &str) -> i32 {
         (width(text, self.size as f32, Weight(self.weight)) * 10.0).ceil() as i32
     }
 
     /// Truncates text with an ellipsis if it doesn't fit.
-    #[must_use]
     pub fn shortened(self, text: &str, room: i32) -> String {
         let room = (room as f32 / 10.0).max(0.0);
         shortened(text, self.size as f32, Weight(self.weight), room).into_owned()
     }
 
     /// Returns the first alternative that fits, or truncates the last. List them longest first.
-    #[must_use]
     pub fn fitted<T: AsRef<str>>(self, texts: &[T], room: i32) -> String {
         let texts = || texts.iter().map(AsRef::as_ref);
         let fits = texts().find(|text| self.width(text) <= room);
@@ -44,7 +41,6 @@ impl Font {
     }
 
     /// Splits a list into two lines at a comma. Returns `None` if it fits on one line or needs more than two.
-    #[must_use]
     pub fn wrapped(self, text: &str, room: i32) -> Option<[&str; 2]> {
         let fits = |line: &&str| self.width(line) <= room;
         if fits(&text) {
@@ -56,7 +52,6 @@ impl Font {
 
     /// Elides the middle of a long name, since similar names usually differ at the end. Returns an empty
     /// string if nothing fits.
-    #[must_use]
     pub fn fitted_name(self, name: &str, room: i32) -> String {
         let short = without_middle(name, self.size as f32, Weight(self.weight), room as f32 / 10.0);
         // Rounding can make it a tenth of a pixel wider.
@@ -64,7 +59,6 @@ impl Font {
     }
 
     /// Returns the whole value if it fits, and otherwise its distinguishing items.
-    #[must_use]
     pub fn fitted_version(self, value: &HeldValue, room: i32) -> String {
         let items: Vec<&str> = value.items.iter().map(AsRef::as_ref).collect();
         match items.is_empty() || self.width(&page::held(value)) <= room {
@@ -74,7 +68,6 @@ impl Font {
     }
 
     /// Lists as many items as fit, followed by an ellipsis. A count could be read as a quantity.
-    #[must_use]
     pub fn fitted_items(self, items: &[&str], room: i32) -> String {
         // A cart can have far more items than any card has room for.
         let lists = (1..=items.len()).map(|kept| page::carts::some_items(items, kept));
@@ -83,7 +76,6 @@ impl Font {
     }
 
     /// Creates a label anchored at `at` and centered vertically on it.
-    #[must_use]
     pub(crate) fn label(self, text: &str, at: Point, anchor: Anchor, role: Role) -> Label {
         let tenths = |ems: f64| (self.size * ems * 10.0).round() as i32;
         let (width, baseline) = (self.width(text), at.y + tenths(TO_BASELINE));

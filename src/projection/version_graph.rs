@@ -37,7 +37,6 @@ struct Lineage<'a> {
 }
 
 /// Builds a key's version graph at the cursor. `lost` lists its lost writes.
-#[must_use]
 pub fn versions(
     index: &TraceIndex,
     world: &World,

@@ -72,7 +72,6 @@ impl Selection {
     }
 
     /// Returns true if the selections are equal apart from `window`.
-    #[must_use]
     pub fn differs_in_window_alone(&self, other: &Self) -> bool {
         let window = other.window;
         *other == Self { window, ..self.clone() }

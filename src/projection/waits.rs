@@ -10,7 +10,6 @@ use crate::sim::world::{Ahead, Host, World};
 use std::rc::Rc;
 
 /// Returns the clients waiting for a reply, oldest request first.
-#[must_use]
 pub fn of_clients(world: &World) -> Vec<Wait> {
     let ahead = world.ahead();
     let mut waits: Vec<(OpId, Wait)> = Vec::new();
@@ -30,7 +29,6 @@ pub(super) fn with_shopper(world: &World, shown: Option<OpId>) -> Vec<Wait> {
 }
 
 /// Returns a `Wait` for each client, forwarder, leader candidate and coordinator waiting on a request.
-#[must_use]
 pub fn of_request(world: &World, op: OpId) -> Vec<Wait> {
     let ahead = &world.ahead();
     let clients = world.clients().iter().map(|client| client.id).chain(shopper_behind(op));

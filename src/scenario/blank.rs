@@ -225,7 +225,6 @@ fn space_evenly(cluster: &mut Cluster, nodes: &Nodes, old: &[Rc<str>]) {
 
 impl Scenario {
     /// Returns the name of the cluster's preset.
-    #[must_use]
     pub fn preset(&self) -> &'static str {
         let given = self.head.cluster.as_ref().and_then(|cluster| cluster.preset.as_deref());
         let is_given = |name: &&'static str| given == Some(*name);
@@ -233,7 +232,6 @@ impl Scenario {
     }
 
     /// Returns true if the script is empty.
-    #[must_use]
     pub fn is_blank(&self) -> bool {
         self.steps.is_empty()
     }

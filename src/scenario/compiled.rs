@@ -26,12 +26,10 @@ pub struct Scenario {
 }
 
 impl Scenario {
-    #[must_use]
     pub fn title(&self) -> &str {
         self.head.title.as_deref().unwrap_or_default()
     }
 
-    #[must_use]
     pub fn about(&self) -> &str {
         self.head.about.as_deref().unwrap_or_default()
     }
@@ -41,7 +39,6 @@ impl Scenario {
         self.head.view
     }
 
-    #[must_use]
     pub fn setup(&self) -> &Setup {
         &self.setup
     }
@@ -55,7 +52,6 @@ impl Scenario {
     }
 
     /// Returns the warnings found while compiling.
-    #[must_use]
     pub fn warnings(&self) -> &[Problem] {
         &self.warnings
     }
@@ -70,13 +66,11 @@ pub struct Script {
 }
 
 impl Script {
-    #[must_use]
     pub fn is_empty(&self) -> bool {
         self.steps.is_empty()
     }
 
     /// Returns the index of the last step. In a lesson, that's the wait added for `play`.
-    #[must_use]
     pub fn last(&self) -> Option<usize> {
         self.steps.len().checked_sub(1)
     }

@@ -61,7 +61,6 @@ pub fn parse_time(text: &str) -> Result<SimTime, String> {
 }
 
 /// Formats microseconds in the largest unit that gives a whole number.
-#[must_use]
 pub fn write_us(us: u64) -> String {
     let (unit, size) =
         UNITS.iter().rev().find(|(_, size)| us.is_multiple_of(*size)).unwrap_or(&UNITS[0]);
@@ -75,7 +74,6 @@ fn parse_signed_us(text: &str) -> Option<i64> {
 
 /// Parses a user-entered duration into microseconds. Accepts a sign, a fraction and a space before the unit.
 /// Only zero may omit the unit.
-#[must_use]
 pub fn read_signed_us(text: &str) -> Option<i64> {
     let text = text.trim().replace('\u{2212}', "-");
     let text = text.strip_prefix('+').unwrap_or(&text);
@@ -88,7 +86,6 @@ pub fn read_signed_us(text: &str) -> Option<i64> {
 }
 
 /// Parses like [`read_signed_us`], but rejects negative durations.
-#[must_use]
 pub fn read_us(text: &str) -> Option<u64> {
     read_signed_us(text).and_then(|us| u64::try_from(us).ok())
 }
@@ -100,7 +97,6 @@ fn parse_share(text: &str) -> Option<Probability> {
 }
 
 /// Parses a user-entered probability: a fraction such as `1/100`, or a percentage with an optional `%`.
-#[must_use]
 pub fn read_share(text: &str) -> Option<Probability> {
     let text = text.trim();
     if text.contains('/') {

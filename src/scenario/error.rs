@@ -55,31 +55,26 @@ impl Problem {
         self
     }
 
-    #[must_use]
     pub fn kind(&self) -> ProblemKind {
         self.kind
     }
 
     /// Returns a path such as `script[3].put.client`, or an empty string for the whole file.
-    #[must_use]
     pub fn place(&self) -> String {
         self.path.to_string()
     }
 
     /// Returns the 1-based line, or 0 if unknown.
-    #[must_use]
     pub fn line(&self) -> usize {
         self.line
     }
 
     /// Returns the 1-based column in characters, or 0 if unknown.
-    #[must_use]
     pub fn column(&self) -> usize {
         self.column
     }
 
     /// Returns the message without its location.
-    #[must_use]
     pub fn sentence(&self) -> &str {
         &self.sentence
     }
@@ -138,7 +133,6 @@ impl Problems {
 }
 
 /// Returns the message for an unknown name, with the valid names and the closest match.
-#[must_use]
 pub fn unknown(what: &str, name: &str, known: &[&str]) -> String {
     let shown = &known[..known.len().min(NAMES_SHOWN)];
     let more = if known.len() > shown.len() { ", ..." } else { "" };

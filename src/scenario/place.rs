@@ -11,17 +11,14 @@ pub enum Place<'a> {
 }
 
 impl<'a> Place<'a> {
-    #[must_use]
     pub const fn field(&'a self, name: &'a str) -> Self {
         Self::Field(self, name)
     }
 
-    #[must_use]
     pub const fn item(&'a self, at: usize) -> Self {
         Self::Item(self, at)
     }
 
-    #[must_use]
     pub fn path(&self) -> Path {
         let (mut path, segment) = match self {
             Self::Root => return Path::default(),

@@ -62,32 +62,27 @@ pub struct CheckedExpectation {
 
 impl Played {
     /// Returns true if every expectation held.
-    #[must_use]
     pub fn held(&self) -> bool {
         self.checked.iter().all(|checked| checked.finding.held)
     }
 }
 
 /// Runs the whole script and checks its expectations.
-#[must_use]
 pub fn play(scenario: &Scenario) -> Played {
     play_within(scenario, PLAYED_BYTES_MAX)
 }
 
 /// Runs until exactly `until`, skipping any steps that would come later.
-#[must_use]
 pub fn play_until(scenario: &Scenario, until: SimTime) -> Played {
     run(scenario, (PLAYED_BYTES_MAX, RUN_STEPS_MAX), Some(until))
 }
 
 /// Runs the script with a memory limit in bytes.
-#[must_use]
 pub fn play_within(scenario: &Scenario, bytes_most: u64) -> Played {
     run(scenario, (bytes_most, RUN_STEPS_MAX), None)
 }
 
 /// Runs the script with a limit on simulation steps.
-#[must_use]
 pub fn play_at_most(scenario: &Scenario, steps_most: u64) -> Played {
     run(scenario, (PLAYED_BYTES_MAX, steps_most), None)
 }

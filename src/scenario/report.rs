@@ -112,7 +112,6 @@ struct ExpectationReport {
     found: String,
 }
 
-#[must_use]
 pub fn report(played: &Played) -> Report {
     let history = &played.history;
     let ledger = Ledger::of(history.whole_trace());

@@ -28,7 +28,6 @@ pub fn try_save(scenario: &Scenario, history: &History) -> Result<String, Proble
 ///
 /// # Panics
 /// If serializing fails, which is a bug.
-#[must_use]
 pub fn save(scenario: &Scenario, history: &History) -> String {
     json::or_panic(try_save(scenario, history))
 }
@@ -51,13 +50,11 @@ pub fn try_written_for_people(file: &File) -> Result<String, Problem> {
 ///
 /// # Panics
 /// If serializing fails, which is a bug.
-#[must_use]
 pub fn written_for_people(file: &File) -> String {
     json::or_panic(try_written_for_people(file))
 }
 
 /// Converts the run's current branch, up to its live edge, to a scenario file.
-#[must_use]
 pub fn saved(scenario: &Scenario, history: &History) -> File {
     CommandLog::of(history).file(scenario)
 }

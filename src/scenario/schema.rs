@@ -7,7 +7,6 @@ use schemars::{JsonSchema, Schema};
 use serde_json::{Value, json};
 
 /// Returns the schema in draft 7, which most editors support.
-#[must_use]
 pub fn schema() -> Value {
     let settings = SchemaSettings::draft07().with(|settings| settings.inline_subschemas = true);
     let mut generator = settings.into_generator();

@@ -15,7 +15,6 @@ pub struct BranchPanel {
 
 impl BranchPanel {
     /// Returns the current branch.
-    #[must_use]
     pub fn shown(&self) -> Option<&BranchRow> {
         self.branches.iter().find(|branch| branch.is_shown)
     }

@@ -151,7 +151,6 @@ pub struct VersionLetter(pub u8);
 
 impl VersionLetter {
     /// Returns the character, starting from `a`.
-    #[must_use]
     pub fn letter(self) -> char {
         char::from(b'a' + self.0 % 26)
     }
@@ -207,7 +206,6 @@ pub enum CardTone {
 
 impl CardTone {
     /// Returns the CSS class.
-    #[must_use]
     pub const fn class(self) -> &'static str {
         match self {
             Self::Idle => "is-idle",

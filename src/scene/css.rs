@@ -4,7 +4,6 @@
 use super::Point;
 
 /// Formats tenths as CSS pixels.
-#[must_use]
 pub fn px(tenths: i32) -> String {
     let mut text = String::new();
     push_px(&mut text, tenths);
@@ -12,7 +11,6 @@ pub fn px(tenths: i32) -> String {
 }
 
 /// Formats a point as `x y`.
-#[must_use]
 pub fn point_attr(point: Point) -> String {
     let mut text = String::new();
     push_point(&mut text, point);

@@ -15,22 +15,18 @@ pub struct Area {
 
 impl Area {
     /// Returns a rectangle centered on `middle`.
-    #[must_use]
     pub const fn around(middle: Point, width: i32, height: i32) -> Self {
         Self { left: middle.x - width / 2, top: middle.y - height / 2, width, height }
     }
 
-    #[must_use]
     pub const fn right(self) -> i32 {
         self.left + self.width
     }
 
-    #[must_use]
     pub const fn bottom(self) -> i32 {
         self.top + self.height
     }
 
-    #[must_use]
     pub const fn middle(self) -> Point {
         Point { x: self.left + self.width / 2, y: self.top + self.height / 2 }
     }
@@ -47,7 +43,6 @@ impl Area {
     }
 
     /// Returns true if the rectangles overlap. Touching edges don't count.
-    #[must_use]
     pub const fn meets(self, other: Self) -> bool {
         self.left < other.right()
             && other.left < self.right()
@@ -55,7 +50,6 @@ impl Area {
             && other.top < self.bottom()
     }
 
-    #[must_use]
     pub const fn contains(self, other: Self) -> bool {
         self.left <= other.left
             && self.top <= other.top
@@ -64,13 +58,11 @@ impl Area {
     }
 
     /// Returns the point in the rectangle closest to `to`.
-    #[must_use]
     pub fn nearest(self, to: Point) -> Point {
         Point { x: to.x.min(self.right()).max(self.left), y: to.y.min(self.bottom()).max(self.top) }
     }
 
     /// Returns where the line from the center to `to` crosses the edge, or `to` if it's inside.
-    #[must_use]
     pub fn edge_towards(self, to: Point) -> Point {
         let middle = self.middle();
         let (x, y) = (i64::from(to.x - middle.x), i64::from(to.y - middle.y));
@@ -99,7 +91,6 @@ pub enum Anchor {
 
 impl Anchor {
     /// Returns the value for SVG's `text-anchor`.
-    #[must_use]
     pub const fn word(self) -> &'static str {
         match self {
             Self::Start => "start",

@@ -33,7 +33,6 @@ pub enum Beat {
 
 impl Beat {
     /// Returns true if this step waits for user input.
-    #[must_use]
     pub const fn waits(self) -> bool {
         matches!(self, Self::Invite | Self::Saved | Self::Returned | Self::Conflict | Self::Merged)
     }

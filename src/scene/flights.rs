@@ -19,7 +19,6 @@ pub struct FlightPath {
 
 impl FlightPath {
     /// Returns the line from card to card as an SVG path.
-    #[must_use]
     pub fn wire(&self) -> String {
         let mut path = String::new();
         for (command, point) in
@@ -107,7 +106,6 @@ pub enum FlightStatus {
 
 impl FlightStatus {
     /// Returns true if the message can still be delivered.
-    #[must_use]
     pub const fn is_in_flight(self) -> bool {
         matches!(self, Self::Flying | Self::Held)
     }

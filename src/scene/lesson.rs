@@ -148,7 +148,6 @@ pub struct StoryMessage {
 
 impl Spotlight {
     /// Returns true if anything is highlighted.
-    #[must_use]
     pub fn is_on(&self) -> bool {
         !(self.nodes.is_empty() && self.clients.is_empty() && self.panels.is_empty())
     }
@@ -177,7 +176,6 @@ pub enum LessonPanel {
 
 impl LessonPanel {
     /// Returns true if this is a side panel.
-    #[must_use]
     pub const fn is_card(self) -> bool {
         !matches!(self, Self::Key | Self::Diagram)
     }
@@ -213,7 +211,6 @@ pub struct LessonCard {
 
 impl LessonCard {
     /// Returns the selected nodes, if the question is answered by picking nodes.
-    #[must_use]
     pub fn chosen_nodes(&self) -> Option<Rc<[u16]>> {
         match &self.part {
             LessonPart::Asks(AnswerForm::Nodes(nodes)) => {

@@ -49,7 +49,6 @@ impl LinkChange {
         [Self::Hold, Self::Drop, Self::Delay, Self::Latency, Self::Loss, Self::Duplicate];
 
     /// Returns an example argument, if the change takes one.
-    #[must_use]
     pub const fn example(self) -> Option<&'static str> {
         match self {
             Self::Hold | Self::Drop => None,

@@ -121,7 +121,6 @@ pub struct Tolerance {
 
 impl QuorumPanel {
     /// Returns the consistency level names for W and R, or `None` for a plain number.
-    #[must_use]
     pub fn words(&self) -> (Option<&'static str>, Option<&'static str>) {
         let word = |count: QuorumCount| {
             let row = self.counts.iter().find(|row| row.count == count);
@@ -142,7 +141,6 @@ pub struct CountRow {
 
 impl CountRow {
     /// Returns true for any setting other than a plain numeric R or W.
-    #[must_use]
     pub fn is_special(&self) -> bool {
         let is_number = matches!(self.level, Some(Level::Count(_)));
         match self.count {

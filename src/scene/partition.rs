@@ -12,7 +12,6 @@ pub enum End {
 
 impl End {
     /// Returns true if there is a link to `other`. There are no links to self or between clients.
-    #[must_use]
     pub fn sends_to(self, other: Self) -> bool {
         let has_node = [self, other].iter().any(|end| matches!(end, Self::Node(_)));
         self != other && has_node

@@ -57,7 +57,6 @@ impl Stage {
     }
 
     /// Splits the clients and nodes by which side of a line they're on. Skips nodes that have left.
-    #[must_use]
     pub fn sides(&self, from: Point, to: Point) -> [Vec<End>; 2] {
         let is_left = |place: Point| {
             let (along, aside) = (i64::from(to.x - from.x), i64::from(to.y - from.y));
@@ -76,7 +75,6 @@ impl Stage {
     }
 
     /// Returns an endpoint's name, or an empty string if it doesn't exist.
-    #[must_use]
     pub fn name(&self, end: End) -> &str {
         let node = |id: u16| self.nodes.iter().find(|node| node.id == id).map(|node| &*node.name);
         let client = |id: u16| {
@@ -192,7 +190,6 @@ pub enum MemberStatus {
 }
 
 impl MemberStatus {
-    #[must_use]
     pub fn may_leave(self) -> bool {
         matches!(self, Self::Member | Self::Joining { .. })
     }

@@ -36,7 +36,6 @@ pub enum StrokePart {
 const DOT_REACH: i32 = 60;
 
 /// Returns the index of the nearest stroke within `reach`, and the part that was hit. Ends take priority.
-#[must_use]
 pub fn stroke_at(strokes: &[Stroke], point: Point, reach: i32) -> Option<(usize, StrokePart)> {
     let within = |reach: i32| i64::from(reach) * i64::from(reach);
     let ends = strokes.iter().enumerate().flat_map(|(place, stroke)| {

@@ -18,7 +18,6 @@ pub struct TimeScale {
 
 impl TimeScale {
     /// Builds a scale, skipping any knot that doesn't increase in both time and x.
-    #[must_use]
     pub fn new(knots: impl IntoIterator<Item = Knot>) -> Self {
         let mut rising: Vec<Knot> = Vec::new();
         for knot in knots {
@@ -31,7 +30,6 @@ impl TimeScale {
     }
 
     /// Returns a time's x coordinate, clamped to the visible range.
-    #[must_use]
     pub fn x_of(&self, time: SimTime) -> i32 {
         match self.around(|knot| knot.at <= time) {
             (Some(left), Some(right)) => {
@@ -45,7 +43,6 @@ impl TimeScale {
     }
 
     /// Returns the earliest time at `x`. This is the inverse of `x_of`.
-    #[must_use]
     pub fn time_at(&self, x: i32) -> SimTime {
         match self.around(|knot| knot.x <= x) {
             (Some(left), Some(right)) => {
@@ -59,7 +56,6 @@ impl TimeScale {
     }
 
     /// Returns true if `time` is in the visible range.
-    #[must_use]
     pub fn shows(&self, time: SimTime) -> bool {
         let edges = self.knots.first().zip(self.knots.last());
         edges.is_some_and(|(first, last)| first.at <= time && time <= last.at)

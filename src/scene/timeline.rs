@@ -124,7 +124,6 @@ impl LandmarkKind {
     pub const GRAVITIES: usize = 6;
 
     /// Returns the severity, which decides the icon for merged landmarks.
-    #[must_use]
     pub fn gravity(self) -> usize {
         match self {
             Self::LostWrite => 5,

@@ -20,7 +20,6 @@ impl TraceEvent {
     /// | a peer times out | where the request or its answer was last seen |
     /// | a peer is suspected | its time-out, or the last gossip with it unless that was thinned out |
     /// | a stored copy is sent or replaced | the event that stored it |
-    #[must_use]
     pub fn further_causes(&self, trace: &[Self]) -> Vec<u32> {
         let past = &trace[..place(trace, self.number)];
         let mut causes = match &self.kind {

@@ -39,7 +39,6 @@ pub struct Pending {
 }
 
 impl Pending {
-    #[must_use]
     pub fn outcome_without_answer(&self) -> Outcome {
         if self.has_sent { Outcome::Unknown } else { Outcome::Unavailable }
     }
@@ -88,14 +87,12 @@ impl Client {
     }
 
     /// Returns the clock from the last reply for this key.
-    #[must_use]
     pub fn context(&self, key: KeyId) -> VectorClock {
         self.held.get(&key).map(|record| record.clock.clone()).unwrap_or_default()
     }
 
     /// Merges the key's siblings into one cart with all their items (Dynamo section 4.4: an "add to cart" is
     /// never lost, but a deleted item can resurface).
-    #[must_use]
     pub fn union(&self, key: KeyId) -> Value {
         let mut items: Vec<&str> = Vec::new();
         let siblings = self.held.get(&key).into_iter().flat_map(|record| record.values());
@@ -109,13 +106,11 @@ impl Client {
         Value::cart(items)
     }
 
-    #[must_use]
     pub fn wall_clock_us(&self, now: SimTime) -> i64 {
         i64::try_from(now.as_us()).unwrap_or(i64::MAX).saturating_add(self.skew_us)
     }
 
     /// Returns a client-side timestamp if the client's clock is skewed.
-    #[must_use]
     pub fn stamp_us(&self, now: SimTime) -> Option<i64> {
         (self.skew_us != 0).then(|| self.wall_clock_us(now))
     }

@@ -93,14 +93,12 @@ impl Seed {
     pub(crate) const WRITER: &str = "seed";
 
     /// Returns true if this seed wins over `other` as the key's initial value.
-    #[must_use]
     pub fn is_newer_than(&self, other: &Self) -> bool {
         let order = (self.timestamp_us, self.clock.dominates(&other.clock));
         order > (other.timestamp_us, false)
     }
 
     /// Builds the version to store. Its context is the seed's clock minus its dot.
-    #[must_use]
     pub fn version(&self, versioning: Versioning, origin: OpId, now: SimTime) -> Version {
         if versioning == Versioning::LastWriteWins {
             let stamp = Stamp { timestamp_us: self.timestamp_us, written_at: now, origin };

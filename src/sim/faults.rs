@@ -111,7 +111,6 @@ pub struct Faults {
 
 impl Faults {
     /// Returns true if a message of this kind on this link should be held.
-    #[must_use]
     pub fn holds(&self, from: Endpoint, to: Endpoint, kind: MessageKind) -> bool {
         let is_between_nodes = matches!((from, to), (Endpoint::Node(_), Endpoint::Node(_)));
         (self.holds_all && is_between_nodes && from != to)
@@ -119,7 +118,6 @@ impl Faults {
     }
 
     /// Returns true if a partition blocks messages in this direction.
-    #[must_use]
     pub fn blocks(&self, from: Endpoint, to: Endpoint) -> bool {
         from != to && self.cuts.iter().any(|cut| cut.from.contains(&from) && cut.to.contains(&to))
     }
@@ -144,7 +142,6 @@ impl Faults {
     }
 
     /// Returns the delay, drop or hold effect for this link and message kind, if any.
-    #[must_use]
     pub fn effect(&self, from: Endpoint, to: Endpoint, kind: MessageKind) -> Option<&LinkEffect> {
         let rules = self.rules.iter().filter(|rule| rule.fits(from, to, kind));
         rules.fold(None, |earlier, rule| match &rule.effect {
@@ -237,7 +234,6 @@ impl Faults {
 }
 
 /// Returns the endpoints that belong to more than one group.
-#[must_use]
 pub fn bridges(groups: &[Vec<Endpoint>]) -> BTreeSet<Endpoint> {
     let count = |end: &Endpoint| groups.iter().filter(|group| group.contains(end)).count();
     groups.iter().flatten().filter(|end| count(end) > 1).copied().collect()

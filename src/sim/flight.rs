@@ -75,7 +75,6 @@ pub struct Flight {
 
 impl Flight {
     /// Returns true unless delivery is instant. An instant message can't be lost in transit.
-    #[must_use]
     pub fn takes_time(&self) -> bool {
         self.ends_at.is_none_or(|ends| ends > self.sent_at)
     }
@@ -87,13 +86,11 @@ impl Flight {
     const HELD: u16 = 420;
 
     /// Returns how far the message travels before it arrives or is lost, in thousandths.
-    #[must_use]
     pub fn way(&self) -> u16 {
         if self.drop_reason.is_some() { Self::HALF_WAY } else { Self::WHOLE_WAY }
     }
 
     /// Returns the message's progress at time `at`, in thousandths.
-    #[must_use]
     pub fn gone_at(&self, at: SimTime) -> u16 {
         let Some(ends) = self.ends_at else {
             return self.resumed.map_or(Self::HELD, |(_, gone)| gone);

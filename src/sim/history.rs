@@ -68,7 +68,6 @@ pub struct History {
 }
 
 impl History {
-    #[must_use]
     pub fn new(setup: &Setup) -> Self {
         Self::starting_from(Rc::new(World::new(setup)))
     }
@@ -101,13 +100,11 @@ impl History {
     }
 
     /// Returns the world at the cursor.
-    #[must_use]
     pub fn world(&self) -> &Rc<World> {
         &self.here
     }
 
     /// Returns the world at the current branch's live edge.
-    #[must_use]
     pub fn edge_world(&self) -> &Rc<World> {
         self.branch().edge.as_ref().unwrap_or(&self.here)
     }
@@ -118,13 +115,11 @@ impl History {
     }
 
     /// Returns the initial world.
-    #[must_use]
     pub fn beginning(&self) -> &Rc<World> {
         self.branch().checkpoints.first()
     }
 
     /// Returns the current branch's world as of `time`.
-    #[must_use]
     pub fn world_as_of(&self, time: SimTime) -> Rc<World> {
         if time >= self.here.now() && self.is_at_edge() {
             return Rc::clone(&self.here);
@@ -132,29 +127,24 @@ impl History {
         self.branch().world_at_time(time, &self.here)
     }
 
-    #[must_use]
     pub fn cursor(&self) -> Cursor {
         self.cursor
     }
 
     /// Returns the live edge, which is the last step simulated on the current branch.
-    #[must_use]
     pub fn edge(&self) -> Cursor {
         Cursor(self.branch().steps)
     }
 
-    #[must_use]
     pub fn is_at_edge(&self) -> bool {
         self.cursor == self.edge()
     }
 
-    #[must_use]
     pub fn current(&self) -> BranchId {
         self.branch().id
     }
 
     /// Returns the branch's fingerprint after running all remaining events at its latest timestamp.
-    #[must_use]
     pub fn fingerprint_when_over(&self) -> u64 {
         let mut world = World::clone(self.edge_world());
         let mut rest = Trace::new();
@@ -167,45 +157,38 @@ impl History {
     }
 
     /// Returns the events up to the cursor, except thinned ones.
-    #[must_use]
     pub fn trace(&self) -> &[TraceEvent] {
         let events = self.whole_trace();
         &events[..place(events, self.here.trace_length())]
     }
 
     /// Returns the current branch's events up to its edge, except thinned ones.
-    #[must_use]
     pub fn whole_trace(&self) -> &[TraceEvent] {
         self.excerpt().map_or(self.branch().trace.events(), |excerpt| &excerpt.events)
     }
 
     /// Returns the event number at which the unthinned part of the trace starts.
-    #[must_use]
     pub fn whole_from(&self) -> u32 {
         self.branch().trace.whole_from()
     }
 
     /// Returns the summary of the whole branch, including thinned events.
-    #[must_use]
     pub fn summary(&self) -> Summary {
         let trace = &self.branch().trace;
         trace.summary.and_then(trace.events()).with_traffic(self.edge_world().shop())
     }
 
     /// Returns the current branch's fingerprint, up to its edge.
-    #[must_use]
     pub fn fingerprint(&self) -> u64 {
         self.summary().fingerprint()
     }
 
     /// Returns the current branch's commands, up to its edge.
-    #[must_use]
     pub fn commands(&self) -> &[Logged] {
         &self.branch().commands
     }
 
     /// Returns the time of the next step after the cursor, whether recorded or still queued.
-    #[must_use]
     pub fn next_at(&self) -> Option<SimTime> {
         if self.is_at_edge() {
             self.here.next_event_at()
@@ -215,7 +198,6 @@ impl History {
     }
 
     /// Returns true if the run has reached its step or memory limit.
-    #[must_use]
     pub fn is_full(&self) -> bool {
         self.limit().is_some()
     }
@@ -226,7 +208,6 @@ impl History {
     }
 
     /// Returns the limit that stops the current branch, if any.
-    #[must_use]
     pub fn limit(&self) -> Option<Limit> {
         let events = self.edge_world().trace_length();
         if self.edge().0 >= self.max_steps || events >= RUN_EVENTS_MAX {
@@ -239,19 +220,16 @@ impl History {
     }
 
     /// Returns the run's estimated memory use.
-    #[must_use]
     pub fn bytes(&self) -> u64 {
         self.bytes
     }
 
     /// Returns the estimated size of the current branch's checkpoints.
-    #[must_use]
     pub fn bytes_of_copies(&self) -> u64 {
         self.branch().checkpoints.bytes()
     }
 
     /// Returns the number of checkpoints on the current branch.
-    #[must_use]
     pub fn copies(&self) -> usize {
         self.branch().checkpoints.len()
     }

@@ -36,7 +36,6 @@ impl LatencyLaw {
 }
 
 impl Latency {
-    #[must_use]
     pub fn law(&self) -> LatencyLaw {
         match self {
             Self::Fixed(_) => LatencyLaw::Fixed,
@@ -60,7 +59,6 @@ impl Latency {
     }
 
     /// Returns the distribution's parameters, smallest first. A table has none.
-    #[must_use]
     pub fn bounds(&self) -> Vec<SimDuration> {
         match self {
             Self::Fixed(delay) => vec![*delay],
@@ -71,7 +69,6 @@ impl Latency {
     }
 
     /// Returns a copy with one parameter replaced, or `None` if it doesn't exist or would be out of order.
-    #[must_use]
     pub fn with_bound(&self, place: usize, bound: SimDuration) -> Option<Self> {
         let mut bounds = self.bounds();
         *bounds.get_mut(place)? = bound;
@@ -86,7 +83,6 @@ impl Latency {
     }
 
     /// Returns the minimum delay.
-    #[must_use]
     pub fn least(&self) -> SimDuration {
         match self {
             Self::Fixed(delay) => *delay,
@@ -97,7 +93,6 @@ impl Latency {
     }
 
     /// Returns the mean delay, rounded down to a microsecond.
-    #[must_use]
     pub fn mean(&self) -> SimDuration {
         match self {
             Self::Fixed(delay) => *delay,
@@ -158,7 +153,6 @@ impl FromIterator<(SimDuration, u32)> for DelayTable {
 
 impl DelayTable {
     /// Returns the longest delay, regardless of weight.
-    #[must_use]
     pub fn longest(&self) -> SimDuration {
         self.rows.iter().map(|(delay, _)| *delay).max().unwrap_or_default()
     }

@@ -98,14 +98,12 @@ pub(crate) struct Store {
 }
 
 impl OpRecord {
-    #[must_use]
     pub fn is_delete(&self) -> bool {
         self.kind == OpKind::Delete
     }
 
     /// Returns true for a put or delete. A delete that found nothing counts as an empty read, but only once
     /// it completes, since a retry could still find a value.
-    #[must_use]
     pub fn is_write(&self) -> bool {
         let has_ended = self.completed_event.is_some();
         self.kind != OpKind::Get && !(self.found_nothing && has_ended)
@@ -113,7 +111,6 @@ impl OpRecord {
 
     /// Returns the earliest time and trace event at which the operation could take effect. For a write, that
     /// is when the client sent it.
-    #[must_use]
     pub fn began(&self) -> (SimTime, u32) {
         let sent = self.sent.filter(|_| self.is_write());
         sent.unwrap_or((self.invoked_at, self.invoked_event))
@@ -121,7 +118,6 @@ impl OpRecord {
 
     /// Returns the write's position in creation order, capped at its acknowledgment. The cap matters when a
     /// delete finds nothing and is acknowledged, and a duplicate of the request later writes a tombstone.
-    #[must_use]
     pub fn place(&self) -> (SimTime, u32) {
         let made = self.made.filter(|_| self.is_write()).unwrap_or_else(|| self.began());
         let acknowledged = self.completed_at.zip(self.completed_event);
@@ -130,7 +126,6 @@ impl OpRecord {
 
     /// Returns true if this write supersedes `other`: its client or coordinator had read `other`, or its
     /// leader accepted `other` first.
-    #[must_use]
     pub fn covers(&self, other: &Self) -> bool {
         self.place().1 > other.place().1
             && match other.dot {
@@ -209,7 +204,6 @@ pub struct Ledger {
 }
 
 impl Ledger {
-    #[must_use]
     pub fn of(events: &[TraceEvent]) -> Self {
         let mut ledger = Self::default();
         ledger.catch_up(events);
@@ -224,7 +218,6 @@ impl Ledger {
         }
     }
 
-    #[must_use]
     pub fn get(&self, op: OpId) -> Option<&OpRecord> {
         self.ops.get(&op)
     }

@@ -1,7 +1,6 @@
 //! Default names for nodes.
 
 /// Returns a node's default name: A to Z, then A1 to Z1, and so on.
-#[must_use]
 pub fn letter_name(node: u16) -> String {
     let letter = char::from(b'A' + u8::try_from(node % 26).unwrap_or(0));
     if node < 26 { letter.to_string() } else { format!("{letter}{}", node / 26) }

@@ -17,7 +17,6 @@ use std::rc::Rc;
 
 /// Normalizes `name` to Unicode NFC, so that composed and decomposed accents compare equal. macOS uses the
 /// decomposed form.
-#[must_use]
 pub fn composed(name: &str) -> Cow<'_, str> {
     // Text with only code points below U+0300 is already normalized.
     if name.chars().all(|letter| letter < '\u{300}') {
@@ -61,12 +60,10 @@ pub struct Names {
 }
 
 impl Names {
-    #[must_use]
     pub fn new(nodes: Vec<Rc<str>>, clients: Vec<Rc<str>>) -> Self {
         Self { nodes, clients, unknown: Rc::from("?"), ..Self::default() }
     }
 
-    #[must_use]
     pub fn node(&self, node: NodeId) -> &Rc<str> {
         self.nodes.get(usize::from(node.0)).unwrap_or(&self.unknown)
     }
@@ -143,7 +140,6 @@ impl Names {
         first.chain(more).find(is_free).unwrap_or_else(|| Rc::clone(&self.unknown))
     }
 
-    #[must_use]
     pub fn client(&self, client: ClientId) -> &Rc<str> {
         let name = match client.0.checked_sub(traffic::FIRST_SHOPPER.0) {
             Some(shopper) => self.shoppers.get(usize::from(shopper)),
@@ -156,7 +152,6 @@ impl Names {
         self.shoppers = (1..=SHOPPERS_MAX).map(|it| Rc::from(format!("Shopper {it}"))).collect();
     }
 
-    #[must_use]
     pub fn endpoint(&self, endpoint: Endpoint) -> &Rc<str> {
         match endpoint {
             Endpoint::Node(node) => self.node(node),
@@ -165,7 +160,6 @@ impl Names {
     }
 
     /// Returns an actor's name as shown in clocks. A node's later epochs get a suffix such as `#2`.
-    #[must_use]
     pub fn actor(&self, actor: Actor) -> Rc<str> {
         match actor {
             Actor::Node(node, 0) => Rc::clone(self.node(node)),
@@ -179,25 +173,21 @@ impl Names {
     }
 
     /// Returns a clock's entries as (name, counter), in actor order.
-    #[must_use]
     pub fn clock(&self, clock: &VectorClock) -> Vec<(Rc<str>, u64)> {
         clock.entries().iter().map(|entry| (self.actor(entry.actor), entry.counter)).collect()
     }
 
-    #[must_use]
     pub fn find_key(&self, name: &str) -> Option<Key> {
         self.key_by_name.get(&*composed(name)).copied()
     }
 
     /// Returns the key with this name. A key that isn't in use has a ring position but no valid id.
-    #[must_use]
     pub fn key_or_unused(&self, name: &str) -> Key {
         self.find_key(name)
             .unwrap_or_else(|| Key { id: KeyId(u32::MAX), position: self.position_of(name) })
     }
 
     /// Returns a key's ring position, even if the key isn't in use.
-    #[must_use]
     pub fn position_of(&self, name: &str) -> Position {
         let name = composed(name);
         let hash = position_of(self.hash, &name);
@@ -239,7 +229,6 @@ impl Names {
         })
     }
 
-    #[must_use]
     pub fn key(&self, key: KeyId) -> &Rc<str> {
         self.keys.get(key.0 as usize).map_or(&self.unknown, |(name, _)| name)
     }

@@ -49,7 +49,6 @@ impl StreamPurpose {
 pub struct Stream(Pcg32);
 
 impl Stream {
-    #[must_use]
     pub fn new(seed: u64, purpose: StreamPurpose) -> Self {
         Self(Pcg32::new(seed, purpose.stream()))
     }

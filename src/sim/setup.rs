@@ -57,7 +57,6 @@ pub struct Setup {
 
 impl Setup {
     /// Builds the initial ring. Also returns the names, extended with the keys in `preference`.
-    #[must_use]
     pub fn ring(&self) -> (Ring, Names) {
         let mut stream = Stream::new(self.seed, StreamPurpose::Tokens);
         let nodes = u16::try_from(self.names.nodes.len()).unwrap_or(u16::MAX);

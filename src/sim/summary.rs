@@ -7,7 +7,6 @@ use std::collections::BTreeMap;
 use std::fmt::{self, Write};
 
 /// Returns a run's fingerprint: the 64-bit FNV-1a hash of its trace's text.
-#[must_use]
 pub fn fingerprint(events: &[TraceEvent]) -> u64 {
     let mut hash = Fnv::default();
     events.iter().for_each(|event| hash.take(event));
@@ -76,13 +75,11 @@ impl Summary {
         self
     }
 
-    #[must_use]
     pub fn fingerprint(&self) -> u64 {
         self.fingerprint.0
     }
 
     /// Returns the number of messages sent, by kind.
-    #[must_use]
     pub fn sent(&self) -> &BTreeMap<MessageKind, u64> {
         &self.sent
     }

@@ -18,7 +18,6 @@ pub(super) const RECENT_EVENTS: u32 = 2_048;
 
 impl Trace {
     /// Returns the event number at which the unthinned part of the trace starts.
-    #[must_use]
     pub fn whole_from(&self) -> u32 {
         self.summary.until
     }

@@ -71,7 +71,6 @@ const COPY_PARTS: usize = 16;
 
 impl TraceEvent {
     /// Returns the event's message, if it has one.
-    #[must_use]
     pub fn flight(&self) -> Option<&Rc<Flight>> {
         match &self.kind {
             TraceKind::Sent(flight)
@@ -83,7 +82,6 @@ impl TraceEvent {
     }
 
     /// Estimates the memory this event adds to the run.
-    #[must_use]
     pub fn bytes(&self) -> u64 {
         let record = match &self.kind {
             TraceKind::Noted(_, Note::Stored { record, .. }) => Some(record),
@@ -127,25 +125,21 @@ pub struct Trace {
 }
 
 impl Trace {
-    #[must_use]
     pub fn new() -> Self {
         Self::default()
     }
 
     /// Creates a trace that discards its events, so that a replay doesn't record them twice.
-    #[must_use]
     pub fn muted() -> Self {
         Self { muted: true, ..Self::default() }
     }
 
     /// Creates a trace from existing events. Only the part covered by `summary` may have gaps.
-    #[must_use]
     pub fn from_events(events: Vec<TraceEvent>, summary: Summary) -> Self {
         Self { events, summary, ..Self::default() }
     }
 
     /// Returns the events that haven't been thinned out.
-    #[must_use]
     pub fn events(&self) -> &[TraceEvent] {
         &self.events
     }
@@ -177,7 +171,6 @@ impl Trace {
 }
 
 /// Returns the event with this number, unless it was thinned out.
-#[must_use]
 pub fn find(events: &[TraceEvent], number: u32) -> Option<&TraceEvent> {
     match events.get(number as usize) {
         Some(event) if event.number == number => Some(event),
@@ -189,7 +182,6 @@ pub fn find(events: &[TraceEvent], number: u32) -> Option<&TraceEvent> {
 }
 
 /// Returns the index of the first event numbered `number` or higher.
-#[must_use]
 pub fn place(events: &[TraceEvent], number: u32) -> usize {
     match events.get(number as usize) {
         Some(event) if event.number == number => number as usize,
@@ -490,7 +482,6 @@ fn write_leadership(formatter: &mut fmt::Formatter<'_>, node: NodeId, note: &Not
 }
 
 /// Returns the outcome's name in scenarios and exports.
-#[must_use]
 pub const fn name(outcome: Outcome) -> &'static str {
     crate::dynamo::message::RequestOutcome::of(outcome).name()
 }

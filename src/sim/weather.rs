@@ -21,7 +21,6 @@ impl Weather {
     /// All presets, from best to worst.
     pub const ALL: [Self; 4] = [Self::Calm, Self::Breeze, Self::Rain, Self::Storm];
 
-    #[must_use]
     pub fn network(self) -> Network {
         let ms = SimDuration::from_ms;
         let per_mille = |of: u32| Probability { of, out_of: 1_000 };
@@ -41,7 +40,6 @@ impl Weather {
     }
 
     /// Returns the preset that matches `network`, if any. The distance between data centers isn't weather.
-    #[must_use]
     pub fn of(network: &Network) -> Option<Self> {
         let nearby = Network { remote_latency: None, ..network.clone() };
         Self::ALL.into_iter().find(|weather| weather.network() == nearby)

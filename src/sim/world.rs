@@ -116,7 +116,6 @@ pub struct World {
 }
 
 impl World {
-    #[must_use]
     pub fn new(setup: &Setup) -> Self {
         let (ring, names) = setup.ring();
         let nodes = u16::try_from(names.nodes.len()).unwrap_or(u16::MAX);
@@ -160,69 +159,57 @@ impl World {
     }
 
     /// Returns the time of the last event or command.
-    #[must_use]
     pub fn now(&self) -> SimTime {
         self.now
     }
 
     /// Returns the number of events and commands processed.
-    #[must_use]
     pub fn steps(&self) -> u64 {
         self.steps
     }
 
     /// Returns the number of trace events so far, including thinned ones.
-    #[must_use]
     pub fn trace_length(&self) -> u32 {
         self.next_event
     }
 
     /// Returns the ID that the next operation will get.
-    #[must_use]
     pub fn next_op(&self) -> OpId {
         OpId(self.next_op)
     }
 
-    #[must_use]
     pub fn cluster(&self) -> &Rc<Cluster> {
         &self.cluster
     }
 
-    #[must_use]
     pub fn names(&self) -> &Rc<Names> {
         &self.names
     }
 
-    #[must_use]
     pub fn faults(&self) -> &Rc<Faults> {
         &self.faults
     }
 
     /// Returns the network conditions, or `None` with manual delivery.
-    #[must_use]
     pub fn network(&self) -> Option<&Network> {
         self.network.as_deref()
     }
 
     /// Returns true if the run uses manual delivery.
-    #[must_use]
     pub fn is_by_hand(&self) -> bool {
         self.network.is_none()
     }
 
     /// Returns the hosts, indexed by node ID.
-    #[must_use]
     pub fn hosts(&self) -> &[Host] {
         &self.hosts
     }
 
-    #[must_use]
     pub fn node(&self, node: NodeId) -> Option<&Rc<Node>> {
         self.hosts.get(usize::from(node.0)).map(|host| &host.node)
     }
 
     /// Returns the most recently promoted node, other than `node`, that believes it's the single leader.
-    #[must_use]
     pub fn leader_besides(&self, node: NodeId) -> Option<NodeId> {
         self.last_promoted(|other| other.id() != node)
     }
@@ -239,7 +226,6 @@ impl World {
     }
 
     /// Returns the clients, indexed by ID.
-    #[must_use]
     pub fn clients(&self) -> &[Rc<Client>] {
         &self.clients
     }
@@ -263,13 +249,11 @@ impl World {
     }
 
     /// Returns the queued membership changes.
-    #[must_use]
     pub fn waiting(&self) -> &[ChangeRequest] {
         &self.waiting
     }
 
     /// Returns when the next event is due, skipping canceled events.
-    #[must_use]
     pub fn next_event_at(&self) -> Option<SimTime> {
         self.queue.iter().find(|due| !self.is_canceled(&due.event)).map(|due| due.at)
     }

@@ -91,7 +91,6 @@ impl Tally {
 
 impl RequestSubject<'_> {
     /// Names the request, as in "Alice's put of cart:42".
-    #[must_use]
     pub fn of(self) -> String {
         format!("{}'s {} of {}", self.client, verb(self.kind), self.key)
     }
@@ -101,7 +100,6 @@ impl RequestSubject<'_> {
     }
 }
 
-#[must_use]
 pub const fn verb(kind: RequestKind) -> &'static str {
     match kind {
         RequestKind::Get => "get",
@@ -118,7 +116,6 @@ const fn quorum_letter(kind: RequestKind) -> char {
 }
 
 /// Joins names as in "A, B and C".
-#[must_use]
 pub fn list<T: AsRef<str>>(names: &[T]) -> String {
     match names {
         [] => "nobody".to_owned(),
@@ -131,7 +128,6 @@ pub fn list<T: AsRef<str>>(names: &[T]) -> String {
 }
 
 /// Formats a duration in milliseconds, or in seconds if it's at least one second.
-#[must_use]
 pub fn length(length: SimDuration) -> String {
     let us = length.as_us();
     match us {
@@ -142,12 +138,10 @@ pub fn length(length: SimDuration) -> String {
     }
 }
 
-#[must_use]
 pub fn quoted(value: &Value) -> String {
     format!("“{}”", self::value(value))
 }
 
-#[must_use]
 pub fn value(value: &Value) -> String {
     match value {
         Value::Tombstone => deleted().to_owned(),
@@ -160,29 +154,24 @@ pub fn value(value: &Value) -> String {
     }
 }
 
-#[must_use]
 pub fn cell(name: &str, text: &str) -> String {
     format!("{name}={text}")
 }
 
-#[must_use]
 pub const fn deleted() -> &'static str {
     "deleted"
 }
 
-#[must_use]
 pub const fn empty_cart() -> &'static str {
     "empty cart"
 }
 
 /// Labels a version whose value is the union of its ancestors.
-#[must_use]
 pub const fn merged() -> &'static str {
     "merged"
 }
 
 /// Formats added and removed items, as in "+eggs −milk".
-#[must_use]
 pub fn change<T: AsRef<str>>(added: &[T], removed: &[T]) -> String {
     let plus = added.iter().map(|item| format!("+{}", item.as_ref()));
     let minus = removed.iter().map(|item| format!("−{}", item.as_ref()));
@@ -190,24 +179,20 @@ pub fn change<T: AsRef<str>>(added: &[T], removed: &[T]) -> String {
 }
 
 /// Returns the author shown for initial data.
-#[must_use]
 pub const fn seed_author() -> &'static str {
     "seed"
 }
 
 /// Describes a client's request. `cells` is empty unless it asks for specific cells.
-#[must_use]
 pub fn invoked<T: AsRef<str>>(ask: RequestSubject<'_>, node: &str, cells: &[T]) -> String {
     let only = if cells.is_empty() { String::new() } else { format!(", only {}", list(cells)) };
     format!("{} asks {node} to {} {}{only}.", ask.client, verb(ask.kind), ask.key)
 }
 
-#[must_use]
 pub fn in_place_of(holder: &str, primary: &str) -> String {
     format!("{holder} in place of {primary}")
 }
 
-#[must_use]
 pub fn coordinates<T: AsRef<str>>(
     node: &str,
     ask: RequestSubject<'_>,
@@ -235,7 +220,6 @@ pub fn coordinates<T: AsRef<str>>(
 }
 
 /// Describes a replica's answer. For a read, `siblings` is the number of versions it returned.
-#[must_use]
 pub fn replica_answered(
     node: &str,
     replica: &str,
@@ -282,7 +266,6 @@ pub enum Instead<'a> {
 }
 
 /// Reports that `peer` didn't answer in time.
-#[must_use]
 pub fn silent(
     node: &str,
     peer: &str,
@@ -303,17 +286,14 @@ pub fn silent(
     format!("No answer from {peer} within {}: {node} {belief}{then}.", length(after))
 }
 
-#[must_use]
 pub fn suspects(node: &str, peer: &str) -> String {
     format!("{node} now suspects {peer} is down.")
 }
 
-#[must_use]
 pub fn trusts(node: &str, peer: &str) -> String {
     format!("{node} hears from {peer} and no longer suspects it.")
 }
 
-#[must_use]
 pub fn quorum_met(node: &str, ask: RequestSubject<'_>, tally: Tally) -> String {
     let Tally { filled, needed, .. } = tally;
     let letter = ask.letter(tally);
@@ -325,7 +305,6 @@ pub fn quorum_met(node: &str, ask: RequestSubject<'_>, tally: Tally) -> String {
     format!("{count} {done} ({letter} = {needed}): {node} can answer {}.", ask.client)
 }
 
-#[must_use]
 pub fn quorum_failed(
     node: &str,
     ask: RequestSubject<'_>,
@@ -367,24 +346,20 @@ pub fn quorum_failed(
     }
 }
 
-#[must_use]
 pub fn stored(node: &str, key: &str, what: &str) -> String {
     format!("{node} stores {key}: {what}.")
 }
 
-#[must_use]
 pub fn repairs<T: AsRef<str>>(node: &str, ask: RequestSubject<'_>, stale: &[T]) -> String {
     format!("{} found stale data on {}: {node} sends the newest versions.", ask.of(), list(stale))
 }
 
 /// Reports that a slow read repair is being extended to replicas the read didn't contact.
-#[must_use]
 pub fn repairs_more<T: AsRef<str>>(node: &str, ask: RequestSubject<'_>, more: &[T]) -> String {
     let (of, more) = (ask.of(), list(more));
     format!("{of} is still waiting for a repair. {node} also sends the newest versions to {more}.")
 }
 
-#[must_use]
 pub fn mended_before_reply(
     node: &str,
     replica: &str,
@@ -394,38 +369,31 @@ pub fn mended_before_reply(
     format!("{node} learns that {replica} is repaired: {}.", tally.of(ask.letter(tally)))
 }
 
-#[must_use]
 pub fn refused(node: &str, replica: &str, ask: RequestSubject<'_>) -> String {
     format!("{replica} refuses {} from {node}, whose view of the ring is out of date.", ask.of())
 }
 
-#[must_use]
 pub fn repaired(node: &str, key: &str) -> String {
     format!("Read repair: {node} gets what it had missed of {key}.")
 }
 
-#[must_use]
 pub fn reaps(node: &str, key: &str) -> String {
     format!("All replicas of {key} have its tombstone, so {node} tells them to purge it.")
 }
 
-#[must_use]
 pub fn reaped(node: &str, key: &str) -> String {
     format!("{node} purges the tombstone for {key}.")
 }
 
-#[must_use]
 pub const fn message(kind: MessageKind) -> &'static str {
     kind.noun()
 }
 
 /// Returns the alt text of an exported image.
-#[must_use]
 pub fn picture(at: &str) -> String {
     format!("The cluster at {at}")
 }
 
-#[must_use]
 pub fn lost(kind: MessageKind, from: &str, to: &str, loss: Loss) -> String {
     lost_named(message(kind), from, to, loss)
 }

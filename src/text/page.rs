@@ -66,27 +66,23 @@ pub use trees::*;
 pub use versions::*;
 
 /// Returns the prompt for an empty run. Without client cards, the Put button is in a node's menu.
-#[must_use]
 pub fn first_step(client: &str, coordinator: Option<&str>, has_cards: bool) -> String {
     let press = if has_cards { "Press Put" } else { "Click a node and press Put" };
     let node = coordinator.unwrap_or("a coordinator");
     format!("{press} to write {client}'s cart, and watch {node} send out the copies.")
 }
 
-#[must_use]
 pub const fn no_title() -> &'static str {
     "Run"
 }
 
 /// Formats a time in seconds with three decimals.
-#[must_use]
 pub fn time(time: SimTime) -> String {
     let us = time.as_us();
     format!("{}.{:03} s", us / 1_000_000, us % 1_000_000 / 1_000)
 }
 
 /// Formats microseconds as milliseconds with at most one decimal.
-#[must_use]
 pub fn milliseconds(us: u64) -> String {
     let tenths = us / 100;
     if tenths.is_multiple_of(10) {
@@ -97,7 +93,6 @@ pub fn milliseconds(us: u64) -> String {
 }
 
 /// Formats a playback speed as a multiple of normal speed.
-#[must_use]
 pub fn gear(hundredths: u32) -> String {
     let (whole, part) = (hundredths / 100, hundredths % 100);
     match (part, part % 10) {
@@ -108,13 +103,11 @@ pub fn gear(hundredths: u32) -> String {
 }
 
 /// Describes the playhead's position for screen readers.
-#[must_use]
 pub fn playhead(now: SimTime, edge: SimTime) -> String {
     format!("{} of {}", time(now), time(edge))
 }
 
 /// Returns the formula, the guarantee and the caveat for a choice of N, R and W.
-#[must_use]
 pub fn verdict(verdict: QuorumVerdict) -> (&'static str, String, &'static str) {
     match verdict {
         QuorumVerdict::Overlap { by } => (
@@ -193,7 +186,6 @@ fn replicas(count: u8) -> String {
     }
 }
 
-#[must_use]
 pub fn agreement(agreement: Agreement) -> &'static str {
     match agreement {
         Agreement::Nothing => "nothing stored",
@@ -203,7 +195,6 @@ pub fn agreement(agreement: Agreement) -> &'static str {
 }
 
 /// Like [`agreement`], but names the replicas that are behind.
-#[must_use]
 pub fn who_is_behind(state: Agreement, behind: &[Rc<str>]) -> Cow<'static, str> {
     match (state, behind) {
         (Agreement::Diverged, [one]) => Cow::Owned(format!("{one} is behind")),
@@ -212,7 +203,6 @@ pub fn who_is_behind(state: Agreement, behind: &[Rc<str>]) -> Cow<'static, str> 
     }
 }
 
-#[must_use]
 pub fn node_state(state: NodeState) -> &'static str {
     match state {
         NodeState::Up => "up",
@@ -221,7 +211,6 @@ pub fn node_state(state: NodeState) -> &'static str {
     }
 }
 
-#[must_use]
 pub fn node_state_unread(state: NodeState, unread: usize) -> String {
     match unread {
         0 => node_state(state).to_string(),
@@ -229,17 +218,14 @@ pub fn node_state_unread(state: NodeState, unread: usize) -> String {
     }
 }
 
-#[must_use]
 pub fn node_state_since(state: NodeState, since: SimTime) -> String {
     format!("{} since {}", node_state(state), time(since))
 }
 
-#[must_use]
 pub fn and_more(text: &str, more: u32) -> String {
     format!("{text} and {more}{MORE}")
 }
 
-#[must_use]
 pub fn held(value: &HeldValue) -> Cow<'_, str> {
     match value.tombstone {
         true => Cow::Borrowed("× deleted"),
@@ -247,7 +233,6 @@ pub fn held(value: &HeldValue) -> Cow<'_, str> {
     }
 }
 /// Returns a node button's accessible name, including the state that the stage shows visually.
-#[must_use]
 pub fn node_button(
     name: &str,
     state: NodeState,
@@ -276,13 +261,11 @@ pub fn node_button(
     text
 }
 
-#[must_use]
 pub fn ask_through(client: &str, request: &str, node: &str) -> String {
     format!("{client}: {request} through node {node}")
 }
 
 /// Returns the badge for a hidden client panel, or an empty string if there's nothing to flag.
-#[must_use]
 pub fn client_news(siblings: usize, is_stale: bool) -> String {
     match siblings {
         2.. => format!("{siblings} siblings"),
@@ -294,38 +277,31 @@ pub fn client_news(siblings: usize, is_stale: bool) -> String {
 pub const LEADER: &str = "leader";
 
 /// Lists hint targets. Kept for API compatibility; the page doesn't use it.
-#[must_use]
 pub fn hint_for(primaries: &[Rc<str>]) -> String {
     format!("hint for {}", primaries.join(", "))
 }
 
-#[must_use]
 pub fn suspected_by(nodes: &[std::rc::Rc<str>]) -> String {
     format!("suspected by {}", nodes.join(", "))
 }
 
 /// Formats a node's share of the ring as a percentage.
-#[must_use]
 pub fn share(thousandths: u32) -> String {
     format!("{}.{} %", thousandths / 10, thousandths % 10)
 }
 
-#[must_use]
 pub fn remove_item(item: &str) -> String {
     format!("Remove {item}")
 }
 
-#[must_use]
 pub fn stands_in_for(primary: &str) -> String {
     format!("stands in for {primary}")
 }
 
-#[must_use]
 pub fn node_title(name: &str) -> String {
     format!("Node {name}")
 }
 
-#[must_use]
 pub fn stored_key(key: &str, siblings: u32) -> String {
     match siblings {
         1 => key.to_string(),
@@ -333,12 +309,10 @@ pub fn stored_key(key: &str, siblings: u32) -> String {
     }
 }
 
-#[must_use]
 pub fn kept_hint(primary: &str, key: &str) -> String {
     format!("{primary} ({key})")
 }
 
-#[must_use]
 pub fn stepper(letter: &str, up: bool) -> String {
     format!("{letter}: one {}", if up { "more" } else { "less" })
 }
@@ -346,18 +320,15 @@ pub fn stepper(letter: &str, up: bool) -> String {
 /// Returns the alt text of the quorum overlap diagram.
 #[deprecated(note = "the Quorum view replaced the overlap diagram")]
 #[doc(hidden)]
-#[must_use]
 pub fn overlap(n: u8, r: u8, w: u8) -> String {
     format!("Of {n} replicas, a put waits for {w} and a get for {r}.")
 }
 
-#[must_use]
 pub fn way(from: &str, to: &str) -> String {
     format!("{from} → {to}")
 }
 
 /// Strips the build machine's Cargo registry path from a panic message.
-#[must_use]
 pub fn last_words(panic: &str) -> String {
     const CRATES: &str = "/registry/src/";
     let place = panic.split_once(CRATES).and_then(|(before, place)| {

@@ -46,44 +46,36 @@ pub const ONLY_THE_SCRIPT: &str = "This is a lesson, so only its opening script 
 pub const NEEDS_ITSELF: &str = "a lesson can't be its own prerequisite; remove it";
 
 /// Reports an unknown prerequisite lesson.
-#[must_use]
 pub fn needs_nothing_known(unknown: &str) -> String {
     format!("no file in this folder has that name: {unknown}")
 }
 
-#[must_use]
 pub fn unread(why: &str) -> String {
     format!("couldn't read it: {why}")
 }
 
-#[must_use]
 pub fn too_large(bytes_most: u32) -> String {
     format!("the file exceeds the limit of {bytes_most} bytes; is it the right file?")
 }
 
-#[must_use]
 pub fn no_fault(file: &str) -> String {
     format!("{file}: no problems")
 }
 
-#[must_use]
 pub fn warning(sentence: &str) -> String {
     format!("warning: {sentence}")
 }
 
-#[must_use]
 pub fn left_out(part: &str) -> String {
     format!("ignored this part of the link: {part}")
 }
 
 /// Formats one line of the log.
-#[must_use]
 pub fn happened(time: &str, sentence: &str) -> String {
     format!("{time:>12}  {sentence}")
 }
 
 /// Reports a failed step with its location and the expected and actual results.
-#[must_use]
 pub fn failed(
     step: usize,
     position: Option<(usize, usize)>,
@@ -96,7 +88,6 @@ pub fn failed(
     format!("script[{step}] failed{position}\n  expected: {expected}\n  found:    {found}")
 }
 
-#[must_use]
 pub fn expectations(held: usize, failed: usize) -> String {
     match (held, failed) {
         (0, 0) => "No expectations were checked.".to_owned(),
@@ -107,13 +98,11 @@ pub fn expectations(held: usize, failed: usize) -> String {
     }
 }
 
-#[must_use]
 pub fn run_ended(at: &str, steps: u64, fingerprint: u64) -> String {
     format!("The run ended at {at} after {steps} steps; its fingerprint is {fingerprint:016x}.")
 }
 
 /// Reports a failure to write the output, for example because the disk is full.
-#[must_use]
 pub fn unwritten(reason: &str) -> String {
     format!("couldn't write the output: {reason}")
 }

@@ -7,17 +7,14 @@ pub const OPEN_IT: &str = "Couldn't open a browser. Copy the address above into 
 pub const NO_PAGE: &str = "This build doesn't include the page; to add it, run \
     `cargo install --locked --path . --features page` in the source folder.";
 
-#[must_use]
 pub fn port(usual: u16) -> String {
     format!("Listen on this port (default: {usual}, or a free one if that's taken)")
 }
 
-#[must_use]
 pub fn cannot_listen(why: &str) -> String {
     format!("Couldn't start the server: {why}. Choose another port with --port.")
 }
 
-#[must_use]
 pub fn serving(url: &str) -> String {
     format!(
         "Quorumscope is running at {url}\nOnly this computer can reach it. Press Ctrl+C to stop."

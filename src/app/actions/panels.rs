@@ -6,7 +6,6 @@ use crate::scene::FlightRole;
 
 impl Model {
     /// Returns the open panel.
-    #[must_use]
     pub fn panel(&self) -> Panel {
         match self.panel {
             // Another run may have fewer clients.
@@ -16,7 +15,6 @@ impl Model {
     }
 
     /// Returns the message role that is hidden on the stage and the timeline.
-    #[must_use]
     pub fn hidden_messages(&self) -> Option<FlightRole> {
         self.selection.hidden
     }

@@ -66,7 +66,6 @@ fn option(
 
 impl Model {
     /// Returns the choice that a put is waiting for.
-    #[must_use]
     pub fn put_choice(&self) -> Option<Rc<PutChoice>> {
         self.waiting_put.as_ref().map(|put| Rc::clone(&put.choice))
     }

@@ -15,7 +15,6 @@ use std::rc::Rc;
 
 impl Model {
     /// Returns the System panel, cached until the policy changes.
-    #[must_use]
     pub fn system(&self) -> Rc<SystemPanel> {
         let policy = &self.history.world().cluster().policy;
         let mut kept = self.system.borrow_mut();
@@ -112,7 +111,6 @@ impl Model {
     }
 
     /// Returns true if the current run was opened with a script and isn't a lesson.
-    #[must_use]
     pub fn can_replay(&self) -> bool {
         self.header.has_script && !self.is_in_lesson()
     }

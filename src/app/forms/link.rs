@@ -48,7 +48,6 @@ impl LinkDraft {
     }
 
     /// Returns the message that applies the form, or `None` if these endpoints have no link.
-    #[must_use]
     pub fn msg(&self, ends: &[NamedEnd]) -> Option<ClusterMsg> {
         let (from, to) = (ends.get(self.from)?.end, ends.get(self.to)?.end);
         let (change, text) = (self.change, self.text.clone());

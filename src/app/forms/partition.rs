@@ -16,7 +16,6 @@ impl PartitionDraft {
     pub const GROUPS: [u8; 3] = [1, 2, 3];
 
     /// Fills the form from the first three groups.
-    #[must_use]
     pub fn of(groups: &[Vec<End>], is_one_way: bool) -> Self {
         let numbered = Self::GROUPS.into_iter().zip(groups);
         let chosen = numbered.flat_map(|(group, ends)| ends.iter().map(move |end| (*end, group)));
@@ -24,7 +23,6 @@ impl PartitionDraft {
     }
 
     /// Fills the form from the current partition, if any.
-    #[must_use]
     pub fn standing(panel: &PartitionPanel) -> Self {
         let members = |group: &StandingGroup| group.members.iter().map(|one| one.end).collect();
         let mut groups: Vec<Vec<End>> = panel.groups.iter().map(members).collect();
@@ -37,7 +35,6 @@ impl PartitionDraft {
         Self::of(&groups, is_one_way)
     }
 
-    #[must_use]
     pub fn group_of(&self, end: End) -> u8 {
         self.chosen.get(&end).copied().unwrap_or(1)
     }
@@ -56,14 +53,12 @@ impl PartitionDraft {
     }
 
     /// Returns the numbers of the non-empty groups.
-    #[must_use]
     pub fn used(&self, panel: &PartitionPanel) -> Vec<u8> {
         let is_used = |group: &u8| panel.ends.iter().any(|one| self.group_of(one.end) == *group);
         Self::GROUPS.into_iter().filter(is_used).collect()
     }
 
     /// Returns the members of each non-empty group.
-    #[must_use]
     pub fn groups(&self, panel: &PartitionPanel) -> Vec<Vec<End>> {
         let of_group = |group: u8| {
             let ends = panel.ends.iter().map(|one| one.end);
@@ -73,7 +68,6 @@ impl PartitionDraft {
     }
 
     /// Returns the reason the form can't be applied, if any.
-    #[must_use]
     pub fn problem(&self, panel: &PartitionPanel) -> Option<PartitionProblem> {
         let groups = self.groups(panel);
         match groups.as_slice() {
@@ -98,7 +92,6 @@ impl PartitionDraft {
     }
 
     /// Returns the message that applies the form.
-    #[must_use]
     pub fn msg(&self, panel: &PartitionPanel) -> ClusterMsg {
         ClusterMsg::Partition { groups: self.groups(panel), one_way: self.is_one_way }
     }

@@ -26,7 +26,6 @@ impl Default for Offer {
 
 impl Offer {
     /// Returns true if the learner may make this kind of move.
-    #[must_use]
     pub fn has(self, word: MoveWord) -> bool {
         self.moves & bit(word) != 0
     }
@@ -38,7 +37,6 @@ const fn bit(word: MoveWord) -> u64 {
 
 impl Model {
     /// Returns what the current lesson part offers. Outside a lesson, that's everything.
-    #[must_use]
     pub fn offer(&self) -> Offer {
         let open = self.lessons.open.as_ref().filter(|_| self.is_in_lesson());
         open.map_or_else(Offer::default, |open| match open.exercise {

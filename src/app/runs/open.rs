@@ -18,14 +18,12 @@ use std::rc::Rc;
 const STEPS_AT_ONCE: u64 = 100_000;
 
 /// Returns true if opening this link leaves the sandbox run unchanged.
-#[must_use]
 pub fn keeps_sandbox(text: &str) -> bool {
     read_link(text)
         .is_ok_and(|read| read.link.opens == Opens::Nothing || is_lesson(&read.link.opens))
 }
 
 /// Returns true if a link opens a lesson, a practice question, a receipt or the list of lessons.
-#[must_use]
 pub fn opens_lessons(text: &str) -> bool {
     read_link(text).is_ok_and(|read| is_lesson(&read.link.opens))
 }
@@ -221,7 +219,6 @@ pub(in crate::app) fn played(scenario: &Scenario) -> History {
 
 impl Model {
     /// Returns a snapshot of the current run.
-    #[must_use]
     pub fn snapshot(&self) -> Snapshot {
         let header = Rc::clone(&self.header);
         Snapshot { header, log: CommandLog::of(&self.history), time: self.time }

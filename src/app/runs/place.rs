@@ -18,7 +18,6 @@ struct Place {
 
 impl Model {
     /// Serializes the playhead, drafts and view.
-    #[must_use]
     pub fn place(&self) -> String {
         let view = Some(self.selection.view);
         let place = Place { at_us: self.time.as_us(), drafts: self.drafts.clone(), view };

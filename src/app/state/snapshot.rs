@@ -16,7 +16,6 @@ pub struct Snapshot {
 
 impl Snapshot {
     /// Serializes the run and playhead in the format that `FileMsg::OpenText` accepts.
-    #[must_use]
     pub fn text(&self) -> String {
         format!("at={}&run={}", self.time.as_us(), self.log.text(self.header.scenario()))
     }

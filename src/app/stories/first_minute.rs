@@ -17,7 +17,6 @@ const WAIT_STEPS_MAX: u64 = 1_000;
 
 impl Model {
     /// Returns the first minute's text and highlights while it is active.
-    #[must_use]
     pub fn first_minute(&self) -> Option<FirstMinuteScene> {
         let FirstMinute { beat, ref replicas, pressed, stand_in, is_replay, .. } =
             *self.first_minute.as_ref()?;
@@ -49,7 +48,6 @@ impl Model {
     }
 
     /// Returns true while the first minute is active.
-    #[must_use]
     pub fn is_in_first_minute(&self) -> bool {
         self.first_minute.is_some()
     }

@@ -26,7 +26,6 @@ impl Model {
     }
 
     /// Returns the current lecture scene's card.
-    #[must_use]
     pub fn lecture(&self) -> Option<LectureCard> {
         let lecture = self.lecture.as_ref()?;
         let cue = self.next_cue(lecture);

@@ -13,7 +13,6 @@ use std::rc::Rc;
 
 impl Model {
     /// Returns the branch list and the undo and redo labels.
-    #[must_use]
     pub fn branches(&self) -> BranchPanel {
         let shown = self.history.current();
         let row = |branch: crate::sim::history::BranchSummary| BranchRow {

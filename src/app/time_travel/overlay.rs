@@ -8,7 +8,6 @@ use std::rc::Rc;
 
 impl Model {
     /// Returns what goes on top of the lanes. The main view also gets labels and counters.
-    #[must_use]
     pub fn timeline_overlay(&self, is_main_view: bool) -> Rc<TimelineOverlay> {
         let (picture, state) = (Rc::clone(&self.scene().timeline), &self.timeline);
         let focus = Focus {

@@ -27,7 +27,6 @@ pub struct Step {
 impl Step {
     /// Returns true if the step only gives context: no fork confirmed it, and it isn't the rule or the
     /// decision that produced the answer.
-    #[must_use]
     pub fn is_background(&self) -> bool {
         let is_context = match &self.fact {
             Fact::Commanded(command) => {

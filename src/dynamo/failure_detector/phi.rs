@@ -63,14 +63,12 @@ impl Default for ArrivalWindow {
 
 impl ArrivalWindow {
     /// Creates an empty window for `capacity` intervals (at least one).
-    #[must_use]
     pub fn new(capacity: u16) -> Self {
         Self::with_longest(capacity, LONGEST_INTERVAL)
     }
 
     /// Creates a window for a heartbeat period other than one second. `longest` replaces
     /// [`LONGEST_INTERVAL`].
-    #[must_use]
     pub fn with_longest(capacity: u16, longest: SimDuration) -> Self {
         let capacity = capacity.max(1);
         let (pieces, newest) = (VecDeque::new(), Vec::new());
@@ -78,7 +76,6 @@ impl ArrivalWindow {
     }
 
     /// Returns the memory not shared with an earlier clone, in 8-byte words.
-    #[must_use]
     pub fn words_beside(&self, earlier: &Self) -> usize {
         let last = earlier.pieces.back();
         let is_later = |piece: &&Rc<Vec<u64>>| last.is_none_or(|last| !Rc::ptr_eq(last, piece));
@@ -126,7 +123,6 @@ impl ArrivalWindow {
 
     /// Returns phi in thousandths, rounded down and not yet multiplied by `log10(e)`. Returns `None` before
     /// the first heartbeat, and `u64::MAX` if the mean interval is zero.
-    #[must_use]
     pub fn phi_milli(&self, now: SimTime) -> Option<u64> {
         let silence_us = u128::from(now.since(self.last?).as_us());
         let phi = (silence_us * self.count() * 1000).checked_div(self.sum_us);
@@ -135,7 +131,6 @@ impl ArrivalWindow {
 
     /// Returns `phi * log10(e)`, the value compared with the threshold, in thousandths and rounded down.
     /// Returns `None` before the first heartbeat.
-    #[must_use]
     pub fn suspicion_milli(&self, now: SimTime) -> Option<u64> {
         let phi = u128::from(self.phi_milli(now)?);
         Some(saturated(phi * LOG10_E_NANO / NANO))
@@ -143,7 +138,6 @@ impl ArrivalWindow {
 
     /// Returns true if the silence exceeds the threshold. Always false before the first heartbeat, so the
     /// caller has to handle peers that never sent one.
-    #[must_use]
     pub fn convicts(&self, now: SimTime, threshold: u16) -> bool {
         let Some(last) = self.last else {
             return false;
@@ -163,7 +157,6 @@ fn saturated(number: u128) -> u64 {
 
 /// Returns the longest tolerated silence: `threshold * ln 10 * mean`, rounded down to microseconds. That's
 /// 18.42 s for a mean of 1 s and a threshold of 8.
-#[must_use]
 pub fn convict_after(mean: SimDuration, threshold: u16) -> SimDuration {
     let scaled = u128::from(threshold) * u128::from(mean.as_us()) * NANO;
     SimDuration::from_us(saturated(scaled / LOG10_E_NANO))
@@ -180,7 +173,6 @@ pub struct LocalPause {
 }
 
 impl LocalPause {
-    #[must_use]
     pub const fn new(now: SimTime) -> Self {
         Self { last_asked: now, last_pause: None }
     }

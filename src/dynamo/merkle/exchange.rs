@@ -43,7 +43,6 @@ pub enum Difference {
 }
 
 impl Difference {
-    #[must_use]
     pub const fn key(self) -> Key {
         match self {
             Self::Missing(key) | Self::RemoteMissing(key) | Self::Different(key) => key,
@@ -52,7 +51,6 @@ impl Difference {
 }
 
 impl MerkleTree {
-    #[must_use]
     pub fn answer(&self, ask: TreeQuestion) -> Answer {
         match ask {
             TreeQuestion::Hash { level, index } => Answer::Hash(self.hash_at(level, index)),
@@ -84,21 +82,18 @@ pub struct Exchange {
 
 impl Exchange {
     /// Starts a comparison of `local` with another replica's tree of the same shape.
-    #[must_use]
     pub fn new(local: MerkleTree) -> Self {
         let root = TreeQuestion::Hash { level: 0, index: 0 };
         let local = Rc::new(local);
         Self { local, open: vec![root], compared: Vec::new(), differences: Vec::new() }
     }
 
-    #[must_use]
     pub fn local(&self) -> &MerkleTree {
         &self.local
     }
 
     /// Returns the current query, or `None` when the comparison is finished. The search is depth-first, from
     /// left to right.
-    #[must_use]
     pub fn ask(&self) -> Option<TreeQuestion> {
         self.open.last().copied()
     }
@@ -128,13 +123,11 @@ impl Exchange {
     }
 
     /// Returns the tree nodes compared so far, in order.
-    #[must_use]
     pub fn compared(&self) -> &[Compared] {
         &self.compared
     }
 
     /// Returns the differences found so far, ordered by leaf and then by key.
-    #[must_use]
     pub fn differences(&self) -> &[Difference] {
         &self.differences
     }

@@ -12,7 +12,6 @@ use crate::dynamo::value::{Value, sorted};
 use crate::dynamo::version::{Record, Version};
 use std::fmt::Write;
 
-#[must_use]
 pub fn object_hash(record: &Record) -> u64 {
     let mut text = String::new();
     // Writing to a `String` can't fail. Increment times don't affect clock equality, so skip them.

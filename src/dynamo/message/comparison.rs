@@ -19,7 +19,6 @@ pub enum ExchangeStep {
 }
 
 impl ExchangeStep {
-    #[must_use]
     pub const fn kind(&self) -> MessageKind {
         match self {
             Self::Ask(TreeQuestion::Hash { .. }) => MessageKind::TreeHash,
@@ -31,7 +30,6 @@ impl ExchangeStep {
         }
     }
 
-    #[must_use]
     pub const fn key(&self) -> Option<Key> {
         match self {
             Self::Ask(_) | Self::Answer(..) => None,
@@ -39,7 +37,6 @@ impl ExchangeStep {
         }
     }
 
-    #[must_use]
     pub const fn record(&self) -> Option<&Rc<Record>> {
         match self {
             Self::Ask(_) | Self::Answer(..) => None,

@@ -59,7 +59,6 @@ pub enum GossipMessage {
 }
 
 impl GossipMessage {
-    #[must_use]
     pub const fn kind(&self) -> MessageKind {
         match self {
             Self::Syn { .. } => MessageKind::GossipSyn,
@@ -71,7 +70,6 @@ impl GossipMessage {
     }
 
     /// Counts the heartbeats in the message.
-    #[must_use]
     pub fn beats(&self) -> usize {
         match self {
             Self::Syn { digest: beats, .. }
@@ -81,7 +79,6 @@ impl GossipMessage {
         }
     }
 
-    #[must_use]
     pub const fn op(&self) -> Option<OpId> {
         match self {
             Self::StaleRing { op, .. } => *op,
@@ -89,7 +86,6 @@ impl GossipMessage {
         }
     }
 
-    #[must_use]
     pub const fn key(&self) -> Option<Key> {
         match self {
             Self::StaleRing { key, .. } => Some(*key),

@@ -26,19 +26,16 @@ macro_rules! message_kinds {
             pub const ALL: [Self; [$($name),+].len()] = [$(Self::$kind),+];
 
             /// Returns the name that scenarios, counts and the trace use.
-            #[must_use]
             pub const fn name(self) -> &'static str {
                 match self { $(Self::$kind => $name,)+ }
             }
 
             /// Returns the noun used in log entries and other prose.
-            #[must_use]
             pub const fn noun(self) -> &'static str {
                 match self { $(Self::$kind => $noun,)+ }
             }
 
             /// Returns the stage label, used when the message's payload isn't shown.
-            #[must_use]
             pub const fn label(self) -> &'static str {
                 match self {
                     $($(Self::$kind => $label,)?)+
@@ -47,7 +44,6 @@ macro_rules! message_kinds {
             }
 
             /// Returns the default role for this message kind.
-            #[must_use]
             pub const fn role(self) -> MessageRole {
                 match self { $(Self::$kind => MessageRole::$role,)+ }
             }
@@ -114,7 +110,6 @@ message_kinds! {
 impl MessageKind {
     /// Returns true if this kind arrives immediately even with manual delivery: requests, replies and per-key
     /// leadership messages.
-    #[must_use]
     pub const fn is_at_once_by_hand(self) -> bool {
         matches!(
             self,
@@ -143,7 +138,6 @@ impl MessageKind {
     }
 
     /// Returns true for periodic gossip. It runs forever, so nothing waits for it to finish.
-    #[must_use]
     pub const fn is_background(self) -> bool {
         matches!(self, Self::GossipSyn | Self::GossipAck | Self::GossipAck2)
     }

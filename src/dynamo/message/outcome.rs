@@ -27,7 +27,6 @@ pub enum RequestOutcome {
 
 impl RequestOutcome {
     /// Returns the outcome of a completed request.
-    #[must_use]
     pub const fn of(outcome: Outcome) -> Self {
         match outcome {
             Outcome::Ok => Self::Ok,
@@ -49,13 +48,11 @@ impl RequestOutcome {
     }
 
     /// Returns the name used in files, reports and the trace.
-    #[must_use]
     pub const fn name(self) -> &'static str {
         self.words().0
     }
 
     /// Returns the UI label.
-    #[must_use]
     pub const fn label(self) -> &'static str {
         self.words().1
     }

@@ -28,24 +28,20 @@ pub struct ClientRequest {
 
 impl ClientRequest {
     /// Returns the request's N, R and W. Until a node accepts it, they come from the policy.
-    #[must_use]
     pub fn counts_by(&self, policy: &Policy) -> Quorum {
         self.quorum.unwrap_or(policy.quorum)
     }
 
     /// Returns true if the request must go to the key's leader, in topologies that have one.
-    #[must_use]
     pub fn is_for_leader(&self, policy: &Policy) -> bool {
         matches!(self.ask, RequestBody::Put { .. }) || self.reads_from_leader(policy)
     }
 
     /// Returns true if the request is limited to an explicit list of replicas.
-    #[must_use]
     pub fn names_replicas(&self) -> bool {
         matches!(self.ask, RequestBody::Get { contact: Some(_), .. })
     }
 
-    #[must_use]
     pub fn reads_from_leader(&self, policy: &Policy) -> bool {
         matches!(self.ask, RequestBody::Get { .. }) && self.level(policy) == Level::Leader
     }
@@ -60,7 +56,6 @@ impl ClientRequest {
     }
 
     /// Returns the number of answers the request needs under this policy.
-    #[must_use]
     pub fn required(&self, policy: &Policy) -> Required {
         let quorum = self.counts_by(policy);
         match self.ask {

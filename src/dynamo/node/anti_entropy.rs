@@ -53,7 +53,6 @@ pub struct Comparison {
 }
 
 impl Comparison {
-    #[must_use]
     pub const fn is_under_way(&self) -> bool {
         matches!(self.progress, Progress::Comparing | Progress::Mending)
     }
@@ -74,7 +73,6 @@ pub struct AntiEntropy {
 
 impl AntiEntropy {
     /// Returns the latest exchange that this node started, finished or not.
-    #[must_use]
     pub fn last(&self) -> Option<&Comparison> {
         self.last.as_ref()
     }
@@ -106,7 +104,6 @@ impl AntiEntropy {
 }
 
 impl Node {
-    #[must_use]
     pub fn anti_entropy(&self) -> &AntiEntropy {
         &self.anti_entropy
     }

@@ -24,7 +24,6 @@ pub struct Backup {
 
 impl Backup {
     /// Counts the copies, including hinted ones.
-    #[must_use]
     pub fn copies(&self) -> usize {
         self.store.own().count() + self.store.hinted().count()
     }
@@ -32,7 +31,6 @@ impl Backup {
 
 impl Node {
     /// Returns what would be on disk if the node crashed now.
-    #[must_use]
     pub fn backup(&self, now: SimTime, policy: &Policy) -> Backup {
         let mut node = self.clone();
         node.crash(now, policy);

@@ -33,7 +33,6 @@ fn pin_quorum(
 
 impl Node {
     /// Returns the replicas that this node would contact for a key now.
-    #[must_use]
     pub fn plan(&self, now: SimTime, cluster: &super::Cluster, key: Key) -> Vec<Replica> {
         self.plan_without((now, &cluster.policy), key, cluster.policy.quorum.n, &[])
     }

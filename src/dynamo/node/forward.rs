@@ -29,7 +29,6 @@ pub struct Forwarded {
 
 impl Forwarded {
     /// Returns the current target.
-    #[must_use]
     pub fn to(&self) -> NodeId {
         self.to
     }
@@ -40,7 +39,6 @@ impl Forwarded {
     }
 
     /// Returns when the current target times out, assuming the connection succeeded.
-    #[must_use]
     pub fn until(&self) -> SimTime {
         self.until
     }

@@ -43,7 +43,6 @@ pub struct Gossip {
 
 impl Gossip {
     /// Returns a peer's `phi * log10(e)` in thousandths, or `None` if this node isn't tracking it yet.
-    #[must_use]
     pub fn suspicion_milli(&self, peer: NodeId, now: SimTime) -> Option<u64> {
         if let Some(heard) = self.heard.get(&peer) {
             return heard.window.suspicion_milli(now);
@@ -82,7 +81,6 @@ impl Gossip {
     }
 
     /// Returns the size of the arrival windows not shared with `other`, in 8-byte words.
-    #[must_use]
     pub fn words_beside(&self, other: Option<&Self>) -> usize {
         let own = |(peer, heard): (&NodeId, &Heard)| match other
             .and_then(|other| other.heard.get(peer))
@@ -95,7 +93,6 @@ impl Gossip {
     }
 
     /// Counts the peers with a known heartbeat.
-    #[must_use]
     pub fn peers(&self) -> usize {
         self.heard.len()
     }
@@ -123,7 +120,6 @@ impl Gossip {
 
 impl Node {
     /// Returns the gossip state, or `None` if the node isn't gossiping.
-    #[must_use]
     pub fn gossip(&self) -> Option<&Gossip> {
         self.gossip.as_deref()
     }

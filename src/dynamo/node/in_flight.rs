@@ -65,13 +65,11 @@ pub struct Repairing {
 
 impl RequestInFlight {
     /// Returns the quorum for the current phase.
-    #[must_use]
     pub fn required(&self, policy: &Policy) -> Required {
         required_of(&self.request, self.part, policy)
     }
 
     /// Returns true if a replica has neither answered nor timed out.
-    #[must_use]
     pub fn awaits_replicas(&self) -> bool {
         match &self.coordination {
             Coordination::Put { put, .. } => put.is_waiting(),
@@ -81,7 +79,6 @@ impl RequestInFlight {
 
     /// Returns the number of replies required and the number counted so far. During a blocking repair, only
     /// up-to-date replicas count.
-    #[must_use]
     pub fn progress(&self) -> (u8, u8) {
         match &self.coordination {
             Coordination::Put { put, .. } => (put.needed(), put.filled()),
@@ -92,7 +89,6 @@ impl RequestInFlight {
         }
     }
 
-    #[must_use]
     pub fn shortfall(&self) -> Shortfall {
         match &self.coordination {
             Coordination::Put { put, .. } => put.shortfall(),
@@ -106,7 +102,6 @@ impl RequestInFlight {
     }
 
     /// Returns the contacted replicas and their states.
-    #[must_use]
     pub fn asked(&self) -> &[AskedReplica] {
         match &self.coordination {
             Coordination::Put { put, .. } => put.asked(),

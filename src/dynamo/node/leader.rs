@@ -55,59 +55,49 @@ pub enum Following {
 }
 
 impl Leadership {
-    #[must_use]
     pub fn leader(&self) -> Option<NodeId> {
         self.leader
     }
 
     /// Returns the latest term that this node knows about.
-    #[must_use]
     pub fn term(&self) -> u32 {
         self.term
     }
 
     /// Returns the term in which the leader's current tenure began.
-    #[must_use]
     pub fn since(&self) -> u32 {
         self.leader_term
     }
 
     /// Returns the sequence number of this node's latest follow request.
-    #[must_use]
     pub fn asked(&self) -> u32 {
         self.asked
     }
 
     /// Returns true if the node is waiting for a leader's copies. It stores no writes until they arrive.
-    #[must_use]
     pub fn is_awaiting(&self) -> bool {
         matches!(self.following, Following::Asks { .. } | Following::Waits)
     }
 
     /// Returns true if the node is actively requesting the leader's copies.
-    #[must_use]
     pub fn is_asking(&self) -> bool {
         matches!(self.following, Following::Asks { .. })
     }
 
-    #[must_use]
     pub fn is_detached(&self) -> bool {
         self.following == Following::Detached
     }
 
-    #[must_use]
     pub fn follows(&self, leader: NodeId) -> bool {
         self.leader == Some(leader) && self.following == Following::Follows
     }
 
     /// Returns the nodes that haven't confirmed this node as leader.
-    #[must_use]
     pub fn unconfirmed(&self) -> &[NodeId] {
         &self.unconfirmed
     }
 
     /// Returns true if `node` gets no writes, because it's unconfirmed or detached.
-    #[must_use]
     pub fn leaves_out(&self, node: NodeId) -> bool {
         self.unconfirmed.contains(&node) || self.detached.contains(&node)
     }
@@ -126,13 +116,11 @@ impl Leadership {
 }
 
 impl Node {
-    #[must_use]
     pub fn leadership(&self) -> &Leadership {
         &self.leadership
     }
 
     /// Returns true if this node believes it's the single leader.
-    #[must_use]
     pub fn leads(&self) -> bool {
         self.leadership.leader == Some(self.id)
     }

@@ -191,7 +191,6 @@ impl Node {
     }
 
     /// Returns true if the node has finished leaving. A node that hasn't joined yet doesn't count.
-    #[must_use]
     pub fn has_left(&self) -> bool {
         self.was_member && self.view.members.binary_search(&self.id).is_err()
     }

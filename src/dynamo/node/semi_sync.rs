@@ -26,7 +26,6 @@ pub struct SemiSync {
 
 impl SemiSync {
     /// Returns true if the leader has fallen back to asynchronous replication.
-    #[must_use]
     pub fn is_off(self) -> bool {
         self.is_off
     }
@@ -47,7 +46,6 @@ pub(super) fn replicas_of_write(request: &ClientRequest, policy: &Policy) -> u8 
 }
 
 impl Node {
-    #[must_use]
     pub fn semi_sync(&self) -> SemiSync {
         self.semi_sync
     }

@@ -30,13 +30,11 @@ use std::rc::Rc;
 
 impl Node {
     /// Returns the per-key leadership state.
-    #[must_use]
     pub fn seats(&self) -> &Seats {
         &self.seats
     }
 
     /// Returns this node's term for `key`, or `None` if it isn't the key's leader.
-    #[must_use]
     pub fn leads_in(&self, key: KeyId) -> Option<Term> {
         let seat = self.seats.get(key).filter(|seat| seat.stage == TermPhase::Leads)?;
         let stands = seat.term == self.store.promised(key) && seat.ring == self.view.version;
@@ -44,7 +42,6 @@ impl Node {
     }
 
     /// Returns the replicas that haven't yet confirmed the term for a strongly consistent read.
-    #[must_use]
     pub fn unconfirmed(&self, op: OpId, key: Key, n: u8) -> Vec<NodeId> {
         let confirmed = self.seats.get(key.id).and_then(|seat| seat.reads.get(&op));
         let group = confirmed.map(|_| self.group(key, n)).unwrap_or_default();
@@ -346,7 +343,6 @@ impl Node {
     }
 
     /// Returns the key's other replicas, including nodes that are gaining or losing it.
-    #[must_use]
     pub fn group(&self, key: Key, n: u8) -> Vec<NodeId> {
         let mut group = self.view.ring.primaries(key, n);
         group.extend(self.view.besides(key, n));

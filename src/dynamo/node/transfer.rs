@@ -35,7 +35,6 @@ pub struct Moves {
 
 impl Moves {
     /// Returns the number of finished and remaining transfers.
-    #[must_use]
     pub fn progress(&self) -> (usize, usize) {
         (self.moved.len(), self.owed.len())
     }

@@ -23,7 +23,6 @@ impl QuorumCount {
     pub const ALL: [Self; 5] = [Self::W, Self::R, Self::Pw, Self::Pr, Self::Dw];
 
     /// Returns the setting's value, or `None` if it isn't set.
-    #[must_use]
     pub const fn level(self, quorum: Quorum) -> Option<Level> {
         match self {
             Self::W => Some(quorum.w),
@@ -35,7 +34,6 @@ impl QuorumCount {
     }
 
     /// Returns the numbers and named levels that the user can choose from.
-    #[must_use]
     pub fn choices(self, policy: &Policy) -> Vec<Option<Level>> {
         let (quorum, now) = (policy.quorum, self.level(policy.quorum));
         let is_own = |level: Level| match (self, level) {

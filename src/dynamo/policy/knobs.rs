@@ -43,12 +43,10 @@ macro_rules! knobs {
             };
 
             /// Returns the field's name in scenario files.
-            #[must_use]
             pub const fn name(self) -> &'static str {
                 match self { $(Self::$knob => stringify!($field),)+ }
             }
 
-            #[must_use]
             pub fn value(self, policy: &Policy) -> KnobValue {
                 match self { $(Self::$knob => knobs!(@read $kind policy $field),)+ }
             }
@@ -107,7 +105,6 @@ policy_fields!(knobs);
 
 impl Knob {
     /// Returns the values to offer, including the current one. A single leader rules out anti-entropy.
-    #[must_use]
     pub fn choices(self, policy: &Policy) -> Vec<KnobValue> {
         let mut choices = self.common();
         if self == Self::AntiEntropy && !policy.compares_copies() {
@@ -130,7 +127,6 @@ impl Knob {
 
     /// Returns true if the knob can't change in a running cluster, because keys or leadership would have to
     /// move.
-    #[must_use]
     pub const fn is_fixed(self) -> bool {
         matches!(self, Self::Hash | Self::Boundary | Self::Placement | Self::Topology)
     }

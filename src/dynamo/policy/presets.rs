@@ -93,14 +93,12 @@ const MYSQL: Policy = Policy {
 
 impl Policy {
     /// Looks up a preset by name.
-    #[must_use]
     pub fn named(name: &str) -> Option<Self> {
         PRESETS.into_iter().find(|preset| preset.name == name).map(|preset| preset.policy)
     }
 
     /// Returns the policy for a new interactive cluster. Scenario files use the unmodified preset, so a saved
     /// cluster lists these differences explicitly.
-    #[must_use]
     pub fn of_new_cluster(name: &str) -> Self {
         let mut policy = Self::named(name).unwrap_or_default();
         // Courses teach binary trees, and eight leaves fit on a slide.

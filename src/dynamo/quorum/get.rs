@@ -60,7 +60,6 @@ pub struct GetQuorum {
 
 impl GetQuorum {
     /// Creates a read that waits for `needed` replies.
-    #[must_use]
     pub fn new(policy: &Policy, needed: u8, plan: &[Replica], now: SimTime) -> Self {
         Self {
             n: policy.quorum.n,
@@ -120,18 +119,15 @@ impl GetQuorum {
     }
 
     /// Returns true for a digest read, in which only one replica sends a full copy.
-    #[must_use]
     pub fn wants_digests(&self) -> bool {
         self.wants_digests
     }
 
-    #[must_use]
     pub fn needed(&self) -> u8 {
         self.needed
     }
 
     /// Returns the received copies, in arrival order.
-    #[must_use]
     pub fn copies(&self) -> &[(Replica, Option<Rc<Record>>)] {
         &self.copies
     }
@@ -184,13 +180,11 @@ impl GetQuorum {
     }
 
     /// Returns the contacted replicas and their states.
-    #[must_use]
     pub fn asked(&self) -> &[AskedReplica] {
         &self.asked
     }
 
     /// Returns true if this reply counts toward R, given the others so far.
-    #[must_use]
     pub fn counts(&self, replica: Replica, found: bool) -> bool {
         if let Some(each) = &self.by_center {
             let mut others = self.holders().filter(|node| *node != replica.holder);
@@ -200,7 +194,6 @@ impl GetQuorum {
     }
 
     /// Returns the number of replies that count toward R.
-    #[must_use]
     pub fn filled(&self) -> u8 {
         if let Some(each) = &self.by_center {
             return each.filled(&mut self.holders());
@@ -210,7 +203,6 @@ impl GetQuorum {
     }
 
     /// Returns the number of replies that count toward PR.
-    #[must_use]
     pub fn primaries(&self) -> u8 {
         let counts = |(replica, found): &(Replica, bool)| {
             !replica.is_stand_in() && self.counts(*replica, *found)
@@ -218,14 +210,12 @@ impl GetQuorum {
         u8::try_from(self.answers().filter(counts).count()).unwrap_or(u8::MAX)
     }
 
-    #[must_use]
     pub fn primaries_needed(&self) -> u8 {
         self.primaries_needed
     }
 
     /// Returns why the read failed. Reports missing primaries if R is met or PR is at least R
     /// (`riak_kv_get_core:response`).
-    #[must_use]
     pub fn shortfall(&self) -> Shortfall {
         if let Some(each) = &self.by_center {
             return each.shortfall(&mut self.holders()).unwrap_or(Shortfall::Answers);
@@ -238,7 +228,6 @@ impl GetQuorum {
         }
     }
 
-    #[must_use]
     pub fn decision(&self) -> Decision {
         // N may have shrunk since the read started.
         if self.needed.max(self.primaries_needed) > self.n {
@@ -288,14 +277,12 @@ impl GetQuorum {
     }
 
     /// Merges the received copies. Returns `None` if no replica had the key.
-    #[must_use]
     pub fn reconciled(&self) -> Option<Rc<Record>> {
         let found = self.copies.iter().filter_map(|(_, record)| record.as_ref());
         reconcile::of_answers(self.versioning, found)
     }
 
     /// Returns a repair for each copy that differs from the reconciled result.
-    #[must_use]
     pub fn repairs(&self) -> Vec<Repair> {
         let Some(whole) = self.reconciled() else { return Vec::new() };
         self.copies
@@ -307,7 +294,6 @@ impl GetQuorum {
 
     /// Returns the tombstone if all N primaries hold it and nothing else. Only then can it be removed without
     /// resurrecting an older copy.
-    #[must_use]
     pub fn reapable(&self) -> Option<Rc<Record>> {
         let whole = self.reconciled()?;
         let agrees = |(replica, copy): &(Replica, Option<Rc<Record>>)| {
@@ -318,7 +304,6 @@ impl GetQuorum {
     }
 
     /// Returns true if a replica has neither answered nor timed out.
-    #[must_use]
     pub fn is_waiting(&self) -> bool {
         self.asked.iter().any(|asked| asked.state == Asked::Waiting)
     }

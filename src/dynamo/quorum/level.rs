@@ -61,19 +61,16 @@ impl Level {
         matches!(self, Self::LocalOne | Self::LocalQuorum | Self::EachQuorum)
     }
 
-    #[must_use]
     pub fn named(word: &str) -> Option<Self> {
         Self::words().find(|(name, _)| *name == word).map(|(_, level)| level)
     }
 
     /// Returns the level's name, or `None` for a plain number.
-    #[must_use]
     pub fn word(self) -> Option<&'static str> {
         Self::words().find(|(_, level)| *level == self).map(|(name, _)| name)
     }
 
     /// Resolves the level for `n` replicas in one data center. The result may exceed `n`.
-    #[must_use]
     pub const fn of(self, n: u8) -> u8 {
         match self {
             Self::Count(count) => count,
@@ -99,7 +96,6 @@ pub struct Needed {
 
 impl Needed {
     /// Overrides only R or W.
-    #[must_use]
     pub const fn answers(level: Level) -> Self {
         Self { answers: Some(level), primaries: None, stored: None }
     }
@@ -115,7 +111,6 @@ pub struct Required {
 }
 
 impl Required {
-    #[must_use]
     pub fn of_read(needed: Needed, quorum: impl Into<Quorum>) -> Self {
         let quorum = quorum.into();
         let primaries = needed.primaries.or(quorum.pr).map_or(0, |level| level.of(quorum.n));
@@ -123,7 +118,6 @@ impl Required {
         Self { answers, primaries, hint_is_enough: false }
     }
 
-    #[must_use]
     #[inline]
     pub fn of_write(needed: Needed, quorum: impl Into<Quorum>) -> Self {
         let quorum = quorum.into();
@@ -138,13 +132,11 @@ impl Required {
     }
 
     /// Requires a number of answers from any replicas.
-    #[must_use]
     pub const fn number(answers: u8) -> Self {
         Self { answers, primaries: 0, hint_is_enough: false }
     }
 
     /// Returns a shortfall if the quorum is larger than `n`.
-    #[must_use]
     pub fn exceeds(self, n: u8) -> Option<Shortfall> {
         let asked = self.answers.max(self.primaries);
         (asked > n).then_some(Shortfall::MoreThanN { n, asked })
@@ -162,7 +154,6 @@ impl Required {
 
     /// Returns the reason to refuse a request up front, if any. `able` is the number of available nodes, and
     /// `primaries` is the number of primaries among them. If a hint is enough, no replica needs to be up.
-    #[must_use]
     pub fn refusal(self, n: u8, able: usize, primaries: usize) -> Option<Shortfall> {
         if let Some(exceeds) = self.exceeds(n) {
             Some(exceeds)

@@ -19,12 +19,10 @@ pub struct Replica {
 
 impl Replica {
     /// Creates a replica whose holder is the primary itself.
-    #[must_use]
     pub const fn own(node: NodeId) -> Self {
         Self { holder: node, primary: node }
     }
 
-    #[must_use]
     pub fn is_stand_in(self) -> bool {
         self.holder != self.primary
     }
@@ -32,7 +30,6 @@ impl Replica {
 
 /// Returns the replicas to contact. `trusts` is the coordinator's failure detector. If `stand_ins` is `None`,
 /// suspected primaries are left out instead of replaced.
-#[must_use]
 pub fn plan(
     ring: &Ring,
     key: Key,
@@ -59,7 +56,6 @@ pub fn plan(
 
 /// Returns a stand-in for a primary that timed out: the next trusted node that hasn't been asked. If repeats
 /// are allowed, it's the node that a fresh plan would choose.
-#[must_use]
 pub fn next_stand_in(
     ring: &Ring,
     key: Key,

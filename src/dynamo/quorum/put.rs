@@ -30,7 +30,6 @@ pub struct AskedReplica {
 }
 
 impl AskedReplica {
-    #[must_use]
     pub const fn new(replica: Replica, now: SimTime) -> Self {
         Self { replica, state: Asked::Waiting, asked_at: now, answered_at: None }
     }
@@ -51,7 +50,6 @@ pub struct PutQuorum {
 
 impl PutQuorum {
     /// Creates a write to `n` replicas that waits for `needed` acknowledgements.
-    #[must_use]
     pub fn new(n: u8, needed: u8, stand_ins_count: bool, plan: &[Replica], now: SimTime) -> Self {
         let asked = plan.iter().map(|replica| AskedReplica::new(*replica, now)).collect();
         Self {
@@ -92,7 +90,6 @@ impl PutQuorum {
         self.any_hint = self.any_hint.map(|_| true);
     }
 
-    #[must_use]
     pub fn needed(&self) -> u8 {
         self.needed
     }
@@ -128,13 +125,11 @@ impl PutQuorum {
     }
 
     /// Returns the contacted replicas and their states.
-    #[must_use]
     pub fn asked(&self) -> &[AskedReplica] {
         &self.asked
     }
 
     /// Returns true if this replica's acknowledgement counts toward W, given the others so far.
-    #[must_use]
     pub fn counts(&self, replica: Replica) -> bool {
         match &self.by_center {
             Some(each) => {
@@ -146,7 +141,6 @@ impl PutQuorum {
     }
 
     /// Returns the number of acknowledgements that count toward W.
-    #[must_use]
     #[inline]
     pub fn filled(&self) -> u8 {
         if let Some(each) = &self.by_center {
@@ -158,7 +152,6 @@ impl PutQuorum {
     }
 
     /// Counts the primaries that have acknowledged.
-    #[must_use]
     pub fn primaries(&self) -> u8 {
         let stored = self.asked.iter().filter(|asked| asked.state == Asked::Answered);
         let primaries = stored.filter(|asked| !asked.replica.is_stand_in());
@@ -167,7 +160,6 @@ impl PutQuorum {
 
     /// Returns why the write failed. Reports missing primaries if W is met, or if PW can't be met and PW >= W
     /// (`riak_kv_put_core:response`).
-    #[must_use]
     pub fn shortfall(&self) -> Shortfall {
         if let Some(each) = &self.by_center {
             return each.shortfall(&mut self.holders()).unwrap_or(Shortfall::Answers);
@@ -183,7 +175,6 @@ impl PutQuorum {
     }
 
     /// Returns true if the write has reached its quorum.
-    #[must_use]
     pub fn is_met(&self) -> bool {
         let is_stored = self.filled() >= self.needed && self.primaries() >= self.primaries_needed;
         is_stored || self.any_hint == Some(true)
@@ -191,7 +182,6 @@ impl PutQuorum {
 
     /// Returns true if the quorum is unreachable, so there's no point in waiting. Either too many replicas
     /// refused, or all N answered and too few count (`riak_kv_put_core:enough`).
-    #[must_use]
     pub fn is_hopeless(&self) -> bool {
         let count = |state: Asked| self.asked.iter().filter(|asked| asked.state == state).count();
         let (stored, refused) = (count(Asked::Answered), count(Asked::Refused));
@@ -204,7 +194,6 @@ impl PutQuorum {
     }
 
     /// Returns true if a replica has neither answered nor timed out.
-    #[must_use]
     pub fn is_waiting(&self) -> bool {
         self.asked.iter().any(|asked| asked.state == Asked::Waiting)
     }

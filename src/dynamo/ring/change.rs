@@ -17,7 +17,6 @@ use crate::dynamo::policy::{Placement, Policy};
 use std::rc::Rc;
 
 /// Returns the ring after `node` joins. `draw` supplies 128 random bits per call.
-#[must_use]
 pub fn joined(
     policy: &Policy,
     ring: &Ring,
@@ -67,7 +66,6 @@ pub(crate) fn without_tokens(ring: &Ring, node: NodeId) -> Ring {
 }
 
 /// Returns the ring after `node` leaves. `draw` supplies 128 random bits per call.
-#[must_use]
 pub fn left(
     policy: &Policy,
     ring: &Ring,
@@ -93,7 +91,6 @@ pub fn left(
 
 /// Returns the ring after `new` takes over all of `old`'s tokens (Riak's `cluster replace`, Cassandra's
 /// `replace_address`). Nothing else moves.
-#[must_use]
 pub fn replaced(ring: &Ring, old: NodeId, new: NodeId) -> Ring {
     let mut after = ring.clone();
     let fixed = Rc::make_mut(&mut after.fixed).iter_mut().map(|(_, walk)| walk);

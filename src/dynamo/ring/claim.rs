@@ -23,7 +23,6 @@ pub(super) const COPIES_APART: u16 = 4;
 ///
 /// Any `max(copies, 4)` consecutive partitions have distinct owners. If that's impossible, the spacing is as
 /// large as it can be.
-#[must_use]
 pub fn claim(partitions: u16, nodes: u16, copies: u16) -> Vec<NodeId> {
     if nodes == 0 {
         return Vec::new();
@@ -44,7 +43,6 @@ pub fn claim(partitions: u16, nodes: u16, copies: u16) -> Vec<NodeId> {
 
 /// Returns the partitions whose preference list contains a node twice, in ascending order ("tail violation"
 /// in riak_core `docs/claim-fixes.md`).
-#[must_use]
 pub fn crowded_partitions<N: Copy + Eq>(owners: &[N], copies: u16) -> Vec<u16> {
     let copies = usize::from(copies).min(owners.len());
     let is_crowded = |first: &u16| {

@@ -20,7 +20,6 @@ pub const PARTITIONS: u32 = 1_024;
 
 /// Builds a cluster's initial ring. `draw` supplies 128 random bits per token, in node order, so adding a
 /// node doesn't move the other nodes' random tokens.
-#[must_use]
 pub fn ring(policy: &Policy, nodes: u16, draw: impl FnMut() -> u128) -> Ring {
     let each = policy.virtual_nodes;
     let ring = match policy.placement {

@@ -35,7 +35,6 @@ pub struct HintLife {
 
 impl HintLife {
     /// Returns true if the hint hasn't expired. `grace` is the current tombstone grace period.
-    #[must_use]
     pub fn lasts(self, now: SimTime, grace: Option<SimDuration>) -> bool {
         let graces = [self.grace, grace].into_iter().flatten();
         graces.min().is_none_or(|grace| now < self.kept_at + grace)
@@ -112,14 +111,12 @@ impl Hints {
         self.queues.iter().map(|queue| queue.len_beside(other.queue(queue.target))).sum()
     }
 
-    #[must_use]
     pub fn is_empty(&self) -> bool {
         self.queues.is_empty()
     }
 
     /// Returns true if a hint for this target is older than the window. A node that has been unreachable that
     /// long needs a repair instead of more hints (CASSANDRA-14309).
-    #[must_use]
     pub fn is_overdue(&self, target: NodeId, now: SimTime, window: SimDuration) -> bool {
         let is_old = |life: HintLife| now.since(life.kept_at) > window;
         self.queue(target).is_some_and(|queue| is_old(queue.shortest))
@@ -165,7 +162,6 @@ impl Hints {
         self.take_from(last.map_or(0, |(.., kept)| kept), &is_stray)
     }
 
-    #[must_use]
     pub fn has(&self, target: NodeId, key: KeyId, record: &Record) -> bool {
         self.of(target).any(|hint| hint.key.id == key && hint.record.same_as(record))
     }

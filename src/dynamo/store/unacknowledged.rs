@@ -44,31 +44,26 @@ pub struct Unacknowledged(BTreeMap<KeyId, OpenWrites>);
 
 impl Unacknowledged {
     /// Returns true if the key's newest copy is hidden from readers.
-    #[must_use]
     pub fn withholds(&self, key: KeyId) -> bool {
         self.0.contains_key(&key)
     }
 
     /// Returns the visible copy if the key has open writes. `Some(None)` means that readers see no copy.
-    #[must_use]
     pub fn shown(&self, key: KeyId) -> Option<Option<&Rc<Record>>> {
         self.0.get(&key).map(|open| open.shown.as_ref())
     }
 
     /// Returns a key's open writes, oldest first.
-    #[must_use]
     pub fn writes(&self, key: KeyId) -> &[OpenWrite] {
         self.0.get(&key).map_or(&[], |open| &open.writes)
     }
 
     /// Returns the start time of the oldest open write.
-    #[must_use]
     pub fn oldest(&self) -> Option<SimTime> {
         self.0.values().filter_map(|open| open.writes.first()).map(|write| write.since).min()
     }
 
     /// Counts the open writes.
-    #[must_use]
     pub fn count(&self) -> usize {
         self.0.values().map(|open| open.writes.len()).sum()
     }

@@ -16,7 +16,6 @@ pub const MINIMUM: i64 = i64::MIN;
 ///
 /// The empty key gets [`MINIMUM`]. A hash equal to `MINIMUM` becomes `i64::MAX`
 /// (`Murmur3Partitioner.normalize`).
-#[must_use]
 pub fn token(key: &[u8]) -> i64 {
     if key.is_empty() {
         return MINIMUM;

@@ -9,7 +9,6 @@ use crate::dynamo::hash::sha1;
 /// Computes `SHA1(term_to_binary({Bucket, Key}))`, the position of a key in an untyped bucket.
 ///
 /// Returns `None` if the bucket or key is longer than the format's limit of 2^32 - 1 bytes.
-#[must_use]
 pub fn position(bucket: &[u8], key: &[u8]) -> Option<[u8; 20]> {
     let mut term = vec![VERSION];
     push_pair(&mut term);
@@ -22,7 +21,6 @@ pub fn position(bucket: &[u8], key: &[u8]) -> Option<[u8; 20]> {
 ///
 /// With Q = 2^k partitions, each starts at a multiple of 2^(160 - k), so this preserves the partition for k
 /// up to 128.
-#[must_use]
 pub fn top_128(position: [u8; 20]) -> u128 {
     position.iter().take(16).fold(0, |number, byte| (number << 8) | u128::from(*byte))
 }

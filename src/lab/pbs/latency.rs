@@ -59,7 +59,6 @@ impl LatencyFit {
     };
 
     /// Creates a purely exponential distribution.
-    #[must_use]
     pub const fn exponential(mean_ns: u64) -> Self {
         Self {
             pareto_ppm: 0,
@@ -71,7 +70,6 @@ impl LatencyFit {
 
     /// Maps two uniform random numbers to a latency in nanoseconds. `choice` selects the distribution and
     /// `place` the quantile. A smaller `place` gives a higher latency.
-    #[must_use]
     pub fn draw(&self, choice: u64, place: u64) -> u64 {
         let ppm = (u128::from(choice) * u128::from(MILLION)) >> 64;
         let depth = minus_ln(place);
@@ -90,7 +88,6 @@ impl LatencyFit {
     /// Each component is split into bands by halving the tail probability twelve times, and each band into 64
     /// equally weighted rows. This resolves the tail finely enough for the 99.9th percentile. A microsecond
     /// is under 0.5% of the smallest scale above (235 microseconds).
-    #[must_use]
     pub fn table(&self) -> DelayTable {
         let pareto_ppm = self.pareto_ppm.min(PPM_WHOLE);
         let parts = [(0, pareto_ppm), (u64::MAX, PPM_WHOLE - pareto_ppm)];

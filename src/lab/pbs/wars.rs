@@ -34,7 +34,6 @@ pub struct Runners {
 }
 
 impl Runners {
-    #[must_use]
     pub fn new(mut replicas: Vec<Legs>) -> Self {
         let mut acknowledged_ns: Vec<u64> = replicas
             .iter()
@@ -48,7 +47,6 @@ impl Runners {
     /// Runs the race with quorums `r` and `w`.
     ///
     /// Returns `None` if either is 0 or exceeds the number of replicas.
-    #[must_use]
     pub fn race(&self, r: u16, w: u16) -> Option<Race> {
         let (r, w) = (usize::from(r), usize::from(w));
         let write_latency_ns = *self.acknowledged_ns.get(w.checked_sub(1)?)?;

@@ -127,7 +127,6 @@ fn widest_gap(one: &[Area], other: &[Area]) -> Option<Route> {
 }
 
 /// Returns the ground under each card that has a side. The grounds of one side overlap and merge.
-#[must_use]
 pub fn areas(layout: &Layout, groups: &Groups, ground: Ground) -> Vec<GroupArea> {
     if ground == Ground::None {
         return Vec::new();
@@ -189,7 +188,6 @@ fn group_area(id: u32, number: u16, path: String, card: Area) -> GroupArea {
 }
 
 /// Returns the partition's tag: in the stage's center if that is free, or else as near to it as possible.
-#[must_use]
 #[expect(deprecated, reason = "fills in released fields")]
 pub fn tag(layout: &Layout, groups: &Groups, taken: &[Area]) -> Option<PartitionTag> {
     groups.groups.first()?;
@@ -234,7 +232,6 @@ pub fn tag(layout: &Layout, groups: &Groups, taken: &[Area]) -> Option<Partition
 
 /// Returns one line in the gap between each two sides, where they're closest. A one-way cut gets an arrow in
 /// the direction that still works.
-#[must_use]
 pub fn cuts(world: &World, layout: &Layout, groups: &Groups) -> Vec<CutLine> {
     let (cards, faults) = (cards(layout, groups), world.faults());
     let side = |number: usize| {

@@ -26,13 +26,11 @@ impl Fold {
         (to.since(from) > IDLE_SHOWN_MAX).then_some(Self { from, to, place })
     }
 
-    #[must_use]
     pub fn length(&self) -> SimDuration {
         self.to.since(self.from)
     }
 
     /// Returns the end in folded time.
-    #[must_use]
     pub fn end(&self) -> u64 {
         self.place + IDLE_SHOWN_MAX.as_us()
     }
@@ -74,7 +72,6 @@ pub struct FoldedTime<'a> {
 impl<'a> FoldedTime<'a> {
     /// Creates the mapping for a run ending at `edge`. If the run is idle, `idle_since` is the time of its
     /// last activity.
-    #[must_use]
     pub fn new(folds: &'a [Fold], idle_since: Option<SimTime>, edge: SimTime) -> Self {
         let time = Self { folds, last: None, stop: None, order: None };
         let Some(since) = idle_since else { return time };
@@ -89,13 +86,11 @@ impl<'a> FoldedTime<'a> {
     }
 
     /// Returns the upper bound of folded time, if the run is idle.
-    #[must_use]
     pub fn stop(&self) -> Option<u64> {
         self.stop
     }
 
     /// Converts to folded time, in microseconds.
-    #[must_use]
     pub fn place_of(&self, time: SimTime) -> u64 {
         if let Some(order) = &self.order {
             return order.place_of(time);
@@ -106,7 +101,6 @@ impl<'a> FoldedTime<'a> {
     }
 
     /// Returns the earliest time that maps to `place`.
-    #[must_use]
     pub fn time_at(&self, place: u64) -> SimTime {
         if let Some(order) = &self.order {
             return order.time_at(place);
@@ -117,7 +111,6 @@ impl<'a> FoldedTime<'a> {
     }
 
     /// Returns the folds that overlap a range. The open fold at the live edge is returned separately.
-    #[must_use]
     pub fn folds_between(&self, from: u64, to: u64) -> (&'a [Fold], Option<Fold>) {
         let first = self.folds.partition_point(|fold| fold.end() <= from);
         let next = self.folds.partition_point(|fold| fold.place < to).max(first);

@@ -46,7 +46,6 @@ pub struct Stretch {
 
 impl TimeWindow {
     /// Returns the visible range when the playhead is at `now` and the run ends at `edge`.
-    #[must_use]
     pub fn stretch(
         self,
         time: &FoldedTime<'_>,
@@ -68,7 +67,6 @@ impl TimeWindow {
     }
 
     /// Returns the window that fits `stretch` into `width`.
-    #[must_use]
     pub fn of(stretch: Stretch, time: &FoldedTime<'_>, width: i32) -> Self {
         let width = u128::from(width.max(1).unsigned_abs());
         let zoom = (u128::from(stretch.length) * 10_000).div_ceil(width);
@@ -89,7 +87,6 @@ impl TimeWindow {
 
 impl Stretch {
     /// Returns a range covering the whole run. It grows in steps to avoid constant rescaling.
-    #[must_use]
     pub fn whole(time: &FoldedTime<'_>, edge: SimTime) -> Self {
         let edge = time.place_of(edge);
         let needed = edge.saturating_add(edge / 16);
@@ -108,7 +105,6 @@ impl Stretch {
     }
 
     /// Returns `from..to`, padded by `margin` percent on each side.
-    #[must_use]
     pub fn around(from: u64, to: u64, margin: u64) -> Self {
         let margin = scaled(to.saturating_sub(from), margin, 100);
         let left = from.saturating_sub(margin);
@@ -116,14 +112,12 @@ impl Stretch {
     }
 
     /// Returns the x coordinate of `place`, if it's visible.
-    #[must_use]
     pub fn place_in(self, place: u64, width: i32) -> Option<i32> {
         let offset = place.checked_sub(self.from).filter(|offset| *offset <= self.length)?;
         i32::try_from(scaled(u64::from(width.max(1).unsigned_abs()), offset, self.length)).ok()
     }
 
     /// Returns true if `place` is in the first 95% of the range.
-    #[must_use]
     pub fn shows(self, place: u64) -> bool {
         let end = self.from.saturating_add(self.length - self.length / 20);
         (self.from..=end).contains(&place)

@@ -41,7 +41,6 @@ fn lane(end: Endpoint) -> Endpoint {
 }
 
 impl Activity {
-    #[must_use]
     pub fn new(has_background: bool) -> Self {
         Self { has_background, instants: vec![SimTime::ZERO], ..Self::default() }
     }
@@ -98,7 +97,6 @@ impl Activity {
         self.has_background || !flight.envelope.message.kind().is_background()
     }
 
-    #[must_use]
     pub fn folded_time(&self, edge: SimTime, is_by_event: bool) -> FoldedTime<'_> {
         if is_by_event {
             return FoldedTime::by_event(&self.instants, edge);
@@ -107,20 +105,17 @@ impl Activity {
     }
 
     /// Counts the messages sent before `time`.
-    #[must_use]
     pub fn sent_before(&self, time: SimTime) -> usize {
         self.sent.partition_point(|(at, _)| *at < time)
     }
 
     /// Counts the messages an endpoint sent or received before `time`.
-    #[must_use]
     pub fn touched_before(&self, end: Endpoint, time: SimTime) -> usize {
         self.touched.get(&end).map_or(0, |times| times.partition_point(|at| *at < time))
     }
 
     /// Returns the messages in flight during a range, oldest first, as a snapshot and the messages sent after
     /// it. May include a few that ended earlier.
-    #[must_use]
     pub fn in_flight_between(&self, from: SimTime, to: SimTime) -> (&[u64], &[(SimTime, u64)]) {
         let Some(last) = self.noted.len().checked_sub(1) else { return (&[], &[]) };
         // A later snapshot would miss messages that ended inside the range.

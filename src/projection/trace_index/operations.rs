@@ -45,25 +45,21 @@ pub struct RequestRecord {
 }
 
 impl RequestRecord {
-    #[must_use]
     pub fn kind(&self) -> RequestKind {
         kind_of(&self.request.ask)
     }
 
-    #[must_use]
     pub fn asked_last(&self) -> NodeId {
         self.asked.last().copied().unwrap_or_default()
     }
 
     /// Returns the node that the client tried before `node`.
-    #[must_use]
     pub fn asked_before(&self, node: NodeId) -> Option<NodeId> {
         let at = self.asked.iter().position(|asked| *asked == node)?;
         self.asked.get(at.checked_sub(1)?).copied()
     }
 
     /// Returns the node that `from` forwarded to before trying `to`.
-    #[must_use]
     pub fn forwarded_before(&self, from: NodeId, to: NodeId) -> Option<NodeId> {
         let tried = self.path.iter().filter(|(by, _)| *by == from).map(|(_, to)| *to);
         let tried: Vec<NodeId> = tried.collect();
@@ -72,7 +68,6 @@ impl RequestRecord {
     }
 
     /// Returns the client, request kind and key for use in log lines.
-    #[must_use]
     pub fn ask<'a>(&self, names: &'a Names) -> log::RequestSubject<'a> {
         let client = names.client(self.request.client);
         let key = names.key(self.request.key.id);
@@ -80,7 +75,6 @@ impl RequestRecord {
     }
 }
 
-#[must_use]
 fn kind_of(ask: &RequestBody) -> RequestKind {
     match ask {
         RequestBody::Get { .. } => RequestKind::Get,

@@ -53,7 +53,6 @@ impl TraceIndex {
     }
 
     /// Returns a message's track, unless it was pruned.
-    #[must_use]
     pub fn track_of(&self, id: u64) -> Option<&Track> {
         self.place_of_track(id).map(|place| &self.tracks[place])
     }

@@ -154,7 +154,6 @@ impl TraceIndex {
     }
 
     /// Finds a version's index entry.
-    #[must_use]
     pub fn written(&self, key: KeyId, version: &Version) -> Option<&WrittenVersion> {
         let all = self.versions.get(&key)?;
         let place = self.places.get(&(version.origin, version.dot));
@@ -171,7 +170,6 @@ impl TraceIndex {
     }
 
     /// Returns a version's author, or the contributors to a mixed row.
-    #[must_use]
     pub fn author(&self, names: &Names, key: KeyId, version: &Version) -> Rc<str> {
         if let Some(written) = self.written(key, version) {
             return Rc::clone(&written.author);

@@ -97,7 +97,6 @@ impl Scope<'_> {
     }
 
     /// Returns true if any step uses the key.
-    #[must_use]
     pub fn uses_key(&self, key: &str) -> bool {
         self.used_keys.contains(key)
     }

@@ -19,7 +19,6 @@ impl Scope<'_> {
     }
 
     /// Looks up an operation without reporting an error.
-    #[must_use]
     pub fn find_op(&self, name: &str) -> Option<OpIndex> {
         self.ops.get(name).copied()
     }
@@ -35,7 +34,6 @@ impl Scope<'_> {
         self.op(name, place)
     }
 
-    #[must_use]
     pub fn is_read(&self, name: &str) -> bool {
         self.reads.contains(name)
     }

@@ -324,7 +324,6 @@ impl<'a> Scope<'a> {
         })
     }
 
-    #[must_use]
     pub fn find_endpoint(&self, name: &str) -> Option<Endpoint> {
         let node = at_of(&self.names.nodes, name).map(|at| Endpoint::Node(NodeId(at)));
         let client = || at_of(&self.names.clients, name).map(|at| Endpoint::Client(ClientId(at)));

@@ -67,18 +67,15 @@ impl Default for Work {
 }
 
 impl<'a> Observed<'a> {
-    #[must_use]
     pub fn world(self) -> &'a World {
         self.history.world()
     }
 
-    #[must_use]
     pub fn history(self) -> &'a History {
         self.history
     }
 
     /// Returns the causal order of two writes, if both created a version.
-    #[must_use]
     pub fn relation(self, a: OpIndex, b: OpIndex) -> Option<Relation> {
         relation(self, Subject::Scripted(a), Subject::Scripted(b))
     }
@@ -91,7 +88,6 @@ impl<'a> Observed<'a> {
         })
     }
 
-    #[must_use]
     pub fn op(self, op: OpIndex) -> Option<&'a OpRecord> {
         self.ledger.get(*self.ops.get(op as usize)?)
     }
@@ -104,7 +100,6 @@ impl<'a> Observed<'a> {
     }
 
     /// Returns the nodes that store this write, in id order. Includes stand-ins and nodes that are down.
-    #[must_use]
     pub fn holders(self, op: &OpRecord) -> Vec<NodeId> {
         let holds = |record: &Record| {
             record.siblings.iter().any(|version| {
@@ -122,18 +117,15 @@ impl<'a> Observed<'a> {
         hosts.map(|host| host.node.id()).collect()
     }
 
-    #[must_use]
     pub fn name(self, node: NodeId) -> String {
         self.world().names().node(node).to_string()
     }
 
-    #[must_use]
     pub fn names(self, nodes: &[NodeId]) -> Vec<String> {
         nodes.iter().map(|node| self.name(*node)).collect()
     }
 
     /// Converts a vector clock to a map keyed by actor name.
-    #[must_use]
     pub fn clock(self, clock: &VectorClock) -> Clock {
         let entries = self.world().names().clock(clock).into_iter();
         entries.map(|(name, counter)| (name.to_string(), counter)).collect()
@@ -151,7 +143,6 @@ impl<'a> Observed<'a> {
     }
 
     /// Returns a key's primaries in preference order.
-    #[must_use]
     pub fn primaries(self, key: &str) -> Vec<NodeId> {
         let cluster = self.world().cluster();
         cluster.view.ring.primaries(self.key(key), cluster.policy.quorum.n)
@@ -159,7 +150,6 @@ impl<'a> Observed<'a> {
 
     /// Runs the consistency checks on a key, starting from its seeded value. Returns `None` for an unused
     /// key.
-    #[must_use]
     pub fn verdict(self, key: &str) -> Option<Verdict> {
         self.verdict_from(key, judge::initial(self.history.commands(), key).as_ref())
     }
@@ -188,27 +178,23 @@ impl<'a> Observed<'a> {
     }
 
     /// Counts the key's siblings across all nodes that are up.
-    #[must_use]
     pub fn live_versions(self, key: &str) -> u64 {
         let whole = judge::whole(self.world(), self.key(key));
         whole.map_or(0, |whole| whole.siblings.len() as u64)
     }
 
     /// Returns true if the key's replicas hold the same data, ignoring those that are down.
-    #[must_use]
     pub fn has_converged(self, key: &str) -> bool {
         judge::has_converged(self.world(), self.key(key))
     }
 
     /// Returns the copy that `replica.holder` stores for `replica.primary`.
-    #[must_use]
     pub fn held(self, key: &str, replica: Replica) -> Option<&'a Rc<Record>> {
         let node = self.world().node(replica.holder)?;
         node.store().get(self.key(key).id, replica)
     }
 
     /// Returns the target of each hint that the node holds.
-    #[must_use]
     pub fn hints(self, node: NodeId) -> Vec<NodeId> {
         let world = self.world();
         let Some(node) = world.node(node) else { return Vec::new() };

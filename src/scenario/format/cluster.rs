@@ -187,7 +187,6 @@ pub enum Nodes {
 
 impl Nodes {
     /// Returns the number of nodes, or `None` if it exceeds 255.
-    #[must_use]
     pub fn count(&self) -> Option<u8> {
         match self {
             Self::Count(count) => u8::try_from(*count).ok(),
@@ -263,7 +262,6 @@ fn is_omitted(n: &u8) -> bool {
 }
 
 impl Quorum {
-    #[must_use]
     pub fn of(quorum: policy::Quorum) -> Self {
         let policy::Quorum { n, r, w, pr, pw, dw, .. } = quorum;
         let among = |level: Option<Level>| level.map(AmongCount::of);

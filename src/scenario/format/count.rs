@@ -92,7 +92,6 @@ pub type WriteCount = Count<Acknowledgements>;
 pub type AmongCount = Count<Among>;
 
 impl<K> Count<K> {
-    #[must_use]
     pub const fn of(level: Level) -> Self {
         Self { level, kind: PhantomData }
     }

@@ -139,7 +139,6 @@ impl Expect {
     ///
     /// # Panics
     /// If serializing fails, which is a bug.
-    #[must_use]
     pub fn fields(&self) -> serde_json::Value {
         json!(self)
     }

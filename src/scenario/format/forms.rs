@@ -11,7 +11,6 @@ use serde_json::{Map, Value};
 ///
 /// # Panics
 /// If serializing fails, which is a bug.
-#[must_use]
 pub fn field_names(object: &impl Serialize) -> Vec<String> {
     // Round-tripping through a string keeps a second serializer per type out of the Wasm binary.
     let written = json::or_panic(json::compact(object));

@@ -50,7 +50,6 @@ kinds::deserialize!(Value);
 
 impl Value {
     /// Converts a stored value for serialization. Returns `None` for a tombstone.
-    #[must_use]
     pub fn of(value: &dynamo::value::Value) -> Option<Self> {
         let texts =
             |items: &[std::rc::Rc<str>]| items.iter().map(|item| item.to_string()).collect();

@@ -17,7 +17,6 @@ pub struct Moment<'a> {
 
 impl<'a> Moment<'a> {
     /// Creates a view of the run at `at`. `ops` lists the operations started so far, in file order.
-    #[must_use]
     pub fn new(scenario: &Scenario, history: &'a History, at: SimTime, ops: &[OpId]) -> Self {
         let script = ScriptState {
             ledger: Ledger::of(history.trace()),
@@ -28,29 +27,24 @@ impl<'a> Moment<'a> {
         Self { history, script: watched(scenario, history, script) }
     }
 
-    #[must_use]
     pub fn at(&self) -> SimTime {
         self.script.at
     }
 
     /// Returns the operations started so far, in file order.
-    #[must_use]
     pub fn operations(&self) -> &[OpId] {
         &self.script.ops
     }
 
-    #[must_use]
     pub fn operation(&self, op: OpIndex) -> Option<&OpRecord> {
         self.observed().op(op)
     }
 
-    #[must_use]
     pub fn observed(&self) -> Observed<'_> {
         self.script.observed(self.history)
     }
 
     /// Returns one finding per expectation, or a single finding if the expectations use `as` bindings.
-    #[must_use]
     pub fn findings(&self, claims: &Claims) -> Vec<Finding> {
         claims.0.iter().map(|form| form.finding(self.observed()).0).collect()
     }

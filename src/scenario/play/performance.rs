@@ -19,7 +19,6 @@ pub struct Performance {
 impl Performance {
     /// Starts `script` at time `at`. `ops` lists the file's operations so far. Any later events stay on
     /// another branch.
-    #[must_use]
     pub fn new(
         script: &Script,
         scenario: &Scenario,
@@ -44,31 +43,26 @@ impl Performance {
     }
 
     /// Returns the time of the next event or script step.
-    #[must_use]
     pub fn next_at(&self, history: &History) -> Option<SimTime> {
         let own = self.performer.awaited_time().filter(|_| !self.is_over);
         own.into_iter().chain(history.next_at()).min()
     }
 
-    #[must_use]
     pub fn is_over(&self) -> bool {
         self.is_over
     }
 
     /// Returns the time of the latest script step.
-    #[must_use]
     pub fn now(&self) -> SimTime {
         self.performer.script.at
     }
 
     /// Returns the operations started so far, in file order.
-    #[must_use]
     pub fn operations(&self) -> &[OpId] {
         &self.performer.script.ops
     }
 
     /// Returns the results of the expectations checked so far.
-    #[must_use]
     pub fn checked(&self) -> &[CheckedExpectation] {
         &self.performer.checked
     }

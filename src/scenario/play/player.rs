@@ -16,7 +16,6 @@ pub struct Player {
 
 impl Player {
     /// Creates a player. `most` limits the run's bytes and steps, and `until` cuts it off at that time.
-    #[must_use]
     pub fn new(scenario: &Scenario, most: (u64, u64), until: Option<SimTime>) -> Self {
         let (bytes_most, steps_most) = most;
         let history = History::new(&scenario.setup).within(bytes_most).at_most(steps_most);
@@ -35,12 +34,10 @@ impl Player {
         self.performer.go_on(&mut self.history, &scenario.steps, steps)
     }
 
-    #[must_use]
     pub fn now(&self) -> SimTime {
         self.history.world().now()
     }
 
-    #[must_use]
     pub fn played(self, scenario: &Scenario) -> Played {
         let Performer { script, checked, .. } = self.performer;
         let names = scenario.op_names.iter().cloned();

@@ -20,7 +20,6 @@ pub struct Restoration {
 
 impl Restoration {
     /// Backs up the nodes' disks from `world`, which must be the world at `as_of`.
-    #[must_use]
     pub fn of(world: &World, nodes: &[NodeId], as_of: SimTime, key: Option<Rc<str>>) -> Self {
         let policy = &world.cluster().policy;
         let backup = |node: &NodeId| {
@@ -31,7 +30,6 @@ impl Restoration {
     }
 
     /// Returns the total number of copies in the backups.
-    #[must_use]
     pub fn copies(&self) -> usize {
         self.disks
             .iter()
@@ -40,7 +38,6 @@ impl Restoration {
             .sum()
     }
 
-    #[must_use]
     pub fn nodes(&self) -> Vec<NodeId> {
         self.disks.iter().map(|(node, _)| *node).collect()
     }

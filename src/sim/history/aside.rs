@@ -7,7 +7,6 @@ use std::rc::Rc;
 
 impl History {
     /// Returns the first world of the current branch that has at least `count` trace events.
-    #[must_use]
     pub fn world_with_events(&self, count: u32) -> Rc<World> {
         match count.checked_sub(1) {
             Some(last) => self.branch().world_after(last, &self.here),
@@ -15,7 +14,6 @@ impl History {
         }
     }
 
-    #[must_use]
     pub fn world_at(&self, cursor: Cursor) -> Rc<World> {
         self.branch().world_at(cursor, &self.here)
     }
@@ -54,7 +52,6 @@ impl History {
     }
 
     /// Returns the current branch's world as of time `at`.
-    #[must_use]
     pub fn world_at_time(&self, at: SimTime) -> Rc<World> {
         if at >= self.branch().last_at {
             return Rc::clone(self.edge_world());

@@ -27,18 +27,15 @@ impl History {
     }
 
     /// Returns true if the branch limit is reached.
-    #[must_use]
     pub fn has_all_branches(&self) -> bool {
         self.branches.len() >= BRANCHES_MAX as usize
     }
 
     /// Returns the current branch's name.
-    #[must_use]
     pub fn branch_name(&self) -> &Rc<str> {
         &self.branch().name
     }
 
-    #[must_use]
     pub fn name_of(&self, branch: BranchId) -> Option<Rc<str>> {
         self.index_of(branch).map(|place| Rc::clone(&self.branches[place].name))
     }

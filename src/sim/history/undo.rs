@@ -14,7 +14,6 @@ pub struct TakenBack {
 
 impl TakenBack {
     /// Returns the branch that contains the undone command.
-    #[must_use]
     pub fn branch(self) -> BranchId {
         self.branch
     }
@@ -22,14 +21,12 @@ impl TakenBack {
 
 impl History {
     /// Returns the commands before the cursor.
-    #[must_use]
     pub fn done(&self) -> &[Logged] {
         let commands = &self.branch().commands;
         &commands[..commands.partition_point(|logged| logged.after < self.cursor)]
     }
 
     /// Returns the last command before the cursor.
-    #[must_use]
     pub fn last_done(&self) -> Option<&Logged> {
         self.done().last()
     }

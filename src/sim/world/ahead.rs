@@ -22,14 +22,12 @@ pub struct Ahead {
 
 impl Ahead {
     /// Returns when a node's timer fires, if it is pending.
-    #[must_use]
     pub fn fires_at(&self, node: NodeId, timer: Timer) -> Option<SimTime> {
         let is_match = |(_, of, other): &&(SimTime, NodeId, Timer)| (*of, *other) == (node, timer);
         self.timers.iter().find(is_match).map(|(at, ..)| *at)
     }
 
     /// Returns when the client's current attempt times out, waiting for either a reply or a connection.
-    #[must_use]
     pub fn gives_up_at(&self, client: ClientId, op: OpId) -> Option<SimTime> {
         let is_match = |(_, of, other): &&(SimTime, ClientId, OpId)| (*of, *other) == (client, op);
         let answer = self.patience.iter().find(is_match).map(|(at, ..)| *at);
@@ -38,7 +36,6 @@ impl Ahead {
     }
 
     /// Returns the endpoint's failing connection attempt for this operation, if any.
-    #[must_use]
     pub fn connects(&self, from: Endpoint, op: OpId) -> Option<Connection> {
         self.connecting.iter().find(|one| one.from == from && one.op == op).copied()
     }
@@ -46,7 +43,6 @@ impl Ahead {
 
 impl World {
     /// Collects the pending timers and time-outs. This scans the whole queue, so reuse the result.
-    #[must_use]
     pub fn ahead(&self) -> Ahead {
         let mut ahead = Ahead::default();
         for due in self.queue.iter() {
@@ -64,7 +60,6 @@ impl World {
     }
 
     /// Returns true if the client will try another node when its current attempt times out.
-    #[must_use]
     pub fn asks_another_next(&self, ahead: &Ahead, client: ClientId, op: OpId) -> bool {
         match ahead.connects(Endpoint::Client(client), op) {
             Some(_) => self.can_ask_another(client, op),
@@ -73,7 +68,6 @@ impl World {
     }
 
     /// Returns why an in-flight or held message will be lost if nothing changes.
-    #[must_use]
     pub fn loss_ahead(&self, flight: &Flight) -> Option<Loss> {
         let (from, to) = (flight.envelope.from, flight.envelope.to);
         if flight.drop_reason.is_some() {

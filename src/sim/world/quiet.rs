@@ -11,7 +11,6 @@ use std::rc::Rc;
 impl World {
     /// Returns true if the cluster is idle: no messages except gossip, and no requests, exchanges,
     /// deliverable hints, key transfers or traffic. Future anti-entropy rounds don't count.
-    #[must_use]
     pub fn is_quiet(&self) -> bool {
         let asked = self.clients.iter().any(|client| !client.pending.is_empty());
         let is_gossip = |flight: &Rc<Flight>| flight.envelope.message.kind().is_background();

@@ -20,7 +20,6 @@ const ROW_BYTES: usize = 1_024;
 
 impl World {
     /// Estimates the bytes this world doesn't share with `other`.
-    #[must_use]
     pub fn bytes_beside(&self, other: &Self) -> u64 {
         let mut entries = self.hosts.len() + self.held.len() + self.queue.iter().count();
         if !Rc::ptr_eq(&self.names, &other.names) {

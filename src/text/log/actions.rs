@@ -7,7 +7,6 @@ use crate::sim::flight::{Flight, Handling};
 use crate::sim::names::Names;
 
 /// Names a command with a noun phrase, such as "B's crash". `flight` is the message it acts on, if any.
-#[must_use]
 pub fn command_name(names: &Names, command: &Command, flight: Option<&Flight>) -> String {
     let name = |end: Endpoint| names.endpoint(end);
     let node = |node: NodeId| names.node(node);
@@ -61,7 +60,6 @@ pub fn command_name(names: &Names, command: &Command, flight: Option<&Flight>) -
     }
 }
 
-#[must_use]
 pub fn the_message(names: &Names, flight: &Flight) -> String {
     the_named_message(names, flight, message(flight.envelope.message.kind()))
 }
@@ -91,28 +89,23 @@ const fn handled(handling: Handling) -> &'static str {
     }
 }
 
-#[must_use]
 pub const fn first_branch() -> &'static str {
     "the original"
 }
 
-#[must_use]
 pub fn branch_with(action: &str) -> String {
     format!("with {action}")
 }
 
-#[must_use]
 pub fn branch_without(action: &str) -> String {
     format!("without {action}")
 }
 
 /// Appends a number to a branch name that is already taken.
-#[must_use]
 pub fn branch_again(name: &str, number: usize) -> String {
     format!("{name}, {number}")
 }
 
-#[must_use]
 pub fn branched(branch: &str, parent: Option<&str>) -> String {
     match parent {
         Some(parent) => format!(
@@ -122,61 +115,50 @@ pub fn branched(branch: &str, parent: Option<&str>) -> String {
     }
 }
 
-#[must_use]
 pub fn undone(action: &str, at: &str, branch: &str) -> String {
     format!("Undone: {action} at {at}. The branch “{branch}” still has it.")
 }
 
-#[must_use]
 pub fn redone(action: &str) -> String {
     format!("Redone: {action}.")
 }
 
 /// Announces a branch in which a past message is dropped as soon as it's sent.
-#[must_use]
 pub fn never_came(message: &str, at: &str, parent: &str) -> String {
     format!(
         "In this branch, {message} is dropped at {at}. The old one is “{parent}”. Press Play to see what changes."
     )
 }
 
-#[must_use]
 pub fn switched(branch: &str) -> String {
     format!("Switched to the end of the branch “{branch}”.")
 }
 
-#[must_use]
 pub fn renamed(branch: &str) -> String {
     format!("Renamed the branch to “{branch}”.")
 }
 
-#[must_use]
 pub fn branch_deleted(branch: &str, shown: &str) -> String {
     format!("Deleted the branch “{branch}”. Now showing “{shown}”.")
 }
 
-#[must_use]
 pub const fn nothing_to_undo() -> &'static str {
     "There's nothing to undo before this point."
 }
 
 /// Names the undo step that returns to the previous run.
-#[must_use]
 pub const fn new_run() -> &'static str {
     "the new run"
 }
 
-#[must_use]
 pub const fn run_brought_back() -> &'static str {
     "The earlier run is back, with everything you did in it."
 }
 
-#[must_use]
 pub const fn nothing_to_redo() -> &'static str {
     "There's nothing to redo."
 }
 
-#[must_use]
 pub fn no_more_branches(most: u32) -> String {
     format!(
         "This run has reached its limit of {most} branches. Delete one, or continue from the end of this one."

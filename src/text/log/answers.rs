@@ -13,7 +13,6 @@ pub enum ReadResult<'a> {
     Siblings(&'a [String]),
 }
 
-#[must_use]
 pub fn read(ask: RequestSubject<'_>, found: ReadResult<'_>) -> String {
     let RequestSubject { client, key, .. } = ask;
     match found {
@@ -30,18 +29,15 @@ pub fn read(ask: RequestSubject<'_>, found: ReadResult<'_>) -> String {
     }
 }
 
-#[must_use]
 pub fn whose(client: &str, what: &str) -> String {
     format!("{client}'s {what}")
 }
 
-#[must_use]
 pub fn lost_at_once(ask: RequestSubject<'_>) -> String {
     format!("Lost: no node kept {}. {} was told “saved”.", ask.of(), ask.client)
 }
 
 /// Reports a read that missed an acknowledged write. `answered` lists the nodes whose replies it used.
-#[must_use]
 pub fn stale_read<T: AsRef<str>>(
     found: &str,
     missed: &str,
@@ -55,7 +51,6 @@ pub fn stale_read<T: AsRef<str>>(
     )
 }
 
-#[must_use]
 pub fn stale(missed: &str, before: SimDuration) -> String {
     if before == SimDuration::ZERO {
         return format!("stale: missed {missed}, acknowledged just before the read");
@@ -64,7 +59,6 @@ pub fn stale(missed: &str, before: SimDuration) -> String {
 }
 
 /// Reports the outcome of a write or a failed read.
-#[must_use]
 pub fn ended(ask: RequestSubject<'_>, outcome: RequestOutcome, tally: Tally) -> String {
     let Tally { filled, needed, .. } = tally;
     let letter = ask.letter(tally);
@@ -98,7 +92,6 @@ pub(super) fn too_few_answers(ask: RequestSubject<'_>, tally: Tally, nodes: &str
     }
 }
 
-#[must_use]
 pub fn gave_up(ask: RequestSubject<'_>, node: &str, after: SimDuration) -> String {
     let start = format!("Timed out: no answer from {node} in {}", length(after));
     match ask.kind {
@@ -109,13 +102,11 @@ pub fn gave_up(ask: RequestSubject<'_>, node: &str, after: SimDuration) -> Strin
     }
 }
 
-#[must_use]
 pub fn too_late(ask: RequestSubject<'_>) -> String {
     format!("The answer to {} arrives too late: {} has stopped waiting.", ask.of(), ask.client)
 }
 
 /// Explains a refusal. `up` is the number of nodes the coordinator considers up.
-#[must_use]
 pub fn too_few_up(ask: RequestSubject<'_>, needed: u8, up: u8, is_sloppy: bool) -> String {
     let (one, many) = if is_sloppy { ("node", "nodes") } else { ("replica", "replicas") };
     let (needed, up) = (counted(needed, "copy", "copies"), counted(up, one, many));
@@ -123,26 +114,22 @@ pub fn too_few_up(ask: RequestSubject<'_>, needed: u8, up: u8, is_sloppy: bool) 
 }
 
 /// Explains a refusal under PR or PW.
-#[must_use]
 pub fn refused_without_primaries(ask: RequestSubject<'_>) -> String {
     format!("Refused: too few primaries up. Stand-ins don't count for {}.", ask.of())
 }
 
 /// Appends a note that a stand-in counted toward the quorum.
-#[must_use]
 pub fn with_stand_in(text: &str, holder: &str, primary: &str) -> String {
     format!("{text} {holder} stood in for {primary}.")
 }
 
 /// Explains a time-out caused by replicas being down.
-#[must_use]
 pub fn down_without_stand_in<T: AsRef<str>>(down: &[T]) -> String {
     let are = if down.len() == 1 { "is" } else { "are" };
     format!("{} {are} down, and only the key's replicas count.", list(down))
 }
 
 /// Explains a time-out caused by a partition.
-#[must_use]
 pub const fn dropped_by_partition(is_reply: bool) -> &'static str {
     if is_reply { "The partition dropped replies." } else { "The partition dropped messages." }
 }

@@ -3,13 +3,11 @@
 use super::{RequestSubject, Tally, list};
 
 /// Labels a row whose cells come from several writes, or from part of one.
-#[must_use]
 pub fn mixed(value: &str) -> String {
     format!("mixed {value}")
 }
 
 /// Returns the author shown for a mixed row.
-#[must_use]
 pub fn nobody<T: AsRef<str>>(clients: &[T]) -> String {
     match clients {
         [only] => only.as_ref().to_owned(),
@@ -17,28 +15,23 @@ pub fn nobody<T: AsRef<str>>(clients: &[T]) -> String {
     }
 }
 
-#[must_use]
 pub fn row_mixed(node: &str, key: &str, value: &str, author: &str) -> String {
     format!("{node} combines the cells of several puts ({author}), so {key} is now {value}.")
 }
 
-#[must_use]
 pub fn digest_came(node: &str, replica: &str, ask: RequestSubject<'_>, tally: Tally) -> String {
     let tally = tally.of(ask.letter(tally));
     format!("{replica} sends {node} a digest of its copy: {tally}.")
 }
 
-#[must_use]
 pub fn digests_differ(node: &str, ask: RequestSubject<'_>) -> String {
     format!("The digests for {} differ, so {node} asks those replicas for full copies.", ask.of())
 }
 
-#[must_use]
 pub fn expired(node: &str, key: &str) -> String {
     format!("{key} has expired by {node}'s clock, so {node} no longer returns it.")
 }
 
-#[must_use]
 pub fn purged(node: &str, key: &str) -> String {
     format!(
         "{node} purges the expired tombstone for {key}. A replica that missed the delete can \

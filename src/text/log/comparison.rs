@@ -2,97 +2,79 @@
 
 use super::list;
 
-#[must_use]
 pub fn compares(node: &str, peer: &str) -> String {
     format!("{node} takes a snapshot of its Merkle tree and asks for {peer}'s root hash.")
 }
 
-#[must_use]
 pub fn tree_node(level: u8, index: u32) -> String {
     if level == 0 { "the root".to_owned() } else { format!("node {level}.{index}") }
 }
 
-#[must_use]
 pub fn hashes_differ(node: &str, peer: &str, level: u8, index: u32) -> String {
     let place = tree_node(level, index);
     format!("{node} and {peer} have different hashes for {place}, so {node} goes one level down.")
 }
 
-#[must_use]
 pub fn agree(node: &str, peer: &str) -> String {
     format!("{node} and {peer} have matching trees, so their shared keys are in sync.")
 }
 
-#[must_use]
 pub fn keys_differ<T: AsRef<str>>(node: &str, peer: &str, keys: &[T]) -> String {
     format!("{node} and {peer} disagree on {}, so {node} sends its copies.", list(keys))
 }
 
-#[must_use]
 pub fn mended(node: &str, key: &str) -> String {
     format!("Anti-entropy: {node} gets what it had missed of {key}.")
 }
 
-#[must_use]
 pub fn exchange_done(node: &str, peer: &str, keys: u32) -> String {
     let what = if keys == 1 { "one key is".to_owned() } else { format!("{keys} keys are") };
     format!("{node} and {peer} finish anti-entropy: {what} repaired.")
 }
 
-#[must_use]
 pub fn exchange_given_up(node: &str, peer: &str) -> String {
     format!(
         "{peer} isn't answering, so {node} abandons anti-entropy. The next round will start over."
     )
 }
 
-#[must_use]
 pub fn told_to_compare(node: &str, peer: &str) -> String {
     format!("{node} is told to run anti-entropy with {peer}.")
 }
 
-#[must_use]
 pub fn hash_asked(level: u8, index: u32) -> String {
     if level == 0 { "root hash?".to_owned() } else { format!("hash {level}.{index}?") }
 }
 
 /// Returns the first four hex digits of a hash, or "empty" for 0.
-#[must_use]
 pub fn short_hash(hash: u64) -> String {
     if hash == 0 { "empty".to_owned() } else { format!("{:04x}", hash >> 48) }
 }
 
-#[must_use]
 pub fn keys_asked(leaf: u32) -> String {
     format!("keys of leaf {leaf}?")
 }
 
-#[must_use]
 pub fn keys_sent(keys: usize) -> String {
     if keys == 1 { "1 key".to_owned() } else { format!("{keys} keys") }
 }
 
-#[must_use]
 pub const fn copy_sent(has_one: bool) -> &'static str {
     if has_one { "copy" } else { "no copy" }
 }
 
-#[must_use]
 pub const fn copy_merged(is_other: bool) -> &'static str {
     if is_other { "merged copy" } else { "stored" }
 }
 
-#[must_use]
 pub fn why_asked(from: &str, to: &str) -> String {
     format!("{from} is comparing its Merkle tree with {to}'s, one hash per message.")
 }
 
-#[must_use]
 pub fn why_copy_sent(from: &str, to: &str, key: &str) -> String {
     format!("{from} and {to} disagree on {key}, so {to} needs to merge their copies.")
 }
 
-#[must_use]
 pub fn why_copy_merged(from: &str, to: &str, key: &str) -> String {
     format!("{from} merged both copies of {key} and is reporting the result to {to}.")
 }

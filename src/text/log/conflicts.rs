@@ -28,14 +28,12 @@ pub(crate) fn conflict(node: &str, key: &str, siblings: usize, cause: ConflictCa
     format!("Conflict: {why}. {node} keeps {siblings} siblings of {key}.")
 }
 
-#[must_use]
 pub fn conflict_born(node: &str, key: &str, siblings: u32, share_clock: bool) -> String {
     let cause =
         if share_clock { ConflictCause::SharedClock } else { ConflictCause::Unseen("value") };
     conflict(node, key, siblings as usize, cause)
 }
 
-#[must_use]
 pub fn conflict_with_delete(node: &str) -> String {
     conflict_of_delete(node, "value")
 }
@@ -53,7 +51,6 @@ pub(crate) fn diverged(ask: RequestSubject<'_>, values: &[String]) -> String {
     format!("Conflict: the nodes disagree about {key}. {client} reads {}.", list(&values))
 }
 
-#[must_use]
 pub fn conflict_merged(node: &str, ask: RequestSubject<'_>, siblings: u32) -> String {
     format!("Resolved: {node} has one version again. {} replaces {siblings} siblings.", ask.of())
 }

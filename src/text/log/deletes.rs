@@ -2,13 +2,11 @@
 
 use super::{RequestSubject, list};
 
-#[must_use]
 pub fn reads_first<T: AsRef<str>>(node: &str, ask: RequestSubject<'_>, asked: &[T]) -> String {
     let from = list(asked);
     format!("{} has no context, so {node} first reads from {from}.", ask.of())
 }
 
-#[must_use]
 pub fn copy_for_delete(node: &str, holder: &str, ask: RequestSubject<'_>, siblings: u32) -> String {
     let of = ask.of();
     match siblings {
@@ -19,7 +17,6 @@ pub fn copy_for_delete(node: &str, holder: &str, ask: RequestSubject<'_>, siblin
 }
 
 /// Reports the result of the read before a delete. `versions` excludes tombstones.
-#[must_use]
 pub fn has_read(node: &str, ask: RequestSubject<'_>, versions: u32) -> String {
     match versions {
         0 => {
@@ -30,13 +27,11 @@ pub fn has_read(node: &str, ask: RequestSubject<'_>, versions: u32) -> String {
     }
 }
 
-#[must_use]
 pub fn reads_back<T: AsRef<str>>(node: &str, ask: RequestSubject<'_>, asked: &[T]) -> String {
     let from = list(asked);
     format!("After {}, {node} checks {from} for the tombstone.", ask.of())
 }
 
-#[must_use]
 pub fn has_read_back(node: &str, ask: RequestSubject<'_>, is_everywhere: bool) -> String {
     match is_everywhere {
         true => format!("{node} confirms that {} reached every replica.", ask.of()),
@@ -49,7 +44,6 @@ pub fn has_read_back(node: &str, ask: RequestSubject<'_>, is_everywhere: bool) -
     }
 }
 
-#[must_use]
 pub fn nothing_to_delete(ask: RequestSubject<'_>) -> String {
     format!("{} found nothing to delete.", ask.of())
 }

@@ -6,19 +6,16 @@ use crate::dynamo::quorum::level::Level;
 use crate::text::page;
 use crate::time::SimTime;
 
-#[must_use]
 pub fn crashed<T: AsRef<str>>(nodes: &[T]) -> String {
     let are = if nodes.len() == 1 { "is" } else { "are" };
     format!("{} {are} down. Memory is lost, but the data on disk is safe.", list(nodes))
 }
 
-#[must_use]
 pub fn restarted<T: AsRef<str>>(nodes: &[T]) -> String {
     let are = if nodes.len() == 1 { "is" } else { "are" };
     format!("{} {are} back up, using the data on disk.", list(nodes))
 }
 
-#[must_use]
 pub fn wiped<T: AsRef<str>>(nodes: &[T], key: Option<&str>) -> String {
     match key {
         Some(key) => format!("{key} is wiped from {}.", list(nodes)),
@@ -26,20 +23,17 @@ pub fn wiped<T: AsRef<str>>(nodes: &[T], key: Option<&str>) -> String {
     }
 }
 
-#[must_use]
 pub fn restored<T: AsRef<str>>(nodes: &[T], as_of: SimTime, key: Option<&str>) -> String {
     let what = key.unwrap_or("The data");
     let (nodes, then) = (list(nodes), page::time(as_of));
     format!("{what} on {nodes} is restored from a backup taken at {then}.")
 }
 
-#[must_use]
 pub fn paused<T: AsRef<str>>(nodes: &[T]) -> String {
     let verb = if nodes.len() == 1 { "is" } else { "are" };
     format!("{} {verb} paused. Nothing is lost, but replies will be delayed.", list(nodes))
 }
 
-#[must_use]
 pub fn resumed<T: AsRef<str>>(nodes: &[T]) -> String {
     let (resume, process) =
         if nodes.len() == 1 { ("resumes", "processes") } else { ("resume", "process") };
@@ -48,7 +42,6 @@ pub fn resumed<T: AsRef<str>>(nodes: &[T]) -> String {
 
 /// Describes a partition. `bridges` belong to several groups; `is_further` means another partition already
 /// exists.
-#[must_use]
 pub fn partitioned<T: AsRef<str>>(groups: &[String], bridges: &[T], is_further: bool) -> String {
     let (article, besides) = match is_further {
         true => ("Another", " Earlier partitions remain."),
@@ -62,7 +55,6 @@ pub fn partitioned<T: AsRef<str>>(groups: &[String], bridges: &[T], is_further: 
     format!("{article} partition: {}. {crossing}{besides}", groups.join(" | "))
 }
 
-#[must_use]
 pub fn cut<T: AsRef<str>>(from: &[T], to: &[T]) -> String {
     format!(
         "One-way partition: no messages get from {} to {}. Messages the other way arrive, but \
@@ -72,40 +64,33 @@ pub fn cut<T: AsRef<str>>(from: &[T], to: &[T]) -> String {
     )
 }
 
-#[must_use]
 pub const fn healed() -> &'static str {
     "All partitions are healed."
 }
 
-#[must_use]
 pub fn reunited<T: AsRef<str>>(ends: &[T]) -> String {
     let are = if ends.len() == 1 { "is" } else { "are" };
     format!("{} {are} reconnected.", list(ends))
 }
 
-#[must_use]
 pub fn link_cleared(from: &str, to: &str) -> String {
     format!("The link from {from} to {to} works again.")
 }
 
-#[must_use]
 pub fn skewed(of: &str, offset_us: i64) -> String {
     let ahead = if offset_us < 0 { "behind" } else { "ahead" };
     let by = super::length(crate::time::SimDuration::from_us(offset_us.unsigned_abs()));
     format!("{of}'s clock is {by} {ahead}.")
 }
 
-#[must_use]
 pub fn told_to_suspect(node: &str, peer: &str) -> String {
     format!("{node} is told that {peer} is down.")
 }
 
-#[must_use]
 pub fn told_to_trust(node: &str, peer: &str) -> String {
     format!("{node} is told that {peer} is up.")
 }
 
-#[must_use]
 pub fn policy_set(quorum: Quorum, stand_ins_count: bool) -> String {
     let mode = if stand_ins_count { "stand-ins count" } else { "only primaries count" };
     let n = quorum.n;
@@ -120,54 +105,44 @@ pub fn policy_set(quorum: Quorum, stand_ins_count: bool) -> String {
     format!("From now on N = {n}, R = {r}, W = {w}, {besides}and {mode}.")
 }
 
-#[must_use]
 pub fn rule(knob: Knob, value: KnobValue) -> String {
     format!("{}: {}", page::knob(knob).0, page::knob_value(knob, value))
 }
 
-#[must_use]
 pub fn rules_set(rules: &[String]) -> String {
     format!("Rules changed. {}.", rules.join("; "))
 }
 
-#[must_use]
 pub fn seeded(key: &str, value: &str) -> String {
     format!("{key} starts out as: {value}.")
 }
 
-#[must_use]
 pub fn delivered_by_hand(message: &str) -> String {
     format!("Delivered manually: {message}.")
 }
 
-#[must_use]
 pub fn timed_out(op: &str) -> String {
     format!("The coordinator of {op} stops waiting.")
 }
 
-#[must_use]
 pub fn compacted<T: AsRef<str>>(nodes: &[T]) -> String {
     let verb = if nodes.len() == 1 { "compacts" } else { "compact" };
     format!("{} {verb}: expired tombstones are purged.", list(nodes))
 }
 
-#[must_use]
 pub fn handed_off(from: &str, to: &str) -> String {
     format!("{from} is told to hand off its hints to {to}.")
 }
 
-#[must_use]
 pub fn cannot_be_told(node: &str) -> String {
     format!("{node} isn't running, so it can't switch leaders.")
 }
 
-#[must_use]
 pub fn was_up_already<T: AsRef<str>>(nodes: &[T]) -> String {
     let verb = if nodes.len() == 1 { "was" } else { "were" };
     format!("{} {verb} already up, so nothing changes.", list(nodes))
 }
 
-#[must_use]
 pub fn promoted(node: &str, fence: bool) -> String {
     if fence {
         format!("{node} is promoted. The old leader is fenced: it takes no more writes.")
@@ -176,7 +151,6 @@ pub fn promoted(node: &str, fence: bool) -> String {
     }
 }
 
-#[must_use]
 pub fn told_to_follow(node: &str, leader: &str) -> String {
     format!("{node} is being rebuilt: a copy of {leader}'s data will replace its own.")
 }

@@ -2,13 +2,11 @@
 
 use super::{RequestSubject, Tally, list};
 
-#[must_use]
 pub fn joins<T: AsRef<str>>(nodes: &[T]) -> String {
     let verb = if nodes.len() == 1 { "joins" } else { "join" };
     format!("{} {verb} the ring. The other nodes hand over a share of their data.", list(nodes))
 }
 
-#[must_use]
 pub fn leaves<T: AsRef<str>>(nodes: &[T]) -> String {
     let (verb, what) =
         if nodes.len() == 1 { ("leaves", "it holds") } else { ("leave", "they hold") };
@@ -16,43 +14,35 @@ pub fn leaves<T: AsRef<str>>(nodes: &[T]) -> String {
 }
 
 /// Reports the removal of nodes that are down.
-#[must_use]
 pub fn is_removed<T: AsRef<str>>(nodes: &[T]) -> String {
     let (verb, it) = if nodes.len() == 1 { ("is", "it") } else { ("are", "they") };
     format!("{} {verb} removed for good. Other replicas hand over the data {it} held.", list(nodes))
 }
 
-#[must_use]
 pub fn replaces(old: &str, new: &str) -> String {
     format!("{new} replaces {old} and starts empty. Other replicas send it the data.")
 }
 
-#[must_use]
 pub fn no_more_nodes(most: u16) -> String {
     format!("A cluster can have at most {most} nodes, including those that have left.")
 }
 
-#[must_use]
 pub fn must_stay(node: &str, n: u8) -> String {
     format!("{node} can't leave: N = {n} needs a cluster of at least {n}.")
 }
 
-#[must_use]
 pub fn moved(node: &str, key: &str, to: &str) -> String {
     format!("{node} handed {key} to {to}.")
 }
 
-#[must_use]
 pub fn moves_done(node: &str) -> String {
     format!("{node} has finished handing over its data.")
 }
 
-#[must_use]
 pub fn forgot(node: &str, key: &str) -> String {
     format!("{node} drops {key}: it's no longer a replica for that key.")
 }
 
-#[must_use]
 pub fn change_waits<T: AsRef<str>>(nodes: &[T]) -> String {
     let (are, them) = if nodes.len() == 1 { ("is", "it") } else { ("are", "them") };
     format!(
@@ -62,7 +52,6 @@ pub fn change_waits<T: AsRef<str>>(nodes: &[T]) -> String {
     )
 }
 
-#[must_use]
 pub const fn ring_changed(is_settled: bool) -> &'static str {
     if is_settled {
         "The new ring is in use. Every replica has received its share of the data."
@@ -71,18 +60,15 @@ pub const fn ring_changed(is_settled: bool) -> &'static str {
     }
 }
 
-#[must_use]
 pub fn learns_ring(node: &str, version: u16, is_settled: bool) -> String {
     let pending = if is_settled { "" } else { ", with a membership change in progress" };
     format!("{node} updates to ring version {version}{pending}.")
 }
 
-#[must_use]
 pub fn why_refused(from: &str, to: &str) -> String {
     format!("{to}'s view of the ring is too old, so {from} refuses and sends a newer one.")
 }
 
-#[must_use]
 pub fn goes_on<T: AsRef<str>>(
     node: &str,
     ask: RequestSubject<'_>,
@@ -96,32 +82,26 @@ pub fn goes_on<T: AsRef<str>>(
     format!("{node} continues {of} with the new members and asks {}: {tally}.", list(asked))
 }
 
-#[must_use]
 pub fn why_transfer(from: &str, to: &str) -> String {
     format!("The ring is changing, so {from} streams data to its new replica, {to}.")
 }
 
-#[must_use]
 pub fn why_ring(from: &str, to: &str) -> String {
     format!("{from} sends {to} its view of the ring without waiting for gossip.")
 }
 
-#[must_use]
 pub fn why_gossip(from: &str, to: &str) -> String {
     format!("Gossip: {from} and {to} compare their views of the cluster.")
 }
 
-#[must_use]
 pub fn has_joined<T: AsRef<str>>(nodes: &[T]) -> String {
     format!("{} joined the ring. Only the keys in the new ranges had to move.", list(nodes))
 }
 
-#[must_use]
 pub fn has_left<T: AsRef<str>>(nodes: &[T]) -> String {
     format!("{} left the ring. Other nodes keep those keys now.", list(nodes))
 }
 
-#[must_use]
 pub fn was_replaced(node: &str) -> String {
     format!(
         "{node} was replaced. The new node has the same tokens, and got its data from other replicas."

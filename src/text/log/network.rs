@@ -8,7 +8,6 @@ use crate::sim::latency::Latency;
 use crate::sim::setup::{Network, Probability};
 use crate::time::SimDuration;
 
-#[must_use]
 pub fn network_changed(network: &Network) -> String {
     let Network { latency, client_latency, remote_latency, loss, duplicate } = network;
     let delays = match latency == client_latency {
@@ -31,7 +30,6 @@ pub fn network_changed(network: &Network) -> String {
     )
 }
 
-#[must_use]
 pub fn delay(law: &Latency) -> String {
     match law {
         Latency::Fixed(delay) => length(*delay),
@@ -57,17 +55,14 @@ fn greatest_common_divisor(one: u32, other: u32) -> u32 {
     if one == 0 { other } else { greatest_common_divisor(other % one, one) }
 }
 
-#[must_use]
 pub const fn holds_all() -> &'static str {
     "You are the network: messages between nodes wait until you deliver them."
 }
 
-#[must_use]
 pub const fn releases_all() -> &'static str {
     "Messages are delivered automatically again, including the held ones."
 }
 
-#[must_use]
 pub fn link_ruled(from: &str, to: &str, rule: &LinkRule) -> String {
     let kind = rule.kind.map(|kind| format!(" ({} only)", message(kind))).unwrap_or_default();
     let LinkConditions { latency, loss, duplicate } = match &rule.effect {
@@ -96,7 +91,6 @@ pub fn link_ruled(from: &str, to: &str, rule: &LinkRule) -> String {
 }
 
 /// Describes a manual action on a message. `until` is the time left before it's due.
-#[must_use]
 pub fn handled(
     kind: MessageKind,
     from: &str,

@@ -3,27 +3,22 @@
 use super::{RequestSubject, length};
 use crate::time::SimDuration;
 
-#[must_use]
 pub fn forwards(node: &str, ask: RequestSubject<'_>, to: &str) -> String {
     format!("{node} isn't a replica of {}, so it forwards {} to {to}.", ask.key, ask.of())
 }
 
-#[must_use]
 pub fn routes(node: &str, ask: RequestSubject<'_>, to: &str) -> String {
     format!("{node} forwards {} to {to}, its last known leader for {}.", ask.of(), ask.key)
 }
 
-#[must_use]
 pub fn forwards_next(node: &str, ask: RequestSubject<'_>, to: &str) -> String {
     format!("{node} tries again and forwards {} to {to}.", ask.of())
 }
 
-#[must_use]
 pub fn connects(from: &str, to: &str) -> String {
     format!("{from} tries to connect to {to}.")
 }
 
-#[must_use]
 pub fn no_connection(from: &str, to: &str, after: SimDuration, suspects: bool) -> String {
     let belief =
         if suspects { format!(" {from} now suspects {to} is down.") } else { String::new() };
@@ -35,7 +30,6 @@ pub fn no_connection(from: &str, to: &str, after: SimDuration, suspects: bool) -
 
 /// Reports that a forwarded request wasn't confirmed in time. `news` is true if `peer` wasn't already
 /// suspected.
-#[must_use]
 pub fn unheard(
     node: &str,
     peer: &str,
@@ -52,12 +46,10 @@ pub fn unheard(
     )
 }
 
-#[must_use]
 pub fn asks_instead(ask: RequestSubject<'_>, node: &str) -> String {
     format!("{} asks {node} instead.", ask.client)
 }
 
-#[must_use]
 pub fn asks_again(ask: RequestSubject<'_>, before: &str, node: &str) -> String {
     format!(
         "{} got no answer from {before} and retries the {} through {node}. It may run twice.",
@@ -66,7 +58,6 @@ pub fn asks_again(ask: RequestSubject<'_>, before: &str, node: &str) -> String {
     )
 }
 
-#[must_use]
 pub fn coordinates_too(node: &str, ask: RequestSubject<'_>, other: &str) -> String {
     if node == other {
         return format!("{} reached {node} twice, so it may run twice.", ask.of());
@@ -74,12 +65,10 @@ pub fn coordinates_too(node: &str, ask: RequestSubject<'_>, other: &str) -> Stri
     format!("Both {other} and {node} coordinate {}, so it may run twice.", ask.of())
 }
 
-#[must_use]
 pub fn takes_up_again(node: &str, ask: RequestSubject<'_>) -> String {
     format!("{node} resumes {} in its new term. It runs only once.", ask.of())
 }
 
-#[must_use]
 pub fn not_connected(ask: RequestSubject<'_>, node: &str, asked: usize) -> String {
     let whom = match asked {
         0 | 1 => format!("{} couldn't reach {node}", ask.client),
@@ -88,17 +77,14 @@ pub fn not_connected(ask: RequestSubject<'_>, node: &str, asked: usize) -> Strin
     format!("Failed: {whom}. {} changed nothing.", ask.of())
 }
 
-#[must_use]
 pub fn why_request_again(ask: RequestSubject<'_>, before: &str, node: &str) -> String {
     format!("{} got no answer from {before} and is retrying through {node}.", ask.client)
 }
 
-#[must_use]
 pub fn why_forward_again(from: &str, ask: RequestSubject<'_>, before: &str, to: &str) -> String {
     format!("{before} didn't accept {}, so {from} forwards it to {to} instead.", ask.of())
 }
 
-#[must_use]
 pub fn why_refusal(from: &str, ask: RequestSubject<'_>, to: &str) -> String {
     format!("{to} forwarded {} to {from}, which refused it.", ask.of())
 }

@@ -2,22 +2,18 @@
 
 use super::{RequestSubject, verb};
 
-#[must_use]
 pub fn why_request(ask: RequestSubject<'_>, node: &str) -> String {
     format!("{} wants to {} {} through {node}.", ask.client, verb(ask.kind), ask.key)
 }
 
-#[must_use]
 pub fn why_forward(from: &str, ask: RequestSubject<'_>, to: &str) -> String {
     format!("Only a replica of {} can coordinate, so {from} forwards the request to {to}.", ask.key)
 }
 
-#[must_use]
 pub fn why_reply(node: &str, ask: RequestSubject<'_>) -> String {
     format!("{node} sends {} the result of the {}.", ask.client, verb(ask.kind))
 }
 
-#[must_use]
 pub fn why_write(node: &str, ask: RequestSubject<'_>, to: &str) -> String {
     format!(
         "{node} coordinates {}'s put of {}, and {to} is one of its replicas.",
@@ -25,27 +21,22 @@ pub fn why_write(node: &str, ask: RequestSubject<'_>, to: &str) -> String {
     )
 }
 
-#[must_use]
 pub fn why_hinted_write(node: &str, to: &str, primary: &str) -> String {
     format!("{node} suspects {primary} is down, so {to} keeps its copy until it's back.")
 }
 
-#[must_use]
 pub fn why_stored(from: &str, to: &str) -> String {
     format!("{from} has stored the copy that {to} sent.")
 }
 
-#[must_use]
 pub fn why_read(node: &str, ask: RequestSubject<'_>, to: &str) -> String {
     format!("{node} coordinates {}'s get of {}, and asks {to} for its copy.", ask.client, ask.key)
 }
 
-#[must_use]
 pub fn why_copy(from: &str, to: &str) -> String {
     format!("{to} asked {from} for its copy.")
 }
 
-#[must_use]
 pub fn why_digest_read(node: &str, ask: RequestSubject<'_>, to: &str) -> String {
     format!(
         "{node} reads {} from the nearest replica. A digest shows whether {to}'s copy matches.",
@@ -53,32 +44,26 @@ pub fn why_digest_read(node: &str, ask: RequestSubject<'_>, to: &str) -> String 
     )
 }
 
-#[must_use]
 pub fn why_digest(from: &str, to: &str) -> String {
     format!("{to} asked {from} for a digest of its copy, including timestamps and tombstones.")
 }
 
-#[must_use]
 pub fn why_repair(node: &str, ask: RequestSubject<'_>, to: &str) -> String {
     format!("{}'s get of {} showed {node} that {to}'s copy is stale.", ask.client, ask.key)
 }
 
-#[must_use]
 pub fn why_handoff(from: &str, to: &str) -> String {
     format!("{from} kept this copy for {to} and is trying to hand it off.")
 }
 
-#[must_use]
 pub fn why_follower_tells(from: &str, to: &str, leader: &str) -> String {
     format!("{from} tells {to} that {leader} is the leader, and sends its data.")
 }
 
-#[must_use]
 pub fn why_entrust(from: &str, to: &str) -> String {
     format!("{from} has left, so {to} will keep this hint until the replica is back.")
 }
 
-#[must_use]
 pub fn why_reap(node: &str, ask: RequestSubject<'_>) -> String {
     format!(
         "{}'s get showed {node} that {} had been deleted from every replica.",
@@ -86,69 +71,56 @@ pub fn why_reap(node: &str, ask: RequestSubject<'_>) -> String {
     )
 }
 
-#[must_use]
 pub fn why_heard(from: &str, to: &str) -> String {
     format!("{from} confirms that it accepted the request {to} forwarded.")
 }
 
-#[must_use]
 pub fn why_lead(from: &str, to: &str) -> String {
     format!("{from} announces itself as leader and sends {to} its data.")
 }
 
-#[must_use]
 pub fn why_lead_done(from: &str, to: &str) -> String {
     format!("{from} acknowledges {to}'s leader announcement.")
 }
 
-#[must_use]
 pub fn why_follow(from: &str, to: &str) -> String {
     format!("{from} needs a full copy of {to}'s data before it can apply the log.")
 }
 
-#[must_use]
 pub fn why_take_over(from: &str, to: &str, key: &str) -> String {
     format!(
         "{from} wants to lead {key}. It asks {to} for its copy and a promise to reject older terms."
     )
 }
 
-#[must_use]
 pub fn why_promise(from: &str, to: &str) -> String {
     format!("{from} sends its copy to {to} and promises to reject older terms.")
 }
 
-#[must_use]
 pub fn why_deposed(from: &str, to: &str) -> String {
     format!("{from} refuses because it has accepted a later term than {to}'s.")
 }
 
-#[must_use]
 pub fn why_confirm(from: &str, to: &str) -> String {
     format!("Before answering a read, {from} checks with {to} that it's still the leader.")
 }
 
-#[must_use]
 pub fn why_confirmed(from: &str, to: &str) -> String {
     format!("{from} hasn't accepted a later term than {to}'s.")
 }
 
-#[must_use]
 pub fn why_catch_up(from: &str, to: &str) -> String {
     format!("The new leader, {from}, is bringing {to} up to date.")
 }
 
-#[must_use]
 pub fn arrival_of(message: &str) -> String {
     format!("the arrival of {message}")
 }
 
-#[must_use]
 pub fn wish_of(client: &str) -> String {
     format!("{client}'s request")
 }
 
-#[must_use]
 pub fn timer_of(node: &str) -> String {
     format!("a timer on {node}")
 }

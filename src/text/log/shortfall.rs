@@ -3,7 +3,6 @@
 use super::{RequestSubject, quorum_letter};
 use crate::scene::RequestKind;
 
-#[must_use]
 pub fn more_than_n(node: &str, ask: RequestSubject<'_>, n: u8, asked: u8) -> String {
     format!(
         "{node} refuses {}: it needs {asked} replicas, but N = {n}. Nothing was sent.",
@@ -11,7 +10,6 @@ pub fn more_than_n(node: &str, ask: RequestSubject<'_>, n: u8, asked: u8) -> Str
     )
 }
 
-#[must_use]
 pub fn too_few_primaries(node: &str, ask: RequestSubject<'_>, filled: u8, needed: u8) -> String {
     let letter = quorum_letter(ask.kind);
     format!(
@@ -21,7 +19,6 @@ pub fn too_few_primaries(node: &str, ask: RequestSubject<'_>, filled: u8, needed
     )
 }
 
-#[must_use]
 pub fn primaries_missing(node: &str, ask: RequestSubject<'_>, filled: u8, needed: u8) -> String {
     let letter = quorum_letter(ask.kind);
     format!(
@@ -30,7 +27,6 @@ pub fn primaries_missing(node: &str, ask: RequestSubject<'_>, filled: u8, needed
     )
 }
 
-#[must_use]
 pub fn ended_without_primaries(ask: RequestSubject<'_>, filled: u8) -> String {
     let of = ask.of();
     match ask.kind {

@@ -13,7 +13,6 @@ pub const BRANCHES_SAVED: &str = "Sharing, saving or reloading keeps only the cu
 pub const DELETE_BRANCH: &str = "Delete";
 pub const KEEP_BRANCH: &str = "Keep it";
 
-#[must_use]
 pub fn undo(what: Option<&str>) -> String {
     match what {
         Some(what) => format!("{UNDO} {what} {UNDO_KEYS}"),
@@ -21,7 +20,6 @@ pub fn undo(what: Option<&str>) -> String {
     }
 }
 
-#[must_use]
 pub fn redo(what: Option<&str>) -> String {
     match what {
         Some(what) => format!("{REDO} {what} {REDO_KEYS}"),
@@ -29,13 +27,11 @@ pub fn redo(what: Option<&str>) -> String {
     }
 }
 
-#[must_use]
 pub fn branches(shown: &str, count: usize) -> String {
     format!("{shown} {count} branches: show them all")
 }
 
 /// Formats the time from a branch's fork to its end. Branch 0 has no fork.
-#[must_use]
 pub fn branch_span(id: u32, forked_at: SimTime, last_at: SimTime) -> String {
     match id {
         0 => format!("up to {}", time(last_at)),
@@ -43,12 +39,10 @@ pub fn branch_span(id: u32, forked_at: SimTime, last_at: SimTime) -> String {
     }
 }
 
-#[must_use]
 pub fn delete_branch(name: &str) -> String {
     format!("Delete {name}…")
 }
 
-#[must_use]
 pub fn ask_to_delete(name: &str) -> String {
     format!("Delete “{name}”? You can't undo this.")
 }

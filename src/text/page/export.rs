@@ -37,22 +37,18 @@ pub const ROLES: [(FlightRole, &str); 5] = [
     (FlightRole::Gossip, "gossip"),
 ];
 
-#[must_use]
 pub fn title(at: SimTime) -> String {
     format!("Export this run at {}", time(at))
 }
 
-#[must_use]
 pub fn file_name(at: SimTime, format: &str) -> String {
     format!("quorumscope-{}ms-{format}", at.as_us() / 1_000)
 }
 
-#[must_use]
 pub fn range(from: SimTime, to: SimTime) -> String {
     format!("{} to {}", time(from), time(to))
 }
 
-#[must_use]
 pub fn crowd(count: usize) -> String {
     format!("{count} messages, shown as bars")
 }

@@ -31,7 +31,6 @@ pub struct Facts<'a> {
 }
 
 /// Returns the headline of a beat and the line below it.
-#[must_use]
 pub fn lines(beat: Beat, facts: &Facts<'_>) -> [String; 2] {
     let Facts { clients: [alice, bob], victim, stand_in, miss, .. } = *facts;
     let [copies, needed] = [facts.copies, facts.needed].map(spelled);
@@ -91,7 +90,6 @@ pub(crate) fn cart(client: &str) -> String {
 }
 
 /// Returns the label of the button that advances the story.
-#[must_use]
 pub fn onward(beat: Beat, facts: &Facts<'_>) -> Option<String> {
     Some(match beat {
         Beat::Invite => return None,

@@ -163,12 +163,10 @@ pub enum ShortcutAction {
 }
 
 /// Labels the button that turns a shortcut on or off.
-#[must_use]
 pub fn key_switch(key: &str, meaning: &str) -> String {
     format!("{key}: {meaning}")
 }
 
-#[must_use]
 pub fn act(act: ShortcutAction) -> &'static str {
     match act {
         ShortcutAction::TogglePlay => "Play or pause",

@@ -7,7 +7,6 @@ use crate::time::SimDuration;
 use std::borrow::Cow;
 
 /// Returns a knob's label and description.
-#[must_use]
 #[allow(clippy::too_many_lines, reason = "one table, one row per rule")]
 pub const fn knob(knob: Knob) -> (&'static str, &'static str) {
     match knob {
@@ -143,7 +142,6 @@ pub const fn knob(knob: Knob) -> (&'static str, &'static str) {
     }
 }
 
-#[must_use]
 pub fn knob_value(knob: Knob, value: KnobValue) -> Cow<'static, str> {
     match (knob, value) {
         (_, KnobValue::Flag(true)) => Cow::Borrowed("yes"),
@@ -204,13 +202,11 @@ fn long(duration: SimDuration) -> String {
 }
 
 /// Shows the preset's default for a knob that was changed.
-#[must_use]
 pub fn usual(knob: Knob, value: KnobValue, preset_name: &str) -> String {
     format!("{} default: {}.", preset(preset_name).0, knob_value(knob, value))
 }
 
 /// Summarizes the preset, N, R, W and the number of changed rules.
-#[must_use]
 pub fn system_badge(preset_name: &str, (n, r, w): (u8, Level, Level), changes: usize) -> String {
     let name = preset(preset_name).0;
     let counts = match levels(r, w) {
@@ -233,13 +229,11 @@ pub(crate) fn levels(r: Level, w: Level) -> (String, String) {
     (name(r), name(w))
 }
 
-#[must_use]
 pub fn level(level: Level) -> Cow<'static, str> {
     level.word().map_or_else(|| Cow::Owned(level.of(0).to_string()), Cow::Borrowed)
 }
 
 /// Returns a quorum parameter's abbreviation and caption.
-#[must_use]
 pub const fn quorum_count_name(count: QuorumCount) -> (&'static str, &'static str) {
     match count {
         QuorumCount::W => ("W", "to write"),
@@ -250,13 +244,11 @@ pub const fn quorum_count_name(count: QuorumCount) -> (&'static str, &'static st
     }
 }
 
-#[must_use]
 pub fn count_choice(choice: Option<Level>) -> Cow<'static, str> {
     choice.map_or(Cow::Borrowed("not set"), level)
 }
 
 /// Returns a preset's display name and description.
-#[must_use]
 pub fn preset(name: &str) -> (&'static str, &'static str) {
     match name {
         "riak" => (

@@ -30,7 +30,6 @@ pub const AGAIN: &str = "Replay scene";
 pub const SKIP: &str = "Skip ahead";
 
 /// Prefixes a scene's title with its number. `number` is zero-based.
-#[must_use]
 pub fn numbered(number: usize, title: &str) -> String {
     format!("{}. {title}", number + 1)
 }

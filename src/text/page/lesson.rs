@@ -82,7 +82,6 @@ pub const NO_RECEIPT: &str =
     "Can't read this receipt: part of the link is missing. Copy the whole link again.";
 
 /// Lists a receipt's answers to questions that have since changed, or returns `None` if there are none.
-#[must_use]
 pub fn outdated<T: ToString>(answers: &[T]) -> Option<String> {
     let answers: Vec<String> = answers.iter().map(ToString::to_string).collect();
     let told = || {
@@ -92,7 +91,6 @@ pub fn outdated<T: ToString>(answers: &[T]) -> Option<String> {
     (!answers.is_empty()).then(told)
 }
 
-#[must_use]
 pub fn path(path: LessonPath) -> &'static str {
     match path {
         LessonPath::FiveMinutes => "Five minutes",
@@ -101,7 +99,6 @@ pub fn path(path: LessonPath) -> &'static str {
     }
 }
 
-#[must_use]
 pub fn minutes(minutes: u32) -> String {
     match minutes {
         1 => "1 minute".to_owned(),
@@ -110,13 +107,11 @@ pub fn minutes(minutes: u32) -> String {
 }
 
 /// Lists a lesson's prerequisites.
-#[must_use]
 pub fn after(titles: &[std::rc::Rc<str>]) -> String {
     format!("after {}", titles.join(", "))
 }
 
 /// Describes a request's outcome from the client's point of view.
-#[must_use]
 pub fn outcome(outcome: Option<Outcome>, kind: OpKind, client: &str) -> String {
     match (outcome, kind) {
         (None, _) => "Still waiting".to_owned(),
@@ -131,7 +126,6 @@ pub fn outcome(outcome: Option<Outcome>, kind: OpKind, client: &str) -> String {
 }
 
 /// Describes how much time is being fast-forwarded.
-#[must_use]
 pub fn passes(length: SimDuration) -> String {
     let ms = (length.as_us() + 5_000) / 10_000 * 10;
     let of = |count: u64, unit: &str| match count {
@@ -146,7 +140,6 @@ pub fn passes(length: SimDuration) -> String {
     }
 }
 
-#[must_use]
 pub fn progress(progress: LessonProgress) -> Option<String> {
     match progress {
         LessonProgress::New => None,
@@ -155,12 +148,10 @@ pub fn progress(progress: LessonProgress) -> Option<String> {
     }
 }
 
-#[must_use]
 pub fn step(step: u32, steps: u32) -> String {
     if step > steps { "finished".to_owned() } else { format!("step {step} of {steps}") }
 }
 
-#[must_use]
 pub fn onward(onward: Onward) -> &'static str {
     match onward {
         Onward::Next => "Next",
@@ -172,7 +163,6 @@ pub fn onward(onward: Onward) -> &'static str {
     }
 }
 
-#[must_use]
 pub fn nudge(onward: Onward) -> &'static str {
     match onward {
         Onward::ShowMe => NUDGE_ACT,
@@ -181,7 +171,6 @@ pub fn nudge(onward: Onward) -> &'static str {
 }
 
 /// Keeps formulas such as "R + W > N", and clocks in square brackets, on one line.
-#[must_use]
 pub fn unbroken(text: &str) -> String {
     let glue =
         |text: String, sign| text.replace(&format!(" {sign} "), &format!("\u{a0}{sign}\u{a0}"));
@@ -193,7 +182,6 @@ pub fn unbroken(text: &str) -> String {
     ['=', '+', '>'].into_iter().fold(clocks.collect(), glue)
 }
 
-#[must_use]
 pub fn quorum((n, r, w): (u8, Level, Level)) -> String {
     counts((n, r, w), [true; 3])
 }
@@ -211,12 +199,10 @@ pub(crate) fn solved(after: Option<&str>) -> String {
     after.map_or_else(|| SOLVED.to_owned(), |after| format!("Solved! {after}"))
 }
 
-#[must_use]
 pub fn hand(option: &str, is_more: bool) -> String {
     format!("{option}: {} a vote", if is_more { "add" } else { "remove" })
 }
 
-#[must_use]
 pub fn hands(count: u32) -> String {
     match count {
         1 => "1 vote".to_owned(),
@@ -224,12 +210,10 @@ pub fn hands(count: u32) -> String {
     }
 }
 
-#[must_use]
 pub fn counter(actor: &str) -> String {
     format!("Counter for {actor}")
 }
 
-#[must_use]
 pub fn moves(made: u32, most: u32) -> String {
     match most.saturating_sub(made) {
         0 => "no moves left".to_owned(),
@@ -239,7 +223,6 @@ pub fn moves(made: u32, most: u32) -> String {
 }
 
 /// Summarizes the learner's answers and puzzle result.
-#[must_use]
 pub fn summary(end: &LessonEnd) -> String {
     let LessonEnd { questions, predictions, as_predicted, .. } = end;
     let answered = match questions {
@@ -257,13 +240,11 @@ pub fn summary(end: &LessonEnd) -> String {
 }
 
 /// Summarizes predictions only. Kept for API compatibility; the page uses [`summary`].
-#[must_use]
 pub fn predicted(predictions: u32, as_predicted: u32) -> String {
     format!("{as_predicted} of {predictions} right.")
 }
 
 /// Shows a receipt's answer, with the right one if it was wrong.
-#[must_use]
 pub fn reviewed(row: &ReviewRow) -> String {
     match (&row.said, row.is_right) {
         (None, _) => "No answer.".to_owned(),
@@ -273,22 +254,18 @@ pub fn reviewed(row: &ReviewRow) -> String {
     }
 }
 
-#[must_use]
 pub fn next_lesson(title: &str) -> String {
     format!("Next: {title}")
 }
 
-#[must_use]
 pub fn not_fetched(name: &str) -> String {
     format!("Couldn't load the lesson \"{name}\". Check your connection.")
 }
 
-#[must_use]
 pub fn address(name: &str) -> String {
     format!("#lesson={name}")
 }
 
-#[must_use]
 pub fn not_a_lesson(name: &str, problem: &str) -> String {
     format!("Can't open the lesson \"{name}\": {problem}")
 }
@@ -317,7 +294,6 @@ fn move_name(step: &str) -> String {
 }
 
 /// Lists a puzzle's allowed moves, given their scenario step names.
-#[must_use]
 pub fn allowed<'a>(moves: impl Iterator<Item = &'a str>) -> String {
     let mut moves: Vec<String> = moves.map(move_name).collect();
     // Neighbors share their object, as in "kill or restart a node".
@@ -333,13 +309,11 @@ pub fn allowed<'a>(moves: impl Iterator<Item = &'a str>) -> String {
     format!("You can: {}", moves.join(" · "))
 }
 
-#[must_use]
 pub fn not_allowed<'a>(moves: impl Iterator<Item = &'a str>) -> String {
     format!("That move isn't allowed here. {}.", allowed(moves))
 }
 
 /// Announces the guess and the actual result to screen readers.
-#[must_use]
 pub fn told(said: Option<&str>, was: &str) -> String {
     match said {
         Some(said) => format!("{SAID}: {said}. {WAS}: {was}."),

@@ -7,17 +7,14 @@ pub const PUZZLE: &str = "The puzzle";
 /// Shown in a receipt if the puzzle has since changed.
 pub const SOLUTION_GIVEN: &str = "A solution was submitted";
 
-#[must_use]
 pub fn done(done: usize, all: usize) -> String {
     format!("{done} of {all} done")
 }
 
-#[must_use]
 pub fn next(progress: LessonProgress, is_first: bool) -> &'static str {
     if is_first && progress == LessonProgress::New { "Start here" } else { "Up next" }
 }
 
-#[must_use]
 pub fn go(progress: LessonProgress, number: usize) -> String {
     go_to(progress, &number.to_string())
 }
@@ -30,7 +27,6 @@ pub(crate) fn go_to(progress: LessonProgress, number: &str) -> String {
 }
 
 /// Returns the URL fragment of the step where the learner left off.
-#[must_use]
 pub fn resume_address(name: &str, progress: LessonProgress) -> String {
     let step = if let LessonProgress::Begun(step) = progress { step } else { 1 };
     format!("{}&step={step}", super::lesson::address(name))

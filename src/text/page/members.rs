@@ -4,7 +4,6 @@ use crate::dynamo::failure_detector::phi::THRESHOLD;
 use crate::scene::MemberStatus;
 
 /// Labels a node that is joining, is leaving or has left. Returns an empty string for a regular member.
-#[must_use]
 pub fn member_status(member_status: MemberStatus) -> String {
     match member_status {
         MemberStatus::Member => String::new(),
@@ -20,18 +19,15 @@ fn under_way(what: &str, moved: u32, of: u32) -> String {
 
 pub const OLD_RING: &str = "old ring";
 
-#[must_use]
 pub fn ring_known(version: u16, is_old: bool) -> String {
     format!("ring {version}{}", if is_old { ", out of date" } else { "" })
 }
 
 /// Formats a peer's phi, given in thousandths, next to the suspicion threshold.
-#[must_use]
 pub fn phi(peer: &str, milli: u64) -> String {
     format!("{peer} {}.{:02} of {THRESHOLD}", milli / 1_000, milli % 1_000 / 10)
 }
 
-#[must_use]
 pub fn follow(discards: u32) -> String {
     match discards {
         0 => super::labels::FOLLOW.to_string(),

@@ -31,7 +31,6 @@ pub const GIVE_BACK_TIP: &str =
 pub const WAITING: &str = "Waiting for you";
 pub const WAITING_EMPTY: &str = "No messages are waiting. Press Put or Get to send some.";
 
-#[must_use]
 pub fn deliver_next(next: Option<&str>, count: usize) -> String {
     match next {
         Some(next) => format!("{DELIVER_NEXT} {count}: {next} (D)"),
@@ -39,27 +38,22 @@ pub fn deliver_next(next: Option<&str>, count: usize) -> String {
     }
 }
 
-#[must_use]
 pub fn message_on_way(label: &str, way: &str) -> String {
     format!("{label} {way}")
 }
 
-#[must_use]
 pub fn cause(what: &str, at: SimTime) -> String {
     format!("{what}, {}", time(at))
 }
 
-#[must_use]
 pub fn deliver_one(message: &str) -> String {
     format!("Deliver {message}")
 }
 
-#[must_use]
 pub fn drop_one(message: &str) -> String {
     format!("{DROP} {message}")
 }
 
-#[must_use]
 pub fn more_messages(count: usize) -> String {
     format!("and {count} more")
 }

@@ -18,7 +18,6 @@ pub const WAITS: [(SimDuration, &str); 5] = [
 ];
 
 /// Returns a weather preset's name and description.
-#[must_use]
 pub const fn weather(weather: Weather) -> (&'static str, &'static str) {
     match weather {
         Weather::Calm => ("Calm", "Messages take 5 to 15 ms, and all of them arrive."),
@@ -37,7 +36,6 @@ pub const fn weather(weather: Weather) -> (&'static str, &'static str) {
     }
 }
 
-#[must_use]
 pub const fn route(route: Route) -> &'static str {
     match route {
         Route::Nodes => "Between nodes",
@@ -46,7 +44,6 @@ pub const fn route(route: Route) -> &'static str {
     }
 }
 
-#[must_use]
 pub const fn law(law: LatencyLaw) -> &'static str {
     match law {
         LatencyLaw::Fixed => "fixed",
@@ -57,7 +54,6 @@ pub const fn law(law: LatencyLaw) -> &'static str {
 }
 
 /// Labels the parameter of a latency distribution at index `place`.
-#[must_use]
 pub const fn bound(law: LatencyLaw, place: usize) -> &'static str {
     match (law, place) {
         (LatencyLaw::Fixed, _) => "takes",
@@ -68,13 +64,11 @@ pub const fn bound(law: LatencyLaw, place: usize) -> &'static str {
 }
 
 /// Returns the accessible name of a latency field.
-#[must_use]
 pub fn bound_of(of: Route, of_law: LatencyLaw, place: usize) -> String {
     format!("{}: {}", route(of), bound(of_law, place))
 }
 
 /// Returns the accessible name of a latency distribution menu.
-#[must_use]
 pub const fn law_of(route: Route) -> &'static str {
     match route {
         Route::Nodes => "Latency between nodes",
@@ -83,7 +77,6 @@ pub const fn law_of(route: Route) -> &'static str {
     }
 }
 
-#[must_use]
 pub const fn link_change(change: LinkChange) -> &'static str {
     match change {
         LinkChange::Hold => "hold all",
@@ -95,7 +88,6 @@ pub const fn link_change(change: LinkChange) -> &'static str {
     }
 }
 
-#[must_use]
 pub fn link_effect(rule: &LinkRule) -> String {
     let effect = match &rule.effect {
         LinkEffect::Hold => "held".to_owned(),
@@ -118,7 +110,6 @@ pub fn link_effect(rule: &LinkRule) -> String {
 }
 
 /// Returns a faulty link's label on the stage.
-#[must_use]
 pub const fn link_fate(fate: LinkFate) -> &'static str {
     match fate {
         LinkFate::Twice => "twice",
@@ -129,17 +120,14 @@ pub const fn link_fate(fate: LinkFate) -> &'static str {
     }
 }
 
-#[must_use]
 pub fn link_name(row: &LinkRow) -> String {
     format!("{} \u{2192} {}", row.from.name, row.to.name)
 }
 
-#[must_use]
 pub fn clear_link(row: &LinkRow) -> String {
     format!("Clear the link from {} to {}", row.from.name, row.to.name)
 }
 
-#[must_use]
 pub const fn chance(chance: Chance) -> &'static str {
     match chance {
         Chance::Loss => "Lost",
@@ -147,7 +135,6 @@ pub const fn chance(chance: Chance) -> &'static str {
     }
 }
 
-#[must_use]
 pub fn delay_field(delay: SimDuration) -> String {
     exact_length(delay.as_us())
 }
@@ -162,7 +149,6 @@ pub(super) fn exact_length(us: u64) -> String {
 }
 
 /// Formats a probability as a percentage, or as a fraction if two decimals wouldn't be exact.
-#[must_use]
 pub fn share_field(share: Probability) -> String {
     let hundredths = u64::from(share.of) * 10_000;
     let out_of = u64::from(share.out_of);

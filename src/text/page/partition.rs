@@ -4,17 +4,14 @@ use super::network::exact_length;
 use crate::scene::{NamedEnd, PartitionProblem, StandingGroup};
 use crate::text::log::list;
 
-#[must_use]
 pub fn group(number: u16) -> String {
     format!("group {number}")
 }
 
-#[must_use]
 pub fn members(group: &StandingGroup) -> String {
     group.members.iter().map(|member| member.name.as_ref()).collect::<Vec<&str>>().join(", ")
 }
 
-#[must_use]
 pub fn reach(group: &StandingGroup) -> String {
     let groups = |numbers: &[u16]| {
         let numbers: Vec<String> = numbers.iter().map(ToString::to_string).collect();
@@ -30,12 +27,10 @@ pub fn reach(group: &StandingGroup) -> String {
     parts.join("; ")
 }
 
-#[must_use]
 pub fn heal_group(group: &StandingGroup) -> String {
     format!("Heal group {}: {}", group.number, members(group))
 }
 
-#[must_use]
 pub fn groups_standing(count: usize) -> String {
     match count {
         1 => "1 group".to_owned(),
@@ -43,12 +38,10 @@ pub fn groups_standing(count: usize) -> String {
     }
 }
 
-#[must_use]
 pub fn group_of(end: &NamedEnd) -> String {
     format!("Group of {}", end.name)
 }
 
-#[must_use]
 pub const fn partition_problem(problem: PartitionProblem) -> &'static str {
     match problem {
         PartitionProblem::OneGroup => "Put at least one node into another group.",
@@ -59,7 +52,6 @@ pub const fn partition_problem(problem: PartitionProblem) -> &'static str {
     }
 }
 
-#[must_use]
 pub fn partition_meaning(groups: &[u8], one_way: bool) -> String {
     let numbers: Vec<String> = groups.iter().map(ToString::to_string).collect();
     match (numbers.as_slice(), one_way) {
@@ -71,7 +63,6 @@ pub fn partition_meaning(groups: &[u8], one_way: bool) -> String {
 }
 
 /// Previews the partition that the user is drawing.
-#[must_use]
 pub fn drawn_cut(sides: &[Vec<&str>; 2]) -> String {
     match sides.each_ref().map(|side| side.join(", ")) {
         [one, other] if one.is_empty() || other.is_empty() => {
@@ -81,13 +72,11 @@ pub fn drawn_cut(sides: &[Vec<&str>; 2]) -> String {
     }
 }
 
-#[must_use]
 pub fn clock_of(name: &str) -> String {
     format!("{name}'s clock")
 }
 
 /// Formats a signed clock offset in the largest unit that loses no precision.
-#[must_use]
 pub fn clock_field(us: i64) -> String {
     let sign = match us {
         0 => "",

@@ -31,46 +31,38 @@ pub const NO_REASON: &str = "Explain why the wrong answer is wrong.";
 pub const FILE: &str = "lesson.json";
 pub const NOTHING_DONE: &str = "Your run is empty. Try a put in the workbench, then come back.";
 
-#[must_use]
 pub fn ask_heard(client: &str) -> String {
     format!("What does {client} hear?")
 }
 
-#[must_use]
 pub fn ask_read(client: &str) -> String {
     format!("What does {client} read?")
 }
 
-#[must_use]
 pub fn right(answer: &str) -> String {
     format!("Right answer: {answer}")
 }
 
 /// Prefixes a problem with its one-based step number.
-#[must_use]
 pub fn at_step(number: usize, sentence: &str) -> String {
     format!("Step {number}: {sentence}")
 }
 
 /// Joins two actions in the same step.
-#[must_use]
 pub fn and(one: &str, other: &str) -> String {
     if one.is_empty() { other.to_owned() } else { format!("{one}, and {other}") }
 }
 
 /// Returns a step's default text.
-#[must_use]
 pub fn say(action: &str) -> String {
     format!("Watch {action}.")
 }
 
-#[must_use]
 pub fn step(number: usize, action: &str) -> String {
     format!("{number}. {action}")
 }
 
 /// Prefixes an error with the step number in the path `place`, if there is one.
-#[must_use]
 pub fn fault(place: &str, sentence: &str) -> String {
     let step = place.split_once("steps[").and_then(|(_, rest)| rest.split_once(']'));
     match step.and_then(|(number, _)| number.parse::<usize>().ok()) {
@@ -79,7 +71,6 @@ pub fn fault(place: &str, sentence: &str) -> String {
     }
 }
 
-#[must_use]
 pub fn left_out(steps: usize) -> String {
     let steps = if steps == 1 { "step".to_owned() } else { format!("{steps} steps") };
     format!("Your run is too long for one lesson. The last {steps} didn't fit.")

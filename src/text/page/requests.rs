@@ -12,7 +12,6 @@ use crate::text::log;
 use crate::time::SimTime;
 use std::borrow::Cow;
 
-#[must_use]
 pub fn request_kind(kind: RequestKind) -> &'static str {
     match kind {
         RequestKind::Get => "Get",
@@ -21,7 +20,6 @@ pub fn request_kind(kind: RequestKind) -> &'static str {
     }
 }
 
-#[must_use]
 pub fn activity(activity: Activity) -> Cow<'static, str> {
     match activity {
         Activity::Idle => Cow::Borrowed("idle"),
@@ -35,23 +33,19 @@ pub fn activity(activity: Activity) -> Cow<'static, str> {
     }
 }
 
-#[must_use]
 pub fn stale(read: &StaleReadPanel) -> String {
     log::stale(&read.what, read.before)
 }
 
-#[must_use]
 pub fn look_at_node(name: &str) -> String {
     format!("Show node {name}")
 }
 
-#[must_use]
 pub fn outcome(outcome: RequestOutcome) -> &'static str {
     outcome.label()
 }
 
 /// Explains an outcome, or returns an empty string if it needs no explanation.
-#[must_use]
 pub fn outcome_meaning(
     outcome: RequestOutcome,
     ending: RequestEnding,
@@ -99,7 +93,6 @@ fn then(then: AfterWait) -> &'static str {
     }
 }
 
-#[must_use]
 pub fn wait(wait: &Wait) -> String {
     let whom: Vec<String> =
         wait.whom.iter().map(|(name, state)| format!("{name}{}", how(*state))).collect();
@@ -112,7 +105,6 @@ pub fn wait(wait: &Wait) -> String {
 }
 
 /// Summarizes pending waits for the status line.
-#[must_use]
 pub fn waits(waits: &[Wait]) -> String {
     let Some(first) = waits.first() else { return in_flight(0).into_owned() };
     let mut text = match waits.len() - 1 {
@@ -125,7 +117,6 @@ pub fn waits(waits: &[Wait]) -> String {
     text
 }
 
-#[must_use]
 pub fn quorum_letter(kind: RequestKind) -> &'static str {
     match kind {
         RequestKind::Get => "R",
@@ -134,13 +125,11 @@ pub fn quorum_letter(kind: RequestKind) -> &'static str {
 }
 
 /// Formats quorum progress, capping `filled` at `needed`.
-#[must_use]
 pub fn quorum_count(kind: RequestKind, filled: u8, needed: u8) -> String {
     format!("{} {} of {needed}", quorum_letter(kind), filled.min(needed))
 }
 
 /// Describes a node's role in a request.
-#[must_use]
 pub fn asked_part(part: &AskedPart, counts: bool) -> String {
     let mut text = match part {
         AskedPart::OwnCopy => "coordinator".to_owned(),
@@ -156,7 +145,6 @@ pub fn asked_part(part: &AskedPart, counts: bool) -> String {
 }
 
 /// Describes a node's role, or says that the quorum was met without it. Unusual roles stay labeled.
-#[must_use]
 pub fn replica_part(replica: &ReplicaProgress) -> String {
     match replica.part {
         AskedPart::Replica { still: true, .. } if replica.is_late => "not waited for".to_owned(),
@@ -164,7 +152,6 @@ pub fn replica_part(replica: &ReplicaProgress) -> String {
     }
 }
 
-#[must_use]
 pub fn answer(answer: ReplicaAnswer) -> Cow<'static, str> {
     match answer {
         ReplicaAnswer::Awaited => Cow::Borrowed("not yet"),
@@ -181,7 +168,6 @@ pub fn answer(answer: ReplicaAnswer) -> Cow<'static, str> {
     }
 }
 
-#[must_use]
 pub fn flight(label: &FlightLabel) -> Cow<'static, str> {
     match label {
         FlightLabel::Client(RequestKind::Get) => Cow::Borrowed("get"),
@@ -205,7 +191,6 @@ pub fn flight(label: &FlightLabel) -> Cow<'static, str> {
     }
 }
 
-#[must_use]
 pub fn request_times(invoked: SimTime, completed: Option<SimTime>, how: RequestOutcome) -> String {
     let ended = if how == RequestOutcome::Unknown { "timed out" } else { "answered" };
     match completed {
@@ -224,7 +209,6 @@ pub const ARROW: &str = "→";
 pub const COORDINATES_ITSELF: &str = "takes over";
 
 /// Returns the status shown after a node in a request's path.
-#[must_use]
 pub fn hop(hop: &Hop) -> &'static str {
     match (hop.end, hop.left_out) {
         (HopEnd::UnderWay, false) => "in flight",
@@ -243,12 +227,10 @@ pub fn hop(hop: &Hop) -> &'static str {
 }
 
 /// Returns true if a coordinator needs a status line: it's one of several, or it's in an unusual phase.
-#[must_use]
 pub fn says_who(one: &CoordinationPanel, is_one: bool) -> bool {
     !is_one || one.forgotten || one.counted == Counted::Holders || one.part.is_read_of_delete()
 }
 
-#[must_use]
 pub fn coordination(one: &CoordinationPanel) -> String {
     let name = &one.node;
     let count = quorum_count(one.kind, one.filled, one.needed);
@@ -267,7 +249,6 @@ pub fn coordination(one: &CoordinationPanel) -> String {
 }
 
 /// Returns a request's outcome, or its quorum progress while it's pending.
-#[must_use]
 pub fn request_outcome(request: &RequestPanel) -> Cow<'static, str> {
     let last = request.coordinations.last().filter(|_| request.outcome == RequestOutcome::Pending);
     match last.filter(|last| !last.forgotten) {
@@ -278,7 +259,6 @@ pub fn request_outcome(request: &RequestPanel) -> Cow<'static, str> {
     }
 }
 
-#[must_use]
 pub fn drop_reason(loss: Loss, to: &str) -> String {
     match loss {
         Loss::Chance => "never: dropped in transit".to_owned(),
@@ -289,7 +269,6 @@ pub fn drop_reason(loss: Loss, to: &str) -> String {
 }
 
 /// Returns the label and value of a message's arrival row.
-#[must_use]
 pub fn message_end(end: MessageEnd, to: &str) -> (&'static str, String) {
     let arrives = super::labels::ARRIVES;
     match end {
@@ -311,7 +290,6 @@ fn lost(loss: Loss) -> &'static str {
     }
 }
 
-#[must_use]
 pub fn status(status: FlightStatus) -> &'static str {
     match status {
         FlightStatus::Flying => "",
@@ -322,7 +300,6 @@ pub fn status(status: FlightStatus) -> &'static str {
     }
 }
 
-#[must_use]
 pub fn in_flight(count: usize) -> Cow<'static, str> {
     match count {
         0 => Cow::Borrowed("idle"),

@@ -31,7 +31,6 @@ pub(crate) fn status_of(node: &str, status: &NodeStatus) -> Texts {
     named.into_iter().chain(node_status(status)).collect()
 }
 
-#[must_use]
 pub fn node_status(status: &NodeStatus) -> Texts {
     match status {
         NodeStatus::Down => texts([node_state(NodeState::Down)]),
@@ -113,14 +112,12 @@ fn lacks(items: &[Rc<str>], is_coming: bool) -> Texts {
 }
 
 /// Labels the versions or cells that don't fit on a card.
-#[must_use]
 pub fn more_rows(count: u32, are_versions: bool) -> Texts {
     let long = are_versions.then(|| format!("{count} more versions"));
     long.into_iter().chain([format!("{count}{MORE}")]).collect()
 }
 
 /// Formats a one-based position in the preference list.
-#[must_use]
 pub fn ordinal(number: u8) -> String {
     match number {
         1 => "1st".to_owned(),
@@ -131,18 +128,15 @@ pub fn ordinal(number: u8) -> String {
 }
 
 /// Returns the label that a single leader shows instead of an ordinal.
-#[must_use]
 pub const fn leader(is_up: bool) -> &'static str {
     if is_up { super::LEADER } else { "was leader" }
 }
 
-#[must_use]
 pub fn hash(digits: &str) -> String {
     format!("hash {digits}")
 }
 
 /// Returns the two lines in the middle of the ring: a caption and the replicas' names.
-#[must_use]
 pub fn kept_by(key: &str, nodes: &[Rc<str>]) -> [Texts; 2] {
     [
         texts([&format!("{key} is kept by"), "kept by"]),
@@ -165,7 +159,6 @@ pub enum ClientResult {
 
 /// Describes a client's result. `what` is the node it's waiting for, the nodes that served a stale read, or
 /// otherwise its cart or key.
-#[must_use]
 pub fn client_result(result: &ClientResult, what: &str) -> Texts {
     let with = |said: &str, short: &str| texts([format!("{said} via {what}"), short.to_owned()]);
     match result {
@@ -205,7 +198,6 @@ fn ended(kind: RequestKind, outcome: RequestOutcome, what: &str) -> Texts {
 }
 
 /// Explains that a request was refused because too few nodes are up.
-#[must_use]
 pub fn needs(needed: u8, up: Option<u8>) -> Texts {
     let copies = if needed == 1 { "1 copy".to_owned() } else { format!("{needed} copies") };
     match up {
@@ -216,7 +208,6 @@ pub fn needs(needed: u8, up: Option<u8>) -> Texts {
     }
 }
 
-#[must_use]
 pub fn too_few(kind: RequestKind, filled: u8, needed: u8) -> Texts {
     let who = match kind {
         RequestKind::Get => "answered",
@@ -234,22 +225,18 @@ pub(crate) fn old_value(from: &str) -> Texts {
     texts([&format!("old value from {from}"), "reads an old value", "old value", "old"])
 }
 
-#[must_use]
 pub fn no_connection() -> Texts {
     texts(["couldn't connect"])
 }
 
-#[must_use]
 pub fn no_answer(node: &str) -> Texts {
     texts([format!("no answer from {node}"), "no answer".to_owned()])
 }
 
-#[must_use]
 pub fn asked_no_leader(node: &str) -> Texts {
     texts([format!("{node} isn't the leader"), "not the leader".to_owned()])
 }
 
-#[must_use]
 pub fn misses(writer: &str, items: &[Rc<str>]) -> Texts {
     let what = if items.is_empty() { "change".to_owned() } else { items.join(", ") };
     let whose = log::whose(writer, &what);
@@ -257,7 +244,6 @@ pub fn misses(writer: &str, items: &[Rc<str>]) -> Texts {
 }
 
 /// Returns a node's values and status, for screen readers and the node list.
-#[must_use]
 pub fn node_contents(node: &NodeGlyph) -> String {
     let carts = node.holds.iter().map(super::carts::described);
     let status =
@@ -266,14 +252,12 @@ pub fn node_contents(node: &NodeGlyph) -> String {
     carts.chain(status).chain(count).collect::<Vec<String>>().join("; ")
 }
 
-#[must_use]
 pub fn pill(label: &FlightLabel, status: FlightStatus) -> Cow<'static, str> {
     let text = super::flight(label);
     if status == FlightStatus::Doomed { super::carts::doomed(&text).into() } else { text }
 }
 
 /// Returns the node list's title: the nodes that are down, or the node count if none are.
-#[must_use]
 pub fn node_list(nodes: &[Rc<NodeGlyph>]) -> String {
     let down: Vec<_> = nodes.iter().filter(|node| node.state == NodeState::Down).collect();
     match down[..] {
@@ -283,7 +267,6 @@ pub fn node_list(nodes: &[Rc<NodeGlyph>]) -> String {
     }
 }
 
-#[must_use]
 pub fn node_row(node: &NodeGlyph) -> String {
     let parts =
         [node.name.to_string(), node.replica.map(ordinal).unwrap_or_default(), node_contents(node)];

@@ -29,22 +29,18 @@ fn counted(count: usize, noun: &str) -> String {
     format!("{count} {noun}{}", if count == 1 { "" } else { "s" })
 }
 
-#[must_use]
 pub fn causes(count: usize) -> String {
     counted(count, "cause") + " in view"
 }
 
-#[must_use]
 pub fn effects(count: usize) -> String {
     counted(count, "effect") + " in view"
 }
 
-#[must_use]
 pub fn span((from, to): (SimTime, SimTime)) -> String {
     format!("{} to {}", time(from), time(to))
 }
 
-#[must_use]
 pub fn traffic(selected: Option<(SimTime, SimTime)>, counts: TrafficCounts) -> String {
     let range = selected.map_or_else(|| "Whole run".to_owned(), span);
     let (requests, messages) =
@@ -52,7 +48,6 @@ pub fn traffic(selected: Option<(SimTime, SimTime)>, counts: TrafficCounts) -> S
     format!("{range}: {requests}, {messages}, {} lost", counts.lost)
 }
 
-#[must_use]
 pub fn landmark(kind: LandmarkKind) -> &'static str {
     match kind {
         LandmarkKind::QuorumMet => "Quorum met",
@@ -71,7 +66,6 @@ pub fn landmark(kind: LandmarkKind) -> &'static str {
 }
 
 /// Returns a landmark's tooltip. Grouped landmarks start with the most severe, and long lists are truncated.
-#[must_use]
 pub fn landmark_tip(mark: &Landmark) -> String {
     let (kind, texts) = (landmark(mark.kind), mark.texts.join(" "));
     if mark.count < 2 {
@@ -85,7 +79,6 @@ pub fn landmark_tip(mark: &Landmark) -> String {
     format!("{kind}, one of {count} moments from {first} to {last}. {texts}{rest}")
 }
 
-#[must_use]
 pub fn idle(length: SimDuration) -> String {
     let tenths = length.as_us() / 100_000;
     match length.as_us() / 1_000 {
@@ -96,18 +89,15 @@ pub fn idle(length: SimDuration) -> String {
 }
 
 /// Labels messages that are too dense to draw individually.
-#[must_use]
 pub fn crowd(count: usize) -> String {
     format!("{count} messages: zoom in to see them individually")
 }
 
 /// Describes the visible time range for screen readers.
-#[must_use]
 pub fn window((from, to): (SimTime, SimTime), edge: SimTime) -> String {
     format!("{} to {} of {}", time(from), time(to), time(edge))
 }
 
-#[must_use]
 pub fn message_tip(
     part: StrokePart,
     kind: MessageKind,

@@ -5,17 +5,14 @@ use crate::dynamo::node::Progress;
 use crate::scene::{TreeCell, TreeFound};
 use crate::text::log::short_hash;
 
-#[must_use]
 pub fn compare_with(peer: &str) -> String {
     format!("Compare with {peer}")
 }
 
-#[must_use]
 pub fn tree_title(node: &str, peer: &str) -> String {
     format!("Merkle trees of {node} and {peer}")
 }
 
-#[must_use]
 pub const fn tree_progress(progress: Progress) -> &'static str {
     match progress {
         Progress::Comparing => "comparing",
@@ -25,7 +22,6 @@ pub const fn tree_progress(progress: Progress) -> &'static str {
     }
 }
 
-#[must_use]
 pub fn tree_meaning(node: &str, peer: &str) -> String {
     format!(
         "{node} compares hashes with {peer} and descends only where they differ. The bottom row shows the leaves."
@@ -33,7 +29,6 @@ pub fn tree_meaning(node: &str, peer: &str) -> String {
 }
 
 /// Formats a tree node's hash and how it compares with the peer's.
-#[must_use]
 pub fn tree_cell(cell: TreeCell) -> String {
     let hash = short_hash(cell.hash);
     match cell.found {
@@ -44,12 +39,10 @@ pub fn tree_cell(cell: TreeCell) -> String {
     }
 }
 
-#[must_use]
 pub fn tree_level(level: usize) -> String {
     format!("Level {level}")
 }
 
-#[must_use]
 pub fn tree_key(key: &str, node: &str, peer: &str, difference: Difference) -> String {
     match difference {
         Difference::Missing(_) => format!("{key}: missing on {node}"),

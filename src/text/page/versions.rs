@@ -5,7 +5,6 @@ use crate::text::log::length;
 use crate::time::SimDuration;
 use std::borrow::Cow;
 
-#[must_use]
 pub fn live_versions(live: u32) -> Cow<'static, str> {
     match live {
         0 => Cow::Borrowed("none yet"),
@@ -15,7 +14,6 @@ pub fn live_versions(live: u32) -> Cow<'static, str> {
 }
 
 /// Like [`live_versions`], but doesn't call two leaders' copies siblings.
-#[must_use]
 pub fn versions_tag(live: u32, order: Order) -> Cow<'static, str> {
     match (order, live) {
         (Order::Leader, 2..) => Cow::Borrowed("diverged"),
@@ -24,7 +22,6 @@ pub fn versions_tag(live: u32, order: Order) -> Cow<'static, str> {
 }
 
 /// Returns the caption of a version graph with `live` current versions out of `known`.
-#[must_use]
 pub fn versions_meaning(live: u32, known: u32, order: Order) -> &'static str {
     match (order, live) {
         (_, 0) => "Each put creates a version. An arrow points to the version that replaces it.",
@@ -42,7 +39,6 @@ pub fn versions_meaning(live: u32, known: u32, order: Order) -> &'static str {
 }
 
 /// Mentions versions that haven't been replaced but aren't on any running node.
-#[must_use]
 pub fn versions_astray(count: u32) -> String {
     match count {
         1 => " One more isn't on any running node.".to_string(),
@@ -50,7 +46,6 @@ pub fn versions_astray(count: u32) -> String {
     }
 }
 
-#[must_use]
 pub fn lost_write(lost: &LostWrite) -> String {
     let LostWrite { client, value, by, .. } = lost;
     match by {
@@ -69,7 +64,6 @@ pub fn lost_write(lost: &LostWrite) -> String {
 }
 
 /// Formats microseconds as seconds with three decimals, or six if needed.
-#[must_use]
 pub fn time_stamp(us: i64) -> String {
     if us == i64::MIN {
         return "earliest".to_string();
@@ -82,35 +76,29 @@ pub fn time_stamp(us: i64) -> String {
     }
 }
 
-#[must_use]
 pub fn clock_offset(us: i64) -> String {
     let sign = if us < 0 { "\u{2212}" } else { "+" };
     format!("{sign}{}", length(SimDuration::from_us(us.unsigned_abs())))
 }
 
-#[must_use]
 pub fn clock_badge(us: i64) -> String {
     format!("clock {}", clock_offset(us))
 }
 
-#[must_use]
 pub fn versions_left_out(count: u32) -> String {
     format!(" {count} older not shown")
 }
 
-#[must_use]
 pub fn clock_entry(entry: &ClockEntry) -> String {
     format!("{}:{}", entry.actor, entry.counter)
 }
 
-#[must_use]
 pub fn clock(entries: &[ClockEntry]) -> String {
     let entries: Vec<String> = entries.iter().map(clock_entry).collect();
     entries.join(" ")
 }
 
 /// Formats a dot, such as "A2".
-#[must_use]
 pub fn clock_event(actor: &str, counter: u64) -> String {
     // A name that ends in a digit would run into the number.
     let between = if actor.ends_with(|last: char| last.is_ascii_digit()) { ":" } else { "" };
@@ -118,7 +106,6 @@ pub fn clock_event(actor: &str, counter: u64) -> String {
 }
 
 /// Formats the range of an actor's writes that a writer hadn't seen.
-#[must_use]
 pub fn unseen(actor: &str, (first, last): (u64, u64)) -> String {
     match first == last {
         true => clock_event(actor, first),
@@ -127,14 +114,12 @@ pub fn unseen(actor: &str, (first, last): (u64, u64)) -> String {
 }
 
 /// Formats the gap in a writer's context. `anything` is true if it follows a list of seen writes.
-#[must_use]
 pub fn but_not(actor: &str, range: (u64, u64), anything: bool) -> String {
     let unseen = unseen(actor, range);
     if anything { format!("not {unseen}") } else { format!("has not seen {unseen}") }
 }
 
 /// Formats a plain vector clock if that is exact, and otherwise the dot followed by its context.
-#[must_use]
 pub fn version_clock(shown: &VersionClock) -> String {
     let Some(event) = &shown.event else { return clock(&shown.entries) };
     let own = clock_event(&event.actor, event.counter);
@@ -149,7 +134,6 @@ pub fn version_clock(shown: &VersionClock) -> String {
 }
 
 /// Wraps text at word boundaries to `letters` characters per line. Longer words aren't split.
-#[must_use]
 pub fn wrapped(text: &str, letters: usize) -> Vec<String> {
     let mut lines: Vec<String> = Vec::new();
     for word in text.split(' ').filter(|word| !word.is_empty()) {
@@ -165,12 +149,10 @@ pub fn wrapped(text: &str, letters: usize) -> Vec<String> {
     lines
 }
 
-#[must_use]
 pub fn siblings_held(count: usize) -> String {
     format!("{count} siblings from concurrent writes. Merge them:")
 }
 
-#[must_use]
 pub fn replaces(replaces: &Replaces) -> Cow<'static, str> {
     match replaces {
         Replaces::Nothing => Cow::Borrowed("No context, so a put replaces nothing."),
@@ -191,12 +173,10 @@ fn each(values: &[std::rc::Rc<str>]) -> String {
     }
 }
 
-#[must_use]
 pub fn written_by(author: &str) -> String {
     format!("by {author}")
 }
 
-#[must_use]
 pub fn keep_sibling(author: &str, items: &str) -> String {
     format!("Keep only this, by {author}: {items}")
 }
@@ -205,7 +185,6 @@ pub fn keep_sibling(author: &str, items: &str) -> String {
 const TITLE_LINES: usize = 3;
 
 /// Wraps a version's value and author to `letters` characters per line.
-#[must_use]
 pub fn version_title(text: &str, author: Option<&str>, letters: usize) -> Vec<String> {
     let mut title = wrapped(text, letters);
     if title.len() > TITLE_LINES {
@@ -221,7 +200,6 @@ pub fn version_title(text: &str, author: Option<&str>, letters: usize) -> Vec<St
     title
 }
 
-#[must_use]
 pub fn version(version: &VersionGlyph) -> String {
     let VersionGlyph { text, author, .. } = version;
     let mut parts = vec![format!("{text}, by {author}")];
@@ -241,7 +219,6 @@ pub fn version(version: &VersionGlyph) -> String {
     parts.join(", ")
 }
 
-#[must_use]
 pub fn lost_to_timestamp(lost: &LostWrite, wrong_clock: Option<(&str, i64)>) -> Option<String> {
     let by = lost.by.as_ref().filter(|by| by.stamp_us > by.lost_stamp_us)?;
     let clock =

@@ -32,12 +32,10 @@ pub const HIDDEN: [(Option<FlightRole>, &str); 6] = [
 ];
 
 /// Splits a headline into its first sentence and the rest.
-#[must_use]
 pub fn split(text: &str) -> (&str, &str) {
     text.split_at(text.find(". ").map_or(text.len(), |end| end + 1))
 }
 
-#[must_use]
 pub fn network(panel: &NetworkPanel, is_partitioned: bool) -> String {
     let state = match panel.weather {
         _ if is_partitioned => "split",
@@ -49,7 +47,6 @@ pub fn network(panel: &NetworkPanel, is_partitioned: bool) -> String {
 }
 
 /// Returns each fault tolerance figure with its prefix and suffix.
-#[must_use]
 pub const fn tolerance(tolerance: Tolerance) -> [(usize, &'static str, &'static str); 3] {
     [
         (tolerance.writes, "Writes still work with", "down"),
@@ -103,7 +100,6 @@ pub(crate) fn can_fail(
 }
 
 /// Returns the title of the collapsible section on quorum guarantees.
-#[must_use]
 pub const fn promises(is_sloppy: bool) -> &'static str {
     if is_sloppy {
         "Sloppy quorum (on) and the R + W rule"
@@ -113,24 +109,20 @@ pub const fn promises(is_sloppy: bool) -> &'static str {
 }
 
 /// Returns the accessible name of the button that opens a client's panel.
-#[must_use]
 pub fn client_panel(name: &str) -> String {
     format!("{name}: key, coordinator and context")
 }
 
 /// Returns the accessible name of the button that reveals items that don't fit on a client's card.
-#[must_use]
 pub fn more_items(count: usize) -> String {
     format!("Show the whole cart: {count} more")
 }
 
 /// Labels a version's timestamp, which is in microseconds.
-#[must_use]
 pub fn stamped(us: i64) -> String {
     format!("timestamp {}", super::time_stamp(us))
 }
 
-#[must_use]
 pub fn system(preset: &str) -> String {
     let (name, about) = super::preset(preset);
     format!("This cluster works like {name}. {about}")

@@ -60,7 +60,6 @@ impl ConsistencyLevel {
     ];
 
     /// Returns Cassandra's name for the level, such as `LOCAL_QUORUM`.
-    #[must_use]
     pub const fn name(self) -> &'static str {
         match self {
             Self::Any => "ANY",
@@ -78,7 +77,6 @@ impl ConsistencyLevel {
     }
 
     /// Parses an uppercase name, as returned by [`ConsistencyLevel::name`].
-    #[must_use]
     pub fn named(name: &str) -> Option<Self> {
         Self::EVERY.into_iter().find(|level| level.name() == name)
     }
@@ -87,7 +85,6 @@ impl ConsistencyLevel {
     /// center `d`, and `local` is the coordinator's data center.
     ///
     /// For `EachQuorum` this covers only the local data center; see [`ConsistencyLevel::required_in`].
-    #[must_use]
     pub fn required(self, replication: &[u16], local: u16) -> u16 {
         match self {
             Self::Any | Self::One | Self::LocalOne => 1,
@@ -102,7 +99,6 @@ impl ConsistencyLevel {
     }
 
     /// Returns how many acknowledgments must come from `data_center`, or 0 if their origin doesn't matter.
-    #[must_use]
     pub fn required_in(self, data_center: u16, replication: &[u16], local: u16) -> u16 {
         let matters = match self {
             Self::EachQuorum => at(replication, data_center) > 0,
@@ -116,7 +112,6 @@ impl ConsistencyLevel {
     /// center `d`. Otherwise it answers `Unavailable` without sending anything.
     ///
     /// `Any` always starts, because a hint on the coordinator is enough.
-    #[must_use]
     pub fn is_available(self, replication: &[u16], alive: &[u16], local: u16) -> bool {
         match self {
             Self::Any => true,
@@ -149,7 +144,6 @@ impl ConsistencyLevel {
 /// This is cassandra-dtest's rule. It means *overlap*, not linearizability, and says nothing about pending or
 /// failed writes. It ignores placement, so it misses that `EACH_QUORUM` and `LOCAL_QUORUM` overlap. A write
 /// at `ANY` never overlaps, since it may exist only as a hint.
-#[must_use]
 pub fn overlaps(
     write: ConsistencyLevel,
     read: ConsistencyLevel,

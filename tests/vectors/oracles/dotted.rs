@@ -38,25 +38,21 @@ pub struct DottedClock<A> {
 
 impl<A: Ord + Clone> DottedClock<A> {
     /// Creates a clock with the dot `(actor, stamp)`.
-    #[must_use]
     pub fn new(past: Past<A>, actor: A, stamp: Stamp) -> Self {
         Self { past, actor, stamp }
     }
 
-    #[must_use]
     pub fn past(&self) -> &Past<A> {
         &self.past
     }
 
     /// Returns the write's coordinator and stamp.
-    #[must_use]
     pub fn dot(&self) -> (&A, Stamp) {
         (&self.actor, self.stamp)
     }
 
     /// Returns true if `other`'s dot is in this clock's past. If the clocks differ only in the dot's time,
     /// the later one wins.
-    #[must_use]
     pub fn strictly_descends(&self, other: &Self) -> bool {
         if self == other {
             return false;
@@ -72,14 +68,12 @@ impl<A: Ord + Clone> DottedClock<A> {
     }
 
     /// Returns true if `self` equals or supersedes `other`.
-    #[must_use]
     pub fn descends(&self, other: &Self) -> bool {
         self == other || self.strictly_descends(other)
     }
 }
 
 /// Merges the clocks' pasts and dots into the context that a read returns.
-#[must_use]
 pub fn context<A: Ord + Clone>(clocks: &[DottedClock<A>]) -> Past<A> {
     let mut seen = Past::new();
     for clock in clocks {
@@ -97,7 +91,6 @@ pub fn context<A: Ord + Clone>(clocks: &[DottedClock<A>]) -> Past<A> {
 ///
 /// As upstream, the new dot depends only on the coordinator's clocks. A coordinator that has lost its data
 /// therefore reuses a counter (basho/riak_kv issue 679). Actor epochs prevent that.
-#[must_use]
 pub fn update<A: Ord + Clone>(
     client: &[DottedClock<A>],
     server: &[DottedClock<A>],
@@ -110,7 +103,6 @@ pub fn update<A: Ord + Clone>(
 }
 
 /// Merges two replicas' siblings, dropping obsolete and duplicate clocks. The order is unspecified.
-#[must_use]
 pub fn sync<A: Ord + Clone>(
     here: &[DottedClock<A>],
     there: &[DottedClock<A>],

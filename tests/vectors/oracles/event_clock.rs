@@ -26,7 +26,6 @@ pub struct EventClock {
 }
 
 impl EventClock {
-    #[must_use]
     pub fn new() -> Self {
         Self::default()
     }
@@ -35,12 +34,10 @@ impl EventClock {
         *self.counters.entry(node).or_insert(0) += 1;
     }
 
-    #[must_use]
     pub fn counter(&self, node: u16) -> u64 {
         self.counters.get(&node).copied().unwrap_or(0)
     }
 
-    #[must_use]
     pub fn compare(&self, other: &Self) -> Occurred {
         match (other.descends(self), self.descends(other)) {
             (true, _) => Occurred::Before,
@@ -63,7 +60,6 @@ impl EventClock {
     /// Serializes in Voldemort's big-endian format: entry count (2 bytes), counter width (1 byte), the
     /// entries sorted by node (2 bytes, then the counter), and the timestamp in milliseconds (8 bytes). The
     /// width is the smallest from 1 to 8 that fits the largest counter.
-    #[must_use]
     pub fn to_bytes(&self, timestamp_ms: u64) -> Vec<u8> {
         let largest = self.counters.values().copied().max().unwrap_or(0);
         // Round up to whole bytes. Zero still takes one.

@@ -19,7 +19,6 @@ pub struct ConcurrentContent<V> {
 }
 
 /// Returns the latest content, if any. Ties go to a live value, then to the smaller value.
-#[must_use]
 pub fn most_recent<V: Ord>(contents: &[ConcurrentContent<V>]) -> Option<&ConcurrentContent<V>> {
     contents
         .iter()

@@ -28,7 +28,6 @@ pub struct Location {
 impl<T: Copy + Ord, H: Copy + Ord> TokenRing<T, H> {
     /// Builds a ring from tokens in any order. If two hosts claim a token, the smaller host gets it, so the
     /// input order doesn't matter.
-    #[must_use]
     pub fn new(tokens: impl IntoIterator<Item = (T, H)>) -> Self {
         let mut tokens: Vec<(T, H)> = tokens.into_iter().collect();
         tokens.sort_unstable();
@@ -44,7 +43,6 @@ impl<T: Copy + Ord, H: Copy + Ord> TokenRing<T, H> {
     }
 
     /// Returns the `SimpleStrategy` replicas: up to `copies` distinct hosts, clockwise from the owner.
-    #[must_use]
     pub fn simple(&self, token: T, copies: u16) -> Vec<H> {
         let mut replicas = Vec::new();
         for host in self.walk(token) {
@@ -63,7 +61,6 @@ impl<T: Copy + Ord, H: Copy + Ord> TokenRing<T, H> {
     /// `copies` is the replication factor per data center. Hosts with no location or in an unlisted data
     /// center are skipped. A rack repeats only if its data center has fewer racks than copies, and then the
     /// earliest hosts take the repeats.
-    #[must_use]
     pub fn network_topology(
         &self,
         token: T,

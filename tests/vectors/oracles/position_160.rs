@@ -28,7 +28,6 @@ impl Position160 {
     pub const MAX: Self = Self { limbs: [u32::MAX; 5] };
 
     /// Reads a big-endian number.
-    #[must_use]
     pub fn from_bytes(bytes: [u8; 20]) -> Self {
         let mut limbs = [0; 5];
         for (limb, four) in limbs.iter_mut().zip(bytes.chunks_exact(4)) {
@@ -38,7 +37,6 @@ impl Position160 {
     }
 
     /// Shifts the lowest `bits` bits of `value` to the top. `bits` is at most 32, and 0 gives zero.
-    #[must_use]
     pub const fn from_top_bits(value: u32, bits: u32) -> Self {
         let top = match bits {
             0 => 0,
@@ -49,7 +47,6 @@ impl Position160 {
     }
 
     /// Returns the highest `bits` bits. `bits` is at most 32.
-    #[must_use]
     pub const fn top_bits(self, bits: u32) -> u32 {
         match bits {
             0 => 0,
@@ -65,7 +62,6 @@ impl Position160 {
     }
 
     /// Divides 2^160 by `divisor` and returns the quotient and remainder, or `None` if `divisor` is below 2.
-    #[must_use]
     pub fn whole_ring_divided_by(divisor: u32) -> Option<(Self, u32)> {
         if divisor < 2 {
             return None;

@@ -97,7 +97,6 @@ pub enum GetDecision {
 impl GetTally {
     /// Creates an empty tally. The failure threshold is N - max(R, PR) + 1, and `basic_quorum` caps it at N /
     /// 2 + 1 (`riak_kv_get_fsm`).
-    #[must_use]
     pub fn new(n: u16, r: u16, pr: u16, node_confirms: u16, basic_quorum: bool) -> Self {
         let hopeless = (n + 1).saturating_sub(r.max(pr));
         let majority = n / 2 + 1;
@@ -106,7 +105,6 @@ impl GetTally {
     }
 
     /// Returns true once the get is decided (`riak_kv_get_core:enough`).
-    #[must_use]
     pub fn enough(&self) -> bool {
         let fetched = self.fetched >= self.fetches;
         self.expected == ExpectedVersion::Found
@@ -116,7 +114,6 @@ impl GetTally {
     }
 
     /// Decides the get (`riak_kv_get_core:enough`, then `response`).
-    #[must_use]
     pub fn decision(&self) -> GetDecision {
         if !self.enough() {
             return GetDecision::Wait;
@@ -145,7 +142,6 @@ impl GetTally {
     }
 
     /// Returns true once all N replicas have responded, so read repair can start (`has_all_results`).
-    #[must_use]
     pub fn all_heard(&self) -> bool {
         self.answered + self.not_found + self.failed >= self.n
     }
@@ -184,7 +180,6 @@ pub struct GetCore<P, N> {
 
 impl<P: Copy + Ord, N: Copy + Ord> GetCore<P, N> {
     /// Starts a get on these partitions. With `not_found_ok`, an empty replica counts as an answer.
-    #[must_use]
     pub fn new(tally: GetTally, not_found_ok: bool, replicas: Vec<(P, Role, N)>) -> Self {
         Self { tally, not_found_ok, replicas, heard: BTreeSet::new(), nodes: BTreeSet::new() }
     }
@@ -222,12 +217,10 @@ impl<P: Copy + Ord, N: Copy + Ord> GetCore<P, N> {
         }
     }
 
-    #[must_use]
     pub fn tally(&self) -> &GetTally {
         &self.tally
     }
 
-    #[must_use]
     pub fn decision(&self) -> GetDecision {
         self.tally.decision()
     }

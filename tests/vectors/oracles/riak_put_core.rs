@@ -92,7 +92,6 @@ pub enum PutDecision {
 
 impl PutTally {
     /// Creates an empty tally with a failure threshold of N - Q + 1 for each requirement Q.
-    #[must_use]
     pub fn new(needs: PutNeeds) -> Self {
         let threshold = |need: u16| Some((needs.n + 1).saturating_sub(need));
         Self {
@@ -105,7 +104,6 @@ impl PutTally {
     }
 
     /// Returns true once the put is decided (`riak_kv_put_core:enough`).
-    #[must_use]
     pub fn enough(&self) -> bool {
         let reached = |limit: Option<u16>| limit.is_some_and(|limit| self.failed >= limit);
         let all_heard = self.stored + self.failed >= self.needs.n;
@@ -120,7 +118,6 @@ impl PutTally {
     ///
     /// Only one unmet requirement is reported: PW, then `node_confirms`, then DW. DW takes precedence if it
     /// is the larger number.
-    #[must_use]
     pub fn decision(&self) -> PutDecision {
         if !self.enough() {
             return PutDecision::Wait;
@@ -186,7 +183,6 @@ pub struct PutCore<P, N> {
 
 impl<P: Copy + Ord, N: Copy + Ord> PutCore<P, N> {
     /// Starts a put on these partitions, each given with its role and machine.
-    #[must_use]
     pub fn new(needs: PutNeeds, replicas: impl IntoIterator<Item = (P, Role, N)>) -> Self {
         let replicas = replicas.into_iter();
         Self {
@@ -224,12 +220,10 @@ impl<P: Copy + Ord, N: Copy + Ord> PutCore<P, N> {
         }
     }
 
-    #[must_use]
     pub fn tally(&self) -> &PutTally {
         &self.tally
     }
 
-    #[must_use]
     pub fn decision(&self) -> PutDecision {
         self.tally.decision()
     }

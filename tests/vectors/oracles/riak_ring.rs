@@ -75,12 +75,10 @@ impl<N: Copy + Eq> RiakRing<N> {
     }
 
     /// Returns Q, the number of partitions.
-    #[must_use]
     pub fn partitions(&self) -> u16 {
         self.owners.len() as u16
     }
 
-    #[must_use]
     pub fn owners(&self) -> &[N] {
         &self.owners
     }
@@ -92,26 +90,22 @@ impl<N: Copy + Eq> RiakRing<N> {
     ///
     /// Riak computes `(hash div inc) + 1` modulo Q with `inc = 2^160 div Q`. For `Q = 2^k` the quotient is
     /// the top `k` bits of the hash, so no 160-bit division is needed.
-    #[must_use]
     pub fn first_partition(&self, position: Position160) -> u16 {
         let quotient = position.top_bits(self.index_bits());
         ((quotient + 1) % u32::from(self.partitions())) as u16
     }
 
     /// Returns a partition's start position, which Riak uses as its name.
-    #[must_use]
     pub fn partition_start(&self, partition: u16) -> Position160 {
         Position160::from_top_bits(u32::from(partition), self.index_bits())
     }
 
     /// Caps `copies` at the number of partitions (`chash:max_n`).
-    #[must_use]
     pub fn copies_limit(&self, copies: u16) -> u16 {
         copies.min(self.partitions())
     }
 
     /// Returns the next `copies` partitions and their owners, which may repeat (`riak_core_ring:preflist`).
-    #[must_use]
     pub fn preference_list(&self, position: Position160, copies: u16) -> Vec<(u16, N)> {
         let copies = usize::from(self.copies_limit(copies));
         self.walk(self.first_partition(position)).take(copies).collect()
@@ -120,7 +114,6 @@ impl<N: Copy + Eq> RiakRing<N> {
     /// Returns the live primaries, then a fallback for each primary that is down
     /// (`riak_core_apl:get_apl_ann`). Fallbacks are the next live nodes after the primaries. The list is
     /// shorter than `copies` if they run out.
-    #[must_use]
     pub fn active_preference_list(
         &self,
         position: Position160,
@@ -160,7 +153,6 @@ impl<N: Copy + Eq> RiakRing<N> {
 ///
 /// Upstream defines the top of the ring as `trunc(math:pow(2,160)-1)`. The float rounds up to 2^160, which is
 /// why the increment is a power of two whenever Q is.
-#[must_use]
 pub fn ring_increment(partitions: u32) -> Option<Position160> {
     Position160::whole_ring_divided_by(partitions).map(|(increment, _)| increment)
 }
@@ -169,7 +161,6 @@ pub fn ring_increment(partitions: u32) -> Option<Position160> {
 ///
 /// It counts from 0 to 2^160 - 1 by the increment. If Q doesn't divide 2^160, there is room for one more, so
 /// `fresh(5)` has 6 entries. Riak avoids this by accepting only powers of two.
-#[must_use]
 pub fn fresh_length(partitions: u32) -> Option<u32> {
     let (_, remainder) = Position160::whole_ring_divided_by(partitions)?;
     Some(partitions + u32::from(remainder != 0))

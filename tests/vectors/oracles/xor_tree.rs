@@ -14,7 +14,6 @@ pub struct TokenRange {
 }
 
 impl TokenRange {
-    #[must_use]
     pub const fn contains(self, token: u64) -> bool {
         self.left < token && token <= self.right
     }
@@ -56,7 +55,6 @@ pub struct XorTree {
 
 impl XorTree {
     /// Creates a tree with one leaf and these limits on splitting. Returns `None` if the range is empty.
-    #[must_use]
     pub const fn new(range: TokenRange, depth_max: u8, leaves_max: u32) -> Option<Self> {
         if range.left >= range.right {
             return None;
@@ -65,7 +63,6 @@ impl XorTree {
     }
 
     /// Returns the number of leaves.
-    #[must_use]
     pub const fn size(&self) -> u32 {
         self.leaves
     }
@@ -109,13 +106,11 @@ impl XorTree {
         true
     }
 
-    #[must_use]
     pub fn root(&self) -> u64 {
         self.root.hash()
     }
 
     /// Returns the leaves' ranges and hashes in ascending order.
-    #[must_use]
     pub fn leaf_ranges(&self) -> Vec<(TokenRange, u64)> {
         let mut leaves = Vec::new();
         collect_leaves(&self.root, self.range, &mut leaves);
@@ -126,7 +121,6 @@ impl XorTree {
     /// split further, the coarser leaf is compared.
     ///
     /// Returns `None` if the trees cover different ranges.
-    #[must_use]
     pub fn difference(&self, other: &Self) -> Option<Vec<TokenRange>> {
         if self.range != other.range {
             return None;

@@ -22,7 +22,6 @@ fn lasting(policy: &Policy, record: &Rc<Record>, now: SimTime) -> Option<Rc<Reco
 
 impl Node {
     /// Builds the tree over the keys for which both this node and the peer are primaries.
-    #[must_use]
     pub fn tree_with(&self, now: SimTime, cluster: &Cluster, peer: NodeId) -> MerkleTree {
         let (policy, ring) = (&cluster.policy, &self.view.ring);
         let is_shared = |key: Key| {

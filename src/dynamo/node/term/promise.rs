@@ -58,13 +58,11 @@ pub struct Seats(BTreeMap<KeyId, Seat>);
 
 impl Seat {
     /// Returns true if the retry timer is set.
-    #[must_use]
     pub fn is_armed(&self) -> bool {
         self.is_armed
     }
 
     /// Returns the nodes that have responded in the current phase.
-    #[must_use]
     pub fn have_spoken(&self) -> Vec<NodeId> {
         match &self.stage {
             TermPhase::Asks(promises) => promises.iter().map(|(node, _)| *node).collect(),
@@ -83,13 +81,11 @@ impl Seat {
 }
 
 impl Seats {
-    #[must_use]
     pub fn get(&self, key: KeyId) -> Option<&Seat> {
         self.0.get(&key)
     }
 
     /// Finds an operation's queued request and the leadership state for its key.
-    #[must_use]
     pub fn waiting(&self, op: OpId) -> Option<(&Seat, &Waiting)> {
         self.0.values().find_map(|seat| {
             let waiting = seat.waiting.iter().find(|waiting| waiting.request.op == op)?;
@@ -98,7 +94,6 @@ impl Seats {
     }
 
     /// Counts seats, queued requests, reads and promises, as a measure of memory use.
-    #[must_use]
     pub fn entries(&self) -> usize {
         let of = |seat: &Seat| {
             let came = match &seat.stage {
@@ -112,7 +107,6 @@ impl Seats {
         self.0.values().map(of).sum()
     }
 
-    #[must_use]
     pub fn have_waiting(&self) -> bool {
         self.0.values().any(|seat| !seat.waiting.is_empty())
     }
@@ -141,7 +135,6 @@ impl Seats {
 
 impl Node {
     /// Returns the replicas that haven't responded in the current phase.
-    #[must_use]
     pub fn awaited_by(&self, seat: &Seat, n: u8) -> Vec<NodeId> {
         let have_spoken = seat.have_spoken();
         let mut group = self.group(seat.key, n);

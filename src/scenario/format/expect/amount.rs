@@ -31,7 +31,6 @@ pub struct Bounds {
 
 impl Amount {
     /// Returns true if `count` matches.
-    #[must_use]
     pub fn includes(self, count: u64) -> bool {
         let Bounds { at_least, at_most } = match self {
             Self::Exactly(number) => return count == number,
@@ -41,7 +40,6 @@ impl Amount {
     }
 
     /// Returns an error message if the range matches everything or nothing.
-    #[must_use]
     pub fn fault(self) -> Option<String> {
         let Self::Within(Bounds { at_least, at_most }) = self else { return None };
         match (at_least, at_most) {

@@ -19,7 +19,6 @@ impl Millionths {
     pub const ONE: u64 = 1_000_000;
 
     /// Returns the number of decimal places, without trailing zeros.
-    #[must_use]
     pub const fn places(self) -> u32 {
         let (mut rest, mut places) = (self.0 % Self::ONE, 6);
         while places > 0 && rest.is_multiple_of(10) {

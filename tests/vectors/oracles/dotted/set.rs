@@ -50,7 +50,6 @@ impl<A: Ord + Clone, V: Ord + Clone> DottedSet<A, V> {
     /// Builds a set from `(node, counter, values newest first)` entries and values without a dot.
     ///
     /// Returns `None` if an entry has more values than its counter.
-    #[must_use]
     pub fn from_parts(
         entries: impl IntoIterator<Item = (A, u64, Vec<V>)>,
         anonymous: Vec<V>,
@@ -78,13 +77,11 @@ impl<A: Ord + Clone, V: Ord + Clone> DottedSet<A, V> {
     }
 
     /// Returns the number of siblings.
-    #[must_use]
     pub fn size(&self) -> u32 {
         self.values().count() as u32
     }
 
     /// Returns the set's version vector, which clients use as their context.
-    #[must_use]
     pub fn join(&self) -> BTreeMap<A, u64> {
         let entries = self.entries.iter();
         entries.map(|(actor, entry)| (actor.clone(), entry.counter)).collect()
@@ -165,7 +162,6 @@ impl<A: Ord + Clone, V: Ord + Clone> DottedSet<A, V> {
     }
 
     /// Maps the values and keeps the clock.
-    #[must_use]
     pub fn map<W>(&self, mut change: impl FnMut(&V) -> W) -> DottedSet<A, W> {
         let anonymous = self.anonymous.iter().map(&mut change).collect();
         let entries = self.entries.iter().map(|(actor, entry)| {
@@ -177,7 +173,6 @@ impl<A: Ord + Clone, V: Ord + Clone> DottedSet<A, V> {
     }
 
     /// Returns true if `other`'s clock strictly dominates this one. Ignores the values.
-    #[must_use]
     pub fn is_before(&self, other: &Self) -> bool {
         let counter = |entry: Option<&Entry<V>>| entry.map(|entry| entry.counter);
         let mut entries = self.entries.iter();
@@ -186,7 +181,6 @@ impl<A: Ord + Clone, V: Ord + Clone> DottedSet<A, V> {
     }
 
     /// Returns true if the entries have the same counters and value counts. Ignores values without a dot.
-    #[must_use]
     pub fn same_clock(&self, other: &Self) -> bool {
         let shape = |set: &Self| -> Vec<(A, u64, usize)> {
             let entries = set.entries();
