@@ -55,7 +55,10 @@ pub use playback::{Playback, Speed};
 pub(crate) use runs::figure::full_page_link;
 #[cfg(not(target_arch = "wasm32"))]
 pub(crate) use runs::hand_written::{ReadLink, read_link};
-pub use runs::open::{keeps_sandbox, opens_lessons};
+pub use runs::open::{keeps_workbench, opens_lessons};
+// The released name.
+#[doc(hidden)]
+pub use runs::open::keeps_workbench as keeps_sandbox;
 pub use shortcuts::{KeyChoice, SHORTCUTS};
 pub use state::export::{ExportChoice, ExportedFile};
 pub use state::panel::Panel;

@@ -48,7 +48,10 @@ mod views;
 mod waits;
 pub(crate) mod why;
 
-pub use cache::{SceneCache, scene, whole_account};
+pub use cache::{SceneCache, scene, whole_log};
+// The released name.
+#[doc(hidden)]
+pub use cache::whole_log as whole_account;
 pub(crate) use cargo::arrow_texts;
 pub use clocks::clock_entry;
 pub use flights::CROSS;

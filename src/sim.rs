@@ -12,6 +12,7 @@ pub mod latency;
 pub mod ledger;
 pub(crate) mod letters;
 pub mod names;
+pub mod network_preset;
 pub(crate) mod port;
 pub(crate) mod preview;
 pub mod random;
@@ -20,8 +21,13 @@ pub mod summary;
 pub mod thin;
 pub mod trace;
 pub mod traffic;
-pub mod weather;
 pub mod world;
 
 // Re-exported for backward compatibility.
 pub use crate::lab::pbs;
+
+/// The released path of [`network_preset`].
+#[doc(hidden)]
+pub mod weather {
+    pub use super::network_preset::NetworkPreset as Weather;
+}

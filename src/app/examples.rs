@@ -13,7 +13,10 @@ pub struct Example {
 }
 
 /// The empty scenario that the page starts with.
-pub const SANDBOX: &str = include_str!("../../runs/sandbox.json");
+pub(crate) const WORKBENCH: &str = include_str!("../../runs/sandbox.json");
+/// The released name of the workbench's scenario.
+#[doc(hidden)]
+pub const SANDBOX: &str = WORKBENCH;
 
 /// The examples that aren't lecture scenes.
 pub const EXAMPLES: [Example; 1] = [Example {

@@ -1,4 +1,4 @@
-//! Switches between the lesson list, the open lesson and the sandbox. The lesson and the sandbox have
+//! Switches between the lesson list, the open lesson and the workbench. The lesson and the workbench have
 //! separate runs; the inactive one is shelved unchanged.
 
 mod answer;
@@ -74,7 +74,7 @@ impl Model {
 
     pub(super) fn learn(&mut self, msg: LessonMsg) {
         match msg {
-            LessonMsg::ShowTab(Tab::Sandbox) => self.show_sandbox(),
+            LessonMsg::ShowTab(Tab::Sandbox) => self.show_workbench(),
             LessonMsg::ShowTab(Tab::Lessons) => self.show_lessons(),
             LessonMsg::Why => self.toggle_why(),
             LessonMsg::TryAgain => self.try_again(),
@@ -85,7 +85,7 @@ impl Model {
                 self.correct_name();
             }
             LessonMsg::Fetched(LessonFile::Lesson(name), text) => self.fetched(&name, text),
-            LessonMsg::GoFreely => self.continue_in_sandbox(),
+            LessonMsg::GoFreely => self.continue_in_workbench(),
             LessonMsg::Record(msg) => self.record(msg),
             LessonMsg::Practice(msg) => self.practice(msg),
             other => self.update_step(other),
@@ -102,12 +102,12 @@ impl Model {
         *self.lessons.drawn.get_mut() = None;
     }
 
-    pub(super) fn show_sandbox(&mut self) {
+    pub(super) fn show_workbench(&mut self) {
         self.leave_lesson();
         self.lessons.requests.push(Request::ShowAddress(String::new()));
     }
 
-    /// Returns from the sandbox to the open lesson. Otherwise shows the list.
+    /// Returns from the workbench to the open lesson. Otherwise shows the list.
     pub(super) fn show_lessons(&mut self) {
         if self.lessons.tab == Tab::Sandbox && self.lessons.open.is_some() {
             self.return_to_lesson();
@@ -123,7 +123,7 @@ impl Model {
         self.fetch_list();
     }
 
-    /// Discards the open lesson and restores the sandbox's run.
+    /// Discards the open lesson and restores the workbench's run.
     fn close_lesson(&mut self) {
         self.leave_lesson();
         (self.lessons.open, self.lessons.shelf) = (None, None);
@@ -246,22 +246,22 @@ impl Model {
         }
     }
 
-    /// Copies the lesson's run into the sandbox and switches to it. The lesson is unchanged.
-    fn continue_in_sandbox(&mut self) {
+    /// Copies the lesson's run into the workbench and switches to it. The lesson is unchanged.
+    fn continue_in_workbench(&mut self) {
         let Some(open) = self.lessons.open.as_ref().filter(|_| self.is_in_lesson()) else { return };
         let mut lesson = open.run(self.history.aside(), self.time).map(Box::new);
         if let Some(lesson) = &mut lesson {
             lesson.selection.view = self.selection.view;
         }
-        let sandbox = std::mem::replace(&mut self.lessons.shelf, lesson);
-        self.show_sandbox();
-        if let Some(sandbox) = sandbox {
-            self.keep_replaced(sandbox, self.history.commands().len());
+        let workbench = std::mem::replace(&mut self.lessons.shelf, lesson);
+        self.show_workbench();
+        if let Some(workbench) = workbench {
+            self.keep_replaced(workbench, self.history.commands().len());
         }
         self.remember();
     }
 
-    /// Shelves the lesson and switches to the sandbox.
+    /// Shelves the lesson and switches to the workbench.
     pub(super) fn leave_lesson(&mut self) {
         if self.is_in_lesson() {
             self.exchange_shelf();

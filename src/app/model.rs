@@ -59,7 +59,7 @@ pub struct Model {
     pub(super) replaced: Option<ReplacedRun>,
     /// The redo stack.
     pub(super) undone: Vec<Undone>,
-    /// Whether time advances even though all messages are waiting for manual delivery.
+    /// Whether time advances even though all messages are held.
     pub(super) lets_pass: bool,
     /// The end of the current fast-forward.
     pub(super) waits_until: Option<SimTime>,
@@ -97,7 +97,7 @@ pub use crate::scene::StageView as PageView;
 const NOTICES_MAX: usize = 5;
 
 impl Model {
-    /// Creates an empty sandbox with six nodes and two clients.
+    /// Creates an empty workbench with six nodes and two clients.
     pub fn new() -> Self {
         let header = Rc::new(Header::of_default_cluster());
         let history = History::new(&header.setup);

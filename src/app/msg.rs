@@ -19,8 +19,8 @@ use super::{ClusterDraft, LessonFile, PutAnswer, Tab};
 use crate::dynamo::policy::{Knob, KnobValue, QuorumCount};
 use crate::dynamo::quorum::level::Level;
 use crate::scene::{Chance, End, LessonPanel, LessonPath, LinkChange, Route};
-use crate::sim::latency::LatencyLaw;
-use crate::sim::weather::Weather;
+use crate::sim::latency::LatencyKind;
+use crate::sim::network_preset::NetworkPreset;
 use crate::time::{SimDuration, SimTime};
 use std::rc::Rc;
 
@@ -181,9 +181,9 @@ pub enum ClusterMsg {
     /// Reconnects these endpoints and leaves other partitions in place.
     HealEnds(Vec<End>),
     /// Applies a network preset.
-    ChooseWeather(Weather),
+    ChooseWeather(NetworkPreset),
     /// Switches the latency distribution, keeping its minimum and mean.
-    ChooseLaw(Route, LatencyLaw),
+    ChooseLaw(Route, LatencyKind),
     /// Sets one latency parameter from user input.
     TypeLatency {
         route: Route,
@@ -219,7 +219,7 @@ pub enum ClusterMsg {
         /// A duration with its unit.
         text: String,
     },
-    /// Turns manual delivery of messages between nodes on or off.
+    /// Turns hold-all on or off. It holds every message between nodes until the user delivers it.
     HoldAll(bool),
     /// Delivers the oldest held message.
     DeliverNext,
@@ -298,7 +298,7 @@ pub enum LessonMsg {
     Back,
     /// Restarts the current step.
     Again,
-    /// Continues in the sandbox with a copy of the run.
+    /// Continues in the workbench with a copy of the run.
     GoFreely,
     /// Turns speaker mode (notes and audience votes) on or off.
     Speak(bool),
@@ -345,7 +345,7 @@ pub enum PracticeMsg {
 /// An action in the lesson editor.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum RecordMsg {
-    /// Turns the sandbox run into lesson steps.
+    /// Turns the workbench run into lesson steps.
     Begin,
     Close,
     Type(RecordField, String),

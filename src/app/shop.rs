@@ -42,7 +42,7 @@ impl Model {
 
     fn open_shop(&mut self, traffic: Traffic) -> bool {
         let (world, was_open) = (self.history.world(), self.is_shop_open());
-        if world.is_by_hand() || world.faults().holds_all {
+        if world.is_manual() || world.faults().holds_all {
             self.notify(Tone::Warning, words::NEEDS_NETWORK);
             return false;
         }

@@ -13,8 +13,8 @@ use super::{
 use crate::export::svg;
 use crate::projection::{View, scene};
 use crate::scene::{Chance, End, LinkChange, Route, Size};
-use crate::sim::latency::LatencyLaw;
-use crate::sim::weather::Weather;
+use crate::sim::latency::LatencyKind;
+use crate::sim::network_preset::NetworkPreset;
 use crate::time::SimTime;
 use proptest::prelude::*;
 
@@ -111,13 +111,14 @@ fn fault_messages() -> impl Strategy<Value = ClusterMsg> {
 fn network_messages() -> impl Strategy<Value = ClusterMsg> {
     let route = || prop_oneof![Just(Route::Nodes), Just(Route::Clients)];
     let text = prop_oneof![Just("2 ms"), Just("30ms"), Just("-1 s"), Just("soon"), Just("9 d")];
-    let laws = [LatencyLaw::Fixed, LatencyLaw::Uniform, LatencyLaw::Exponential, LatencyLaw::Table];
+    let kinds =
+        [LatencyKind::Fixed, LatencyKind::Uniform, LatencyKind::Exponential, LatencyKind::Table];
     let chance = prop_oneof![Just(Chance::Loss), Just(Chance::Duplicate)];
     let share = prop_oneof![Just("0"), Just("20 %"), Just("1/3"), Just("2/1"), Just("")];
     prop_oneof![
-        prop::sample::select(&Weather::ALL[..]).prop_map(ClusterMsg::ChooseWeather),
-        (route(), prop::sample::select(laws.to_vec()))
-            .prop_map(|(route, law)| ClusterMsg::ChooseLaw(route, law)),
+        prop::sample::select(&NetworkPreset::ALL[..]).prop_map(ClusterMsg::ChooseWeather),
+        (route(), prop::sample::select(kinds.to_vec()))
+            .prop_map(|(route, kind)| ClusterMsg::ChooseLaw(route, kind)),
         (route(), 0_usize..3, text).prop_map(|(route, place, text)| ClusterMsg::TypeLatency {
             route,
             place,

@@ -220,8 +220,8 @@ fn change_cluster(model: &mut Model, msg: ClusterMsg) -> bool {
         ClusterMsg::Partition { groups, one_way } => model.partition(&groups, one_way),
         ClusterMsg::HealPartitions => model.heal(),
         ClusterMsg::HealEnds(ends) => model.heal_ends(&ends),
-        ClusterMsg::ChooseWeather(weather) => model.choose_weather(weather),
-        ClusterMsg::ChooseLaw(route, law) => model.choose_law(route, law),
+        ClusterMsg::ChooseWeather(preset) => model.choose_network_preset(preset),
+        ClusterMsg::ChooseLaw(route, kind) => model.choose_latency_kind(route, kind),
         ClusterMsg::TypeLatency { route, place, text } => model.type_latency(route, place, &text),
         ClusterMsg::ChangeLink { from, to, change, text } => {
             model.change_link(from, to, change, &text)

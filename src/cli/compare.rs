@@ -183,14 +183,14 @@ fn aligned<const COLUMNS: usize>(rows: &[[String; COLUMNS]]) -> String {
 mod tests {
     use super::*;
     use crate::app::{ClusterMsg, Model, Request, ShopMsg, TimeMsg, update};
+    use crate::sim::network_preset::NetworkPreset;
     use crate::sim::traffic::Traffic;
-    use crate::sim::weather::Weather;
 
     #[test]
     fn the_page_and_the_program_agree_on_a_link() {
         let mut model = Model::new();
         update(&mut model, ClusterMsg::SetQuorum { n: 2, r: 1, w: 1 });
-        update(&mut model, ClusterMsg::ChooseWeather(Weather::Rain));
+        update(&mut model, ClusterMsg::ChooseWeather(NetworkPreset::Rain));
         update(&mut model, ShopMsg::Open(Traffic::default()));
         for node in [1, 2] {
             (0..300).for_each(|_| _ = update(&mut model, TimeMsg::StepForward));

@@ -4,7 +4,7 @@ use super::CommandOutput;
 use super::source::{LoadError, Source};
 use crate::app::ReadLink;
 use crate::lesson;
-use crate::projection::whole_account;
+use crate::projection::whole_log;
 use crate::scenario::{self, CheckedExpectation, Played, Scenario};
 use crate::scene::Importance;
 use crate::text::log::{left_out, made_by_another_version};
@@ -54,8 +54,8 @@ fn text_report(text: &str, scenario: &Scenario, played: &Played) -> String {
     if !lines.is_empty() {
         lines.push(String::new());
     }
-    let account = whole_account(&played.history);
-    let steps = account.iter().filter(|line| line.importance >= Importance::Step);
+    let log = whole_log(&played.history);
+    let steps = log.iter().filter(|line| line.importance >= Importance::Step);
     let steps: Vec<String> =
         steps.map(|line| program::happened(&page::time(line.at), &line.text)).collect();
     let is_empty = steps.is_empty();

@@ -24,6 +24,7 @@ mod leader;
 mod log_order;
 mod membership;
 mod net_tick;
+mod read_repair;
 mod replica;
 mod semi_sync;
 mod term;

@@ -8,3 +8,4 @@ pub mod level;
 mod limits;
 pub mod plan;
 pub mod put;
+mod read_repair;

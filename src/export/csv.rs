@@ -1,7 +1,7 @@
 //! The log as CSV (RFC 4180).
 
 use super::printable;
-use crate::projection::{View, whole_account};
+use crate::projection::{View, whole_log};
 use crate::scene::{Importance, LogLine};
 
 /// Excel needs the byte order mark to read the file as UTF-8.
@@ -10,7 +10,7 @@ const HEADER: &str = "\u{feff}time_us,event,level,text\r\n";
 /// Lists every log line up to the playhead, including details.
 pub(super) fn log(view: &View<'_>) -> String {
     let mut table = HEADER.to_owned();
-    table.extend(whole_account(view.history).iter().map(row));
+    table.extend(whole_log(view.history).iter().map(row));
     table
 }
 

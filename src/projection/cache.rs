@@ -362,7 +362,7 @@ impl StepPicture {
             node: selection.node.and_then(|node| panels::node(world, key, node)).map(Rc::new),
             message: message_panel::selected(index, history, selection),
             timeline,
-            account: Rc::new(account(index, history, selection.show_background)),
+            account: Rc::new(latest_lines(index, history, selection.show_background)),
             strip: None,
         };
         before.into_iter().for_each(|before| share_panels(&mut scene, before));
@@ -415,7 +415,7 @@ fn next_trial(world: &World, time: SimTime) -> Option<SimTime> {
 }
 
 /// Returns the full log up to the cursor.
-pub fn whole_account(history: &History) -> Vec<LogLine> {
+pub fn whole_log(history: &History) -> Vec<LogLine> {
     let mut index = TraceIndex::new(history);
     index.extend(history);
     let happened = history.world().trace_length();
@@ -424,7 +424,7 @@ pub fn whole_account(history: &History) -> Vec<LogLine> {
 }
 
 /// Returns the latest log lines. Filters before truncating, so hidden details don't push out other lines.
-fn account(index: &TraceIndex, history: &History, has_details: bool) -> Vec<LogLine> {
+fn latest_lines(index: &TraceIndex, history: &History, has_details: bool) -> Vec<LogLine> {
     let happened = history.world().trace_length();
     let lines = if has_details { &index.lines } else { &index.steps };
     let lines = &lines[..lines.partition_point(|line| line.event < happened)];

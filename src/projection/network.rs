@@ -2,8 +2,8 @@
 
 use super::partition::named;
 use crate::scene::{Chance, LinkRow, NamedEnd, NetworkPanel, Route, RouteRow};
-use crate::sim::latency::{Latency, LatencyLaw};
-use crate::sim::weather::Weather;
+use crate::sim::latency::{Latency, LatencyKind};
+use crate::sim::network_preset::NetworkPreset;
 use crate::sim::world::World;
 use crate::text::page;
 use std::rc::Rc;
@@ -13,8 +13,8 @@ pub fn panel(world: &World, ends: Rc<[NamedEnd]>) -> NetworkPanel {
     let remote = network.remote_latency.iter().map(|far| row(Route::DataCenters, far));
     let near = [row(Route::Nodes, &network.latency), row(Route::Clients, &network.client_latency)];
     NetworkPanel {
-        weathers: Weather::ALL.to_vec(),
-        weather: Weather::of(network),
+        weathers: NetworkPreset::ALL.to_vec(),
+        weather: NetworkPreset::of(network),
         routes: remote.chain(near).collect(),
         chances: vec![(Chance::Loss, network.loss), (Chance::Duplicate, network.duplicate)],
         ends,
@@ -25,12 +25,12 @@ pub fn panel(world: &World, ends: Rc<[NamedEnd]>) -> NetworkPanel {
 
 /// Builds a latency row. Delay tables only come from files, so one is offered only while it's in use.
 fn row(route: Route, latency: &Latency) -> RouteRow {
-    let law = latency.law();
-    let mut laws = LatencyLaw::PLAIN.to_vec();
-    if !laws.contains(&law) {
-        laws.push(law);
+    let kind = latency.kind();
+    let mut kinds = LatencyKind::PLAIN.to_vec();
+    if !kinds.contains(&kind) {
+        kinds.push(kind);
     }
-    RouteRow { route, law, laws, bounds: latency.bounds() }
+    RouteRow { route, law: kind, laws: kinds, bounds: latency.bounds() }
 }
 
 /// Groups the fault rules by link, in order of first appearance.

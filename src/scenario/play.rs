@@ -275,7 +275,7 @@ impl Runner<'_> {
         self.history.act(self.script.at, command);
         self.watch();
         // Finish zero-delay events before the next script step.
-        if self.history.world().is_by_hand() {
+        if self.history.world().is_manual() {
             let mut steps = u64::MAX;
             self.advance_to(&Goal::Time(self.script.at), &mut steps);
         }

@@ -2,9 +2,9 @@
 
 use super::Mark;
 use super::partition::NamedEnd;
-use crate::sim::latency::LatencyLaw;
+use crate::sim::latency::LatencyKind;
+use crate::sim::network_preset::NetworkPreset;
 use crate::sim::setup::Probability;
-use crate::sim::weather::Weather;
 use crate::time::SimDuration;
 use std::rc::Rc;
 
@@ -62,9 +62,9 @@ impl LinkChange {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct NetworkPanel {
     /// The available presets, calmest first.
-    pub weathers: Vec<Weather>,
+    pub weathers: Vec<NetworkPreset>,
     /// The preset that matches the current settings, if any.
-    pub weather: Option<Weather>,
+    pub weather: Option<NetworkPreset>,
     /// Latency settings.
     pub routes: Vec<RouteRow>,
     /// Loss and duplication rates.
@@ -73,7 +73,7 @@ pub struct NetworkPanel {
     pub ends: Rc<[NamedEnd]>,
     /// Links with fault rules.
     pub links: Vec<LinkRow>,
-    /// Whether messages between nodes are delivered manually.
+    /// Whether hold-all is on.
     pub is_yours: bool,
 }
 
@@ -116,9 +116,9 @@ pub struct LinkMark {
 pub struct RouteRow {
     pub route: Route,
     /// The latency distribution.
-    pub law: LatencyLaw,
+    pub law: LatencyKind,
     /// The available distributions.
-    pub laws: Vec<LatencyLaw>,
+    pub laws: Vec<LatencyKind>,
     /// The distribution's parameters.
     pub bounds: Vec<SimDuration>,
 }

@@ -105,7 +105,7 @@ pub struct Faults {
     pub cuts: Vec<Cut>,
     /// Oldest first. If two rules match a message, the later one wins.
     pub rules: Vec<LinkRule>,
-    /// Whether every message between nodes is held for manual delivery.
+    /// Whether hold-all is on: every message between nodes is held until it is delivered or released.
     pub holds_all: bool,
 }
 
@@ -243,7 +243,7 @@ pub fn bridges(groups: &[Vec<Endpoint>]) -> BTreeSet<Endpoint> {
 mod tests {
     use super::*;
     use crate::dynamo::ids::NodeId;
-    use crate::sim::weather::Weather;
+    use crate::sim::network_preset::NetworkPreset;
     use LinkEffect::{Delay, Drop, Hold, Usual};
 
     const FROM: Endpoint = Endpoint::Node(NodeId(0));
@@ -263,7 +263,7 @@ mod tests {
 
     /// Returns the effect on this kind of message, whether the link is slow, and whether it is lossy.
     fn fate(faults: &Faults, kind: MessageKind) -> (Option<LinkEffect>, bool, bool) {
-        let network = Weather::Calm.network();
+        let network = NetworkPreset::Calm.network();
         let travel = faults.conditions(FROM, TO, kind, &network);
         let (is_slow, is_lossy) = (*travel.latency != network.latency, travel.loss != network.loss);
         (faults.effect(FROM, TO, kind).cloned(), is_slow, is_lossy)

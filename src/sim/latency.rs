@@ -23,38 +23,49 @@ pub enum Latency {
 
 /// The distribution type, without its parameters.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum LatencyLaw {
+pub enum LatencyKind {
     Fixed,
     Uniform,
     Exponential,
     Table,
 }
 
-impl LatencyLaw {
+/// The released name of [`LatencyKind`].
+#[doc(hidden)]
+pub use LatencyKind as LatencyLaw;
+
+impl LatencyKind {
     /// The distributions defined by one or two durations.
     pub const PLAIN: [Self; 3] = [Self::Fixed, Self::Uniform, Self::Exponential];
 }
 
 impl Latency {
-    pub fn law(&self) -> LatencyLaw {
+    /// The released name of [`Self::kind`].
+    #[doc(hidden)]
+    pub fn law(&self) -> LatencyKind {
+        self.kind()
+    }
+
+    /// Returns the type of this distribution.
+    pub fn kind(&self) -> LatencyKind {
         match self {
-            Self::Fixed(_) => LatencyLaw::Fixed,
-            Self::Uniform(..) => LatencyLaw::Uniform,
-            Self::Exponential { .. } => LatencyLaw::Exponential,
-            Self::Table(_) => LatencyLaw::Table,
+            Self::Fixed(_) => LatencyKind::Fixed,
+            Self::Uniform(..) => LatencyKind::Uniform,
+            Self::Exponential { .. } => LatencyKind::Exponential,
+            Self::Table(_) => LatencyKind::Table,
         }
     }
 
     /// Converts to another distribution with the same mean and, if possible, the same minimum. Converting to
     /// `Table` changes nothing.
     #[must_use]
-    pub fn under(&self, law: LatencyLaw) -> Self {
+    pub fn under(&self, kind: LatencyKind) -> Self {
         let (least, mean) = (self.least(), self.mean());
-        match law {
-            LatencyLaw::Fixed => Self::Fixed(mean),
-            LatencyLaw::Uniform => Self::Uniform(least, mean + (mean - least)),
-            LatencyLaw::Exponential => Self::Exponential { min: least, mean },
-            LatencyLaw::Table => self.clone(),
+        match kind {
+            LatencyKind::Fixed => Self::Fixed(mean),
+            LatencyKind::Uniform => Self::Uniform(least, mean + (mean - least)),
+            LatencyKind::Exponential => Self::Exponential { min: least, mean },
+            LatencyKind::Table => self.clone(),
         }
     }
 
@@ -218,18 +229,18 @@ mod tests {
     #[test]
     fn samples_match_bounds_and_means() {
         let ms = SimDuration::from_ms;
-        let laws = [
+        let cases = [
             (Latency::Fixed(ms(7)), 7_000, 7_000, 7_000),
             (Latency::Uniform(ms(5), ms(15)), 5_000, 15_000, 10_000),
             (Latency::Exponential { min: ms(2), mean: ms(10) }, 2_000, u64::MAX, 10_000),
             (Latency::Table([(ms(1), 3), (ms(9), 1)].into_iter().collect()), 1_000, 9_000, 3_000),
         ];
-        for (law, least, most, mean) in laws {
+        for (latency, least, most, mean) in cases {
             let mut stream = Stream::new(7, StreamPurpose::Link(1, 2));
-            let draws: Vec<u64> = (0..20_000).map(|_| law.draw(&mut stream).as_us()).collect();
-            assert!(draws.iter().all(|draw| (least..=most).contains(draw)), "{law:?}");
+            let draws: Vec<u64> = (0..20_000).map(|_| latency.draw(&mut stream).as_us()).collect();
+            assert!(draws.iter().all(|draw| (least..=most).contains(draw)), "{latency:?}");
             let found = draws.iter().sum::<u64>() / 20_000;
-            assert!(found.abs_diff(mean) * 50 <= mean, "{law:?}: {found}");
+            assert!(found.abs_diff(mean) * 50 <= mean, "{latency:?}: {found}");
         }
     }
 }

@@ -6,12 +6,12 @@ mod apply;
 mod arrive;
 mod ask;
 mod beginning;
-mod by_hand;
 mod connections;
 mod copies;
 mod handle;
 mod handovers;
 mod initial;
+mod manual;
 mod membership;
 mod placement;
 mod queue;
@@ -195,8 +195,14 @@ impl World {
         self.network.as_deref()
     }
 
-    /// Returns true if the run uses manual delivery.
+    /// The released name of [`Self::is_manual`].
+    #[doc(hidden)]
     pub fn is_by_hand(&self) -> bool {
+        self.is_manual()
+    }
+
+    /// Returns true if the run uses manual delivery: it has no network, and a script delivers each message.
+    pub fn is_manual(&self) -> bool {
         self.network.is_none()
     }
 
@@ -413,7 +419,7 @@ impl World {
     fn schedule(&mut self, after: SimDuration, event: Event) {
         // With manual delivery, timers are dropped here so that nodes don't have to check the mode. Expiry
         // timers are the exception, because clocks still run.
-        if !self.is_by_hand() || matches!(event, Event::Timer { timer: Timer::Expiry, .. }) {
+        if !self.is_manual() || matches!(event, Event::Timer { timer: Timer::Expiry, .. }) {
             self.queue.insert(self.now + after, event);
         }
     }

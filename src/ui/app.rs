@@ -404,7 +404,7 @@ impl App {
         }
     }
 
-    /// Opens the link in the URL, or else the stored run. Lesson links also restore the stored sandbox.
+    /// Opens the link in the URL, or else the stored run. Lesson links also restore the stored workbench.
     fn begin(&mut self, context: &Context<Self>) {
         let fragment = browser::fragment();
         if fragment.is_none()
@@ -417,13 +417,13 @@ impl App {
             return self.open(text.clone(), context);
         }
         first_minute::note_visit();
-        let keeps_sandbox = fragment.as_deref().is_some_and(app::keeps_sandbox);
-        let stored = requests::remembered_run().filter(|_| keeps_sandbox || fragment.is_none());
+        let keeps_workbench = fragment.as_deref().is_some_and(app::keeps_workbench);
+        let stored = requests::remembered_run().filter(|_| keeps_workbench || fragment.is_none());
         for text in stored.into_iter().chain(fragment) {
             self.open(text, context);
         }
-        let is_sandbox = !self.model.is_in_lesson() && !self.model.shows_list();
-        if let Some(place) = requests::place_before_reload().filter(|_| is_sandbox) {
+        let is_workbench = !self.model.is_in_lesson() && !self.model.shows_list();
+        if let Some(place) = requests::place_before_reload().filter(|_| is_workbench) {
             self.apply(FileMsg::ReturnTo(place), context);
         }
     }

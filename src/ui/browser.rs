@@ -20,8 +20,8 @@ const FOCUS_LOST_MS: u32 = 50;
 /// How long a download's blob URL stays valid.
 const FILE_TAKEN_MS: u32 = 10_000;
 
-/// Marks a history entry whose predecessor is the sandbox.
-const FROM_SANDBOX: &str = "from-sandbox";
+/// Marks a history entry whose predecessor is the workbench.
+const FROM_WORKBENCH: &str = "from-sandbox";
 
 /// Marks a container that holds focus only as a fallback. `focus_if_lost` may take focus from it at any time.
 const KEEPS_FOCUS: &str = "data-keeps-focus";
@@ -157,10 +157,10 @@ fn history() -> Option<History> {
     window().filter(|_| !is_framed())?.history().ok()
 }
 
-/// Pushes a history entry with this fragment, so that Back returns to the sandbox.
+/// Pushes a history entry with this fragment, so that Back returns to the workbench.
 pub(crate) fn enter_place(fragment: &str) {
     if let (Some(history), Some(link)) = (history(), whole_link(fragment)) {
-        let _ = history.push_state_with_url(&JsValue::from(FROM_SANDBOX), "", Some(&link));
+        let _ = history.push_state_with_url(&JsValue::from(FROM_WORKBENCH), "", Some(&link));
     }
 }
 
@@ -168,7 +168,7 @@ pub(crate) fn enter_place(fragment: &str) {
 /// `hashchange` event will follow.
 pub(crate) fn leave_place() -> bool {
     let entered = |history: &History| {
-        history.state().is_ok_and(|state| state.as_string().as_deref() == Some(FROM_SANDBOX))
+        history.state().is_ok_and(|state| state.as_string().as_deref() == Some(FROM_WORKBENCH))
     };
     let goes_back = history().filter(entered).is_some_and(|history| history.back().is_ok());
     if !goes_back {

@@ -160,7 +160,7 @@ const WITH_KEYS: &str = "input:not([type=checkbox])";
 /// Sliders whose ends aren't the run's start and end.
 const WITH_ENDS: &str = ".keys-tokens input";
 /// Elements that handle paging keys. Inputs are excluded so that clickers keep working.
-const WITH_PAGES: &str = ".account-lines";
+const WITH_PAGES: &str = ".log-lines";
 
 fn control_of(event: &Event) -> Option<Element> {
     let target: Element = event.target()?.dyn_into().ok()?;

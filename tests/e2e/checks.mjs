@@ -60,8 +60,8 @@ export async function stores(page, node, carts) {
 /** Finds the listed puts from a coordinator to a replica; `way` has the form `C → F`. */
 export const putsInFlight = (page, way) => page.getByTestId('flights').locator('[data-kind=replica-put]', { hasText: way });
 
-export const logLines = (page) => page.locator('.account-text');
-export const logOutcomes = (page) => page.locator('.account-line.is-outcome .account-text');
+export const logLines = (page) => page.locator('.log-text');
+export const logOutcomes = (page) => page.locator('.log-line.is-outcome .log-text');
 export const captionText = (page) => page.locator('.caption-text');
 
 /** Returns the selected request's routes, such as `Alice > D > B:no-connection`. A `*` marks the coordinator. */

@@ -54,7 +54,7 @@ story('dropping a past message keeps the original branch', async (hand, page) =>
   await hand.finish();
   await hand.show('account');
   // The second line says that the request has reached its coordinator.
-  await hand.press(page.locator('.account-line').nth(1));
+  await hand.press(page.locator('.log-line').nth(1));
   await hand.show('inspect');
   await expect(card(page)).toContainText('Alice → C');
   await axe(page);

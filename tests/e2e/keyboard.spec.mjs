@@ -111,7 +111,7 @@ test('letter shortcuts are off in text fields', async ({ page }) => {
   await page.keyboard.press('ArrowRight');
   await expect(page.getByTestId('help-dialog')).toBeHidden();
   await expect(page.getByTestId('now')).toHaveText('0.000 s');
-  await expect(page.locator('.account-text')).toHaveCount(0);
+  await expect(page.locator('.log-text')).toHaveCount(0);
   await page.keyboard.press('Enter');
   await expect(page.getByTestId('client-0').locator('.chip-text')).toHaveText(['milk', 'ugu -+']);
 });
@@ -124,12 +124,12 @@ test('single keys can be switched off, and the switch is remembered', async ({ p
   await page.keyboard.press('Escape');
   await expect(page.getByTestId('help-dialog')).toBeHidden();
   await page.keyboard.press('u');
-  await expect(page.locator('.account-text')).toHaveCount(0);
+  await expect(page.locator('.log-text')).toHaveCount(0);
   await reload(page);
   await page.keyboard.press('u');
   await page.keyboard.press('?');
   await expect(page.getByTestId('help-dialog')).toBeHidden();
-  await expect(page.locator('.account-text')).toHaveCount(0);
+  await expect(page.locator('.log-text')).toHaveCount(0);
 });
 
 test('each single key can be switched off by itself, in the list that names it', async ({ page }) => {
@@ -143,13 +143,13 @@ test('each single key can be switched off by itself, in the list that names it',
   await page.keyboard.press('u');
   await page.keyboard.press('3');
   await expect(page.getByTestId('node-inspector').locator('.card-head .pip')).toHaveText('C');
-  await expect(page.locator('.account-text')).toHaveCount(0);
+  await expect(page.locator('.log-text')).toHaveCount(0);
   await page.keyboard.press('?');
   await key('U').click();
   await page.keyboard.press('Escape');
   await expect(page.getByTestId('help-dialog')).toBeHidden();
   await page.keyboard.press('u');
-  await expect(page.locator('.account-text')).not.toHaveCount(0);
+  await expect(page.locator('.log-text')).not.toHaveCount(0);
 });
 
 test('the comma and the full stop step only where that was chosen', async ({ page }) => {
@@ -210,7 +210,7 @@ test('the help names every key that acts, and each of them acts', async ({ page 
   await page.keyboard.press('Escape');
   await expect(page.getByTestId('node-inspector')).toHaveCount(0);
   // The usual undo shortcut steps back.
-  const lines = () => page.locator('.account-text').count();
+  const lines = () => page.locator('.log-text').count();
   const before = await lines();
   await page.keyboard.press('Control+z');
   await expect.poll(lines).toBeLessThan(before);

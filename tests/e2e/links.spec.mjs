@@ -72,13 +72,13 @@ test('what is done after a link was opened is not lost by a reload', async ({ pa
   await open(page, { fragment: `at=0&run=${encodeURIComponent(JSON.stringify({ version: 1, clients: ['Carol'] }))}` });
   await press(page, 'put-0');
   await finish(page);
-  const lines = await page.locator('.account-text').count();
+  const lines = await page.locator('.log-text').count();
   expect(lines).toBeGreaterThan(0);
   // After a short idle time the run is stored and the link is cleared from the URL.
   await expect(page).not.toHaveURL(/#/);
   await reload(page);
   await page.keyboard.press('End');
-  await expect(page.locator('.account-text')).toHaveCount(lines);
+  await expect(page.locator('.log-text')).toHaveCount(lines);
   await expect(page.getByTestId('client-0')).toContainText('Carol');
 });
 

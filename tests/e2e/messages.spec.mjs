@@ -64,7 +64,7 @@ test('a message links to its cause, and a past message can be dropped', async ({
   await says(page.getByTestId('message-cause'), 'messages: the cause of a request', 'Alice');
   await finish(page);
   // A log line opens the message that caused it.
-  await page.locator('.account-line').nth(1).click();
+  await page.locator('.log-line').nth(1).click();
   await expect(page.getByTestId('never-happened')).toBeVisible();
   await page.getByTestId('never-happened').click();
   await messageIs(page, 'lost', 'dropped');

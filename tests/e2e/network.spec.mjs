@@ -48,7 +48,7 @@ test('the latency distribution and its bounds can be set, and invalid input is r
   await delay(page, 0).press('Enter');
   await expect(delay(page, 0)).toHaveValue('200 ms');
   await says(logLines(page).last(), 'log: a fixed delay', '200 ms');
-  await expect(page.locator('.weather [aria-pressed=true]')).toHaveCount(0);
+  await expect(page.locator('.network-presets [aria-pressed=true]')).toHaveCount(0);
   await says(about(page), 'network: custom weather');
   await delay(page, 0).fill('a while');
   await delay(page, 0).press('Enter');

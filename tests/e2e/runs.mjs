@@ -106,7 +106,7 @@ export async function moment(page) {
 
 /** Returns the text of each log line. */
 export async function account(page) {
-  return page.locator('.account-text').allInnerTexts();
+  return page.locator('.log-text').allInnerTexts();
 }
 
 /** Opens a node's menu during a put. */

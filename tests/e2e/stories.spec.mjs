@@ -171,8 +171,8 @@ test('the scrubber and log lines jump to their moments', async ({ page }) => {
   await expect(page.getByTestId('now')).toHaveText('0.000 s');
   await expect(page.getByTestId('past-note')).toBeVisible();
   await page.keyboard.press('End');
-  const line = page.locator('.account-line.is-outcome').first();
-  const text = await line.locator('.account-text').innerText();
+  const line = page.locator('.log-line.is-outcome').first();
+  const text = await line.locator('.log-text').innerText();
   await line.click();
   await expect(page.getByTestId('caption')).toContainText(text);
 });

@@ -67,11 +67,11 @@ test('the page works with storage blocked', async ({ page }) => {
 test('a run that is remembered is there again after a reload', async ({ page }) => {
   await open(page);
   await isUsable(page);
-  const lines = await page.locator('.account-text').count();
+  const lines = await page.locator('.log-text').count();
   await isKept(page, '"put"');
   await reload(page);
   await page.keyboard.press('End');
-  await expect(page.locator('.account-text')).toHaveCount(lines);
+  await expect(page.locator('.log-text')).toHaveCount(lines);
 });
 
 test('the page survives corrupt storage', async ({ page }) => {
@@ -148,7 +148,7 @@ for (const [what, fail] of [
     await Promise.all([page.waitForEvent('load'), banner.getByRole('button').click()]);
     await started(page);
     await page.keyboard.press('End');
-    await expect.poll(() => page.locator('.account-text').count()).toBeGreaterThan(10);
+    await expect.poll(() => page.locator('.log-text').count()).toBeGreaterThan(10);
     // The file opens, too.
     await openFile(page, { name: 'run.json', mimeType: 'application/json', buffer: saved });
     await expect(notices(page)).toHaveCount(0);

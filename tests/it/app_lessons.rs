@@ -240,18 +240,18 @@ fn every_step_opens_by_its_link_paused_and_leads_back() {
 }
 
 #[test]
-fn leaving_a_lesson_preserves_the_sandbox_and_the_lesson() {
+fn leaving_a_lesson_preserves_the_workbench_and_the_lesson() {
     let mut model = Model::new();
     update(&mut model, ClusterMsg::Crash(2));
-    let sandbox = model.saved_run();
+    let workbench = model.saved_run();
     open(&mut model, "lesson=siblings&step=3");
     let (lesson, step) = (model.saved_run(), card(&model));
-    assert_ne!(lesson, sandbox);
+    assert_ne!(lesson, workbench);
     update(&mut model, LessonMsg::ShowTab(Tab::Sandbox));
-    assert_eq!(model.saved_run(), sandbox);
+    assert_eq!(model.saved_run(), workbench);
     update(&mut model, LessonMsg::ShowTab(Tab::Lessons));
     assert_eq!((model.saved_run(), card(&model)), (lesson.clone(), step.clone()));
-    // The sandbox continues with an independent copy of the run.
+    // The workbench continues with an independent copy of the run.
     let requests = update(&mut model, LessonMsg::GoFreely);
     assert!(requests.iter().any(|request| matches!(request, Request::Remember(_))));
     assert_eq!(model.tab(), Tab::Sandbox);
@@ -360,7 +360,7 @@ fn a_lesson_made_of_a_run_is_sound_opens_by_its_link_and_plays() {
 }
 
 #[test]
-fn a_late_lesson_does_not_close_the_sandbox() {
+fn a_late_lesson_does_not_close_the_workbench() {
     let mut model = Model::new();
     update(&mut model, FileMsg::OpenText("lesson=siblings".to_owned()));
     update(&mut model, LessonMsg::ShowTab(Tab::Sandbox));
@@ -371,10 +371,10 @@ fn a_late_lesson_does_not_close_the_sandbox() {
 }
 
 #[test]
-fn a_lesson_keeps_its_cluster_and_the_sandbox_its_run() {
+fn a_lesson_keeps_its_cluster_and_the_workbench_its_run() {
     let mut model = Model::new();
     update(&mut model, Msg::Client(0, ClientMsg::Put));
-    let sandbox = model.saved_run();
+    let workbench = model.saved_run();
     open(&mut model, "lesson=siblings");
     let lesson = model.saved_run();
     for msg in [clusters::of_nodes(9), FileMsg::ChoosePreset("cassandra")] {
@@ -383,7 +383,7 @@ fn a_lesson_keeps_its_cluster_and_the_sandbox_its_run() {
         assert!(model.notices().iter().any(|notice| notice.tone == Tone::Warning));
     }
     update(&mut model, LessonMsg::ShowTab(Tab::Sandbox));
-    assert_eq!(model.saved_run(), sandbox);
+    assert_eq!(model.saved_run(), workbench);
 }
 
 pub fn puzzle(model: &Model) -> PuzzleCard {

@@ -8,8 +8,8 @@ use quorumscope::dynamo::policy::{Knob, KnobValue};
 use quorumscope::scenario::{self, ProblemKind};
 use quorumscope::scene::{QuorumVerdict, StageView, Tolerance};
 use quorumscope::sim::history::History;
+use quorumscope::sim::network_preset::NetworkPreset;
 use quorumscope::sim::trace::TraceKind;
-use quorumscope::sim::weather::Weather;
 use serde_json::{Value, json};
 
 /// Two data centers of three nodes, with local quorums. Bob uses west.
@@ -149,7 +149,7 @@ fn the_page_keeps_a_run_with_data_centers_valid() {
     assert_eq!(saved(&model).commands().len(), before);
     let accepted = [
         ClusterMsg::SetQuorum { n: 6, r: 3, w: 2 },
-        ClusterMsg::ChooseWeather(Weather::Breeze),
+        ClusterMsg::ChooseWeather(NetworkPreset::Breeze),
         ClusterMsg::AddNode,
         ClusterMsg::Leave(1),
     ];

@@ -2,7 +2,7 @@
 
 use crate::sentences;
 use quorumscope::app::{
-    FileMsg, LessonFile, LessonMsg, Model, Request, Tone, keeps_sandbox, update,
+    FileMsg, LessonFile, LessonMsg, Model, Request, Tone, keeps_workbench, update,
 };
 use quorumscope::scenario;
 
@@ -54,7 +54,7 @@ fn each_link_opens_its_cluster_and_names_what_it_ignored() {
             "{link}: {:?}",
             model.notices()
         );
-        assert!(!keeps_sandbox(link), "{link}");
+        assert!(!keeps_workbench(link), "{link}");
         if let Some(notice) = model.notices().first() {
             assert_eq!(notice.tone, Tone::Warning, "{link}");
             sentences::hold(&format!("notices: the link {link}"), &notice.text, named);

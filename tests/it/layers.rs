@@ -123,7 +123,7 @@ fn the_protocol_gains_no_branches_for_manual_delivery() {
     let files = rust_files(&Path::new(env!("CARGO_MANIFEST_DIR")).join("src/dynamo"));
     let texts = files.iter().map(|file| std::fs::read_to_string(file).expect("a text"));
     let branches: usize = texts.map(|text| text.matches(".manual").count()).sum();
-    assert!(branches <= 21, "{branches} branches: handle the new case in sim/world/by_hand.rs");
+    assert!(branches <= 21, "{branches} branches: handle the new case in sim/world/manual.rs");
 }
 
 #[test]

@@ -9,7 +9,7 @@ use quorumscope::dynamo::ids::{ClientId, NodeId};
 use quorumscope::dynamo::node::Timer;
 use quorumscope::dynamo::quorum::level::Needed;
 use quorumscope::dynamo::value::Value;
-use quorumscope::projection::{SceneCache, Selection, TimeWindow, View, scene, whole_account};
+use quorumscope::projection::{SceneCache, Selection, TimeWindow, View, scene, whole_log};
 use quorumscope::scenario::{self, Player, Scenario};
 use quorumscope::scene::{RequestKind, RequestOutcome};
 use quorumscope::sim::command::{ClientOp, Command, Invocation, WriteContext};
@@ -240,12 +240,12 @@ fn the_picture_beside_a_thinned_stretch_is_the_same_whenever_it_was_begun() {
     }
     run_to(&mut history, at_s(2_000));
     look(&history);
-    let account = whole_account(&history);
+    let lines = whole_log(&history);
     let ask = log::RequestSubject { client: "*", kind: RequestKind::Put, key: "k" };
     let tally = log::Tally { filled: 2, needed: 2, mends: false, reads_first: false };
     let acknowledged = log::ended(ask, RequestOutcome::Ok, tally);
-    assert_eq!(count_lines(&account, &acknowledged), 6, "every write is reported");
-    assert_eq!(count_lines(&account, &log::restarted(&["*"])), 1, "{account:#?}");
+    assert_eq!(count_lines(&lines, &acknowledged), 6, "every write is reported");
+    assert_eq!(count_lines(&lines, &log::restarted(&["*"])), 1, "{lines:#?}");
     let whole = Selection { window: TimeWindow::Whole, ..selection.clone() };
     let whole = scene(&View { history: &history, time: history.world().now(), selection: &whole });
     assert_eq!(whole.timeline.lanes.iter().map(|lane| lane.outages.len()).sum::<usize>(), 1);

@@ -4,9 +4,9 @@ use crate::sentences;
 use quorumscope::app::{ClientMsg, ClusterMsg, FileMsg, LinkDraft, Model, Msg, TimeMsg, update};
 use quorumscope::scenario;
 use quorumscope::scene::{Chance, End, LinkChange, NetworkPanel, Route};
-use quorumscope::sim::latency::LatencyLaw;
+use quorumscope::sim::latency::LatencyKind;
+use quorumscope::sim::network_preset::NetworkPreset;
 use quorumscope::sim::setup::Probability;
-use quorumscope::sim::weather::Weather;
 use quorumscope::text::log;
 use quorumscope::time::SimDuration;
 
@@ -49,9 +49,9 @@ fn network_of(model: &Model) -> quorumscope::sim::setup::Network {
 
 #[test]
 fn a_network_preset_takes_effect_immediately() {
-    for weather in Weather::ALL {
+    for weather in NetworkPreset::ALL {
         let mut model = Model::new();
-        assert_eq!(panel(&model).weather, Some(Weather::Calm));
+        assert_eq!(panel(&model).weather, Some(NetworkPreset::Calm));
         update(&mut model, ClusterMsg::ChooseWeather(weather));
         assert_eq!(panel(&model).weather, Some(weather));
         update(&mut model, Msg::Client(0, ClientMsg::Put));
@@ -65,14 +65,14 @@ fn a_network_preset_takes_effect_immediately() {
 #[test]
 fn changing_the_distribution_keeps_the_minimum_and_the_mean() {
     let mut model = Model::new();
-    for (law, expected) in [
-        (LatencyLaw::Exponential, vec![5_000, 10_000]),
-        (LatencyLaw::Uniform, vec![5_000, 15_000]),
-        (LatencyLaw::Fixed, vec![10_000]),
+    for (kind, expected) in [
+        (LatencyKind::Exponential, vec![5_000, 10_000]),
+        (LatencyKind::Uniform, vec![5_000, 15_000]),
+        (LatencyKind::Fixed, vec![10_000]),
     ] {
-        update(&mut model, ClusterMsg::ChooseLaw(Route::Nodes, law));
-        assert_eq!(bounds(&model), expected, "{law:?}");
-        assert_eq!(panel(&model).routes[1].law, LatencyLaw::Uniform, "clients keep theirs");
+        update(&mut model, ClusterMsg::ChooseLaw(Route::Nodes, kind));
+        assert_eq!(bounds(&model), expected, "{kind:?}");
+        assert_eq!(panel(&model).routes[1].law, LatencyKind::Uniform, "clients keep theirs");
     }
     assert_eq!(panel(&model).weather, None);
     plays_again(&model);
@@ -115,10 +115,10 @@ fn a_change_of_the_network_is_taken_back_with_its_step() {
     update(&mut model, Msg::Client(0, ClientMsg::Put));
     update(&mut model, TimeMsg::JumpToEnd);
     update(&mut model, TimeMsg::JumpToEnd);
-    update(&mut model, ClusterMsg::ChooseWeather(Weather::Storm));
-    assert_eq!(panel(&model).weather, Some(Weather::Storm));
+    update(&mut model, ClusterMsg::ChooseWeather(NetworkPreset::Storm));
+    assert_eq!(panel(&model).weather, Some(NetworkPreset::Storm));
     update(&mut model, TimeMsg::StepBack);
-    assert_eq!(panel(&model).weather, Some(Weather::Calm));
+    assert_eq!(panel(&model).weather, Some(NetworkPreset::Calm));
 }
 
 #[test]
@@ -128,7 +128,7 @@ fn a_manual_network_has_no_settings() {
     update(&mut model, FileMsg::OpenText(run.to_owned()));
     assert_eq!(panel(&model), NetworkPanel::default());
     let before = model.saved_run();
-    update(&mut model, ClusterMsg::ChooseWeather(Weather::Storm));
+    update(&mut model, ClusterMsg::ChooseWeather(NetworkPreset::Storm));
     assert_eq!(model.saved_run(), before);
 }
 
@@ -137,9 +137,9 @@ fn a_latency_table_can_be_replaced_by_a_simple_distribution() {
     let mut model = Model::new();
     let run = r#"run={"version": 1, "network": {"latency": {"table": [["10ms", 3], ["30ms", 1]]}}, "script": []}"#;
     update(&mut model, FileMsg::OpenText(run.to_owned()));
-    assert_eq!(panel(&model).routes[0].law, LatencyLaw::Table);
+    assert_eq!(panel(&model).routes[0].law, LatencyKind::Table);
     assert_eq!(panel(&model).routes[0].laws.len(), 4);
-    update(&mut model, ClusterMsg::ChooseLaw(Route::Nodes, LatencyLaw::Fixed));
+    update(&mut model, ClusterMsg::ChooseLaw(Route::Nodes, LatencyKind::Fixed));
     assert_eq!(panel(&model).routes[0].bounds, [SimDuration::from_ms(15)]);
     assert_eq!(panel(&model).routes[0].laws.len(), 3);
 }

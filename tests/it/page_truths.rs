@@ -46,9 +46,9 @@ fn single_messages_do_not_push_the_crash_out_of_the_log() {
     while model.is_moving() {
         update(&mut model, TimeMsg::Frame(100_000));
     }
-    let account = model.scene().account.clone();
-    assert!(account.iter().any(|line| line.event == crash));
-    assert!(account.iter().all(|line| line.importance > Importance::Detail));
+    let lines = model.scene().account.clone();
+    assert!(lines.iter().any(|line| line.event == crash));
+    assert!(lines.iter().all(|line| line.importance > Importance::Detail));
 }
 
 #[test]

@@ -60,11 +60,11 @@ fn compare_all(path: &Path) {
         }
     }
     selection.request = None;
-    compare_account(&history, &picture(&mut cache, &history, &selection), path);
+    compare_log(&history, &picture(&mut cache, &history, &selection), path);
 }
 
 /// Checks that the log warns of a possible duplicate no more often than a request is restarted.
-fn compare_account(history: &History, scene: &Scene, path: &Path) {
+fn compare_log(history: &History, scene: &Scene, path: &Path) {
     let mut begun: BTreeMap<(OpId, bool), usize> = BTreeMap::new();
     let mut asked_again = 0;
     for event in history.trace() {
@@ -160,7 +160,7 @@ fn compare_request(history: &History, ledger: &Ledger, request: &RequestPanel, p
         let patience = ahead.patience.iter().filter(|(_, of, other)| (*of, *other) == mine);
         let times = connecting.map(|one| one.until).chain(patience.map(|(at, ..)| *at));
         assert_eq!(wait.until, times.min(), "{place}");
-        assert_eq!(wait.until.is_none(), world.is_by_hand(), "{place}");
+        assert_eq!(wait.until.is_none(), world.is_manual(), "{place}");
         assert!(wait.until.is_none_or(|until| until >= world.now()), "{place}");
     }
 }

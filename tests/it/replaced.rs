@@ -21,7 +21,7 @@ fn with_dead_replica() -> (Model, u16) {
     (model, node)
 }
 
-fn account(model: &Model) -> String {
+fn log_text(model: &Model) -> String {
     let lines: Vec<String> =
         model.scene().account.iter().map(|line| line.text.to_string()).collect();
     lines.join("\n")
@@ -39,7 +39,7 @@ fn opens_again(model: &Model) {
     let mut other = Model::new();
     update(&mut other, FileMsg::OpenText(format!("run={}", model.saved_run())));
     update(&mut other, TimeMsg::JumpToEnd);
-    assert_eq!(account(&other), account(model));
+    assert_eq!(log_text(&other), log_text(model));
 }
 
 #[test]
@@ -51,7 +51,7 @@ fn a_disk_that_is_set_back_to_before_the_write_holds_nothing() {
         let replicas = model.scene().replicas.clone();
         replicas.rows.iter().find(|row| row.node == node).map(|row| row.siblings.len())
     };
-    assert_eq!(row(&model), Some(0), "{}", account(&model));
+    assert_eq!(row(&model), Some(0), "{}", log_text(&model));
     opens_again(&model);
 }
 

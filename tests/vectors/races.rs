@@ -16,7 +16,7 @@ use quorumscope::time::SimDuration;
 use std::rc::Rc;
 
 use crate::data::cases;
-use crate::staleness::Laws;
+use crate::staleness::Latencies;
 
 /// Enough races to keep the sampling error in the share of fresh reads below half a percent.
 const RACES: u32 = 2_000;
@@ -108,17 +108,17 @@ fn consistent(quorum: Quorum, fit: LatencyFit, after: SimDuration) -> f64 {
 fn the_engine_itself_is_as_stale_as_the_model_says() {
     let mut checked = 0;
     for case in cases("pbs_wars") {
-        let laws = Laws::of(&case);
-        if laws.write != laws.other || laws.abroad > SimDuration::ZERO {
+        let latencies = Latencies::of(&case);
+        if latencies.write != latencies.other || latencies.abroad > SimDuration::ZERO {
             continue;
         }
         let [r, w] = ["r", "w"].map(|field| u8::try_from(case.small(field)).unwrap());
-        let quorum = Quorum::of(laws.n, r, w);
+        let quorum = Quorum::of(latencies.n, r, w);
         let at_once = case.get("p_at_0").as_f64().map(|share| (0, share));
         let later = case.get("p_at").as_object().into_iter().flatten();
         let later = later.map(|(ms, share)| (ms.parse().unwrap(), share.as_f64().unwrap()));
         for (after_ms, expected) in at_once.into_iter().chain(later) {
-            let found = consistent(quorum, laws.write, SimDuration::from_ms(after_ms));
+            let found = consistent(quorum, latencies.write, SimDuration::from_ms(after_ms));
             assert!((found - expected).abs() <= 0.02, "{found} after {after_ms} ms in {case:?}");
             checked += 1;
         }

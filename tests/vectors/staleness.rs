@@ -39,14 +39,14 @@ const TIME_TOLERANCE: f64 = 0.25;
 /// The parameters that determine a case's samples: latency distributions for the four legs, extra delay
 /// between data centers, and replica count.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Laws {
+pub struct Latencies {
     pub write: LatencyFit,
     pub other: LatencyFit,
     pub abroad: SimDuration,
     pub n: u8,
 }
 
-impl Laws {
+impl Latencies {
     pub fn of(case: &Case) -> Self {
         let rate = |field: &str| {
             let a_millisecond = case.get(field).as_f64().unwrap();
@@ -126,7 +126,7 @@ fn ns(delay: SimDuration) -> u64 {
 
 /// Samples one write and one read. Each starts near one replica, and the others are remote.
 fn run(
-    [write_law, other]: &[Latency; 2],
+    [write_latency, other]: &[Latency; 2],
     abroad: SimDuration,
     links: &mut [Link],
     near: &mut Stream,
@@ -137,7 +137,7 @@ fn run(
         let further = |near: u64| if near == place { 0 } else { ns(abroad) };
         let [write, read] = [further(write_near), further(read_near)];
         Legs {
-            write_ns: ns(write_law.draw(&mut link.out)) + write,
+            write_ns: ns(write_latency.draw(&mut link.out)) + write,
             acknowledgement_ns: ns(other.draw(&mut link.back)) + write,
             read_ns: ns(other.draw(&mut link.out)) + read,
             response_ns: ns(other.draw(&mut link.back)) + read,
@@ -170,17 +170,17 @@ fn percentile_999(mut all: Vec<u64>) -> f64 {
 }
 
 /// Samples these distributions and checks every case that uses them.
-fn judge(laws: &Laws) {
+fn judge(latencies: &Latencies) {
     let cases: Vec<Case> =
-        cases("pbs_wars").into_iter().filter(|case| Laws::of(case) == *laws).collect();
-    let legs = [laws.write, laws.other].map(|fit| Latency::Table(fit.table()));
-    let mut links = links(laws.n);
+        cases("pbs_wars").into_iter().filter(|case| Latencies::of(case) == *latencies).collect();
+    let legs = [latencies.write, latencies.other].map(|fit| Latency::Table(fit.table()));
+    let mut links = links(latencies.n);
     let mut near = Stream::new(SEED, StreamPurpose::Coordinators(0));
     let mut found: Vec<Found> = cases.iter().map(|_| Found::default()).collect();
     let quorums = cases.iter().map(|case| (case.small("r"), case.small("w")));
     let quorums: Vec<(u16, u16)> = quorums.collect();
     for _ in 0..RACES {
-        let runners = run(&legs, laws.abroad, &mut links, &mut near);
+        let runners = run(&legs, latencies.abroad, &mut links, &mut near);
         for ((r, w), found) in quorums.iter().zip(&mut found) {
             let race = runners.race(*r, *w).unwrap();
             found.reads.push(race.read_latency_ns);
@@ -218,15 +218,16 @@ fn check(case: &Case, found: Found) {
 
 #[test]
 fn pbs_wars() {
-    let mut laws: Vec<Laws> = Vec::new();
+    let mut latencies: Vec<Latencies> = Vec::new();
     for case in cases("pbs_wars") {
-        let of_case = Laws::of(&case);
-        if !laws.contains(&of_case) {
-            laws.push(of_case);
+        let of_case = Latencies::of(&case);
+        if !latencies.contains(&of_case) {
+            latencies.push(of_case);
         }
     }
     std::thread::scope(|scope| {
-        let judges: Vec<_> = laws.iter().map(|laws| scope.spawn(|| judge(laws))).collect();
+        let judges: Vec<_> =
+            latencies.iter().map(|latencies| scope.spawn(|| judge(latencies))).collect();
         for judge in judges {
             assert!(judge.join().is_ok());
         }

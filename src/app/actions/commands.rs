@@ -51,7 +51,7 @@ impl Model {
         if self.opening.take().is_some() {
             self.notify(Tone::Information, log::not_opened_after_all());
         }
-        // Stay paused if the user paused mid-request. Resume if the run was idle, waiting for manual delivery
+        // Stay paused if the user paused mid-request. Resume if the run was idle, waiting for held messages
         // or stopped by a script.
         let is_quiet = self.history.world().is_quiet() || self.awaits_delivery();
         let stays = self.playback == Playback::Paused && !is_quiet && !self.is_stopped_by_script();

@@ -1,4 +1,4 @@
-//! Actions on individual messages, including manual delivery.
+//! Actions on individual messages, including hold-all.
 
 use crate::app::model::Model;
 use crate::app::{MessageMsg, Tone};
@@ -101,10 +101,10 @@ impl Model {
         self.selection.message = self.selection.message.filter(|message| *message < next);
     }
 
-    /// Turns manual delivery of messages between nodes on or off.
+    /// Turns hold-all on or off. It holds every message between nodes until the user delivers it.
     pub(in crate::app) fn hold_all(&mut self, holds: bool) -> bool {
         let world = self.history.world();
-        let is_so = world.faults().holds_all == holds || world.is_by_hand();
+        let is_so = world.faults().holds_all == holds || world.is_manual();
         !is_so && self.act(if holds { Command::HoldAll } else { Command::ReleaseAll })
     }
 

@@ -8,26 +8,26 @@ use crate::scenario;
 use crate::scene::{Chance, End, LinkChange, Route};
 use crate::sim::command::Command;
 use crate::sim::faults::{LinkConditions, LinkEffect, LinkRule};
-use crate::sim::latency::{Latency, LatencyLaw};
+use crate::sim::latency::{Latency, LatencyKind};
+use crate::sim::network_preset::NetworkPreset;
 use crate::sim::setup::{Network, Probability};
-use crate::sim::weather::Weather;
 use crate::text::log;
 use crate::time::SimDuration;
 
 impl Model {
-    pub(in crate::app) fn choose_weather(&mut self, weather: Weather) -> bool {
+    pub(in crate::app) fn choose_network_preset(&mut self, preset: NetworkPreset) -> bool {
         self.set_network(|network| {
             *network =
-                Network { remote_latency: network.remote_latency.take(), ..weather.network() };
+                Network { remote_latency: network.remote_latency.take(), ..preset.network() };
         })
     }
 
-    pub(in crate::app) fn choose_law(&mut self, route: Route, law: LatencyLaw) -> bool {
+    pub(in crate::app) fn choose_latency_kind(&mut self, route: Route, kind: LatencyKind) -> bool {
         self.set_network(|network| {
             let latency = latency_of(network, route);
-            let next = latency.under(law);
+            let next = latency.under(kind);
             let fits = next.bounds().iter().all(|bound| bound.as_us() <= RUN_US_MAX);
-            if latency.law() != law && fits {
+            if latency.kind() != kind && fits {
                 *latency = next;
             }
         })

@@ -1,4 +1,4 @@
-//! Turns the sandbox run into a lesson file. The run's commands become steps, and the teacher adds text and
+//! Turns the workbench run into a lesson file. The run's commands become steps, and the teacher adds text and
 //! questions.
 
 mod edit;

@@ -39,14 +39,14 @@ pub(in crate::app) struct Lessons {
     /// The lesson being fetched.
     pub(super) awaited: Option<Awaited>,
     pub(super) open: Option<Box<OpenLesson>>,
-    /// The inactive run: the sandbox during a lesson, and vice versa.
+    /// The inactive run: the workbench during a lesson, and vice versa.
     pub(super) shelf: Option<Box<Shelved>>,
     /// The idle period currently playing.
     pub(super) stretch: Option<Stretch>,
     /// The number of idle periods played since the last user action.
     pub(super) stretches: u32,
     pub(super) drawn: RefCell<Option<Rc<LessonScene>>>,
-    /// The lesson being recorded from the sandbox run.
+    /// The lesson being recorded from the workbench run.
     pub(super) recording: Option<Box<Recording>>,
     /// Browser requests, queued because animation frames can also advance a lesson.
     pub(super) requests: Vec<Request>,

@@ -373,7 +373,7 @@ impl Model {
 
     /// Re-evaluates the current question, task or puzzle if the run has changed.
     pub(in crate::app) fn follow_lesson(&mut self) {
-        // This runs on every frame, so return early in the sandbox.
+        // This runs on every frame, so return early in the workbench.
         if !self.is_in_lesson() {
             return;
         }

@@ -36,7 +36,7 @@ pub(crate) fn full_page_link(text: &str) -> Option<String> {
             None => format!("example={name}"),
         },
         // Without a run, the full page would open the visitor's own.
-        _ => link::write(crate::app::examples::SANDBOX, None, None),
+        _ => link::write(crate::app::examples::WORKBENCH, None, None),
     };
     Some(link::with_preview(link::with_view(&target, read.view), &read.preview.unwrap_or_default()))
 }

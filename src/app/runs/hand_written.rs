@@ -1,6 +1,6 @@
 //! Reads links that people write by hand, such as `preset=cassandra&nodes=5&r=1`, and explains their mistakes.
 
-use crate::app::examples::SANDBOX;
+use crate::app::examples::WORKBENCH;
 use crate::link::{self, LinkFault, Opens, PageLink};
 use crate::scenario::{self, Setting};
 use crate::scene::PracticeKind;
@@ -77,7 +77,7 @@ fn apply<'a>(parts: &[&'a str]) -> (Option<String>, Vec<(&'a str, String)>) {
         } else if taken.contains(name) {
             Err(words::repeated(name))
         } else {
-            let before = built.clone().or_else(|| scenario::parse(SANDBOX).ok());
+            let before = built.clone().or_else(|| scenario::parse(WORKBENCH).ok());
             let Some(before) = before else { unreachable!("a test reads the default cluster") };
             let keeps_n = taken.iter().any(|name| name == "n");
             setting.apply(&before, keeps_n).map_err(|why| words::invalid(&why))

@@ -17,8 +17,8 @@ use std::rc::Rc;
 /// The maximum number of steps to simulate while blocking the page.
 const STEPS_AT_ONCE: u64 = 100_000;
 
-/// Returns true if opening this link leaves the sandbox run unchanged.
-pub fn keeps_sandbox(text: &str) -> bool {
+/// Returns true if opening this link leaves the workbench run unchanged.
+pub fn keeps_workbench(text: &str) -> bool {
     read_link(text)
         .is_ok_and(|read| read.link.opens == Opens::Nothing || is_lesson(&read.link.opens))
 }

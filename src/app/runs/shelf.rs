@@ -1,4 +1,4 @@
-//! Swaps the current run with a shelved one. This is used to switch between a lesson and the sandbox, and to
+//! Swaps the current run with a shelved one. This is used to switch between a lesson and the workbench, and to
 //! undo starting over, changing the preset or opening a file.
 
 use crate::app::examples::QUORUM_LIMITS;

@@ -1,7 +1,7 @@
 //! Scenario metadata for display. The default cluster's header is built in code, so the first render doesn't
 //! need the scenario parser or writer.
 
-use crate::app::examples::SANDBOX;
+use crate::app::examples::WORKBENCH;
 use crate::dynamo::policy::{Policy, TreeShape};
 use crate::dynamo::ring::given::GivenRing;
 use crate::scenario::{self, Scenario, letter_name};
@@ -70,7 +70,7 @@ impl Header {
 
     /// Returns the whole scenario, for saving, replaying and starting over.
     pub(in crate::app) fn scenario(&self) -> &Scenario {
-        self.source.get_or_init(|| match scenario::parse(SANDBOX) {
+        self.source.get_or_init(|| match scenario::parse(WORKBENCH) {
             Ok(scenario) => scenario,
             Err(_) => unreachable!("a test reads the default cluster's file"),
         })

@@ -104,7 +104,7 @@ impl Model {
 
     fn begin_first_minute(&mut self, is_replay: bool) {
         self.leave_first_minute();
-        self.show_sandbox();
+        self.show_workbench();
         let mut before = Box::new(Shelved::of_default_cluster());
         self.exchange(&mut before);
         self.selection.key_alias =

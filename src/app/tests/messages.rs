@@ -1,4 +1,4 @@
-//! Tests manual delivery: holding, delivering and retroactively dropping messages.
+//! Tests hold-all: holding, delivering and retroactively dropping messages.
 
 use crate::app::{
     BranchMsg, ClientMsg, ClusterMsg, FileMsg, MessageMsg, Model, Msg, TimeMsg, update,
@@ -23,7 +23,7 @@ fn waiting(model: &Model) -> Vec<u64> {
     held.map(|flight| flight.id).collect()
 }
 
-/// Returns a model in which Alice's put is waiting for manual delivery.
+/// Returns a model in which Alice's put is held by hold-all.
 fn in_hand() -> Model {
     let mut model = Model::new();
     update(&mut model, ClusterMsg::HoldAll(true));

@@ -118,7 +118,7 @@ impl Model {
         self.apply_completed_reads();
     }
 
-    /// Returns true if playback should wait for manual delivery. Pressing Play overrides this.
+    /// Returns true if playback should wait for the user to deliver a held message. Pressing Play overrides this.
     fn pauses_for_delivery(&mut self) -> bool {
         let awaits_delivery = self.awaits_delivery();
         self.lets_pass &= awaits_delivery;

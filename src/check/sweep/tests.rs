@@ -5,9 +5,9 @@ use crate::dynamo::quorum::level::Level;
 use crate::sim::command::{Command, Restoration};
 use crate::sim::history::History;
 use crate::sim::names::Names;
+use crate::sim::network_preset::NetworkPreset;
 use crate::sim::setup::Setup;
 use crate::sim::traffic::{Totals, Traffic};
-use crate::sim::weather::Weather;
 use crate::time::SimTime;
 
 const B: NodeId = NodeId(1);
@@ -24,7 +24,7 @@ fn policy(n: u8, r: u8, w: u8) -> Policy {
 
 fn cluster(policy: Policy) -> History {
     let names = Names::new(["A", "B", "C", "D"].map(Into::into).into(), Vec::new());
-    let network = Some(Weather::Breeze.network());
+    let network = Some(NetworkPreset::Breeze.network());
     History::new(&Setup { seed: 7, names, policy, leader: None, preference: Vec::new(), network })
 }
 

@@ -235,7 +235,7 @@ impl Candidates<'_> {
                 }
                 Rule::ReadRepair => policy.read_repair == ReadRepair::None,
                 Rule::AntiEntropy(_) => {
-                    policy.anti_entropy.is_none() && !self.run.world.is_by_hand()
+                    policy.anti_entropy.is_none() && !self.run.world.is_manual()
                 }
                 _ => true,
             }

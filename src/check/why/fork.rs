@@ -238,11 +238,11 @@ impl Fork {
         if let Some((visit, _)) = visit_of(own) {
             return self.move_through_visit(visit);
         }
-        let is_manual = self.world.is_by_hand() || run.world.faults().holds_all;
+        let is_held = self.world.is_manual() || run.world.faults().holds_all;
         let held = self.world.held().find(|flight| flight.envelope.message.op() == Some(own));
-        match held.filter(|_| is_manual) {
+        match held.filter(|_| is_held) {
             Some(flight) => Some(Move::Deliver(flight.id)),
-            None => self.step_by(SimTime(u64::MAX)).filter(|_| !self.world.is_by_hand()),
+            None => self.step_by(SimTime(u64::MAX)).filter(|_| !self.world.is_manual()),
         }
     }
 

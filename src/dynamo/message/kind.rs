@@ -108,9 +108,15 @@ message_kinds! {
 }
 
 impl MessageKind {
+    /// The released name of `is_immediate_if_manual`.
+    #[doc(hidden)]
+    pub const fn is_at_once_by_hand(self) -> bool {
+        self.is_immediate_if_manual()
+    }
+
     /// Returns true if this kind arrives immediately even with manual delivery: requests, replies and per-key
     /// leadership messages.
-    pub const fn is_at_once_by_hand(self) -> bool {
+    pub(crate) const fn is_immediate_if_manual(self) -> bool {
         matches!(
             self,
             Self::Request

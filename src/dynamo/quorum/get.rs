@@ -1,5 +1,5 @@
 //! Collects the answers to a read (sections 4.5 and 5; `riak_kv_get_core`). It decides when there are enough,
-//! reconciles them and finds the stale copies. The caller sends the repairs.
+//! and reconciles them. `read_repair.rs` finds the stale copies.
 //!
 //! With `notfound_ok`, "not found" counts toward R. Without it, the read ends after N - R + 1 such answers,
 //! or after a majority with `basic_quorum`.
@@ -20,6 +20,8 @@ use crate::dynamo::version::Record;
 use crate::time::SimTime;
 use std::rc::Rc;
 
+pub use super::read_repair::Repair;
+
 /// The state of a read, given the answers so far.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Decision {
@@ -32,13 +34,6 @@ pub enum Decision {
     NotFound,
     /// R can't be reached, but "not found" would be wrong too (`r_val_unsatisfied`).
     Hopeless,
-}
-
-/// A stale replica and the reconciled record to send to it.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Repair {
-    pub replica: Replica,
-    pub record: Rc<Record>,
 }
 
 /// The quorum state of one read.
@@ -280,16 +275,6 @@ impl GetQuorum {
     pub fn reconciled(&self) -> Option<Rc<Record>> {
         let found = self.copies.iter().filter_map(|(_, record)| record.as_ref());
         reconcile::of_answers(self.versioning, found)
-    }
-
-    /// Returns a repair for each copy that differs from the reconciled result.
-    pub fn repairs(&self) -> Vec<Repair> {
-        let Some(whole) = self.reconciled() else { return Vec::new() };
-        self.copies
-            .iter()
-            .filter(|(_, copy)| !copy.as_ref().is_some_and(|copy| copy.same_as(&whole)))
-            .map(|(replica, _)| Repair { replica: *replica, record: Rc::clone(&whole) })
-            .collect()
     }
 
     /// Returns the tombstone if all N primaries hold it and nothing else. Only then can it be removed without

@@ -189,9 +189,9 @@ mod tests {
     #[test]
     fn a_table_preserves_the_mean() {
         let mean = |fit: LatencyFit| {
-            let (law, count) = (Latency::Table(fit.table()), 200_000);
+            let (latency, count) = (Latency::Table(fit.table()), 200_000);
             let mut stream = Stream::new(3, StreamPurpose::Link(0, 2));
-            let sum: u64 = (0..count).map(|_| law.draw(&mut stream).as_us()).sum();
+            let sum: u64 = (0..count).map(|_| latency.draw(&mut stream).as_us()).sum();
             sum as f64 / f64::from(count)
         };
         assert!((mean(LatencyFit::exponential(5_000_000)) / 5_000.0 - 1.0).abs() < 0.02);

@@ -5,9 +5,9 @@ use crate::dynamo::note::Note;
 use crate::dynamo::policy::{Policy, Topology};
 use crate::sim::latency::Latency;
 use crate::sim::names::Names;
+use crate::sim::network_preset::NetworkPreset;
 use crate::sim::setup::{Network, Probability, Setup};
 use crate::sim::trace::TraceKind;
-use crate::sim::weather::Weather;
 use crate::time::SimTime;
 
 const SECOND: u64 = 1_000_000;
@@ -20,7 +20,7 @@ fn run(seed: u64, nodes: u64, mut policy: Policy) -> History {
     let leader = (policy.topology == Topology::SingleLeader).then_some(NodeId(0));
     let latency = Latency::Uniform(SimDuration::from_ms(5), SimDuration::from_ms(15));
     let (loss, duplicate) = (Probability::NONE, Probability::NONE);
-    let network = Some(Network { latency, loss, duplicate, ..Weather::Breeze.network() });
+    let network = Some(Network { latency, loss, duplicate, ..NetworkPreset::Breeze.network() });
     History::new(&Setup { seed, names, policy, leader, preference: Vec::new(), network })
 }
 

@@ -8,8 +8,8 @@ use crate::scenario::place::Place;
 use crate::sim::command::Command;
 use crate::sim::latency::Latency;
 use crate::sim::names::Names;
+use crate::sim::network_preset::NetworkPreset;
 use crate::sim::setup::Network;
-use crate::sim::weather::Weather;
 use crate::time::SimDuration;
 
 const NETWORK: Place<'_> = Place::Root.field("network");
@@ -29,7 +29,7 @@ pub(super) fn network(
         Some(format::Network::Conditions(conditions)) => conditions,
         None => &default,
     };
-    let mut network = Weather::Calm.network();
+    let mut network = NetworkPreset::Calm.network();
     take(given, &mut network, &NETWORK, problems);
     let remote = remote_latency(given, names, &NETWORK, problems);
     network.remote_latency = remote.or(has_distance(names).then_some(REMOTE));

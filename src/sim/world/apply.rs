@@ -103,7 +103,7 @@ impl World {
 
     /// Replaces the policy, and restarts the anti-entropy timers if their period changed.
     fn set(&mut self, policy: &Policy, cause: u32) {
-        let by_heartbeats = self.cluster.policy.judges_by_heartbeats() && !self.is_by_hand();
+        let by_heartbeats = self.cluster.policy.judges_by_heartbeats() && !self.is_manual();
         let before = self.cluster.policy.anti_entropy;
         let cluster = Rc::make_mut(&mut self.cluster);
         let old = std::mem::replace(&mut cluster.policy, policy.clone()).quorum;
@@ -237,7 +237,7 @@ impl World {
             if host.health == Health::Up {
                 let first = self.next_flight;
                 self.run_node(*node, Input::Wiped, cause, trace);
-                if self.is_by_hand() {
+                if self.is_manual() {
                     self.deliver_held_from(first, trace);
                 }
             }
@@ -284,7 +284,7 @@ impl World {
 
     /// Releases the link's messages that no longer match a hold rule. Individually held messages stay held.
     fn release_link(&mut self, from: Endpoint, to: Endpoint) {
-        if self.is_by_hand() {
+        if self.is_manual() {
             return;
         }
         let released: Vec<FlightId> = self
@@ -382,7 +382,7 @@ impl World {
             self.run_node(leader, Input::StepDown(node), cause, trace);
         }
         self.run_node(node, Input::Promote(term), cause, trace);
-        if self.is_by_hand() {
+        if self.is_manual() {
             self.deliver_held_from(first, trace);
         }
     }
@@ -395,7 +395,7 @@ impl World {
         }
         let first = self.next_flight;
         self.run_node(node, Input::Follow(leader), cause, trace);
-        if self.is_by_hand() {
+        if self.is_manual() {
             self.deliver_held_from(first, trace);
         }
     }
@@ -409,7 +409,7 @@ impl World {
         }
         let first = self.next_flight;
         self.run_node(from, Input::Compare(to), cause, trace);
-        if self.is_by_hand() {
+        if self.is_manual() {
             self.deliver_held_from(first, trace);
             self.run_node(from, Input::Fired(Timer::Exchange(0)), cause, trace);
         }

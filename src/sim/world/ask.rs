@@ -141,14 +141,14 @@ impl World {
         let is_near = |node: NodeId| !self.names.are_apart(Endpoint::Client(client), node.into());
         let hosts = self.hosts.iter().map(|host| host.node.id());
         let mut serving = hosts.filter(|node| self.cluster.view.serves(*node) && is_near(*node));
-        !pending.is_named && !self.is_by_hand() && serving.any(is_left)
+        !pending.is_named && !self.is_manual() && serving.any(is_left)
     }
 
     /// Returns true if a connection would succeed.
     fn connects(&self, from: Endpoint, to: NodeId) -> bool {
         let end = Endpoint::Node(to);
         let is_cut = self.faults.blocks(from, end) || self.faults.blocks(end, from);
-        self.is_by_hand() || from == end || !(self.is_down(to) || is_cut)
+        self.is_manual() || from == end || !(self.is_down(to) || is_cut)
     }
 
     /// Records a failing connection attempt and schedules its time-out. `count` is the client's attempt

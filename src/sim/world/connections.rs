@@ -12,7 +12,7 @@ impl World {
     /// Updates each running node whose set of unreachable peers has changed.
     pub(super) fn report_connections(&mut self, cause: u32, trace: &mut Trace) {
         // With manual delivery, nodes know immediately which peers they can reach.
-        let is_watched = self.cluster.policy.detector == Detector::NetTick && !self.is_by_hand();
+        let is_watched = self.cluster.policy.detector == Detector::NetTick && !self.is_manual();
         for at in 0..self.hosts.len() {
             let host = &self.hosts[at];
             if host.health != Health::Up {

@@ -292,7 +292,7 @@ impl World {
     /// Starts gossip on every node that isn't down, if the policy enables it. Each node's first round is at a
     /// random time within one period.
     pub(super) fn begin_gossip(&mut self, cause: Option<u32>) {
-        let Some(every) = self.cluster.policy.gossip.filter(|_| !self.is_by_hand()) else { return };
+        let Some(every) = self.cluster.policy.gossip.filter(|_| !self.is_manual()) else { return };
         for at in 0..self.hosts.len() {
             let (now, host) = (self.now, &mut self.hosts[at]);
             if host.health == Health::Down || host.node.gossip().is_some() {
@@ -337,6 +337,6 @@ impl World {
     /// Returns true if the node has data to transfer to a reachable new owner.
     pub(super) fn can_transfer(&self, node: &crate::dynamo::node::Node) -> bool {
         let from = node.id();
-        !self.is_by_hand() && node.moves().heirs().any(|heir| self.can_reach(from, heir))
+        !self.is_manual() && node.moves().heirs().any(|heir| self.can_reach(from, heir))
     }
 }

@@ -25,7 +25,7 @@ impl World {
             let node = &host.node;
             let waits = node.forwarded_under().next().is_some() || node.seats().have_waiting();
             let works = !node.work().is_empty() || waits;
-            let busy = (compares || works) && !self.is_by_hand();
+            let busy = (compares || works) && !self.is_manual();
             !busy && !self.can_hand_off(&host.node) && !self.can_transfer(&host.node)
         })
     }
@@ -49,7 +49,7 @@ impl World {
         };
         let stays = |peer: &Node| !peer.has_left();
         let passes_hints_on = node.has_left() && !self.cluster.policy.has_leaders();
-        !self.is_by_hand()
+        !self.is_manual()
             && (node.store().hint_targets().any(|to| self.reaches(id, to, takes_hints))
                 || leadership.unconfirmed().iter().any(|to| self.reaches(id, *to, |_| true))
                 || leadership.leader().is_some_and(|to| self.reaches(id, to, has_copies))

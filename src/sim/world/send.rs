@@ -84,7 +84,7 @@ impl World {
         let (from, to) = (envelope.from, envelope.to);
         let Some(network) = self.network.as_deref() else {
             let now = Passage::Flies(SimDuration::ZERO, None, None);
-            return if kind.is_at_once_by_hand() { now } else { Passage::Waits };
+            return if kind.is_immediate_if_manual() { now } else { Passage::Waits };
         };
         if self.faults.holds(from, to, kind) {
             return Passage::Waits;

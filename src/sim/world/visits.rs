@@ -28,7 +28,7 @@ impl World {
 
     pub(super) fn set_traffic(&mut self, traffic: Option<Traffic>, cause: u32) {
         let is_possible =
-            |it: &Traffic| it.visits_per_second > 0 && it.keys > 0 && !self.is_by_hand();
+            |it: &Traffic| it.visits_per_second > 0 && it.keys > 0 && !self.is_manual();
         let Some(mut traffic) = traffic.filter(is_possible) else {
             return self.shop.iter_mut().for_each(|shop| shop.close(self.now, Closing::Command));
         };

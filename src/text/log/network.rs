@@ -1,4 +1,4 @@
-//! Log lines for network changes and manual delivery.
+//! Log lines for network changes and hold-all.
 
 use super::{length, message};
 use crate::dynamo::message::MessageKind;
@@ -30,8 +30,8 @@ pub fn network_changed(network: &Network) -> String {
     )
 }
 
-pub fn delay(law: &Latency) -> String {
-    match law {
+pub fn delay(latency: &Latency) -> String {
+    match latency {
         Latency::Fixed(delay) => length(*delay),
         Latency::Uniform(low, high) => format!("{} to {}", length(*low), length(*high)),
         Latency::Exponential { min, mean } => {
@@ -82,7 +82,7 @@ pub fn link_ruled(from: &str, to: &str, rule: &LinkRule) -> String {
         }
     };
     let parts = [
-        latency.as_ref().map(|law| format!("Latency: {}", delay(law))),
+        latency.as_ref().map(|latency| format!("Latency: {}", delay(latency))),
         loss.map(|lost| format!("Lost: {}", share(lost))),
         duplicate.map(|twice| format!("Duplicated: {}", share(twice))),
     ];

@@ -3,12 +3,12 @@
 pub(crate) mod levels;
 
 use super::keys;
-use super::network::{share_field, weather};
+use super::network::{network_preset, share_field};
 use crate::check::sweep::{Rate, Setting, Tally};
 use crate::dynamo::quorum::level::Level;
+use crate::sim::network_preset::NetworkPreset;
 use crate::sim::setup::Network;
 use crate::sim::traffic::{Percentiles, Traffic};
-use crate::sim::weather::Weather;
 use crate::text::log;
 use crate::time::SimDuration;
 
@@ -203,7 +203,7 @@ pub(crate) fn traffic(traffic: Traffic, has_changed: bool) -> String {
 
 pub(crate) fn network(network: &Network, has_changed: bool) -> String {
     let heading = heading("Network", has_changed);
-    match Weather::of(network).map(weather) {
+    match NetworkPreset::of(network).map(network_preset) {
         Some((name, meaning)) => format!("{heading}: {}. {meaning}", name.to_ascii_lowercase()),
         None => format!(
             "{heading}: {} between nodes, {} to shoppers. Message loss: {}.",

@@ -148,7 +148,7 @@ pub enum ShortcutAction {
     PutSecond,
     /// Selects the next message in flight.
     NextMessage,
-    /// Toggles manual delivery.
+    /// Toggles hold-all.
     BeNetwork,
     DeliverNext,
     Undo,

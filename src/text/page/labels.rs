@@ -116,10 +116,9 @@ pub const CARRIES_NOTHING: &str = "no version";
 pub const WHY: &str = "because";
 pub const IN_FLIGHT: &str = "In flight";
 pub const IN_FLIGHT_EMPTY: &str = "No messages in flight.";
-pub const ACCOUNT: &str = "Log";
-pub const ACCOUNT_TAB: &str = "Log";
-pub const ACCOUNT_EMPTY: &str = "Events will appear here.";
-pub const ACCOUNT_DETAILS: &str = "every message";
+pub(crate) const LOG: &str = "Log";
+pub(crate) const LOG_EMPTY: &str = "Events will appear here.";
+pub(crate) const LOG_DETAILS: &str = "every message";
 
 pub const KILL: &str = "Kill";
 pub const KILL_TIP: &str = "Crashes the node: memory and timers are lost, but the disk is safe";
@@ -216,10 +215,10 @@ pub const RUN_AHEAD: &str = "Press Play to see what happens.";
 pub const WAIT_TITLE: &str = "Let time pass";
 pub const WAIT_ABOUT: &str = "Skip ahead until hints and tombstones expire, or anti-entropy runs.";
 pub const NETWORK_TITLE: &str = "Network conditions";
-pub const WEATHER: &str = "Weather";
-/// Shown when the network settings match no weather preset.
-pub const OWN_WEATHER: &str = "Custom settings.";
-pub const NETWORK_BY_HAND: &str =
+pub(crate) const NETWORK_PRESETS: &str = "Weather";
+/// Shown when the network settings match no preset.
+pub(crate) const CUSTOM_NETWORK: &str = "Custom settings.";
+pub(crate) const MANUAL_NETWORK: &str =
     "A script delivers every message in this run. Start a new run to set delays and losses.";
 pub const CHANCES: &str = "Message faults";
 pub const ONE_LINK: &str = "On one link";
@@ -236,3 +235,19 @@ pub const REPLACE_TIP: &str =
 pub const DISK_AS_OF: &str = "Backup at";
 pub const DISK_AS_OF_TIP: &str = "Restores the node's disk to its state at this time";
 pub const RESTORE: &str = "Restore";
+
+// Released names.
+#[doc(hidden)]
+pub const ACCOUNT: &str = LOG;
+#[doc(hidden)]
+pub const ACCOUNT_DETAILS: &str = LOG_DETAILS;
+#[doc(hidden)]
+pub const ACCOUNT_EMPTY: &str = LOG_EMPTY;
+#[doc(hidden)]
+pub const ACCOUNT_TAB: &str = LOG;
+#[doc(hidden)]
+pub const NETWORK_BY_HAND: &str = MANUAL_NETWORK;
+#[doc(hidden)]
+pub const OWN_WEATHER: &str = CUSTOM_NETWORK;
+#[doc(hidden)]
+pub const WEATHER: &str = NETWORK_PRESETS;

@@ -1,4 +1,4 @@
-//! Labels for message controls and manual delivery.
+//! Labels for message controls and hold-all.
 
 use super::time;
 use crate::time::SimTime;

@@ -2,9 +2,9 @@
 
 use crate::scene::{Chance, LinkChange, LinkFate, LinkRow, Route};
 use crate::sim::faults::{LinkConditions, LinkEffect, LinkRule};
-use crate::sim::latency::LatencyLaw;
+use crate::sim::latency::LatencyKind;
+use crate::sim::network_preset::NetworkPreset;
 use crate::sim::setup::Probability;
-use crate::sim::weather::Weather;
 use crate::text::log;
 use crate::time::SimDuration;
 
@@ -17,19 +17,19 @@ pub const WAITS: [(SimDuration, &str); 5] = [
     (SimDuration::from_s(864_000), "10 days"),
 ];
 
-/// Returns a weather preset's name and description.
-pub const fn weather(weather: Weather) -> (&'static str, &'static str) {
-    match weather {
-        Weather::Calm => ("Calm", "Messages take 5 to 15 ms, and all of them arrive."),
-        Weather::Breeze => (
+/// Returns a network preset's name and description.
+pub(crate) const fn network_preset(preset: NetworkPreset) -> (&'static str, &'static str) {
+    match preset {
+        NetworkPreset::Calm => ("Calm", "Messages take 5 to 15 ms, and all of them arrive."),
+        NetworkPreset::Breeze => (
             "Breeze",
             "Messages take 20 ms on average. A few take much longer and arrive out of order.",
         ),
-        Weather::Rain => (
+        NetworkPreset::Rain => (
             "Rain",
             "Messages take 40 ms on average. One in fifty is lost, and one in a hundred is duplicated.",
         ),
-        Weather::Storm => (
+        NetworkPreset::Storm => (
             "Storm",
             "Messages take 100 ms on average. One in ten is lost, and one in twenty is duplicated.",
         ),
@@ -44,32 +44,32 @@ pub const fn route(route: Route) -> &'static str {
     }
 }
 
-pub const fn law(law: LatencyLaw) -> &'static str {
-    match law {
-        LatencyLaw::Fixed => "fixed",
-        LatencyLaw::Uniform => "within a range",
-        LatencyLaw::Exponential => "mostly short, some long",
-        LatencyLaw::Table => "from the file",
+pub(crate) const fn latency_kind(kind: LatencyKind) -> &'static str {
+    match kind {
+        LatencyKind::Fixed => "fixed",
+        LatencyKind::Uniform => "within a range",
+        LatencyKind::Exponential => "mostly short, some long",
+        LatencyKind::Table => "from the file",
     }
 }
 
 /// Labels the parameter of a latency distribution at index `place`.
-pub const fn bound(law: LatencyLaw, place: usize) -> &'static str {
-    match (law, place) {
-        (LatencyLaw::Fixed, _) => "takes",
-        (LatencyLaw::Exponential, 1..) => "on average",
+pub const fn bound(kind: LatencyKind, place: usize) -> &'static str {
+    match (kind, place) {
+        (LatencyKind::Fixed, _) => "takes",
+        (LatencyKind::Exponential, 1..) => "on average",
         (_, 0) => "at least",
         (_, 1..) => "at most",
     }
 }
 
 /// Returns the accessible name of a latency field.
-pub fn bound_of(of: Route, of_law: LatencyLaw, place: usize) -> String {
-    format!("{}: {}", route(of), bound(of_law, place))
+pub fn bound_of(of: Route, kind: LatencyKind, place: usize) -> String {
+    format!("{}: {}", route(of), bound(kind, place))
 }
 
 /// Returns the accessible name of a latency distribution menu.
-pub const fn law_of(route: Route) -> &'static str {
+pub(crate) const fn latency_menu(route: Route) -> &'static str {
     match route {
         Route::Nodes => "Latency between nodes",
         Route::DataCenters => "Latency between data centers",
@@ -161,6 +161,22 @@ pub fn share_field(share: Probability) -> String {
         (whole, part) if part % 10 == 0 => format!("{whole}.{} %", part / 10),
         (whole, part) => format!("{whole}.{part:02} %"),
     }
+}
+
+// Released names.
+#[doc(hidden)]
+pub const fn weather(preset: NetworkPreset) -> (&'static str, &'static str) {
+    network_preset(preset)
+}
+
+#[doc(hidden)]
+pub const fn law(kind: LatencyKind) -> &'static str {
+    latency_kind(kind)
+}
+
+#[doc(hidden)]
+pub const fn law_of(route: Route) -> &'static str {
+    latency_menu(route)
 }
 
 #[cfg(test)]

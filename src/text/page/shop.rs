@@ -9,8 +9,8 @@ use crate::dynamo::policy::{Policy, QuorumMode};
 use crate::dynamo::quorum::level::Level;
 use crate::sim::command::Command;
 use crate::sim::names::Names;
+use crate::sim::network_preset::NetworkPreset;
 use crate::sim::traffic::{Fate, Percentiles, Totals};
-use crate::sim::weather::Weather;
 use crate::text::log;
 use crate::time::SimDuration;
 use std::ops::Range;
@@ -281,9 +281,9 @@ pub(crate) fn mark(names: &Names, command: &Command, before: &Policy) -> Option<
         Command::Promote(node, _) => does(&[*node], "lead"),
         Command::Follow(node, _) => does(&[*node], "follow"),
         Command::Set(policy) => setting(before, policy),
-        Command::Network(network) => {
-            Weather::of(network).map_or("network", |it| super::weather(it).0).to_ascii_lowercase()
-        }
+        Command::Network(network) => NetworkPreset::of(network)
+            .map_or("network", |it| super::network_preset(it).0)
+            .to_ascii_lowercase(),
         command => match command {
             Command::Join(_) | Command::Replace(..) => "new node",
             Command::Wipe(..) => "wipe",

@@ -1,6 +1,6 @@
 //! Text for the workbench's header, headline and panels.
 
-use super::weather;
+use super::network_preset;
 use crate::check::findings::Finding;
 use crate::dynamo::ids::OpId;
 use crate::scene::{FlightRole, NetworkPanel, QuorumVerdict, Tolerance};
@@ -40,7 +40,7 @@ pub fn network(panel: &NetworkPanel, is_partitioned: bool) -> String {
     let state = match panel.weather {
         _ if is_partitioned => "split",
         _ if panel.is_yours || panel.weathers.is_empty() => "manual",
-        Some(known) if panel.links.is_empty() => weather(known).0,
+        Some(known) if panel.links.is_empty() => network_preset(known).0,
         _ => "custom",
     };
     format!("Network: {}", state.to_ascii_lowercase())

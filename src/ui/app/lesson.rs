@@ -7,7 +7,7 @@ use crate::scene::{LessonPanel, LessonPart, LessonScene, Scene};
 use crate::text::page::{labels, lesson as words};
 use crate::ui::attributes::aria_bool;
 use crate::ui::components::{
-    ClientCard, DeliveryBar, LessonCard, LessonNav, MessageInspector, Notices, QuorumCard,
+    ClientCard, HoldAllBar, LessonCard, LessonNav, MessageInspector, Notices, QuorumCard,
     ReplicasCard, RequestCard, ThinTransport, WaitingList, WhyCard, part_name,
 };
 
@@ -34,7 +34,7 @@ impl App {
                     <div class="lesson-strip">
                         <p key="quorum" class="lesson-quorum" data-testid="lesson-quorum">{ words::counts(self.model.system().quorum, offer.counts) }</p>
                         { for scene.stage.partition_tag.as_ref().filter(|_| may_heal).map(|_| self.heal_all()) }
-                        <DeliveryBar key="hand" flights={scene.stage.flights.clone()} is_yours={scene.network.is_yours} />
+                        <HoldAllBar key="hand" flights={scene.stage.flights.clone()} holds_all={scene.network.is_yours} />
                         { for self.presents.then(|| self.presenter_buttons()) }
                     </div>
                     { self.page_view(scene, Some(lesson)) }
@@ -95,7 +95,7 @@ impl App {
             LessonPanel::Replicas => html! { <ReplicasCard panel={scene.replicas.clone()} /> },
             LessonPanel::Messages => html! {
                 <key="messages">
-                    <WaitingList flights={scene.stage.flights.clone()} is_yours={scene.network.is_yours} />
+                    <WaitingList flights={scene.stage.flights.clone()} holds_all={scene.network.is_yours} />
                     { Self::flight_list(scene) }
                 </>
             },

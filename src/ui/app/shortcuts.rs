@@ -66,8 +66,8 @@ impl App {
             ShortcutAction::Heal => Some(ClusterMsg::HealPartitions.into()),
             ShortcutAction::NextMessage => self.next_message(),
             ShortcutAction::BeNetwork => {
-                let is_yours = self.model.scene().network.is_yours;
-                Some(ClusterMsg::HoldAll(!is_yours).into())
+                let holds_all = self.model.scene().network.is_yours;
+                Some(ClusterMsg::HoldAll(!holds_all).into())
             }
             ShortcutAction::DeliverNext => Some(ClusterMsg::DeliverNext.into()),
             ShortcutAction::Undo => Some(BranchMsg::Undo.into()),

@@ -104,7 +104,7 @@ impl App {
         let title = match fold {
             Fold::Replicas => "replicas-title",
             Fold::Messages => "flights-title",
-            Fold::Log => "account-title",
+            Fold::Log => "log-title",
             Fold::Timeline => return self.set_timeline_main(false, context),
             Fold::TimelineOnly => return self.set_timeline_main(self.unfolded.has(fold), context),
         };
@@ -141,7 +141,7 @@ pub(super) fn reveal(msg: &ViewMsg) {
         ViewMsg::SelectNode(Some(_)) => "inspected-node",
         ViewMsg::SelectMessage(Some(_)) => MESSAGE_CARD,
         ViewMsg::SelectRequest(_) => "inspected-request",
-        ViewMsg::SelectSpan(Some(_)) => "account",
+        ViewMsg::SelectSpan(Some(_)) => "log",
         _ => return,
     };
     Timeout::new(0, move || browser::reveal(card)).forget();

@@ -139,7 +139,7 @@ impl App {
     pub(super) fn flight_list(scene: &Scene) -> Html {
         html! {
             <FlightList flights={scene.stage.flights.clone()} in_flight={scene.in_flight}
-                is_yours={(!scene.network.weathers.is_empty()).then_some(scene.network.is_yours)} />
+                holds_all={(!scene.network.weathers.is_empty()).then_some(scene.network.is_yours)} />
         }
     }
 

@@ -11,8 +11,8 @@ use crate::text::page::{self, labels};
 use crate::text::why;
 use crate::ui::components::ReplayOn;
 use crate::ui::components::{
-    Caption, ClientCard, ClientName, ClusterCard, CompareButton, CompareCard, DeliveryBar,
-    FoldButtons, KeysCard, MessageInspector, NodeInspector, Notices, OwnRing, PanelSwitch,
+    Caption, ClientCard, ClientName, ClusterCard, CompareButton, CompareCard, FoldButtons,
+    HoldAllBar, KeysCard, MessageInspector, NodeInspector, Notices, OwnRing, PanelSwitch,
     PlacesCard, QuorumCard, RepairCard, ReplicasCard, RequestCard, SceneCard, SceneMenu, ShopCard,
     Side, SystemCard, Transport, VersionList, ViewMenu, ViewSwitch, ViewSwitchProps, WHY_BUTTON,
     WaitingList, WatchButton, WhyCard, WorkbenchBar, panel_button,
@@ -47,7 +47,7 @@ impl App {
                         <Caption key="caption" headline={scene.headline.clone()} {watch} {in_past} />
                         { self.why_button(scene) }
                         { for scene.stage.partition_tag.as_ref().map(|_| self.heal_all()) }
-                        <DeliveryBar key="hand" flights={scene.stage.flights.clone()} is_yours={scene.network.is_yours} />
+                        <HoldAllBar key="hand" flights={scene.stage.flights.clone()} holds_all={scene.network.is_yours} />
                     </div>
                     { self.page_view(scene, None) }
                 </main>
@@ -223,7 +223,7 @@ impl App {
         // Among hundreds of keys, one key's versions matter only once a client has asked for it.
         let has_versions = !scene.versions.versions.is_empty()
             && (scene.request.is_some() || !self.shows_keys(scene));
-        let waiting = html! { <WaitingList flights={scene.stage.flights.clone()} is_yours={scene.network.is_yours} /> };
+        let waiting = html! { <WaitingList flights={scene.stage.flights.clone()} holds_all={scene.network.is_yours} /> };
         let list = has_versions.then(|| html! { <VersionList panel={scene.versions.clone()} /> });
         let shop = self.shop_card(scene);
         if self.presents {

@@ -27,24 +27,24 @@ pub(crate) fn EventLog(props: &EventLogProps) -> Html {
     let link = use_link();
     let span = props.span.map(|span| {
         html! {
-            <p class="account-span">
+            <p class="log-span">
                 { timeline::span(span) }
                 <button class="button is-quiet" data-testid="clear-span" onclick={link.sends(ViewMsg::SelectSpan(None))}>{ timeline::CLEAR }</button>
             </p>
         }
 });
-    let empty = if span.is_some() { timeline::SPAN_EMPTY } else { labels::ACCOUNT_EMPTY };
+    let empty = if span.is_some() { timeline::SPAN_EMPTY } else { labels::LOG_EMPTY };
     let on_seek = use_callback(link, |event, link| link.send(TimeMsg::InspectEvent(event)));
     let least = if props.has_details { Importance::Detail } else { Importance::Step };
     let wanted = || props.lines.iter().filter(|line| line.importance >= least);
     let older = wanted().count().saturating_sub(SHOWN_MAX);
     html! {
-        <section id="account" class="card account" aria-labelledby="account-title" data-testid="account">
+        <section id="log" class="card log-card" aria-labelledby="log-title" data-testid="account">
             { head(props) }
             <div>{ for span }</div>
             <p class="empty" hidden={wanted().next().is_some()}>{ empty }</p>
             // The style sheet keeps this scrolled to the newest line.
-            <div class="account-lines" tabindex="0" role="group" aria-labelledby="account-title">
+            <div class="log-lines" tabindex="0" role="group" aria-labelledby="log-title">
                 <ol>{ for rows(wanted().skip(older), &on_seek) }</ol>
             </div>
         </section>
@@ -54,12 +54,12 @@ pub(crate) fn EventLog(props: &EventLogProps) -> Html {
 fn head(props: &EventLogProps) -> Html {
     let onchange = props.on_details.reform(|event: Event| browser::is_checked(&event));
     html! {
-        <div class="account-head">
-            <h2 id="account-title" class="card-title">{ labels::ACCOUNT }</h2>
+        <div class="log-head">
+            <h2 id="log-title" class="card-title">{ labels::LOG }</h2>
             <span class="spring"></span>
             <label class="check">
                 <input type="checkbox" checked={props.has_details} {onchange} />
-                { labels::ACCOUNT_DETAILS }
+                { labels::LOG_DETAILS }
             </label>
         </div>
     }
@@ -88,17 +88,17 @@ struct LogLineItemProps {
 fn LogLineItem(props: &LogLineItemProps) -> Html {
     let line = &props.line;
     let class = match line.importance {
-        Importance::Detail => "account-line is-detail",
-        Importance::Step => "account-line is-step",
-        Importance::Outcome => "account-line is-outcome",
+        Importance::Detail => "log-line is-detail",
+        Importance::Step => "log-line is-step",
+        Importance::Outcome => "log-line is-outcome",
     };
     let event = line.event;
     let onclick = props.on_seek.reform(move |_| event);
     html! {
         <li>
             <button {class} {onclick}>
-                <span class="account-time" translate="no">{ page::time(line.at) }</span>
-                <span class="account-text">{ line.text.clone() }</span>
+                <span class="log-time" translate="no">{ page::time(line.at) }</span>
+                <span class="log-text">{ line.text.clone() }</span>
             </button>
         </li>
     }

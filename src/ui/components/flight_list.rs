@@ -1,7 +1,7 @@
 //! Lists and counts the messages in flight, making them accessible by keyboard and screen reader.
 
 use super::data::variant;
-use super::manual_delivery::NetworkSwitch;
+use super::hold_all::HoldAllSwitch;
 use crate::app::ViewMsg;
 use crate::scene::{FlightGlyph, FlightStatus};
 use crate::text::page::{self, labels};
@@ -18,8 +18,8 @@ pub(crate) struct FlightListProps {
     pub flights: Rc<[FlightGlyph]>,
     /// The number of messages that will arrive or are held.
     pub in_flight: usize,
-    /// Whether manual delivery is on. `None` if a script controls delivery.
-    pub is_yours: Option<bool>,
+    /// Whether hold-all is on. `None` with manual delivery.
+    pub holds_all: Option<bool>,
 }
 
 #[component]
@@ -38,7 +38,7 @@ pub(crate) fn FlightList(props: &FlightListProps) -> Html {
             </div>
             <p class="empty" hidden={listed().next().is_some()}>{ labels::IN_FLIGHT_EMPTY }</p>
             <ul class="flight-rows">{ for rows }</ul>
-            <div>{ for props.is_yours.map(|is_yours| html! { <NetworkSwitch {is_yours} name="hold-all" /> }) }</div>
+            <div>{ for props.holds_all.map(|holds_all| html! { <HoldAllSwitch {holds_all} name="hold-all" /> }) }</div>
         </section>
     }
 }

@@ -2,8 +2,8 @@
 
 use super::choice::{Choice, SelectOption};
 use super::data::variant;
+use super::hold_all::HoldAllSwitch;
 use super::link_rules::LinkRules;
-use super::manual_delivery::NetworkSwitch;
 use crate::app::{ClusterMsg, LinkDraft, MoveWord};
 use crate::scene::{NetworkPanel, RouteRow};
 use crate::text::page::{self, labels};
@@ -34,7 +34,7 @@ pub(crate) fn NetworkCard(props: &NetworkCardProps) -> Html {
                 <div class="card-head">
                     <h2 id="network-title" class="card-title" tabindex="-1">{ labels::NETWORK_TITLE }</h2>
                 </div>
-                { if panel.weathers.is_empty() { by_hand() } else { weather(panel, &link) } }
+                { if panel.weathers.is_empty() { manual_note() } else { presets(panel, &link) } }
             </section>
             { props.children.clone() }
             { for (has_settings && !panel.weathers.is_empty()).then(|| settings(props, &link)) }
@@ -42,16 +42,17 @@ pub(crate) fn NetworkCard(props: &NetworkCardProps) -> Html {
     }
 }
 
-fn by_hand() -> Html {
-    html! { <p class="network-about">{ labels::NETWORK_BY_HAND }</p> }
+fn manual_note() -> Html {
+    html! { <p class="network-about">{ labels::MANUAL_NETWORK }</p> }
 }
 
-fn weather(panel: &NetworkPanel, link: &AppLink) -> Html {
-    let about = panel.weather.map_or(labels::OWN_WEATHER, |weather| page::weather(weather).1);
+fn presets(panel: &NetworkPanel, link: &AppLink) -> Html {
+    let about =
+        panel.weather.map_or(labels::CUSTOM_NETWORK, |preset| page::network_preset(preset).1);
     html! {
         <>
-            <div class="segments weather" role="group" aria-label={labels::WEATHER}>
-                { for weathers(panel, link) }
+            <div class="segments network-presets" role="group" aria-label={labels::NETWORK_PRESETS}>
+                { for preset_buttons(panel, link) }
             </div>
             <p class="network-about" data-testid="weather-about">{ about }</p>
         </>
@@ -64,20 +65,20 @@ fn settings(props: &NetworkCardProps, link: &AppLink) -> Html {
         <section class="card" aria-labelledby="delays-title" data-testid="delays">
             <h2 id="delays-title" class="card-title">{ page::workbench::LINKS }</h2>
             <LinkRules panel={panel.clone()} draft={props.draft.clone()} on_draft={&props.on_draft} />
-            <NetworkSwitch is_yours={panel.is_yours} name="hold-all-here" />
+            <HoldAllSwitch holds_all={panel.is_yours} name="hold-all-here" />
             { for panel.routes.iter().map(|row| html! { <Delay key={page::route(row.route)} row={row.clone()} /> }) }
             { chances(panel, link) }
         </section>
     }
 }
 
-fn weathers(panel: &NetworkPanel, link: &AppLink) -> Vec<Html> {
-    let button = |weather| {
-        let name = page::weather(weather).0;
+fn preset_buttons(panel: &NetworkPanel, link: &AppLink) -> Vec<Html> {
+    let button = |preset| {
+        let name = page::network_preset(preset).0;
         html! {
-            <button key={name} class="segment" aria-pressed={aria_bool(panel.weather == Some(weather))}
-                data-testid={format!("weather-{}", variant(weather))}
-                onclick={link.sends(ClusterMsg::ChooseWeather(weather))}>
+            <button key={name} class="segment" aria-pressed={aria_bool(panel.weather == Some(preset))}
+                data-testid={format!("weather-{}", variant(preset))}
+                onclick={link.sends(ClusterMsg::ChooseWeather(preset))}>
                 { name }
             </button>
         }
@@ -94,18 +95,18 @@ struct DelayProps {
 #[component]
 fn Delay(props: &DelayProps) -> Html {
     let link = use_link();
-    let RouteRow { route, law, laws, bounds } = &props.row;
-    let (route, law) = (*route, *law);
-    let options = laws.iter().enumerate().map(|(place, law)| SelectOption {
+    let RouteRow { route, law: kind, laws: kinds, bounds } = &props.row;
+    let (route, kind) = (*route, *kind);
+    let options = kinds.iter().enumerate().map(|(place, kind)| SelectOption {
         value: place.to_string().into(),
-        text: page::law(*law).into(),
+        text: page::latency_kind(*kind).into(),
     });
-    let chosen = laws.iter().position(|one| *one == law).unwrap_or_default();
+    let chosen = kinds.iter().position(|one| *one == kind).unwrap_or_default();
     let on_choose = {
-        let (link, laws) = (link.clone(), laws.clone());
+        let (link, kinds) = (link.clone(), kinds.clone());
         move |place: String| {
-            if let Some(law) = place.parse().ok().and_then(|place: usize| laws.get(place)) {
-                link.send(ClusterMsg::ChooseLaw(route, *law));
+            if let Some(kind) = place.parse().ok().and_then(|place: usize| kinds.get(place)) {
+                link.send(ClusterMsg::ChooseLaw(route, *kind));
             }
         }
     };
@@ -117,8 +118,8 @@ fn Delay(props: &DelayProps) -> Html {
         });
         html! {
             <label key={place} class="network-field">
-                <span>{ page::bound(law, place) }</span>
-                <input class="field" aria-label={page::bound_of(route, law, place)} maxlength="24"
+                <span>{ page::bound(kind, place) }</span>
+                <input class="field" aria-label={page::bound_of(route, kind, place)} maxlength="24"
                     autocomplete="off" spellcheck="false" enterkeyhint="done"
                     data-testid={format!("delay-{id}-{place}")} value={page::delay_field(*bound)} {onchange} />
             </label>
@@ -129,7 +130,7 @@ fn Delay(props: &DelayProps) -> Html {
             <div class="network-head">
                 <b>{ name }</b>
                 <span class="spring"></span>
-                <Choice label={page::law_of(route)} name={format!("law-{id}")} chosen={chosen.to_string()}
+                <Choice label={page::latency_menu(route)} name={format!("law-{id}")} chosen={chosen.to_string()}
                     options={options.collect::<Vec<_>>()} {on_choose} />
             </div>
             <div class="network-fields">{ for bounds.iter().enumerate().map(field) }</div>

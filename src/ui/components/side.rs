@@ -64,7 +64,7 @@ pub(crate) fn FoldButtons(props: &FoldButtonsProps) -> Html {
     html! {
         <div class="fold-buttons" role="group" aria-label={workbench::SHOW} hidden={!props.is_offered}>
             { button(Fold::Replicas, labels::REPLICAS) }
-            { button(Fold::Log, labels::ACCOUNT) }
+            { button(Fold::Log, labels::LOG) }
             { button(Fold::Messages, workbench::MESSAGES) }
         </div>
     }

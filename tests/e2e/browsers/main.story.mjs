@@ -15,7 +15,7 @@ test('a put plays by itself until its quorum has stored it', async ({ reader }) 
   await reader.choose('speed', '6');
   await reader.click('put-0');
   await reader.sees(ok);
-  await reader.sees('.is-outcome .account-text', 'Alice');
+  await reader.sees('.is-outcome .log-text', 'Alice');
   await reader.sees(converged);
   await reader.sees(PAUSED);
 });

@@ -3,7 +3,7 @@
 use super::{Claims, check_explanation, has_answered, has_stored, holds};
 use quorumscope::check::why::{Inquiry, Question};
 use quorumscope::dynamo::ids::{Endpoint, NodeId, OpId};
-use quorumscope::projection::{SceneCache, Selection, View, whole_account};
+use quorumscope::projection::{SceneCache, Selection, View, whole_log};
 use quorumscope::scene::{Headline, Importance, Scene};
 use quorumscope::sim::history::History;
 use quorumscope::sim::ledger::Ledger;
@@ -20,7 +20,7 @@ pub fn check_headlines(name: &str, run: &History, claims: &mut Claims) {
     let client_keys = vec![key.clone(); run.world().clients().len()];
     let selection = Selection { key, client_keys, ..Selection::default() };
     let (ledger, mut explained, mut last) = (Ledger::of(run.trace()), BTreeSet::new(), None);
-    for line in whole_account(run).iter().filter(|line| line.importance >= Importance::Step) {
+    for line in whole_log(run).iter().filter(|line| line.importance >= Importance::Step) {
         claims.check_words(run, name, &line.text);
         if line.importance == Importance::Step && !line.text.contains(" gets ") {
             continue;

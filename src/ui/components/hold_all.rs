@@ -1,4 +1,4 @@
-//! Controls for manual delivery: the switch, the bar above the stage and the list of held messages.
+//! Controls for hold-all: the switch, the bar above the stage and the list of held messages.
 
 use super::data::variant;
 use super::icons::{Icon, icon};
@@ -15,20 +15,20 @@ pub(crate) const DELIVER_NEXT: &str = "deliver-next";
 const LISTED_MAX: usize = 24;
 
 #[derive(Properties, PartialEq)]
-pub(crate) struct NetworkSwitchProps {
-    pub is_yours: bool,
+pub(crate) struct HoldAllSwitchProps {
+    pub holds_all: bool,
     /// The test ID.
     pub name: &'static str,
 }
 
-/// Renders the switch for manual delivery.
+/// Renders the switch for hold-all.
 #[component]
-pub(crate) fn NetworkSwitch(props: &NetworkSwitchProps) -> Html {
+pub(crate) fn HoldAllSwitch(props: &HoldAllSwitchProps) -> Html {
     let link = use_link();
-    let is_yours = props.is_yours;
+    let holds_all = props.holds_all;
     html! {
-        <button class="switch" role="switch" aria-checked={aria_bool(is_yours)} data-testid={props.name}
-            onclick={link.sends(ClusterMsg::HoldAll(!is_yours))}>
+        <button class="switch" role="switch" aria-checked={aria_bool(holds_all)} data-testid={props.name}
+            onclick={link.sends(ClusterMsg::HoldAll(!holds_all))}>
             <span class="switch-words">
                 <b>{ page::YOUR_NETWORK }</b>
                 <span class="muted">{ page::YOUR_NETWORK_MEANING }</span>
@@ -39,9 +39,9 @@ pub(crate) fn NetworkSwitch(props: &NetworkSwitchProps) -> Html {
 }
 
 #[derive(Properties, PartialEq)]
-pub(crate) struct DeliveryProps {
+pub(crate) struct HeldProps {
     pub flights: Rc<[FlightGlyph]>,
-    pub is_yours: bool,
+    pub holds_all: bool,
 }
 
 fn waiting(flights: &[FlightGlyph]) -> impl Iterator<Item = &FlightGlyph> {
@@ -52,15 +52,15 @@ fn in_words(flight: &FlightGlyph) -> String {
     page::message_on_way(&page::carts::with_cargo(flight), &page::way(&flight.from, &flight.to))
 }
 
-/// Renders the buttons that deliver the next message and end manual delivery.
+/// Renders the buttons that deliver the next message and end hold-all.
 #[component]
-pub(crate) fn DeliveryBar(props: &DeliveryProps) -> Html {
+pub(crate) fn HoldAllBar(props: &HeldProps) -> Html {
     let link = use_link();
     let next = waiting(&props.flights).next().map(in_words);
     let count = waiting(&props.flights).count();
     let title = page::deliver_next(next.as_deref(), count);
     html! {
-        <div class="hand-bar" role="group" aria-label={page::YOUR_NETWORK} hidden={!props.is_yours}>
+        <div class="hand-bar" role="group" aria-label={page::YOUR_NETWORK} hidden={!props.holds_all}>
             <button id={DELIVER_NEXT} class="button is-primary" aria-label={title.clone()} {title}
                 data-testid="deliver-next" onclick={link.sends(ClusterMsg::DeliverNext)}>
                 { icon(Icon::Check) }<span class="hand-word">{ page::DELIVER_NEXT }</span>
@@ -76,14 +76,14 @@ pub(crate) fn DeliveryBar(props: &DeliveryProps) -> Html {
 
 /// Lists the held messages with buttons to deliver or drop each one.
 #[component]
-pub(crate) fn WaitingList(props: &DeliveryProps) -> Html {
+pub(crate) fn WaitingList(props: &HeldProps) -> Html {
     let link = use_link();
     let count = waiting(&props.flights).count();
     let rows = waiting(&props.flights).take(LISTED_MAX).map(|flight| row(flight, &link));
     let more = count.saturating_sub(LISTED_MAX);
     html! {
         <section class="card waiting-card" aria-labelledby="waiting-title" data-testid="waiting"
-            hidden={count == 0 && !props.is_yours}>
+            hidden={count == 0 && !props.holds_all}>
             <div class="card-head">
                 <h2 id="waiting-title" class="card-title">{ page::WAITING }</h2>
                 <span class="spring"></span>

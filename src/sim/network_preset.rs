@@ -1,4 +1,4 @@
-//! Network presets named after weather, from calm to storm.
+//! Network presets, from calm to storm.
 
 use super::latency::Latency;
 use super::setup::{Network, Probability};
@@ -6,7 +6,7 @@ use crate::time::SimDuration;
 
 /// A network quality preset.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Weather {
+pub enum NetworkPreset {
     /// Low, steady latency and no loss.
     Calm,
     /// Occasional latency spikes.
@@ -17,7 +17,7 @@ pub enum Weather {
     Storm,
 }
 
-impl Weather {
+impl NetworkPreset {
     /// All presets, from best to worst.
     pub const ALL: [Self; 4] = [Self::Calm, Self::Breeze, Self::Rain, Self::Storm];
 
@@ -39,10 +39,10 @@ impl Weather {
         }
     }
 
-    /// Returns the preset that matches `network`, if any. The distance between data centers isn't weather.
+    /// Returns the preset that matches `network`, if any. The distance between data centers isn't part of a preset.
     pub fn of(network: &Network) -> Option<Self> {
         let nearby = Network { remote_latency: None, ..network.clone() };
-        Self::ALL.into_iter().find(|weather| weather.network() == nearby)
+        Self::ALL.into_iter().find(|preset| preset.network() == nearby)
     }
 }
 
@@ -53,16 +53,22 @@ mod tests {
     #[test]
     fn presets_round_trip_and_get_rougher() {
         let share = |share: Probability| u64::from(share.of) * 1_000 / u64::from(share.out_of);
-        let roughness = |weather: &Weather| {
-            let network = weather.network();
+        let roughness = |preset: &NetworkPreset| {
+            let network = preset.network();
             (network.latency.mean(), share(network.loss), share(network.duplicate))
         };
         assert!(
-            Weather::ALL.iter().all(|weather| Weather::of(&weather.network()) == Some(*weather))
+            NetworkPreset::ALL
+                .iter()
+                .all(|preset| NetworkPreset::of(&preset.network()) == Some(*preset))
         );
-        assert!(Weather::ALL.windows(2).all(|pair| roughness(&pair[0]) < roughness(&pair[1])));
-        let faster =
-            Network { latency: Latency::Fixed(SimDuration::from_ms(1)), ..Weather::Calm.network() };
-        assert_eq!(Weather::of(&faster), None);
+        assert!(
+            NetworkPreset::ALL.windows(2).all(|pair| roughness(&pair[0]) < roughness(&pair[1]))
+        );
+        let faster = Network {
+            latency: Latency::Fixed(SimDuration::from_ms(1)),
+            ..NetworkPreset::Calm.network()
+        };
+        assert_eq!(NetworkPreset::of(&faster), None);
     }
 }

@@ -1,5 +1,8 @@
 //! Special cases for manual delivery. Nodes know immediately which peers they can reach, and messages
 //! triggered by membership or network changes arrive immediately.
+//!
+//! Manual delivery is a scenario's `"network": "manual"`. The page's switch is hold-all (`Command::HoldAll`),
+//! which keeps the network and its timers.
 
 use super::{Health, Host, World};
 use crate::dynamo::ids::{Endpoint, NodeId};
@@ -10,7 +13,7 @@ use crate::sim::trace::Trace;
 impl World {
     /// Delivers the messages starting at ID `first`, if delivery is manual.
     pub(super) fn deliver_if_manual(&mut self, first: u64, trace: &mut Trace) {
-        if self.is_by_hand() {
+        if self.is_manual() {
             self.deliver_held_from(first, trace);
         }
     }
@@ -32,7 +35,7 @@ impl World {
         cause: u32,
         trace: &mut Trace,
     ) {
-        if !self.is_by_hand() {
+        if !self.is_manual() {
             return;
         }
         for at in 0..self.hosts.len() {
@@ -45,7 +48,7 @@ impl World {
 
     /// Updates every node's suspects to match the partitions, if delivery is manual.
     pub(super) fn sync_suspects(&mut self, cause: u32, trace: &mut Trace) {
-        if !self.is_by_hand() {
+        if !self.is_manual() {
             return;
         }
         let ids: Vec<NodeId> = self.hosts.iter().map(|host| host.node.id()).collect();
@@ -63,7 +66,7 @@ impl World {
 
     /// Retries pending range transfers, if delivery is manual.
     pub(super) fn transfer_if_manual(&mut self, cause: u32, trace: &mut Trace) {
-        if !self.is_by_hand() {
+        if !self.is_manual() {
             return;
         }
         let owes =
@@ -84,7 +87,7 @@ impl World {
 
     /// Makes a new or restarted node and its unreachable peers suspect each other, if delivery is manual.
     pub(super) fn introduce(&mut self, node: NodeId, cause: u32, trace: &mut Trace) {
-        if !self.is_by_hand() {
+        if !self.is_manual() {
             return;
         }
         let peers: Vec<NodeId> = self.hosts.iter().map(|host| host.node.id()).collect();
