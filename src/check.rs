@@ -6,6 +6,8 @@
 
 use std::collections::BTreeSet;
 
+use crate::checked::narrow;
+
 pub mod durability;
 pub mod findings;
 mod history;
@@ -111,18 +113,14 @@ pub struct Counts {
 impl Verdict {
     pub fn counts(&self) -> Counts {
         Counts {
-            irregular_reads: count(&self.regularity.irregular_reads),
-            stale_reads: count(&self.stale_reads),
-            read_your_writes: count(&self.sessions.read_your_writes),
-            monotonic_reads: count(&self.sessions.monotonic_reads),
-            monotonic_writes: count(&self.sessions.monotonic_writes),
-            writes_follow_reads: count(&self.sessions.writes_follow_reads),
-            lost_acknowledged_writes: count(&self.lost_acknowledged_writes),
-            resurrected_deletes: count(&self.resurrected_deletes),
+            irregular_reads: narrow(self.regularity.irregular_reads.len()),
+            stale_reads: narrow(self.stale_reads.len()),
+            read_your_writes: narrow(self.sessions.read_your_writes.len()),
+            monotonic_reads: narrow(self.sessions.monotonic_reads.len()),
+            monotonic_writes: narrow(self.sessions.monotonic_writes.len()),
+            writes_follow_reads: narrow(self.sessions.writes_follow_reads.len()),
+            lost_acknowledged_writes: narrow(self.lost_acknowledged_writes.len()),
+            resurrected_deletes: narrow(self.resurrected_deletes.len()),
         }
     }
-}
-
-fn count<T>(list: &[T]) -> u32 {
-    u32::try_from(list.len()).unwrap_or(u32::MAX)
 }

@@ -6,6 +6,7 @@
 
 pub mod app;
 pub mod check;
+mod checked;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod cli;
 pub mod dynamo;

@@ -16,6 +16,7 @@
 //! figure in another page) and `fp=` (the run's fingerprint). `app` reads the cluster settings of
 //! hand-written links, such as `preset=riak&r=1`.
 
+use crate::checked::ExpectOrDefault;
 use crate::limits::SCENARIO_BYTES_MAX;
 use crate::stage_view::StageView;
 use crate::time::SimTime;
@@ -205,7 +206,7 @@ pub(crate) const PARTS: [&str; 17] = [
 /// Returns true if `text` is a URL fragment rather than a scenario.
 pub fn is_meant(text: &str) -> bool {
     let text = text.trim().trim_start_matches('#');
-    let name = text.split(['=', '&']).next().unwrap_or_default();
+    let name = text.split(['=', '&']).next().expect_or_default();
     PARTS.iter().any(|part| part.eq_ignore_ascii_case(name.trim()))
 }
 

@@ -3,6 +3,7 @@
 use super::Tone;
 use super::forms::ring::{TypedRing, written_key, written_node};
 use super::model::Model;
+use crate::checked::saturate;
 use crate::dynamo::policy::{Boundary, Policy, Quorum, Topology};
 use crate::dynamo::ring::given::GivenRing;
 use crate::scenario::format::{Cluster, Nodes, Tokens};
@@ -136,7 +137,7 @@ fn next_given_node(names: &Names) -> Option<&Rc<str>> {
 
 /// Keeps the current quorum if N stays. Otherwise R and W are majorities, unless they were typed.
 fn quorum(typed: &TypedRing, now: Quorum) -> Quorum {
-    let nodes = u8::try_from(typed.nodes.len()).unwrap_or(u8::MAX);
+    let nodes = saturate::<u8>(typed.nodes.len());
     let n = typed.n.unwrap_or(now.n.min(nodes));
     if n == now.n && typed.r.or(typed.w).is_none() {
         return now;

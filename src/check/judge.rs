@@ -6,6 +6,7 @@ use crate::check::{
     self, Ending, HistoryError, KeyHistory, Moment, Operation, OperationId, OperationKind, ValueId,
     Verdict, VersionOrder,
 };
+use crate::checked::narrow;
 use crate::dynamo::clock::Dot;
 use crate::dynamo::ids::{Key, OpId};
 use crate::dynamo::message::Outcome;
@@ -126,7 +127,7 @@ struct Values(BTreeMap<Value, ValueId>);
 impl Values {
     fn number(&mut self, value: &Value) -> Option<ValueId> {
         let value = value.living()?;
-        let next = ValueId(u32::try_from(self.0.len()).unwrap_or(u32::MAX));
+        let next = ValueId(narrow(self.0.len()));
         Some(*self.0.entry(value.clone()).or_insert(next))
     }
 }

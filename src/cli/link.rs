@@ -2,6 +2,7 @@
 
 use super::CommandOutput;
 use super::source::{LoadError, Source};
+use crate::checked::ExpectOrDefault;
 use crate::limits::RUN_BYTES_MAX;
 use crate::link;
 use crate::scenario;
@@ -39,7 +40,7 @@ fn written(
     let fragment = utf8_percent_encode(&plain, ENCODED);
     let output = match base {
         Some(base) => {
-            let page = base.split('#').next().unwrap_or_default();
+            let page = base.split('#').next().expect_or_default();
             format!("{page}#{fragment}\n")
         }
         None => format!("{fragment}\n"),

@@ -52,6 +52,7 @@ use super::note::Note;
 use super::op_set::OpSet;
 use super::policy::{Policy, Topology, Versioning};
 use super::store::Store;
+use crate::checked::saturate;
 use crate::time::SimTime;
 use actor::{ActorCounter, FORGOTTEN};
 use std::collections::{BTreeMap, BTreeSet};
@@ -333,7 +334,7 @@ impl Node {
     }
 
     fn wall_clock_us(&self, now: SimTime) -> i64 {
-        i64::try_from(now.as_us()).unwrap_or(i64::MAX).saturating_add(self.skew_us)
+        saturate::<i64>(now.as_us()).saturating_add(self.skew_us)
     }
 
     /// Assigns a timestamp to a write that has none. With last-write-wins, a process's timestamps strictly

@@ -17,6 +17,7 @@ pub use presets::{PRESETS, Preset};
 
 use super::quorum::level::Level;
 use super::ring::claim::LARGEST_RING;
+use crate::checked::{narrow, saturate};
 use crate::time::SimDuration;
 
 /// The replication factor and quorum sizes (section 4.5).
@@ -107,7 +108,7 @@ impl Placement {
     /// (riak_core `priv/riak_core.schema`).
     pub fn claim(partitions: u32) -> Self {
         let size = partitions.clamp(8, u32::from(LARGEST_RING)).next_power_of_two();
-        Self::Claim { partitions: u16::try_from(size).unwrap_or(LARGEST_RING) }
+        Self::Claim { partitions: narrow::<u16>(size) }
     }
 }
 
@@ -128,7 +129,7 @@ impl Policy {
     /// Sets N to the member count if there's a single leader, because every member then holds every key.
     pub fn count_replicas(&mut self, members: usize) {
         if self.topology == Topology::SingleLeader {
-            self.quorum.n = u8::try_from(members).unwrap_or(u8::MAX);
+            self.quorum.n = saturate(members);
         }
     }
 

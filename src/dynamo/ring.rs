@@ -21,6 +21,7 @@ use super::hash::md5;
 use super::ids::{Key, KeyId, NodeId, Position};
 use super::policy::{Boundary, KeyHash, Repeats};
 use super::token::{murmur3, riak};
+use crate::checked::{ExpectOrDefault, narrow};
 use racks::RackAware;
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
@@ -37,7 +38,7 @@ pub fn position_of(hash: KeyHash, name: &str) -> Position {
         KeyHash::Md5 => Position(u128::from_be_bytes(md5(name.as_bytes()))),
         // This only fails for names of 4 GB or more.
         KeyHash::Riak => {
-            let place = riak::position(BUCKET, name.as_bytes()).unwrap_or_default();
+            let place = riak::position(BUCKET, name.as_bytes()).expect_or_default();
             Position(riak::top_128(place))
         }
         KeyHash::Murmur3 => position_of_token(murmur3::token(name.as_bytes())),
@@ -150,7 +151,7 @@ impl Ring {
             Boundary::Own => token.position < position,
         });
         let wrapped = if at == self.tokens.len() { 0 } else { at };
-        u32::try_from(wrapped).unwrap_or(0)
+        narrow(wrapped)
     }
 
     /// Returns the owner of every token, clockwise from a position.
@@ -272,6 +273,6 @@ impl Ring {
             }
         }
         let whole = u128::MAX >> 32;
-        owned.iter().map(|sum| u32::try_from(sum * 1_000 / whole).unwrap_or(1_000)).collect()
+        owned.iter().map(|sum| narrow::<u32>(sum * 1_000 / whole)).collect()
     }
 }

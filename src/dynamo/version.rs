@@ -11,6 +11,7 @@ use super::ids::{KeyId, OpId};
 use super::policy::Versioning;
 use super::term::Term;
 use super::value::Value;
+use crate::checked::narrow;
 use crate::time::{SimDuration, SimTime};
 use std::cmp::Ordering;
 use std::collections::BTreeSet;
@@ -212,7 +213,7 @@ impl Record {
         let beyond = mine[forgotten..].iter().filter(|op| !theirs.contains(op)).count();
         let knows = |other: &Self| other.taken.is_some() || other.clock.descends(&self.clock);
         let is_alone = mine.is_empty() && !other.is_some_and(knows);
-        u32::try_from(beyond.max(usize::from(is_alone))).unwrap_or(u32::MAX)
+        narrow(beyond.max(usize::from(is_alone)))
     }
 
     pub fn taken_count(&self) -> usize {

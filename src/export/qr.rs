@@ -3,6 +3,8 @@
 use qrcodegen::{QrCode, QrCodeEcc, QrSegment, Version};
 use std::fmt::Write;
 
+use crate::checked::narrow;
+
 /// The largest version we generate: 145 modules per side including the margin, or four pixels each on the
 /// smallest projector. Phones in the back row can't scan anything finer.
 const VERSION_MAX: u8 = 30;
@@ -45,7 +47,7 @@ fn dark_squares(code: &QrCode) -> String {
                 // Writing to a string cannot fail.
                 let _ = write!(path, "M{} {}h{width}v1h-{width}z", x + MARGIN, y + MARGIN);
             }
-            x += i32::try_from(width).unwrap_or(0) + 1;
+            x += narrow::<i32>(width) + 1;
         }
     }
     path

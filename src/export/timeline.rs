@@ -3,6 +3,7 @@
 use super::palette::Palette;
 use super::picture::{WEIGHT, label};
 use super::{Color, Look, Paint, Picture};
+use crate::checked::narrow;
 use crate::projection::{SceneCache, Selection, Stretch, TimeWindow, View, arrow_texts};
 use crate::scene::{
     Anchor, Area, Label, LandmarkKind, Lane, Point, Size, Stroke, Timeline, stroke_at,
@@ -26,7 +27,7 @@ const LABEL_WIDTH_MAX: f32 = 1_600.0;
 /// Draws the run up to the playhead, or the visible range if the user has zoomed or panned.
 pub(super) fn for_slide(view: &View<'_>, look: Look) -> Picture {
     let world = view.history.edge_world();
-    let lanes = i32::try_from(world.clients().len() + world.hosts().len()).unwrap_or(0);
+    let lanes = narrow::<i32>(world.clients().len() + world.hosts().len());
     let size = Size { width: WIDTH - LEFT - RIGHT, height: (lanes * 200).max(4_200) };
     let mut cache = SceneCache::default();
     let time = cache.folded_time(view);

@@ -7,6 +7,7 @@ use super::predict::Prediction;
 use super::text::{listed, quoted};
 use super::traffic;
 use crate::check::load::{self, Part};
+use crate::checked::saturate;
 use crate::dynamo::ids::{NodeId, OpId};
 use crate::dynamo::message::{MessageKind, Outcome};
 use crate::dynamo::quorum::plan::Replica;
@@ -254,7 +255,7 @@ fn moved(run: Observed<'_>, copies: bool, since: SimTime) -> Millionths {
 /// Rounds a fraction to two decimal places.
 pub(super) fn hundredths(Part { of, whole }: Part) -> Millionths {
     let hundredths = (200 * of + whole) / (2 * whole);
-    Millionths(u64::try_from(hundredths).unwrap_or(u64::MAX).saturating_mul(Millionths::ONE / 100))
+    Millionths(saturate::<u64>(hundredths).saturating_mul(Millionths::ONE / 100))
 }
 
 /// Formats the answer for use in a sentence.

@@ -6,6 +6,7 @@ mod puzzle;
 use super::keys::StepKeys;
 use super::text::Text;
 use super::{Act, Lesson, Look, Other, OtherSource, Puzzle, Question, Step, Task};
+use crate::checked::saturate;
 use crate::dynamo::ids::Endpoint;
 use crate::scenario::format::{LessonStep, OtherAnswer, PlayUntil};
 use crate::scenario::{self, LessonParts, Place, Problem, ProblemKind, Scope, Script};
@@ -146,7 +147,7 @@ fn step(
                 };
                 wrong.extend(source.map(|source| Other { source, because }));
             }
-            let number = u16::try_from(number).unwrap_or(u16::MAX);
+            let number = saturate::<u16>(number);
             Act::Ask(Question { text, script, measure, others: wrong, number })
         }
         (None, Some(text)) => Act::You(task(scope, given, (text, hint), place)?),

@@ -3,6 +3,8 @@
 use serde::{Deserialize, Serialize};
 use std::fmt;
 
+use crate::checked::{narrow, saturate};
+
 /// A rounded count of keys or visits, or a rounded ratio.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
@@ -22,14 +24,14 @@ impl Estimate {
     pub(super) fn share(count: usize, all: usize, nodes: usize) -> Self {
         match count {
             0 => Self::None,
-            _ => Self::Share(parts(count, all, nodes), u16::try_from(nodes).unwrap_or(u16::MAX)),
+            _ => Self::Share(parts(count, all, nodes), narrow::<u16>(nodes)),
         }
     }
 
     /// Rounds a latency to a multiple of an earlier one.
     pub(super) fn as_long(now_us: u64, before_us: u64) -> Self {
         let times = (2 * now_us + before_us) / (2 * before_us).max(1);
-        Self::AsLong(u16::try_from(times).unwrap_or(u16::MAX))
+        Self::AsLong(saturate(times))
     }
 
     /// Rounds a node's `load` to a multiple of its fair share of `all`.
@@ -43,7 +45,7 @@ impl Estimate {
 
 /// Returns `count * nodes / all`, rounded half up.
 fn parts(count: usize, all: usize, nodes: usize) -> u16 {
-    u16::try_from((2 * count * nodes + all) / (2 * all.max(1))).unwrap_or(u16::MAX)
+    saturate((2 * count * nodes + all) / (2 * all.max(1)))
 }
 
 impl fmt::Display for Estimate {

@@ -4,6 +4,7 @@ use super::answer::{Answer, AnswerForm, Beginning};
 use super::run::LessonRun;
 use super::text::Text;
 use super::{Lesson, Other, OtherSource, Question};
+use crate::checked::{ExpectOrDefault, narrow};
 use crate::dynamo::ids::ClientId;
 use crate::scenario::format::RelationWord;
 use crate::scenario::{Moment, Script};
@@ -66,7 +67,7 @@ impl Prediction {
             Answer::Relation(RelationWord::After) => 1,
             _ => 2,
         });
-        self.right = self.choices.iter().position(|it| it.answer == right).unwrap_or_default();
+        self.right = self.choices.iter().position(|it| it.answer == right).expect_or_default();
     }
 
     /// Returns the author's feedback for this answer.
@@ -104,7 +105,7 @@ impl Lesson {
             Answer::Estimate(estimate) => Some(estimate),
             _ => None,
         });
-        let right = choices.iter().position(|choice| choice.answer == right).unwrap_or_default();
+        let right = choices.iter().position(|choice| choice.answer == right).expect_or_default();
         Prediction { form, choices, left_out, right, began, about }
     }
 
@@ -132,7 +133,7 @@ impl Lesson {
         let purpose = StreamPurpose::Options(question.number);
         let mut stream = Stream::new(self.scenario.setup().seed, purpose);
         for last in (1..choices.len()).rev() {
-            let other = usize::try_from(stream.below(last as u64 + 1)).unwrap_or_default();
+            let other = narrow::<usize>(stream.below(last as u64 + 1));
             choices.swap(last, other);
         }
     }

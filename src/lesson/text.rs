@@ -3,6 +3,7 @@
 use super::answer::{Answer, Beginning, Measure};
 use super::keys::KeysFact;
 use super::traffic::TrafficFact;
+use crate::checked::ExpectOrDefault;
 use crate::scenario::format::{FactWord, Value};
 use crate::scenario::{Moment, OpIndex, Place, Scope, write_us};
 use crate::sim::preview::KeysChoice;
@@ -230,7 +231,7 @@ fn sentences(text: &str) -> usize {
 
 /// Returns true if the punctuation between the two strings ends a sentence.
 fn is_end(before: &str, behind: &str) -> bool {
-    let word = before.rsplit([' ', '(']).next().unwrap_or_default();
+    let word = before.rsplit([' ', '(']).next().expect_or_default();
     // A placeholder can start a sentence.
     let begins = |next: &str| {
         let next = next.trim_start().trim_start_matches(['"', '\u{201c}', '(']);

@@ -2,6 +2,7 @@
 
 use super::pen::Pen;
 use super::typeset::Font;
+use crate::checked::narrow;
 use crate::scene::{Anchor, Area, HeldValue, Point, Role, VersionLetter};
 use crate::text::page::{self, carts};
 
@@ -75,7 +76,7 @@ impl Pen<'_> {
     /// Draws chips side by side, each in an equal share of `at`.
     pub fn chips_in_row(&mut self, values: &[HeldValue], at: Area) {
         let gap = self.units(3.0);
-        let each = (at.width + gap) / i32::try_from(values.len()).unwrap_or(1).max(1);
+        let each = (at.width + gap) / narrow::<i32>(values.len()).max(1);
         for (value, column) in values.iter().zip(0..) {
             self.chip(value, Area { left: at.left + column * each, width: each - gap, ..at }, 12.0);
         }

@@ -1,6 +1,7 @@
 //! Labels, roles and explanations for messages.
 
 use super::trace_index::{RequestRecord, TraceIndex};
+use crate::checked::narrow;
 use crate::dynamo::ids::{Endpoint, NodeId, OpId};
 use crate::dynamo::merkle::{Answer, TreeQuestion};
 use crate::dynamo::message::{self, Envelope, ExchangeStep, Message, MessageKind, Purpose};
@@ -62,7 +63,7 @@ pub fn label(index: &TraceIndex, names: &Names, envelope: &Envelope) -> FlightLa
         Message::ReplicaGet { digest: false, .. } => FlightLabel::ReplicaGet,
         Message::ReplicaGetDone { record, .. } => {
             let siblings = record.as_ref().map_or(0, |record| record.siblings.len());
-            FlightLabel::Copy(u32::try_from(siblings).unwrap_or(u32::MAX))
+            FlightLabel::Copy(narrow(siblings))
         }
         Message::Compare { step, .. } => FlightLabel::Other(Rc::from(step_label(step))),
         other => FlightLabel::Other(Rc::from(other.kind().label())),

@@ -5,6 +5,7 @@ use super::chip;
 use super::layout::Layout;
 use super::pen::Pen;
 use super::typeset::Font;
+use crate::checked::narrow;
 use crate::scene::{
     Anchor, Area, CardForm, HeldValue, KeyCount, Mark, MemberStatus, NodeStatus, Point,
     RequestOutcome, Role,
@@ -230,7 +231,7 @@ impl Pen<'_> {
         if content.more == 0 && content.holds.iter().all(fits) {
             return self.chips_in_row(content.holds, at);
         }
-        let count = content.holds.len() + usize::try_from(content.more).unwrap_or(0);
+        let count = content.holds.len() + narrow::<usize>(content.more);
         let text = match content.holds {
             [cell, ..] if cell.writer.is_none() => {
                 font.fitted(&[format!("{}{}", cell.text, page::carts::REST)], at.width)
@@ -292,7 +293,7 @@ impl Pen<'_> {
         self.ground(8.0);
         let (area, font) = (self.area, self.font(12.0, 700));
         let left = self.name(content.name, area.middle().y, (19.0, 11.5), false);
-        let count = content.holds.len() + usize::try_from(content.more).unwrap_or(0);
+        let count = content.holds.len() + narrow::<usize>(content.more);
         if let Some(percent) = content.load {
             self.load(
                 percent,

@@ -3,6 +3,7 @@
 use super::live_versions::LiveVersions;
 use super::nodes::{member_status, ring_is_old};
 use super::request::Coordinator;
+use crate::checked::saturate;
 use crate::dynamo::ids::{Endpoint, Key, NodeId};
 use crate::dynamo::message::Message;
 use crate::dynamo::quorum::plan::Replica;
@@ -119,5 +120,5 @@ pub fn reachable(world: &World, coordinator: &Host, primaries: &[NodeId]) -> u8 
     let suspected: Vec<NodeId> =
         coordinator.node.failure_detector().suspected(world.now()).collect();
     let up = asked.iter().filter(|node| !suspected.contains(node)).count();
-    u8::try_from(up).unwrap_or(u8::MAX)
+    saturate(up)
 }

@@ -10,6 +10,7 @@ use super::partition::Groups;
 use super::request::Coordinator;
 use super::ring::color;
 use super::trace_index::TraceIndex;
+use crate::checked::narrow;
 use crate::dynamo::ids::{Endpoint, Key, NodeId};
 use crate::dynamo::policy::Topology;
 use crate::dynamo::quorum::plan::Replica;
@@ -56,8 +57,8 @@ pub fn member_status(world: &World, node: NodeId) -> MemberStatus {
     if change.is_some() {
         for host in world.hosts() {
             let (done, owed) = host.node.moves().progress();
-            moved += u32::try_from(done).unwrap_or(0);
-            of += u32::try_from(done + owed).unwrap_or(0);
+            moved += narrow::<u32>(done);
+            of += narrow::<u32>(done + owed);
         }
     }
     match change.or_else(waits) {
@@ -250,8 +251,7 @@ impl NodesDrawing<'_> {
         else {
             return (Vec::new(), 0);
         };
-        let more =
-            |count: usize| u32::try_from(count.saturating_sub(NAMED_MAX)).unwrap_or(u32::MAX);
+        let more = |count: usize| narrow::<u32>(count.saturating_sub(NAMED_MAX));
         // For a single row, show its first cells instead.
         if let [only] = record.siblings.as_slice()
             && let Value::Row(cells) = &only.value

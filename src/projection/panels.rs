@@ -7,6 +7,7 @@ use super::ring::{color, has_ring};
 use super::tolerance::{tolerance_of, verdict};
 use super::trace_index::TraceIndex;
 use super::tree::tree;
+use crate::checked::{narrow, saturate};
 use crate::dynamo::ids::{Key, NodeId};
 use crate::dynamo::policy::{QuorumCount, QuorumMode, Topology};
 use crate::dynamo::quorum::plan::Replica;
@@ -71,7 +72,7 @@ pub fn quorum(world: &World) -> QuorumPanel {
     let policy = &world.cluster().policy;
     let quorum = policy.quorum;
     let sloppy = policy.quorum_mode == QuorumMode::Sloppy;
-    let most = u8::try_from(world.hosts().len()).unwrap_or(u8::MAX);
+    let most = saturate::<u8>(world.hosts().len());
     let count = |count: QuorumCount| CountRow {
         count,
         level: count.level(quorum),
@@ -156,7 +157,7 @@ pub fn node(world: &World, key: Key, node: u16) -> Option<NodePanel> {
     let host = world.hosts().get(usize::from(node))?;
     let names = world.names();
     let id = NodeId(node);
-    let nodes = u16::try_from(world.hosts().len()).unwrap_or(u16::MAX);
+    let nodes = narrow::<u16>(world.hosts().len());
     let shares = world.cluster().view.ring.shares_thousandths(nodes);
     let store = host.node.store();
     let all_hints = store.hinted().count() + store.hints().len();
@@ -174,12 +175,7 @@ pub fn node(world: &World, key: Key, node: u16) -> Option<NodePanel> {
         ranges: super::ranges::of_node(world, id),
         keys: store
             .own()
-            .map(|(key, record)| {
-                (
-                    Rc::clone(names.key(key)),
-                    u32::try_from(record.siblings.len()).unwrap_or(u32::MAX),
-                )
-            })
+            .map(|(key, record)| (Rc::clone(names.key(key)), narrow::<u32>(record.siblings.len())))
             .collect(),
         key_count: super::key_count::of(world, host),
         hints: store

@@ -3,6 +3,7 @@
 mod areas;
 
 use super::nodes::coordinators;
+use crate::checked::narrow;
 use crate::dynamo::ids::{Endpoint, NodeId};
 use crate::scene::{End, NamedEnd, PartitionPanel, StandingGroup};
 use crate::sim::faults::Faults;
@@ -37,7 +38,7 @@ impl Groups {
                 found.groups.push(Vec::new());
                 found.groups.len() - 1
             });
-            let number = u16::try_from(at + 1).unwrap_or(u16::MAX);
+            let number = narrow::<u16>(at + 1);
             found.numbers.extend(class.iter().map(|end| (*end, number)));
             found.groups[at].extend(class);
         }

@@ -6,6 +6,7 @@ use super::path::RequestPath;
 use super::ring::color;
 use super::trace_index::{RequestRecord, TraceIndex};
 use super::waits;
+use crate::checked::{narrow, saturate};
 use crate::dynamo::ids::{ClientId, NodeId, OpId};
 use crate::dynamo::message::Part;
 use crate::dynamo::note::Note;
@@ -273,7 +274,7 @@ impl Coordinated {
             Note::Answered { replica, record, counts, filled, .. } => {
                 self.filled = *filled;
                 let siblings = record.as_ref().map_or(0, |record| record.siblings.len());
-                let siblings = u32::try_from(siblings).unwrap_or(u32::MAX);
+                let siblings = narrow::<u32>(siblings);
                 self.answer(*replica, *counts, |asked| {
                     let after = at.since(asked).as_us();
                     if is_read {
@@ -349,7 +350,7 @@ impl Coordinated {
                 _ if holder != primary => AskedPart::StandsInFor(Rc::clone(names.node(primary))),
                 _ if holder == self.node => AskedPart::OwnCopy,
                 Some(place) => AskedPart::Replica {
-                    place: u8::try_from(place).unwrap_or(u8::MAX),
+                    place: saturate(place),
                     still: now.get(place - 1) == Some(&holder),
                 },
                 None => AskedPart::Change,

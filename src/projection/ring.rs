@@ -1,5 +1,6 @@
 //! Facts about the ring that several parts of the scene share.
 
+use crate::checked::narrow;
 use crate::dynamo::ids::{NodeId, Position};
 use crate::dynamo::policy::Topology;
 use crate::scene::NodeColor;
@@ -14,7 +15,7 @@ pub fn has_ring(world: &World) -> bool {
 }
 
 pub fn color(node: NodeId) -> NodeColor {
-    NodeColor(u8::try_from(node.0 % HUES).unwrap_or(0))
+    NodeColor(narrow(node.0 % HUES))
 }
 
 /// Converts a ring position to turns, from 0 to 1.

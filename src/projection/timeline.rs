@@ -18,6 +18,7 @@ pub use window::{Stretch, TimeWindow, Zoom};
 
 use super::trace_index::{Activity, End, TraceIndex, Track};
 use super::view::{Selection, View};
+use crate::checked::saturate;
 use crate::dynamo::ids::OpId;
 use crate::scene::{FlightRole, Lane, Overview, Point, Size, Stroke, Timeline};
 use crate::sim::history::{BranchId, Cursor, History};
@@ -126,7 +127,7 @@ impl<'a> TimelineDrawing<'a> {
     fn messages(&self, viewport: &Viewport<'_>) -> Result<Vec<&'a Track>, usize> {
         let (from, to) = viewport.edges();
         let (noted, sent) = self.activity.in_flight_between(from, to);
-        let most = usize::try_from(self.size.width / STROKE_ROOM).unwrap_or(0).max(100);
+        let most = saturate::<usize>(self.size.width / STROKE_ROOM).max(100);
         if noted.len() + sent.len() > most {
             return Err(noted.len() + sent.len());
         }

@@ -8,6 +8,7 @@ use super::live_versions::LiveVersions;
 use super::ring::color;
 use super::trace_index::{TraceIndex, WrittenVersion};
 
+use crate::checked::narrow;
 use crate::dynamo::ids::{Key, OpId};
 use crate::dynamo::precedence::replaces;
 use crate::dynamo::version::Version;
@@ -69,8 +70,8 @@ impl<'a> Lineage<'a> {
             size: Size { width: size.width, height: plan.height },
             versions: plan.glyphs,
             edges: plan.edges,
-            live: u32::try_from(live).unwrap_or(u32::MAX),
-            left_out: u32::try_from(left_out).unwrap_or(u32::MAX),
+            live: narrow(live),
+            left_out: narrow(left_out),
             astray: self.astray(),
             order: order(self.world),
             shared_clock: shared
@@ -176,7 +177,7 @@ impl<'a> Lineage<'a> {
         };
         let has_order = order(self.world) != Order::Arrival;
         let astray = self.all.iter().filter(|written| has_order && !is_over(written)).count();
-        u32::try_from(astray).unwrap_or(u32::MAX)
+        narrow(astray)
     }
 
     fn glyph(&self, (number, written): NumberedVersion<'_>) -> VersionGlyph {
@@ -186,7 +187,7 @@ impl<'a> Lineage<'a> {
             false => version_clock(self.world, version),
         };
         VersionGlyph {
-            id: u32::try_from(number).unwrap_or(u32::MAX),
+            id: narrow(number),
             op: self.index.operations.contains_key(&version.origin).then_some(version.origin.0),
             mixed: written.mixed,
             place: Point::default(),

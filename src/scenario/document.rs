@@ -9,6 +9,7 @@ pub use encoding::{decode, text_of};
 use super::error::{Problem, ProblemKind};
 use super::place::{Path, Segment};
 use super::words::field_name;
+use crate::checked::ExpectOrDefault;
 use crate::limits::{FIELDS_MAX, SCENARIO_BYTES_MAX};
 use crate::sim::names::composed;
 use serde::Deserialize;
@@ -221,7 +222,7 @@ fn line_and_column(text: &str, offset: usize) -> (usize, usize) {
     let before = before.strip_prefix('\u{feff}').unwrap_or(before);
     let of_windows = before.matches("\r\n").count();
     let line = before.matches(['\r', '\n']).count() - of_windows + 1;
-    let column = before.rsplit(['\r', '\n']).next().unwrap_or_default().chars().count() + 1;
+    let column = before.rsplit(['\r', '\n']).next().expect_or_default().chars().count() + 1;
     (line, column)
 }
 

@@ -23,6 +23,7 @@ use super::error::{Problem, ProblemKind};
 use super::expect::{Finding, Observed, OpIndex, Watches, finished};
 use super::format;
 use super::place::{Path, Segment};
+use crate::checked::narrow;
 use crate::dynamo::ids::{NodeId, OpId};
 use crate::dynamo::note::Note;
 use crate::dynamo::value::Value;
@@ -295,7 +296,7 @@ impl Runner<'_> {
             }
             Task::Set { rules, policy } => {
                 let now = self.history.world().cluster();
-                let nodes = u16::try_from(now.view.members.len()).unwrap_or(u16::MAX);
+                let nodes = narrow::<u16>(now.view.members.len());
                 let changed = compile::changed_policy(rules, &now.policy, nodes);
                 let policy = changed.map_or_else(|| policy.clone(), Box::new);
                 self.command(Command::Set(policy));

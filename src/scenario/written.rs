@@ -6,6 +6,7 @@ mod key;
 use super::document::{fields, items};
 use super::place::{Path, Place};
 use super::words::{Number, is_grouped, is_one_name, known_word, number, truth};
+use crate::checked::ExpectOrDefault;
 use crate::sim::names::composed;
 use key::WrittenKey;
 use serde::de::value::StrDeserializer;
@@ -153,7 +154,7 @@ impl<'a> WrittenValue<'a, '_> {
                 match (number.as_u64(), number.as_i64(), number.as_f64()) {
                     (Some(number), _, _) => visitor.visit_u64(number),
                     (_, Some(number), _) => visitor.visit_i64(number),
-                    (_, _, number) => visitor.visit_f64(number.unwrap_or_default()),
+                    (_, _, number) => visitor.visit_f64(number.expect_or_default()),
                 }
             }
             Opened::Scalar(_) => visitor.visit_unit(),
@@ -357,7 +358,7 @@ impl<'a, 'de, I: Iterator<Item = (String, &'a str)>> MapAccess<'de> for Fields<'
     }
 
     fn next_value_seed<V: DeserializeSeed<'de>>(&mut self, seed: V) -> Result<V::Value, ReadError> {
-        let (name, text) = self.next.take().unwrap_or_default();
+        let (name, text) = self.next.take().expect_or_default();
         let place = self.place.field(&name);
         seed.deserialize(WrittenValue { text, place, is_strict: self.is_strict })
     }

@@ -2,6 +2,7 @@
 //! which is its CSS class.
 
 use super::Point;
+use crate::checked::narrow;
 use std::rc::Rc;
 
 /// An axis-aligned rectangle, in tenths of a CSS pixel.
@@ -76,7 +77,7 @@ impl Area {
         if part >= whole {
             return to;
         }
-        let along = |offset: i64| i32::try_from(offset * part / whole).unwrap_or(0);
+        let along = |offset: i64| narrow::<i32>(offset * part / whole);
         Point { x: middle.x + along(x), y: middle.y + along(y) }
     }
 }

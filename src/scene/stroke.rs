@@ -1,6 +1,7 @@
 //! Messages on the timeline, and hit testing for them.
 
 use super::{FlightRole, Point};
+use crate::checked::narrow;
 use crate::dynamo::message::MessageKind;
 use crate::time::SimTime;
 
@@ -70,7 +71,7 @@ fn closest_point(stroke: &Stroke, point: Point) -> Point {
     let part = part.clamp(0, whole);
     let between = |from: i32, to: i32| {
         let offset = (i128::from(to) - i128::from(from)) * i128::from(part) / i128::from(whole);
-        from.saturating_add(i32::try_from(offset).unwrap_or(0))
+        from.saturating_add(narrow::<i32>(offset))
     };
     Point { x: between(from.x, to.x), y: between(from.y, to.y) }
 }

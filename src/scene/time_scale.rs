@@ -1,5 +1,6 @@
 //! Converts between times and x coordinates on the timeline.
 
+use crate::checked::narrow;
 use crate::time::{SimDuration, SimTime};
 use std::rc::Rc;
 
@@ -36,7 +37,7 @@ impl TimeScale {
                 let length = right.at.since(left.at).as_us();
                 let passed = time.since(left.at).as_us();
                 let offset = u128::from(left.x.abs_diff(right.x)) * u128::from(passed);
-                left.x + i32::try_from(offset / u128::from(length)).unwrap_or(0)
+                left.x + narrow::<i32>(offset / u128::from(length))
             }
             (knot, other) => knot.or(other).map_or(0, |knot| knot.x),
         }
@@ -49,7 +50,7 @@ impl TimeScale {
                 let length = right.at.since(left.at).as_us();
                 let offset = u128::from(left.x.abs_diff(x)) * u128::from(length);
                 let passed = offset.div_ceil(u128::from(left.x.abs_diff(right.x)));
-                left.at + SimDuration::from_us(u64::try_from(passed).unwrap_or(length))
+                left.at + SimDuration::from_us(narrow(passed))
             }
             (knot, other) => knot.or(other).map_or(SimTime::ZERO, |knot| knot.at),
         }

@@ -2,6 +2,7 @@
 //! context of its next write. It sees only replies, so it detects a dead coordinator by timing out.
 
 use super::random::{Stream, StreamPurpose};
+use crate::checked::saturate;
 use crate::dynamo::clock::VectorClock;
 use crate::dynamo::failure_detector::Beliefs;
 use crate::dynamo::ids::{ClientId, KeyId, NodeId, OpId};
@@ -107,7 +108,7 @@ impl Client {
     }
 
     pub fn wall_clock_us(&self, now: SimTime) -> i64 {
-        i64::try_from(now.as_us()).unwrap_or(i64::MAX).saturating_add(self.skew_us)
+        saturate::<i64>(now.as_us()).saturating_add(self.skew_us)
     }
 
     /// Returns a client-side timestamp if the client's clock is skewed.

@@ -1,5 +1,6 @@
 //! A flight is a message in the network. Its send and arrival times determine its position on screen.
 
+use crate::checked::narrow;
 use crate::dynamo::message::Envelope;
 use crate::time::SimTime;
 use std::fmt;
@@ -102,6 +103,6 @@ impl Flight {
         }
         let passed = at.since(since).as_us().min(whole);
         let more = u128::from(passed) * u128::from(left) / u128::from(whole);
-        gone + u16::try_from(more).unwrap_or(left)
+        gone + narrow::<u16>(more)
     }
 }

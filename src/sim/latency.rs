@@ -2,6 +2,7 @@
 //! floating-point `ln` gives different bits in browsers and native builds.
 
 use super::random::Stream;
+use crate::checked::{narrow, saturate};
 use crate::time::SimDuration;
 use std::fmt::{self, Display};
 
@@ -123,7 +124,7 @@ impl Latency {
             Self::Exponential { min, mean } => {
                 let beyond = u128::from(mean.as_us().saturating_sub(min.as_us()));
                 let long = (beyond * u128::from(negative_ln(stream.next_u32()))) >> 32;
-                *min + SimDuration::from_us(u64::try_from(long).unwrap_or(u64::MAX))
+                *min + SimDuration::from_us(saturate(long))
             }
             Self::Table(table) => table.draw(stream),
         }
@@ -179,7 +180,7 @@ impl DelayTable {
             |(delay, weight): (SimDuration, u64)| u128::from(delay.as_us()) * u128::from(weight);
         let sum: u128 = self.rows().map(weighted).sum();
         let total = self.rows.last().map_or(1, |(_, total)| u128::from(*total).max(1));
-        SimDuration::from_us(u64::try_from(sum / total).unwrap_or(u64::MAX))
+        SimDuration::from_us(narrow(sum / total))
     }
 
     fn draw(&self, stream: &mut Stream) -> SimDuration {
@@ -209,7 +210,7 @@ fn negative_ln(draw: u32) -> u64 {
     }
     let log2 = (whole << 32) | fraction;
     let below = (33_u64 << 32) - log2;
-    u64::try_from((u128::from(below) * u128::from(LN_2)) >> 32).unwrap_or(u64::MAX)
+    narrow((u128::from(below) * u128::from(LN_2)) >> 32)
 }
 
 #[cfg(test)]

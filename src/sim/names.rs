@@ -2,6 +2,7 @@
 
 use super::fill::Filled;
 use super::letters::letter_name;
+use crate::checked::narrow;
 use crate::dynamo::clock::{Actor, VectorClock};
 use crate::dynamo::data_centers::DataCenters;
 use crate::dynamo::ids::{ClientId, Endpoint, Key, KeyId, NodeId, Position};
@@ -220,7 +221,7 @@ impl Names {
     /// Returns the key with this name, adding it if necessary.
     pub fn add_key(&mut self, name: &str) -> Key {
         self.find_key(name).unwrap_or_else(|| {
-            let id = KeyId(u32::try_from(self.keys.len()).unwrap_or(u32::MAX));
+            let id = KeyId(narrow(self.keys.len()));
             let key = Key { id, position: self.position_of(name) };
             let name: Rc<str> = Rc::from(composed(name));
             self.keys.push((Rc::clone(&name), key));

@@ -4,6 +4,7 @@
 use super::command::Command;
 use super::history::History;
 use super::world::{Health, World};
+use crate::checked::ExpectOrDefault;
 use crate::dynamo::ids::{Key, NodeId, Position};
 use crate::dynamo::membership::ChangePhase;
 use crate::dynamo::quorum::centers::CenterQuorum;
@@ -191,7 +192,7 @@ impl<'a> Placed<'a> {
             Copies::All => {
                 for node in self.world.cluster().view.members.iter() {
                     let stored = self.world.node(*node).map(|node| node.store().own_count());
-                    loads[usize::from(node.0)] = stored.unwrap_or_default();
+                    loads[usize::from(node.0)] = stored.expect_or_default();
                 }
             }
             Copies::First => {

@@ -5,6 +5,8 @@
 use rand_core::RngCore;
 use rand_pcg::Pcg32;
 
+use crate::checked::narrow;
+
 /// The purpose of a random stream.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum StreamPurpose {
@@ -65,6 +67,6 @@ impl Stream {
     /// 2019), whose bias of bound / 2^64 is negligible here.
     pub fn below(&mut self, bound: u64) -> u64 {
         let draw = (u64::from(self.next_u32()) << 32) | u64::from(self.next_u32());
-        u64::try_from((u128::from(draw) * u128::from(bound)) >> 64).unwrap_or(0)
+        narrow((u128::from(draw) * u128::from(bound)) >> 64)
     }
 }

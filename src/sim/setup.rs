@@ -3,6 +3,7 @@
 use super::latency::Latency;
 use super::names::Names;
 use super::random::{Stream, StreamPurpose};
+use crate::checked::narrow;
 use crate::dynamo::ids::NodeId;
 use crate::dynamo::policy::Policy;
 use crate::dynamo::ring::{Ring, placement};
@@ -59,7 +60,7 @@ impl Setup {
     /// Builds the initial ring. Also returns the names, extended with the keys in `preference`.
     pub fn ring(&self) -> (Ring, Names) {
         let mut stream = Stream::new(self.seed, StreamPurpose::Tokens);
-        let nodes = u16::try_from(self.names.nodes.len()).unwrap_or(u16::MAX);
+        let nodes = narrow::<u16>(self.names.nodes.len());
         let mut ring = match &self.names.given_ring {
             Some(given) => placement::under(&self.policy, given.ring(&self.names.nodes)),
             None => placement::ring(&self.policy, nodes, || stream.next_u128()),

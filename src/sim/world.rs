@@ -33,6 +33,7 @@ use super::random::Stream;
 use super::setup::{Network, Setup};
 use super::trace::{Connection, Trace, TraceEvent, TraceKind};
 use super::traffic::Shop;
+use crate::checked::narrow;
 use crate::dynamo::ids::{ClientId, Endpoint, NodeId, OpId};
 use crate::dynamo::membership::{ChangeRequest, MembershipView};
 use crate::dynamo::node::{Cluster, Effect, Input, Node, Timer};
@@ -118,7 +119,7 @@ pub struct World {
 impl World {
     pub fn new(setup: &Setup) -> Self {
         let (ring, names) = setup.ring();
-        let nodes = u16::try_from(names.nodes.len()).unwrap_or(u16::MAX);
+        let nodes = narrow::<u16>(names.nodes.len());
         let mut policy = setup.policy.clone();
         policy.count_replicas(usize::from(nodes));
         let view = Rc::new(MembershipView::first(Rc::new(ring), nodes));
@@ -127,7 +128,7 @@ impl World {
         let hosts = (0..nodes).map(host).collect();
         let (manual, data_centers) = (setup.network.is_none(), names.data_centers.clone());
         let cluster = Cluster { policy, view, manual, paces_hints: false, data_centers };
-        let clients = u16::try_from(names.clients.len()).unwrap_or(u16::MAX);
+        let clients = narrow::<u16>(names.clients.len());
         let mut world = Self {
             now: SimTime::ZERO,
             steps: 0,

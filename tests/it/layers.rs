@@ -3,8 +3,12 @@
 
 use std::path::{Path, PathBuf};
 
+/// The module that every layer may use.
+const SHARED: &str = "checked";
+
 /// Each top-level module, with the other modules that it may use.
-const LAYERS: [(&str, &[&str]); 17] = [
+const LAYERS: [(&str, &[&str]); 18] = [
+    (SHARED, &[]),
     ("time", &[]),
     ("limits", &[]),
     ("stage_view", &[]),
@@ -102,7 +106,7 @@ fn every_module_uses_only_the_layers_above_it() {
         };
         for module in used(&words) {
             seen += 1;
-            if module != layer && !may_use.contains(&module) {
+            if module != layer && module != SHARED && !may_use.contains(&module) {
                 faults.push(format!("{}: {layer} uses {module}", within.display()));
             }
         }

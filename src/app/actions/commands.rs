@@ -3,6 +3,7 @@
 
 use crate::app::model::Model;
 use crate::app::{MergeChoice, Playback, Tone};
+use crate::checked::{narrow, saturate};
 use crate::dynamo::clock::VectorClock;
 use crate::dynamo::ids::{ClientId, Endpoint, NodeId};
 use crate::dynamo::policy::{Policy, Quorum, QuorumMode, Topology};
@@ -268,7 +269,7 @@ impl Model {
     pub(in crate::app) fn cut_off(&mut self, nodes: &[u16]) -> bool {
         let world = self.history.world();
         let end = |node: u16| Endpoint::Node(NodeId(node));
-        let count = u16::try_from(world.hosts().len()).unwrap_or(u16::MAX);
+        let count = narrow::<u16>(world.hosts().len());
         let inside: Vec<Endpoint> =
             (0..count).filter(|node| nodes.contains(node)).map(end).collect();
         let clients = world.clients().iter().map(|client| Endpoint::Client(client.id));
@@ -300,7 +301,7 @@ impl Model {
     }
 
     pub(in crate::app) fn set_quorum(&mut self, n: u8, r: u8, w: u8) -> bool {
-        let nodes = u8::try_from(self.history.world().hosts().len()).unwrap_or(u8::MAX);
+        let nodes = saturate::<u8>(self.history.world().hosts().len());
         let now = &self.history.world().cluster().policy;
         let n = match now.topology {
             // Every node stores every key.

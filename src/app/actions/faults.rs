@@ -2,6 +2,7 @@
 
 use crate::app::Tone;
 use crate::app::model::Model;
+use crate::checked::narrow;
 use crate::dynamo::ids::{ClientId, Endpoint, NodeId};
 use crate::limits::{GROUPS_MAX, NODES_MAX, RUN_US_MAX};
 use crate::scenario;
@@ -70,7 +71,7 @@ impl Model {
 
     /// Sets a wall clock's offset. Returns false if it is unchanged.
     pub(in crate::app) fn set_clock(&mut self, of: End, offset_us: i64) -> bool {
-        let most = i64::try_from(RUN_US_MAX).unwrap_or(i64::MAX);
+        let most = narrow::<i64>(RUN_US_MAX);
         let offset_us = offset_us.clamp(-most, most);
         let is_off = self.offset_us(of);
         is_off.is_some_and(|is| is != offset_us) && self.act(Command::Skew(endpoint(of), offset_us))

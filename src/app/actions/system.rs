@@ -5,6 +5,7 @@ use crate::app::Tone;
 use crate::app::forms::cluster::{ClusterDraft, number_in};
 use crate::app::model::Model;
 use crate::app::runs::open::played;
+use crate::checked::saturate;
 use crate::dynamo::policy::{Knob, KnobValue, Policy};
 use crate::projection;
 use crate::scenario::{self, Changes, Scenario};
@@ -54,7 +55,7 @@ impl Model {
     pub(in crate::app) fn reset_knobs(&mut self) -> bool {
         let mut usual = Policy::of_new_cluster(self.header.preset);
         usual.adopt_distance(&self.header.setup.policy);
-        let nodes = u8::try_from(self.history.world().hosts().len()).unwrap_or(u8::MAX);
+        let nodes = saturate::<u8>(self.history.world().hosts().len());
         self.set_policy(|policy| {
             for knob in Knob::ALL.iter().filter(|knob| !knob.is_fixed()) {
                 knob.set(policy, knob.value(&usual));

@@ -4,6 +4,7 @@ use super::board::Verdict;
 use super::open::{Answered, OpenLesson, Part, ScriptState};
 use super::spoken::spoken;
 use crate::app::Model;
+use crate::checked::narrow;
 use crate::lesson::{Act, Missing, Step, Text};
 use crate::scenario::Moment;
 use crate::scene::{
@@ -36,11 +37,10 @@ impl Model {
         let part = self.lesson_part(open, &moment);
         let light = self.spotlight(open, &part);
         let outdated = words::outdated(&open.outdated).map(Rc::from);
-        let number = |count: usize| u32::try_from(count).unwrap_or(u32::MAX);
         let card = LessonCard {
             title: open.lesson.title().into(),
-            step: if open.review.is_some() { 1 } else { number(open.at + 1) },
-            steps: number(open.parts()),
+            step: if open.review.is_some() { 1 } else { narrow(open.at + 1) },
+            steps: narrow(open.parts()),
             is_speaking: open.is_speaking,
             note,
             heard: heard(&[&say, &asks, &outdated], &part),
@@ -102,7 +102,7 @@ impl Model {
                 };
                 let hints = puzzle.hints.iter().take(open.hints);
                 LessonPart::Puzzles(PuzzleCard {
-                    moves: u32::try_from(self.moves_made()).unwrap_or(u32::MAX),
+                    moves: narrow(self.moves_made()),
                     moves_most: puzzle.moves.into(),
                     allowed: words::allowed(puzzle.allow.iter().map(Into::into)).into(),
                     is_checking: matches!(verdict, Some(Verdict::Checking)),
@@ -163,14 +163,14 @@ impl Model {
         let questions = open.lesson.steps().iter().filter(asks).count();
         let is_retired = open.receipt.as_ref().is_some_and(|receipt| receipt.has_retired_solution);
         LessonEnd {
-            questions: u32::try_from(questions).unwrap_or(u32::MAX),
+            questions: narrow(questions),
             is_solved: open
                 .lesson
                 .puzzle()
                 .filter(|_| !is_retired)
                 .map(|_| open.solution.is_some()),
-            predictions: u32::try_from(said.clone().count()).unwrap_or(u32::MAX),
-            as_predicted: u32::try_from(said.filter(as_said).count()).unwrap_or(u32::MAX),
+            predictions: narrow(said.clone().count()),
+            as_predicted: narrow(said.filter(as_said).count()),
             next: next.map(|next| (Rc::clone(&next.name), Rc::clone(&next.title))),
         }
     }

@@ -1,5 +1,6 @@
 //! Chooses the input fields for a vector clock answer.
 
+use crate::checked::narrow;
 use crate::dynamo::clock::Actor;
 use crate::dynamo::ids::{ClientId, NodeId};
 use crate::lesson::{Answer, Prediction};
@@ -49,7 +50,7 @@ fn needed(prediction: &Prediction) -> BTreeSet<&str> {
 /// in later epochs.
 fn others(needed: &BTreeSet<&str>, world: &World) -> Vec<Vec<Actor>> {
     let (names, members) = (world.names(), &world.cluster().view.members);
-    let numbers = |names: &[Rc<str>]| 0..u16::try_from(names.len()).unwrap_or(u16::MAX);
+    let numbers = |names: &[Rc<str>]| 0..narrow::<u16>(names.len());
     let former = numbers(&names.nodes).map(NodeId).filter(|node| !members.contains(node));
     let mut kinds = vec![
         former.map(|node| Actor::Node(node, 0)).collect(),

@@ -6,6 +6,7 @@ mod menu;
 
 use crate::app::RecordField;
 use crate::app::time_travel::branches::command_name;
+use crate::checked::saturate;
 use crate::lesson;
 use crate::scenario::format::{
     Action, FactWord, File, Lesson, LessonStep, OtherAnswer, Prediction, Step,
@@ -131,7 +132,7 @@ impl Recording {
 
     /// Serializes the lesson.
     fn text(&self, title: &str, steps: Vec<LessonStep>) -> String {
-        let minutes = u8::try_from(self.beats.len().div_ceil(2)).unwrap_or(u8::MAX);
+        let minutes = saturate::<u8>(self.beats.len().div_ceil(2));
         let lesson =
             Lesson { question: self.question.clone(), minutes, steps, ..Lesson::default() };
         let file =

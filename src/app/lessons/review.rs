@@ -5,6 +5,7 @@ use super::open::OpenLesson;
 use super::receipt::Receipt;
 use super::spoken::spoken;
 use crate::app::Model;
+use crate::checked::narrow;
 use crate::lesson::{Act, Lesson, Question, Step};
 use crate::limits::LESSON_STEPS_MAX;
 use crate::scenario;
@@ -30,9 +31,7 @@ impl Model {
         }
         self.enter(at);
         let Some(open) = &mut self.lessons.open else { return };
-        let count = |is: fn(&&ReviewRow) -> bool| {
-            u32::try_from(rows.iter().filter(is).count()).unwrap_or(u32::MAX)
-        };
+        let count = |is: fn(&&ReviewRow) -> bool| narrow::<u32>(rows.iter().filter(is).count());
         let total = LessonEnd {
             questions: count(|_| true),
             predictions: count(|row| row.said.is_some()),
@@ -68,7 +67,7 @@ fn row(lesson: &Lesson, receipt: &Receipt, at: usize, question: &Question) -> Re
     let fits = said.and_then(|said| AnswerDraft::of(said, &prediction, world));
     let fits = fits.and_then(|draft| draft.answer(prediction.form, world));
     ReviewRow {
-        step: u32::try_from(at + 1).unwrap_or(u32::MAX),
+        step: narrow(at + 1),
         asks: question.text.fill(&moment).into(),
         said: said.map(|said| spoken(said, &prediction, world)),
         was: spoken(prediction.right(), &prediction, world),
@@ -79,7 +78,7 @@ fn row(lesson: &Lesson, receipt: &Receipt, at: usize, question: &Question) -> Re
 /// Returns the row for a solution to an older version of the puzzle.
 fn retired_puzzle(at: usize) -> ReviewRow {
     ReviewRow {
-        step: u32::try_from(at + 1).unwrap_or(u32::MAX),
+        step: narrow(at + 1),
         asks: words::PUZZLE.into(),
         said: Some(words::SOLUTION_GIVEN.into()),
         was: Rc::default(),

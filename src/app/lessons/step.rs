@@ -2,6 +2,7 @@
 
 use super::open::{Answered, OpenLesson, Part, ScriptState};
 use crate::app::{LessonMsg, Model, Playback, Request};
+use crate::checked::{narrow, saturate};
 use crate::lesson::{Act, LessonRun, Step};
 use crate::link;
 use crate::scenario::Moment;
@@ -31,7 +32,7 @@ impl Model {
     /// Jumps to a step (1-based), running all earlier steps as scripted.
     pub(super) fn begin_at(&mut self, step: u32) {
         let Some(open) = &mut self.lessons.open else { return };
-        let at = usize::try_from(step.saturating_sub(1)).unwrap_or(usize::MAX).min(open.parts());
+        let at = saturate::<usize>(step.saturating_sub(1)).min(open.parts());
         open.begun.clear();
         open.came_by_link = at;
         let run = open.lesson.begin(at);
@@ -48,7 +49,7 @@ impl Model {
         if let Some(receipt) = &open.receipt {
             return receipt.link();
         }
-        let step = u32::try_from(open.at + 1).unwrap_or(u32::MAX);
+        let step = narrow::<u32>(open.at + 1);
         Some(match &*open.name {
             "" => link::to_own_lesson(&open.text, step),
             name => link::to_lesson(name, step),
@@ -60,7 +61,7 @@ impl Model {
         let Some(link) = self.lesson_link() else { return };
         let lessons = &mut self.lessons;
         let Some(open) = &lessons.open else { return };
-        let step = u32::try_from(open.at + 1).unwrap_or(u32::MAX);
+        let step = narrow::<u32>(open.at + 1);
         lessons.requests.push(Request::ShowAddress(link));
         // Custom lessons, practice and receipt reviews don't count as progress.
         if open.name.is_empty() || open.receipt.is_some() {

@@ -3,6 +3,7 @@
 use crate::app::Tone;
 use crate::app::model::Model;
 use crate::app::state::run::Undone;
+use crate::checked::ExpectOrDefault;
 use crate::limits::{BRANCHES_MAX, NAME_BYTES_MAX};
 use crate::scene::{BranchPanel, BranchRow};
 use crate::sim::flight::Flight;
@@ -149,7 +150,7 @@ impl Model {
         let is_used = |name: &str| self.history.branches().any(|branch| *branch.name == *name);
         let numbered = (2..).map(|number| log::branch_again(name, number));
         let mut names = std::iter::once(name.to_owned()).chain(numbered);
-        names.find(|name| !is_used(name)).unwrap_or_default().into()
+        names.find(|name| !is_used(name)).expect_or_default().into()
     }
 
     /// Shows a notice about branches, replacing the previous one.

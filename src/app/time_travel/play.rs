@@ -3,6 +3,7 @@
 use super::bulk::Bulk;
 use crate::app::model::Model;
 use crate::app::{Playback, Speed, Tone};
+use crate::checked::narrow;
 use crate::sim::history::Cursor;
 use crate::sim::trace::TraceKind;
 use crate::sim::world::{Health, Host};
@@ -271,6 +272,6 @@ impl Model {
     /// Sets the speed, clamped to the maximum.
     pub(in crate::app) fn set_speed(&mut self, speed: Speed) {
         let last = Speed::GEARS_HUNDREDTHS.len() - 1;
-        self.speed = Speed(speed.0.min(u8::try_from(last).unwrap_or(u8::MAX)));
+        self.speed = Speed(speed.0.min(narrow::<u8>(last)));
     }
 }

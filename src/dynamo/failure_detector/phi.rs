@@ -14,6 +14,7 @@
 use std::collections::VecDeque;
 use std::rc::Rc;
 
+use crate::checked::saturate;
 use crate::time::{SimDuration, SimTime};
 
 /// `log10(e)` in units of 10^-9.
@@ -126,14 +127,14 @@ impl ArrivalWindow {
     pub fn phi_milli(&self, now: SimTime) -> Option<u64> {
         let silence_us = u128::from(now.since(self.last?).as_us());
         let phi = (silence_us * self.count() * 1000).checked_div(self.sum_us);
-        Some(phi.map_or(u64::MAX, saturated))
+        Some(phi.map_or(u64::MAX, saturate))
     }
 
     /// Returns `phi * log10(e)`, the value compared with the threshold, in thousandths and rounded down.
     /// Returns `None` before the first heartbeat.
     pub fn suspicion_milli(&self, now: SimTime) -> Option<u64> {
         let phi = u128::from(self.phi_milli(now)?);
-        Some(saturated(phi * LOG10_E_NANO / NANO))
+        Some(saturate(phi * LOG10_E_NANO / NANO))
     }
 
     /// Returns true if the silence exceeds the threshold. Always false before the first heartbeat, so the
@@ -151,15 +152,11 @@ impl ArrivalWindow {
     }
 }
 
-fn saturated(number: u128) -> u64 {
-    u64::try_from(number).unwrap_or(u64::MAX)
-}
-
 /// Returns the longest tolerated silence: `threshold * ln 10 * mean`, rounded down to microseconds. That's
 /// 18.42 s for a mean of 1 s and a threshold of 8.
 pub fn convict_after(mean: SimDuration, threshold: u16) -> SimDuration {
     let scaled = u128::from(threshold) * u128::from(mean.as_us()) * NANO;
-    SimDuration::from_us(saturated(scaled / LOG10_E_NANO))
+    SimDuration::from_us(saturate(scaled / LOG10_E_NANO))
 }
 
 /// A detector for pauses of the local node, based on the gaps between its checks.
@@ -254,7 +251,7 @@ mod tests {
     fn silence_exactly_at_the_threshold_is_tolerated() {
         // With a mean of 1000 * log10(e) seconds, 1000 seconds of silence reach threshold 1.
         let mut window =
-            ArrivalWindow::with_longest(1, SimDuration::from_us(saturated(LOG10_E_NANO)));
+            ArrivalWindow::with_longest(1, SimDuration::from_us(saturate(LOG10_E_NANO)));
         window.heartbeat(SimTime::ZERO);
         assert!(!window.convicts(at_ms(1_000_000), 1));
         assert!(window.convicts(at_ms(1_000_000) + SimDuration::from_us(1), 1));

@@ -15,6 +15,7 @@
 mod answer;
 
 use super::{Effects, Env, Node, Timer};
+use crate::checked::narrow;
 use crate::dynamo::ids::{Endpoint, Key, KeyId, NodeId};
 use crate::dynamo::merkle::{Answer, Difference, Exchange, MerkleTree, TreeQuestion};
 use crate::dynamo::message::{ExchangeStep, Message};
@@ -284,7 +285,7 @@ impl Node {
         }
         let Some(one) = &mut Rc::make_mut(&mut self.anti_entropy).last else { return };
         one.progress = progress;
-        let keys = u32::try_from(one.exchange.differences().len()).unwrap_or(u32::MAX);
+        let keys = narrow::<u32>(one.exchange.differences().len());
         effects.note(match progress {
             Progress::Done => Note::ExchangeDone { peer: one.peer, keys },
             _ => Note::ExchangeGivenUp(one.peer),

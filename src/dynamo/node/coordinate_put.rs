@@ -5,6 +5,7 @@
 use super::data_centers::with_pending;
 use super::semi_sync::replicas_of_write;
 use super::{ActorCounter, Coordination, Effects, Env, Node};
+use crate::checked::saturate;
 use crate::dynamo::clock::{Actor, VectorClock};
 use crate::dynamo::ids::{Endpoint, KeyId, NodeId, OpId};
 use crate::dynamo::membership::RingVersion;
@@ -78,7 +79,7 @@ impl Node {
         self.confirm_request(env, from, request, effects);
         let own = own.filter(|_| policy.stores_first());
         let record = self.new_record(env, request, own);
-        let n = n.saturating_add(u8::try_from(besides.len()).unwrap_or(u8::MAX));
+        let n = n.saturating_add(saturate::<u8>(besides.len()));
         let required = required.with_more(more);
         let needed = required.answers;
         plan.extend(besides.into_iter().map(Replica::own));

@@ -4,6 +4,7 @@
 //! relay fails, its whole data center times out and gets hints.
 
 use super::{Effects, Env, Node};
+use crate::checked::saturate;
 use crate::dynamo::ids::{Endpoint, NodeId, OpId};
 use crate::dynamo::message::{ClientRequest, Message, RelayedWrite};
 use crate::dynamo::note::Note;
@@ -28,7 +29,7 @@ pub(super) fn with_pending(
     let mut by_center = center_quorum(env, request);
     let more = match &mut by_center {
         Some(each) => each.add_pending(besides),
-        None => u8::try_from(besides.len()).unwrap_or(u8::MAX),
+        None => saturate::<u8>(besides.len()),
     };
     (by_center, more)
 }

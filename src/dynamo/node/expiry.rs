@@ -5,6 +5,7 @@
 //! the value.
 
 use super::{Effects, Env, Node, Timer};
+use crate::checked::saturate;
 use crate::dynamo::note::Note;
 use crate::time::{SimDuration, SimTime};
 
@@ -31,8 +32,8 @@ impl Node {
         }
         self.expires_next = Some(next);
         let shown = self.wall_clock_us(env.now);
-        let left = i64::try_from(next.as_us()).unwrap_or(i64::MAX).saturating_sub(shown);
-        effects.timer(Timer::Expiry, SimDuration::from_us(u64::try_from(left).unwrap_or(0)));
+        let left = saturate::<i64>(next.as_us()).saturating_sub(shown);
+        effects.timer(Timer::Expiry, SimDuration::from_us(saturate(left)));
     }
 
     /// Invalidates the expiry timer so that it's set again.
@@ -46,6 +47,6 @@ impl Node {
     }
 
     pub(super) fn wall_clock(&self, now: SimTime) -> SimTime {
-        SimTime(u64::try_from(self.wall_clock_us(now)).unwrap_or(0))
+        SimTime(saturate(self.wall_clock_us(now)))
     }
 }

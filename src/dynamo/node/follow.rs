@@ -5,6 +5,7 @@
 
 use super::leader::Following;
 use super::{Effects, Env, Leadership, Node};
+use crate::checked::narrow;
 use crate::dynamo::ids::{Endpoint, Key, KeyId, NodeId};
 use crate::dynamo::message::Message;
 use crate::dynamo::note::Note;
@@ -249,7 +250,7 @@ impl Node {
         let is_other = |(key, record): &(Key, &Rc<Record>)| {
             !word.copy_of(key.id).is_some_and(|copy| copy.same_as(record))
         };
-        u32::try_from(self.store.placed().filter(is_other).count()).unwrap_or(u32::MAX)
+        narrow(self.store.placed().filter(is_other).count())
     }
 
     fn replace_copies(&mut self, word: &LeaderAnnouncement<'_>, effects: &mut Effects) {

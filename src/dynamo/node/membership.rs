@@ -5,6 +5,7 @@
 use super::data_centers::{center_quorum, with_pending};
 use super::semi_sync::replicas_of_write;
 use super::{Coordination, Effect, Effects, Env, Node, RequestInFlight, Timer};
+use crate::checked::saturate;
 use crate::dynamo::ids::{Endpoint, Key, NodeId, OpId};
 use crate::dynamo::membership::{MembershipView, RingVersion};
 use crate::dynamo::message::{GossipMessage, Message};
@@ -155,7 +156,7 @@ impl Node {
             Coordination::Put { put, record } => {
                 let besides = self.view.besides(key, n);
                 let (by_center, more) = with_pending(env, &work.request, &besides);
-                let pending = u8::try_from(besides.len()).unwrap_or(u8::MAX);
+                let pending = saturate::<u8>(besides.len());
                 let primaries: Vec<NodeId> = first.iter().chain(&besides).copied().collect();
                 let required = self.required_now(required).with_more(more);
                 let needed = required.answers;

@@ -4,6 +4,7 @@
 
 use super::in_flight::Repairing;
 use super::{Coordination, Effects, Env, Node, RequestInFlight, Timer};
+use crate::checked::saturate;
 use crate::dynamo::ids::{Endpoint, Key, NodeId, OpId};
 use crate::dynamo::message::{Outcome, Part, Purpose};
 use crate::dynamo::note::Note;
@@ -24,8 +25,8 @@ pub(super) fn blocking_repair(
         ReadRepair::Async | ReadRepair::None => return None,
     };
     let record = Rc::clone(record.filter(|_| !stale.is_empty())?);
-    let all = u8::try_from(get.answers().count()).unwrap_or(u8::MAX);
-    let open = u8::try_from(stale.len()).unwrap_or(u8::MAX);
+    let all = saturate::<u8>(get.answers().count());
+    let open = saturate::<u8>(stale.len());
     let mut holders = Vec::new();
     if env.cluster.data_centers.is_some() {
         let is_current = |node: &NodeId| stale.iter().all(|it| it.replica.holder != *node);

@@ -12,6 +12,7 @@ use super::centers::CenterQuorum;
 use super::level::{Required, Shortfall};
 use super::plan::Replica;
 use super::put::{Asked, AskedReplica, note_answer, silence};
+use crate::checked::saturate;
 use crate::dynamo::ids::NodeId;
 use crate::dynamo::merkle::object_hash;
 use crate::dynamo::policy::{Policy, Versioning};
@@ -194,7 +195,7 @@ impl GetQuorum {
             return each.filled(&mut self.holders());
         }
         let counts = |(replica, found): &(Replica, bool)| self.counts(*replica, *found);
-        u8::try_from(self.answers().filter(counts).count()).unwrap_or(u8::MAX)
+        saturate(self.answers().filter(counts).count())
     }
 
     /// Returns the number of replies that count toward PR.
@@ -202,7 +203,7 @@ impl GetQuorum {
         let counts = |(replica, found): &(Replica, bool)| {
             !replica.is_stand_in() && self.counts(*replica, *found)
         };
-        u8::try_from(self.answers().filter(counts).count()).unwrap_or(u8::MAX)
+        saturate(self.answers().filter(counts).count())
     }
 
     pub fn primaries_needed(&self) -> u8 {

@@ -5,6 +5,7 @@
 //! Riak can also require a number of *primaries* (`pr`, `pw`) and of durable writes (`dw`;
 //! `riak_kv_put_core`). Replicas here only answer after storing, so a write waits for the larger of W and DW.
 
+use crate::checked::saturate;
 use crate::dynamo::policy::Quorum;
 
 /// The number of answers that a request waits for.
@@ -158,7 +159,7 @@ impl Required {
         if let Some(exceeds) = self.exceeds(n) {
             Some(exceeds)
         } else if primaries < usize::from(self.primaries) {
-            let filled = u8::try_from(primaries).unwrap_or(u8::MAX);
+            let filled = saturate::<u8>(primaries);
             Some(Shortfall::Primaries { filled, needed: self.primaries })
         } else if able < usize::from(self.answers) && !self.hint_is_enough {
             Some(Shortfall::Answers)

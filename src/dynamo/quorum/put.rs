@@ -7,6 +7,7 @@
 use super::centers::CenterQuorum;
 use super::level::{Required, Shortfall};
 use super::plan::Replica;
+use crate::checked::saturate;
 use crate::dynamo::ids::NodeId;
 use crate::time::SimTime;
 
@@ -148,14 +149,14 @@ impl PutQuorum {
         }
         let counts =
             |asked: &&AskedReplica| asked.state == Asked::Answered && self.counts(asked.replica);
-        u8::try_from(self.asked.iter().filter(counts).count()).unwrap_or(u8::MAX)
+        saturate(self.asked.iter().filter(counts).count())
     }
 
     /// Counts the primaries that have acknowledged.
     pub fn primaries(&self) -> u8 {
         let stored = self.asked.iter().filter(|asked| asked.state == Asked::Answered);
         let primaries = stored.filter(|asked| !asked.replica.is_stand_in());
-        u8::try_from(primaries.count()).unwrap_or(u8::MAX)
+        saturate(primaries.count())
     }
 
     /// Returns why the write failed. Reports missing primaries if W is met, or if PW can't be met and PW >= W

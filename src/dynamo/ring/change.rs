@@ -12,6 +12,7 @@
 
 use super::placement::{PARTITIONS, place};
 use super::{Ring, Token, claim};
+use crate::checked::narrow;
 use crate::dynamo::ids::{NodeId, Position};
 use crate::dynamo::policy::{Placement, Policy};
 use std::rc::Rc;
@@ -123,8 +124,8 @@ fn crowd(tokens: &[Token], at: usize, apart: usize, node: NodeId) -> usize {
 
 /// Picks an element using the upper 64 bits of `draw`.
 fn pick(draw: u128, from: &[usize]) -> Option<usize> {
-    let place = usize::try_from(((draw >> 64) * from.len() as u128) >> 64);
-    from.get(place.unwrap_or(0)).copied()
+    let place = narrow::<usize>(((draw >> 64) * from.len() as u128) >> 64);
+    from.get(place).copied()
 }
 
 /// Takes a fair share of tokens from the nodes that have the most.

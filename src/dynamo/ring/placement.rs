@@ -11,6 +11,7 @@
 //! Riak uses strategy 3 in round-robin order, with Q a power of two ([`super::claim`]).
 
 use super::{Ring, Token, claim};
+use crate::checked::narrow;
 use crate::dynamo::ids::{NodeId, Position};
 use crate::dynamo::policy::{KeyHash, Placement, Policy, Topology};
 
@@ -91,7 +92,7 @@ fn shuffle(owners: &mut [NodeId], mut draw: impl FnMut() -> u128) {
         let choices = left as u128 + 1;
         // The upper 64 bits of the draw, scaled to the number of choices, which is far below 2^64.
         let chosen = ((draw() >> 64) * choices) >> 64;
-        owners.swap(left, usize::try_from(chosen).unwrap_or(left));
+        owners.swap(left, narrow::<usize>(chosen));
     }
 }
 

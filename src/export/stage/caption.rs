@@ -1,5 +1,6 @@
 //! Draws the band below an exported stage: the headline on the left, and N, R and W on the right.
 
+use crate::checked::narrow;
 use crate::dynamo::quorum::level::Level;
 use crate::export::palette::Palette;
 use crate::export::picture::{WEIGHT, label};
@@ -38,7 +39,7 @@ pub(super) fn draw(
     };
     let (size, lines) = fitted(&headline.text, unit, quorum.area.left - 3 * margin);
     let step = size * 5 / 4;
-    let mut y = middle - step * (i32::try_from(lines.len()).unwrap_or(1) - 1) / 2;
+    let mut y = middle - step * (narrow::<i32>(lines.len()) - 1) / 2;
     for line in &lines {
         out.text(&label(line, Point { x: margin, y }, Anchor::Start, size), ink);
         y += step;

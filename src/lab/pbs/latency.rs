@@ -5,6 +5,7 @@
 //! result. The series for the logarithm and exponential have a relative error below one in a million, far
 //! smaller than the error of the fits.
 
+use crate::checked::saturate;
 use crate::sim::latency::DelayTable;
 use crate::time::SimDuration;
 
@@ -79,7 +80,7 @@ impl LatencyFit {
             scaled_exp(self.pareto_scale_ns, exponent)
         } else {
             let scaled = u128::from(self.exponential_mean_ns) * u128::from(depth);
-            narrowed(scaled >> PLACES)
+            saturate(scaled >> PLACES)
         }
     }
 
@@ -117,10 +118,6 @@ fn slices() -> impl Iterator<Item = (u64, u32)> {
     })
 }
 
-fn narrowed(number: u128) -> u64 {
-    u64::try_from(number).unwrap_or(u64::MAX)
-}
-
 fn multiplied(a: u64, b: u64) -> u64 {
     ((u128::from(a) * u128::from(b)) >> PLACES) as u64
 }
@@ -150,9 +147,9 @@ fn scaled_exp(scale: u64, exponent: u128) -> u64 {
         return u64::MAX;
     };
     if doublings <= PLACES {
-        narrowed(product >> (PLACES - doublings))
+        saturate(product >> (PLACES - doublings))
     } else if product.leading_zeros() > doublings - PLACES {
-        narrowed(product << (doublings - PLACES))
+        saturate(product << (doublings - PLACES))
     } else {
         u64::MAX
     }

@@ -10,6 +10,7 @@
 
 use super::observer::{CheckResult, Violation};
 use super::one_rule::quorum_after_ring_change;
+use crate::checked::ExpectOrDefault;
 use crate::dynamo::data_centers::{CenterId, DataCenters};
 use crate::dynamo::ids::{KeyId, NodeId, OpId};
 use crate::dynamo::message::{ClientReply, ClientRequest, Outcome};
@@ -186,7 +187,7 @@ impl Acknowledgements {
             let answers = written.iter().map(|written| written.required.answers).min();
             let n = written.iter().map(|written| written.n).max();
             let records = written.iter().flat_map(|written| &written.records).cloned().collect();
-            let (answers, n) = (answers.unwrap_or_default(), n.unwrap_or_default());
+            let (answers, n) = (answers.expect_or_default(), n.expect_or_default());
             let coordinators = self.written.range(of_op.clone());
             let each =
                 coordinators.map(|((_, node), it)| self.level_at(&it.request, *node, policy));

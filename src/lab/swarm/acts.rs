@@ -5,6 +5,7 @@ use super::cluster::Drawn;
 use super::dice::Dice;
 use super::hints::is_off_for_good;
 use super::restores::restore;
+use crate::checked::narrow;
 use crate::dynamo::clock::VectorClock;
 use crate::dynamo::ids::{ClientId, Endpoint, Key, NodeId};
 use crate::dynamo::message::MessageKind;
@@ -126,8 +127,8 @@ pub fn may_change_members(world: &World) -> bool {
 }
 
 fn operation(workload: &Workload, world: &World, dice: &mut Dice) -> Command {
-    let client = ClientId(number(dice.place(world.clients().len())));
-    let key = Rc::from(KEYS[usize::try_from(dice.below(workload.keys)).unwrap_or(0)]);
+    let client = ClientId(narrow(dice.place(world.clients().len())));
+    let key = Rc::from(KEYS[narrow::<usize>(dice.below(workload.keys))]);
     let via = dice.percent(50).then(|| node(world, dice));
     let policy = &world.cluster().policy;
     let quorum = policy.quorum;
@@ -139,7 +140,7 @@ fn operation(workload: &Workload, world: &World, dice: &mut Dice) -> Command {
     let mut timestamp_us = None;
     if world.cluster().policy.versioning == Versioning::LastWriteWins && dice.percent(30) {
         // Model a driver that sets timestamps and may resend a write with the same one.
-        timestamp_us = Some(i64::try_from(dice.below(3)).unwrap_or(0) * 100_000);
+        timestamp_us = Some(narrow::<i64>(dice.below(3)) * 100_000);
         if dice.percent(50) {
             value = Value::cart(["again"]);
         }
@@ -166,20 +167,16 @@ fn operation(workload: &Workload, world: &World, dice: &mut Dice) -> Command {
 }
 
 fn node(world: &World, dice: &mut Dice) -> NodeId {
-    NodeId(number(dice.place(world.hosts().len())))
-}
-
-fn number(place: usize) -> u16 {
-    u16::try_from(place).expect("swarm clusters are small")
+    NodeId(narrow(dice.place(world.hosts().len())))
 }
 
 fn end(world: &World, dice: &mut Dice) -> Endpoint {
     let clients = world.clients().len();
     let place = dice.place(world.hosts().len() + clients);
     if place < clients {
-        Endpoint::Client(ClientId(number(place)))
+        Endpoint::Client(ClientId(narrow(place)))
     } else {
-        Endpoint::Node(NodeId(number(place - clients)))
+        Endpoint::Node(NodeId(narrow(place - clients)))
     }
 }
 
@@ -265,7 +262,7 @@ fn leave(world: &World, dice: &mut Dice) -> Option<Command> {
 }
 
 fn skew(world: &World, dice: &mut Dice) -> Command {
-    let offset = i64::try_from(dice.below(2_000_000)).unwrap_or(0) - 1_000_000;
+    let offset = narrow::<i64>(dice.below(2_000_000)) - 1_000_000;
     Command::Skew(end(world, dice), offset)
 }
 
@@ -290,7 +287,7 @@ fn exchange(world: &World, dice: &mut Dice) -> Option<Command> {
 }
 
 fn wipe(workload: &Workload, world: &World, dice: &mut Dice) -> Command {
-    let key = KEYS[usize::try_from(dice.below(workload.keys)).unwrap_or(0)];
+    let key = KEYS[narrow::<usize>(dice.below(workload.keys))];
     Command::Wipe(vec![node(world, dice)], dice.percent(70).then(|| Rc::from(key)))
 }
 

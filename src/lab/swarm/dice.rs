@@ -1,6 +1,8 @@
 //! The swarm's random generator, separate from the simulator's. SplitMix64 (Steele, Lea and Flood, "Fast
 //! splittable pseudorandom number generators", 2014) is short and gives the same numbers on every machine.
 
+use crate::checked::narrow;
+
 pub struct Dice(u64);
 
 impl Dice {
@@ -20,7 +22,7 @@ impl Dice {
     /// Returns a number below `bound`, or zero if `bound` is zero.
     pub fn below(&mut self, bound: u64) -> u64 {
         let wide = u128::from(self.next()) * u128::from(bound);
-        u64::try_from(wide >> 64).expect("the high half of a u128 fits in a u64")
+        narrow(wide >> 64)
     }
 
     /// Returns a number in `low..=high`.
@@ -40,6 +42,6 @@ impl Dice {
 
     /// Returns a random index below `length`.
     pub fn place(&mut self, length: usize) -> usize {
-        usize::try_from(self.below(length as u64)).expect("the index is below a usize length")
+        narrow(self.below(length as u64))
     }
 }

@@ -6,6 +6,7 @@
 
 use super::acts::{NODES_MAX, Workload, may_change_members};
 use super::dice::Dice;
+use crate::checked::narrow;
 use crate::dynamo::ids::{Endpoint, NodeId};
 use crate::dynamo::policy::{Policy, Quorum, Topology, Versioning};
 use crate::dynamo::quorum::level::{Level, Needed};
@@ -150,7 +151,7 @@ fn needed(
 }
 
 fn share(dice: &mut Dice, most: u64) -> Probability {
-    Probability { of: u32::try_from(dice.below(most + 1)).unwrap_or(0), out_of: 1_000 }
+    Probability { of: narrow::<u32>(dice.below(most + 1)), out_of: 1_000 }
 }
 
 fn latency(dice: &mut Dice) -> Latency {
@@ -179,7 +180,7 @@ fn conditions(world: &World, dice: &mut Dice) -> LinkRule {
     let nodes = world.hosts().len();
     let from = dice.place(nodes);
     let to = (from + 1 + dice.place(nodes - 1)) % nodes;
-    let end = |place| Endpoint::Node(NodeId(u16::try_from(place).unwrap_or_default()));
+    let end = |place| Endpoint::Node(NodeId(narrow(place)));
     let client = Endpoint::Client(world.clients()[dice.place(world.clients().len())].id);
     let (from, to) = match dice.below(6) {
         0 => (client, end(to)),
@@ -273,7 +274,7 @@ fn quorum(world: &World, dice: &mut Dice) -> Option<Command> {
     let mut level = || match dice.below(3) {
         0 => Level::Quorum,
         1 => Level::All,
-        _ => Level::Count(u8::try_from(dice.between(1, n.into())).unwrap_or(1)),
+        _ => Level::Count(narrow(dice.between(1, n.into()))),
     };
     let quorum = Quorum { n, r: level(), w: level(), ..Quorum::of(n, 1, 1) };
     Some(Command::Set(Box::new(Policy { quorum, ..cluster.policy.clone() })))

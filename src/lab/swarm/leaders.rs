@@ -10,6 +10,7 @@ use super::Harness;
 use super::observer::{CheckResult, Violation};
 use crate::check::Judgement;
 use crate::check::judge;
+use crate::checked::narrow;
 use crate::dynamo::ids::{Key, KeyId, NodeId, OpId};
 use crate::dynamo::message::{ClientReply, Message, Outcome, RequestBody};
 use crate::dynamo::note::Note;
@@ -30,7 +31,7 @@ impl Harness {
             return Ok(());
         }
         let leads = |node: &NodeId| self.world.node(*node).is_some_and(|node| node.leads());
-        let nodes = u16::try_from(self.world.hosts().len()).unwrap_or(u16::MAX);
+        let nodes = narrow::<u16>(self.world.hosts().len());
         let leaders: Vec<NodeId> = (0..nodes).map(NodeId).filter(leads).collect();
         let term = |node: &NodeId| self.world.node(*node).map(|node| node.leadership().term());
         let Some(last) = leaders.iter().copied().max_by_key(term) else {

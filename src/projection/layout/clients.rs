@@ -1,6 +1,7 @@
 //! Places clients to the left of the cluster or above it. With more than three, cards shrink to rows.
 
 use super::units;
+use crate::checked::narrow;
 use crate::scene::{Area, ClientForm};
 
 pub struct Strip {
@@ -148,7 +149,7 @@ fn grid(
 
 /// Lays out clients as dots, as a last resort.
 fn dots(stage: Area, count: usize) -> Strip {
-    let clients = i32::try_from(count).unwrap_or(i32::MAX);
+    let clients = narrow::<i32>(count);
     let size = (stage.width / clients).clamp(20, 120);
     let in_row = (stage.width / size).max(1);
     let taken = (clients / in_row + 1) * size;

@@ -1,6 +1,7 @@
 //! An axis with one column per instant at which something happens.
 
 use super::window::scaled;
+use crate::checked::saturate;
 use crate::time::{SimDuration, SimTime};
 
 /// The distance between columns, in folded time.
@@ -33,8 +34,7 @@ impl EventOrder<'_> {
     }
 
     pub fn time_at(&self, place: u64) -> SimTime {
-        let index =
-            usize::try_from(place / COLUMN).unwrap_or(usize::MAX).min(self.instants.len() - 1);
+        let index = saturate::<usize>(place / COLUMN).min(self.instants.len() - 1);
         let (from, length) = self.column(index);
         let rest = COLUMN.saturating_sub(place - index as u64 * COLUMN);
         from + SimDuration::from_us(length - scaled(length, rest, COLUMN))

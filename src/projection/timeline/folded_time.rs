@@ -1,6 +1,7 @@
 //! Folded time is the timeline's axis: simulated time with long idle periods compressed to a fixed length.
 
 use super::event_order::EventOrder;
+use crate::checked::narrow;
 use crate::time::{SimDuration, SimTime};
 
 /// Longer idle periods are compressed to this length.
@@ -42,7 +43,7 @@ impl Fold {
             return self.end().saturating_add(passed - length);
         }
         let place = u128::from(passed) * u128::from(IDLE_SHOWN_MAX.as_us()) / u128::from(length);
-        self.place + u64::try_from(place).unwrap_or(0)
+        self.place + narrow::<u64>(place)
     }
 
     /// Returns the earliest time that maps to `place`. Valid over the same range as `place_of`.
@@ -53,7 +54,7 @@ impl Fold {
         }
         let time = u128::from(passed) * u128::from(self.length().as_us());
         let time = time.div_ceil(u128::from(shown));
-        self.from + SimDuration::from_us(u64::try_from(time).unwrap_or(u64::MAX))
+        self.from + SimDuration::from_us(narrow(time))
     }
 }
 

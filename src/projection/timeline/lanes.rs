@@ -1,6 +1,7 @@
 //! Timeline lanes: names, positions, outages and traffic histograms.
 
 use super::viewport::{BAR_WIDTH, Viewport, bars};
+use crate::checked::narrow;
 use crate::dynamo::ids::{ClientId, Endpoint, NodeId};
 use crate::projection::ring::color;
 use crate::projection::trace_index::Outage;
@@ -61,14 +62,14 @@ pub fn lanes(
 
 /// Returns a lane's y coordinate. Lanes are evenly spaced.
 fn height(size: Size, lanes: usize, at: usize) -> i32 {
-    let lanes = i32::try_from(lanes.max(1)).unwrap_or(i32::MAX);
-    let at = i32::try_from(at).unwrap_or(0);
+    let lanes = narrow::<i32>(lanes.max(1));
+    let at = narrow::<i32>(at);
     let each = size.height.max(lanes) / lanes;
     each * at + each / 2
 }
 
 fn fill_bars(viewport: &Viewport<'_>, lanes: &mut [(Endpoint, Lane)]) {
-    let each = BARS_MAX / i32::try_from(lanes.len().max(1)).unwrap_or(i32::MAX);
+    let each = BARS_MAX / narrow::<i32>(lanes.len().max(1));
     let width = BAR_WIDTH.max(viewport.width / each.max(1));
     let counts = lanes.iter().map(|(end, _)| {
         viewport.counts(width, |time| viewport.activity.touched_before(*end, time))

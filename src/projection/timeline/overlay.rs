@@ -1,6 +1,7 @@
 //! Lays out what goes on top of the lanes. It's computed only while the timeline or a span is shown.
 
 use super::lineage;
+use crate::checked::narrow;
 use crate::dynamo::ids::{ClientId, Endpoint, NodeId};
 use crate::projection::layout::tenths;
 use crate::projection::trace_index::{self, TraceIndex};
@@ -120,7 +121,7 @@ impl OverlayDrawing<'_> {
         let on_message = self.subject(step, place).map(|stroke| {
             let Stroke { from, to, .. } = *stroke;
             let visible = i64::from(size.width - from.x) * 100 / i64::from(to.x - from.x).max(1);
-            let percent = i32::try_from(visible.clamp(0, 100) / 3).unwrap_or(0);
+            let percent = narrow::<i32>(visible.clamp(0, 100) / 3);
             if stroke.lost || stroke.times.1 == step.at { to } else { along(stroke, percent) }
         });
         let on_lane = Point { x: scale.x_of(step.at), y: lanes.get(self.lane_of(place))?.y };

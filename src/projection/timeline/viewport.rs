@@ -3,6 +3,7 @@
 use super::event_order::COLUMN;
 use super::window::{Stretch, scaled};
 use super::{Fold, FoldedTime};
+use crate::checked::{narrow, saturate};
 use crate::projection::trace_index::{Activity, TraceIndex};
 use crate::scene::{Bar, IdleGap, Knot, Tick, TimeScale};
 use crate::time::{SimDuration, SimTime};
@@ -38,7 +39,7 @@ impl Viewport<'_> {
         let offset = i128::from(place) - i128::from(self.stretch.from);
         let x = offset * i128::from(self.width) / i128::from(self.stretch.length);
         let far = i32::MAX / 16;
-        i32::try_from(x).unwrap_or(if x < 0 { -far } else { far }).clamp(-far, far)
+        saturate::<i32>(x).clamp(-far, far)
     }
 
     /// Returns the earliest time at `x`.
@@ -164,7 +165,7 @@ impl Viewport<'_> {
 
 /// Converts counts to bars on a log scale, relative to `highest`.
 pub fn bars(counts: &[(i32, usize)], highest: usize) -> Vec<Bar> {
-    let doublings = |count: usize| 1 + i32::try_from(count.max(1).ilog2()).unwrap_or(0);
+    let doublings = |count: usize| 1 + narrow::<i32>(count.max(1).ilog2());
     let highest = doublings(highest);
     counts
         .iter()

@@ -1,6 +1,7 @@
 //! Zooming, panning and paging on the timeline.
 
 use super::FoldedTime;
+use crate::checked::saturate;
 use crate::time::SimTime;
 
 /// Minimum length of the whole-run view, in microseconds.
@@ -70,7 +71,7 @@ impl TimeWindow {
     pub fn of(stretch: Stretch, time: &FoldedTime<'_>, width: i32) -> Self {
         let width = u128::from(width.max(1).unsigned_abs());
         let zoom = (u128::from(stretch.length) * 10_000).div_ceil(width);
-        let zoom = u64::try_from(zoom).unwrap_or(u64::MAX).max(Zoom::CLOSEST.0);
+        let zoom = saturate::<u64>(zoom).max(Zoom::CLOSEST.0);
         Self::From(time.time_at(stretch.from), Zoom(zoom))
     }
 
@@ -160,7 +161,7 @@ impl Stretch {
 /// Computes `length * part / whole`, saturating on overflow.
 pub fn scaled(length: u64, part: u64, whole: u64) -> u64 {
     let scaled = u128::from(length) * u128::from(part) / u128::from(whole.max(1));
-    u64::try_from(scaled).unwrap_or(u64::MAX)
+    saturate(scaled)
 }
 
 #[cfg(all(test, not(target_arch = "wasm32")))]

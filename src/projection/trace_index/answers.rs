@@ -1,6 +1,7 @@
 //! Logs replica responses, using the counts reported by the coordinator.
 
 use super::{EventContext, TraceIndex};
+use crate::checked::narrow;
 use crate::dynamo::ids::{NodeId, OpId};
 use crate::dynamo::message::Part;
 use crate::dynamo::note::Note;
@@ -64,8 +65,7 @@ impl TraceIndex {
         if replica.holder == node && named.ask.kind != RequestKind::Get {
             return;
         }
-        let siblings =
-            record.map(|record| u32::try_from(record.siblings.len()).unwrap_or(u32::MAX));
+        let siblings = record.map(|record| narrow::<u32>(record.siblings.len()));
         let (node, holder) = (context.node(node), context.node(replica.holder));
         let text = log::replica_answered(node, holder, named.ask, siblings, named.tally);
         self.push_line(context, Importance::Detail, text);

@@ -4,6 +4,7 @@ use super::pins::Subject;
 use super::{EventContext, TraceIndex};
 use crate::check::lost_updates::recent_lost_updates;
 use crate::check::why::{has_received, returned_items};
+use crate::checked::narrow;
 use crate::dynamo::ids::{KeyId, NodeId, OpId};
 use crate::dynamo::policy::Versioning;
 use crate::dynamo::value::Value;
@@ -51,11 +52,7 @@ impl TraceIndex {
         let (op, restored) = (merge.op, returned_items(&self.ledger, merge));
         let Some(named) = self.attach_event(context, op) else { return };
         let text = match restored.is_empty() {
-            true => log::conflict_merged(
-                context.node(node),
-                named.ask,
-                u32::try_from(had).unwrap_or(u32::MAX),
-            ),
+            true => log::conflict_merged(context.node(node), named.ask, narrow::<u32>(had)),
             false => log::merged_and_restored(named.ask, had, &restored),
         };
         self.mergers.insert(op);

@@ -2,6 +2,7 @@
 
 use super::notes::names;
 use super::{EventContext, TraceIndex};
+use crate::checked::narrow;
 use crate::dynamo::ids::{NodeId, OpId};
 use crate::dynamo::message::Part;
 use crate::dynamo::quorum::plan::Replica;
@@ -49,7 +50,7 @@ impl TraceIndex {
     ) {
         let Some(named) = self.attach_event(context, op) else { return };
         let siblings = record.map_or(0, |record| record.siblings.len());
-        let siblings = u32::try_from(siblings).unwrap_or(u32::MAX);
+        let siblings = narrow::<u32>(siblings);
         let (node, holder) = (context.node(node), context.node(replica.holder));
         let text = log::copy_for_delete(node, holder, named.ask, siblings);
         self.push_line(context, Importance::Detail, text);
@@ -65,7 +66,7 @@ impl TraceIndex {
     ) {
         let Some(named) = self.attach_event(context, op) else { return };
         let values = record.into_iter().flat_map(Record::values).count();
-        let values = u32::try_from(values).unwrap_or(u32::MAX);
+        let values = narrow::<u32>(values);
         let text = log::has_read(context.node(node), named.ask, values);
         self.push_line(context, Importance::Step, text);
     }

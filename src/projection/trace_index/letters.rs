@@ -1,5 +1,6 @@
 //! Gives each version the color that it keeps for life. It's its writer's color, unless a sibling has that.
 
+use crate::checked::saturate;
 use crate::dynamo::ids::ClientId;
 use crate::dynamo::policy::Versioning;
 use crate::dynamo::precedence::replaces;
@@ -25,7 +26,7 @@ impl Letters {
         (writer, clients): (Option<ClientId>, usize),
     ) -> VersionLetter {
         let own = writer.and_then(|client| u8::try_from(client.0).ok()).filter(|own| *own < COLORS);
-        let spare = u8::try_from(clients).unwrap_or(COLORS)..COLORS;
+        let spare = saturate::<u8>(clients)..COLORS;
         let mut wanted = own.into_iter().chain(spare).map(VersionLetter);
         // Without clocks there are no siblings.
         if version.dot.is_none() {

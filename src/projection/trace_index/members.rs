@@ -3,6 +3,7 @@
 use super::notes::names;
 use super::pins::Subject;
 use super::{EventContext, TraceIndex};
+use crate::checked::narrow;
 use crate::dynamo::ids::{KeyId, NodeId};
 use crate::dynamo::membership::RingVersion;
 use crate::dynamo::note::Note;
@@ -50,7 +51,7 @@ impl TraceIndex {
 
     /// Logs a join, leave or replace command and ignores any other.
     pub(super) fn on_change(&mut self, context: &EventContext<'_>, command: &Command) {
-        let next = NodeId(u16::try_from(self.outages.len()).unwrap_or(u16::MAX));
+        let next = NodeId(narrow(self.outages.len()));
         let (node, text, ending) = match command {
             Command::Join(names) => {
                 self.outages.resize_with(self.outages.len() + names.len(), Vec::new);

@@ -1,5 +1,6 @@
 //! Per-operation records in the trace index.
 
+use crate::checked::ExpectOrDefault;
 use crate::dynamo::ids::NodeId;
 use crate::dynamo::message::{ClientRequest, RequestBody};
 use crate::dynamo::quorum::counting::Counting;
@@ -50,7 +51,7 @@ impl RequestRecord {
     }
 
     pub fn asked_last(&self) -> NodeId {
-        self.asked.last().copied().unwrap_or_default()
+        self.asked.last().copied().expect_or_default()
     }
 
     /// Returns the node that the client tried before `node`.

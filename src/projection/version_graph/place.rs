@@ -1,6 +1,7 @@
 //! Lays out the version graph in columns sized to their text. Clocks are wrapped, never truncated.
 
 use super::{NumberedVersion, lines, title};
+use crate::checked::narrow;
 use crate::scene::{Point, VersionGlyph, point_attr};
 use std::rc::Rc;
 
@@ -54,10 +55,10 @@ fn sized(mut glyph: VersionGlyph, letters: usize) -> VersionGlyph {
     // Long words in the title are truncated, but clocks never are.
     let widest = glyph.title.iter().map(|line| length(line).min(letters)).max().unwrap_or(0);
     let widest = glyph.lines.iter().map(length).fold(widest, usize::max);
-    let widest = i32::try_from(widest).unwrap_or(0);
+    let widest = narrow::<i32>(widest);
     glyph.size.width = (widest * LETTER + INSIDE).max(BOX_MIN);
     let more = glyph.title.len().saturating_sub(1) + glyph.lines.len();
-    let more = i32::try_from(more).unwrap_or(0);
+    let more = narrow::<i32>(more);
     glyph.size.height = TITLE_HEIGHT + more * LINE_HEIGHT;
     glyph
 }
@@ -94,13 +95,13 @@ impl GraphDraft<'_> {
 
     fn width(&self) -> i32 {
         let widths = self.widths();
-        let gaps = i32::try_from(widths.len().saturating_sub(1)).unwrap_or(0) * GAP;
+        let gaps = narrow::<i32>(widths.len().saturating_sub(1)) * GAP;
         widths.iter().sum::<i32>() + gaps + 2 * BORDER
     }
 
     fn placed(mut self, parents: &[Vec<usize>], most: i32) -> GraphPlan {
         let mut widths = self.widths();
-        let count = i32::try_from(widths.len().max(1)).unwrap_or(1);
+        let count = narrow::<i32>(widths.len().max(1));
         // Use spare width to give the titles more room.
         let spare = (most - self.width()).max(0) / count;
         widths.iter_mut().for_each(|width| *width += spare.min(300));

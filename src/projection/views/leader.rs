@@ -2,6 +2,7 @@
 
 use super::Moment;
 use super::sketch::arrow;
+use crate::checked::saturate;
 use crate::dynamo::ids::NodeId;
 use crate::dynamo::store::Store;
 use crate::projection::layout::{Layout, nodes};
@@ -133,7 +134,7 @@ fn log(
         title.map(|text| plain.label(text, Point { x: room.left, y }, Anchor::Start, Role::Muted));
     let mut left = title.as_ref().map_or(room.left, |title| title.area.right() + gap);
     let width = entry_width(position);
-    let fitting = u64::try_from((right - left + gap / 2) / (width + gap / 2)).unwrap_or(0);
+    let fitting = saturate::<u64>((right - left + gap / 2) / (width + gap / 2));
     let mut entries = Vec::new();
     for entry in position.saturating_sub(fitting) + 1..=position {
         let area = Area::around(Point { x: left + width / 2, y }, width, room.height - 2 * gap);

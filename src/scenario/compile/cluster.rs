@@ -5,6 +5,7 @@ use super::data_centers::{self, data_centers, is_keyspace};
 use super::network::network;
 use super::ring::given_ring;
 use super::scope::checked_name;
+use crate::checked::{narrow, saturate};
 use crate::dynamo::ids::NodeId;
 use crate::dynamo::policy::{Knob, PRESETS, Placement, Policy, Topology, policy_fields};
 use crate::dynamo::ring::claim::LARGEST_RING;
@@ -39,11 +40,11 @@ pub(super) fn setup(file: &File, problems: &mut Problems) -> Setup {
     let nodes = node_names(cluster.nodes.as_ref().or(listed.as_ref()), problems);
     let mut names = Names::new(nodes, client_names(file, problems));
     no_name_twice(&names, problems);
-    let nodes = u16::try_from(names.nodes.len()).unwrap_or(u16::MAX);
+    let nodes = narrow::<u16>(names.nodes.len());
     let mut policy = preset(cluster.preset.as_deref(), problems);
     if cluster.quorum.is_none() {
         // A cluster smaller than the preset's N holds every key on every node.
-        let most = u8::try_from(nodes).unwrap_or(u8::MAX);
+        let most = saturate::<u8>(nodes);
         policy.quorum = policy.quorum.at_most(most);
     }
     placement(cluster, &mut policy, nodes, problems);

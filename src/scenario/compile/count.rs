@@ -2,6 +2,7 @@
 
 use super::data_centers::not_with_data_centers;
 use super::scope::Scope;
+use crate::checked::saturate;
 use crate::dynamo::policy::{Policy, Quorum, Topology};
 use crate::dynamo::quorum::level::{Level, Needed};
 use crate::limits::REPLICAS_MAX;
@@ -20,7 +21,7 @@ pub(super) fn quorum(
     problems: &mut Problems,
 ) {
     let format::Quorum { mut n, r, w, pr, pw, dw } = given;
-    let members = u8::try_from(nodes).unwrap_or(u8::MAX);
+    let members = saturate::<u8>(nodes);
     let (centers, sum) = (policy.quorum.centers, policy.quorum.n);
     let may_exceed = may_exceed && !policy.has_leaders() || centers.has_any();
     let mut most = if may_exceed { REPLICAS_MAX } else { members.min(REPLICAS_MAX) };

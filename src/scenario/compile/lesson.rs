@@ -3,6 +3,7 @@
 use super::expect::{all, claim, trial_of};
 use super::scope::Scope;
 use super::step;
+use crate::checked::ExpectOrDefault;
 use crate::scenario::compiled::{Claims, PlannedStep, Script, Task, When};
 use crate::scenario::error::unknown;
 use crate::scenario::expect::Expected;
@@ -84,7 +85,7 @@ impl Scope<'_> {
 
     /// Reports an error if `name` isn't a known vector clock actor.
     pub fn check_actor(&mut self, name: &str, place: &Place<'_>) {
-        let base = name.split('#').next().unwrap_or_default();
+        let base = name.split('#').next().expect_or_default();
         let Names { nodes, clients, actors, .. } = &self.names;
         let known = || nodes.iter().chain(clients).chain(actors).map(AsRef::as_ref);
         if !self.unread.cluster

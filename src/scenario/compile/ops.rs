@@ -1,6 +1,7 @@
 //! Resolves operation ids.
 
 use super::scope::Scope;
+use crate::checked::narrow;
 use crate::scenario::error::did_you_mean;
 use crate::scenario::expect::OpIndex;
 use crate::scenario::place::Place;
@@ -45,7 +46,7 @@ impl Scope<'_> {
     }
 
     pub(super) fn begin_op(&mut self, id: Option<&str>, place: &Place<'_>) {
-        let index = u32::try_from(self.op_names.len()).unwrap_or(OpIndex::MAX);
+        let index = narrow::<u32>(self.op_names.len());
         self.op_names.push(id.unwrap_or_default().to_owned());
         let Some(id) = id else { return };
         // A separate list of steps may have used this id for a read.

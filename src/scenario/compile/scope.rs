@@ -2,6 +2,7 @@
 
 use super::cluster::no_node;
 use super::expect::{BindingScope, steps_of};
+use crate::checked::saturate;
 use crate::dynamo::clock::Actor;
 use crate::dynamo::ids::{ClientId, Endpoint, NodeId};
 use crate::dynamo::policy::Policy;
@@ -361,7 +362,7 @@ impl<'a> Scope<'a> {
                     self.names.actors.push(Rc::from(name));
                     self.names.actors.len() - 1
                 });
-                Actor::Named(u16::try_from(at).unwrap_or(u16::MAX))
+                Actor::Named(saturate(at))
             }
         }
     }

@@ -4,6 +4,7 @@ use super::cluster;
 use super::network;
 use super::scope::Scope;
 use super::{expect, fault, manual, message, request, traffic};
+use crate::checked::saturate;
 use crate::dynamo::ids::NodeId;
 use crate::dynamo::policy::Policy;
 use crate::limits::RUN_US_MAX;
@@ -172,7 +173,7 @@ fn set(scope: &mut Scope<'_>, cluster: &Cluster, place: &Place<'_>) -> Task {
         };
         scope.error(&place.field(field), sentence);
     }
-    let nodes = u16::try_from(scope.members()).unwrap_or(u16::MAX);
+    let nodes = saturate::<u16>(scope.members());
     let n = scope.policy.quorum.n;
     cluster::rules(cluster, &mut scope.policy, (nodes, scope.is_keyspace), place, scope.problems);
     if scope.policy.quorum.n != n {

@@ -3,6 +3,7 @@
 use super::super::error::{Problem, ProblemKind};
 use super::super::place::Path;
 use super::line_and_column;
+use crate::checked::ExpectOrDefault;
 use std::borrow::Cow;
 
 /// How many bytes are sampled to distinguish UTF-16 from UTF-8.
@@ -59,7 +60,7 @@ pub fn decode(bytes: &[u8]) -> Result<&str, Problem> {
 fn from_utf8(bytes: &[u8]) -> Result<&str, Problem> {
     std::str::from_utf8(bytes).map_err(|error| {
         let (good, rest) = bytes.split_at(error.valid_up_to());
-        let byte = rest.first().copied().unwrap_or_default();
+        let byte = rest.first().copied().expect_or_default();
         // Latin-1 and Windows-1252 differ in the range 0x80 to 0x9F.
         let letter = match byte {
             0x80..=0x9F => String::new(),
@@ -69,7 +70,7 @@ fn from_utf8(bytes: &[u8]) -> Result<&str, Problem> {
             "the byte {byte:#04X} is not UTF-8; the file may be in an older encoding, such as Latin-1 \
              or Windows-1252{letter}; save it as UTF-8"
         );
-        at(std::str::from_utf8(good).unwrap_or_default(), sentence)
+        at(std::str::from_utf8(good).expect_or_default(), sentence)
     })
 }
 

@@ -1,6 +1,7 @@
 //! Explains JSON syntax errors and suggests fixes.
 
 use super::super::words::is_invisible;
+use crate::checked::ExpectOrDefault;
 use serde_json::error::Category;
 
 /// Prefixes that identify other formats, with their error messages.
@@ -42,7 +43,7 @@ fn is_yaml(text: &str) -> bool {
 /// Returns the byte offset of a serde_json error and a friendlier message.
 pub(super) fn explain(text: &str, error: &serde_json::Error) -> (usize, String) {
     let message = error.to_string();
-    let message = message.split(" at line ").next().unwrap_or_default();
+    let message = message.split(" at line ").next().expect_or_default();
     let offset = error_offset(text, error, message);
     let rest = text.get(offset..).unwrap_or_default();
     let sentence = match error.classify() {

@@ -3,6 +3,7 @@
 use super::comparison::FieldComparison;
 use super::{Observed, RingClaim};
 use crate::check::load::{self, Part};
+use crate::checked::saturate;
 use crate::scenario::duration::write_us;
 use crate::scenario::format::{Measure, MeasureBounds, Millionths};
 
@@ -58,7 +59,7 @@ pub(super) fn measure(
         let unit = 10_u128.pow(places);
         // Round half up. This can't overflow: `whole` has 96 bits and `2 * unit` has 21.
         let units = (2 * found.of * unit + found.whole) / (2 * found.whole);
-        Millionths(u64::try_from(units * (1_000_000 / unit)).unwrap_or(u64::MAX))
+        Millionths(saturate(units * (1_000_000 / unit)))
     };
     let one = u128::from(Millionths::ONE);
     let exactly =

@@ -12,6 +12,7 @@ use super::manual::{
 use super::network::Conditions;
 use super::request::{Get, Merge, Put, Seed};
 use super::traffic::Shop;
+use crate::checked::ExpectOrDefault;
 use crate::limits::KEYS_MAX;
 use crate::scenario::kinds::{self, FromJson};
 use crate::scenario::words::FieldName;
@@ -268,7 +269,7 @@ impl JsonSchema for Step {
             "after": time("The delay since the previous step. Default: none.", generator),
         });
         let actions = generator.subschema_for::<Action>();
-        let forms = actions.get("oneOf").and_then(Value::as_array).cloned().unwrap_or_default();
+        let forms = actions.get("oneOf").and_then(Value::as_array).cloned().expect_or_default();
         for form in &forms {
             for (name, schema) in form["properties"].as_object().into_iter().flatten() {
                 let mut schema = schema.clone();

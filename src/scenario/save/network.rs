@@ -1,5 +1,6 @@
 //! Converts network settings for serialization.
 
+use crate::checked::saturate;
 use crate::scenario::format::{self, Conditions, Exponential};
 use crate::sim::latency::Latency;
 use crate::sim::setup::Network;
@@ -23,7 +24,7 @@ pub(super) fn latency(distribution: &Latency) -> format::Latency {
             format::Latency::Exponential(Exponential { min: *min, mean: *mean })
         }
         Latency::Table(table) => {
-            let weight = |weight: u64| u32::try_from(weight).unwrap_or(u32::MAX);
+            let weight = |weight: u64| saturate::<u32>(weight);
             let rows = table.rows().map(|(delay, share)| (delay, weight(share)));
             format::Latency::Table(rows.collect())
         }

@@ -2,6 +2,7 @@
 //! its way of resolving conflicts, never does.
 
 use super::Misfit;
+use crate::checked::saturate;
 use crate::dynamo::policy::{Knob, KnobValue, Policy, QuorumCount, ReadRepair, Topology};
 use crate::dynamo::quorum::level::Level;
 
@@ -24,7 +25,7 @@ impl Rules {
     /// Returns the policy that the other system starts with. It places tokens and keys as `start` does, so
     /// that the same faults hit the same replicas.
     pub fn start(&self, start: &Policy, nodes: usize, misfits: &mut Vec<Misfit>) -> Policy {
-        let most = u8::try_from(nodes).unwrap_or(u8::MAX);
+        let most = saturate::<u8>(nodes);
         let mut usual = self.source[0].clone();
         usual.quorum = usual.quorum.at_most(most);
         for knob in Knob::ALL {

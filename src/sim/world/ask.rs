@@ -3,6 +3,7 @@
 //! connections but doesn't answer. With manual delivery, connections always succeed.
 
 use super::{Event, World};
+use crate::checked::narrow;
 use crate::dynamo::ids::{ClientId, Endpoint, Key, NodeId, OpId};
 use crate::dynamo::message::{ClientRequest, Envelope, Message, ReadsFirst, RequestBody};
 use crate::dynamo::node::{Input, Node, Timer};
@@ -87,7 +88,7 @@ impl World {
         if kind != OpKind::Get && self.last_promoted(serves).is_some() {
             return self.last_promoted(|node| serves(node) && !tried.contains(&node.id()));
         }
-        let nodes = u16::try_from(self.hosts.len()).unwrap_or(u16::MAX);
+        let nodes = narrow::<u16>(self.hosts.len());
         let (view, now) = (Rc::clone(&self.cluster.view), self.now);
         let (centers, own) = (self.names.data_centers.clone(), Endpoint::Client(client));
         let is_near = |node| centers.as_ref().is_none_or(|it| !it.are_apart(own, node));

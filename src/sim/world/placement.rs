@@ -1,6 +1,7 @@
 //! The rings that changes of members lead to, for the run and for previews.
 
 use super::World;
+use crate::checked::narrow;
 use crate::dynamo::ids::{Key, NodeId};
 use crate::dynamo::membership::{ChangeRequest, MembershipView, RingVersion};
 use crate::dynamo::policy::{Placement, Policy};
@@ -83,7 +84,7 @@ impl World {
         let (placement, policy) = (Placement::RandomTokens, self.cluster.policy.clone());
         let policy = Policy { placement, virtual_nodes, ..policy };
         let mut stream = Stream::new(self.seed, StreamPurpose::Tokens);
-        let count = u16::try_from(members.len()).unwrap_or(u16::MAX);
+        let count = narrow::<u16>(members.len());
         let ring = placement::ring(&policy, count, || stream.next_u128());
         // A new run numbers its nodes from zero.
         let renumbered = |it: &Token| Token { owner: members[usize::from(it.owner.0)], ..*it };

@@ -2,6 +2,7 @@
 
 use super::choice::{Choice, SelectOption};
 use crate::app::{ClusterMsg, LinkDraft};
+use crate::checked::ExpectOrDefault;
 use crate::scene::{LinkChange, LinkRow, NamedEnd, NetworkPanel};
 use crate::text::page::{self, labels};
 use crate::ui::browser;
@@ -85,7 +86,7 @@ fn change(draft: &LinkDraft, on_draft: &Callback<LinkDraft>) -> Html {
         text: page::link_change(change).into(),
     };
     let options = LinkChange::ALL.into_iter().enumerate().map(option);
-    let chosen = LinkChange::ALL.iter().position(|one| *one == draft.change).unwrap_or_default();
+    let chosen = LinkChange::ALL.iter().position(|one| *one == draft.change).expect_or_default();
     let (draft, on_draft) = (draft.clone(), on_draft.clone());
     let on_choose = move |place: String| {
         let change = place.parse().ok().and_then(|place: usize| LinkChange::ALL.get(place));

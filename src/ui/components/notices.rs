@@ -2,6 +2,7 @@
 
 use super::icons::{Icon, icon};
 use crate::app::{Notice, Tone, ViewMsg};
+use crate::checked::saturate;
 use crate::text::page::labels;
 use crate::ui::browser;
 use crate::ui::link::use_link;
@@ -51,7 +52,7 @@ fn OneNotice(props: &OneNoticeProps) -> Html {
         Tone::Error => false,
     };
     let sender = link.clone();
-    let letters = u32::try_from(notice.text.len()).unwrap_or(u32::MAX);
+    let letters = saturate::<u32>(notice.text.len());
     let stays = letters.saturating_mul(MS_PER_LETTER).max(STAYS_MS);
     use_effect_with((notice.id, leaves), move |(id, leaves)| {
         let id = *id;

@@ -1,5 +1,6 @@
 //! Draws the lanes and the messages between them. They re-render on new events, not on every frame.
 
+use crate::checked::narrow;
 use crate::scene::{FlightRole, IdleGap, Lane, NodeState, Point, Stroke, push_point, px};
 use crate::ui::attributes::{ROLES, color_class, line, role_class};
 use std::rc::Rc;
@@ -19,7 +20,7 @@ pub(crate) struct LaneNamesProps {
 #[component]
 pub(crate) fn LaneNames(props: &LaneNamesProps) -> Html {
     let apart = apart(&props.lanes);
-    let every = usize::try_from(1 + (NAME_MIN - 1) / apart).unwrap_or(1);
+    let every = narrow::<usize>(1 + (NAME_MIN - 1) / apart);
     let room = px(apart.min(1_000));
     let name = |lane: &Lane| {
         let class = classes!("lane-name", lane.color.map_or("lane-client", color_class));

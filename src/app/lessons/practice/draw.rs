@@ -1,5 +1,6 @@
 //! What the generators share: random draws, and the lesson file around a question.
 
+use crate::checked::narrow;
 use crate::scene::Withheld;
 use crate::sim::random::{Stream, StreamPurpose};
 use serde_json::{Value, json};
@@ -18,7 +19,7 @@ impl Draw {
 
     /// Returns a number from `least` to `most`, both included.
     pub fn between(&mut self, least: usize, most: usize) -> usize {
-        least + usize::try_from(self.0.below((most - least + 1) as u64)).unwrap_or_default()
+        least + narrow::<usize>(self.0.below((most - least + 1) as u64))
     }
 
     pub fn one_of<T: Copy>(&mut self, choices: &[T]) -> T {

@@ -2,6 +2,7 @@
 
 use super::place::{Chart, LETTERS, LINE};
 use super::story::Story;
+use crate::checked::ExpectOrDefault;
 use crate::dynamo::ids::NodeId;
 use crate::dynamo::ring::spread::Spread;
 use crate::projection::layout::Layout;
@@ -39,7 +40,7 @@ pub(super) fn draw(story: &Story<'_>, layout: &Layout, chart: &Chart, drawing: &
         .flatten()
         .copied()
         .max();
-    let most = all.unwrap_or_default().max(story.fair_share * 3 / 2).max(1);
+    let most = all.expect_or_default().max(story.fair_share * 3 / 2).max(1);
     let columns = Columns::new(layout, chart, story.copies, most);
     for (node, (row, load)) in (0..).map(NodeId).zip(chart.rows.iter().zip(&story.loads)) {
         let before = before.as_ref().map(|loads| loads[usize::from(node.0)]);

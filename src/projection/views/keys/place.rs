@@ -1,5 +1,6 @@
 //! Divides the stage between the ring and the bars. Each node's card becomes the disc at the start of its bar.
 
+use crate::checked::narrow;
 use crate::projection::layout::{Layout, MARGIN, clients, tenths};
 use crate::scene::{Area, CardForm, Point};
 
@@ -41,7 +42,7 @@ pub(super) fn place(around_ring: &Layout, rows: usize) -> (Layout, Chart) {
     // Any form but `Dot` lets messages go around the discs between their ends.
     let mut layout = Layout { form: CardForm::Count, ..around_ring.clone() };
     let room = below_clients(&mut layout);
-    let rows = i32::try_from(rows).unwrap_or(i32::MAX);
+    let rows = narrow::<i32>(rows);
     let (ring, bars) = if room.height * 10 > room.width * 11 {
         let wanted = rows * layout.units(30.0) + layout.units(2.0 * LINE + NOTE);
         let height = wanted.min(room.height / 2);

@@ -1,6 +1,7 @@
 //! The numbers that the picture and its headline share, and which of them the headline is about.
 
 use super::Moment;
+use crate::checked::ExpectOrDefault;
 use crate::dynamo::ids::NodeId;
 use crate::dynamo::membership::RingVersion;
 use crate::dynamo::policy::QuorumMode;
@@ -138,7 +139,7 @@ impl<'a> Story<'a> {
 
     fn load_headline(&self) -> String {
         let (choice, most) = (self.placed.choice, |loads: &[usize]| loads.iter().copied().max());
-        let count = most(&self.loads).unwrap_or_default();
+        let count = most(&self.loads).expect_or_default();
         let busiest = Busiest { count, of: self.copies, copies: choice.copies };
         let given = self.placed.world.names().given_ring.as_ref();
         let is_even = given.is_some_and(|ring| ring.tokens.is_empty())

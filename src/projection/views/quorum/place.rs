@@ -1,5 +1,6 @@
 //! Places the cards and reserves room for the bands and their texts. Nothing here depends on the cursor.
 
+use crate::checked::narrow;
 use crate::dynamo::ids::NodeId;
 use crate::projection::layout::{Layout, MARGIN, clients, nodes};
 use crate::scene::{Area, CardForm, ClientForm, Point};
@@ -227,7 +228,7 @@ fn card_size(layout: &Layout, form: CardForm, column: i32) -> Option<(i32, i32, 
 
 fn split_clients(layout: &mut Layout, write_bar: Area, read_bar: Area) {
     let (height, arrow, gap) = (layout.units(CLIENT.1), layout.units(ARROW), layout.units(MARGIN));
-    let below = i32::try_from(layout.clients.len()).unwrap_or(1) - 1;
+    let below = narrow::<i32>(layout.clients.len()) - 1;
     let width = layout.units(CLIENT.0).min((read_bar.width + gap) / below.max(1) - gap);
     let left = read_bar.middle().x - ((width + gap) * below - gap) / 2;
     for (client, at) in layout.clients.iter_mut().zip(-1..) {

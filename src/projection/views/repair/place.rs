@@ -1,6 +1,7 @@
 //! Divides the stage from top to bottom: the counts, the trees, the replicas with their carts, and the rest of
 //! the cluster. Messages travel between the replicas' discs, below the leaves.
 
+use crate::checked::narrow;
 use crate::dynamo::ids::NodeId;
 use crate::projection::layout::{Layout, MARGIN, clients, tenths};
 use crate::scene::{Area, CardForm, Point};
@@ -77,9 +78,8 @@ pub(super) fn place(around_ring: &Layout, pair: [NodeId; 2]) -> (Layout, Parts) 
 
 /// Lines the clients and the other nodes up at the bottom, in one row if they fit. Returns their top edge.
 fn place_others(layout: &mut Layout, stage: Area, pair: [NodeId; 2]) -> i32 {
-    let count = |all: usize| i32::try_from(all).unwrap_or(i32::MAX);
-    let (others, pitch) = (count(layout.nodes.len()) - 2, layout.units(OTHER));
-    let wanted = count(layout.clients.len()) * layout.units(CLIENT);
+    let (others, pitch) = (narrow::<i32>(layout.nodes.len()) - 2, layout.units(OTHER));
+    let wanted = narrow::<i32>(layout.clients.len()) * layout.units(CLIENT);
     let shared = (others * pitch + wanted <= stage.width).then_some(others * pitch);
     let for_clients = Area { width: stage.width - shared.unwrap_or(0), ..stage };
     let mut top = stage.bottom();

@@ -1,6 +1,7 @@
 //! Finds the tokens that the key's walk meets. Angles are in turns, clockwise from the top.
 
 use super::Facts;
+use crate::checked::saturate;
 use crate::dynamo::ids::NodeId;
 pub(super) use crate::projection::ring::turn;
 use crate::scene::ArcPart;
@@ -41,7 +42,7 @@ impl Walk {
                 if is_complete || is_fixed { ArcPart::Outside } else { ArcPart::Skipped }
             } else if let Some(at) = replicas.iter().position(|replica| *replica == owner) {
                 met.push(owner);
-                ArcPart::Replica(u8::try_from(at + 1).unwrap_or(u8::MAX))
+                ArcPart::Replica(saturate(at + 1))
             } else if waiting.contains(&owner) {
                 waiting.retain(|node| *node != owner);
                 ArcPart::StandIn

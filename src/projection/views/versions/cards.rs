@@ -2,6 +2,7 @@
 //! clients above them. Messages travel in the lane between the two.
 
 use super::Moment;
+use crate::checked::narrow;
 use crate::projection::layout::{Layout, clients, nodes};
 use crate::scene::{Area, CardForm, ClientForm, Point};
 
@@ -58,16 +59,13 @@ fn lower(cards: &mut [Area], bottom: i32) {
     cards.iter_mut().for_each(|card| card.top += by);
 }
 
-fn count<T>(items: &[T]) -> i32 {
-    i32::try_from(items.len()).unwrap_or(i32::MAX)
-}
-
 /// Places the nodes at the bottom of `room` and returns their top.
 fn place_nodes(layout: &mut Layout, room: Area, replicas: &[usize], is_roomy: bool) -> i32 {
     let all: Vec<usize> = (0..layout.nodes.len()).collect();
     let others: Vec<usize> = all.iter().copied().filter(|node| !replicas.contains(node)).collect();
-    let (gap, disc, cards) = (layout.units(GAP), layout.units(26.0), count(replicas).max(1));
-    let beside = count(&others) * (disc + gap);
+    let (gap, disc, cards) =
+        (layout.units(GAP), layout.units(26.0), narrow::<i32>(replicas.len()).max(1));
+    let beside = narrow::<i32>(others.len()) * (disc + gap);
     let forms = FORMS.into_iter().skip(usize::from(!is_roomy));
     let mut choices: Vec<_> = forms.flat_map(|form| [(form, beside), (form, 0)]).collect();
     if layout.size.height < layout.units(LOW) {
@@ -106,8 +104,8 @@ fn place_nodes(layout: &mut Layout, room: Area, replicas: &[usize], is_roomy: bo
 /// Places nodes as rows of discs at the bottom of `room` and returns their top. Discs shrink in large clusters.
 fn place_discs(layout: &mut Layout, room: Area, discs: &[usize]) -> i32 {
     let grid = |pitch: i32| {
-        let in_row = (room.width / pitch).min(count(discs)).max(1);
-        (pitch, in_row, (count(discs) + in_row - 1) / in_row)
+        let in_row = (room.width / pitch).min(narrow::<i32>(discs.len())).max(1);
+        (pitch, in_row, (narrow::<i32>(discs.len()) + in_row - 1) / in_row)
     };
     let grids = [layout.units(30.0), 270, 180, 120].map(grid);
     let fitting = grids.into_iter().find(|(pitch, _, rows)| pitch * rows <= room.height / 4);
@@ -123,7 +121,7 @@ fn place_discs(layout: &mut Layout, room: Area, discs: &[usize]) -> i32 {
 
 /// Places the clients at the bottom of `room` and returns their top.
 fn place_clients(layout: &mut Layout, room: Area) -> i32 {
-    let (gap, cards) = (layout.units(GAP), count(&layout.clients));
+    let (gap, cards) = (layout.units(GAP), narrow::<i32>(layout.clients.len()));
     let pitch = ((room.width + gap) / cards).min(layout.units(280.0));
     let width = (pitch - gap).min(layout.units(236.0));
     if width >= layout.units(108.0) {

@@ -2,6 +2,7 @@
 
 use super::Moment;
 use super::sheet::{NOTE, Sheet, Slot, Style};
+use crate::checked::narrow;
 use crate::dynamo::clock::{Actor, Dot, VectorClock};
 use crate::dynamo::message::Outcome;
 use crate::dynamo::policy::Versioning;
@@ -84,7 +85,7 @@ impl<'a> Lineage<'a> {
 
     /// Returns the ID that picks a version. It includes the key, so a pick never applies to another key.
     fn id(&self, place: usize) -> u32 {
-        self.moment.key.id.0 << 20 ^ u32::try_from(self.all[place].0).unwrap_or(0)
+        self.moment.key.id.0 << 20 ^ narrow::<u32>(self.all[place].0)
     }
 
     fn siblings(&self) -> &'a [Rc<Version>] {

@@ -4,6 +4,7 @@
 use super::lineage::{Entry, Lineage, made_at};
 use super::sheet::{NAME, NOTE, Sheet, Slot, Style, VALUE};
 use super::verdict::{self, Comparison};
+use crate::checked::saturate;
 use crate::dynamo::ids::Endpoint;
 use crate::dynamo::message::RequestBody;
 use crate::scene::{Anchor, Hue, Role};
@@ -24,7 +25,7 @@ const PADDING: f64 = 4.0;
 const OFFSET_LEAST_US: u64 = 1_000;
 
 fn microseconds(time: SimTime) -> i64 {
-    i64::try_from(time.as_us()).unwrap_or(i64::MAX)
+    saturate(time.as_us())
 }
 
 /// Returns when a coordinator created the version, or `None` for initial data.

@@ -1,6 +1,7 @@
 //! One visit, from its first read to its reload.
 
 use super::{Closing, Shop, Trip};
+use crate::checked::saturate;
 use crate::dynamo::ids::{ClientId, Key, NodeId, OpId};
 use crate::dynamo::message::{ClientReply, Outcome, ReadsFirst, RequestBody};
 use crate::dynamo::version::Record;
@@ -123,7 +124,7 @@ impl Shop {
         let versions = copy.into_iter().flat_map(|copy| &copy.siblings);
         let writers = versions.filter_map(|version| Some(visit_of(version.origin)?.0));
         visit.first_visit = writers.fold(visit.first_visit, u32::min);
-        let latency_us = u32::try_from(now.since(visit.asked_at).as_us()).unwrap_or(u32::MAX);
+        let latency_us = saturate::<u32>(now.since(visit.asked_at).as_us());
         let (second, op) = (self.seconds.at(visit.began), phase.op(number));
         match phase {
             Phase::Read => {
