@@ -1,7 +1,7 @@
 //! `cargo xtask mutants`: mutation testing for the protocol and the checkers.
 
 use crate::{rust, workspace};
-use anyhow::{Context, Result, bail};
+use anyhow::{Result, bail};
 use clap::Args;
 use duct::Expression;
 use std::ffi::OsString;
@@ -23,8 +23,6 @@ const SEEDS: &str = "10";
 const STACK_BYTES: &str = "8388608";
 /// Minimum percentage of mutants that must be caught.
 const MIN_CAUGHT: u32 = 90;
-/// The file that records the latest result.
-const FIGURE: &str = "docs/mutants.md";
 
 /// The number of mutants with each outcome.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -106,11 +104,11 @@ pub fn run(options: &Options) -> Result<()> {
         outcome?;
         bail!("no mutant was tested");
     }
-    note(counts, shard)?;
+    println!("{}", report(counts, shard));
+    println!("The lists of mutants are in {}.", folder.join("mutants.out").display());
     if counts.caught_per_1000() < MIN_CAUGHT * 10 {
-        bail!("{}; at least {MIN_CAUGHT} % must be caught", counts.sentence());
+        bail!("at least {MIN_CAUGHT} % of the viable mutants must be caught");
     }
-    println!("{}", counts.sentence());
     Ok(())
 }
 
@@ -134,14 +132,8 @@ fn tool(folder: &Path, shard: Option<&str>) -> Expression {
         .env("RUST_MIN_STACK", STACK_BYTES)
 }
 
-/// Records the result and the command that produced it.
-fn note(counts: Counts, shard: Option<&str>) -> Result<()> {
-    let file = workspace::root().join(FIGURE);
-    fs::write(&file, page(counts, shard))
-        .with_context(|| format!("cannot write {}", file.display()))
-}
-
-fn page(counts: Counts, shard: Option<&str>) -> String {
+/// Returns the result and the command that produced it.
+fn report(counts: Counts, shard: Option<&str>) -> String {
     let command = match shard {
         Some(shard) => format!("cargo xtask mutants --shard {shard}"),
         None => "cargo xtask mutants".to_owned(),
@@ -149,16 +141,7 @@ fn page(counts: Counts, shard: Option<&str>) -> String {
     let (reached, listed) = (counts.reached(), counts.listed);
     let stopped = if reached < listed { " tested before the run was stopped" } else { "" };
     let which = format!("{reached} of {listed} mutants{stopped}");
-    format!(
-        "# Mutants\n\n\
-         `cargo xtask mutants` mutates the rules in `src/dynamo` and `src/check` one at a time \
-         (cargo-mutants), and counts how many of the mutants the tests catch. Each runs against the \
-         unit tests, `tests/it`, `tests/checkers`, `tests/vectors` and the pinned seeds in \
-         `tests/swarm`, except for the slowest tests. `fmt` functions are excluded. At least \
-         {MIN_CAUGHT} % must be caught.\n\n\
-         Latest result, from `{command}`:\n\n{which}: {}.\n",
-        counts.sentence()
-    )
+    format!("`{command}`, {which}: {}.", counts.sentence())
 }
 
 #[cfg(test)]
@@ -176,8 +159,8 @@ mod tests {
     #[test]
     fn the_report_includes_its_command() {
         let counts = Counts { caught: 9, missed: 1, listed: 20, ..Counts::default() };
-        let page = page(counts, Some("0/40"));
-        assert!(page.contains("`cargo xtask mutants --shard 0/40`") && page.contains("90.0 %"));
-        assert!(page.contains("10 of 20 mutants tested before the run was stopped"));
+        let text = report(counts, Some("0/40"));
+        assert!(text.contains("`cargo xtask mutants --shard 0/40`") && text.contains("90.0 %"));
+        assert!(text.contains("10 of 20 mutants tested before the run was stopped"));
     }
 }
