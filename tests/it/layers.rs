@@ -1,5 +1,5 @@
 //! Enforces the layer table in ARCHITECTURE.md. A module may use only the layers above it, whether by import
-//! or by full path.
+//! or by full path. It reads the source as text, so it rejects the paths that it can't follow.
 
 use std::path::{Path, PathBuf};
 
@@ -7,7 +7,7 @@ use std::path::{Path, PathBuf};
 const SHARED: &str = "checked";
 
 /// Each top-level module, with the other modules that it may use.
-const LAYERS: [(&str, &[&str]); 18] = [
+const LAYERS: [(&str, &[&str]); 19] = [
     (SHARED, &[]),
     ("time", &[]),
     ("limits", &[]),
@@ -40,6 +40,24 @@ const LAYERS: [(&str, &[&str]); 18] = [
             "export",
         ],
     ),
+    (
+        "cli",
+        &[
+            "time",
+            "limits",
+            "link",
+            "dynamo",
+            "sim",
+            "check",
+            "scenario",
+            "lesson",
+            "scene",
+            "text",
+            "projection",
+            "export",
+            "app",
+        ],
+    ),
     ("ui", &["time", "scene", "text", "export", "app"]),
     // The binary's entry point.
     ("main", &["cli", "scenario", "ui"]),
@@ -53,6 +71,16 @@ const NEVER: [(&str, &[&str]); 5] = [
     ("lab", &["f32", "f64", "HashMap", "HashSet", "Instant", "SystemTime"]),
     ("app", &["yew", "web_sys"]),
 ];
+
+/// The engine's types don't define the file format, so these layers don't use serde.
+const WITHOUT_SERDE: [&str; 3] = ["dynamo", "sim", "check"];
+
+/// The exceptions: files spell outcomes and policy choices as the engine does.
+const NAMES_IN_FILES: [&str; 3] =
+    ["dynamo/message/outcome.rs", "dynamo/policy/fields.rs", "dynamo/policy/text.rs"];
+
+/// Stands for a path that doesn't name its module: a group, a glob, or `super` up to the crate's root.
+const UNNAMED: &str = "the crate's root; write `crate::module::...`";
 
 /// The only exempt line. It keeps the released path `sim::pbs` working.
 const RELEASED_PATH: &str = "pub use crate::lab::pbs;";
@@ -78,47 +106,51 @@ fn words(text: &str) -> Vec<&str> {
     lines.flat_map(|line| line.split(is_between)).collect()
 }
 
-/// Returns the layers that these paths refer to.
-fn used<'a>(words: &[&'a str]) -> Vec<&'a str> {
+/// Returns the layers that these paths refer to, in a module that is `depth` levels below the crate's root.
+fn used<'a>(words: &[&'a str], depth: usize) -> Vec<&'a str> {
     let behind = |word: &&'a str| {
+        if word.matches("super::").count() >= depth {
+            return Some(UNNAMED);
+        }
         let (_, path) = word.split_once("crate::").or_else(|| word.split_once("quorumscope::"))?;
-        path.split(':').next().filter(|module| !module.is_empty())
+        path.split(':').next().map(|module| if module.is_empty() { UNNAMED } else { module })
     };
     words.iter().filter_map(behind).collect()
+}
+
+/// Returns what a file does against the table. Its path is relative to `src`.
+fn faults(file: &Path, text: &str) -> Vec<String> {
+    let first = file.iter().next().expect("a name").to_string_lossy();
+    let layer = first.trim_end_matches(".rs");
+    let Some((_, may_use)) = LAYERS.iter().find(|(name, _)| *name == layer) else {
+        return vec![format!("{}: no layer of the table", file.display())];
+    };
+    let text = text.replace(RELEASED_PATH, "");
+    let words = words(&text);
+    let modules = used(&words, file.iter().count()).into_iter();
+    let modules =
+        modules.filter(|module| ![layer, SHARED].contains(module) && !may_use.contains(module));
+
+    let never = NEVER.iter().filter(|(name, _)| *name == layer);
+    let mut never: Vec<&str> = never.flat_map(|(_, names)| names.iter().copied()).collect();
+    if WITHOUT_SERDE.contains(&layer) && !NAMES_IN_FILES.iter().any(|it| file == Path::new(it)) {
+        never.extend(["serde", "serde_json", "serde_with", "schemars"]);
+    }
+    never.retain(|name| words.iter().any(|word| word.split("::").any(|part| part == *name)));
+    modules.chain(never).map(|name| format!("{}: {layer} uses {name}", file.display())).collect()
 }
 
 #[test]
 fn every_module_uses_only_the_layers_above_it() {
     let source = Path::new(env!("CARGO_MANIFEST_DIR")).join("src");
-    let (mut faults, mut seen) = (Vec::new(), 0);
-    for file in rust_files(&source) {
-        let within = file.strip_prefix(&source).expect("a file of the sources");
-        let first = within.iter().next().expect("a name").to_string_lossy();
-        let layer = first.trim_end_matches(".rs");
-        if matches!(layer, "lib" | "cli") {
-            continue;
-        }
-        let text = std::fs::read_to_string(&file).expect("a text").replace(RELEASED_PATH, "");
-        let words = words(&text);
-        let Some((_, may_use)) = LAYERS.iter().find(|(name, _)| *name == layer) else {
-            faults.push(format!("{}: no layer of the table", within.display()));
-            continue;
-        };
-        for module in used(&words) {
-            seen += 1;
-            if module != layer && module != SHARED && !may_use.contains(&module) {
-                faults.push(format!("{}: {layer} uses {module}", within.display()));
-            }
-        }
-        let never = NEVER.iter().find(|(name, _)| *name == layer);
-        for name in never.map_or(&[][..], |(_, names)| names) {
-            if words.iter().any(|word| word.split("::").any(|part| part == *name)) {
-                faults.push(format!("{}: {layer} names {name}", within.display()));
-            }
-        }
+    let files = rust_files(&source);
+    assert!(files.len() > 500, "only {} files were found", files.len());
+    let mut found = Vec::new();
+    for file in files.iter().filter(|file| **file != source.join("lib.rs")) {
+        let text = std::fs::read_to_string(file).expect("a text");
+        found.extend(faults(file.strip_prefix(&source).expect("a file of the sources"), &text));
     }
-    assert!(faults.is_empty(), "{}", faults.join("\n"));
-    assert!(seen > 500, "only {seen} imports were found");
+    assert!(found.is_empty(), "{}", found.join("\n"));
 }
 
 /// Branches for manual delivery add protocol code that automatic delivery never exercises.
@@ -132,11 +164,21 @@ fn the_protocol_gains_no_branches_for_manual_delivery() {
 
 #[test]
 fn an_import_against_the_layers_is_seen() {
-    let code = "use crate::sim::world::World;\n// use crate::app;\nlet x = crate::ui::page();";
-    assert_eq!(used(&words(code)), ["sim", "ui"]);
-    assert_eq!(used(&words("use quorumscope::{\n    scene,\n};")), Vec::<&str>::new());
-    let with_tests = "fn a() {}\n#[cfg(test)]\nmod tests {\n    use crate::app;\n}";
-    assert!(used(&words(with_tests)).is_empty());
+    let cases = [
+        ("sim/a.rs", "use crate::dynamo::ids;\nuse super::world;\n// use crate::app;", 0),
+        ("sim/a.rs", "#[cfg(test)]\nmod tests {\n    use crate::app;\n}", 0),
+        ("sim/a.rs", "use crate::app;\nlet x = crate::ui::page();", 2),
+        ("sim/a.rs", "use crate::{\n    app,\n};", 1),
+        ("sim/a.rs", "use super::super::app;", 1),
+        ("sim/a.rs", "let share: f64;", 1),
+        ("dynamo/ring.rs", "#[derive(serde::Serialize)]", 1),
+        ("cli/a.rs", "use crate::ui;", 1),
+        ("ui/a.rs", "use crate::cli;", 1),
+        ("new.rs", "", 1),
+    ];
+    for (file, code, count) in cases {
+        assert_eq!(faults(Path::new(file), code).len(), count, "{file}: {code}");
+    }
 }
 
 #[test]
