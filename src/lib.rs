@@ -1,13 +1,102 @@
-//! Quorumscope: a masterless, Dynamo-style key-value cluster that runs in a web page.
+//! A deterministic simulator of a Dynamo-style key-value cluster. It's the engine of the Quorumscope page, and it
+//! needs no browser.
 //!
-//! A run is a scenario, a seed and a list of commands. The simulator turns them into a `World` and a `Trace`,
-//! and the projection turns those into a scene. The page renders the scene as SVG and converts clicks into
-//! messages. See ARCHITECTURE.md for the layers.
+//! # Crash a node, read, and ask why
+//!
+//! Describe the cluster and its script as JSON, play it, and look up the requests in the ledger.
+//!
+//! ```
+//! use quorumscope::check::why::{Inquiry, Question};
+//! use quorumscope::dynamo::message::Outcome;
+//! use quorumscope::scenario;
+//! use quorumscope::sim::ledger::Ledger;
+//!
+//! let file = scenario::parse(r#"{
+//!     "version": 1,
+//!     "cluster": {"nodes": ["A", "B", "C"], "quorum": {"n": 3, "r": 2, "w": 2}},
+//!     "clients": ["Alice"],
+//!     "script": [
+//!         {"put": {"key": "cart", "value": ["milk"], "via": "A"}},
+//!         {"after": "100ms", "crash": ["A"]},
+//!         {"get": {"key": "cart", "via": "B"}},
+//!         {"run_until": "idle"}
+//!     ]
+//! }"#)?;
+//! let played = scenario::play(&file);
+//!
+//! let ledger = Ledger::of(played.history.trace());
+//! let read = ledger.iter().last().expect("the script has requests");
+//! assert_eq!(read.outcome, Some(Outcome::Ok));
+//! let values = read.record.iter().flat_map(|record| record.values());
+//! assert_eq!(values.map(ToString::to_string).collect::<Vec<_>>(), ["[milk]"]);
+//!
+//! let why = Inquiry::explain(&played.history, played.ended_at, Question::Reply(read.op));
+//! let why = why.expect("the read is in this run").to_string();
+//! println!("{why}");
+//! # assert!(why.contains("milk") && why.contains("\n  1. ") && why.contains("B and C"), "{why}");
+//! # Ok::<(), scenario::Problem>(())
+//! ```
+//!
+//! A script can also `delete`, `merge`, `restart`, `pause`, `partition`, `heal`, `join`, `leave` and `expect`. Set
+//! the cluster's `preset` to `riak`, `cassandra`, `dynamodb` or `mysql` for another system's rules.
+//! `docs/scenarios.md` in the repository describes the whole format, and [`scenario::schema()`] returns its schema.
+//!
+//! # Act without a script
+//!
+//! A [`History`](sim::history::History) takes commands at any time. Nodes are numbered in the file's order.
+//!
+//! ```
+//! use quorumscope::dynamo::ids::NodeId;
+//! use quorumscope::scenario;
+//! use quorumscope::sim::{command::Command, history::History, world::Health};
+//! use quorumscope::time::{SimDuration, SimTime};
+//!
+//! let file = scenario::parse(r#"{"version": 1, "cluster": {"nodes": 3}}"#)?;
+//! let mut history = History::new(file.setup());
+//! history.act(SimTime::ZERO + SimDuration::from_ms(50), Command::Crash(vec![NodeId(1)]));
+//! assert_eq!(history.world().hosts()[1].health, Health::Down);
+//!
+//! history.seek_time(SimTime::ZERO);
+//! assert_eq!(history.world().hosts()[1].health, Health::Up);
+//! # Ok::<(), scenario::Problem>(())
+//! ```
+//!
+//! # Where to go next
+//!
+//! | To | Use |
+//! |---|---|
+//! | try another random seed | [`Scenario::with_seed`](scenario::Scenario::with_seed) |
+//! | check a script's `expect` steps | [`Played::held`](scenario::Played::held) |
+//! | get all results and verdicts, ready for serde | [`scenario::report()`] |
+//! | see a request's value, route and replies | [`OpRecord`](sim::ledger::OpRecord) |
+//! | see every message and its cause | [`History::trace`](sim::history::History::trace) |
+//! | see what a node stores | [`World::node`](sim::world::World::node) |
+//! | check for stale reads, lost writes or linearizability | [`check::judge::judge`] |
+//! | ask other questions, or get the causes as data | [`Question`](check::why::Question), [`Inquiry`](check::why::Inquiry) |
+//! | save a run, or link to it | [`scenario::save()`], [`link::write`] |
+//!
+//! # Compatibility
+//!
+//! Public paths stay, and so do the results of old files. New features add variants and fields, though, and no
+//! type is marked `#[non_exhaustive]`.
+//!
+//! - Match enums with a `_` arm. These grow most often: [`Command`](sim::command::Command),
+//!   [`TraceKind`](sim::trace::TraceKind), [`Message`](dynamo::message::Message), [`Note`](dynamo::note::Note),
+//!   [`Question`](check::why::Question), [`Fact`](check::why::Fact), [`Change`](check::why::Change), and those in
+//!   [`dynamo::policy`] and [`scenario::format`].
+//! - Match structs with `..`, and don't build them field by field. Get a [`Setup`](sim::setup::Setup) or a
+//!   [`Policy`](dynamo::policy::Policy) from a scenario, then change its fields.
+//! - Don't parse sentences. Their wording can change in any version.
+//!
+//! The modules that draw the page and run the command line are hidden here. Their paths stay too, but they aren't
+//! meant for other programs.
 
+#[doc(hidden)]
 pub mod app;
 pub mod check;
 mod checked;
 #[cfg(not(target_arch = "wasm32"))]
+#[doc(hidden)]
 pub mod cli;
 pub mod dynamo;
 pub mod export;
@@ -15,13 +104,17 @@ pub mod lab;
 pub mod lesson;
 pub mod limits;
 pub mod link;
+#[doc(hidden)]
 pub mod projection;
 pub mod scenario;
+#[doc(hidden)]
 pub mod scene;
 pub mod sim;
 mod stage_view;
+#[doc(hidden)]
 pub mod text;
 pub mod time;
 
 #[cfg(target_arch = "wasm32")]
+#[doc(hidden)]
 pub mod ui;

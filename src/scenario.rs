@@ -1,9 +1,11 @@
 //! Scenarios: a cluster, a network, clients and a script in one JSON file. They're used for teaching, tests
 //! and shared links. A file is fully validated before anything runs, and every problem has a location.
 //!
-//! `document` decodes the bytes and repairs malformed JSON. `read` deserializes each part into the types in
-//! [`format`], using `words` to match alternative spellings. `compile` resolves names to ids. `play` runs the
-//! result, `report` summarizes the run, and `save` turns its commands back into a file.
+//! [`parse`] reads a file, [`play()`] runs it, [`report()`] summarizes the run, and [`save()`] turns its commands
+//! back into a file. The types in [`mod@format`] define the file's fields.
+
+// Inside `parse`, `document` decodes the bytes and repairs malformed JSON. `read` deserializes each part, using
+// `words` to match alternative spellings. `compile` resolves names to ids.
 
 mod blank;
 mod compile;

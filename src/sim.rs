@@ -1,5 +1,8 @@
 //! The discrete-event simulator: time, network, faults, randomness and the trace. It is the only source of
 //! time and randomness, so a seed and a list of commands fully determine a run.
+//!
+//! Start with [`history::History`], which applies each [`command::Command`] to a [`world::World`] and can rewind.
+//! [`ledger::Ledger`] lists the requests and their results.
 
 mod causes;
 pub mod client;

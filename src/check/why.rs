@@ -44,11 +44,16 @@ use candidates::{Candidate, Candidates};
 use evidence::Evidence;
 use fork::Fork;
 
+/// The most steps in an explanation.
 pub const STEPS_MAX: usize = 5;
 /// The most steps that are neither a cause nor a fault.
 pub const BACKGROUND_MAX: usize = 2;
 
-/// One question about a run. [`Self::advance`] works on it in slices, so the page can keep drawing.
+/// One question about a run, and its explanation. Call [`Self::explain`], then print the result or read its
+/// [`Self::steps`].
+///
+/// For [`Self::alternatives`] too, call [`Self::advance`] until [`Self::is_done`]. It works in slices, so the page
+/// can keep drawing.
 #[derive(Debug)]
 pub struct Inquiry {
     evidence: Evidence,
@@ -95,6 +100,7 @@ impl Inquiry {
         self.evidence.question
     }
 
+    /// Returns the result that is being explained.
     pub fn answer(&self) -> &Answer {
         &self.evidence.answer
     }
@@ -103,6 +109,7 @@ impl Inquiry {
         self.evidence.key
     }
 
+    /// Returns the write that the explanation is mostly about.
     pub fn write(&self) -> Option<OpId> {
         self.write
     }
@@ -141,10 +148,12 @@ impl Inquiry {
         listed.into_iter().map(|trial| (&trial.change, Some(trial)))
     }
 
+    /// Returns the result of a change, if a fork has tried it.
     pub fn trial(&self, change: &Change) -> Option<&Trial> {
         self.trials.iter().find(|trial| trial.change == *change)
     }
 
+    /// Returns true once the steps and the alternatives are both complete.
     pub fn is_done(&self) -> bool {
         self.steps.is_some() && self.untried_suggestion().is_none()
     }

@@ -2,6 +2,7 @@
 
 use std::fmt;
 
+/// A node's number: from 0 in the scenario's order, and then in the order of joining.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct NodeId(pub u16);
 
@@ -12,6 +13,7 @@ pub fn by_number(mut nodes: Vec<NodeId>) -> Vec<NodeId> {
     nodes
 }
 
+/// A client's number, from 0 in the scenario's order.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct ClientId(pub u16);
 

@@ -3,7 +3,7 @@
 //!
 //! The clock rules follow `riak_object:update/5` and `riak_object:merge/2`. A put whose context descends from
 //! the local record overwrites it, and any other put adds a sibling. With dotted version vectors (Almeida et
-//! al. 2014; [`dotted_copies`]), a put drops exactly the siblings its client saw. Without dots, a put with a
+//! al. 2014; `dotted_copies`), a put drops exactly the siblings its client saw. Without dots, a put with a
 //! stale context keeps them all.
 
 mod dotted_copies;

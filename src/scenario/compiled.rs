@@ -39,6 +39,7 @@ impl Scenario {
         self.head.view
     }
 
+    /// Returns the cluster, network and seed, without the script.
     pub fn setup(&self) -> &Setup {
         &self.setup
     }

@@ -40,6 +40,7 @@ use std::rc::Rc;
 
 /// The result of running a script.
 pub struct Played {
+    /// The run, with its cursor at the end.
     pub history: History,
     /// When the script ended, which may be after the last event.
     pub ended_at: SimTime,

@@ -112,6 +112,7 @@ struct ExpectationReport {
     found: String,
 }
 
+/// Collects the requests, the nodes' data and the verdicts. Serialize the result to read it.
 pub fn report(played: &Played) -> Report {
     let history = &played.history;
     let ledger = Ledger::of(history.whole_trace());

@@ -68,6 +68,7 @@ pub struct History {
 }
 
 impl History {
+    /// Starts a run at time zero, with no commands.
     pub fn new(setup: &Setup) -> Self {
         Self::starting_from(Rc::new(World::new(setup)))
     }
@@ -127,6 +128,7 @@ impl History {
         self.branch().world_at_time(time, &self.here)
     }
 
+    /// Returns the step that [`Self::world`] and [`Self::trace`] show.
     pub fn cursor(&self) -> Cursor {
         self.cursor
     }
@@ -136,10 +138,12 @@ impl History {
         Cursor(self.branch().steps)
     }
 
+    /// Returns false if the cursor is in the past, where acting creates a branch.
     pub fn is_at_edge(&self) -> bool {
         self.cursor == self.edge()
     }
 
+    /// Returns the branch that the cursor is on.
     pub fn current(&self) -> BranchId {
         self.branch().id
     }

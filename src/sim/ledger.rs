@@ -24,6 +24,7 @@ use std::rc::Rc;
 /// Everything the trace records about one operation.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct OpRecord {
+    /// Operations are numbered from 0, in the order they were invoked.
     pub op: OpId,
     pub client: ClientId,
     pub kind: OpKind,
@@ -64,6 +65,7 @@ pub struct OpRecord {
     /// When the client got its reply or gave up.
     pub completed_at: Option<SimTime>,
     pub completed_event: Option<u32>,
+    /// `None` while the client is waiting.
     pub outcome: Option<Outcome>,
     /// The result of a get, or the coordinator's copy after a put.
     pub record: Option<Rc<Record>>,
@@ -204,6 +206,7 @@ pub struct Ledger {
 }
 
 impl Ledger {
+    /// Collects the operations in a trace, such as [`History::trace`](super::history::History::trace).
     pub fn of(events: &[TraceEvent]) -> Self {
         let mut ledger = Self::default();
         ledger.catch_up(events);
@@ -218,6 +221,7 @@ impl Ledger {
         }
     }
 
+    /// Returns `None` if the trace has no such operation.
     pub fn get(&self, op: OpId) -> Option<&OpRecord> {
         self.ops.get(&op)
     }

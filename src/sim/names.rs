@@ -178,6 +178,7 @@ impl Names {
         clock.entries().iter().map(|entry| (self.actor(entry.actor), entry.counter)).collect()
     }
 
+    /// Returns the key with this name, or `None` if the run doesn't know it.
     pub fn find_key(&self, name: &str) -> Option<Key> {
         self.key_by_name.get(&*composed(name)).copied()
     }

@@ -26,6 +26,7 @@ pub struct Connection {
     pub until: SimTime,
 }
 
+/// What happened in an event. New features add variants.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum TraceKind {
     Commanded(Rc<Command>),
@@ -51,6 +52,7 @@ pub enum TraceKind {
     GaveUp(ClientId, OpId, Outcome),
 }
 
+/// One thing that happened in a run, with its time and cause.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct TraceEvent {
     /// The sequence number, starting at 0. It equals the event's index until the trace is thinned

@@ -2,7 +2,7 @@
 //! cart and reloads it, each time through any node.
 //!
 //! A run can't hold the events of thousands of visits, so they never enter its trace. The world counts them
-//! instead ([`Shop`]), and a replay recovers the events of one cart when someone asks ([`Watch`]).
+//! instead (`Shop`), and a replay recovers the events of one cart when someone asks (`Watch`).
 
 mod carts;
 mod shop;

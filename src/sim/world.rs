@@ -44,6 +44,7 @@ use queue::{Due, Queue};
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
+/// Whether a node is running, crashed or paused.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Health {
     Up,
@@ -179,14 +180,17 @@ impl World {
         OpId(self.next_op)
     }
 
+    /// Returns the policy and the operator's view of the ring.
     pub fn cluster(&self) -> &Rc<Cluster> {
         &self.cluster
     }
 
+    /// Returns the names behind the ids of nodes, clients and keys.
     pub fn names(&self) -> &Rc<Names> {
         &self.names
     }
 
+    /// Returns the partitions and link rules in force.
     pub fn faults(&self) -> &Rc<Faults> {
         &self.faults
     }
@@ -212,6 +216,7 @@ impl World {
         &self.hosts
     }
 
+    /// Returns a node's state, including its [store](Node::store), even while it's down.
     pub fn node(&self, node: NodeId) -> Option<&Rc<Node>> {
         self.hosts.get(usize::from(node.0)).map(|host| &host.node)
     }

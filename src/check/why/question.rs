@@ -16,6 +16,7 @@ use crate::sim::world::World;
 use crate::time::SimTime;
 use std::rc::Rc;
 
+/// What an [`Inquiry`](super::Inquiry) can explain. New features add variants.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, strum::IntoStaticStr)]
 #[strum(serialize_all = "kebab-case")]
 pub enum Question {
@@ -24,24 +25,13 @@ pub enum Question {
     /// Why is this acknowledged write gone?
     LostWrite(OpId),
     /// Why does this node hold this value, or these siblings?
-    Copy {
-        node: NodeId,
-        key: Key,
-    },
+    Copy { node: NodeId, key: Key },
     /// Why doesn't this node have this write?
-    Missing {
-        node: NodeId,
-        write: OpId,
-    },
-    Hint {
-        holder: NodeId,
-        target: NodeId,
-        key: Key,
-    },
-    Suspicion {
-        node: NodeId,
-        peer: NodeId,
-    },
+    Missing { node: NodeId, write: OpId },
+    /// Why does this node keep a hint for this replica?
+    Hint { holder: NodeId, target: NodeId, key: Key },
+    /// Why does this node think that its peer is down?
+    Suspicion { node: NodeId, peer: NodeId },
     /// Why did this write get this clock?
     Clock(OpId),
     /// Why are these nodes the replicas of this key?
@@ -51,17 +41,12 @@ pub enum Question {
     /// Why did this write replace siblings, or bring back items that one of them had removed?
     Merge(OpId),
     /// Why did this node get this write late?
-    CatchUp {
-        node: NodeId,
-        write: OpId,
-    },
+    CatchUp { node: NodeId, write: OpId },
     /// Why is this node a replica of this key after the last change of members, or why isn't it?
-    Replica {
-        node: NodeId,
-        key: Key,
-    },
+    Replica { node: NodeId, key: Key },
 }
 
+/// The result in a run that a [`Question`] asks about.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Answer {
     /// What a read returned or a node holds, sorted. A tombstone counts only next to a value.

@@ -10,6 +10,7 @@ use crate::sim::command::Command;
 use crate::time::{SimDuration, SimTime};
 use std::rc::Rc;
 
+/// One numbered step of an explanation.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Step {
     /// The trace event that shows it best.

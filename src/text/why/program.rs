@@ -1,6 +1,9 @@
-//! The words of `quorumscope why`.
+//! The words of `quorumscope why`, and an explanation as text for other programs.
 
+use super::{Wording, moment};
+use crate::check::why::Inquiry;
 use crate::text::log::list;
+use std::fmt;
 
 pub(crate) const ABOUT: &str = "Explain a run's last headline, as Why? does in the browser";
 pub(crate) const AT: &str =
@@ -34,4 +37,21 @@ pub(crate) fn not_yet(id: &str, at: &str) -> String {
 
 pub(crate) fn step(number: u8, text: &str, at: &str, is_background: bool) -> String {
     format!("  {number}. {text} ({at}{})", if is_background { ", background" } else { "" })
+}
+
+/// Writes the question, the key's replicas and the numbered steps, one to a line. An unfinished inquiry has only
+/// its question.
+impl fmt::Display for Inquiry {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let words = Wording { names: self.world().names(), ledger: self.ledger() };
+        formatter.write_str(&words.question(self.question(), self.answer()))?;
+        if let Some(setting) = self.setting() {
+            write!(formatter, "\n  {}", words.setting(&setting))?;
+        }
+        for (number, it) in (1..).zip(self.steps().into_iter().flatten()) {
+            let line = step(number, &words.step(it), &moment(it.at), it.is_background());
+            write!(formatter, "\n{line}")?;
+        }
+        Ok(())
+    }
 }
