@@ -1,4 +1,4 @@
-//! Builds the page that the installed program serves. See docs/install.md.
+//! Builds the page that the installed program serves. See docs/deploy.md.
 //!
 //! This script has no dependencies, so builds without the page don't pay for it.
 

@@ -51,6 +51,7 @@ fn verify(line: &str) -> Result<(), String> {
         | ["cargo", "package"]
         | ["rustup", "target", "add", "wasm32-unknown-unknown"] => true,
         [] | ["cargo", "install", "--locked", "--path", "."] => true,
+        ["cargo", "doc", "--no-deps", "--open"] => true,
         _ => false,
     };
     if is_known { Ok(()) } else { Err("unknown command, flag or target".to_owned()) }
@@ -87,7 +88,7 @@ fn is_task(task: &str, arguments: &[&str]) -> bool {
 fn targets_exist(arguments: &[&str], target: &str) -> bool {
     let (target, rest) = match arguments {
         [] | ["--", ..] => return true,
-        ["--release" | "--workspace", rest @ ..] => return targets_exist(rest, target),
+        ["--release" | "--workspace" | "--doc", rest @ ..] => return targets_exist(rest, target),
         ["--lib", rest @ ..] => ("src".to_owned(), rest),
         ["--test", name, rest @ ..] => (format!("tests/{name}"), rest),
         ["--bench", name, rest @ ..] => (format!("benches/{name}"), rest),

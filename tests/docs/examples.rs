@@ -39,10 +39,6 @@ fn run(Block { language, code }: &Block) -> Result<(), String> {
 #[test]
 fn inline_json_objects_parse() {
     check(&[r#"`{"uniform": 3, "of": []}`"#], |page| {
-        // That page shows malformed JSON on purpose, and `tests/it/file_forms.rs` covers it.
-        if page.path == "docs/file-forms.md" {
-            return Vec::new();
-        }
         let spans = page.spans.iter().map(|span| &span.code);
         let objects = spans.filter(|code| code.starts_with("{\"") && !code.contains("..."));
         objects.filter(|code| !is_scenario_part(code)).cloned().collect()

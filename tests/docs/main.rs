@@ -1,4 +1,4 @@
-//! Checks the README, ARCHITECTURE.md and `docs/` against the code.
+//! Checks the README, ARCHITECTURE.md, CHANGELOG.md and `docs/` against the code.
 
 mod commands;
 mod examples;

@@ -1,4 +1,4 @@
-// Compares the page's text with the snapshot in tests/sentences. See docs/sentences.md.
+// Compares the page's text with the snapshot in tests/sentences. See docs/testing.md.
 
 import { appendFileSync, existsSync, readFileSync } from 'node:fs';
 import { expect } from '@playwright/test';

@@ -1,4 +1,4 @@
-//! Compares sentences with the snapshot in `tests/sentences`. See `docs/sentences.md`.
+//! Compares sentences with the snapshot in `tests/sentences`. See `docs/testing.md`.
 
 use std::fs::{self, OpenOptions};
 use std::io::Write;
