@@ -37,6 +37,13 @@
 //! # Ok::<(), scenario::Problem>(())
 //! ```
 //!
+//! ```text
+//! Why did Alice get “milk”?
+//!   Replicas of cart: A, B and C. A was down.
+//!   1. Alice put “milk”. (0 ms)
+//!   2. With R = 2, the answers from B and C were enough. (131 ms)
+//! ```
+//!
 //! A script can also `delete`, `merge`, `restart`, `pause`, `partition`, `heal`, `join`, `leave` and `expect`. Set
 //! the cluster's `preset` to `riak`, `cassandra`, `dynamodb` or `mysql` for another system's rules.
 //! `docs/scenarios.md` in the repository describes the whole format, and [`scenario::schema()`] returns its schema.
