@@ -79,7 +79,7 @@ const WITHOUT_SERDE: [&str; 3] = ["dynamo", "sim", "check"];
 const NAMES_IN_FILES: [&str; 3] =
     ["dynamo/message/outcome.rs", "dynamo/policy/fields.rs", "dynamo/policy/text.rs"];
 
-/// Stands for a path that doesn't name its module: a group, a glob, or `super` up to the crate's root.
+/// Stands for a path that doesn't name its module: a group or a glob at the crate's root.
 const UNNAMED: &str = "the crate's root; write `crate::module::...`";
 
 /// The only exempt line. It keeps the released path `sim::pbs` working.
@@ -110,7 +110,10 @@ fn words(text: &str) -> Vec<&str> {
 fn used<'a>(words: &[&'a str], depth: usize) -> Vec<&'a str> {
     let behind = |word: &&'a str| {
         if word.matches("super::").count() >= depth {
-            return Some(UNNAMED);
+            // In an inline module, that many steps end below the root, where other names are.
+            let module = word.trim_start_matches("super::").split(':').next()?;
+            let is_layer = LAYERS.iter().any(|(name, _)| *name == module);
+            return if module.is_empty() { Some(UNNAMED) } else { is_layer.then_some(module) };
         }
         let (_, path) = word.split_once("crate::").or_else(|| word.split_once("quorumscope::"))?;
         path.split(':').next().map(|module| if module.is_empty() { UNNAMED } else { module })
@@ -170,6 +173,7 @@ fn an_import_against_the_layers_is_seen() {
         ("sim/a.rs", "use crate::app;\nlet x = crate::ui::page();", 2),
         ("sim/a.rs", "use crate::{\n    app,\n};", 1),
         ("sim/a.rs", "use super::super::app;", 1),
+        ("sim.rs", "mod old {\n    pub use super::world;\n}", 0),
         ("sim/a.rs", "let share: f64;", 1),
         ("dynamo/ring.rs", "#[derive(serde::Serialize)]", 1),
         ("cli/a.rs", "use crate::ui;", 1),
