@@ -146,10 +146,10 @@ impl Ring {
 
     /// Returns the index of the first token clockwise from a position. [`Boundary`] decides exact matches.
     pub fn first_token(&self, position: Position) -> u32 {
-        let at = self.tokens.partition_point(|token| match self.boundary {
-            Boundary::Next => token.position <= position,
-            Boundary::Own => token.position < position,
-        });
+        let at = match self.boundary {
+            Boundary::Next => self.tokens.partition_point(|token| token.position <= position),
+            Boundary::Own => self.tokens.partition_point(|token| token.position < position),
+        };
         let wrapped = if at == self.tokens.len() { 0 } else { at };
         narrow(wrapped)
     }
@@ -225,14 +225,12 @@ impl Ring {
         // This is a hot path. Unlike `walk`, it needs no second list of visited nodes.
         let mut primaries = Vec::with_capacity(usize::from(n));
         let fixed = self.fixed_walk(key.id).unwrap_or(&[]);
-        let mut nodes = fixed.iter().copied().chain(self.owners_from(key.position));
-        while primaries.len() < count
-            && let Some(node) = nodes.next()
-        {
-            if primaries.iter().all(|known| *known != node) {
+        fixed.iter().copied().chain(self.owners_from(key.position)).all(|node| {
+            if primaries.len() < count && primaries.iter().all(|known| *known != node) {
                 primaries.push(node);
             }
-        }
+            primaries.len() < count
+        });
         primaries
     }
 

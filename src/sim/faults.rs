@@ -112,9 +112,19 @@ pub struct Faults {
 impl Faults {
     /// Returns true if a message of this kind on this link should be held.
     pub fn holds(&self, from: Endpoint, to: Endpoint, kind: MessageKind) -> bool {
+        self.holds_with(from, to, self.effect(from, to, kind))
+    }
+
+    /// Like [`Self::holds`], for a caller that already has the message's [`Self::effect`].
+    pub(super) fn holds_with(
+        &self,
+        from: Endpoint,
+        to: Endpoint,
+        effect: Option<&LinkEffect>,
+    ) -> bool {
         let is_between_nodes = matches!((from, to), (Endpoint::Node(_), Endpoint::Node(_)));
         (self.holds_all && is_between_nodes && from != to)
-            || self.effect(from, to, kind) == Some(&LinkEffect::Hold)
+            || matches!(effect, Some(LinkEffect::Hold))
     }
 
     /// Returns true if a partition blocks messages in this direction.
@@ -160,11 +170,7 @@ impl Faults {
         kind: MessageKind,
         network: &'a Network,
     ) -> Travel<'a> {
-        let latency = match (from, to) {
-            (Endpoint::Node(_), Endpoint::Node(_)) => &network.latency,
-            _ => &network.client_latency,
-        };
-        self.conditions_at((from, to), kind, network, latency)
+        self.conditions_at((from, to), kind, network, network.local_latency(from, to))
     }
 
     /// Works like [`Self::conditions`] for a link whose usual latency is `latency`.

@@ -4,7 +4,7 @@ use super::latency::Latency;
 use super::names::Names;
 use super::random::{Stream, StreamPurpose};
 use crate::checked::narrow;
-use crate::dynamo::ids::NodeId;
+use crate::dynamo::ids::{Endpoint, NodeId};
 use crate::dynamo::policy::Policy;
 use crate::dynamo::ring::{Ring, placement};
 use std::rc::Rc;
@@ -38,6 +38,16 @@ pub struct Network {
     pub remote_latency: Option<Latency>,
     pub loss: Probability,
     pub duplicate: Probability,
+}
+
+impl Network {
+    /// Returns the delay between two endpoints in one data center.
+    pub(super) fn local_latency(&self, from: Endpoint, to: Endpoint) -> &Latency {
+        match (from, to) {
+            (Endpoint::Node(_), Endpoint::Node(_)) => &self.latency,
+            _ => &self.client_latency,
+        }
+    }
 }
 
 /// The configuration a run starts with.

@@ -165,6 +165,7 @@ impl Trace {
         }
     }
 
+    #[inline]
     pub(super) fn push(&mut self, event: TraceEvent) {
         if !self.muted {
             self.events.push(event);

@@ -430,14 +430,23 @@ impl World {
         }
     }
 
+    #[inline]
     fn record(&mut self, cause: Option<u32>, kind: TraceKind, trace: &mut Trace) -> u32 {
-        let number = self.next_event;
+        let (number, at) = (self.next_event, self.now);
         self.next_event += 1;
-        let event = TraceEvent { number, at: self.now, cause, kind };
-        match self.shop.as_mut().is_some_and(|shop| shop.observe(&event)) {
-            true => trace.push_traffic(event),
-            false => trace.push(event),
+        match &mut self.shop {
+            Some(shop) => record_with_shop(shop, TraceEvent { number, at, cause, kind }, trace),
+            None => trace.push(TraceEvent { number, at, cause, kind }),
         }
         number
+    }
+}
+
+/// Not inlined, so that runs without traffic can write each event straight into the trace.
+#[inline(never)]
+fn record_with_shop(shop: &mut Shop, event: TraceEvent, trace: &mut Trace) {
+    match shop.observe(&event) {
+        true => trace.push_traffic(event),
+        false => trace.push(event),
     }
 }

@@ -86,10 +86,10 @@ impl World {
             let now = Passage::Flies(SimDuration::ZERO, None, None);
             return if kind.is_immediate_if_manual() { now } else { Passage::Waits };
         };
-        if self.faults.holds(from, to, kind) {
+        let effect = self.faults.effect(from, to, kind);
+        if self.faults.holds_with(from, to, effect) {
             return Passage::Waits;
         }
-        let effect = self.faults.effect(from, to, kind);
         if from == to {
             return Passage::Flies(SimDuration::ZERO, None, None);
         }
@@ -107,12 +107,11 @@ impl World {
         };
         let new_stream = || Stream::new(self.seed, StreamPurpose::Link(number(from), number(to)));
         let stream = links.entry(number(to)).or_insert_with(new_stream);
-        let travel = match &network.remote_latency {
-            Some(far) if self.names.are_apart(from, to) => {
-                self.faults.conditions_at((from, to), kind, network, far)
-            }
-            _ => self.faults.conditions(from, to, kind, network),
+        let latency = match &network.remote_latency {
+            Some(far) if self.names.are_apart(from, to) => far,
+            _ => network.local_latency(from, to),
         };
+        let travel = self.faults.conditions_at((from, to), kind, network, latency);
         let after = travel.latency.draw(stream) + longer;
         let lost = travel.loss.draw(stream);
         let again = travel.duplicate.draw(stream).then(|| travel.latency.draw(stream));
