@@ -1,8 +1,9 @@
-// Gives each question a wrong answer, then the right one: in every lesson by keyboard, and for every kind of
-// question by touch on a phone.
+// Gives every kind of question a wrong answer, then the right one, by keyboard and by touch on a phone. A thorough
+// run does every lesson by keyboard.
 
 import { readdirSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
+import { THOROUGH } from './effort.mjs';
 import { errorsOf, open } from './helpers.mjs';
 
 const LESSONS = readdirSync(new URL('../../lessons', import.meta.url)).map((file) => file.replace('.json', ''));
@@ -87,7 +88,7 @@ async function see(page, hand) {
 
 const WAYS = [
   ['touch on a phone', FINGER, 'phone', EVERY_KIND],
-  ['keyboard alone', KEYS, 'desk', LESSONS],
+  ['keyboard alone', KEYS, 'desk', THOROUGH ? LESSONS : EVERY_KIND],
 ];
 
 for (const [way, hand, viewport, lessons] of WAYS) {

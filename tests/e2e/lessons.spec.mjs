@@ -4,6 +4,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
 import { ROOMS } from './browser.mjs';
 import { isPlaying } from './checks.mjs';
+import { share, THOROUGH } from './effort.mjs';
 import { axe, errorsOf, open, targets } from './helpers.mjs';
 import { reveal } from './places.mjs';
 
@@ -68,14 +69,16 @@ const WAYS = {
   },
 };
 
-for (const [viewport, way] of [['projector', 'keyboard'], ['hall', 'clicker'], ['classroom', 'clicker'], ['phone', 'touch'], ['sideways', 'touch']]) {
+const SEATS = [['projector', 'keyboard'], ['hall', 'clicker'], ['classroom', 'clicker'], ['phone', 'touch'], ['sideways', 'touch']];
+
+for (const [turn, [viewport, way]] of SEATS.entries()) {
   test.describe(viewport, () => {
     test.use({ hasTouch: way === 'touch' });
-    test(`every lesson works by ${way}: the words fit, the answer is lit, and nothing moves`, async ({ page }) => {
+    test(`lessons work by ${way}: the words fit, the answer is lit, and nothing moves`, async ({ page }) => {
       test.setTimeout(test.info().timeout * LESSONS.length);
       await open(page, { viewport, fragment: ROOMS.includes(viewport) ? 'present=1' : '' });
       const judged = new Set();
-      for (const lesson of LESSONS) {
+      for (const lesson of share(LESSONS, turn, SEATS.length)) {
         await page.evaluate((name) => window.location.replace(`#lesson=${name}`), lesson);
         await expect(card(page)).toHaveAttribute('data-step', '1');
         await expect(page.getByTestId('stage')).toBeInViewport({ ratio: 0.99 });
@@ -130,7 +133,7 @@ const PARTS = [
   ['phone', 'panel-network'],
 ];
 
-/** Needs a panel both for a step and for its puzzle, so it's tried after every part. The others take turns. */
+/** Needs a panel both for a step and for its puzzle, so it's tried after every part. The others take turns in a thorough run. */
 const NEEDS_PANELS = 'siblings';
 /** The moves that have a panel. The others are in the nodes' menus. */
 const PANEL_MOVES = ['put', 'get', 'delete', 'merge', 'skew', 'set', 'join', 'partition', 'heal', 'network', 'link'];
@@ -141,7 +144,7 @@ function puzzleHasPanel(name) {
 }
 
 for (const [turn, [viewport, opens]] of PARTS.entries()) {
-  const lessons = LESSONS.filter((lesson, at) => lesson === NEEDS_PANELS || at % PARTS.length === turn);
+  const lessons = LESSONS.filter((lesson, at) => lesson === NEEDS_PANELS || (THOROUGH && at % PARTS.length === turn));
   test(`lessons can be finished on a ${viewport} after ${opens} was open`, async ({ page }) => {
     test.setTimeout(test.info().timeout * lessons.length);
     await open(page, { viewport });

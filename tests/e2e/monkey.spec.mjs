@@ -3,11 +3,12 @@
 
 import { expect, test } from '@playwright/test';
 import { pageAddress } from './browser.mjs';
+import { THOROUGH } from './effort.mjs';
 import { errorsOf, open, ownClock } from './helpers.mjs';
 import { Monkey } from './monkey.mjs';
 import { STATES } from './states.mjs';
 
-const MINUTES = Number(process.env.QUORUMSCOPE_MONKEY_MINUTES ?? 1);
+const MINUTES = Number(process.env.QUORUMSCOPE_MONKEY_MINUTES ?? (THOROUGH ? 1 : 0.25));
 const SEED = Number(process.env.QUORUMSCOPE_MONKEY_SEED ?? 1);
 /** Actions per round. After each round the test takes the counts and opens another run. */
 const ROUND = 150;
@@ -67,7 +68,7 @@ async function counts(page, protocol) {
 async function story(page, monkey) {
   const last = monkey.done.slice(-SAID).map((line) => `  ${line}`);
   const run = await page.evaluate(() => window.lastRun).catch(() => undefined);
-  const minutes = MINUTES + 1;
+  const minutes = Math.ceil(MINUTES) + 1;
   return [
     `Seed ${SEED}, after ${monkey.done.length} actions. The last of them:`,
     ...last,

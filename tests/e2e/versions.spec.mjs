@@ -3,6 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
 import { clientIs, hasLiveVersions, logOutcomes, outcomeIs, requestIs, viewsVersions } from './checks.mjs';
+import { share } from './effort.mjs';
 import { axe, errorsOf, open, targets } from './helpers.mjs';
 import { finish, press, threePuts } from './runs.mjs';
 import { isLabeled, says } from './sentences.mjs';
@@ -123,8 +124,8 @@ test("the lecture's walk has the lecture's clocks", async ({ page }) => {
   await axe(page);
 });
 
-for (const name of ['siblings', 'row', 'stale', 'fast-clock', 'shared-clock', 'three-puts']) {
-  for (const viewport of ['desk', 'projector', 'phone']) {
+for (const [turn, viewport] of ['desk', 'projector', 'phone'].entries()) {
+  for (const name of share(['siblings', 'row', 'stale', 'fast-clock', 'shared-clock', 'three-puts'], turn, 3)) {
     test(`texts of the picture do not overlap and are not cut: ${name}, ${viewport}`, async ({ page }) => {
       const state = STATES.find((one) => one.name === name);
       await open(page, { viewport, fragment: state.fragment });

@@ -3,6 +3,8 @@
 //! can spare. The bounds in `limits.rs` end every run, which makes 100,000 cases practical.
 
 mod change;
+#[path = "../shared/effort.rs"]
+mod effort;
 #[path = "../shared/many_keys.rs"]
 mod many_keys;
 #[path = "../shared/scenarios.rs"]
@@ -20,7 +22,6 @@ use std::sync::RwLock;
 #[global_allocator]
 static ALLOCATOR: PeakAlloc = PeakAlloc;
 
-const CASES: u32 = 100_000;
 /// Peak memory allowed per file, from parsing to report.
 const BYTES_MAX: usize = 64 << 20;
 /// Step limit per file. An idle run could otherwise continue for days without testing anything new.
@@ -29,6 +30,10 @@ const STEPS_MAX: u64 = 100_000;
 /// measurement takes the write lock.
 static ALONE: RwLock<()> = RwLock::new(());
 const CHANGES_MAX: usize = 6;
+
+fn cases() -> u32 {
+    100_000 / effort::stride() as u32
+}
 
 /// Parses and runs `text` as `replay` does, with a report if `reports` is set. Returns whether it was valid.
 fn try_out(text: &str, reports: bool) -> Result<bool, String> {
@@ -72,7 +77,7 @@ fn run(text: &str, reports: bool) -> Result<(bool, usize), String> {
 /// Runs one shard of the cases and returns how many were accepted.
 fn run_share(share: u32, shares: u32, files: &[Value]) -> Result<u32, String> {
     let config = Config {
-        cases: CASES.div_ceil(shares),
+        cases: cases().div_ceil(shares),
         // A fixed seed makes failures reproducible.
         rng_seed: RngSeed::Fixed(u64::from(share)),
         failure_persistence: None,
@@ -102,7 +107,7 @@ fn run_share(share: u32, shares: u32, files: &[Value]) -> Result<u32, String> {
 }
 
 #[test]
-fn a_hundred_thousand_changed_files_are_refused_or_run() {
+fn changed_files_are_refused_or_run() {
     let files = seeds::files();
     let shares = std::thread::available_parallelism().map_or(1, |threads| threads.get() as u32);
     let outcomes: Vec<_> = std::thread::scope(|scope| {
@@ -114,8 +119,9 @@ fn a_hundred_thousand_changed_files_are_refused_or_run() {
     let accepted: Result<Vec<u32>, String> = outcomes.into_iter().collect();
     let accepted: u32 = accepted.unwrap_or_else(|fault| panic!("{fault}")).iter().sum();
     // Enough mutated files must stay valid to exercise the simulator.
-    assert!(accepted > CASES / 20, "only {accepted} of {CASES} were scenarios");
-    assert!(accepted < CASES / 2, "{accepted} of {CASES} were scenarios");
+    let cases = cases();
+    assert!(accepted > cases / 20, "only {accepted} of {cases} were scenarios");
+    assert!(accepted < cases / 2, "{accepted} of {cases} were scenarios");
 }
 
 #[test]

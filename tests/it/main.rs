@@ -11,6 +11,8 @@ mod crowds;
 mod data_centers;
 mod data_centers_seen;
 mod digests;
+#[path = "../shared/effort.rs"]
+mod effort;
 mod exchanges;
 mod expectations;
 mod faults_by_hand;

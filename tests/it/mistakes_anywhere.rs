@@ -85,7 +85,9 @@ fn shape(place: &str) -> String {
 fn faults(file: &Value, place: &str, schema: &Checked) -> Vec<String> {
     let mut faults = Vec::new();
     let here = file.pointer(place).into_iter().flat_map(misshapen);
-    for wrong in wrong().into_iter().chain(here) {
+    // The sample starts at a different value from place to place.
+    let stride = crate::effort::stride();
+    for wrong in wrong().into_iter().chain(here).skip(place.len() % stride).step_by(stride) {
         let mut mistaken = file.clone();
         let Some(value) = mistaken.pointer_mut(place) else { continue };
         *value = wrong.clone();

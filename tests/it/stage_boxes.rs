@@ -207,11 +207,13 @@ pub fn faults_of_run(history: &mut History, place: &str) -> BTreeMap<String, Str
     });
     let mut stages: Vec<(Selection, SceneCache)> = stages.collect();
     let (mut found, mut before, mut is_quiet) = (BTreeMap::new(), None, false);
+    let stride = crate::effort::stride();
     for (turn, step) in (0..=history.edge().0).enumerate() {
         history.seek(Cursor(step));
         let time = history.world().now();
         for (at, (selection, cache)) in stages.iter_mut().enumerate() {
-            if at > 0 && is_quiet && !(at + turn).is_multiple_of(QUIET_SAMPLE) {
+            let every = if is_quiet { QUIET_SAMPLE * stride } else { stride };
+            if at > 0 && !(at + turn).is_multiple_of(every) {
                 continue;
             }
             let scene = cache.scene(&View { history, time, selection });

@@ -67,6 +67,7 @@ fn watch(file: &str, history: &mut History, seen: &mut BTreeSet<&'static str>) {
     let mut caches: Vec<SceneCache> = names.iter().map(|_| SceneCache::default()).collect();
     let mut letters = vec![BTreeMap::new(); names.len()];
     let (mut ledger, mut versions, mut read) = (Ledger::default(), BTreeMap::new(), 0);
+    let stride = crate::effort::stride() as u64;
     for step in 0..=history.edge().0 {
         history.seek(Cursor(step));
         ledger.catch_up(history.trace());
@@ -80,6 +81,9 @@ fn watch(file: &str, history: &mut History, seen: &mut BTreeSet<&'static str>) {
             host.node.store().own().for_each(|(_, record)| collect(record, &mut versions));
         }
         read = history.trace().len();
+        if !(history.edge().0 - step).is_multiple_of(stride) {
+            continue;
+        }
         let each = names.iter().zip(&initials).zip(caches.iter_mut().zip(&mut letters));
         for (((name, key), initial), (cache, letters)) in each {
             if history.world().names().find_key(name).is_none() {

@@ -1,6 +1,8 @@
 //! The swarm seeds in the regular test suite. Use `cargo xtask swarm` to run more.
 
 mod causes;
+#[path = "../shared/effort.rs"]
+mod effort;
 mod one_leader;
 #[path = "../shared/pinned.rs"]
 mod pinned;
@@ -15,7 +17,7 @@ use quorumscope::sim::trace::fingerprint;
 use std::ops::Range;
 use std::sync::atomic::{AtomicU64, Ordering};
 
-/// The default number of seeds. The environment variable `SWARM_SEEDS` overrides it.
+/// The number of seeds in a thorough run. The environment variable `SWARM_SEEDS` overrides it.
 const SEEDS: u64 = 2_000;
 /// The number of seeds with extra faults. They start after the regular seeds, so no run is repeated even if
 /// it gets no extra fault.
@@ -77,19 +79,19 @@ fn rare_seeds_with_data_centers_pass() {
 
 #[test]
 fn every_seed_keeps_every_promise() {
-    hold(0..asked_for().unwrap_or(SEEDS), swarm::run);
+    hold(0..how_many(SEEDS), swarm::run);
 }
 
 #[test]
 fn every_seed_with_further_trouble_keeps_every_promise() {
-    let seeds = asked_for().unwrap_or(FURTHER_SEEDS);
+    let seeds = how_many(FURTHER_SEEDS);
     hold(SEEDS..SEEDS + seeds, swarm::run_further);
 }
 
 #[test]
 fn every_seed_with_data_centers_keeps_every_promise() {
     let Range { start, end } = DATA_CENTER_SEEDS;
-    hold(start..asked_for().map_or(end, |seeds| start + seeds), swarm::run_further);
+    hold(start..start + how_many(end - start), swarm::run_further);
 }
 
 /// Pins the first seeds, ten to a line, so that a seed that failed elsewhere can be replayed here.
@@ -107,9 +109,10 @@ fn a_seed_is_the_same_run_everywhere() {
     pinned::hold(&computed, include_str!("seeds.txt"), "swarm/seeds.txt");
 }
 
-fn asked_for() -> Option<u64> {
+/// Returns how many of a sweep's `all` seeds to run.
+fn how_many(all: u64) -> u64 {
     let asked = std::env::var("SWARM_SEEDS").ok();
-    asked.map(|asked| asked.parse().expect("a count of seeds"))
+    asked.map_or(all / effort::stride() as u64, |asked| asked.parse().expect("a count of seeds"))
 }
 
 /// Runs `seeds` in parallel on all cores.

@@ -116,7 +116,7 @@ fn every_answer_of_every_file_is_explained() {
 #[test]
 fn every_answer_of_every_seed_is_explained() {
     let mut tally = Tally::default();
-    for seed in 0..crate::asked_for().unwrap_or(300) {
+    for seed in 0..crate::how_many(300) {
         check(&format!("seed {seed}"), &swarm::history_of(seed), &mut tally);
         if seed % 500 == 499 {
             println!("{} seeds passed: {tally:?}", seed + 1);

@@ -1,7 +1,6 @@
 //! `cargo xtask browsers`: tests the main user flows in Debian's Firefox and WebKit, which Playwright can't
 //! drive directly.
 
-use crate::counts::Counts;
 use crate::{browser, e2e, process};
 use anyhow::{Context, Result};
 use clap::Args;
@@ -30,7 +29,7 @@ const NEEDED: [Needed; 3] = [
 
 const PACKAGES: [&str; 3] = ["firefox-esr", "webkit2gtk-driver", "xvfb"];
 
-#[derive(Args)]
+#[derive(Args, Default)]
 pub struct Options {
     /// Arguments for Playwright, such as --project Firefox
     #[arg(trailing_var_arg = true, allow_hyphen_values = true)]
@@ -42,26 +41,15 @@ pub struct Options {
 /// # Errors
 /// Fails if a tool is missing or a test fails.
 pub fn run(options: &Options) -> Result<()> {
-    run_tests(&options.arguments, |_| ())
-}
-
-/// Runs all tests in both browsers and adds the results to `counts`.
-///
-/// # Errors
-/// Fails if a tool is missing or a test fails.
-pub fn count(counts: &mut Counts) -> Result<()> {
-    run_tests(&[], |line| counts.read_playwright(line))
-}
-
-fn run_tests(arguments: &[OsString], read: impl FnMut(&str)) -> Result<()> {
     let programs = programs()?;
     let words = ["test", "--config", "browsers/playwright.config.mjs"].map(OsString::from);
-    let words = [&words, arguments].concat();
+    let words = [&words, &*options.arguments].concat();
     let (playwright, _server) = e2e::script(e2e::PLAYWRIGHT, words, false)?;
     let paths = NEEDED.iter().zip(programs);
     let playwright =
         paths.fold(playwright, |command, (needed, file)| command.env(needed.variable, file));
-    process::run_reading(&playwright, read)
+    playwright.run()?;
+    Ok(())
 }
 
 /// Finds or installs the required programs.

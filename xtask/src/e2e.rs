@@ -1,10 +1,8 @@
 //! `cargo xtask e2e`: runs Playwright against the built page.
 
-use crate::counts::Counts;
 use crate::node::Node;
 use crate::server::{SUB_PATH, Server, Site};
-use crate::slowest::Slowest;
-use crate::{browser, budget, dist, process, split, workspace};
+use crate::{browser, budget, dist, split, workspace};
 use anyhow::Result;
 use clap::Args;
 use duct::Expression;
@@ -28,26 +26,10 @@ pub struct Options {
 /// # Errors
 /// Fails if a tool is missing or a test fails.
 pub fn run(options: &Options) -> Result<()> {
-    test(options, |_| ())
-}
-
-/// Runs all end-to-end tests and adds the results to `counts`.
-///
-/// # Errors
-/// Fails if a tool is missing or a test fails.
-pub fn count(counts: &mut Counts, slowest: &mut Slowest) -> Result<()> {
-    let all = Options { slowdown: 1, arguments: Vec::new() };
-    test(&all, |line| {
-        counts.read_playwright(line);
-        slowest.read(line);
-    })
-}
-
-fn test(options: &Options, read: impl FnMut(&str)) -> Result<()> {
     let words = [&["test".into()], &*options.arguments].concat();
     let (playwright, _server) = script(PLAYWRIGHT, words, false)?;
-    let playwright = playwright.env("QUORUMSCOPE_SLOWDOWN", options.slowdown.to_string());
-    process::run_reading(&playwright, read)
+    playwright.env("QUORUMSCOPE_SLOWDOWN", options.slowdown.to_string()).run()?;
+    Ok(())
 }
 
 /// Serves the built page and returns a command that runs a script in `tests/e2e`. The script gets the URLs
@@ -78,4 +60,27 @@ pub fn script(
         command = command.env("QUORUMSCOPE_FILE", dist::write_single_file(&workspace::scratch()?)?);
     }
     Ok((command, server))
+}
+
+#[cfg(test)]
+mod tests {
+    use crate::workspace;
+    use std::fs;
+
+    /// Playwright exits with success when tests are skipped.
+    #[test]
+    fn no_test_is_skipped() {
+        let mut read = 0;
+        for folder in ["", "browsers", "installed"] {
+            for entry in fs::read_dir(workspace::end_to_end().join(folder)).unwrap() {
+                let file = entry.unwrap().path();
+                if file.extension().is_some_and(|ending| ending == "mjs") {
+                    let text = fs::read_to_string(&file).unwrap();
+                    assert!(!text.contains(".skip(") && !text.contains(".fixme("), "{file:?}");
+                    read += 1;
+                }
+            }
+        }
+        assert!(read > 0);
+    }
 }

@@ -1,9 +1,8 @@
 //! `cargo xtask installed`: installs the program as a user would, outside the checkout, and tests it in a
 //! browser.
 
-use crate::counts::Counts;
 use crate::node::Node;
-use crate::{browser, e2e, process, rust, workspace};
+use crate::{browser, e2e, rust, workspace};
 use anyhow::{Context, Result, ensure};
 use clap::Args;
 use duct::cmd;
@@ -35,7 +34,7 @@ pub struct Options {
 pub fn run(options: &Options) -> Result<()> {
     rust::ready_for_wasm()?;
     println!("Installing, which takes a few minutes.");
-    install(options)?.test(&mut Counts::default())
+    install(options)?.test()
 }
 
 /// The two installed programs.
@@ -78,11 +77,11 @@ pub fn install(options: &Options) -> Result<Installs> {
 }
 
 impl Installs {
-    /// Tests both programs in a browser, adds the results to `counts`, and removes the programs.
+    /// Tests both programs in a browser, and removes them.
     ///
     /// # Errors
     /// Fails if a test does. The programs are then kept for inspection.
-    pub fn test(self, counts: &mut Counts) -> Result<()> {
+    pub fn test(self) -> Result<()> {
         print!("{}", self.times);
         let node = Node::find()?;
         node.packages()?;
@@ -91,7 +90,7 @@ impl Installs {
             .script(e2e::PLAYWRIGHT, words.map(Into::into).into())
             .env("CHROMIUM_PATH", browser::program()?)
             .env("QUORUMSCOPE_INSTALLS", &self.folder);
-        process::run_reading(&playwright, |line| counts.read_playwright(line))?;
+        playwright.run()?;
         Ok(fs::remove_dir_all(self.folder)?)
     }
 }

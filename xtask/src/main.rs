@@ -8,7 +8,6 @@ mod browser;
 mod browsers;
 mod budget;
 mod cache;
-mod counts;
 mod dist;
 mod e2e;
 mod hashed;
@@ -29,7 +28,6 @@ mod serve;
 mod server;
 #[path = "../../build/single_file.rs"]
 mod single_file;
-mod slowest;
 mod split;
 mod stages;
 mod styles;
@@ -56,7 +54,7 @@ struct Arguments {
 enum Command {
     /// Build the page and serve it locally
     Serve(serve::Options),
-    /// Run every check and every test, natively and in a browser
+    /// Run the lints and the tests, natively and in a browser
     Test(test::Options),
     /// Run the end-to-end tests against the existing dist/
     E2e(e2e::Options),

@@ -1,6 +1,6 @@
 //! `cargo xtask monkey`: tests the page with random user actions.
 
-use crate::{e2e, process};
+use crate::e2e;
 use anyhow::Result;
 use clap::Args;
 
@@ -21,8 +21,9 @@ pub struct Options {
 pub fn run(options: &Options) -> Result<()> {
     let words = vec!["test".into(), "monkey".into()];
     let (playwright, _server) = e2e::script(e2e::PLAYWRIGHT, words, false)?;
-    let playwright = playwright
+    playwright
         .env("QUORUMSCOPE_MONKEY_SEED", options.seed.to_string())
-        .env("QUORUMSCOPE_MONKEY_MINUTES", options.minutes.to_string());
-    process::run_reading(&playwright, |_| ())
+        .env("QUORUMSCOPE_MONKEY_MINUTES", options.minutes.to_string())
+        .run()?;
+    Ok(())
 }

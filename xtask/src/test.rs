@@ -1,12 +1,9 @@
 //! `cargo xtask test`: runs all checks and tests.
 
-use crate::counts::Counts;
 use crate::process::joined;
-use crate::slowest::Slowest;
-use crate::stages::{Finding, Report};
+use crate::stages::Report;
 use crate::{
-    api, browser, browsers, budget, dist, e2e, installed, javascript, process, rust, tools,
-    workspace,
+    api, browser, browsers, budget, dist, e2e, installed, javascript, rust, tools, workspace,
 };
 use anyhow::{Context, Result, bail};
 use clap::Args;
@@ -23,27 +20,31 @@ pub struct Options {
     /// Skip the tests that run in a browser
     #[arg(long)]
     skip_browser: bool,
+    /// Run sampled tests in full, and add the install test, Firefox and WebKit
+    #[arg(long)]
+    thorough: bool,
 }
+
+/// Makes sampled tests run in full. `tests/shared/effort.rs` and `tests/e2e/effort.mjs` read it.
+const THOROUGH: &str = "QUORUMSCOPE_THOROUGH";
 
 /// Runs the stages and returns true if they all pass.
 ///
 /// # Errors
 /// Fails if `--skip-browser` is used in CI.
 pub fn run(options: &Options) -> Result<bool> {
-    let strict = workspace::in_continuous_integration();
-    if strict && options.skip_browser {
+    if workspace::in_continuous_integration() && options.skip_browser {
         bail!("--skip-browser is not allowed when CI is set");
     }
-    let mut report = Report::new(strict);
-    let mut slowest = Slowest::default();
+    let mut report = Report::new();
     if options.native {
         lint_native(&mut report);
-        test_native(&mut report, &mut slowest);
-        leave_out(&mut report, &[PAGE_STAGES.as_slice(), &BROWSER_STAGES].concat(), "--native");
+        test_native(&mut report, options);
+        let stages = [&PAGE_STAGES[..], &BROWSER_STAGES, &THOROUGH_STAGES].concat();
+        report.leave_out(&stages, "because of --native");
     } else {
-        thread::scope(|scope| run_all(scope, &mut report, &mut slowest, options.skip_browser));
+        thread::scope(|scope| run_all(scope, &mut report, options));
     }
-    println!("\n=== slowest tests\n{}", slowest.table());
     Ok(report.close())
 }
 
@@ -58,7 +59,8 @@ const BROWSER_TESTS: &str = "tests in the browser";
 const INSTALLED: &str = "installed program";
 const END_TO_END: &str = "end-to-end tests";
 const OTHER_BROWSERS: &str = "Firefox and WebKit";
-const BROWSER_STAGES: [&str; 4] = [BROWSER_TESTS, INSTALLED, END_TO_END, OTHER_BROWSERS];
+const BROWSER_STAGES: [&str; 2] = [BROWSER_TESTS, END_TO_END];
+const THOROUGH_STAGES: [&str; 2] = [INSTALLED, OTHER_BROWSERS];
 
 /// Cargo arguments for the native tests. The ones with `--workspace` share their dependencies.
 const INTEGRATION_TESTS: &[&str] = &["--workspace", "--bins", "--test=*"];
@@ -77,12 +79,8 @@ const WASM_TESTS: &[&str] =
 
 /// Many stages keep only one core busy, so later stages are compiled in the background. If such a build fails,
 /// its stage repeats it and reports the error.
-fn run_all<'scope>(
-    scope: &'scope Scope<'scope, '_>,
-    report: &mut Report,
-    slowest: &mut Slowest,
-    skip_browser: bool,
-) {
+fn run_all<'scope>(scope: &'scope Scope<'scope, '_>, report: &mut Report, options: &Options) {
+    let &Options { skip_browser, thorough, .. } = options;
     // Run these first, because concurrent rustup calls conflict.
     let ready = rust::ready_for_lints().and_then(|()| rust::ready_for_wasm());
     let page = scope.spawn(move || {
@@ -93,58 +91,63 @@ fn run_all<'scope>(
     lint_native(report);
     let installs = scope.spawn(move || {
         compile(INTEGRATION_TESTS);
-        (!skip_browser).then(|| installed::install(&installed::Options::default()))
+        (thorough && !skip_browser).then(|| installed::install(&installed::Options::default()))
     });
     let built = report.stage(PAGE, || {
         joined(page);
-        Finding::check(dist::build())
+        dist::build()
     });
-    report.stage(PAGE_SIZE, || {
-        Finding::check(if_built(built).and_then(|()| budget::check(&workspace::dist())))
-    });
+    report.stage(PAGE_SIZE, || if_built(built).and_then(|()| budget::check(&workspace::dist())));
     report.stage(CLIPPY_WASM, || {
         let words = [&["clippy", "--lib", "--bins"], WASM_TESTS, &["--", "-D", "warnings"]];
-        Finding::check(checked(&rust::cargo(words.concat())))
+        checked(&rust::cargo(words.concat()))
     });
-    report.stage(JAVASCRIPT, || Finding::check(javascript::check()));
-    test_native(report, slowest);
-    report.stage(SCHEMA, || Finding::check(if_built(built).and_then(|()| write_schema())));
+    report.stage(JAVASCRIPT, javascript::check);
+    test_native(report, options);
+    report.stage(SCHEMA, || if_built(built).and_then(|()| write_schema()));
     if skip_browser {
-        return leave_out(report, &BROWSER_STAGES, "--skip-browser");
+        let stages = [BROWSER_STAGES, THOROUGH_STAGES].concat();
+        return report.leave_out(&stages, "because of --skip-browser");
     }
-    report.stage(BROWSER_TESTS, || match browser_tests() {
-        Ok(command) => rust_tests(&[command], slowest),
-        Err(error) => Finding::check(Err(error)),
-    });
-    report.stage(INSTALLED, || {
-        counted(|counts| joined(installs).context("nothing was installed")??.test(counts))
-    });
+    report.stage(BROWSER_TESTS, || checked(&browser_tests()?));
     report.stage(END_TO_END, || {
-        counted(|counts| if_built(built).and_then(|()| e2e::count(counts, slowest)))
+        if_built(built)?;
+        let (playwright, _server) = e2e::script(e2e::PLAYWRIGHT, vec!["test".into()], false)?;
+        checked(&with_effort(playwright, options))
     });
+    if !thorough {
+        return report.leave_out(&THOROUGH_STAGES, "runs with --thorough");
+    }
+    report.stage(INSTALLED, || joined(installs).context("nothing was installed")??.test());
     if !cfg!(target_os = "linux") {
-        return report.leave_out(OTHER_BROWSERS, "WebKitGTK, which needs Linux");
+        return report.leave_out(&[OTHER_BROWSERS], "WebKitGTK needs Linux");
     }
     report.stage(OTHER_BROWSERS, || {
-        counted(|counts| if_built(built).and_then(|()| browsers::count(counts)))
+        if_built(built).and_then(|()| browsers::run(&browsers::Options::default()))
     });
 }
 
 fn lint_native(report: &mut Report) {
-    report.stage("format", || Finding::check(format()));
+    report.stage("format", format);
     report.stage("clippy, native", || {
-        let words = ["clippy", "--workspace", "--all-targets", "--", "-D", "warnings"];
-        Finding::check(checked(&rust::cargo(words)))
+        checked(&rust::cargo(["clippy", "--workspace", "--all-targets", "--", "-D", "warnings"]))
     });
 }
 
-fn test_native(report: &mut Report, slowest: &mut Slowest) {
-    report.stage("public paths", || Finding::check(api::run(&api::Options::default())));
-    report.stage("tests, native", || rust_tests(&NATIVE_TESTS.map(cargo_test), slowest));
+fn test_native(report: &mut Report, options: &Options) {
+    report.stage("docs and public paths", || api::run(&api::Options::default()));
+    report.stage("tests, native", || {
+        // Every command runs, even after one has failed, and `#[ignore]` can't hide a test.
+        let run = |words: &[&str]| {
+            let words = [words, &["--", "--include-ignored"]].concat();
+            checked(&with_effort(cargo_test(&words), options))
+        };
+        NATIVE_TESTS.map(run).into_iter().collect()
+    });
 }
 
-fn leave_out(report: &mut Report, stages: &[&'static str], switch: &'static str) {
-    stages.iter().for_each(|stage| report.leave_out(stage, switch));
+fn with_effort(command: Expression, options: &Options) -> Expression {
+    if options.thorough { command.env(THOROUGH, "1") } else { command }
 }
 
 fn cargo_test(words: &[&str]) -> Expression {
@@ -162,12 +165,6 @@ fn write_schema() -> Result<()> {
     dist::write_schema(&cmd!(program, "schema"))
 }
 
-fn counted(run: impl FnOnce(&mut Counts) -> Result<()>) -> Finding {
-    let mut counts = Counts::default();
-    let outcome = run(&mut counts);
-    Finding::tests(counts, outcome)
-}
-
 fn format() -> Result<()> {
     rust::ready_for_lints()?;
     checked(&rust::cargo(["fmt", "--all", "--check"])).context("run `cargo fmt --all`")
@@ -181,20 +178,6 @@ fn checked(command: &Expression) -> Result<()> {
 /// Prevents a stage from testing a stale build.
 fn if_built(built: bool) -> Result<()> {
     if built { Ok(()) } else { bail!("not run, because the page was not built") }
-}
-
-/// Runs every command, even after one has failed.
-fn rust_tests(commands: &[Expression], slowest: &mut Slowest) -> Finding {
-    counted(|counts| {
-        let mut outcome = Ok(());
-        for command in commands {
-            outcome = outcome.and(process::run_reading(&command.stderr_to_stdout(), |line| {
-                counts.read_rust(line);
-                slowest.read(line);
-            }));
-        }
-        outcome
-    })
 }
 
 /// Returns the command that runs `tests/browser`. The runner is set here rather than in Cargo's config, so

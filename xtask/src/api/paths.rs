@@ -138,7 +138,7 @@ mod tests {
 
     #[test]
     fn finds_hidden_items_and_reexports_but_nothing_private() {
-        let words = ["-", "--crate-name=q", "--edition=2024", "--output=-"];
+        let words = ["-", "--crate-name=q", "--edition=2024", "--output=-", "--cap-lints=allow"];
         let json = cmd("rustdoc", [&words[..], &crate::api::rustdoc::FLAGS].concat())
             .env("RUSTC_BOOTSTRAP", "q")
             .stdin_bytes(SOURCE)

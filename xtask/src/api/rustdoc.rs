@@ -11,12 +11,12 @@ use serde_json::Value;
 use std::{env, fs};
 
 pub const FLAGS: [&str; 4] =
-    ["-Zunstable-options", "--output-format=json", "--document-hidden-items", "-Awarnings"];
+    ["-Zunstable-options", "--output-format=json", "--document-hidden-items", "-Dwarnings"];
 
 /// The environment variable that makes xtask act as the wrapper.
 const WRAPPER: &str = "QUORUMSCOPE_WRAP_RUSTDOC";
 
-/// Returns rustdoc's JSON for the library.
+/// Returns rustdoc's JSON for the library. Fails if rustdoc warns.
 pub fn document() -> Result<Value> {
     // With an example, Cargo picks the same features as for clippy and reuses its checked dependencies.
     rust::cargo(["doc", "--workspace", "--no-deps", "--lib", "--example=xtask"])
