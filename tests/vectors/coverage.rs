@@ -3,10 +3,11 @@
 use crate::data::{list, suites, text};
 
 /// The source files that contain those tests.
-const TESTS: [&str; 9] = [
+const TESTS: [&str; 10] = [
     include_str!("balance.rs"),
     include_str!("clocks.rs"),
     include_str!("cores.rs"),
+    include_str!("engine_siblings.rs"),
     include_str!("histories.rs"),
     include_str!("placement.rs"),
     include_str!("riak_clocks.rs"),

@@ -1,8 +1,8 @@
 //! Runs the dotted version vector set cases against engine records, which have a dot per sibling and one
 //! overall clock.
 //!
-//! Only the oracle covers values without a dot, and merging a copy whose clock is dominated. Riak and the
-//! engine discard such a copy entirely.
+//! `vectors.json` leaves out the cases that the engine can't match. It has no values without a dot, and, like
+//! Riak, it discards a copy whose clock is dominated.
 
 use quorumscope::dynamo::clock::{Actor, Dot, Entry, VectorClock};
 use quorumscope::dynamo::ids::OpId;
@@ -15,7 +15,7 @@ use serde_json::Value;
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
-use crate::data::{Case, list, number, text};
+use crate::data::{Case, each, list, number, text};
 
 const DOTS: Versioning = Versioning::DottedVersionVector;
 
@@ -33,11 +33,9 @@ fn vector(entries: &Value) -> VectorClock {
     VectorClock::from_entries(list(entries).iter().map(entry))
 }
 
-/// Converts a set to a record. Returns `None` if it has values without a dot.
-fn record(set: &Value) -> Option<Record> {
-    if !list(&set["anon"]).is_empty() {
-        return None;
-    }
+/// Converts a set to a record.
+fn record(set: &Value) -> Record {
+    assert!(list(&set["anon"]).is_empty(), "values without a dot: {set}");
     let mut record = Record { clock: vector(&set["entries"]), ..Record::default() };
     for entry in list(&set["entries"]) {
         // The newest value comes first.
@@ -46,7 +44,7 @@ fn record(set: &Value) -> Option<Record> {
             record.siblings.push(Rc::new(version(dot, text(value))));
         }
     }
-    Some(record)
+    record
 }
 
 fn version(dot: Dot, value: &str) -> Version {
@@ -70,8 +68,8 @@ fn known(record: &Record) -> Known {
     (counters.collect(), versions.map(|one| (one.dot, one.value.to_string())).collect())
 }
 
-fn updated(case: &Case) -> Option<Record> {
-    let server = record(case.get("server"))?;
+fn updated(case: &Case) -> Record {
+    let server = record(case.get("server"));
     let context = vector(case.get("client_vv"));
     let value = Stored::Text(Rc::from(case.text("value")));
     let write = ClientWrite {
@@ -82,32 +80,22 @@ fn updated(case: &Case) -> Option<Record> {
         ttl: None,
     };
     let actor = actor(case.get("id"));
-    Some(reconcile::update(DOTS, Some(&server), &write, actor, SimTime::ZERO))
+    reconcile::update(DOTS, Some(&server), &write, actor, SimTime::ZERO)
 }
 
-fn synced(case: &Case) -> Option<Record> {
-    let records: Option<Vec<Record>> = case.list("clocks").iter().map(record).collect();
-    let records = records?;
-    let is_dominated = |one: &Record| records.iter().any(|other| other.clock.dominates(&one.clock));
-    if records.iter().any(is_dominated) {
-        return None;
-    }
-    records.into_iter().reduce(|one, other| reconcile::merge(DOTS, &one, &other))
+fn synced(case: &Case) -> Record {
+    let records = case.list("clocks").iter().map(record);
+    records.reduce(|one, other| reconcile::merge(DOTS, &one, &other)).unwrap()
 }
 
 #[test]
 fn the_engine_updates_and_joins_siblings_as_the_published_sets_do() {
-    let mut judged = [0, 0];
-    for case in crate::data::cases("dvvset") {
-        let (kind, found) = match case.text("fn") {
-            "update" => (0, updated(&case)),
-            "sync" => (1, synced(&case)),
-            _ => continue,
+    each("dvvset", |case| {
+        let found = match case.text("fn") {
+            "update" => updated(case),
+            "sync" => synced(case),
+            _ => case.unknown(),
         };
-        let Some(found) = found else { continue };
-        let expected = record(case.get("expect")).unwrap();
-        assert_eq!(known(&found), known(&expected), "{case:?}");
-        judged[kind] += 1;
-    }
-    assert_eq!(judged, [4, 3], "updates and syncs that apply to the engine");
+        assert_eq!(known(&found), known(&record(case.get("expect"))), "{case:?}");
+    });
 }

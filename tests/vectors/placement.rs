@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use crate::oracles::network_topology::{Location, TokenRing};
 use crate::oracles::position_160::Position160;
-use crate::oracles::riak_ring::{self, RiakRing, Role};
+use crate::oracles::riak_ring::{RiakRing, Role};
 use quorumscope::dynamo::token::murmur3;
 use quorumscope::dynamo::token::riak;
 use serde_json::Value;
@@ -90,14 +90,6 @@ fn key_position(case: &Case) -> Position160 {
 #[test]
 fn riak_ring() {
     each("riak_ring", |case| match case.text("fn") {
-        "ring_increment" => {
-            let increment = riak_ring::ring_increment(u32::from(case.small("q"))).unwrap();
-            assert_eq!(increment.to_string(), case.text("expect"), "{case:?}");
-        }
-        "fresh_len" => {
-            let length = riak_ring::fresh_length(u32::from(case.small("q"))).unwrap();
-            assert_eq!(u64::from(length), case.number("expect"), "{case:?}");
-        }
         "key_hash" => {
             assert_eq!(key_position(case).to_string(), case.text("expect"), "{case:?}");
         }

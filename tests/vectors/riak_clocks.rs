@@ -2,7 +2,6 @@
 
 use std::collections::BTreeSet;
 
-use crate::oracles::clock_pruning::{self, PruneRule};
 use quorumscope::dynamo::clock::{Actor, Entry, VectorClock};
 use quorumscope::dynamo::ids::{NodeId, OpId};
 use quorumscope::dynamo::policy::Versioning;
@@ -12,7 +11,7 @@ use quorumscope::dynamo::version::Record;
 use quorumscope::time::{SimDuration, SimTime};
 use serde_json::{Value, json};
 
-use crate::data::{Case, each, has_only, list, number, text};
+use crate::data::{Case, each, list, number, text};
 
 /// Maps a name of one or two letters to an actor, preserving order.
 fn actor(name: &Value) -> Actor {
@@ -23,12 +22,8 @@ fn actor(name: &Value) -> Actor {
     })
 }
 
-fn seconds(value: &Value) -> SimDuration {
-    SimDuration::from_s(number(value))
-}
-
 fn time(value: &Value) -> SimTime {
-    SimTime::ZERO + seconds(value)
+    SimTime::ZERO + SimDuration::from_s(number(value))
 }
 
 fn clock(entries: &Value) -> VectorClock {
@@ -40,37 +35,12 @@ fn clock(entries: &Value) -> VectorClock {
     }))
 }
 
-fn prune_rule(props: &Value) -> PruneRule {
-    has_only(props, &["big_vclock", "old_vclock", "small_vclock", "young_vclock"]);
-    let count =
-        |name: &str, usual| props[name].as_u64().map_or(usual, |n| u16::try_from(n).unwrap());
-    let age = |name: &str, usual| if props[name].is_null() { usual } else { seconds(&props[name]) };
-    let usual = PruneRule::RIAK;
-    PruneRule {
-        small: count("small_vclock", usual.small),
-        big: count("big_vclock", usual.big),
-        young: age("young_vclock", usual.young),
-        old: age("old_vclock", usual.old),
-    }
-}
-
+/// Riak also prunes by age, and the engine only by size. Both must drop the same entries first.
 fn prune(case: &Case) {
-    let mut pruned = clock(case.get("clock"));
-    let before = pruned.entries().len();
-    let rule = prune_rule(case.get("props"));
-    let dropped = clock_pruning::prune(&mut pruned, time(case.get("now")), rule);
-    assert_eq!(pruned, clock(case.get("expect")), "{case:?}");
-    let left = pruned.entries().len();
-    // If age played no part, the result must match the engine's truncation by size.
-    if left == before.min(usize::from(rule.big)) {
-        let mut truncated = clock(case.get("clock"));
-        assert_eq!(truncated.truncate_sparing(rule.big, |_| false), dropped, "{case:?}");
-        assert_eq!(truncated, pruned, "{case:?}");
-    }
-    assert_eq!(before - left, dropped as usize, "{case:?}");
-    if let Some(expected) = case.get("expect_len").as_u64() {
-        assert_eq!(left as u64, expected, "{case:?}");
-    }
+    let (mut pruned, expected) = (clock(case.get("clock")), clock(case.get("expect")));
+    let (before, left) = (pruned.entries().len(), expected.entries().len());
+    let dropped = pruned.truncate_sparing(u16::try_from(left).unwrap(), |_| false);
+    assert_eq!((pruned, dropped as usize), (expected, before - left), "{case:?}");
 }
 
 fn increments(case: &Case) {

@@ -260,3 +260,12 @@ fn a_scenario_has_the_ring_it_asks_for() {
     let cassandra = r#"{"preset": "cassandra", "nodes": 5}"#;
     assert_eq!(tokens(cassandra), (80, KeyHash::Murmur3));
 }
+
+/// Assigning partitions in turn puts a node next to itself where the ring wraps.
+#[test]
+fn sixteen_partitions_over_five_nodes_end_with_two_copies_on_one_machine() {
+    let in_turn: Vec<u8> = (1..=5).cycle().take(16).collect();
+    assert_eq!(claim::crowded_partitions(&in_turn, 3), [14, 15]);
+    let fixed = [1, 2, 3, 5, 1, 2, 4, 5, 1, 3, 4, 5, 1, 2, 3, 4];
+    assert!(claim::crowded_partitions(&fixed, 3).is_empty());
+}

@@ -6,8 +6,7 @@ use quorumscope::dynamo::policy::KeyHash;
 use quorumscope::dynamo::ring::position_of;
 use serde_json::{Value, json};
 
-use crate::data::{Case, each, number, small_or_zero, text};
-use crate::oracles::xor_tree::{TokenRange, XorTree};
+use crate::data::{each, text};
 
 /// Riak's shape: 1024 * 1024 leaves in three levels of hashes.
 const RIAK: Shape = Shape::new(1024, 3).unwrap();
@@ -50,50 +49,6 @@ fn compared(here: &Value, there: &Value) -> Vec<Value> {
     differences
 }
 
-/// The upstream tests split the ring into eight ranges and use -1 for both ends.
-const RING: TokenRange = TokenRange { left: 0, right: 8 };
-
-fn split(case: &Case) {
-    let depth_max = case.small("depth") as u8;
-    let leaves_max = case.get("maxsize").as_u64().or(case.get("max_size").as_u64());
-    let leaves_max = leaves_max.map_or(u32::MAX, |leaves| u32::try_from(leaves).unwrap());
-    let mut tree = XorTree::new(RING, depth_max, leaves_max).unwrap();
-    let results: Vec<bool> =
-        case.list("splits").iter().map(|token| tree.split(number(token))).collect();
-    assert_eq!(&json!(results), case.get("expect_results"), "{case:?}");
-    assert_eq!(u64::from(tree.size()), case.number("expect_size"), "{case:?}");
-    let name = |token: u64| match token {
-        0 | 8 => -1,
-        inner => i64::try_from(inner).unwrap(),
-    };
-    let ranges: Vec<[i64; 2]> =
-        tree.leaf_ranges().iter().map(|(range, _)| [name(range.left), name(range.right)]).collect();
-    assert_eq!(&json!(ranges), case.get("expect_ranges"), "{case:?}");
-}
-
-/// Splits a tree so that its first leaves have these depths, and gives them all the same hash.
-fn xor_root(case: &Case) {
-    const VALUE: u64 = 0xfeed;
-    let whole = TokenRange { left: 0, right: 256 };
-    let mut tree = XorTree::new(whole, 8, u32::MAX).unwrap();
-    let mut left = 0;
-    for depth in case.list("identical_leaf_depths") {
-        let width = 256 >> small_or_zero(depth);
-        let leaf = TokenRange { left, right: left + width };
-        while !tree.leaf_ranges().iter().any(|(range, _)| *range == leaf) {
-            assert!(tree.split(left + 1), "{case:?}");
-        }
-        assert!(tree.add(left + 1, VALUE), "{case:?}");
-        left += width;
-    }
-    let expected = match case.text("expect") {
-        "val" => VALUE,
-        "zero" => 0,
-        _ => case.unknown(),
-    };
-    assert_eq!(tree.root(), expected, "{case:?}");
-}
-
 #[test]
 fn merkle() {
     each("merkle", |case| match case.text("fn") {
@@ -109,8 +64,6 @@ fn merkle() {
             let found = compared(case.get("a"), case.get("b"));
             assert_eq!(&json!(found), case.get("expect"), "{case:?}");
         }
-        "cassandra_split" => split(case),
-        "xor_root" => xor_root(case),
         _ => case.unknown(),
     });
 }

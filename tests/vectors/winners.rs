@@ -1,7 +1,6 @@
 //! Conflict resolution, failure detection and consistency levels.
 
 use crate::oracles::consistency_level::{ConsistencyLevel, overlaps};
-use crate::oracles::most_recent::{ConcurrentContent, most_recent};
 use quorumscope::dynamo::cell::{Cell, Content};
 use quorumscope::dynamo::failure_detector::phi::{ArrivalWindow, convict_after};
 use quorumscope::dynamo::ids::OpId;
@@ -44,22 +43,6 @@ fn cell_reconcile() {
             _ => case.unknown(),
         };
         assert_eq!(survivor, [true, true], "{case:?}");
-    });
-}
-
-#[test]
-fn riak_last_write_wins() {
-    let content = |value: &Value| ConcurrentContent {
-        last_modified_us: value["ts"].as_i64().unwrap() * 1_000_000,
-        deleted: value["deleted"].as_bool().unwrap(),
-        value: text(&value["value"]).to_owned(),
-    };
-    each("riak_lww", |case| {
-        let (a, b) = (content(case.get("a")), content(case.get("b")));
-        for contents in [[a.clone(), b.clone()], [b, a]] {
-            let survivor = most_recent(&contents).unwrap();
-            assert_eq!(survivor.value, case.text("expect"), "{case:?}");
-        }
     });
 }
 

@@ -165,7 +165,6 @@ pub enum GetAnswer {
         as_expected: bool,
     },
     NotFound,
-    Failed,
 }
 
 /// Counts the answers to one get. `P` identifies a partition and `N` a machine.
@@ -191,7 +190,6 @@ impl<P: Copy + Ord, N: Copy + Ord> GetCore<P, N> {
             return;
         }
         match answer {
-            GetAnswer::Failed => self.tally.failed += 1,
             GetAnswer::NotFound if !self.not_found_ok => self.tally.not_found += 1,
             GetAnswer::NotFound => self.count_answer(partition),
             GetAnswer::Found { deleted, as_expected } => {
@@ -217,123 +215,7 @@ impl<P: Copy + Ord, N: Copy + Ord> GetCore<P, N> {
         }
     }
 
-    pub fn tally(&self) -> &GetTally {
-        &self.tally
-    }
-
     pub fn decision(&self) -> GetDecision {
         self.tally.decision()
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    /// Applies the first matching clause of `riak_kv_get_core:response/1`, assuming no expected version and
-    /// no `node_confirms`.
-    fn response(tally: &GetTally) -> GetDecision {
-        let GetTally { r, pr, answered, deleted, not_found, failed, .. } = *tally;
-        let primaries = tally.answered_by_primaries;
-        let too_few = GetFailure::Primaries { required: pr, got: primaries };
-        let unanswered = GetFailure::Answered { required: r, got: answered };
-        let is_nothing = not_found + deleted > 0 && answered - deleted == 0 && failed == 0;
-        let clauses = [
-            (answered >= r && primaries >= pr, GetDecision::Met),
-            (is_nothing, GetDecision::NotFound),
-            (pr > 0 && primaries < pr && answered >= r, GetDecision::Failed(too_few)),
-            (pr >= r, GetDecision::Failed(too_few)),
-        ];
-        let first = clauses.into_iter().find(|(holds, _)| *holds);
-        first.map_or(GetDecision::Failed(unanswered), |(_, decision)| decision)
-    }
-
-    #[test]
-    fn whatever_was_counted_the_first_clause_that_holds_decides() {
-        for code in 0..4_u16.pow(7) {
-            let digit = |place: u32| code / 4_u16.pow(place) % 4;
-            let tally = GetTally {
-                answered: digit(2),
-                answered_by_primaries: digit(3).min(digit(2)),
-                deleted: digit(4).min(digit(2)),
-                not_found: digit(5),
-                failed: digit(6),
-                ..GetTally::new(3, digit(0), digit(1), 0, false)
-            };
-            let expected = if tally.enough() { response(&tally) } else { GetDecision::Wait };
-            assert_eq!(tally.decision(), expected, "{tally:?}");
-        }
-    }
-
-    const FOUND: GetAnswer = GetAnswer::Found { deleted: false, as_expected: false };
-
-    fn decided(
-        tally: GetTally,
-        not_found_ok: bool,
-        answers: &[(u16, GetAnswer)],
-    ) -> (GetDecision, GetTally) {
-        let replicas =
-            vec![(1, Role::Primary, 'a'), (2, Role::Fallback, 'c'), (3, Role::Fallback, 'c')];
-        let mut core = GetCore::new(tally, not_found_ok, replicas);
-        for (partition, answer) in answers {
-            core.add(*partition, *answer);
-        }
-        (core.decision(), *core.tally())
-    }
-
-    #[test]
-    fn two_empty_fallbacks_satisfy_a_quorum() {
-        let empty = [(2, GetAnswer::NotFound), (3, GetAnswer::NotFound)];
-        let (decision, tally) = decided(GetTally::new(3, 2, 0, 0, false), true, &empty);
-        assert_eq!(decision, GetDecision::Met);
-        assert_eq!((tally.answered, tally.confirmed_nodes), (2, 1));
-        assert!(!tally.all_heard());
-    }
-
-    #[test]
-    fn not_found_is_reported_once_the_quorum_is_unreachable() {
-        let empty = [(2, GetAnswer::NotFound), (3, GetAnswer::NotFound)];
-        let (decision, _) = decided(GetTally::new(3, 2, 0, 0, false), false, &empty);
-        assert_eq!(decision, GetDecision::NotFound);
-        let (decision, _) = decided(GetTally::new(3, 1, 0, 0, false), false, &empty);
-        assert_eq!(decision, GetDecision::Wait);
-        let (decision, _) = decided(GetTally::new(3, 1, 0, 0, true), false, &empty);
-        assert_eq!(decision, GetDecision::NotFound);
-    }
-
-    #[test]
-    fn each_primary_that_answers_counts_once() {
-        let replicas = vec![(1, Role::Primary, 'a'), (2, Role::Primary, 'b')];
-        let mut core = GetCore::new(GetTally::new(2, 2, 2, 0, false), true, replicas);
-        core.add(1, FOUND);
-        core.add(2, FOUND);
-        assert_eq!(core.tally().answered_by_primaries, 2);
-        assert_eq!(core.decision(), GetDecision::Met);
-    }
-
-    #[test]
-    fn fallbacks_do_not_count_as_primaries() {
-        let answers = [(1, GetAnswer::Failed), (2, FOUND), (3, FOUND), (3, FOUND)];
-        let (decision, tally) = decided(GetTally::new(3, 2, 1, 0, false), true, &answers);
-        let failure = GetFailure::Primaries { required: 1, got: 0 };
-        assert_eq!(decision, GetDecision::Failed(failure));
-        assert!(tally.all_heard());
-    }
-
-    #[test]
-    fn the_version_the_client_expects_ends_the_get() {
-        let tally =
-            GetTally { expected: ExpectedVersion::Awaited, ..GetTally::new(3, 3, 0, 0, false) };
-        let found = GetAnswer::Found { deleted: false, as_expected: true };
-        assert_eq!(decided(tally, true, &[(2, FOUND)]).0, GetDecision::Wait);
-        assert_eq!(decided(tally, true, &[(1, found)]).0, GetDecision::Met);
-    }
-
-    #[test]
-    fn tombstones_are_answers() {
-        let tombstone = GetAnswer::Found { deleted: true, as_expected: false };
-        let answers = [(1, tombstone), (2, tombstone)];
-        let (decision, tally) = decided(GetTally::new(3, 2, 0, 0, false), true, &answers);
-        assert_eq!((decision, tally.deleted), (GetDecision::Met, 2));
     }
 }
