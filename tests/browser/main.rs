@@ -28,6 +28,7 @@ fn names_have_one_form_as_natively() {
 
 #[wasm_bindgen_test]
 fn runs_have_the_same_fingerprints_as_natively() {
-    assert_eq!(fingerprints::computed(), fingerprints::EXPECTED);
-    assert_eq!(fingerprints::EXPECTED.lines().count() as u64, fingerprints::SEEDS);
+    let expected = include_str!("../shared/fingerprints.txt");
+    assert_eq!(fingerprints::computed(), expected);
+    assert_eq!(expected.lines().count() as u64, fingerprints::SEEDS);
 }

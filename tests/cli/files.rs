@@ -1,7 +1,7 @@
 //! Runs every command on every scenario file in the repository.
 
 use crate::scenarios::{files, read};
-use crate::{Ended, pinned, quorumscope, sentences};
+use crate::{Ended, quorumscope, snapshot};
 use percent_encoding::percent_decode_str;
 use quorumscope::app::{FileMsg, Model, Request, update};
 use quorumscope::scenario;
@@ -36,7 +36,11 @@ fn no_file_has_a_fault() {
     assert_eq!((code, complaints.as_str()), (0, ""));
     assert_eq!(output.lines().count(), files.len());
     for (line, file) in output.lines().zip(&files) {
-        sentences::hold("program: a file without faults", &line.replace(file, "FILE"), &["FILE"]);
+        snapshot::sentence(
+            "program: a file without faults",
+            &line.replace(file, "FILE"),
+            &["FILE"],
+        );
     }
 }
 
@@ -100,5 +104,5 @@ fn the_printed_link_matches_the_pinned_link() {
     let link =
         quorumscope(&["link", "tests/scenarios/two-carts-one-key.json", "--at", "230ms"]).output;
     assert!(link.starts_with("at=230000&fp=") && link.contains("&z="), "{link}");
-    pinned::hold(&link, include_str!("../shared/link.txt"), "shared/link.txt");
+    snapshot::file(snapshot::Kind::Data, "shared/link.txt", &link);
 }

@@ -5,12 +5,10 @@ mod export;
 mod files;
 mod mistakes;
 mod output;
-#[path = "../shared/pinned.rs"]
-mod pinned;
 #[path = "../shared/scenarios.rs"]
 mod scenarios;
-#[path = "../shared/sentences.rs"]
-mod sentences;
+#[path = "../shared/snapshot.rs"]
+mod snapshot;
 mod usage;
 mod why;
 

@@ -1,6 +1,6 @@
 //! Errors in files and links are reported with their location and the right exit code.
 
-use crate::{piped, quorumscope, sentences, written};
+use crate::{piped, quorumscope, snapshot, written};
 use serde_json::Value;
 
 /// Four errors in different parts of the file: two field names, a number and a client.
@@ -46,7 +46,7 @@ fn every_error_is_reported_with_its_line_and_column() {
             }
             let source = if argument == "-" { "standard input" } else { "a file" };
             let told = ended.complaints.replace(name, "FILE");
-            sentences::hold(&format!("program: four faults in {source}"), &told, &["Alice"]);
+            snapshot::sentence(&format!("program: four faults in {source}"), &told, &["Alice"]);
         }
     }
 }
@@ -66,13 +66,17 @@ fn several_files_are_checked_whatever_is_wrong_with_the_first() {
     ]);
     assert_eq!(ended.code, 2);
     let output = ended.output.replace("tests/scenarios/two-carts-one-key.json", "FILE");
-    sentences::hold("program: a file without faults", &output, &["FILE"]);
+    snapshot::sentence("program: a file without faults", &output, &["FILE"]);
     let told: Vec<&str> = ended.complaints.lines().collect();
     assert_eq!(told.len(), 4, "{told:?}");
     assert!(has_place(told[0], ["1", "2"]), "{}", told[0]);
-    sentences::hold("program: a missing file", told[1], &["nowhere.json"]);
-    sentences::hold("program: a folder", told[2], &["src"]);
-    sentences::hold("program: a warning", &told[3].replace(odd, "FILE"), &["script[2].put.value"]);
+    snapshot::sentence("program: a missing file", told[1], &["nowhere.json"]);
+    snapshot::sentence("program: a folder", told[2], &["src"]);
+    snapshot::sentence(
+        "program: a warning",
+        &told[3].replace(odd, "FILE"),
+        &["script[2].put.value"],
+    );
 
     let ended =
         quorumscope(&["check", "--json", broken, odd, "tests/scenarios/two-carts-one-key.json"]);
@@ -99,8 +103,8 @@ fn prerequisites_may_be_built_in_or_neighboring_lessons() {
     let told: Vec<String> =
         ended.complaints.lines().map(|line| line.replace(name, "FILE")).collect();
     assert_eq!(told.len(), 2, "{told:?}");
-    sentences::hold("program: a lesson needs itself", &told[0], &["lesson.needs[0]"]);
-    sentences::hold(
+    snapshot::sentence("program: a lesson needs itself", &told[0], &["lesson.needs[0]"]);
+    snapshot::sentence(
         "program: a lesson needs an unknown one",
         &told[1],
         &["lesson.needs[2]", "\"quorum\""],
@@ -119,7 +123,7 @@ fn a_warning_counts_where_the_check_is_strict() {
     let run = piped(&["run", "-"], ODD);
     assert_eq!((run.code, run.complaints.as_str()), (0, ""));
     let warning = run.output.lines().find(|line| line.contains("script[2].put.value"));
-    sentences::hold("program: a warning in a run", warning.expect("a warning"), &[]);
+    snapshot::sentence("program: a warning in a run", warning.expect("a warning"), &[]);
 }
 
 #[test]
@@ -147,7 +151,11 @@ fn a_damaged_link_gets_a_sentence() {
         for command in ["check", "run", "link"] {
             let ended = quorumscope(&[command, link]);
             assert_eq!((ended.code, ended.output.as_str()), (2, ""), "{command} {link}");
-            sentences::hold(&format!("program: {command}, a link {what}"), &ended.complaints, data);
+            snapshot::sentence(
+                &format!("program: {command}, a link {what}"),
+                &ended.complaints,
+                data,
+            );
         }
     }
 }
@@ -158,5 +166,5 @@ fn a_link_from_another_version_is_reported() {
     let (_, run) = link.split_once('&').expect("two parts");
     let ended = quorumscope(&["run", &format!("fp=1&{run}")]);
     assert_eq!(ended.code, 0);
-    sentences::hold("program: a link from another version", &ended.complaints, &[]);
+    snapshot::sentence("program: a link from another version", &ended.complaints, &[]);
 }

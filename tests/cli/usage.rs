@@ -1,7 +1,7 @@
 //! Tests each CLI option on small files.
 
 use crate::mistakes::has_place;
-use crate::{piped, quorumscope, sentences};
+use crate::{piped, quorumscope, snapshot};
 use quorumscope::scenario;
 use serde_json::Value;
 
@@ -30,7 +30,7 @@ fn a_failed_expectation_reports_expected_and_actual_values() {
     let fingerprint = report["fingerprint"].as_str().expect("a fingerprint");
     let told = ended.output.replace(fingerprint, "FINGERPRINT");
     let data = ["Claims\n", "0.000 s", "Alice", r#"{"op":"p1","outcome":"unavailable"}"#, "\"ok\""];
-    sentences::hold("program: a run with a failed expectation", &told, &data);
+    snapshot::sentence("program: a run with a failed expectation", &told, &data);
     let failure = told.lines().find(|line| line.contains("script[3]")).expect("the failed step");
     assert!(has_place(failure, ["10", "5"]), "{failure}");
     // `check` doesn't evaluate expectations.
@@ -44,7 +44,7 @@ fn a_run_of_a_lesson_says_that_it_is_one() {
     let plain = piped(&["run", "-"], r#"{"version": 1, "title": "Mine"}"#).output;
     let told = piped(&["run", "-"], lesson).output;
     let added: Vec<&str> = told.lines().filter(|line| !plain.contains(line)).collect();
-    sentences::hold("program: a run of a lesson", &added.join("\n"), &[]);
+    snapshot::sentence("program: a run of a lesson", &added.join("\n"), &[]);
 }
 
 fn report(until: &str) -> (i32, Value) {
@@ -77,7 +77,7 @@ fn a_time_without_a_unit_is_refused_with_what_to_write() {
         let ended = piped(&arguments, CLAIMS);
         assert_eq!(ended.code, 2, "{arguments:?}");
         let told = ended.complaints.lines().next().expect("a complaint");
-        sentences::hold(&format!("program: the time {}", arguments[3]), told, &["250ms"]);
+        snapshot::sentence(&format!("program: the time {}", arguments[3]), told, &["250ms"]);
     }
 }
 
@@ -107,5 +107,5 @@ fn an_unknown_command_is_rejected_with_help() {
     }
     let help = quorumscope(&["--help"]);
     assert_eq!(help.code, 0);
-    sentences::hold("program: help", &help.output, &["run", "check", "link", "schema"]);
+    snapshot::sentence("program: help", &help.output, &["run", "check", "link", "schema"]);
 }

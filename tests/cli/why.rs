@@ -1,6 +1,6 @@
 //! `quorumscope why`, on the runs in `explanations.json`.
 
-use crate::{piped, quorumscope, sentences};
+use crate::{piped, quorumscope, snapshot};
 use serde::Deserialize;
 use serde_json::{Map, Value, json};
 
@@ -56,7 +56,7 @@ fn explanations_name_the_cause_in_the_systems_own_words() {
             "{name}"
         );
         let text = piped(&["why", "-"], &file).output;
-        sentences::hold(
+        snapshot::sentence(
             &format!("why-program: {name}"),
             &text,
             &says.iter().map(String::as_str).collect::<Vec<_>>(),
@@ -102,7 +102,7 @@ fn a_wrong_request_is_an_error_that_names_the_right_ones() {
     ] {
         let ended = quorumscope(&[&["why", "runs/failover.json"], flags].concat());
         assert_eq!((ended.code, &*ended.output), (2, ""));
-        sentences::hold(&format!("why-program: {id} request"), &ended.complaints, &[data]);
+        snapshot::sentence(&format!("why-program: {id} request"), &ended.complaints, &[data]);
     }
 }
 

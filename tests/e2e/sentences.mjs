@@ -1,27 +1,26 @@
-// Compares the page's text with the snapshot in tests/sentences. See docs/testing.md.
+// Compares the page's text with the snapshot in tests/sentences. tests/shared/snapshot.rs explains UPDATE_EXPECTED.
 
-import { appendFileSync, existsSync, readFileSync } from 'node:fs';
-import { expect } from '@playwright/test';
-
-/** The file that collects sentences while `cargo xtask sentences` runs. */
-const RECORDING = process.env.QUORUMSCOPE_RECORD_SENTENCES;
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { expect, test } from '@playwright/test';
 
 /** Compares `text` with the snapshot entry `id`, which has the form `topic: name`. */
 export function hold(id, text) {
   expect(text, id).toMatch(/\S/);
   const found = text.split('\n').filter(Boolean).map((line) => `  ${line}\n`).join('');
-  if (RECORDING) {
-    // Use a single write so that output from parallel tests doesn't interleave.
-    appendFileSync(RECORDING, `${id}\n${found}`);
-    return;
-  }
   const file = new URL(`../sentences/${id.split(': ')[0]}.txt`, import.meta.url);
   const snapshot = existsSync(file) ? readFileSync(file, 'utf8').replaceAll('\r', '') : '';
-  const entry = snapshot.split(/^(?=\S)/m).find((one) => one.startsWith(`${id}\n`)) ?? '';
+  const entries = snapshot.split(/^(?=\S)/m);
+  const entry = entries.find((one) => one.startsWith(`${id}\n`)) ?? '';
+  if (process.env.UPDATE_EXPECTED) {
+    // Node can't lock a file, so two workers could lose each other's entries.
+    expect(test.info().config.workers, 'to rewrite sentences, pass --workers=1').toBe(1);
+    writeFileSync(file, [...entries.filter((one) => one !== entry), `${id}\n${found}`].sort().join(''));
+    return;
+  }
   expect(found, `${id}: to accept the new wording, run cargo xtask sentences`).toBe(entry.slice(id.length + 1));
 }
 
-/** Waits until the text contains `data`. The exact wording isn't known while recording. */
+/** Waits until the text contains `data`. The exact wording isn't known while rewriting. */
 async function holdWhenReady(read, id, data) {
   let text;
   const isReady = () => text.trim() && data.every((part) => text.includes(part));

@@ -137,7 +137,7 @@ fn go_through(name: &str, is_right: bool) {
                 let why = model.why().expect("an explanation");
                 let lines = why.light.causes.iter().map(|cause| &*cause.text);
                 let text = Vec::from_iter([&*why.asked.text].into_iter().chain(lines)).join("\n");
-                crate::sentences::hold(
+                crate::snapshot::sentence(
                     &format!("why-lessons: {name}, step {}", before.step),
                     &text,
                     &[],
@@ -437,6 +437,7 @@ fn an_unexpected_action_gets_feedback() {
 
 #[test]
 fn a_lesson_shows_its_key_before_the_first_put() {
+    let mut checked = 0;
     for path in files_of("lessons") {
         let mut model = Model::new();
         open(&mut model, &format!("lesson={}", name_of(&path)));
@@ -445,7 +446,9 @@ fn a_lesson_shows_its_key_before_the_first_put() {
         if matches!(model.page_view(), Keys | Repair) || model.drafts().is_empty() {
             continue;
         }
+        checked += 1;
         assert_eq!(&*model.scene().versions.key, "cart", "{}", path.display());
         assert!(model.drafts().iter().all(|draft| &*draft.key == "cart"), "{}", path.display());
     }
+    assert!(checked > 0, "every lesson was skipped");
 }

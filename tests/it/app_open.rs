@@ -1,7 +1,7 @@
 //! Opening and sharing runs as text. A failed open leaves the current run unchanged.
 
 use crate::playing::play;
-use crate::sentences;
+use crate::snapshot;
 use quorumscope::app::examples::EXAMPLES;
 use quorumscope::app::{
     BranchMsg, BrowserFailure, ClientMsg, ClusterMsg, FileMsg, MessageMsg, Model, Msg, Playback,
@@ -54,7 +54,7 @@ fn an_invalid_run_shows_a_notice_with_the_location() {
         update(&mut model, FileMsg::OpenText(text.to_owned()));
         let (tone, said) = notice(&model);
         assert_eq!(tone, Tone::Error, "{text}");
-        sentences::hold(&format!("notices: opening {what}"), &said, data);
+        snapshot::sentence(&format!("notices: opening {what}"), &said, data);
         assert_eq!(*before, *model.scene(), "{text}");
     }
 }
@@ -96,7 +96,7 @@ fn acting_in_the_past_makes_a_branch_and_says_so() {
     assert!(matches!(requests.as_slice(), [Request::Remember(_)]));
     let (tone, text) = notice(&model);
     assert_eq!(tone, Tone::Information);
-    sentences::hold("notices: a kill in the past", &text, &["D"]);
+    snapshot::sentence("notices: a kill in the past", &text, &["D"]);
     assert_eq!(model.branches().branches.len(), 2);
     assert_eq!(model.position().playback, Playback::Paused);
     update(&mut model, BranchMsg::Switch(0));
@@ -125,7 +125,7 @@ fn impossible_actions_are_refused() {
     update(&mut model, Msg::Client(0, ClientMsg::TypeKey(String::new())));
     update(&mut model, Msg::Client(0, ClientMsg::Put));
     assert_eq!(notice(&model).0, Tone::Warning);
-    sentences::hold("notices: an empty key", &notice(&model).1, &["Alice"]);
+    snapshot::sentence("notices: an empty key", &notice(&model).1, &["Alice"]);
     for failure in [BrowserFailure::Storage, BrowserFailure::Clipboard, BrowserFailure::Storage] {
         update(&mut model, FileMsg::BrowserFailed(failure));
     }
@@ -193,7 +193,7 @@ fn a_damaged_packed_run_leaves_the_run_on_screen() {
     let mut model = Model::new();
     update(&mut model, FileMsg::OpenText("at=5&z=not*base64".to_owned()));
     assert_eq!(notice(&model).0, Tone::Error);
-    sentences::hold("notices: opening a damaged link", &notice(&model).1, &[]);
+    snapshot::sentence("notices: opening a damaged link", &notice(&model).1, &[]);
     assert!(model.position().at_start);
 }
 
@@ -208,7 +208,7 @@ fn a_link_made_by_another_version_says_so_once_and_opens() {
     update(&mut model, FileMsg::OpenText(other));
     assert_eq!(model.notices().len(), 1);
     assert_eq!(notice(&model).0, Tone::Warning);
-    sentences::hold("notices: a link from another version", &notice(&model).1, &[]);
+    snapshot::sentence("notices: a link from another version", &notice(&model).1, &[]);
     assert!(model.position().at_start);
 }
 
@@ -223,7 +223,7 @@ fn a_link_sets_the_example_the_moment_and_the_appearance() {
     assert_eq!(model.position().now, SimTime(12_000));
     update(&mut model, FileMsg::OpenText("example=nothing".to_owned()));
     assert_eq!(notice(&model).0, Tone::Error);
-    sentences::hold("notices: opening an unknown example", &notice(&model).1, &["nothing"]);
+    snapshot::sentence("notices: opening an unknown example", &notice(&model).1, &["nothing"]);
 }
 
 /// The fingerprint must match the run that the link opens, even if the cursor is between two simultaneous

@@ -3,7 +3,7 @@
 //! snapshot.
 
 use crate::playing::{play, walk_both_ways};
-use crate::{pinned, sentences};
+use crate::snapshot;
 use quorumscope::app::{ClientMsg, ClusterMsg, MergeChoice, Model, Msg, ViewMsg, update};
 use quorumscope::scene::Scene;
 use std::fmt::Write;
@@ -85,9 +85,9 @@ fn a_replica_dies_and_two_carts_meet() {
         let scene = model.scene();
         writeln!(found, "== {title}\n{}", text(&scene, told)).unwrap();
         let log: Vec<&str> = scene.account[told..].iter().map(|line| &*line.text).collect();
-        sentences::hold(&format!("story: {title}"), &log.join("\n"), &[]);
+        snapshot::sentence(&format!("story: {title}"), &log.join("\n"), &[]);
         told = scene.account.len();
     }
-    pinned::hold(&found, include_str!("story.txt"), "it/story.txt");
+    snapshot::file(snapshot::Kind::Data, "it/story.txt", &found);
     walk_both_ways(&mut model);
 }

@@ -3,7 +3,7 @@
 
 use crate::playing::named;
 use crate::quorum_view::{bands, each_step, selection, selections, stage};
-use crate::sentences;
+use crate::snapshot;
 use crate::stage_boxes::{faults, texts};
 use quorumscope::check::why::{Change, Fact, Inquiry, Obstacle, Question};
 use quorumscope::dynamo::ids::OpId;
@@ -232,7 +232,7 @@ fn explained(name: &str, history: &History) -> Inquiry {
             words.result(&inquiry, trial?)
         ))
     }));
-    sentences::hold(&format!("why: data centers, {name}"), &lines.join("\n"), &[]);
+    snapshot::sentence(&format!("why: data centers, {name}"), &lines.join("\n"), &[]);
     assert!(!inquiry.alternatives().any(|(change, _)| matches!(change, Change::Quorum(..))));
     inquiry
 }

@@ -1,6 +1,6 @@
 //! The messages that failed expectations report.
 
-use crate::sentences;
+use crate::snapshot;
 use crate::wording::hold_values;
 use quorumscope::scenario;
 
@@ -217,7 +217,7 @@ fn a_verdict_after_every_event_of_very_many_operations_is_given_up() {
     let told = failures("", &steps);
     assert_eq!(told.len(), 3);
     for text in told {
-        sentences::hold("expectations: too many operations", &text, &[]);
+        snapshot::sentence("expectations: too many operations", &text, &[]);
     }
 }
 

@@ -1,7 +1,7 @@
 //! Injecting disk, clock and partition faults from the page, and partly healing partitions.
 
 use crate::playing::{opened, play, walk_both_ways};
-use crate::sentences;
+use crate::snapshot;
 use quorumscope::app::{ClientMsg, ClusterMsg, Model, Msg, PartitionDraft, Tone, update};
 use quorumscope::scene::{End, NodeGlyph, PartitionPanel, PartitionProblem, Scene};
 use quorumscope::text::{log, page};
@@ -100,7 +100,7 @@ fn a_partition_in_three_stands_until_it_is_healed_in_part_and_whole() {
         ["1 A B Alice Bob: to [2, 3]", "2 C D: to [1, 3]", "3 E F: to [1, 2]",]
     );
     let reach = page::reach(&scene.partition.groups[0]);
-    sentences::hold("network: a group cut off from two others", &reach, &["2", "3"]);
+    snapshot::sentence("network: a group cut off from two others", &reach, &["2", "3"]);
     assert!(scene.stage.partition_tag.is_some());
     let areas: Vec<u16> = scene.stage.groups.iter().map(|area| area.number).collect();
     assert_eq!(areas, [1, 1, 2, 2, 3, 3, 1, 1], "one under each node, then one under each client");
@@ -125,7 +125,7 @@ fn a_one_way_partition_has_a_description_and_arrows() {
     let scene = model.scene();
     assert_eq!(standing(&scene.partition), ["1 A B C Alice Bob: to [2]", "2 D E F: from [1]",]);
     let reach = page::reach(&scene.partition.groups[1]);
-    sentences::hold("network: a group that hears nothing", &reach, &["1"]);
+    snapshot::sentence("network: a group that hears nothing", &reach, &["1"]);
     let arrows: Vec<usize> =
         scene.stage.cuts.iter().map(|cut| cut.arrows.matches('M').count()).collect();
     assert_eq!(arrows, [2], "one arrow of two lines across the gap");

@@ -3,7 +3,7 @@
 
 use crate::file_tokens::{self as tokens, Token};
 use crate::schema::Checked;
-use crate::{composed, sentences};
+use crate::{composed, snapshot};
 use quorumscope::app::{FileMsg, Model, Tone, update};
 use quorumscope::lesson;
 use quorumscope::scenario::{self, ProblemKind};
@@ -203,7 +203,7 @@ fn ambiguous_input_is_rejected_with_a_reason() {
         let read = scenario::text_of(bytes).and_then(|text| scenario::parse(&text).map(drop));
         let problem = read.expect_err(cause);
         assert_eq!((problem.line(), problem.column()), (*line, *column), "{problem}");
-        sentences::hold(&format!("file-forms: {cause}"), problem.sentence(), &[]);
+        snapshot::sentence(&format!("file-forms: {cause}"), problem.sentence(), &[]);
     }
 }
 
@@ -220,6 +220,6 @@ fn other_file_types_are_identified() {
         let notices: Vec<&str> = model.notices().iter().map(|notice| &*notice.text).collect();
         assert_eq!(notices.len(), 1, "{notices:?}");
         assert_eq!(model.notices()[0].tone, Tone::Error, "{what}");
-        sentences::hold(&format!("notices: opening {what}"), notices[0], &[]);
+        snapshot::sentence(&format!("notices: opening {what}"), notices[0], &[]);
     }
 }

@@ -1,6 +1,6 @@
 //! Links that people write by hand open what they meant, or one notice says what wasn't understood.
 
-use crate::sentences;
+use crate::snapshot;
 use quorumscope::app::{
     FileMsg, LessonFile, LessonMsg, Model, Request, Tone, keeps_workbench, update,
 };
@@ -57,7 +57,7 @@ fn each_link_opens_its_cluster_and_names_what_it_ignored() {
         assert!(!keeps_workbench(link), "{link}");
         if let Some(notice) = model.notices().first() {
             assert_eq!(notice.tone, Tone::Warning, "{link}");
-            sentences::hold(&format!("notices: the link {link}"), &notice.text, named);
+            snapshot::sentence(&format!("notices: the link {link}"), &notice.text, named);
         }
     }
 }
@@ -108,7 +108,7 @@ fn links_that_open_no_cluster_name_their_mistakes_too() {
         let model = opened(link);
         let [notice] = model.notices() else { panic!("{link}: {:?}", model.notices()) };
         assert_eq!(notice.tone, tone, "{link}");
-        sentences::hold(&format!("notices: the link {link}"), &notice.text, named);
+        snapshot::sentence(&format!("notices: the link {link}"), &notice.text, named);
     }
 }
 
@@ -149,7 +149,7 @@ fn a_lesson_opens_by_its_number_or_in_any_case_and_a_wrong_name_shows_the_list()
         let model = opened_on_a_host(link);
         assert_eq!((model.is_in_lesson(), model.shows_list()), (is_open, !is_open), "{link}");
         let [notice] = model.notices() else { panic!("{link}: {:?}", model.notices()) };
-        sentences::hold(&format!("notices: the link {link}"), &notice.text, named);
+        snapshot::sentence(&format!("notices: the link {link}"), &notice.text, named);
     }
 }
 

@@ -1,6 +1,6 @@
 //! The headline names the cause of an outcome.
 
-use crate::sentences;
+use crate::snapshot;
 use crate::stage_boxes::faults;
 use quorumscope::app::{
     ClientMsg, ClusterMsg, FileMsg, Model, Msg, TimeMsg, ViewMsg, WhyMsg, update,
@@ -66,7 +66,7 @@ fn outcomes_name_their_causes() {
     ];
     for (name, actions, cause) in cases {
         let text = after(&actions).scene().headline.clone().expect("a headline").text;
-        sentences::hold(&format!("headlines: {name}"), &text, &[cause]);
+        snapshot::sentence(&format!("headlines: {name}"), &text, &[cause]);
     }
 }
 
@@ -125,6 +125,6 @@ fn why_asks_about_the_headline() {
         assert_eq!(headline.question.map(<&str>::from), question, "{name}: {}", headline.text);
         update(&mut model, WhyMsg::AskAboutStage);
         assert_eq!(model.why().map(|panel| panel.asked.question), headline.question, "{name}");
-        sentences::hold(&format!("headlines: subject, {name}"), &headline.text, &[]);
+        snapshot::sentence(&format!("headlines: subject, {name}"), &headline.text, &[]);
     }
 }

@@ -1,7 +1,7 @@
 //! Every cluster rule can be set in a file. Rules that can change at run time can also be set by a step,
 //! which survives saving.
 
-use crate::{scenarios, sentences};
+use crate::{scenarios, snapshot};
 use quorumscope::check::judge::has_converged;
 use quorumscope::dynamo::policy::{Knob, Policy};
 use quorumscope::scenario::{self, Changes, Scenario};
@@ -130,7 +130,7 @@ fn a_saved_run_changes_the_same_rules() {
         if !can_change {
             let refusal = scenario::parse(&file).expect_err(name);
             assert_eq!(refusal.place(), format!("script[0].set.{name}"));
-            sentences::hold(&format!("malformed: setting {name}"), refusal.sentence(), &[]);
+            snapshot::sentence(&format!("malformed: setting {name}"), refusal.sentence(), &[]);
             continue;
         }
         let scenario = changing(name, &value);

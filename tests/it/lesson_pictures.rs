@@ -4,8 +4,8 @@
 //! them come from the run. Colors use the page's design tokens, inherited through `<use>`.
 
 use crate::app_lessons::{card, open};
-use crate::pinned;
 use crate::scenarios::{files_of, read};
+use crate::snapshot;
 use quorumscope::app::{LessonMsg, Model, TimeMsg, ViewMsg, update};
 use quorumscope::scenario;
 use quorumscope::scene::{
@@ -352,5 +352,5 @@ fn the_list_pictures_each_lesson_as_it_runs() {
     for path in files_of("lessons") {
         out += &recipes.symbol(&path.file_stem().expect("a name").to_string_lossy());
     }
-    pinned::hold(&(out + "</svg>\n"), &read(&tests.join(FILE)), FILE);
+    snapshot::file(snapshot::Kind::Data, FILE, &(out + "</svg>\n"));
 }

@@ -1,9 +1,8 @@
 //! Checks that lesson text fits the layout, and detects changes to questions.
 
-use crate::pinned;
 use crate::scenarios::{files_of, read};
+use crate::snapshot;
 use quorumscope::lesson::{self, Act, Lesson, Look};
-use std::path::Path;
 
 /// Character limit for questions, tasks and goals, which are set in large type.
 const HEADLINE_MAX: usize = 110;
@@ -60,10 +59,5 @@ fn a_changed_question_needs_a_revision() {
             }
         }
     }
-    let file = "it/lesson_questions.txt";
-    pinned::hold(
-        &lines,
-        &read(&Path::new(env!("CARGO_MANIFEST_DIR")).join("tests").join(file)),
-        file,
-    );
+    snapshot::file(snapshot::Kind::Data, "it/lesson_questions.txt", &lines);
 }

@@ -2,7 +2,7 @@
 //! nothing else changes as a result.
 
 use crate::scenarios::{files_of, read};
-use crate::sentences;
+use crate::snapshot;
 use crate::wording::count_lines;
 use quorumscope::app::{ClientMsg, FileMsg, Model, Msg, Request, TimeMsg, update};
 use quorumscope::dynamo::ids::{ClientId, NodeId};
@@ -172,11 +172,10 @@ fn every_moment_of_a_thinned_stretch_is_found_again() {
         history.seek(Cursor(world.steps()));
         assert_eq!(**history.world(), *world);
         // Step back to a point that has no snapshot, then forward again.
-        history.seek(Cursor(world.steps().saturating_sub(1)));
-        assert_eq!(
-            history.next_at().is_some(),
-            world.steps() < history.edge().0 || world.steps() > 0
-        );
+        if let Some(before) = world.steps().checked_sub(1) {
+            history.seek(Cursor(before));
+            assert_eq!((history.world().steps(), history.next_at()), (before, Some(world.now())));
+        }
         history.seek(Cursor(world.steps()));
         assert_eq!(**history.world(), *world);
     }
@@ -284,10 +283,10 @@ fn a_limit_names_what_lets_the_run_last_longer() {
         words.collect::<Vec<_>>().join(" ")
     };
     let found = last(&scenario::play_at_most(&parsed(&long), 1_000));
-    sentences::hold("runs: too many steps", &without_numbers(&found), &["gossip"]);
+    snapshot::sentence("runs: too many steps", &without_numbers(&found), &["gossip"]);
     assert!(found.contains("1000"), "{found}");
     let found = last(&scenario::play_within(&parsed(&long), 64 << 10));
-    sentences::hold("runs: too much memory", &without_numbers(&found), &[]);
+    snapshot::sentence("runs: too much memory", &without_numbers(&found), &[]);
     assert!(scenario::play(&parsed(&long)).checked.is_empty(), "an hour is no limit");
 }
 

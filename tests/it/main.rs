@@ -58,8 +58,6 @@ mod own_ring;
 mod page_truths;
 mod paths;
 mod picture_and_engine;
-#[path = "../shared/pinned.rs"]
-mod pinned;
 mod places;
 mod playing;
 mod practice;
@@ -78,9 +76,9 @@ mod scenarios;
 mod scene_pictures;
 mod schema;
 mod seeds;
-#[path = "../shared/sentences.rs"]
-mod sentences;
 mod siblings;
+#[path = "../shared/snapshot.rs"]
+mod snapshot;
 mod stage_boxes;
 mod stage_cards;
 mod stale;

@@ -1,7 +1,7 @@
 //! Malformed scenarios are rejected with the location of the error.
 
+use crate::snapshot;
 use crate::wording::place;
-use crate::{pinned, sentences};
 use quorumscope::scenario;
 
 /// Description and file. `malformed.txt` pins the error locations.
@@ -92,19 +92,19 @@ fn each_fault_is_named_with_its_place() {
     for (what, text) in CASES {
         let error = scenario::parse(text).expect_err(what);
         places += &format!("{what}: {}\n", place(&error));
-        sentences::hold(&format!("malformed: {what}"), error.sentence(), &[]);
+        snapshot::sentence(&format!("malformed: {what}"), error.sentence(), &[]);
     }
-    pinned::hold(&places, include_str!("malformed.txt"), "it/malformed.txt");
+    snapshot::file(snapshot::Kind::Data, "it/malformed.txt", &places);
 }
 
 #[test]
 fn limits_are_checked_before_anything_runs() {
     let long = format!(r#"{{"version": 1, "title": "{}"}}"#, "x".repeat(2_000_000));
     let error = scenario::parse(&long).expect_err("a text of two megabytes");
-    sentences::hold("malformed: too many bytes", error.sentence(), &["1048576"]);
+    snapshot::sentence("malformed: too many bytes", error.sentence(), &["1048576"]);
     let steps = vec![r#"{"heal": true}"#; 4_097].join(",");
     let error = scenario::parse(&format!(r#"{{"version": 1, "script": [{steps}]}}"#));
     let error = error.expect_err("a step too many");
     assert_eq!(error.place(), "script");
-    sentences::hold("malformed: too many steps", error.sentence(), &["4097", "4096"]);
+    snapshot::sentence("malformed: too many steps", error.sentence(), &["4097", "4096"]);
 }

@@ -3,8 +3,8 @@
 
 use crate::mistakes_of_expectations::OF_EXPECTATIONS;
 use crate::mistakes_of_habit::{OF_OTHER_FILES, OF_OTHER_SCRIPTS, OF_OTHER_SYSTEMS};
-use crate::pinned;
 use crate::schema::Checked;
+use crate::snapshot;
 use crate::wording::{hold_problems, place};
 use quorumscope::scenario::{self, Problem};
 
@@ -363,7 +363,7 @@ fn each_mistake_gets_its_place_and_its_sentence() {
             places += &format!("{what}: {}\n", place(problem));
         }
     }
-    pinned::hold(&places, include_str!("mistakes.txt"), "it/mistakes.txt");
+    snapshot::file(snapshot::Kind::Data, "it/mistakes.txt", &places);
 }
 
 /// Rust terms that must not appear in error messages.

@@ -1,6 +1,6 @@
 //! Invalid lessons, made by editing the example for authors. Each error must name the mistake.
 
-use crate::pinned;
+use crate::snapshot;
 use crate::wording::hold_problems;
 use quorumscope::lesson;
 
@@ -165,5 +165,5 @@ fn invalid_lessons_are_rejected_with_a_specific_error() {
             places += &format!("{what}: {:?} {}\n", problem.kind(), problem.place());
         }
     }
-    pinned::hold(&places, include_str!("mistakes_of_lessons.txt"), "it/mistakes_of_lessons.txt");
+    snapshot::file(snapshot::Kind::Data, "it/mistakes_of_lessons.txt", &places);
 }

@@ -1,6 +1,6 @@
 //! The network panel: presets, latency, loss and invalid input.
 
-use crate::sentences;
+use crate::snapshot;
 use quorumscope::app::{ClientMsg, ClusterMsg, FileMsg, LinkDraft, Model, Msg, TimeMsg, update};
 use quorumscope::scenario;
 use quorumscope::scene::{Chance, End, LinkChange, NetworkPanel, Route};
@@ -161,7 +161,7 @@ fn hold_link(model: &Model, change: LinkChange, amount: &str) {
     let rows = panel(model).links;
     assert!(rows.len() == 1 && rows[0].effects.len() == 1, "{rows:?}");
     let id = format!("network: a link with {change:?} {amount}");
-    sentences::hold(id.trim_end(), &links(model)[0], &["A B: ", amount]);
+    snapshot::sentence(id.trim_end(), &links(model)[0], &["A B: ", amount]);
 }
 
 #[test]

@@ -1,6 +1,6 @@
 //! The page describes runs accurately, and starting over leaves no old state behind.
 
-use crate::sentences;
+use crate::snapshot;
 use quorumscope::app::{
     ClientMsg, ClusterMsg, FileMsg, Model, Msg, PartitionDraft, TimeMsg, Tone, update,
 };
@@ -78,7 +78,7 @@ fn a_fault_that_changes_nothing_is_said_to_change_nothing() {
     let name = model.scene().stage.nodes[usize::from(others[0])].name.clone();
     let notice = model.notices().last().expect("a notice").clone();
     assert_eq!(notice.tone, Tone::Information);
-    sentences::hold("notices: a kill that changes nothing", &notice.text, &[&name, "cart:42"]);
+    snapshot::sentence("notices: a kill that changes nothing", &notice.text, &[&name, "cart:42"]);
 }
 
 #[test]

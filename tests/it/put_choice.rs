@@ -2,7 +2,7 @@
 
 use crate::app_lessons::{card, open, watch};
 use crate::scenarios::{files_of, read};
-use crate::sentences;
+use crate::snapshot;
 use quorumscope::app::{ClientMsg, FileMsg, MergeChoice, Model, Msg, PutAnswer, TimeMsg, update};
 use quorumscope::scene::LessonPart;
 use std::rc::Rc;
@@ -83,7 +83,7 @@ fn undoing_a_delete_needs_an_answer_too() {
     act(&mut model, BOB, ClientMsg::PutOrAsk);
     update(&mut model, Msg::Client(BOB, ClientMsg::PutOrAsk));
     let choice = model.put_choice().expect("a choice");
-    sentences::hold("clients: a put undoes a delete", &choice.options[1].drops, &["Alice"]);
+    snapshot::sentence("clients: a put undoes a delete", &choice.options[1].drops, &["Alice"]);
 }
 
 #[test]

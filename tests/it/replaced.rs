@@ -1,6 +1,6 @@
 //! Replacing dead nodes and restoring old disks from the page.
 
-use crate::sentences;
+use crate::snapshot;
 use quorumscope::app::{ClientMsg, ClusterMsg, FileMsg, Model, Msg, TimeMsg, update};
 use quorumscope::scenario;
 use quorumscope::text::log;
@@ -101,7 +101,7 @@ fn a_node_has_no_backup_from_before_it_joined() {
     update(&mut model, ClusterMsg::Crash(node));
     let before = model.saved_run();
     update(&mut model, ClusterMsg::Restore { node, text: "0 s".to_owned() });
-    sentences::hold("notices: a disk from before the node", &last_notice(&model), &["0.000 s"]);
+    snapshot::sentence("notices: a disk from before the node", &last_notice(&model), &["0.000 s"]);
     assert_eq!(model.saved_run(), before);
 }
 

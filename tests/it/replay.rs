@@ -1,7 +1,7 @@
 //! The bundled runs, lesson scripts and test schedules all run and meet their expectations.
 
-use crate::pinned;
 use crate::scenarios::{FOLDERS, SCHEDULES, files, files_of, read};
+use crate::snapshot;
 use quorumscope::scenario;
 use std::path::Path;
 
@@ -49,8 +49,9 @@ fn files_are_the_same_runs_as_before() {
     let name = |line: &str| line.split(' ').next().map(str::to_owned);
     let known: Vec<_> = RUNS.lines().map(name).collect();
     let lines = files().map(|path| line(&path));
-    let listed = lines.filter(|line| pinned::is_updating() || known.contains(&name(line)));
-    pinned::hold(&listed.collect::<String>(), RUNS, "it/runs.txt");
+    let listed =
+        lines.filter(|line| snapshot::Kind::Data.is_updating() || known.contains(&name(line)));
+    snapshot::file(snapshot::Kind::Data, "it/runs.txt", &listed.collect::<String>());
 }
 
 /// Saving a run and replaying it gives the same run. Saved operations have no ids, so manual `timeout` and

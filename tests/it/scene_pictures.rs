@@ -1,7 +1,7 @@
 //! Scene values, and a byte-exact snapshot of the exported stage.
 
-use crate::pinned;
-use crate::{clusters, sentences};
+use crate::clusters;
+use crate::snapshot;
 use quorumscope::app::{ClientMsg, ClusterMsg, MessageMsg, Model, Msg, TimeMsg, update};
 use quorumscope::export::svg;
 use quorumscope::scene::{FlightStatus, Point, QuorumVerdict, Scene};
@@ -69,9 +69,5 @@ fn the_exported_stage_is_known_to_the_byte() {
     }
     let found = svg(&model.scene());
     // The SVG depends on the wording, because labels are sized to fit their text.
-    if sentences::recording().is_some() {
-        let path = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/it/stage.svg");
-        return std::fs::write(path, found).expect("a writable file");
-    }
-    pinned::hold(&found, include_str!("stage.svg"), "it/stage.svg");
+    snapshot::file(snapshot::Kind::Wording, "it/stage.svg", &found);
 }

@@ -1,6 +1,6 @@
 //! Cluster settings on the page: presets, rules, names and starting over.
 
-use crate::sentences;
+use crate::snapshot;
 use quorumscope::app::{
     ClientMsg, ClusterDraft, ClusterMsg, FileMsg, Model, Msg, Request, TimeMsg, Tone, update,
 };
@@ -136,7 +136,7 @@ fn nodes_and_clients_take_the_names_that_are_typed() {
         assert_eq!(update(&mut model, names), []);
         assert_eq!(model.saved_run(), before, "the run is unchanged: {nodes:?} {clients:?}");
         let id = format!("notices: a cluster of nodes {nodes:?} and clients {clients:?}");
-        sentences::hold(&id, notices(&model).last().expect("a notice"), &[]);
+        snapshot::sentence(&id, notices(&model).last().expect("a notice"), &[]);
         assert_eq!(model.notices().last().map(|notice| notice.tone), Some(Tone::Error));
     }
 }
@@ -157,7 +157,7 @@ fn tokens_and_the_seed_are_what_is_typed_and_an_empty_field_changes_nothing() {
     for (tokens, seed) in [("many", "7"), ("1", "-7"), ("0", "7"), ("70000", "7")] {
         assert_eq!(update(&mut model, numbers(tokens, seed)), []);
         let id = format!("notices: a cluster with {tokens} tokens and seed {seed}");
-        sentences::hold(&id, notices(&model).last().expect("a notice"), &[]);
+        snapshot::sentence(&id, notices(&model).last().expect("a notice"), &[]);
         assert_eq!(model.notices().last().map(|notice| notice.tone), Some(Tone::Error));
         assert_eq!((model.system().virtual_nodes, model.system().seed), (1, 7));
     }

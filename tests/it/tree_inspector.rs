@@ -1,7 +1,7 @@
 //! The Merkle tree inspector.
 
 use crate::playing::opened;
-use crate::sentences;
+use crate::snapshot;
 use quorumscope::app::{ClusterMsg, Model, TimeMsg, ViewMsg, update};
 use quorumscope::dynamo::merkle::Difference;
 use quorumscope::dynamo::node::Progress;
@@ -61,7 +61,7 @@ fn a_comparison_is_seen_from_both_of_its_ends() {
     assert_eq!(keys.len(), 2);
     assert!(matches!(difference("cart"), Some(Difference::Different(_))));
     assert!(matches!(difference("wish"), Some(Difference::RemoteMissing(_))));
-    sentences::hold("cards: keys that differ", &keys.join("\n"), &["cart", "wish", "C"]);
+    snapshot::sentence("cards: keys that differ", &keys.join("\n"), &["cart", "wish", "C"]);
     update(&mut model, ViewMsg::SelectNode(Some(2)));
     assert_eq!(panel(&model), Some(done));
     update(&mut model, ViewMsg::SelectNode(Some(1)));

@@ -1,6 +1,6 @@
 //! Runs with one cause planted in them. Each case in `why/` names the step that a fork must confirm.
 
-use crate::sentences;
+use crate::snapshot;
 use quorumscope::check::durability::lost_writes;
 use quorumscope::check::why::{Fact, Inquiry, Question, Step};
 use quorumscope::dynamo::ids::NodeId;
@@ -88,7 +88,7 @@ fn check(topic: &str) {
                 words.result(&inquiry, trial.unwrap())
             )
         }));
-        sentences::hold(&format!("why: {topic}, {}", case.name), &lines.join("\n"), &[]);
+        snapshot::sentence(&format!("why: {topic}, {}", case.name), &lines.join("\n"), &[]);
         if !steps
             .iter()
             .any(|step| step.proof.is_some() && cause(step, world.names()) == case.cause)

@@ -1,6 +1,6 @@
 //! Helpers for checking messages without depending on their wording.
 
-use crate::sentences;
+use crate::snapshot;
 use quorumscope::scenario::Problem;
 use quorumscope::scene::LogLine;
 
@@ -26,14 +26,14 @@ pub fn hold_values(id: &str, texts: &[impl AsRef<str>], values: &[&str]) {
             words.swap_remove(at.unwrap_or_else(|| panic!("{id}: {value} is missing in {text}")));
         }
     }
-    sentences::hold(id, &texts.join("\n"), &[]);
+    snapshot::sentence(id, &texts.join("\n"), &[]);
 }
 
 /// Compares the messages in `problems` with the snapshot. The caller checks their locations.
 #[track_caller]
 pub fn hold_problems(id: &str, problems: &[Problem]) {
     let texts: Vec<&str> = problems.iter().map(Problem::sentence).collect();
-    sentences::hold(id, &texts.join("\n"), &[]);
+    snapshot::sentence(id, &texts.join("\n"), &[]);
 }
 
 /// Returns a problem's severity, line, column and path.

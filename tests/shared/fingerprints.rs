@@ -6,12 +6,9 @@ use quorumscope::scenario;
 /// A run with crashes, losses, duplicates, a pause, a partition and concurrent writers.
 const BUSY: &str = include_str!("busy.json");
 
-/// The expected fingerprint for each seed, computed by a native build.
-pub const EXPECTED: &str = include_str!("fingerprints.txt");
-
 pub const SEEDS: u64 = 32;
 
-/// Computes the fingerprints in the format of [`EXPECTED`].
+/// Computes the fingerprints in the format of `fingerprints.txt`.
 pub fn computed() -> String {
     (0..SEEDS).map(line).collect()
 }

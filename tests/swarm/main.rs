@@ -4,10 +4,11 @@ mod causes;
 #[path = "../shared/effort.rs"]
 mod effort;
 mod one_leader;
-#[path = "../shared/pinned.rs"]
-mod pinned;
 #[path = "../shared/scenarios.rs"]
 mod scenarios;
+#[expect(dead_code, reason = "the swarm checks no sentences")]
+#[path = "../shared/snapshot.rs"]
+mod snapshot;
 mod stale_reads;
 mod truth;
 mod why;
@@ -106,7 +107,7 @@ fn a_seed_is_the_same_run_everywhere() {
         format!("{seeds:?} {} {:016x}\n", events.len(), fingerprint(&events))
     };
     let computed: String = (0..32).map(line).collect();
-    pinned::hold(&computed, include_str!("seeds.txt"), "swarm/seeds.txt");
+    snapshot::file(snapshot::Kind::Data, "swarm/seeds.txt", &computed);
 }
 
 /// Returns how many of a sweep's `all` seeds to run.
