@@ -127,14 +127,34 @@ impl Palette {
 mod tests {
     use super::*;
 
+    /// Returns the value of a token's first definition.
+    fn token<'a>(css: &'a str, name: &str) -> &'a str {
+        let (_, rest) = css.split_once(&format!("--{name}: ")).expect(name);
+        rest.split_once(';').expect(name).0
+    }
+
     #[test]
     fn colors_match_the_style_sheet() {
-        let (light, dark) = include_str!("../../www/tokens.css").split_once("@media").unwrap();
-        for (palette, tokens) in [(WHITE, light), (BLACK, dark)] {
-            let Palette { ink, muted, accent, good, warn, warn_line, bad, repair, .. } = palette;
-            let hues = palette.nodes.into_iter().chain(palette.versions).map(Color);
-            for color in hues.chain([ink, muted, accent, good, warn, warn_line, bad, repair]) {
-                assert!(tokens.contains(&color.to_string()), "{color}");
+        let mut blocks = include_str!("../../www/tokens.css").split(":root").skip(1);
+        // The dark theme has two blocks: one for the system's choice, and one for the user's.
+        for palette in [WHITE, BLACK, BLACK] {
+            let css = blocks.next().expect("a theme");
+            let roles = [
+                ("ink", palette.ink),
+                ("ink-3", palette.muted),
+                ("accent", palette.accent),
+                ("good", palette.good),
+                ("warn", palette.warn),
+                ("warn-line", palette.warn_line),
+                ("bad", palette.bad),
+                ("role-repair", palette.repair),
+            ];
+            let nodes = (0..).zip(palette.nodes).map(|(at, hue)| (format!("node-{at}"), hue));
+            let versions =
+                ('a'..).zip(palette.versions).map(|(at, hue)| (format!("version-{at}"), hue));
+            let roles = roles.map(|(name, color)| (name.to_owned(), color.0));
+            for (name, color) in nodes.chain(versions).chain(roles) {
+                assert_eq!(Color(color).to_string(), token(css, &name), "{name}");
             }
         }
     }

@@ -106,7 +106,10 @@ fn the_three_servers_after_the_cart_keep_it() {
 #[test]
 fn a_node_without_a_copy_stays_up_and_a_replica_is_suggested() {
     let mut model = begun();
-    for node in model.scene().stage.nodes.iter().filter(|node| node.holds.is_empty()) {
+    let scene = model.scene();
+    let empty: Vec<_> = scene.stage.nodes.iter().filter(|node| node.holds.is_empty()).collect();
+    assert!(!empty.is_empty(), "every node has a copy");
+    for node in empty {
         update(&mut model, FirstMinuteMsg::Kill(node.id));
         assert_eq!(beat(&model), Beat::Invite);
         assert!(names(&model, node) && holders(&model).iter().any(|one| names(&model, one)));

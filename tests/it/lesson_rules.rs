@@ -132,11 +132,13 @@ fn progress(model: &mut Model, name: &str) -> LessonProgress {
 
 #[test]
 fn neither_a_shown_solution_nor_a_link_solves_a_puzzle() {
+    let mut puzzles = 0;
     for path in files_of("lessons") {
         let name = path.file_stem().expect("a name").to_string_lossy().into_owned();
         let text = std::fs::read_to_string(&path).expect("a file");
         let lesson = quorumscope::lesson::parse(&text).expect("a lesson");
         let Some(_) = lesson.puzzle() else { continue };
+        puzzles += 1;
         let at = lesson.steps().len() + 1;
 
         let mut model = Model::new();
@@ -155,6 +157,7 @@ fn neither_a_shown_solution_nor_a_link_solves_a_puzzle() {
         assert_eq!((end.is_solved, end.predictions), (Some(false), 0), "{name}");
         assert_ne!(progress(&mut model, &name), LessonProgress::Done, "{name}");
     }
+    assert!(puzzles > 0, "no lesson has a puzzle");
 }
 
 #[test]

@@ -90,14 +90,17 @@ fn a_walk_over_the_discs_finds_the_engines_replicas_in_every_file() {
 #[test]
 fn each_card_is_the_nearest_to_its_token() {
     let stage = on_ring(r#"{"A": [50], "B": [0], "C": [75], "D": [25]}"#, 10);
+    let mut owners = std::collections::BTreeSet::new();
     for spot in &stage.drawing.spots {
         let SpotTarget::Node(owner) = spot.target else { continue };
+        owners.insert(owner);
         let aside = |card: Area| {
             let aside = turn(&stage, card.middle()) - turn(&stage, spot.area.middle());
             (aside - aside.round()).abs()
         };
         assert!(aside(stage.nodes[usize::from(owner)].area) < 0.2, "node {owner}");
     }
+    assert_eq!(owners.len(), 4, "nodes with a token");
 }
 
 #[test]

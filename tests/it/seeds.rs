@@ -40,6 +40,7 @@ fn every_write_is_newer_than_a_seed() {
             }
             let parsed = scenario::parse(&scenario.to_string()).expect("a well-formed file");
             let played = scenario::play(&parsed);
+            assert!(played.checked.len() >= 3, "{preset}: the script stopped early");
             let findings = played.checked.iter().filter(|one| !one.finding.held);
             let findings: Vec<&String> = findings.map(|one| &one.finding.found).collect();
             assert!(findings.is_empty(), "{preset}, {timestamp:?}: {findings:?}");

@@ -102,7 +102,7 @@ fn a_reason_stays_when_the_coordinator_dies_later() {
 
 #[test]
 fn every_card_of_a_growing_cluster_shows_its_name() {
-    let mut model = Model::new();
+    let (mut model, mut cards) = (Model::new(), 0);
     while model.scene().stage.nodes.len() < 64 {
         update(&mut model, ClusterMsg::AddNode);
         update(&mut model, TimeMsg::JumpToEnd);
@@ -113,7 +113,9 @@ fn every_card_of_a_growing_cluster_shows_its_name() {
             // Dots are round, and may be too small for a name.
             for node in scene.stage.nodes.iter().filter(|node| node.area.width > node.area.height) {
                 assert_eq!(said(&node.marks, "name"), [&*node.name], "{size:?}");
+                cards += 1;
             }
         }
     }
+    assert!(cards > 0, "every node was a dot");
 }

@@ -74,6 +74,7 @@ fn the_fits_are_the_printed_ones() {
         ("YMMR_W", LatencyFit::YAMMER_WRITE),
         ("YMMR_ARS", LatencyFit::YAMMER_OTHER),
     ];
+    let mut checked = 0;
     for suite in suites().iter().filter(|suite| suite["kind"] == "pbs_wars") {
         for (name, printed) in suite["distributions"].as_object().unwrap() {
             let number = |field: &str| printed[field].as_f64().unwrap();
@@ -85,8 +86,10 @@ fn the_fits_are_the_printed_ones() {
                 exponential_mean_ns: (1e6 / number("lam")).round() as u64,
             };
             assert_eq!(found, expected, "{name}");
+            checked += 1;
         }
     }
+    assert_eq!(checked, fits.len());
 }
 
 /// The two directions between a coordinator and a replica.

@@ -263,6 +263,7 @@ fn files(folder: &str) -> Vec<PathBuf> {
     let mut paths: Vec<_> = entries.map(|entry| entry.expect("a file").path()).collect();
     paths.retain(|path| path.extension().is_some_and(|ending| ending == "json"));
     paths.sort();
+    assert!(!paths.is_empty(), "{folder} has no files");
     paths
 }
 
@@ -306,6 +307,7 @@ fn runs_and_a_sample_of_scenarios_replay_on_every_system() {
 
 #[test]
 fn lessons_replay_on_every_system() {
+    let mut replayed = 0;
     for path in files("lessons") {
         let text = std::fs::read_to_string(&path).expect("a file");
         let lesson: Value = serde_json::from_str(&text).expect("JSON");
@@ -321,6 +323,8 @@ fn lessons_replay_on_every_system() {
         let model = (1..=steps).rev().map(open_at).find(is_short).expect("a short first step");
         if model.history.edge().0 < 20_000 {
             replays_everywhere(&model, &path);
+            replayed += 1;
         }
     }
+    assert!(replayed > 0, "every lesson is too long");
 }
