@@ -4,21 +4,22 @@ use super::{Draft, ExportChoice, Notice, Playback, Snapshot, Speed, Tone};
 use crate::app::compare::Compare;
 use crate::app::lessons::state::Lessons;
 use crate::app::own_ring::RingForm;
+use crate::app::state::editor::Editor;
 use crate::app::state::first_minute::FirstMinute;
 use crate::app::state::header::Header;
 use crate::app::state::lecture::Lecture;
+use crate::app::state::notices::Notices;
 use crate::app::state::other_system::OtherSystem;
 use crate::app::state::panel::Panel;
-use crate::app::state::put::WaitingPut;
-use crate::app::state::run::{Opening, PendingRead, ReplacedRun, Shelved, Undone};
+use crate::app::state::playback::PlaybackState;
+use crate::app::state::run::{Opening, ReplacedRun, Shelved, Undone};
 use crate::app::state::timeline::TimelineState;
 use crate::app::state::why::Why;
 use crate::app::visit::Visit;
 use crate::check::findings::Findings;
-use crate::dynamo::ids::NodeId;
 use crate::dynamo::policy::Policy;
 use crate::projection::{SceneCache, Selection, View};
-use crate::scenario::{self, Scenario};
+use crate::scenario;
 use crate::scene::{Scene, SystemPanel};
 use crate::sim::history::{Cursor, History};
 use crate::text::{log, page};
@@ -32,10 +33,7 @@ pub struct Model {
     pub(super) history: History,
     /// The playhead. Always between the world's time at the cursor and the next event.
     pub(super) time: SimTime,
-    pub(super) playback: Playback,
-    pub(super) speed: Speed,
-    /// Simulated time left over from the last frame, in millionths of a microsecond.
-    pub(super) carry: u64,
+    pub(super) playback: PlaybackState,
     pub(super) selection: Selection,
     pub(super) timeline: TimelineState,
     pub(super) panel: Panel,
@@ -45,24 +43,12 @@ pub struct Model {
     pub(super) visit: Option<Box<Visit>>,
     pub(super) other_system: Option<Box<OtherSystem>>,
     pub(super) lecture: Option<Lecture>,
-    pub(super) drafts: Vec<Rc<Draft>>,
-    /// Overrides the draft's coordinator for the current request.
-    pub(super) coordinator_override: Option<NodeId>,
-    pub(super) waiting_put: Option<WaitingPut>,
-    /// Each client's pending read. Its reply replaces the draft unless the user edits it first.
-    pub(super) readings: Vec<Option<PendingRead>>,
-    pub(super) notices: Vec<Notice>,
-    pub(super) next_notice: u32,
-    /// The ID of the latest notice about branches.
-    pub(super) branch_notice: Option<u32>,
+    pub(super) editor: Editor,
+    pub(super) notices: Notices,
     /// The previous run, kept for undo if it had any commands.
     pub(super) replaced: Option<ReplacedRun>,
     /// The redo stack.
     pub(super) undone: Vec<Undone>,
-    /// Whether time advances even though all messages are held.
-    pub(super) lets_pass: bool,
-    /// The end of the current fast-forward.
-    pub(super) waits_until: Option<SimTime>,
     /// A run that is still loading and will replace this one.
     pub(super) opening: Option<Box<Opening>>,
     /// The run that this update asks the browser to store.
@@ -93,9 +79,6 @@ pub struct Playhead {
 
 pub use crate::scene::StageView as PageView;
 
-/// The maximum number of notices shown at once.
-const NOTICES_MAX: usize = 5;
-
 impl Model {
     /// Creates an empty workbench with six nodes and two clients.
     pub fn new() -> Self {
@@ -105,9 +88,7 @@ impl Model {
             header,
             history,
             time: SimTime::ZERO,
-            playback: Playback::Paused,
-            speed: Speed::COMMON,
-            carry: 0,
+            playback: PlaybackState::default(),
             selection: Selection::default(),
             timeline: TimelineState::default(),
             panel: Panel::default(),
@@ -117,17 +98,10 @@ impl Model {
             why: None,
             visit: None,
             other_system: None,
-            drafts: Vec::new(),
-            coordinator_override: None,
-            waiting_put: None,
-            readings: Vec::new(),
-            notices: Vec::new(),
-            next_notice: 0,
-            branch_notice: None,
+            editor: Editor::default(),
+            notices: Notices::default(),
             replaced: None,
             undone: Vec::new(),
-            lets_pass: false,
-            waits_until: None,
             opening: None,
             to_store: None,
             export_choice: ExportChoice::default(),
@@ -161,15 +135,15 @@ impl Model {
     }
 
     pub fn drafts(&self) -> &[Rc<Draft>] {
-        &self.drafts
+        self.editor.drafts()
     }
 
     pub fn position(&self) -> Playhead {
         let at_edge = self.history.is_at_edge();
         Playhead {
             now: self.time,
-            playback: self.playback,
-            speed: self.speed,
+            playback: self.playback.mode,
+            speed: self.playback.speed(),
             at_start: self.history.cursor() == Cursor(0) && self.time == SimTime::ZERO,
             at_edge,
             quiet: self.is_quiet(),
@@ -193,12 +167,12 @@ impl Model {
 
     /// Returns the notices, oldest first.
     pub fn notices(&self) -> &[Notice] {
-        &self.notices
+        self.notices.all()
     }
 
     /// Returns true while the model needs animation frames, for playback or loading.
     pub fn is_moving(&self) -> bool {
-        self.playback != Playback::Paused
+        !self.playback.is_paused()
             || self.is_opening()
             || self.comparison().is_some_and(|it| it.is_playing)
     }
@@ -220,6 +194,12 @@ impl Model {
         }
     }
 
+    /// Returns true if the run's author gave it a title.
+    #[cfg(any(test, target_arch = "wasm32"))]
+    pub(crate) fn has_own_title(&self) -> bool {
+        self.header.has_own_title
+    }
+
     /// Invalidates the cached scene.
     pub(super) fn changed(&mut self) {
         *self.drawn.get_mut() = None;
@@ -230,12 +210,12 @@ impl Model {
     }
 
     /// Switches to the start of another run. Undo restores the current one.
-    pub(super) fn replace(&mut self, scenario: Scenario, history: History) {
+    pub(super) fn replace(&mut self, header: Header, history: History) {
         self.leave_lesson();
         self.opening = None;
         // Errors from earlier attempts to open a run no longer apply.
-        self.notices.retain(|notice| notice.tone != Tone::Error);
-        let mut before = Box::new(Shelved::new(scenario, history, SimTime::ZERO));
+        self.notices.dismiss_errors();
+        let mut before = Box::new(Shelved::with_header(header, history, SimTime::ZERO));
         before.selection.view = self.selection.view;
         self.exchange(&mut before);
         self.history.seek(Cursor(0));
@@ -255,20 +235,13 @@ impl Model {
         self.timeline = TimelineState::default();
         self.why = None;
         self.other_system = None;
-        self.waiting_put = None;
+        self.editor.waiting_put = None;
         *self.system.get_mut() = None;
         self.changed();
     }
 
     pub(super) fn notify(&mut self, tone: Tone, text: impl Into<Rc<str>>) {
-        let id = self.next_notice;
-        self.next_notice = id.wrapping_add(1);
-        let text = text.into();
-        // Replace an identical notice instead of showing it twice.
-        self.notices.retain(|notice| notice.text != text);
-        self.notices.push(Notice { id, tone, text });
-        let most = self.notices.len().saturating_sub(NOTICES_MAX);
-        self.notices.drain(..most);
+        self.notices.show(tone, text.into());
     }
 }
 

@@ -4,6 +4,7 @@
 mod tests;
 
 use crate::app::model::Model;
+use crate::app::state::header::Header;
 use crate::app::state::other_system::OtherSystem;
 use crate::app::{ReplayMsg, Tone};
 use crate::dynamo::policy::PRESETS;
@@ -82,10 +83,10 @@ impl Model {
         };
         let OtherSystem { presets: [_, preset], scenario, sides, .. } = *it;
         let ([_, other], key) = (sides.runs, sides.selection.key);
-        self.replace(scenario, other.history);
+        self.replace(Header::of(scenario), other.history);
         self.seek_to(sides.end);
         self.select_key(key);
-        self.recall_carts();
+        self.editor.recall_carts(&self.history, self.time);
         self.close_panels();
         self.notify(Tone::Information, words::continued(preset, self.has_replaced_run()));
         true

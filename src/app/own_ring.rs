@@ -3,8 +3,9 @@
 use super::Tone;
 use super::forms::ring::{TypedRing, written_key, written_node};
 use super::model::Model;
+use crate::app::state::header::Header;
 use crate::checked::saturate;
-use crate::dynamo::policy::{Boundary, Policy, Quorum, Topology};
+use crate::dynamo::policy::{Boundary, Policy, Quorum, System, Topology};
 use crate::dynamo::ring::given::GivenRing;
 use crate::scenario::format::{Cluster, Nodes, Tokens};
 use crate::scenario::{self, Problem, Scenario};
@@ -98,7 +99,7 @@ impl Model {
         let Ok(scenario) = scenario else { return false };
         let is_used = !self.history.commands().is_empty();
         let history = History::new(scenario.setup());
-        self.replace(scenario, history);
+        self.replace(Header::of(scenario), history);
         self.show_view(StageView::Ring);
         if is_used {
             self.notify(Tone::Information, words::BEGUN);
@@ -112,7 +113,7 @@ impl Model {
             policy if policy.topology == Topology::Masterless => {
                 (self.header.preset, policy.clone())
             }
-            _ => ("dynamo", Policy::default()),
+            _ => (System::default().name(), Policy::default()),
         };
         let quorum = quorum(&typed, policy.quorum);
         let tokens = typed.tokens.into_iter().map(|(name, numbers)| (name, Tokens::List(numbers)));

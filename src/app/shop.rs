@@ -48,7 +48,7 @@ impl Model {
         }
         let has_changed = self.act(Command::Traffic(Some(traffic)));
         if has_changed && !was_open {
-            self.playback = Playback::Following;
+            self.playback.mode = Playback::Following;
             self.close_panels();
             self.panel = Panel::Cards;
         }

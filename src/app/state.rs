@@ -1,11 +1,14 @@
 //! Data types stored in the model. None of them depends on `Model`.
 
+pub(super) mod editor;
 pub(super) mod export;
 pub(super) mod first_minute;
 pub(super) mod header;
 pub(super) mod lecture;
+pub(super) mod notices;
 pub(super) mod other_system;
 pub(super) mod panel;
+pub(super) mod playback;
 pub(super) mod put;
 pub(super) mod run;
 pub(super) mod side_by_side;

@@ -5,6 +5,7 @@ mod branches;
 mod messages;
 mod shop;
 mod strip;
+mod titles;
 
 use super::{
     BranchMsg, ClientMsg, ClusterMsg, FileMsg, MergeChoice, MessageMsg, Model, Msg, PutAnswer,

@@ -2,8 +2,8 @@
 
 use super::model::Model;
 use super::{
-    BranchMsg, ClientMsg, ClusterMsg, CompareMsg, FileMsg, LessonMsg, Msg, Playback, Request,
-    Snapshot, Speed, TimeMsg, Tone, ViewMsg,
+    BranchMsg, ClientMsg, ClusterMsg, CompareMsg, FileMsg, LessonMsg, Msg, Request, Snapshot,
+    TimeMsg, Tone, ViewMsg,
 };
 use crate::dynamo::ids::NodeId;
 use crate::sim::command::Command;
@@ -46,7 +46,7 @@ fn take(model: &mut Model, msg: Msg) -> Vec<Request> {
         }
         return model.take_requests();
     }
-    let before = (model.time, model.playback);
+    let before = (model.time, model.playback.mode);
     // Actions happen at the playhead, so the timeline should show it afterward.
     let acts = matches!(
         msg,
@@ -66,7 +66,7 @@ fn take(model: &mut Model, msg: Msg) -> Vec<Request> {
     model.follow_lecture();
     model.follow_first_minute();
     model.follow_lesson();
-    if acts || before != (model.time, model.playback) {
+    if acts || before != (model.time, model.playback.mode) {
         model.turn_page(None);
         model.reset_pace();
     }
@@ -93,7 +93,7 @@ fn close_outdated(model: &mut Model, msg: &Msg) {
         model.return_from_visit();
     }
     model.other_system.take_if(|_| moves_on);
-    model.waiting_put.take_if(|_| outdates_choice(msg));
+    model.editor.waiting_put.take_if(|_| outdates_choice(msg));
 }
 
 fn dispatch(model: &mut Model, msg: Msg) -> Vec<Request> {
@@ -148,7 +148,7 @@ fn move_playhead(model: &mut Model, msg: TimeMsg) {
         // Stepping event by event would take about three minutes.
         TimeMsg::Tick if model.is_in_first_minute() => model.jump_to_end(),
         TimeMsg::Tick => model.tick(),
-        TimeMsg::TogglePlay if model.playback == Playback::Paused => model.play(),
+        TimeMsg::TogglePlay if model.playback.is_paused() => model.play(),
         TimeMsg::Cue => model.play_cue(),
         TimeMsg::Play => model.play(),
         TimeMsg::TogglePlay | TimeMsg::Pause => model.pause(),
@@ -160,9 +160,9 @@ fn move_playhead(model: &mut Model, msg: TimeMsg) {
         TimeMsg::SeekTo(time) => model.seek_to(time),
         TimeMsg::SeekToEvent(event) => model.seek_to_event(event),
         TimeMsg::InspectEvent(event) => model.inspect_event(event),
-        TimeMsg::Faster => model.set_speed(Speed(model.speed.0.saturating_add(1))),
-        TimeMsg::Slower => model.set_speed(Speed(model.speed.0.saturating_sub(1))),
-        TimeMsg::SetSpeed(speed) => model.set_speed(speed),
+        TimeMsg::Faster => model.playback.shift_speed(1),
+        TimeMsg::Slower => model.playback.shift_speed(-1),
+        TimeMsg::SetSpeed(speed) => model.playback.set_speed(speed),
     }
 }
 
@@ -177,12 +177,14 @@ fn act_as_client(model: &mut Model, client: u16, msg: ClientMsg) -> bool {
         ClientMsg::Merge(rule) => return model.merge(client, &rule),
         ClientMsg::TypeKey(text) => model.type_key(client, &text),
         ClientMsg::AddItem(text) => model.add_item(client, &text),
-        ClientMsg::RemoveItem(text) => model.remove_item(client, &text),
-        ClientMsg::ChooseCoordinator(node) => model.choose_coordinator(client, node),
+        ClientMsg::RemoveItem(text) => model.editor.remove_item(client, &text),
+        ClientMsg::ChooseCoordinator(node) => {
+            model.editor.choose_coordinator(client, node, model.history.world())
+        }
         ClientMsg::AskOnce(node, msg) => {
-            model.coordinator_override = Some(NodeId(node));
+            model.editor.coordinator_override = Some(NodeId(node));
             let has_changed = act_as_client(model, client, *msg);
-            model.coordinator_override = None;
+            model.editor.coordinator_override = None;
             return has_changed;
         }
         ClientMsg::ForgetContext => model.forget_context(client),
@@ -287,7 +289,7 @@ fn look(model: &mut Model, msg: ViewMsg) {
         ViewMsg::SelectSpan(span) => {
             model.timeline.span = span.map(|(from, to)| (from.min(to), from.max(to)))
         }
-        ViewMsg::DismissNotice(id) => model.notices.retain(|notice| notice.id != id),
+        ViewMsg::DismissNotice(id) => model.notices.dismiss(id),
     }
 }
 

@@ -5,7 +5,7 @@ mod story;
 mod tests;
 
 use crate::app::model::Model;
-use crate::app::time_travel::play::GAP_US_MAX;
+use crate::app::state::playback::GAP_US_MAX;
 use crate::app::{PageView, Playback, Speed, TimeMsg, VisitMsg};
 use crate::projection::TimeWindow;
 use crate::sim::history::{Cursor, History};
@@ -73,8 +73,8 @@ impl Model {
         let before = Before {
             cursor: self.history.cursor(),
             time: self.time,
-            was_playing: self.playback != Playback::Paused,
-            speed: self.speed,
+            was_playing: !self.playback.is_paused(),
+            speed: self.playback.speed(),
             key: Rc::clone(&self.selection.key),
             request: self.selection.request,
             window: self.timeline.window_before.unwrap_or(self.selection.window),
@@ -90,7 +90,8 @@ impl Model {
             selection.view = PageView::Ring;
         }
         selection.request = Some(story.request_at(&self.history).0);
-        (self.speed, self.playback) = (Speed::COMMON, Playback::Playing);
+        self.playback.set_speed(Speed::COMMON);
+        self.playback.mode = Playback::Playing;
         self.visit = Some(Box::new(Visit { story, cart: Rc::clone(&self.selection.key), before }));
         Some(())
     }
@@ -101,7 +102,7 @@ impl Model {
         self.history.seek(before.cursor);
         self.time = before.time;
         if before.was_playing {
-            self.playback = self.following();
+            self.playback.mode = self.following();
         }
     }
 
@@ -120,7 +121,7 @@ impl Model {
         }
         (selection.window, selection.message) = (before.window, None);
         selection.compared.clear();
-        self.speed = before.speed;
+        self.playback.set_speed(before.speed);
         self.clear_trace_caches();
         Some(before)
     }
@@ -128,8 +129,11 @@ impl Model {
     /// Stops watching once the run has changed, or the playhead has left the part that was replayed.
     pub(super) fn follow_visit(&mut self) {
         let Some(visit) = &self.visit else { return };
-        let plays_on = self.playback != Playback::Paused && self.time > visit.story.sample.ended;
-        if plays_on || self.waits_until.is_some() || !self.history.is_in_excerpt(self.time) {
+        let plays_on = !self.playback.is_paused() && self.time > visit.story.sample.ended;
+        if plays_on
+            || self.playback.fast_forward_end().is_some()
+            || !self.history.is_in_excerpt(self.time)
+        {
             self.stop_watching();
         }
     }
@@ -138,11 +142,12 @@ impl Model {
     /// message needs no special care.
     pub(super) fn move_in_visit(&mut self, msg: TimeMsg) -> bool {
         let Some(story) = self.visit.as_ref().map(|visit| visit.story) else { return false };
-        let is_playing = self.playback != Playback::Paused;
+        let is_playing = !self.playback.is_paused();
         let (request, next_at) = (story.request_at(&self.history), story.next_at(&self.history));
         match msg {
             TimeMsg::Frame(passed_us) if is_playing => {
-                let us = passed_us.min(GAP_US_MAX) * self.speed.us_a_second() / 1_000_000;
+                let us =
+                    passed_us.min(GAP_US_MAX) * self.playback.speed().us_a_second() / 1_000_000;
                 let after = |pace| self.time + SimDuration::from_us(us * pace);
                 let to = match story.is_waiting(&self.history) {
                     true => after(story.waiting_pace()).min(next_at).max(after(1)),

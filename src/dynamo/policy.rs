@@ -12,7 +12,7 @@ pub use super::quorum::centers::CenterCopies;
 pub use counts::QuorumCount;
 pub use fields::*;
 pub use knobs::{Knob, KnobValue};
-pub(crate) use presets::KEYSPACE_PRESET;
+pub(crate) use presets::{KEYSPACE_PRESET, System};
 pub use presets::{PRESETS, Preset};
 
 use super::quorum::level::Level;

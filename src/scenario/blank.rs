@@ -4,7 +4,7 @@ use super::compiled::Scenario;
 use super::error::Problem;
 use super::format::{Cluster, File, Network, Nodes, Quorum};
 use super::{json, letter_name, parse};
-use crate::dynamo::policy::{KEYSPACE_PRESET, PRESETS, Placement, Policy, Topology};
+use crate::dynamo::policy::{Placement, Policy, System, Topology};
 use crate::sim::command::Seed;
 use std::rc::Rc;
 
@@ -52,8 +52,8 @@ pub fn blank_from(scenario: &Scenario, changes: Changes<'_>) -> Result<Scenario,
     let usual = cluster.preset.as_deref().and_then(Policy::named).unwrap_or_default();
     if let Some(policy) = changes.policy {
         cluster.set_difference(policy, &usual);
-        let is_same_keyspace =
-            changes.preset.is_none() && cluster.preset.as_deref() == Some(KEYSPACE_PRESET);
+        let is_same_keyspace = changes.preset.is_none()
+            && cluster.preset.as_deref().and_then(System::named).is_some_and(System::has_keyspace);
         if is_same_keyspace {
             pin_keyspace(&mut cluster, policy, scenario);
         }
@@ -227,8 +227,16 @@ impl Scenario {
     /// Returns the name of the cluster's preset.
     pub fn preset(&self) -> &'static str {
         let given = self.head.cluster.as_ref().and_then(|cluster| cluster.preset.as_deref());
-        let is_given = |name: &&'static str| given == Some(*name);
-        PRESETS.iter().map(|preset| preset.name).find(is_given).unwrap_or(PRESETS[0].name)
+        given.and_then(System::named).unwrap_or_default().name()
+    }
+
+    /// Returns true if this may be `original` after any number of saves and changes to its cluster. Those
+    /// carry over the title, the description and the network as it is written.
+    pub(crate) fn descends_from(&self, original: &Self) -> bool {
+        let (head, other) = (&self.head, &original.head);
+        head.title == other.title
+            && head.about == other.about
+            && without_distance(head.network.clone()) == other.network
     }
 
     /// Returns true if the script is empty.

@@ -55,7 +55,7 @@ impl Model {
         // Stay paused if the user paused mid-request. Resume if the run was idle, waiting for held messages
         // or stopped by a script.
         let is_quiet = self.history.world().is_quiet() || self.awaits_delivery();
-        let stays = self.playback == Playback::Paused && !is_quiet && !self.is_stopped_by_script();
+        let stays = self.playback.is_paused() && !is_quiet && !self.is_stopped_by_script();
         let has_room = self.history.is_at_edge() || !self.history.has_all_branches();
         if !self.history.act(self.time, command) {
             let why =
@@ -64,10 +64,9 @@ impl Model {
             return false;
         }
         self.undone.clear();
-        self.lets_pass = false;
-        self.waits_until = None;
         self.time = self.time.max(self.history.world().now());
-        self.playback = if stays { Playback::Paused } else { Playback::Following };
+        self.playback
+            .continue_in(if stays { Playback::Paused } else { Playback::Following }, false);
         true
     }
 
@@ -78,7 +77,7 @@ impl Model {
 
     /// Starts an operation on the key in the client's draft. Returns true on success.
     pub(in crate::app) fn invoke(&mut self, client: u16, operation: ClientOp) -> bool {
-        let Some(draft) = self.drafts.get(usize::from(client)) else { return false };
+        let Some(draft) = self.editor.draft(client) else { return false };
         let key = Rc::clone(&draft.key);
         if key.is_empty() {
             let name = self.history.world().names().client(ClientId(client));
@@ -86,7 +85,7 @@ impl Model {
             return false;
         }
         self.look_at(Rc::clone(&key));
-        let via = self.via(client);
+        let via = self.editor.via(client, self.history.world());
         let invocation =
             Invocation { client: ClientId(client), key, via, operation, needed: Needed::default() };
         // Make the inspector show the new request.
@@ -98,13 +97,13 @@ impl Model {
     pub(in crate::app) fn get(&mut self, client: u16) -> bool {
         let done = self.invoke(client, ClientOp::Get { contact: None, cells: None });
         if done {
-            self.await_read(client);
+            self.editor.await_read(client, self.history.world());
         }
         done
     }
 
     pub(in crate::app) fn put(&mut self, client: u16) -> bool {
-        let Some(draft) = self.drafts.get(usize::from(client)) else { return false };
+        let Some(draft) = self.editor.draft(client) else { return false };
         let value = Value::cart(draft.items.iter().map(AsRef::as_ref));
         self.write(client, value)
     }
@@ -147,7 +146,7 @@ impl Model {
             self.notify(Tone::Warning, loss);
         }
         if let (true, Value::Cart(items)) = (done, value)
-            && let Some(draft) = self.draft_mut(client)
+            && let Some(draft) = self.editor.draft_mut(client)
         {
             draft.items = items.to_vec();
         }
@@ -157,7 +156,7 @@ impl Model {
     /// Returns the value that merging the client's siblings would write.
     fn merged(&self, client: u16, rule: &MergeChoice) -> Option<Value> {
         let world = self.history.world();
-        let draft = self.drafts.get(usize::from(client))?;
+        let draft = self.editor.draft(client)?;
         let key = world.names().find_key(&draft.key)?;
         let client = world.clients().get(usize::from(client))?;
         let held = client.held.get(&key.id)?;
@@ -173,7 +172,7 @@ impl Model {
     }
 
     pub(in crate::app) fn forget_context(&mut self, client: u16) {
-        let Some(draft) = self.drafts.get(usize::from(client)) else { return };
+        let Some(draft) = self.editor.draft(client) else { return };
         let key = Rc::clone(&draft.key);
         self.look_at(key);
         if !self.selection.blind_clients.contains(&client) {

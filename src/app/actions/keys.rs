@@ -72,7 +72,7 @@ impl Model {
     }
 
     pub(in crate::app) fn select_key(&mut self, key: Rc<str>) {
-        for client in 0..self.drafts.len() as u16 {
+        for client in 0..self.editor.drafts().len() as u16 {
             self.type_key(client, &key);
         }
         self.look_at(key);

@@ -9,7 +9,9 @@ impl Model {
     pub fn panel(&self) -> Panel {
         match self.panel {
             // Another run may have fewer clients.
-            Panel::Client(client) if usize::from(client) >= self.drafts.len() => Panel::Home,
+            Panel::Client(client) if usize::from(client) >= self.editor.drafts().len() => {
+                Panel::Home
+            }
             panel => panel,
         }
     }

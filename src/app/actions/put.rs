@@ -3,7 +3,7 @@
 
 use crate::app::model::Model;
 use crate::app::state::put::WaitingPut;
-use crate::app::{Playback, PutAnswer, PutChoice, PutOption, Tone};
+use crate::app::{PutAnswer, PutChoice, PutOption, Tone};
 use crate::dynamo::ids::ClientId;
 use crate::dynamo::policy::Replacing;
 use crate::dynamo::value::Value;
@@ -67,14 +67,14 @@ fn option(
 impl Model {
     /// Returns the choice that a put is waiting for.
     pub fn put_choice(&self) -> Option<Rc<PutChoice>> {
-        self.waiting_put.as_ref().map(|put| Rc::clone(&put.choice))
+        self.editor.waiting_put.as_ref().map(|put| Rc::clone(&put.choice))
     }
 
     /// Puts the client's cart, or pauses and asks if that would drop a sibling. Returns true if it put.
     pub(in crate::app) fn put_or_ask(&mut self, client: u16) -> bool {
         let Some(choice) = self.choice_for(client) else { return self.put(client) };
-        let (via, was_playing) = (self.coordinator_override, self.playback != Playback::Paused);
-        self.waiting_put = Some(WaitingPut { via, was_playing, choice: Rc::new(choice) });
+        let (via, was_playing) = (self.editor.coordinator_override, !self.playback.is_paused());
+        self.editor.waiting_put = Some(WaitingPut { via, was_playing, choice: Rc::new(choice) });
         // Another reply would change what the put replaces.
         self.pause();
         false
@@ -82,11 +82,11 @@ impl Model {
 
     /// Sends or cancels the waiting put. Returns true if it put.
     pub(in crate::app) fn answer_put(&mut self, client: u16, answer: PutAnswer) -> bool {
-        let Some(put) = self.waiting_put.take_if(|put| put.choice.client == client) else {
+        let Some(put) = self.editor.waiting_put.take_if(|put| put.choice.client == client) else {
             return false;
         };
         if put.was_playing {
-            self.playback = self.following();
+            self.playback.mode = self.following();
         }
         let chosen = put.choice.options.iter().find(|option| option.answer == answer);
         let Some(PutOption { items, .. }) = chosen else { return false };
@@ -95,10 +95,10 @@ impl Model {
             self.notify(Tone::Warning, log::too_long(VALUE_BYTES_MAX));
             return false;
         }
-        self.coordinator_override = put.via;
+        self.editor.coordinator_override = put.via;
         let is_sent = self.write(client, Value::cart(items.iter().map(AsRef::as_ref)));
-        self.coordinator_override = None;
-        if is_sent && let Some(draft) = self.draft_mut(client) {
+        self.editor.coordinator_override = None;
+        if is_sent && let Some(draft) = self.editor.draft_mut(client) {
             draft.items.clone_from(items);
         }
         is_sent
@@ -128,7 +128,7 @@ impl Model {
         // purpose.
         let own = others.iter().filter(|one| one.author == *name).map(|one| one.id).max();
         others.retain(|one| Some(one.id) != own);
-        let mine = self.drafts.get(usize::from(client))?.items.clone();
+        let mine = self.editor.draft(client)?.items.clone();
         if dropped(&others, &mine).is_empty() {
             return None;
         }
@@ -149,7 +149,8 @@ impl Model {
     /// Returns the versions in the client's last reply for its draft's key.
     fn held_siblings(&self, client: u16) -> Vec<HeldSibling> {
         let (world, client) = (self.history.world(), usize::from(client));
-        let key = self.drafts.get(client).and_then(|draft| world.names().find_key(&draft.key));
+        let key =
+            self.editor.drafts().get(client).and_then(|draft| world.names().find_key(&draft.key));
         let held = key.and_then(|key| Some((key, world.clients().get(client)?.held.get(&key.id)?)));
         let Some((key, held)) = held.filter(|(_, held)| held.siblings.len() > 1) else {
             return Vec::new();

@@ -50,7 +50,7 @@ impl Model {
             false => items.push(ITEM),
         }
         let (value, context) = (Value::cart(items), WriteContext::Given(copy.clock.clone()));
-        self.draft_mut(0).into_iter().for_each(|draft| draft.items = value.items().to_vec());
+        self.editor.draft_mut(0).into_iter().for_each(|draft| draft.items = value.items().to_vec());
         self.invoke(0, ClientOp::Put { value, context, timestamp_us: None, ttl: None })
     }
 

@@ -5,6 +5,7 @@ use crate::app::Tone;
 use crate::app::forms::cluster::{ClusterDraft, number_in};
 use crate::app::model::Model;
 use crate::app::runs::open::played;
+use crate::app::state::header::Header;
 use crate::checked::saturate;
 use crate::dynamo::policy::{Knob, KnobValue, Policy};
 use crate::projection;
@@ -77,7 +78,6 @@ impl Model {
         let has_begun = self.start_new_run(changes, log::new_system());
         if has_begun {
             // Don't carry carts over from the previous system.
-            self.drafts.clear();
             self.begin_drafts();
         }
         has_begun
@@ -122,7 +122,7 @@ impl Model {
             return false;
         }
         let history = played(self.header.scenario());
-        self.replace(self.header.scenario().clone(), history);
+        self.replace(Header::clone(&self.header), history);
         self.notify(Tone::Information, log::started_over());
         true
     }
@@ -160,9 +160,9 @@ impl Model {
     /// Starts an empty run of a scenario, keeping the remaining clients' drafts.
     pub(super) fn begin(&mut self, scenario: Scenario, notice: &'static str) {
         let history = History::new(scenario.setup());
-        let typed = self.drafts.clone();
+        let typed = self.editor.drafts().to_vec();
         let is_used = !self.history.commands().is_empty();
-        self.replace(scenario, history);
+        self.replace(Header::of(scenario), history);
         self.keep_drafts(&typed);
         if is_used {
             self.notify(Tone::Information, notice);

@@ -97,7 +97,7 @@ impl Model {
 
     /// Applies the transport's keys and frames to the comparison's clock.
     pub(in crate::app) fn move_shared_clock(&mut self, msg: TimeMsg) {
-        let us_per_second = self.speed.us_a_second();
+        let us_per_second = self.playback.speed().us_a_second();
         self.change_comparison(|it| match msg {
             TimeMsg::Frame(us) => {
                 let length = |unit| SimDuration::from_us(us.saturating_mul(us_per_second) / unit);

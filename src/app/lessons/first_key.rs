@@ -9,7 +9,7 @@ impl Model {
     pub(super) fn show_first_key(&mut self) {
         let open = self.lessons.open.as_ref();
         let Some(key) = open.and_then(|open| first_key(&open.lesson)) else { return };
-        for client in (0..).take(self.drafts.len()) {
+        for client in (0..).take(self.editor.drafts().len()) {
             self.type_key(client, &key);
         }
     }

@@ -1,10 +1,13 @@
-//! Chooses a step's highlights: first its `look` targets, then whatever its answer mentions.
+//! Chooses a step's highlights: first its `look` targets, then the nodes and clients in its answer, and
+//! those that its author names in `after`.
 
 use super::open::{OpenLesson, Part};
 use super::panels::panel;
 use crate::app::Model;
-use crate::lesson::Look;
+use crate::lesson::{Answer, Look};
+use crate::scenario::format::OutcomeWord;
 use crate::scene::{LessonPanel, LessonPart, Reveal, Spotlight, TaskCard};
+use crate::sim::client::OpKind;
 use std::rc::Rc;
 
 impl Model {
@@ -28,24 +31,25 @@ impl Model {
                 other => light.panels.extend(panel(*other)),
             }
         }
-        let answer = match part {
+        let after = match part {
             _ if !open.is_over() => return light,
-            LessonPart::Reveals(Reveal { was, after, .. }) => [was, after],
-            LessonPart::Tells { after, .. } | LessonPart::Acts(TaskCard { after, .. }) => {
-                [&None, after]
-            }
+            LessonPart::Reveals(Reveal { after, .. })
+            | LessonPart::Tells { after, .. }
+            | LessonPart::Acts(TaskCard { after, .. }) => after.as_deref().unwrap_or(""),
             _ => return light,
         };
+        let answered =
+            open.answers.get(&open.at).filter(|_| matches!(part, LessonPart::Reveals(_)));
+        let names = self.history.world().names();
+        let asker = open.prediction.as_ref().and_then(|prediction| prediction.about);
+        let asker = asker.map(|(kind, client)| (kind, &**names.client(client)));
         let named = |names: &[Rc<str>], looked_at: &[u16]| -> Vec<u16> {
             let is_named = |(id, name): &(u16, &Rc<str>)| {
-                answer
-                    .into_iter()
-                    .flatten()
-                    .any(|text| mentions(text, name, looked_at.contains(id)))
+                answered.is_some_and(|answered| involves(&answered.was, asker, name))
+                    || mentions(after, name, looked_at.contains(id))
             };
             (0..).zip(names).filter(is_named).map(|(id, _)| id).collect()
         };
-        let names = self.history.world().names();
         let (nodes, clients) =
             (named(&names.nodes, &light.nodes), named(&names.clients, &light.clients));
         if nodes.is_empty() && clients.is_empty() {
@@ -56,8 +60,24 @@ impl Model {
     }
 }
 
-/// Returns true if `text` contains `name` as a whole word. An "A" at the start of a sentence could be the
-/// article, so it matches only in a list or if the step already refers to that node.
+/// Returns true if the answer is about the node or client called `name`. `asker` is the kind and the client of
+/// the operation in question.
+fn involves(answer: &Answer, asker: Option<(OpKind, &str)>, name: &str) -> bool {
+    match answer {
+        Answer::Nodes(nodes) => nodes.contains(name),
+        // An actor's name is that of its node or client, and may have a suffix.
+        Answer::Clock(clock) => clock.keys().any(|actor| mentions(actor, name, true)),
+        // The point of this answer is that the writer can't tell what happened.
+        Answer::Outcome(OutcomeWord::Unknown) => {
+            asker.is_some_and(|(kind, client)| kind != OpKind::Get && client == name)
+        }
+        _ => false,
+    }
+}
+
+/// Returns true if `text` contains `name` as a whole word. The lesson format promises this for `after`; the
+/// page's own wording is never searched. An "A" at the start of a sentence could be the article, so it
+/// matches only in a list or if the step already refers to that node.
 fn mentions(text: &str, name: &str, is_expected: bool) -> bool {
     text.match_indices(name).any(|(at, _)| {
         let (before, after) = (&text[..at], &text[at + name.len()..]);
@@ -72,7 +92,29 @@ fn mentions(text: &str, name: &str, is_expected: bool) -> bool {
 
 #[cfg(test)]
 mod tests {
-    use super::mentions;
+    use super::*;
+    use crate::scenario::format::Value;
+
+    #[test]
+    fn an_answer_involves_its_nodes_and_clients_however_it_is_worded() {
+        let value = Value::Text("B is for Bob".to_owned());
+        let unknown = Answer::Outcome(OutcomeWord::Unknown);
+        for (answer, kind, expected) in [
+            (
+                Answer::Nodes(["A".to_owned(), "B 2".to_owned()].into()),
+                OpKind::Put,
+                &["A", "B 2"][..],
+            ),
+            (Answer::Clock([("B".to_owned(), 1)].into()), OpKind::Put, &["B"]),
+            (Answer::Values([value].into()), OpKind::Get, &[]),
+            (unknown.clone(), OpKind::Put, &["Bob"]),
+            (unknown, OpKind::Get, &[]),
+        ] {
+            let mut names = vec!["A", "B", "B 2", "Bob", "No"];
+            names.retain(|name| involves(&answer, Some((kind, "Bob")), name));
+            assert_eq!(names, expected, "{answer:?}");
+        }
+    }
 
     #[test]
     fn a_name_counts_as_a_whole_word_and_not_as_an_article() {

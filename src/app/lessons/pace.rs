@@ -76,7 +76,7 @@ impl Model {
             let pace = if self.is_learners_turn() { 1 } else { length / HOP.as_us() };
             return pace.max(usual);
         }
-        let idle = (self.speed.us_a_second() * IDLE_US_MAX / 1_000_000).max(1);
+        let idle = (self.playback.speed().us_a_second() * IDLE_US_MAX / 1_000_000).max(1);
         if length >= CAPTION_MIN.as_us() { length.div_ceil(idle) } else { usual }
     }
 

@@ -9,6 +9,7 @@ mod quorum;
 mod ring;
 
 use super::open::OpenLesson;
+use crate::app::state::notices::Topic;
 use crate::app::{LessonMsg, Model, PracticeMsg, Tone};
 use crate::link;
 use crate::scene::{Onward, PracticeCard, PracticeKind, Withheld};
@@ -96,7 +97,7 @@ impl Model {
     pub(super) fn must_answer_first(&mut self) -> bool {
         let is_open = self.withheld().is_some();
         if is_open {
-            self.notify(Tone::Warning, words::ANSWER_FIRST);
+            self.notices.show_about(Topic::AnswerFirst, Tone::Warning, words::ANSWER_FIRST.into());
         }
         is_open
     }
@@ -133,7 +134,7 @@ impl Model {
 
     /// Shows the result at once, without the wait for the messages, and counts it.
     fn check_answer(&mut self, Exercise { kind, seed, .. }: Exercise) {
-        self.notices.retain(|notice| *notice.text != *words::ANSWER_FIRST);
+        self.notices.withdraw(Topic::AnswerFirst);
         self.onward();
         self.skip_ahead();
         let open = self.lessons.open.as_ref().filter(|open| open.is_over());
@@ -162,7 +163,7 @@ impl Model {
             Ok((mut open, run)) => {
                 open.exercise = Some(exercise);
                 open.is_speaking = self.practiced().is_some_and(|(before, _)| before.is_speaking);
-                self.notices.retain(|notice| *notice.text != *words::ANSWER_FIRST);
+                self.notices.withdraw(Topic::AnswerFirst);
                 self.close_lesson();
                 self.show_opened(open, run, 1);
             }

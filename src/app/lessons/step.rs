@@ -211,9 +211,7 @@ impl Model {
     pub(super) fn load_run(&mut self, run: LessonRun) {
         let LessonRun { history, at, operations } = run;
         (self.history, self.time) = (history, at);
-        self.pause();
-        self.carry = 0;
-        self.lets_pass = false;
+        self.playback.reset();
         self.undone.clear();
         self.name_first_branch();
         self.selection.message = None;
@@ -305,7 +303,7 @@ impl Model {
         let performance = open.lesson.perform(&script, history, self.time, operations);
         open.script_state = ScriptState::Plays(Box::new(performance), history.current());
         self.selection.request = None;
-        self.playback = Playback::Following;
+        self.playback.mode = Playback::Following;
         self.perform_until(Some(self.time));
     }
 
@@ -354,7 +352,7 @@ impl Model {
 
     /// Pauses, then records the learner's answer and the actual result.
     fn end_performance(&mut self) {
-        self.playback = Playback::Paused;
+        self.playback.mode = Playback::Paused;
         let Some(open) = &mut self.lessons.open else { return };
         open.script_state = ScriptState::Over;
         self.selection.keys = open.lesson.keys(open.at, true);

@@ -1,8 +1,9 @@
 //! Loads runs from links, files and browser storage, and creates links to them.
 
 use super::hand_written::{ReadLink, read_link};
-use crate::app::examples::meant_example;
+use crate::app::examples::{QUORUM_LIMITS, meant_example};
 use crate::app::model::Model;
+use crate::app::state::header::Header;
 use crate::app::state::run::Opening;
 use crate::app::{BrowserFailure, Request, Snapshot, Tone};
 use crate::lesson;
@@ -41,7 +42,7 @@ impl Model {
     pub(in crate::app) fn open_text(&mut self, text: &str) -> Vec<Request> {
         let read = read_link(text);
         if !read.as_ref().is_ok_and(|read| read.link.opens == Opens::Nothing) {
-            self.forget_errors();
+            self.notices.dismiss_errors();
         }
         let ReadLink { mut link, mut advice } = match read {
             Ok(read) => read,
@@ -55,8 +56,7 @@ impl Model {
             advice = [&advice, text::page::keys::LINK_ADVICE].join(" ").trim().to_owned();
         }
         self.open(&link);
-        let has_failed = link.opens != Opens::Nothing
-            && self.notices.iter().any(|notice| notice.tone == Tone::Error);
+        let has_failed = link.opens != Opens::Nothing && self.notices.has_error();
         if !link.left_out.is_empty() && !has_failed {
             let ignored = log::left_out(&link.left_out.join(", "));
             self.notify(Tone::Warning, format!("{ignored} {advice}"));
@@ -70,18 +70,13 @@ impl Model {
 
     /// Opens a file containing a run, a lesson or a URL fragment.
     pub(in crate::app) fn open_file(&mut self, bytes: &[u8]) -> Vec<Request> {
-        self.forget_errors();
+        self.notices.dismiss_errors();
         match scenario::text_of(bytes) {
             Ok(text) if link::is_meant(&text) => return self.open_text(&text),
             Ok(text) => self.open_run(&text, &PageLink::to(Opens::Run(String::new()))),
             Err(problem) => self.notify(Tone::Error, log::not_opened(&problem.to_string())),
         }
         Vec::new()
-    }
-
-    /// Dismisses errors from earlier attempts to open a run.
-    fn forget_errors(&mut self) {
-        self.notices.retain(|notice| notice.tone != Tone::Error);
     }
 
     fn open(&mut self, link: &PageLink) {
@@ -135,10 +130,14 @@ impl Model {
         }
         let Opening { scenario, player, link } = *opening;
         let history = player.played(&scenario).history;
-        let is_other = |made| made != history.fingerprint();
-        let is_other = link.fingerprint.is_some_and(is_other);
+        let replays_differently =
+            link.fingerprint.is_some_and(|made| made != history.fingerprint());
         let about = scenario.about().into();
-        self.replace(scenario, history);
+        let is_quorum_example = matches!(&link.opens,
+            Opens::Example(name) if QUORUM_LIMITS.iter().any(|example| example.name == name));
+        let mut header = Header::of(scenario);
+        header.is_quorum_example = is_quorum_example;
+        self.replace(header, history);
         if let Opens::Example(name) = &link.opens {
             self.begin_scene(name, about);
         }
@@ -146,10 +145,10 @@ impl Model {
         self.selection.is_figure = link.embeds;
         if let Some(at) = link.at {
             self.seek_to(at);
-            self.recall_carts();
+            self.editor.recall_carts(&self.history, self.time);
         }
         self.show_preview(&link);
-        if is_other {
+        if replays_differently {
             self.notify(Tone::Warning, log::made_by_another_version());
         }
         true
@@ -206,9 +205,7 @@ impl Model {
             BrowserFailure::ClipboardInFrame => text::link::NOT_COPIED_IN_FRAME,
             BrowserFailure::File => log::not_read(),
         };
-        if !self.notices.iter().any(|notice| notice.text.as_ref() == text) {
-            self.notify(Tone::Warning, text);
-        }
+        self.notices.show_once(Tone::Warning, text);
     }
 }
 

@@ -20,14 +20,14 @@ impl Model {
     /// Serializes the playhead, drafts and view.
     pub fn place(&self) -> String {
         let view = Some(self.selection.view);
-        let place = Place { at_us: self.time.as_us(), drafts: self.drafts.clone(), view };
+        let place = Place { at_us: self.time.as_us(), drafts: self.editor.drafts().to_vec(), view };
         json::or_panic(json::compact(&place))
     }
 
     /// Restores the playhead, drafts and view. Ignores invalid text.
     pub(in crate::app) fn return_to(&mut self, text: &str) {
         let Ok(place) = serde_json::from_str::<Place>(text) else { return };
-        if place.drafts.len() == self.drafts.len() {
+        if place.drafts.len() == self.editor.drafts().len() {
             self.keep_drafts(&place.drafts);
         }
         self.show_view(place.view.unwrap_or(self.selection.view));

@@ -1,11 +1,10 @@
 //! Swaps the current run with a shelved one. This is used to switch between a lesson and the workbench, and to
 //! undo starting over, changing the preset or opening a file.
 
-use crate::app::examples::QUORUM_LIMITS;
+use crate::app::Tone;
 use crate::app::model::Model;
 use crate::app::state::header::Header;
 use crate::app::state::run::{ReplacedRun, Shelved};
-use crate::app::{Playback, Tone};
 use crate::sim::command::Command;
 use crate::text::log;
 use std::mem::swap;
@@ -18,8 +17,7 @@ impl Model {
         swap(&mut self.header, &mut shelf.header);
         swap(&mut self.history, &mut shelf.history);
         swap(&mut self.time, &mut shelf.time);
-        swap(&mut self.drafts, &mut shelf.drafts);
-        swap(&mut self.readings, &mut shelf.readings);
+        swap(&mut self.editor, &mut shelf.editor);
         swap(&mut self.selection, &mut shelf.selection);
         swap(&mut self.undone, &mut shelf.undone);
         swap(&mut self.lecture, &mut shelf.lecture);
@@ -29,13 +27,10 @@ impl Model {
         (self.selection.versions, self.selection.is_large) = (left.versions, left.is_large);
         self.selection.needs = left.needs;
         self.selection.show_background = left.show_background;
-        self.playback = Playback::Paused;
-        self.carry = 0;
-        self.lets_pass = false;
-        self.waits_until = None;
+        self.playback.reset();
         self.name_first_branch();
         self.clear_caches();
-        if self.drafts.is_empty() {
+        if self.editor.drafts().is_empty() {
             self.begin_drafts();
         }
     }
@@ -46,8 +41,7 @@ impl Model {
         // An unchanged example from the quorum card, or a used preview, must not evict the user's run.
         let is_only_filled =
             matches!(run.history.commands(), [only] if matches!(*only.command, Command::Fill(_)));
-        let is_example = (is_only_filled
-            || QUORUM_LIMITS.iter().any(|example| example.title == run.header.title))
+        let is_example = (is_only_filled || run.header.is_quorum_example)
             && run.history.branches().count() == 1
             && self
                 .replaced

@@ -2,7 +2,7 @@
 //! need the scenario parser or writer.
 
 use crate::app::examples::WORKBENCH;
-use crate::dynamo::policy::{Policy, TreeShape};
+use crate::dynamo::policy::{Policy, System, TreeShape};
 use crate::dynamo::ring::given::GivenRing;
 use crate::scenario::{self, Scenario, letter_name};
 use crate::sim::latency::Latency;
@@ -13,9 +13,17 @@ use std::cell::OnceCell;
 use std::rc::Rc;
 
 /// A run's title and initial cluster configuration.
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub(in crate::app) struct Header {
     pub title: String,
+    /// False if the title is empty, or was inherited from the default cluster.
+    #[cfg_attr(
+        not(any(test, target_arch = "wasm32")),
+        expect(dead_code, reason = "only the page shows titles")
+    )]
+    pub has_own_title: bool,
+    /// True if the run was opened as one of the quorum card's examples.
+    pub is_quorum_example: bool,
     pub preset: &'static str,
     pub setup: Setup,
     /// True if the run was opened with a script.
@@ -26,8 +34,11 @@ pub(in crate::app) struct Header {
 
 impl Header {
     pub(in crate::app) fn of(scenario: Scenario) -> Self {
+        let is_default = scenario.descends_from(&default_scenario());
         Self {
             title: scenario.title().to_owned(),
+            has_own_title: !scenario.title().is_empty() && !is_default,
+            is_quorum_example: false,
             preset: scenario.preset(),
             setup: scenario.setup().clone(),
             has_script: !scenario.is_blank(),
@@ -64,16 +75,27 @@ impl Header {
                 duplicate: Probability::NONE,
             }),
         };
-        let title = "Sandbox".to_owned();
-        Self { title, preset: "dynamo", setup, has_script: false, source: OnceCell::new() }
+        Self {
+            title: "Sandbox".to_owned(),
+            has_own_title: false,
+            is_quorum_example: false,
+            preset: System::default().name(),
+            setup,
+            has_script: false,
+            source: OnceCell::new(),
+        }
     }
 
     /// Returns the whole scenario, for saving, replaying and starting over.
     pub(in crate::app) fn scenario(&self) -> &Scenario {
-        self.source.get_or_init(|| match scenario::parse(WORKBENCH) {
-            Ok(scenario) => scenario,
-            Err(_) => unreachable!("a test reads the default cluster's file"),
-        })
+        self.source.get_or_init(default_scenario)
+    }
+}
+
+fn default_scenario() -> Scenario {
+    match scenario::parse(WORKBENCH) {
+        Ok(scenario) => scenario,
+        Err(_) => unreachable!("a test reads the default cluster's file"),
     }
 }
 
@@ -85,7 +107,8 @@ mod tests {
     fn the_default_cluster_equals_its_file() {
         let built = Header::of_default_cluster();
         let read = Header::of(built.scenario().clone());
-        let shown = |one: Header| (one.title, one.preset, one.setup, one.has_script);
+        let shown =
+            |one: Header| (one.title, one.has_own_title, one.preset, one.setup, one.has_script);
         assert_eq!(shown(built), shown(read));
     }
 }

@@ -1,9 +1,8 @@
 //! Per-run state, including shelved runs.
 
-use crate::app::drafts::Draft;
+use crate::app::state::editor::Editor;
 use crate::app::state::header::Header;
 use crate::app::state::lecture::Lecture;
-use crate::dynamo::ids::OpId;
 use crate::link::PageLink;
 use crate::projection::Selection;
 use crate::scenario::{Player, Scenario};
@@ -17,8 +16,7 @@ pub(in crate::app) struct Shelved {
     pub header: Rc<Header>,
     pub history: History,
     pub time: SimTime,
-    pub drafts: Vec<Rc<Draft>>,
-    pub readings: Vec<Option<PendingRead>>,
+    pub editor: Editor,
     pub selection: Selection,
     pub undone: Vec<Undone>,
     pub lecture: Option<Lecture>,
@@ -46,10 +44,10 @@ impl Shelved {
         Self::with_header(header, history, SimTime::ZERO)
     }
 
-    fn with_header(header: Header, history: History, time: SimTime) -> Self {
+    pub(in crate::app) fn with_header(header: Header, history: History, time: SimTime) -> Self {
         let header = Rc::new(header);
-        let (drafts, readings, selection, undone, opening) = Default::default();
-        Self { header, history, time, drafts, readings, selection, undone, opening, lecture: None }
+        let (editor, selection, undone, opening) = Default::default();
+        Self { header, history, time, editor, selection, undone, opening, lecture: None }
     }
 
     /// Returns true if the run has commands or branches worth keeping.
@@ -76,11 +74,4 @@ pub(in crate::app) struct Opening {
     pub scenario: Scenario,
     pub player: Player,
     pub link: PageLink,
-}
-
-/// A read in progress, with the draft as it was when the read started.
-#[derive(Clone, Debug)]
-pub(in crate::app) struct PendingRead {
-    pub op: OpId,
-    pub draft: Rc<Draft>,
 }

@@ -4,7 +4,7 @@
 use crate::app::model::Model;
 use crate::app::state::first_minute::FirstMinute;
 use crate::app::state::run::Shelved;
-use crate::app::{FirstMinuteMsg, MergeChoice, Playback};
+use crate::app::{FirstMinuteMsg, MergeChoice};
 use crate::dynamo::ids::{ClientId, NodeId};
 use crate::scene::{Beat, FirstMinuteScene, Spotlight};
 use crate::sim::command::Command;
@@ -78,7 +78,7 @@ impl Model {
 
     /// Advances to the next beat once the current one has finished.
     pub(in crate::app) fn follow_first_minute(&mut self) {
-        if self.playback == Playback::Paused
+        if self.playback.is_paused()
             && self.beat().is_some_and(|beat| !beat.waits())
             && self.is_quiet()
         {
@@ -201,12 +201,12 @@ impl Model {
     fn ask_replica(&mut self, story: &FirstMinute, client: u16, ask: fn(&mut Self, u16) -> bool) {
         let mut survivors =
             story.replicas.iter().copied().filter(|node| Some(*node) != story.pressed);
-        self.coordinator_override = match (story.beat, client) {
+        self.editor.coordinator_override = match (story.beat, client) {
             (Beat::Invite, _) => survivors.next(),
             (_, ALICE) => story.pressed,
             _ => survivors.next_back(),
         };
         ask(self, client);
-        self.coordinator_override = None;
+        self.editor.coordinator_override = None;
     }
 }

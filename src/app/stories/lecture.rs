@@ -1,7 +1,6 @@
 //! The lecture scenes. Each is an example file that opens just before its key moment. Triggering a cue
 //! resumes playback until the next cue or the end of the scene.
 
-use crate::app::Playback;
 use crate::app::examples::LECTURE;
 use crate::app::model::Model;
 use crate::app::state::lecture::Lecture;
@@ -81,12 +80,12 @@ impl Model {
     pub(in crate::app) fn follow_lecture(&mut self) {
         let Some(mut lecture) = self.lecture.take() else { return };
         if let Some(until) = lecture.until.filter(|_| self.is_as_written(&lecture)) {
-            if self.time >= until && self.playback != Playback::Paused {
+            if self.time >= until && !self.playback.is_paused() {
                 self.seek_to(until);
             }
             self.follow_clients();
         }
-        let playing = self.next_cue(&lecture).filter(|_| self.playback != Playback::Paused);
+        let playing = self.next_cue(&lecture).filter(|_| !self.playback.is_paused());
         lecture.until = playing.map(|cue| lecture.stops[cue + 1]);
         self.lecture = Some(lecture);
     }

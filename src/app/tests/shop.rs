@@ -51,7 +51,7 @@ fn playback_stops_soon_after_closing_and_undo_opens_the_shop_again() {
     watch(&mut model, 10);
     update(&mut model, ShopMsg::Close);
     watch(&mut model, 10);
-    assert_eq!(model.playback, Playback::Paused);
+    assert_eq!(model.playback.mode, Playback::Paused);
     update(&mut model, BranchMsg::Undo);
     assert!(model.history.world().shop().is_some_and(|shop| shop.is_open()));
 }

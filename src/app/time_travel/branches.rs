@@ -2,6 +2,7 @@
 
 use crate::app::Tone;
 use crate::app::model::Model;
+use crate::app::state::notices::Topic;
 use crate::app::state::run::Undone;
 use crate::checked::ExpectOrDefault;
 use crate::limits::{BRANCHES_MAX, NAME_BYTES_MAX};
@@ -155,10 +156,7 @@ impl Model {
 
     /// Shows a notice about branches, replacing the previous one.
     pub(in crate::app) fn notify_of_branch(&mut self, text: String) {
-        let before = self.branch_notice.take();
-        self.notices.retain(|notice| Some(notice.id) != before);
-        self.branch_notice = Some(self.next_notice);
-        self.notify(Tone::Information, text);
+        self.notices.show_about(Topic::Branches, Tone::Information, text.into());
     }
 
     /// Describes the last command as a noun phrase.

@@ -2,16 +2,14 @@
 
 use super::bulk::Bulk;
 use crate::app::model::Model;
+use crate::app::state::playback::GAP_US_MAX;
 use crate::app::{Playback, Speed, Tone};
-use crate::checked::narrow;
 use crate::sim::history::Cursor;
 use crate::sim::trace::TraceKind;
 use crate::sim::world::{Health, Host};
 use crate::text::log;
 use crate::time::{SimDuration, SimTime};
 
-/// Caps the time between frames so that playback doesn't jump after the tab was in the background.
-pub(in crate::app) const GAP_US_MAX: u64 = 100_000;
 /// The speed multiplier while no messages are in flight.
 pub(in crate::app) const WAITING: u64 = 20;
 /// Twice the default speed, so that the first minute fits in a minute.
@@ -33,23 +31,21 @@ impl Model {
             self.continue_opening(opening, OPENED_IN_A_FRAME);
             return true;
         }
-        if self.playback == Playback::Paused {
+        if self.playback.is_paused() {
             return false;
         }
-        if let Some(until) = self.waits_until {
+        if let Some(until) = self.playback.fast_forward_end() {
             self.wait_on(until, OPENED_IN_A_FRAME);
             return true;
         }
-        let speed = if self.is_in_first_minute() { FIRST_MINUTE } else { self.speed };
-        self.carry += passed_us.min(GAP_US_MAX) * speed.us_a_second();
-        let mut left = self.carry / 1_000_000;
-        self.carry %= 1_000_000;
+        let speed = if self.is_in_first_minute() { FIRST_MINUTE } else { self.playback.speed() };
+        let mut left = self.playback.simulated_us(passed_us, speed);
         // At a thousand steps a second, rounding the time left after each would make the clock slow.
         let real_until =
             self.traffic_pace().map(|pace| self.time + SimDuration::from_us(left * pace));
         for _ in 0..STEPS_MAX {
             if self.is_over() || self.is_at_scene_end() || self.pauses_for_delivery() {
-                self.playback = Playback::Paused;
+                self.playback.mode = Playback::Paused;
                 break;
             }
             let (pace, until) = match (real_until, self.traffic_pace()) {
@@ -93,10 +89,10 @@ impl Model {
             self.continue_opening(opening, OPENED_IN_A_BEAT);
             return;
         }
-        if self.playback == Playback::Paused {
+        if self.playback.is_paused() {
             return;
         }
-        if let Some(until) = self.waits_until {
+        if let Some(until) = self.playback.fast_forward_end() {
             self.wait_on(until, OPENED_IN_A_BEAT);
             return;
         }
@@ -105,13 +101,12 @@ impl Model {
             return (0..1_000_000 / GAP_US_MAX).for_each(|_| _ = self.frame(GAP_US_MAX));
         }
         if self.is_quiet() || self.pauses_for_delivery() {
-            self.playback = Playback::Paused;
+            self.playback.mode = Playback::Paused;
         } else if !self.step_on() {
             self.stop();
         }
         for _ in 1..Bulk::of(self.history.world()).map_or(0, |bulk| bulk.steps_a_beat()) {
-            let goes_on =
-                self.playback != Playback::Paused && Bulk::of(self.history.world()).is_some();
+            let goes_on = !self.playback.is_paused() && Bulk::of(self.history.world()).is_some();
             if !goes_on || !self.step_on() {
                 break;
             }
@@ -119,11 +114,9 @@ impl Model {
         self.apply_completed_reads();
     }
 
-    /// Returns true if playback should wait for the user to deliver a held message. Pressing Play overrides this.
     fn pauses_for_delivery(&mut self) -> bool {
         let awaits_delivery = self.awaits_delivery();
-        self.lets_pass &= awaits_delivery;
-        awaits_delivery && !self.lets_pass
+        self.playback.pauses_for_delivery(awaits_delivery)
     }
 
     /// Returns the time of the next simulated or scripted event.
@@ -142,8 +135,8 @@ impl Model {
         if stepped {
             self.time = self.history.world().now();
         }
-        if self.playback != Playback::Paused {
-            self.playback = self.following();
+        if !self.playback.is_paused() {
+            self.playback.mode = self.following();
         }
         stepped
     }
@@ -200,18 +193,15 @@ impl Model {
     }
 
     pub(in crate::app) fn play(&mut self) {
-        self.waits_until = None;
-        self.playback = self.following();
-        self.lets_pass = self.awaits_delivery();
+        self.playback.continue_in(self.following(), self.awaits_delivery());
         if self.is_over() {
-            self.playback = Playback::Paused;
+            self.playback.mode = Playback::Paused;
             self.notify(Tone::Information, log::nothing_to_play());
         }
     }
 
     pub(in crate::app) fn pause(&mut self) {
-        self.waits_until = None;
-        self.playback = Playback::Paused;
+        self.playback.pause();
     }
 
     pub(in crate::app) fn step_forward(&mut self) {
@@ -267,11 +257,5 @@ impl Model {
         self.pause();
         self.history.seek_event(event);
         self.time = self.history.world().now();
-    }
-
-    /// Sets the speed, clamped to the maximum.
-    pub(in crate::app) fn set_speed(&mut self, speed: Speed) {
-        let last = Speed::GEARS_HUNDREDTHS.len() - 1;
-        self.speed = Speed(speed.0.min(narrow::<u8>(last)));
     }
 }

@@ -1,14 +1,12 @@
 //! Fast-forwards time so that hints and grace periods expire and anti-entropy runs.
 
-use crate::app::Playback;
 use crate::app::model::Model;
 use crate::time::{SimDuration, SimTime};
 
 impl Model {
     /// Starts fast-forwarding by `length` over the next frames.
     pub(in crate::app) fn let_pass(&mut self, length: SimDuration) {
-        self.playback = Playback::Playing;
-        self.waits_until = Some(self.time + length);
+        self.playback.fast_forward(self.time + length);
     }
 
     /// Advances toward `until` by at most `steps_max` steps.

@@ -51,7 +51,7 @@ fn seconds(model: &Model, fate: Fate) -> Vec<(u64, Sample)> {
 /// Plays a second's visit to its end, and calls `look` after each beat.
 fn watch(model: &mut Model, second: u64, mut look: impl FnMut(&mut Model)) {
     update(model, VisitMsg::Watch(second));
-    while model.playback != Playback::Paused {
+    while !model.playback.is_paused() {
         look(model);
         update(model, TimeMsg::Tick);
     }
@@ -226,7 +226,7 @@ fn leaving_returns_to_where_the_user_was() {
     }
     let before = (model.position(), model.selection.clone(), model.scene());
     watch(&mut model, 0, |_| ());
-    watch(&mut model, 1, |model| assert_eq!(model.speed, Speed::COMMON));
+    watch(&mut model, 1, |model| assert_eq!(model.playback.speed(), Speed::COMMON));
     ask(&mut model);
     update(&mut model, VisitMsg::Leave);
     assert!(before == (model.position(), model.selection.clone(), model.scene()));
@@ -241,7 +241,7 @@ fn frames_skip_the_wait_for_a_loss() {
     for _ in 0..200 {
         update(&mut model, TimeMsg::Frame(100_000));
     }
-    assert_eq!((model.time, model.playback), (sample.ended, Playback::Paused));
+    assert_eq!((model.time, model.playback.mode), (sample.ended, Playback::Paused));
 }
 
 #[test]

@@ -13,16 +13,53 @@ pub struct Preset {
     pub policy: Policy,
 }
 
-/// The preset that sets replication as a Cassandra keyspace does: per data center, and regardless of how many
-/// nodes there are.
-pub(crate) const KEYSPACE_PRESET: &str = "cassandra";
+/// The system that a preset models. Code that differs by preset matches on this, never on a name.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(crate) enum System {
+    #[default]
+    Dynamo,
+    Riak,
+    Cassandra,
+    DynamoDb,
+    MySql,
+}
+
+impl System {
+    const ALL: [Self; PRESETS.len()] =
+        [Self::Dynamo, Self::Riak, Self::Cassandra, Self::DynamoDb, Self::MySql];
+
+    /// Looks up a system by its preset's name.
+    pub(crate) fn named(name: &str) -> Option<Self> {
+        Self::ALL.into_iter().find(|system| system.name() == name)
+    }
+
+    /// Returns the preset's name in scenario files.
+    pub(crate) const fn name(self) -> &'static str {
+        match self {
+            Self::Dynamo => "dynamo",
+            Self::Riak => "riak",
+            Self::Cassandra => "cassandra",
+            Self::DynamoDb => "dynamodb",
+            Self::MySql => "mysql",
+        }
+    }
+
+    /// Returns true if replication is set as in a Cassandra keyspace: per data center, and regardless of how
+    /// many nodes there are.
+    pub(crate) const fn has_keyspace(self) -> bool {
+        matches!(self, Self::Cassandra)
+    }
+}
+
+/// The preset that a cluster switches to when it needs a keyspace.
+pub(crate) const KEYSPACE_PRESET: &str = System::Cassandra.name();
 
 pub const PRESETS: [Preset; 5] = [
-    Preset { name: "dynamo", policy: DYNAMO },
-    Preset { name: "riak", policy: RIAK },
-    Preset { name: "cassandra", policy: CASSANDRA },
-    Preset { name: "dynamodb", policy: DYNAMODB },
-    Preset { name: "mysql", policy: MYSQL },
+    Preset { name: System::Dynamo.name(), policy: DYNAMO },
+    Preset { name: System::Riak.name(), policy: RIAK },
+    Preset { name: System::Cassandra.name(), policy: CASSANDRA },
+    Preset { name: System::DynamoDb.name(), policy: DYNAMODB },
+    Preset { name: System::MySql.name(), policy: MYSQL },
 ];
 
 /// Riak 2.1 and later, with a bucket type that allows siblings. Active anti-entropy is on by default and
@@ -103,7 +140,7 @@ impl Policy {
         let mut policy = Self::named(name).unwrap_or_default();
         // Courses teach binary trees, and eight leaves fit on a slide.
         policy.merkle_tree = TreeShape::Binary8;
-        if name == "dynamo" {
+        if System::named(name) == Some(System::Dynamo) {
             // The paper has both (sections 4.7 and 4.8.1). It specifies gossip once a second but no
             // anti-entropy interval, so use Riak's.
             policy.gossip = Some(SimDuration::from_s(1));

@@ -53,7 +53,8 @@ impl Further {
 
     /// Randomly adds named levels and primary quorums to the cluster's defaults.
     pub fn change_cluster(&self, cluster: &mut Value, dice: &mut Dice) {
-        let has_leaders = cluster["preset"] == "mysql" || cluster["preset"] == "dynamodb";
+        let preset = cluster["preset"].as_str().and_then(Policy::named);
+        let has_leaders = preset.is_some_and(|policy| policy.has_leaders());
         if has_leaders && self.says_stand_in {
             cluster["hint_holder"] = "stand-in".into();
         }

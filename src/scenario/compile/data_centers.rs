@@ -3,7 +3,7 @@
 use super::cluster::no_node;
 use super::scope::{Scope, checked_name};
 use crate::dynamo::data_centers::{CenterId, DataCenter, DataCenters, Rack};
-use crate::dynamo::policy::{KEYSPACE_PRESET, Policy, Quorum};
+use crate::dynamo::policy::{KEYSPACE_PRESET, Policy, Quorum, System};
 use crate::dynamo::quorum::level::Level;
 use crate::limits::{DATA_CENTERS_MAX, NODES_MAX, REPLICAS_MAX, RUN_US_MAX};
 use crate::scenario::error::{Problems, did_you_mean, unknown};
@@ -21,7 +21,7 @@ type Given = [(String, format::DataCenter)];
 
 /// Returns true if the cluster may have data centers, and an N above its number of nodes.
 pub(super) fn is_keyspace(cluster: &Cluster) -> bool {
-    cluster.preset.as_deref() == Some(KEYSPACE_PRESET)
+    cluster.preset.as_deref().and_then(System::named).is_some_and(System::has_keyspace)
 }
 
 /// Returns the nodes in all racks, for a file that doesn't list them in `nodes`.

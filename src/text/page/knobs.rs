@@ -1,6 +1,6 @@
 //! Names, descriptions and value labels for policy knobs.
 
-use crate::dynamo::policy::{Knob, KnobValue, QuorumCount};
+use crate::dynamo::policy::{Knob, KnobValue, QuorumCount, System};
 use crate::dynamo::quorum::level::Level;
 use crate::text::log::length;
 use crate::time::SimDuration;
@@ -250,28 +250,40 @@ pub fn count_choice(choice: Option<Level>) -> Cow<'static, str> {
 
 /// Returns a preset's display name and description.
 pub fn preset(name: &str) -> (&'static str, &'static str) {
-    match name {
-        "riak" => (
+    match System::named(name).unwrap_or_default() {
+        System::Riak => (
             "Riak",
             "A replica coordinates each put, and siblings are kept. Nodes run anti-entropy, and deletes read first.",
         ),
-        "cassandra" => (
+        System::Cassandra => (
             "Cassandra",
             "Any node coordinates and stores hints. In each cell, the latest timestamp wins.",
         ),
-        "dynamodb" => (
+        System::DynamoDb => (
             "DynamoDB",
             "A majority elects a leader for each partition, and its log orders all writes. Across \
              regions, global tables use timestamps or a strong mode.",
         ),
-        "mysql" => (
+        System::MySql => (
             "MySQL",
             "One leader takes all writes. Followers apply its log, so their reads can be stale.",
         ),
-        _ => (
+        System::Dynamo => (
             "Dynamo",
             "A replica coordinates puts, stand-ins count, and siblings are kept. Clocks here are dotted and \
              never truncated; the paper's can lose writes or create false conflicts.",
         ),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use crate::dynamo::policy::PRESETS;
+
+    #[test]
+    fn every_preset_is_labeled_as_its_own_system() {
+        for preset in &PRESETS {
+            assert_eq!(super::preset(preset.name).0.to_lowercase(), preset.name);
+        }
     }
 }

@@ -7,6 +7,8 @@ use crate::sim::client::OpKind;
 use crate::time::SimDuration;
 
 pub const WORKBENCH: &str = "Workbench";
+/// Released, but no longer used.
+#[doc(hidden)]
 pub const SANDBOX: &str = "Sandbox";
 pub const LESSONS: &str = "Lessons";
 pub const TABS: &str = "Pages";

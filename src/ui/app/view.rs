@@ -62,6 +62,7 @@ impl App {
     pub(super) fn top_bar(&self) -> Html {
         html! {
             <TopBar has_run={!self.model.shows_list()} title={self.model.title().to_owned()} settings={self.settings}
+                has_own_title={self.model.has_own_title()}
                 workbench={(self.model.tab() == Tab::Sandbox).then(|| self.workbench_bar())}
                 on_settings={&self.callbacks.on_settings} on_file={&self.callbacks.on_file}
                 on_help={&self.callbacks.on_help} on_panel={&self.callbacks.on_panel}

@@ -38,6 +38,7 @@ pub(crate) struct TopBarProps {
     /// Whether a run is on the stage.
     pub has_run: bool,
     pub title: AttrValue,
+    pub has_own_title: bool,
     pub settings: Settings,
     pub on_settings: Callback<Settings>,
     pub on_file: Callback<File>,
@@ -152,8 +153,7 @@ fn tabs(shown: Tab, link: &AppLink) -> Html {
 /// Renders the run's title unless it is redundant.
 fn title(props: &TopBarProps) -> Html {
     let is_scene = props.workbench.as_ref().is_some_and(|bar| bar.scene.is_some());
-    let is_said =
-        is_scene || !props.has_run || [lesson::SANDBOX, page::no_title()].contains(&&*props.title);
+    let is_said = is_scene || !props.has_run || !props.has_own_title;
     html! {
         <span class="run-title" hidden={is_said} data-testid="title" title={props.title.clone()}>
             { &props.title }

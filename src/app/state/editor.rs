@@ -1,0 +1,221 @@
+//! What the user is about to send: each client's draft, and how reads and scripts fill it in.
+
+use super::put::WaitingPut;
+use crate::app::Draft;
+use crate::dynamo::ids::{KeyId, NodeId, OpId};
+use crate::dynamo::message::{Outcome, RequestBody};
+use crate::dynamo::value::Value;
+use crate::limits::{ITEMS_MAX, VALUE_BYTES_MAX};
+use crate::projection::Selection;
+use crate::sim::client::Client;
+use crate::sim::command::{ClientOp, Command, Invocation};
+use crate::sim::history::History;
+use crate::sim::world::World;
+use crate::time::SimTime;
+use std::rc::Rc;
+
+/// The default key. Clients take their default items from `FIRST_ITEMS` in turn.
+const FIRST_KEY: &str = "cart:42";
+const FIRST_ITEMS: [&str; 4] = ["milk", "bread", "eggs", "jam"];
+
+#[derive(Debug, Default)]
+pub(in crate::app) struct Editor {
+    /// One per client. Empty until `begin`.
+    drafts: Vec<Rc<Draft>>,
+    /// Each client's pending read. Its reply replaces the draft unless the user edits it first.
+    readings: Vec<Option<PendingRead>>,
+    /// Overrides the draft's coordinator for the current request.
+    pub coordinator_override: Option<NodeId>,
+    pub waiting_put: Option<WaitingPut>,
+}
+
+/// A read in progress, with the draft as it was when the read started.
+#[derive(Clone, Debug)]
+struct PendingRead {
+    op: OpId,
+    draft: Rc<Draft>,
+}
+
+impl Editor {
+    pub fn drafts(&self) -> &[Rc<Draft>] {
+        &self.drafts
+    }
+
+    pub fn draft(&self, client: u16) -> Option<&Rc<Draft>> {
+        self.drafts.get(usize::from(client))
+    }
+
+    pub fn draft_mut(&mut self, client: u16) -> Option<&mut Draft> {
+        self.drafts.get_mut(usize::from(client)).map(Rc::make_mut)
+    }
+
+    /// Resets every client's draft, using the run's first key.
+    pub fn begin(&mut self, world: &World, selection: &mut Selection) {
+        let key = world.first_key().map_or_else(|| Rc::from(FIRST_KEY), Rc::clone);
+        let clients = world.clients().len();
+        self.drafts = (0..clients)
+            .map(|client| {
+                let items = vec![Rc::from(FIRST_ITEMS[client % FIRST_ITEMS.len()])];
+                Rc::new(Draft { key: Rc::clone(&key), items, coordinator: None })
+            })
+            .collect();
+        self.readings = vec![None; clients];
+        selection.blind_clients = Vec::new();
+        selection.client_keys = vec![Rc::clone(&key); clients];
+        selection.key = key;
+    }
+
+    /// Restores earlier drafts, skipping clients and coordinators that no longer exist.
+    pub fn restore(&mut self, typed: &[Rc<Draft>], world: &World, selection: &mut Selection) {
+        let nodes = world.hosts().len();
+        for (client, before) in typed.iter().enumerate().take(self.drafts.len()) {
+            let coordinator = before.coordinator.filter(|node| usize::from(*node) < nodes);
+            self.drafts[client] = Rc::new(Draft { coordinator, ..Draft::clone(before) });
+            selection.client_keys[client] = Rc::clone(&before.key);
+        }
+        if let Some(first) = self.drafts.first() {
+            selection.key = Rc::clone(&first.key);
+        }
+    }
+
+    /// Sets the client's key, and selects it.
+    pub fn set_key(&mut self, client: u16, key: Rc<str>, selection: &mut Selection) {
+        let Some(draft) = self.draft_mut(client) else { return };
+        let is_another = draft.key != key;
+        draft.key = Rc::clone(&key);
+        if is_another {
+            selection.blind_clients.retain(|blind| *blind != client);
+            if let Some(shown) = selection.client_keys.get_mut(usize::from(client)) {
+                *shown = Rc::clone(&key);
+            }
+        }
+        selection.key = key;
+    }
+
+    /// Adds an item, unless it's blank or in the cart already. Returns false if the cart has no room.
+    #[must_use]
+    pub fn add_item(&mut self, client: u16, text: &str) -> bool {
+        let item = text.trim();
+        let Some(draft) = self.draft_mut(client) else { return true };
+        let bytes: usize = draft.items.iter().map(|item| item.len()).sum();
+        if draft.items.len() >= ITEMS_MAX as usize || bytes + item.len() > VALUE_BYTES_MAX as usize
+        {
+            return false;
+        }
+        if !item.is_empty() && !draft.items.iter().any(|other| other.as_ref() == item) {
+            draft.items.push(Rc::from(item));
+        }
+        true
+    }
+
+    pub fn remove_item(&mut self, client: u16, item: &str) {
+        if let Some(draft) = self.draft_mut(client) {
+            draft.items.retain(|other| other.as_ref() != item);
+        }
+    }
+
+    pub fn choose_coordinator(&mut self, client: u16, node: Option<u16>, world: &World) {
+        let nodes = world.hosts().len();
+        let node = node.filter(|node| usize::from(*node) < nodes);
+        if let Some(draft) = self.draft_mut(client) {
+            draft.coordinator = node;
+        }
+    }
+
+    /// Returns the client's coordinator: the one-off override, or else the one in its draft. Returns `None`
+    /// if that node has left.
+    pub fn via(&self, client: u16, world: &World) -> Option<NodeId> {
+        let chosen = self.draft(client)?.coordinator.map(NodeId);
+        let node = self.coordinator_override.or(chosen)?;
+        world.cluster().view.members.binary_search(&node).is_ok().then_some(node)
+    }
+
+    /// Records that the world's latest operation is a read whose reply will replace the client's draft.
+    pub fn await_read(&mut self, client: u16, world: &World) {
+        let last = world.next_op().0.checked_sub(1);
+        let draft = self.draft(client).cloned();
+        if let (Some(op), Some(draft), Some(reading)) =
+            (last, draft, self.readings.get_mut(usize::from(client)))
+        {
+            *reading = Some(PendingRead { op: OpId(op), draft });
+        }
+    }
+
+    /// Copies completed reads into the drafts, so that a client's next put builds on the cart it read. Skips
+    /// reads that returned siblings and drafts that were edited in the meantime.
+    pub fn apply_completed_reads(&mut self, world: &World) {
+        for client in 0..self.drafts.len() {
+            let Some(reading) = &self.readings[client] else { continue };
+            let Some(state) = world.clients().get(client) else { continue };
+            let Some(ended) = state.ended.filter(|ended| ended.op == reading.op) else { continue };
+            let is_unchanged = Rc::ptr_eq(&reading.draft, &self.drafts[client]);
+            let items = one_cart(state, ended.key).filter(|_| ended.outcome == Outcome::Ok);
+            self.readings[client] = None;
+            if let Some(items) = items.filter(|_| is_unchanged) {
+                Rc::make_mut(&mut self.drafts[client]).items = items;
+            }
+        }
+    }
+
+    /// Fills each cart with what its client last wrote or read, so that the cards match a newly opened run.
+    pub fn recall_carts(&mut self, history: &History, time: SimTime) {
+        let world = history.world();
+        for logged in history.commands().iter().filter(|logged| logged.at <= time) {
+            let Command::Invoke(Invocation { client, key, operation, .. }) = &*logged.command
+            else {
+                continue;
+            };
+            let place = usize::from(client.0);
+            let items = match operation {
+                ClientOp::Put { value: Value::Cart(items), .. } => Some(items.to_vec()),
+                ClientOp::Get { .. } => {
+                    let held = world.clients().get(place).zip(world.names().find_key(key));
+                    held.and_then(|(client, key)| one_cart(client, key.id))
+                }
+                _ => None,
+            };
+            if let Some(items) = items
+                && let Some(draft) = self.drafts.get_mut(place).filter(|draft| draft.key == *key)
+            {
+                Rc::make_mut(draft).items = items;
+            }
+        }
+    }
+
+    /// Syncs each draft with its client's key and cart during scripted playback.
+    pub fn follow_clients(&mut self, world: &World, selection: &mut Selection) {
+        for (place, client) in world.clients().iter().enumerate().take(self.drafts.len()) {
+            let pending = client.pending.values().next_back();
+            let Some(key) = pending.map(|one| one.key).or(client.ended.map(|ended| ended.key))
+            else {
+                continue;
+            };
+            let written = pending.and_then(|pending| match &pending.request.ask {
+                RequestBody::Put { value: Value::Cart(items), .. } => Some(items.to_vec()),
+                _ => None,
+            });
+            let name = Rc::clone(world.names().key(key));
+            let draft = Rc::make_mut(&mut self.drafts[place]);
+            if let Some(items) = written.or_else(|| one_cart(client, key)) {
+                draft.items = items;
+            }
+            draft.key = Rc::clone(&name);
+            selection.client_keys[place] = Rc::clone(&name);
+            if pending.is_some() || place == 0 {
+                selection.key = name;
+            }
+        }
+    }
+}
+
+/// Returns the cart's items if the client holds exactly one version of the key and it is a cart.
+fn one_cart(client: &Client, key: KeyId) -> Option<Vec<Rc<str>>> {
+    let held = client.held.get(&key)?;
+    match held.siblings.as_slice() {
+        [only] => match &only.value {
+            Value::Cart(items) => Some(items.to_vec()),
+            Value::Text(_) | Value::Row(_) | Value::Tombstone => None,
+        },
+        _ => None,
+    }
+}

@@ -1,0 +1,93 @@
+//! The notices on screen.
+
+use crate::app::{Notice, Tone};
+use std::rc::Rc;
+
+/// The maximum number of notices shown at once.
+const NOTICES_MAX: usize = 5;
+
+/// A subject with at most one notice, which can be withdrawn without knowing its text.
+#[derive(Clone, Copy, Debug)]
+pub(in crate::app) enum Topic {
+    Branches,
+    /// A practice question must be answered first.
+    AnswerFirst,
+}
+
+#[derive(Debug, Default)]
+pub(in crate::app) struct Notices {
+    shown: Vec<Notice>,
+    next_id: u32,
+    /// The ID of the latest notice about each `Topic`.
+    latest: [Option<u32>; 2],
+}
+
+impl Notices {
+    /// Returns the notices, oldest first.
+    pub fn all(&self) -> &[Notice] {
+        &self.shown
+    }
+
+    pub fn has_error(&self) -> bool {
+        self.shown.iter().any(|notice| notice.tone == Tone::Error)
+    }
+
+    /// Adds a notice. It replaces an identical one, or else the oldest if there is no room.
+    pub fn show(&mut self, tone: Tone, text: Rc<str>) {
+        let id = self.next_id;
+        self.next_id = id.wrapping_add(1);
+        self.shown.retain(|notice| notice.text != text);
+        self.shown.push(Notice { id, tone, text });
+        let excess = self.shown.len().saturating_sub(NOTICES_MAX);
+        self.shown.drain(..excess);
+    }
+
+    /// Adds a notice unless it's on screen, so that a recurring failure isn't announced again.
+    pub fn show_once(&mut self, tone: Tone, text: &str) {
+        if self.shown.iter().all(|notice| *notice.text != *text) {
+            self.show(tone, text.into());
+        }
+    }
+
+    /// Adds a notice in place of the previous one about `topic`.
+    pub fn show_about(&mut self, topic: Topic, tone: Tone, text: Rc<str>) {
+        self.withdraw(topic);
+        self.latest[topic as usize] = Some(self.next_id);
+        self.show(tone, text);
+    }
+
+    pub fn withdraw(&mut self, topic: Topic) {
+        if let Some(id) = self.latest[topic as usize].take() {
+            self.dismiss(id);
+        }
+    }
+
+    pub fn dismiss(&mut self, id: u32) {
+        self.shown.retain(|notice| notice.id != id);
+    }
+
+    pub fn dismiss_errors(&mut self) {
+        self.shown.retain(|notice| notice.tone != Tone::Error);
+    }
+
+    pub fn clear(&mut self) {
+        self.shown.clear();
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_topic_has_one_notice_whatever_its_text() {
+        let mut notices = Notices::default();
+        notices.show_about(Topic::AnswerFirst, Tone::Warning, "one".into());
+        notices.show_about(Topic::Branches, Tone::Information, "two".into());
+        notices.show_about(Topic::Branches, Tone::Information, "three".into());
+        notices.show(Tone::Error, "four".into());
+        notices.withdraw(Topic::AnswerFirst);
+        let texts: Vec<&str> = notices.all().iter().map(|notice| &*notice.text).collect();
+        assert_eq!(texts, ["three", "four"]);
+    }
+}

@@ -1,0 +1,91 @@
+//! Whether and how fast time runs. `time_travel/play.rs` moves the playhead accordingly.
+
+use crate::app::{Playback, Speed};
+use crate::checked::narrow;
+use crate::time::SimTime;
+
+/// Caps the time between frames so that playback doesn't jump after the tab was in the background.
+pub(in crate::app) const GAP_US_MAX: u64 = 100_000;
+
+#[derive(Debug)]
+pub(in crate::app) struct PlaybackState {
+    pub mode: Playback,
+    speed: Speed,
+    /// Simulated time left over from the last frame, in millionths of a microsecond.
+    carry: u64,
+    /// Whether time advances even though all messages are held.
+    ignores_held: bool,
+    fast_forward_end: Option<SimTime>,
+}
+
+impl Default for PlaybackState {
+    fn default() -> Self {
+        Self {
+            mode: Playback::Paused,
+            speed: Speed::COMMON,
+            carry: 0,
+            ignores_held: false,
+            fast_forward_end: None,
+        }
+    }
+}
+
+impl PlaybackState {
+    pub fn is_paused(&self) -> bool {
+        self.mode == Playback::Paused
+    }
+
+    pub fn speed(&self) -> Speed {
+        self.speed
+    }
+
+    pub fn fast_forward_end(&self) -> Option<SimTime> {
+        self.fast_forward_end
+    }
+
+    /// Sets the speed, clamped to the maximum.
+    pub fn set_speed(&mut self, speed: Speed) {
+        let fastest = narrow(Speed::GEARS_HUNDREDTHS.len() - 1);
+        self.speed = Speed(speed.0.min(fastest));
+    }
+
+    /// Moves the speed up or down by this many gears.
+    pub fn shift_speed(&mut self, gears: i8) {
+        self.set_speed(Speed(self.speed.0.saturating_add_signed(gears)));
+    }
+
+    /// Ends any fast-forward and continues in `mode`. With `ignores_held`, time passes the messages that are
+    /// held now.
+    pub fn continue_in(&mut self, mode: Playback, ignores_held: bool) {
+        (self.mode, self.ignores_held, self.fast_forward_end) = (mode, ignores_held, None);
+    }
+
+    pub fn pause(&mut self) {
+        (self.mode, self.fast_forward_end) = (Playback::Paused, None);
+    }
+
+    /// Pauses and forgets everything but the speed, for another run.
+    pub fn reset(&mut self) {
+        *self = Self { speed: self.speed, ..Self::default() };
+    }
+
+    /// Starts fast-forwarding to `end` over the next frames.
+    pub fn fast_forward(&mut self, end: SimTime) {
+        (self.mode, self.fast_forward_end) = (Playback::Playing, Some(end));
+    }
+
+    /// Converts a frame's real time to simulated microseconds, and keeps the fraction for the next frame.
+    pub fn simulated_us(&mut self, real_us: u64, speed: Speed) -> u64 {
+        self.carry += real_us.min(GAP_US_MAX) * speed.us_a_second();
+        let whole = self.carry / 1_000_000;
+        self.carry %= 1_000_000;
+        whole
+    }
+
+    /// Returns true if playback should wait for the user to deliver a held message. Pressing Play overrides
+    /// this until something else can happen.
+    pub fn pauses_for_delivery(&mut self, awaits_delivery: bool) -> bool {
+        self.ignores_held &= awaits_delivery;
+        awaits_delivery && !self.ignores_held
+    }
+}
