@@ -67,7 +67,7 @@ impl<'a> PossibleWrite<'a> {
         let ended = op.completed_event.filter(|end| *end < until);
         let sent = op.sent.map(|(_, event)| event).filter(|event| *event < until);
         let began = sent.unwrap_or(op.invoked_event);
-        let place = op.place().1;
+        let place = op.made_event();
         let place = if place < until { place } else { began };
         match ended.and(op.outcome) {
             Some(Outcome::Unavailable | Outcome::NotLeader) => None,

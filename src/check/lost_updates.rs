@@ -108,9 +108,9 @@ fn unseen(
 fn rank(write: &OpRecord) -> (i64, bool, Option<&Value>, u32) {
     match (write.resolution, &write.written) {
         (Some(Resolution::Timestamp), Some(version)) => {
-            (version.timestamp_us, write.is_delete(), write.value.as_ref(), write.place().1)
+            (version.timestamp_us, write.is_delete(), write.value.as_ref(), write.made_event())
         }
-        _ => (i64::MAX, false, None, write.place().1),
+        _ => (i64::MAX, false, None, write.made_event()),
     }
 }
 

@@ -126,10 +126,15 @@ impl OpRecord {
         acknowledged.filter(|_| self.outcome == Some(Outcome::Ok)).map_or(made, |end| made.min(end))
     }
 
+    /// Returns the trace event of [`Self::place`].
+    pub(crate) fn made_event(&self) -> u32 {
+        self.place().1
+    }
+
     /// Returns true if this write supersedes `other`: its client or coordinator had read `other`, or its
     /// leader accepted `other` first.
     pub fn covers(&self, other: &Self) -> bool {
-        self.place().1 > other.place().1
+        self.made_event() > other.made_event()
             && match other.dot {
                 Some(_) => other.dots().any(|dot| self.context.contains(dot)),
                 None => self.follows.contains(&other.op),
@@ -239,7 +244,7 @@ impl Ledger {
     /// Returns true if a delete's tombstone may be gone by trace event `until`: a node has purged one for
     /// the key, or every node that stored it was wiped.
     pub(crate) fn is_forgotten(&self, delete: &OpRecord, until: u32) -> bool {
-        let first = self.purges.partition_point(|(_, event)| *event < delete.place().1);
+        let first = self.purges.partition_point(|(_, event)| *event < delete.made_event());
         let mut purges = self.purges[first..].iter().take_while(|(_, event)| *event < until);
         let is_wiped = |store: &Store| {
             self.wipes

@@ -53,7 +53,7 @@ pub(super) fn missed_write(
 ) -> Option<OpId> {
     let writes = ledger.iter().filter(|op| op.key == read.key && op.is_write() && !was_refused(op));
     let mut writes: Vec<&OpRecord> = writes.collect();
-    writes.sort_by_key(|write| write.place().1);
+    writes.sort_by_key(|write| write.made_event());
     let mut covered = VectorClock::new();
     let mut missed = None;
     for write in writes.into_iter().rev() {

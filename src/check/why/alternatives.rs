@@ -218,7 +218,8 @@ impl Candidates<'_> {
 
     /// Returns true if another read came between the missed write and this read.
     fn was_read_before(&self, read: &OpRecord) -> bool {
-        let between = self.ledger.before(read.op).filter(|op| Some(op.op) > self.write);
+        let between =
+            self.ledger.before(read.op).filter(|op| self.write.is_none_or(|write| op.op > write));
         between.filter(|op| op.key == read.key).any(|op| !op.is_write())
     }
 

@@ -57,7 +57,7 @@ impl Candidates<'_> {
 
     pub fn add_conflict(&mut self, earlier: &Version, later: &Version) {
         let Some(write) = self.ledger.get(later.origin) else { return };
-        let (event, client) = (write.place().1, Endpoint::Client(write.client));
+        let (event, client) = (write.made_event(), Endpoint::Client(write.client));
         let other = self.ledger.get(earlier.origin);
         let seen = basis(self.ledger, write).filter(|_| !write.context.is_empty());
         let has_seen = seen.is_some_and(|it| it.siblings.iter().any(|one| one.same_as(earlier)));
@@ -65,7 +65,12 @@ impl Candidates<'_> {
             other.dots().nth(1).is_some() && (other.op == write.op || write.covers(other))
         });
         if let Some(twice) = repeated {
-            self.add(twice.place().1, Endpoint::Client(twice.client), Fact::Retried(twice.op), []);
+            self.add(
+                twice.made_event(),
+                Endpoint::Client(twice.client),
+                Fact::Retried(twice.op),
+                [],
+            );
         } else if self.policy.has_leaders() {
             for leader in write.coordinator.into_iter().chain(other.and_then(|it| it.coordinator)) {
                 self.add(event, leader, Fact::TwoLeaders, []);
@@ -107,7 +112,8 @@ impl Candidates<'_> {
     /// Adds the partition that lay between the coordinators of two writes.
     pub fn add_separation(&mut self, write: &OpRecord, other: &OpRecord) {
         let Some((here, there)) = write.coordinator.zip(other.coordinator) else { return };
-        let cuts = self.partitions(here.into(), there.into(), write.place().1.max(other.place().1));
+        let cuts =
+            self.partitions(here.into(), there.into(), write.made_event().max(other.made_event()));
         if let Some(cut) = self.run.script.iter().find(|one| cuts.contains(&one.event)) {
             let fact = Fact::Commanded(Rc::clone(&cut.command));
             for node in [here, there] {

@@ -210,7 +210,7 @@ impl Fork {
         }
     }
 
-    /// Lets work in progress finish, if the run's had. Suspicions expire, so they can't wait.
+    /// Steps until the fork is idle, if the run was. Suspicions expire, so they can't wait.
     fn move_toward_quiet(&self, run: &Evidence) -> Option<Move<'static>> {
         if let Some(visit) = run.visit() {
             return self.move_through_visit(visit);
@@ -238,9 +238,9 @@ impl Fork {
         if let Some((visit, _)) = visit_of(own) {
             return self.move_through_visit(visit);
         }
-        let is_held = self.world.is_manual() || run.world.faults().holds_all;
+        let delivers_held = self.world.is_manual() || run.world.faults().holds_all;
         let held = self.world.held().find(|flight| flight.envelope.message.op() == Some(own));
-        match held.filter(|_| is_held) {
+        match held.filter(|_| delivers_held) {
             Some(flight) => Some(Move::Deliver(flight.id)),
             None => self.step_by(SimTime(u64::MAX)).filter(|_| !self.world.is_manual()),
         }

@@ -18,7 +18,7 @@ impl<'a> Candidates<'a> {
     pub fn explain_lost_write(&mut self, write: &OpRecord) {
         self.add_acknowledgment(write);
         let holders = write.answered.iter().map(|replica| replica.holder);
-        for node in by_number(holders.chain(self.replicas(write.place().1)).collect()) {
+        for node in by_number(holders.chain(self.replicas(write.made_event())).collect()) {
             self.explain_absence(node, write, self.end);
         }
     }
@@ -103,7 +103,8 @@ impl<'a> Candidates<'a> {
         let world = self.history.world_with_events(event + 1);
         world.node(leader).filter(|node| node.leads()).is_some_and(|node| {
             let copy = node.store().get(write.key, Replica::own(leader));
-            write.place().1 < event && copy.is_none_or(|copy| !includes(self.ledger, copy, write))
+            write.made_event() < event
+                && copy.is_none_or(|copy| !includes(self.ledger, copy, write))
         })
     }
 
@@ -117,7 +118,7 @@ impl<'a> Candidates<'a> {
             }
         }
         if self.has(|fact| *fact == Fact::Purged) {
-            for node in self.replicas(delete.place().1) {
+            for node in self.replicas(delete.made_event()) {
                 if !delete.was_stored_on(node, self.end) {
                     self.explain_first_copy(node, delete, self.end);
                 }
@@ -188,7 +189,7 @@ impl<'a> Candidates<'a> {
         if let Some((event, by, write)) = first
             && let Some(flight) = self.carrier(event)
             && flight.envelope.message.kind() == MessageKind::Handoff
-            && self.ledger.get(write).is_some_and(|write| write.place().1 < span.start)
+            && self.ledger.get(write).is_some_and(|write| write.made_event() < span.start)
         {
             let test = self.could_switch_on(Rule::Strict).then_some(Change::Rule(Rule::Strict));
             self.add(event, by, Fact::OldHint { from: flight.envelope.from, write }, test);
@@ -218,12 +219,12 @@ impl<'a> Candidates<'a> {
         if self.add_crossing(node, write, cargo, until).is_some() {
             return;
         }
-        let made = write.place().1.min(until - 1);
+        let made = write.made_event().min(until - 1);
         let is_put = |flight: &&Rc<Flight>| flight.envelope.message.kind() == MessageKind::Put;
         let sent = self.copies(node, write, until).find(is_put);
         if let Some(blockage) = sent.and_then(|flight| self.undelivered(flight, cargo, until)) {
             self.add_blockage(blockage);
-        } else if write.place().1 >= until {
+        } else if write.made_event() >= until {
             self.add(made, node, Fact::NotSent, []);
         } else if sent.is_some() || write.answered.iter().any(|replica| replica.holder == node) {
             let is_it =

@@ -26,7 +26,7 @@ impl Candidates<'_> {
             if write.was_stored_on(store.node, store.event)
                 || write.told_by.iter().any(|replica| replica.holder == store.node)
             {
-                self.add_ranking(store.node, write.op, put.op, store.event.max(write.place().1));
+                self.add_ranking(store.node, write.op, put.op, store.event.max(write.made_event()));
             }
         }
         self.add_separation(put, write);
@@ -52,7 +52,12 @@ impl Candidates<'_> {
         let is_plain = !winner.is_delete() && rival.client == winner.client && rival.op < winner.op;
         if timestamp(rival) <= timestamp(winner) && is_gone && !is_plain {
             for store in winner.stores_before(self.end) {
-                self.add_ranking(store.node, rival.op, winner.op, store.event.max(rival.place().1));
+                self.add_ranking(
+                    store.node,
+                    rival.op,
+                    winner.op,
+                    store.event.max(rival.made_event()),
+                );
             }
         }
         if standing.is_none() {
@@ -103,7 +108,7 @@ impl Candidates<'_> {
         let tests = [Change::Rule(Rule::VectorClocks)].into_iter().chain(skip);
         self.add(event, node, Fact::OlderTimestamp { write, winner }, tests);
         let winner = self.ledger.get(winner);
-        let is_reversed = winner.is_none_or(|winner| winner.place().1 < loser.place().1);
+        let is_reversed = winner.is_none_or(|winner| winner.made_event() < loser.made_event());
         for (writer, has_won) in winner.map(|it| (it, true)).into_iter().chain([(loser, false)]) {
             self.add_clock(writer, |offset_us| is_reversed && (offset_us > 0) == has_won);
         }
@@ -130,7 +135,7 @@ impl Candidates<'_> {
         });
         let clock =
             if is_from_client { Some(client) } else { write.coordinator.map(Endpoint::Node) };
-        let stamped = if is_from_client { write.invoked_event } else { write.place().1 };
+        let stamped = if is_from_client { write.invoked_event } else { write.made_event() };
         let set = self.run.commands_until(stamped).find_map(|one| match *one.command {
             Command::Skew(of, offset_us) if Some(of) == clock => Some((one, of, offset_us)),
             _ => None,

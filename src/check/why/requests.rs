@@ -80,7 +80,7 @@ impl<'a> Candidates<'a> {
         let mut skipped: Vec<NodeId> = stand_ins.map(|replica| replica.primary).collect();
         let is_unreachable = |node: &NodeId| {
             let from = write.coordinator.unwrap_or(*node).into();
-            self.fault_at(from, (*node).into(), write.place().1).is_some()
+            self.fault_at(from, (*node).into(), write.made_event()).is_some()
                 && !write.was_stored_on(*node, self.end)
         };
         skipped.extend(self.replicas(event).into_iter().filter(is_unreachable));

@@ -110,6 +110,7 @@ pub enum Fact {
     Clocked(OpId),
     /// The places stood in for a read, without having seen the write.
     EmptyStandIn,
+    /// Nobody had sent the write to the places.
     NotSent,
     Hinted {
         targets: Vec<NodeId>,
@@ -135,10 +136,13 @@ pub enum Fact {
         write: OpId,
         winner: OpId,
     },
+    /// The places received the write, but didn't keep it.
     Ignored,
+    /// The places purged a tombstone.
     Purged,
     /// The places answered a read with a deleted value.
     Survived,
+    /// Released, but no longer produced.
     Expired,
     Suspected(NodeId),
     /// A fault, an operator's action or an initial value.

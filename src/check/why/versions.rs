@@ -94,9 +94,9 @@ impl<'a> Candidates<'a> {
     /// Adds the writes that a write's context came from, and the coordinator that extended it.
     pub fn explain_clock(&mut self, write: &OpRecord) {
         let Some((node, version)) = write.coordinator.zip(write.written.as_ref()) else { return };
-        let other = self.replicas(write.place().1).into_iter().find(|other| *other != node);
+        let other = self.replicas(write.made_event()).into_iter().find(|other| *other != node);
         let test = other.map(|it| Change::Via(write.op, it));
-        self.add(write.place().1, node, Fact::Clocked(write.op), test);
+        self.add(write.made_event(), node, Fact::Clocked(write.op), test);
         self.add_write(write.op);
         let previous = self.newest_write(write.invoked_event).and_then(|it| it.written.as_ref());
         if let Some(unseen) = previous.filter(|it| !version.has_seen(it)) {
@@ -173,7 +173,7 @@ impl<'a> Candidates<'a> {
         let Some(write) = self.ledger.get(version.origin) else { return };
         if writers.len() > 1 {
             let client = Endpoint::Client(write.client);
-            self.add(write.place().1, client, Fact::CellsCombined, []);
+            self.add(write.made_event(), client, Fact::CellsCombined, []);
         }
         if let Some(seen) = basis(self.ledger, write).filter(|it| it.siblings.len() > 1) {
             self.add_merge(write, seen);
