@@ -211,4 +211,13 @@ impl CardText {
     const fn of(result: Texts, tone: CardTone) -> Self {
         Self { result, why: Vec::new(), carts: Vec::new(), tone }
     }
+
+    /// Puts a single value into the result, for a card with no line for it.
+    fn in_one_line(&self) -> Self {
+        let mut result = self.result.clone();
+        if let ([only], CardTone::Good) = (&self.carts[..], self.tone) {
+            result.insert(0, page::result_with_value(&result[0], &only.text));
+        }
+        Self::of(result, self.tone)
+    }
 }

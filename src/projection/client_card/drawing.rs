@@ -41,7 +41,7 @@ pub(super) fn marks(
             let rest = if content.why.is_empty() { pen.clock(second, skew_us) } else { second };
             pen.detail(rest, content);
         }
-        ClientForm::Row => pen.row(pen.line(13.0), name, content),
+        ClientForm::Row => pen.row(pen.line(13.0), name, &content.in_one_line()),
         ClientForm::Name => {
             let line = pen.line(11.0);
             pen.client_name(line, 12.0, name, line.width);

@@ -3,6 +3,7 @@
 use super::Headlines;
 use crate::check::why::Question;
 use crate::projection::trace_index::RequestRecord;
+use crate::sim::world::Health;
 use crate::text::log;
 
 impl Headlines<'_> {
@@ -13,7 +14,7 @@ impl Headlines<'_> {
         let write = self.index.ledger.get(op)?;
         let copies =
             |center, until| all.count_in(center, write.stores_before(until).map(|it| it.node));
-        let (mut lacking, mut reached) = (Vec::new(), Vec::new());
+        let (mut lacking, mut reached, mut down) = (Vec::new(), Vec::new(), Vec::new());
         for center in all.copies().ids() {
             if (copies(center, write.completed_event?) > 0) != (center == local) {
                 return None;
@@ -22,9 +23,15 @@ impl Headlines<'_> {
             replicas.retain(|node| all.center_of(*node) == center);
             if replicas.iter().all(|&node| self.holds(Question::Missing { node, write: op })) {
                 lacking.push(all.name(center));
+                let mut hosts =
+                    world.hosts().iter().filter(|it| all.center_of(it.node.id()) == center);
+                down.extend(hosts.all(|it| it.health == Health::Down).then_some(all.name(center)));
             } else if center != local && copies(center, world.trace_length()) > 0 {
                 reached.push(all.name(center));
             }
+        }
+        if !down.is_empty() && down == lacking {
+            return Some(log::saved_without(all.name(local), &down));
         }
         log::saved_locally(all.name(local), &lacking, &reached)
     }

@@ -33,7 +33,8 @@ pub(super) fn draw(moment: Moment<'_>, around_ring: &Layout) -> (Layout, Drawing
         true => around_ring.clone(),
         false => Layout::new(selection.stage, nodes, clients, selection.is_large, selection.needs),
     };
-    let others = words::others(&selection.key);
+    let own = replicas(world, edge.names().key_or_unused(&selection.key));
+    let others = words::others(&selection.key, row.iter().any(|node| !own.contains(node)));
     let has_centers = world.names().several_centers().is_some();
     let wanted =
         Wanted { row: &row, others: &others, has_steppers: selection.offers_settings, has_centers };

@@ -98,6 +98,11 @@ pub(crate) fn saved_locally(local: &str, lacking: &[&str], reached: &[&str]) -> 
     Some(format!("Saved in {local}. {} {how}.", list(others)))
 }
 
+pub(crate) fn saved_without(local: &str, down: &[&str]) -> String {
+    let are = if down.len() == 1 { "is" } else { "are" };
+    format!("Saved in {local}, although {} {are} down.", list(down))
+}
+
 /// Reports a time-out. The tally is that of one data center.
 pub(crate) fn timed_out_in_center(ask: RequestSubject<'_>, tally: Tally, center: &str) -> String {
     too_few_answers(ask, tally, &format!("nodes in {center}"))

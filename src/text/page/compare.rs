@@ -22,7 +22,7 @@ pub(crate) mod labels {
     pub(crate) const IDLE: &str = "See how often visits fail or read stale data.";
     pub(crate) const RUNNING: &str = "Replaying…";
     pub(crate) const CANCELED: &str = "Canceled before the end.";
-    pub(crate) const DONE: &str = "Click a cell to use its setting.";
+    pub(crate) const DONE: &str = "Whole run. Click to use a cell.";
     pub(crate) const DONE_BY_LEVEL: &str = "Click a row to use its level.";
     pub(crate) const OUTDATED: &str = "Out of date: the run has changed.";
     pub(crate) const PENDING: &str = "…";

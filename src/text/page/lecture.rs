@@ -14,7 +14,7 @@ pub(crate) const FAILOVER: SceneWords = ("The leader dies", &["Kill the leader",
 pub(crate) const JOIN: SceneWords = ("A node joins", &["G joins"]);
 pub(crate) const PARTITION: SceneWords =
     ("Both sides write", &["Split, both put", "Heal, Alice gets"]);
-pub(crate) const SHOP: SceneWords = ("The shop loses two nodes", &["Kill B", "Kill C too"]);
+pub(crate) const SHOP: SceneWords = ("A strict quorum under load", &["Kill B", "Kill C too"]);
 pub(crate) const HANDOFF: SceneWords =
     ("A stand-in hands off", &["Kill C, Alice puts", "Restart C"]);
 pub(crate) const MERKLE: SceneWords =

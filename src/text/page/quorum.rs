@@ -102,7 +102,11 @@ fn owned<const N: usize>(texts: [&str; N]) -> Vec<String> {
     texts.map(str::to_owned).to_vec()
 }
 
-pub(crate) fn others(key: &str) -> [&'static str; 2] {
+/// Labels the nodes below the row. If the row has stand-ins, these aren't the only nodes that aren't replicas.
+pub(crate) fn others(key: &str, has_stand_ins: bool) -> [&'static str; 2] {
+    if has_stand_ins {
+        return ["Other nodes:", "Others:"];
+    }
     let is_cart = key.starts_with("cart");
     [
         if is_cart { "Not replicas of this cart:" } else { "Not replicas of this key:" },

@@ -182,6 +182,10 @@ pub fn client_result(result: &ClientResult, what: &str) -> Texts {
     }
 }
 
+pub(crate) fn result_with_value(result: &str, value: &str) -> String {
+    format!("{result}: {value}")
+}
+
 fn ended(kind: RequestKind, outcome: RequestOutcome, what: &str) -> Texts {
     let with = |said: &str| texts([format!("{said}: {what}"), said.to_owned()]);
     match (kind, outcome) {

@@ -82,9 +82,9 @@ pub fn landmark_tip(mark: &Landmark) -> String {
 pub fn idle(length: SimDuration) -> String {
     let tenths = length.as_us() / 100_000;
     match length.as_us() / 1_000 {
-        ms @ 0..1_000 => format!("{ms} ms idle"),
-        _ if tenths < 1_000 => format!("{}.{} s idle", tenths / 10, tenths % 10),
-        _ => format!("{} s idle", tenths / 10),
+        ms @ 0..1_000 => format!("{ms} ms gap"),
+        _ if tenths < 1_000 => format!("{}.{} s gap", tenths / 10, tenths % 10),
+        _ => format!("{} s gap", tenths / 10),
     }
 }
 
