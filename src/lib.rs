@@ -48,6 +48,39 @@
 //! the cluster's `preset` to `riak`, `cassandra`, `dynamodb` or `mysql` for another system's rules.
 //! `docs/scenarios.md` in the repository describes the whole format, and [`scenario::schema()`] returns its schema.
 //!
+//! # Judge a key, and look into a replica
+//!
+//! Names in the file become ids in the engine. The world's [`Names`](sim::names::Names) translates.
+//!
+//! ```
+//! use quorumscope::check::judge::judge;
+//! use quorumscope::dynamo::{ids::NodeId, quorum::plan::Replica};
+//! use quorumscope::scenario;
+//! use quorumscope::sim::ledger::Ledger;
+//!
+//! let played = scenario::play(&scenario::parse(r#"{
+//!     "version": 1,
+//!     "cluster": {"nodes": ["A", "B", "C"], "quorum": {"n": 3, "r": 1, "w": 1}},
+//!     "clients": ["Alice", "Bob"],
+//!     "script": [
+//!         {"partition": [["A", "Alice"], ["B", "C", "Bob"]]},
+//!         {"put": {"client": "Alice", "key": "cart", "value": ["milk"], "via": "A"}},
+//!         {"after": "100ms", "get": {"client": "Bob", "key": "cart", "via": "B"}},
+//!         {"after": "100ms", "heal": true}
+//!     ]
+//! }"#)?);
+//! let (world, ledger) = (played.history.world(), Ledger::of(played.history.trace()));
+//! let key = world.names().find_key("cart").expect("the script uses it");
+//!
+//! let verdict = judge(&ledger, world, played.ended_at, key, None).expect("a consistent ledger");
+//! assert_eq!(verdict.stale_reads.len(), 1);
+//!
+//! let a = NodeId(0);
+//! let copy = world.node(a).and_then(|node| node.store().get(key.id, Replica::own(a)));
+//! assert_eq!(copy.expect("A stored the put").values().count(), 1);
+//! # Ok::<(), scenario::Problem>(())
+//! ```
+//!
 //! # Act without a script
 //!
 //! A [`History`](sim::history::History) takes commands at any time. Nodes are numbered in the file's order.
@@ -77,8 +110,7 @@
 //! | get all results and verdicts, ready for serde | [`scenario::report()`] |
 //! | see a request's value, route and replies | [`OpRecord`](sim::ledger::OpRecord) |
 //! | see every message and its cause | [`History::trace`](sim::history::History::trace) |
-//! | see what a node stores | [`World::node`](sim::world::World::node) |
-//! | check for stale reads, lost writes or linearizability | [`check::judge::judge`] |
+//! | check for lost writes or linearizability | the other fields of [`Verdict`](check::Verdict) |
 //! | ask other questions, or get the causes as data | [`Question`](check::why::Question), [`Inquiry`](check::why::Inquiry) |
 //! | save a run, or link to it | [`scenario::save()`], [`link::write`] |
 //!
