@@ -349,11 +349,12 @@ impl Record {
         if std::ptr::eq(self, other) {
             return true;
         }
+        // Clocks go first: they usually differ, and comparing them reads less memory.
         self.siblings.len() == other.siblings.len()
-            && self.siblings.iter().all(|version| holds(other, version))
-            && other.siblings.iter().all(|version| holds(self, version))
             && self.clock.descends(&other.clock)
             && other.clock.descends(&self.clock)
+            && self.siblings.iter().all(|version| holds(other, version))
+            && other.siblings.iter().all(|version| holds(self, version))
     }
 
     /// Returns true if the records are the same and also list the same writers.

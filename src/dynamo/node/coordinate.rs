@@ -23,12 +23,12 @@ fn pin_quorum(
     cluster: &super::Cluster,
     node: NodeId,
 ) -> Rc<ClientRequest> {
-    let mut request = Rc::clone(request);
-    if request.quorum.is_none() {
-        let local = cluster.data_centers.as_ref().map_or(0, |centers| centers.center_of(node));
-        Rc::make_mut(&mut request).quorum = Some(cluster.policy.quorum.at(local));
+    if request.quorum.is_some() {
+        return Rc::clone(request);
     }
-    request
+    let local = cluster.data_centers.as_ref().map_or(0, |centers| centers.center_of(node));
+    let quorum = Some(cluster.policy.quorum.at(local));
+    Rc::new(ClientRequest { quorum, ..ClientRequest::clone(request) })
 }
 
 impl Node {

@@ -102,6 +102,7 @@ impl Node {
     }
 
     /// Sends one copy of a write for all these replicas, which share a remote data center.
+    #[cold]
     fn send_through_relay(
         &self,
         env: Env<'_>,
@@ -125,6 +126,7 @@ impl Node {
     }
 
     /// Passes a write on, and handles this node's own copy as if the coordinator had sent it.
+    #[cold]
     pub(super) fn receive_relayed(
         &mut self,
         env: Env<'_>,

@@ -43,6 +43,12 @@ impl CenterCopies {
         if !level.names_data_centers() || self.copies[1] == 0 {
             return None;
         }
+        Some(self.split(level))
+    }
+
+    // Cold functions stay out of line, so that they don't slow down runs without data centers.
+    #[cold]
+    const fn split(self, level: Level) -> PerCenter {
         let (mut needed, mut center) = ([0; DATA_CENTERS_MAX], 0);
         while center < DATA_CENTERS_MAX && self.copies[center] > 0 {
             if matches!(level, Level::EachQuorum) || center == self.local as usize {
@@ -50,7 +56,7 @@ impl CenterCopies {
             }
             center += 1;
         }
-        Some(needed)
+        needed
     }
 }
 
@@ -105,6 +111,7 @@ pub(crate) struct CenterQuorum {
 
 impl CenterQuorum {
     /// Returns `None` if any replica counts toward the level.
+    #[cold]
     pub fn of(centers: &Rc<DataCenters>, quorum: Quorum, level: Level) -> Option<Box<Self>> {
         let needed = quorum.centers.needed(level)?;
         Some(Box::new(Self { centers: Rc::clone(centers), needed }))
@@ -116,6 +123,7 @@ impl CenterQuorum {
     }
 
     /// Needs one more answer for each included node that gains or loses the key. Returns how many that adds.
+    #[cold]
     pub fn add_pending(&mut self, nodes: &[NodeId]) -> u8 {
         let before = total(self.needed);
         for node in nodes {
@@ -126,13 +134,13 @@ impl CenterQuorum {
     }
 
     /// Counts the answers from these nodes. A data center's surplus doesn't make up for another's.
-    // Out of line, so that the callers' loops without data centers stay small.
-    #[inline(never)]
+    #[cold]
     pub fn filled(&self, nodes: &mut dyn Iterator<Item = NodeId>) -> u8 {
         total(self.counted(nodes))
     }
 
     /// Returns the first data center that has too few of these nodes.
+    #[cold]
     pub fn shortfall(&self, nodes: &mut dyn Iterator<Item = NodeId>) -> Option<Shortfall> {
         let mut each = (0..).zip(self.counted(nodes).into_iter().zip(self.needed));
         let (center, (filled, needed)) = each.find(|(_, (filled, needed))| filled < needed)?;
@@ -140,6 +148,7 @@ impl CenterQuorum {
     }
 
     /// Returns true if an answer from `node` would count after those from `others`.
+    #[cold]
     pub fn has_room(&self, node: NodeId, others: &mut dyn Iterator<Item = NodeId>) -> bool {
         self.counted(others)[self.index(node)] < self.needed[self.index(node)]
     }

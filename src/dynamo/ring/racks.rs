@@ -41,6 +41,7 @@ impl RackAware {
     }
 
     /// Returns the first `most` replicas, given the token owners clockwise from the key.
+    #[cold]
     pub fn replicas(&self, owners: &mut dyn Iterator<Item = NodeId>, most: u8) -> Vec<NodeId> {
         let (centers, mut quotas) = (&self.centers, self.quotas);
         let count = quotas.iter().map(|quota| quota.replicas).sum::<usize>().min(most.into());
