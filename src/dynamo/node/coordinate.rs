@@ -221,7 +221,7 @@ impl Node {
         }
         self.volatile.work.insert(op, work);
         for replica in silent {
-            self.keep_hint(env, op, replica.primary, effects);
+            self.keep_late_hint(env, op, replica.primary, effects);
         }
         self.answer_put_if_met(env, op, effects);
         self.settle(env, op, effects);

@@ -8,6 +8,7 @@ use crate::dynamo::ids::{Endpoint, Key, KeyId, NodeId, OpId};
 use crate::dynamo::message::{ClientRequest, Purpose};
 use crate::dynamo::note::{HintFate, Note};
 use crate::dynamo::quorum::plan::Replica;
+use crate::dynamo::quorum::put::PutQuorum;
 use crate::dynamo::store::{Hint, HintLife};
 use crate::dynamo::version::Record;
 use std::rc::Rc;
@@ -24,13 +25,7 @@ fn hints_at_once(env: Env<'_>) -> usize {
 impl Node {
     /// Stores a hint for a replica that missed a write, if the policy and the hint window allow it. Returns
     /// true if it was stored.
-    pub(super) fn keep_hint(
-        &mut self,
-        env: Env<'_>,
-        op: OpId,
-        target: NodeId,
-        effects: &mut Effects,
-    ) -> bool {
+    fn keep_hint(&mut self, env: Env<'_>, op: OpId, target: NodeId, effects: &mut Effects) -> bool {
         let policy = &env.cluster.policy;
         let Some(work) = self.volatile.work.get(&op) else { return false };
         let Coordination::Put { record, .. } = &work.coordination else { return false };
@@ -60,8 +55,7 @@ impl Node {
         true
     }
 
-    /// Stores hints for the suspected primaries that the write skips. Only these hints satisfy W = `any`.
-    /// Hints stored after a time-out don't count.
+    /// Stores hints for the suspected primaries that the write skips. These satisfy W = `any` at once.
     pub(super) fn keep_hints_for_absent(
         &mut self,
         env: Env<'_>,
@@ -79,25 +73,48 @@ impl Node {
             let is_absent = !plan.iter().any(|replica| replica.primary == target);
             if is_absent
                 && self.keep_hint(env, op, target, effects)
-                && let Some(work) = self.volatile.work.get_mut(&op)
-                && let Coordination::Put { put, .. } = &mut work.coordination
+                && let Some(put) = self.put_mut(op)
             {
                 put.add_hint();
             }
         }
     }
 
-    /// Stops waiting for outstanding replicas and stores hints for them.
+    /// Stores a hint for a replica that didn't answer in time.
+    pub(super) fn keep_late_hint(
+        &mut self,
+        env: Env<'_>,
+        op: OpId,
+        target: NodeId,
+        effects: &mut Effects,
+    ) {
+        if self.keep_hint(env, op, target, effects)
+            && let Some(put) = self.put_mut(op)
+        {
+            put.add_late_hint();
+        }
+    }
+
+    /// Stops waiting for outstanding replicas and stores hints for them. All hints now satisfy W = `any`.
     pub(super) fn keep_hints_for_silent(&mut self, env: Env<'_>, op: OpId, effects: &mut Effects) {
-        let Some(work) = self.volatile.work.get_mut(&op) else { return };
-        let Coordination::Put { put, .. } = &mut work.coordination else { return };
+        let Some(put) = self.put_mut(op) else { return };
         let waiting = put.give_up_on_waiting(env.now);
         if !waiting.is_empty() {
             let replicas = waiting.as_slice().into();
             effects.note(Note::WaitsNoMore { op, replicas });
         }
         for replica in waiting {
-            self.keep_hint(env, op, replica.primary, effects);
+            self.keep_late_hint(env, op, replica.primary, effects);
+        }
+        if let Some(put) = self.put_mut(op) {
+            put.time_out();
+        }
+    }
+
+    fn put_mut(&mut self, op: OpId) -> Option<&mut PutQuorum> {
+        match &mut self.volatile.work.get_mut(&op)?.coordination {
+            Coordination::Put { put, .. } => Some(put),
+            Coordination::Get { .. } => None,
         }
     }
 

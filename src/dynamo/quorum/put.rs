@@ -45,6 +45,8 @@ pub struct PutQuorum {
     stand_ins_count: bool,
     /// Whether a hint has been stored. `None` unless the level is `ANY`.
     any_hint: Option<bool>,
+    /// Whether a hint was stored for a replica that stayed silent.
+    has_late_hint: bool,
     asked: Vec<AskedReplica>,
     by_center: Option<Box<CenterQuorum>>,
 }
@@ -59,6 +61,7 @@ impl PutQuorum {
             primaries_needed: 0,
             stand_ins_count,
             any_hint: None,
+            has_late_hint: false,
             asked,
             by_center: None,
         }
@@ -89,6 +92,18 @@ impl PutQuorum {
     /// Records that the coordinator stored a hint for this write.
     pub fn add_hint(&mut self) {
         self.any_hint = self.any_hint.map(|_| true);
+    }
+
+    /// Records a hint for a silent replica. It counts only at the time-out, since the replica may still answer.
+    pub(crate) fn add_late_hint(&mut self) {
+        self.has_late_hint = true;
+    }
+
+    /// Counts the late hints (`StorageProxy.mutate` turns a time-out at `ANY` into a success).
+    pub(crate) fn time_out(&mut self) {
+        if self.has_late_hint {
+            self.add_hint();
+        }
     }
 
     pub fn needed(&self) -> u8 {

@@ -11,7 +11,7 @@ use crate::sim::ledger::OpRecord;
 use crate::text::log;
 use crate::time::SimDuration;
 
-const LATE_HINTS: &str = "Here, a hint satisfies ANY only for a replica already known to be down.";
+const LATE_HINTS: &str = "A hint for a silent replica satisfies ANY only at the time-out.";
 const FALSE_CONFLICT: &str =
     "One write had seen the other, but without dots a node can't tell which sibling that was.";
 const CELLS_COMBINED: &str =

@@ -5,12 +5,14 @@ use crate::{files_of, read, read_json};
 use boon::{Compiler, Schemas};
 use quorumscope::scenario;
 
-/// Files whose released results were wrong, with the script steps that no longer hold. A TTL counted from the
-/// write's timestamp, but Cassandra counts it from the coordinator's clock. `tests/scenarios` has the
-/// corrected files.
-const CORRECTED: [(&str, &[usize]); 2] = [
+/// Files whose released results were wrong, with the script steps that no longer hold. `tests/scenarios` has
+/// the corrected files.
+const CORRECTED: &[(&str, &[usize])] = &[
+    // A TTL counted from the write's timestamp, but Cassandra counts it from the coordinator's clock.
     ("a-value-expires-by-the-clock-of-each-replica.json", &[4]),
     ("an-expired-value-stays-deleted-whoever-was-away.json", &[16]),
+    // Cassandra reports success when a write at ANY times out with hints.
+    ("any-is-not-met-by-a-hint-that-comes-with-the-time-out.json", &[3]),
 ];
 
 const FOLDERS: [&str; 2] = ["scenarios", "479f356a/scenarios"];
