@@ -9,7 +9,7 @@ use crate::dynamo::message::{
 };
 use crate::dynamo::note::Note;
 use crate::dynamo::policy::{Policy, Topology};
-use crate::dynamo::quorum::level::{Required, Shortfall};
+use crate::dynamo::quorum::level::{Level, Required, Shortfall};
 use crate::dynamo::quorum::plan::{self, Replica};
 use crate::dynamo::quorum::put::Asked;
 use crate::dynamo::version::Record;
@@ -262,6 +262,11 @@ impl Node {
             let leader = self.leader_of(cluster.policy.topology, &plan);
             leader.filter(|leader| !asked(*leader)).map(Replica::own)
         } else if let Coordination::Get { get, .. } = &work.coordination {
+            // Cassandra asks one extra replica in a round, and none at EACH_QUORUM (`AbstractReadExecutor`).
+            let is_each = work.request.level(&cluster.policy) == Level::EachQuorum;
+            if !cluster.policy.has_leaders() && (get.has_speculated() || is_each) {
+                return;
+            }
             // If answers count by data center, only a neighbor can make up for the silent replica.
             let centers = get.by_center().and(cluster.data_centers.as_ref());
             let helps = |peer| centers.is_none_or(|it| !it.are_apart(peer, silent.holder));

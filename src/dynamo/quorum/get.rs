@@ -52,6 +52,8 @@ pub struct GetQuorum {
     wants_digests: bool,
     digests: Vec<(Replica, Option<u64>)>,
     by_center: Option<Box<CenterQuorum>>,
+    /// Whether this round of reads has asked a replica beyond its plan.
+    has_speculated: bool,
 }
 
 impl GetQuorum {
@@ -70,6 +72,7 @@ impl GetQuorum {
             wants_digests: policy.digest_reads && plan.len() > 1,
             digests: Vec::new(),
             by_center: None,
+            has_speculated: false,
         }
     }
 
@@ -103,7 +106,12 @@ impl GetQuorum {
     pub fn begin_anew(&mut self, n: u8, required: Required, plan: &[Replica], now: SimTime) {
         (self.n, self.needed, self.primaries_needed) = (n, required.answers, required.primaries);
         self.asked = plan.iter().map(|replica| AskedReplica::new(*replica, now)).collect();
-        self.wants_digests = false;
+        self.begin_round();
+    }
+
+    /// Forgets all answers, for a round that reads full copies.
+    fn begin_round(&mut self) {
+        (self.wants_digests, self.has_speculated) = (false, false);
         self.digests.clear();
         self.copies.clear();
     }
@@ -131,6 +139,11 @@ impl GetQuorum {
     /// Records that another replica was contacted.
     pub fn ask(&mut self, replica: Replica, now: SimTime) {
         self.asked.push(AskedReplica::new(replica, now));
+        self.has_speculated = true;
+    }
+
+    pub(crate) fn has_speculated(&self) -> bool {
+        self.has_speculated
     }
 
     /// Records a copy. Returns false if the replica wasn't asked or has already answered.
@@ -154,9 +167,7 @@ impl GetQuorum {
 
     /// Restarts the read without digests. Returns the replicas to ask again, skipping those that timed out.
     pub fn ask_again(&mut self, now: SimTime) -> Vec<Replica> {
-        self.wants_digests = false;
-        self.digests.clear();
-        self.copies.clear();
+        self.begin_round();
         let mut again = Vec::with_capacity(self.asked.len());
         for asked in self.asked.iter_mut().filter(|asked| asked.state != Asked::Silent) {
             *asked = AskedReplica::new(asked.replica, now);
