@@ -232,6 +232,11 @@ impl Node {
             }
             GossipMessage::Syn { digest, ring } => self.answer_digest(from, digest, *ring, effects),
             GossipMessage::Ack { newer, wanted, ring, view } => {
+                if let Endpoint::Node(peer) = from
+                    && self.awaits_echo(env, peer)
+                {
+                    self.sign_of_life(env, peer, effects);
+                }
                 self.record_heartbeats(env, newer, effects);
                 let theirs = view.as_ref().map(|view| digest_of(view));
                 if let Some(view) = view {
@@ -310,8 +315,18 @@ impl Node {
         }
         heard_of.retain(|peer| !self.is_disconnected_from(*peer));
         for peer in heard_of {
-            self.sign_of_life(env, peer, effects);
+            if self.awaits_echo(env, peer) {
+                self.send_digest(peer, effects);
+            } else {
+                self.sign_of_life(env, peer, effects);
+            }
         }
+    }
+
+    /// Returns true if the peer counts as up only after it has answered this node (`Gossiper.markAlive`). A
+    /// relayed heartbeat shows that it runs, not that it can be reached. A digest serves as the echo request.
+    fn awaits_echo(&self, env: Env<'_>, peer: NodeId) -> bool {
+        uses_phi(env) && !self.volatile.failure_detector.trusts(peer, env.now)
     }
 
     /// Forgets peers that are no longer members.
