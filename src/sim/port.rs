@@ -24,6 +24,7 @@ use std::rc::Rc;
 pub(crate) enum Misfit {
     Rule(Knob, KnobValue),
     Replicas(u8),
+    MoreReplicasThanNodes(u8),
     Count(QuorumCount, Level),
     /// A promotion or a rebuild, without a single leader.
     NoSingleLeader,
@@ -128,7 +129,8 @@ impl Port {
             Command::Seed(seed) => misfits.extend(self.seed(seed, run, world)),
             Command::Set(after) => {
                 let before = std::mem::replace(&mut self.policy, Policy::clone(after));
-                **after = self.rules.carry(&before, after, policy.clone(), misfits);
+                let cluster = (policy.clone(), world.cluster().view.members.len());
+                **after = self.rules.carry(&before, after, cluster, misfits);
             }
             Command::Promote(..) | Command::Follow(..)
                 if policy.topology != Topology::SingleLeader =>

@@ -328,3 +328,14 @@ fn lessons_replay_on_every_system() {
     }
     assert!(replayed > 0, "every lesson is too long");
 }
+
+#[test]
+fn an_n_above_the_number_of_nodes_is_left_out() {
+    let path = Path::new(env!("CARGO_MANIFEST_DIR"))
+        .join("tests/scenarios/three-replicas-on-one-node-have-no-quorum.json");
+    let text = std::fs::read_to_string(&path).expect("a file");
+    replays_everywhere(&opened(&text), &path);
+    let model = replayed(&text, "dynamo");
+    let misfit = replay(&model).port.remarks[0].misfit;
+    assert_eq!(misfit, crate::sim::port::Misfit::MoreReplicasThanNodes(3));
+}

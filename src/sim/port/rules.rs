@@ -3,7 +3,7 @@
 
 use super::Misfit;
 use crate::checked::saturate;
-use crate::dynamo::policy::{Knob, KnobValue, Policy, QuorumCount, ReadRepair, Topology};
+use crate::dynamo::policy::{Knob, KnobValue, Policy, QuorumCount, ReadRepair, System, Topology};
 use crate::dynamo::quorum::level::Level;
 
 #[derive(Debug)]
@@ -12,6 +12,8 @@ pub(crate) struct Rules {
     source: [Policy; 2],
     /// The other system's preset.
     target: Policy,
+    /// Whether the other system accepts an N above the number of nodes.
+    has_keyspace: bool,
 }
 
 impl Rules {
@@ -19,6 +21,7 @@ impl Rules {
         Self {
             source: [Policy::named(source).unwrap_or_default(), Policy::of_new_cluster(source)],
             target: Policy::of_new_cluster(target),
+            has_keyspace: System::named(target).is_some_and(System::has_keyspace),
         }
     }
 
@@ -39,15 +42,15 @@ impl Rules {
         let mut policy =
             Policy { placement, hash, boundary, virtual_nodes, quorum, ..self.target.clone() };
         policy.count_replicas(nodes);
-        self.carry(&usual, start, policy, misfits)
+        self.carry(&usual, start, (policy, nodes), misfits)
     }
 
-    /// Applies to `policy` what changed from `before` to `after`.
+    /// Applies to the policy of a cluster of `nodes` what changed from `before` to `after`.
     pub(super) fn carry(
         &self,
         before: &Policy,
         after: &Policy,
-        mut policy: Policy,
+        (mut policy, nodes): (Policy, usize),
         misfits: &mut Vec<Misfit>,
     ) -> Policy {
         for &knob in Knob::ALL {
@@ -65,6 +68,9 @@ impl Rules {
         {
             match self.target.has_leaders() {
                 true => misfits.push(Misfit::Replicas(n)),
+                false if usize::from(n) > nodes && !self.has_keyspace => {
+                    misfits.push(Misfit::MoreReplicasThanNodes(n));
+                }
                 false => policy.quorum.n = n,
             }
         }

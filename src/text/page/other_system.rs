@@ -115,6 +115,9 @@ pub(crate) fn reason(preset: &str, misfit: Misfit) -> String {
             let (count, level) = (page::quorum_count_name(count).0, page::level(level));
             return format!("{system} doesn't offer {count} = {level} here, so that's left out.");
         }
+        (Misfit::MoreReplicasThanNodes(n), _) => {
+            return format!("{system} needs a node for each replica, so N = {n} is left out.");
+        }
         (Misfit::Replicas(n), Topology::SingleLeader) => {
             return format!("{system} stores every key on every node, so N = {n} is left out.");
         }
