@@ -9,9 +9,12 @@ use crate::sim::history::Logged;
 use crate::sim::trace::Trace;
 use crate::sim::traffic::{Shop, Totals};
 use crate::sim::world::World;
-use crate::time::SimTime;
+use crate::time::{SimDuration, SimTime};
 use std::collections::VecDeque;
 use std::rc::Rc;
+
+/// The accrual detector convicts a dead node after at most 37 gossip rounds.
+const DETECTION_ROUNDS: u64 = 40;
 
 /// A replay stops after this many steps. 5,000 visits at N = 16 need about 600,000.
 const STEPS_MAX: u64 = 3_000_000;
@@ -20,6 +23,8 @@ const STEPS_MAX: u64 = 3_000_000;
 enum Stage {
     /// Repeats the run, up to its end.
     Run,
+    /// Waits until this time, when the nodes have noticed an outage.
+    Detects(SimTime),
     /// Adds visits until there are enough.
     MoreVisits,
     /// Lets the visits under way finish.
@@ -55,7 +60,7 @@ impl Replay {
         replay
     }
 
-    /// Opens the shop at once, under the run's final rules and network. The last data center is either down,
+    /// Opens the shop under the run's final rules and network. The last data center is either known to be down,
     /// or serves the reloads.
     fn begin_trial(&mut self, plan: &Plan, centers: &DataCenters, is_outage: bool) {
         let now = self.world.now();
@@ -65,12 +70,18 @@ impl Replay {
         if let Some(network) = plan.end.network() {
             self.apply(now, Command::Network(Box::new(network.clone())));
         }
-        self.apply(now, Command::Traffic(Some(plan.traffic())));
         if is_outage {
             let mut nodes = centers.staying();
             nodes.retain(|node| centers.center_of(*node) == centers.last());
             self.apply(now, Command::Crash(nodes));
+            // Until then, a read fails if it picks two dead replicas, because it replaces only one.
+            let policy = &self.world.cluster().policy;
+            let every = policy.gossip.filter(|_| policy.judges_by_heartbeats()).unwrap_or_default();
+            let wait = SimDuration::from_us(every.as_us().saturating_mul(DETECTION_ROUNDS));
+            self.stage = Stage::Detects(now + wait);
+            self.apply(now, Command::Traffic(None));
         } else {
+            self.apply(now, Command::Traffic(Some(plan.traffic())));
             self.world.reload_far_away();
         }
     }
@@ -81,6 +92,10 @@ impl Replay {
         match self.stage {
             _ if self.world.steps() - plan.start.steps() > STEPS_MAX => return false,
             Stage::Run => self.repeat_run(plan),
+            Stage::Detects(until) if self.world.next_event_at().is_none_or(|at| at > until) => {
+                self.apply(until, Command::Traffic(Some(plan.traffic())));
+                self.stage = Stage::MoreVisits;
+            }
             Stage::MoreVisits if !is_open || self.visits(plan) >= self.until.1 => {
                 self.apply(self.world.now().max(self.until.0), Command::Traffic(None));
                 self.stage = Stage::Closed;

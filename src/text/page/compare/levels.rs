@@ -106,7 +106,9 @@ pub(crate) const PAUSE: &str =
     "To give a put time to cross, open the shop and set a pause before the reload.";
 
 pub(crate) fn outage(far: &str) -> String {
-    format!("In a second trial, {far} is down and {OUTAGE_VISITS} shoppers do without it.")
+    format!(
+        "In a second trial, {far} is known to be down, and {OUTAGE_VISITS} shoppers do without it."
+    )
 }
 
 pub(crate) fn distance(latency: &Latency) -> String {
