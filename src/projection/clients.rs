@@ -6,8 +6,8 @@ use super::panels::siblings;
 use super::stale::stale_read;
 use super::trace_index::TraceIndex;
 use super::view::Selection;
+use crate::dynamo::ids::KeyId;
 use crate::dynamo::policy::Replacing;
-use crate::dynamo::version::Record;
 use crate::scene::{ClientPanel, Replaces};
 use crate::sim::client::Client;
 use crate::sim::world::World;
@@ -36,7 +36,7 @@ fn card(index: &TraceIndex, world: &World, selection: &Selection, client: &Clien
         key: Rc::clone(name),
         siblings: held.map_or_else(Vec::new, |held| siblings(index, world, key, held)),
         has_read: held.is_some(),
-        replaces: replaces(world, held.map(AsRef::as_ref), context.is_empty()),
+        replaces: replaces(world, client, key.id, context.is_empty()),
         context,
         offset_us: client.skew_us,
         clock_decides: world.cluster().policy.replacing() == Replacing::Older,
@@ -46,12 +46,12 @@ fn card(index: &TraceIndex, world: &World, selection: &Selection, client: &Clien
 
 /// Determines what the client's next put would overwrite. A put without a context is blind, even after a
 /// read.
-fn replaces(world: &World, held: Option<&Record>, is_blind: bool) -> Replaces {
+fn replaces(world: &World, client: &Client, key: KeyId, is_blind: bool) -> Replaces {
     let seen = || {
-        let siblings = held.into_iter().flat_map(|held| &held.siblings);
+        let siblings = client.covered(key);
         siblings.map(|version| Rc::from(log::value(&version.value))).collect::<Vec<Rc<str>>>()
     };
-    match (world.cluster().policy.replacing(), held) {
+    match (world.cluster().policy.replacing(), client.held.get(&key)) {
         (Replacing::Older, _) => Replaces::Older,
         (Replacing::Anything, _) => Replaces::Anything,
         (_, Some(held)) if held.siblings.is_empty() => Replaces::NothingThere,

@@ -1,14 +1,16 @@
-//! A simulated client. It contacts one node at a time, remembers the last reply per key, and uses that as the
-//! context of its next write. It sees only replies, so it detects a dead coordinator by timing out.
+//! A simulated client. It contacts one node at a time, and remembers the last reply per key. The context of its
+//! next write covers the versions in that reply that it has read or written. It sees only replies, so it
+//! detects a dead coordinator by timing out.
 
 use super::random::{Stream, StreamPurpose};
 use crate::checked::saturate;
-use crate::dynamo::clock::VectorClock;
+use crate::dynamo::clock::{Entry, VectorClock};
 use crate::dynamo::failure_detector::Beliefs;
 use crate::dynamo::ids::{ClientId, KeyId, NodeId, OpId};
-use crate::dynamo::message::{ClientReply, ClientRequest, Outcome};
+use crate::dynamo::message::{ClientReply, ClientRequest, Outcome, RequestBody};
+use crate::dynamo::op_set::OpSet;
 use crate::dynamo::value::Value;
-use crate::dynamo::version::Record;
+use crate::dynamo::version::{Record, Version};
 use crate::time::SimTime;
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -60,6 +62,10 @@ pub struct Client {
     pub pending: BTreeMap<OpId, Pending>,
     /// The last reply per key. The record is empty if the key wasn't found.
     pub held: BTreeMap<KeyId, Rc<Record>>,
+    /// The context for each key whose last reply is a put's and has siblings that the client never read.
+    narrowed: BTreeMap<KeyId, VectorClock>,
+    /// The client's own writes. Shoppers record none, because they always read first.
+    pub(super) written: OpSet,
     /// The result of the client's last request.
     pub ended: Option<Ended>,
     /// Tracks the nodes that timed out.
@@ -79,6 +85,8 @@ impl Client {
             id,
             pending: BTreeMap::new(),
             held: BTreeMap::new(),
+            narrowed: BTreeMap::new(),
+            written: OpSet::default(),
             ended: None,
             failure_detector: Beliefs::default(),
             leader: None,
@@ -87,9 +95,70 @@ impl Client {
         }
     }
 
-    /// Returns the clock from the last reply for this key.
+    /// Returns the context of the next put: the last reply's clock, without siblings that the client never
+    /// read or wrote.
     pub fn context(&self, key: KeyId) -> VectorClock {
+        self.narrowed.get(&key).cloned().unwrap_or_else(|| self.whole_context(key))
+    }
+
+    /// Returns the clock from the last reply for this key. A merge uses it, because it reads every sibling.
+    pub(crate) fn whole_context(&self, key: KeyId) -> VectorClock {
         self.held.get(&key).map(|record| record.clock.clone()).unwrap_or_default()
+    }
+
+    /// Returns the versions in the last reply that the next put's context covers.
+    pub(crate) fn covered(&self, key: KeyId) -> impl Iterator<Item = &Rc<Version>> {
+        let siblings = self.held.get(&key).into_iter().flat_map(|held| &held.siblings);
+        let narrowed = self.narrowed.get(&key);
+        siblings.filter(move |version| narrowed.is_none_or(|context| covers(context, version)))
+    }
+
+    /// Returns the context after a put that sent `sent`, or `None` if the client knows every sibling in the
+    /// reply. Contexts come from reads (Dynamo section 4.4), so the others must survive the next put.
+    ///
+    /// A clock has no gaps. If an unread sibling has an earlier dot of the same node, the context can't cover
+    /// the client's own write either, and that stays a sibling until the client reads.
+    fn context_after_put(
+        &self,
+        key: KeyId,
+        sent: &VectorClock,
+        reply: &Record,
+    ) -> Option<VectorClock> {
+        let before = self.context(key);
+        let (known, unread): (Vec<_>, Vec<_>) = reply.siblings.iter().partition(|version| {
+            self.written.contains(version.origin)
+                || covers(sent, version)
+                || covers(&before, version)
+        });
+        if unread.is_empty() {
+            return None;
+        }
+        let mut context = sent.clone();
+        known.iter().for_each(|version| context.merge(&version.clock()));
+        let below_unread = |entry: &Entry| {
+            let firsts = unread.iter().filter_map(|version| match version.dot {
+                Some(dot) => (dot.actor == entry.actor).then_some(dot.counter),
+                None => Some(version.context.counter(entry.actor)).filter(|counter| *counter > 0),
+            });
+            let counter = firsts.fold(entry.counter, |most, first| most.min(first - 1));
+            (counter > 0).then_some(Entry { counter, ..*entry })
+        };
+        Some(VectorClock::from_entries(context.entries().iter().filter_map(below_unread)))
+    }
+
+    fn hold(&mut self, request: &ClientRequest, record: Rc<Record>) {
+        let key = request.key.id;
+        let narrowed = match &request.ask {
+            RequestBody::Put { context, .. } if self.written.contains(request.op) => {
+                self.context_after_put(key, context, &record)
+            }
+            RequestBody::Put { .. } | RequestBody::Get { .. } => None,
+        };
+        match narrowed {
+            Some(context) => self.narrowed.insert(key, context),
+            None => self.narrowed.remove(&key),
+        };
+        self.held.insert(key, record);
     }
 
     /// Merges the key's siblings into one cart with all their items (Dynamo section 4.4: an "add to cart" is
@@ -125,6 +194,7 @@ impl Client {
             return false;
         }
         let (asked, kind, key) = (pending.asked, pending.kind, pending.key);
+        let request = Rc::clone(&pending.request);
         self.pending.remove(&reply.op);
         if is_of_last {
             self.failure_detector.trust(asked);
@@ -133,7 +203,7 @@ impl Client {
             self.leader = reply.leader;
         }
         if reply.outcome == Outcome::Ok {
-            self.held.insert(key, reply.record.clone().unwrap_or_default());
+            self.hold(&request, reply.record.clone().unwrap_or_default());
         }
         self.ended = Some(Ended { op: reply.op, kind, key, outcome: reply.outcome });
         true
@@ -165,4 +235,8 @@ impl Client {
         let draw = self.stream.below(asked.len() as u64);
         usize::try_from(draw).ok().and_then(|at| asked.get(at)).copied()
     }
+}
+
+fn covers(context: &VectorClock, version: &Version) -> bool {
+    version.dot.map_or_else(|| context.descends(&version.context), |dot| context.contains(dot))
 }

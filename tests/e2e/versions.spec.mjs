@@ -177,10 +177,10 @@ test('what a put replaces is said before it is sent', async ({ page }) => {
   await isBlind(page);
 });
 
-/** Leaves Bob with Alice's milk as a sibling, from the reply to his own put. */
+/** Leaves Bob with Alice's milk as a sibling, from a get after his own put. */
 async function bobHoldsSiblings(page) {
-  for (const put of ['put-0', 'put-1']) {
-    await press(page, put);
+  for (const button of ['put-0', 'put-1', 'get-1']) {
+    await press(page, button);
     await finish(page);
   }
 }

@@ -15,13 +15,14 @@ fn act(model: &mut Model, client: u16, msg: ClientMsg) {
     update(model, TimeMsg::JumpToEnd);
 }
 
-/// Alice puts milk and Bob bread. Bob never reads, but his put's reply has both carts. Then he adds tea.
+/// Alice puts milk and Bob bread. Bob reads both carts, and adds tea to his own.
 fn bob_holds_siblings(preset: &'static str) -> Model {
     let mut model = Model::new();
     update(&mut model, FileMsg::ChoosePreset(preset));
     for client in [ALICE, BOB] {
         act(&mut model, client, ClientMsg::PutOrAsk);
     }
+    act(&mut model, BOB, ClientMsg::Get);
     act(&mut model, BOB, ClientMsg::AddItem("tea".into()));
     model
 }
@@ -77,10 +78,24 @@ fn a_put_asks_only_if_it_would_drop_something() {
 }
 
 #[test]
+fn a_put_keeps_a_sibling_that_came_only_with_a_puts_reply() {
+    for preset in ["dynamo", "riak"] {
+        let mut model = Model::new();
+        update(&mut model, FileMsg::ChoosePreset(preset));
+        for client in [ALICE, BOB, BOB, BOB] {
+            act(&mut model, client, ClientMsg::PutOrAsk);
+            assert!(model.put_choice().is_none(), "{preset}");
+        }
+        assert!(stored(&model).contains(&"milk".to_owned()), "{preset}");
+    }
+}
+
+#[test]
 fn undoing_a_delete_needs_an_answer_too() {
     let mut model = Model::new();
     act(&mut model, ALICE, ClientMsg::Delete);
     act(&mut model, BOB, ClientMsg::PutOrAsk);
+    act(&mut model, BOB, ClientMsg::Get);
     update(&mut model, Msg::Client(BOB, ClientMsg::PutOrAsk));
     let choice = model.put_choice().expect("a choice");
     snapshot::sentence("clients: a put undoes a delete", &choice.options[1].drops, &["Alice"]);

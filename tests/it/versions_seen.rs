@@ -8,6 +8,7 @@ use quorumscope::check::judge;
 use quorumscope::check::staleness::missed_by;
 use quorumscope::dynamo::clock::{Dot, VectorClock};
 use quorumscope::dynamo::ids::{Key, NodeId, OpId};
+use quorumscope::dynamo::message::Outcome;
 use quorumscope::dynamo::note::Note;
 use quorumscope::dynamo::policy::Versioning;
 use quorumscope::dynamo::quorum::plan::Replica;
@@ -20,6 +21,7 @@ use quorumscope::scene::{
     Activity, Agreement, ClockEntry, NodeState, Replaces, Scene, Sibling, VersionClock,
     VersionGlyph,
 };
+use quorumscope::sim::client::OpKind;
 use quorumscope::sim::history::{Cursor, History};
 use quorumscope::sim::ledger::Ledger;
 use quorumscope::sim::names::Names;
@@ -205,11 +207,16 @@ impl Moment<'_> {
             assert_siblings(world, &card.siblings, siblings, what);
             match &card.replaces {
                 Replaces::Seen(values) | Replaces::SeenIfNothingElse(values) => {
-                    assert_eq!(values.len(), siblings.len(), "{what}");
                     let context = client.context(key.id);
-                    let is_named =
-                        |version: &Rc<Version>| version.dot.is_none_or(|dot| context.contains(dot));
-                    assert!(siblings.iter().all(is_named), "{what}");
+                    let is_named = |version: &&Rc<Version>| {
+                        version.dot.is_none_or(|dot| context.contains(dot))
+                    };
+                    let named = siblings.iter().filter(is_named).count();
+                    assert_eq!(values.len(), named, "{what}");
+                    let has_read = client.ended.is_some_and(|it| {
+                        (it.kind, it.key, it.outcome) == (OpKind::Get, key.id, Outcome::Ok)
+                    });
+                    assert!(!has_read || named == siblings.len(), "{what}");
                 }
                 Replaces::Nothing => assert!(card.context.is_empty(), "{what}"),
                 Replaces::NothingThere => assert!(siblings.is_empty(), "{what}"),

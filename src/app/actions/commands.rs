@@ -131,7 +131,7 @@ impl Model {
             // Keeping a tombstone means deleting with the context of all siblings.
             MergeChoice::Keep(_) if value.is_tombstone() => ClientOp::Put {
                 value: value.clone(),
-                context: WriteContext::Last,
+                context: self.context_of_all_siblings(client),
                 timestamp_us: None,
                 ttl: None,
             },
@@ -151,6 +151,17 @@ impl Model {
             draft.items = items.to_vec();
         }
         done
+    }
+
+    fn context_of_all_siblings(&self, client: u16) -> WriteContext {
+        let world = self.history.world();
+        let key = self.editor.draft(client).and_then(|draft| world.names().find_key(&draft.key));
+        match key.zip(world.clients().get(usize::from(client))) {
+            Some((key, client)) if client.context(key.id) != client.whole_context(key.id) => {
+                WriteContext::Given(client.whole_context(key.id))
+            }
+            _ => WriteContext::Last,
+        }
     }
 
     /// Returns the value that merging the client's siblings would write.

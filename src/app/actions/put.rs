@@ -1,5 +1,5 @@
-//! Asks before a put drops a sibling. A put replaces every version in its client's last reply, and the reply
-//! to an earlier put can hold siblings that the user never asked to read.
+//! Asks before a put drops a sibling. A put replaces every version that its client has read, and the
+//! client's cart may lack their items.
 
 use crate::app::model::Model;
 use crate::app::state::put::WaitingPut;
@@ -17,6 +17,8 @@ struct HeldSibling {
     id: u32,
     author: Rc<str>,
     value: Value,
+    /// Whether the client's next put replaces it.
+    is_covered: bool,
 }
 
 impl HeldSibling {
@@ -119,6 +121,7 @@ impl Model {
         let has_context = matches!(replacing, Replacing::Seen | Replacing::SeenIfNothingElse)
             && !self.selection.blind_clients.contains(&client);
         let mut others = self.held_siblings(client);
+        others.retain(|one| one.is_covered);
         let count = others.len();
         if !has_context || count < 2 {
             return None;
@@ -151,7 +154,8 @@ impl Model {
         let (world, client) = (self.history.world(), usize::from(client));
         let key =
             self.editor.drafts().get(client).and_then(|draft| world.names().find_key(&draft.key));
-        let held = key.and_then(|key| Some((key, world.clients().get(client)?.held.get(&key.id)?)));
+        let Some(client) = world.clients().get(client) else { return Vec::new() };
+        let held = key.and_then(|key| Some((key, client.held.get(&key.id)?)));
         let Some((key, held)) = held.filter(|(_, held)| held.siblings.len() > 1) else {
             return Vec::new();
         };
@@ -161,6 +165,7 @@ impl Model {
             id: version.origin.0,
             author: index.author(world.names(), key.id, version),
             value: version.value.clone(),
+            is_covered: client.covered(key.id).any(|other| Rc::ptr_eq(other, version)),
         });
         siblings.collect()
     }

@@ -76,6 +76,9 @@ impl World {
         };
         if let Some(state) = self.client_mut(client) {
             state.pending.insert(op, pending);
+            if kind != OpKind::Get && !is_shopper(client) {
+                state.written.insert(op);
+            }
         }
         let cause = self.record(Some(cause), TraceKind::Invoked(request, asked), trace);
         self.ask(client, op, cause, trace);
@@ -302,7 +305,7 @@ fn ask(operation: &ClientOp, client: &Client, key: Key, now: SimTime) -> Request
                 MergeRule::Keep(value) => value.clone(),
                 MergeRule::Union => client.union(key.id),
             };
-            let context = client.context(key.id);
+            let context = client.whole_context(key.id);
             let (timestamp_us, reads_first) = (client.stamp_us(now), ReadsFirst::No);
             RequestBody::Put { value, context, timestamp_us, ttl: None, reads_first }
         }
