@@ -43,6 +43,7 @@ pub(crate) use lessons::catalog::merged_progress;
 pub use lessons::state::{LessonFile, Tab};
 pub use lessons::{Listed, Offer};
 pub use model::{Model, PageView, Playhead};
+pub(crate) use msg::InternalClusterMsg;
 pub use msg::ReplayMsg;
 pub use msg::{
     BranchMsg, BrowserFailure, ClientMsg, ClusterMsg, CompareMsg, FileMsg, FirstMinuteMsg,

@@ -126,9 +126,17 @@ pub enum ClientMsg {
     AnswerPut(PutAnswer),
 }
 
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum InternalClusterMsg {
+    /// Deletes the copies that the node no longer owns.
+    CleanUp(u16),
+}
+
 /// A change to the nodes, network or policy. Nodes are identified by ID.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ClusterMsg {
+    #[expect(private_interfaces, reason = "new messages are no promise")]
+    Internal(InternalClusterMsg),
     /// Crashes the node: memory and timers are lost, stored data stays.
     Crash(u16),
     Restart(u16),

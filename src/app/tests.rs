@@ -2,6 +2,7 @@
 //! not on navigation history or caching.
 
 mod branches;
+mod cassandra;
 mod messages;
 mod shop;
 mod strip;

@@ -205,6 +205,9 @@ fn change_cluster(model: &mut Model, msg: ClusterMsg) -> bool {
         ClusterMsg::ResumeNode(node) => {
             model.set_health(node, Command::Resume, |is| is == Health::Paused)
         }
+        ClusterMsg::Internal(super::InternalClusterMsg::CleanUp(node)) => {
+            model.set_health(node, Command::Cleanup, |is| is == Health::Up)
+        }
         ClusterMsg::Wipe(node) => model.wipe(node),
         ClusterMsg::Replace(node) => model.replace_node(node),
         ClusterMsg::Restore { node, text } => model.restore(node, &text),

@@ -248,7 +248,7 @@ pub fn whole(world: &World, key: Key) -> Option<Rc<Record>> {
     let up = world.hosts().iter().filter(|host| host.health != Health::Down);
     let copies = up.flat_map(|host| {
         let store = host.node.store();
-        let own = store.get(key.id, Replica::own(host.node.id())).into_iter();
+        let own = world.copy_in_use(&host.node, key.id).into_iter();
         let kept = store.hinted().filter(|(_, id, _)| *id == key.id).map(|(_, _, record)| record);
         own.chain(kept)
     });

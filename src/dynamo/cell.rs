@@ -12,6 +12,8 @@
 //! A text or a cart is a row with one unnamed cell, and a delete is a row deletion. Riak breaks ties the
 //! opposite way.
 
+mod lapsed;
+
 use super::ids::OpId;
 use super::value::Value;
 use crate::time::{SimDuration, SimTime};
@@ -99,6 +101,9 @@ pub struct Stamp {
 pub struct Row {
     deletion: Option<Stamp>,
     cells: BTreeMap<Rc<str>, Cell>,
+    /// What the expired cells held. Cassandra keeps an expired value on disk until compaction, so a read whose
+    /// coordinator has a slower clock still finds it.
+    lapsed: BTreeMap<Rc<str>, Content>,
 }
 
 /// The name of a plain value's only cell.
@@ -157,19 +162,29 @@ impl Row {
     /// timestamp and write time, so all replicas create the same one no matter when they do it
     /// (`localDeletionTime - ttl` in Cassandra's `AbstractCell.purge`).
     pub fn expire(&mut self, wall_clock: SimTime) -> BTreeSet<OpId> {
-        let is_over = |cell: &&mut Cell| cell.expires_at().is_some_and(|at| at <= wall_clock);
-        let over = self.cells.values_mut().filter(is_over);
-        over.map(|cell| {
-            cell.content = Content::Tombstone;
-            cell.origin
-        })
-        .collect()
+        let mut writes = BTreeSet::new();
+        for (name, cell) in &mut self.cells {
+            if cell.expires_at().is_some_and(|at| at <= wall_clock) {
+                let content = std::mem::replace(&mut cell.content, Content::Tombstone);
+                self.lapsed.insert(Rc::clone(name), content);
+                writes.insert(cell.origin);
+            }
+        }
+        writes
     }
 
     /// Writes one cell, unless it loses to an existing cell or the row deletion.
     pub fn write(&mut self, name: &Rc<str>, cell: Cell) {
+        self.write_lapsed(name, cell, None);
+    }
+
+    /// Works like [`Self::write`] for a cell that held `lapsed` before it expired.
+    fn write_lapsed(&mut self, name: &Rc<str>, cell: Cell, lapsed: Option<&Content>) {
         if self.deletion.is_some_and(|deletion| cell.timestamp_us <= deletion.timestamp_us) {
             return;
+        }
+        if lapsed.is_some() || self.lapsed.contains_key(name) {
+            return self.write_as_on_disk(name, cell, lapsed);
         }
         match self.cells.get_mut(name) {
             Some(kept) => kept.merge(cell),
@@ -184,6 +199,7 @@ impl Row {
         let kept = self.deletion.map_or(deletion, |kept| kept.max(deletion));
         self.deletion = Some(kept);
         self.cells.retain(|_, cell| cell.timestamp_us > kept.timestamp_us);
+        self.drop_unused_lapsed();
     }
 
     /// Merges `other` into this row. Commutative, associative and idempotent.
@@ -192,7 +208,7 @@ impl Row {
             self.delete(deletion);
         }
         for (name, cell) in other.cells.iter() {
-            self.write(name, cell.clone());
+            self.write_lapsed(name, cell.clone(), other.lapsed.get(name));
         }
     }
 
@@ -246,12 +262,14 @@ impl Row {
     /// Keeps only the named cells and the row deletion.
     pub fn keep_only(&mut self, names: &[Rc<str>]) {
         self.cells.retain(|name, _| names.contains(name));
+        self.drop_unused_lapsed();
     }
 
     /// Drops tombstones whose grace period has passed.
     pub fn purge(&mut self, now: SimTime, grace: SimDuration) {
         self.deletion = self.deletion.filter(|deletion| deletion.written_at + grace >= now);
         self.cells.retain(|_, cell| !cell.is_purgeable_at(now, grace));
+        self.drop_unused_lapsed();
     }
 
     /// Returns what a reader sees: a plain value if only the unnamed cell is live, a tombstone if everything

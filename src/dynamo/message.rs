@@ -210,6 +210,8 @@ pub enum Message {
         /// The N that the sender uses for this read.
         n: u8,
         version: RingVersion,
+        /// The sender's wall clock in microseconds, which decides what has expired.
+        clock_us: i64,
     },
     ReplicaGetDone {
         op: OpId,

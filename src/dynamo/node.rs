@@ -5,6 +5,7 @@ mod acknowledge;
 mod actor;
 mod anti_entropy;
 mod backup;
+mod cleanup;
 mod compaction;
 mod coordinate;
 mod coordinate_get;
@@ -250,6 +251,7 @@ impl Node {
             Input::Wiped => self.resume_pending_sends(env, effects),
             Input::ClockSet => self.reset_expiry_timer(),
             Input::Compact => self.compact(env, effects),
+            Input::CleanUp => self.clean_up(env, effects),
             Input::Suspect(peer) => self.suspect(env, peer, effects),
             Input::Trust(peer) => {
                 let was_down = self.trust(peer, effects);
@@ -294,10 +296,10 @@ impl Node {
             }
             put @ Message::ReplicaPut { .. } => self.receive_put(env, envelope.from, put, effects),
             Message::Relay(relayed) => self.receive_relayed(env, relayed, effects),
-            Message::ReplicaGet { op, key, replica, cells, digest, part, n, version } => {
+            Message::ReplicaGet { op, key, replica, cells, digest, part, n, version, clock_us } => {
                 let (op, key, replica, cells) = (*op, *key, *replica, cells.as_ref());
-                let (digest, part, n) = (*digest, *part, *n);
-                let get = replica::Question { op, key, replica, cells, digest, part, n };
+                let (digest, part, n, clock_us) = (*digest, *part, *n, *clock_us);
+                let get = replica::Question { op, key, replica, cells, digest, part, n, clock_us };
                 self.serve_get(env, envelope.from, get, *version, effects);
             }
             Message::ReplicaDigest { op, replica, digest, .. } => {

@@ -311,6 +311,12 @@ pub enum Note {
         /// Empty if the replicas agree.
         keys: Rc<[KeyId]>,
     },
+    /// The node also sends keys that don't differ, because they share a leaf with one that does.
+    StreamsLeaves {
+        peer: NodeId,
+        /// The number of those keys.
+        keys: u32,
+    },
     /// All differing keys have been repaired.
     ExchangeDone {
         peer: NodeId,
@@ -330,6 +336,16 @@ pub enum Note {
         key: KeyId,
         replica: Replica,
     },
+    /// The node handed a key over, and keeps its copy until a cleanup.
+    KeepsLeftover {
+        key: KeyId,
+    },
+    /// A range came back, so the node serves the copy that it had kept.
+    ServesLeftover {
+        key: KeyId,
+    },
+    /// This joining node was silent for too long, so its join is canceled.
+    DropsJoiner(NodeId),
     /// The membership change is blocked because these nodes are down.
     ChangeWaits(Rc<[NodeId]>),
     /// The node was the last to finish a stage, so the ring version advanced.

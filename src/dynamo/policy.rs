@@ -101,6 +101,8 @@ pub enum Placement {
         /// Q, which Riak calls the ring size.
         partitions: u16,
     },
+    /// Strategy 1 with tokens that each node chooses to even out the load (Cassandra 4).
+    BalancedTokens,
 }
 
 impl Placement {

@@ -8,6 +8,7 @@
 //! The three strategies of section 6.2, Riak and Cassandra are all modeled as token rings. They differ in
 //! token [`placement`], the key hash, and the owner of a key that hashes exactly to a token.
 
+mod balanced;
 pub mod change;
 pub mod claim;
 pub(crate) mod given;

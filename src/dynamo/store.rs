@@ -23,6 +23,8 @@ use std::rc::Rc;
 struct StoredCopy {
     position: Position,
     record: Rc<Record>,
+    /// Whether the node has handed this copy to its new owner, and keeps it only until a cleanup.
+    is_handed_over: bool,
 }
 
 /// The copies on one node.
@@ -70,7 +72,7 @@ impl Store {
         record: Rc<Record>,
     ) -> Option<Rc<Record>> {
         self.note_bounds(&record);
-        let kept = StoredCopy { position: key.position, record };
+        let kept = StoredCopy { position: key.position, record, is_handed_over: false };
         let before = if replica.is_stand_in() {
             self.hinted.insert((replica.primary, key.id), kept)
         } else {
@@ -152,6 +154,32 @@ impl Store {
         expired
     }
 
+    /// Forgets what expired values held, so that no read can find them again.
+    pub(super) fn seal_expired(&mut self) {
+        for kept in self.own.values_mut() {
+            kept.record = kept.record.without_lapsed();
+        }
+    }
+
+    pub(crate) fn is_handed_over(&self, key: KeyId) -> bool {
+        self.handed_over_key(key).is_some()
+    }
+
+    pub(super) fn handed_over_key(&self, id: KeyId) -> Option<Key> {
+        let kept = self.own.get(&id).filter(|kept| kept.is_handed_over)?;
+        Some(Key { id, position: kept.position })
+    }
+
+    pub(super) fn set_handed_over(&mut self, key: KeyId, is_handed_over: bool) {
+        self.own.entry(key).and_modify(|kept| kept.is_handed_over = is_handed_over);
+    }
+
+    /// Returns the keys that the node still stores after handing them over.
+    pub(crate) fn handed_over(&self) -> impl Iterator<Item = Key> {
+        let kept = self.own.iter().filter(|(_, kept)| kept.is_handed_over);
+        kept.map(|(id, kept)| Key { id: *id, position: kept.position })
+    }
+
     /// Purges tombstones older than `grace` from the node's own copies, and returns the affected keys.
     pub fn purge(&mut self, now: SimTime, grace: SimDuration) -> Vec<KeyId> {
         let mut purged = Vec::new();
@@ -165,11 +193,9 @@ impl Store {
         for (key, left) in purged {
             self.unacknowledged.forget(Some(key.id));
             match left {
-                Some(record) => {
-                    self.own.insert(key.id, StoredCopy { position: key.position, record })
-                }
-                None => self.own.remove(&key.id),
-            };
+                Some(record) => _ = self.own.entry(key.id).and_modify(|kept| kept.record = record),
+                None => _ = self.own.remove(&key.id),
+            }
         }
         keys
     }

@@ -72,7 +72,8 @@ impl Version {
     pub fn is_left_of(&self, written: &Self) -> bool {
         let (Some(row), Some(whole)) = (&self.row, &written.row) else { return false };
         let mut whole = Row::clone(whole);
-        !whole.expire(SimTime(u64::MAX)).is_empty() && whole == **row
+        !whole.expire(SimTime(u64::MAX)).is_empty()
+            && (whole.deletion(), whole.cells()) == (row.deletion(), row.cells())
     }
 
     /// Returns true if any part of `written` is still in effect in this version.

@@ -134,7 +134,8 @@ pub(crate) fn move_of(command: &Command) -> Option<MoveWord> {
         Command::Promote(..) => MoveWord::Promote,
         Command::Follow(..) => MoveWord::Follow,
         Command::AntiEntropy(..) => MoveWord::AntiEntropy,
-        Command::Compact(_) => MoveWord::Compact,
+        // Cassandra runs a cleanup as a kind of compaction.
+        Command::Compact(_) | Command::Cleanup(_) => MoveWord::Compact,
         Command::Seed(_)
         | Command::Fill(_)
         | Command::Traffic(_)

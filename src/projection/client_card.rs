@@ -14,6 +14,7 @@ use super::request::Coordinator;
 use super::trace_index::TraceIndex;
 use crate::dynamo::ids::{KeyId, OpId};
 use crate::dynamo::message::Outcome;
+use crate::dynamo::quorum::level::Shortfall;
 use crate::dynamo::value::Value;
 use crate::scene::{Activity, Area, CardTone, HeldValue, Mark, RequestKind, RequestOutcome};
 use crate::sim::client::{Client, Ended};
@@ -189,7 +190,9 @@ impl ClientCards<'_> {
             return if has_failed { page::no_connection() } else { Vec::new() };
         };
         let host = self.world.hosts().get(usize::from(node.0));
+        let shortfall = self.index.operations.get(&ended.op).and_then(|it| it.shortfall);
         match outcome {
+            _ if matches!(shortfall, Some(Shortfall::Siblings { .. })) => page::too_many_siblings(),
             RequestOutcome::Unavailable => {
                 let key = self.world.names().key_or_unused(self.world.names().key(ended.key));
                 let cluster = self.world.cluster();

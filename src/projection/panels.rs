@@ -198,6 +198,9 @@ pub fn node(world: &World, key: Key, node: u16) -> Option<NodePanel> {
             .collect(),
         role: leader_role(world, host, key),
         leader: host.node.leadership().leader().map(|leader| Rc::clone(names.node(leader))),
+        can_clean_up: host.health == crate::sim::world::Health::Up
+            && (world.cluster().policy.keeps_moved_keys || store.handed_over().next().is_some())
+            && !host.node.has_left(),
         clients: clients(world, id),
         fellows: peers(world, id),
         #[cfg(not(target_arch = "wasm32"))]

@@ -452,6 +452,8 @@ pub struct NodePanel {
     pub role: LeaderRole,
     /// The node it believes is the leader, in a single-leader cluster.
     pub leader: Option<Rc<str>>,
+    /// Whether its menu offers a cleanup.
+    pub(crate) can_clean_up: bool,
     /// Clients that can send it requests. Empty once it has left.
     pub clients: Vec<(u16, Rc<str>)>,
     /// Anti-entropy peers: the nodes it shares a range with.

@@ -25,7 +25,7 @@ use std::rc::Rc;
 /// Which context a write sends.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum WriteContext {
-    /// The clock from the client's last reply for the key.
+    /// The clock from the client's last reply for the key, without siblings that it never read or wrote.
     Last,
     /// An explicit clock. An empty clock makes a blind write.
     Given(VectorClock),
@@ -189,6 +189,8 @@ pub enum Command {
     AntiEntropy(NodeId, NodeId),
     /// Purges tombstones whose grace period has expired.
     Compact(Vec<NodeId>),
+    /// Deletes the copies that these nodes no longer own (`nodetool cleanup`).
+    Cleanup(Vec<NodeId>),
     /// Stores the carts `cart:1` up to this number as initial data, on all their replicas, running or not.
     /// Skips those that an earlier command wrote, seeded or filled.
     Fill(u16),
@@ -199,7 +201,8 @@ pub enum Command {
 impl Command {
     /// Returns true if the command can erase copies, or put them out of reach for good.
     pub(in crate::sim) fn may_destroy_copies(&self) -> bool {
-        self.changes_members() || matches!(self, Self::Wipe(..) | Self::Restore(_) | Self::Crash(_))
+        self.changes_members()
+            || matches!(self, Self::Wipe(..) | Self::Restore(_) | Self::Crash(_) | Self::Cleanup(_))
     }
 
     pub(crate) fn changes_members(&self) -> bool {

@@ -283,17 +283,17 @@ impl Ledger {
             }
             TraceKind::GaveUp(_, op, outcome) => self.complete(*op, number, event.at, *outcome),
             TraceKind::Noted(_, Note::Expired { writes, .. }) => {
-                for write in writes.iter() {
-                    if let Some(record) = self.ops.get_mut(write) {
-                        record.expired = record.expired.or(Some((event.at, number)));
-                    }
-                }
+                self.expire(writes.iter().copied(), (event.at, number));
             }
             TraceKind::Noted(_, Note::Purged { key } | Note::Reaped { key, .. }) => {
                 self.purges.push((*key, number));
             }
             TraceKind::Noted(node, note) => {
                 self.read_note(*node, (event.at, number), note);
+                // A coordinator with a fast clock sees a value expire before any replica does.
+                if let Note::Answered { record: Some(copy), .. } = note {
+                    self.expire(copy.lapsed_writes(), (event.at, number));
+                }
                 if let Note::Stored { op, before, record, .. } = note {
                     self.read_store((*node, number), *op, before.as_deref(), record);
                 }
@@ -305,6 +305,14 @@ impl Ledger {
                 }
             }
             _ => {}
+        }
+    }
+
+    fn expire(&mut self, writes: impl Iterator<Item = OpId>, moment: (SimTime, u32)) {
+        for write in writes {
+            if let Some(record) = self.ops.get_mut(&write) {
+                record.expired = record.expired.or(Some(moment));
+            }
         }
     }
 

@@ -192,7 +192,7 @@ impl<'a> Placed<'a> {
             Copies::All => {
                 for node in self.world.cluster().view.members.iter() {
                     let stored = self.world.node(*node).map(|node| node.store().own_count());
-                    loads[usize::from(node.0)] = stored.expect_or_default();
+                    loads[usize::from(node.0)] = stored.expect_or_default() - self.leftovers(*node);
                 }
             }
             Copies::First => {
@@ -206,6 +206,12 @@ impl<'a> Placed<'a> {
             }
         }
         loads
+    }
+
+    /// Counts the copies that the node keeps until a cleanup. A preview has none.
+    pub(crate) fn leftovers(&self, node: NodeId) -> usize {
+        let node = self.world.node(node).filter(|_| !self.choice.is_preview());
+        node.map_or(0, |node| node.leftovers(self.world.cluster().policy.quorum.n).count())
     }
 
     /// Returns true if a counted replica doesn't have the key at this index.

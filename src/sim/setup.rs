@@ -73,7 +73,10 @@ impl Setup {
         let nodes = narrow::<u16>(self.names.nodes.len());
         let mut ring = match &self.names.given_ring {
             Some(given) => placement::under(&self.policy, given.ring(&self.names.nodes)),
-            None => placement::ring(&self.policy, nodes, || stream.next_u128()),
+            None => {
+                let centers = self.names.data_centers.as_deref();
+                placement::ring_in(&self.policy, nodes, centers, || stream.next_u128())
+            }
         };
         let mut names = self.names.clone();
         names.hash = self.policy.hash;

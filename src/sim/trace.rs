@@ -1,6 +1,8 @@
 //! The trace: a run's events in order, each with its cause. Provenance, the space-time diagram, exports and
 //! the log all read it. A run's fingerprint is a hash of the trace's text.
 
+mod routing;
+
 use super::command::{Command, List};
 use super::flight::{Flight, Handling, Loss};
 pub use super::summary::{Summary, fingerprint};
@@ -263,22 +265,12 @@ fn write_replicas(formatter: &mut fmt::Formatter<'_>, replicas: &[Replica]) -> f
 
 fn write_note(formatter: &mut fmt::Formatter<'_>, node: NodeId, note: &Note) -> fmt::Result {
     match note {
-        Note::Coordinates { request, part, plan, needed, .. } => {
-            write!(formatter, "{node} {} {} needs {needed}:", coordinates(*part), request.op)?;
-            write_replicas(formatter, plan)
-        }
-        Note::Forwards { op, to } => write!(formatter, "{node} forwards {op} to {to}"),
-        Note::Relays { op, relay, others } => {
-            write!(formatter, "{node} relays {op} through {relay} to {}", List(others))
-        }
-        Note::Unheard { op, peer } => write!(formatter, "{node} hears nothing of {peer} of {op}"),
-        Note::GoesOn { op, asked, filled, needed, .. } => {
-            write!(formatter, "{node} goes on with {op} {filled}/{needed}:")?;
-            write_replicas(formatter, asked)
-        }
-        Note::AsksStandIn { op, replica: Replica { holder, primary } } => {
-            write!(formatter, "{node} asks {holder}/{primary} for {op}")
-        }
+        Note::Coordinates { .. }
+        | Note::Forwards { .. }
+        | Note::Relays { .. }
+        | Note::Unheard { .. }
+        | Note::GoesOn { .. }
+        | Note::AsksStandIn { .. } => routing::write_routing(formatter, node, note),
         Note::Answered { .. }
         | Note::HeardDigest { .. }
         | Note::DigestsDiffer { .. }
@@ -321,11 +313,15 @@ fn write_note(formatter: &mut fmt::Formatter<'_>, node: NodeId, note: &Note) -> 
         Note::Compares(_)
         | Note::HashesDiffer { .. }
         | Note::KeysDiffer { .. }
+        | Note::StreamsLeaves { .. }
         | Note::ExchangeDone { .. }
         | Note::ExchangeGivenUp(_) => write_exchange(formatter, node, note),
         Note::Moved { .. }
         | Note::MovesDone(_)
         | Note::Forgot { .. }
+        | Note::KeepsLeftover { .. }
+        | Note::ServesLeftover { .. }
+        | Note::DropsJoiner(_)
         | Note::ChangeWaits(_)
         | Note::RingChanged { .. }
         | Note::LearnsRing { .. } => write_members(formatter, node, note),
@@ -365,6 +361,7 @@ fn write_shortfall(formatter: &mut fmt::Formatter<'_>, shortfall: Shortfall) -> 
         Shortfall::DataCenter { center, filled, needed } => {
             write!(formatter, " center {center} {filled}/{needed}")
         }
+        Shortfall::Siblings { most } => write!(formatter, " over {most} siblings"),
         Shortfall::MoreThanN { n, asked } => write!(formatter, " {asked} of n={n}"),
     }
 }
@@ -397,6 +394,9 @@ fn write_members(formatter: &mut fmt::Formatter<'_>, node: NodeId, note: &Note) 
         Note::Forgot { key, replica } => {
             write!(formatter, "{node} forgot {key} of {}", replica.primary)
         }
+        Note::KeepsLeftover { key } => write!(formatter, "{node} keeps leftover {key}"),
+        Note::ServesLeftover { key } => write!(formatter, "{node} serves leftover {key}"),
+        Note::DropsJoiner(joiner) => write!(formatter, "{node} drops joiner {joiner}"),
         Note::ChangeWaits(nodes) => write!(formatter, "{node} waits for {}", List(nodes)),
         Note::RingChanged { version, .. } => write!(formatter, "{node} makes ring {}", version.0),
         Note::LearnsRing { version, .. } => write!(formatter, "{node} learns ring {}", version.0),
@@ -451,6 +451,7 @@ fn write_exchange(formatter: &mut fmt::Formatter<'_>, node: NodeId, note: &Note)
         Note::ExchangeDone { peer, keys } => {
             write!(formatter, "{node} has mended {keys} with {peer}")
         }
+        Note::StreamsLeaves { peer, keys } => write!(formatter, "{node} adds {keys} for {peer}"),
         Note::ExchangeGivenUp(peer) => write!(formatter, "{node} gives up {peer}"),
         _ => Ok(()),
     }

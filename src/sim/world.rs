@@ -8,6 +8,7 @@ mod ask;
 mod beginning;
 mod connections;
 mod copies;
+mod dropped;
 mod handle;
 mod handovers;
 mod initial;
@@ -113,6 +114,8 @@ pub struct World {
     begun_changes: Rc<Vec<BegunChange>>,
     /// Membership changes queued behind the current one.
     waiting: Vec<ChangeRequest>,
+    /// Changes that were canceled because a joining node went silent.
+    dropped: Vec<ChangeRequest>,
     filled: Filled,
     shop: Option<Box<Shop>>,
 }
@@ -152,6 +155,7 @@ impl World {
             before_change: None,
             begun_changes: Rc::default(),
             waiting: Vec::new(),
+            dropped: Vec::new(),
             filled: Filled::default(),
             shop: None,
         };
@@ -358,6 +362,9 @@ impl World {
                     _ => Input::Fired(timer),
                 };
                 self.run_node(node, input, fired, trace);
+                if timer == Timer::Gossip {
+                    self.drop_silent_joiners(node, fired, trace);
+                }
             }
             Event::ClientTimeout { client, op, event: cause, .. } => {
                 self.attempt_timed_out(client, op, cause, trace);

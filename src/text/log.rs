@@ -329,6 +329,9 @@ pub fn quorum_failed(
             let is_refusal = outcome == RequestOutcome::Unavailable;
             short_in_center(node, ask, is_refusal, "one data center", (filled, needed))
         }
+        (_, Shortfall::Siblings { most }) => {
+            format!("{node} refuses {}: it would leave more than {most} siblings.", ask.of())
+        }
         (_, Shortfall::Majority) => {
             format!("{node} refuses {}: it sees too few replicas up to elect a leader.", ask.of())
         }

@@ -49,6 +49,11 @@ fn rules() -> Vec<(&'static str, Value, &'static str, bool)> {
         ("connect_timeout", json!("20ms"), "connect_timeout=20000us", true),
         ("client_retry", json!("silent"), "client_retry=silent", true),
         ("semi_sync_timeout", json!("3s"), "semi_sync_timeout=3000000us", true),
+        ("keeps_moved_keys", json!(true), "", true),
+        ("joiner_timeout", json!("30s"), "joiner_timeout=30000000us", true),
+        ("streams_leaves", json!(true), "", true),
+        ("max_siblings", json!(5), "max_siblings=5", true),
+        ("expiry_delay", json!("1s"), "expiry_delay=1000000us", true),
     ]
 }
 
@@ -82,6 +87,7 @@ fn every_rule_of_a_cluster_is_a_field_of_its_file() {
     assert_eq!(fields, told);
     for (name, value, expected, _) in rules() {
         assert_eq!(policy_of(&json!({name: value})).to_string(), expected);
+        assert_ne!(policy_of(&json!({name: value})), Policy::default(), "{name}");
     }
 }
 
@@ -141,6 +147,7 @@ fn a_saved_run_changes_the_same_rules() {
         let again = scenario::play(&scenario::parse(&saved).expect("a saved run")).history;
         let prints = [&history, &again].map(|run| run.fingerprint());
         assert_eq!(prints[0], prints[1], "{name}");
+        assert_eq!(again.edge_world().cluster().policy, policy_of(&json!({name: value})));
     }
 }
 

@@ -7,6 +7,7 @@
 use super::MerkleTree;
 use crate::dynamo::ids::Key;
 use std::cmp::Ordering;
+use std::collections::BTreeSet;
 use std::rc::Rc;
 
 /// A query about the other replica's tree.
@@ -130,6 +131,17 @@ impl Exchange {
     /// Returns the differences found so far, ordered by leaf and then by key.
     pub fn differences(&self) -> &[Difference] {
         &self.differences
+    }
+
+    /// Returns this replica's keys that don't differ, but share a leaf with one that does.
+    pub(crate) fn bystanders(&self) -> Vec<Key> {
+        let differing: BTreeSet<Key> = self.differences.iter().map(|it| it.key()).collect();
+        let leaves = self.compared.iter().filter(|Compared { level, index, remote }| {
+            level + 1 == self.local.shape().levels()
+                && *remote != self.local.hash_at(*level, *index)
+        });
+        let keys = leaves.flat_map(|leaf| self.local.keys_in_leaf(leaf.index));
+        keys.map(|(key, _)| *key).filter(|key| !differing.contains(key)).collect()
     }
 
     fn descend(&mut self, level: u8, index: u32) {

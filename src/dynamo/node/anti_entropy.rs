@@ -5,7 +5,8 @@
 //! a range with. Each side compares a snapshot, so later writes aren't seen. If the peer stops answering, the
 //! exchange is abandoned and the next one starts from scratch. Riak reads each differing key and relies on
 //! read repair. Here the initiator sends its copy, and the peer returns the merged result. Tombstones are
-//! sent like values.
+//! sent like values. Cassandra never compares single keys, so with `streams_leaves` the initiator sends every
+//! key of a differing leaf.
 //!
 //! If the policy purges tombstones, those past their grace period are left out of the tree, as in Cassandra's
 //! validation compaction. Otherwise a replica that had purged one would keep getting it back. If the key
@@ -156,11 +157,11 @@ impl Node {
         });
         effects.note(Note::Compares(peer));
         effects.timer(Timer::Exchange(state.begun), timeout);
-        self.go_on(effects);
+        self.go_on(env, effects);
     }
 
     /// Sends the next tree query, or starts the repairs if the comparison is finished.
-    fn go_on(&mut self, effects: &mut Effects) {
+    fn go_on(&mut self, env: Env<'_>, effects: &mut Effects) {
         let state = Rc::make_mut(&mut self.anti_entropy);
         let exchange = state.begun;
         let Some(one) = &mut state.last else { return };
@@ -169,7 +170,7 @@ impl Node {
             let step = ExchangeStep::Ask(ask);
             return effects.send(from, to, Message::Compare { exchange, step });
         }
-        let keys: Vec<Key> =
+        let mut keys: Vec<Key> =
             one.exchange.differences().iter().copied().map(Difference::key).collect();
         one.progress = Progress::Mending;
         effects.note(Note::KeysDiffer {
@@ -178,6 +179,12 @@ impl Node {
         });
         if keys.is_empty() {
             one.progress = Progress::Done;
+        }
+        let more =
+            if env.cluster.policy.streams_leaves { one.exchange.bystanders() } else { Vec::new() };
+        if !more.is_empty() {
+            effects.note(Note::StreamsLeaves { peer: one.peer, keys: narrow(more.len()) });
+            keys.extend(more);
         }
         for key in keys {
             let record = self.store.get(key.id, Replica::own(from)).cloned();
@@ -238,7 +245,7 @@ impl Node {
         {
             effects.note(Note::HashesDiffer { peer, level, index });
         }
-        self.go_on(effects);
+        self.go_on(env, effects);
     }
 
     fn take_copy(

@@ -8,6 +8,7 @@ use crate::dynamo::note::Note;
 impl Node {
     /// Purges tombstones whose grace period has passed. Without a grace period, they're kept forever.
     pub(super) fn compact(&mut self, env: Env<'_>, effects: &mut Effects) {
+        self.store.seal_expired();
         let Some(grace) = env.cluster.policy.tombstone_grace else { return };
         for key in self.store.purge(self.wall_clock(env.now), grace) {
             effects.note(Note::Purged { key });

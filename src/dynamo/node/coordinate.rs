@@ -286,7 +286,7 @@ impl Node {
             Coordination::Get { get, .. } => {
                 get.ask(replica, env.now);
                 let digest = get.wants_digests() && !get.copies().is_empty();
-                let asked_under = (n, version);
+                let asked_under = (n, version, self.wall_clock_us(env.now));
                 super::coordinate_get::read_of(
                     &work.request,
                     work.part,

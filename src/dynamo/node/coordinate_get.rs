@@ -21,14 +21,14 @@ pub(super) fn read_of(
     part: Part,
     replica: Replica,
     digest: bool,
-    (n, version): (u8, RingVersion),
+    (n, version, clock_us): (u8, RingVersion, i64),
 ) -> Message {
     let cells = match &request.ask {
         RequestBody::Get { cells, .. } => cells.clone(),
         RequestBody::Put { .. } => None,
     };
     let (op, key) = (request.op, request.key);
-    Message::ReplicaGet { op, key, replica, cells, digest, part, n, version }
+    Message::ReplicaGet { op, key, replica, cells, digest, part, n, version, clock_us }
 }
 
 impl Node {
@@ -78,7 +78,11 @@ impl Node {
         wants_digests: bool,
         effects: &mut Effects,
     ) {
-        let asked_under = (request.counts_by(&env.cluster.policy).n, self.view.version);
+        let asked_under = (
+            request.counts_by(&env.cluster.policy).n,
+            self.view.version,
+            self.wall_clock_us(env.now),
+        );
         for (replica, digest) in plan.iter().zip(once(false).chain(repeat(wants_digests))) {
             let message = read_of(request, part, *replica, digest, asked_under);
             effects.send(self.id, Endpoint::Node(replica.holder), message);
@@ -163,11 +167,12 @@ impl Node {
 
     /// Requests full copies after a digest mismatch.
     fn read_again(&mut self, env: Env<'_>, op: OpId, effects: &mut Effects) {
+        let clock_us = self.wall_clock_us(env.now);
         let Some(work) = self.volatile.work.get_mut(&op) else { return };
         let Coordination::Get { get, .. } = &mut work.coordination else { return };
         effects.note(Note::DigestsDiffer { op });
         let n = work.request.counts_by(&env.cluster.policy).n;
-        let asked_under = (n, work.view.version);
+        let asked_under = (n, work.view.version, clock_us);
         for replica in get.ask_again(env.now) {
             let message = read_of(&work.request, work.part, replica, false, asked_under);
             effects.send(self.id, Endpoint::Node(replica.holder), message);

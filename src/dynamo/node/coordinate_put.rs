@@ -64,11 +64,12 @@ impl Node {
             }
             None => self.refusal(n, required, &plan, able),
         };
-        if let Some(shortfall) = refusal.filter(|shortfall| !may_wait(shortfall)) {
+        let own = plan.iter().copied().find(|replica| replica.holder == self.id);
+        let refusal = refusal.filter(|shortfall| !may_wait(shortfall));
+        if let Some(shortfall) = refusal.or_else(|| self.too_many_siblings(env, request, own?)) {
             let why = (Outcome::Unavailable, required.with_more(more).answers, shortfall);
             return self.refuse(env, from, request, why, effects);
         }
-        let own = plan.iter().copied().find(|replica| replica.holder == self.id);
         if own.is_none() && policy.stores_first() {
             let why = (Outcome::Unavailable, required.answers, Shortfall::Answers);
             return match plan.first() {
@@ -102,6 +103,27 @@ impl Node {
         self.send_write(env, (request, &record), others, effects);
         // If hints alone met the quorum, no replica will answer and finish the request.
         self.settle(env, request.op, effects);
+    }
+
+    /// Checks the limit on siblings. Only the coordinator does, so merging copies can exceed it
+    /// (`riak_kv_vnode:encode_and_put`).
+    fn too_many_siblings(
+        &self,
+        env: Env<'_>,
+        request: &ClientRequest,
+        own: Replica,
+    ) -> Option<Shortfall> {
+        let policy = &env.cluster.policy;
+        let most = policy.max_siblings.filter(|_| !policy.has_leaders())?;
+        let local = self.store.get(request.key.id, own)?;
+        let RequestBody::Put { value, context, .. } = &request.ask else { return None };
+        if local.siblings.len() < usize::from(most) {
+            return None;
+        }
+        let write = ClientWrite { origin: request.op, value, context, timestamp_us: 0, ttl: None };
+        let actor = Actor::Node(self.id, 0);
+        let after = reconcile::update(policy.versioning, Some(local), &write, actor, env.now);
+        (after.siblings.len() > usize::from(most)).then_some(Shortfall::Siblings { most })
     }
 
     /// Stores the coordinator's own copy, which counts as the first acknowledgement.
@@ -187,8 +209,8 @@ impl Node {
         if let Some(local) = local.filter(|_| policy.has_leaders()) {
             supersede(local, context.to_mut(), &mut timestamp_us);
         }
-        let write =
-            ClientWrite { origin: request.op, value, context: &context, timestamp_us, ttl: *ttl };
+        let ttl = ttl.map(|ttl| ttl + policy.expiry_delay);
+        let write = ClientWrite { origin: request.op, value, context: &context, timestamp_us, ttl };
         let actor = self.actor(policy.actor, request, role, local);
         let is_truncated =
             policy.clock_limit.is_some() && policy.versioning == Versioning::DottedVersionVector;

@@ -1,13 +1,23 @@
-//! Values with a time to live (Cassandra's `USING TTL`). The coordinator adds the TTL to its wall clock, and
-//! each replica turns the value into a tombstone when its own wall clock reaches that time. No messages are
-//! sent. A replica with a fast clock deletes early, and its tombstone spreads like any newer copy, because it
-//! has the value's timestamp and wins ties. Without the tombstone, a replica that was down could resurrect
-//! the value.
+//! Values with a time to live (Cassandra's `USING TTL`). The coordinator adds the TTL to its wall clock. A
+//! replica shows the value as a tombstone once its own clock reaches that time, and sends no message. Without
+//! the tombstone, a replica that was down could resurrect an older value.
+//!
+//! A read carries its coordinator's time, and every replica answers as of that time (`ReadCommand`). So a
+//! replica with a fast clock hides nothing from other coordinators, unless it compacts.
 
 use super::{Effects, Env, Node, Timer};
 use crate::checked::saturate;
 use crate::dynamo::note::Note;
+use crate::dynamo::version::Record;
 use crate::time::{SimDuration, SimTime};
+use std::rc::Rc;
+
+/// Returns a copy as a clock that shows `clock_us` sees it. A slow clock may still be before zero.
+pub(super) fn as_of(record: &Rc<Record>, clock_us: i64) -> Rc<Record> {
+    let record = record.revived(clock_us);
+    let expired = u64::try_from(clock_us).ok().and_then(|us| record.expired(SimTime(us)));
+    expired.map_or(record, |(expired, _)| Rc::new(expired))
+}
 
 impl Node {
     /// Turns expired values into tombstones. Runs before the node handles an input.

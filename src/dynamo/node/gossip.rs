@@ -197,6 +197,20 @@ impl Node {
         effects.send(self.id, Endpoint::Node(peer), Message::Gossip(Rc::new(news)));
     }
 
+    /// Returns the joining nodes whose heartbeats have been missing for longer than the policy allows.
+    pub(crate) fn silent_joiners(&self, now: SimTime, policy: &Policy) -> Vec<NodeId> {
+        let (Some(change), Some(gossip), Some(timeout)) =
+            (&self.view.change, self.gossip(), policy.joiner_timeout)
+        else {
+            return Vec::new();
+        };
+        let is_silent = |peer: &NodeId| {
+            let since = gossip.silent_since(*peer).filter(|_| !change.joins.contains(&self.id));
+            since.is_some_and(|since| now.since(since) > timeout)
+        };
+        change.joins.iter().copied().filter(is_silent).collect()
+    }
+
     /// Convicts peers that have been silent for too long.
     fn convict_silent_peers(&mut self, env: Env<'_>, effects: &mut Effects) {
         if !uses_phi(env) {

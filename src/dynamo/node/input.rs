@@ -87,6 +87,8 @@ pub enum Input<'a> {
     ClockSet,
     /// Purges tombstones whose grace period has passed.
     Compact,
+    /// Deletes the copies that the node no longer owns.
+    CleanUp,
     /// Marks a peer as down (manual delivery).
     Suspect(NodeId),
     /// Marks a peer as up (manual delivery).

@@ -1,7 +1,9 @@
 //! The replica side of a request: merges incoming copies into the store and answers. A conflict never causes
 //! a refusal ("always writeable", section 2.3), because readers resolve conflicts.
 
+use super::expiry::as_of;
 use super::{Effects, Env, Node};
+use crate::checked::saturate;
 use crate::dynamo::ids::{Endpoint, Key, KeyId, OpId};
 use crate::dynamo::membership::RingVersion;
 use crate::dynamo::merkle::object_hash;
@@ -11,6 +13,7 @@ use crate::dynamo::quorum::plan::Replica;
 use crate::dynamo::reconcile;
 use crate::dynamo::term::Term;
 use crate::dynamo::version::Record;
+use crate::time::SimTime;
 use std::rc::Rc;
 
 /// The fields of a `ReplicaPut`.
@@ -41,6 +44,7 @@ pub(super) struct Question<'a> {
     pub digest: bool,
     pub part: Part,
     pub n: u8,
+    pub clock_us: i64,
 }
 
 /// A copy that a peer has acknowledged.
@@ -194,12 +198,12 @@ impl Node {
         version: RingVersion,
         effects: &mut Effects,
     ) {
-        let Question { op, key, replica, cells, digest, part, n } = get;
+        let Question { op, key, replica, cells, digest, part, n, clock_us } = get;
         let (n, is_own) = (n.min(env.cluster.policy.quorum.n), !replica.is_stand_in());
         if is_own && self.view.refuses_read(self.id, key, n, version) {
             return self.refuse_old(from, Some(op), key, replica, effects);
         }
-        let record = self.read(env, key, replica, cells);
+        let record = self.read(env, key, replica, cells, clock_us);
         if is_own && self.store.unacknowledged().withholds(key.id) {
             effects.note(Note::Withholds { op, key: key.id });
         }
@@ -212,19 +216,22 @@ impl Node {
         effects.send(self.id, from, answer);
     }
 
-    /// Returns the visible copy, limited to the requested cells.
+    /// Returns the visible copy as of the coordinator's clock, limited to the requested cells.
     fn read(
         &self,
         env: Env<'_>,
         key: Key,
         replica: Replica,
         cells: Option<&CellNames>,
+        clock_us: i64,
     ) -> Option<Rc<Record>> {
         let policy = &env.cluster.policy;
         let record = self.store.shown(key.id, replica)?;
+        // With leaders, an expired item is deleted and not filtered out by reads.
+        let record = if policy.has_leaders() { Rc::clone(record) } else { as_of(record, clock_us) };
         let record = match policy.tombstone_grace.filter(|_| policy.tombstones_expire) {
-            Some(grace) => record.purged(self.wall_clock(env.now), grace)?,
-            None => Rc::clone(record),
+            Some(grace) => record.purged(SimTime(saturate(clock_us)), grace)?,
+            None => record,
         };
         match cells {
             Some(names) => record.of_cells(names),
@@ -248,6 +255,9 @@ impl Node {
         if Self::has_terms(env) && !replica.is_stand_in() {
             self.observe_term(env, key, term, effects);
         }
+        // The sender's clock doesn't expire a value here.
+        let revived = (!policy.has_leaders()).then(|| record.revived(self.wall_clock_us(env.now)));
+        let record = revived.as_ref().unwrap_or(record);
         let (before, mut record) = self.store.absorb(versioning, key, replica, record);
         if policy.has_leaders() && record.siblings.len() > 1 {
             record = Rc::new(reconcile::one_version(&record));

@@ -1,7 +1,7 @@
 //! Range transfers during a membership change (section 4.9). The old owner streams each key to the new owner,
 //! and deletes it only after it has arrived and reads have moved over. Late writes from coordinators with an
 //! old view are passed on the same way. Without transfers, a new node would answer "not found" for every key
-//! it took over.
+//! it took over. With `keeps_moved_keys`, the old owner leaves the copy on its disk (`cleanup.rs`).
 
 use super::{Effects, Env, FORGOTTEN, Node, Timer};
 use crate::dynamo::ids::{Endpoint, Key, KeyId, NodeId};
@@ -48,10 +48,13 @@ impl Moves {
         self.rounds.is_some()
     }
 
+    pub(super) fn owes(&self, key: KeyId) -> bool {
+        self.owed.range(pairs_of(key)).next().is_some()
+    }
+
     /// Returns true if all new owners have received the key.
     fn has_all_of(&self, key: KeyId) -> bool {
-        self.moved.range(pairs_of(key)).next().is_some()
-            && self.owed.range(pairs_of(key)).next().is_none()
+        self.moved.range(pairs_of(key)).next().is_some() && !self.owes(key)
     }
 }
 
@@ -67,8 +70,10 @@ impl Node {
         if !self.knows_what_is_stray() {
             return;
         }
-        let heirs = |(key, _)| (key, self.view.heirs(self.id, key, n));
-        let leaving: Vec<(Key, Vec<NodeId>)> = self.store.placed().map(heirs).collect();
+        self.review_leftovers(env, effects);
+        let keys = self.store.placed().filter(|(key, _)| !self.store.is_handed_over(key.id));
+        let leaving: Vec<(Key, Vec<NodeId>)> =
+            keys.map(|(key, _)| (key, self.view.heirs(self.id, key, n))).collect();
         if leaving.iter().all(|(_, heirs)| heirs.is_empty())
             && self.volatile.moves.progress() == (0, 0)
         {
@@ -76,6 +81,7 @@ impl Node {
         }
         let may_forget = self.may_forget();
         let before = Rc::clone(&self.volatile.moves);
+        let mut arrived = Vec::new();
         let moves = Rc::make_mut(&mut self.volatile.moves);
         moves.owed.clear();
         moves.moved.clear();
@@ -83,11 +89,7 @@ impl Node {
             let has_arrived = before.has_all_of(key.id)
                 || heirs.iter().all(|heir| before.moved.contains(&(key.id, *heir)));
             if may_forget && has_arrived {
-                self.store.remove(key.id, Replica::own(self.id));
-                for (_, counted) in self.counted.range_mut(pairs_of(key.id)) {
-                    counted.counter = FORGOTTEN;
-                }
-                effects.note(Note::Forgot { key: key.id, replica: Replica::own(self.id) });
+                arrived.push(key.id);
                 continue;
             }
             for heir in heirs {
@@ -101,6 +103,23 @@ impl Node {
         }
         let Moves { owed, flying, .. } = moves;
         flying.retain(|at| owed.contains_key(at));
+        for key in arrived {
+            if env.cluster.policy.keeps_moved_keys && !self.has_left() {
+                self.store.set_handed_over(key, true);
+                effects.note(Note::KeepsLeftover { key });
+            } else {
+                self.forget(key, effects);
+            }
+        }
+    }
+
+    /// Deletes the node's own copy of a key that it no longer owns.
+    pub(super) fn forget(&mut self, key: KeyId, effects: &mut Effects) {
+        self.store.remove(key, Replica::own(self.id));
+        for (_, counted) in self.counted.range_mut(pairs_of(key)) {
+            counted.counter = FORGOTTEN;
+        }
+        effects.note(Note::Forgot { key, replica: Replica::own(self.id) });
     }
 
     /// Returns false if peers use a newer ring, because a copy that looks stray may belong here on that ring.
@@ -122,6 +141,7 @@ impl Node {
             return;
         }
         let n = env.cluster.policy.quorum.n;
+        self.store.set_handed_over(key.id, false);
         let knows = self.knows_what_is_stray();
         let moves = Rc::make_mut(&mut self.volatile.moves);
         while let Some(at) = moves.moved.range(pairs_of(key.id)).next().copied() {

@@ -174,6 +174,30 @@ macro_rules! policy_fields {
                         "How long a single leader with W above 1 waits for acknowledgements before \
                          continuing without them; null for forever."),
                     check(7, timeout);
+                /// Whether a node keeps the keys that it handed over, until an operator runs cleanup
+                /// (Cassandra). It serves them again if their range comes back.
+                keeps_moved_keys: bool = false, trace(36),
+                    knob(KeepsMovedKeys = 34, flag),
+                    file(bool, "Whether an old owner keeps moved keys until a `cleanup` step.");
+                /// How long a joining node may be silent before its join is canceled. `None` means forever.
+                /// It has no effect without gossip.
+                joiner_timeout: Option<SimDuration> = None, trace(37),
+                    knob(JoinerTimeout = 35, bound 30_000 300_000),
+                    file(Nullable<SimDuration>,
+                        "How long a joining node may be silent before it's dropped; null for forever.");
+                /// Whether anti-entropy sends every key of a differing leaf, and not only those that differ
+                /// (Cassandra).
+                streams_leaves: bool = false, trace(38),
+                    knob(StreamsLeaves = 36, flag),
+                    file(bool, "Whether anti-entropy sends every key of a leaf that differs.");
+                /// The most siblings that a put may leave on its coordinator. `None` means no limit.
+                max_siblings: Option<u16> = None, trace(39),
+                    knob(MaxSiblings = 37, limit 3 100),
+                    file(Nullable<u16>, "A put that would leave more siblings is refused; null for no limit.");
+                /// How long a value is still served after its time to live (DynamoDB).
+                expiry_delay: SimDuration = SimDuration::from_ms(0), trace(40),
+                    knob(ExpiryDelay = 38, length 0 60_000 172_800_000),
+                    file(SimDuration, "How long a value is still served after its `ttl` has passed.");
             }
         }
     };

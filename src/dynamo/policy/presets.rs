@@ -54,6 +54,13 @@ impl System {
 /// The preset that a cluster switches to when it needs a keyspace.
 pub(crate) const KEYSPACE_PRESET: &str = System::Cassandra.name();
 
+/// How long Cassandra 5.0 waits for a silent joining node (`cassandra.failed_bootstrap_timeout`).
+pub(super) const JOINER_TIMEOUT: SimDuration = SimDuration::from_s(300);
+/// Riak's `object.siblings.maximum`.
+pub(super) const MAX_SIBLINGS: u16 = 100;
+/// DynamoDB deletes an expired item "within a few days".
+pub(super) const EXPIRY_DELAY: SimDuration = SimDuration::from_s(2 * 86_400);
+
 pub const PRESETS: [Preset; 5] = [
     Preset { name: System::Dynamo.name(), policy: DYNAMO },
     Preset { name: System::Riak.name(), policy: RIAK },
@@ -76,6 +83,7 @@ const RIAK: Policy = Policy {
     reaps_tombstones: true,
     tombstone_grace: Some(SimDuration::from_s(3)),
     anti_entropy: Some(SimDuration::from_s(15)),
+    max_siblings: Some(MAX_SIBLINGS),
     ..DYNAMO
 };
 
@@ -96,6 +104,9 @@ const CASSANDRA: Policy = Policy {
     gossip: Some(SimDuration::from_s(1)),
     detector: Detector::Phi,
     tombstone_grace: Some(SimDuration::from_s(864_000)),
+    keeps_moved_keys: true,
+    joiner_timeout: Some(JOINER_TIMEOUT),
+    streams_leaves: true,
     ..DYNAMO
 };
 
@@ -106,6 +117,7 @@ const DYNAMODB: Policy = Policy {
     quorum: Quorum::of(3, 1, 2),
     quorum_mode: QuorumMode::Strict,
     topology: Topology::LeaderPerPartition,
+    expiry_delay: EXPIRY_DELAY,
     versioning: Versioning::LastWriteWins,
     read_repair: ReadRepair::None,
     read_contacts: ReadContacts::Needed,
@@ -145,6 +157,10 @@ impl Policy {
             // anti-entropy interval, so use Riak's.
             policy.gossip = Some(SimDuration::from_s(1));
             policy.anti_entropy = RIAK.anti_entropy;
+        }
+        if System::named(name) == Some(System::Cassandra) {
+            // Only here, because a file that names no placement must keep its ring.
+            policy.placement = Placement::BalancedTokens;
         }
         policy.watchable()
     }

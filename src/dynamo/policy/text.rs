@@ -2,6 +2,7 @@
 //! omitted, so adding a field doesn't change the fingerprints of existing runs.
 
 use super::fields::{DYNAMO, policy_fields};
+use super::presets::{EXPIRY_DELAY, JOINER_TIMEOUT, MAX_SIBLINGS};
 use super::{Detector, Placement, Policy, Quorum};
 use crate::dynamo::quorum::level::Level;
 use crate::time::SimDuration;
@@ -32,7 +33,15 @@ impl Display for Policy {
         // of shared Riak runs in which no peer is ever lost.
         let detector =
             if self.detector == Detector::NetTick { Detector::Lazy } else { self.detector };
-        let policy = &Self { detector, ..self.clone() };
+        let mut policy = Self { detector, ..self.clone() };
+        // The presets gained these rules after runs were shared, so only other values are named.
+        (policy.keeps_moved_keys, policy.streams_leaves) = (false, false);
+        policy.joiner_timeout.take_if(|timeout| *timeout == JOINER_TIMEOUT);
+        policy.max_siblings.take_if(|most| *most == MAX_SIBLINGS);
+        if policy.expiry_delay == EXPIRY_DELAY {
+            policy.expiry_delay = DYNAMO.expiry_delay;
+        }
+        let policy = &policy;
         let mut separator = "";
         for (name, value) in (0..=u8::MAX).filter_map(|position| changed_field(policy, position)) {
             write!(formatter, "{separator}{name}={value}")?;
@@ -131,14 +140,19 @@ pub(super) use words;
 
 impl Words for Placement {
     // Omits `Claim`: its partition count depends on the number of nodes, and files specify it separately.
-    const ALL: &'static [Self] =
-        &[Self::RandomTokens, Self::RandomTokensEqualPartitions, Self::EqualPartitions];
+    const ALL: &'static [Self] = &[
+        Self::RandomTokens,
+        Self::RandomTokensEqualPartitions,
+        Self::EqualPartitions,
+        Self::BalancedTokens,
+    ];
 
     fn word(&self) -> &'static str {
         match self {
             Self::RandomTokens => "random-tokens",
             Self::RandomTokensEqualPartitions => "random-tokens-equal-partitions",
             Self::EqualPartitions => "equal-partitions",
+            Self::BalancedTokens => "balanced-tokens",
             Self::Claim { .. } => "claim",
         }
     }

@@ -184,6 +184,8 @@ pub enum Shortfall {
     },
     /// The request needs more answers than there are replicas.
     MoreThanN { n: u8, asked: u8 },
+    /// The put would leave more siblings than the policy allows.
+    Siblings { most: u16 },
     /// Too few of one data center's replicas are up, or have answered.
     DataCenter {
         /// The data center's index, in the order of the scenario file.

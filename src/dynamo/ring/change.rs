@@ -11,7 +11,7 @@
 //! Joining nodes are appended to fixed walks, and leaving nodes are removed from them.
 
 use super::placement::{PARTITIONS, place};
-use super::{Ring, Token, claim};
+use super::{Ring, Token, balanced, claim};
 use crate::checked::narrow;
 use crate::dynamo::ids::{NodeId, Position};
 use crate::dynamo::policy::{Placement, Policy};
@@ -34,6 +34,12 @@ pub fn joined(
             let bits = if is_cut { partitions.ilog2() } else { u128::BITS };
             for _ in 0..policy.virtual_nodes {
                 insert(tokens, Token { position: place(policy.hash, bits, draw()), owner: node });
+            }
+        }
+        Placement::BalancedTokens => {
+            let known = (ring.tokens(), ring.data_centers());
+            for token in balanced::allocate(policy, known, [node].into_iter(), draw) {
+                insert(tokens, token);
             }
         }
         Placement::EqualPartitions => steal(tokens, members, node, 1, &mut draw),
@@ -81,7 +87,9 @@ pub fn left(
     }
     let tokens = Rc::make_mut(&mut after.tokens);
     match policy.placement {
-        Placement::RandomTokens | Placement::RandomTokensEqualPartitions => {
+        Placement::RandomTokens
+        | Placement::RandomTokensEqualPartitions
+        | Placement::BalancedTokens => {
             tokens.retain(|token| token.owner != node);
         }
         Placement::EqualPartitions => spread(tokens, members, node, 1, &mut draw),

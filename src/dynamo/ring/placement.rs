@@ -9,9 +9,11 @@
 //!   perfectly balanced and turn that figure into a flat line.
 //!
 //! Riak uses strategy 3 in round-robin order, with Q a power of two ([`super::claim`]).
+//! Cassandra uses strategy 1, but chooses its tokens for balance (`balanced.rs`).
 
-use super::{Ring, Token, claim};
+use super::{Ring, Token, balanced, claim};
 use crate::checked::narrow;
+use crate::dynamo::data_centers::DataCenters;
 use crate::dynamo::ids::{NodeId, Position};
 use crate::dynamo::policy::{KeyHash, Placement, Policy, Topology};
 
@@ -22,6 +24,16 @@ pub const PARTITIONS: u32 = 1_024;
 /// Builds a cluster's initial ring. `draw` supplies 128 random bits per token, in node order, so adding a
 /// node doesn't move the other nodes' random tokens.
 pub fn ring(policy: &Policy, nodes: u16, draw: impl FnMut() -> u128) -> Ring {
+    ring_in(policy, nodes, None, draw)
+}
+
+/// Works like [`ring`] for nodes that may be in data centers.
+pub(crate) fn ring_in(
+    policy: &Policy,
+    nodes: u16,
+    centers: Option<&DataCenters>,
+    draw: impl FnMut() -> u128,
+) -> Ring {
     let each = policy.virtual_nodes;
     let ring = match policy.placement {
         Placement::RandomTokens => Ring::new(random(policy.hash, nodes, each, draw)),
@@ -34,6 +46,9 @@ pub fn ring(policy: &Policy, nodes: u16, draw: impl FnMut() -> u128) -> Ring {
             let mut owners: Vec<NodeId> = owners(nodes, each).collect();
             shuffle(&mut owners, draw);
             Ring::new(equal(&owners))
+        }
+        Placement::BalancedTokens => {
+            Ring::new(balanced::allocate(policy, (&[], centers), (0..nodes).map(NodeId), draw))
         }
         Placement::Claim { partitions } => {
             let copies = u16::from(policy.quorum.n);

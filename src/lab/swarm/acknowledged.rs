@@ -150,7 +150,7 @@ impl Acknowledgements {
                 self.hold(*key, Replica::own(node), record, policy)
             }
             // A write made under a larger N may now have only N copies left.
-            Note::Forgot { key, .. } => {
+            Note::Forgot { key, .. } | Note::KeepsLeftover { key } => {
                 for written in self.acknowledged.get_mut(key).into_iter().flatten() {
                     written.answers = written.answers.min(policy.quorum.n);
                 }

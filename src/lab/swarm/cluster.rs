@@ -117,6 +117,10 @@ fn timed_cluster(family: Family, reads_leader: bool, dice: &mut Dice) -> Value {
     if family != Family::OneLeader {
         cluster["anti_entropy"] = trees(dice);
     }
+    if family == Family::LeaderPerPartition {
+        // A run must see its values expire.
+        cluster["expiry_delay"] = "100ms".into();
+    }
     if family == Family::Timestamps {
         let mut span = || dice.pick(&SPANS).map(|ms| format!("{ms}ms"));
         cluster["max_hint_window"] = span().into();

@@ -36,6 +36,8 @@ pub struct Further {
     /// Whether to configure stand-in hints on a cluster with leaders. Such a cluster has no stand-ins, so the
     /// leader must still keep its log.
     says_stand_in: bool,
+    /// Whether a silent joining node is dropped soon enough for a run to see it.
+    drops_joiners: bool,
 }
 
 impl Further {
@@ -48,13 +50,17 @@ impl Further {
             levels_percent: *dice.pick(&[0, 20, 60]),
             expiring_percent: *dice.pick(&[0, 0, 30]),
             says_stand_in: dice.percent(50),
+            drops_joiners: dice.percent(50),
         })
     }
 
     /// Randomly adds named levels and primary quorums to the cluster's defaults.
     pub fn change_cluster(&self, cluster: &mut Value, dice: &mut Dice) {
         let preset = cluster["preset"].as_str().and_then(Policy::named);
-        let has_leaders = preset.is_some_and(|policy| policy.has_leaders());
+        let has_leaders = preset.as_ref().is_some_and(Policy::has_leaders);
+        if self.drops_joiners && preset.is_some_and(|policy| policy.joiner_timeout.is_some()) {
+            cluster["joiner_timeout"] = "200ms".into();
+        }
         if has_leaders && self.says_stand_in {
             cluster["hint_holder"] = "stand-in".into();
         }
@@ -85,6 +91,9 @@ impl Further {
     ) -> Option<Vec<Command>> {
         if !dice.percent(self.percent) {
             return None;
+        }
+        if let Some(command) = cleanup(world, dice) {
+            return Some(vec![command]);
         }
         let kind = dice.below(KINDS);
         if self.kinds & (1 << kind) == 0 {
@@ -122,6 +131,13 @@ impl Further {
             invocation.needed = needed(invocation.needed, reads, workload, policy, dice);
         }
     }
+}
+
+/// Picks a node to clean up, once some node has leftover copies.
+fn cleanup(world: &World, dice: &mut Dice) -> Option<Command> {
+    let has_any = world.hosts().iter().any(|host| host.node.store().handed_over().next().is_some());
+    (has_any && dice.percent(30))
+        .then(|| Command::Cleanup(vec![dice.pick(world.hosts()).node.id()]))
 }
 
 const TTL_MS_MAX: u64 = 1_500;

@@ -138,7 +138,7 @@ impl Harness {
         })
     }
 
-    /// Checks that nodes hold only their own keys after a membership change. Copies from a larger N may stay
+    /// Checks that nodes hold only their own keys and leftovers after a change. Copies from a larger N may stay
     /// until the next change, because lowering N triggers no cleanup (as in Cassandra).
     fn check_places(&self) -> CheckResult {
         let newest = &self.world.cluster().view;
@@ -146,7 +146,8 @@ impl Harness {
             let node = host.node.id();
             let n = self.largest_n_since_news(node);
             for (key, record) in host.node.store().placed() {
-                if !newest.ring.primaries(key, n).contains(&node) {
+                let is_leftover = host.node.store().is_handed_over(key.id);
+                if !newest.ring.primaries(key, n).contains(&node) && !is_leftover {
                     let detail = format!("{node} still holds {}: {record}", key.id);
                     return Err(Violation::new("ranges move", detail));
                 }

@@ -104,7 +104,7 @@ impl<'a> Headlines<'a> {
 
     fn cause_of_refusal(self, operation: &RequestRecord) -> Option<String> {
         let (from, needed) = match (operation.shortfall, operation.coordinator) {
-            (Some(Shortfall::MoreThanN { .. }), _) => return None,
+            (Some(Shortfall::MoreThanN { .. } | Shortfall::Siblings { .. }), _) => return None,
             (Some(_), Some(node)) => (Endpoint::Node(node), self.short_among(operation).0),
             _ => (Endpoint::Client(operation.request.client), operation.asked.clone()),
         };

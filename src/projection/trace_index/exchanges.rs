@@ -24,6 +24,9 @@ impl TraceIndex {
             Note::HashesDiffer { level, index, .. } => {
                 (Importance::Detail, log::hashes_differ(node, peer, *level, *index))
             }
+            Note::StreamsLeaves { keys, .. } => {
+                (Importance::Step, log::streams_leaves(node, peer, *keys))
+            }
             Note::KeysDiffer { keys, .. } if keys.is_empty() => {
                 (Importance::Outcome, log::agree(node, peer))
             }

@@ -143,6 +143,7 @@ impl TraceIndex {
             Command::AntiEntropy(from, to) => {
                 (log::told_to_compare(context.node(*from), context.node(*to)), None)
             }
+            Command::Cleanup(nodes) => (log::cleans_up(&context.nodes(nodes)), None),
             Command::Compact(nodes) => (log::compacted(&context.nodes(nodes)), None),
             // Handled in `on_command`.
             Command::Invoke(_)

@@ -214,6 +214,7 @@ impl TraceIndex {
             Note::Compares(peer)
             | Note::HashesDiffer { peer, .. }
             | Note::KeysDiffer { peer, .. }
+            | Note::StreamsLeaves { peer, .. }
             | Note::ExchangeDone { peer, .. }
             | Note::ExchangeGivenUp(peer) => self.on_exchange(context, node, *peer, note),
             Note::Suspects(peer) => self.on_suspects(context, node, *peer),

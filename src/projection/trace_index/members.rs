@@ -18,6 +18,8 @@ use std::collections::BTreeMap;
 pub struct MemberChanges {
     /// Text to log when the pending changes finish. Overlapping changes get a generic line.
     endings: Vec<String>,
+    /// The node whose join was canceled, until the ring has settled without it.
+    dropped: Option<NodeId>,
     /// The log line for the last key moved in this change.
     last_move: Option<String>,
     /// The event of each command, and the node that it adds or removes.
@@ -111,6 +113,18 @@ impl TraceIndex {
             Note::Forgot { key, .. } => {
                 (Importance::Detail, log::forgot(name, context.names.key(*key)))
             }
+            Note::KeepsLeftover { key } => {
+                (Importance::Detail, log::keeps_leftover(name, context.names.key(*key)))
+            }
+            Note::ServesLeftover { key } => {
+                (Importance::Detail, log::serves_leftover(name, context.names.key(*key)))
+            }
+            Note::DropsJoiner(joiner) => {
+                self.members.dropped = Some(*joiner);
+                let text = log::drops_joiner(name, context.node(*joiner));
+                self.push_line(context, Importance::Outcome, text);
+                return self.pin(Subject::Members, CardTone::Idle);
+            }
             Note::LearnsRing { .. } if !self.has_ring() => {
                 (Importance::Detail, log::learns_members(name))
             }
@@ -118,7 +132,8 @@ impl TraceIndex {
                 // When several nodes finish at once, a change ends where their views merge.
                 let is_first = *version > self.members.version;
                 self.members.version = self.members.version.max(*version);
-                if is_first && *is_settled && self.has_many_keys() {
+                let is_summed_up = self.has_many_keys() || self.members.dropped.is_some();
+                if is_first && *is_settled && is_summed_up {
                     return self.on_ring_changed(context, true);
                 }
                 (Importance::Detail, log::learns_ring(name, version.0, *is_settled))
@@ -163,12 +178,14 @@ impl TraceIndex {
         self.members.handed.clear();
         let endings =
             if is_settled { std::mem::take(&mut self.members.endings) } else { Vec::new() };
+        let dropped = self.members.dropped.take_if(|_| is_settled);
         let text = match (&endings[..], self.members.last_move.take()) {
             _ if !self.has_ring() => log::members_changed(is_settled).to_owned(),
             ([only], _) => only.clone(),
             (_, Some(moved)) => format!("{moved} {}", log::ring_changed(is_settled)),
             _ => log::ring_changed(is_settled).to_owned(),
         };
+        let text = dropped.map_or(text, |node| log::settled_without(context.node(node)));
         self.push_landmark(context, Importance::Outcome, LandmarkKind::Members, text);
         match self.handovers.headline.clone() {
             Some(text) => self.pin_again(context.event, Subject::Members, text),

@@ -106,6 +106,9 @@ impl TraceIndex {
             (_, Outcome::Unavailable, Some(Shortfall::DataCenter { center, .. })) => {
                 log::refused_for_center(named.ask, context.center(center))
             }
+            (_, Outcome::Unavailable, Some(Shortfall::Siblings { most })) => {
+                log::refused_for_siblings(named.ask, most)
+            }
             (_, Outcome::Unavailable, Some(Shortfall::MoreThanN { n, asked })) => {
                 log::refused_above_n(named.ask, n, asked)
             }

@@ -143,6 +143,7 @@ fn placement(cluster: &Cluster, policy: &mut Policy, nodes: u16, problems: &mut 
             policy.placement = Placement::RandomTokensEqualPartitions;
         }
         Some(PlacementWord::EqualPartitions) => policy.placement = Placement::EqualPartitions,
+        Some(PlacementWord::BalancedTokens) => policy.placement = Placement::BalancedTokens,
         Some(PlacementWord::Claim) if matches!(policy.placement, Placement::Claim { .. }) => {}
         Some(PlacementWord::Claim) => {
             let tokens = u32::from(policy.virtual_nodes);

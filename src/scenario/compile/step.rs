@@ -74,6 +74,7 @@ fn task(scope: &mut Scope<'_>, action: &Action, place: &Place<'_>) -> Option<Tas
         Action::Restart(nodes) => Command::Restart(restarted(scope, nodes, place)),
         Action::Pause(nodes) => Command::Pause(named(scope, nodes, place)),
         Action::Resume(nodes) => Command::Resume(named(scope, nodes, place)),
+        Action::Cleanup(nodes) => Command::Cleanup(named(scope, nodes, place)),
         Action::Compact(nodes) => Command::Compact(named(scope, nodes, place)),
         Action::Wipe(wipe) => fault::wipe(scope, wipe, place)?,
         Action::Restore(restore) => return Some(fault::restore(scope, restore, place)),

@@ -117,6 +117,7 @@ impl Cluster {
                 (PlacementWord::RandomTokensEqualPartitions, None)
             }
             Placement::EqualPartitions => (PlacementWord::EqualPartitions, None),
+            Placement::BalancedTokens => (PlacementWord::BalancedTokens, None),
             Placement::Claim { partitions } => (PlacementWord::Claim, Some(partitions)),
         };
         Self {
@@ -226,6 +227,8 @@ pub enum PlacementWord {
     EqualPartitions,
     /// Riak's strategy: nodes take turns claiming equal-sized partitions.
     Claim,
+    /// Cassandra's strategy: each node picks the tokens that even out the load.
+    BalancedTokens,
 }
 
 /// N, R and W, plus Riak's PR, PW and DW.

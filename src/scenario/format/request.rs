@@ -40,8 +40,8 @@ pub struct Put {
     pub dw: Option<AmongCount>,
     /// An explicit timestamp for the write, in microseconds.
     pub timestamp: Option<i64>,
-    /// The time to live, counted from the coordinator's clock. Each replica uses its own clock to expire the
-    /// value into a tombstone. Last-write-wins only.
+    /// The time to live, counted from the coordinator's clock. A read's coordinator decides by its own clock
+    /// whether the value has expired. Last-write-wins only.
     pub ttl: Option<SimDuration>,
 }
 

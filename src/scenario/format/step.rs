@@ -134,6 +134,8 @@ pub enum Action {
     AntiEntropy(AntiEntropy),
     /// Purges expired tombstones on these nodes.
     Compact(Vec<String>),
+    /// Deletes the copies that these nodes no longer own, like `nodetool cleanup`.
+    Cleanup(Vec<String>),
     /// Stores this many carts on their replicas, named `cart:1`, `cart:2` and so on.
     Fill(#[schemars(range(min = 1, max = KEYS_MAX))] u32),
     /// Opens the shop, which starts a steady stream of visits, or closes it (`false`).

@@ -81,6 +81,7 @@ pub(super) fn action(names: &Names, command: &Command) -> Action {
             Action::Follow(Follow { node: write.node(*node), leader: write.node(*leader) })
         }
         Command::AntiEntropy(from, to) => Action::AntiEntropy(write.comparison(*from, *to)),
+        Command::Cleanup(nodes) => Action::Cleanup(write.nodes(nodes)),
         Command::Compact(nodes) => Action::Compact(write.nodes(nodes)),
         Command::TimeOut(op) => Action::Timeout(OfOperation { op: name_of(*op) }),
         Command::Finish(op) => Action::Finish(Finish { op: name_of(*op), ..Finish::default() }),

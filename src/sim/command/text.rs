@@ -68,6 +68,7 @@ impl Display for Command {
             Self::Promote(node, fence) => write!(formatter, "promote {node} fence={fence}"),
             Self::Follow(node, leader) => write!(formatter, "follow {node} {leader}"),
             Self::AntiEntropy(from, to) => write!(formatter, "anti_entropy {from} {to}"),
+            Self::Cleanup(nodes) => write!(formatter, "cleanup {}", List(nodes)),
             Self::Compact(nodes) => write!(formatter, "compact {}", List(nodes)),
         }
     }

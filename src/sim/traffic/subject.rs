@@ -83,6 +83,8 @@ impl Subject {
             | Note::BeginsAnew { key }
             | Note::Ignores { key, .. }
             | Note::Moved { key, .. }
+            | Note::KeepsLeftover { key }
+            | Note::ServesLeftover { key }
             | Note::Forgot { key, .. } => Self::Key(key),
             Note::Suspects(_) | Note::Trusts(_) => Self::Belief,
             Note::Leads { .. }
@@ -97,6 +99,8 @@ impl Subject {
             | Note::ExchangeDone { .. }
             | Note::ExchangeGivenUp(_)
             | Note::MovesDone(_)
+            | Note::StreamsLeaves { .. }
+            | Note::DropsJoiner(_)
             | Note::ChangeWaits(_)
             | Note::RingChanged { .. }
             | Note::LearnsRing { .. } => Self::Cluster,

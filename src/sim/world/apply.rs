@@ -22,6 +22,7 @@ impl World {
         self.execute(command, cause, trace);
         if !matches!(command.as_ref(), Command::Invoke(_)) {
             self.report_connections(cause, trace);
+            self.rejoin_dropped(cause, trace);
         }
         self.count_losses();
     }
@@ -91,6 +92,7 @@ impl World {
             Command::Follow(node, leader) => self.follow(*node, *leader, cause, trace),
             Command::AntiEntropy(from, to) => self.exchange(*from, *to, cause, trace),
             Command::Compact(nodes) => self.for_each(nodes, cause, trace, Self::compact),
+            Command::Cleanup(nodes) => self.for_each(nodes, cause, trace, Self::clean_up),
         }
     }
 
@@ -412,6 +414,12 @@ impl World {
         if self.is_manual() {
             self.deliver_held_from(first, trace);
             self.run_node(from, Input::Fired(Timer::Exchange(0)), cause, trace);
+        }
+    }
+
+    fn clean_up(&mut self, node: NodeId, cause: u32, trace: &mut Trace) {
+        if self.hosts[usize::from(node.0)].health == Health::Up {
+            self.run_node(node, Input::CleanUp, cause, trace);
         }
     }
 

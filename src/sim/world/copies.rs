@@ -2,6 +2,7 @@
 
 use super::{Health, Host, World};
 use crate::dynamo::ids::KeyId;
+use crate::dynamo::node::Node;
 use crate::dynamo::quorum::plan::Replica;
 use crate::dynamo::version::Record;
 use crate::time::SimTime;
@@ -16,11 +17,17 @@ impl World {
         at: SimTime,
     ) -> impl Iterator<Item = &Rc<Record>> {
         let nodes = || self.hosts.iter().filter(|host| !self.is_gone(host)).map(|host| &host.node);
-        let own = nodes().filter_map(move |node| node.store().get(key, Replica::own(node.id())));
+        let own = nodes().filter_map(move |node| self.copy_in_use(node, key));
         let hinted = nodes().flat_map(|node| node.store().hinted());
         let hinted = hinted.filter(move |(_, of, _)| *of == key).map(|(.., copy)| copy);
         let hints = nodes().flat_map(move |node| self.valid_hints(node, at));
         own.chain(hinted).chain(hints.filter(move |it| it.key.id == key).map(|it| &it.record))
+    }
+
+    /// Returns the node's own copy, unless it's a leftover that no request reaches.
+    pub(crate) fn copy_in_use<'a>(&self, node: &'a Node, key: KeyId) -> Option<&'a Rc<Record>> {
+        let copy = node.store().get(key, Replica::own(node.id()))?;
+        (!node.is_leftover(key, self.cluster.policy.quorum.n)).then_some(copy)
     }
 
     /// Returns true if the node is down and has left or is leaving, so its data is unrecoverable. A running

@@ -71,7 +71,8 @@ impl World {
         );
     }
 
-    fn change(&mut self, mut wanted: ChangeRequest, cause: u32, trace: &mut Trace) {
+    pub(super) fn change(&mut self, wanted: ChangeRequest, cause: u32, trace: &mut Trace) {
+        let mut wanted = self.with_dropped(wanted);
         // Only nodes that are down now count as dead. A node that crashes later may come back.
         wanted.dead = wanted.leaves.iter().copied().filter(|node| self.is_down(*node)).collect();
         let (first, before) = (self.next_flight, self.cluster.view.version);
@@ -200,7 +201,11 @@ impl World {
 
     /// Returns the valid part of a change. Only members can leave, and enough must remain to hold every key's
     /// replicas. A cluster that is already too small may grow.
-    fn possible(&self, view: &MembershipView, mut wanted: ChangeRequest) -> Option<ChangeRequest> {
+    pub(super) fn possible(
+        &self,
+        view: &MembershipView,
+        mut wanted: ChangeRequest,
+    ) -> Option<ChangeRequest> {
         let leaves = wanted.leaves.iter().copied();
         wanted.leaves =
             by_number(leaves.filter(|node| view.members.binary_search(node).is_ok()).collect());
@@ -219,7 +224,7 @@ impl World {
         (is_change && has_enough).then_some(wanted)
     }
 
-    fn begin_change(
+    pub(super) fn begin_change(
         &mut self,
         view: &MembershipView,
         wanted: &ChangeRequest,
@@ -262,7 +267,7 @@ impl World {
 
     /// Gives the view to the first running node in `first`, or else to any running member, which then spreads
     /// it.
-    fn tell_first_member(
+    pub(super) fn tell_first_member(
         &mut self,
         view: &Rc<MembershipView>,
         first: &[NodeId],

@@ -48,6 +48,8 @@ impl World {
         let ring = match &self.names.given_ring {
             Some(given) => given.joined(ring, node, names),
             None => {
+                // Balanced tokens depend on the new node's rack.
+                let ring = &self.with_racks(ring.clone(), names);
                 change::joined(&self.cluster.policy, ring, members, node, || stream.next_u128())
             }
         };
@@ -95,7 +97,8 @@ impl World {
     pub(crate) fn stored_keys(&self) -> Vec<Key> {
         let mut by_id = vec![None; self.names.keys().count()];
         for node in self.cluster.view.members.iter().filter_map(|member| self.node(*member)) {
-            for (key, _) in node.store().placed() {
+            let n = self.cluster.policy.quorum.n;
+            for (key, _) in node.store().placed().filter(|(key, _)| !node.is_leftover(key.id, n)) {
                 by_id[key.id.0 as usize] = Some(key);
             }
         }

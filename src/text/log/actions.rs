@@ -56,6 +56,7 @@ pub fn command_name(names: &Names, command: &Command, flight: Option<&Flight>) -
         Command::AntiEntropy(from, to) => {
             format!("anti-entropy between {} and {}", node(*from), node(*to))
         }
+        Command::Cleanup(of) => format!("the cleanup of {}", nodes(of)),
         Command::Compact(of) => format!("the compaction of {}", nodes(of)),
     }
 }

@@ -23,6 +23,11 @@ pub fn keys_differ<T: AsRef<str>>(node: &str, peer: &str, keys: &[T]) -> String 
     format!("{node} and {peer} disagree on {}, so {node} sends its copies.", list(keys))
 }
 
+pub(crate) fn streams_leaves(node: &str, peer: &str, keys: u32) -> String {
+    let what = if keys == 1 { "one key".to_owned() } else { format!("{keys} keys") };
+    format!("{node} sends whole leaves, so {peer} also gets {what} that it already has.")
+}
+
 pub fn mended(node: &str, key: &str) -> String {
     format!("Anti-entropy: {node} gets what it had missed of {key}.")
 }
@@ -72,7 +77,7 @@ pub fn why_asked(from: &str, to: &str) -> String {
 }
 
 pub fn why_copy_sent(from: &str, to: &str, key: &str) -> String {
-    format!("{from} and {to} disagree on {key}, so {to} needs to merge their copies.")
+    format!("{key} is in a leaf where {from} and {to} differ, so {to} merges their copies.")
 }
 
 pub fn why_copy_merged(from: &str, to: &str, key: &str) -> String {

@@ -107,3 +107,23 @@ pub fn was_replaced(node: &str) -> String {
         "{node} was replaced. The new node has the same tokens, and got its data from other replicas."
     )
 }
+
+pub(crate) fn keeps_leftover(node: &str, key: &str) -> String {
+    format!("{node} no longer owns {key}, but keeps a leftover copy until a cleanup.")
+}
+
+pub(crate) fn serves_leftover(node: &str, key: &str) -> String {
+    format!("{node} owns {key} again, and serves its leftover copy.")
+}
+
+pub(crate) fn cleans_up<T: AsRef<str>>(nodes: &[T]) -> String {
+    format!("Cleanup runs on {}, and deletes the leftover copies there.", list(nodes))
+}
+
+pub(crate) fn drops_joiner(node: &str, joiner: &str) -> String {
+    format!("{joiner} has been silent too long, so {node} cancels its join.")
+}
+
+pub(crate) fn settled_without(joiner: &str) -> String {
+    format!("The cluster continues without {joiner}, which can join again when it's back.")
+}

@@ -40,6 +40,10 @@ pub(crate) fn refused_above_n(ask: RequestSubject<'_>, n: u8, asked: u8) -> Stri
     format!("Refused: {asked} replicas needed, but N is {n}. {} changed nothing.", ask.of())
 }
 
+pub(crate) fn refused_for_siblings(ask: RequestSubject<'_>, most: u16) -> String {
+    format!("Refused: the limit is {most} siblings. {} changed nothing.", ask.of())
+}
+
 pub(crate) fn read_expired(ask: RequestSubject<'_>) -> String {
     format!("{} reads {}: it has expired.", ask.client, ask.key)
 }

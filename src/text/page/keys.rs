@@ -64,6 +64,21 @@ pub(crate) fn was(count: usize) -> String {
     format!("was {}", number(count))
 }
 
+pub(crate) const LEFTOVERS: [&str; 2] = ["Leftover copies on old owners", "Leftover copies"];
+
+pub(crate) fn old(count: usize) -> String {
+    format!("+{} old", number(count))
+}
+
+pub(crate) fn until_cleanup(count: usize) -> [String; 2] {
+    [format!("{} until you run cleanup", number(count)), number(count)]
+}
+
+pub(crate) fn leftovers(count: usize) -> String {
+    let copies = if count == 1 { "copy" } else { "copies" };
+    format!("Old owners keep {} leftover {copies} until you run cleanup.", number(count))
+}
+
 pub(crate) fn busiest_has(count: usize) -> [String; 2] {
     [format!("The busiest node has {}", number(count)), format!("busiest: {}", number(count))]
 }

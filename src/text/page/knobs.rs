@@ -137,7 +137,27 @@ pub const fn knob(knob: Knob) -> (&'static str, &'static str) {
         ),
         Knob::Placement => (
             "Token placement",
-            "Random, or on equal partitions (the Dynamo paper's strategies 1, 2 and 3). Riak assigns them round-robin.",
+            "Random, or on equal partitions (the Dynamo paper's strategies 1, 2 and 3). Riak assigns them \
+             round-robin, and Cassandra balances them.",
+        ),
+        Knob::KeepsMovedKeys => (
+            "Old owners keep keys",
+            "Moved keys stay on their old owner until you run cleanup there (Cassandra).",
+        ),
+        Knob::JoinerTimeout => (
+            "Wait for a joiner",
+            "How long a joining node can be silent before it's dropped (Cassandra: five minutes).",
+        ),
+        Knob::StreamsLeaves => (
+            "Repair whole leaves",
+            "Anti-entropy sends every key in a differing leaf (Cassandra), or only those that differ.",
+        ),
+        Knob::MaxSiblings => {
+            ("Most siblings", "A put that would leave more siblings is refused (Riak: 100).")
+        }
+        Knob::ExpiryDelay => (
+            "Expired values last",
+            "How long reads still return a value after its TTL (DynamoDB: a few days).",
         ),
     }
 }

@@ -252,6 +252,7 @@ pub(crate) fn status(
                     let center = names.several_centers().map_or("?", |all| all.name(center));
                     format!("too few replicas seem to be up in {center}")
                 }
+                Shortfall::Siblings { most } => format!("the limit is {most} siblings"),
                 Shortfall::MoreThanN { n, asked } => {
                     format!("it needs {asked} replicas, but N = {n}")
                 }

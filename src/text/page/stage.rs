@@ -212,6 +212,10 @@ pub fn needs(needed: u8, up: Option<u8>) -> Texts {
     }
 }
 
+pub(crate) fn too_many_siblings() -> Texts {
+    texts(["too many siblings".to_owned()])
+}
+
 pub fn too_few(kind: RequestKind, filled: u8, needed: u8) -> Texts {
     let who = match kind {
         RequestKind::Get => "answered",

@@ -144,6 +144,9 @@ impl Wording<'_> {
         let (letter, count) = (self.letter(op), self.count(op, needed));
         let is_refusal = self.is_refusal(op);
         match shortfall {
+            Shortfall::Siblings { most } => {
+                format!("The put would have left more than {most} siblings on {who}.")
+            }
             Shortfall::MoreThanN { n, asked } => {
                 format!("The request needed {asked} replicas, but N is only {n}.")
             }

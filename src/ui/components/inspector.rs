@@ -61,7 +61,9 @@ fn node_card(node: &NodePanel, props: &NodeInspectorProps, link: &AppLink) -> Ht
     let class = if node.state == NodeState::Up { "tag tag-good" } else { "tag tag-wait" };
     let NodePanel { id, ref name, offset_us, state, member_status, role, .. } = *node;
     let (clients, peers) = (&node.clients, &node.fellows);
-    let target = Target { id, name, offset_us, state, member_status, role, clients, peers };
+    let can_clean_up = node.can_clean_up;
+    let target =
+        Target { id, name, offset_us, state, member_status, role, can_clean_up, clients, peers };
     html! {
         <section key={id} id="inspected-node" class="card node-card" data-testid="node-inspector">
             <div class="card-head">

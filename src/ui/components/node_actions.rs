@@ -3,7 +3,7 @@
 use super::clock_offset::ClockOffset;
 use super::disk_restore::DiskRestore;
 use super::icons::{Icon, icon};
-use crate::app::{ClientMsg, ClusterMsg, MoveWord, Msg};
+use crate::app::{ClientMsg, ClusterMsg, InternalClusterMsg, MoveWord, Msg};
 use crate::scene::{End, LeaderRole, MemberStatus, NodeState};
 use crate::text::page::{self, labels, lesson};
 use crate::ui::link::AppLink;
@@ -22,6 +22,7 @@ pub(crate) struct Target<'a> {
     pub state: NodeState,
     pub member_status: MemberStatus,
     pub role: LeaderRole,
+    pub can_clean_up: bool,
     /// The clients that can use it as a coordinator.
     pub clients: &'a [(u16, Rc<str>)],
     /// The peers it can run anti-entropy with.
@@ -45,6 +46,7 @@ pub(crate) fn node_actions(target: &Target<'_>, is_partitioned: bool, link: &App
         .into_iter()
         .chain(is_gone.then(|| replace(target.id)))
         .chain([network_action(target.id, is_partitioned), wipe(target.id)])
+        .chain(target.can_clean_up.then(|| clean_up(target.id)))
         .chain(leader_actions(target))
         .chain(target.member_status.may_leave().then(|| leave(target.id)));
     let actions: Vec<NodeAction> = actions.filter(|action| link.offers(action.word)).collect();
@@ -139,6 +141,17 @@ fn wipe(id: u16) -> NodeAction {
         picture: Icon::Delete,
         word: MoveWord::Wipe,
         msg: ClusterMsg::Wipe(id),
+    }
+}
+
+fn clean_up(id: u16) -> NodeAction {
+    NodeAction {
+        name: "cleanup",
+        title: labels::CLEANUP.into(),
+        tip: labels::CLEANUP_TIP,
+        picture: Icon::Delete,
+        word: MoveWord::Compact,
+        msg: ClusterMsg::Internal(InternalClusterMsg::CleanUp(id)),
     }
 }
 

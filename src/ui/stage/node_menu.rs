@@ -35,7 +35,9 @@ pub(crate) fn NodeMenu(props: &NodeMenuProps) -> Html {
     let clients = panel.map_or(&[][..], |panel| &panel.clients);
     let peers = panel.map_or(&[][..], |panel| &panel.fellows);
     let NodeGlyph { id, ref name, offset_us, state, member_status, role, .. } = **glyph;
-    let target = Target { id, name, offset_us, state, member_status, role, clients, peers };
+    let can_clean_up = panel.is_some_and(|panel| panel.can_clean_up);
+    let target =
+        Target { id, name, offset_us, state, member_status, role, can_clean_up, clients, peers };
     html! {
         <div ref={menu.clone()} id={NODE_ACTIONS} {class} ~style={over(glyph.area)} role="group"
             aria-label={title.clone()} data-testid="node-menu"

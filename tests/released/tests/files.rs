@@ -9,8 +9,11 @@ use quorumscope::scenario;
 /// the corrected files.
 const CORRECTED: &[(&str, &[usize])] = &[
     // A TTL counted from the write's timestamp, but Cassandra counts it from the coordinator's clock.
-    ("a-value-expires-by-the-clock-of-each-replica.json", &[4]),
+    // A read also judges it by that clock, not by each replica's.
+    ("a-value-expires-by-the-clock-of-each-replica.json", &[4, 16, 17]),
     ("an-expired-value-stays-deleted-whoever-was-away.json", &[16]),
+    // Cassandra's old owner keeps a moved key until a cleanup.
+    ("a-node-joins-its-rack-or-the-smallest.json", &[5]),
     // Cassandra reports success when a write at ANY times out with hints.
     ("any-is-not-met-by-a-hint-that-comes-with-the-time-out.json", &[3]),
 ];

@@ -9,7 +9,7 @@ use crate::projection::layout::Layout;
 use crate::projection::ring::color;
 use crate::projection::typeset::Font;
 use crate::projection::views::sketch::line;
-use crate::scene::{Anchor, Area, Drawing, Hue, LoadBar, Mark, Point, Role, Shape};
+use crate::scene::{Anchor, Area, Copies, Drawing, Hue, LoadBar, Mark, Point, Role, Shape};
 use crate::text::page::keys as words;
 
 /// The shortest track that leaves room for texts beside it, in unscaled CSS pixels.
@@ -32,8 +32,9 @@ pub(super) fn draw(story: &Story<'_>, layout: &Layout, chart: &Chart, drawing: &
     let before = placed.change.as_ref().map(|change| loads(&change.before));
     // Dashed bars need the note that explains them.
     let with_one = story.with_one_token.as_ref().filter(|_| chart.note.is_some());
+    let on_disk: Vec<usize> = (0..story.loads.len()).map(|at| on_disk(story, at)).collect();
     // The final loads are included, so the scale holds still during a transfer.
-    let all = [&story.loads, &loads(&placed.spread)]
+    let all = [&on_disk, &loads(&placed.spread)]
         .into_iter()
         .chain(&before)
         .chain(with_one)
@@ -59,6 +60,12 @@ pub(super) fn draw(story: &Story<'_>, layout: &Layout, chart: &Chart, drawing: &
     }
     drawing.below.push(Shape { hue: Hue::Neutral, marks });
     drawing.below.extend(chart.note.and_then(|area| note(story, layout, area)));
+}
+
+/// Returns a node's load, plus its leftover copies if the bars count all copies.
+fn on_disk(story: &Story<'_>, at: usize) -> usize {
+    let counts_all = story.placed.choice.copies == Copies::All;
+    story.loads[at] + if counts_all { story.leftovers[at] } else { 0 }
 }
 
 impl<'a> Columns<'a> {
@@ -104,7 +111,8 @@ impl<'a> Columns<'a> {
         let is_member = placed.members.nodes.binary_search(&node).is_ok();
         let before = before.filter(|before| *before != load && *before > 0);
         let mut marks = Vec::new();
-        let larger = before.filter(|before| *before > load);
+        let with_leftovers = Some(on_disk(story, node.0.into())).filter(|all| *all > load);
+        let larger = with_leftovers.or(before.filter(|before| *before > load));
         marks.extend(larger.map(|before| Role::Ghost.boxed(self.bar(row, before), corner)));
         let role = if is_down { Role::Faint } else { Role::Solid };
         marks.extend((load > 0).then(|| role.boxed(self.bar(row, load), corner)));
@@ -120,6 +128,7 @@ impl<'a> Columns<'a> {
         }
         let remark = match before {
             _ if is_down && is_member => Some(words::DOWN.to_owned()),
+            _ if with_leftovers.is_some() => with_leftovers.map(|all| words::old(all - load)),
             Some(before) => Some(words::was(before)),
             None if placed.world.waiting().iter().any(|change| change.joins.contains(&node)) => {
                 Some(words::WAITING.to_owned())
@@ -128,7 +137,7 @@ impl<'a> Columns<'a> {
         };
         if let Some(remark) = remark.filter(|_| self.remark > 0) {
             // It starts past the fair share's line, so that the line never crosses it.
-            let longest = load.max(before.unwrap_or(0)).max(story.fair_share);
+            let longest = larger.unwrap_or(load).max(story.fair_share);
             let at = at(self.bar(row, longest).right() + layout.units(6.0));
             marks.push(Mark::Text(layout.font(LETTERS, 500).label(
                 &remark,
@@ -188,11 +197,14 @@ fn text(font: Font, texts: &[impl AsRef<str>], area: Area, role: Role) -> Option
     Some(Mark::Text(font.label(text, Point { x: area.left, ..area.middle() }, Anchor::Start, role)))
 }
 
-/// Returns the box that compares the picture with hash mod N, or with one token per node.
+/// Returns the box that compares the picture with hash mod N or one token per node, or counts leftovers.
 fn note(story: &Story<'_>, layout: &Layout, note: Area) -> Option<Shape> {
-    let (title, counts) = match &story.with_one_token {
-        Some(loads) => (words::ONE_TOKEN, words::busiest_has(*loads.iter().max()?).to_vec()),
-        None => {
+    let (title, counts) = match (&story.with_one_token, story.all_leftovers()) {
+        (None, Some(count)) if story.by_modulo.is_none() => {
+            (words::LEFTOVERS, words::until_cleanup(count).to_vec())
+        }
+        (Some(loads), _) => (words::ONE_TOKEN, words::busiest_has(*loads.iter().max()?).to_vec()),
+        (None, _) => {
             (words::UNDER_MODULO, story.moves.as_ref()?.under_modulo(story.by_modulo?).to_vec())
         }
     };

@@ -19,6 +19,8 @@ pub(super) struct Story<'a> {
     pub placed: &'a Placed<'a>,
     /// By node ID.
     pub loads: Vec<usize>,
+    /// The copies that each node keeps until a cleanup, by node ID.
+    pub leftovers: Vec<usize>,
     /// The number of counted copies once every replica has its own.
     pub copies: usize,
     pub fair_share: usize,
@@ -69,12 +71,20 @@ impl<'a> Story<'a> {
                 .then(one_token),
             placed,
             loads: placed.loads(),
+            leftovers: Vec::from_iter(
+                (0..).map(NodeId).take(placed.names.len()).map(|node| placed.leftovers(node)),
+            ),
             copies: placed.copies(),
             fair_share: placed.fair_share(),
             moves,
             by_modulo: (resizes && !choice.is_modulo).then(|| placed.moved_by_modulo()).flatten(),
             outage,
         }
+    }
+
+    /// Counts the leftover copies, if there are any.
+    pub(super) fn all_leftovers(&self) -> Option<usize> {
+        Some(self.leftovers.iter().sum()).filter(|count| *count > 0)
     }
 
     pub(super) fn name(&self, node: NodeId) -> &'a str {
@@ -134,7 +144,12 @@ impl<'a> Story<'a> {
             }
             false => self.by_modulo.map(|moved| moves.beside_modulo(moved)),
         };
-        Vec::from_iter([moves.headline()].into_iter().chain(beside)).join(" ")
+        Vec::from_iter(
+            [moves.headline()]
+                .into_iter()
+                .chain(self.all_leftovers().map(words::leftovers).or(beside)),
+        )
+        .join(" ")
     }
 
     fn load_headline(&self) -> String {
@@ -164,6 +179,7 @@ impl<'a> Story<'a> {
         let moves = self.moves.iter().map(Move::headline);
         let sentences = moves.chain(self.outage.iter().map(|outage| outage.headline(None)));
         let sentences = sentences.chain(self.missing.map(Missing::headline));
+        let sentences = sentences.chain(self.all_leftovers().map(words::leftovers));
         Vec::from_iter(sentences.chain([bars])).join(" ")
     }
 
