@@ -1,37 +1,49 @@
 //! Answers "Why did I get this?" and "What would have changed it?".
 //!
-//! The trace proves the facts of an explanation, and forks rank them: a fact is a cause if the run gives
-//! another answer without it (Lewis, "Causation", 1973). Two faults that are each enough both fail that
-//! test, so a fact that no fork confirms is still told.
+//! The trace tells the story (`candidates`), and the run supplies every action that could be behind it
+//! (`search`). Forks rank both (`ranking`): something is a cause if the run gives another answer without
+//! it (Lewis, "Causation", 1973). Two faults that are each enough both fail that test, so faults are also
+//! undone together.
 
+mod action;
 mod aftermath;
 mod alternatives;
 mod candidates;
 mod change;
 mod conflicts;
 mod data_centers;
+mod draws;
 mod evidence;
 mod failures;
+mod finding;
 mod fork;
 mod hints;
+mod joins;
 mod leaders;
 mod missing;
 mod obstacle;
 mod overwrites;
 mod placement;
 mod question;
+mod ranking;
 mod requests;
+mod search;
 mod setting;
+mod settings;
 mod shoppers;
 mod step;
 mod versions;
+mod waits;
 
+pub(crate) use action::{Action, ActionKind, Undo};
 pub use change::{Change, Rule};
-pub(crate) use evidence::{has_received, key_of};
+pub(crate) use evidence::{Scripted, has_received, key_of};
 pub use evidence::{removed_items, returned_items};
+pub(crate) use finding::{Finding, Otherwise, Wait};
 pub use fork::Trial;
 pub use question::{Answer, Question};
 pub use setting::Setting;
+pub(crate) use settings::{Adjustment, Origin, Parameter};
 pub use step::{Cargo, Fact, Obstacle, Step};
 
 use crate::dynamo::ids::{Key, OpId};
@@ -40,9 +52,10 @@ use crate::sim::ledger::Ledger;
 use crate::sim::world::World;
 use crate::time::SimTime;
 use alternatives::{Listing, Suggestion};
-use candidates::{Candidate, Candidates};
+use candidates::Candidates;
 use evidence::Evidence;
 use fork::Fork;
+use ranking::Suspects;
 
 /// The most steps in an explanation.
 pub const STEPS_MAX: usize = 5;
@@ -60,8 +73,8 @@ pub struct Inquiry {
     /// The write that the explanation is mostly about.
     write: Option<OpId>,
     setting: Option<Setting>,
-    candidates: Vec<Candidate>,
-    /// `None` until every candidate has been tested.
+    suspects: Suspects,
+    /// `None` until every suspect has been tested.
     steps: Option<Vec<Step>>,
     suggestions: Vec<Suggestion>,
     trials: Vec<Trial>,
@@ -77,7 +90,7 @@ impl Inquiry {
             suggestions: candidates.suggestions(),
             setting: candidates.setting(),
             write: candidates.write,
-            candidates: candidates.list,
+            suspects: candidates.into_suspects(),
             evidence,
             steps: None,
             trials: Vec::new(),
@@ -88,7 +101,7 @@ impl Inquiry {
     /// Asks, and works until the explanation is complete.
     pub fn explain(history: &History, now: SimTime, question: Question) -> Option<Self> {
         let mut inquiry = Self::new(history, now, question)?;
-        while inquiry.steps().is_none() {
+        while inquiry.judge().is_some() {
             inquiry.advance(history, u32::MAX);
         }
         Some(inquiry)
@@ -160,49 +173,43 @@ impl Inquiry {
 
     /// Adds a change to the alternatives.
     pub fn suggest(&mut self, change: Change) {
-        self.suggestions.push(Suggestion { change, listing: Listing::Always });
+        self.suggestions.push(Suggestion::new(change, Listing::Always));
     }
 
     /// Runs one fork for at most `steps` steps of the simulator. `history` must still be on the
     /// branch that was asked about; its cursor may have moved.
     pub fn advance(&mut self, history: &History, steps: u32) {
         if self.running.is_none() {
-            let next = self.untried_test().or(self.untried_suggestion()).cloned();
+            let next = self.judge().or_else(|| self.untried_suggestion().cloned());
             self.running = next.map(|change| Fork::new(history, &self.evidence, change));
         }
         let fork = self.running.as_mut();
         if let Some(trial) = fork.and_then(|fork| fork.advance(history, &self.evidence, steps)) {
             self.trials.push(trial);
             self.running = None;
-        }
-        if self.steps.is_none() && self.untried_test().is_none() {
-            self.choose_steps();
+            self.judge();
         }
     }
 
-    /// Returns a candidate's first test that hasn't failed: its proof, or the one to run next.
-    fn open_test<'a>(&self, candidate: &'a Candidate) -> Option<&'a Change> {
-        candidate.tests.iter().find(|test| self.trial(test).is_none_or(|trial| trial.differs))
+    /// Completes the explanation if the forks so far allow it. Otherwise returns the change to try next.
+    fn judge(&mut self) -> Option<Change> {
+        if self.steps.is_none() {
+            let steps = match self.suspects.judge(&self.trials) {
+                Ok(steps) => steps,
+                Err(next) => return Some(next),
+            };
+            self.suggestions.splice(..0, steps.iter().filter_map(Suggestion::to_undo));
+            self.steps = Some(steps);
+        }
+        None
     }
 
-    fn untried_test(&self) -> Option<&Change> {
-        let mut open = self.candidates.iter().filter_map(|candidate| self.open_test(candidate));
-        open.find(|test| self.trial(test).is_none())
+    /// Returns true if a change can fix a stale read only by luck, because its quorums still needn't overlap.
+    pub(crate) fn needs_luck(&self, change: &Change) -> bool {
+        self.suggestions.iter().any(|it| it.change == *change && it.needs_luck)
     }
 
     fn untried_suggestion(&self) -> Option<&Change> {
         self.suggestions.iter().map(|it| &it.change).find(|change| self.trial(change).is_none())
-    }
-
-    fn choose_steps(&mut self) {
-        let tested = std::mem::take(&mut self.candidates).into_iter().map(|mut candidate| {
-            candidate.step.proof = self.open_test(&candidate).cloned();
-            candidate
-        });
-        let steps = candidates::most_telling(tested.collect());
-        if steps.iter().any(|step| step.fact == Fact::OverlappingFaults) {
-            self.suggest(Change::NoFaults);
-        }
-        self.steps = Some(steps);
     }
 }

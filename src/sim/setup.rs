@@ -42,7 +42,7 @@ pub struct Network {
 
 impl Network {
     /// Returns the delay between two endpoints in one data center.
-    pub(super) fn local_latency(&self, from: Endpoint, to: Endpoint) -> &Latency {
+    pub(crate) fn local_latency(&self, from: Endpoint, to: Endpoint) -> &Latency {
         match (from, to) {
             (Endpoint::Node(_), Endpoint::Node(_)) => &self.latency,
             _ => &self.client_latency,

@@ -1,5 +1,6 @@
 //! The words of "Why?": questions, the steps of an explanation, changes and their results.
 
+mod actions;
 mod changes;
 mod data_centers;
 mod leaders;

@@ -4,6 +4,7 @@ mod causes;
 #[path = "../shared/effort.rs"]
 mod effort;
 mod one_leader;
+mod planted;
 #[path = "../shared/scenarios.rs"]
 mod scenarios;
 #[expect(dead_code, reason = "the swarm checks no sentences")]

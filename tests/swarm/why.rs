@@ -39,7 +39,7 @@ fn questions(history: &History) -> Vec<Question> {
     all
 }
 
-fn replay(history: &History, trial: &Trial) -> Answer {
+pub fn replay(history: &History, trial: &Trial) -> Answer {
     let (mut world, mut trace) = (World::clone(history.beginning()), Trace::new());
     let commands = trial.commands.iter().map(|(at, command)| (*at, Some(command)));
     for (at, command) in commands.chain([(trial.end, None)]) {

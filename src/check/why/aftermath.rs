@@ -1,18 +1,20 @@
-//! The commands that only happened because a node was down. A fork that keeps the node up leaves them out.
+//! The commands that only make sense in the run, such as the promotion after a crash. A fork adapts them or
+//! leaves them out.
 
 use super::Change;
 use super::evidence::{Evidence, Scripted};
 use crate::dynamo::ids::NodeId;
-use crate::sim::command::{ClientOp, Command};
+use crate::sim::command::{ClientOp, Command, Invocation};
 use crate::sim::history::History;
-use std::collections::BTreeSet;
+use crate::sim::world::World;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// Commands are named by their trace events.
 #[derive(Debug, Default)]
 pub(super) struct Aftermath {
     skipped: BTreeSet<u32>,
-    /// Writes that named another node because the leader was gone.
-    detours: BTreeSet<u32>,
+    /// The requests that were meant for the leader, and the fork's leader. With `None`, the client finds it.
+    detours: BTreeMap<u32, Option<NodeId>>,
 }
 
 impl Aftermath {
@@ -27,7 +29,33 @@ impl Aftermath {
                 aftermath.add_outage(node, was_leader, later);
             }
         }
+        let promotion = match change {
+            Change::PromoteInstead(event, heir) => Some((*event, Some(*heir))),
+            Change::Skip(events) => events.first().map(|event| (*event, None)),
+            _ => None,
+        };
+        if let Some((event, heir)) = promotion {
+            let script = &run.script[run.script.partition_point(|one| one.event < event)..];
+            aftermath.add_promotion(script, || {
+                heir.or_else(|| history.world_with_events(event).newest_leader())
+            });
+        }
         aftermath
+    }
+
+    /// If the first command promotes a node, sends its requests to the fork's leader until the next promotion.
+    fn add_promotion(&mut self, script: &[Scripted], leader: impl FnOnce() -> Option<NodeId>) {
+        let Some(&Command::Promote(promoted, _)) = script.first().map(|one| &*one.command) else {
+            return;
+        };
+        let Some(leader) = leader().filter(|leader| *leader != promoted) else { return };
+        for one in
+            script[1..].iter().take_while(|one| !matches!(*one.command, Command::Promote(..)))
+        {
+            if matches!(&*one.command, Command::Invoke(request) if request.via == Some(promoted)) {
+                self.detours.insert(one.event, Some(leader));
+            }
+        }
     }
 
     fn add_outage<'a>(
@@ -36,7 +64,7 @@ impl Aftermath {
         was_leader: bool,
         later: impl Iterator<Item = &'a Scripted>,
     ) {
-        let (mut is_out, mut has_successor) = (true, false);
+        let (mut is_out, mut successor) = (true, None);
         for one in later {
             let is_skipped = match &*one.command {
                 Command::Restart(nodes) | Command::Resume(nodes) => {
@@ -46,14 +74,18 @@ impl Aftermath {
                 Command::Suspect(_, of) | Command::Replace(of, _) => is_out && *of == node,
                 Command::Leave(nodes) => is_out && *nodes == [node],
                 Command::Restore(disks) => is_out && disks.nodes() == [node],
-                Command::Promote(..) => {
-                    has_successor |= is_out && was_leader;
+                Command::Promote(heir, _) => {
+                    successor = (is_out && was_leader).then_some(*heir).or(successor);
                     is_out && was_leader
                 }
-                Command::Follow(..) => has_successor,
+                Command::Follow(..) => successor.is_some(),
                 Command::Invoke(request) if !matches!(request.operation, ClientOp::Get { .. }) => {
-                    let has_no_old_leader = was_leader && (is_out || has_successor);
-                    self.detours.extend(has_no_old_leader.then_some(one.event));
+                    let has_no_old_leader = was_leader && (is_out || successor.is_some());
+                    self.detours.extend(has_no_old_leader.then_some((one.event, None)));
+                    false
+                }
+                Command::Invoke(read) if successor.is_some() && read.via == successor => {
+                    self.detours.insert(one.event, Some(node));
                     false
                 }
                 _ => false,
@@ -64,9 +96,24 @@ impl Aftermath {
 
     /// Returns the fork's version of the command at `event`, or `None` to leave it out.
     pub fn edit(&self, event: u32, mut command: Command) -> Option<Command> {
-        if let Command::Invoke(request) = &mut command {
-            request.via.take_if(|_| self.detours.contains(&event));
+        if let (Command::Invoke(request), Some(leader)) = (&mut command, self.detours.get(&event)) {
+            request.via = *leader;
+            if let ClientOp::Get { contact, .. } = &mut request.operation {
+                *contact = None;
+            }
         }
         (!self.skipped.contains(&event)).then_some(command)
     }
+}
+
+/// Lets a read ask any replicas if the fork's N, R or ring rules out the ones that it names.
+pub(super) fn fit_contact(read: &mut Invocation, world: &World) {
+    let ClientOp::Get { contact, .. } = &mut read.operation else { return };
+    let (cluster, key) = (world.cluster(), world.names().key_or_unused(&read.key));
+    let quorum = cluster.policy.quorum;
+    contact.take_if(|nodes| {
+        let replicas = cluster.view.ring.primaries(key, quorum.n);
+        nodes.len() < quorum.count(read.needed.answers.unwrap_or(quorum.r)).into()
+            || !nodes.iter().all(|node| replicas.contains(node))
+    });
 }

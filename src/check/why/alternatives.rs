@@ -1,8 +1,9 @@
 //! Picks the obvious changes to try for a question, and the ones worth showing afterward.
 
+use super::action::Role;
 use super::candidates::{Candidate, Candidates};
-use super::{Change, Fact, Question, Rule, Trial};
-use crate::dynamo::policy::{ReadRepair, Topology};
+use super::{Change, Fact, Finding, Question, Rule, Step, Trial, Undo};
+use crate::dynamo::policy::{ReadRepair, Repeats, Topology};
 use crate::sim::command::Command;
 use crate::sim::ledger::OpRecord;
 use crate::sim::traffic::visit_of;
@@ -19,6 +20,27 @@ const SHORTEST_ROUND_MS: u64 = 200;
 pub(super) struct Suggestion {
     pub change: Change,
     pub listing: Listing,
+    pub needs_luck: bool,
+}
+
+impl Suggestion {
+    pub fn new(change: Change, listing: Listing) -> Self {
+        Self { change, listing, needs_luck: false }
+    }
+
+    /// Returns the what-if for a step that names the user's actions, if anybody would want to undo them.
+    pub fn to_undo(step: &Step) -> Option<Self> {
+        Some(match &step.fact {
+            Fact::Internal(Finding::Action(action, _)) if action.role() < Role::Work => {
+                Self::new(Undo::what_if(std::slice::from_ref(action)), Listing::IfItDiffersOrDelays)
+            }
+            Fact::Internal(Finding::OverlappingFaults(all)) => {
+                Self::new(Undo::what_if(all), Listing::IfItDiffers)
+            }
+            Fact::OverlappingFaults => Self::new(Change::NoFaults, Listing::Always),
+            _ => return None,
+        })
+    }
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -74,14 +96,26 @@ impl Candidates<'_> {
                 && change.is_possible(&self.policy)
                 && all.iter().all(|known| known.change != change)
             {
-                all.push(Suggestion { change, listing });
+                all.push(Suggestion { needs_luck: self.leaves_gap(&change), change, listing });
             }
         }
         all
     }
 
+    /// Returns true if a stale read and the write that it missed needn't overlap after a change of R or W.
+    fn leaves_gap(&self, change: &Change) -> bool {
+        let (Change::Quorum(op, count), Some(write), Some(read)) =
+            (change, self.missed, self.request())
+        else {
+            return false;
+        };
+        let other = self.needed(if *op == read.op { write } else { read });
+        !self.policy.has_leaders()
+            && other.is_some_and(|other| count.saturating_add(other) <= self.policy.quorum.n)
+    }
+
     /// Returns the request whose reply is the question.
-    fn request(&self) -> Option<&OpRecord> {
+    pub fn request(&self) -> Option<&OpRecord> {
         let Question::Reply(op) = self.run.question else { return None };
         self.ledger.get(op)
     }
@@ -116,7 +150,9 @@ impl Candidates<'_> {
                     true => Listing::IfItDiffersOrDelays,
                     false => Listing::IfItDiffers,
                 };
-                if self.has(|fact| matches!(fact, Fact::Distant { .. })) {
+                if self.has(|fact| {
+                    matches!(fact, Fact::Distant { .. } | Fact::Internal(Finding::Waited { .. }))
+                }) {
                     add(self.smaller(request), Listing::IfItDiffersOrDelays);
                 }
                 add(self.larger(request), listing);
@@ -191,7 +227,7 @@ impl Candidates<'_> {
         if self.fallback(request).is_some() {
             return Vec::new();
         }
-        let (needed, n) = (self.needed(request).unwrap_or(u8::MAX), self.policy.quorum.n);
+        let (needed, n) = (self.needed(request).unwrap_or(u8::MAX), self.n_for(request));
         let is_shoppers = visit_of(request.op).is_some();
         // No quorum keeps two shoppers from reading the same cart at once.
         if is_shoppers && matches!(self.run.question, Question::LostUpdate(_)) {
@@ -231,7 +267,8 @@ impl Candidates<'_> {
             && !(policy.quorum.centers.has_any() && changed.conflict_with_data_centers().is_some())
             && match rule {
                 Rule::Strict | Rule::Sloppy => {
-                    self.run.world.hosts().len() > usize::from(policy.quorum.n)
+                    (self.run.world.hosts().len() > usize::from(policy.quorum.n)
+                        || policy.repeats == Repeats::Kept)
                         && (policy.uses_stand_ins() || changed.uses_stand_ins())
                 }
                 Rule::ReadRepair => policy.read_repair == ReadRepair::None,

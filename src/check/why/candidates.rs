@@ -2,22 +2,26 @@
 
 use super::evidence::{Evidence, Scripted};
 use super::question::{held_copy, hint};
-use super::{BACKGROUND_MAX, Cargo, Change, Fact, Obstacle, Question, Rule, STEPS_MAX, Step};
+use super::ranking::Suspects;
+use super::step::Standing;
+use super::{Cargo, Change, Fact, Obstacle, Question, Rule, Step};
 use crate::check::lost_updates::lost_updates_of;
 use crate::dynamo::ids::{Endpoint, NodeId, OpId};
 use crate::dynamo::note::Note;
-use crate::dynamo::policy::Policy;
+use crate::dynamo::policy::{Policy, Topology};
+use crate::sim::command::Command;
 use crate::sim::flight::Flight;
 use crate::sim::history::History;
 use crate::sim::ledger::{Ledger, OpRecord};
 use crate::sim::trace::{TraceEvent, TraceKind, find, place};
+use crate::time::SimTime;
 use std::ops::Range;
 use std::rc::Rc;
 
 /// Bounds the forks of one explanation.
 const CANDIDATES_MAX: usize = 10;
 
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub(super) struct Candidate {
     pub step: Step,
     /// Ways to take the step away, the smallest first.
@@ -33,46 +37,10 @@ pub(super) enum Relevance {
     Guessed,
 }
 
-/// The order in which steps get room in an explanation.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-enum Rank {
-    Cause,
-    Fault,
-    ConfirmedGuess,
-    Background,
-}
-
 impl Candidate {
     pub fn mark_as_guess(&mut self) {
         self.relevance = Relevance::Guessed;
     }
-
-    fn rank(&self) -> Option<Rank> {
-        match (self.relevance, &self.step.fact) {
-            (Relevance::Guessed, _) => self.step.proof.as_ref().map(|_| Rank::ConfirmedGuess),
-            _ if !self.step.is_background() => Some(Rank::Cause),
-            (_, Fact::Acknowledged { .. }) => Some(Rank::Cause),
-            (_, Fact::Unreached { .. } | Fact::Commanded(_)) => Some(Rank::Fault),
-            _ => Some(Rank::Background),
-        }
-    }
-}
-
-/// Picks the steps of an explanation from tested candidates, and puts them in the order of time.
-pub(super) fn most_telling(mut tested: Vec<Candidate>) -> Vec<Step> {
-    let has_one_fix = |it: &Candidate| {
-        it.step.proof.is_some() && !matches!(it.step.fact, Fact::OverlappingFaults | Fact::Wrote(_))
-    };
-    if tested.iter().any(has_one_fix) {
-        tested.retain(|it| it.step.fact != Fact::OverlappingFaults);
-    }
-    tested.retain(|it| it.rank().is_some());
-    tested.sort_by_key(Candidate::rank);
-    let telling = tested.partition_point(|it| it.rank() < Some(Rank::Background));
-    tested.truncate(STEPS_MAX.min(telling + BACKGROUND_MAX));
-    let mut steps: Vec<Step> = tested.into_iter().map(|it| it.step).collect();
-    steps.sort_by_key(|step| step.event);
-    steps
 }
 
 pub(super) struct Candidates<'a> {
@@ -138,6 +106,16 @@ impl<'a> Candidates<'a> {
         Some(found)
     }
 
+    pub fn into_suspects(self) -> Suspects {
+        Suspects {
+            question: self.run.question,
+            actions: self.actions(),
+            duration: self.long_duration(),
+            can_refute: !self.depends_on_luck(),
+            facts: self.list,
+        }
+    }
+
     /// Adds a step. The same fact at another place joins the earlier step.
     pub fn add(
         &mut self,
@@ -151,13 +129,22 @@ impl<'a> Candidates<'a> {
         let known = self.list.iter().position(|known| known.step.fact.says_same_as(&fact));
         let index = known.unwrap_or(self.list.len());
         if known.is_none() {
-            let at = find(self.history.trace(), event).map_or(self.run.now, |event| event.at);
+            let (at, standing) = (self.time_of(event), Standing::Open);
             let about = match fact {
                 Fact::Acknowledged { write: op, .. } | Fact::TooFew { op, .. } => Some(op),
                 _ => self.run.question.op(),
             };
             let counting = about.and_then(|op| self.counting(op));
-            let step = Step { event, at, places: Vec::new(), fact, proof: None, counting };
+            let step = Step {
+                event,
+                at,
+                places: Vec::new(),
+                fact,
+                proof: None,
+                standing,
+                recoveries: Vec::new(),
+                counting,
+            };
             self.list.push(Candidate { step, tests: tests.clone(), relevance: Relevance::Shown });
         }
         let candidate = &mut self.list[index];
@@ -209,8 +196,11 @@ impl<'a> Candidates<'a> {
         });
     }
 
-    /// Adds that faults overlapped, if there were several.
+    /// Adds that faults overlapped, if chance had a part in them. No action stands for a random loss.
     fn add_overlap(&mut self) {
+        if !self.has(|fact| matches!(fact, Fact::Unreached { obstacle: Obstacle::Lost, .. })) {
+            return;
+        }
         let faults = self.list.iter().filter(|it| matches!(it.step.fact, Fact::Unreached { .. }));
         let mut tests = faults.filter_map(|it| Some((it.step.places[0], it.tests.first()?)));
         let Some((place, first)) = tests.next() else { return };
@@ -222,6 +212,21 @@ impl<'a> Candidates<'a> {
 
     pub fn has(&self, fits: impl Fn(&Fact) -> bool) -> bool {
         self.list.iter().any(|known| fits(&known.step.fact))
+    }
+
+    pub fn time_of(&self, event: u32) -> SimTime {
+        find(self.history.trace(), event).map_or(self.run.now, |event| event.at)
+    }
+
+    /// Returns N as of a request's start.
+    pub fn n_for(&self, request: &OpRecord) -> u8 {
+        if self.policy.topology == Topology::SingleLeader || self.policy.quorum.centers.has_any() {
+            return self.policy.quorum.n;
+        }
+        let set = self.run.commands_until(request.invoked_event).find_map(|one| {
+            if let Command::Set(policy) = &*one.command { Some(&**policy) } else { None }
+        });
+        set.unwrap_or(&self.history.beginning().cluster().policy).quorum.n
     }
 
     pub fn events(&self, range: Range<u32>) -> &'a [TraceEvent] {

@@ -1,5 +1,6 @@
 //! The ways in which a fork can differ from its run.
 
+use super::Undo;
 use crate::dynamo::clock::VectorClock;
 use crate::dynamo::ids::{NodeId, OpId};
 use crate::dynamo::policy::{Policy, QuorumMode, ReadRepair, Versioning};
@@ -44,6 +45,8 @@ pub enum Change {
     PromoteInstead(u32, NodeId),
     /// One request has this consistency level. Commands that came after its reply still wait for it.
     Level(OpId, Level),
+    #[expect(private_interfaces, reason = "new changes are no promise")]
+    Internal(Undo),
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -117,6 +120,10 @@ impl Change {
             || *self == Self::NoFaults
     }
 
+    pub(super) fn undo(&self) -> Option<&Undo> {
+        if let Self::Internal(undo) = self { Some(undo) } else { None }
+    }
+
     /// Returns the request that commands wait for, because the change makes it slower.
     pub(super) fn slowed_request(&self) -> Option<OpId> {
         if let Self::Quorum(op, _) | Self::Level(op, _) | Self::AskLeader(op, _) = self {
@@ -130,6 +137,7 @@ impl Change {
     pub(super) fn edit(&self, event: u32, op: Option<OpId>, command: &Command) -> Option<Command> {
         let mut command = command.clone();
         match (self, &mut command) {
+            (Self::Internal(undo), _) => return undo.edit(event, command),
             (Self::Skip(events), _) if events.contains(&event) => return None,
             (Self::CorrectClocks, Command::Skew(..)) => return None,
             (

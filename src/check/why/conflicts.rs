@@ -80,6 +80,9 @@ impl Candidates<'_> {
         } else {
             let mut context = later.context.clone();
             context.merge(&earlier.clock());
+            if other.is_some_and(|other| other.client == write.client) {
+                self.known_versions(write).for_each(|version| context.merge(&version.clock()));
+            }
             let read_first = self.read_first(write, earlier, context);
             let dots = Some(Rule::VectorClocks).filter(|it| has_seen && self.could_switch_on(*it));
             let tests = dots.map(Change::Rule).into_iter().chain([read_first]);
@@ -92,6 +95,19 @@ impl Candidates<'_> {
             );
         }
         other.into_iter().for_each(|other| self.add_separation(write, other));
+    }
+
+    /// Lists the versions that a write's client had written or read before it.
+    fn known_versions(&self, write: &OpRecord) -> impl Iterator<Item = &Rc<Version>> {
+        let own = self.ledger.before(write.op).filter(|op| {
+            (op.client, op.key) == (write.client, write.key)
+                && op.is_acknowledged()
+                && op.completed_event < Some(write.invoked_event)
+        });
+        own.flat_map(|op| {
+            let read = op.record.iter().filter(|_| !op.is_write()).flat_map(|copy| &copy.siblings);
+            read.chain(&op.written)
+        })
     }
 
     /// Returns the change in which a writer has seen `earlier`, and applies its edit to that.

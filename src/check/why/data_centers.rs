@@ -1,4 +1,4 @@
-//! The facts and changes that are particular to several data centers: levels, distance and relays.
+//! The facts and changes that are particular to several data centers: levels and relays.
 
 use super::candidates::Candidates;
 use super::{Cargo, Change, Fact};
@@ -74,22 +74,6 @@ impl Candidates<'_> {
             (self.counting(self.missed?.op)?, self.counting(self.run.question.op()?)?);
         let (w, r) = if request.is_write() { (level, read.level) } else { (write.level, level) };
         Some(Quorum { r, w, ..read.quorum }.overlap_between(write.local, read.local) > 0)
-    }
-
-    /// Adds the last answer that a successful request awaited from another data center.
-    pub fn add_distance(&mut self, request: &OpRecord) -> Option<()> {
-        let all = self.run.world.names().several_centers()?;
-        let mut notes = self.notes(request.invoked_event..self.decided_at(request)).rev();
-        let (event, node) = notes.find_map(|(event, by, note)| match *note {
-            Note::Answered { op, replica, counts: true, .. }
-            | Note::HeardDigest { op, replica, counts: true, .. } => (op == request.op
-                && all.are_apart(by, replica.holder))
-            .then_some((event, replica.holder)),
-            _ => None,
-        })?;
-        let one_way = travel_time(self.carrier(event)?)?;
-        self.add(event, node, Fact::Distant { op: request.op, one_way }, []);
-        Some(())
     }
 
     /// Adds why the one copy of a write for a node's data center didn't get there. Returns `None` if it did,

@@ -12,6 +12,7 @@ use crate::sim::ledger::{Ledger, OpRecord};
 use crate::sim::trace::TraceKind;
 use crate::sim::world::World;
 use crate::time::SimTime;
+use std::collections::BTreeMap;
 use std::rc::Rc;
 
 #[derive(Debug)]
@@ -30,8 +31,8 @@ pub(super) struct Evidence {
 }
 
 /// A command of the run.
-#[derive(Debug)]
-pub(super) struct Scripted {
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Scripted {
     pub event: u32,
     pub at: SimTime,
     pub command: Rc<Command>,
@@ -39,6 +40,8 @@ pub(super) struct Scripted {
     pub op: Option<OpId>,
     /// The message that it delivered, dropped or held.
     pub flight: Option<Rc<Flight>>,
+    /// The request whose reply it came right after.
+    pub after: Option<OpId>,
 }
 
 impl Evidence {
@@ -70,7 +73,7 @@ impl Evidence {
             ledger.catch_up(rest.events());
             final_answer = question.answer(&ledger, &world, now);
         }
-        let (key, script) = (question.key(&ledger, &world), script(history));
+        let (key, script) = (question.key(&ledger, &world), script(history, &ledger));
         Some(Self { question, key, now, world, ledger, script, answer, final_answer, restored })
     }
 
@@ -102,7 +105,11 @@ impl Evidence {
     }
 }
 
-fn script(history: &History) -> Vec<Scripted> {
+fn script(history: &History, ledger: &Ledger) -> Vec<Scripted> {
+    let replies: BTreeMap<_, _> = ledger
+        .iter()
+        .filter_map(|it| Some(((it.completed_at?, it.completed_event?), it.op)))
+        .collect();
     let mut ops = (0..).map(OpId);
     let mut script = Vec::new();
     let events = history.trace().iter().filter(|it| matches!(it.kind, TraceKind::Commanded(_)));
@@ -115,8 +122,9 @@ fn script(history: &History) -> Vec<Scripted> {
             }
             _ => (None, None),
         };
-        let command = Rc::clone(command);
-        script.push(Scripted { event: event.number, at: event.at, command, op, flight });
+        let (command, at, event) = (Rc::clone(command), event.at, event.number);
+        let after = replies.range((at, 0)..(at, event)).next_back().map(|(_, op)| *op);
+        script.push(Scripted { event, at, command, op, flight, after });
     }
     script
 }

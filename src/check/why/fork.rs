@@ -1,8 +1,10 @@
 //! Replays a run with one change, from the last moment that the change leaves alone.
 
-use super::aftermath::Aftermath;
+use super::aftermath::{Aftermath, fit_contact};
+use super::draws::{Draws, repeat_pick};
 use super::evidence::{Evidence, Scripted};
-use super::{Answer, Change, Question, Rule};
+use super::joins::Absentees;
+use super::{Answer, Change, Origin, Question, Rule};
 use crate::check::staleness::missed_by;
 use crate::dynamo::ids::OpId;
 use crate::dynamo::message::Outcome;
@@ -42,9 +44,10 @@ pub struct Trial {
     pub ops: BTreeMap<OpId, OpId>,
     /// The requests that had succeeded by `end` in the run, but not in the fork.
     pub failed: Vec<OpId>,
-    /// How much longer the request in question took in the fork, if the change is about its quorum.
+    /// How much longer the request in question took in the fork, if the change is about its quorum or
+    /// undoes an action.
     pub(crate) slower_by: SimDuration,
-    /// How much sooner it ended, if the change is another level.
+    /// How much sooner it ended.
     pub(crate) faster_by: SimDuration,
     /// Whether the request in question is a shopper's read, and stale in the fork.
     pub(crate) is_stale: bool,
@@ -66,12 +69,17 @@ enum Move<'a> {
     /// Delivers or drops the fork's counterpart of the awaited message with this index.
     Handle(usize, Rc<Flight>),
     Replay(&'a Scripted),
+    /// Gives a message the fate that it drew in the run.
+    RepeatDraw,
 }
 
 #[derive(Debug)]
 pub(super) struct Fork {
     change: Change,
     aftermath: Aftermath,
+    absentees: Absentees,
+    /// `None` if the fork draws afresh.
+    draws: Option<Draws>,
     world: World,
     ledger: Ledger,
     /// The fork's own events, until the ledger has read them. It reads the shared ones first.
@@ -96,19 +104,11 @@ impl Fork {
             Change::Drop(flight) => vec![Rc::clone(flight)],
             _ => Vec::new(),
         };
-        let is_edited = |one: &&Scripted| {
-            change.edit(one.event, one.op, &one.command).as_ref() != Some(&one.command)
-        };
-        let first = match change {
-            Change::Rule(_) | Change::NoFaults => None,
-            Change::Deliver(_) | Change::Drop(_) => awaited.iter().map(|one| one.event + 1).min(),
-            Change::Promote(op, _) => run.command_of(op).map(|one| one.event),
-            _ => run.script.iter().find(is_edited).map(|one| one.event),
-        };
+        let first = first_change(run, &change, &awaited);
         let prelude_at = run.prelude_time(&change);
         let world = Rc::unwrap_or_clone(match prelude_at {
             Some(at) => history.world_at_time(at),
-            None => history.world_with_events(first.unwrap_or(0)),
+            None => history.world_with_events(first),
         });
         let shoppers = run.ledger.iter().map(|it| it.op).filter(|op| visit_of(*op).is_some());
         let events = run.last_event().saturating_sub(world.trace_length());
@@ -128,21 +128,36 @@ impl Fork {
             ledger: Ledger::default(),
             delay: SimDuration::ZERO,
             aftermath: Aftermath::of(history, run, &change),
+            absentees: Absentees::of(history, &run.script, &change),
+            draws: (change.undo().filter(|undo| undo.keeps_draws))
+                .map(|undo| Draws::of(history, run, undo, world.trace_length())),
             change,
             world,
             next,
             awaited,
         };
-        if let Some(at) = prelude_at {
-            fork.apply(at, run.prelude(&fork.change, &fork.world.cluster().policy));
-        } else if let Change::Rule(rule) = fork.change {
-            let policy = rule.applied_to(&fork.world.cluster().policy);
-            fork.apply_now(Command::Set(Box::new(policy)));
-        } else if let (Change::NoFaults, Some(network)) = (&fork.change, fork.world.network()) {
-            let lossless = Network { loss: Probability::NONE, ..network.clone() };
-            fork.apply_now(Command::Network(Box::new(lossless)));
+        match prelude_at {
+            Some(at) => fork.apply(at, run.prelude(&fork.change, &fork.world.cluster().policy)),
+            None => fork.opening().into_iter().for_each(|command| fork.apply_now(command)),
         }
         fork
+    }
+
+    /// Returns the command that the fork begins with, if no command of the run can carry the change.
+    fn opening(&self) -> Option<Command> {
+        let mut policy = self.world.cluster().policy.clone();
+        match &self.change {
+            Change::Rule(rule) => policy = rule.applied_to(&policy),
+            Change::NoFaults => {
+                let lossless = Network { loss: Probability::NONE, ..self.world.network()?.clone() };
+                return Some(Command::Network(Box::new(lossless)));
+            }
+            change => {
+                let mut all = change.undo()?.adjustments();
+                all.find(|it| it.origin != Origin::Command)?.put_back(&mut policy);
+            }
+        }
+        Some(Command::Set(Box::new(policy)))
     }
 
     /// Takes at most `steps` steps, and returns the result if the fork is over.
@@ -172,7 +187,8 @@ impl Fork {
             Some(Move::Step) => self.step(),
             Some(Move::Deliver(id)) => self.apply_now(Command::Deliver(id)),
             Some(Move::Handle(place, flight)) => self.handle_awaited(place, &flight),
-            Some(Move::Replay(scripted)) => self.replay(scripted),
+            Some(Move::Replay(scripted)) => self.replay(scripted, run),
+            Some(Move::RepeatDraw) => self.repeat_draw(),
             None => return Progress::Finished,
         }
         if let Some(due) = delayed {
@@ -186,6 +202,9 @@ impl Fork {
         if let Some(now) = self.step_by(self.world.now()).or_else(|| self.awaited_move()) {
             return (Some(now), None);
         }
+        if self.draws.as_ref().is_some_and(|draws| !draws.corrections.is_empty()) {
+            return (Some(Move::RepeatDraw), None);
+        }
         let asked = run.question.op().filter(|_| matches!(run.question, Question::Reply(_)));
         if asked.is_some_and(|op| self.outcome(op).is_some()) {
             return (None, None);
@@ -198,8 +217,10 @@ impl Fork {
         let had_ended = |op: &OpId| {
             run.ledger.get(*op).and_then(|op| op.completed_event).is_some_and(|end| end < event)
         };
-        let slowed =
-            self.change.slowed_request().filter(|op| visit_of(*op).is_none() && had_ended(op));
+        // A script that waited for a reply would wait for it in the fork too.
+        let awaited = self.change.undo().and(next).and_then(|next| next.after);
+        let slowed = (self.change.slowed_request().or(awaited))
+            .filter(|op| visit_of(*op).is_none() && had_ended(op));
         match (slowed.and_then(|op| self.move_toward_end(op, run)), next, asked) {
             (Some(wait), ..) => (Some(wait), Some(at)),
             (None, Some(next), _) => (Some(Move::Replay(next)), None),
@@ -246,7 +267,13 @@ impl Fork {
         }
     }
 
-    fn replay(&mut self, scripted: &Scripted) {
+    fn repeat_draw(&mut self) {
+        if let Some(command) = self.draws.as_mut().and_then(|it| it.corrections.pop_front()) {
+            self.apply_now(command);
+        }
+    }
+
+    fn replay(&mut self, scripted: &Scripted, run: &Evidence) {
         self.next += 1;
         if let Change::Promote(op, node) = self.change
             && scripted.op == Some(op)
@@ -254,7 +281,13 @@ impl Fork {
             self.apply(scripted.at + self.delay, Command::Promote(node, true));
             self.run_due_events();
         }
-        if let Some(command) = self.translate(scripted) {
+        if let Some(mut command) = self.translate(scripted) {
+            if let (Some(draws), Command::Invoke(request)) = (&mut self.draws, &mut command)
+                && let Some(in_run) = scripted.op.and_then(|op| run.ledger.get(op))
+            {
+                draws.renumber(self.world.next_op(), in_run.op);
+                repeat_pick(request, in_run, &self.world);
+            }
             self.ops.extend(scripted.op.map(|op| (op, self.world.next_op())));
             self.apply(scripted.at + self.delay, command);
         }
@@ -263,7 +296,7 @@ impl Fork {
     /// Returns a command of the run with the fork's numbers, unless its subject is absent here.
     fn translate(&self, scripted: &Scripted) -> Option<Command> {
         let command = self.change.edit(scripted.event, scripted.op, &scripted.command)?;
-        let mut command = self.aftermath.edit(scripted.event, command)?;
+        let mut command = self.absentees.edit(self.aftermath.edit(scripted.event, command)?)?;
         match &mut command {
             Command::Restart(nodes) => {
                 let hosts = self.world.hosts();
@@ -272,6 +305,7 @@ impl Fork {
                 });
                 nodes.first()?;
             }
+            Command::Invoke(read) if self.change.undo().is_some() => fit_contact(read, &self.world),
             Command::TimeOut(op) | Command::Finish(op) => *op = *self.ops.get(op)?,
             Command::Deliver(id) | Command::Drop(id) | Command::Handle(id, _) => {
                 *id = self.counterpart(scripted.flight.as_ref()?)?.id;
@@ -339,6 +373,7 @@ impl Fork {
     fn read_events(&mut self) {
         if self.unread.is_empty() {
             self.ledger.catch_up(self.trace.events());
+            self.draws.iter_mut().for_each(|draws| draws.read(self.trace.events()));
             self.trace.clear();
         }
     }
@@ -363,7 +398,8 @@ impl Fork {
 
     fn finish(&mut self, run: &Evidence, progress: Progress) -> Trial {
         let op = run.question.op().and_then(|op| self.ops.get(&op).copied());
-        let question = run.question.in_fork(&self.world, op);
+        let question =
+            run.question.in_fork(&self.world, op).and_then(|it| self.absentees.question(it));
         let end = match run.question {
             Question::Reply(_) => self.world.now(),
             _ => self.world.now().max(run.now + self.delay),
@@ -373,15 +409,15 @@ impl Fork {
         let succeeded = run.ledger.iter().filter(|op| op.outcome == Some(Outcome::Ok));
         let succeeded = succeeded.filter(|op| op.completed_at <= Some(end));
         let fails = |op: &OpId| self.outcome(*op) != Some(Outcome::Ok);
-        let answer = (progress == Progress::Finished).then_some(answer);
+        let answer = (progress == Progress::Finished).then(|| self.absentees.answer(answer));
         let latency =
             |request: &OpRecord| Some(request.completed_at?.since(request.invoked_at).as_us());
-        let slowed = self.change.slowed_request().filter(|op| run.question == Question::Reply(*op));
+        let slowed = self.change.slowed_request().or(self.change.undo().and(run.question.op()));
+        let slowed = slowed.filter(|op| run.question == Question::Reply(*op));
         let both = slowed.and_then(|slowed| {
             latency(self.ledger.get(op?)?).zip(latency(run.ledger.get(slowed)?))
         });
         let (fork_us, run_us) = both.unwrap_or_default();
-        let is_level = matches!(self.change, Change::Level(..));
         let differs = |answer| {
             run.differs_for_shopper(answer, &self.ledger).unwrap_or_else(|| run.differs(answer))
         };
@@ -394,11 +430,7 @@ impl Fork {
                 .is_some_and(|op| missed_by(&self.ledger, op, None).is_some()),
             answer,
             slower_by: SimDuration::from_us(fork_us.saturating_sub(run_us)),
-            faster_by: SimDuration::from_us(if is_level {
-                run_us.saturating_sub(fork_us)
-            } else {
-                0
-            }),
+            faster_by: SimDuration::from_us(run_us.saturating_sub(fork_us)),
             failed: succeeded.map(|op| op.op).filter(fails).collect(),
             commands: std::mem::take(&mut self.commands),
             ops: std::mem::take(&mut self.ops),
@@ -406,4 +438,19 @@ impl Fork {
             end,
         }
     }
+}
+
+/// Returns the first event that a change affects.
+fn first_change(run: &Evidence, change: &Change, awaited: &[Rc<Flight>]) -> u32 {
+    let is_edited = |one: &&Scripted| {
+        change.edit(one.event, one.op, &one.command).as_ref() != Some(&one.command)
+    };
+    let first = match change {
+        Change::Rule(_) | Change::NoFaults => None,
+        Change::Deliver(_) | Change::Drop(_) => awaited.iter().map(|one| one.event + 1).min(),
+        Change::Promote(op, _) => run.command_of(*op).map(|one| one.event),
+        Change::Internal(undo) => undo.actions.iter().map(|action| action.event).min(),
+        _ => run.script.iter().find(is_edited).map(|one| one.event),
+    };
+    first.unwrap_or(0)
 }

@@ -1,7 +1,7 @@
 //! The facts about who led a key, and what a leader did with a write.
 
 use super::candidates::Candidates;
-use super::{Cargo, Change, Fact};
+use super::{Cargo, Change, Fact, Finding};
 use crate::dynamo::ids::NodeId;
 use crate::dynamo::note::Note;
 use crate::dynamo::policy::Topology;
@@ -94,6 +94,18 @@ impl Candidates<'_> {
                 self.add(event, node, Fact::Withheld, []);
             }
         }
+    }
+
+    /// Adds why the leader lacks a write that a follower's answer had. Returns the follower's fact if it does.
+    pub fn explain_lead(&mut self, read: &OpRecord) -> Option<Fact> {
+        let Fact::FromFollower { leader } = self.role_in_read(read)? else { return None };
+        let write = self.ledger.get(read.record.as_ref()?.siblings.last()?.origin)?;
+        let event = self.decided_at(read);
+        if self.missed.is_some() || write.is_delete() || !self.lacks(leader, write, event) {
+            return None;
+        }
+        self.explain_absence(leader, write, event);
+        Some(Finding::AheadOfLeader(leader).into())
     }
 
     /// Says whether the one node that answered a read was the leader.

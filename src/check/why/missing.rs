@@ -1,7 +1,7 @@
 //! The facts behind a write's absence: it never reached a node, or the node lost it again.
 
 use super::candidates::Candidates;
-use super::evidence::includes;
+use super::evidence::{Scripted, includes};
 use super::{Cargo, Change, Fact, Rule};
 use crate::dynamo::ids::{NodeId, OpId, by_number};
 use crate::dynamo::message::MessageKind;
@@ -65,25 +65,18 @@ impl<'a> Candidates<'a> {
         }
         let later =
             self.run.commands_until(until).take_while(|one| one.event > write.invoked_event);
-        for scripted in later {
-            match *scripted.command {
-                Command::Promote(leader, _)
-                    if !self.has(|fact| matches!(fact, Fact::PromotedWithout(_)))
-                        && self.lacks(leader, write, scripted.event) =>
-                {
-                    let event = scripted.event;
-                    let mut holders = write.stores_before(event).map(|store| store.node);
-                    let better = holders.find(|it| {
-                        Some(*it) != write.coordinator && self.outage((*it).into(), event).is_none()
-                    });
-                    let tests = better
-                        .map(|it| Change::PromoteInstead(event, it))
-                        .into_iter()
-                        .chain([Change::Skip(vec![event])]);
-                    self.add(event, leader, Fact::PromotedWithout(write.op), tests);
-                }
-                Command::Replace(old, _) if old == node => _ = self.add_command(scripted, node),
-                _ => {}
+        for &Scripted { event, ref command, .. } in later {
+            if let Command::Promote(leader, _) = **command
+                && !self.has(|fact| matches!(fact, Fact::PromotedWithout(_)))
+                && self.lacks(leader, write, event)
+            {
+                let mut holders = write.stores_before(event).map(|store| store.node);
+                let better = holders.find(|it| {
+                    Some(*it) != write.coordinator && self.outage((*it).into(), event).is_none()
+                });
+                let instead = better.map(|it| Change::PromoteInstead(event, it));
+                let tests = instead.into_iter().chain([Change::Skip(vec![event])]);
+                self.add(event, leader, Fact::PromotedWithout(write.op), tests);
             }
         }
         let has_read_between = self.ledger.iter().any(|op| {
@@ -98,8 +91,8 @@ impl<'a> Candidates<'a> {
         }
     }
 
-    /// Returns true if the command at `event` made a node the leader although it didn't have a write.
-    fn lacks(&self, leader: NodeId, write: &OpRecord, event: u32) -> bool {
+    /// Returns true if a node is the leader after `event`, although it doesn't have a write.
+    pub fn lacks(&self, leader: NodeId, write: &OpRecord, event: u32) -> bool {
         let world = self.history.world_with_events(event + 1);
         world.node(leader).filter(|node| node.leads()).is_some_and(|node| {
             let copy = node.store().get(write.key, Replica::own(leader));
@@ -161,11 +154,6 @@ impl<'a> Candidates<'a> {
                 self.add(at, node, Fact::Purged, [Change::Rule(Rule::KeepTombstones)]);
                 if write.is_delete() {
                     self.add_purges(write);
-                }
-                let later = self.run.commands_until(until).take_while(|one| one.event > at);
-                let mut restores = later.filter(|one| matches!(*one.command, Command::Restore(_)));
-                if let Some(restore) = restores.find(|one| self.erases(&one.command, node)) {
-                    self.add_command(restore, node);
                 }
                 self.add_return(node, at..until);
             }

@@ -1,9 +1,9 @@
 //! The facts behind one write winning over another, in a store that keeps only one of them.
 
 use super::candidates::Candidates;
-use super::{Change, Fact, Rule};
-use crate::check::lost_updates::{LostUpdate, lost_updates_of};
-use crate::dynamo::clock::VectorClock;
+use super::{Change, Fact, Finding, Rule};
+use crate::check::lost_updates::{LostUpdate, lost_updates_of, recent_lost_updates};
+use crate::dynamo::clock::{Actor, Dot, VectorClock};
 use crate::dynamo::ids::{Endpoint, NodeId, OpId};
 use crate::dynamo::message::RequestBody;
 use crate::dynamo::value::Value;
@@ -103,6 +103,7 @@ impl Candidates<'_> {
         let skip = self.run.command_of(winner).map(|one| Change::Skip(vec![one.event]));
         let Some(loser) = self.ledger.get(write).filter(|it| timestamp(it).is_some()) else {
             self.add(event, node, Fact::Overwritten { write, winner }, skip);
+            self.add_reused_count(write, winner);
             return;
         };
         let tests = [Change::Rule(Rule::VectorClocks)].into_iter().chain(skip);
@@ -111,6 +112,30 @@ impl Candidates<'_> {
         let is_reversed = winner.is_none_or(|winner| winner.made_event() < loser.made_event());
         for (writer, has_won) in winner.map(|it| (it, true)).into_iter().chain([(loser, false)]) {
             self.add_clock(writer, |offset_us| is_reversed && (offset_us > 0) == has_won);
+        }
+    }
+
+    /// Adds that a node gave a write a count which the clock of an earlier write already had.
+    fn add_reused_count(&mut self, write: OpId, earlier: OpId) -> Option<()> {
+        let (write, earlier) = (self.ledger.get(write)?, self.ledger.get(earlier)?);
+        let dot @ Dot { actor: Actor::Node(node, _), .. } = write.dot? else { return None };
+        if earlier.made_event() < write.made_event()
+            && earlier.written.as_ref()?.clock().contains(dot)
+        {
+            self.add(write.made_event(), node, Finding::ReusedCount(write.op).into(), []);
+        }
+        Some(())
+    }
+
+    /// Adds the last lost update whose items a read still lacks, even if other puts followed it.
+    pub fn add_earlier_lost_update(&mut self, read: &OpRecord, copy: &Record) {
+        let is_gone = |item: &Rc<str>| !copy.values().any(|value| value.items().contains(item));
+        let mut updates = recent_lost_updates(self.ledger, read.key, 0..read.invoked_event);
+        if let Some(update) = updates.find(|it| it.items.iter().any(is_gone))
+            && !copy.is_deleted()
+            && !self.has(|fact| matches!(fact, Fact::Unseen { .. }))
+        {
+            self.explain_lost_update(&update);
         }
     }
 

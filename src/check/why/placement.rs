@@ -2,6 +2,7 @@
 
 use super::candidates::Candidates;
 use super::evidence::Scripted;
+use super::joins::added_by;
 use super::{Fact, Question};
 use crate::dynamo::ids::NodeId;
 use crate::dynamo::membership::ChangePhase;
@@ -19,19 +20,13 @@ impl Candidates<'_> {
             _ if self.run.key.is_some_and(|key| ring.is_fixed(key)) => Fact::FixedList,
             _ => Fact::Placement,
         };
-        let mut changes: Vec<(&Scripted, Vec<NodeId>)> =
-            self.run.commands_until(self.end).map(|one| (one, self.changed_members(one))).collect();
-        changes.retain(|(_, nodes)| !nodes.is_empty());
         let is_about_change = matches!(self.run.question, Question::Replica { .. });
-        let subject = changes.first().filter(|_| is_about_change).map(|(one, _)| one.event);
-        for (scripted, nodes) in changes {
-            for node in nodes {
-                let candidate = self.add_command(scripted, node);
-                if Some(scripted.event) != subject {
-                    candidate.mark_as_guess();
-                }
-            }
-        }
+        let mut changes = self.run.commands_until(self.end).filter(|_| is_about_change);
+        let subject = changes.find_map(|one| {
+            let nodes = self.changed_members(one);
+            nodes.iter().for_each(|node| _ = self.add_command(one, *node));
+            nodes.first().map(|_| one.event)
+        });
         for node in self.replicas(self.end) {
             self.add(subject.unwrap_or(self.end.saturating_sub(1)), node, fact.clone(), []);
         }
@@ -41,14 +36,10 @@ impl Candidates<'_> {
     }
 
     fn changed_members(&self, scripted: &Scripted) -> Vec<NodeId> {
-        let count = |event| self.history.world_with_events(event).hosts().len();
         match &*scripted.command {
             Command::Leave(nodes) => nodes.clone(),
             Command::Replace(old, _) => vec![*old],
-            Command::Join(_) => {
-                let all = (0..).map(NodeId).take(count(scripted.event + 1));
-                all.skip(count(scripted.event)).collect()
-            }
+            Command::Join(_) => added_by(self.history, scripted).map(NodeId).collect(),
             _ => Vec::new(),
         }
     }

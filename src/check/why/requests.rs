@@ -2,7 +2,7 @@
 
 use super::candidates::Candidates;
 use super::evidence::includes;
-use super::{Cargo, Fact, Rule};
+use super::{Cargo, Change, Fact, Rule};
 use crate::check::{judge, staleness};
 use crate::dynamo::ids::{Endpoint, NodeId, by_number};
 use crate::dynamo::message::MessageRole;
@@ -20,7 +20,7 @@ impl<'a> Candidates<'a> {
             (false, _) => self.explain_failure(request),
         }
         if request.is_acknowledged() {
-            self.add_distance(request);
+            self.add_longest_wait(request);
         }
         self.add_election(request);
         self.add_split_brain(self.decided_at(request));
@@ -105,11 +105,20 @@ impl<'a> Candidates<'a> {
         match (self.missed, copy) {
             (Some(write), _) => {
                 self.explain_miss(read, write);
-                fact = self.gap(read, write, needed).unwrap_or(fact);
+                if let Some((gap, overlaps)) = self.gap(read, write, needed) {
+                    (fact, tests) = (gap, overlaps);
+                }
             }
             (None, Some(copy)) => {
                 self.add_origins(copy);
+                self.add_earlier_lost_update(read, copy);
                 let behind = self.behind(read, copy);
+                let newest = copy.siblings.last().and_then(|it| self.ledger.get(it.origin));
+                if let (true, Some(write)) = (self.add_extra_rounds(read), newest) {
+                    for node in &behind {
+                        self.explain_absence(*node, write, read.invoked_event);
+                    }
+                }
                 let source = read.told_by.iter().find(|it| !behind.contains(&it.holder));
                 if let (Some(source), [only]) = (source, &copy.siblings[..]) {
                     self.add_detour(source.holder, only.origin, read.invoked_event);
@@ -129,7 +138,7 @@ impl<'a> Candidates<'a> {
             self.add_unacknowledged(refused);
         }
         self.add_withholding(read);
-        let fact = self.role_in_read(read).unwrap_or(fact);
+        let fact = self.explain_lead(read).or_else(|| self.role_in_read(read)).unwrap_or(fact);
         for replica in &read.told_by {
             self.add(event, replica.holder, fact.clone(), tests.clone());
         }
@@ -191,18 +200,25 @@ impl<'a> Candidates<'a> {
         }
     }
 
-    /// Says why the quorums of a read and a write had no node in common, if they hadn't.
-    fn gap(&self, read: &OpRecord, write: &OpRecord, r: u8) -> Option<Fact> {
+    /// Says why the quorums of a read and a write had no node in common, if they hadn't. Also returns the
+    /// changes that would make them overlap.
+    fn gap(&self, read: &OpRecord, write: &OpRecord, r: u8) -> Option<(Fact, Vec<Change>)> {
         let (w, n) = (self.needed(write)?, self.policy.quorum.n);
         let confirmed = |node| write.told_by.iter().any(|replica| replica.holder == node);
         let has_stand_in = read.told_by.iter().chain(&write.told_by).any(|it| it.is_stand_in());
         let is_gap = !self.policy.has_leaders()
+            && self.n_for(write) == n
             && write.is_acknowledged()
             && write.completed_event < Some(read.invoked_event)
             && !write.told_by.is_empty()
             && !read.told_by.iter().any(|replica| confirmed(replica.holder))
             && (r.saturating_add(w) <= n || has_stand_in);
-        is_gap.then_some(Fact::NoOverlap { r, w, n })
+        let is_counted = self.counting(read.op).is_none() && self.run.visit().is_none();
+        let tests = match r.saturating_add(w) <= n && is_counted {
+            true => vec![Change::Quorum(read.op, n - w + 1), Change::Quorum(write.op, n - r + 1)],
+            false => self.larger(read),
+        };
+        is_gap.then_some((Fact::NoOverlap { r, w, n }, tests))
     }
 
     /// Returns the nodes whose answers differed from a read's result.
@@ -242,9 +258,9 @@ impl<'a> Candidates<'a> {
         let copy = read.record.as_ref().filter(|copy| !copy.siblings.is_empty());
         let is_shown = copy.map_or(newest.is_delete(), |copy| includes(self.ledger, copy, newest));
         // After a failover, a later write can come from a history that lacks an earlier one.
-        let mut earlier =
+        let earlier =
             self.ledger.before(newest.op).rev().filter(|op| op.key == read.key && op.is_write());
-        let other = earlier.next().filter(|write| {
+        let other = earlier.take_while(|write| !write.is_delete()).find(|write| {
             let is_ok = write.is_acknowledged() && write.completed_event < Some(read.invoked_event);
             self.policy.has_leaders()
                 && is_ok

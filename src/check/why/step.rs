@@ -1,6 +1,6 @@
 //! The steps of an explanation, as data. `text::why` has their sentences.
 
-use super::{Change, Rule};
+use super::{Action, Change, Finding, Rule};
 use crate::dynamo::ids::{Endpoint, NodeId, OpId};
 use crate::dynamo::message::MessageKind;
 use crate::dynamo::note::HintFate;
@@ -21,37 +21,110 @@ pub struct Step {
     pub fact: Fact,
     /// A change that takes this step away and gives another answer.
     pub proof: Option<Change>,
+    pub(super) standing: Standing,
+    /// The actions that ended the fault in the fact, if the answer depends on them.
+    pub(crate) recoveries: Vec<Rc<Action>>,
     /// The level of the request that the fact is about, if there are several data centers.
     pub(crate) counting: Option<Counting>,
 }
 
+/// What the forks say about a step.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Standing {
+    /// A fork without it gives another answer, or a much faster one.
+    Confirmed,
+    /// No fork can take it away.
+    Open,
+    Refuted,
+}
+
 impl Step {
-    /// Returns true if the step only gives context: no fork confirmed it, and it isn't the rule or the
-    /// decision that produced the answer.
+    /// Returns true if the step only gives context: forks refuted it, or none confirmed it and it isn't the
+    /// rule or the decision that produced the answer.
     pub fn is_background(&self) -> bool {
-        let is_context = match &self.fact {
-            Fact::Commanded(command) => {
-                matches!(**command, Command::Partition(_) | Command::Cut(..) | Command::Skew(..))
-            }
-            Fact::Answered { behind, .. } => behind.is_empty(),
-            Fact::Wrote(_)
-            | Fact::Acknowledged { .. }
-            | Fact::Unreached { .. }
-            | Fact::Received { .. }
-            | Fact::Hinted { .. }
-            | Fact::HintWaits { .. }
-            | Fact::OwnTimestamp(_)
-            | Fact::FromLeader { .. }
-            | Fact::FromFollower { .. }
-            | Fact::Relayed { .. }
-            | Fact::KeptAnyway => true,
-            _ => false,
-        };
-        is_context && self.proof.is_none()
+        match self.standing {
+            _ if self.proof.is_some() => false,
+            Standing::Confirmed => false,
+            Standing::Open => self.fact.is_context(),
+            Standing::Refuted => true,
+        }
+    }
+
+    pub(super) fn confirm(&mut self, proof: Option<Change>) {
+        (self.standing, self.proof) = (Standing::Confirmed, self.proof.take().or(proof));
+    }
+
+    /// Stops blaming R + W if overlapping quorums give the same answer.
+    pub(super) fn withdraw_unproven_blame(&mut self) {
+        if let (Fact::NoOverlap { r, .. }, Standing::Refuted) = (&self.fact, self.standing) {
+            self.fact = Fact::Answered { needed: *r, behind: Vec::new() };
+        }
     }
 }
 
 impl Fact {
+    /// Returns true if the fact is a cause only where a fork confirms it.
+    pub(super) fn is_context(&self) -> bool {
+        match self {
+            Self::Commanded(command) => {
+                matches!(**command, Command::Partition(_) | Command::Cut(..) | Command::Skew(..))
+            }
+            Self::Answered { behind, .. } => behind.is_empty(),
+            Self::Wrote(_)
+            | Self::Acknowledged { .. }
+            | Self::Unreached { .. }
+            | Self::Received { .. }
+            | Self::Hinted { .. }
+            | Self::HintWaits { .. }
+            | Self::OwnTimestamp(_)
+            | Self::FromLeader { .. }
+            | Self::FromFollower { .. }
+            | Self::Relayed { .. }
+            | Self::KeptAnyway => true,
+            _ => false,
+        }
+    }
+
+    /// Returns true if the fact is how a node decided. Its forks try remedies, and can't refute it.
+    pub(super) fn is_decision(&self) -> bool {
+        match *self {
+            // Stand-ins defeated quorums that overlap.
+            Self::NoOverlap { r, w, n } => r.saturating_add(w) > n,
+            Self::Stored { .. }
+            | Self::Confirmed { .. }
+            | Self::TooFew { .. }
+            | Self::TooFewStandIns { .. }
+            | Self::Unconfirmed
+            | Self::NotLeader
+            | Self::Clocked(_)
+            | Self::Internal(Finding::AheadOfLeader(_)) => true,
+            _ => false,
+        }
+    }
+
+    /// Returns true if the fact's sentence names this request.
+    pub(super) fn names_request(&self, request: OpId) -> bool {
+        match *self {
+            Self::Wrote(op)
+            | Self::Acknowledged { write: op, .. }
+            | Self::Unacknowledged(op)
+            | Self::ReadBefore(op)
+            | Self::PromotedWithout(op)
+            | Self::OldHint { write: op, .. }
+            | Self::WaitedInVain(op)
+            | Self::Repaired(op)
+            | Self::Removed(op)
+            | Self::Merged(op)
+            | Self::Retried(op)
+            | Self::TtlRanOut { write: op, .. } => op == request,
+            Self::Concurrent { write, other }
+            | Self::OlderTimestamp { write, winner: other }
+            | Self::Overwritten { write, winner: other }
+            | Self::Unseen { write, put: other, .. } => request == write || request == other,
+            _ => false,
+        }
+    }
+
     /// Returns true if both facts would read the same. A node that is down is down for every peer.
     pub(super) fn says_same_as(&self, other: &Self) -> bool {
         let outage = |fact: &Self| match *fact {
@@ -265,6 +338,9 @@ pub enum Fact {
     },
     /// The places are all of the key's replicas, because there are too few nodes for this N.
     FewerThanN(u8),
+    #[expect(private_interfaces, reason = "new facts are no promise")]
+    #[strum(transparent)]
+    Internal(Finding),
 }
 
 /// What a message that didn't arrive was carrying.

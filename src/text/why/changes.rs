@@ -81,6 +81,7 @@ impl Wording<'_> {
             Change::CorrectClocks if trace.iter().any(is_skew) => "Correct clocks".to_owned(),
             Change::CorrectClocks => "Timestamps from the clock".to_owned(),
             Change::Rule(rule) => self.rule(*rule),
+            Change::Internal(undo) => self.undone(undo),
         }
     }
 
@@ -123,6 +124,12 @@ impl Wording<'_> {
         let is_stale = question.op().is_some_and(|op| missed_by(self.ledger, op, None).is_some());
         match inquiry.write().filter(|write| trial.failed.contains(write) && !is_told(*write)) {
             Some(write) => format!("{result}, but {} isn't acknowledged", self.request(write)),
+            None if trial.differs
+                && matches!(answer, Answer::Values(_))
+                && inquiry.needs_luck(&trial.change) =>
+            {
+                format!("{result}, but only by luck")
+            }
             None if !trial.differs && trial.slower_by > SimDuration::ZERO && !is_stale => {
                 format!("{result}, but later: +{}", log::length(trial.slower_by))
             }
@@ -171,7 +178,7 @@ impl Wording<'_> {
         }
     }
 
-    fn without(self, command: &Command) -> String {
+    pub(super) fn without(self, command: &Command) -> String {
         match command {
             Command::Partition(_) | Command::Cut(..) => "No partition".to_owned(),
             Command::Suspect(..) => "No false suspicion".to_owned(),

@@ -54,7 +54,10 @@ impl Wording<'_> {
             }
             Fact::NotReplica => format!("{who} {is}n't among this key's replicas."),
             Fact::NewReplica => {
-                format!("{who} became {} only after the write.", either("a replica", "replicas"))
+                format!(
+                    "{who} became {} after the write, and had no copy of it.",
+                    either("a replica", "replicas")
+                )
             }
             Fact::EmptyStandIn => {
                 format!("{who} stood in for the read, but had never received the write.")
@@ -86,8 +89,15 @@ impl Wording<'_> {
         let what = self.written(write);
         let has_leader =
             self.ledger.get(write).is_some_and(|it| it.resolution == Some(Resolution::Leader));
-        let stand_ins = replicas.filter(|it| it.is_stand_in()).map(|it| it.holder);
-        let stand_ins = by_number(stand_ins.collect());
+        let stand_ins = replicas.clone().filter(|it| it.is_stand_in());
+        let missing = by_number(stand_ins.clone().map(|it| it.primary).collect());
+        let stand_ins = by_number(stand_ins.map(|it| it.holder).collect());
+        let is_own =
+            |node: &NodeId| replicas.clone().any(|it| it.holder == *node && !it.is_stand_in());
+        let role = match &stand_ins[..] {
+            [only] if is_own(only) => "counted for itself, and again as a stand-in",
+            _ => "stood in",
+        };
         match &by[..] {
             [leader] if has_leader => format!(
                 "Replication was asynchronous, so {what} was acknowledged once {} had it.",
@@ -95,9 +105,10 @@ impl Wording<'_> {
             ),
             [] => format!("{what} was acknowledged with only a hint stored."),
             _ if !stand_ins.is_empty() => format!(
-                "With W = {needed}, {what} was acknowledged once {} confirmed it. {} only stood in.",
+                "With W = {needed}, {what} was acknowledged once {} confirmed it. {} {role} for {}.",
                 self.nodes(&by),
-                self.nodes(&stand_ins)
+                self.nodes(&stand_ins),
+                self.nodes(&missing)
             ),
             _ => format!(
                 "With W = {needed}, {what} was acknowledged once {} confirmed it.",

@@ -27,6 +27,7 @@ impl Wording<'_> {
             self.ledger.get(*op).map(say).unwrap_or_default()
         };
         let text = match &step.fact {
+            Fact::Internal(finding) => self.finding(&who, finding),
             Fact::Wrote(op) => of(op, &|write| self.wrote(write)),
             Fact::Removed(op) => of(op, &|write| self.removed(write)),
             Fact::Merged(op) => of(op, &|write| self.merged(write)),
@@ -55,6 +56,8 @@ impl Wording<'_> {
                 .or_else(|| self.about_replicas(&who, step.places.len(), fact))
                 .unwrap_or_else(|| self.about_copies(&who, step.places.len(), fact)),
         };
+        let recoveries = step.recoveries.iter().filter_map(|it| Some(self.command(it.scripted()?)));
+        let text = recoveries.fold(text, |text, did| format!("{text} {did} later."));
         match step.fact {
             Fact::Stored { needed }
             | Fact::Confirmed { needed }
@@ -172,7 +175,7 @@ impl Wording<'_> {
         match *command {
             Command::Seed(ref seed) => format!("{who} started with {}.", quoted(&seed.value)),
             Command::Fill(_) => format!("{who} started with a copy of this cart."),
-            Command::Wipe(..) => format!("A disk wipe erased the data on {who}."),
+            Command::Wipe(ref nodes, _) => format!("You wiped the data on {}.", self.nodes(nodes)),
             Command::Restore(ref disks) => {
                 format!("{who} went back to a backup taken at {}.", moment(disks.as_of))
             }

@@ -1,0 +1,184 @@
+//! The things that a user did in a run, and the change that undoes some of them.
+
+use super::evidence::Scripted;
+use super::settings::Adjustment;
+use super::{Change, Fact, Obstacle, Step};
+use crate::dynamo::ids::{Endpoint, NodeId};
+use crate::sim::command::Command;
+use crate::time::SimTime;
+use std::rc::Rc;
+
+/// A command, or the value of one setting.
+#[derive(Debug, PartialEq, Eq)]
+pub(crate) struct Action {
+    /// 0 for a setting that the run started with.
+    pub event: u32,
+    pub at: SimTime,
+    /// Never empty.
+    pub places: Vec<Endpoint>,
+    pub kind: ActionKind,
+}
+
+#[derive(Debug, PartialEq, Eq)]
+pub(crate) enum ActionKind {
+    Command(Scripted),
+    Setting(Adjustment),
+}
+
+/// A fork's commands are left out, and its settings are put back.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Undo {
+    pub actions: Vec<Rc<Action>>,
+    /// Whether the fork repeats the run's random draws. That takes extra commands, so a fork that people
+    /// watch doesn't.
+    pub keeps_draws: bool,
+}
+
+impl Undo {
+    pub fn test(actions: &[Rc<Action>]) -> Change {
+        Change::Internal(Self { actions: actions.to_vec(), keeps_draws: true })
+    }
+
+    pub fn what_if(actions: &[Rc<Action>]) -> Change {
+        Change::Internal(Self { actions: actions.to_vec(), keeps_draws: false })
+    }
+
+    pub fn commands(&self) -> impl Iterator<Item = &Scripted> {
+        self.actions.iter().filter_map(|action| action.scripted())
+    }
+
+    pub fn adjustments(&self) -> impl Iterator<Item = &Adjustment> {
+        self.actions.iter().filter_map(|action| action.adjustment())
+    }
+
+    /// Returns the fork's version of the command at `event`, or `None` to leave it out.
+    pub fn edit(&self, event: u32, mut command: Command) -> Option<Command> {
+        if let Command::Set(policy) = &mut command {
+            let lasting = self.adjustments().filter(|it| it.events.contains(&event));
+            lasting.for_each(|it| it.put_back(policy));
+        }
+        self.commands().all(|one| one.event != event).then_some(command)
+    }
+}
+
+impl Action {
+    pub fn scripted(&self) -> Option<&Scripted> {
+        if let ActionKind::Command(scripted) = &self.kind { Some(scripted) } else { None }
+    }
+
+    pub fn adjustment(&self) -> Option<&Adjustment> {
+        if let ActionKind::Setting(adjustment) = &self.kind { Some(adjustment) } else { None }
+    }
+
+    pub(super) fn role(&self) -> Role {
+        let Some(scripted) = self.scripted() else { return Role::Setting };
+        match *scripted.command {
+            Command::Invoke(_) | Command::Seed(_) | Command::Fill(_) | Command::Traffic(_) => {
+                Role::Work
+            }
+            Command::Restart(_)
+            | Command::Resume(_)
+            | Command::Heal
+            | Command::HealEnds(_)
+            | Command::ClearLink(..)
+            | Command::ReleaseAll
+            | Command::Trust(..)
+            | Command::Deliver(_) => Role::Recovery,
+            Command::Crash(_)
+            | Command::Pause(_)
+            | Command::Wipe(..)
+            | Command::Restore(_)
+            | Command::Partition(_)
+            | Command::Cut(..)
+            | Command::Link(_)
+            | Command::HoldAll
+            | Command::Network(_)
+            | Command::Suspect(..)
+            | Command::Skew(..)
+            | Command::Drop(_)
+            | Command::Handle(..) => Role::Fault,
+            _ => Role::Operation,
+        }
+    }
+
+    /// Returns true if this action ended the fault that a step is about.
+    pub(super) fn ends(&self, step: &Step) -> bool {
+        let (Some(scripted), Fact::Unreached { obstacle, peer, .. }) =
+            (self.scripted(), &step.fact)
+        else {
+            return false;
+        };
+        let is_shared = self.places.iter().any(|place| step.places.contains(place));
+        self.event > step.event
+            && match (&*scripted.command, obstacle) {
+                (Command::Restart(_), Obstacle::Down) | (Command::Resume(_), Obstacle::Paused) => {
+                    is_shared
+                }
+                (Command::Restart(_), Obstacle::PeerDown) => self.places.contains(peer),
+                (Command::Heal | Command::HealEnds(_), Obstacle::Partition) => true,
+                _ => false,
+            }
+    }
+
+    /// Returns true if a step's sentence already names this action. `tests` take that step away.
+    pub(super) fn is_told_by(&self, fact: &Fact, event: u32, tests: &[Change]) -> bool {
+        let scripted = match &self.kind {
+            ActionKind::Command(scripted) => scripted,
+            ActionKind::Setting(adjustment) => return adjustment.is_told_by(fact),
+        };
+        match fact {
+            Fact::Commanded(command) => Rc::ptr_eq(command, &scripted.command),
+            // These name what a node believed, not the fault behind it.
+            Fact::Unreached { obstacle: Obstacle::Suspected | Obstacle::Late, .. } => false,
+            Fact::Unreached { .. } | Fact::LeaderOut(_) => tests.iter().any(|test| match test {
+                Change::Skip(events) => events.contains(&self.event),
+                Change::KeepUp(spared) => spared.iter().any(|(event, _)| *event == self.event),
+                Change::Deliver(flights) => {
+                    flights.iter().any(|it| scripted.flight.as_ref().is_some_and(|f| f.id == it.id))
+                }
+                _ => false,
+            }),
+            Fact::PromotedWithout(_) | Fact::Unfenced { .. } if event == self.event => true,
+            fact => scripted.op.is_some_and(|op| fact.names_request(op)),
+        }
+    }
+}
+
+/// What an action is for. The first have the best claim to a step of their own.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Role {
+    Fault,
+    Setting,
+    /// An operator's action, such as a join or a promotion.
+    Operation,
+    /// A request or initial data.
+    Work,
+    /// The end of a fault.
+    Recovery,
+}
+
+/// Returns the nodes or the client that a command acts on, unless it acts on the whole cluster.
+pub(super) fn places(scripted: &Scripted) -> Vec<Endpoint> {
+    let ends = |nodes: &[NodeId]| nodes.iter().copied().map(Endpoint::Node).collect();
+    match &*scripted.command {
+        Command::Invoke(request) => vec![Endpoint::Client(request.client)],
+        Command::Crash(nodes)
+        | Command::Restart(nodes)
+        | Command::Pause(nodes)
+        | Command::Resume(nodes)
+        | Command::Wipe(nodes, _)
+        | Command::Leave(nodes)
+        | Command::Compact(nodes) => ends(nodes),
+        Command::Restore(disks) => ends(&disks.nodes()),
+        Command::Suspect(node, _)
+        | Command::Trust(node, _)
+        | Command::Replace(node, _)
+        | Command::HandOff(node, _)
+        | Command::Promote(node, _)
+        | Command::Follow(node, _)
+        | Command::AntiEntropy(node, _) => ends(&[*node]),
+        Command::Link(rule) => vec![rule.to],
+        Command::Skew(end, _) | Command::ClearLink(_, end) => vec![*end],
+        _ => scripted.flight.iter().map(|flight| flight.envelope.to).collect(),
+    }
+}

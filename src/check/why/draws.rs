@@ -1,0 +1,120 @@
+//! Repeats a run's random draws in a fork. One message more or less shifts every later draw on its link,
+//! and an answer that changed only for that reason would blame the wrong action.
+
+use super::action::Undo;
+use super::evidence::Evidence;
+use crate::dynamo::ids::{Endpoint, OpId};
+use crate::dynamo::message::MessageKind;
+use crate::sim::command::{Command, Invocation};
+use crate::sim::faults::LinkEffect;
+use crate::sim::flight::{Flight, Handling, Loss};
+use crate::sim::history::History;
+use crate::sim::latency::Latency;
+use crate::sim::ledger::OpRecord;
+use crate::sim::setup::Network;
+use crate::sim::trace::{TraceEvent, TraceKind, place};
+use crate::sim::world::{Health, World};
+use crate::time::SimTime;
+use std::collections::{BTreeMap, VecDeque};
+use std::rc::Rc;
+
+/// What makes a message the same in two runs.
+type Identity = (Endpoint, Endpoint, MessageKind, Result<OpId, SimTime>);
+
+#[derive(Debug, Default)]
+pub(super) struct Draws {
+    /// The run's messages that the fork hasn't sent yet, in order.
+    unsent: BTreeMap<Identity, VecDeque<Rc<Flight>>>,
+    /// The run's number for each request of the fork that has another.
+    requests: BTreeMap<OpId, OpId>,
+    /// The commands that give the fork's newest messages the run's fate.
+    pub corrections: VecDeque<Command>,
+}
+
+impl Draws {
+    /// Collects the messages from event `since` on, except on the links that the fork changes.
+    pub fn of(history: &History, run: &Evidence, undo: &Undo, since: u32) -> Self {
+        let mut draws = Self::default();
+        if !has_chance(history, run) {
+            return draws;
+        }
+        let is_changed = |flight: &Flight| {
+            let link = (flight.envelope.from, flight.envelope.to);
+            undo.commands().any(|one| match &*one.command {
+                Command::Link(rule) => (rule.from, rule.to) == link,
+                Command::ClearLink(from, to) => (*from, *to) == link,
+                command => matches!(command, Command::Network(_)),
+            })
+        };
+        let trace = history.whole_trace();
+        let trace = &trace[..place(trace, run.last_event())];
+        for flight in sent(&trace[place(trace, since)..]).filter(|it| !is_changed(it)) {
+            draws.unsent.entry(identity(flight, |op| op)).or_default().push_back(Rc::clone(flight));
+        }
+        draws
+    }
+
+    pub fn renumber(&mut self, in_fork: OpId, in_run: OpId) {
+        self.requests.insert(in_fork, in_run);
+    }
+
+    /// Compares the messages that the fork has just sent with the run's.
+    pub fn read(&mut self, events: &[TraceEvent]) {
+        for flight in sent(events) {
+            let id = identity(flight, |op| self.requests.get(&op).copied().unwrap_or(op));
+            let original = self.unsent.get_mut(&id).and_then(VecDeque::pop_front);
+            self.corrections.extend(original.and_then(|original| correction(flight, &original)));
+        }
+    }
+}
+
+/// Lists the messages whose draws are repeated. Gossip is too plentiful, and rarely decides an answer.
+fn sent(events: &[TraceEvent]) -> impl Iterator<Item = &Rc<Flight>> {
+    events.iter().filter_map(|event| match &event.kind {
+        TraceKind::Sent(flight) if !flight.envelope.message.kind().is_background() => Some(flight),
+        _ => None,
+    })
+}
+
+fn identity(flight: &Flight, in_run: impl Fn(OpId) -> OpId) -> Identity {
+    let (envelope, message) = (&flight.envelope, &flight.envelope.message);
+    (envelope.from, envelope.to, message.kind(), message.op().map(in_run).ok_or(flight.sent_at))
+}
+
+/// Returns `None` if both messages fare the same, or if a fault rather than chance decided for either.
+fn correction(flight: &Flight, original: &Flight) -> Option<Command> {
+    let due = flight.sent_at + original.ends_at?.since(original.sent_at);
+    let is_off = flight.ends_at? != due;
+    match (flight.drop_reason, original.drop_reason) {
+        (None, Some(Loss::Chance)) => Some(Command::Drop(flight.id)),
+        (Some(Loss::Chance), None) => Some(Command::Handle(flight.id, Handling::Delay(due))),
+        (None, None) if is_off => Some(Command::Handle(flight.id, Handling::Delay(due))),
+        _ => None,
+    }
+}
+
+fn has_chance(history: &History, run: &Evidence) -> bool {
+    let is_random = |network: &Network| {
+        let mut all =
+            [&network.latency, &network.client_latency].into_iter().chain(&network.remote_latency);
+        network.loss.of > 0 || all.any(|latency| !matches!(latency, Latency::Fixed(_)))
+    };
+    history.beginning().network().is_some_and(is_random)
+        || run.script.iter().any(|one| match &*one.command {
+            Command::Network(network) => is_random(network),
+            Command::Link(rule) => matches!(rule.effect, LinkEffect::Travel(_)),
+            _ => false,
+        })
+}
+
+/// Sends a request to the node that its client drew in the run, if the fork's client could reach it at once.
+pub(super) fn repeat_pick(request: &mut Invocation, in_run: &OpRecord, world: &World) {
+    let ([node], cluster) = (&in_run.asked[..], world.cluster()) else { return };
+    let (client, end) = (Endpoint::Client(request.client), Endpoint::Node(*node));
+    let is_up = world.hosts().get(usize::from(node.0)).is_some_and(|it| it.health == Health::Up);
+    let is_cut = world.faults().blocks(client, end) || world.faults().blocks(end, client);
+    let is_for_leader = in_run.is_write() && cluster.policy.has_leaders();
+    if is_up && !is_cut && !is_for_leader && cluster.view.serves(*node) {
+        request.via.get_or_insert(*node);
+    }
+}

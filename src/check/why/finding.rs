@@ -1,0 +1,53 @@
+//! The facts that library users see only as text.
+
+use super::action::Action;
+use super::{Answer, Fact, Question};
+use crate::dynamo::ids::{Endpoint, NodeId, OpId};
+use crate::dynamo::message::MessageKind;
+use crate::time::SimDuration;
+use std::rc::Rc;
+
+#[derive(Clone, Debug, PartialEq, Eq, strum::IntoStaticStr)]
+#[strum(serialize_all = "kebab-case")]
+pub(crate) enum Finding {
+    /// The run ends differently without this action.
+    Action(Rc<Action>, Otherwise),
+    /// The same for each of these, which had no room for a step each.
+    Actions(Vec<Rc<Action>>),
+    /// The run ends differently only without all of these.
+    OverlappingFaults(Vec<Rc<Action>>),
+    /// The longest wait on the way to this request's reply.
+    Waited { op: OpId, wait: Wait, length: SimDuration },
+    /// The place coordinated a read that fetched full copies or repaired replicas before it replied.
+    ExtraRounds { digests_differed: bool, repaired: Vec<NodeId> },
+    /// The place gave this write a count that an earlier write had.
+    ReusedCount(OpId),
+    /// The place answered a read with a write that this leader doesn't have.
+    AheadOfLeader(NodeId),
+}
+
+/// How a fork ended.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum Otherwise {
+    Answer(Question, Answer),
+    /// This request had the same result, after this time.
+    Sooner(OpId, SimDuration),
+}
+
+/// What a step's place waited for.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum Wait {
+    Message {
+        from: Endpoint,
+        kind: MessageKind,
+    },
+    Connection(NodeId),
+    /// These nodes stayed silent. Empty if the timer was for a retry.
+    TimeOut(Vec<NodeId>),
+}
+
+impl From<Finding> for Fact {
+    fn from(finding: Finding) -> Self {
+        Self::Internal(finding)
+    }
+}

@@ -1,0 +1,129 @@
+//! Renumbers the nodes in a fork that leaves out a join or a replacement.
+
+use super::evidence::Scripted;
+use super::{Answer, Change, Question};
+use crate::checked::narrow;
+use crate::dynamo::ids::{Endpoint, NodeId};
+use crate::sim::command::{ClientOp, Command};
+use crate::sim::history::History;
+use std::ops::Range;
+
+/// Returns the numbers of the nodes that a command added.
+pub(super) fn added_by(history: &History, one: &Scripted) -> Range<u16> {
+    let count = |event| narrow::<u16>(history.world_with_events(event).hosts().len());
+    count(one.event)..count(one.event + 1)
+}
+
+/// The run's nodes that a fork never gets. Those that join later move up.
+#[derive(Debug, Default)]
+pub(super) struct Absentees(Range<u16>);
+
+impl Absentees {
+    pub fn of(history: &History, script: &[Scripted], change: &Change) -> Self {
+        let is_left_out = |one: &&Scripted| {
+            matches!(*one.command, Command::Join(_) | Command::Replace(..))
+                && change.edit(one.event, one.op, &one.command).is_none()
+        };
+        Self(script.iter().find(is_left_out).map(|one| added_by(history, one)).unwrap_or_default())
+    }
+
+    /// Gives a node its number in the fork. Returns false if it has none.
+    fn keeps(&self, node: &mut NodeId) -> bool {
+        let is_absent = self.0.contains(&node.0);
+        if node.0 >= self.0.end {
+            node.0 -= self.0.end - self.0.start;
+        }
+        !is_absent
+    }
+
+    fn keeps_end(&self, end: &mut Endpoint) -> bool {
+        if let Endpoint::Node(node) = end { self.keeps(node) } else { true }
+    }
+
+    /// Returns a command with the fork's numbers, unless it's about an absent node.
+    pub fn edit(&self, mut command: Command) -> Option<Command> {
+        if self.0.is_empty() {
+            return Some(command);
+        }
+        let nodes = |all: &mut Vec<NodeId>| {
+            all.retain_mut(|it| self.keeps(it));
+            !all.is_empty()
+        };
+        let ends = |all: &mut Vec<Endpoint>| {
+            all.retain_mut(|it| self.keeps_end(it));
+            !all.is_empty()
+        };
+        let stays = match &mut command {
+            Command::Invoke(request) => {
+                request.via.take_if(|node| !self.keeps(node));
+                if let ClientOp::Get { contact, .. } = &mut request.operation {
+                    contact.take_if(|all| !all.iter_mut().all(|it| self.keeps(it)));
+                }
+                true
+            }
+            Command::Seed(seed) => seed.on.as_mut().is_none_or(nodes),
+            Command::Crash(all)
+            | Command::Restart(all)
+            | Command::Wipe(all, _)
+            | Command::Pause(all)
+            | Command::Resume(all)
+            | Command::Leave(all)
+            | Command::Compact(all) => nodes(all),
+            Command::Restore(backups) => {
+                backups.disks.retain_mut(|(node, _)| self.keeps(node));
+                true
+            }
+            Command::Partition(groups) => {
+                groups.retain_mut(ends);
+                true
+            }
+            Command::Cut(from, to) => ends(from) && ends(to),
+            Command::HealEnds(all) => ends(all),
+            Command::Link(rule) => self.keeps_end(&mut rule.from) && self.keeps_end(&mut rule.to),
+            Command::ClearLink(from, to) => self.keeps_end(from) && self.keeps_end(to),
+            Command::Skew(end, _) => self.keeps_end(end),
+            Command::Replace(node, _) | Command::Promote(node, _) => self.keeps(node),
+            Command::Suspect(a, b)
+            | Command::Trust(a, b)
+            | Command::HandOff(a, b)
+            | Command::Follow(a, b)
+            | Command::AntiEntropy(a, b) => self.keeps(a) && self.keeps(b),
+            Command::Heal
+            | Command::HoldAll
+            | Command::ReleaseAll
+            | Command::Network(_)
+            | Command::Join(_)
+            | Command::Set(_)
+            | Command::Deliver(_)
+            | Command::Drop(_)
+            | Command::Handle(..)
+            | Command::TimeOut(_)
+            | Command::Finish(_)
+            | Command::Fill(_)
+            | Command::Traffic(_) => true,
+        };
+        stays.then_some(command)
+    }
+
+    /// Returns a question with the fork's numbers, unless it's about an absent node.
+    pub fn question(&self, mut question: Question) -> Option<Question> {
+        let stays = match &mut question {
+            Question::Copy { node, .. }
+            | Question::Missing { node, .. }
+            | Question::CatchUp { node, .. } => self.keeps(node),
+            Question::Hint { holder: a, target: b, .. }
+            | Question::Suspicion { node: a, peer: b } => self.keeps(a) && self.keeps(b),
+            _ => true,
+        };
+        stays.then_some(question)
+    }
+
+    /// Returns a fork's answer with the run's numbers.
+    pub fn answer(&self, mut answer: Answer) -> Answer {
+        if let Answer::Nodes(nodes) = &mut answer {
+            let later = nodes.iter_mut().filter(|node| node.0 >= self.0.start);
+            later.for_each(|node| node.0 += self.0.end - self.0.start);
+        }
+        answer
+    }
+}

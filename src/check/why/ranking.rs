@@ -1,0 +1,212 @@
+//! Tests the story's facts and the user's actions with forks, and picks the steps of an explanation.
+
+use super::action::{Action, Role, Undo};
+use super::candidates::{Candidate, Relevance};
+use super::finding::{Finding, Otherwise};
+use super::search::{overlapping, tried};
+use super::settings::Origin;
+use super::step::Standing;
+use super::{BACKGROUND_MAX, Change, Fact, Question, STEPS_MAX, Step, Trial};
+use crate::time::SimDuration;
+use std::rc::Rc;
+
+/// An action made a request slow if a fork without it saves one part in this many.
+const SAVING: u64 = 4;
+
+/// Everything that may have caused an answer.
+#[derive(Debug)]
+pub(super) struct Suspects {
+    pub question: Question,
+    pub facts: Vec<Candidate>,
+    pub actions: Vec<Rc<Action>>,
+    /// How long the request in question took, if that is part of the answer.
+    pub duration: Option<SimDuration>,
+    /// False if other shoppers' draws decide how a fork ends.
+    pub can_refute: bool,
+}
+
+/// The order in which steps get room in an explanation.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+enum Rank {
+    Cause,
+    Fault,
+    ConfirmedGuess,
+    Background,
+}
+
+/// An action that a fork has confirmed.
+struct Culprit {
+    action: Rc<Action>,
+    /// `None` if the action only made the request slow.
+    proof: Option<Change>,
+    otherwise: Otherwise,
+}
+
+impl Suspects {
+    /// Returns the explanation in the order of time, or else the next change to try.
+    pub fn judge(&self, trials: &[Trial]) -> Result<Vec<Step>, Change> {
+        let proofs = self.facts.iter().map(|it| first_proof(&it.tests, trials));
+        let proofs = proofs.collect::<Result<Vec<_>, _>>()?;
+        let (mut culprits, mut cleared) = (Vec::new(), Vec::new());
+        for action in &self.actions {
+            match self.culprit(action, tried(trials, Undo::test(std::slice::from_ref(action)))?) {
+                Some(culprit) => culprits.push(culprit),
+                None => cleared.push(Rc::clone(action)),
+            }
+        }
+        let confirmed = || self.facts.iter().zip(&proofs).filter(|(_, proof)| proof.is_some());
+        cleared.retain(|it| it.can_overlap() && !confirmed().any(|(fact, _)| fact.tells(it)));
+        let mut group = overlapping(cleared, trials)?;
+
+        let mut facts = self.facts.clone();
+        for (fact, proof) in facts.iter_mut().zip(proofs) {
+            let is_refuted = self.can_refute && fact.is_refuted(trials);
+            fact.step.standing = if is_refuted { Standing::Refuted } else { Standing::Open };
+            if proof.is_some() {
+                fact.step.confirm(proof);
+            }
+        }
+        facts.retain(|it| it.relevance == Relevance::Shown || it.step.proof.is_some());
+        for culprit in &culprits {
+            confirm_teller(&mut facts, &culprit.action, culprit.proof.clone());
+        }
+        if !group.is_empty() {
+            let proof = Undo::test(&group);
+            group.iter().for_each(|it| confirm_teller(&mut facts, it, Some(proof.clone())));
+            group.sort_by_key(|action| action.event);
+            let step = step_for(&group, Finding::OverlappingFaults(group.clone()), Some(proof));
+            facts.insert(0, Candidate { step, tests: Vec::new(), relevance: Relevance::Shown });
+        }
+        Ok(most_telling(facts, culprits))
+    }
+
+    fn culprit(&self, action: &Rc<Action>, trial: &Trial) -> Option<Culprit> {
+        let (action, answer) = (Rc::clone(action), trial.answer.clone()?);
+        if trial.differs {
+            let (proof, otherwise) =
+                (trial.change.clone(), Otherwise::Answer(self.question, answer));
+            return Some(Culprit { action, proof: Some(proof), otherwise });
+        }
+        let took = self.duration.filter(|it| trial.faster_by.as_us() * SAVING >= it.as_us())?;
+        let otherwise = Otherwise::Sooner(self.question.op()?, took - trial.faster_by);
+        Some(Culprit { action, proof: None, otherwise })
+    }
+}
+
+/// Returns the first of these changes that gives another answer, or else the next one to try.
+fn first_proof(tests: &[Change], trials: &[Trial]) -> Result<Option<Change>, Change> {
+    for test in tests {
+        if tried(trials, test.clone())?.differs {
+            return Ok(Some(test.clone()));
+        }
+    }
+    Ok(None)
+}
+
+/// Makes a cause of the fact that names an action, unless one is already.
+fn confirm_teller(facts: &mut [Candidate], action: &Action, proof: Option<Change>) {
+    let tellers = facts.iter_mut().filter(|it| it.tells(action));
+    if let Some(teller) = tellers.min_by_key(|it| it.step.is_background()) {
+        teller.step.confirm(proof);
+    }
+}
+
+impl Candidate {
+    fn tells(&self, action: &Action) -> bool {
+        action.is_told_by(&self.step.fact, self.step.event, &self.tests)
+    }
+
+    fn is_refuted(&self, trials: &[Trial]) -> bool {
+        let has_failed = |test: &Change| {
+            trials.iter().any(|it| it.change == *test && it.answer.is_some() && !it.differs)
+        };
+        !self.step.fact.is_decision() && !self.tests.is_empty() && self.tests.iter().all(has_failed)
+    }
+
+    fn rank(&self) -> Rank {
+        match (self.relevance, &self.step.fact) {
+            (Relevance::Guessed, _) | (_, Fact::Internal(Finding::Waited { .. })) => {
+                Rank::ConfirmedGuess
+            }
+            _ if !self.step.is_background() => Rank::Cause,
+            (_, Fact::Acknowledged { .. }) => Rank::Cause,
+            (_, Fact::Unreached { .. } | Fact::Commanded(_)) => Rank::Fault,
+            (_, fact) if !fact.is_context() => Rank::Fault,
+            _ => Rank::Background,
+        }
+    }
+}
+
+/// Picks the facts that fit, and adds steps for the actions that those don't name.
+fn most_telling(mut facts: Vec<Candidate>, mut culprits: Vec<Culprit>) -> Vec<Step> {
+    let has_one_fix = |it: &Candidate| {
+        it.step.proof.is_some() && !matches!(it.step.fact, Fact::OverlappingFaults | Fact::Wrote(_))
+    };
+    if facts.iter().any(has_one_fix) || culprits.iter().any(|it| it.action.role() == Role::Fault) {
+        facts.retain(|it| it.step.fact != Fact::OverlappingFaults);
+    }
+    facts.iter_mut().for_each(|it| it.step.withdraw_unproven_blame());
+    facts.sort_by_key(|it| (it.rank(), it.step.is_background()));
+    let telling = facts.partition_point(|it| it.rank() < Rank::Background);
+    facts.truncate(STEPS_MAX.min(telling + BACKGROUND_MAX));
+    remove_superseded(&mut culprits);
+    let is_untold = |facts: &[Candidate], it: &Culprit| {
+        !facts.iter().any(|fact| fact.tells(&it.action) || it.action.ends(&fact.step))
+    };
+    loop {
+        let untold = || culprits.iter().filter(|it| is_untold(&facts, it));
+        let own_steps = untold().filter(|it| it.action.role() < Role::Work).count();
+        let wanted = own_steps + untold().skip(own_steps).take(1).count();
+        match facts.iter().rposition(|it| it.step.is_background()) {
+            _ if facts.len() + wanted <= STEPS_MAX => break,
+            Some(weakest) => _ = facts.remove(weakest),
+            None if facts.len() == STEPS_MAX => _ = facts.pop(),
+            None => break,
+        }
+    }
+    for Culprit { action, .. } in &culprits {
+        let ended = facts.iter_mut().find(|it| action.ends(&it.step));
+        ended.into_iter().for_each(|it| it.step.recoveries.insert(0, Rc::clone(action)));
+    }
+    culprits.retain(|it| is_untold(&facts, it));
+    let mut steps = action_steps(culprits, STEPS_MAX - facts.len());
+    steps.extend(facts.into_iter().map(|it| it.step));
+    steps.sort_by_key(|step| step.event);
+    steps
+}
+
+/// Drops a starting value if a later change of that setting is named, which gives the value too.
+fn remove_superseded(culprits: &mut Vec<Culprit>) {
+    let adjustments = culprits.iter().filter_map(|it| it.action.adjustment());
+    let changed: Vec<_> =
+        adjustments.filter(|it| it.origin == Origin::Command).map(|it| it.parameter).collect();
+    culprits.retain(|it| {
+        let adjustment = it.action.adjustment();
+        adjustment.is_none_or(|it| it.origin == Origin::Command || !changed.contains(&it.parameter))
+    });
+}
+
+/// Gives each action a step while there's room. The rest share the last one.
+fn action_steps(mut culprits: Vec<Culprit>, room: usize) -> Vec<Step> {
+    culprits.sort_by_key(|it| it.action.role());
+    let mut steps = Vec::new();
+    if culprits.len() > room {
+        let mut rest = culprits.split_off(room - 1);
+        rest.sort_by_key(|it| it.action.event);
+        let proof = rest.iter().find_map(|it| it.proof.clone());
+        let actions: Vec<_> = rest.into_iter().map(|it| it.action).collect();
+        steps.push(step_for(&actions, Finding::Actions(actions.clone()), proof));
+    }
+    steps.extend(culprits.into_iter().map(|Culprit { action, proof, otherwise }| {
+        step_for(&[Rc::clone(&action)], Finding::Action(action, otherwise), proof)
+    }));
+    steps
+}
+
+/// Builds a step at the last of the actions, which are in the order of time.
+fn step_for(actions: &[Rc<Action>], finding: Finding, proof: Option<Change>) -> Step {
+    let last = &actions[actions.len() - 1];
+    let (event, at, places) = (last.event, last.at, last.places.clone());
+    let (fact, standing) = (finding.into(), Standing::Confirmed);
+    Step { event, at, places, fact, proof, standing, recoveries: Vec::new(), counting: None }
+}

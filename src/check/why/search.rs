@@ -1,0 +1,210 @@
+//! Takes the possible causes from the run itself: every command before the answer, and every changed
+//! setting. A fork undoes each, and then the faults together.
+
+use super::action::{self, Action, ActionKind, Role, Undo};
+use super::candidates::Candidates;
+use super::evidence::Scripted;
+use super::settings::{Adjustment, Origin, Parameter, nearest_preset};
+use super::{Change, Fact, Obstacle, Question, Trial};
+use crate::dynamo::ids::{Endpoint, NodeId, by_number};
+use crate::dynamo::message::Outcome;
+use crate::dynamo::note::Note;
+use crate::dynamo::policy::{Knob, KnobValue, Policy, System};
+use crate::sim::command::Command;
+use crate::sim::ledger::OpRecord;
+use crate::time::{SimDuration, SimTime};
+use std::cmp::Reverse;
+use std::rc::Rc;
+
+/// A person's run has few actions, and may be long. These first ones share the larger budget.
+const FIRST_ACTIONS: usize = 16;
+/// The trace events that the forks of the first actions may replay together: about a second in the page.
+const FIRST_EVENTS_MAX: u64 = 200_000;
+/// Further actions are tried while all forks together replay fewer events than this.
+const EVENTS_MAX: u64 = 20_000;
+const ACTIONS_MAX: usize = 40;
+/// The most faults that are undone together.
+const GROUP_MAX: usize = 6;
+/// A fork waits this many times longer, to see whether a time-out decided the answer.
+const PATIENCE: u64 = 20;
+
+/// Returns the finished fork of a change, or else the change to try.
+pub(super) fn tried(trials: &[Trial], change: Change) -> Result<&Trial, Change> {
+    trials.iter().find(|trial| trial.change == change).ok_or(change)
+}
+
+/// Finds the fewest of these faults that change the answer only together. Returns none if even all
+/// of them don't, or the change to try next.
+pub(super) fn overlapping(
+    mut faults: Vec<Rc<Action>>,
+    trials: &[Trial],
+) -> Result<Vec<Rc<Action>>, Change> {
+    faults.truncate(GROUP_MAX);
+    if faults.len() < 2 || !tried(trials, Undo::test(&faults))?.differs {
+        return Ok(Vec::new());
+    }
+    for fault in faults.clone().iter().rev() {
+        let others: Vec<_> = faults.iter().filter(|it| !Rc::ptr_eq(it, fault)).cloned().collect();
+        if others.len() > 1 && tried(trials, Undo::test(&others))?.differs {
+            faults = others;
+        }
+    }
+    Ok(faults)
+}
+
+impl Action {
+    /// Returns true for a fault, or for a setting that was changed like one.
+    pub(super) fn can_overlap(&self) -> bool {
+        self.role() == Role::Fault
+            || self.adjustment().is_some_and(|it| it.origin == Origin::Command)
+    }
+}
+
+impl Candidates<'_> {
+    /// Lists the actions to undo, the most promising first. A shopper's request has none, because any change
+    /// shifts the other shoppers.
+    pub fn actions(&self) -> Vec<Rc<Action>> {
+        if self.run.visit().is_some() {
+            return Vec::new();
+        }
+        let commands = self.run.script.iter().filter(|one| self.could_matter(one));
+        let mut all: Vec<Action> = commands.map(|one| self.command_action(one)).collect();
+        all.extend(self.setting_actions());
+        let is_elsewhere = |action: &Action| {
+            let request = action.scripted().and_then(|one| self.ledger.get(one.op?));
+            request.zip(self.run.key).is_some_and(|(request, key)| request.key != key.id)
+        };
+        all.sort_by_key(|action| (is_elsewhere(action), Reverse(action.event)));
+        let is_crowded = all.len() > FIRST_ACTIONS;
+        let (mut spent, mut chosen) = (0, Vec::new());
+        for action in all {
+            let cost = u64::from(self.end.saturating_sub(action.event));
+            let is_first =
+                chosen.len() < if is_crowded { FIRST_ACTIONS / 2 } else { FIRST_ACTIONS };
+            let most = if is_first { FIRST_EVENTS_MAX } else { EVENTS_MAX };
+            if spent + cost <= most && chosen.len() < ACTIONS_MAX {
+                spent += cost;
+                chosen.push(Rc::new(action));
+            }
+        }
+        chosen
+    }
+
+    fn could_matter(&self, one: &Scripted) -> bool {
+        let is_about_ring =
+            matches!(self.run.question, Question::Replicas(_) | Question::Replica { .. });
+        one.event < self.end
+            && match *one.command {
+                Command::Set(_) => false,
+                _ if is_about_ring => one.command.changes_members(),
+                // With manual delivery, these stand for the passing of time.
+                Command::Deliver(_) | Command::Finish(_) | Command::TimeOut(_) => {
+                    !self.run.world.is_manual()
+                }
+                _ => one.op.is_none() || one.op != self.run.question.op(),
+            }
+    }
+
+    fn command_action(&self, one: &Scripted) -> Action {
+        let mut places = action::places(one);
+        places.extend(self.added_by(one).map(|id| Endpoint::Node(NodeId(id))));
+        self.action(one.event, one.at, places, ActionKind::Command(one.clone()))
+    }
+
+    fn added_by(&self, one: &Scripted) -> impl Iterator<Item = u16> {
+        let is_join = matches!(*one.command, Command::Join(_));
+        is_join.then(|| super::joins::added_by(self.history, one)).into_iter().flatten()
+    }
+
+    /// An action on the whole cluster is shown where the question is.
+    fn action(
+        &self,
+        event: u32,
+        at: SimTime,
+        mut places: Vec<Endpoint>,
+        kind: ActionKind,
+    ) -> Action {
+        if places.is_empty() {
+            let last = self.list.iter().max_by_key(|it| it.step.event);
+            places.push(last.map_or(NodeId(0).into(), |it| it.step.places[0]));
+        }
+        Action { event, at, places, kind }
+    }
+
+    fn setting_actions(&self) -> Vec<Action> {
+        let start = self.history.beginning().cluster();
+        let (system, usual) = nearest_preset(&start.policy, start.view.members.len());
+        let mut policies = vec![(0, SimTime::ZERO, Rc::new(start.policy.clone()))];
+        policies.extend(self.run.script.iter().filter_map(|one| match &*one.command {
+            Command::Set(policy) => Some((one.event, one.at, Rc::new((**policy).clone()))),
+            _ => None,
+        }));
+        let (mut before, mut all) = (Rc::new(usual), Vec::new());
+        for (index, (event, at, after)) in policies.iter().enumerate() {
+            let origin = if index == 0 { Origin::Setup } else { Origin::Command };
+            let is_open = |it: &Parameter| !it.is_fixed() && (index == 0 || *event < self.end);
+            for parameter in Parameter::changed(&before, after).filter(is_open) {
+                let next = policies[index..].iter().find(|it| parameter.differs(&it.2, after));
+                let events = *event..next.map_or(u32::MAX, |it| it.0);
+                let (before, after) = (Rc::clone(&before), Rc::clone(after));
+                let kind = Adjustment { parameter, origin, events, before, after };
+                all.push(self.action(*event, *at, Vec::new(), ActionKind::Setting(kind)));
+            }
+            before = Rc::clone(after);
+        }
+        for (knob, value, event, nodes) in self.deciding_defaults(system).unwrap_or_default() {
+            let parameter = Parameter::Knob(knob);
+            if all.iter().filter_map(Action::adjustment).all(|it| it.parameter != parameter) {
+                let mut other = self.policy.clone();
+                knob.set(&mut other, value);
+                let (before, after) = (Rc::new(other), Rc::new(self.policy.clone()));
+                let (origin, events) = (Origin::Preset, event..u32::MAX);
+                let kind =
+                    ActionKind::Setting(Adjustment { parameter, origin, events, before, after });
+                let places = nodes.into_iter().map(Endpoint::Node).collect();
+                all.push(self.action(event, self.time_of(event), places, kind));
+            }
+        }
+        all
+    }
+
+    /// Lists the unchanged settings that decided something in the request, each with a value to try from
+    /// an event on, and the nodes concerned.
+    fn deciding_defaults(
+        &self,
+        system: System,
+    ) -> Option<Vec<(Knob, KnobValue, u32, Vec<NodeId>)>> {
+        let request = self.request()?;
+        let (event, mut all) = (self.run.command_of(request.op)?.event, Vec::new());
+        let empty = self.empty_answers(request);
+        // Only Riak has this setting.
+        if system == System::Riak && self.missed.is_some() && !empty.is_empty() {
+            all.push((Knob::NotfoundOk, KnobValue::Flag(false), event, empty));
+        }
+        let is_late =
+            |fact: &Fact| matches!(fact, Fact::Unreached { obstacle: Obstacle::Late, .. });
+        if request.outcome == Some(Outcome::Unknown) && self.has(is_late) {
+            let Policy { request_timeout, replica_timeout, .. } = self.policy;
+            for (knob, now) in
+                [(Knob::RequestTimeout, request_timeout), (Knob::ReplicaTimeout, replica_timeout)]
+            {
+                let longer = SimDuration::from_us(now.as_us().saturating_mul(PATIENCE));
+                let nodes = Vec::from_iter(request.coordinator);
+                all.push((knob, KnobValue::Duration(Some(longer)), event, nodes));
+            }
+        }
+        Some(all)
+    }
+
+    /// Returns the nodes whose "not found" counted toward a read's R.
+    fn empty_answers(&self, read: &OpRecord) -> Vec<NodeId> {
+        let notes = self.notes(read.invoked_event..self.decided_at(read));
+        let empty = notes.filter_map(|(_, _, note)| match note {
+            Note::Answered { op, replica, record: None, counts: true, .. } if *op == read.op => {
+                Some(replica.holder)
+            }
+            _ => None,
+        });
+        by_number(empty.collect())
+    }
+}

@@ -1,0 +1,123 @@
+//! Finds the settings that a user changed, before the run or during it.
+
+use super::{Fact, Rule};
+use crate::checked::saturate;
+use crate::dynamo::policy::{Knob, PRESETS, Policy, QuorumCount, System};
+use crate::dynamo::quorum::level::Level;
+use std::ops::Range;
+use std::rc::Rc;
+
+/// One part of a policy.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Parameter {
+    N,
+    Count(QuorumCount),
+    Knob(Knob),
+}
+
+/// Where a setting's value came from.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Origin {
+    /// The run started with it, and the preset has another.
+    Setup,
+    Command,
+    /// Nobody changed it, but it decided something in the request.
+    Preset,
+}
+
+/// A parameter's value in the run, and the one that a fork puts back.
+#[derive(Debug, PartialEq, Eq)]
+pub(crate) struct Adjustment {
+    pub parameter: Parameter,
+    pub origin: Origin,
+    /// The trace events during which the value was in force.
+    pub events: Range<u32>,
+    pub before: Rc<Policy>,
+    pub after: Rc<Policy>,
+}
+
+impl Parameter {
+    /// Lists the parameters that differ between two policies.
+    pub(super) fn changed<'a>(a: &'a Policy, b: &'a Policy) -> impl Iterator<Item = Self> + 'a {
+        let counts = QuorumCount::ALL.into_iter().map(Self::Count);
+        let knobs = Knob::ALL.iter().copied().map(Self::Knob);
+        [Self::N].into_iter().chain(counts).chain(knobs).filter(|it| it.differs(a, b))
+    }
+
+    pub(super) fn differs(self, a: &Policy, b: &Policy) -> bool {
+        match self {
+            Self::N => a.quorum.n != b.quorum.n,
+            Self::Count(count) => count.level(a.quorum) != count.level(b.quorum),
+            Self::Knob(knob) => knob.value(a) != knob.value(b),
+        }
+    }
+
+    /// Returns true if only a new cluster can have another value, so that no fork can.
+    pub(super) fn is_fixed(self) -> bool {
+        matches!(self, Self::Knob(knob) if knob.is_fixed())
+    }
+}
+
+impl Adjustment {
+    /// Restores the earlier value, and lowers the counts that this would leave above N.
+    pub(super) fn put_back(&self, policy: &mut Policy) {
+        let n = policy.quorum.n;
+        match self.parameter {
+            Parameter::N => policy.quorum.n = self.before.quorum.n,
+            Parameter::Count(it) => it.set(&mut policy.quorum, it.level(self.before.quorum)),
+            Parameter::Knob(knob) => knob.set(policy, knob.value(&self.before)),
+        }
+        let quorum = &mut policy.quorum;
+        for count in QuorumCount::ALL {
+            if let Some(Level::Count(now)) = count.level(*quorum)
+                && (now <= n || self.parameter == Parameter::Count(count))
+            {
+                count.set(quorum, Some(Level::Count(now.min(quorum.n))));
+            }
+        }
+    }
+
+    /// Returns true if a fact's sentence already gives the value. A change during the run is an event,
+    /// and gets its own step.
+    pub(super) fn is_told_by(&self, fact: &Fact) -> bool {
+        use QuorumCount::{R, W};
+        match (self.parameter, fact) {
+            (Parameter::Knob(Knob::HintedHandoff), Fact::Without(Rule::Hints))
+            | (Parameter::Knob(Knob::ReadRepair), Fact::Without(Rule::ReadRepair))
+            | (Parameter::Knob(Knob::QuorumMode), Fact::Without(Rule::Sloppy)) => true,
+            (Parameter::Count(R), Fact::Answered { .. })
+            | (
+                Parameter::Count(W),
+                Fact::Acknowledged { .. } | Fact::Stored { .. } | Fact::Confirmed { .. },
+            )
+            | (Parameter::Count(R | W), Fact::NoOverlap { .. }) => self.origin == Origin::Setup,
+            (
+                Parameter::Count(count @ (R | W)),
+                Fact::TooFew { needed, .. } | Fact::TooFewStandIns { needed, .. },
+            ) => {
+                let quorum = self.after.quorum;
+                self.origin == Origin::Setup
+                    && count.level(quorum).is_some_and(|level| quorum.count(level) == *needed)
+            }
+            _ => false,
+        }
+    }
+}
+
+/// Returns the preset that a run started from, fitted to its cluster. A run doesn't record that, so this
+/// takes the nearest one, as a file has it or as the page creates it.
+pub(super) fn nearest_preset(start: &Policy, members: usize) -> (System, Policy) {
+    let both = |name| [Policy::named(name).unwrap_or_default(), Policy::of_new_cluster(name)];
+    let all = PRESETS.iter().flat_map(|it| both(it.name).map(|policy| (it.name, policy)));
+    let distance = |policy: &Policy| {
+        Parameter::changed(policy, start).filter(|it| matches!(it, Parameter::Knob(_))).count()
+    };
+    let (name, mut usual) = all.min_by_key(|(_, policy)| distance(policy)).unwrap_or_default();
+    let n = usual.quorum.n.min(saturate(members));
+    usual.quorum = usual.quorum.at_most(start.quorum.n);
+    usual.quorum.n = n;
+    usual.topology = start.topology;
+    usual.count_replicas(members);
+    usual.adopt_distance(start);
+    (System::named(name).unwrap_or_default(), usual)
+}

@@ -1,0 +1,124 @@
+//! Explains how long a request took, by following the causes back from its reply.
+
+use super::candidates::Candidates;
+use super::finding::{Finding, Wait};
+use super::{Fact, Question};
+use crate::dynamo::ids::{Endpoint, NodeId, by_number};
+use crate::dynamo::note::Note;
+use crate::sim::flight::Flight;
+use crate::sim::ledger::OpRecord;
+use crate::sim::trace::{TraceEvent, TraceKind, find};
+use crate::time::SimDuration;
+
+/// A message is slow if it takes more than this many times its link's mean latency.
+const SLOW: u64 = 3;
+
+impl<'a> Candidates<'a> {
+    /// Adds the longest wait of a successful request, unless that was an ordinary message.
+    pub fn add_longest_wait(&mut self, request: &OpRecord) -> Option<()> {
+        let (op, path) = (request.op, self.critical_path(request));
+        let &(event, length) = path.iter().max_by_key(|(_, length)| *length)?;
+        let (place, wait) = match &event.kind {
+            TraceKind::Delivered(flight) if self.is_slow(flight, length) => {
+                let envelope = &flight.envelope;
+                (envelope.to, Wait::Message { from: envelope.from, kind: envelope.message.kind() })
+            }
+            TraceKind::Delivered(_) => return self.add_distance(request, &path),
+            TraceKind::NoConnection(link) => (link.from, Wait::Connection(link.to)),
+            TraceKind::AsksAnother(_, next) => {
+                let silent = request.asked.iter().take_while(|node| *node != next).last();
+                (Endpoint::Client(request.client), Wait::TimeOut(Vec::from_iter(silent.copied())))
+            }
+            TraceKind::Fired(node, _) => ((*node).into(), Wait::TimeOut(self.silent_at(event))),
+            _ => return None,
+        };
+        // A stale read has a more pressing story than its duration.
+        if self.missed.is_none() && length > SimDuration::ZERO {
+            self.add(event.number, place, Finding::Waited { op, wait, length }.into(), []);
+        }
+        Some(())
+    }
+
+    /// Returns the events that led to a reply, the last first, each with the request's wait for it.
+    fn critical_path(&self, request: &OpRecord) -> Vec<(&'a TraceEvent, SimDuration)> {
+        let trace = self.history.trace();
+        let cause = |event: &&'a TraceEvent| find(trace, event.cause?);
+        let reply = request.completed_event.and_then(|event| find(trace, event));
+        let path = std::iter::successors(reply, cause);
+        let wait = |event: &'a TraceEvent| {
+            Some((event, event.at.since(cause(&event)?.at.max(request.invoked_at))))
+        };
+        path.take_while(|event| event.number > request.invoked_event).filter_map(wait).collect()
+    }
+
+    /// Compares with the network that the run started with, so that a later change shows.
+    fn is_slow(&self, flight: &Flight, took: SimDuration) -> bool {
+        let (from, to) = (flight.envelope.from, flight.envelope.to);
+        self.history.beginning().network().is_some_and(|network| {
+            let remote = network.remote_latency.as_ref();
+            let remote = remote.filter(|_| self.run.world.names().are_apart(from, to));
+            let usual = remote.unwrap_or(network.local_latency(from, to));
+            took.as_us() > usual.mean().as_us().saturating_mul(SLOW)
+        })
+    }
+
+    /// Adds the last answer on the path that came from another data center.
+    fn add_distance(
+        &mut self,
+        request: &OpRecord,
+        path: &[(&TraceEvent, SimDuration)],
+    ) -> Option<()> {
+        let (all, coordinator) = (self.run.world.names().several_centers()?, request.coordinator?);
+        let (event, node, one_way) = path.iter().find_map(|(event, length)| {
+            let TraceKind::Delivered(flight) = &event.kind else { return None };
+            let Endpoint::Node(from) = flight.envelope.from else { return None };
+            let is_answer = flight.envelope.to == coordinator.into();
+            (is_answer && all.are_apart(from, coordinator)).then_some((event.number, from, *length))
+        })?;
+        self.add(event, node, Fact::Distant { op: request.op, one_way }, []);
+        Some(())
+    }
+
+    /// Returns the nodes that a timer found silent.
+    fn silent_at(&self, fired: &TraceEvent) -> Vec<NodeId> {
+        let effects = self.events(fired.number + 1..self.end).iter();
+        let effects = effects.take_while(|event| event.at == fired.at);
+        let silent = effects.filter(|it| it.cause == Some(fired.number)).filter_map(|event| {
+            match event.kind {
+                TraceKind::Noted(_, Note::Silent { replica, .. }) => Some(replica.holder),
+                TraceKind::Noted(_, Note::Unheard { peer, .. }) => Some(peer),
+                _ => None,
+            }
+        });
+        by_number(silent.collect())
+    }
+
+    /// Adds the round trips that a read spent on replicas that were behind. Returns whether there were any.
+    pub fn add_extra_rounds(&mut self, read: &OpRecord) -> bool {
+        let (mut first, mut digests_differed, mut repaired) = (None, false, Vec::new());
+        for (event, node, note) in self.notes(read.invoked_event..self.decided_at(read)) {
+            match note {
+                Note::DigestsDiffer { op } if *op == read.op => digests_differed = true,
+                Note::Repairs { op, replicas, current: Some(_), .. } if *op == read.op => {
+                    repaired.extend(replicas.iter().map(|replica| replica.holder));
+                }
+                _ => continue,
+            }
+            first.get_or_insert((event, node));
+        }
+        let Some((event, node)) = first else { return false };
+        let finding = Finding::ExtraRounds { digests_differed, repaired: by_number(repaired) };
+        self.add(event, node, finding.into(), []);
+        true
+    }
+
+    /// Returns how long the request in question took, if a step says that it had to wait.
+    pub fn long_duration(&self) -> Option<SimDuration> {
+        let is_wait = |fact: &Fact| {
+            matches!(fact, Fact::Internal(Finding::Waited { .. } | Finding::ExtraRounds { .. }))
+        };
+        let Question::Reply(op) = self.run.question else { return None };
+        let request = self.ledger.get(op).filter(|it| it.is_acknowledged() && self.has(is_wait))?;
+        Some(request.completed_at?.since(request.invoked_at))
+    }
+}

@@ -1,0 +1,308 @@
+//! The sentences of an explanation that name what the user did, and what a request waited for.
+
+use super::{Wording, moment, quoted};
+use crate::check::why::{
+    Action, ActionKind, Adjustment, Answer, Finding, Origin, Otherwise, Parameter, Question,
+    Scripted, Undo, Wait,
+};
+use crate::dynamo::ids::{NodeId, OpId};
+use crate::dynamo::message::Outcome;
+use crate::dynamo::policy::{Knob, KnobValue, Policy};
+use crate::dynamo::quorum::level::Level;
+use crate::sim::command::Command;
+use crate::sim::faults::{LinkConditions, LinkEffect, LinkRule};
+use crate::sim::flight::Handling;
+use crate::text::{log, page};
+use crate::time::SimDuration;
+use std::rc::Rc;
+
+impl Wording<'_> {
+    /// `who` names the step's places.
+    pub(super) fn finding(self, who: &str, finding: &Finding) -> String {
+        match finding {
+            Finding::Action(action, otherwise) => {
+                let did = match &action.kind {
+                    ActionKind::Command(scripted) => self.command(scripted),
+                    ActionKind::Setting(adjustment) => adjusted(who, adjustment),
+                };
+                format!("{did}. Otherwise, {}.", self.otherwise(otherwise))
+            }
+            Finding::Actions(all) => format!("Each of these mattered: {}.", self.actions(all)),
+            Finding::OverlappingFaults(all) => format!(
+                "These overlapped: {}. Undoing just one wouldn't have been enough.",
+                self.actions(all)
+            ),
+            Finding::Waited { op, wait, length } => self.waited(who, *op, wait, *length),
+            Finding::ExtraRounds { digests_differed, repaired } => {
+                let again = "The digests differed, so the read took another round trip.";
+                let repair = format!("The reply waited for a repair of {}.", self.nodes(repaired));
+                let parts = [(*digests_differed, again), (!repaired.is_empty(), &repair)];
+                Vec::from_iter(parts.iter().filter(|it| it.0).map(|it| it.1)).join(" ")
+            }
+            Finding::ReusedCount(op) => format!(
+                "{who} had lost its counter, so it gave {} a count that was already used.",
+                self.written(*op)
+            ),
+            Finding::AheadOfLeader(leader) => format!(
+                "The read asked only {who}, a follower that is ahead of the leader, {}.",
+                self.names.node(*leader)
+            ),
+        }
+    }
+
+    fn waited(self, who: &str, op: OpId, wait: &Wait, length: SimDuration) -> String {
+        let (long, node) = (log::length(length), |node| self.names.node(node));
+        let what = match wait {
+            Wait::Message { from, kind } => {
+                let (message, from) = (self.terms().message(*kind), self.names.endpoint(*from));
+                format!("The {message} from {from} took {long} to reach {who}")
+            }
+            Wait::Connection(to) => {
+                format!("{who} spent {long} trying to connect to {}", node(*to))
+            }
+            Wait::TimeOut(silent) if silent.is_empty() => {
+                format!("{who} waited {long} for a time-out")
+            }
+            Wait::TimeOut(silent) => {
+                format!("{who} waited {long} for {}, in vain", self.nodes(silent))
+            }
+        };
+        let took = self.ledger.get(op).and_then(|it| Some(it.completed_at?.since(it.invoked_at)));
+        format!(
+            "{what}. In all, {} took {}.",
+            self.request(op),
+            log::length(took.unwrap_or(length))
+        )
+    }
+
+    fn otherwise(self, otherwise: &Otherwise) -> String {
+        let (question, answer) = match otherwise {
+            Otherwise::Answer(question, answer) => (*question, answer),
+            Otherwise::Sooner(op, took) => {
+                return format!("{} would take only {}", self.request(*op), log::length(*took));
+            }
+        };
+        let (node, is) = (|node| self.names.node(node), self.answer(question, answer));
+        let request = question.op().map(|op| self.request(op)).unwrap_or_default();
+        match (question, answer) {
+            (_, Answer::Absent) => "this wouldn't happen".to_owned(),
+            (Question::Reply(op), Answer::Values(_)) => {
+                format!("{} would get {is}", self.client(op))
+            }
+            (Question::Copy { node: of, .. }, _) => format!("{} would have {is}", node(of)),
+            (Question::Missing { .. }, Answer::Outcome(_)) => {
+                format!("{request} would write nothing")
+            }
+            (_, Answer::Outcome(None)) => format!("{request} would still be waiting"),
+            (_, Answer::Outcome(Some(Outcome::Ok))) => format!("{request} would succeed"),
+            (_, Answer::Outcome(Some(Outcome::Unknown))) => format!("{request} would time out"),
+            (_, Answer::Outcome(_)) => format!("{request} would fail"),
+            (_, Answer::Clock(_)) => format!("the clock would be {is}"),
+            (_, Answer::Nodes(_)) => format!("the key would be on {is}"),
+            (Question::Missing { node: of, .. }, _) => format!("{} would have it", node(of)),
+            (Question::CatchUp { node: of, .. }, _) => format!("{} would get it at once", node(of)),
+            (Question::Hint { .. }, _) => format!("there would be {is}"),
+            (Question::Suspicion { peer, .. }, _) => {
+                format!("{} wouldn't be suspected", node(peer))
+            }
+            (Question::LostUpdate(_), _) => is,
+            (Question::LostWrite(_), _) => "the write wouldn't be lost".to_owned(),
+            _ => format!("the result would be {is}"),
+        }
+    }
+
+    /// Says what a command did, without a full stop.
+    pub(super) fn command(self, scripted: &Scripted) -> String {
+        let (node, end) = (|node: &NodeId| self.names.node(*node), |end| self.names.endpoint(end));
+        let message = scripted.flight.as_ref().map_or_else(String::new, |flight| {
+            let noun = self.terms().message(flight.envelope.message.kind());
+            log::the_named_message(self.names, flight, noun)
+        });
+        let request = scripted.op.and_then(|op| self.ledger.get(op));
+        let did = match (&*scripted.command, request) {
+            (_, Some(write)) if write.value.is_some() => return self.did(write),
+            (_, Some(read)) => {
+                return format!("{} read {}", self.client(read.op), self.names.key(read.key));
+            }
+            (Command::Seed(seed), _) => {
+                format!("started {} with {}", seed.key, quoted(&seed.value))
+            }
+            (Command::Crash(nodes), _) => format!("crashed {}", self.nodes(nodes)),
+            (Command::Restart(nodes), _) => format!("restarted {}", self.nodes(nodes)),
+            (Command::Pause(nodes), _) => format!("paused {}", self.nodes(nodes)),
+            (Command::Resume(nodes), _) => format!("resumed {}", self.nodes(nodes)),
+            (Command::Wipe(nodes, _), _) => format!("wiped the data on {}", self.nodes(nodes)),
+            (Command::Restore(disks), _) => {
+                format!(
+                    "restored {} from a backup taken at {}",
+                    self.nodes(&disks.nodes()),
+                    moment(disks.as_of)
+                )
+            }
+            (Command::Partition(groups), _) => {
+                let sides: Vec<_> = groups.iter().map(|group| self.ends(group)).collect();
+                format!("made a partition: {}", sides.join(" | "))
+            }
+            (Command::Cut(from, to), _) => {
+                format!("made a one-way partition from {} to {}", self.ends(from), self.ends(to))
+            }
+            (Command::Heal | Command::HealEnds(_), _) => "healed the partition".to_owned(),
+            (Command::Link(rule), _) => self.link(rule),
+            (Command::ClearLink(from, to), _) => {
+                format!("reset the link from {} to {}", end(*from), end(*to))
+            }
+            (Command::HoldAll, _) => "held all messages between nodes".to_owned(),
+            (Command::ReleaseAll, _) => "released the held messages".to_owned(),
+            (Command::Network(it), _) if it.loss.of > 0 => {
+                "made the network lose messages".to_owned()
+            }
+            (Command::Network(it), _) => {
+                format!("set the network's latency to {}", log::delay(&it.latency))
+            }
+            (Command::Suspect(of, peer), _) => {
+                format!("told {} that {} is down", node(of), node(peer))
+            }
+            (Command::Trust(of, peer), _) => format!("told {} that {} is up", node(of), node(peer)),
+            (Command::Skew(of, 0), _) => format!("corrected {}'s clock", end(*of)),
+            (Command::Skew(of, us), _) => {
+                let by = log::length(SimDuration::from_us(us.unsigned_abs()));
+                format!(
+                    "set {}'s clock {by} {}",
+                    end(*of),
+                    if *us < 0 { "behind" } else { "ahead" }
+                )
+            }
+            (Command::Join(names), _) => format!("added {} to the cluster", log::list(names)),
+            (Command::Leave(nodes), _) => format!("removed {} from the cluster", self.nodes(nodes)),
+            (Command::Replace(old, _), _) => format!("replaced {} with an empty node", node(old)),
+            (Command::Deliver(_), _) => format!("delivered {message}"),
+            (Command::Drop(_), _) => format!("dropped {message}"),
+            (Command::Handle(_, handling), _) => format!("{} {message}", handled(*handling)),
+            (Command::Promote(leader, _), _) => format!("promoted {}", node(leader)),
+            (Command::Follow(of, leader), _) => {
+                format!("rebuilt {} from {}", node(of), node(leader))
+            }
+            (Command::Fill(_), _) => "stored the carts".to_owned(),
+            (Command::Traffic(Some(_)), _) => "opened the shop".to_owned(),
+            (Command::Traffic(None), _) => "closed the shop".to_owned(),
+            (other, _) => format!("asked for {}", log::command_name(self.names, other, None)),
+        };
+        format!("You {did}")
+    }
+
+    fn link(self, rule: &LinkRule) -> String {
+        let (from, to) = (self.names.endpoint(rule.from), self.names.endpoint(rule.to));
+        let link = format!("the link from {from} to {to}");
+        match &rule.effect {
+            LinkEffect::Delay(by) => format!("slowed {link} by {}", log::length(*by)),
+            LinkEffect::Hold => format!("made {link} hold messages"),
+            LinkEffect::Usual => format!("reset {link}"),
+            LinkEffect::Drop => format!("made {link} drop messages"),
+            LinkEffect::Travel(LinkConditions { loss: Some(loss), .. }) if loss.of > 0 => {
+                format!("made {link} lose messages")
+            }
+            LinkEffect::Travel(LinkConditions { latency: Some(latency), .. }) => {
+                format!("made {link} take {}", log::delay(latency))
+            }
+            LinkEffect::Travel(_) => format!("changed {link}"),
+        }
+    }
+
+    /// Lists actions as noun phrases.
+    fn actions(self, all: &[Rc<Action>]) -> String {
+        let name = |action: &Rc<Action>| match &action.kind {
+            ActionKind::Setting(it) => setting(it.parameter, &it.after),
+            ActionKind::Command(one) => match one.op.filter(|op| self.ledger.get(*op).is_some()) {
+                Some(op) => self.detailed(op),
+                None => log::command_name(self.names, &one.command, None),
+            },
+        };
+        log::list(&all.iter().map(name).collect::<Vec<_>>())
+    }
+
+    /// Labels a what-if.
+    pub(super) fn undone(self, undo: &Undo) -> String {
+        match (&undo.actions[..], undo.adjustments().next(), undo.commands().next()) {
+            ([_], Some(adjustment), _) => {
+                format!("With {}", setting(adjustment.parameter, &adjustment.before))
+            }
+            ([_], _, Some(one)) => self.without(&one.command),
+            (all, ..) => format!("Without {}", self.actions(all)),
+        }
+    }
+}
+
+const fn handled(handling: Handling) -> &'static str {
+    match handling {
+        Handling::Hold => "held",
+        Handling::Release => "released",
+        Handling::Duplicate => "duplicated",
+        Handling::Delay(_) => "delayed",
+    }
+}
+
+/// Says how a setting got its value, without a full stop.
+fn adjusted(who: &str, adjustment: &Adjustment) -> String {
+    let Adjustment { parameter, origin, before, after, .. } = adjustment;
+    let (name, old, new) = (name(*parameter), value(*parameter, before), value(*parameter, after));
+    let numbers = number(*parameter, before).zip(number(*parameter, after));
+    match (origin, *parameter, numbers) {
+        (Origin::Preset, Parameter::Knob(Knob::NotfoundOk), _) => {
+            format!("With notfound_ok, a “not found” from {who} counted toward R")
+        }
+        (Origin::Preset, ..) => format!("{name} was {new}"),
+        (_, Parameter::Knob(knob), _) if matches!(knob.value(after), KnobValue::Flag(_)) => {
+            format!("You turned {name} {new}")
+        }
+        (Origin::Setup, ..) => format!("You set {name} to {new} instead of {old}"),
+        (.., Some((from, to))) if from < to => format!("You raised {name} from {old} to {new}"),
+        (.., Some(_)) => format!("You lowered {name} from {old} to {new}"),
+        _ => format!("You changed {name} from {old} to {new}"),
+    }
+}
+
+/// Names a setting with its value, as in "N = 3".
+fn setting(parameter: Parameter, policy: &Policy) -> String {
+    let (name, value) = (name(parameter), value(parameter, policy));
+    match parameter {
+        Parameter::Knob(knob) if matches!(knob.value(policy), KnobValue::Flag(_)) => {
+            format!("{name} {value}")
+        }
+        _ => format!("{name} = {value}"),
+    }
+}
+
+fn name(parameter: Parameter) -> String {
+    match parameter {
+        Parameter::N => "N".to_owned(),
+        Parameter::Count(count) => page::quorum_count_name(count).0.to_owned(),
+        // Its label has quotation marks of its own.
+        Parameter::Knob(Knob::NotfoundOk) => Knob::NotfoundOk.name().to_owned(),
+        Parameter::Knob(knob) => format!("“{}”", page::knob(knob).0),
+    }
+}
+
+fn value(parameter: Parameter, policy: &Policy) -> String {
+    match parameter {
+        Parameter::N => policy.quorum.n.to_string(),
+        Parameter::Count(count) => {
+            count.level(policy.quorum).map_or("0".to_owned(), log::level_name)
+        }
+        Parameter::Knob(knob) => match knob.value(policy) {
+            KnobValue::Flag(is_on) => if is_on { "on" } else { "off" }.to_owned(),
+            word @ KnobValue::Word(_) => format!("“{}”", page::knob_value(knob, word)),
+            other => page::knob_value(knob, other).into_owned(),
+        },
+    }
+}
+
+fn number(parameter: Parameter, policy: &Policy) -> Option<u8> {
+    match parameter {
+        Parameter::N => Some(policy.quorum.n),
+        Parameter::Count(count) => match count.level(policy.quorum) {
+            Some(Level::Count(count)) => Some(count),
+            _ => None,
+        },
+        Parameter::Knob(_) => None,
+    }
+}
