@@ -19,6 +19,10 @@ struct Case {
     ask: String,
     /// The kind of fact or obstacle, and its places.
     cause: String,
+    /// False for a cause that only the trace shows, such as a wait.
+    has_proof: Option<bool>,
+    /// A kind of fact that must not be told.
+    without: Option<String>,
     cluster: Map<String, Value>,
     script: Value,
 }
@@ -89,11 +93,15 @@ fn check(topic: &str) {
             )
         }));
         snapshot::sentence(&format!("why: {topic}, {}", case.name), &lines.join("\n"), &[]);
-        if !steps
-            .iter()
-            .any(|step| step.proof.is_some() && cause(step, world.names()) == case.cause)
+        let is_cause = |step: &Step| {
+            step.proof.is_some() || case.has_proof == Some(false) && !step.is_background()
+        };
+        let is_ruled_out = |step: &Step| case.without.as_deref() == Some((&step.fact).into());
+        if !steps.iter().any(|step| is_cause(step) && cause(step, world.names()) == case.cause)
+            || steps.iter().any(is_ruled_out)
         {
-            wrong.push(case.name);
+            let found: Vec<_> = steps.iter().map(|step| cause(step, world.names())).collect();
+            wrong.push((case.name, found));
         }
     }
     assert!(wrong.is_empty(), "the planted cause wasn't found in {wrong:?}");
@@ -127,4 +135,39 @@ fn missing_copies_name_their_cause() {
 #[test]
 fn hints_suspicions_and_copies_name_their_cause() {
     check("beliefs");
+}
+
+#[test]
+fn actions_and_settings_are_named() {
+    check("actions");
+}
+
+#[test]
+fn durations_name_their_longest_wait() {
+    check("waits");
+}
+
+/// Carol's put shifts the draws on every link from A, and so decides whether Bob's read is stale.
+#[test]
+fn a_shifted_random_draw_is_no_cause() {
+    let explain = |seed: u64, has_bystander: bool| {
+        let other = json!({"put": {"client": "Carol", "key": "other", "value": "x", "via": "A"}});
+        let script = [other].into_iter().filter(|_| has_bystander).chain([
+            json!({"at": "200ms", "put": {"client": "Alice", "key": "cart", "value": "milk", "via": "A"}}),
+            json!({"at": "210ms", "get": {"client": "Bob", "key": "cart", "via": "B"}}),
+            json!({"advance": "1s"}),
+        ]);
+        let file = json!({"version": 1, "seed": seed, "clients": ["Alice", "Bob", "Carol"],
+            "cluster": {"nodes": 3, "quorum": {"n": 3, "r": 1, "w": 1}}, "script": Vec::from_iter(script)});
+        let played = scenario::play(&scenario::parse(&file.to_string()).unwrap());
+        let read = Ledger::of(played.history.trace()).iter().next_back().unwrap().op;
+        Inquiry::explain(&played.history, played.ended_at, Question::Reply(read)).unwrap()
+    };
+    let mut shifted = 0;
+    for seed in 0..60 {
+        let inquiry = explain(seed, true);
+        shifted += u32::from(inquiry.answer() != explain(seed, false).answer());
+        assert!(!inquiry.to_string().contains("Carol"), "seed {seed}: {inquiry}");
+    }
+    assert!(shifted > 0, "Carol's put never changed the answer");
 }

@@ -62,7 +62,7 @@ impl Dice {
             6 => planted(json!({"heal": true}), &["heal"]),
             7 => planted(json!({"link": {"from": a, "to": b, "drop": true}}), &["link"]),
             8 => planted(json!({"link": {"from": a, "to": b, "delay": "700ms"}}), &["link"]),
-            9 => planted(json!({"skew": {"node": a, "by": "5s"}}), &["clock"]),
+            9 => planted(json!({"skew": {"node": a, "offset": "5s"}}), &["clock"]),
             10 => planted(json!({"join": ["X"]}), &["join", "added"]),
             11 => planted(json!({"leave": [a]}), &["leaving", "removed"]),
             12 => planted(json!({"promote": {"node": a}}), &["promot"]),

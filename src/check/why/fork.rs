@@ -153,8 +153,10 @@ impl Fork {
                 return Some(Command::Network(Box::new(lossless)));
             }
             change => {
-                let mut all = change.undo()?.adjustments();
-                all.find(|it| it.origin != Origin::Command)?.put_back(&mut policy);
+                let all = change.undo()?.adjustments();
+                let mut unscripted = all.filter(|it| it.origin != Origin::Command).peekable();
+                unscripted.peek()?;
+                unscripted.for_each(|it| it.put_back(&mut policy));
             }
         }
         Some(Command::Set(Box::new(policy)))

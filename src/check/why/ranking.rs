@@ -28,6 +28,8 @@ pub(super) struct Suspects {
 /// The order in which steps get room in an explanation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 enum Rank {
+    /// Other steps may be causes only of the duration, and make no sense without it.
+    Wait,
     Cause,
     Fault,
     ConfirmedGuess,
@@ -125,9 +127,8 @@ impl Candidate {
 
     fn rank(&self) -> Rank {
         match (self.relevance, &self.step.fact) {
-            (Relevance::Guessed, _) | (_, Fact::Internal(Finding::Waited { .. })) => {
-                Rank::ConfirmedGuess
-            }
+            (Relevance::Guessed, _) => Rank::ConfirmedGuess,
+            (_, fact) if fact.is_wait() => Rank::Wait,
             _ if !self.step.is_background() => Rank::Cause,
             (_, Fact::Acknowledged { .. }) => Rank::Cause,
             (_, Fact::Unreached { .. } | Fact::Commanded(_)) => Rank::Fault,

@@ -19,11 +19,11 @@ impl<'a> Candidates<'a> {
             (true, true) => self.explain_write(request),
             (false, _) => self.explain_failure(request),
         }
+        self.add_election(request);
+        self.add_split_brain(self.decided_at(request));
         if request.is_acknowledged() {
             self.add_longest_wait(request);
         }
-        self.add_election(request);
-        self.add_split_brain(self.decided_at(request));
     }
 
     /// Adds a write together with the quorum that acknowledged it.

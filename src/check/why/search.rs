@@ -53,10 +53,10 @@ pub(super) fn overlapping(
 }
 
 impl Action {
-    /// Returns true for a fault, or for a setting that was changed like one.
+    /// Returns true for a fault or a changed setting.
     pub(super) fn can_overlap(&self) -> bool {
         self.role() == Role::Fault
-            || self.adjustment().is_some_and(|it| it.origin == Origin::Command)
+            || self.adjustment().is_some_and(|it| it.origin != Origin::Preset)
     }
 }
 

@@ -102,6 +102,10 @@ impl Fact {
         }
     }
 
+    pub(super) fn is_wait(&self) -> bool {
+        matches!(self, Self::Internal(Finding::Waited { .. } | Finding::ExtraRounds { .. }))
+    }
+
     /// Returns true if the fact's sentence names this request.
     pub(super) fn names_request(&self, request: OpId) -> bool {
         match *self {

@@ -1,8 +1,8 @@
 //! Explains how long a request took, by following the causes back from its reply.
 
-use super::candidates::Candidates;
+use super::candidates::{Candidates, Relevance};
 use super::finding::{Finding, Wait};
-use super::{Fact, Question};
+use super::{Fact, Question, STEPS_MAX};
 use crate::dynamo::ids::{Endpoint, NodeId, by_number};
 use crate::dynamo::note::Note;
 use crate::sim::flight::Flight;
@@ -32,8 +32,9 @@ impl<'a> Candidates<'a> {
             TraceKind::Fired(node, _) => ((*node).into(), Wait::TimeOut(self.silent_at(event))),
             _ => return None,
         };
-        // A stale read has a more pressing story than its duration.
-        if self.missed.is_none() && length > SimDuration::ZERO {
+        // A stale read or a long story is more pressing than a duration.
+        let told = self.list.iter().filter(|it| it.relevance == Relevance::Shown).count();
+        if self.missed.is_none() && told < STEPS_MAX && length > SimDuration::ZERO {
             self.add(event.number, place, Finding::Waited { op, wait, length }.into(), []);
         }
         Some(())
@@ -114,11 +115,9 @@ impl<'a> Candidates<'a> {
 
     /// Returns how long the request in question took, if a step says that it had to wait.
     pub fn long_duration(&self) -> Option<SimDuration> {
-        let is_wait = |fact: &Fact| {
-            matches!(fact, Fact::Internal(Finding::Waited { .. } | Finding::ExtraRounds { .. }))
-        };
         let Question::Reply(op) = self.run.question else { return None };
-        let request = self.ledger.get(op).filter(|it| it.is_acknowledged() && self.has(is_wait))?;
+        let request =
+            self.ledger.get(op).filter(|it| it.is_acknowledged() && self.has(Fact::is_wait))?;
         Some(request.completed_at?.since(request.invoked_at))
     }
 }
