@@ -44,6 +44,7 @@ pub use fork::Trial;
 pub use question::{Answer, Question};
 pub use setting::Setting;
 pub(crate) use settings::{Adjustment, Origin, Parameter};
+pub(crate) use step::Counted;
 pub use step::{Cargo, Fact, Obstacle, Step};
 
 use crate::dynamo::ids::{Key, OpId};
@@ -198,7 +199,7 @@ impl Inquiry {
                 Ok(steps) => steps,
                 Err(next) => return Some(next),
             };
-            self.suggestions.splice(..0, steps.iter().filter_map(Suggestion::to_undo));
+            self.suggestions.splice(..0, steps.iter().flat_map(Suggestion::to_undo));
             self.steps = Some(steps);
         }
         None

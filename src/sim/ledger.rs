@@ -84,6 +84,8 @@ pub struct OpRecord {
     /// The rule under which the write's version was created.
     pub(crate) resolution: Option<Resolution>,
     pub(crate) ttl: Option<SimDuration>,
+    /// Whether the clock limit dropped part of the context that the client sent.
+    pub(crate) is_truncated: bool,
     /// Each time that a node's copy gained the write, in order.
     pub(crate) stores: Vec<Store>,
     /// A request that is coordinated twice gets two dots.
@@ -413,6 +415,8 @@ impl Ledger {
                         // A leader's write supersedes the leader's stored versions, even if the client never
                         // read them.
                         if let Some(version) = written {
+                            record.is_truncated = record.resolution == Some(Resolution::Siblings)
+                                && !version.clock().descends(&record.context);
                             record.context = version.context.clone();
                         }
                     }
@@ -438,6 +442,7 @@ fn begin(request: &ClientRequest, number: u32, at: SimTime) -> OpRecord {
         key: request.key.id,
         value,
         is_partial: matches!(&request.ask, RequestBody::Get { cells: Some(_), .. }),
+        is_truncated: false,
         context,
         dot: None,
         made: None,

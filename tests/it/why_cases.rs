@@ -81,7 +81,7 @@ fn check(topic: &str) {
         lines.extend(steps.iter().map(|step| {
             format!(
                 "{} {}",
-                if step.proof.is_some() { "cause:" } else { "background:" },
+                if step.is_background() { "background:" } else { "cause:" },
                 words.step(step)
             )
         }));

@@ -1,10 +1,12 @@
 //! The things that a user did in a run, and the change that undoes some of them.
 
 use super::evidence::Scripted;
-use super::settings::Adjustment;
+use super::settings::{Adjustment, Parameter};
 use super::{Change, Fact, Obstacle, Step};
 use crate::dynamo::ids::{Endpoint, NodeId};
+use crate::dynamo::policy::{Knob, QuorumCount};
 use crate::sim::command::Command;
+use crate::sim::faults::LinkEffect;
 use crate::time::SimTime;
 use std::rc::Rc;
 
@@ -101,8 +103,24 @@ impl Action {
         }
     }
 
+    /// Returns true if people may want to see the run without this action, and no other what-if shows that.
+    pub(super) fn needs_what_if(&self) -> bool {
+        let parameter = self.adjustment().map(|it| it.parameter);
+        self.role() < Role::Work
+            && !matches!(
+                parameter,
+                Some(
+                    Parameter::Count(QuorumCount::R | QuorumCount::W)
+                        | Parameter::Knob(Knob::Versioning)
+                )
+            )
+    }
+
     /// Returns true if this action ended the fault that a step is about.
     pub(super) fn ends(&self, step: &Step) -> bool {
+        if self.event > step.event && self.frames_restore(step) {
+            return true;
+        }
         let (Some(scripted), Fact::Unreached { obstacle, peer, .. }) =
             (self.scripted(), &step.fact)
         else {
@@ -116,8 +134,46 @@ impl Action {
                 }
                 (Command::Restart(_), Obstacle::PeerDown) => self.places.contains(peer),
                 (Command::Heal | Command::HealEnds(_), Obstacle::Partition) => true,
+                (Command::ClearLink(..), Obstacle::Lost | Obstacle::Late | Obstacle::Held) => {
+                    is_shared
+                }
                 _ => false,
             }
+    }
+
+    /// Returns true if this action is why a step's message was lost, late or held.
+    pub(super) fn begins(&self, step: &Step) -> bool {
+        if self.event < step.event && self.frames_restore(step) {
+            return true;
+        }
+        let (Some(scripted), Fact::Unreached { obstacle, peer, .. }) =
+            (self.scripted(), &step.fact)
+        else {
+            return false;
+        };
+        let Command::Link(rule) = &*scripted.command else { return false };
+        let is_on_link =
+            |place: &Endpoint| [(*peer, *place), (*place, *peer)].contains(&(rule.from, rule.to));
+        self.event < step.event
+            && step.places.iter().any(is_on_link)
+            && matches!(
+                (&rule.effect, obstacle),
+                (LinkEffect::Drop, Obstacle::Lost)
+                    | (LinkEffect::Delay(_), Obstacle::Late)
+                    | (LinkEffect::Hold, Obstacle::Held)
+                    | (LinkEffect::Travel(_), Obstacle::Lost | Obstacle::Late)
+            )
+    }
+
+    /// Returns true for the crash or the restart of a node whose disk a step restores. That takes both.
+    fn frames_restore(&self, step: &Step) -> bool {
+        matches!(&step.fact, Fact::Commanded(command) if matches!(**command, Command::Restore(_)))
+            && self.places.iter().any(|place| step.places.contains(place))
+            && self.scripted().is_some_and(|one| match *one.command {
+                Command::Crash(_) => self.event < step.event,
+                Command::Restart(_) => self.event > step.event,
+                _ => false,
+            })
     }
 
     /// Returns true if a step's sentence already names this action. `tests` take that step away.

@@ -1,6 +1,5 @@
 //! Picks the obvious changes to try for a question, and the ones worth showing afterward.
 
-use super::action::Role;
 use super::candidates::{Candidate, Candidates};
 use super::{Change, Fact, Finding, Question, Rule, Step, Trial, Undo};
 use crate::dynamo::policy::{ReadRepair, Repeats, Topology};
@@ -28,18 +27,19 @@ impl Suggestion {
         Self { change, listing, needs_luck: false }
     }
 
-    /// Returns the what-if for a step that names the user's actions, if anybody would want to undo them.
-    pub fn to_undo(step: &Step) -> Option<Self> {
-        Some(match &step.fact {
-            Fact::Internal(Finding::Action(action, _)) if action.role() < Role::Work => {
-                Self::new(Undo::what_if(std::slice::from_ref(action)), Listing::IfItDiffersOrDelays)
-            }
+    /// Returns the what-ifs for a step that names the user's actions.
+    pub fn to_undo(step: &Step) -> Vec<Self> {
+        let actions = match &step.fact {
+            Fact::Internal(Finding::Action(action, _)) => std::slice::from_ref(action),
+            Fact::Internal(Finding::Actions(all)) => all,
             Fact::Internal(Finding::OverlappingFaults(all)) => {
-                Self::new(Undo::what_if(all), Listing::IfItDiffers)
+                return vec![Self::new(Undo::what_if(all), Listing::IfItDiffers)];
             }
-            Fact::OverlappingFaults => Self::new(Change::NoFaults, Listing::Always),
-            _ => return None,
-        })
+            Fact::OverlappingFaults => return vec![Self::new(Change::NoFaults, Listing::Always)],
+            _ => &[],
+        };
+        let each = actions.chunks(1).filter(|one| one[0].needs_what_if()).take(LISTED_MAX);
+        each.map(|one| Self::new(Undo::what_if(one), Listing::IfItDiffersOrDelays)).collect()
     }
 }
 
@@ -181,6 +181,7 @@ impl Candidates<'_> {
             Fact::Unreached { .. } if self.is_unwelcome() => Listing::Expected,
             Fact::Concurrent { .. } | Fact::Unseen { .. } => Listing::Expected,
             Fact::OverlappingFaults
+            | Fact::NoOverlap { .. }
             | Fact::Wrote(_)
             | Fact::Removed(_)
             | Fact::Received { .. }

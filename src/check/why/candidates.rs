@@ -3,7 +3,7 @@
 use super::evidence::{Evidence, Scripted};
 use super::question::{held_copy, hint};
 use super::ranking::Suspects;
-use super::step::Standing;
+use super::step::{Counted, Standing};
 use super::{Cargo, Change, Fact, Obstacle, Question, Rule, Step};
 use crate::check::lost_updates::lost_updates_of;
 use crate::dynamo::ids::{Endpoint, NodeId, OpId};
@@ -40,6 +40,10 @@ pub(super) enum Relevance {
 impl Candidate {
     pub fn mark_as_guess(&mut self) {
         self.relevance = Relevance::Guessed;
+    }
+
+    pub fn mark_as_background(&mut self) {
+        self.step.standing = Standing::Refuted;
     }
 }
 
@@ -134,6 +138,7 @@ impl<'a> Candidates<'a> {
                 Fact::Acknowledged { write: op, .. } | Fact::TooFew { op, .. } => Some(op),
                 _ => self.run.question.op(),
             };
+            let counted = about.and_then(|op| self.counted(op)).unwrap_or_default();
             let counting = about.and_then(|op| self.counting(op));
             let step = Step {
                 event,
@@ -142,7 +147,8 @@ impl<'a> Candidates<'a> {
                 fact,
                 proof: None,
                 standing,
-                recoveries: Vec::new(),
+                counted,
+                asides: Vec::new(),
                 counting,
             };
             self.list.push(Candidate { step, tests: tests.clone(), relevance: Relevance::Shown });
@@ -268,6 +274,19 @@ impl<'a> Candidates<'a> {
             | Note::SettlesFor { op, needed }
             | Note::GoesOn { op, needed, .. } => (*op == request.op).then_some(*needed),
             _ => None,
+        })
+    }
+
+    /// Returns the setting that a write's confirmations were counted against.
+    fn counted(&self, op: OpId) -> Option<Counted> {
+        let write = self.ledger.get(op).filter(|it| it.is_write())?;
+        let Command::Invoke(request) = &*self.run.command_of(op)?.command else { return None };
+        let (own, quorum) = (request.needed, self.policy.quorum);
+        let dw = own.stored.or(quorum.dw).map(|level| level.of(quorum.n));
+        Some(match dw > Some(quorum.count(own.answers.unwrap_or(quorum.w))) {
+            _ if self.fallback(write).is_some() => Counted::LeaderAlone,
+            true if dw == self.needed(write) => Counted::Dw,
+            _ => Counted::W,
         })
     }
 

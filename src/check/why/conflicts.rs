@@ -3,7 +3,7 @@
 use super::candidates::Candidates;
 use super::evidence::{basis, removed_items, returned_items};
 use super::versions::WRITERS_MAX;
-use super::{Change, Fact, Rule};
+use super::{Change, Fact, Finding, Rule};
 use crate::dynamo::clock::VectorClock;
 use crate::dynamo::ids::Endpoint;
 use crate::dynamo::note::Note;
@@ -59,7 +59,7 @@ impl Candidates<'_> {
         let Some(write) = self.ledger.get(later.origin) else { return };
         let (event, client) = (write.made_event(), Endpoint::Client(write.client));
         let other = self.ledger.get(earlier.origin);
-        let seen = basis(self.ledger, write).filter(|_| !write.context.is_empty());
+        let seen = basis(self.ledger, write);
         let has_seen = seen.is_some_and(|it| it.siblings.iter().any(|one| one.same_as(earlier)));
         let repeated = other.filter(|other| {
             other.dots().nth(1).is_some() && (other.op == write.op || write.covers(other))
@@ -75,6 +75,14 @@ impl Candidates<'_> {
             for leader in write.coordinator.into_iter().chain(other.and_then(|it| it.coordinator)) {
                 self.add(event, leader, Fact::TwoLeaders, []);
             }
+        } else if write.is_truncated && has_seen {
+            self.remove_write(write.op);
+            self.add(
+                event,
+                client,
+                Finding::Truncated { write: write.op, other: earlier.origin }.into(),
+                [],
+            );
         } else if later.has_seen(earlier) || earlier.has_seen(later) {
             self.add(event, client, Fact::FalseConflict, [Change::Rule(Rule::VectorClocks)]);
         } else {
@@ -84,7 +92,8 @@ impl Candidates<'_> {
                 self.known_versions(write).for_each(|version| context.merge(&version.clock()));
             }
             let read_first = self.read_first(write, earlier, context);
-            let dots = Some(Rule::VectorClocks).filter(|it| has_seen && self.could_switch_on(*it));
+            let dots = Some(Rule::VectorClocks)
+                .filter(|it| has_seen && !write.context.is_empty() && self.could_switch_on(*it));
             let tests = dots.map(Change::Rule).into_iter().chain([read_first]);
             self.remove_write(write.op);
             self.add(

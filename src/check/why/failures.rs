@@ -61,6 +61,17 @@ impl Candidates<'_> {
         self.list.retain(|it| !(repeats(&it.step.fact) && it.step.places == leader));
     }
 
+    /// Returns false if a node's answer wouldn't have counted, or if another data center was the one short of answers.
+    fn could_help(&self, request: &OpRecord, node: NodeId) -> bool {
+        let Some(all) = self.run.world.names().several_centers() else { return true };
+        match self.decision(request) {
+            Some((_, by, Fact::TooFew { shortfall: Shortfall::DataCenter { center, .. }, .. })) => {
+                node == by || all.center_of(node) == center
+            }
+            _ => self.counts_for(request, node),
+        }
+    }
+
     /// Returns when, where and how a node gave up on a request.
     fn decision(&self, request: &OpRecord) -> Option<(u32, NodeId, Fact)> {
         let is_refusal = request.outcome == Some(Outcome::Unavailable);
@@ -120,7 +131,7 @@ impl Candidates<'_> {
                     contacted.push(flight.envelope.to);
                     let cargo = if is_answer { Cargo::Answer } else { Cargo::Request };
                     let (from, to) = (flight.envelope.from, flight.envelope.to);
-                    let counts = |end| !matches!(end, Endpoint::Node(node) if !self.counts_for(request, node));
+                    let counts = |end| !matches!(end, Endpoint::Node(node) if !self.could_help(request, node));
                     if counts(from) && counts(to) {
                         self.add_undelivered(flight, cargo, until);
                     }
@@ -154,7 +165,7 @@ impl Candidates<'_> {
         for other in
             usable.into_iter().filter(|it| *it != node && !contacted.contains(&(*it).into()))
         {
-            if self.counts_for(request, other) {
+            if self.could_help(request, other) {
                 self.add_unsent(node, other, Cargo::Request, at);
             }
         }

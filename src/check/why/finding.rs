@@ -12,7 +12,7 @@ use std::rc::Rc;
 pub(crate) enum Finding {
     /// The run ends differently without this action.
     Action(Rc<Action>, Otherwise),
-    /// The same for each of these, which had no room for a step each.
+    /// The same for each of these, which had no room for a step each. The most telling is first.
     Actions(Vec<Rc<Action>>),
     /// The run ends differently only without all of these.
     OverlappingFaults(Vec<Rc<Action>>),
@@ -22,6 +22,8 @@ pub(crate) enum Finding {
     ExtraRounds { digests_differed: bool, repaired: Vec<NodeId> },
     /// The place gave this write a count that an earlier write had.
     ReusedCount(OpId),
+    /// The client of `write` had seen `other`, but the clock limit dropped that from its context.
+    Truncated { write: OpId, other: OpId },
     /// The place answered a read with a write that this leader doesn't have.
     AheadOfLeader(NodeId),
 }

@@ -45,7 +45,11 @@ impl Candidates<'_> {
             || self.fault_at(new.into(), old.into(), self.end - 1).is_some()
         {
             self.add_untold_fault(new, old, Cargo::Request, event);
-            self.add(event, new, Fact::Elected { old }, []);
+            let election = self.add(event, new, Fact::Elected { old }, []);
+            // A leader that is cut off fails whether or not the others have replaced it.
+            if !request.is_acknowledged() {
+                election.mark_as_background();
+            }
         }
     }
 

@@ -6,7 +6,9 @@ use super::finding::{Finding, Otherwise};
 use super::search::{overlapping, tried};
 use super::settings::Origin;
 use super::step::Standing;
-use super::{BACKGROUND_MAX, Change, Fact, Question, STEPS_MAX, Step, Trial};
+use super::{
+    Answer, BACKGROUND_MAX, Cargo, Change, Counted, Fact, Question, STEPS_MAX, Step, Trial,
+};
 use crate::time::SimDuration;
 use std::rc::Rc;
 
@@ -47,8 +49,8 @@ struct Culprit {
 impl Suspects {
     /// Returns the explanation in the order of time, or else the next change to try.
     pub fn judge(&self, trials: &[Trial]) -> Result<Vec<Step>, Change> {
-        let proofs = self.facts.iter().map(|it| first_proof(&it.tests, trials));
-        let proofs = proofs.collect::<Result<Vec<_>, _>>()?;
+        let facts = self.facts.iter().map(|fact| self.test(fact.clone(), trials));
+        let mut facts = facts.collect::<Result<Vec<_>, _>>()?;
         let (mut culprits, mut cleared) = (Vec::new(), Vec::new());
         for action in &self.actions {
             match self.culprit(action, tried(trials, Undo::test(std::slice::from_ref(action)))?) {
@@ -56,18 +58,9 @@ impl Suspects {
                 None => cleared.push(Rc::clone(action)),
             }
         }
-        let confirmed = || self.facts.iter().zip(&proofs).filter(|(_, proof)| proof.is_some());
-        cleared.retain(|it| it.can_overlap() && !confirmed().any(|(fact, _)| fact.tells(it)));
+        let confirmed = || facts.iter().filter(|it| it.step.proof.is_some());
+        cleared.retain(|it| it.can_overlap() && !confirmed().any(|fact| fact.tells(it)));
         let mut group = overlapping(cleared, trials)?;
-
-        let mut facts = self.facts.clone();
-        for (fact, proof) in facts.iter_mut().zip(proofs) {
-            let is_refuted = self.can_refute && fact.is_refuted(trials);
-            fact.step.standing = if is_refuted { Standing::Refuted } else { Standing::Open };
-            if proof.is_some() {
-                fact.step.confirm(proof);
-            }
-        }
         facts.retain(|it| it.relevance == Relevance::Shown || it.step.proof.is_some());
         for culprit in &culprits {
             confirm_teller(&mut facts, &culprit.action, culprit.proof.clone());
@@ -76,10 +69,47 @@ impl Suspects {
             let proof = Undo::test(&group);
             group.iter().for_each(|it| confirm_teller(&mut facts, it, Some(proof.clone())));
             group.sort_by_key(|action| action.event);
-            let step = step_for(&group, Finding::OverlappingFaults(group.clone()), Some(proof));
+            let step = step_for(
+                &group[group.len() - 1],
+                Finding::OverlappingFaults(group.clone()),
+                Some(proof),
+            );
             facts.insert(0, Candidate { step, tests: Vec::new(), relevance: Relevance::Shown });
         }
-        Ok(most_telling(facts, culprits))
+        Ok(most_telling(facts, culprits, self.question))
+    }
+
+    /// Confirms or refutes a fact, or returns the change to try next.
+    fn test(&self, mut fact: Candidate, trials: &[Trial]) -> Result<Candidate, Change> {
+        let mut is_refuted =
+            self.can_refute && !fact.step.fact.is_decision() && !fact.tests.is_empty();
+        for test in fact.tests.clone() {
+            let trial = tried(trials, test)?;
+            if trial.differs
+                && (matches!(trial.answer, Some(Answer::Values(_))) || !self.needs_values(&fact))
+            {
+                fact.step.confirm(Some(trial.change.clone()));
+                return Ok(fact);
+            }
+            is_refuted &= trial.answer.is_some();
+        }
+        if is_refuted {
+            fact.mark_as_background();
+        }
+        Ok(fact)
+    }
+
+    /// Returns true if a fork that makes the read fail proves nothing. Any R fails once it's too large, so that
+    /// counts only if it would have stopped a read from missing a write.
+    fn needs_values(&self, fact: &Candidate) -> bool {
+        let is_missed = |it: &Candidate| {
+            matches!(it.step.fact, Fact::Unreached { cargo: Cargo::Copy | Cargo::Tombstone, .. })
+        };
+        match fact.step.fact {
+            Fact::Answered { .. } => true,
+            Fact::NoOverlap { .. } => !self.facts.iter().any(is_missed),
+            _ => false,
+        }
     }
 
     fn culprit(&self, action: &Rc<Action>, trial: &Trial) -> Option<Culprit> {
@@ -95,16 +125,6 @@ impl Suspects {
     }
 }
 
-/// Returns the first of these changes that gives another answer, or else the next one to try.
-fn first_proof(tests: &[Change], trials: &[Trial]) -> Result<Option<Change>, Change> {
-    for test in tests {
-        if tried(trials, test.clone())?.differs {
-            return Ok(Some(test.clone()));
-        }
-    }
-    Ok(None)
-}
-
 /// Makes a cause of the fact that names an action, unless one is already.
 fn confirm_teller(facts: &mut [Candidate], action: &Action, proof: Option<Change>) {
     let tellers = facts.iter_mut().filter(|it| it.tells(action));
@@ -116,13 +136,7 @@ fn confirm_teller(facts: &mut [Candidate], action: &Action, proof: Option<Change
 impl Candidate {
     fn tells(&self, action: &Action) -> bool {
         action.is_told_by(&self.step.fact, self.step.event, &self.tests)
-    }
-
-    fn is_refuted(&self, trials: &[Trial]) -> bool {
-        let has_failed = |test: &Change| {
-            trials.iter().any(|it| it.change == *test && it.answer.is_some() && !it.differs)
-        };
-        !self.step.fact.is_decision() && !self.tests.is_empty() && self.tests.iter().all(has_failed)
+            || action.begins(&self.step)
     }
 
     fn rank(&self) -> Rank {
@@ -139,7 +153,11 @@ impl Candidate {
 }
 
 /// Picks the facts that fit, and adds steps for the actions that those don't name.
-fn most_telling(mut facts: Vec<Candidate>, mut culprits: Vec<Culprit>) -> Vec<Step> {
+fn most_telling(
+    mut facts: Vec<Candidate>,
+    mut culprits: Vec<Culprit>,
+    question: Question,
+) -> Vec<Step> {
     let has_one_fix = |it: &Candidate| {
         it.step.proof.is_some() && !matches!(it.step.fact, Fact::OverlappingFaults | Fact::Wrote(_))
     };
@@ -147,8 +165,12 @@ fn most_telling(mut facts: Vec<Candidate>, mut culprits: Vec<Culprit>) -> Vec<St
         facts.retain(|it| it.step.fact != Fact::OverlappingFaults);
     }
     facts.iter_mut().for_each(|it| it.step.withdraw_unproven_blame());
-    facts.sort_by_key(|it| (it.rank(), it.step.is_background()));
-    let telling = facts.partition_point(|it| it.rank() < Rank::Background);
+    // The question names its own request anyway.
+    let is_known =
+        |it: &Candidate| matches!(it.step.fact, Fact::Wrote(op) if question == Question::Reply(op));
+    let rank = |it: &Candidate| if is_known(it) { Rank::Fault } else { it.rank() };
+    facts.sort_by_key(|it| (rank(it), it.step.is_background()));
+    let telling = facts.partition_point(|it| rank(it) < Rank::Background);
     facts.truncate(STEPS_MAX.min(telling + BACKGROUND_MAX));
     remove_superseded(&mut culprits);
     let is_untold = |facts: &[Candidate], it: &Culprit| {
@@ -158,7 +180,7 @@ fn most_telling(mut facts: Vec<Candidate>, mut culprits: Vec<Culprit>) -> Vec<St
         let untold = || culprits.iter().filter(|it| is_untold(&facts, it));
         let own_steps = untold().filter(|it| it.action.role() < Role::Work).count();
         let wanted = own_steps + untold().skip(own_steps).take(1).count();
-        match facts.iter().rposition(|it| it.step.is_background()) {
+        match facts.iter().rposition(|it| it.step.is_background() || is_known(it)) {
             _ if facts.len() + wanted <= STEPS_MAX => break,
             Some(weakest) => _ = facts.remove(weakest),
             None if facts.len() == STEPS_MAX => _ = facts.pop(),
@@ -166,8 +188,8 @@ fn most_telling(mut facts: Vec<Candidate>, mut culprits: Vec<Culprit>) -> Vec<St
         }
     }
     for Culprit { action, .. } in &culprits {
-        let ended = facts.iter_mut().find(|it| action.ends(&it.step));
-        ended.into_iter().for_each(|it| it.step.recoveries.insert(0, Rc::clone(action)));
+        let fault = facts.iter_mut().find(|it| action.begins(&it.step) || action.ends(&it.step));
+        fault.into_iter().for_each(|it| it.step.asides.insert(0, Rc::clone(action)));
     }
     culprits.retain(|it| is_untold(&facts, it));
     let mut steps = action_steps(culprits, STEPS_MAX - facts.len());
@@ -192,22 +214,29 @@ fn action_steps(mut culprits: Vec<Culprit>, room: usize) -> Vec<Step> {
     culprits.sort_by_key(|it| it.action.role());
     let mut steps = Vec::new();
     if culprits.len() > room {
-        let mut rest = culprits.split_off(room - 1);
-        rest.sort_by_key(|it| it.action.event);
+        let rest = culprits.split_off(room - 1);
         let proof = rest.iter().find_map(|it| it.proof.clone());
         let actions: Vec<_> = rest.into_iter().map(|it| it.action).collect();
-        steps.push(step_for(&actions, Finding::Actions(actions.clone()), proof));
+        steps.push(step_for(&actions[0], Finding::Actions(actions.clone()), proof));
     }
     steps.extend(culprits.into_iter().map(|Culprit { action, proof, otherwise }| {
-        step_for(&[Rc::clone(&action)], Finding::Action(action, otherwise), proof)
+        step_for(&action, Finding::Action(Rc::clone(&action), otherwise), proof)
     }));
     steps
 }
 
-/// Builds a step at the last of the actions, which are in the order of time.
-fn step_for(actions: &[Rc<Action>], finding: Finding, proof: Option<Change>) -> Step {
-    let last = &actions[actions.len() - 1];
-    let (event, at, places) = (last.event, last.at, last.places.clone());
+fn step_for(action: &Action, finding: Finding, proof: Option<Change>) -> Step {
+    let (event, at, places) = (action.event, action.at, action.places.clone());
     let (fact, standing) = (finding.into(), Standing::Confirmed);
-    Step { event, at, places, fact, proof, standing, recoveries: Vec::new(), counting: None }
+    Step {
+        event,
+        at,
+        places,
+        fact,
+        proof,
+        standing,
+        counted: Counted::W,
+        asides: Vec::new(),
+        counting: None,
+    }
 }

@@ -22,10 +22,22 @@ pub struct Step {
     /// A change that takes this step away and gives another answer.
     pub proof: Option<Change>,
     pub(super) standing: Standing,
-    /// The actions that ended the fault in the fact, if the answer depends on them.
-    pub(crate) recoveries: Vec<Rc<Action>>,
+    /// The setting that gave the number of confirmations in the fact.
+    pub(crate) counted: Counted,
+    /// The actions that began or ended the fault in the fact, if the answer depends on them.
+    pub(crate) asides: Vec<Rc<Action>>,
     /// The level of the request that the fact is about, if there are several data centers.
     pub(crate) counting: Option<Counting>,
+}
+
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(crate) enum Counted {
+    #[default]
+    W,
+    /// DW is larger than W.
+    Dw,
+    /// Semi-synchronous replication had timed out.
+    LeaderAlone,
 }
 
 /// What the forks say about a step.
@@ -35,6 +47,7 @@ pub(super) enum Standing {
     Confirmed,
     /// No fork can take it away.
     Open,
+    /// The answer is the same without it.
     Refuted,
 }
 
@@ -80,6 +93,7 @@ impl Fact {
             | Self::FromLeader { .. }
             | Self::FromFollower { .. }
             | Self::Relayed { .. }
+            | Self::ReadBefore(_)
             | Self::KeptAnyway => true,
             _ => false,
         }
@@ -122,6 +136,7 @@ impl Fact {
             | Self::Retried(op)
             | Self::TtlRanOut { write: op, .. } => op == request,
             Self::Concurrent { write, other }
+            | Self::Internal(Finding::Truncated { write, other })
             | Self::OlderTimestamp { write, winner: other }
             | Self::Overwritten { write, winner: other }
             | Self::Unseen { write, put: other, .. } => request == write || request == other,

@@ -2,7 +2,7 @@
 
 use super::candidates::{Candidates, Relevance};
 use super::finding::{Finding, Wait};
-use super::{Fact, Question, STEPS_MAX};
+use super::{Fact, Question};
 use crate::dynamo::ids::{Endpoint, NodeId, by_number};
 use crate::dynamo::note::Note;
 use crate::sim::flight::Flight;
@@ -12,6 +12,8 @@ use crate::time::SimDuration;
 
 /// A message is slow if it takes more than this many times its link's mean latency.
 const SLOW: u64 = 3;
+/// With more causes than this, an explanation has no room for a wait and its reasons.
+const OTHER_CAUSES_MAX: usize = 2;
 
 impl<'a> Candidates<'a> {
     /// Adds the longest wait of a successful request, unless that was an ordinary message.
@@ -33,8 +35,12 @@ impl<'a> Candidates<'a> {
             _ => return None,
         };
         // A stale read or a long story is more pressing than a duration.
-        let told = self.list.iter().filter(|it| it.relevance == Relevance::Shown).count();
-        if self.missed.is_none() && told < STEPS_MAX && length > SimDuration::ZERO {
+        let told = self
+            .list
+            .iter()
+            .filter(|it| it.relevance == Relevance::Shown && !it.step.is_background())
+            .count();
+        if self.missed.is_none() && told <= OTHER_CAUSES_MAX && length > SimDuration::ZERO {
             self.add(event.number, place, Finding::Waited { op, wait, length }.into(), []);
         }
         Some(())

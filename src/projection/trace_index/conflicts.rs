@@ -95,6 +95,7 @@ impl TraceIndex {
             careless.and_then(|it| Some((it, ask(it.op)?))),
         ) {
             (Some(ask), _) => ConflictCause::Retry(ask),
+            (_, Some((write, _))) if write.is_truncated => ConflictCause::Truncated,
             (_, Some((write, ask))) if write.context.is_empty() => ConflictCause::NoContext(ask),
             _ if self.policy.versioning == Versioning::VectorClock => ConflictCause::SharedClock,
             (_, Some((_, ask))) => ConflictCause::OldContext(ask),

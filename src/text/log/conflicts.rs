@@ -7,6 +7,7 @@ use std::rc::Rc;
 #[derive(Clone, Copy, Debug)]
 pub(crate) enum ConflictCause<'a> {
     SharedClock,
+    Truncated,
     /// One request was coordinated twice.
     Retry(RequestSubject<'a>),
     NoContext(RequestSubject<'a>),
@@ -19,6 +20,7 @@ pub(crate) fn conflict(node: &str, key: &str, siblings: usize, cause: ConflictCa
     let request = |ask: RequestSubject<'_>| format!("{}'s {}", ask.client, super::verb(ask.kind));
     let why = match (cause, siblings) {
         (ConflictCause::SharedClock, _) => "one shared clock can't order the writes".to_owned(),
+        (ConflictCause::Truncated, _) => "a clock was truncated, and lost its history".to_owned(),
         (ConflictCause::Retry(ask), _) => format!("{} ran twice", request(ask)),
         (ConflictCause::NoContext(ask), _) => format!("{} carried no context", request(ask)),
         (ConflictCause::OldContext(ask), _) => format!("{} carried an old context", request(ask)),

@@ -9,7 +9,7 @@ use crate::dynamo::ids::{NodeId, OpId};
 use crate::dynamo::message::Outcome;
 use crate::dynamo::policy::{Knob, KnobValue, Policy};
 use crate::dynamo::quorum::level::Level;
-use crate::sim::command::Command;
+use crate::sim::command::{ClientOp, Command};
 use crate::sim::faults::{LinkConditions, LinkEffect, LinkRule};
 use crate::sim::flight::Handling;
 use crate::text::{log, page};
@@ -20,14 +20,22 @@ impl Wording<'_> {
     /// `who` names the step's places.
     pub(super) fn finding(self, who: &str, finding: &Finding) -> String {
         match finding {
-            Finding::Action(action, otherwise) => {
-                let did = match &action.kind {
-                    ActionKind::Command(scripted) => self.command(scripted),
-                    ActionKind::Setting(adjustment) => adjusted(who, adjustment),
-                };
-                format!("{did}. Otherwise, {}.", self.otherwise(otherwise))
+            Finding::Action(action, otherwise) if is_obvious(action, otherwise) => {
+                format!("{}.", self.action(who, action))
             }
-            Finding::Actions(all) => format!("Each of these mattered: {}.", self.actions(all)),
+            Finding::Action(action, otherwise) => {
+                format!("{}. Otherwise, {}.", self.action(who, action), self.otherwise(otherwise))
+            }
+            Finding::Actions(all) => format!(
+                "{}. The result also depends on {}.",
+                self.action(who, &all[0]),
+                self.actions(&all[1..])
+            ),
+            Finding::Truncated { write, other } => format!(
+                "{} followed {}, but the clock limit erased that from its clock. Both were kept as siblings.",
+                self.written(*write),
+                self.written(*other)
+            ),
             Finding::OverlappingFaults(all) => format!(
                 "These overlapped: {}. Undoing just one wouldn't have been enough.",
                 self.actions(all)
@@ -50,12 +58,20 @@ impl Wording<'_> {
         }
     }
 
+    /// Says what the user did, without a full stop.
+    fn action(self, who: &str, action: &Action) -> String {
+        match &action.kind {
+            ActionKind::Command(scripted) => self.command(scripted),
+            ActionKind::Setting(adjustment) => adjusted(who, adjustment),
+        }
+    }
+
     fn waited(self, who: &str, op: OpId, wait: &Wait, length: SimDuration) -> String {
         let (long, node) = (log::length(length), |node| self.names.node(node));
         let what = match wait {
             Wait::Message { from, kind } => {
                 let (message, from) = (self.terms().message(*kind), self.names.endpoint(*from));
-                format!("The {message} from {from} took {long} to reach {who}")
+                format!("{who} got the {message} from {from} only after {long}")
             }
             Wait::Connection(to) => {
                 format!("{who} spent {long} trying to connect to {}", node(*to))
@@ -125,7 +141,7 @@ impl Wording<'_> {
                 return format!("{} read {}", self.client(read.op), self.names.key(read.key));
             }
             (Command::Seed(seed), _) => {
-                format!("started {} with {}", seed.key, quoted(&seed.value))
+                return format!("{} started out as {}", seed.key, quoted(&seed.value));
             }
             (Command::Crash(nodes), _) => format!("crashed {}", self.nodes(nodes)),
             (Command::Restart(nodes), _) => format!("restarted {}", self.nodes(nodes)),
@@ -230,6 +246,16 @@ impl Wording<'_> {
             (all, ..) => format!("Without {}", self.actions(all)),
         }
     }
+}
+
+/// Returns true if an action only supplied the value that was read.
+fn is_obvious(action: &Action, otherwise: &Otherwise) -> bool {
+    let is_empty = matches!(otherwise, Otherwise::Answer(_, Answer::Values(all)) if all.is_empty());
+    action.scripted().is_some_and(|one| match &*one.command {
+        Command::Seed(_) | Command::Fill(_) => true,
+        Command::Invoke(request) => is_empty && !matches!(request.operation, ClientOp::Get { .. }),
+        _ => false,
+    })
 }
 
 const fn handled(handling: Handling) -> &'static str {

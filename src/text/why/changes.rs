@@ -181,7 +181,9 @@ impl Wording<'_> {
     pub(super) fn without(self, command: &Command) -> String {
         match command {
             Command::Partition(_) | Command::Cut(..) => "No partition".to_owned(),
-            Command::Suspect(..) => "No false suspicion".to_owned(),
+            Command::Suspect(node, peer) => {
+                format!("{} doesn't suspect {}", self.names.node(*node), self.names.node(*peer))
+            }
             Command::Wipe(nodes, _) => format!("No disk wipe on {}", self.nodes(nodes)),
             Command::Restore(disks) => format!("No restore on {}", self.nodes(&disks.nodes())),
             _ => format!("Without {}", log::command_name(self.names, command, None)),

@@ -1,7 +1,7 @@
 //! The sentences of an explanation that are about replicas and quorums.
 
 use super::Wording;
-use crate::check::why::{Fact, Setting};
+use crate::check::why::{Counted, Fact, Setting};
 use crate::dynamo::ids::{Endpoint, NodeId, OpId, by_number};
 use crate::dynamo::message::Outcome;
 use crate::dynamo::quorum::level::Shortfall;
@@ -35,12 +35,6 @@ impl Wording<'_> {
         let either = |one, many| if count == 1 { one } else { many };
         let (is, come) = (either("is", "are"), either("comes", "come"));
         Some(match *fact {
-            Fact::Stored { needed } => {
-                format!("{who} stored it, which is enough for W = {needed}.")
-            }
-            Fact::Confirmed { needed } => format!(
-                "{who} confirmed it, which is enough for W = {needed}. Even a losing write counts."
-            ),
             Fact::TooFewStandIns { op, needed } => format!(
                 "{who} needed {} nodes, and saw fewer up even with stand-ins. So it didn't try.",
                 self.count(op, needed)
@@ -83,7 +77,7 @@ impl Wording<'_> {
         })
     }
 
-    pub(super) fn acknowledged(self, write: OpId, needed: u8) -> String {
+    pub(super) fn acknowledged(self, write: OpId, quorum: &str) -> String {
         let replicas = self.ledger.get(write).into_iter().flat_map(|write| &write.told_by);
         let by = by_number(replicas.clone().map(|it| it.holder).collect());
         let what = self.written(write);
@@ -105,13 +99,13 @@ impl Wording<'_> {
             ),
             [] => format!("{what} was acknowledged with only a hint stored."),
             _ if !stand_ins.is_empty() => format!(
-                "With W = {needed}, {what} was acknowledged once {} confirmed it. {} {role} for {}.",
+                "With {quorum}, {what} was acknowledged once {} confirmed it. {} {role} for {}.",
                 self.nodes(&by),
                 self.nodes(&stand_ins),
                 self.nodes(&missing)
             ),
             _ => format!(
-                "With W = {needed}, {what} was acknowledged once {} confirmed it.",
+                "With {quorum}, {what} was acknowledged once {} confirmed it.",
                 self.nodes(&by)
             ),
         }
@@ -119,11 +113,9 @@ impl Wording<'_> {
 
     pub(super) fn read_before(self, read: &OpRecord) -> String {
         let by = by_number(read.told_by.iter().map(|replica| replica.holder).collect());
-        format!(
-            "{} had already seen that write, in a read that {} answered.",
-            self.client(read.op),
-            self.nodes(&by)
-        )
+        let copy = read.record.iter().flat_map(|copy| copy.values());
+        let seen = self.values(&Vec::from_iter(copy.filter(|it| !it.is_tombstone()).cloned()));
+        format!("Earlier, {} got {seen} from {}.", self.client(read.op), self.nodes(&by))
     }
 
     pub(super) fn answered(self, places: &[Endpoint], needed: u8, behind: &[NodeId]) -> String {
@@ -202,6 +194,10 @@ impl Wording<'_> {
             false => format!("{} = {needed}", self.letter(op)),
         }
     }
+}
+
+pub(super) fn write_quorum(counted: Counted, needed: u8) -> String {
+    format!("{} = {needed}", if counted == Counted::Dw { "DW" } else { "W" })
 }
 
 pub(super) fn no_overlap(who: &str, r: u8, w: u8, n: u8) -> String {

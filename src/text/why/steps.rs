@@ -1,8 +1,8 @@
 //! One text for each step of an explanation.
 
-use super::quorums::no_overlap;
+use super::quorums::{no_overlap, write_quorum};
 use super::{Wording, moment, quoted};
-use crate::check::why::{Cargo, Fact, Obstacle, Rule, Step};
+use crate::check::why::{Cargo, Counted, Fact, Obstacle, Rule, Step};
 use crate::dynamo::ids::{Endpoint, OpId};
 use crate::dynamo::message::MessageKind;
 use crate::dynamo::note::HintFate;
@@ -38,7 +38,20 @@ impl Wording<'_> {
             Fact::OlderTimestamp { write, winner } => self.outranked(&who, *write, *winner),
             Fact::Overwritten { write, winner } => self.overwritten(&who, *write, *winner),
             Fact::OwnTimestamp(op) => self.own_timestamp(*op),
-            Fact::Acknowledged { write, needed } => self.acknowledged(*write, *needed),
+            Fact::Acknowledged { write, needed } => {
+                self.acknowledged(*write, &write_quorum(step.counted, *needed))
+            }
+            Fact::Stored { .. } if step.counted == Counted::LeaderAlone => {
+                format!("{who} stored it, and no longer needed a follower.")
+            }
+            Fact::Stored { needed } => format!(
+                "{who} stored it, which is enough for {}.",
+                write_quorum(step.counted, *needed)
+            ),
+            Fact::Confirmed { needed } => format!(
+                "{who} confirmed it, which is enough for {}. Even a losing write counts.",
+                write_quorum(step.counted, *needed)
+            ),
             Fact::Answered { needed, behind } => self.answered(&step.places, *needed, behind),
             Fact::NoOverlap { r, w, n } => no_overlap(&who, *r, *w, *n),
             Fact::TooFew { op, filled, needed, shortfall } => {
@@ -56,8 +69,12 @@ impl Wording<'_> {
                 .or_else(|| self.about_replicas(&who, step.places.len(), fact))
                 .unwrap_or_else(|| self.about_copies(&who, step.places.len(), fact)),
         };
-        let recoveries = step.recoveries.iter().filter_map(|it| Some(self.command(it.scripted()?)));
-        let text = recoveries.fold(text, |text, did| format!("{text} {did} later."));
+        let say = |is_before: bool, end: &str| -> String {
+            let asides = step.asides.iter().filter(|it| (it.event < step.event) == is_before);
+            asides.filter_map(|it| Some(self.command(it.scripted()?) + end)).collect()
+        };
+        let text =
+            format!("{}{text} {}", say(true, ". "), say(false, " later. ")).trim_end().to_owned();
         match step.fact {
             Fact::Stored { needed }
             | Fact::Confirmed { needed }
