@@ -51,7 +51,7 @@ use crate::dynamo::ids::{Key, OpId};
 use crate::sim::history::History;
 use crate::sim::ledger::Ledger;
 use crate::sim::world::World;
-use crate::time::SimTime;
+use crate::time::{SimDuration, SimTime};
 use alternatives::{Listing, Suggestion};
 use candidates::Candidates;
 use evidence::Evidence;
@@ -203,6 +203,11 @@ impl Inquiry {
             self.steps = Some(steps);
         }
         None
+    }
+
+    /// Returns how long the request in question took, if the explanation is about that too.
+    pub(crate) fn long_duration(&self) -> Option<SimDuration> {
+        self.suspects.duration
     }
 
     /// Returns true if a change can fix a stale read only by luck, because its quorums still needn't overlap.

@@ -59,7 +59,7 @@ pub fn panel(inquiry: &Inquiry, history: &History) -> WhyPanel {
         can_open: trial.is_some_and(|trial| trial.answer.is_some()),
     });
     WhyPanel {
-        asked: Prompt { question, text: words.question(question, inquiry.answer()).into() },
+        asked: Prompt { question, text: words.asked(inquiry).into() },
         setting: inquiry.setting().map(|setting| words.setting(&setting).into()),
         is_trying: !inquiry.is_done(),
         light: Spotlight {

@@ -13,7 +13,7 @@ mod versions;
 use super::log::{self, quoted};
 use super::terms::Terms;
 use crate::check::lost_updates::lost_updates_of;
-use crate::check::why::{Answer, Question, returned_items};
+use crate::check::why::{Answer, Inquiry, Question, returned_items};
 use crate::dynamo::ids::{Endpoint, NodeId, OpId};
 use crate::dynamo::message::{MessageKind, Outcome};
 use crate::dynamo::value::Value;
@@ -113,6 +113,17 @@ pub struct Wording<'a> {
 }
 
 impl<'a> Wording<'a> {
+    /// Asks an inquiry's question, with the request's duration if that needs explaining too.
+    pub(crate) fn asked(self, inquiry: &Inquiry) -> String {
+        let question = self.question(inquiry.question(), inquiry.answer());
+        match inquiry.long_duration() {
+            Some(took) => {
+                format!("{} only after {}?", question.trim_end_matches('?'), log::length(took))
+            }
+            None => question,
+        }
+    }
+
     pub fn question(self, question: Question, answer: &Answer) -> String {
         let node = |node| self.names.node(node);
         let is_stale =

@@ -2,11 +2,12 @@
 
 use super::evidence::Scripted;
 use super::settings::{Adjustment, Parameter};
-use super::{Change, Fact, Obstacle, Step};
+use super::{Change, Fact, Finding, Obstacle, Step};
 use crate::dynamo::ids::{Endpoint, NodeId};
 use crate::dynamo::policy::{Knob, QuorumCount};
 use crate::sim::command::Command;
 use crate::sim::faults::LinkEffect;
+use crate::sim::setup::Network;
 use crate::time::SimTime;
 use std::rc::Rc;
 
@@ -23,7 +24,8 @@ pub(crate) struct Action {
 
 #[derive(Debug, PartialEq, Eq)]
 pub(crate) enum ActionKind {
-    Command(Scripted),
+    /// With the network that it replaced, if it did.
+    Command(Scripted, Option<Network>),
     Setting(Adjustment),
 }
 
@@ -65,7 +67,7 @@ impl Undo {
 
 impl Action {
     pub fn scripted(&self) -> Option<&Scripted> {
-        if let ActionKind::Command(scripted) = &self.kind { Some(scripted) } else { None }
+        if let ActionKind::Command(scripted, _) = &self.kind { Some(scripted) } else { None }
     }
 
     pub fn adjustment(&self) -> Option<&Adjustment> {
@@ -118,71 +120,68 @@ impl Action {
 
     /// Returns true if this action ended the fault that a step is about.
     pub(super) fn ends(&self, step: &Step) -> bool {
-        if self.event > step.event && self.frames_restore(step) {
-            return true;
-        }
-        let (Some(scripted), Fact::Unreached { obstacle, peer, .. }) =
-            (self.scripted(), &step.fact)
-        else {
+        let Some(scripted) = self.scripted().filter(|_| self.event > step.event) else {
             return false;
         };
-        let is_shared = self.places.iter().any(|place| step.places.contains(place));
-        self.event > step.event
-            && match (&*scripted.command, obstacle) {
-                (Command::Restart(_), Obstacle::Down) | (Command::Resume(_), Obstacle::Paused) => {
+        let is_shared = self.shares_place(step);
+        match (&*scripted.command, &step.fact, step.fact.command()) {
+            (command, Fact::Unreached { obstacle, peer, .. }, _) => match (command, obstacle) {
+                (Command::Restart(_), Obstacle::Down)
+                | (Command::Resume(_), Obstacle::Paused)
+                | (Command::ClearLink(..), Obstacle::Lost | Obstacle::Late | Obstacle::Held) => {
                     is_shared
                 }
                 (Command::Restart(_), Obstacle::PeerDown) => self.places.contains(peer),
                 (Command::Heal | Command::HealEnds(_), Obstacle::Partition) => true,
-                (Command::ClearLink(..), Obstacle::Lost | Obstacle::Late | Obstacle::Held) => {
-                    is_shared
-                }
                 _ => false,
-            }
+            },
+            (Command::Restart(_), _, Some(Command::Restore(_))) => is_shared,
+            (
+                Command::Heal | Command::HealEnds(_),
+                _,
+                Some(Command::Partition(_) | Command::Cut(..)),
+            ) => true,
+            _ => false,
+        }
     }
 
-    /// Returns true if this action is why a step's message was lost, late or held.
+    /// Returns true if this action is why a step's message was lost, late or held, or is the crash that a
+    /// restore needs.
     pub(super) fn begins(&self, step: &Step) -> bool {
-        if self.event < step.event && self.frames_restore(step) {
-            return true;
-        }
-        let (Some(scripted), Fact::Unreached { obstacle, peer, .. }) =
-            (self.scripted(), &step.fact)
-        else {
+        let Some(scripted) = self.scripted().filter(|_| self.event < step.event) else {
             return false;
         };
-        let Command::Link(rule) = &*scripted.command else { return false };
-        let is_on_link =
-            |place: &Endpoint| [(*peer, *place), (*place, *peer)].contains(&(rule.from, rule.to));
-        self.event < step.event
-            && step.places.iter().any(is_on_link)
-            && matches!(
-                (&rule.effect, obstacle),
-                (LinkEffect::Drop, Obstacle::Lost)
-                    | (LinkEffect::Delay(_), Obstacle::Late)
-                    | (LinkEffect::Hold, Obstacle::Held)
-                    | (LinkEffect::Travel(_), Obstacle::Lost | Obstacle::Late)
-            )
+        match (&*scripted.command, &step.fact, step.fact.command()) {
+            (Command::Link(rule), Fact::Unreached { obstacle, peer, .. }, _) => {
+                let is_on_link = |place: &Endpoint| {
+                    [(*peer, *place), (*place, *peer)].contains(&(rule.from, rule.to))
+                };
+                step.places.iter().any(is_on_link)
+                    && matches!(
+                        (&rule.effect, obstacle),
+                        (LinkEffect::Drop, Obstacle::Lost)
+                            | (LinkEffect::Delay(_), Obstacle::Late)
+                            | (LinkEffect::Hold, Obstacle::Held)
+                            | (LinkEffect::Travel(_), Obstacle::Lost | Obstacle::Late)
+                    )
+            }
+            (Command::Crash(_), _, Some(Command::Restore(_))) => self.shares_place(step),
+            _ => false,
+        }
     }
 
-    /// Returns true for the crash or the restart of a node whose disk a step restores. That takes both.
-    fn frames_restore(&self, step: &Step) -> bool {
-        matches!(&step.fact, Fact::Commanded(command) if matches!(**command, Command::Restore(_)))
-            && self.places.iter().any(|place| step.places.contains(place))
-            && self.scripted().is_some_and(|one| match *one.command {
-                Command::Crash(_) => self.event < step.event,
-                Command::Restart(_) => self.event > step.event,
-                _ => false,
-            })
+    fn shares_place(&self, step: &Step) -> bool {
+        self.places.iter().any(|place| step.places.contains(place))
     }
 
     /// Returns true if a step's sentence already names this action. `tests` take that step away.
     pub(super) fn is_told_by(&self, fact: &Fact, event: u32, tests: &[Change]) -> bool {
         let scripted = match &self.kind {
-            ActionKind::Command(scripted) => scripted,
+            ActionKind::Command(scripted, _) => scripted,
             ActionKind::Setting(adjustment) => return adjustment.is_told_by(fact),
         };
         match fact {
+            Fact::Internal(Finding::Action(action, _)) => **action == *self,
             Fact::Commanded(command) => Rc::ptr_eq(command, &scripted.command),
             // These name what a node believed, not the fault behind it.
             Fact::Unreached { obstacle: Obstacle::Suspected | Obstacle::Late, .. } => false,

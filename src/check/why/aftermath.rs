@@ -94,6 +94,11 @@ impl Aftermath {
         }
     }
 
+    /// Returns the node that the request at `event` goes to instead of the one that it named.
+    pub fn detour(&self, event: u32) -> Option<NodeId> {
+        *self.detours.get(&event)?
+    }
+
     /// Returns the fork's version of the command at `event`, or `None` to leave it out.
     pub fn edit(&self, event: u32, mut command: Command) -> Option<Command> {
         if let (Command::Invoke(request), Some(leader)) = (&mut command, self.detours.get(&event)) {

@@ -281,12 +281,10 @@ impl<'a> Candidates<'a> {
     fn counted(&self, op: OpId) -> Option<Counted> {
         let write = self.ledger.get(op).filter(|it| it.is_write())?;
         let Command::Invoke(request) = &*self.run.command_of(op)?.command else { return None };
-        let (own, quorum) = (request.needed, self.policy.quorum);
-        let dw = own.stored.or(quorum.dw).map(|level| level.of(quorum.n));
-        Some(match dw > Some(quorum.count(own.answers.unwrap_or(quorum.w))) {
+        Some(match request.needed.is_raised_by_dw(self.policy.quorum) {
             _ if self.fallback(write).is_some() => Counted::LeaderAlone,
-            true if dw == self.needed(write) => Counted::Dw,
-            _ => Counted::W,
+            true => Counted::Dw,
+            false => Counted::W,
         })
     }
 

@@ -12,6 +12,7 @@ use crate::sim::flight::Flight;
 use crate::sim::ledger::OpRecord;
 use crate::sim::trace::TraceKind;
 use crate::time::SimDuration;
+use std::rc::Rc;
 
 /// Returns how long a message travels, unless it's held or lost.
 fn travel_time(flight: &Flight) -> Option<SimDuration> {
@@ -76,6 +77,16 @@ impl Candidates<'_> {
         Some(Quorum { r, w, ..read.quorum }.overlap_between(write.local, read.local) > 0)
     }
 
+    /// Adds that a message was the one copy for several replicas of a data center, if it didn't arrive.
+    pub fn add_failed_relay(&mut self, flight: &Rc<Flight>, until: u32) {
+        if matches!(&flight.envelope.message, Message::Relay(relayed) if !relayed.others.is_empty())
+            && self.undelivered(flight, Cargo::Copy, until).is_some()
+        {
+            let (relay, one_way) = (flight.envelope.to, travel_time(flight));
+            self.add(flight.event - 1, relay, Fact::Relayed { one_way, relay }, []);
+        }
+    }
+
     /// Adds why the one copy of a write for a node's data center didn't get there. Returns `None` if it did,
     /// if none was sent, or if the node couldn't have got it anyway.
     pub fn add_crossing(
@@ -97,13 +108,7 @@ impl Candidates<'_> {
             return None;
         }
         let blockage = self.undelivered(flight, cargo, until)?;
-        let relay = flight.envelope.to;
-        self.add(
-            flight.event - 1,
-            relay,
-            Fact::Relayed { one_way: travel_time(flight), relay },
-            [],
-        );
+        self.add_failed_relay(flight, until);
         self.add_blockage(blockage);
         Some(())
     }

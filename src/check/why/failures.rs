@@ -133,6 +133,7 @@ impl Candidates<'_> {
                     let (from, to) = (flight.envelope.from, flight.envelope.to);
                     let counts = |end| !matches!(end, Endpoint::Node(node) if !self.could_help(request, node));
                     if counts(from) && counts(to) {
+                        self.add_failed_relay(flight, until);
                         self.add_undelivered(flight, cargo, until);
                     }
                 }

@@ -16,8 +16,8 @@ pub(crate) enum Finding {
     Actions(Vec<Rc<Action>>),
     /// The run ends differently only without all of these.
     OverlappingFaults(Vec<Rc<Action>>),
-    /// The longest wait on the way to this request's reply.
-    Waited { op: OpId, wait: Wait, length: SimDuration },
+    /// The longest wait on the way to the reply.
+    Waited { wait: Wait, length: SimDuration },
     /// The place coordinated a read that fetched full copies or repaired replicas before it replied.
     ExtraRounds { digests_differed: bool, repaired: Vec<NodeId> },
     /// The place gave this write a count that an earlier write had.
@@ -32,6 +32,8 @@ pub(crate) enum Finding {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Otherwise {
     Answer(Question, Answer),
+    /// The action only supplied the value that was read, so the rest goes without saying.
+    Obvious,
     /// This request had the same result, after this time.
     Sooner(OpId, SimDuration),
 }

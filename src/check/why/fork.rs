@@ -6,7 +6,7 @@ use super::evidence::{Evidence, Scripted};
 use super::joins::Absentees;
 use super::{Answer, Change, Origin, Question, Rule};
 use crate::check::staleness::missed_by;
-use crate::dynamo::ids::OpId;
+use crate::dynamo::ids::{NodeId, OpId};
 use crate::dynamo::message::Outcome;
 use crate::sim::command::Command;
 use crate::sim::flight::{Flight, FlightId, Handling};
@@ -49,6 +49,10 @@ pub struct Trial {
     pub(crate) slower_by: SimDuration,
     /// How much sooner it ended.
     pub(crate) faster_by: SimDuration,
+    /// The leader that the request in question went to, instead of the node that it named.
+    pub(crate) rerouted_to: Option<NodeId>,
+    /// The earlier request that the change made slower, if later commands had to wait for it.
+    pub(crate) awaited: Option<OpId>,
     /// Whether the request in question is a shopper's read, and stale in the fork.
     pub(crate) is_stale: bool,
 }
@@ -433,6 +437,14 @@ impl Fork {
             answer,
             slower_by: SimDuration::from_us(fork_us.saturating_sub(run_us)),
             faster_by: SimDuration::from_us(run_us.saturating_sub(fork_us)),
+            rerouted_to: run
+                .question
+                .op()
+                .and_then(|op| self.aftermath.detour(run.command_of(op)?.event)),
+            awaited: self
+                .change
+                .slowed_request()
+                .filter(|op| self.delay > SimDuration::ZERO && Some(*op) != run.question.op()),
             failed: succeeded.map(|op| op.op).filter(fails).collect(),
             commands: std::mem::take(&mut self.commands),
             ops: std::mem::take(&mut self.ops),

@@ -9,6 +9,8 @@ use super::step::Standing;
 use super::{
     Answer, BACKGROUND_MAX, Cargo, Change, Counted, Fact, Question, STEPS_MAX, Step, Trial,
 };
+use crate::dynamo::message::Outcome;
+use crate::sim::command::{ClientOp, Command, Invocation};
 use crate::time::SimDuration;
 use std::rc::Rc;
 
@@ -62,6 +64,17 @@ impl Suspects {
         cleared.retain(|it| it.can_overlap() && !confirmed().any(|fact| fact.tells(it)));
         let mut group = overlapping(cleared, trials)?;
         facts.retain(|it| it.relevance == Relevance::Shown || it.step.proof.is_some());
+        // A restore gets its step early, so that the crash and the restart around it can join that.
+        for culprit in &culprits {
+            if culprit
+                .action
+                .scripted()
+                .is_some_and(|it| matches!(*it.command, Command::Restore(_)))
+                && !facts.iter().any(|fact| fact.tells(&culprit.action))
+            {
+                facts.push(Candidate::of(culprit.step()));
+            }
+        }
         for culprit in &culprits {
             confirm_teller(&mut facts, &culprit.action, culprit.proof.clone());
         }
@@ -74,7 +87,7 @@ impl Suspects {
                 Finding::OverlappingFaults(group.clone()),
                 Some(proof),
             );
-            facts.insert(0, Candidate { step, tests: Vec::new(), relevance: Relevance::Shown });
+            facts.insert(0, Candidate::of(step));
         }
         Ok(most_telling(facts, culprits, self.question))
     }
@@ -114,10 +127,21 @@ impl Suspects {
 
     fn culprit(&self, action: &Rc<Action>, trial: &Trial) -> Option<Culprit> {
         let (action, answer) = (Rc::clone(action), trial.answer.clone()?);
+        // Nobody changed a default, so it's news only if another value helps.
+        let is_default = action.adjustment().is_some_and(|it| it.origin == Origin::Preset);
+        if is_default && matches!(answer, Answer::Outcome(it) if it != Some(Outcome::Ok)) {
+            return None;
+        }
         if trial.differs {
-            let (proof, otherwise) =
-                (trial.change.clone(), Otherwise::Answer(self.question, answer));
-            return Some(Culprit { action, proof: Some(proof), otherwise });
+            let otherwise =
+                match action.scripted().map(|one| &*one.command) {
+                    Some(Command::Seed(_) | Command::Fill(_)) => Otherwise::Obvious,
+                    Some(Command::Invoke(Invocation {
+                        operation: ClientOp::Put { .. }, ..
+                    })) if answer == Answer::Values(Vec::new()) => Otherwise::Obvious,
+                    _ => Otherwise::Answer(self.question, answer),
+                };
+            return Some(Culprit { action, proof: Some(trial.change.clone()), otherwise });
         }
         let took = self.duration.filter(|it| trial.faster_by.as_us() * SAVING >= it.as_us())?;
         let otherwise = Otherwise::Sooner(self.question.op()?, took - trial.faster_by);
@@ -133,7 +157,28 @@ fn confirm_teller(facts: &mut [Candidate], action: &Action, proof: Option<Change
     }
 }
 
+impl Culprit {
+    fn step(&self) -> Step {
+        let finding = Finding::Action(Rc::clone(&self.action), self.otherwise.clone());
+        step_for(&self.action, finding, self.proof.clone())
+    }
+
+    /// Returns true if a step can mention this action in passing.
+    fn fits_into(&self, step: &Step) -> bool {
+        let is_later_write =
+            matches!(step.fact, Fact::Acknowledged { .. } | Fact::Unacknowledged(_))
+                && self.action.event < step.event;
+        self.action.begins(step)
+            || self.action.ends(step)
+            || is_later_write && self.otherwise == Otherwise::Obvious
+    }
+}
+
 impl Candidate {
+    fn of(step: Step) -> Self {
+        Self { step, tests: Vec::new(), relevance: Relevance::Shown }
+    }
+
     fn tells(&self, action: &Action) -> bool {
         action.is_told_by(&self.step.fact, self.step.event, &self.tests)
             || action.begins(&self.step)
@@ -169,27 +214,38 @@ fn most_telling(
     let is_known =
         |it: &Candidate| matches!(it.step.fact, Fact::Wrote(op) if question == Question::Reply(op));
     let rank = |it: &Candidate| if is_known(it) { Rank::Fault } else { it.rank() };
-    facts.sort_by_key(|it| (rank(it), it.step.is_background()));
+    facts.sort_by_key(rank);
     let telling = facts.partition_point(|it| rank(it) < Rank::Background);
     facts.truncate(STEPS_MAX.min(telling + BACKGROUND_MAX));
     remove_superseded(&mut culprits);
     let is_untold = |facts: &[Candidate], it: &Culprit| {
-        !facts.iter().any(|fact| fact.tells(&it.action) || it.action.ends(&fact.step))
+        !facts.iter().any(|fact| fact.tells(&it.action) || it.fits_into(&fact.step))
     };
     loop {
         let untold = || culprits.iter().filter(|it| is_untold(&facts, it));
         let own_steps = untold().filter(|it| it.action.role() < Role::Work).count();
         let wanted = own_steps + untold().skip(own_steps).take(1).count();
-        match facts.iter().rposition(|it| it.step.is_background() || is_known(it)) {
+        // How a missed write was acknowledged is the heart of its story, even as background.
+        let is_weak =
+            |it: &Candidate| it.step.is_background() && it.rank() > Rank::Cause || is_known(it);
+        match facts.iter().rposition(is_weak) {
             _ if facts.len() + wanted <= STEPS_MAX => break,
             Some(weakest) => _ = facts.remove(weakest),
-            None if facts.len() == STEPS_MAX => _ = facts.pop(),
+            None if facts.len() == STEPS_MAX => {
+                let spare =
+                    facts.iter().rposition(|it| !matches!(it.step.fact, Fact::Acknowledged { .. }));
+                facts.remove(spare.unwrap_or(0));
+            }
             None => break,
         }
     }
-    for Culprit { action, .. } in &culprits {
-        let fault = facts.iter_mut().find(|it| action.begins(&it.step) || action.ends(&it.step));
-        fault.into_iter().for_each(|it| it.step.asides.insert(0, Rc::clone(action)));
+    for culprit in &culprits {
+        let action = &culprit.action;
+        if !facts.iter().any(|it| action.is_told_by(&it.step.fact, it.step.event, &it.tests))
+            && let Some(host) = facts.iter_mut().find(|it| culprit.fits_into(&it.step))
+        {
+            host.step.asides.insert(0, Rc::clone(action));
+        }
     }
     culprits.retain(|it| is_untold(&facts, it));
     let mut steps = action_steps(culprits, STEPS_MAX - facts.len());
@@ -219,9 +275,7 @@ fn action_steps(mut culprits: Vec<Culprit>, room: usize) -> Vec<Step> {
         let actions: Vec<_> = rest.into_iter().map(|it| it.action).collect();
         steps.push(step_for(&actions[0], Finding::Actions(actions.clone()), proof));
     }
-    steps.extend(culprits.into_iter().map(|Culprit { action, proof, otherwise }| {
-        step_for(&action, Finding::Action(Rc::clone(&action), otherwise), proof)
-    }));
+    steps.extend(culprits.iter().map(Culprit::step));
     steps
 }
 

@@ -114,7 +114,9 @@ impl<'a> Candidates<'a> {
                 self.add_earlier_lost_update(read, copy);
                 let behind = self.behind(read, copy);
                 let newest = copy.siblings.last().and_then(|it| self.ledger.get(it.origin));
-                if let (true, Some(write)) = (self.add_extra_rounds(read), newest) {
+                if let (true, Some(write)) =
+                    (!copy.is_deleted() && self.add_extra_rounds(read), newest)
+                {
                     for node in &behind {
                         self.explain_absence(*node, write, read.invoked_event);
                     }

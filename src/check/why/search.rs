@@ -108,7 +108,10 @@ impl Candidates<'_> {
     fn command_action(&self, one: &Scripted) -> Action {
         let mut places = action::places(one);
         places.extend(self.added_by(one).map(|id| Endpoint::Node(NodeId(id))));
-        self.action(one.event, one.at, places, ActionKind::Command(one.clone()))
+        let before = matches!(*one.command, Command::Network(_))
+            .then(|| self.history.world_with_events(one.event));
+        let network = before.and_then(|world| world.network().cloned());
+        self.action(one.event, one.at, places, ActionKind::Command(one.clone(), network))
     }
 
     fn added_by(&self, one: &Scripted) -> impl Iterator<Item = u16> {

@@ -24,7 +24,7 @@ pub struct Step {
     pub(super) standing: Standing,
     /// The setting that gave the number of confirmations in the fact.
     pub(crate) counted: Counted,
-    /// The actions that began or ended the fault in the fact, if the answer depends on them.
+    /// The actions that the step mentions in passing, such as the restart after its crash.
     pub(crate) asides: Vec<Rc<Action>>,
     /// The level of the request that the fact is about, if there are several data centers.
     pub(crate) counting: Option<Counting>,
@@ -113,6 +113,15 @@ impl Fact {
             | Self::Clocked(_)
             | Self::Internal(Finding::AheadOfLeader(_)) => true,
             _ => false,
+        }
+    }
+
+    /// Returns the command that the fact is about.
+    pub(super) fn command(&self) -> Option<&Command> {
+        match self {
+            Self::Commanded(command) => Some(command),
+            Self::Internal(Finding::Action(action, _)) => Some(&action.scripted()?.command),
+            _ => None,
         }
     }
 

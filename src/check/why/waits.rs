@@ -18,7 +18,7 @@ const OTHER_CAUSES_MAX: usize = 2;
 impl<'a> Candidates<'a> {
     /// Adds the longest wait of a successful request, unless that was an ordinary message.
     pub fn add_longest_wait(&mut self, request: &OpRecord) -> Option<()> {
-        let (op, path) = (request.op, self.critical_path(request));
+        let path = self.critical_path(request);
         let &(event, length) = path.iter().max_by_key(|(_, length)| *length)?;
         let (place, wait) = match &event.kind {
             TraceKind::Delivered(flight) if self.is_slow(flight, length) => {
@@ -41,7 +41,7 @@ impl<'a> Candidates<'a> {
             .filter(|it| it.relevance == Relevance::Shown && !it.step.is_background())
             .count();
         if self.missed.is_none() && told <= OTHER_CAUSES_MAX && length > SimDuration::ZERO {
-            self.add(event.number, place, Finding::Waited { op, wait, length }.into(), []);
+            self.add(event.number, place, Finding::Waited { wait, length }.into(), []);
         }
         Some(())
     }

@@ -100,6 +100,12 @@ impl Needed {
     pub const fn answers(level: Level) -> Self {
         Self { answers: Some(level), primaries: None, stored: None }
     }
+
+    /// Returns true if a write waits for more replicas than W, because DW is larger.
+    pub(crate) fn is_raised_by_dw(self, quorum: Quorum) -> bool {
+        let dw = self.stored.or(quorum.dw).map(|level| level.of(quorum.n));
+        dw > Some(quorum.count(self.answers.unwrap_or(quorum.w)))
+    }
 }
 
 /// A request's quorum, resolved to numbers.

@@ -3,7 +3,7 @@
 use super::lines::Named;
 use super::pins::Subject;
 use super::{EventContext, TraceIndex};
-use crate::dynamo::ids::by_number;
+use crate::dynamo::ids::{OpId, by_number};
 use crate::dynamo::message::{ClientReply, Outcome};
 use crate::dynamo::quorum::level::Shortfall;
 use crate::dynamo::version::Record;
@@ -43,6 +43,13 @@ impl TraceIndex {
         }
     }
 
+    /// Returns true if a write's DW is larger than its W.
+    fn waits_for_dw(&self, op: OpId) -> bool {
+        self.operations
+            .get(&op)
+            .is_some_and(|it| it.request.needed.is_raised_by_dw(self.policy.quorum))
+    }
+
     fn saved(&self, context: &EventContext<'_>, write: &OpRecord, named: &Named<'_>) -> String {
         let tally =
             self.operations.get(&write.op).and_then(|it| it.met_tally).unwrap_or(named.tally);
@@ -63,6 +70,7 @@ impl TraceIndex {
                     context.node(write.coordinator.unwrap_or(leader)),
                 )
             }
+            _ if self.waits_for_dw(write.op) => log::saved_durably(named.ask, tally),
             _ if write.is_delete() => log::delete_saved(tally, Terms::of_policy(&self.policy)),
             [leader] if self.policy.has_leaders() => {
                 log::saved_by_leader(named.ask, context.node(leader))

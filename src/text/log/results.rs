@@ -26,6 +26,14 @@ pub(crate) fn delete_saved(tally: Tally, terms: &Terms) -> String {
     format!("Delete saved as soon as {nodes} had it (W = {needed}). {}", terms.delete_rule)
 }
 
+pub(crate) fn saved_durably(ask: RequestSubject<'_>, tally: Tally) -> String {
+    let (nodes, needed) = (counted(tally.filled, "node", "nodes"), tally.needed);
+    format!(
+        "Saved as soon as {nodes} had it on disk (DW = {needed}). {} is acknowledged.",
+        ask.of()
+    )
+}
+
 pub(crate) fn saved_by_leader(ask: RequestSubject<'_>, leader: &str) -> String {
     format!("Saved as soon as the leader, {leader}, had it (W = 1). {} is acknowledged.", ask.of())
 }

@@ -3,15 +3,17 @@
 use super::{Wording, moment, quoted};
 use crate::check::why::{
     Action, ActionKind, Adjustment, Answer, Finding, Origin, Otherwise, Parameter, Question,
-    Scripted, Undo, Wait,
+    Scripted, Step, Undo, Wait,
 };
-use crate::dynamo::ids::{NodeId, OpId};
+use crate::dynamo::ids::NodeId;
 use crate::dynamo::message::Outcome;
 use crate::dynamo::policy::{Knob, KnobValue, Policy};
 use crate::dynamo::quorum::level::Level;
-use crate::sim::command::{ClientOp, Command};
+use crate::sim::command::Command;
 use crate::sim::faults::{LinkConditions, LinkEffect, LinkRule};
 use crate::sim::flight::Handling;
+use crate::sim::latency::Latency;
+use crate::sim::setup::{Network, Probability};
 use crate::text::{log, page};
 use crate::time::SimDuration;
 use std::rc::Rc;
@@ -20,7 +22,7 @@ impl Wording<'_> {
     /// `who` names the step's places.
     pub(super) fn finding(self, who: &str, finding: &Finding) -> String {
         match finding {
-            Finding::Action(action, otherwise) if is_obvious(action, otherwise) => {
+            Finding::Action(action, Otherwise::Obvious) => {
                 format!("{}.", self.action(who, action))
             }
             Finding::Action(action, otherwise) => {
@@ -40,7 +42,7 @@ impl Wording<'_> {
                 "These overlapped: {}. Undoing just one wouldn't have been enough.",
                 self.actions(all)
             ),
-            Finding::Waited { op, wait, length } => self.waited(who, *op, wait, *length),
+            Finding::Waited { wait, length } => self.waited(who, wait, *length),
             Finding::ExtraRounds { digests_differed, repaired } => {
                 let again = "The digests differed, so the read took another round trip.";
                 let repair = format!("The reply waited for a repair of {}.", self.nodes(repaired));
@@ -58,15 +60,32 @@ impl Wording<'_> {
         }
     }
 
+    /// Surrounds a step's text with the actions that it mentions in passing.
+    pub(super) fn with_asides(self, text: &str, step: &Step) -> String {
+        let (mut before, mut after) = (String::new(), String::new());
+        for scripted in step.asides.iter().filter_map(|action| action.scripted()) {
+            let did = self.command(scripted);
+            match *scripted.command {
+                _ if scripted.event > step.event => after += &format!(" {did} later."),
+                Command::Invoke(_) => before += &format!("Earlier, {did}. "),
+                _ => before += &format!("{did}. "),
+            }
+        }
+        format!("{before}{text}{after}")
+    }
+
     /// Says what the user did, without a full stop.
     fn action(self, who: &str, action: &Action) -> String {
         match &action.kind {
-            ActionKind::Command(scripted) => self.command(scripted),
+            ActionKind::Command(scripted, before) => match (&*scripted.command, before) {
+                (Command::Network(new), Some(old)) => network_changed(old, new),
+                _ => self.command(scripted),
+            },
             ActionKind::Setting(adjustment) => adjusted(who, adjustment),
         }
     }
 
-    fn waited(self, who: &str, op: OpId, wait: &Wait, length: SimDuration) -> String {
+    fn waited(self, who: &str, wait: &Wait, length: SimDuration) -> String {
         let (long, node) = (log::length(length), |node| self.names.node(node));
         let what = match wait {
             Wait::Message { from, kind } => {
@@ -83,17 +102,13 @@ impl Wording<'_> {
                 format!("{who} waited {long} for {}, in vain", self.nodes(silent))
             }
         };
-        let took = self.ledger.get(op).and_then(|it| Some(it.completed_at?.since(it.invoked_at)));
-        format!(
-            "{what}. In all, {} took {}.",
-            self.request(op),
-            log::length(took.unwrap_or(length))
-        )
+        what + "."
     }
 
     fn otherwise(self, otherwise: &Otherwise) -> String {
         let (question, answer) = match otherwise {
             Otherwise::Answer(question, answer) => (*question, answer),
+            Otherwise::Obvious => return String::new(),
             Otherwise::Sooner(op, took) => {
                 return format!("{} would take only {}", self.request(*op), log::length(*took));
             }
@@ -128,7 +143,7 @@ impl Wording<'_> {
     }
 
     /// Says what a command did, without a full stop.
-    pub(super) fn command(self, scripted: &Scripted) -> String {
+    fn command(self, scripted: &Scripted) -> String {
         let (node, end) = (|node: &NodeId| self.names.node(*node), |end| self.names.endpoint(end));
         let message = scripted.flight.as_ref().map_or_else(String::new, |flight| {
             let noun = self.terms().message(flight.envelope.message.kind());
@@ -169,12 +184,6 @@ impl Wording<'_> {
             }
             (Command::HoldAll, _) => "held all messages between nodes".to_owned(),
             (Command::ReleaseAll, _) => "released the held messages".to_owned(),
-            (Command::Network(it), _) if it.loss.of > 0 => {
-                "made the network lose messages".to_owned()
-            }
-            (Command::Network(it), _) => {
-                format!("set the network's latency to {}", log::delay(&it.latency))
-            }
             (Command::Suspect(of, peer), _) => {
                 format!("told {} that {} is down", node(of), node(peer))
             }
@@ -228,7 +237,8 @@ impl Wording<'_> {
     fn actions(self, all: &[Rc<Action>]) -> String {
         let name = |action: &Rc<Action>| match &action.kind {
             ActionKind::Setting(it) => setting(it.parameter, &it.after),
-            ActionKind::Command(one) => match one.op.filter(|op| self.ledger.get(*op).is_some()) {
+            ActionKind::Command(one, _) => match one.op.filter(|op| self.ledger.get(*op).is_some())
+            {
                 Some(op) => self.detailed(op),
                 None => log::command_name(self.names, &one.command, None),
             },
@@ -248,14 +258,26 @@ impl Wording<'_> {
     }
 }
 
-/// Returns true if an action only supplied the value that was read.
-fn is_obvious(action: &Action, otherwise: &Otherwise) -> bool {
-    let is_empty = matches!(otherwise, Otherwise::Answer(_, Answer::Values(all)) if all.is_empty());
-    action.scripted().is_some_and(|one| match &*one.command {
-        Command::Seed(_) | Command::Fill(_) => true,
-        Command::Invoke(request) => is_empty && !matches!(request.operation, ClientOp::Get { .. }),
-        _ => false,
-    })
+/// Says what a command changed about the network, without a full stop.
+fn network_changed(old: &Network, new: &Network) -> String {
+    let latency = |name: &str, old: Option<&Latency>, new: Option<&Latency>| {
+        Some(format!("made messages {name}take {}", log::delay(new.filter(|it| Some(*it) != old)?)))
+    };
+    let share = |does: &str, old: Probability, new: Probability| {
+        let made = if new.of == 0 { "stopped" } else { "started" };
+        (old != new).then(|| format!("{made} {does} messages at random"))
+    };
+    let client =
+        Some(&new.client_latency).filter(|it| **it != new.latency || old.latency == new.latency);
+    let parts = [
+        latency("", Some(&old.latency), Some(&new.latency)),
+        latency("of clients ", Some(&old.client_latency), client),
+        latency("between data centers ", old.remote_latency.as_ref(), new.remote_latency.as_ref()),
+        share("losing", old.loss, new.loss),
+        share("duplicating", old.duplicate, new.duplicate),
+    ];
+    let parts: Vec<_> = parts.into_iter().flatten().collect();
+    format!("You changed the network, which {}", log::list(&parts))
 }
 
 const fn handled(handling: Handling) -> &'static str {
@@ -280,6 +302,9 @@ fn adjusted(who: &str, adjustment: &Adjustment) -> String {
         (_, Parameter::Knob(knob), _) if matches!(knob.value(after), KnobValue::Flag(_)) => {
             format!("You turned {name} {new}")
         }
+        (_, Parameter::Count(count), _) if count.level(before.quorum).is_none() => {
+            format!("You set {name} to {new}")
+        }
         (Origin::Setup, ..) => format!("You set {name} to {new} instead of {old}"),
         (.., Some((from, to))) if from < to => format!("You raised {name} from {old} to {new}"),
         (.., Some(_)) => format!("You lowered {name} from {old} to {new}"),
@@ -294,6 +319,7 @@ fn setting(parameter: Parameter, policy: &Policy) -> String {
         Parameter::Knob(knob) if matches!(knob.value(policy), KnobValue::Flag(_)) => {
             format!("{name} {value}")
         }
+        Parameter::Count(count) if count.level(policy.quorum).is_none() => format!("no {name}"),
         _ => format!("{name} = {value}"),
     }
 }

@@ -3,7 +3,7 @@
 use super::{UNDECIDED, Wording};
 use crate::check::staleness::missed_by;
 use crate::check::why::{Answer, Cargo, Change, Inquiry, Question, Rule, Trial};
-use crate::dynamo::ids::{NodeId, by_number};
+use crate::dynamo::ids::{NodeId, OpId, by_number};
 use crate::dynamo::message::{MessageKind, MessageRole};
 use crate::sim::command::Command;
 use crate::sim::flight::Flight;
@@ -117,7 +117,7 @@ impl Wording<'_> {
         let (question, Some(answer)) = (inquiry.question(), &trial.answer) else {
             return UNDECIDED.to_owned();
         };
-        let result = self.verdict(inquiry, trial, answer);
+        let result = self.verdict(inquiry, trial, answer) + &self.condition(question, trial);
         let is_about_node =
             matches!((question, answer), (Question::Missing { .. }, Answer::Holds(_)));
         let is_told = |op| question.op() == Some(op) && !is_about_node;
@@ -137,6 +137,19 @@ impl Wording<'_> {
                 format!("{result}, {} sooner", log::length(trial.faster_by))
             }
             None => result,
+        }
+    }
+
+    /// Says what a client does differently in a fork, if the answer may depend on that.
+    fn condition(self, question: Question, trial: &Trial) -> String {
+        let Question::Reply(op) = question else { return String::new() };
+        let is_acknowledged = |write: &OpId| trial.differs && !trial.failed.contains(write);
+        match (trial.rerouted_to, trial.awaited.filter(is_acknowledged)) {
+            (Some(leader), _) => {
+                format!(" if {} asks {}", self.client(op), self.names.node(leader))
+            }
+            (_, Some(_)) => " once that is acknowledged".to_owned(),
+            _ => String::new(),
         }
     }
 

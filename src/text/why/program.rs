@@ -46,7 +46,7 @@ pub(crate) fn step(number: u8, text: &str, at: &str, is_background: bool) -> Str
 impl fmt::Display for Inquiry {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
         let words = Wording { names: self.world().names(), ledger: self.ledger() };
-        formatter.write_str(&words.question(self.question(), self.answer()))?;
+        formatter.write_str(&words.asked(self))?;
         if let Some(setting) = self.setting() {
             write!(formatter, "\n  {}", words.setting(&setting))?;
         }

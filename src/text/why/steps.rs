@@ -69,12 +69,7 @@ impl Wording<'_> {
                 .or_else(|| self.about_replicas(&who, step.places.len(), fact))
                 .unwrap_or_else(|| self.about_copies(&who, step.places.len(), fact)),
         };
-        let say = |is_before: bool, end: &str| -> String {
-            let asides = step.asides.iter().filter(|it| (it.event < step.event) == is_before);
-            asides.filter_map(|it| Some(self.command(it.scripted()?) + end)).collect()
-        };
-        let text =
-            format!("{}{text} {}", say(true, ". "), say(false, " later. ")).trim_end().to_owned();
+        let text = self.with_asides(&text, step);
         match step.fact {
             Fact::Stored { needed }
             | Fact::Confirmed { needed }
