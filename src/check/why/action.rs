@@ -223,6 +223,7 @@ pub(super) fn places(scripted: &Scripted) -> Vec<Endpoint> {
         | Command::Resume(nodes)
         | Command::Wipe(nodes, _)
         | Command::Leave(nodes)
+        | Command::Cleanup(nodes)
         | Command::Compact(nodes) => ends(nodes),
         Command::Restore(disks) => ends(&disks.nodes()),
         Command::Suspect(node, _)

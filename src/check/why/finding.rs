@@ -22,6 +22,8 @@ pub(crate) enum Finding {
     ExtraRounds { digests_differed: bool, repaired: Vec<NodeId> },
     /// The place gave this write a count that an earlier write had.
     ReusedCount(OpId),
+    /// The places kept a copy when they lost its range, and served it when the range came back.
+    Leftover,
     /// The client of `write` had seen `other`, but the clock limit dropped that from its context.
     Truncated { write: OpId, other: OpId },
     /// The place answered a read with a write that this leader doesn't have.

@@ -68,6 +68,7 @@ impl Absentees {
             | Command::Pause(all)
             | Command::Resume(all)
             | Command::Leave(all)
+            | Command::Cleanup(all)
             | Command::Compact(all) => nodes(all),
             Command::Restore(backups) => {
                 backups.disks.retain_mut(|(node, _)| self.keeps(node));

@@ -2,7 +2,7 @@
 
 use super::candidates::Candidates;
 use super::evidence::includes;
-use super::{Cargo, Change, Fact, Rule};
+use super::{Cargo, Change, Fact, Finding, Rule};
 use crate::check::{judge, staleness};
 use crate::dynamo::ids::{Endpoint, NodeId, by_number};
 use crate::dynamo::message::MessageRole;
@@ -152,6 +152,7 @@ impl<'a> Candidates<'a> {
         for replica in &read.told_by {
             self.explain_absence(replica.holder, write, self.read_at(read, replica.holder));
         }
+        self.add_leftovers(read, write);
         let shown =
             read.record.iter().flat_map(|copy| &copy.siblings).map(|version| version.origin);
         if let Some(later) = shown.max().filter(|later| *later > write.op) {
@@ -233,6 +234,17 @@ impl<'a> Candidates<'a> {
             _ => None,
         });
         by_number(behind.collect())
+    }
+
+    /// Adds the nodes that answered a read with a copy from before they lost the key's range and missed a write.
+    fn add_leftovers(&mut self, read: &OpRecord, missed: &OpRecord) {
+        for (event, node, note) in self.notes(missed.invoked_event..self.decided_at(read)) {
+            if *note == (Note::ServesLeftover { key: read.key })
+                && read.told_by.iter().any(|replica| replica.holder == node)
+            {
+                self.add(event, node, Finding::Leftover.into(), []);
+            }
+        }
     }
 
     /// Adds the nodes that answered a read with a value that had been deleted.

@@ -49,6 +49,9 @@ impl Wording<'_> {
                 let parts = [(*digests_differed, again), (!repaired.is_empty(), &repair)];
                 Vec::from_iter(parts.iter().filter(|it| it.0).map(|it| it.1)).join(" ")
             }
+            Finding::Leftover => format!(
+                "The key's range came back to {who}. No cleanup had removed the old copy there."
+            ),
             Finding::ReusedCount(op) => format!(
                 "{who} had lost its counter, so it gave {} a count that was already used.",
                 self.written(*op)
@@ -207,6 +210,8 @@ impl Wording<'_> {
             (Command::Follow(of, leader), _) => {
                 format!("rebuilt {} from {}", node(of), node(leader))
             }
+            (Command::Cleanup(nodes), _) => format!("ran cleanup on {}", self.nodes(nodes)),
+            (Command::Compact(nodes), _) => format!("ran compaction on {}", self.nodes(nodes)),
             (Command::Fill(_), _) => "stored the carts".to_owned(),
             (Command::Traffic(Some(_)), _) => "opened the shop".to_owned(),
             (Command::Traffic(None), _) => "closed the shop".to_owned(),
