@@ -1,12 +1,13 @@
 //! The facts behind a request that was refused, timed out or is still waiting.
 
 use super::candidates::Candidates;
-use super::{Cargo, Change, Fact, Obstacle, Rule};
+use super::{Cargo, Change, Fact, Finding, Obstacle, Rule};
 use crate::dynamo::ids::{Endpoint, NodeId};
 use crate::dynamo::message::{MessageRole, Outcome};
 use crate::dynamo::note::Note;
-use crate::dynamo::policy::Topology;
+use crate::dynamo::policy::{ReadContacts, Topology};
 use crate::dynamo::quorum::level::Shortfall;
+use crate::sim::command::{ClientOp, Command, Invocation};
 use crate::sim::ledger::OpRecord;
 use crate::sim::trace::TraceKind;
 use crate::sim::world::Health;
@@ -70,6 +71,21 @@ impl Candidates<'_> {
             }
             _ => self.counts_for(request, node),
         }
+    }
+
+    /// Returns true if a read that picks its own replicas timed out on silent ones.
+    fn ran_out_of_retries(&self, request: &OpRecord) -> bool {
+        let is_silent = |note: &Note| matches!(note, Note::Silent { op, .. } if *op == request.op);
+        let command = self.run.command_of(request.op).map(|one| &*one.command);
+        matches!(
+            command,
+            Some(Command::Invoke(Invocation {
+                operation: ClientOp::Get { contact: None, .. },
+                ..
+            }))
+        ) && self.policy.read_contacts == ReadContacts::Needed
+            && !self.policy.has_leaders()
+            && self.notes(request.invoked_event..self.end).any(|(.., note)| is_silent(note))
     }
 
     /// Returns when, where and how a node gave up on a request.
@@ -166,8 +182,15 @@ impl Candidates<'_> {
         for other in
             usable.into_iter().filter(|it| *it != node && !contacted.contains(&(*it).into()))
         {
-            if self.could_help(request, other) {
-                self.add_unsent(node, other, Cargo::Request, at);
+            if !self.could_help(request, other) {
+                continue;
+            }
+            match self.unsent(node, other, Cargo::Request, at) {
+                Some(blockage) => self.add_blockage(blockage),
+                None if self.ran_out_of_retries(request) => {
+                    self.add(at, other, Finding::NotAsked.into(), []);
+                }
+                None => {}
             }
         }
         self.add_missing_rule(Rule::Sloppy, at, node);

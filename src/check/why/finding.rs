@@ -24,6 +24,12 @@ pub(crate) enum Finding {
     ReusedCount(OpId),
     /// The places kept a copy when they lost its range, and served it when the range came back.
     Leftover,
+    /// This write's TTL had run out by the place's clock, in a run whose clocks differ.
+    ExpiredByClock(OpId),
+    /// This write's TTL had run out, but the store deletes expired values only later.
+    ExpiredButKept(OpId),
+    /// The places could have answered a read that had no speculative retry left.
+    NotAsked,
     /// The client of `write` had seen `other`, but the clock limit dropped that from its context.
     Truncated { write: OpId, other: OpId },
     /// The place answered a read with a write that this leader doesn't have.

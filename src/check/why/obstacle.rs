@@ -27,10 +27,6 @@ impl<'a> Candidates<'a> {
         self.undelivered(flight, cargo, until).into_iter().for_each(|it| self.add_blockage(it));
     }
 
-    pub fn add_unsent(&mut self, from: NodeId, node: NodeId, cargo: Cargo, event: u32) {
-        self.unsent(from, node, cargo, event).into_iter().for_each(|it| self.add_blockage(it));
-    }
-
     pub fn add_fault(&mut self, peer: Endpoint, place: Endpoint, cargo: Cargo, event: u32) {
         self.fault(peer, place, cargo, event).into_iter().for_each(|it| self.add_blockage(it));
     }

@@ -143,6 +143,7 @@ impl Fact {
             | Self::Removed(op)
             | Self::Merged(op)
             | Self::Retried(op)
+            | Self::Internal(Finding::ExpiredByClock(op))
             | Self::TtlRanOut { write: op, .. } => op == request,
             Self::Concurrent { write, other }
             | Self::Internal(Finding::Truncated { write, other })

@@ -2,7 +2,7 @@
 
 use super::candidates::Candidates;
 use super::evidence::{basis, includes};
-use super::{Change, Fact, Question};
+use super::{Change, Fact, Finding, Question};
 use crate::check::judge::was_refused;
 use crate::dynamo::cell::{Cell, Content};
 use crate::dynamo::ids::{Endpoint, NodeId, OpId};
@@ -12,6 +12,7 @@ use crate::dynamo::version::{Record, Version};
 use crate::sim::command::Command;
 use crate::sim::fill;
 use crate::sim::ledger::OpRecord;
+use crate::time::SimDuration;
 use std::ops::Range;
 use std::rc::Rc;
 
@@ -182,14 +183,36 @@ impl<'a> Candidates<'a> {
         self.add_overwrite(write, Some(&writers));
     }
 
+    /// Adds that a read returned a value whose TTL had run out.
+    fn add_overdue(&mut self, write: &OpRecord, copy: &Record) -> Option<()> {
+        let read = self.request().filter(|it| !it.is_write() && !copy.is_deleted())?;
+        if self.policy.expiry_delay > SimDuration::ZERO
+            && write.made?.0 + write.ttl? < read.invoked_at
+        {
+            let node = read.told_by.first()?.holder;
+            self.add(read.invoked_event, node, Finding::ExpiredButKept(write.op).into(), []);
+        }
+        Some(())
+    }
+
     /// Adds that a write's cells in a copy have expired, if any have.
     pub fn add_expiry(&mut self, write: &OpRecord, copy: &Record) {
+        self.add_overdue(write, copy);
         let Some((_, event)) = write.expired.filter(|(_, event)| *event < self.end) else { return };
         let is_over = |cell: &Cell| cell.origin == write.op && cell.content == Content::Tombstone;
         let row = copy.to_row();
         let cells: Vec<Rc<str>> =
             row.cells().iter().filter(|it| is_over(it.1)).map(|it| Rc::clone(it.0)).collect();
         for (_, node, _) in self.notes(event..event + 1).filter(|_| !cells.is_empty()) {
+            let mut commands = self.run.commands_until(self.end);
+            if copy.is_deleted() && commands.any(|one| matches!(*one.command, Command::Skew(..))) {
+                // Every replica answers a read as of its coordinator's time.
+                let read = self.request().filter(|it| !it.is_write() && !self.policy.has_leaders());
+                let judge = read.and_then(|read| Some((self.decided_at(read), read.coordinator?)));
+                let (event, node) = judge.unwrap_or((event, node));
+                self.add(event, node, Finding::ExpiredByClock(write.op).into(), []);
+                continue;
+            }
             let cells = if copy.is_deleted() { Vec::new() } else { cells.clone() };
             self.add(event, node, Fact::TtlRanOut { write: write.op, cells }, []);
         }

@@ -1,6 +1,6 @@
 //! The sentences of an explanation that name what the user did, and what a request waited for.
 
-use super::{Wording, moment, quoted};
+use super::{NAMES_MAX, Wording, moment, quoted};
 use crate::check::why::{
     Action, ActionKind, Adjustment, Answer, Finding, Origin, Otherwise, Parameter, Question,
     Scripted, Step, Undo, Wait,
@@ -51,6 +51,16 @@ impl Wording<'_> {
             }
             Finding::Leftover => format!(
                 "The key's range came back to {who}. No cleanup had removed the old copy there."
+            ),
+            Finding::ExpiredByClock(op) => {
+                format!("By {who}'s clock, the TTL of {} had run out.", self.written(*op))
+            }
+            Finding::ExpiredButKept(op) => format!(
+                "The TTL of {} had run out. Reads still return it until it's deleted, much later.",
+                self.written(*op)
+            ),
+            Finding::NotAsked => format!(
+                "The read never asked {who}. It replaces at most one silent replica, and none at EACH_QUORUM."
             ),
             Finding::ReusedCount(op) => format!(
                 "{who} had lost its counter, so it gave {} a count that was already used.",
@@ -248,7 +258,9 @@ impl Wording<'_> {
                 None => log::command_name(self.names, &one.command, None),
             },
         };
-        log::list(&all.iter().map(name).collect::<Vec<_>>())
+        let shown = if all.len() > NAMES_MAX { NAMES_MAX / 2 } else { all.len() };
+        let rest = (shown < all.len()).then(|| format!("{} more actions", all.len() - shown));
+        log::list(&all[..shown].iter().map(name).chain(rest).collect::<Vec<_>>())
     }
 
     /// Labels a what-if.

@@ -49,7 +49,7 @@ impl Wording<'_> {
             Fact::NotReplica => format!("{who} {is}n't among this key's replicas."),
             Fact::NewReplica => {
                 format!(
-                    "{who} became {} after the write, and had no copy of it.",
+                    "{who} became {} after the write, and never got that write.",
                     either("a replica", "replicas")
                 )
             }
