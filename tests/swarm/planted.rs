@@ -1,7 +1,7 @@
 //! Puts one random action or setting into a random script. If the script ends differently without it, the
 //! explanation must name it. Both scripts are played in full, so the judgment doesn't rely on forks.
 
-use quorumscope::check::why::{Answer, Fact, Inquiry, Question, Step};
+use quorumscope::check::why::{Answer, Fact, Inquiry, Obstacle, Question, Step};
 use quorumscope::dynamo::policy::PRESETS;
 use quorumscope::scenario::{self, Played};
 use quorumscope::sim::ledger::Ledger;
@@ -143,7 +143,12 @@ fn is_refuted(step: &Step, all: &[Step]) -> bool {
         step.fact,
         Fact::Unreached { .. } | Fact::Commanded(_) | Fact::LeaderOut(_) | Fact::PromotedWithout(_)
     );
-    is_fault && !step.is_background() && step.proof.is_none() && !all.iter().any(is_about_time)
+    let is_decision = matches!(step.fact, Fact::Unreached { obstacle: Obstacle::Suspected, .. });
+    is_fault
+        && !is_decision
+        && !step.is_background()
+        && step.proof.is_none()
+        && !all.iter().any(is_about_time)
 }
 
 #[test]

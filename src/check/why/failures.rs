@@ -3,7 +3,7 @@
 use super::candidates::Candidates;
 use super::{Cargo, Change, Fact, Finding, Obstacle, Rule};
 use crate::dynamo::ids::{Endpoint, NodeId};
-use crate::dynamo::message::{MessageRole, Outcome};
+use crate::dynamo::message::{MessageKind, MessageRole, Outcome};
 use crate::dynamo::note::Note;
 use crate::dynamo::policy::{ReadContacts, Topology};
 use crate::dynamo::quorum::level::Shortfall;
@@ -29,9 +29,20 @@ impl Candidates<'_> {
                 );
                 return;
             }
+            Some((event, node, Fact::TooFew { filled, needed, .. }))
+                if self.add_failed_repair(request) =>
+            {
+                self.add(
+                    event,
+                    node,
+                    Finding::Unrepaired { filled, needed }.into(),
+                    self.smaller(request),
+                )
+            }
             Some((event, node, fact)) => self.add(event, node, fact, self.smaller(request)),
             None => self.add(self.end - 1, client, Fact::NoReply(request.op), []),
         };
+        self.add_pending_replica(request, until);
         let (replicas, n) = (self.replicas(until), self.policy.quorum.n);
         if replicas.len() < self.needed(request).unwrap_or(0).min(n).into() {
             replicas
@@ -86,6 +97,29 @@ impl Candidates<'_> {
         ) && self.policy.read_contacts == ReadContacts::Needed
             && !self.policy.has_leaders()
             && self.notes(request.invoked_event..self.end).any(|(.., note)| is_silent(note))
+    }
+
+    /// Adds the blocking repair that a read was waiting for. Returns whether there was one.
+    fn add_failed_repair(&mut self, read: &OpRecord) -> bool {
+        let blocks = |note: &Note| matches!(note, Note::Repairs { op, current: Some(_), .. } if *op == read.op);
+        self.notes(read.invoked_event..self.decided_at(read)).any(|(.., note)| blocks(note))
+            && self.add_extra_rounds(read)
+    }
+
+    /// Adds that a change of members made a write need more than W.
+    fn add_pending_replica(&mut self, write: &OpRecord, until: u32) -> Option<()> {
+        let needed =
+            self.needed(write).filter(|_| write.is_write() && !self.policy.has_leaders())?;
+        let (event, node, asked) =
+            self.notes(write.invoked_event..until + 1).find_map(|(event, node, note)| {
+                let Note::Coordinates { request, part, .. } = note else { return None };
+                let is_own = request.op == write.op && !part.is_read_of_delete();
+                is_own.then(|| (event, node, request.required(&self.policy).answers))
+            })?;
+        if needed > asked && self.history.world_with_events(event).cluster().view.change.is_some() {
+            self.add(event, node, Finding::PendingReplica(needed).into(), []);
+        }
+        Some(())
     }
 
     /// Returns when, where and how a node gave up on a request.
@@ -145,7 +179,11 @@ impl Candidates<'_> {
                 TraceKind::Sent(flight) if flight.envelope.message.op() == Some(request.op) => {
                     let is_answer = flight.envelope.message.kind().role() == MessageRole::Reply;
                     contacted.push(flight.envelope.to);
-                    let cargo = if is_answer { Cargo::Answer } else { Cargo::Request };
+                    let cargo = match flight.envelope.message.kind() {
+                        _ if is_answer => Cargo::Answer,
+                        MessageKind::Repair => Cargo::Copy,
+                        _ => Cargo::Request,
+                    };
                     let (from, to) = (flight.envelope.from, flight.envelope.to);
                     let counts = |end| !matches!(end, Endpoint::Node(node) if !self.could_help(request, node));
                     if counts(from) && counts(to) {

@@ -30,6 +30,12 @@ pub(crate) enum Finding {
     ExpiredButKept(OpId),
     /// The places could have answered a read that had no speculative retry left.
     NotAsked,
+    /// A read had its answers, and timed out waiting for a blocking repair.
+    Unrepaired { filled: u8, needed: u8 },
+    /// A change of members raised the number of confirmations that a write needed to this.
+    PendingReplica(u8),
+    /// The place answered a read that missed nothing, and isn't the leader.
+    FromFollower,
     /// The client of `write` had seen `other`, but the clock limit dropped that from its context.
     Truncated { write: OpId, other: OpId },
     /// The place answered a read with a write that this leader doesn't have.

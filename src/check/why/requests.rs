@@ -141,6 +141,8 @@ impl<'a> Candidates<'a> {
         }
         self.add_withholding(read);
         let fact = self.explain_lead(read).or_else(|| self.role_in_read(read)).unwrap_or(fact);
+        let is_current = self.missed.is_none() && matches!(fact, Fact::FromFollower { .. });
+        let fact = if is_current { Finding::FromFollower.into() } else { fact };
         for replica in &read.told_by {
             self.add(event, replica.holder, fact.clone(), tests.clone());
         }

@@ -83,6 +83,8 @@ impl Fact {
                 matches!(**command, Command::Partition(_) | Command::Cut(..) | Command::Skew(..))
             }
             Self::Answered { behind, .. } => behind.is_empty(),
+            // The sender decided this.
+            Self::Unreached { obstacle: Obstacle::Suspected, .. } => false,
             Self::Wrote(_)
             | Self::Acknowledged { .. }
             | Self::Unreached { .. }
@@ -94,6 +96,7 @@ impl Fact {
             | Self::FromFollower { .. }
             | Self::Relayed { .. }
             | Self::ReadBefore(_)
+            | Self::Internal(Finding::FromFollower)
             | Self::KeptAnyway => true,
             _ => false,
         }
@@ -111,7 +114,7 @@ impl Fact {
             | Self::Unconfirmed
             | Self::NotLeader
             | Self::Clocked(_)
-            | Self::Internal(Finding::AheadOfLeader(_)) => true,
+            | Self::Internal(Finding::AheadOfLeader(_) | Finding::Unrepaired { .. }) => true,
             _ => false,
         }
     }

@@ -62,6 +62,15 @@ impl Wording<'_> {
             Finding::NotAsked => format!(
                 "The read never asked {who}. It replaces at most one silent replica, and none at EACH_QUORUM."
             ),
+            Finding::Unrepaired { filled, needed } => format!(
+                "{who} needed {needed} up-to-date replicas, and had only {filled} at the time-out."
+            ),
+            Finding::PendingReplica(needed) => format!(
+                "While members change, a write also waits for the future replica. That raised W to {needed}."
+            ),
+            Finding::FromFollower => {
+                format!("The {} asked only {who}, a follower.", self.terms().reads[1])
+            }
             Finding::ReusedCount(op) => format!(
                 "{who} had lost its counter, so it gave {} a count that was already used.",
                 self.written(*op)
@@ -126,7 +135,7 @@ impl Wording<'_> {
                 return format!("{} would take only {}", self.request(*op), log::length(*took));
             }
         };
-        let (node, is) = (|node| self.names.node(node), self.answer(question, answer));
+        let (node, is) = (|node| self.names.node(node), self.spelled_out(question, answer));
         let request = question.op().map(|op| self.request(op)).unwrap_or_default();
         match (question, answer) {
             (_, Answer::Absent) => "this wouldn't happen".to_owned(),
@@ -155,6 +164,17 @@ impl Wording<'_> {
         }
     }
 
+    /// Names a few siblings by their values, because their number may be the same as in the run.
+    pub(super) fn spelled_out(self, question: Question, answer: &Answer) -> String {
+        match answer {
+            Answer::Values(all) if (2..=3).contains(&all.len()) => {
+                let values = log::list(&Vec::from_iter(all.iter().map(quoted)));
+                format!("the {} {values}", self.terms().versions)
+            }
+            _ => self.answer(question, answer),
+        }
+    }
+
     /// Says what a command did, without a full stop.
     fn command(self, scripted: &Scripted) -> String {
         let (node, end) = (|node: &NodeId| self.names.node(*node), |end| self.names.endpoint(end));
@@ -164,7 +184,13 @@ impl Wording<'_> {
         });
         let request = scripted.op.and_then(|op| self.ledger.get(op));
         let did = match (&*scripted.command, request) {
-            (_, Some(write)) if write.value.is_some() => return self.did(write),
+            (_, Some(write)) if write.value.is_some() => {
+                let has_other_keys = self.ledger.iter().any(|other| other.key != write.key);
+                return match has_other_keys && !write.is_delete() {
+                    true => format!("{} in {}", self.did(write), self.names.key(write.key)),
+                    false => self.did(write),
+                };
+            }
             (_, Some(read)) => {
                 return format!("{} read {}", self.client(read.op), self.names.key(read.key));
             }
@@ -232,7 +258,8 @@ impl Wording<'_> {
 
     fn link(self, rule: &LinkRule) -> String {
         let (from, to) = (self.names.endpoint(rule.from), self.names.endpoint(rule.to));
-        let link = format!("the link from {from} to {to}");
+        let only = rule.kind.map(|kind| format!(" ({} only)", self.terms().message(kind)));
+        let link = format!("the link from {from} to {to}{}", only.unwrap_or_default());
         match &rule.effect {
             LinkEffect::Delay(by) => format!("slowed {link} by {}", log::length(*by)),
             LinkEffect::Hold => format!("made {link} hold messages"),

@@ -65,8 +65,15 @@ impl Wording<'_> {
             {
                 format!("{} carries the context", self.detailed(*write))
             }
-            Change::ReadFirst { write, other, .. } => {
-                format!("{} sees {} first", self.client(*write), self.written(*other))
+            Change::ReadFirst { write, other, value, .. } => {
+                let is_same =
+                    self.ledger.get(*write).is_none_or(|it| it.value.as_ref() == Some(value));
+                let puts = if is_same {
+                    String::new()
+                } else {
+                    format!(", and puts {}", log::quoted(value))
+                };
+                format!("{} sees {} first{puts}", self.client(*write), self.written(*other))
             }
             Change::NoFaults => "No faults at all".to_owned(),
             Change::AskLeader(op, _) => format!("{} reads from the leader", self.client(*op)),
@@ -183,6 +190,9 @@ impl Wording<'_> {
                 if has_clocks && matches!(question, Question::LostUpdate(_)) =>
             {
                 BOTH_KEPT.to_owned()
+            }
+            (Answer::Values(all), Answer::Values(before)) if all.len() == before.len() => {
+                self.spelled_out(question, answer)
             }
             (Answer::Values(_), Answer::Outcome(_)) => {
                 format!("succeeds with {}", self.answer(question, answer))

@@ -24,7 +24,7 @@ impl Wording<'_> {
     fn aside(write: &OpRecord) -> &'static str {
         match write.outcome.filter(|_| !write.stores.is_empty()) {
             Some(Outcome::Unknown) if write.resolution == Some(Resolution::Leader) => {
-                " The request timed out."
+                " The request timed out, but the write had been stored."
             }
             Some(Outcome::Unknown) => " The request timed out, but wasn't rolled back.",
             _ => "",
