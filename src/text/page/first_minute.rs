@@ -77,7 +77,7 @@ pub fn lines(beat: Beat, facts: &Facts<'_>) -> [String; 2] {
         Beat::Merged => [
             "Nothing was lost, and no server was in charge.".to_owned(),
             format!(
-                "This is how Amazon's Dynamo, Cassandra and Riak store data.{}",
+                "This is how Amazon's Dynamo and Riak store data.{}",
                 if facts.is_replay { " Your own run is unchanged." } else { "" }
             ),
         ],
