@@ -278,8 +278,25 @@ pub(crate) fn gets(client: &str, got: &str) -> String {
     format!("{client} gets {got}.")
 }
 
-pub(crate) fn next_read(r: u8, n: usize, must_overlap: bool) -> String {
-    let verb = if must_overlap { "must overlap" } else { "can miss" };
+/// What the next read can make of a write's group.
+#[derive(Clone, Copy)]
+pub(crate) enum NextRead {
+    MustOverlap,
+    /// Any R replicas overlap the group, but stand-ins count toward R too.
+    StandInsMiss,
+    CanMiss,
+    TooFewUp,
+}
+
+pub(crate) fn next_read(r: u8, n: usize, next: NextRead) -> String {
+    let verb = match next {
+        NextRead::MustOverlap => "must overlap",
+        NextRead::CanMiss => "can miss",
+        NextRead::StandInsMiss => {
+            return format!("Any {r} of {n} replicas overlap this group, but stand-ins don't.");
+        }
+        NextRead::TooFewUp => return format!("Too few replicas are up for a read with R = {r}."),
+    };
     format!("A read from {r} of the {n} replicas {verb} this group.")
 }
 

@@ -2,14 +2,16 @@
 
 use super::super::Moment;
 use super::band::{Answer, Band, Bands, Member};
+use crate::dynamo::ids::NodeId;
 use crate::dynamo::message::Outcome;
 use crate::dynamo::version::Record;
 use crate::scene::Hue;
 use crate::sim::client::OpKind;
 use crate::sim::ledger::OpRecord;
 use crate::sim::names::Names;
+use crate::sim::world::Health;
 use crate::text::log;
-use crate::text::page::quorum::{self as words, Finding, Progress, Request};
+use crate::text::page::quorum::{self as words, Finding, NextRead, Progress, Request};
 
 /// One or two sentences. The first can stand alone.
 pub(super) struct Conclusion {
@@ -106,11 +108,15 @@ fn write_alone(moment: Moment<'_>, write: &Band<'_>) -> (Hue, Vec<String>) {
     match write.progress {
         Progress::Met if sentences.len() == 1 && counted > 0 && has_choice => {
             let r = policy.quorum.r.of(policy.quorum.n);
-            let must_overlap = counted + usize::from(r) > replicas.len();
+            let is_up = |node: &&NodeId| world.hosts()[usize::from(node.0)].health == Health::Up;
+            let next = match policy.uses_stand_ins() {
+                false if replicas.iter().filter(is_up).count() < r.into() => NextRead::TooFewUp,
+                _ if counted + usize::from(r) <= replicas.len() => NextRead::CanMiss,
+                true => NextRead::StandInsMiss,
+                false => NextRead::MustOverlap,
+            };
             let by_center = super::centers::next_read(moment, write, &replicas);
-            sentences.push(
-                by_center.unwrap_or_else(|| words::next_read(r, replicas.len(), must_overlap)),
-            );
+            sentences.push(by_center.unwrap_or_else(|| words::next_read(r, replicas.len(), next)));
         }
         Progress::TimedOut if !write.members.is_empty() => sentences.push(words::not_undone()),
         _ => {}
