@@ -42,6 +42,7 @@ pub struct KeyDot {
     pub place: Point,
     /// Whether the shown change of members gives it a new replica, among those counted.
     pub is_moved: bool,
+    /// Whether a read or a write would fail, even with stand-ins.
     pub lacks_quorum: bool,
 }
 

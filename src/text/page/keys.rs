@@ -11,6 +11,9 @@ pub(crate) const LINK_ADVICE: &str =
     "Write preview=nodes:7,tokens:64,modulo,all or a part of that.";
 pub(crate) const ONE_TOKEN: [&str; 2] =
     ["Dashed: with one random token each", "With one token each"];
+pub(crate) const STORED: [&str; 2] = ["Stored so far:", "So far:"];
+pub(crate) const ON_STAND_INS: &str = "on stand-ins";
+pub(crate) const NO_QUORUM: &str = "no quorum";
 pub(crate) const DOWN: &str = "down";
 pub(crate) const WAITING: &str = "waiting";
 pub(crate) const GONE: &str = "gone";
@@ -169,16 +172,29 @@ impl Move<'_> {
     }
 }
 
-/// The carts that have too few replicas up.
+/// Who can serve a cart while nodes are down, from best to worst.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Reach {
+    Replicas,
+    /// Too few replicas are up, but requests succeed.
+    StandIns,
+    /// A read or a write fails.
+    NoQuorum,
+}
+
+/// What the nodes that are down mean for the carts.
 #[derive(Clone, Debug)]
 pub(crate) struct Outage<'a> {
     pub down: Vec<&'a str>,
+    pub worst: Reach,
+    /// The carts with the worst reach, or 0 if all have enough replicas up.
     pub count: usize,
     pub of: usize,
     pub needed: u8,
     /// Whether R or W counts by data center.
     pub is_by_center: bool,
-    pub is_sloppy: bool,
+    /// Whether a partition may keep replicas that are up from forming a quorum.
+    pub is_split: bool,
 }
 
 impl Outage<'_> {
@@ -190,36 +206,43 @@ impl Outage<'_> {
             if self.down.len() == 1 { "is" } else { "are" }
         );
         let enough = counted(needed.into(), "replica", "replicas");
-        if let Some(missing) = missing.filter(|it| count == 0 && it.gone > 0) {
-            return format!(
-                "{down}, and no stored cart lost its quorum. {}",
-                missing.without_copy()
-            );
-        }
-        if count == 0 {
-            return format!(
-                "{down}, and no cart lost its quorum. Each still has at least {enough} up."
-            );
-        }
-        let (part, their) = (part(count, of), if count == 1 { "its" } else { "their" });
-        let short = match needed {
-            _ if self.is_by_center => "Too few replicas are up for some clients".to_owned(),
-            1 => "They have no replica up".to_owned(),
-            _ => format!("They have fewer than {enough} up"),
-        };
-        match self.is_sloppy {
-            true => format!(
-                "{down}: {part} {} lost {their} strict quorum. {short}, so they depend on stand-ins.",
-                carts(of)
+        let (some, is_one) = (format!("{} stored {}", part(count, of), carts(of)), count == 1);
+        match self.worst {
+            Reach::Replicas => {
+                let rest = missing.filter(|it| it.gone > 0).map_or_else(
+                    || format!("Each cart still has at least {enough} up."),
+                    Missing::without_copy,
+                );
+                let keeps =
+                    if self.is_split { "" } else { ", and every stored cart keeps its quorum" };
+                format!("{down}{keeps}. {rest}")
+            }
+            Reach::StandIns => format!(
+                "{down}: {some} {} on stand-ins. With fewer than {enough} up, a read can be stale.",
+                if is_one { "relies" } else { "rely" }
             ),
-            false => format!("{down}: {part} {} lost {their} quorum. {short}.", carts(of)),
+            Reach::NoQuorum => format!(
+                "{down}: {some} {} no quorum. Too few replicas are up for {}.",
+                if is_one { "has" } else { "have" },
+                if self.is_by_center { "some clients" } else { "a read or a write" }
+            ),
         }
     }
 
-    pub(crate) fn caption(&self) -> [&'static str; 2] {
-        match self.is_sloppy {
-            true => ["without a strict quorum", "no quorum"],
-            false => ["without a quorum", "no quorum"],
+    /// Returns the number in the ring's middle.
+    pub(crate) fn number(&self) -> String {
+        match self.worst {
+            Reach::Replicas => format!("All {}", number(self.of)),
+            _ => part(self.count, self.of),
+        }
+    }
+
+    pub(crate) const fn caption(&self) -> [&'static str; 2] {
+        match self.worst {
+            Reach::Replicas if self.is_split => ["have enough replicas up", "enough up"],
+            Reach::Replicas => ["keep their quorum", "have quorum"],
+            Reach::StandIns => ["rely on stand-ins", ON_STAND_INS],
+            Reach::NoQuorum => ["without a quorum", NO_QUORUM],
         }
     }
 }

@@ -37,7 +37,7 @@ const fn visits(count: u32) -> &'static str {
     if count == 1 { "visit" } else { "visits" }
 }
 
-pub(crate) fn carts(count: usize) -> String {
+fn carts(count: usize) -> String {
     format!("{} {}", number(count), super::keys::carts(count))
 }
 
@@ -72,13 +72,22 @@ pub(crate) fn latency(length: SimDuration) -> String {
 }
 
 /// The words in the middle of the ring, the longest first.
+pub(crate) fn visited(count: usize) -> [Vec<String>; 2] {
+    [vec!["shoppers visit".to_owned(), carts(count)], vec![carts(count)]]
+}
+
+/// Replaces [`visited`] if visits to some carts fail.
 pub(crate) fn without_quorum(count: usize) -> [Vec<String>; 2] {
     let have = if count == 1 { "has" } else { "have" };
     [vec![carts(count), format!("{have} no quorum")], vec!["no quorum".to_owned()]]
 }
 
 pub(crate) fn describe(all: usize, failing: usize) -> String {
-    format!("Shoppers visit {} around the ring. Without a quorum: {}.", carts(all), number(failing))
+    format!(
+        "Shoppers visit {} around the ring. With too few nodes up: {}.",
+        carts(all),
+        number(failing)
+    )
 }
 
 /// What is different about the cluster.

@@ -8,6 +8,7 @@ use crate::projection::ring::{color, turn};
 use crate::scene::{
     Area, Drawing, Hue, KeyDot, NodeColor, Point, Role, Shape, Spot, SpotTarget, push_point, px,
 };
+use crate::text::page::keys::Reach;
 use std::collections::BTreeMap;
 use std::f64::consts::TAU;
 use std::rc::Rc;
@@ -25,7 +26,7 @@ enum Look {
     /// A replica doesn't have its copy.
     Hollow(NodeColor),
     Full(NodeColor),
-    /// The key lacks its quorum.
+    /// A read or a write of the key would fail.
     Cross,
 }
 
@@ -47,9 +48,11 @@ pub(super) fn draw(
     for (at, (key, place)) in placed.keys.iter().zip(&places).enumerate() {
         let gainer = placed.gainers(at).next();
         let node = gainer.unwrap_or_else(|| story.first_replica(at));
-        let lacks_quorum = outage.is_some() && placed.lacks_quorum(at);
+        let reach = story.reaches.get(at).copied();
+        let lacks_quorum = reach == Some(Reach::NoQuorum);
         let look = match placed.lacks_copy(at) {
             _ if lacks_quorum => Look::Cross,
+            _ if reach == Some(Reach::StandIns) => Look::Full(color(node)),
             true => Look::Hollow(color(node)),
             false if outage.is_some() || (story.moves.is_some() && gainer.is_none()) => {
                 Look::Faint(color(node))

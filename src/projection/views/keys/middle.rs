@@ -35,11 +35,14 @@ pub(super) fn draw(
     write(hue, fitted(layout, big, above, &[number], role));
     let below = above + big.size * 0.55 + medium.size * 0.75;
     write(Hue::Neutral, fitted(layout, medium, below, &caption, Role::Muted));
+    let y = above - big.size * 0.55 - small.size * 0.8;
     if placed.choice.is_preview() {
         let modulo = words::modulo(placed.members.nodes.len());
         let tag = if placed.choice.is_modulo { &modulo } else { words::PREVIEW };
-        let y = above - big.size * 0.55 - small.size * 0.8;
         write(Hue::Accent, fitted(layout, Font { weight: 650, ..small }, y, &[tag], Role::Hued));
+    } else if placed.world.shop().is_some() {
+        // The Ring view counts all of the shop's carts, even those that nobody has visited yet.
+        write(Hue::Neutral, fitted(layout, small, y, &words::STORED, Role::Muted));
     }
     let Some(at) = current else { return };
     let replicas = placed.spread.replicas(at, Copies::All).iter().map(|node| story.name(*node));
@@ -67,11 +70,7 @@ fn content(story: &Story<'_>) -> (Hue, String, Vec<String>) {
     }
     if let Some(outage) = story.shown_outage() {
         let hue = if outage.count > 0 { Hue::Warning } else { Hue::Neutral };
-        return (
-            hue,
-            words::part(outage.count, outage.of),
-            outage.caption().map(str::to_owned).into(),
-        );
+        return (hue, outage.number(), outage.caption().map(str::to_owned).into());
     }
     let (Some(moves), Some(change)) = (&story.moves, &placed.change) else {
         let count = placed.keys.len();

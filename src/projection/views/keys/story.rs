@@ -4,13 +4,13 @@ use super::Moment;
 use crate::checked::ExpectOrDefault;
 use crate::dynamo::ids::NodeId;
 use crate::dynamo::membership::RingVersion;
-use crate::dynamo::policy::QuorumMode;
 use crate::dynamo::ring::spread::Moved;
+use crate::projection::shop;
 use crate::scene::{CardTone, Copies, Headline, KeysChoice};
 use crate::sim::command::Command;
 use crate::sim::history::History;
 use crate::sim::preview::Placed;
-use crate::text::page::keys::{self as words, Busiest, Missing, Move, Outage, Tense};
+use crate::text::page::keys::{self as words, Busiest, Missing, Move, Outage, Reach, Tense};
 
 /// How many nodes the description lists.
 const DESCRIBED_MAX: usize = 32;
@@ -29,6 +29,8 @@ pub(super) struct Story<'a> {
     pub by_modulo: Option<Moved>,
     /// `None` if every member is up.
     pub outage: Option<Outage<'a>>,
+    /// One for each key, or none without an outage.
+    pub reaches: Vec<Reach>,
     /// `None` in a preview, and if the disks hold everything.
     pub missing: Option<Missing>,
     /// The loads with one random token per node, while a preview shows more.
@@ -55,13 +57,16 @@ impl<'a> Story<'a> {
         let mut down = placed.members.nodes.clone();
         down.retain(|node| placed.is_down(*node));
         let has_outage = !down.is_empty() && !placed.keys.is_empty() && !selection.hides_verdict;
+        let reaches = if has_outage { reaches(placed) } else { Vec::new() };
+        let worst = reaches.iter().copied().max().filter(|it| *it != Reach::Replicas);
         let outage = has_outage.then(|| Outage {
             down: names(&down),
-            count: placed.without_quorum(),
+            worst: worst.unwrap_or(Reach::Replicas),
+            count: reaches.iter().filter(|it| Some(**it) == worst).count(),
             of: placed.keys.len(),
             needed: placed.needed(),
             is_by_center: cluster.policy.quorum.counts_by_center(),
-            is_sloppy: cluster.policy.quorum_mode == QuorumMode::Sloppy,
+            is_split: !placed.world.faults().cuts.is_empty(),
         });
         let has_tokens = choice.tokens > Some(1) && !choice.is_modulo && moves.is_none();
         let one_token = || Placed::of(history, KeysChoice { tokens: Some(1), ..choice }).loads();
@@ -79,6 +84,7 @@ impl<'a> Story<'a> {
             moves,
             by_modulo: (resizes && !choice.is_modulo).then(|| placed.moved_by_modulo()).flatten(),
             outage,
+            reaches,
         }
     }
 
@@ -91,7 +97,7 @@ impl<'a> Story<'a> {
         name(self.placed, node)
     }
 
-    /// Returns the outage if the picture marks it. A change of members wins unless some key lacks its quorum.
+    /// Returns the outage if the picture marks it. A change of members wins unless some key is short of replicas.
     pub(super) fn shown_outage(&self) -> Option<&Outage<'a>> {
         self.outage.as_ref().filter(|outage| self.moves.is_none() || outage.count > 0)
     }
@@ -190,6 +196,20 @@ impl<'a> Story<'a> {
 
 fn name<'a>(placed: &'a Placed<'_>, node: NodeId) -> &'a str {
     &placed.names[usize::from(node.0)]
+}
+
+/// Says who can still serve each key.
+fn reaches(placed: &Placed<'_>) -> Vec<Reach> {
+    let (cluster, outage) = (placed.world.cluster(), shop::Outage::of(placed.world));
+    let ring = if placed.choice.is_preview() { &placed.members.ring } else { &cluster.view.ring };
+    let reach = |(at, key)| match placed.lacks_quorum(at) {
+        true if cluster.policy.uses_stand_ins() && !outage.fails(ring, key) => Reach::StandIns,
+        true => Reach::NoQuorum,
+        // PR and PW can ask for more replicas than R and W.
+        false if !placed.choice.is_modulo && outage.fails(ring, key) => Reach::NoQuorum,
+        false => Reach::Replicas,
+    };
+    placed.keys.iter().copied().enumerate().map(reach).collect()
 }
 
 fn missing(placed: &Placed<'_>) -> Option<Missing> {

@@ -48,7 +48,7 @@ impl ShopFacts {
         let failing = self.outage.failing(ring, self.carts.iter().copied());
         drawing.description = words::describe(self.carts.len(), failing).into();
         let (choices, role) = match failing {
-            0 => (vec![vec![words::carts(self.carts.len())]], Role::KeptBy),
+            0 => (words::visited(self.carts.len()).to_vec(), Role::KeptBy),
             _ => (words::without_quorum(failing).to_vec(), Role::StatusBad),
         };
         let fonts = [layout.font(14.0, 650), layout.font(11.0, 650)];
