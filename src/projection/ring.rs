@@ -7,7 +7,7 @@ use crate::scene::NodeColor;
 use crate::sim::world::World;
 
 /// Number of node colors in the style sheet.
-const HUES: u16 = 8;
+pub(super) const HUES: u16 = 8;
 
 /// Returns false with a single leader: every node stores every key, so nothing is hashed.
 pub fn has_ring(world: &World) -> bool {

@@ -4,6 +4,7 @@
 mod band;
 mod bars;
 mod dots;
+mod legend;
 mod middle;
 mod place;
 mod story;
@@ -23,13 +24,14 @@ pub(super) fn draw(moment: Moment<'_>, around_ring: &Layout) -> Arranged {
     // One spare row keeps the bars in place when a node is added.
     let rows = history.edge_world().hosts().len().max(history.beginning().hosts().len() + 1);
     let rows = rows.max(placed.names.len());
-    let (layout, chart) = place::place(around_ring, rows);
+    let (layout, chart, line) = place::place(around_ring, rows);
     let mut drawing = Drawing::default();
     // Lessons are about all keys, so they don't single one out.
     let current = placed.keys.iter().position(|key| key.id == moment.key.id);
     let current = current.filter(|_| selection.offers_settings);
     band::draw(&story, &layout, &mut drawing);
-    dots::draw(&story, &layout, current, &mut drawing);
+    let looks = dots::draw(&story, &layout, current, &mut drawing);
+    legend::draw(&story, &looks, (&layout, line), &mut drawing);
     middle::draw(&story, &layout, current, &mut drawing);
     bars::draw(&story, &layout, &chart, &mut drawing);
     drawing.description = story.description().into();

@@ -14,6 +14,9 @@ pub(crate) const ONE_TOKEN: [&str; 2] =
 pub(crate) const STORED: [&str; 2] = ["Stored so far:", "So far:"];
 pub(crate) const ON_STAND_INS: &str = "on stand-ins";
 pub(crate) const NO_QUORUM: &str = "no quorum";
+pub(crate) const ENOUGH_UP: &str = "enough replicas";
+pub(crate) const COPY_MISSING: &str = "copy missing";
+pub(crate) const MOVED_OR_NOT: [&str; 2] = ["new replica", "unchanged"];
 pub(crate) const DOWN: &str = "down";
 pub(crate) const WAITING: &str = "waiting";
 pub(crate) const GONE: &str = "gone";
@@ -46,6 +49,11 @@ fn nodes(names: &[&str]) -> String {
 
 pub(crate) const fn carts(count: usize) -> &'static str {
     if count == 1 { "cart" } else { "carts" }
+}
+
+/// `node` is the first that reuses a color.
+pub(crate) fn colors_repeat(node: &str) -> String {
+    format!("Colors repeat from node {node}")
 }
 
 pub(crate) fn modulo(nodes: usize) -> String {

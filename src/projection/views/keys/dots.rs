@@ -20,7 +20,7 @@ const PITCH: (f64, f64) = (1.6, 10.0);
 
 /// How a dot looks, in paint order.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-enum Look {
+pub(super) enum Look {
     /// Other dots are highlighted.
     Faint(NodeColor),
     /// A replica doesn't have its copy.
@@ -30,19 +30,42 @@ enum Look {
     Cross,
 }
 
+impl Look {
+    /// Returns the paths of a disc and of a cross, relative to their middle.
+    pub(super) fn outlines(radius: i32) -> [String; 2] {
+        let (r, d) = (px(radius), px(2 * radius));
+        // One arc with a tiny gap is half as much for the browser to parse as a true circle.
+        [format!("m0-{r}a{r} {r} 0 1 0 .1 0z"), format!("m-{r}-{r}l{d} {d}m0-{d}l-{d} {d}")]
+    }
+
+    pub(super) fn push(self, path: &mut String, place: Point, [disc, cross]: &[String; 2]) {
+        path.push('M');
+        push_point(path, place);
+        path.push_str(if self == Self::Cross { cross } else { disc });
+    }
+
+    pub(super) fn shape(self, path: String) -> Shape {
+        let (hue, role) = match self {
+            Self::Faint(color) => (Hue::Node(color), Role::Faint),
+            Self::Hollow(color) => (Hue::Node(color), Role::ThinLine),
+            Self::Full(color) => (Hue::Node(color), Role::Solid),
+            Self::Cross => (Hue::Warning, Role::ThinLine),
+        };
+        Shape { hue, marks: vec![role.path(path)] }
+    }
+}
+
+/// Returns the looks that it has drawn.
 pub(super) fn draw(
     story: &Story<'_>,
     layout: &Layout,
     current: Option<usize>,
     drawing: &mut Drawing,
-) {
+) -> Vec<Look> {
     let placed = story.placed;
     let (places, pitch) = stack(&placed.keys, layout);
     let radius = tenths(pitch * 0.41);
-    let (r, d, names) = (px(radius), px(2 * radius), placed.world.names());
-    // One arc with a tiny gap is half as much for the browser to parse as a true circle.
-    let disc = format!("m0-{r}a{r} {r} 0 1 0 .1 0z");
-    let cross = format!("m-{r}-{r}l{d} {d}m0-{d}l-{d} {d}");
+    let (outlines, names) = (Look::outlines(radius), placed.world.names());
     let outage = story.shown_outage().filter(|outage| outage.count > 0);
     let mut paths: BTreeMap<Look, String> = BTreeMap::new();
     for (at, (key, place)) in placed.keys.iter().zip(&places).enumerate() {
@@ -59,27 +82,18 @@ pub(super) fn draw(
             }
             false => Look::Full(color(node)),
         };
-        let path = paths.entry(look).or_default();
-        path.push('M');
-        push_point(path, *place);
-        path.push_str(if look == Look::Cross { &cross } else { &disc });
+        look.push(paths.entry(look).or_default(), *place, &outlines);
         let (key, is_moved) = (Rc::clone(names.key(key.id)), gainer.is_some());
         drawing.dots.push(KeyDot { key, place: *place, is_moved, lacks_quorum });
     }
-    drawing.below.extend(paths.into_iter().map(|(look, path)| {
-        let (hue, role) = match look {
-            Look::Faint(color) => (Hue::Node(color), Role::Faint),
-            Look::Hollow(color) => (Hue::Node(color), Role::ThinLine),
-            Look::Full(color) => (Hue::Node(color), Role::Solid),
-            Look::Cross => (Hue::Warning, Role::ThinLine),
-        };
-        Shape { hue, marks: vec![role.path(path)] }
-    }));
+    let looks = paths.keys().copied().collect();
+    drawing.below.extend(paths.into_iter().map(|(look, path)| look.shape(path)));
     let marker = current.map(|at| marker(places[at], (2 * radius).max(tenths(4.0)) + tenths(6.0)));
     drawing.below.extend(marker);
     let across = tenths(2.0 * layout.radius);
     let area = Area::around(layout.center.point(), across, across);
     drawing.spots.extend(places.first().map(|_| Spot { area, target: SpotTarget::Dots }));
+    looks
 }
 
 /// Returns the circle that marks the current key.

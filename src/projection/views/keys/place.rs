@@ -38,7 +38,8 @@ impl Chart {
     }
 }
 
-pub(super) fn place(around_ring: &Layout, rows: usize) -> (Layout, Chart) {
+/// Also returns the legend's line.
+pub(super) fn place(around_ring: &Layout, rows: usize) -> (Layout, Chart, Area) {
     // Any form but `Dot` lets messages go around the discs between their ends.
     let mut layout = Layout { form: CardForm::Count, ..around_ring.clone() };
     let room = below_clients(&mut layout);
@@ -54,6 +55,9 @@ pub(super) fn place(around_ring: &Layout, rows: usize) -> (Layout, Chart) {
         let left = room.left + (room.width - width - rest) / 2;
         (Area { left, width, ..room }, Area { left: left + width, width: rest, ..room })
     };
+    let height = layout.units(LINE).min(ring.height / 8);
+    let ring = Area { height: ring.height - height, ..ring };
+    let legend = Area { top: ring.bottom(), height, ..ring };
     let outer = f64::from(ring.width.min(ring.height)) / 20.0 - RIM * layout.scale;
     layout.thickness = (outer * 0.055).clamp(4.0, 12.0 * layout.scale);
     (layout.center, layout.radius) =
@@ -64,7 +68,7 @@ pub(super) fn place(around_ring: &Layout, rows: usize) -> (Layout, Chart) {
     for (card, row) in layout.nodes.iter_mut().zip(&chart.rows) {
         *card = chart.disc(*row);
     }
-    (layout, chart)
+    (layout, chart, legend)
 }
 
 /// Sets the scale, lines the clients up at the top, and returns the room below them. Their buttons move to the
