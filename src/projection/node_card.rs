@@ -21,6 +21,8 @@ pub struct CardContent<'a> {
     pub status: Option<&'a NodeStatus>,
     /// Label for the node's position in the preference list.
     pub place: Option<String>,
+    /// Whether `place` is a number.
+    pub is_ranked: bool,
     pub leads: bool,
     pub key_count: Option<KeyCount>,
     /// The percentage of the traffic. A card that shows it holds nothing else.
@@ -177,6 +179,7 @@ impl Pen<'_> {
             });
         if let Some(text) = content.place.as_ref().filter(|_| !is_busy) {
             let font = self.font(12.0, 600);
+            let text = &self.place(content, text);
             let (width, height) = (font.width(text) + self.units(8.0), self.units(15.0));
             let badge = Area { left: right - width, top: y - height / 2, width, height };
             self.marks.push(Role::PlaceBack.boxed(badge, height / 2));
@@ -189,6 +192,18 @@ impl Pen<'_> {
             Point { x: area.left + self.units(9.0), y },
             right,
         );
+    }
+
+    /// Says what a position counts, if that takes no room from the rest of the line.
+    fn place(&self, content: &CardContent<'_>, short: &str) -> String {
+        let (font, long) = (self.font(12.0, 600), page::nth_replica(short));
+        let beside = match content.status {
+            Some(status) => page::status_of(content.name, status).into_iter().next(),
+            None => content.key_count.into_iter().flat_map(page::carts::key_counts).next(),
+        };
+        let width = font.width(&long) + font.width(&beside.unwrap_or_default());
+        let fits = content.is_ranked && width + self.units(28.0) <= self.area.width;
+        if fits { long } else { short.to_owned() }
     }
 
     fn status(&mut self, content: &CardContent<'_>, font: Font, at: Point, right: i32) {

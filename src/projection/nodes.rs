@@ -176,6 +176,7 @@ impl NodesDrawing<'_> {
                 Topology::SingleLeader => role.leads.then(|| page::leader(is_up).to_owned()),
                 _ => replica.map(page::ordinal),
             },
+            is_ranked: super::ring::has_ring(self.world),
             leads: role.leads,
         };
         NodeGlyph {

@@ -54,7 +54,10 @@ pub const MARK_MEANINGS: [(PictureMark, &str); 10] = [
         "A filled token: one of the first N distinct nodes clockwise from the key.",
     ),
     (PictureMark::Skipped, "A token marked “skip”: its node is already a replica."),
-    (PictureMark::Keeper, "A filled name: this node stores the key."),
+    (
+        PictureMark::Keeper,
+        "A filled name: this node stores the key. 1st, 2nd and so on give the replicas' order on the ring.",
+    ),
     (
         PictureMark::Other,
         "An outlined name: this node doesn't store the key, but can handle requests.",

@@ -127,6 +127,10 @@ pub fn ordinal(number: u8) -> String {
     }
 }
 
+pub(crate) fn nth_replica(ordinal: &str) -> String {
+    format!("{ordinal} replica")
+}
+
 /// Returns the label that a single leader shows instead of an ordinal.
 pub const fn leader(is_up: bool) -> &'static str {
     if is_up { super::LEADER } else { "was leader" }
