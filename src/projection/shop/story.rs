@@ -1,5 +1,5 @@
 //! The headline under traffic: what is different, what that does to the visits, and why. A reason is given only
-//! if the cluster's state proves it.
+//! if the cluster's state proves it, and a fault is named only if it's the cause.
 
 use super::Outage;
 use super::centers::Centers;
@@ -11,6 +11,8 @@ use crate::projection::nodes::member_status;
 use crate::scene::{CardTone, Headline, MemberStatus};
 use crate::sim::command::Command;
 use crate::sim::history::History;
+use crate::sim::latency::Latency;
+use crate::sim::setup::{Network, Probability};
 use crate::sim::traffic::{Closing, Shop, Totals};
 use crate::sim::world::{Health, World};
 use crate::text::log;
@@ -23,23 +25,29 @@ pub(super) struct Story<'a> {
     pub change: Option<&'a Command>,
     /// The visits since then. `None` if it's too early to tell, or a lesson is asking.
     pub totals: Option<&'a Totals>,
+    /// The seconds at which `totals` begin and end.
+    pub seconds: (u64, u64),
     /// Whether the user may act on the nodes.
     pub invites: bool,
 }
 
 impl Story<'_> {
     pub fn headline(&self) -> Headline {
-        let effect = self.totals.map_or(Effect::Unknown, effect);
+        let effect = self.totals.map_or(Effect::Unknown, |it| effect(it, self.seconds));
         let tone = match effect {
             Effect::Unknown | Effect::AllSaved => CardTone::Idle,
-            Effect::Lost(_) => CardTone::Bad,
+            Effect::Lost { .. } => CardTone::Bad,
             Effect::Waiting | Effect::Fail { .. } | Effect::Stale { .. } => CardTone::Warning,
         };
         let (text, tone) = match (self.shop.closed(), self.totals) {
             (Some((_, Closing::Command)), Some(totals)) => (words::closed(totals), CardTone::Idle),
             (Some((_, Closing::Command)), None) => (log::traffic_set(None), CardTone::Idle),
             (Some((_, limit)), _) => (log::shop_closed(limit), CardTone::Warning),
-            (None, _) => (words::headline(&self.state(), effect, self.reason(effect)), tone),
+            (None, _) => {
+                let reason = self.reason(effect);
+                let state = Some(self.state(reason)).filter(|it| self.explains(it, effect, reason));
+                (words::headline(state.as_ref(), effect, reason), tone)
+            }
         };
         Headline { text: text.into(), tone, question: None }
     }
@@ -72,11 +80,14 @@ impl Story<'_> {
         self.world().faults().cuts.iter().any(|cut| has_node(&cut.from) && has_node(&cut.to))
     }
 
-    fn state(&self) -> State<'_> {
+    fn state(&self, reason: Option<Reason<'_>>) -> State<'_> {
         let (down, paused) = (self.members(Health::Down), self.members(Health::Paused));
         let quorum = self.world().cluster().policy.quorum;
         match self.change {
-            _ if self.is_split() => State::Split,
+            _ if self.is_split() && reason != Some(Reason::NoLeader) => State::Split,
+            _ if !down.is_empty() && !paused.is_empty() => {
+                State::DownOrPaused(self.named(&[down, paused].concat()))
+            }
             _ if !down.is_empty() => State::Down(self.named(&down)),
             _ if !paused.is_empty() => State::Paused(self.named(&paused)),
             Some(Command::Restart(nodes) | Command::Resume(nodes)) if !nodes.is_empty() => {
@@ -91,13 +102,46 @@ impl Story<'_> {
         }
     }
 
+    /// Returns true if the headline may put `state` in front of `effect`.
+    fn explains(&self, state: &State<'_>, effect: Effect, reason: Option<Reason<'_>>) -> bool {
+        let is_setting = matches!(state, State::Quorum { .. } | State::Levels(_));
+        let is_fault = matches!(
+            state,
+            State::Down(_) | State::Paused(_) | State::DownOrPaused(_) | State::Split
+        );
+        match (effect, reason) {
+            (Effect::Unknown | Effect::AllSaved, _) => true,
+            (Effect::Lost { .. }, _) => false,
+            (_, Some(Reason::NoOverlap | Reason::Followers)) => is_setting,
+            (Effect::Stale { .. }, None | Some(Reason::AskVisit)) => false,
+            // A bad network makes visits fail and brings in stand-ins by itself.
+            (_, None | Some(Reason::AskVisit | Reason::SloppyMiss | Reason::PausedNode)) => {
+                is_fault && self.is_network_sound()
+            }
+            // Where R + W isn't above N, reloads are stale without the partition too.
+            (_, Some(Reason::OtherSide)) => self.world().cluster().policy.quorum.overlap() > 0,
+            _ => is_fault || is_setting,
+        }
+    }
+
+    fn is_network_sound(&self) -> bool {
+        let faults = self.world().faults();
+        let is_steady = |it: &Network| {
+            it.loss == Probability::NONE
+                && matches!(it.latency, Latency::Fixed(_) | Latency::Uniform(..))
+        };
+        faults.rules.is_empty()
+            && !faults.holds_all
+            && self.world().network().is_some_and(is_steady)
+    }
+
     fn reason(&self, effect: Effect) -> Option<Reason<'_>> {
         let reason = match effect {
             Effect::Unknown => return None,
             Effect::AllSaved => return self.why_saved(),
             Effect::Fail { .. } | Effect::Waiting => self.why_failing(),
             Effect::Stale { .. } => self.why_stale(),
-            Effect::Lost(_) => self.why_lost(),
+            Effect::Lost { .. } => self.why_lost(),
         };
         reason.or((self.invites && effect != Effect::Waiting).then_some(Reason::AskVisit))
     }
@@ -193,7 +237,7 @@ impl Story<'_> {
 }
 
 /// Picks what most visits suffer from. Failures win a tie.
-fn effect(totals: &Totals) -> Effect {
+fn effect(totals: &Totals, seconds: (u64, u64)) -> Effect {
     let Totals { visits, saved, not_saved, reloads, stale, lost, .. } = *totals;
     let ended = saved + not_saved;
     match not_saved.max(lost).max(stale) {
@@ -203,7 +247,7 @@ fn effect(totals: &Totals) -> Effect {
         0 if 5 * ended < 4 * visits => Effect::Unknown,
         0 => Effect::AllSaved,
         most if most == not_saved => Effect::Fail { count: not_saved, of: ended },
-        most if most == lost => Effect::Lost(lost),
+        most if most == lost => Effect::Lost { count: lost, seconds },
         _ => Effect::Stale { count: stale, of: reloads },
     }
 }

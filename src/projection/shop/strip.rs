@@ -94,6 +94,7 @@ impl StripCache {
                         change: changes.last().map(|change| change.command),
                         totals: Some(&totals)
                             .filter(|_| !counted.is_empty() && !selection.hides_verdict),
+                        seconds: (counted.start, counted.end),
                         invites: selection.offers_settings,
                     }
                     .headline()

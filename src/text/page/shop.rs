@@ -94,6 +94,7 @@ pub(crate) fn describe(all: usize, failing: usize) -> String {
 pub(crate) enum State<'a> {
     Down(Vec<&'a str>),
     Paused(Vec<&'a str>),
+    DownOrPaused(Vec<&'a str>),
     Split,
     Back(Vec<&'a str>),
     Healed,
@@ -116,7 +117,11 @@ pub(crate) enum Effect {
         count: u32,
         of: u32,
     },
-    Lost(u32),
+    /// The visits that were lost between two seconds.
+    Lost {
+        count: u32,
+        seconds: (u64, u64),
+    },
     Stale {
         count: u32,
         of: u32,
@@ -156,52 +161,69 @@ pub(crate) enum Reason<'a> {
     NoOverlap,
     Followers,
     SloppyMiss,
+    /// A put overwrites items that its shopper never saw. That needs no fault.
     Overwrites,
     /// Only the story of a visit can tell.
     AskVisit,
     Invitation,
 }
 
-pub(crate) fn headline(state: &State<'_>, effect: Effect, reason: Option<Reason<'_>>) -> String {
-    let are = |nodes: &[&str], what: &str| match nodes {
-        [one] => format!("{one} is {what}"),
-        [_, _] | [_, _, _] => format!("{} are {what}", log::list(nodes)),
-        _ => format!("{} nodes are {what}", nodes.len()),
-    };
-    // A colon would blame the state for what happens without it too.
-    let is_usual =
-        matches!(reason, Some(Reason::NoOverlap | Reason::Followers | Reason::Overwrites));
-    let link = if is_usual && !matches!(state, State::Quorum { .. } | State::Levels(_)) {
-        ", and"
-    } else {
-        ":"
-    };
-    let state = match state {
-        State::Down(nodes) => are(nodes, "down"),
-        State::Paused(nodes) => are(nodes, "paused"),
-        State::Back(nodes) => are(nodes, "back"),
-        State::Split => "The network is split".to_owned(),
-        State::Healed => "The network is whole again".to_owned(),
-        State::Quorum { r, w } => format!("R is {} and W is {}", level(*r), level(*w)),
-        State::Levels(setting) => levels::name(*setting),
-        State::AllUp => "All nodes are up".to_owned(),
-    };
-    let effect = match effect {
-        Effect::Unknown => return format!("{state}."),
+impl State<'_> {
+    fn clause(&self) -> String {
+        let are = |nodes: &[&str], what: &str| match nodes {
+            [one] => format!("{one} is {what}"),
+            [_, _] | [_, _, _] => format!("{} are {what}", log::list(nodes)),
+            _ => format!("{} nodes are {what}", nodes.len()),
+        };
+        match self {
+            Self::Down(nodes) => are(nodes, "down"),
+            Self::Paused(nodes) => are(nodes, "paused"),
+            Self::DownOrPaused(nodes) => are(nodes, "down or paused"),
+            Self::Back(nodes) => are(nodes, "back"),
+            Self::Split => "The network is split".to_owned(),
+            Self::Healed => "The network is whole again".to_owned(),
+            Self::Quorum { r, w } => format!("R is {} and W is {}", level(*r), level(*w)),
+            Self::Levels(setting) => levels::name(*setting),
+            Self::AllUp => "All nodes are up".to_owned(),
+        }
+    }
+}
+
+/// Readers take the state for the effect's cause, so it's `None` unless it is.
+pub(crate) fn headline(
+    state: Option<&State<'_>>,
+    effect: Effect,
+    reason: Option<Reason<'_>>,
+) -> String {
+    let state = state.map(State::clause);
+    let mut effect = match effect {
+        Effect::Unknown => return format!("{}.", state.unwrap_or_default()),
         Effect::Waiting => "most shoppers are waiting".to_owned(),
         Effect::Fail { count: 1, of } if of > 1 => format!("1 visit in {} failed", amount(of)),
         Effect::Fail { count, of } if count == of => "every visit fails".to_owned(),
         Effect::Fail { count, of } => format!("{} of the visits fail", fraction(count, of)),
-        Effect::Lost(1) => "1 saved visit was lost".to_owned(),
-        Effect::Lost(count) => format!("{} saved visits were lost", amount(count)),
+        Effect::Lost { count, seconds: (from, to) } => {
+            let (items, were) = if count == 1 { ("item", "was") } else { ("items", "were") };
+            let items = format!("{} saved {items}", amount(count));
+            match reason {
+                Some(Reason::Overwrites) => {
+                    format!("shoppers overwrote {items} from {from} to {to} s")
+                }
+                _ => format!("{items} {were} lost from {from} to {to} s"),
+            }
+        }
         Effect::Stale { count: 1, of } => format!("1 reload in {} was stale", amount(of)),
         Effect::Stale { count, of } => {
             format!("{} of the reloads are stale", fraction(count, of))
         }
         Effect::AllSaved => "every visit is saved".to_owned(),
     };
+    if let (None, Some(first)) = (&state, effect.get_mut(..1)) {
+        first.make_ascii_uppercase();
+    }
+    let state = state.map(|state| state + ": ").unwrap_or_default();
     let reason = reason.map(|reason| format!(" {}", why(reason))).unwrap_or_default();
-    format!("{state}{link} {effect}.{reason}")
+    format!("{state}{effect}.{reason}")
 }
 
 /// Names a share in words if a simple fraction is within four points.
@@ -256,7 +278,7 @@ fn why(reason: Reason<'_>) -> String {
         Reason::Followers => "A reload can reach a follower before the write does.",
         Reason::SloppyMiss => "With stand-ins, a write and a read may use different nodes.",
         Reason::Overwrites => {
-            "Without siblings, a put overwrites items that its shopper never saw."
+            "Without siblings or conditional writes, that happens even with no fault."
         }
         Reason::AskVisit => "Pick a bad second below to find out why.",
         Reason::Invitation => "Click a node to break it.",
