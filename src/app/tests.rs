@@ -7,6 +7,7 @@ mod messages;
 mod shop;
 mod strip;
 mod titles;
+mod wording;
 
 use super::{
     BranchMsg, ClientMsg, ClusterMsg, FileMsg, MergeChoice, MessageMsg, Model, Msg, PutAnswer,

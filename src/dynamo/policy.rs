@@ -253,6 +253,12 @@ impl Policy {
         self.uses_stand_ins().then_some(self.repeats)
     }
 
+    /// Returns the quorum mode in effect. Leaders and data centers have none to choose.
+    pub(crate) fn effective_mode(&self) -> Option<QuorumMode> {
+        let mode = if self.uses_stand_ins() { QuorumMode::Sloppy } else { QuorumMode::Strict };
+        (!self.has_leaders() && !self.quorum.counts_by_center()).then_some(mode)
+    }
+
     /// Returns true if stand-ins replace suspected primaries.
     pub fn uses_stand_ins(&self) -> bool {
         self.quorum_mode == QuorumMode::Sloppy

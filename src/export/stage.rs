@@ -28,9 +28,9 @@ pub(super) fn for_slide(view: &View<'_>, look: Look) -> Picture {
         ..view.selection.clone()
     };
     let scene = projection::scene(&View { selection: &selection, ..*view });
-    let quorum = view.history.world().cluster().policy.quorum;
+    let policy = &view.history.world().cluster().policy;
     let mut picture = draw_on(Size { width: 16 * unit, height: 9 * unit }, &scene, look);
-    caption::draw(&mut picture, &scene, (quorum.n, quorum.r, quorum.w), unit, look.palette());
+    caption::draw(&mut picture, &scene, policy, unit, look.palette());
     picture
 }
 

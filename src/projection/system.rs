@@ -35,6 +35,7 @@ pub fn system(preset: &'static str, policy: &Policy, setup: &Setup) -> SystemPan
         presets: PRESETS.iter().map(|preset| preset.name).collect(),
         changes: knobs.iter().filter(|row| row.is_changed).count() + quorum_changed,
         quorum: (quorum.n, quorum.r, quorum.w),
+        mode: policy.effective_mode(),
         knobs,
         nodes: setup.names.nodes.clone(),
         clients: setup.names.clients.clone(),

@@ -141,8 +141,9 @@ impl Both<'_> {
 /// Names each side's system with its current N, R and W.
 pub(crate) fn titles(presets: [&str; 2], worlds: [&World; 2]) -> [Rc<str>; 2] {
     [0, 1].map(|side| {
-        let quorum = worlds[side].cluster().policy.quorum;
-        page::system_badge(presets[side], (quorum.n, quorum.r, quorum.w), 0).into()
+        let policy = &worlds[side].cluster().policy;
+        let counts = (policy.quorum.n, policy.quorum.r, policy.quorum.w);
+        page::badge(presets[side], counts, policy.effective_mode(), 0).into()
     })
 }
 

@@ -1,6 +1,6 @@
 //! The cluster's configuration: preset, settings, nodes and clients.
 
-use crate::dynamo::policy::{Knob, KnobValue};
+use crate::dynamo::policy::{Knob, KnobValue, QuorumMode};
 use crate::dynamo::quorum::level::Level;
 use std::rc::Rc;
 
@@ -13,6 +13,8 @@ pub struct SystemPanel {
     pub changes: usize,
     /// The current N, R and W.
     pub quorum: (u8, Level, Level),
+    /// Whether stand-ins count toward R and W. `None` if the system has no such choice.
+    pub(crate) mode: Option<QuorumMode>,
     /// All other settings.
     pub knobs: Vec<KnobRow>,
     /// The initial nodes.

@@ -51,7 +51,9 @@ pub(crate) mod visit;
 pub mod workbench;
 
 pub use branches::*;
-pub(crate) use knobs::levels;
+#[cfg(target_arch = "wasm32")]
+pub(crate) use knobs::with_mode;
+pub(crate) use knobs::{badge, levels, quorum_mode};
 pub use knobs::{
     count_choice, knob, knob_value, level, preset, quorum_count_name, system_badge, usual,
 };

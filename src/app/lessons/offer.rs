@@ -16,11 +16,19 @@ pub struct Offer {
     /// Whether a client's card shows its context.
     pub has_context: bool,
     pub has_sloppy_switch: bool,
+    /// Whether the lesson has said what a strict or a sloppy quorum is.
+    knows_mode: bool,
 }
 
 impl Default for Offer {
     fn default() -> Self {
-        Self { moves: u64::MAX, counts: [true; 3], has_context: true, has_sloppy_switch: true }
+        Self {
+            moves: u64::MAX,
+            counts: [true; 3],
+            has_context: true,
+            has_sloppy_switch: true,
+            knows_mode: true,
+        }
     }
 }
 
@@ -43,6 +51,13 @@ impl Model {
             Some(exercise) => Offer { counts: exercise.counts(open.is_over()), ..open.offer },
             None => open.offer,
         })
+    }
+
+    /// Returns the quorum mode to write next to a lesson's R and W.
+    #[cfg(any(target_arch = "wasm32", test))]
+    pub(crate) fn lesson_mode(&self) -> Option<crate::dynamo::policy::QuorumMode> {
+        let Offer { counts: [_, has_r, has_w], knows_mode, .. } = self.offer();
+        self.system().mode.filter(|_| knows_mode && (has_r || has_w))
     }
 
     /// Returns true if a view's verdict could give away this step's answer, or the next step's.
@@ -79,6 +94,7 @@ impl OpenLesson {
             counts: ["N", "R", "W"].map(|letter| is_about_counts || knows(letter)),
             has_context: knows("context"),
             has_sloppy_switch: knows("sloppy"),
+            knows_mode: knows("sloppy") || knows("strict"),
         };
     }
 }

@@ -1,7 +1,7 @@
 //! Draws the band below an exported stage: the headline on the left, and N, R and W on the right.
 
 use crate::checked::narrow;
-use crate::dynamo::quorum::level::Level;
+use crate::dynamo::policy::Policy;
 use crate::export::palette::Palette;
 use crate::export::picture::{WEIGHT, label};
 use crate::export::{Paint, Picture};
@@ -17,19 +17,18 @@ pub(super) const fn height(unit: i32) -> i32 {
     unit * 11 / 10
 }
 
-pub(super) fn draw(
-    out: &mut Picture,
-    scene: &Scene,
-    quorum: (u8, Level, Level),
-    unit: i32,
-    colors: &Palette,
-) {
+pub(super) fn draw(out: &mut Picture, scene: &Scene, policy: &Policy, unit: i32, colors: &Palette) {
     let (top, margin) = (out.size.height - height(unit), unit / 3);
     let (right, middle) = (out.size.width - margin, top + height(unit) / 2);
     let rule = [Point { x: margin, y: top }, Point { x: right, y: top }];
     out.line(&rule, Paint::line(colors.tint(colors.muted, 45), 10));
     let at = Point { x: right, y: middle };
-    let quorum = label(&page::lesson::quorum(quorum), at, Anchor::End, unit * 27 / 100);
+    let (counts, size) = ((policy.quorum.n, policy.quorum.r, policy.quorum.w), unit * 27 / 100);
+    let quorum = label(&page::lesson::quorum(counts), at, Anchor::End, size);
+    if let Some(mode) = policy.effective_mode() {
+        let below = Point { y: middle + size * 6 / 5, ..at };
+        out.text(&label(page::quorum_mode(mode), below, Anchor::End, size), colors.muted);
+    }
     out.text(&quorum, colors.muted);
     let Some(headline) = &scene.headline else { return };
     let ink = match headline.tone {

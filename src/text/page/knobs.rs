@@ -1,6 +1,6 @@
 //! Names, descriptions and value labels for policy knobs.
 
-use crate::dynamo::policy::{Knob, KnobValue, QuorumCount, System};
+use crate::dynamo::policy::{Knob, KnobValue, QuorumCount, QuorumMode, System};
 use crate::dynamo::quorum::level::Level;
 use crate::text::log::length;
 use crate::time::SimDuration;
@@ -227,12 +227,38 @@ pub fn usual(knob: Knob, value: KnobValue, preset_name: &str) -> String {
 }
 
 /// Summarizes the preset, N, R, W and the number of changed rules.
-pub fn system_badge(preset_name: &str, (n, r, w): (u8, Level, Level), changes: usize) -> String {
+pub fn system_badge(preset_name: &str, quorum: (u8, Level, Level), changes: usize) -> String {
+    badge(preset_name, quorum, None, changes)
+}
+
+pub(crate) const fn quorum_mode(mode: QuorumMode) -> &'static str {
+    match mode {
+        QuorumMode::Strict => "strict",
+        QuorumMode::Sloppy => "sloppy",
+    }
+}
+
+/// Appends "strict" or "sloppy" to a list of counts.
+pub(crate) fn with_mode(counts: String, mode: Option<QuorumMode>) -> String {
+    match mode {
+        Some(mode) => format!("{counts} · {}", quorum_mode(mode)),
+        None => counts,
+    }
+}
+
+/// Works like [`system_badge`], and adds the quorum mode.
+pub(crate) fn badge(
+    preset_name: &str,
+    (n, r, w): (u8, Level, Level),
+    mode: Option<QuorumMode>,
+    changes: usize,
+) -> String {
     let name = preset(preset_name).0;
     let counts = match levels(r, w) {
         (both, _) if r == w && r.names_data_centers() => both,
         (r, w) => format!("N {n} · R {r} · W {w}"),
     };
+    let counts = with_mode(counts, mode);
     match changes {
         0 => format!("{name} · {counts}"),
         1 => format!("{name} · {counts} · 1 change"),

@@ -5,7 +5,7 @@ use super::keys::{number, part};
 use super::level;
 use crate::check::sweep::Setting;
 use crate::dynamo::ids::NodeId;
-use crate::dynamo::policy::{Policy, QuorumMode};
+use crate::dynamo::policy::Policy;
 use crate::dynamo::quorum::level::Level;
 use crate::sim::command::Command;
 use crate::sim::names::Names;
@@ -341,8 +341,7 @@ fn setting(before: &Policy, after: &Policy) -> String {
         return levels::name(Setting { r: after.quorum.r, w: after.quorum.w });
     }
     if before.quorum_mode != after.quorum_mode {
-        words
-            .push(if after.quorum_mode == QuorumMode::Strict { "strict" } else { "sloppy" }.into());
+        words.push(super::quorum_mode(after.quorum_mode).into());
     }
     if words.is_empty() { "rules".to_owned() } else { words.join(", ") }
 }

@@ -55,7 +55,7 @@ impl App {
                 { super::view::with_strip(stage, scene, false, None) }
                 <div class="figure-bar">
                     <p class="figure-system" data-testid="figure-system">
-                        { page::system_badge(system.preset, system.quorum, 0) }
+                        { page::badge(system.preset, system.quorum, system.mode, 0) }
                     </p>
                     <div>{ for action.map(|action| self.figure_button(action)) }</div>
                     <a class="button figure-link" href={browser::whole_link(full_page)} target="_blank" rel="noopener"

@@ -4,7 +4,7 @@
 use super::App;
 use crate::app::{LessonMsg, MoveWord};
 use crate::scene::{LessonPanel, LessonPart, LessonScene, Scene};
-use crate::text::page::{labels, lesson as words};
+use crate::text::page::{labels, lesson as words, with_mode};
 use crate::ui::attributes::aria_bool;
 use crate::ui::components::{
     ClientCard, HoldAllBar, LessonCard, LessonNav, MessageInspector, Notices, QuorumCard,
@@ -18,6 +18,7 @@ impl App {
         let scene = &*self.model.scene();
         let is_question = matches!(lesson.card.part, LessonPart::Asks(_) | LessonPart::Reveals(_));
         let offer = self.model.offer();
+        let counts = words::counts(self.model.system().quorum, offer.counts);
         let may_heal = !is_question && offer.has(MoveWord::Heal);
         html! {
             <div key="lesson" class="page lesson-page" data-lesson={part_name(&lesson.card.part)}
@@ -32,7 +33,7 @@ impl App {
                 <LessonNav card={lesson.card.clone()} />
                 <main class="lesson-stage" aria-label={labels::STAGE}>
                     <div class="lesson-strip">
-                        <p key="quorum" class="lesson-quorum" data-testid="lesson-quorum">{ words::counts(self.model.system().quorum, offer.counts) }</p>
+                        <p key="quorum" class="lesson-quorum" data-testid="lesson-quorum">{ with_mode(counts, self.model.lesson_mode()) }</p>
                         { for scene.stage.partition_tag.as_ref().filter(|_| may_heal).map(|_| self.heal_all()) }
                         <HoldAllBar key="hand" flights={scene.stage.flights.clone()} holds_all={scene.network.is_yours} />
                         { for self.presents.then(|| self.presenter_buttons()) }

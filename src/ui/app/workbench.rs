@@ -144,7 +144,7 @@ impl App {
 
     fn presenter_bar(&self) -> Html {
         let system = self.model.system();
-        let label = page::system_badge(system.preset, system.quorum, 0);
+        let label = page::badge(system.preset, system.quorum, system.mode, 0);
         html! {
             <header class="presenter-bar">
                 <SceneMenu shown={self.model.lecture().map(|card| card.number)} />
