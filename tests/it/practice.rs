@@ -128,6 +128,20 @@ fn clock_questions_are_balanced_and_agree_with_a_comparison() {
 }
 
 #[test]
+fn a_clock_answer_compares_the_counters_of_its_question() {
+    for seed in 0..40 {
+        let mut model = question("clocks", seed);
+        let say = text(&model).0;
+        let clocks: Vec<&str> = say.split(['[', ']']).skip(1).step_by(2).collect();
+        let counter = |clock: &str, node| clock.split_once(node).map_or(0, |it| numbers(it.1)[0]);
+        let pairs = ["A:", "B:", "C:", "D:"].map(|node| [0, 1].map(|at| counter(clocks[at], node)));
+        look_up(&mut model);
+        let shown = numbers(crate::app_lessons::reveal(&model).after.as_deref().expect("a text"));
+        assert!(shown.len() >= 6 && pairs.as_flattened().starts_with(&shown), "{say} {shown:?}");
+    }
+}
+
+#[test]
 fn quorum_questions_vary_and_agree_with_arithmetic() {
     assert_agrees("quorum", solve_quorum, (5, 100), 450);
 }

@@ -181,7 +181,7 @@ pub fn unbroken(text: &str) -> String {
         is_clock = letter == '[' || is_clock && letter != ']';
         if is_clock && letter == ' ' { '\u{a0}' } else { letter }
     });
-    ['=', '+', '>'].into_iter().fold(clocks.collect(), glue)
+    ['=', '+', '>', '<'].into_iter().fold(clocks.collect(), glue)
 }
 
 pub fn quorum((n, r, w): (u8, Level, Level)) -> String {

@@ -125,14 +125,33 @@ pub(crate) mod clocks {
     pub(crate) const SAY: &str =
         "Alice's version has the vector clock [{alice.clock}]. Bob's has [{bob.clock}].";
     pub(crate) const ASK: &str = "Is Alice's version before Bob's, after it, or neither?";
-    pub(crate) const AFTER: &str =
-        "Compare counter by counter; a missing one is 0. Other writes aren't drawn.";
     /// Each relation, and why it doesn't hold if it's the wrong answer.
     pub(crate) const BECAUSE: [(&str, &str); 3] = [
         ("before", "Alice's clock is ahead on some counter, so hers can't be before Bob's."),
         ("after", "Bob's clock is ahead on some counter, so Alice's can't be after his."),
-        ("concurrent", "Concurrent clocks are each ahead somewhere, but here only one is."),
+        ("concurrent", "Concurrent clocks are each ahead somewhere."),
     ];
+
+    /// Shows the working. A node that a clock doesn't list has the counter 0.
+    pub(crate) fn after(alice: &[usize], bob: &[usize]) -> String {
+        let pairs = || alice.iter().zip(bob);
+        let sign = |(one, other): (&usize, &usize)| {
+            let sign = if one < other {
+                '<'
+            } else if one > other {
+                '>'
+            } else {
+                '='
+            };
+            format!("{one} {sign} {other}")
+        };
+        let result = match (pairs().any(|it| it.0 > it.1), pairs().any(|it| it.0 < it.1)) {
+            (true, true) => "Each is ahead somewhere, so neither came first",
+            (true, false) => "Only Alice is ahead, so hers is after Bob's",
+            (false, _) => "Only Bob is ahead, so Alice's is before his",
+        };
+        format!("Alice against Bob: {}. {result}.", Vec::from_iter(pairs().map(sign)).join(", "))
+    }
 }
 
 pub(crate) mod quorum {

@@ -21,8 +21,10 @@ struct Write {
 
 pub(super) fn question(draw: &mut Draw) -> Draft {
     let names = &NODES[..draw.one_of(&[3, 3, 4])];
-    let script =
-        writes(draw, names.len()).into_iter().flat_map(|write| [put(&write), until_idle()]);
+    let writes = writes(draw, names.len());
+    let script = writes.iter().flat_map(|write| [put(write), until_idle()]);
+    let alice = writes[0].client;
+    let after = words::after(&writes[alice].counters, &writes[1 - alice].counters);
     let others = words::BECAUSE.map(|(relation, because)| mistake(relation, because));
     Draft {
         withheld: Withheld::Order,
@@ -39,7 +41,7 @@ pub(super) fn question(draw: &mut Draw) -> Draft {
             "ask": words::ASK,
             "measure": {"relation": {"a": PUTS[0], "b": PUTS[1]}},
             "others": others,
-            "after": words::AFTER,
+            "after": after,
         }),
     }
 }
