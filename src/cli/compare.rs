@@ -156,7 +156,7 @@ fn text(sweep: &Sweep, table: SettingsTable) -> String {
             latency(tally.get),
         ]
     }));
-    let parts = [intro.to_owned(), aligned(&rows), finding.unwrap_or_default(), notes.join("\n")];
+    let parts = [intro, aligned(&rows), finding.unwrap_or_default(), notes.join("\n")];
     format!("{}\n{}\n", parts.join("\n\n"), words::program::LEGEND)
 }
 

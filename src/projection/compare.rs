@@ -9,6 +9,7 @@ use crate::dynamo::policy::{Policy, Quorum, Topology};
 use crate::dynamo::quorum::level::Level;
 use crate::scene::{Measure, SettingCell, SettingsTable};
 use crate::text::page::compare::{self as words, Staleness};
+use crate::text::page::shop;
 
 /// A cell's tint deepens at each of these shares of bad visits, in thousandths.
 const TINTS: [u32; 4] = [0, 10, 100, 300];
@@ -17,18 +18,46 @@ pub(crate) fn table(sweep: &Sweep, preset: &str) -> SettingsTable {
     if let Some(centers) = sweep.plan.centers() {
         return levels::table(sweep, centers);
     }
-    let has_losses = sweep.tallies.iter().any(|tally| tally.lost.count > 0);
     let settings = sweep.plan.settings.iter().enumerate();
     SettingsTable {
-        intro: words::intro(sweep.plan.has_faults()),
-        cells: settings.map(|(at, it)| cell(*it, sweep.tallies.get(at), has_losses)).collect(),
+        intro: intro(&sweep.plan),
+        // Failures win a tie.
+        lead: (0..3)
+            .rev()
+            .max_by_key(|at| severity(worst(sweep, |it| rates(it)[*at])))
+            .unwrap_or(0),
+        cells: settings.map(|(at, it)| cell(*it, sweep.tallies.get(at))).collect(),
         finding: sweep.is_done().then(|| finding(sweep)),
         notes: notes(sweep, preset),
         is_by_level: false,
     }
 }
 
-fn cell(setting: Setting, tally: Option<&Tally>, has_losses: bool) -> SettingCell {
+/// Returns the rates in the order of [`words::MEASURES`].
+fn rates(tally: &Tally) -> [Rate; 3] {
+    [tally.failed, tally.stale, tally.lost]
+}
+
+fn severity(rate: Rate) -> (u32, u32) {
+    (rate.thousandths(), rate.count)
+}
+
+fn worst(sweep: &Sweep, rate: impl Fn(&Tally) -> Rate) -> Rate {
+    sweep
+        .tallies
+        .iter()
+        .map(rate)
+        .max_by_key(|it| severity(*it))
+        .unwrap_or(Rate { count: 0, of: 0 })
+}
+
+fn intro(plan: &Plan) -> String {
+    let (names, policy) = (plan.end.names(), &plan.end.cluster().policy);
+    let named = plan.faults().filter_map(|(at, it)| Some((shop::mark(names, &it, policy)?, at)));
+    words::intro(plan.has_faults(), &Vec::from_iter(named), policy.uses_stand_ins())
+}
+
+fn cell(setting: Setting, tally: Option<&Tally>) -> SettingCell {
     let mut cell = SettingCell {
         setting,
         r: words::level(setting.r),
@@ -36,23 +65,23 @@ fn cell(setting: Setting, tally: Option<&Tally>, has_losses: bool) -> SettingCel
         measures: Vec::new(),
         medians: Default::default(),
         badness: 0,
+        is_severe: false,
         description: words::description(setting, tally),
     };
-    let Some(&Tally { failed, stale, failed_reloads, lost, put, get }) = tally else { return cell };
+    let Some(tally) = tally else { return cell };
+    let Tally { failed, stale, failed_reloads, lost, put, get } = *tally;
     // Reloads that all failed would otherwise look like none being stale.
     let unread = if stale.of == 0 { failed_reloads } else { Rate { count: 0, of: 0 } };
-    let mut rates =
-        [(words::STALE, stale, false), (words::FAILED, failed, true), (words::LOST, lost, true)];
-    if failed.count > 0 && failed.thousandths() >= stale.thousandths() {
-        rates.swap(0, 1);
-    }
-    for &(name, rate, is_severe_kind) in &rates[..2 + usize::from(has_losses)] {
-        let is_unread = name == words::STALE && unread.count > 0;
+    let kinds = words::MEASURES.into_iter().zip([true, false, true]);
+    for ((name, is_severe_kind), rate) in kinds.zip(rates(tally)) {
+        let is_unread = !is_severe_kind && unread.count > 0;
         let count = if is_unread { words::ALL_FAILED.to_owned() } else { words::count(rate) };
         let share = words::share(rate);
         let is_severe = rate.count > 0 && is_severe_kind;
         cell.measures.push(Measure { name, share, count, is_zero: rate.count == 0, is_severe });
     }
+    cell.is_severe =
+        [failed, lost].iter().any(|it| it.count > 0 && severity(*it) >= severity(stale));
     let tint = |rate: Rate| {
         TINTS.iter().filter(|least| rate.count > 0 && rate.thousandths() >= **least).count()
     };
@@ -72,14 +101,8 @@ fn finding(sweep: &Sweep) -> String {
         _ if setting.overlaps(quorum) => Staleness::DespiteOverlap,
         _ => Staleness::WithoutOverlap,
     });
-    let worst = |rate: fn(&Tally) -> Rate| {
-        let rates = sweep.tallies.iter().map(rate);
-        rates
-            .max_by_key(|rate| (rate.thousandths(), rate.count))
-            .unwrap_or(Rate { count: 0, of: 0 })
-    };
     let staleness = staleness.max().unwrap_or(Staleness::NoReloads);
-    words::finding(staleness, worst(|it| it.failed), worst(|it| it.failed_reloads))
+    words::finding(staleness, worst(sweep, |it| it.failed), worst(sweep, |it| it.failed_reloads))
 }
 
 fn notes(sweep: &Sweep, preset: &str) -> Vec<String> {
@@ -89,6 +112,7 @@ fn notes(sweep: &Sweep, preset: &str) -> Vec<String> {
     let is_extended = plan.own_visits < plan.visits();
     let remarks = [
         (sweep.tallies.iter().any(|it| it.lost.count > 0), words::LOSSES),
+        (sweep.tallies.iter().any(|it| (1..20).contains(&it.stale.count)), words::CHANCE),
         (is_extended && plan.has_faults(), words::FAULTS_STAY),
         (sweep.tallies.iter().any(|it| it.failed.of != plan.visits()), words::LIMIT),
         (is_masterless && plan.settings.len() < usize::from(quorum.n).pow(2), words::LARGE_N),
@@ -153,6 +177,23 @@ mod tests {
             assert_eq!(usize::from(cell.badness) == TINTS.len(), fails, "{setting:?}");
         }
         assert!(table.finding.is_some_and(|finding| finding.contains("100%")));
+    }
+
+    #[test]
+    fn every_cell_has_the_same_measures_and_the_faults_are_named() {
+        // B dies while some shoppers are saving and others are waiting to reload.
+        let script = r#"{"traffic": {"visits_per_second": 125, "pause": "2s"}},
+            {"at": "6s", "crash": ["B"]}, {"advance": "2s"}"#;
+        let (sweep, table) = compared("cassandra", script);
+        for cell in &table.cells {
+            assert!(cell.measures.iter().map(|it| it.name).eq(words::MEASURES));
+        }
+        assert_eq!(words::MEASURES[table.lead], words::FAILED);
+        assert!(table.intro.contains('B') && table.intro.contains('6'), "{}", table.intro);
+        let finding = table.finding.expect("a finding");
+        for rate in [worst(&sweep, |it| it.failed), worst(&sweep, |it| it.failed_reloads)] {
+            assert!(rate.count > 0 && finding.contains(&words::share(rate)), "{finding}");
+        }
     }
 
     #[test]

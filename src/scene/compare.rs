@@ -4,7 +4,10 @@ use crate::check::sweep::Setting;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct SettingsTable {
-    pub intro: &'static str,
+    /// Which faults are replayed, and what that means for R + W > N.
+    pub intro: String,
+    /// The index of the measure that every cell shows first, until the user picks another.
+    pub lead: usize,
     /// Row by row, with one row for each R.
     pub cells: Vec<SettingCell>,
     /// What the numbers show, once all are there.
@@ -20,14 +23,16 @@ pub(crate) struct SettingCell {
     pub setting: Setting,
     pub r: String,
     pub w: String,
-    /// Failures and stale reads, the larger share first, and then lost writes if any setting has one. Empty
-    /// until the replay has finished. A level always has four: its name, its latencies, how it fares without the
-    /// last data center, and the stale reads there. Each has a value in `share` and a caption in `count`.
+    /// Failures, stale reads and lost writes, in that order. Empty until the replay has finished. A level always
+    /// has four: its name, its latencies, how it fares without the last data center, and the stale reads there.
+    /// Each has a value in `share` and a caption in `count`.
     pub measures: Vec<Measure>,
     /// The median latencies of a put and a get, in milliseconds.
     pub medians: [String; 2],
     /// From 0, where nothing went wrong, to 4.
     pub badness: u8,
+    /// Whether failures or losses set the badness, rather than stale reads.
+    pub is_severe: bool,
     /// Everything about the setting, in words.
     pub description: String,
 }

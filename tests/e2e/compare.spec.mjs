@@ -17,7 +17,9 @@ test('settings are compared and chosen by keyboard, with reduced motion', async 
   await expect(cell(2, 2)).toHaveAttribute('aria-pressed', 'true');
   await expect(cell(2, 2)).toContainText('1,000');
 
-  await page.keyboard.press('Tab');
+  await page.getByTestId('compare-measure-2').press('Enter');
+  await expect(page.getByTestId('compare-measure-2')).toHaveAttribute('aria-pressed', 'true');
+  await expect(cell(1, 1)).toContainText(await page.getByTestId('compare-measure-2').textContent());
   await page.keyboard.press('Tab');
   await page.keyboard.press('Enter');
   await expect(cell(1, 1)).toHaveAttribute('aria-pressed', 'true');

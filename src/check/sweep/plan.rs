@@ -92,13 +92,25 @@ impl Plan {
 
     /// Returns true if a fault is in force at the start, or a later command may be one.
     pub fn has_faults(&self) -> bool {
-        use Command::{Fill, Invoke, Network, Seed, Set, Traffic};
-        let is_harmless = |it: &Command| {
-            matches!(it, Invoke(_) | Seed(_) | Fill(_) | Traffic(_) | Set(_) | Network(_))
-        };
         **self.start.faults() != Faults::default()
             || self.start.hosts().iter().any(|host| host.health != Health::Up)
             || !self.commands.iter().all(|logged| is_harmless(&logged.command))
+    }
+
+    /// Lists the faults as commands. Those that are in force at the start have no time.
+    pub fn faults(&self) -> impl Iterator<Item = (Option<SimTime>, Rc<Command>)> {
+        let nodes = |health| {
+            let hosts = self.start.hosts().iter().filter(|host| host.health == health);
+            Some(Vec::from_iter(hosts.map(|host| host.node.id()))).filter(|it| !it.is_empty())
+        };
+        let standing = [
+            nodes(Health::Down).map(Command::Crash),
+            nodes(Health::Paused).map(Command::Pause),
+            self.start.faults().cuts.first().map(|_| Command::Partition(Vec::new())),
+        ];
+        let later = self.commands.iter().filter(|logged| !is_harmless(&logged.command));
+        let standing = standing.into_iter().flatten().map(|command| (None, command.into()));
+        standing.chain(later.map(|logged| (Some(logged.at), Rc::clone(&logged.command))))
     }
 
     /// Returns true if a link has a rule of its own, at the start or later.
@@ -148,6 +160,11 @@ impl Plan {
             changes
         })
     }
+}
+
+fn is_harmless(command: &Command) -> bool {
+    use Command::{Fill, Invoke, Network, Seed, Set, Traffic};
+    matches!(command, Invoke(_) | Seed(_) | Fill(_) | Traffic(_) | Set(_) | Network(_))
 }
 
 pub(super) fn names_a_message(command: &Command) -> bool {

@@ -34,7 +34,8 @@ pub(super) fn table(sweep: &Sweep, centers: &DataCenters) -> SettingsTable {
         notes.push(common::LIMIT.to_owned());
     }
     SettingsTable {
-        intro: words::INTRO,
+        intro: words::INTRO.to_owned(),
+        lead: 0,
         cells: (0..plan.settings.len()).map(|at| row(sweep, centers, at)).collect(),
         finding: sweep.is_done().then(|| format!("{} {}", verdict(1), verdict(2))),
         notes,
@@ -68,6 +69,7 @@ fn row(sweep: &Sweep, centers: &DataCenters, at: usize) -> SettingCell {
         ],
         medians: Default::default(),
         badness: 0,
+        is_severe: false,
         description: common::description(setting, tally),
     }
 }

@@ -10,7 +10,7 @@ use crate::sim::network_preset::NetworkPreset;
 use crate::sim::setup::Network;
 use crate::sim::traffic::{Percentiles, Traffic};
 use crate::text::log;
-use crate::time::SimDuration;
+use crate::time::{SimDuration, SimTime};
 
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod labels {
@@ -25,6 +25,7 @@ pub(crate) mod labels {
     pub(crate) const DONE: &str = "Whole run. Click to use a cell.";
     pub(crate) const DONE_BY_LEVEL: &str = "Click a row to use its level.";
     pub(crate) const OUTDATED: &str = "Out of date: the run has changed.";
+    pub(crate) const MEASURE: &str = "The large number in each cell";
     pub(crate) const PENDING: &str = "…";
     pub(crate) const REQUESTS: [&str; 2] = ["put", "get"];
     pub(crate) const MS: &str = " ms";
@@ -46,6 +47,7 @@ pub(crate) mod program {
 pub(crate) const STALE: &str = "stale";
 pub(crate) const FAILED: &str = "failed";
 pub(crate) const LOST: &str = "lost";
+pub(crate) const MEASURES: [&str; 3] = [FAILED, STALE, LOST];
 pub(crate) const ALL_FAILED: &str = "all failed";
 const NO_NUMBER: &str = "–";
 
@@ -64,16 +66,36 @@ pub(crate) const N_CHANGED: &str =
     "N changed during the run. R and W were capped at the N of the moment.";
 pub(crate) const LOSSES: &str =
     "Lost: a saved item vanished, as when two shoppers overwrite each other.";
+pub(crate) const CHANCE: &str = "A difference of a few reloads between cells is chance.";
 pub(crate) const LINK_FAULTS: &str = "Some links have their own delays or losses.";
 pub(crate) const PRIMARIES_STAY: &str = "PR, PW and DW stay as they are in the run.";
 pub(crate) const SINGLE_MESSAGES: &str =
     "A replay skips actions on single messages once it differs from the run.";
 
-pub(crate) const fn intro(has_faults: bool) -> &'static str {
-    match has_faults {
-        true => "The same shoppers and faults, with each R and W.",
-        false => "The same shoppers with each R and W, and no faults.",
-    }
+/// The intro names this many faults.
+const FAULTS_NAMED: usize = 2;
+
+/// A fault without a time is there from the start.
+pub(crate) fn intro(
+    has_faults: bool,
+    named: &[(String, Option<SimTime>)],
+    is_sloppy: bool,
+) -> String {
+    let fault = |(name, at): &(String, Option<SimTime>)| match at {
+        Some(at) => format!("{name} at {} s", (at.as_us() + 500_000) / 1_000_000),
+        None => format!("{name} first"),
+    };
+    let mut faults: Vec<String> = named.iter().take(FAULTS_NAMED).map(fault).collect();
+    faults.extend(
+        (named.len() > FAULTS_NAMED).then(|| format!("{} more", named.len() - FAULTS_NAMED)),
+    );
+    let replayed = match (has_faults, faults.is_empty()) {
+        (false, _) => return "The same shoppers with each R and W, and no faults.".to_owned(),
+        (true, true) => "The same shoppers and faults, with each R and W".to_owned(),
+        (true, false) => format!("Faults replayed: {}", faults.join("; ")),
+    };
+    let sloppy = if is_sloppy { " Sloppy quorums can be stale even where R + W > N." } else { "" };
+    format!("{replayed}.{sloppy}")
 }
 
 fn number(count: u32) -> String {
@@ -180,8 +202,12 @@ pub(crate) fn finding(staleness: Staleness, failed: Rate, failed_reloads: Rate) 
     match (failed.count, failed_reloads.count) {
         (0, 0) => format!("{stale}, and no visit failed."),
         (0, _) => format!("{stale}, but at worst {} of reloads failed.", share(failed_reloads)),
-        // Where visits fail too, the cells and their descriptions have the reloads.
-        _ => format!("{stale}, and at worst {} of visits failed.", share(failed)),
+        (_, 0) => format!("{stale}, and at worst {} of visits failed.", share(failed)),
+        _ => format!(
+            "{stale}. At worst, {} of visits and {} of reloads failed.",
+            share(failed),
+            share(failed_reloads)
+        ),
     }
 }
 

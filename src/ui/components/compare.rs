@@ -2,7 +2,7 @@
 
 use crate::app::{CompareMsg, ComparePanel, CompareState};
 use crate::scene::{Measure, SettingCell, SettingsTable};
-use crate::text::page::compare::labels;
+use crate::text::page::compare::{MEASURES, labels};
 use crate::ui::attributes::aria_bool;
 use crate::ui::browser;
 use crate::ui::link::{AppLink, use_link};
@@ -11,7 +11,7 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 const TITLE_ID: &str = "compare-title";
-/// A table with more columns leaves out the units, and measures that are zero.
+/// A table with more columns leaves out the units.
 const ROOMY_COLUMNS: usize = 3;
 
 /// Opens the card and starts the replays.
@@ -77,10 +77,12 @@ struct ResultsProps {
 #[component]
 fn Results(ResultsProps { table, current }: &ResultsProps) -> Html {
     let link = use_link();
+    let picked = use_state_eq(|| None);
+    let lead = picked.unwrap_or(table.lead);
     let finding = html! { <p class="compare-finding" role="status" data-testid="compare-finding">{ table.finding.clone() }</p> };
     let notes = html! {
         <div class="compare-notes">
-            <p>{ table.intro }</p>
+            if table.is_by_level { <p>{ table.intro.clone() }</p> }
             { for table.notes.iter().map(|note| html! { <p>{ note.clone() }</p> }) }
             if !table.is_by_level { <p>{ labels::LEGEND }</p> }
         </div>
@@ -99,13 +101,24 @@ fn Results(ResultsProps { table, current }: &ResultsProps) -> Html {
         html! {
             <tr>
                 <th scope="row" class={classes!((cells[0].r.len() > 2).then_some("is-word"))}>{ format!("R = {}", cells[0].r) }</th>
-                { for buttons.map(|(it, index)| cell(it, index, *current == Some(index), &link)) }
+                { for buttons.map(|(it, index)| html! { <td>{ button(it, index, *current == Some(index), &link, cell(it, lead)) }</td> }) }
             </tr>
         }
     });
     let heading = |cell: &SettingCell| html! { <th scope="col">{ format!("W = {}", cell.w) }</th> };
+    let measure = |(at, name): (usize, &'static str)| {
+        let pick = picked.setter();
+        html! {
+            <button class="segment" aria-pressed={aria_bool(at == lead)} data-testid={format!("compare-measure-{at}")}
+                onclick={move |_| pick.set(Some(at))}>{ name }</button>
+        }
+    };
     html! {
         <>
+            <div class="compare-lead">
+                <p data-testid="compare-intro">{ table.intro.clone() }</p>
+                <div class="segments" role="group" aria-label={labels::MEASURE}>{ for MEASURES.into_iter().enumerate().map(measure) }</div>
+            </div>
             <table class={classes!("compare-table", (columns > ROOMY_COLUMNS).then_some("is-dense"))}
                 aria-labelledby={TITLE_ID} data-testid="compare-table">
                 <thead><tr><td></td>{ for table.cells[..columns].iter().map(heading) }</tr></thead>
@@ -117,26 +130,27 @@ fn Results(ResultsProps { table, current }: &ResultsProps) -> Html {
     }
 }
 
-fn cell(cell: &SettingCell, index: usize, is_current: bool, link: &AppLink) -> Html {
+/// Shows the measure at `lead` in large type, and the others unless they're zero.
+fn cell(cell: &SettingCell, lead: usize) -> Html {
     let latency = |(request, ms): (&'static str, &String)| {
         html! { <span class="compare-latency">{ request }{ " " }<b>{ ms.clone() }</b><span class="compare-unit">{ labels::MS }</span></span> }
     };
     let other = |it: &Measure| {
-        html! { <span class={classes!(it.is_severe.then_some("is-severe"), it.is_zero.then_some("is-zero"))}><b>{ it.share.clone() }</b>{ " " }{ it.name }</span> }
+        html! { <span class={classes!(it.is_severe.then_some("is-severe"))}><b>{ it.share.clone() }</b>{ " " }{ it.name }</span> }
     };
-    let content = match cell.measures.split_first() {
+    let others = cell.measures.iter().enumerate().filter(|(at, it)| *at != lead && !it.is_zero);
+    match cell.measures.get(lead) {
         None => html! { labels::PENDING },
-        Some((first, others)) => html! {
+        Some(first) => html! {
             <>
                 <b class="compare-share">{ first.share.clone() }</b>
                 <b>{ first.name }</b>
                 <span class="compare-count">{ first.count.clone() }</span>
-                { for others.iter().map(other) }
+                { for others.map(|(_, it)| other(it)) }
                 { for labels::REQUESTS.into_iter().zip(&cell.medians).map(latency) }
             </>
         },
-    };
-    html! { <td>{ button(cell, index, is_current, link, content) }</td> }
+    }
 }
 
 fn level(cell: &SettingCell) -> Html {
@@ -160,9 +174,8 @@ fn button(
     link: &AppLink,
     content: Html,
 ) -> Html {
-    let is_severe = cell.measures.first().is_some_and(|it| it.is_severe);
     html! {
-        <button class={classes!("compare-cell", is_severe.then_some("is-severe"))} aria-pressed={aria_bool(is_current)}
+        <button class={classes!("compare-cell", cell.is_severe.then_some("is-severe"))} aria-pressed={aria_bool(is_current)}
             title={cell.description.clone()} data-badness={cell.badness.to_string()}
             data-testid={format!("compare-cell-{}-{}", cell.r, cell.w)}
             onclick={link.sends(CompareMsg::Use(index))}>{ content }</button>
