@@ -405,7 +405,7 @@ pub(crate) fn lost_named(what: &str, from: &str, to: &str, loss: Loss) -> String
     match loss {
         Loss::Chance => format!("The network drops the {what} from {from} to {to}."),
         Loss::Partition => format!("The partition blocks the {what} from {from} to {to}."),
-        Loss::Down => format!("The {what} from {from} to {to} is lost: one of them is down."),
+        Loss::Down => format!("The {what} from {from} to {to} is dropped: one of them is down."),
         Loss::Dropped => format!("The {what} from {from} to {to} is dropped."),
     }
 }

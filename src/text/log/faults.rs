@@ -8,7 +8,7 @@ use crate::time::SimTime;
 
 pub fn crashed<T: AsRef<str>>(nodes: &[T]) -> String {
     let are = if nodes.len() == 1 { "is" } else { "are" };
-    format!("{} {are} down. Memory is lost, but the data on disk is safe.", list(nodes))
+    format!("{} {are} down. Memory is gone, but the data on disk is safe.", list(nodes))
 }
 
 pub fn restarted<T: AsRef<str>>(nodes: &[T]) -> String {
@@ -31,7 +31,7 @@ pub fn restored<T: AsRef<str>>(nodes: &[T], as_of: SimTime, key: Option<&str>) -
 
 pub fn paused<T: AsRef<str>>(nodes: &[T]) -> String {
     let verb = if nodes.len() == 1 { "is" } else { "are" };
-    format!("{} {verb} paused. Nothing is lost, but replies will be delayed.", list(nodes))
+    format!("{} {verb} paused. Memory stays, but replies will be delayed.", list(nodes))
 }
 
 pub fn resumed<T: AsRef<str>>(nodes: &[T]) -> String {

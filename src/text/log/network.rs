@@ -24,7 +24,7 @@ pub fn network_changed(network: &Network) -> String {
         remote_latency.as_ref().map(|it| format!(", or {} between data centers", delay(it)));
     let remote = remote.unwrap_or_default();
     format!(
-        "Messages now take {delays}{remote}. Lost: {}. Duplicated: {}.",
+        "Messages now take {delays}{remote}. Dropped: {}. Duplicated: {}.",
         share(*loss),
         share(*duplicate)
     )
@@ -76,14 +76,14 @@ pub fn link_ruled(from: &str, to: &str, rule: &LinkRule) -> String {
                 length(*by)
             );
         }
-        LinkEffect::Drop => return format!("Messages{kind} from {from} to {to} are now lost."),
+        LinkEffect::Drop => return format!("Messages{kind} from {from} to {to} are now dropped."),
         LinkEffect::Hold => {
             return format!("Messages{kind} from {from} to {to} are now held.");
         }
     };
     let parts = [
         latency.as_ref().map(|latency| format!("Latency: {}", delay(latency))),
-        loss.map(|lost| format!("Lost: {}", share(lost))),
+        loss.map(|lost| format!("Dropped: {}", share(lost))),
         duplicate.map(|twice| format!("Duplicated: {}", share(twice))),
     ];
     let parts: Vec<String> = parts.into_iter().flatten().collect();

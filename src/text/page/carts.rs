@@ -78,7 +78,7 @@ pub(crate) fn with_clock(values: &str, clock: &str) -> String {
 }
 
 pub(crate) fn doomed(text: &str) -> String {
-    format!("lost: {text}")
+    format!("dropped: {text}")
 }
 
 /// Returns a message's label with its values, for lists and screen readers.

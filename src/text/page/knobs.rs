@@ -192,7 +192,7 @@ fn choice(knob: Knob, word: &str) -> Option<&'static str> {
         (Knob::MerkleTree, "binary-million") => "binary, a million leaves",
         (Knob::Detector, "lazy") => "by time-outs",
         (Knob::Detector, "phi") => "by heartbeats",
-        (Knob::Detector, "net-tick") => "by lost connections",
+        (Knob::Detector, "net-tick") => "by broken connections",
         (Knob::Actor, "node") => "by node",
         (Knob::Actor, "node-epoch") => "by node and epoch",
         (Knob::Actor, "client") => "by client",

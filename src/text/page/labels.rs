@@ -121,7 +121,7 @@ pub(crate) const LOG_EMPTY: &str = "Events will appear here.";
 pub(crate) const LOG_DETAILS: &str = "every message";
 
 pub const KILL: &str = "Kill";
-pub const KILL_TIP: &str = "Crashes the node: memory and timers are lost, but the disk is safe";
+pub const KILL_TIP: &str = "Crashes the node: memory and timers are gone, but the disk is safe";
 pub const RESTART: &str = "Restart";
 pub const RESTART_TIP: &str = "Brings the node back with the data on its disk";
 pub const NODE_LEADER: &str = "known leader";
@@ -165,7 +165,7 @@ pub const PARTITION_TITLE: &str = "Partition";
 pub const PARTITION_HOW: &str =
     "Draw a line across the ring, or put nodes into groups that can't reach each other.";
 pub const ONE_WAY: &str = "One way";
-pub const ONE_WAY_MEANING: &str = "Only messages from group 1 to 2 are lost, replies included.";
+pub const ONE_WAY_MEANING: &str = "Only messages from group 1 to 2 are dropped, replies included.";
 pub const PARTITION_APPLY: &str = "Apply";
 pub const PARTITION_STANDS: &str = "Cut off now";
 pub const HEAL_ONE: &str = "Heal";

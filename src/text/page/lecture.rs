@@ -20,7 +20,7 @@ pub(crate) const HANDOFF: SceneWords =
 pub(crate) const MERKLE: SceneWords =
     ("Two trees find one cart", &["Alice adds eggs", "B is back: compare"]);
 pub(crate) const REGIONS: SceneWords =
-    ("A region goes dark", &["Alice adds eggs", "It arrives, Virginia dies"]);
+    ("A region goes dark", &["Alice adds eggs", "Virginia dies, Alice adds tea"]);
 
 pub const SCENES: &str = "Scenes";
 pub const MENU_TITLE: &str = "A lecture, scene by scene";

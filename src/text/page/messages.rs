@@ -16,7 +16,7 @@ pub const DELAY_TIP: &str = "A delay such as +20 ms, or an arrival time such as 
 /// The delay field's initial value.
 pub const DELAY_FIRST: &str = "+20 ms";
 pub const SENT_FOR: &str = "trigger";
-pub const NEVER_HAPPENED: &str = "What if it was lost?";
+pub const NEVER_HAPPENED: &str = "What if it was dropped?";
 pub const NEVER_HAPPENED_MEANING: &str =
     "Starts a new branch that drops this message. The current one is kept.";
 

@@ -27,11 +27,11 @@ pub(crate) const fn network_preset(preset: NetworkPreset) -> (&'static str, &'st
         ),
         NetworkPreset::Rain => (
             "Rain",
-            "Messages take 40 ms on average. One in fifty is lost, and one in a hundred is duplicated.",
+            "Messages take 40 ms on average. One in fifty is dropped, and one in a hundred is duplicated.",
         ),
         NetworkPreset::Storm => (
             "Storm",
-            "Messages take 100 ms on average. One in ten is lost, and one in twenty is duplicated.",
+            "Messages take 100 ms on average. One in ten is dropped, and one in twenty is duplicated.",
         ),
     }
 }
@@ -91,13 +91,13 @@ pub const fn link_change(change: LinkChange) -> &'static str {
 pub fn link_effect(rule: &LinkRule) -> String {
     let effect = match &rule.effect {
         LinkEffect::Hold => "held".to_owned(),
-        LinkEffect::Drop => "lost".to_owned(),
+        LinkEffect::Drop => "dropped".to_owned(),
         LinkEffect::Usual => "normal".to_owned(),
         LinkEffect::Delay(delay) => format!("delayed {}", exact_length(delay.as_us())),
         LinkEffect::Travel(LinkConditions { latency, loss, duplicate }) => {
             let parts = [
                 latency.as_ref().map(log::delay),
-                loss.map(|share| format!("{} lost", share_field(share))),
+                loss.map(|share| format!("{} dropped", share_field(share))),
                 duplicate.map(|share| format!("{} duplicated", share_field(share))),
             ];
             parts.into_iter().flatten().collect::<Vec<String>>().join(", ")
@@ -130,7 +130,7 @@ pub fn clear_link(row: &LinkRow) -> String {
 
 pub const fn chance(chance: Chance) -> &'static str {
     match chance {
-        Chance::Loss => "Lost",
+        Chance::Loss => "Dropped",
         Chance::Duplicate => "Duplicated",
     }
 }

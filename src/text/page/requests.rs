@@ -219,8 +219,8 @@ pub fn hop(hop: &Hop) -> &'static str {
         (HopEnd::Arrived, true) => "timed out",
         (HopEnd::Waits, false) => "paused, not read yet",
         (HopEnd::Waits, true) => "paused, timed out",
-        (HopEnd::Lost, false) => "lost",
-        (HopEnd::Lost, true) => "lost, timed out",
+        (HopEnd::Lost, false) => "dropped",
+        (HopEnd::Lost, true) => "dropped, timed out",
         (HopEnd::Connecting, _) => "connecting",
         (HopEnd::NoConnection, _) => "no connection",
     }
@@ -285,7 +285,7 @@ fn lost(loss: Loss) -> &'static str {
     match loss {
         Loss::Chance => "dropped in transit, won't arrive",
         Loss::Partition => "blocked by a partition, never arrives",
-        Loss::Down => "lost in a crash, never arrives",
+        Loss::Down => "dropped in a crash, never arrives",
         Loss::Dropped => "dropped, never arrives",
     }
 }
@@ -295,7 +295,7 @@ pub fn status(status: FlightStatus) -> &'static str {
         FlightStatus::Flying => "",
         FlightStatus::Doomed => "won't arrive",
         FlightStatus::Waiting => "not read yet",
-        FlightStatus::Lost => "lost",
+        FlightStatus::Lost => "dropped",
         FlightStatus::Held => "held",
     }
 }

@@ -45,7 +45,7 @@ pub fn traffic(selected: Option<(SimTime, SimTime)>, counts: TrafficCounts) -> S
     let range = selected.map_or_else(|| "Whole run".to_owned(), span);
     let (requests, messages) =
         (counted(counts.requests, "request"), counted(counts.messages, "message"));
-    format!("{range}: {requests}, {messages}, {} lost", counts.lost)
+    format!("{range}: {requests}, {messages}, {} dropped", counts.lost)
 }
 
 pub fn landmark(kind: LandmarkKind) -> &'static str {
@@ -109,7 +109,7 @@ pub fn message_tip(
     match (part, is_lost) {
         (StrokePart::Start, _) => format!("{from} sends the {name} to {to} at {sent}"),
         (StrokePart::End, false) => format!("The {name} from {from} reaches {to} at {ended}"),
-        (StrokePart::End, true) => format!("The {name} from {from} to {to} is lost at {ended}"),
+        (StrokePart::End, true) => format!("The {name} from {from} to {to} is dropped at {ended}"),
         (StrokePart::Way, _) => format!("The {name} from {from} to {to}, {sent} to {ended}"),
     }
 }

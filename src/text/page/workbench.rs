@@ -58,7 +58,7 @@ pub const fn tolerance(tolerance: Tolerance) -> [(usize, &'static str, &'static 
         (
             tolerance.data,
             "A saved cart survives",
-            if tolerance.data == 1 { "lost disk" } else { "lost disks" },
+            if tolerance.data == 1 { "wiped disk" } else { "wiped disks" },
         ),
     ]
 }
@@ -67,7 +67,7 @@ pub const fn tolerance(tolerance: Tolerance) -> [(usize, &'static str, &'static 
 #[cfg(target_arch = "wasm32")]
 pub(crate) const CENTER_LIMITS: [&str; 2] = [
     "Before gossip notices, a write that must cross can hit a dead node and fail.",
-    "Clients of a lost data center aren't served by another.",
+    "Clients of a dead data center aren't served by another.",
 ];
 
 /// Returns the rows under [`CAN_FAIL`]. Each has its first words, and its figures with the words after them.
