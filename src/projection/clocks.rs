@@ -7,6 +7,7 @@ use crate::dynamo::version::Version;
 use crate::scene::{ClockEntry, Order, VersionClock};
 use crate::sim::names::Names;
 use crate::sim::world::World;
+use crate::text::page;
 
 pub fn clock(names: &Names, clock: &VectorClock) -> Vec<ClockEntry> {
     clock.entries().iter().map(|entry| clock_entry(names, entry.actor, entry.counter)).collect()
@@ -53,5 +54,5 @@ pub fn clock_entry(names: &Names, actor: Actor, counter: u64) -> ClockEntry {
         Actor::Node(node, _) => Some(color(node)),
         Actor::Client(_) | Actor::Named(_) => None,
     };
-    ClockEntry { actor: names.actor(actor), color, counter }
+    ClockEntry { actor: page::actor_name(names, actor), color, counter }
 }

@@ -180,7 +180,7 @@ pub fn change<T: AsRef<str>>(added: &[T], removed: &[T]) -> String {
 
 /// Returns the author shown for initial data.
 pub const fn seed_author() -> &'static str {
-    "seed"
+    "setup"
 }
 
 /// Describes a client's request. `cells` is empty unless it asks for specific cells.

@@ -25,9 +25,13 @@ pub(super) fn clock_fields(prediction: &Prediction, set: &Clock, world: &World) 
         }
     }
     let counter = |name: &str| set.get(name).copied().unwrap_or_default();
-    let fields = actors.into_iter();
-    let fields = fields.map(|actor| clock_entry(names, actor, counter(&names.actor(actor))));
-    let mut fields: Vec<ClockEntry> = fields.collect();
+    // An answer names its actors as the lesson's file does.
+    let field = |actor| {
+        let name = names.actor(actor);
+        let entry = clock_entry(names, actor, counter(&name));
+        ClockEntry { actor: name, ..entry }
+    };
+    let mut fields: Vec<ClockEntry> = actors.into_iter().map(field).collect();
     // Actors that only appear after the question have no ID yet.
     for name in needed {
         if fields.iter().all(|field| *field.actor != *name) {

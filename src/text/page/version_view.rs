@@ -209,6 +209,8 @@ pub(crate) fn raised(actor: &str, is_node: bool) -> [String; 2] {
     [format!("{how} {actor}: +1"), format!("{actor}: +1")]
 }
 
+pub(crate) const ALREADY_STORED: &str = "already stored";
+
 pub(crate) fn had_not_seen(writes: &str) -> String {
     format!("hadn't seen {writes}")
 }

@@ -1,10 +1,15 @@
 //! Labels for versions, clocks and timestamps.
 
+use crate::dynamo::clock::Actor;
 use crate::scene::{ClockEntry, LostTo, LostWrite, Order, Replaces, VersionClock, VersionGlyph};
-use crate::text::log::length;
+use crate::sim::command::Seed;
+use crate::sim::fill;
+use crate::sim::names::Names;
+use crate::text::log::{length, seed_author};
 use crate::text::width::wrap;
 use crate::time::SimDuration;
 use std::borrow::Cow;
+use std::rc::Rc;
 
 pub fn live_versions(live: u32) -> Cow<'static, str> {
     match live {
@@ -88,6 +93,16 @@ pub fn clock_badge(us: i64) -> String {
 
 pub fn versions_left_out(count: u32) -> String {
     format!(" {count} older not shown")
+}
+
+/// Returns true for the writers of initial data, which files call "seed" and "fill".
+pub(crate) fn is_setup(names: &Names, actor: Actor) -> bool {
+    actor == fill::ACTOR || matches!(actor, Actor::Named(_)) && *names.actor(actor) == *Seed::WRITER
+}
+
+/// Returns an actor's name for the page.
+pub(crate) fn actor_name(names: &Names, actor: Actor) -> Rc<str> {
+    if is_setup(names, actor) { seed_author().into() } else { names.actor(actor) }
 }
 
 pub fn clock_entry(entry: &ClockEntry) -> String {

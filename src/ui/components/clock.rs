@@ -12,7 +12,7 @@ use yew::prelude::*;
 pub(crate) fn clock(entries: &[ClockEntry]) -> Html {
     let entry = |entry: &ClockEntry| {
         html! {
-            <span key={entry.actor.clone()} class={classes!("clock-entry", entry.color.map(color_class))} translate="no">
+            <span class={classes!("clock-entry", entry.color.map(color_class))} translate="no">
                 { page::clock_entry(entry) }
             </span>
         }
@@ -39,7 +39,7 @@ pub(crate) fn version_clock(shown: &VersionClock) -> Html {
 
 fn chip(class: &'static str, entry: &ClockEntry) -> Html {
     html! {
-        <span key={entry.actor.clone()} class={classes!(class, entry.color.map(color_class))} translate="no">
+        <span class={classes!(class, entry.color.map(color_class))} translate="no">
             { page::clock_event(&entry.actor, entry.counter) }
         </span>
     }

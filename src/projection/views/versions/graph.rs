@@ -6,6 +6,7 @@ use super::verdict::Comparison;
 use super::{lanes, table};
 use crate::dynamo::clock::Actor;
 use crate::scene::{Anchor, Hue, Role};
+use crate::text::page::is_setup;
 use crate::text::page::version_view::{self as words, Fate};
 
 const SHOWN_MAX: usize = 12;
@@ -144,6 +145,9 @@ impl<'a> Graph<'a> {
             match lineage.unseen(entry) {
                 Some(unseen) => {
                     sheet.text(note, Anchor::Middle, NAME.hued(Hue::Warning), &[unseen])
+                }
+                None if is_setup(lineage.world.names(), dot.actor) => {
+                    sheet.text(note, Anchor::Middle, NOTE, &[words::ALREADY_STORED]);
                 }
                 None => {
                     let texts = words::raised(&name, matches!(dot.actor, Actor::Node(..)));
