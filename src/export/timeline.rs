@@ -6,10 +6,11 @@ use super::{Color, Look, Paint, Picture};
 use crate::checked::narrow;
 use crate::projection::{SceneCache, Selection, Stretch, TimeWindow, View, arrow_texts};
 use crate::scene::{
-    Anchor, Area, Label, LandmarkKind, Lane, Point, Size, Stroke, Timeline, stroke_at,
+    Anchor, Area, FlightRole, Label, LandmarkKind, Lane, Point, Size, Stroke, Timeline, stroke_at,
 };
 use crate::sim::trace::find;
 use crate::text::page::{self, export, timeline};
+use crate::text::terms::Terms;
 use crate::text::width::{shortened, width};
 use crate::time::SimTime;
 
@@ -45,7 +46,7 @@ pub(super) fn for_slide(view: &View<'_>, look: Look) -> Picture {
         let sent = find(view.history.whole_trace(), stroke.events.0).and_then(|sent| sent.flight());
         sent.map(|flight| arrow_texts(index, world, &flight.envelope)).unwrap_or_default()
     };
-    draw(&timeline, until, look.palette(), texts)
+    draw(&timeline, until, look.palette(), Terms::of_policy(&world.cluster().policy), texts)
 }
 
 /// `texts` returns an arrow's possible labels, longest first.
@@ -53,6 +54,7 @@ fn draw(
     timeline: &Timeline,
     until: SimTime,
     colors: &'static Palette,
+    terms: &Terms,
     texts: impl Fn(&Stroke) -> Vec<String>,
 ) -> Picture {
     let size = Size { width: WIDTH, height: TOP + timeline.size.height + BOTTOM };
@@ -72,7 +74,7 @@ fn draw(
         let is_few = strokes.len() <= if texts.len() == 1 { LABELED_MAX } else { 2 * LABELED_MAX };
         drawing.message(stroke, if is_few { &texts } else { &[] });
     }
-    drawing.legend(&strokes);
+    drawing.legend(&strokes, terms);
     for (label, color) in &drawing.labels {
         drawing.out.rectangle(label.area.grown(15), 40, Paint::solid(colors.ground));
         drawing.out.text(label, *color);
@@ -206,7 +208,7 @@ impl Drawing<'_> {
         }
     }
 
-    fn legend(&mut self, strokes: &[&Stroke]) {
+    fn legend(&mut self, strokes: &[&Stroke], terms: &Terms) {
         let Self { out, timeline, colors, until, .. } = self;
         let (mut x, y) = (0, timeline.size.height + 450);
         let range = export::range(
@@ -223,6 +225,7 @@ impl Drawing<'_> {
         for (role, name) in export::ROLES {
             if strokes.iter().any(|stroke| stroke.role == role) {
                 let (color, dashes) = colors.message(role);
+                let name = if role == FlightRole::Hint { terms.backlog } else { name };
                 let name = label(name, at(x + 510, y), Anchor::Start, LETTERS);
                 out.line(&[at(x, y), at(x + 440, y)], Paint::line(color, 16).dashed(dashes));
                 out.text(&name, colors.ink);

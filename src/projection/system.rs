@@ -36,6 +36,7 @@ pub fn system(preset: &'static str, policy: &Policy, setup: &Setup) -> SystemPan
         changes: knobs.iter().filter(|row| row.is_changed).count() + quorum_changed,
         quorum: (quorum.n, quorum.r, quorum.w),
         mode: policy.effective_mode(),
+        has_log: policy.has_leaders(),
         knobs,
         nodes: setup.names.nodes.clone(),
         clients: setup.names.clients.clone(),

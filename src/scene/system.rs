@@ -15,6 +15,8 @@ pub struct SystemPanel {
     pub quorum: (u8, Level, Level),
     /// Whether stand-ins count toward R and W. `None` if the system has no such choice.
     pub(crate) mode: Option<QuorumMode>,
+    /// Whether followers catch up from a leader's log, rather than by hints.
+    pub(crate) has_log: bool,
     /// All other settings.
     pub knobs: Vec<KnobRow>,
     /// The initial nodes.

@@ -35,6 +35,10 @@ pub const HIDDEN: [(Option<FlightRole>, &str); 6] = [
     (Some(FlightRole::Gossip), "Hide gossip"),
 ];
 
+/// Replaces the entry of [`HIDDEN`] for hints, where a leader sends its log instead.
+#[cfg(target_arch = "wasm32")]
+pub(crate) const HIDE_LOG: &str = "Hide log entries";
+
 /// Splits a headline into its first sentence and the rest.
 pub fn split(text: &str) -> (&str, &str) {
     text.split_at(text.find(". ").map_or(text.len(), |end| end + 1))

@@ -55,6 +55,7 @@ impl App {
                 <section class="time" aria-label={labels::TIME}>
                     <Transport {position} picture={scene.timeline.clone()} waits={(scene.in_flight == 0).then(|| scene.waits.clone())}
                         branches={Rc::new(self.model.branches())} hidden={self.model.hidden_messages()}
+                        has_log={self.model.system().has_log}
                         is_unfolded={has_timeline} {has_stage} shop={self.model.shop_panel()} on_fold={&self.callbacks.on_fold} />
                     <div class="time-lanes">{ for (has_timeline && has_stage).then(|| self.timeline(scene)) }</div>
                 </section>

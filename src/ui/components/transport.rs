@@ -24,6 +24,7 @@ pub(crate) struct TransportProps {
     pub waits: Option<Rc<Vec<Wait>>>,
     pub branches: Rc<BranchPanel>,
     pub hidden: Option<FlightRole>,
+    pub has_log: bool,
     pub is_unfolded: bool,
     pub has_stage: bool,
     pub shop: ShopPanel,
@@ -45,7 +46,7 @@ pub(crate) fn Transport(props: &TransportProps) -> Html {
             { seek(position.now, &props.picture) }
             <span class="flight-count muted">{ waits.map(|waits| page::waits(waits)) }</span>
             <Branches panel={props.branches.clone()} />
-            <span class="message-filter">{ for has_filter.then(|| html! { <MessageFilter hidden={props.hidden} /> }) }</span>
+            <span class="message-filter">{ for has_filter.then(|| html! { <MessageFilter hidden={props.hidden} has_log={props.has_log} /> }) }</span>
             <span class="now" translate="no" data-testid="now">{ page::time(position.now) }</span>
             <SpeedChoice speed={position.speed} />
             <button class="button is-quiet toggle-stage" hidden={!props.is_unfolded} data-testid="toggle-stage" onclick={on_stage}>
@@ -186,6 +187,7 @@ fn choosable(value: impl ToString, text: String) -> SelectOption {
 #[derive(Properties, PartialEq)]
 struct MessageFilterProps {
     hidden: Option<FlightRole>,
+    has_log: bool,
 }
 
 #[component]
@@ -195,10 +197,10 @@ fn MessageFilter(props: &MessageFilterProps) -> Html {
         Some(ViewMsg::Hide(workbench::HIDDEN.get(place.parse::<usize>().ok()?)?.0).into())
     });
     let chosen = workbench::HIDDEN.iter().position(|(role, _)| *role == props.hidden).unwrap_or(0);
-    let options = workbench::HIDDEN
-        .iter()
-        .enumerate()
-        .map(|(place, (_, text))| choosable(place, (*text).to_owned()));
+    let options = workbench::HIDDEN.iter().enumerate().map(|(place, (role, text))| {
+        let is_log = props.has_log && *role == Some(FlightRole::Hint);
+        choosable(place, if is_log { workbench::HIDE_LOG } else { *text }.to_owned())
+    });
     html! {
         <Choice label={workbench::HIDE} name="hide-messages" chosen={chosen.to_string()}
             options={options.collect::<Vec<_>>()} {on_choose} />
