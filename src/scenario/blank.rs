@@ -93,10 +93,12 @@ pub fn blank_from(scenario: &Scenario, changes: Changes<'_>) -> Result<Scenario,
         center.clients.iter_mut().for_each(|names| names.retain(stays));
     }
     let seed = changes.seed.or(head.seed);
+    let shape = |it: &Cluster| (it.data_centers.is_some(), it.tokens.is_some());
+    let is_reshaped = head.cluster.as_ref().is_some_and(|old| shape(old) != shape(&cluster));
     let mut file =
         File { cluster: Some(cluster), network, clients, seed, script: None, ..head.clone() };
-    if !scenario.is_blank() {
-        // The title and description applied to the old script.
+    if !scenario.is_blank() || is_reshaped {
+        // The title and description applied to the old script, racks or tokens.
         (file.title, file.about) = (None, None);
     }
     parse(&json::compact(&file)?)

@@ -3,6 +3,7 @@
 use crate::app::examples::QUORUM_LIMITS;
 use crate::app::{BranchMsg, ClientMsg, FileMsg, Model, Msg, update};
 use crate::dynamo::policy::PRESETS;
+use crate::scene::Places;
 
 fn opened(text: &str) -> Model {
     let mut model = Model::new();
@@ -38,6 +39,18 @@ fn the_default_cluster_gains_no_title_by_being_changed_or_saved() {
         update(&mut model, Msg::Client(0, ClientMsg::Put));
         assert!(!model.has_own_title(), "{}", preset.name);
         assert!(!opened(&model.saved_run()).has_own_title(), "{}, saved", preset.name);
+    }
+}
+
+#[test]
+fn a_title_goes_with_the_racks() {
+    for change in [FileMsg::ChoosePreset("riak"), FileMsg::ChoosePlaces(Places::OneDataCenter)] {
+        let mut model = Model::new();
+        update(&mut model, FileMsg::ChoosePlaces(Places::ThreeRacks));
+        update(&mut model, FileMsg::StartOver);
+        assert!(model.has_own_title());
+        update(&mut model, change);
+        assert!(!model.has_own_title());
     }
 }
 

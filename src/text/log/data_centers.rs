@@ -113,7 +113,7 @@ pub(crate) fn refused_for_center(ask: RequestSubject<'_>, center: &str) -> Strin
 }
 
 pub(crate) fn with_rack(text: &str, node: &str, rack: &str, center: &str) -> String {
-    format!("{text} {node} is in rack {rack} of {center}.")
+    format!("{text} {node} is in {center}, {rack}.")
 }
 
 pub(crate) fn center_must_stay(center: &str, n: u8) -> String {
