@@ -27,7 +27,8 @@ pub(crate) fn heading(node: &str, count: usize) -> [String; 3] {
 }
 
 pub(crate) fn leaf_name(key: &str) -> [String; 2] {
-    [key.to_owned(), key.rsplit(':').next().unwrap_or(key).to_owned()]
+    // A bare number would read as a count.
+    [key.to_owned(), key.rsplit_once(':').map_or_else(|| key.to_owned(), |it| format!("#{}", it.1))]
 }
 
 pub(crate) fn leaf_count(count: usize) -> [String; 2] {

@@ -73,12 +73,21 @@ pub fn node_status(status: &NodeStatus) -> Texts {
         NodeStatus::Lacks { items, is_coming } => lacks(items, *is_coming),
         NodeStatus::AwaitsFollow => texts(["waits for a rebuild", "needs rebuild", "waits"]),
         NodeStatus::OldRing => texts([OLD_RING]),
-        NodeStatus::Suspected(by) => texts([suspected_by(by), SUSPECTED.to_owned()]),
+        NodeStatus::Suspected(by) => suspected(by),
         NodeStatus::ClockOff(us) => texts([clock_badge(*us)]),
         NodeStatus::Answered(client) => {
             texts([format!("answered {client}"), format!("told {client}"), "replied".to_owned()])
         }
     }
+}
+
+/// Keeps naming the observers on a narrow card. Alone, "suspected" reads as a fact about the node.
+fn suspected(by: &[Rc<str>]) -> Texts {
+    let short = match by {
+        [only] => format!("{only} suspects"),
+        _ => format!("{} suspect", by.join(", ")),
+    };
+    texts([suspected_by(by), format!("{short} it"), short, SUSPECTED.to_owned()])
 }
 
 fn handles(client: &str, gauge: &Gauge) -> Texts {
