@@ -11,7 +11,7 @@ use quorumscope::dynamo::message::{ExchangeStep, Message};
 use quorumscope::dynamo::policy::{Knob, KnobValue};
 use quorumscope::projection::{SceneCache, Selection, View};
 use quorumscope::scenario;
-use quorumscope::scene::{Size, SpotTarget, Stage, StageView, TreePlace};
+use quorumscope::scene::{Hue, Size, SpotTarget, Stage, StageView, TreePlace};
 use quorumscope::sim::history::{Cursor, History};
 use quorumscope::sim::trace::TraceKind;
 use serde_json::{Value, json};
@@ -218,6 +218,20 @@ fn a_change_reaches_exactly_the_hashes_above_its_leaf() {
         update(&mut reopened, TimeMsg::JumpToEnd);
         assert_eq!(reopened.saved_run(), model.saved_run(), "{preset}");
     }
+}
+
+#[test]
+fn hashes_that_differ_are_marked_before_a_comparison() {
+    let mut model = with_carts();
+    let marked = |model: &Model| {
+        model.scene().stage.drawing.above.iter().filter(|it| it.hue == Hue::Warning).count()
+    };
+    assert_eq!(marked(&model), 0);
+    update(&mut model, ClusterMsg::WipeShownKey);
+    // Another action ends the highlight of what has just changed.
+    update(&mut model, ClusterMsg::SetSloppy(false));
+    let differing = hashes(&model.scene().stage).values().filter(|it| it[0] != it[1]).count();
+    assert_eq!((differing, marked(&model)), (4, 8));
 }
 
 #[test]

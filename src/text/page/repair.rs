@@ -79,6 +79,14 @@ pub(crate) fn legend() -> Vec<String> {
     texts.map(str::to_owned).into()
 }
 
+pub(crate) fn unequal() -> Vec<String> {
+    let texts = [
+        "Thick lines lead to the hashes that differ. The nodes find them only by comparing.",
+        "Thick lines: these hashes differ",
+    ];
+    texts.map(str::to_owned).into()
+}
+
 pub(crate) fn as_compared() -> Vec<String> {
     let texts =
         ["The trees show the hashes from before the repair.", "Hashes from before the repair"];

@@ -26,6 +26,8 @@ pub(super) struct Pair<'a> {
     pub comparison: Option<Shown<'a>>,
     /// The shared keys whose copies have changed since the last command. Empty during a comparison.
     pub changed: [Vec<Key>; 2],
+    /// Whether to mark what differs before the nodes have compared it. A lesson asks about that.
+    marks_differences: bool,
 }
 
 #[derive(Clone, Copy)]
@@ -52,7 +54,8 @@ impl<'a> Pair<'a> {
             let keys = trees.iter().flat_map(|tree| tree.keys_below(0, 0));
             distinct(keys.filter(|key| ids.is_some_and(|ids| ids.contains(&key.id))))
         });
-        Some(Self { world, nodes: ids, trees, comparison, changed })
+        let marks_differences = comparison.is_none() && moment.selection.offers_settings;
+        Some(Self { world, nodes: ids, trees, comparison, changed, marks_differences })
     }
 
     pub(super) fn shape(&self) -> Shape {
@@ -115,6 +118,10 @@ impl<'a> Pair<'a> {
     /// Returns the keys that have changed on either replica.
     pub(super) fn all_changed(&self) -> Vec<Key> {
         distinct(self.changed.iter().flatten().copied())
+    }
+
+    pub(super) fn is_marked(&self, place: TreePlace) -> bool {
+        self.marks_differences && self.hash(0, place) != self.hash(1, place)
     }
 
     pub(super) fn has_changed(&self, side: usize, place: TreePlace) -> bool {

@@ -25,6 +25,7 @@ pub(super) fn draw(
         }
         None if !window.is_whole() => words::levels(&window.levels, window.shape),
         None if pair.comparison.is_some_and(|it| it.state.keys_sent > 0) => words::as_compared(),
+        None if pair.is_marked(TreePlace::default()) => words::unequal(),
         None => words::legend(),
     };
     let roots = [0, 1].map(|side| pair.hash(side, TreePlace::default()));

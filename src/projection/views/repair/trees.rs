@@ -64,6 +64,8 @@ enum Look {
     /// Not compared, or not yet.
     Skipped,
     Changed,
+    /// Different, though the nodes haven't compared it.
+    Unequal,
     Asked,
     Equal,
     Different,
@@ -79,7 +81,7 @@ impl Look {
             Self::Plain | Self::Skipped => Hue::Neutral,
             Self::Changed | Self::Asked => Hue::Accent,
             Self::Equal => Hue::Good,
-            Self::Different => Hue::Warning,
+            Self::Unequal | Self::Different => Hue::Warning,
         }
     }
 }
@@ -92,6 +94,7 @@ impl Tree<'_> {
             TreeFound::Different(_) => Look::Different,
             TreeFound::Nothing if self.pair.comparison.is_some() => Look::Skipped,
             TreeFound::Nothing if self.pair.has_changed(self.side, place) => Look::Changed,
+            TreeFound::Nothing if self.pair.is_marked(place) => Look::Unequal,
             TreeFound::Nothing => Look::Plain,
         }
     }
@@ -133,7 +136,9 @@ impl Tree<'_> {
             Look::Plain => (Role::Panel, Role::Ink, 550),
             Look::Skipped => (Role::Panel, Role::Muted, 500),
             Look::Changed => (Role::Solid, Role::OnSolid, 650),
-            Look::Asked | Look::Equal | Look::Different => (Role::Frame, Role::Hued, 650),
+            Look::Asked | Look::Equal | Look::Unequal | Look::Different => {
+                (Role::Frame, Role::Hued, 650)
+            }
         };
         let mut marks = vec![back.boxed(area, corner)];
         marks.extend(look.is_compared().then(|| Role::Wash.boxed(area, corner)));
@@ -174,7 +179,7 @@ impl Tree<'_> {
 
     /// Returns the line to a hash's parent, and stubs toward the levels that aren't shown.
     fn edges(&self, place: TreePlace, look: Look) -> Shape {
-        let is_open = matches!(look, Look::Changed | Look::Asked | Look::Different);
+        let is_open = matches!(look, Look::Changed | Look::Asked | Look::Unequal | Look::Different);
         let hue = if is_open { look.hue() } else { Hue::Neutral };
         let edge = |from: Point, to: Point| match is_open {
             true => thick_line(from, to, OPEN_EDGE * self.layout.scale),
