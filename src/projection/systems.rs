@@ -1,6 +1,5 @@
 //! Compares a run with its replay on another system.
 
-use super::why;
 use crate::check::why::{Answer, Question};
 use crate::dynamo::ids::OpId;
 use crate::scene::{Difference, OutcomeRow, SkippedStep, Spotlight};
@@ -110,12 +109,32 @@ impl Both<'_> {
         notes.into_iter().flatten().map(Rc::from).collect()
     }
 
-    /// Finds the first event that only one side has. Shoppers leave no events, so their counts stand in.
+    /// Finds the first request whose results differ. Systems send other messages from the very start, so those
+    /// don't count.
+    fn first_other_result(&self) -> Option<Difference> {
+        let [run, other] = self.sides;
+        let same = |request: &OpRecord| other.ledger.get(*self.port.ops.get(&request.op)?);
+        let unlisted = self.unlisted_requests();
+        // Finding out whether a write was lost is too slow for every request of a long run.
+        let outcome = |side: Side<'_>, op, place| match place < unlisted {
+            true => side.words().outcome(op, side.history.world()),
+            false => side.outcome(op),
+        };
+        let (_, request) = run.ledger.iter().enumerate().find(|(place, it)| {
+            same(it)
+                .is_none_or(|same| outcome(run, it.op, *place) != outcome(other, same.op, *place))
+        })?;
+        let ended = request.completed_at.max(same(request).and_then(|it| it.completed_at));
+        Some(Difference {
+            at: ended.unwrap_or_else(|| run.history.world().now()),
+            text: words::ends_differently(&run.words().request(request.op)).into(),
+            light: Spotlight { clients: vec![request.client.0], ..Spotlight::default() },
+        })
+    }
+
+    /// Finds the first result that differs. Shoppers leave no events, so their counts stand in.
     pub fn first_difference(&self) -> Option<Difference> {
         let [run, other] = self.sides.map(|side| side.history);
-        let only_on =
-            |is_other, event: &str| words::only_on(self.presets[usize::from(is_other)], event);
-        let event = why::first_difference_in_words(run, other, &only_on);
         let [ours, theirs] =
             [run, other].map(|it| it.world().shop().map_or(&[][..], Shop::seconds));
         let counts = |seconds: &[Rc<Second>], place: usize| {
@@ -127,11 +146,11 @@ impl Both<'_> {
         let whole = ours.len().saturating_sub(usize::from(is_busy(run) || is_busy(other)));
         let second = (0..whole).find(|place| counts(ours, *place) != counts(theirs, *place));
         let second = second.map(|place| Difference {
-            at: SimTime(ours[place].number * Second::LENGTH.as_us()),
+            at: SimTime((ours[place].number + 1) * Second::LENGTH.as_us()).min(run.world().now()),
             text: words::VISITS_DIFFER.into(),
             light: Spotlight::default(),
         });
-        match (event, second) {
+        match (self.first_other_result(), second) {
             (Some(event), Some(second)) if second.at < event.at => Some(second),
             (event, second) => event.or(second),
         }

@@ -339,3 +339,21 @@ fn an_n_above_the_number_of_nodes_is_left_out() {
     let misfit = replay(&model).port.remarks[0].misfit;
     assert_eq!(misfit, crate::sim::port::Misfit::MoreReplicasThanNodes(3));
 }
+
+#[test]
+fn the_first_difference_is_one_in_the_results() {
+    for (example, preset) in
+        [("quorum", "riak"), ("failover", "cassandra"), ("fast-clock", "dynamo")]
+    {
+        let model = replayed(&format!("example={example}"), preset);
+        let shown = model.comparison().expect("a comparison");
+        let differs = shown.outcomes.iter().any(|row| row.answers[0] != row.answers[1]);
+        let at = shown.difference.as_ref().map(|it| it.at);
+        assert_eq!(
+            (at.is_some(), differs),
+            (example != "quorum", example != "quorum"),
+            "{example}"
+        );
+        assert_ne!(at, Some(SimTime::ZERO), "{example}");
+    }
+}

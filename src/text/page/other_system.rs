@@ -15,9 +15,11 @@ pub const NEW_RUN: &str = "Start a new, empty run with";
 pub const CLOSE: &str = "Close";
 pub const PROGRESS: &str = "Replaying…";
 pub const SAME_COUNTS: &str = "In every whole second, visits end the same way on both sides.";
+#[cfg(target_arch = "wasm32")]
+pub(crate) const SAME_RESULTS: &str = "Every request ends the same way on both sides.";
 pub(crate) const LOST: &str = "succeeds, then is lost";
 pub(crate) const NOT_SENT: &str = "not sent";
-pub(crate) const VISITS_DIFFER: &str = "Some of this second's visits end differently.";
+pub(crate) const VISITS_DIFFER: &str = "Some visits of the second before end differently.";
 pub(crate) const SAVED: &str = "Visits saved so far";
 pub(crate) const NOT_SAVED: &str = "Not saved";
 pub(crate) const STALE: &str = "Stale reloads";
@@ -48,8 +50,8 @@ pub(crate) fn continued(preset: &str, can_undo: bool) -> String {
     format!("This run is on {} now.{undo}", name(preset))
 }
 
-pub(crate) fn only_on(preset: &str, event: &str) -> String {
-    format!("Only on {}: {event}.", name(preset))
+pub(crate) fn ends_differently(request: &str) -> String {
+    format!("{request} ends differently.")
 }
 
 pub(crate) fn share(count: u32, of: u32) -> String {

@@ -130,7 +130,11 @@ fn clock(it: &Comparison, replay: Option<&SystemReplay>, link: &AppLink) -> Html
         .map(|first| format!("--at:calc({}/{SLIDER_STEPS})", position(first.at)));
     let has_traffic = replay.is_some_and(|replay| !replay.totals.is_empty());
     let difference = it.difference.as_ref().map_or_else(
-        || if has_traffic { other_system::SAME_COUNTS } else { words::NO_DIFFERENCE }.into(),
+        || match replay {
+            _ if has_traffic => other_system::SAME_COUNTS,
+            Some(_) => other_system::SAME_RESULTS,
+            None => words::NO_DIFFERENCE,
+        }.into(),
         |first| html! {
             <>
                 <button class="text-button" data-testid="first-difference" onclick={link.sends(WhyMsg::Seek(first.at))}>
