@@ -3,6 +3,7 @@
 
 mod branches;
 mod cassandra;
+mod claims;
 mod messages;
 mod shop;
 mod strip;
