@@ -62,6 +62,8 @@ pub use runs::open::{keeps_workbench, opens_lessons};
 pub use runs::open::keeps_workbench as keeps_sandbox;
 pub use shortcuts::{KeyChoice, SHORTCUTS};
 pub use state::export::{ExportChoice, ExportedFile};
+#[cfg(target_arch = "wasm32")]
+pub(crate) use state::lecture::Bookmark;
 pub use state::panel::Panel;
 pub use state::put::{PutAnswer, PutChoice, PutOption};
 pub use state::snapshot::Snapshot;

@@ -7,7 +7,7 @@ use crate::app::own_ring::RingForm;
 use crate::app::state::editor::Editor;
 use crate::app::state::first_minute::FirstMinute;
 use crate::app::state::header::Header;
-use crate::app::state::lecture::Lecture;
+use crate::app::state::lecture::{Bookmark, Lecture};
 use crate::app::state::notices::Notices;
 use crate::app::state::other_system::OtherSystem;
 use crate::app::state::panel::Panel;
@@ -43,6 +43,8 @@ pub struct Model {
     pub(super) visit: Option<Box<Visit>>,
     pub(super) other_system: Option<Box<OtherSystem>>,
     pub(super) lecture: Option<Lecture>,
+    /// It outlives the scene's run, which switching systems replaces.
+    pub(super) bookmark: Option<Bookmark>,
     pub(super) editor: Editor,
     pub(super) notices: Notices,
     /// The previous run, kept for undo if it had any commands.
@@ -95,6 +97,7 @@ impl Model {
             ring_form: RingForm::default(),
             compare: None,
             lecture: None,
+            bookmark: None,
             why: None,
             visit: None,
             other_system: None,

@@ -4,6 +4,7 @@
 mod branches;
 mod cassandra;
 mod claims;
+mod lecture;
 mod messages;
 mod shop;
 mod strip;

@@ -120,6 +120,20 @@ test('a clicker alone gives the lecture, and a reload stays in the scene', async
   }
 });
 
+test('after a what-if, the clicker leads back to the scene', async ({ page }) => {
+  await open(page, { fragment: 'example=partition&present=1', viewport: 'hall', calm: true });
+  const scene = page.getByTestId('scene');
+  for (let presses = 0; presses < 2; presses += 1) await page.keyboard.press('PageDown');
+  const cue = await page.getByTestId('cue').textContent();
+  for (const whatIf of ['get-1', 'preset-riak']) {
+    await press(page, whatIf);
+    await expect(scene).toHaveAttribute('data-state', 'left');
+    await page.keyboard.press('PageDown');
+    await expect(scene).toHaveAttribute('data-state', 'waiting');
+    await expect(page.getByTestId('cue')).toHaveText(cue);
+  }
+});
+
 test('a phone shows every scene without scrolling, upright or sideways', async ({ browser }) => {
   const context = await browser.newContext({ hasTouch: true });
   const page = await context.newPage();

@@ -138,6 +138,7 @@ impl Model {
         let mut header = Header::of(scenario);
         header.is_quorum_example = is_quorum_example;
         self.replace(header, history);
+        self.bookmark = None;
         if let Opens::Example(name) = &link.opens {
             self.begin_scene(name, about);
         }

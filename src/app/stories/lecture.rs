@@ -3,7 +3,7 @@
 
 use crate::app::examples::LECTURE;
 use crate::app::model::Model;
-use crate::app::state::lecture::Lecture;
+use crate::app::state::lecture::{Bookmark, Lecture};
 use crate::scene::LectureCard;
 use crate::time::SimTime;
 use std::rc::Rc;
@@ -36,6 +36,15 @@ impl Model {
             is_over: cue.is_none() && self.is_as_written(lecture),
             is_playing: lecture.until.is_some(),
         })
+    }
+
+    /// Returns where the scene was, if a what-if has changed or replaced its run.
+    pub(crate) fn way_back(&self) -> Option<Bookmark> {
+        let Some(lecture) = &self.lecture else { return self.bookmark };
+        // Undo can bring back a what-if of an earlier scene.
+        let own = self.bookmark.filter(|it| it.number == lecture.number);
+        let start = Bookmark { number: lecture.number, at: lecture.stops[0] };
+        (!self.is_as_written(lecture)).then(|| own.unwrap_or(start))
     }
 
     /// Returns the first unfinished cue, or `None` if the run has diverged from the file.
@@ -87,6 +96,9 @@ impl Model {
         }
         let playing = self.next_cue(&lecture).filter(|_| !self.playback.is_paused());
         lecture.until = playing.map(|cue| lecture.stops[cue + 1]);
+        if self.is_as_written(&lecture) && self.visit.is_none() {
+            self.bookmark = Some(Bookmark { number: lecture.number, at: self.time });
+        }
         self.lecture = Some(lecture);
     }
 }

@@ -27,6 +27,7 @@ pub const MENU_TITLE: &str = "A lecture, scene by scene";
 pub const MENU_NOTE: &str = "V opens the presenter view. A clicker steps through every scene.";
 pub const NEXT: &str = "Next scene";
 pub const AGAIN: &str = "Replay scene";
+pub(crate) const BACK: &str = "Back to the scene";
 pub const SKIP: &str = "Skip ahead";
 
 /// Prefixes a scene's title with its number. `number` is zero-based.

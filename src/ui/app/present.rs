@@ -1,6 +1,7 @@
 //! The presenter view, which shows the stage, versions and quorum settings at projector size.
 
 use super::App;
+use crate::app::Bookmark;
 use crate::ui::browser;
 use crate::ui::settings::Settings;
 
@@ -28,6 +29,11 @@ impl App {
         }
         self.presents = false;
         self.show_settings(Settings { theme: self.settings.theme, ..Settings::stored() });
+    }
+
+    /// Returns where the scene was before a what-if. Outside this view, a new run ends the scene.
+    pub(super) fn way_back(&self) -> Option<Bookmark> {
+        self.model.way_back().filter(|_| self.presents || self.model.lecture().is_some())
     }
 
     /// Opens the presenter view without changing the stored settings.

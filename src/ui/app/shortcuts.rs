@@ -8,7 +8,7 @@ use crate::app::{
 };
 use crate::scene::NodeState;
 use crate::text::page::help::ShortcutAction;
-use crate::ui::components::{Blank, open_scene};
+use crate::ui::components::{Blank, open_scene, resume_scene};
 use yew::Context;
 
 impl App {
@@ -89,10 +89,12 @@ impl App {
 
     /// Returns the message for a clicker's Next button: advance the lesson or lecture, or else step forward.
     fn onward(&self) -> Msg {
-        match self.model.lecture() {
+        match (self.model.lecture(), self.way_back()) {
             _ if self.model.is_in_lesson() => LessonMsg::Onward.into(),
-            Some(scene) if scene.cue.is_some() => TimeMsg::Cue.into(),
-            Some(scene) if scene.is_over && scene.number + 1 < LECTURE.len() => {
+            (Some(_), _) | (_, Some(_)) if self.model.shares_clock() => WhyMsg::Close.into(),
+            (_, Some(bookmark)) => resume_scene(bookmark),
+            (Some(scene), _) if scene.cue.is_some() => TimeMsg::Cue.into(),
+            (Some(scene), _) if scene.is_over && scene.number + 1 < LECTURE.len() => {
                 open_scene(scene.number + 1)
             }
             _ => TimeMsg::StepForward.into(),

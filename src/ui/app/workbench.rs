@@ -4,7 +4,7 @@
 mod verdicts;
 
 use super::App;
-use crate::app::{Draft, Panel, WhyMsg};
+use crate::app::{Bookmark, Draft, Panel, WhyMsg};
 use crate::scene::{ClientPanel, Knob, NodeState, Replaces, Scene, StageView};
 use crate::text::page::views::Picture;
 use crate::text::page::{self, labels};
@@ -34,7 +34,7 @@ impl App {
         let in_past = position.in_past
             && self.model.why().is_none()
             && lecture.as_ref().is_none_or(|card| card.cue.is_none());
-        let has_stage = !self.is_timeline_main();
+        let (has_stage, way_back) = (!self.is_timeline_main(), self.way_back());
         let has_timeline = self.unfolded.has(Fold::Timeline) && !self.presents;
         html! {
             <div key="workbench" class="page workbench" data-panel={panel.name()} data-presents={self.presents.then_some("")}
@@ -61,7 +61,7 @@ impl App {
                 </section>
                 <aside class="side" aria-label={labels::RIGHT}>
                     <div>{ for (has_stage && !self.presents).then(|| html! { <ViewSwitch ..self.views() /> }) }</div>
-                    <div>{ for lecture.map(|card| html! { <SceneCard {card} /> }) }</div>
+                    <div>{ for lecture.or(way_back.map(Bookmark::card)).map(|card| html! { <SceneCard {card} {way_back} /> }) }</div>
                     <div>{ for (!scene.stage.has_controls || !has_stage).then(|| self.panel_switch(scene, panel)) }</div>
                     { self.side(scene, panel) }
                     <Notices notices={self.model.notices().to_vec()} />

@@ -2,7 +2,7 @@
 
 use super::icons::{Icon, icon};
 use crate::app::examples::LECTURE;
-use crate::app::{FileMsg, Msg, TimeMsg};
+use crate::app::{Bookmark, FileMsg, Msg, TimeMsg};
 use crate::scene::LectureCard;
 use crate::text::page::lecture as words;
 use crate::ui::link::use_link;
@@ -16,6 +16,12 @@ pub(crate) fn open_scene(number: usize) -> Msg {
     let link = format!("example={}", LECTURE[number].example.name);
     browser::set_fragment(&link);
     FileMsg::OpenText(link).into()
+}
+
+/// Works like [`open_scene`], but opens the scene where the lecturer left it.
+pub(crate) fn resume_scene(bookmark: Bookmark) -> Msg {
+    open_scene(bookmark.number);
+    FileMsg::OpenText(bookmark.link()).into()
 }
 
 #[derive(Properties, PartialEq)]
@@ -49,6 +55,8 @@ pub(crate) fn SceneMenu(props: &SceneMenuProps) -> Html {
 #[derive(Properties, PartialEq)]
 pub(crate) struct SceneCardProps {
     pub card: LectureCard,
+    /// Set after a what-if.
+    pub way_back: Option<Bookmark>,
 }
 
 /// Renders both buttons at fixed positions and highlights the one to press next.
@@ -57,18 +65,22 @@ pub(crate) fn SceneCard(props: &SceneCardProps) -> Html {
     let link = use_link();
     let LectureCard { number, cue, is_playing, .. } = props.card;
     let opens = |number| link.reads(move |_| Some(open_scene(number)));
-    let (state, picture, label, onclick) = match cue {
-        Some(_) if is_playing => ("playing", Icon::End, words::SKIP, link.sends(TimeMsg::Cue)),
-        Some(label) => ("waiting", Icon::Play, label, link.sends(TimeMsg::Cue)),
-        None => ("over", Icon::Restart, words::AGAIN, opens(number)),
+    let (state, picture, label, onclick) = match (cue, props.way_back) {
+        (Some(_), _) if is_playing => ("playing", Icon::End, words::SKIP, link.sends(TimeMsg::Cue)),
+        (Some(label), _) => ("waiting", Icon::Play, label, link.sends(TimeMsg::Cue)),
+        (None, Some(back)) => {
+            ("left", Icon::Back, words::BACK, link.reads(move |_| Some(resume_scene(back))))
+        }
+        (None, None) => ("over", Icon::Restart, words::AGAIN, opens(number)),
     };
+    let is_over = cue.is_none() && props.way_back.is_none();
     html! {
         <section class="scene-card" aria-labelledby="scene-title" data-testid="scene" data-scene={LECTURE[number].example.name} data-state={state}>
             <h2 id="scene-title" class="scene-title">{ words::numbered(number, LECTURE[number].example.title) }</h2>
-            <button class={classes!("button", (cue.is_some() && !is_playing).then_some("is-primary"))} data-testid="cue" {onclick}>
+            <button class={classes!("button", (!is_over && !is_playing).then_some("is-primary"))} data-testid="cue" {onclick}>
                 { icon(picture) }{ label }
             </button>
-            <button class={classes!("button", cue.is_none().then_some("is-primary"))} hidden={number + 1 == LECTURE.len()}
+            <button class={classes!("button", is_over.then_some("is-primary"))} hidden={number + 1 == LECTURE.len()}
                 data-testid="next-scene" onclick={opens((number + 1) % LECTURE.len())}>{ words::NEXT }</button>
         </section>
     }

@@ -1,0 +1,56 @@
+//! A lecturer can leave any scene's script, and come back.
+
+use crate::app::examples::LECTURE;
+use crate::app::{BranchMsg, ClusterMsg, FileMsg, Model, Msg, TimeMsg, update};
+
+fn open(model: &mut Model, link: String) {
+    update(model, FileMsg::OpenText(link));
+    while model.is_opening() {
+        update(model, TimeMsg::Frame(0));
+    }
+}
+
+/// Opens a scene and skips to the end of its first `cues` cues.
+fn after_cues(number: usize, cues: usize) -> Model {
+    let mut model = Model::new();
+    open(&mut model, format!("example={}", LECTURE[number].example.name));
+    for _ in 0..2 * cues {
+        update(&mut model, TimeMsg::Cue);
+    }
+    model
+}
+
+#[test]
+fn any_what_if_leads_back_to_where_the_scene_was() {
+    let what_ifs: [Msg; 4] = [
+        ClusterMsg::CutOff(vec![0]).into(),
+        BranchMsg::Undo.into(),
+        FileMsg::ChoosePreset("riak").into(),
+        FileMsg::StartOver.into(),
+    ];
+    let place = |model: &Model| (model.lecture(), model.time, model.saved_run());
+    for (number, scene) in LECTURE.iter().enumerate() {
+        for cues in 0..=scene.labels.len() {
+            // Each stop tries two of them, in turn.
+            for what_if in what_ifs.iter().skip((number + cues) % 2).step_by(2) {
+                let mut model = after_cues(number, cues);
+                let before = place(&model);
+                assert_eq!(model.way_back(), None);
+                update(&mut model, what_if.clone());
+                update(&mut model, TimeMsg::Tick);
+                if let Some(bookmark) = model.way_back() {
+                    open(&mut model, bookmark.link());
+                }
+                assert_eq!(place(&model), before, "scene {number}, {cues} cues, {what_if:?}");
+                assert!(model.way_back().is_none() && !model.is_moving());
+            }
+        }
+    }
+}
+
+#[test]
+fn opening_another_run_ends_the_scene() {
+    let mut model = after_cues(0, 1);
+    open(&mut model, "example=two-carts".to_owned());
+    assert_eq!(model.way_back(), None);
+}
