@@ -1,7 +1,7 @@
 //! Built-in example scenarios.
 
 use crate::scene::QuorumVerdict;
-use crate::text::page::lecture::{self as words, SceneWords};
+use crate::text::page::lecture::{self as words, Points, SceneWords};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Example {
@@ -87,6 +87,13 @@ pub struct LectureScene {
     pub(super) labels: &'static [&'static str],
     /// Each cue's start time, matching the `at` field of its first step.
     pub(super) cues_ms: &'static [u64],
+    pub(super) points: Points,
+}
+
+impl LectureScene {
+    const fn making(self, points: Points) -> Self {
+        Self { points, ..self }
+    }
 }
 
 /// The first six scenes of [`LECTURE`]. Kept for compatibility.
@@ -106,12 +113,16 @@ const IN_ORDER: &[LectureScene] = &[
         &[200, 340],
     ),
     scene("fast-clock", include_str!("../../runs/fast-clock.json"), words::FAST_CLOCK, &[100]),
-    scene("failover", include_str!("../../runs/failover.json"), words::FAILOVER, &[100, 400]),
+    scene("failover", include_str!("../../runs/failover.json"), words::FAILOVER, &[100, 400])
+        .making(words::FAILOVER_POINTS),
     scene("join", include_str!("../../runs/join.json"), words::JOIN, &[100]),
-    scene("partition", include_str!("../../runs/partition.json"), words::PARTITION, &[100, 190]),
+    scene("partition", include_str!("../../runs/partition.json"), words::PARTITION, &[100, 190])
+        .making(words::PARTITION_POINTS),
     scene("shop", include_str!("../../runs/shop.json"), words::SHOP, &[3_000, 7_000]),
-    scene("handoff", include_str!("../../runs/handoff.json"), words::HANDOFF, &[100, 300]),
-    scene("merkle", include_str!("../../runs/merkle.json"), words::MERKLE, &[100, 200]),
+    scene("handoff", include_str!("../../runs/handoff.json"), words::HANDOFF, &[100, 300])
+        .making(words::HANDOFF_POINTS),
+    scene("merkle", include_str!("../../runs/merkle.json"), words::MERKLE, &[100, 200])
+        .making(words::MERKLE_POINTS),
     scene("regions", include_str!("../../runs/regions.json"), words::REGIONS, &[150, 175]),
 ];
 
@@ -121,5 +132,5 @@ const fn scene(
     (title, labels): SceneWords,
     cues_ms: &'static [u64],
 ) -> LectureScene {
-    LectureScene { example: Example { name, title, text }, labels, cues_ms }
+    LectureScene { example: Example { name, title, text }, labels, cues_ms, points: &[] }
 }

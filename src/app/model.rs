@@ -126,7 +126,11 @@ impl Model {
         Rc::clone(drawn.get_or_insert_with(|| {
             let (history, selection) = (&self.history, &self.selection);
             let view = View { history, time: self.time, selection };
-            Rc::new(self.cache.borrow_mut().scene(&view))
+            let mut scene = self.cache.borrow_mut().scene(&view);
+            if let Some((headline, point)) = scene.headline.as_mut().zip(self.scene_point()) {
+                headline.text = point.into();
+            }
+            Rc::new(scene)
         }))
     }
 

@@ -177,7 +177,7 @@ impl Model {
     }
 
     /// Returns the view in which the run opens if its link names none.
-    fn own_view(&self) -> StageView {
+    pub(in crate::app) fn own_view(&self) -> StageView {
         self.header.scenario().view().unwrap_or_default()
     }
 

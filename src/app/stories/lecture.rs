@@ -38,6 +38,15 @@ impl Model {
         })
     }
 
+    /// Returns the scene's own headline, at the end of a cue that played as written.
+    pub(in crate::app) fn scene_point(&self) -> Option<&'static str> {
+        let lecture = self.lecture.as_ref().filter(|lecture| self.is_as_written(lecture))?;
+        let cue = lecture.stops[1..].iter().position(|stop| *stop == self.time)?;
+        // Other views may have a headline of their own.
+        let point = LECTURE[lecture.number].points.get(cue);
+        *point.filter(|_| self.selection.view == self.own_view())?
+    }
+
     /// Returns where the scene was, if a what-if has changed or replaced its run.
     pub(crate) fn way_back(&self) -> Option<Bookmark> {
         let Some(lecture) = &self.lecture else { return self.bookmark };

@@ -1,7 +1,9 @@
-//! A lecturer can leave any scene's script, and come back.
+//! Each scene makes its own point. A lecturer can leave any scene's script, and come back.
 
 use crate::app::examples::LECTURE;
 use crate::app::{BranchMsg, ClusterMsg, FileMsg, Model, Msg, TimeMsg, update};
+use crate::text::page::workbench::split;
+use std::collections::BTreeMap;
 
 fn open(model: &mut Model, link: String) {
     update(model, FileMsg::OpenText(link));
@@ -53,4 +55,34 @@ fn opening_another_run_ends_the_scene() {
     let mut model = after_cues(0, 1);
     open(&mut model, "example=two-carts".to_owned());
     assert_eq!(model.way_back(), None);
+}
+
+#[test]
+fn no_two_scenes_open_with_the_same_point() {
+    let mut points = BTreeMap::new();
+    for (number, scene) in LECTURE.iter().enumerate() {
+        let text = after_cues(number, 1).scene().headline.clone().expect("a headline").text;
+        assert_eq!(
+            points.insert(split(&text).0.to_owned(), number),
+            None,
+            "{}",
+            scene.example.name
+        );
+    }
+}
+
+#[test]
+fn a_scene_makes_its_point_only_while_it_is_as_written() {
+    for (number, scene) in LECTURE.iter().enumerate() {
+        for (cue, point) in scene.points.iter().enumerate().filter(|(_, it)| it.is_some()) {
+            let shows =
+                |model: &Model| model.scene().headline.as_ref().map(|it| &*it.text) == *point;
+            for msg in [Msg::from(TimeMsg::StepBack), ClusterMsg::Wipe(1).into()] {
+                let mut model = after_cues(number, cue + 1);
+                assert!(shows(&model), "scene {number}");
+                update(&mut model, msg);
+                assert!(!shows(&model), "scene {number}");
+            }
+        }
+    }
 }

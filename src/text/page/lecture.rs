@@ -22,6 +22,19 @@ pub(crate) const MERKLE: SceneWords =
 pub(crate) const REGIONS: SceneWords =
     ("A region goes dark", &["Alice adds eggs", "Virginia dies, Alice adds tea"]);
 
+/// The headline at the end of each cue. `None` keeps the run's own, which already makes the point.
+pub(crate) type Points = &'static [Option<&'static str>];
+
+pub(crate) const FAILOVER_POINTS: Points =
+    &[None, Some("Writes work again. B is the new leader, and saved Alice's put.")];
+pub(crate) const PARTITION_POINTS: Points = &[Some(
+    "Both sides saved the cart, and they disagree. D stood in for A, so Bob reached W = 2 too.",
+)];
+pub(crate) const HANDOFF_POINTS: Points =
+    &[Some("D keeps C's copy as a hint. C is down, so the next node stands in.")];
+pub(crate) const MERKLE_POINTS: Points =
+    &[Some("One put changed every hash up to the root. B is down, so its hashes stay the same.")];
+
 pub const SCENES: &str = "Scenes";
 pub const MENU_TITLE: &str = "A lecture, scene by scene";
 pub const MENU_NOTE: &str = "V opens the presenter view. A clicker steps through every scene.";
