@@ -27,9 +27,14 @@ pub(crate) fn Caption(props: &CaptionProps) -> Html {
     };
     let (reason, detail) = workbench::split(text);
     let is_long = reason.len() > LONG && !detail.is_empty() || text.len() > 2 * LONG;
+    // The second sentence gives the cause. A long one stays small, so that the stage keeps its size.
+    let (cause, rest) = match workbench::split(detail) {
+        (cause, rest) if cause.len() <= LONG && !is_long => (cause, rest),
+        _ => ("", detail),
+    };
     html! {
         <p class={classes!("caption", tone, is_long.then_some("is-long"))} data-testid="caption">
-            <span class="caption-text"><b class="caption-reason">{ reason }</b>{ detail }</span>
+            <span class="caption-text"><b class="caption-reason">{ reason }</b><span class="caption-cause">{ cause }</span>{ rest }</span>
             <span class="past-note" hidden={!props.in_past} title={labels::IN_PAST} data-testid="past-note">
                 { labels::IN_PAST_SHORT }
             </span>
