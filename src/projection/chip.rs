@@ -26,7 +26,7 @@ pub fn roles(value: &HeldValue) -> (Role, Role) {
 pub fn gist(value: &HeldValue) -> String {
     match value.items.is_empty() {
         true => page::held(value).into_owned(),
-        false => carts::some_items(&value.items, 1),
+        false => carts::some_items(value.telling_items(), 1),
     }
 }
 

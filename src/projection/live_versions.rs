@@ -23,6 +23,8 @@ pub struct LiveVersions {
     has_diverged: bool,
     /// Items common to all stored copies. Cards omit these first when space is tight.
     common: Vec<Rc<str>>,
+    /// The other items of those copies.
+    disputed: Vec<Rc<str>>,
     /// Whether versions without siblings show their clocks too.
     shows_clocks: bool,
     /// Whether no version shows its clock, not even a sibling.
@@ -56,7 +58,13 @@ impl LiveVersions {
         let carts: Vec<Vec<Rc<str>>> = compared.map(|version| items(&version.value)).collect();
         let mut common = carts.first().cloned().unwrap_or_default();
         common.retain(|item| carts.iter().all(|cart| cart.contains(item)));
-        Self { whole, lettered, has_diverged, common, shows_clocks: false, hides_clocks: false }
+        let mut disputed: Vec<Rc<str>> = Vec::new();
+        for item in carts.into_iter().flatten() {
+            if !common.contains(&item) && !disputed.contains(&item) {
+                disputed.push(item);
+            }
+        }
+        Self { whole, lettered, has_diverged, common, disputed, ..Self::default() }
     }
 
     #[must_use]
@@ -110,7 +118,21 @@ impl LiveVersions {
             writer: written.filter(|_| is_sibling).map(|written| Rc::clone(&written.author)),
             clock: has_clock.then(|| clock(source.world, version)).flatten(),
             clock_matters: self.shows_clocks,
+            difference: if is_sibling { self.difference(&version.value) } else { Vec::new() },
             ..self.bare(&version.value)
+        }
+    }
+
+    /// Returns what a sibling adds to the common items, or else what only the others have.
+    fn difference(&self, value: &Value) -> Vec<Rc<str>> {
+        let mut added = items(value);
+        if self.common.is_empty() || !self.common.iter().all(|item| added.contains(item)) {
+            return Vec::new();
+        }
+        added.retain(|item| !self.common.contains(item));
+        match added.is_empty() {
+            true => self.disputed.chunks(1).map(|item| log::change(&[], item).into()).collect(),
+            false => added.chunks(1).map(|item| log::change(item, &[]).into()).collect(),
         }
     }
 

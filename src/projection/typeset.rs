@@ -71,7 +71,7 @@ impl Font {
 
     /// Returns the whole value if it fits, and otherwise its distinguishing items.
     pub fn fitted_version(self, value: &HeldValue, room: i32) -> String {
-        let items: Vec<&str> = value.items.iter().map(AsRef::as_ref).collect();
+        let items: Vec<&str> = value.telling_items().iter().map(AsRef::as_ref).collect();
         match items.is_empty() || self.width(&page::held(value)) <= room {
             true => self.shortened(&page::held(value), room),
             false => self.fitted_items(&items, room),

@@ -132,6 +132,8 @@ pub struct HeldValue {
     pub text: Rc<str>,
     /// Its items, with the distinguishing ones first.
     pub items: Vec<Rc<str>>,
+    /// How it differs from its siblings, as in "+eggs". Empty unless they have items in common.
+    pub(crate) difference: Vec<Rc<str>>,
     /// Set only while there are several live siblings.
     pub letter: Option<VersionLetter>,
     /// The color that it has for life. `None` for a cell, or a row that mixes several writes.
@@ -143,6 +145,13 @@ pub struct HeldValue {
     /// Whether the clock gets room before the writer does.
     pub clock_matters: bool,
     pub tombstone: bool,
+}
+
+impl HeldValue {
+    /// Returns what to list where the whole value doesn't fit.
+    pub(crate) fn telling_items(&self) -> &[Rc<str>] {
+        if self.difference.is_empty() { &self.items } else { &self.difference }
+    }
 }
 
 /// The index of a version's color. The page names a version by its writer and never shows the letter.

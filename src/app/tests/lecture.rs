@@ -1,7 +1,8 @@
 //! Each scene makes its own point. A lecturer can leave any scene's script, and come back.
 
 use crate::app::examples::LECTURE;
-use crate::app::{BranchMsg, ClusterMsg, FileMsg, Model, Msg, TimeMsg, update};
+use crate::app::{BranchMsg, ClusterMsg, FileMsg, Model, Msg, TimeMsg, ViewMsg, update};
+use crate::scene::{Mark, Size, StageNeeds};
 use crate::text::page::workbench::split;
 use std::collections::BTreeMap;
 
@@ -84,5 +85,20 @@ fn a_scene_makes_its_point_only_while_it_is_as_written() {
                 assert!(!shows(&model), "scene {number}");
             }
         }
+    }
+}
+
+#[test]
+fn siblings_without_room_show_what_differs() {
+    let number = LECTURE.iter().position(|scene| scene.example.name == "vector-clocks");
+    let mut model = after_cues(number.expect("a scene"), 1);
+    let needs = StageNeeds { controls: true, least_letters: 189 };
+    update(&mut model, ViewMsg::Enlarge(true));
+    update(&mut model, ViewMsg::FitStage(Size { width: 9_600, height: 5_320 }, needs));
+    for node in model.scene().stage.nodes.iter() {
+        let shows = |text: &str| {
+            node.marks.iter().any(|mark| matches!(mark, Mark::Text(it) if &*it.text == text))
+        };
+        assert!(shows("+eggs") && shows("+jam"), "{:?}", node.marks);
     }
 }
