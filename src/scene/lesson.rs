@@ -86,7 +86,7 @@ impl LessonPath {
 pub struct LessonRow {
     /// The name used in links.
     pub name: Rc<str>,
-    /// Its number on the path, such as `3` or `3a`.
+    /// The number that old links use for it, such as `3a`, or else empty. The page doesn't show it.
     pub number: Rc<str>,
     pub title: Rc<str>,
     pub question: Rc<str>,

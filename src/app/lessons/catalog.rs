@@ -19,7 +19,7 @@ pub struct Listed {
     /// The names of prerequisite lessons.
     #[serde(default)]
     pub needs: Vec<Rc<str>>,
-    /// Numbers the lesson after the one before it, as in `3a`. Links to later lessons then keep their numbers.
+    /// In a host's own list, links number the lesson after the one before it, as in `3a`.
     #[serde(default)]
     pub is_inserted: bool,
     /// The title of the chapter that begins with this lesson. It lasts until another begins.
@@ -27,11 +27,40 @@ pub struct Listed {
     pub chapter: Option<Rc<str>>,
 }
 
-/// Pairs each lesson with its number.
-fn numbered<'a>(
-    lessons: impl Iterator<Item = &'a Listed>,
-) -> impl Iterator<Item = (&'a Listed, String)> {
-    lessons.scan((0_u32, 'a'..='z'), |(number, letters), one| {
+/// The numbers that the list once showed. Links still use them, so this table never changes.
+const RELEASED_NUMBERS: [(&str, &str); 21] = [
+    ("1", "tour"),
+    ("2", "one-leader"),
+    ("3", "ring"),
+    ("3a", "modulo"),
+    ("3b", "virtual-nodes"),
+    ("4", "any-node"),
+    ("5", "quorum"),
+    ("6", "stale-read"),
+    ("7", "write-all"),
+    ("8", "hinted-handoff"),
+    ("9", "clock-skew"),
+    ("10", "vector-clocks"),
+    ("11", "siblings"),
+    ("12", "stale-rate"),
+    ("13", "cap"),
+    ("14", "strong-consistency"),
+    ("15", "repair"),
+    ("16", "merkle"),
+    ("17", "deleted-item"),
+    ("18", "gossip"),
+    ("19", "regions"),
+];
+
+/// Pairs each lesson with the number that old links use for it. A host's own list is counted in order.
+fn numbered(lessons: &[Listed]) -> impl Iterator<Item = (&Listed, String)> {
+    let is_built_in =
+        RELEASED_NUMBERS.iter().all(|(_, name)| lessons.iter().any(|one| *one.name == **name));
+    lessons.iter().scan((0_u32, 'a'..='z'), move |(number, letters), one| {
+        if is_built_in {
+            let released = RELEASED_NUMBERS.iter().find(|(_, name)| *one.name == **name);
+            return Some((one, released.map_or("", |(number, _)| number).to_owned()));
+        }
         if !one.is_inserted {
             (*number, *letters) = (*number + 1, 'a'..='z');
         }
@@ -82,9 +111,10 @@ impl Catalog {
         let Self::There(listed) = self else { return None };
         let is_meant = |(one, number): &(&Listed, String)| {
             one.name.eq_ignore_ascii_case(name)
-                || number.eq_ignore_ascii_case(name.trim_start_matches(['+', '0']))
+                || !number.is_empty()
+                    && number.eq_ignore_ascii_case(name.trim_start_matches(['+', '0']))
         };
-        let found = numbered(listed.iter()).find(is_meant).map(|(one, _)| Rc::clone(&one.name));
+        let found = numbered(listed).find(is_meant).map(|(one, _)| Rc::clone(&one.name));
         let names: Vec<&str> = listed.iter().map(|one| &*one.name).collect();
         let closest = || crate::scenario::did_you_mean(name, &names);
         Some(found.ok_or_else(|| crate::text::link::unknown_lesson(name, &closest())))
@@ -121,7 +151,7 @@ impl Catalog {
             // The other paths are short, and skip lessons that begin chapters.
             chapter: one.chapter.clone().filter(|_| path == LessonPath::Everything),
         };
-        let rows = numbered(on_path()).map(row).collect();
+        let rows = numbered(listed).filter(|(one, _)| is_on(path, &one.name)).map(row).collect();
         LessonList::There { path, rows }
     }
 }
@@ -233,6 +263,21 @@ mod tests {
         assert_eq!(*rows(&grouped, LessonPath::Everything), [plain[0].clone(), second]);
         assert_eq!(rows(&grouped, LessonPath::OneLecture)[0].chapter, None);
         assert_eq!(grouped.meant("2"), Some(Ok("siblings".into())));
+    }
+
+    #[test]
+    fn released_numbers_keep_their_lessons_in_any_order() {
+        let built_in = Catalog::read(Some(include_str!("../../../www/lessons.json")));
+        let Catalog::There(mut listed) = built_in else { panic!("a catalog") };
+        listed.push(Listed { name: "new".into(), ..listed[0].clone() });
+        listed.reverse();
+        let catalog = Catalog::There(listed);
+        for (number, name) in RELEASED_NUMBERS {
+            assert_eq!(catalog.meant(number), Some(Ok(name.into())));
+        }
+        for number in ["0", "20"] {
+            assert!(matches!(catalog.meant(number), Some(Err(_))), "{number}");
+        }
     }
 
     #[test]

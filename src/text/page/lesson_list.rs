@@ -15,11 +15,16 @@ pub fn next(progress: LessonProgress, is_first: bool) -> &'static str {
     if is_first && progress == LessonProgress::New { "Start here" } else { "Up next" }
 }
 
-pub fn go(progress: LessonProgress, number: usize) -> String {
-    go_to(progress, &number.to_string())
+pub(crate) fn go_on(progress: LessonProgress, is_first: bool) -> &'static str {
+    match progress {
+        LessonProgress::Begun(_) => "Continue your lesson",
+        _ if is_first => "Start the first lesson",
+        _ => "Start the next lesson",
+    }
 }
 
-pub(crate) fn go_to(progress: LessonProgress, number: &str) -> String {
+/// Released, but no longer used.
+pub fn go(progress: LessonProgress, number: usize) -> String {
     match progress {
         LessonProgress::Begun(_) => format!("Continue lesson {number}"),
         LessonProgress::New | LessonProgress::Done => format!("Start lesson {number}"),

@@ -1,4 +1,4 @@
-//! The list of lessons, as numbered stops on a path, grouped into chapters.
+//! The list of lessons, as stops on a path, grouped into chapters.
 
 use super::practice;
 use super::record::recording;
@@ -50,7 +50,7 @@ fn content(list: &LessonList, link: &AppLink) -> Html {
             <>
                 <div class="path-bar">{ progress(rows) }{ paths(*path, link) }</div>
                 { practice::entry() }
-                { for rows.chunk_by(|_, next| next.chapter.is_none()).map(chapter) }
+                { for rows.chunk_by(|_, next| next.chapter.is_none()).map(|it| chapter(it, &rows[0])) }
                 { own_lesson(link) }
             </>
         },
@@ -81,7 +81,7 @@ fn progress(rows: &[LessonRow]) -> Html {
     html! {
         <p class="path-progress">
             <a class="button is-primary" data-testid="path-next" hidden={next.is_none()} {href}>
-                { next.map(|row| list_words::go_to(row.progress, &row.number)) }
+                { next.map(|row| list_words::go_on(row.progress, rows[0].is_next)) }
             </a>
             <span data-testid="path-done">{ done(rows) }</span>
         </p>
@@ -94,7 +94,7 @@ fn done(rows: &[LessonRow]) -> String {
 }
 
 /// Renders a chapter's lessons. A list without chapters is one group without a heading.
-fn chapter(rows: &[LessonRow]) -> Html {
+fn chapter(rows: &[LessonRow], first: &LessonRow) -> Html {
     let title = rows.first().and_then(|row| row.chapter.clone());
     html! {
         <section class="chapter" data-testid="chapter">
@@ -102,13 +102,13 @@ fn chapter(rows: &[LessonRow]) -> Html {
                 <h3>{ title }</h3>
                 <span>{ done(rows) }</span>
             </div>
-            <ol class="path">{ for rows.iter().map(stop) }</ol>
+            <ol class="path">{ for rows.iter().map(|row| stop(row, row.name == first.name)) }</ol>
         </section>
     }
 }
 
 /// Renders a lesson's card. The whole card is clickable.
-fn stop(row: &LessonRow) -> Html {
+fn stop(row: &LessonRow, is_first: bool) -> Html {
     let is_done = row.progress == LessonProgress::Done;
     let class =
         classes!("path-stop", is_done.then_some("is-done"), row.is_next.then_some("is-next"));
@@ -117,14 +117,14 @@ fn stop(row: &LessonRow) -> Html {
     html! {
         <li key={&*row.name} {class} data-testid="lesson-row" aria-current={row.is_next.then_some("step")}>
             <div class="path-line" aria-hidden="true">
-                <span class="path-number">{ if is_done { icon(Icon::Check) } else { html! { { row.number.clone() } } } }</span>
+                <span class="path-dot">{ for is_done.then(|| icon(Icon::Check)) }</span>
             </div>
             <div class="path-card">
                 <svg class="path-picture" aria-hidden="true"><use href={address_of(PICTURES) + &row.name} /></svg>
                 <div class="path-words">
                     <p class="path-head">
                         <a class="path-link" href={words::address(&row.name)}>{ row.title.clone() }</a>
-                        <span class="path-next" hidden={!row.is_next}>{ list_words::next(row.progress, &*row.number == "1") }</span>
+                        <span class="path-next" hidden={!row.is_next}>{ list_words::next(row.progress, is_first) }</span>
                         <span class={tag} hidden={progress.is_none()}>{ progress }</span>
                     </p>
                     <p class="path-question">{ row.question.clone() }</p>
