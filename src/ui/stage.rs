@@ -9,7 +9,7 @@ use super::components::ClientControls;
 use super::hooks::{use_media, use_size};
 use super::link::use_link;
 use super::shown::Shown;
-use crate::app::{Draft, ViewMsg, WhyMsg};
+use crate::app::{Draft, LessonMsg, ViewMsg, WhyMsg};
 use crate::scene::{self, ClientPanel, LessonPanel, NodePanel, Size, Spotlight, StageNeeds, px};
 use std::rc::Rc;
 use yew::prelude::*;
@@ -91,10 +91,19 @@ pub(crate) fn Stage(props: &StageProps) -> Html {
         })
     });
     let onpointerleave = onpointerover.as_ref().map(|_| link.sends(ViewMsg::PointAtHash(None)));
+    // A node's token does what its card does.
+    let on_node = use_callback(
+        (link.clone(), props.on_menu.clone(), is_workbench, props.chosen.is_some()),
+        |id, (link, on_menu, is_workbench, is_picking)| match (is_workbench, is_picking) {
+            (true, _) => link.inspect(ViewMsg::SelectNode(Some(id))),
+            (false, true) => link.send(LessonMsg::ToggleNode(id)),
+            (false, false) => on_menu.emit(Some(id)),
+        },
+    );
     let on_press = use_callback(
-        (link, props.on_show.clone(), props.stage.drawing.clone()),
-        |event, (link, on_show, drawing)| {
-            press::follow(&event, link, on_show, &drawing.dots);
+        (link, props.on_show.clone(), on_node, props.stage.drawing.clone()),
+        |event, (link, on_show, on_node, drawing)| {
+            press::follow(&event, link, on_show, on_node, &drawing.dots);
         },
     );
     let cut = use_cut_drawing(&room, &props.stage);

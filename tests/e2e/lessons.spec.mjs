@@ -272,6 +272,21 @@ test('the speaker has notes and counts hands', async ({ page }) => {
   await expect(page.locator('.hands-count').first()).toContainText('1');
 });
 
+test.describe('on a phone', () => {
+  test.use({ hasTouch: true });
+  test('a tap opens the node under the finger, on the ring and in the list', async ({ page }) => {
+    await open(page, { viewport: 'phone', fragment: 'lesson=virtual-nodes&step=7' });
+    await expect(card(page)).toHaveAttribute('data-part', 'puzzles');
+    for (const target of [page.locator('[data-leads-to=node-2]').last(), page.getByTestId('node-2')]) {
+      const { x, y, width, height } = await target.boundingBox();
+      await page.touchscreen.tap(x + width / 2, y + height - 2);
+      await expect(page.getByTestId('kill-2')).toBeFocused();
+      await page.keyboard.press('Escape');
+      await expect(page.getByTestId('node-menu')).toHaveCount(0);
+    }
+  });
+});
+
 test('a lesson is left for the sandbox, and is found again as it was', async ({ page }) => {
   await open(page, { fragment: 'lesson=quorum&step=3' });
   const here = await step(page);

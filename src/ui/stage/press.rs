@@ -40,6 +40,7 @@ pub(super) fn follow(
     event: &MouseEvent,
     link: &AppLink,
     on_show: &Callback<Shown>,
+    on_node: &Callback<u16>,
     dots: &[KeyDot],
 ) {
     let Some(mark) = browser::nearest_attribute(event, LEADS_TO) else { return };
@@ -53,7 +54,7 @@ pub(super) fn follow(
         }
         (TO_LINKS, _) => on_show.emit(Shown::Links),
         (_, Some(("hash", _))) => link.send(ViewMsg::PinHash(hash_at(event))),
-        (_, Some(("node", node))) => link.inspect(ViewMsg::SelectNode(node.parse().ok())),
+        (_, Some(("node", node))) => node.parse().into_iter().for_each(|id| on_node.emit(id)),
         (_, Some(("client", client))) => {
             if let Ok(client) = client.parse() {
                 let is_shop = client == FIRST_SHOPPER.0;

@@ -7,7 +7,7 @@ use crate::dynamo::ids::{NodeId, Position};
 use crate::dynamo::ring::Token;
 use crate::projection::layout::Layout;
 use crate::projection::ring::{color, turn};
-use crate::scene::{Anchor, Area, Drawing, Hue, Mark, Role, Shape, push_point};
+use crate::scene::{Anchor, Area, Drawing, Hue, Mark, Role, Shape, Spot, SpotTarget, push_point};
 
 /// The band is sampled in this many slices, so 3,000 tokens cost no more to draw than 500.
 const SLICES: u32 = 540;
@@ -87,6 +87,10 @@ fn letter_tokens(story: &Story<'_>, layout: &Layout, joins: &[NodeId], drawing: 
             continue;
         }
         taken.push(area);
+        // A finger needs more than the letter. That margin goes first, below every letter's own spot.
+        let target = SpotTarget::Node(token.owner.0);
+        drawing.spots.insert(0, Spot { area: area.grown(size / 2), target });
+        drawing.spots.push(Spot { area, target });
         let text = |role| Mark::Text(font.label(name, at, Anchor::Middle, role));
         let marks = match joins.contains(&token.owner) {
             true => vec![Role::Solid.boxed(area, size / 2), text(Role::OnSolid)],

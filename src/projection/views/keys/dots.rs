@@ -92,7 +92,10 @@ pub(super) fn draw(
     drawing.below.extend(marker);
     let across = tenths(2.0 * layout.radius);
     let area = Area::around(layout.center.point(), across, across);
-    drawing.spots.extend(places.first().map(|_| Spot { area, target: SpotTarget::Dots }));
+    if !places.is_empty() {
+        // The tokens' letters lie in this square's corners, and must stay on top.
+        drawing.spots.insert(0, Spot { area, target: SpotTarget::Dots });
+    }
     looks
 }
 
