@@ -311,6 +311,10 @@ pub fn allowed<'a>(moves: impl Iterator<Item = &'a str>) -> String {
     format!("You can: {}", moves.join(" · "))
 }
 
+pub(crate) fn anti_entropy(node: &str, peer: &str) -> String {
+    format!("Run anti-entropy: {node} with {peer}")
+}
+
 pub fn not_allowed<'a>(moves: impl Iterator<Item = &'a str>) -> String {
     format!("That move isn't allowed here. {}.", allowed(moves))
 }

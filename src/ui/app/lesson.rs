@@ -2,8 +2,8 @@
 //! step needs it.
 
 use super::App;
-use crate::app::{LessonMsg, MoveWord};
-use crate::scene::{LessonPanel, LessonPart, LessonScene, Scene};
+use crate::app::{ClusterMsg, LessonMsg, MoveWord};
+use crate::scene::{LessonPanel, LessonPart, LessonScene, NodeState, Scene};
 use crate::text::page::{labels, lesson as words, with_mode};
 use crate::ui::attributes::aria_bool;
 use crate::ui::components::{
@@ -26,7 +26,7 @@ impl App {
                 data-practice={lesson.card.practice.map(|practice| practice.kind.name())}>
                 { self.top_bar() }
                 <div class="lesson-side">
-                    <LessonCard card={lesson.card.clone()} />
+                    <LessonCard card={lesson.card.clone()}>{ for self.anti_entropy(scene, lesson) }</LessonCard>
                     <div class="lesson-why-slot">{ for self.model.why().map(|panel| html! { <WhyCard {panel} /> }) }</div>
                     { self.side_panel(scene, lesson) }
                 </div>
@@ -48,6 +48,21 @@ impl App {
                 </section>
             </div>
         }
+    }
+
+    /// Renders a button that compares the two trees on the stage, if the puzzle allows that move.
+    fn anti_entropy(&self, scene: &Scene, lesson: &LessonScene) -> Option<Html> {
+        let is_allowed = matches!(lesson.card.part, LessonPart::Puzzles(_))
+            && self.model.offer().has(MoveWord::AntiEntropy);
+        let [node, peer] = scene.stage.drawing.trees.as_ref().filter(|_| is_allowed)?.pair;
+        let glyph = |id: u16| scene.stage.nodes.get(usize::from(id));
+        let (one, other) = (glyph(node)?, glyph(peer)?);
+        Some(html! {
+            <button class="button" disabled={one.state != NodeState::Up} data-testid="lesson-anti-entropy"
+                onclick={self.callbacks.link.sends(ClusterMsg::Compare { node, peer })}>
+                { words::anti_entropy(&one.name, &other.name) }
+            </button>
+        })
     }
 
     /// Renders the step's panel, or the message inspector if a message is selected.

@@ -31,6 +31,9 @@ pub(crate) const ONWARD: &str = "lesson-onward";
 #[derive(Properties, PartialEq)]
 pub(crate) struct LessonCardProps {
     pub card: Rc<Card>,
+    /// Buttons for moves that the stage doesn't show.
+    #[prop_or_default]
+    pub children: Html,
 }
 
 #[component]
@@ -56,6 +59,7 @@ pub(crate) fn LessonCard(props: &LessonCardProps) -> Html {
                 data-testid="lesson-say">{ card.say.as_deref().map(words::unbroken) }</p>
             <p class="lesson-asks" hidden={card.asks.is_none()} data-testid="lesson-asks">{ card.asks.as_deref().map(words::unbroken) }</p>
             <p class="lesson-outdated" hidden={card.outdated.is_none()} data-testid="lesson-outdated">{ card.outdated.clone() }</p>
+            <div class="lesson-moves">{ props.children.clone() }</div>
             <div class="lesson-part">{ part(card, &link) }</div>
             <p class="lesson-note" hidden={card.note.is_none()} data-testid="lesson-note">
                 <b>{ words::NOTE }</b>{ " " }{ card.note.clone() }
