@@ -15,6 +15,7 @@ mod forms;
 mod lessons;
 mod model;
 mod msg;
+mod notes;
 mod other_system;
 mod own_ring;
 pub mod playback;
@@ -50,6 +51,8 @@ pub use msg::{
     LessonMsg, MergeChoice, MessageMsg, Msg, PracticeMsg, RecordField, RecordMsg, ShopMsg, TimeMsg,
     ViewMsg, VisitMsg, WhyMsg, WindowMove,
 };
+#[cfg(target_arch = "wasm32")]
+pub(crate) use notes::SpeakerNotes;
 pub use own_ring::OwnRingCard;
 pub use playback::{Playback, Speed};
 #[cfg(target_arch = "wasm32")]

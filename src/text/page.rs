@@ -26,6 +26,7 @@ pub mod link_code;
 mod members;
 mod messages;
 mod network;
+pub(crate) mod notes;
 pub(crate) mod other_system;
 pub(crate) mod own_ring;
 mod partition;

@@ -17,6 +17,7 @@ use crate::scene::StandingGroup;
 use crate::text::page::help::ShortcutAction;
 use gloo_events::EventListener;
 use gloo_timers::callback::Timeout;
+use notes::{Notes, NotesMsg};
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
 use web_sys::{File, HashChangeEvent};
@@ -25,6 +26,7 @@ use yew::prelude::*;
 mod embed;
 mod first_minute;
 mod lesson;
+mod notes;
 mod present;
 mod requests;
 mod shortcuts;
@@ -53,6 +55,7 @@ pub(crate) enum PageMsg {
     PartitionDraft(PartitionDraft),
     /// Turns the presenter view on or off.
     Present(bool),
+    Notes(NotesMsg),
     /// Closes the QR code or another dialog under Share.
     CloseCode,
     /// Sets whether the log lists every message.
@@ -92,6 +95,7 @@ struct Callbacks {
     on_help: Callback<()>,
     on_help_close: Callback<()>,
     on_present: Callback<bool>,
+    on_notes: Callback<NotesMsg>,
     on_code_close: Callback<()>,
     on_blank: Callback<Option<Blank>>,
 }
@@ -114,6 +118,7 @@ impl Callbacks {
             on_help: scope.callback(|()| PageMsg::Help(true)),
             on_help_close: scope.callback(|()| PageMsg::Help(false)),
             on_present: scope.callback(PageMsg::Present),
+            on_notes: scope.callback(PageMsg::Notes),
             on_code_close: scope.callback(|()| PageMsg::CloseCode),
             on_blank: scope.callback(PageMsg::Blank),
         }
@@ -134,6 +139,7 @@ pub(crate) struct App {
     current_groups: Vec<StandingGroup>,
     /// Whether the presenter view is on.
     presents: bool,
+    notes: Notes,
     /// The link to the full page, while the page is a figure.
     figure: Option<String>,
     /// Whether the help dialog has been opened at least once.
@@ -170,6 +176,7 @@ impl Component for App {
             partition_draft: PartitionDraft::default(),
             current_groups: Vec::new(),
             presents: false,
+            notes: Notes::default(),
             figure: None,
             wants_help: false,
             code: None,
@@ -216,6 +223,7 @@ impl Component for App {
             PageMsg::LinkDraft(draft) => self.link_draft = draft,
             PageMsg::PartitionDraft(draft) => self.partition_draft = draft,
             PageMsg::Present(presents) => self.present(presents),
+            PageMsg::Notes(msg) => self.update_notes(msg, context),
             PageMsg::CloseCode => {
                 self.code = None;
                 self.shared = None;
@@ -337,6 +345,7 @@ impl App {
             self.perform(request, context);
         }
         self.follow_partition();
+        self.follow_notes();
         if opens {
             crash::note_run(Rc::new(self.model.snapshot()));
             crash::keep_run(&self.model.saved_run());

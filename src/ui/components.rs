@@ -66,7 +66,7 @@ pub(crate) use help::{DIALOG, Help};
 pub(crate) use hold_all::{DELIVER_NEXT, HoldAllBar, WaitingList};
 pub(crate) use inspector::NodeInspector;
 pub(crate) use keys::KeysCard;
-pub(crate) use lesson::{LessonCard, LessonNav, Lessons, ONWARD, part_name};
+pub(crate) use lesson::{LessonCard, LessonNav, LessonTool, Lessons, ONWARD, part_name};
 pub(crate) use link_code::LinkCode;
 pub(crate) use message::{MESSAGE_CARD, MessageInspector};
 pub(crate) use network::NetworkCard;

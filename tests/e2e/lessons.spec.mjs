@@ -262,14 +262,31 @@ test('a puzzle is solved by hand, and its receipt shows the answers and replays 
 
 test('the speaker has notes and counts hands', async ({ page }) => {
   await open(page, { fragment: 'lesson=siblings' });
-  await page.getByTestId('lesson-speak').click();
-  await expect(page.getByTestId('lesson-note')).toBeVisible();
-  for (let press = 0; press < 9 && (await part(page)) !== 'asks'; press += 1) await page.keyboard.press('PageDown');
+  const [notes] = await Promise.all([page.waitForEvent('popup'), page.getByTestId('lesson-speak').click()]);
+  const first = await notes.getByTestId('notes-text').textContent();
+  await expect(card(page)).not.toContainText(first);
+  await notes.getByTestId('notes-on-page').check();
+  await expect(page.getByTestId('lesson-note')).toContainText(first);
+  // The clicker works in the speaker's window too.
+  for (let press = 0; press < 9 && (await part(page)) !== 'asks'; press += 1) await notes.keyboard.press('PageDown');
+  await expect(notes.getByTestId('notes-text')).not.toHaveText(first);
   await page.getByTestId('hands').first().getByRole('button').last().click();
   await axe(page);
   await onward(page).click();
   await onward(page).click();
   await expect(page.locator('.hands-count').first()).toContainText('1');
+  await page.evaluate(() => window.location.assign('#lesson=siblings&step=8'));
+  await expect(card(page)).toHaveAttribute('data-part', 'puzzles');
+  await expect(page.getByTestId('lesson-speak')).toHaveCount(0);
+});
+
+test('if the browser blocks the window, notes reach the page only on request', async ({ page }) => {
+  await page.addInitScript(() => (window.open = () => null));
+  await open(page, { fragment: 'lesson=siblings' });
+  await page.getByTestId('lesson-speak').click();
+  await expect(page.getByTestId('lesson-note')).toHaveCount(0);
+  await page.getByTestId('notes-here').click();
+  await expect(page.getByTestId('lesson-note')).toBeVisible();
 });
 
 test.describe('on a phone', () => {

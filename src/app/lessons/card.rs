@@ -30,10 +30,7 @@ impl Model {
             Part::Puzzle(puzzle) => (None, Some(fill(&puzzle.goal))),
             Part::End => (Some(words::ENDED.into()), open.lesson.point().map(fill)),
         };
-        let note = match open.part() {
-            Part::Step(step) => step.note.as_ref().filter(|_| open.is_speaking).map(fill),
-            Part::Puzzle(_) | Part::End => None,
-        };
+        let note = open.speaker_note().filter(|_| open.is_speaking).map(fill);
         let part = self.lesson_part(open, &moment);
         let light = self.spotlight(open, &part);
         let outdated = words::outdated(&open.outdated).map(Rc::from);
@@ -66,6 +63,16 @@ impl Model {
             panel,
             has_diagram: open.has_diagram,
         }
+    }
+
+    pub(crate) fn has_lesson_note(&self) -> bool {
+        self.lessons.open.as_ref().is_some_and(|open| open.speaker_note().is_some())
+    }
+
+    /// Returns the step's speaker note, whether or not the card shows it.
+    pub(in crate::app) fn lesson_note(&self) -> Option<Rc<str>> {
+        let open = self.lessons.open.as_ref().filter(|_| self.is_in_lesson())?;
+        Some(open.speaker_note()?.fill(&self.described_moment(open)).into())
     }
 
     fn lesson_part(&self, open: &OpenLesson, moment: &Moment<'_>) -> LessonPart {

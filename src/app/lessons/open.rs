@@ -8,7 +8,7 @@ use super::receipt::Receipt;
 use crate::app::LessonMsg;
 use crate::app::state::run::Shelved;
 use crate::dynamo::ids::OpId;
-use crate::lesson::{self, Act, Answer, Lesson, LessonRun, Prediction, Step};
+use crate::lesson::{self, Act, Answer, Lesson, LessonRun, Prediction, Step, Text};
 use crate::scenario::{self, Performance, Problem, Script};
 use crate::scene::{LessonPanel, LessonReview, Onward};
 use crate::sim::history::{BranchId, Cursor, History};
@@ -147,6 +147,13 @@ impl OpenLesson {
             (Some(step), _) => Part::Step(step),
             (None, Some(puzzle)) if self.at == steps.len() => Part::Puzzle(puzzle),
             _ => Part::End,
+        }
+    }
+
+    pub(super) fn speaker_note(&self) -> Option<&Text> {
+        match self.part() {
+            Part::Step(step) if self.review.is_none() => step.note.as_ref(),
+            _ => None,
         }
     }
 

@@ -26,11 +26,11 @@ impl App {
                 data-practice={lesson.card.practice.map(|practice| practice.kind.name())}>
                 { self.top_bar() }
                 <div class="lesson-side">
-                    <LessonCard card={lesson.card.clone()}>{ for self.anti_entropy(scene, lesson) }</LessonCard>
+                    <LessonCard card={lesson.card.clone()} note={self.note_on_page(&lesson.card)}>{ for self.anti_entropy(scene, lesson) }</LessonCard>
                     <div class="lesson-why-slot">{ for self.model.why().map(|panel| html! { <WhyCard {panel} /> }) }</div>
                     { self.side_panel(scene, lesson) }
                 </div>
-                <LessonNav card={lesson.card.clone()} />
+                <LessonNav card={lesson.card.clone()}>{ self.speaker_tool(&lesson.card) }</LessonNav>
                 <main class="lesson-stage" aria-label={labels::STAGE}>
                     <div class="lesson-strip">
                         <p key="quorum" class="lesson-quorum" data-testid="lesson-quorum">{ with_mode(counts, self.model.lesson_mode()) }</p>

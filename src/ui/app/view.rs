@@ -3,7 +3,7 @@
 use super::App;
 use crate::app::{ClusterMsg, FileMsg, Tab, WatchedVisit};
 use crate::scene::{LessonList, LessonScene, Scene};
-use crate::text::page::{labels, link_code};
+use crate::text::page::{labels, link_code, notes};
 use crate::ui::components::icons::{Icon, icon};
 use crate::ui::components::{
     Blank, BlankScreen, ComparisonView, FlightList, Help, Lessons, LinkCode, LiveRegion,
@@ -43,6 +43,7 @@ impl App {
                     { for self.shared.clone().map(|shared| html! { <ShareDialog {shared} on_close={&self.callbacks.on_code_close} /> }) }
                 </div>
                 <div class="covers">{ for self.model.put_choice().map(|choice| html! { <PutDialog {choice} /> }) }</div>
+                <div hidden=true>{ for self.notes_window() }</div>
                 <Motion has_forks={self.model.has_forks_to_run()} is_comparing={self.model.is_comparing()}
                     is_moving={self.model.is_moving() && !self.model.shows_list()} />
             </ContextProvider<AppLink>>
@@ -115,7 +116,7 @@ impl App {
         }
     }
 
-    /// Renders the presenter's buttons: QR code, blank screen and exit.
+    /// Renders the presenter's buttons: a scene's notes, QR code, blank screen and exit.
     pub(super) fn presenter_buttons(&self) -> Html {
         let on_code = self.callbacks.link.sends(FileMsg::ShowCode);
         let on_blank = self.callbacks.on_blank.reform(|_: MouseEvent| Some(Blank::Black));
@@ -130,6 +131,7 @@ impl App {
         html! {
             <key="presenter">
                 <h1 class="visually-hidden">{ labels::PRODUCT }</h1>
+                { for self.model.lecture().map(|_| button("present-notes", notes::OPEN_TIP, Icon::Speak, self.notes_switch(false).1)) }
                 { button("present-code", link_code::SHOW, Icon::Code, on_code) }
                 { button("present-blank", labels::BLANK_BEGIN, Icon::Blank, on_blank) }
                 { button("present-end", labels::PRESENT_END, Icon::Close, on_end) }

@@ -34,6 +34,8 @@ pub(crate) struct LessonCardProps {
     /// Buttons for moves that the stage doesn't show.
     #[prop_or_default]
     pub children: Html,
+    #[prop_or_default]
+    pub note: Option<Html>,
 }
 
 #[component]
@@ -61,28 +63,49 @@ pub(crate) fn LessonCard(props: &LessonCardProps) -> Html {
             <p class="lesson-outdated" hidden={card.outdated.is_none()} data-testid="lesson-outdated">{ card.outdated.clone() }</p>
             <div class="lesson-moves">{ props.children.clone() }</div>
             <div class="lesson-part">{ part(card, &link) }</div>
-            <p class="lesson-note" hidden={card.note.is_none()} data-testid="lesson-note">
-                <b>{ words::NOTE }</b>{ " " }{ card.note.clone() }
-            </p>
+            { for props.note.clone() }
         </section>
     }
 }
 
+#[derive(Properties, PartialEq)]
+pub(crate) struct LessonToolProps {
+    pub name: &'static str,
+    pub picture: Icon,
+    pub label: &'static str,
+    pub tip: &'static str,
+    #[prop_or_default]
+    pub is_pressed: Option<bool>,
+    pub onclick: Callback<MouseEvent>,
+}
+
 #[component]
-pub(crate) fn LessonNav(props: &LessonCardProps) -> Html {
+pub(crate) fn LessonTool(props: &LessonToolProps) -> Html {
+    html! {
+        <button class="lesson-tool" title={props.tip} aria-pressed={props.is_pressed.map(aria_bool)}
+            data-testid={props.name} onclick={&props.onclick}>
+            { icon(props.picture) }{ props.label }
+        </button>
+    }
+}
+
+#[derive(Properties, PartialEq)]
+pub(crate) struct LessonNavProps {
+    pub card: Rc<Card>,
+    /// The speaker's tool.
+    pub children: Html,
+}
+
+#[component]
+pub(crate) fn LessonNav(props: &LessonNavProps) -> Html {
     let link = use_link();
     let card = &props.card;
     let tool = |name: &'static str,
-                picture,
+                picture: Icon,
                 label: &'static str,
                 tip: &'static str,
                 msg: LessonMsg| {
-        let is_pressed = matches!(msg, LessonMsg::Speak(_)).then(|| aria_bool(card.is_speaking));
-        html! {
-            <button class="lesson-tool" title={tip} aria-pressed={is_pressed} data-testid={name} onclick={link.sends(msg)}>
-                { icon(picture) }{ label }
-            </button>
-        }
+        html! { <LessonTool {name} {picture} {label} {tip} onclick={link.sends(msg)} /> }
     };
     let (onward, nudge, back_tip) = match card.practice {
         Some(_) => (
@@ -102,7 +125,7 @@ pub(crate) fn LessonNav(props: &LessonCardProps) -> Html {
             <div class="lesson-tools">
                 { tool("lesson-back", Icon::Back, words::BACK, back_tip, LessonMsg::Back) }
                 { tool("lesson-again", Icon::Restart, words::AGAIN, words::AGAIN_TIP, LessonMsg::Again) }
-                { tool("lesson-speak", Icon::Speak, words::SPEAK, words::SPEAK_TIP, LessonMsg::Speak(!card.is_speaking)) }
+                { props.children.clone() }
                 { tool("lesson-free", Icon::Fork, words::GO_FREELY, words::GO_FREELY_TIP, LessonMsg::GoFreely) }
             </div>
         </nav>

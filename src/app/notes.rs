@@ -1,0 +1,69 @@
+//! What the speaker's window says about the lesson or scene on the page.
+
+use super::Model;
+use super::examples::LECTURE;
+use crate::text::page::{lecture, lesson, notes as words};
+use std::rc::Rc;
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct SpeakerNotes {
+    pub title: Rc<str>,
+    /// A lesson's speaker note, or what to watch for in a scene.
+    pub note: Option<Rc<str>>,
+    /// What the clicker does next.
+    pub next: Option<String>,
+}
+
+impl Model {
+    /// Returns `None` outside lessons and scenes.
+    pub(crate) fn speaker_notes(&self) -> Option<SpeakerNotes> {
+        if let Some(card) = self.lesson().map(|it| Rc::clone(&it.card)) {
+            let step = lesson::step(card.step.min(card.steps), card.steps);
+            return Some(SpeakerNotes {
+                title: format!("{} · {step}", card.title).into(),
+                note: self.lesson_note(),
+                next: Some(words::next_click(lesson::onward(card.onward))),
+            });
+        }
+        let (card, scene) = (self.lecture()?, self.lecture.as_ref()?);
+        let title =
+            |number: usize| Some(lecture::numbered(number, LECTURE.get(number)?.example.title));
+        let next = match card.cue {
+            Some(_) if card.is_playing => Some(lecture::SKIP.to_owned()),
+            Some(cue) => Some(cue.to_owned()),
+            None if card.is_over => title(card.number + 1),
+            None => Some(lecture::BACK.to_owned()),
+        };
+        Some(SpeakerNotes {
+            title: title(card.number)?.into(),
+            note: Some(Rc::clone(&scene.watch)),
+            next: next.as_deref().map(words::next_click),
+        })
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use crate::app::{FileMsg, LessonMsg, Model, TimeMsg, update};
+    use crate::scene::LessonPart;
+
+    #[test]
+    fn notes_follow_the_lesson_and_then_the_scene() {
+        let file = include_str!("../../lessons/siblings.json");
+        let mut model = Model::new();
+        assert_eq!(model.speaker_notes(), None);
+        update(&mut model, FileMsg::OpenText(file.to_owned()));
+        assert!(model.speaker_notes().expect("a lesson").note.is_some());
+        while !matches!(model.lesson().expect("a lesson").card.part, LessonPart::Puzzles(_)) {
+            assert_eq!(model.lesson().expect("a lesson").card.note, None);
+            update(&mut model, LessonMsg::Onward);
+        }
+        assert_eq!(model.speaker_notes().map(|it| it.note), Some(None));
+        update(&mut model, FileMsg::OpenText("example=failover".to_owned()));
+        let first = model.speaker_notes().expect("a scene");
+        update(&mut model, TimeMsg::Cue);
+        update(&mut model, TimeMsg::Cue);
+        let second = model.speaker_notes().expect("a scene");
+        assert!(first.title == second.title && first.next != second.next);
+    }
+}
