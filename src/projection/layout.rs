@@ -179,10 +179,61 @@ impl Layout {
             .filter_map(|card| Some((card, nodes::around(self.region, self.nodes.len(), *card)?)));
         let mut larger =
             placed.filter(|(card, it)| card.scale == self.scale && it.radius > self.radius * 1.2);
-        let Some((card, placed)) = larger.next() else { return self.clone() };
+        larger.next().map_or_else(|| self.clone(), |(card, placed)| self.with_nodes(*card, placed))
+    }
+
+    /// Returns the layout with narrower cards or other seats, if a card is wider than the ring. With traffic,
+    /// cards show little, so they may become small ones.
+    pub(super) fn with_large_ring(&self, has_traffic: bool) -> Self {
+        // Radii, in widths of a card.
+        let (least, wanted) =
+            if has_traffic { (0.75, &[0.75, 0.55][..]) } else { (0.5, &[0.55][..]) };
+        let width = self.nodes.first().map_or(0.0, |card| f64::from(card.width) / 10.0);
+        let larger = wanted.iter().filter(|_| self.radius < least * width).find_map(|wanted| {
+            let mut cards = self.smaller_cards().filter(|it| has_traffic || it.form == self.form);
+            cards.find_map(|card| {
+                let ring = (wanted * card.width).max(1.1 * self.radius / card.scale);
+                let placed =
+                    nodes::around(self.region, self.nodes.len(), CardSize { ring, ..card })?;
+                Some(self.with_nodes(card, placed))
+            })
+        });
+        larger.unwrap_or_else(|| self.clone())
+    }
+
+    /// Narrows the only client card, which has no buttons, and gives its room to the nodes.
+    pub(super) fn with_narrow_client(&self) -> Self {
+        let mut layout = self.clone();
+        if let [card] = &mut layout.clients[..]
+            && card.right() <= self.region.left
+        {
+            card.width = card.width.min(self.units(clients::NARROW.0));
+            let left = card.right() + self.units(clients::APART);
+            layout.region = Area { left, width: self.region.right() - left, ..self.region };
+        }
+        layout
+    }
+
+    /// Returns the cards that show a value and are no larger than this layout's, largest first.
+    fn smaller_cards(&self) -> impl Iterator<Item = CardSize> {
+        let width = self.nodes.first().map_or(0, |card| card.width);
+        // Enlarged text keeps its size.
+        let keeps_scale = self.scale > 1.0 || self.least_letters > 0.0;
+        let cards = nodes::ALL.into_iter().map(move |card| CardSize {
+            scale: if keeps_scale { self.scale } else { self.scale.min(card.scale) },
+            ..card
+        });
+        cards.filter(move |card| {
+            (card.form == CardForm::Small || card.form == self.form && self.form == CardForm::Card)
+                && units(card.width, card.scale) <= width
+        })
+    }
+
+    fn with_nodes(&self, card: CardSize, placed: Placed) -> Self {
         let strip =
             Strip { form: self.client_form, clients: self.clients.clone(), rest: self.region };
-        Self::of(self.size, (card.form, card.scale), strip, placed)
+        let layout = Self::of(self.size, (card.form, card.scale), strip, placed);
+        Self { least_letters: self.least_letters, ..layout }
     }
 
     fn of(size: Size, (form, scale): (CardForm, f64), strip: Strip, placed: Placed) -> Self {

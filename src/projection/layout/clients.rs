@@ -15,7 +15,7 @@ pub struct Strip {
 const CARDS_MAX: usize = 3;
 /// Width and height of each client form, in CSS pixels.
 pub const CARD: (f64, f64) = (176.0, 74.0);
-const NARROW: (f64, f64) = (148.0, 74.0);
+pub(super) const NARROW: (f64, f64) = (148.0, 74.0);
 const ABOVE: (f64, f64) = (236.0, 62.0);
 const SHORT: (f64, f64) = (236.0, 44.0);
 pub const ROW: (f64, f64) = (176.0, 26.0);
@@ -28,7 +28,7 @@ const CONTROLS_STAGE: f64 = 560.0;
 const ABOVE_LEAST: f64 = 118.0;
 /// Spacing between clients, and between the strip and the cluster.
 const GAP: f64 = 8.0;
-const APART: f64 = 18.0;
+pub(super) const APART: f64 = 18.0;
 /// Maximum height of a top strip, as a percentage of the stage.
 const SHARE: i32 = 42;
 

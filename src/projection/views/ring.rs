@@ -16,7 +16,7 @@ use crate::dynamo::ring::given::GivenRing;
 use crate::projection::layout::{Layout, tenths};
 use crate::projection::partition::Ground;
 use crate::projection::shop::on_stage;
-use crate::scene::{Band, Drawing, KeyMark, Label};
+use crate::scene::{Band, ClientForm, Drawing, KeyMark, Label};
 use crate::sim::world::{Health, Host, World};
 use discs::Discs;
 use shop::ShopFacts;
@@ -68,6 +68,8 @@ struct Facts {
     down: Vec<NodeId>,
     /// Set if the ring shows the shop's carts instead of one key.
     shop: Option<ShopFacts>,
+    /// The number of clients, without the shoppers.
+    clients: usize,
 }
 
 impl Facts {
@@ -91,6 +93,7 @@ impl Facts {
             stand_ins: world.hosts().iter().filter(has_copy).map(|host| host.node.id()).collect(),
             down: down.map(|host| host.node.id()).collect(),
             shop,
+            clients: world.clients().len(),
         }
     }
 
@@ -126,9 +129,22 @@ impl RingCache {
 /// The radius in CSS pixels below which a ring's numbers matter more than full cards.
 const NUMBERED_RADIUS: f64 = 70.0;
 
+/// Shrinks the cards where they would dwarf the ring.
+fn with_room(facts: &Facts, layout: &Layout) -> Layout {
+    // The shoppers have a card for the whole branch, so stepping doesn't change this.
+    let has_traffic = layout.clients.len() > facts.clients;
+    let layout = match has_traffic && facts.clients == 0 {
+        true => layout.with_narrow_client().with_large_ring(true),
+        false if has_traffic || layout.client_form == ClientForm::Controls => {
+            layout.with_large_ring(has_traffic)
+        }
+        false => layout.clone(),
+    };
+    if facts.numbered.is_some() { layout.with_ring_of(NUMBERED_RADIUS) } else { layout }
+}
+
 fn draw(facts: &Facts, around_ring: &Layout) -> Arranged {
-    let roomier = facts.numbered.as_ref().map(|_| around_ring.with_ring_of(NUMBERED_RADIUS));
-    let around_ring = roomier.as_ref().unwrap_or(around_ring);
+    let around_ring = &with_room(facts, around_ring);
     let (nodes, radius) =
         (seats::by_token(facts, around_ring), numbers::radius(facts, around_ring));
     let layout = Layout { nodes, radius, ..around_ring.clone() };
