@@ -4,6 +4,7 @@
 
 pub(super) mod clients;
 pub(super) mod nodes;
+mod sides;
 
 use super::typeset::Font;
 use crate::checked::truncate;

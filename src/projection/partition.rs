@@ -11,6 +11,7 @@ use crate::sim::world::World;
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
+pub(super) use areas::widest_gap;
 pub use areas::{Ground, areas, cuts, tag};
 
 /// Groups of endpoints with identical connectivity. Endpoints unaffected by any cut have no group.

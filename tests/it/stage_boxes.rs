@@ -53,7 +53,7 @@ pub struct StageRow {
     /// In the workbench, with traffic.
     pub above_strip: [i32; 2],
     /// In a lesson, without a panel and with one.
-    lesson: Vec<[i32; 2]>,
+    pub lesson: Vec<[i32; 2]>,
     presents: bool,
 }
 

@@ -1,8 +1,8 @@
-//! The picture gets the room: the ring is wider than any node's card.
+//! The picture gets the room: the ring is wider than any node's card, and a partition is one clean cut.
 
-use crate::stage_boxes::{faults, stages};
-use quorumscope::app::{FileMsg, Model, TimeMsg, ViewMsg, update};
-use quorumscope::scene::{Size, Stage, StageNeeds};
+use crate::stage_boxes::{STAGES, faults, stages};
+use quorumscope::app::{ClusterMsg, FileMsg, Model, TimeMsg, ViewMsg, update};
+use quorumscope::scene::{Area, End, Size, Stage, StageNeeds};
 
 /// Returns the stage at the end of a scene's first cue.
 fn after_cue(scene: &str, (size, is_large, needs): (Size, bool, StageNeeds)) -> Stage {
@@ -29,4 +29,50 @@ fn the_ring_is_wider_than_a_card_with_the_shop_or_the_timeline_open() {
         assert!(ring > card, "{scene} on {room:?}: {ring} and {card}");
         assert_eq!(faults(&stage), [""; 0], "{scene} on {room:?}");
     }
+}
+
+/// Returns true if a straight line has each side's cards on one side of it.
+fn has_clean_cut(stage: &Stage) -> bool {
+    let nodes = stage.nodes.iter().map(|it| (it.area, it.group));
+    let cards: Vec<_> = nodes.chain(stage.clients.iter().map(|it| (it.area, it.group))).collect();
+    (0..360).any(|degrees| {
+        let (sine, cosine) = f64::from(degrees).to_radians().sin_cos();
+        let corners = |card: Area| {
+            let xs = [card.left, card.right()].into_iter();
+            xs.flat_map(move |x| {
+                [card.top, card.bottom()].map(|y| f64::from(x) * cosine + f64::from(y) * sine)
+            })
+        };
+        let side = |number| {
+            cards.iter().filter(move |it| it.1 == Some(number)).flat_map(|it| corners(it.0))
+        };
+        side(1).fold(f64::MIN, f64::max) < side(2).fold(f64::MAX, f64::min)
+    })
+}
+
+#[test]
+fn half_of_the_ring_and_its_client_are_one_cut_away_from_the_rest() {
+    let lessons = stages(|row| vec![row.lesson[0]]).into_iter();
+    let lessons = lessons.map(|(size, is_large, _)| (size, is_large, StageNeeds::default()));
+    let mut wrong = Vec::new();
+    for (size, is_large, needs) in STAGES.iter().copied().chain(lessons) {
+        for first in 0..6 {
+            let mut model = Model::new();
+            update(&mut model, ViewMsg::FitStage(size, needs));
+            update(&mut model, ViewMsg::Enlarge(is_large));
+            let side = |client: u16| {
+                let nodes = (0..3).map(|at| End::Node((first + 3 * client + at) % 6));
+                nodes.chain([End::Client(client)]).collect()
+            };
+            update(
+                &mut model,
+                ClusterMsg::Partition { groups: vec![side(0), side(1)], one_way: false },
+            );
+            let stage = &model.scene().stage;
+            if !has_clean_cut(stage) || !faults(stage).is_empty() {
+                wrong.push(format!("from node {first} on {size:?}: {:?}", faults(stage)));
+            }
+        }
+    }
+    assert!(wrong.is_empty(), "{wrong:#?}");
 }

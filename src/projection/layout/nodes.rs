@@ -86,6 +86,16 @@ struct Split {
 
 /// Spaces cards as evenly as possible around the ring, starting at the top. Returns `None` if they don't fit.
 pub fn around(region: Area, nodes: usize, size: CardSize) -> Option<Placed> {
+    around_where(region, nodes, size, &|_| true)
+}
+
+/// Works like [`around`], but picks only among the arrangements that `suits` accepts.
+pub(super) fn around_where(
+    region: Area,
+    nodes: usize,
+    size: CardSize,
+    suits: &dyn Fn(&Placed) -> bool,
+) -> Option<Placed> {
     let region = bounded(region);
     let (width, height) = (units(size.width, size.scale), units(height(size.form), size.scale));
     let gap = units(size.gap, size.scale);
@@ -103,7 +113,7 @@ pub fn around(region: Area, nodes: usize, size: CardSize) -> Option<Placed> {
         })
     });
     let placed = splits.filter_map(|split| {
-        let placed = place(region, split, (width, height, gap), size)?;
+        let placed = place(region, split, (width, height, gap), size).filter(suits)?;
         Some((unevenness(&placed), placed))
     });
     placed.min_by(|(one, _), (other, _)| one.total_cmp(other)).map(|(_, placed)| placed)

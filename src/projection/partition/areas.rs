@@ -108,7 +108,7 @@ impl Borders {
 }
 
 /// Returns a line across the widest straight gap between two sets of cards, if there is such a gap.
-fn widest_gap(one: &[Area], other: &[Area]) -> Option<Route> {
+pub(in crate::projection) fn widest_gap(one: &[Area], other: &[Area]) -> Option<Route> {
     let gaps = (0..DIRECTIONS).filter_map(|step| {
         let turn = f64::from(step) / f64::from(DIRECTIONS);
         let along = PointF::default().at_turn(turn, 1.0);

@@ -19,6 +19,7 @@ use crate::projection::shop::on_stage;
 use crate::scene::{Band, ClientForm, Drawing, KeyMark, Label};
 use crate::sim::world::{Health, Host, World};
 use discs::Discs;
+use seats::Sides;
 use shop::ShopFacts;
 use std::rc::Rc;
 use walk::Walk;
@@ -70,6 +71,8 @@ struct Facts {
     shop: Option<ShopFacts>,
     /// The number of clients, without the shoppers.
     clients: usize,
+    /// Set while a partition separates clients.
+    sides: Option<Sides>,
 }
 
 impl Facts {
@@ -94,6 +97,7 @@ impl Facts {
             down: down.map(|host| host.node.id()).collect(),
             shop,
             clients: world.clients().len(),
+            sides: Sides::of(world),
         }
     }
 
@@ -144,7 +148,8 @@ fn with_room(facts: &Facts, layout: &Layout) -> Layout {
 }
 
 fn draw(facts: &Facts, around_ring: &Layout) -> Arranged {
-    let around_ring = &with_room(facts, around_ring);
+    let roomy = with_room(facts, around_ring);
+    let around_ring = &facts.sides.as_ref().and_then(|it| it.part(facts, &roomy)).unwrap_or(roomy);
     let (nodes, radius) =
         (seats::by_token(facts, around_ring), numbers::radius(facts, around_ring));
     let layout = Layout { nodes, radius, ..around_ring.clone() };

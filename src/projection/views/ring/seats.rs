@@ -1,11 +1,14 @@
-//! Seats each node's card next to its token.
+//! Seats each node's card next to its token, and each client on its side of a partition.
 
 use super::Facts;
 use super::walk::turn;
 use crate::checked::truncate;
+use crate::dynamo::ids::Endpoint;
 use crate::dynamo::ring::Ring;
 use crate::projection::layout::Layout;
+use crate::projection::partition::{Groups, widest_gap};
 use crate::scene::Area;
+use crate::sim::world::World;
 
 /// Returns each node's lowest token in turns, or `None` if so many have several that cards can't follow them.
 pub(super) fn lowest_tokens(ring: &Ring, nodes: usize) -> Option<Vec<Option<f64>>> {
@@ -46,4 +49,41 @@ pub(super) fn by_token(facts: &Facts, layout: &Layout) -> Vec<Area> {
         cards[*node] = seats[seat % count];
     }
     cards
+}
+
+/// A partition that separates the first client from another.
+#[derive(Debug, PartialEq)]
+pub(super) struct Sides {
+    /// The groups of those two clients.
+    pair: [u16; 2],
+    /// The group of each node, and then of each client.
+    groups: Vec<Option<u16>>,
+}
+
+impl Sides {
+    pub fn of(world: &World) -> Option<Self> {
+        world.faults().cuts.first()?;
+        let groups = Groups::of(world);
+        let clients = || world.clients().iter().map(|it| groups.number(Endpoint::Client(it.id)));
+        let first = clients().next()??;
+        let other = clients().flatten().find(|group| *group != first)?;
+        let nodes = world.hosts().iter().map(|it| groups.number(Endpoint::Node(it.node.id())));
+        Some(Self { pair: [first, other], groups: nodes.chain(clients()).collect() })
+    }
+
+    /// Returns a layout in which a straight cut separates the two groups, if there is one.
+    pub fn part(&self, facts: &Facts, layout: &Layout) -> Option<Layout> {
+        let is_clean = |layout: &Layout| {
+            let nodes = by_token(facts, layout);
+            let [one, other] = self.pair.map(|side| {
+                let cards = nodes.iter().chain(&layout.clients).zip(&self.groups);
+                let own = cards.filter(|(_, group)| **group == Some(side));
+                own.map(|(card, _)| *card).collect::<Vec<Area>>()
+            });
+            widest_gap(&one, &other).is_some()
+        };
+        let clients = self.groups[layout.nodes.len()..].iter();
+        let is_with_first: Vec<bool> = clients.map(|group| *group == Some(self.pair[0])).collect();
+        layout.parted(&is_with_first, &is_clean)
+    }
 }
