@@ -1,6 +1,6 @@
 //! The picture gets the room: the ring is wider than any node's card, and a partition is one clean cut.
 
-use crate::stage_boxes::{STAGES, faults, stages};
+use crate::stage_boxes::{STAGES, faults, stages, texts};
 use quorumscope::app::{ClusterMsg, FileMsg, Model, TimeMsg, ViewMsg, update};
 use quorumscope::scene::{Area, End, Size, Stage, StageNeeds};
 
@@ -75,4 +75,19 @@ fn half_of_the_ring_and_its_client_are_one_cut_away_from_the_rest() {
         }
     }
     assert!(wrong.is_empty(), "{wrong:#?}");
+}
+
+#[test]
+fn with_two_regions_no_node_is_beyond_the_quorum_views_verdict() {
+    for &(size, is_large, needs) in STAGES.iter() {
+        let mut model = Model::new();
+        update(&mut model, FileMsg::OpenText("example=regions&view=quorum&at=165000".to_owned()));
+        update(&mut model, ViewMsg::FitStage(size, needs));
+        update(&mut model, ViewMsg::Enlarge(is_large));
+        let stage = &model.scene().stage;
+        let verdict = stage.drawing.above.iter().flat_map(|shape| texts(&shape.marks));
+        let lowest = verdict.map(|text| text.area.top).max().expect("a verdict");
+        assert!(stage.nodes.iter().all(|node| node.area.bottom() < lowest), "{size:?}");
+        assert_eq!(faults(stage), [""; 0], "{size:?}");
+    }
 }

@@ -173,11 +173,11 @@ impl Frame {
         let read_bar = notes + units(NOTE_LINE) * spacing.note_lines + units(spacing.gap / 2.0);
         let verdict = read_bar + units(spacing.bar) + client(2) + units(spacing.gap);
         let end = verdict + units(spacing.letters * 1.3) * verdict_lines;
-        let spare = footer.top - region.top - end;
+        let spare = footer.top - footer.ceiling - end;
         if spare < 0 {
             return None;
         }
-        let (top, middle) = (region.top + spare / 2, region.middle().x);
+        let (top, middle) = (footer.ceiling + spare / 2, region.middle().x);
         for (node, at) in wanted.row.iter().zip(0..) {
             let left = middle - column * count / 2 + column * at + (column - width) / 2;
             *layout.nodes.get_mut(usize::from(node.0))? =
@@ -242,11 +242,14 @@ fn split_clients(layout: &mut Layout, write_bar: Area, read_bar: Area) {
 
 struct Footer {
     top: i32,
+    /// The top of the room that it leaves.
+    ceiling: i32,
     others: Option<(&'static str, Point)>,
     steppers: Option<Area>,
 }
 
-/// Places the nodes outside the row and the steppers along the bottom, on one line if they fit.
+/// Places the nodes outside the row and the steppers along the bottom, on one line if they fit. With
+/// data centers those nodes often coordinate, so they go to the top, where their messages miss the verdict.
 fn footer(layout: &mut Layout, wanted: Wanted<'_>, spacing: Spacing, disc: f64) -> Option<Footer> {
     let region = layout.region;
     let is_other = |node: &usize| wanted.row.iter().all(|it| usize::from(it.0) != *node);
@@ -279,16 +282,27 @@ fn footer(layout: &mut Layout, wanted: Wanted<'_>, spacing: Spacing, disc: f64) 
     };
     let floor = steppers.map_or(region.bottom(), |area| area.top - gap);
     if count == 0 {
-        return Some(Footer { top: floor, others: None, steppers });
+        return Some(Footer { top: floor, ceiling: region.top, others: None, steppers });
     }
     let in_line = Some((region.width - indent(label)) / pitch).filter(|discs| *discs > 0)?;
     let line = layout.units(NOTE_LINE);
-    let top = bottom - (((count - 1) / in_line) * pitch + size).max(line);
+    let height = (((count - 1) / in_line) * pitch + size).max(line);
+    let top = if wanted.has_centers { region.top } else { bottom - height };
     for (node, at) in nodes.into_iter().zip(0..) {
         let left = region.left + indent(label) + at % in_line * pitch;
         layout.nodes[node] =
             Area { left, top: top + at / in_line * pitch, width: size, height: size };
     }
     let others = Some((*label, Point { x: region.left, y: top + size.max(line) / 2 }));
-    Some(Footer { top: floor.min(top - gap), others, steppers })
+    Some(match (wanted.has_centers, beside) {
+        // Steppers that share the discs' line move with them.
+        (true, Some((_, area))) => Footer {
+            top: region.bottom(),
+            ceiling: top + height.max(area.height) + gap,
+            others,
+            steppers: Some(Area { top, ..area }),
+        },
+        (true, None) => Footer { top: floor, ceiling: top + height + gap, others, steppers },
+        (false, _) => Footer { top: floor.min(top - gap), ceiling: region.top, others, steppers },
+    })
 }
