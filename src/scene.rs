@@ -5,6 +5,7 @@
 //! displayed size rather than scaled to fit. SVG paths are the exception: they're ready-made strings in CSS
 //! pixels, with at most one decimal.
 
+mod badges;
 mod branches;
 mod cards;
 mod compare;

@@ -1,6 +1,7 @@
 //! Property tests: no message sequence panics, and the scene depends only on the run, playhead and selection,
 //! not on navigation history or caching.
 
+mod badges;
 mod branches;
 mod cassandra;
 mod claims;

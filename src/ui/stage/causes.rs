@@ -1,5 +1,6 @@
 //! An explanation on the stage: numbers on the cards, and arrows for messages that didn't arrive.
 
+use crate::checked::narrow;
 use crate::scene::{Area, Cause, End, Point, Spotlight, Stage, StoryMessage, px};
 use crate::ui::attributes::{line, translate};
 use yew::prelude::*;
@@ -23,7 +24,7 @@ pub(super) fn arrows(stage: &Stage, light: &Spotlight) -> Html {
 
 /// Numbers the cards that take part, and dims the others.
 pub(super) fn numbers(stage: &Stage, light: &Spotlight) -> Html {
-    let radius = stage.letters * 4 / 5;
+    let (radius, mut taken) = (stage.badge_radius(), Vec::new());
     let card = |(key, (end, area)): (usize, (End, Area))| {
         let is_lit = match end {
             End::Node(id) => light.nodes.contains(&id),
@@ -34,21 +35,9 @@ pub(super) fn numbers(stage: &Stage, light: &Spotlight) -> Html {
             return html! { <rect {key} class="veil" x={px(left)} y={px(top)} width={px(width)} height={px(height)} rx={px(radius)} /> };
         }
         let own = light.causes.iter().filter(|it| it.places.contains(&end));
-        // The discs overlap only the card's padding, at its top if the stage has space there.
-        let has_space = area.top > radius * 3 / 2;
-        let y =
-            if has_space { area.top - radius / 2 } else { area.top + area.height + radius * 2 / 3 };
-        let (inset, step) = ((2 * radius).min(area.width / 2), radius * 9 / 4);
-        let left = match end {
-            // The node below has its own discs on the left.
-            End::Client(_) if !has_space => {
-                let others: i32 = own.clone().skip(1).map(|_| step).sum();
-                area.left + area.width - inset - others
-            }
-            _ => area.left + inset,
-        };
+        let (first, step) = stage.badge_row(area, narrow(own.clone().count()), &mut taken);
         let disc = |(index, cause): (i32, &Cause)| {
-            let at = Point { x: left + index * step, y };
+            let at = Point { x: first.x + index * step, ..first };
             html! {
                 <g key={cause.number} class={classes!("cause-mark", cause.is_background.then_some("is-background"))}
                     transform={translate(at)}>
