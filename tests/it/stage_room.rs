@@ -91,3 +91,11 @@ fn with_two_regions_no_node_is_beyond_the_quorum_views_verdict() {
         assert_eq!(faults(stage), [""; 0], "{size:?}");
     }
 }
+
+#[test]
+fn on_a_small_projector_the_slow_copy_passes_clear_of_its_links_label() {
+    let stage = after_cue("stale-read", STAGES[1]);
+    let label = texts(&stage.links[0].word).next().expect("a label").area;
+    assert!(!stage.places.is_empty());
+    assert!(stage.places.iter().all(|place| place.y - stage.letters > label.bottom()), "{label:?}");
+}

@@ -13,6 +13,7 @@ use super::Moment;
 use crate::dynamo::ids::{Key, NodeId};
 use crate::projection::layout::Layout;
 use crate::scene::Drawing;
+use crate::sim::command::Command;
 use crate::sim::world::World;
 use crate::text::page::quorum as words;
 use band::Bands;
@@ -36,8 +37,9 @@ pub(super) fn draw(moment: Moment<'_>, around_ring: &Layout) -> (Layout, Drawing
     let own = replicas(world, edge.names().key_or_unused(&selection.key));
     let others = words::others(&selection.key, row.iter().any(|node| !own.contains(node)));
     let has_centers = world.names().several_centers().is_some();
-    let wanted =
-        Wanted { row: &row, others: &others, has_steppers: selection.offers_settings, has_centers };
+    let has_links = history.commands().iter().any(|it| matches!(*it.command, Command::Link(_)));
+    let has_steppers = selection.offers_settings;
+    let wanted = Wanted { row: &row, others: &others, has_steppers, has_centers, has_links };
     let without_steppers = || place::arrange(&ring, Wanted { has_steppers: false, ..wanted });
     let Some(mut places) = place::arrange(&ring, wanted).or_else(without_steppers) else {
         return (around_ring.clone(), Drawing { description, ..Drawing::default() });

@@ -14,6 +14,8 @@ pub(super) struct Wanted<'a> {
     pub has_steppers: bool,
     /// Whether the bars need a second line for the data centers.
     pub has_centers: bool,
+    /// Whether the branch has a link with a rule, whose arrow and label go above the cards.
+    pub has_links: bool,
 }
 
 pub(super) struct Places {
@@ -69,6 +71,7 @@ const CARD_WIDTHS: (f64, f64) = (104.0, 184.0);
 const GAPS: (f64, f64) = (10.0, 28.0);
 const DISC: f64 = 30.0;
 const OTHER_DISC: f64 = 26.0;
+const LINK_LANE: f64 = 48.0;
 const BAR_LEAST: f64 = 440.0;
 const ARROW: f64 = 26.0;
 const CLIENT: (f64, f64) = (200.0, 62.0);
@@ -177,7 +180,9 @@ impl Frame {
         if spare < 0 {
             return None;
         }
-        let (top, middle) = (footer.ceiling + spare / 2, region.middle().x);
+        // Spare height gives links a lane of their own, so messages don't pile up on their labels.
+        let lane = if wanted.has_links { spare.min(units(LINK_LANE)) } else { 0 };
+        let (top, middle) = (footer.ceiling + (spare + lane) / 2, region.middle().x);
         for (node, at) in wanted.row.iter().zip(0..) {
             let left = middle - column * count / 2 + column * at + (column - width) / 2;
             *layout.nodes.get_mut(usize::from(node.0))? =
@@ -190,14 +195,14 @@ impl Frame {
             width: wide,
             height: units(spacing.bar),
         };
-        let (write_bar, read_bar) = (bar(write_bar), bar(read_bar));
-        layout.center = Point { x: middle, y: top + cards - units(spacing.lane / 2.0) }.into();
+        let (write_bar, read_bar) = (bar(write_bar - lane), bar(read_bar));
+        layout.center =
+            Point { x: middle, y: top + cards - lane - units(spacing.lane / 2.0) }.into();
         if self.is_split {
             split_clients(&mut layout, write_bar, read_bar);
         }
         let verdict = Area { top: top + verdict, height: end - verdict, ..region };
-        let Footer { others, steppers, .. } = footer;
-        let notes = top + notes;
+        let (Footer { others, steppers, .. }, notes) = (footer, top + notes);
         Some(Places {
             layout,
             spacing,
