@@ -16,7 +16,7 @@ use crate::dynamo::ring::given::GivenRing;
 use crate::projection::layout::{Layout, tenths};
 use crate::projection::partition::Ground;
 use crate::projection::shop::on_stage;
-use crate::scene::{Band, ClientForm, Drawing, KeyMark, Label};
+use crate::scene::{Band, Drawing, KeyMark, Label};
 use crate::sim::world::{Health, Host, World};
 use discs::Discs;
 use seats::Sides;
@@ -139,10 +139,7 @@ fn with_room(facts: &Facts, layout: &Layout) -> Layout {
     let has_traffic = layout.clients.len() > facts.clients;
     let layout = match has_traffic && facts.clients == 0 {
         true => layout.with_narrow_client().with_large_ring(true),
-        false if has_traffic || layout.client_form == ClientForm::Controls => {
-            layout.with_large_ring(has_traffic)
-        }
-        false => layout.clone(),
+        false => layout.with_large_ring(has_traffic),
     };
     if facts.numbered.is_some() { layout.with_ring_of(NUMBERED_RADIUS) } else { layout }
 }
