@@ -72,7 +72,7 @@ impl Wording<'_> {
                 format!("The {} asked only {who}, a follower.", self.terms().reads[1])
             }
             Finding::ReusedCount(op) => format!(
-                "{who} had lost its counter, so it gave {} a count that was already used.",
+                "{who} had forgotten its counter, so it gave {} a count that was already used.",
                 self.written(*op)
             ),
             Finding::AheadOfLeader(leader) => format!(
@@ -266,7 +266,7 @@ impl Wording<'_> {
             LinkEffect::Usual => format!("reset {link}"),
             LinkEffect::Drop => format!("made {link} drop messages"),
             LinkEffect::Travel(LinkConditions { loss: Some(loss), .. }) if loss.of > 0 => {
-                format!("made {link} lose messages")
+                format!("made {link} drop messages at random")
             }
             LinkEffect::Travel(LinkConditions { latency: Some(latency), .. }) => {
                 format!("made {link} take {}", log::delay(latency))
@@ -317,7 +317,7 @@ fn network_changed(old: &Network, new: &Network) -> String {
         latency("", Some(&old.latency), Some(&new.latency)),
         latency("of clients ", Some(&old.client_latency), client),
         latency("between data centers ", old.remote_latency.as_ref(), new.remote_latency.as_ref()),
-        share("losing", old.loss, new.loss),
+        share("dropping", old.loss, new.loss),
         share("duplicating", old.duplicate, new.duplicate),
     ];
     let parts: Vec<_> = parts.into_iter().flatten().collect();

@@ -42,7 +42,7 @@ impl Wording<'_> {
                 (messages, _) => format!("The {messages} arrive in time"),
             },
             Change::Drop(flight) => {
-                format!("The {} is lost", self.flights(std::slice::from_ref(flight)).0)
+                format!("The {} is dropped", self.flights(std::slice::from_ref(flight)).0)
             }
             Change::Quorum(op, count) if visit_of(*op).is_some() => {
                 format!("{} = {count} from just before {}", self.letter(*op), self.request(*op))

@@ -160,7 +160,7 @@ impl Wording<'_> {
             Obstacle::Partition => {
                 format!("{who} {was} cut off from {peer} by a partition, and {missed}.")
             }
-            Obstacle::Lost => format!("The {message} {was} lost."),
+            Obstacle::Lost => format!("The {message} {was} dropped."),
             Obstacle::Late => format!("The {message} {was} still on the way."),
             Obstacle::Held => format!("The {message} {was} held back."),
             Obstacle::Suspected => format!("{peer} thought {who} {was} down, and sent nothing."),

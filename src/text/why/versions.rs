@@ -2,11 +2,12 @@
 
 use super::{Wording, clock, quoted};
 use crate::check::why::{has_received, removed_items, returned_items};
+use crate::dynamo::clock::VectorClock;
 use crate::dynamo::ids::OpId;
 use crate::dynamo::message::Outcome;
 use crate::sim::ledger::{OpRecord, Resolution};
 use crate::text::log;
-use crate::text::page::time_stamp;
+use crate::text::page::{actor_name, time_stamp};
 use std::rc::Rc;
 
 impl Wording<'_> {
@@ -65,7 +66,14 @@ impl Wording<'_> {
     }
 
     fn context(self, write: &OpRecord) -> String {
-        clock(&self.names.clock(&write.context))
+        self.entries(&write.context)
+    }
+
+    fn entries(self, of: &VectorClock) -> String {
+        let entries = of.entries().iter().map(|it| (actor_name(self.names, it.actor), it.counter));
+        let mut entries = Vec::from_iter(entries);
+        entries.sort();
+        clock(&entries)
     }
 
     pub(super) fn concurrent(self, write: &OpRecord, other: OpId) -> String {
@@ -166,12 +174,12 @@ impl Wording<'_> {
 
     pub(super) fn clocked(self, who: &str, write: &OpRecord) -> String {
         let dot = write.written.as_ref().and_then(|it| it.dot);
-        let dot = dot.map(|dot| (self.names.actor(dot.actor), dot.counter));
+        let dot = dot.map(|dot| (actor_name(self.names, dot.actor), dot.counter));
         let (dot, client) = (clock(dot.as_slice()), self.client(write.op));
         match write.written.as_ref().filter(|it| !it.context.is_empty()) {
             Some(it) => format!(
                 "{who} took {client}'s context, {}, and added its own count, {dot}.",
-                clock(&self.names.clock(&it.context))
+                self.entries(&it.context)
             ),
             None => format!("{client} sent no context, so {who} wrote only {dot}."),
         }
