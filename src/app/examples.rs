@@ -113,8 +113,7 @@ const IN_ORDER: &[LectureScene] = &[
         &[200, 340],
     ),
     scene("fast-clock", include_str!("../../runs/fast-clock.json"), words::FAST_CLOCK, &[100]),
-    scene("failover", include_str!("../../runs/failover.json"), words::FAILOVER, &[100, 400])
-        .making(words::FAILOVER_POINTS),
+    scene("failover", include_str!("../../runs/failover.json"), words::FAILOVER, &[100, 400]),
     scene("join", include_str!("../../runs/join.json"), words::JOIN, &[100]),
     scene("partition", include_str!("../../runs/partition.json"), words::PARTITION, &[100, 190])
         .making(words::PARTITION_POINTS),

@@ -140,7 +140,12 @@ fn no_card_counts_the_items_that_it_leaves_out() {
             let cards = stage.nodes.iter().map(|node| &node.marks[..]);
             for label in cards.chain(stage.clients.iter().map(|one| &one.marks[..])).flat_map(texts)
             {
-                assert!(!label.text.contains('+'), "{} on {size:?}", label.text);
+                let mut added = label.text.split('+').skip(1);
+                assert!(
+                    !added.any(|rest| rest.starts_with(|it: char| it.is_ascii_digit())),
+                    "{} on {size:?}",
+                    label.text
+                );
             }
         }
     }

@@ -287,9 +287,19 @@ impl Moment<'_> {
     }
 }
 
+/// Files call the writers of initial data "seed" and "fill". The page has one name for both.
+fn shown_name(names: &Names, actor: quorumscope::dynamo::clock::Actor) -> Rc<str> {
+    let name = names.actor(actor);
+    if ["seed", "fill"].contains(&&*name) {
+        quorumscope::text::log::seed_author().into()
+    } else {
+        name
+    }
+}
+
 fn entries(names: &Names, clock: &VectorClock) -> Vec<ClockEntry> {
     let shown = clock.entries().iter().map(|entry| ClockEntry {
-        actor: names.actor(entry.actor),
+        actor: shown_name(names, entry.actor),
         color: match entry.actor {
             quorumscope::dynamo::clock::Actor::Node(node, _) => {
                 Some(quorumscope::scene::NodeColor(u8::try_from(node.0 % 8).unwrap_or(0)))
@@ -305,7 +315,7 @@ fn entries(names: &Names, clock: &VectorClock) -> Vec<ClockEntry> {
 fn shows(names: &Names, shown: &VersionClock, version: &Version) -> bool {
     let Some(dot) = version.dot else { return *shown == VersionClock::default() };
     match &shown.event {
-        Some(event) => event.actor == names.actor(dot.actor) && event.counter == dot.counter,
+        Some(event) => event.actor == shown_name(names, dot.actor) && event.counter == dot.counter,
         None => shown.entries == entries(names, &version.clock()),
     }
 }
@@ -332,7 +342,11 @@ fn assert_clock(
         Some(event) => {
             seen.insert("apart");
             assert_ne!(past.counter(actor) + 1, counter, "{what}: {version:?}");
-            assert_eq!((&event.actor, event.counter), (&names.actor(actor), counter), "{what}");
+            assert_eq!(
+                (&event.actor, event.counter),
+                (&shown_name(names, actor), counter),
+                "{what}"
+            );
             assert_eq!(shown.entries, entries(names, past), "{what}");
             let unseen =
                 (past.counter(actor) + 1 < counter).then(|| (past.counter(actor) + 1, counter - 1));

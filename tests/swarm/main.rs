@@ -56,8 +56,9 @@ fn seeds_that_once_broke_a_promise_keep_it() {
 #[test]
 fn seeds_with_further_trouble_that_once_failed_pass() {
     // N changes during a read (two seeds), or while no node serves. A dead sole replica is replaced. One
-    // request is coordinated many times. A write expires before a new leader creates it again.
-    for seed in [5_028_983, 5_049_691, 5_073_200, 5_073_501, 5_077_316, 7_082_119] {
+    // request is coordinated many times. A write expires before a new leader creates it again. PR changes
+    // during a read.
+    for seed in [32_217, 5_028_983, 5_049_691, 5_073_200, 5_073_501, 5_077_316, 7_082_119] {
         hold(seed..seed + 1, swarm::run_further);
     }
 }

@@ -145,8 +145,8 @@ impl Action {
         }
     }
 
-    /// Returns true if this action is why a step's message was lost, late or held, or is the crash that a
-    /// restore needs.
+    /// Returns true if this action is why a step's message was dropped, late, held or never sent, or is the
+    /// crash that a restore needs.
     pub(super) fn begins(&self, step: &Step) -> bool {
         let Some(scripted) = self.scripted().filter(|_| self.event < step.event) else {
             return false;
@@ -165,6 +165,11 @@ impl Action {
                             | (LinkEffect::Travel(_), Obstacle::Lost | Obstacle::Late)
                     )
             }
+            (
+                Command::Suspect(_, peer),
+                Fact::Unreached { obstacle: Obstacle::Down | Obstacle::Suspected, .. },
+                _,
+            ) => step.places.contains(&(*peer).into()),
             (Command::Crash(_), _, Some(Command::Restore(_))) => self.shares_place(step),
             _ => false,
         }

@@ -26,7 +26,7 @@ const EXTRA_STEPS_MAX: u64 = 50_000;
 /// A fork doesn't replay more events of a run with traffic. That's about two minutes at 50 visits a second.
 const TRAFFIC_EVENTS_MAX: u32 = 600_000;
 /// Reading an event into the ledger costs about a tenth of a step.
-const EVENTS_PER_STEP: u32 = 10;
+pub(super) const EVENTS_PER_STEP: u32 = 10;
 
 /// A finished fork.
 #[derive(Clone, Debug)]

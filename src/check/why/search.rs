@@ -4,6 +4,7 @@
 use super::action::{self, Action, ActionKind, Role, Undo};
 use super::candidates::Candidates;
 use super::evidence::Scripted;
+use super::fork::EVENTS_PER_STEP;
 use super::settings::{Adjustment, Origin, Parameter, nearest_preset};
 use super::{Change, Fact, Obstacle, Question, Trial};
 use crate::dynamo::ids::{Endpoint, NodeId, by_number};
@@ -12,16 +13,17 @@ use crate::dynamo::note::Note;
 use crate::dynamo::policy::{Knob, KnobValue, Policy, System};
 use crate::sim::command::Command;
 use crate::sim::ledger::OpRecord;
+use crate::sim::trace::place;
 use crate::time::{SimDuration, SimTime};
 use std::cmp::Reverse;
 use std::rc::Rc;
 
 /// A person's run has few actions, and may be long. These first ones share the larger budget.
 const FIRST_ACTIONS: usize = 16;
-/// The trace events that the forks of the first actions may replay together: about a second in the page.
-const FIRST_EVENTS_MAX: u64 = 200_000;
+/// The trace events that the forks of the first actions may replay together.
+const FIRST_EVENTS_MAX: u64 = 100_000;
 /// Further actions are tried while all forks together replay fewer events than this.
-const EVENTS_MAX: u64 = 20_000;
+const EVENTS_MAX: u64 = 12_000;
 const ACTIONS_MAX: usize = 40;
 /// The most faults that are undone together.
 const GROUP_MAX: usize = 6;
@@ -78,7 +80,9 @@ impl Candidates<'_> {
         let is_crowded = all.len() > FIRST_ACTIONS;
         let (mut spent, mut chosen) = (0, Vec::new());
         for action in all {
-            let cost = u64::from(self.end.saturating_sub(action.event));
+            let shared = place(self.history.trace(), action.event) as u64;
+            let cost = u64::from(self.end.saturating_sub(action.event))
+                + shared / u64::from(EVENTS_PER_STEP);
             let is_first =
                 chosen.len() < if is_crowded { FIRST_ACTIONS / 2 } else { FIRST_ACTIONS };
             let most = if is_first { FIRST_EVENTS_MAX } else { EVENTS_MAX };

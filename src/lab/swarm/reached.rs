@@ -220,6 +220,8 @@ impl Reached {
                     let reads = is_get || *part == Part::ReadsFirst;
                     let plan = Plan { replicas: plan.to_vec(), needed: *needed, reads };
                     open.plans.insert(node, plan);
+                    // A request keeps the quorum that it began with, even if the cluster's changes.
+                    Rc::make_mut(&mut open.request).quorum = request.quorum;
                 }
             }
             Note::Relays { op, relay, others } if *relay != node => {

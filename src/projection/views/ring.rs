@@ -137,11 +137,11 @@ const NUMBERED_RADIUS: f64 = 70.0;
 fn with_room(facts: &Facts, layout: &Layout) -> Layout {
     // The shoppers have a card for the whole branch, so stepping doesn't change this.
     let has_traffic = layout.clients.len() > facts.clients;
-    let layout = match has_traffic && facts.clients == 0 {
+    match has_traffic && facts.clients == 0 {
+        _ if facts.numbered.is_some() => layout.with_ring_of(NUMBERED_RADIUS),
         true => layout.with_narrow_client().with_large_ring(true),
         false => layout.with_large_ring(has_traffic),
-    };
-    if facts.numbered.is_some() { layout.with_ring_of(NUMBERED_RADIUS) } else { layout }
+    }
 }
 
 fn draw(facts: &Facts, around_ring: &Layout) -> Arranged {

@@ -25,8 +25,6 @@ pub(crate) const REGIONS: SceneWords =
 /// The headline at the end of each cue. `None` keeps the run's own, which already makes the point.
 pub(crate) type Points = &'static [Option<&'static str>];
 
-pub(crate) const FAILOVER_POINTS: Points =
-    &[None, Some("Writes work again. B is the new leader, and saved Alice's put.")];
 pub(crate) const PARTITION_POINTS: Points = &[Some(
     "Both sides saved the cart, and they disagree. D stood in for A, so Bob reached W = 2 too.",
 )];

@@ -71,9 +71,7 @@ impl Wording<'_> {
 
     fn entries(self, of: &VectorClock) -> String {
         let entries = of.entries().iter().map(|it| (actor_name(self.names, it.actor), it.counter));
-        let mut entries = Vec::from_iter(entries);
-        entries.sort();
-        clock(&entries)
+        clock(&Vec::from_iter(entries))
     }
 
     pub(super) fn concurrent(self, write: &OpRecord, other: OpId) -> String {
