@@ -57,8 +57,8 @@ fn seeds_that_once_broke_a_promise_keep_it() {
 fn seeds_with_further_trouble_that_once_failed_pass() {
     // N changes during a read (two seeds), or while no node serves. A dead sole replica is replaced. One
     // request is coordinated many times. A write expires before a new leader creates it again. PR changes
-    // during a read.
-    for seed in [32_217, 5_028_983, 5_049_691, 5_073_200, 5_073_501, 5_077_316, 7_082_119] {
+    // during a read. A copy moves under a larger N than its write and its read had.
+    for seed in [32_217, 48_983, 5_028_983, 5_049_691, 5_073_200, 5_073_501, 5_077_316, 7_082_119] {
         hold(seed..seed + 1, swarm::run_further);
     }
 }

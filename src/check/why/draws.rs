@@ -12,7 +12,7 @@ use crate::sim::history::History;
 use crate::sim::latency::Latency;
 use crate::sim::ledger::OpRecord;
 use crate::sim::setup::Network;
-use crate::sim::trace::{TraceEvent, TraceKind, place};
+use crate::sim::trace::{Trace, TraceEvent, TraceKind, place};
 use crate::sim::world::{Health, World};
 use crate::time::SimTime;
 use std::collections::{BTreeMap, VecDeque};
@@ -108,13 +108,46 @@ fn has_chance(history: &History, run: &Evidence) -> bool {
 }
 
 /// Sends a request to the node that its client drew in the run, if the fork's client could reach it at once.
-pub(super) fn repeat_pick(request: &mut Invocation, in_run: &OpRecord, world: &World) {
+pub(super) fn repeat_pick(request: &mut Invocation, in_run: &OpRecord, world: &World, at: SimTime) {
     let ([node], cluster) = (&in_run.asked[..], world.cluster()) else { return };
     let (client, end) = (Endpoint::Client(request.client), Endpoint::Node(*node));
     let is_up = world.hosts().get(usize::from(node.0)).is_some_and(|it| it.health == Health::Up);
     let is_cut = world.faults().blocks(client, end) || world.faults().blocks(end, client);
     let is_for_leader = in_run.is_write() && cluster.policy.has_leaders();
-    if is_up && !is_cut && !is_for_leader && cluster.view.serves(*node) {
-        request.via.get_or_insert(*node);
+    // A client that is given a node draws nothing and never retries, so it gets one only if it must.
+    let draws_another = |request: &Invocation| {
+        let (mut world, op) = (world.clone(), world.next_op());
+        world.apply(at, &Rc::new(Command::Invoke(request.clone())), &mut Trace::muted());
+        world.pending(request.client, op).is_some_and(|pending| pending.asked != *node)
+    };
+    let is_possible = is_up && !is_cut && !is_for_leader && cluster.view.serves(*node);
+    if request.via.is_none() && is_possible && draws_another(request) {
+        request.via = Some(*node);
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use crate::check::why::{Inquiry, Question, Undo};
+    use crate::lab::swarm;
+    use crate::sim::ledger::Ledger;
+
+    #[test]
+    fn a_fork_that_undoes_nothing_repeats_its_run() {
+        for seed in [0, 1, 2, 3, 22] {
+            let history = swarm::history_of(seed);
+            for request in Ledger::of(history.trace()).iter().step_by(4) {
+                let (now, question) = (history.world().now(), Question::Reply(request.op));
+                let inquiry = Inquiry::new(&history, now, question).expect("a request");
+                let nothing = Undo::test(&[]);
+                let mut fork = super::super::Fork::new(&history, &inquiry.evidence, nothing);
+                let trial = loop {
+                    if let Some(trial) = fork.advance(&history, &inquiry.evidence, u32::MAX) {
+                        break trial;
+                    }
+                };
+                assert!(!trial.differs, "seed {seed}, {question:?}");
+            }
+        }
     }
 }

@@ -292,7 +292,7 @@ impl Fork {
                 && let Some(in_run) = scripted.op.and_then(|op| run.ledger.get(op))
             {
                 draws.renumber(self.world.next_op(), in_run.op);
-                repeat_pick(request, in_run, &self.world);
+                repeat_pick(request, in_run, &self.world, scripted.at + self.delay);
             }
             self.ops.extend(scripted.op.map(|op| (op, self.world.next_op())));
             self.apply(scripted.at + self.delay, command);

@@ -235,6 +235,9 @@ impl Observer {
             Note::HintDelivered { key, replica } | Note::Forgot { key, replica } => {
                 if matches!(note, Note::Forgot { .. }) {
                     self.leave_copies(*key, policy.quorum.n);
+                    // The copy went to one of today's N replicas, which a smaller N may leave out.
+                    let moved = self.operations.values_mut().filter(|it| it.key == *key);
+                    moved.for_each(|it| it.n = it.n.max(policy.quorum.n));
                 }
                 self.copies.remove(&(node, replica.primary, *key));
                 self.changed.insert(*key);
