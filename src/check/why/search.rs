@@ -18,11 +18,11 @@ use crate::time::{SimDuration, SimTime};
 use std::cmp::Reverse;
 use std::rc::Rc;
 
-/// A person's run has few actions, and may be long. These first ones share the larger budget.
-const FIRST_ACTIONS: usize = 16;
-/// The trace events that the forks of the first actions may replay together.
-const FIRST_EVENTS_MAX: u64 = 100_000;
-/// Further actions are tried while all forks together replay fewer events than this.
+/// A person's run has at most about this many actions, and may be long. A script's has more.
+const FEW_ACTIONS: usize = 16;
+/// The trace events that the forks of a run with few actions may replay together.
+const FEW_EVENTS_MAX: u64 = 80_000;
+/// The same for a run with more.
 const EVENTS_MAX: u64 = 12_000;
 const ACTIONS_MAX: usize = 40;
 /// The most faults that are undone together.
@@ -77,15 +77,12 @@ impl Candidates<'_> {
             request.zip(self.run.key).is_some_and(|(request, key)| request.key != key.id)
         };
         all.sort_by_key(|action| (is_elsewhere(action), Reverse(action.event)));
-        let is_crowded = all.len() > FIRST_ACTIONS;
+        let most = if all.len() > FEW_ACTIONS { EVENTS_MAX } else { FEW_EVENTS_MAX };
         let (mut spent, mut chosen) = (0, Vec::new());
         for action in all {
             let shared = place(self.history.trace(), action.event) as u64;
             let cost = u64::from(self.end.saturating_sub(action.event))
                 + shared / u64::from(EVENTS_PER_STEP);
-            let is_first =
-                chosen.len() < if is_crowded { FIRST_ACTIONS / 2 } else { FIRST_ACTIONS };
-            let most = if is_first { FIRST_EVENTS_MAX } else { EVENTS_MAX };
             if spent + cost <= most && chosen.len() < ACTIONS_MAX {
                 spent += cost;
                 chosen.push(Rc::new(action));
