@@ -184,6 +184,13 @@ impl OpRecord {
         }
     }
 
+    /// Replaces the context that the client sent with the one that its version got.
+    fn adopt_context(&mut self, version: &Version) {
+        self.is_truncated = self.resolution == Some(Resolution::Siblings)
+            && !version.clock().descends(&self.context);
+        self.context = version.context.clone();
+    }
+
     /// Sets the coordinator and switches `answered` to the answers it received.
     fn coordinate(&mut self, node: NodeId) {
         if self.coordinator != Some(node) {
@@ -415,9 +422,7 @@ impl Ledger {
                         // A leader's write supersedes the leader's stored versions, even if the client never
                         // read them.
                         if let Some(version) = written {
-                            record.is_truncated = record.resolution == Some(Resolution::Siblings)
-                                && !version.clock().descends(&record.context);
-                            record.context = version.context.clone();
+                            record.adopt_context(version);
                         }
                     }
                 }

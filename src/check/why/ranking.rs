@@ -55,9 +55,10 @@ impl Suspects {
         let mut facts = facts.collect::<Result<Vec<_>, _>>()?;
         let (mut culprits, mut cleared) = (Vec::new(), Vec::new());
         for action in &self.actions {
-            match self.culprit(action, tried(trials, Undo::test(std::slice::from_ref(action)))?) {
+            let trial = tried(trials, Undo::test(std::slice::from_ref(action)))?;
+            match self.culprit(action, trial) {
                 Some(culprit) => culprits.push(culprit),
-                None => cleared.push(Rc::clone(action)),
+                None => cleared.extend(trial.answer.as_ref().map(|_| Rc::clone(action))),
             }
         }
         let confirmed = || facts.iter().filter(|it| it.step.proof.is_some());

@@ -235,9 +235,6 @@ impl Observer {
             Note::HintDelivered { key, replica } | Note::Forgot { key, replica } => {
                 if matches!(note, Note::Forgot { .. }) {
                     self.leave_copies(*key, policy.quorum.n);
-                    // The copy went to one of today's N replicas, which a smaller N may leave out.
-                    let moved = self.operations.values_mut().filter(|it| it.key == *key);
-                    moved.for_each(|it| it.n = it.n.max(policy.quorum.n));
                 }
                 self.copies.remove(&(node, replica.primary, *key));
                 self.changed.insert(*key);
@@ -261,11 +258,12 @@ impl Observer {
     }
 
     /// Caps the key's quorum sizes at `n` after copies were dropped, since writes made under a larger N may
-    /// have only `n` copies left.
+    /// have only `n` copies left. A copy may also have moved to a replica that a smaller N leaves out.
     fn leave_copies(&mut self, key: KeyId, n: u8) {
         for operation in self.operations.values_mut().filter(|operation| operation.key == key) {
             operation.needed = operation.needed.min(n);
             operation.primaries = operation.primaries.min(n);
+            operation.n = operation.n.max(n);
         }
     }
 

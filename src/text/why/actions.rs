@@ -13,6 +13,7 @@ use crate::sim::command::Command;
 use crate::sim::faults::{LinkConditions, LinkEffect, LinkRule};
 use crate::sim::flight::Handling;
 use crate::sim::latency::Latency;
+use crate::sim::ledger::OpRecord;
 use crate::sim::setup::{Network, Probability};
 use crate::text::{log, page};
 use crate::time::SimDuration;
@@ -60,7 +61,7 @@ impl Wording<'_> {
                 self.written(*op)
             ),
             Finding::NotAsked => format!(
-                "The read never asked {who}. It replaces at most one silent replica, and none at EACH_QUORUM."
+                "The read never asked {who}. It replaces one silent replica per round, and none at EACH_QUORUM."
             ),
             Finding::Unrepaired { filled, needed } => format!(
                 "{who} needed {needed} up-to-date replicas, and had only {filled} at the time-out."
@@ -182,53 +183,45 @@ impl Wording<'_> {
             let noun = self.terms().message(flight.envelope.message.kind());
             log::the_named_message(self.names, flight, noun)
         });
-        let request = scripted.op.and_then(|op| self.ledger.get(op));
-        let did = match (&*scripted.command, request) {
-            (_, Some(write)) if write.value.is_some() => {
-                let has_other_keys = self.ledger.iter().any(|other| other.key != write.key);
-                return match has_other_keys && !write.is_delete() {
-                    true => format!("{} in {}", self.did(write), self.names.key(write.key)),
-                    false => self.did(write),
-                };
-            }
-            (_, Some(read)) => {
-                return format!("{} read {}", self.client(read.op), self.names.key(read.key));
-            }
-            (Command::Seed(seed), _) => {
+        if let Some(request) = scripted.op.and_then(|op| self.ledger.get(op)) {
+            return self.requested(request);
+        }
+        let did = match &*scripted.command {
+            Command::Seed(seed) => {
                 return format!("{} started out as {}", seed.key, quoted(&seed.value));
             }
-            (Command::Crash(nodes), _) => format!("crashed {}", self.nodes(nodes)),
-            (Command::Restart(nodes), _) => format!("restarted {}", self.nodes(nodes)),
-            (Command::Pause(nodes), _) => format!("paused {}", self.nodes(nodes)),
-            (Command::Resume(nodes), _) => format!("resumed {}", self.nodes(nodes)),
-            (Command::Wipe(nodes, _), _) => format!("wiped the data on {}", self.nodes(nodes)),
-            (Command::Restore(disks), _) => {
+            Command::Crash(nodes) => format!("crashed {}", self.nodes(nodes)),
+            Command::Restart(nodes) => format!("restarted {}", self.nodes(nodes)),
+            Command::Pause(nodes) => format!("paused {}", self.nodes(nodes)),
+            Command::Resume(nodes) => format!("resumed {}", self.nodes(nodes)),
+            Command::Wipe(nodes, _) => format!("wiped the data on {}", self.nodes(nodes)),
+            Command::Restore(disks) => {
                 format!(
                     "restored {} from a backup taken at {}",
                     self.nodes(&disks.nodes()),
                     moment(disks.as_of)
                 )
             }
-            (Command::Partition(groups), _) => {
+            Command::Partition(groups) => {
                 let sides: Vec<_> = groups.iter().map(|group| self.ends(group)).collect();
                 format!("made a partition: {}", sides.join(" | "))
             }
-            (Command::Cut(from, to), _) => {
+            Command::Cut(from, to) => {
                 format!("made a one-way partition from {} to {}", self.ends(from), self.ends(to))
             }
-            (Command::Heal | Command::HealEnds(_), _) => "healed the partition".to_owned(),
-            (Command::Link(rule), _) => self.link(rule),
-            (Command::ClearLink(from, to), _) => {
+            Command::Heal | Command::HealEnds(_) => "healed the partition".to_owned(),
+            Command::Link(rule) => self.link(rule),
+            Command::ClearLink(from, to) => {
                 format!("reset the link from {} to {}", end(*from), end(*to))
             }
-            (Command::HoldAll, _) => "held all messages between nodes".to_owned(),
-            (Command::ReleaseAll, _) => "released the held messages".to_owned(),
-            (Command::Suspect(of, peer), _) => {
+            Command::HoldAll => "held all messages between nodes".to_owned(),
+            Command::ReleaseAll => "released the held messages".to_owned(),
+            Command::Suspect(of, peer) => {
                 format!("told {} that {} is down", node(of), node(peer))
             }
-            (Command::Trust(of, peer), _) => format!("told {} that {} is up", node(of), node(peer)),
-            (Command::Skew(of, 0), _) => format!("corrected {}'s clock", end(*of)),
-            (Command::Skew(of, us), _) => {
+            Command::Trust(of, peer) => format!("told {} that {} is up", node(of), node(peer)),
+            Command::Skew(of, 0) => format!("corrected {}'s clock", end(*of)),
+            Command::Skew(of, us) => {
                 let by = log::length(SimDuration::from_us(us.unsigned_abs()));
                 format!(
                     "set {}'s clock {by} {}",
@@ -236,24 +229,36 @@ impl Wording<'_> {
                     if *us < 0 { "behind" } else { "ahead" }
                 )
             }
-            (Command::Join(names), _) => format!("added {} to the cluster", log::list(names)),
-            (Command::Leave(nodes), _) => format!("removed {} from the cluster", self.nodes(nodes)),
-            (Command::Replace(old, _), _) => format!("replaced {} with an empty node", node(old)),
-            (Command::Deliver(_), _) => format!("delivered {message}"),
-            (Command::Drop(_), _) => format!("dropped {message}"),
-            (Command::Handle(_, handling), _) => format!("{} {message}", handled(*handling)),
-            (Command::Promote(leader, _), _) => format!("promoted {}", node(leader)),
-            (Command::Follow(of, leader), _) => {
+            Command::Join(names) => format!("added {} to the cluster", log::list(names)),
+            Command::Leave(nodes) => format!("removed {} from the cluster", self.nodes(nodes)),
+            Command::Replace(old, _) => format!("replaced {} with an empty node", node(old)),
+            Command::Deliver(_) => format!("delivered {message}"),
+            Command::Drop(_) => format!("dropped {message}"),
+            Command::Handle(_, handling) => format!("{} {message}", handled(*handling)),
+            Command::Promote(leader, _) => format!("promoted {}", node(leader)),
+            Command::Follow(of, leader) => {
                 format!("rebuilt {} from {}", node(of), node(leader))
             }
-            (Command::Cleanup(nodes), _) => format!("ran cleanup on {}", self.nodes(nodes)),
-            (Command::Compact(nodes), _) => format!("ran compaction on {}", self.nodes(nodes)),
-            (Command::Fill(_), _) => "stored the carts".to_owned(),
-            (Command::Traffic(Some(_)), _) => "opened the shop".to_owned(),
-            (Command::Traffic(None), _) => "closed the shop".to_owned(),
-            (other, _) => format!("asked for {}", log::command_name(self.names, other, None)),
+            Command::Cleanup(nodes) => format!("ran cleanup on {}", self.nodes(nodes)),
+            Command::Compact(nodes) => format!("ran compaction on {}", self.nodes(nodes)),
+            Command::Fill(_) => "stored the carts".to_owned(),
+            Command::Traffic(Some(_)) => "opened the shop".to_owned(),
+            Command::Traffic(None) => "closed the shop".to_owned(),
+            other => format!("asked for {}", log::command_name(self.names, other, None)),
         };
         format!("You {did}")
+    }
+
+    fn requested(self, request: &OpRecord) -> String {
+        let key = self.names.key(request.key);
+        let has_other_keys = self.ledger.iter().any(|other| other.key != request.key);
+        match request.value {
+            None => format!("{} read {key}", self.client(request.op)),
+            Some(_) if has_other_keys && !request.is_delete() => {
+                format!("{} in {key}", self.did(request))
+            }
+            Some(_) => self.did(request),
+        }
     }
 
     fn link(self, rule: &LinkRule) -> String {
@@ -308,7 +313,11 @@ fn network_changed(old: &Network, new: &Network) -> String {
         Some(format!("made messages {name}take {}", log::delay(new.filter(|it| Some(*it) != old)?)))
     };
     let share = |does: &str, old: Probability, new: Probability| {
-        let made = if new.of == 0 { "stopped" } else { "started" };
+        let made = match (old.of, new.of) {
+            (_, 0) => "stopped",
+            (0, _) => "started",
+            _ => "changed the rate of",
+        };
         (old != new).then(|| format!("{made} {does} messages at random"))
     };
     let client =

@@ -5,6 +5,7 @@ use crate::check::staleness::missed_by;
 use crate::check::why::{Answer, Cargo, Change, Inquiry, Question, Rule, Trial};
 use crate::dynamo::ids::{NodeId, OpId, by_number};
 use crate::dynamo::message::{MessageKind, MessageRole};
+use crate::dynamo::value::Value;
 use crate::sim::command::Command;
 use crate::sim::flight::Flight;
 use crate::sim::ledger::Resolution;
@@ -60,21 +61,7 @@ impl Wording<'_> {
             Change::Via(op, node) => {
                 format!("{} asks {}", self.client(*op), self.names.node(*node))
             }
-            Change::ReadFirst { write, other, .. }
-                if self.client(*write) == self.client(*other) =>
-            {
-                format!("{} carries the context", self.detailed(*write))
-            }
-            Change::ReadFirst { write, other, value, .. } => {
-                let is_same =
-                    self.ledger.get(*write).is_none_or(|it| it.value.as_ref() == Some(value));
-                let puts = if is_same {
-                    String::new()
-                } else {
-                    format!(", and puts {}", log::quoted(value))
-                };
-                format!("{} sees {} first{puts}", self.client(*write), self.written(*other))
-            }
+            Change::ReadFirst { write, other, value, .. } => self.read_first(*write, *other, value),
             Change::NoFaults => "No faults at all".to_owned(),
             Change::AskLeader(op, _) => format!("{} reads from the leader", self.client(*op)),
             Change::Blind(op, _) => format!("{} sends no context", self.client(*op)),
@@ -89,6 +76,18 @@ impl Wording<'_> {
             Change::CorrectClocks => "Timestamps from the clock".to_owned(),
             Change::Rule(rule) => self.rule(*rule),
             Change::Internal(undo) => self.undone(undo),
+        }
+    }
+
+    fn read_first(self, write: OpId, other: OpId, value: &Value) -> String {
+        let sees = match self.client(write) == self.client(other) {
+            true => format!("{} carries the context", self.detailed(write)),
+            false => format!("{} sees {} first", self.client(write), self.written(other)),
+        };
+        let is_same = self.ledger.get(write).is_none_or(|it| it.value.as_ref() == Some(value));
+        match is_same || self.client(write) == self.client(other) {
+            true => sees,
+            false => format!("{sees}, and puts {}", log::quoted(value)),
         }
     }
 
