@@ -20,7 +20,7 @@ pub(crate) const HANDOFF: SceneWords =
 pub(crate) const MERKLE: SceneWords =
     ("Two trees find one cart", &["Alice adds eggs", "B is back: compare"]);
 pub(crate) const REGIONS: SceneWords =
-    ("A region goes dark", &["Alice adds eggs", "Virginia dies, Alice adds tea"]);
+    ("A region goes dark", &["Alice adds eggs", "Virginia dies, add tea"]);
 
 /// The headline at the end of each cue. `None` keeps the run's own, which already makes the point.
 pub(crate) type Points = &'static [Option<&'static str>];
