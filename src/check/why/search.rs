@@ -30,6 +30,9 @@ const GROUP_MAX: usize = 6;
 /// A fork waits this many times longer, to see whether a time-out decided the answer.
 const PATIENCE: u64 = 20;
 
+/// A setting, another value to try from an event on, and the nodes concerned.
+type DecidingDefault = (Knob, KnobValue, u32, Vec<NodeId>);
+
 /// Returns the finished fork of a change, or else the change to try.
 pub(super) fn tried(trials: &[Trial], change: Change) -> Result<&Trial, Change> {
     trials.iter().find(|trial| trial.change == change).ok_or(change)
@@ -172,12 +175,8 @@ impl Candidates<'_> {
         all
     }
 
-    /// Lists the unchanged settings that decided something in the request, each with a value to try from
-    /// an event on, and the nodes concerned.
-    fn deciding_defaults(
-        &self,
-        system: System,
-    ) -> Option<Vec<(Knob, KnobValue, u32, Vec<NodeId>)>> {
+    /// Lists the unchanged settings that decided something in the request.
+    fn deciding_defaults(&self, system: System) -> Option<Vec<DecidingDefault>> {
         let request = self.request()?;
         let (event, mut all) = (self.run.command_of(request.op)?.event, Vec::new());
         let empty = self.empty_answers(request);
