@@ -161,7 +161,7 @@ pub struct Puzzle {
     /// A short label for each expectation.
     names: Vec<String>,
     /// The author's feedback for each expectation. If empty, the checkers' messages are used.
-    not_yet: Vec<Text>,
+    pub(crate) not_yet: Vec<Text>,
     near_misses: Vec<Script>,
 }
 

@@ -72,6 +72,10 @@ impl Model {
         self.lessons.tab == Tab::Lessons && self.lessons.open.is_some()
     }
 
+    pub(crate) fn has_shelved_lesson(&self) -> bool {
+        self.lessons.tab == Tab::Sandbox && self.lessons.open.is_some()
+    }
+
     pub(super) fn learn(&mut self, msg: LessonMsg) {
         match msg {
             LessonMsg::ShowTab(Tab::Sandbox) => self.show_workbench(),
@@ -109,7 +113,7 @@ impl Model {
 
     /// Returns from the workbench to the open lesson. Otherwise shows the list.
     pub(super) fn show_lessons(&mut self) {
-        if self.lessons.tab == Tab::Sandbox && self.lessons.open.is_some() {
+        if self.has_shelved_lesson() {
             self.return_to_lesson();
         } else {
             self.show_list();
@@ -255,6 +259,7 @@ impl Model {
         }
         let workbench = std::mem::replace(&mut self.lessons.shelf, lesson);
         self.show_workbench();
+        self.bookmark = None;
         if let Some(workbench) = workbench {
             self.keep_replaced(workbench, self.history.commands().len());
         }

@@ -33,6 +33,7 @@ pub fn panel(inquiry: &Inquiry, history: &History) -> WhyPanel {
         places: step.places.iter().copied().map(end).collect(),
         text: words.step(step).into(),
         is_background: step.is_background(),
+        is_lasting: matches!(step.fact, Fact::Acknowledged { .. }),
     };
     let causes: Vec<Cause> = (1..).zip(steps).map(cause).collect();
     let story: Vec<StoryMessage> = steps.iter().flat_map(undelivered).collect();
@@ -202,15 +203,6 @@ fn visible(event: &TraceEvent) -> Option<(SimTime, Visible<'_>)> {
 
 /// Finds the first event that only one run has. Order within one instant doesn't count.
 pub fn first_difference(run: &History, fork: &History) -> Option<Difference> {
-    first_difference_in_words(run, fork, &words::only_in)
-}
-
-/// `only_in` gets the event, and whether the second run has it.
-pub(super) fn first_difference_in_words(
-    run: &History,
-    fork: &History,
-    only_in: &dyn Fn(bool, &str) -> String,
-) -> Option<Difference> {
     let mut traces = [run, fork].map(|it| it.whole_trace().iter().filter_map(visible).peekable());
     let (at, what, is_in_fork) = loop {
         let at = traces.iter_mut().filter_map(|trace| Some(trace.peek()?.0)).min()?;
@@ -240,5 +232,9 @@ pub(super) fn first_difference_in_words(
         Visible::Wiped(node) => (node.into(), words::loses_data(name(node.into()))),
         Visible::Purges(node) => (node.into(), words::purges(name(node.into()))),
     };
-    Some(Difference { at, text: only_in(is_in_fork, &text).into(), light: spotlight([end(place)]) })
+    Some(Difference {
+        at,
+        text: words::only_in(is_in_fork, &text).into(),
+        light: spotlight([end(place)]),
+    })
 }

@@ -345,6 +345,8 @@ pub struct PuzzleCard {
     pub is_checking: bool,
     /// Unmet goals. Empty when solved or while checking.
     pub still: Vec<Rc<str>>,
+    /// How many of the goals that the author has worded aren't in `still`.
+    pub(crate) met: usize,
     pub is_solved: bool,
     /// What the learner has shown by solving it.
     pub after: Option<Rc<str>>,

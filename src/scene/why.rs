@@ -36,6 +36,8 @@ pub struct Cause {
     pub places: Vec<End>,
     pub text: Rc<str>,
     pub is_background: bool,
+    /// Whether `at` is only when it began.
+    pub(crate) is_lasting: bool,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -60,6 +60,10 @@ pub fn first_difference(at: SimTime) -> String {
     format!("First difference at {}", moment(at))
 }
 
+pub(crate) fn since(at: SimTime) -> String {
+    format!("from {}", moment(at))
+}
+
 pub fn only_in(is_fork: bool, event: &str) -> String {
     format!("{}, {event}.", if is_fork { "With the change" } else { "Without the change" })
 }

@@ -82,7 +82,7 @@ pub(crate) use repair::RepairCard;
 pub(crate) use replay_on::{REPLAY_BUTTONS, ReplayOn};
 pub(crate) use replicas::ReplicasCard;
 pub(crate) use request::RequestCard;
-pub(crate) use scenes::{SceneCard, SceneMenu, open_scene, resume_scene};
+pub(crate) use scenes::{BackToLesson, SceneCard, SceneMenu, open_scene, resume_scene};
 pub(crate) use share::{ShareDialog, Shared};
 pub(crate) use shop::{SHOP_TITLE, ShopCard};
 pub(crate) use side::{FoldButtons, Side};

@@ -29,6 +29,7 @@ impl Model {
             return false;
         }
         let (before, parent) = (self.history.current(), Rc::clone(self.history.branch_name()));
+        let leaves_script = self.is_on_cue();
         let next_message = self.history.world().next_flight().0;
         if !self.apply_at_playhead(command) {
             return false;
@@ -41,7 +42,10 @@ impl Model {
             // The parent branch is removed if other branches already contain its entire history.
             let stays = self.history.branches().any(|branch| branch.name == parent);
             let parent = stays.then_some(&*parent);
-            self.notify_of_branch(log::branched(self.history.branch_name(), parent));
+            // The lecturer didn't rewind, and the scene's card shows the way back.
+            if !leaves_script {
+                self.notify_of_branch(log::branched(self.history.branch_name(), parent));
+            }
         }
         true
     }

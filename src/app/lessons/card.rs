@@ -115,6 +115,7 @@ impl Model {
                     is_checking: matches!(verdict, Some(PuzzleStatus::Checking)),
                     is_shown: open.is_shown && open.is_over(),
                     still: still.iter().map(missing).collect(),
+                    met: puzzle.not_yet.len().saturating_sub(still.len()),
                     is_solved: board.is_some_and(|board| board.is_solved()),
                     after: puzzle.after.as_ref().map(|after| after.fill(moment).into()),
                     hints: hints.map(|hint| hint.fill(moment).into()).collect(),

@@ -7,7 +7,7 @@ use crate::dynamo::message::{Outcome, RequestBody};
 use crate::dynamo::value::Value;
 use crate::limits::{ITEMS_MAX, VALUE_BYTES_MAX};
 use crate::projection::Selection;
-use crate::sim::client::Client;
+use crate::sim::client::{Client, OpKind};
 use crate::sim::command::{ClientOp, Command, Invocation};
 use crate::sim::history::History;
 use crate::sim::world::World;
@@ -208,11 +208,14 @@ impl Editor {
     }
 }
 
-/// Returns the cart's items if the client holds exactly one version of the key and it is a cart.
+/// Returns the cart's items if the client holds exactly one version of the key and it is a cart. The reply to
+/// a put that lost to another version doesn't show the client that version.
 fn one_cart(client: &Client, key: KeyId) -> Option<Vec<Rc<str>>> {
     let held = client.held.get(&key)?;
+    let put =
+        client.ended.filter(|it| (it.kind, it.key, it.outcome) == (OpKind::Put, key, Outcome::Ok));
     match held.siblings.as_slice() {
-        [only] => match &only.value {
+        [only] if put.is_none_or(|put| put.op == only.origin) => match &only.value {
             Value::Cart(items) => Some(items.to_vec()),
             Value::Text(_) | Value::Row(_) | Value::Tombstone => None,
         },

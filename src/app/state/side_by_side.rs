@@ -87,6 +87,8 @@ impl Replay {
 
 impl SideBySide {
     pub fn new(runs: [Replay; 2], end: SimTime, selection: Selection) -> Self {
+        // Nobody can act on these stages.
+        let selection = Selection { offers_settings: false, ..selection };
         Self { runs, end, summary: None, selection, now: end, is_playing: false, scene: None }
     }
 

@@ -56,6 +56,18 @@ impl Model {
         (!self.is_as_written(lecture)).then(|| own.unwrap_or(start))
     }
 
+    /// Returns the scene's last stop before the playhead, unless a what-if has changed its run.
+    pub(crate) fn earlier_stop(&self) -> Option<Bookmark> {
+        let lecture = self.lecture.as_ref().filter(|lecture| self.is_as_written(lecture))?;
+        let at = *lecture.stops.iter().rfind(|stop| **stop < self.time)?;
+        Some(Bookmark { number: lecture.number, at })
+    }
+
+    /// Returns true if a scene is waiting for a cue or playing one.
+    pub(in crate::app) fn is_on_cue(&self) -> bool {
+        self.is_at_scene_stop() || self.lecture.as_ref().is_some_and(|it| it.until.is_some())
+    }
+
     /// Returns the first unfinished cue, or `None` if the run has diverged from the file.
     fn next_cue(&self, lecture: &Lecture) -> Option<usize> {
         let cue = lecture.stops[1..].iter().position(|stop| self.time < *stop);

@@ -17,6 +17,8 @@ use std::collections::BTreeMap;
 use std::ops::Range;
 
 const SAMPLE: Range<u64> = 0..40;
+/// Seeds beyond the sample that have found a false claim.
+const FOUND: [u64; 1] = [494];
 const ACTIONS: u32 = 9;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, strum::VariantArray)]
@@ -187,7 +189,7 @@ fn what_the_page_claims_is_true() {
         _ => SAMPLE,
     };
     let mut claims = Claims::default();
-    seeds.for_each(|seed| claims.play(seed));
+    seeds.chain(FOUND.into_iter().filter(|_| asked.is_none())).for_each(|seed| claims.play(seed));
     println!("{:?}", claims.checked);
     assert!(claims.false_ones.is_empty(), "{}", claims.false_ones.join("\n"));
     let mut kinds = <Claim as strum::VariantArray>::VARIANTS.iter().filter(|_| asked.is_none());

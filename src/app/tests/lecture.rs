@@ -1,8 +1,8 @@
 //! Each scene makes its own point. A lecturer can leave any scene's script, and come back.
 
 use crate::app::examples::LECTURE;
-use crate::app::{BranchMsg, ClusterMsg, FileMsg, Model, Msg, TimeMsg, ViewMsg, update};
-use crate::scene::{Mark, Size, StageNeeds};
+use crate::app::{BranchMsg, ClientMsg, ClusterMsg, FileMsg, Model, Msg, TimeMsg, ViewMsg, update};
+use crate::scene::{Mark, Size, StageNeeds, StageView};
 use crate::text::page::workbench::split;
 use std::collections::BTreeMap;
 
@@ -90,8 +90,7 @@ fn a_scene_makes_its_point_only_while_it_is_as_written() {
 
 #[test]
 fn siblings_without_room_show_what_differs() {
-    let number = LECTURE.iter().position(|scene| scene.example.name == "vector-clocks");
-    let mut model = after_cues(number.expect("a scene"), 1);
+    let mut model = after_cues(scene_named("vector-clocks"), 1);
     let needs = StageNeeds { controls: true, least_letters: 189 };
     update(&mut model, ViewMsg::Enlarge(true));
     update(&mut model, ViewMsg::FitStage(Size { width: 9_600, height: 5_320 }, needs));
@@ -101,4 +100,38 @@ fn siblings_without_room_show_what_differs() {
         };
         assert!(shows("+eggs") && shows("+jam"), "{:?}", node.marks);
     }
+}
+
+fn scene_named(name: &str) -> usize {
+    LECTURE.iter().position(|scene| scene.example.name == name).expect("a scene")
+}
+
+#[test]
+fn going_back_undoes_one_cue_at_a_time() {
+    for (number, scene) in LECTURE.iter().enumerate() {
+        let mut model = after_cues(number, scene.labels.len());
+        for cues in (0..scene.labels.len()).rev() {
+            let link = model.earlier_stop().expect("an earlier stop").link();
+            open(&mut model, link);
+            assert_eq!(model.time, after_cues(number, cues).time, "scene {number}");
+        }
+        assert_eq!(model.earlier_stop(), None);
+    }
+}
+
+#[test]
+fn a_stale_read_is_drawn_against_the_write_that_it_missed() {
+    let mut model = after_cues(scene_named("partition"), 1);
+    update(&mut model, Msg::Client(1, ClientMsg::Get));
+    assert!(model.notices().is_empty(), "nobody went back in time");
+    update(&mut model, TimeMsg::JumpToEnd);
+    update(&mut model, ViewMsg::ShowView(StageView::Quorum));
+    let said = model.scene().stage.drawing.description.clone();
+    assert!(said.contains("Alice") && !said.contains("both groups"), "{said}");
+}
+
+#[test]
+fn a_client_never_sees_the_cart_that_beat_its_put() {
+    let model = after_cues(scene_named("fast-clock"), 1);
+    assert!(model.drafts()[1].items.iter().map(|it| &**it).eq(["bread", "jam"]));
 }

@@ -55,6 +55,12 @@ impl Undo {
         self.actions.iter().filter_map(|action| action.adjustment())
     }
 
+    /// Returns true if this puts back the one rule, and nothing else.
+    pub fn is_only(&self, knob: Knob) -> bool {
+        self.actions.len() == 1
+            && self.adjustments().any(|it| it.parameter == Parameter::Knob(knob))
+    }
+
     /// Returns the fork's version of the command at `event`, or `None` to leave it out.
     pub fn edit(&self, event: u32, mut command: Command) -> Option<Command> {
         if let Command::Set(policy) = &mut command {

@@ -2,7 +2,7 @@
 
 use super::candidates::{Candidate, Candidates};
 use super::{Change, Fact, Finding, Question, Rule, Step, Trial, Undo};
-use crate::dynamo::policy::{ReadRepair, Repeats, Topology};
+use crate::dynamo::policy::{Knob, ReadRepair, Repeats, Topology};
 use crate::sim::command::Command;
 use crate::sim::ledger::OpRecord;
 use crate::sim::traffic::visit_of;
@@ -66,7 +66,16 @@ pub(super) fn listed<'a>(suggestions: &[Suggestion], trials: &'a [Trial]) -> Vec
                 && trial.change.contains(&smaller.change)
         })
     };
+    let is_repeated = |trial: &Trial| {
+        let is_mode = |(other, _): &(&Trial, Listing)| {
+            matches!(other.change, Change::Rule(Rule::Strict | Rule::Sloppy))
+                && other.answer == trial.answer
+        };
+        matches!(&trial.change, Change::Internal(undo) if undo.is_only(Knob::QuorumMode))
+            && all.iter().any(is_mode)
+    };
     let mut shown = all.clone();
+    shown.retain(|(trial, _)| !is_repeated(trial));
     shown.retain(|(trial, listing)| match listing {
         Listing::IfItDiffers => trial.differs,
         Listing::IfItDiffersOrDelays => {

@@ -14,7 +14,7 @@ use std::rc::Rc;
 /// The gap's width where the cards leave room for it, in unscaled CSS pixels.
 const GAP: f64 = 26.0;
 /// How far a side's ground reaches beyond its cards with [`Ground::Cards`], in the same unit.
-const REACH: f64 = 14.0;
+const REACH: f64 = 4.0;
 /// How many sides get straight borders, and how many directions are tried for each.
 const SIDES_MAX: u16 = 4;
 const DIRECTIONS: u8 = 72;

@@ -114,6 +114,13 @@ impl Story<'_> {
             (Effect::Lost { .. }, _) => false,
             (_, Some(Reason::NoOverlap | Reason::Followers)) => is_setting,
             (Effect::Stale { .. }, None | Some(Reason::AskVisit)) => false,
+            // A running leader needs no follower.
+            (_, None | Some(Reason::AskVisit))
+                if matches!(state, State::Down(_))
+                    && self.world().cluster().policy.topology == Topology::SingleLeader =>
+            {
+                false
+            }
             // A bad network makes visits fail and brings in stand-ins by itself.
             (_, None | Some(Reason::AskVisit | Reason::SloppyMiss | Reason::PausedNode)) => {
                 is_fault && self.is_network_sound()
@@ -187,12 +194,14 @@ impl Story<'_> {
         }
         let (carts, needed) = (self.failing(), Outage::of(world).needed());
         let is_plain = policy.quorum.pr.is_none() && policy.quorum.pw.is_none();
+        let (of, has_paused) =
+            (self.shop.traffic().keys.into(), !self.members(Health::Paused).is_empty());
         match (carts, policy.uses_stand_ins()) {
             (0, false) if self.is_split() => Some(Reason::OwnSide),
-            (0, _) => (!self.members(Health::Paused).is_empty()).then_some(Reason::PausedNode),
-            (_, false) if is_plain => {
-                Some(Reason::NoQuorum { carts, of: self.shop.traffic().keys.into(), needed })
-            }
+            (0, _) => has_paused.then_some(Reason::PausedNode),
+            // Visits to the other carts fail too, whenever they go through the paused node.
+            (_, false) if has_paused && carts < of => Some(Reason::PausedNode),
+            (_, false) if is_plain => Some(Reason::NoQuorum { carts, of, needed }),
             _ => (self.members(Health::Up).len() < needed.into())
                 .then_some(Reason::TooFewNodes { needed }),
         }

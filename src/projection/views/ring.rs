@@ -16,7 +16,7 @@ use crate::dynamo::ring::given::GivenRing;
 use crate::projection::layout::{Layout, tenths};
 use crate::projection::partition::Ground;
 use crate::projection::shop::on_stage;
-use crate::scene::{Band, Drawing, KeyMark, Label};
+use crate::scene::{Band, Drawing, Hue, KeyMark, Label, Role, Shape};
 use crate::sim::world::{Health, Host, World};
 use discs::Discs;
 use seats::Sides;
@@ -71,6 +71,7 @@ struct Facts {
     shop: Option<ShopFacts>,
     /// The number of clients, without the shoppers.
     clients: usize,
+    is_split: bool,
     /// Set while a partition separates clients.
     sides: Option<Sides>,
 }
@@ -97,6 +98,7 @@ impl Facts {
             down: down.map(|host| host.node.id()).collect(),
             shop,
             clients: world.clients().len(),
+            is_split: !world.faults().cuts.is_empty(),
             sides: Sides::of(world),
         }
     }
@@ -144,6 +146,12 @@ fn with_room(facts: &Facts, layout: &Layout) -> Layout {
     }
 }
 
+/// Keeps a partition's grounds off the ring. Tokens lie where their hashes are, not on their nodes' sides.
+fn island(layout: &Layout, discs: &Discs) -> Shape {
+    let shore = band::along(layout, 'M', (0.0, 1.0), layout.radius + 1.3 * discs.radius);
+    Shape { hue: Hue::Neutral, marks: vec![Role::Backing.path(shore)] }
+}
+
 fn draw(facts: &Facts, around_ring: &Layout) -> Arranged {
     let roomy = with_room(facts, around_ring);
     let around_ring = &facts.sides.as_ref().and_then(|it| it.part(facts, &roomy)).unwrap_or(roomy);
@@ -153,6 +161,7 @@ fn draw(facts: &Facts, around_ring: &Layout) -> Arranged {
     let walk = Walk::of(facts);
     let discs = Discs::place(facts, &layout, &walk);
     let mut drawing = Drawing::default();
+    drawing.below.extend(facts.is_split.then(|| island(&layout, &discs)));
     drawing.below.extend(discs.stems(facts, &layout));
     drawing.below.extend(band::arcs(facts, &layout, &walk));
     drawing.below.extend(discs.arrow(&layout, &walk));

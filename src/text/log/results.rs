@@ -59,7 +59,7 @@ pub(crate) fn read_expired(ask: RequestSubject<'_>) -> String {
 /// Reports a stale read without blaming nodes for the latest write. `found` is the line about its result.
 pub(crate) fn missed_write(client: &str, missed: &str, before: SimDuration, found: &str) -> String {
     let when = if before == SimDuration::ZERO { "just".to_owned() } else { length(before) };
-    format!("Stale read: {client} missed {missed}. It was saved {when} before. {found}")
+    format!("Stale read: {client} missed {missed}. The write was saved {when} before. {found}")
 }
 
 pub(crate) fn are_down<T: AsRef<str>>(nodes: &[T]) -> String {

@@ -82,13 +82,13 @@ pub(crate) fn intro(
     is_sloppy: bool,
 ) -> String {
     let fault = |(name, at): &(String, Option<SimTime>)| match at {
-        Some(at) => format!("{name} at {} s", (at.as_us() + 500_000) / 1_000_000),
+        Some(at) => format!("{name} at {}\u{a0}s", (at.as_us() + 500_000) / 1_000_000),
         None => format!("{name} first"),
     };
-    let mut faults: Vec<String> = named.iter().take(FAULTS_NAMED).map(fault).collect();
-    faults.extend(
-        (named.len() > FAULTS_NAMED).then(|| format!("{} more", named.len() - FAULTS_NAMED)),
-    );
+    let mut faults: Vec<String> = named.iter().map(fault).collect();
+    faults.dedup();
+    let more = faults.split_off(FAULTS_NAMED.min(faults.len())).len();
+    faults.extend((more > 0).then(|| format!("{more} more")));
     let replayed = match (has_faults, faults.is_empty()) {
         (false, _) => return "The same shoppers with each R and W, and no faults.".to_owned(),
         (true, true) => "The same shoppers and faults, with each R and W".to_owned(),

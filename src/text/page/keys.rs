@@ -11,7 +11,7 @@ pub(crate) const LINK_ADVICE: &str =
     "Write preview=nodes:7,tokens:64,modulo,all or a part of that.";
 pub(crate) const ONE_TOKEN: [&str; 2] =
     ["Dashed: with one random token each", "With one token each"];
-pub(crate) const STORED: [&str; 2] = ["Stored so far:", "So far:"];
+pub(crate) const STORED: [&str; 3] = ["Among stored carts:", "Of those stored:", "So far:"];
 pub(crate) const ON_STAND_INS: &str = "on stand-ins";
 pub(crate) const NO_QUORUM: &str = "no quorum";
 pub(crate) const ENOUGH_UP: &str = "enough replicas";

@@ -39,6 +39,7 @@ pub const MENU_NOTE: &str = "V opens the presenter view. A clicker steps through
 pub const NEXT: &str = "Next scene";
 pub const AGAIN: &str = "Replay scene";
 pub(crate) const BACK: &str = "Back to the scene";
+pub(crate) const BACK_TO_LESSON: &str = "Back to the lesson";
 pub const SKIP: &str = "Skip ahead";
 
 /// Prefixes a scene's title with its number. `number` is zero-based.

@@ -216,6 +216,10 @@ pub fn counter(actor: &str) -> String {
     format!("Counter for {actor}")
 }
 
+pub(crate) fn met(count: usize, of: usize) -> String {
+    format!("{count} of {of} done.")
+}
+
 pub fn moves(made: u32, most: u32) -> String {
     match most.saturating_sub(made) {
         0 => "no moves left".to_owned(),

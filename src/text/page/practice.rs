@@ -166,9 +166,10 @@ pub(crate) mod quorum {
     pub(crate) const AFTER_SMALLEST: &str = "R + W must be more than N, and {R} + {W} > {N}. \
         The picture shows the worst case: just one replica is in both groups.";
     pub(crate) const COUNTS_NODES: &str = "Count only the key's N replicas, not all nodes.";
-    pub(crate) const LIMIT_OF_READS: &str = "That's the limit for reads, which wait for R.";
-    pub(crate) const LIMIT_OF_WRITES: &str = "That's the limit for writes, which wait for W.";
-    pub(crate) const MORE_CAN_FAIL: &str = "That works, but more can be down.";
+    pub(crate) const LIMIT_OF_READS: &str = "Your answer is the limit for reads, which wait for R.";
+    pub(crate) const LIMIT_OF_WRITES: &str =
+        "Your answer is the limit for writes, which wait for W.";
+    pub(crate) const MORE_CAN_FAIL: &str = "Your answer works, but more can be down.";
 
     pub(crate) fn say(nodes: u8, n: u8, given: &[(char, u8)]) -> String {
         let given: Vec<String> =

@@ -58,7 +58,10 @@ pub(crate) enum Finding<'a> {
         is_final: bool,
     },
     /// The client has no result, but these nodes have sent the write.
-    Sent(&'a [&'a str]),
+    Sent {
+        by: &'a [&'a str],
+        is_final: bool,
+    },
     SeenByOverlap(&'a str),
     /// These nodes sent the write without having counted for it.
     SeenAnyway(&'a str, &'a [&'a str]),
@@ -76,8 +79,8 @@ pub(crate) enum Finding<'a> {
     MissedUnconfirmed,
     /// The write hadn't succeeded, but this client's earlier read had returned it.
     MissedAfterSeen(&'a str),
-    /// The stand-in's name, and the letter of the quorum that it counted toward.
-    MissedByStandIn(&'a str, char),
+    /// The stand-ins' names, and the letter of the quorum that they counted toward.
+    MissedByStandIns(&'a [&'a str], char),
     Missed(&'a str),
     /// The result is from a later write, or only part of a row.
     Other {
@@ -313,13 +316,17 @@ pub(crate) fn finding(
         several => format!("{} are in both groups", nodes(several)),
     };
     let (noun, who) = (write.noun(), subject(shared));
+    let so_far = |is_final: bool| {
+        format!("{overlap}{}.", if shared.is_empty() && !is_final { " yet" } else { "" })
+    };
     let despite = |got: &str| format!("{overlap}, but {reader} gets {got}.");
     let unconfirmed = format!("The {noun} hadn't succeeded when the read began.");
     let misses = format!("{overlap}, so {reader} misses {write}.");
     match finding {
-        Finding::Open { is_final: false } if shared.is_empty() => vec![format!("{overlap} yet.")],
-        Finding::Open { .. } => vec![format!("{overlap}.")],
-        Finding::Sent(by) => vec![format!("{overlap}."), format!("{} sent {write}.", nodes(by))],
+        Finding::Open { is_final } => vec![so_far(is_final)],
+        Finding::Sent { by, is_final } => {
+            vec![so_far(is_final), format!("{} sent {write}.", nodes(by))]
+        }
         Finding::SeenByOverlap(got) => vec![format!("{overlap}, so {reader} gets {got}.")],
         Finding::SeenAnyway(got, by) => {
             let link = if shared.is_empty() { "but" } else { "and" };
@@ -352,8 +359,13 @@ pub(crate) fn finding(
         Finding::MissedAfterSeen(client) => {
             vec![misses, format!("The {noun} hadn't succeeded, but {client} had already seen it.")]
         }
-        Finding::MissedByStandIn(node, letter) => {
-            vec![misses, format!("Stand-in {node} counted toward {letter}.")]
+        Finding::MissedByStandIns(names, letter) => {
+            let stand_ins = match names.len() {
+                1 => format!("Stand-in {}", list(names)),
+                ..=NAMED_MAX => format!("Stand-ins {}", list(names)),
+                count => format!("{count} stand-ins"),
+            };
+            vec![misses, format!("{stand_ins} counted toward {letter}.")]
         }
         Finding::Missed(got) => vec![misses, gets(reader, got)],
         Finding::Other { got, is_later: true } => {

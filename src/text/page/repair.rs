@@ -12,6 +12,7 @@ pub(crate) const NO_HASH: &str = "–";
 pub(crate) const NO_CARTS: &str = "no carts";
 /// A typical label of a leaf, to measure whether full labels fit.
 pub(crate) const WIDE_LEAF: &str = "cart:00";
+pub(crate) const SHORT_LEAF: &str = "#00";
 
 fn carts(count: usize) -> String {
     many(count, "cart")

@@ -216,10 +216,13 @@ impl Wording<'_> {
             }
             Command::HoldAll => "held all messages between nodes".to_owned(),
             Command::ReleaseAll => "released the held messages".to_owned(),
+            // Only files can do these two.
             Command::Suspect(of, peer) => {
-                format!("told {} that {} is down", node(of), node(peer))
+                return format!("{} was told that {} is down", node(of), node(peer));
             }
-            Command::Trust(of, peer) => format!("told {} that {} is up", node(of), node(peer)),
+            Command::Trust(of, peer) => {
+                return format!("{} was told that {} is up", node(of), node(peer));
+            }
             Command::Skew(of, 0) => format!("corrected {}'s clock", end(*of)),
             Command::Skew(of, us) => {
                 let by = log::length(SimDuration::from_us(us.unsigned_abs()));

@@ -36,6 +36,14 @@ impl App {
         self.model.way_back().filter(|_| self.presents || self.model.lecture().is_some())
     }
 
+    /// Returns true if the lecturer went from a lesson to the workbench, where this view has no tabs.
+    pub(super) fn has_left_lesson(&self) -> bool {
+        self.presents
+            && self.model.has_shelved_lesson()
+            && self.model.lecture().is_none()
+            && self.way_back().is_none()
+    }
+
     /// Opens the presenter view without changing the stored settings.
     pub(super) fn show_presenter_view(&mut self) {
         self.presents = true;

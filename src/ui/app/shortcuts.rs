@@ -3,7 +3,7 @@
 use super::App;
 use crate::app::examples::LECTURE;
 use crate::app::{
-    BranchMsg, ClientMsg, ClusterMsg, FileMsg, FirstMinuteMsg, LessonMsg, Msg, Panel, TimeMsg,
+    BranchMsg, ClientMsg, ClusterMsg, FileMsg, FirstMinuteMsg, LessonMsg, Msg, Panel, Tab, TimeMsg,
     ViewMsg, VisitMsg, WhyMsg, WindowMove,
 };
 use crate::scene::NodeState;
@@ -16,7 +16,6 @@ impl App {
     pub(super) fn act(&mut self, act: ShortcutAction, key: &str, context: &Context<Self>) {
         let get = |client| Msg::Client(client, ClientMsg::Get);
         let put = |client| Msg::Client(client, ClientMsg::PutOrAsk);
-        let is_in_lesson = self.model.is_in_lesson();
         let is_about_screen = matches!(
             act,
             ShortcutAction::Present
@@ -33,9 +32,7 @@ impl App {
             // Any other change to the run would contradict the first minute's narration.
             _ if self.model.is_in_first_minute() && !is_about_screen => None,
             ShortcutAction::StepForward if key == "PageDown" => Some(self.onward()),
-            ShortcutAction::StepBack if is_in_lesson && key == "PageUp" => {
-                Some(LessonMsg::Back.into())
-            }
+            ShortcutAction::StepBack if key == "PageUp" => self.backward(),
             ShortcutAction::TogglePlay => Some(TimeMsg::TogglePlay.into()),
             ShortcutAction::StepForward => Some(TimeMsg::StepForward.into()),
             ShortcutAction::StepBack => Some(TimeMsg::StepBack.into()),
@@ -93,12 +90,24 @@ impl App {
             _ if self.model.is_in_lesson() => LessonMsg::Onward.into(),
             (Some(_), _) | (_, Some(_)) if self.model.shares_clock() => WhyMsg::Close.into(),
             (_, Some(bookmark)) => resume_scene(bookmark),
+            _ if self.has_left_lesson() => LessonMsg::ShowTab(Tab::Lessons).into(),
             (Some(scene), _) if scene.cue.is_some() => TimeMsg::Cue.into(),
             (Some(scene), _) if scene.is_over && scene.number + 1 < LECTURE.len() => {
                 open_scene(scene.number + 1)
             }
             _ => TimeMsg::StepForward.into(),
         }
+    }
+
+    /// Returns the message for a clicker's Back button, which undoes a press of Next.
+    fn backward(&self) -> Option<Msg> {
+        Some(match (self.model.lecture(), self.way_back().or(self.model.earlier_stop())) {
+            _ if self.model.is_in_lesson() => LessonMsg::Back.into(),
+            (Some(_), _) | (_, Some(_)) if self.model.shares_clock() => WhyMsg::Close.into(),
+            (_, Some(bookmark)) => resume_scene(bookmark),
+            (Some(scene), None) => open_scene(scene.number.checked_sub(1)?),
+            (None, None) => TimeMsg::StepBack.into(),
+        })
     }
 
     /// Blanks the screen and returns the message that pauses the run.

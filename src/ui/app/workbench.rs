@@ -9,7 +9,7 @@ use crate::scene::{ClientPanel, Knob, NodeState, Replaces, Scene, StageView};
 use crate::text::page::views::Picture;
 use crate::text::page::{self, labels};
 use crate::text::why;
-use crate::ui::components::ReplayOn;
+use crate::ui::components::{BackToLesson, ReplayOn};
 use crate::ui::components::{
     Caption, ClientCard, ClientName, ClusterCard, CompareButton, CompareCard, FoldButtons,
     HoldAllBar, KeysCard, MessageInspector, NodeInspector, Notices, OwnRing, PanelSwitch,
@@ -62,6 +62,7 @@ impl App {
                 <aside class="side" aria-label={labels::RIGHT}>
                     <div>{ for (has_stage && !self.presents).then(|| html! { <ViewSwitch ..self.views() /> }) }</div>
                     <div>{ for lecture.or(way_back.map(Bookmark::card)).map(|card| html! { <SceneCard {card} {way_back} /> }) }</div>
+                    <div>{ for self.has_left_lesson().then(|| html! { <BackToLesson /> }) }</div>
                     <div>{ for (!scene.stage.has_controls || !has_stage).then(|| self.panel_switch(scene, panel)) }</div>
                     { self.side(scene, panel) }
                     <Notices notices={self.model.notices().to_vec()} />

@@ -43,6 +43,7 @@ pub(crate) fn ClientCard(props: &ClientCardProps) -> Html {
         <section class="card client-card" hidden={!props.is_shown} aria-labelledby={heading.clone()} data-testid={heading.clone()}>
             { head(panel, heading) }
             <div class="client-where" hidden={!sends}>
+                <span class="key-label" aria-hidden="true">{ labels::KEY }</span>
                 { target::key_field(panel.id, &draft.key, &link) }
                 <CoordinatorChoice client={panel.id} chosen={draft.coordinator}
                     coordinators={props.coordinators.clone()} />

@@ -2,7 +2,7 @@
 
 use super::icons::{Icon, icon};
 use crate::app::examples::LECTURE;
-use crate::app::{Bookmark, FileMsg, Msg, TimeMsg};
+use crate::app::{Bookmark, FileMsg, LessonMsg, Msg, Tab, TimeMsg};
 use crate::scene::LectureCard;
 use crate::text::page::lecture as words;
 use crate::ui::link::use_link;
@@ -83,5 +83,15 @@ pub(crate) fn SceneCard(props: &SceneCardProps) -> Html {
             <button class={classes!("button", is_over.then_some("is-primary"))} hidden={number + 1 == LECTURE.len()}
                 data-testid="next-scene" onclick={opens((number + 1) % LECTURE.len())}>{ words::NEXT }</button>
         </section>
+    }
+}
+
+#[component]
+pub(crate) fn BackToLesson() -> Html {
+    let onclick = use_link().sends(LessonMsg::ShowTab(Tab::Lessons));
+    html! {
+        <div class="scene-card">
+            <button class="button is-primary" data-testid="back-to-lesson" {onclick}>{ words::BACK_TO_LESSON }</button>
+        </div>
     }
 }

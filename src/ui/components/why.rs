@@ -57,7 +57,7 @@ fn cause(cause: &Cause, link: &AppLink) -> Html {
                 <span>
                     { cause.text.clone() }{ " " }
                     <small>
-                        { words::moment(cause.at) }
+                        { if cause.is_lasting { words::since(cause.at) } else { words::moment(cause.at) } }
                     </small>
                     <span class="visually-hidden">{ cause.is_background.then_some(words::BACKGROUND) }</span>
                 </span>

@@ -23,11 +23,12 @@ pub(super) fn draw(
         false => words::MOVED_OR_NOT,
     };
     let full = find(|it| matches!(it, Look::Full(_))).filter(|_| has_outage || faint.is_some());
+    // The first entries get the room.
     let marked = [
+        (find(|it| *it == Look::Cross), words::NO_QUORUM),
         (find(|it| matches!(it, Look::Hollow(_))), words::COPY_MISSING),
         (faint, pale),
         (full, strong),
-        (find(|it| *it == Look::Cross), words::NO_QUORUM),
     ];
     let names = &story.placed.names;
     let repeats = names.get(usize::from(HUES)).map(|name| words::colors_repeat(name));

@@ -59,7 +59,8 @@ struct Attempt<'a> {
 }
 
 impl<'a> Bands<'a> {
-    /// Picks the key's last write and last read, or the inspected request and its counterpart.
+    /// Picks the key's last write and last read, or the inspected request and its counterpart. A stale read's
+    /// counterpart is the write that it missed.
     pub fn of(moment: Moment<'a>) -> Self {
         let Moment { index, history, selection, key, .. } = moment;
         let now = history.world().trace_length();
@@ -70,19 +71,25 @@ impl<'a> Bands<'a> {
         let writes =
             || begun().filter(|it| it.kind != OpKind::Get && (it.is_write() || is_open(it)));
         let chosen = selection.request.and_then(|op| begun().find(|it| it.op == OpId(op)));
+        let missed_by = |read: &OpRecord| {
+            let stale = index.stale.get(&read.op).filter(|stale| stale.event < now)?;
+            index.ledger.get(stale.missed.write)
+        };
         let (write, read) = match chosen {
             Some(read) if read.kind == OpKind::Get => {
-                let missed = index.stale.get(&read.op).filter(|stale| stale.event < now);
-                let missed = missed.and_then(|stale| index.ledger.get(stale.missed.write));
                 let end = read.completed_event.unwrap_or(now);
                 let before = || writes().rfind(|write| write.invoked_event < end);
-                (missed.or_else(before).or_else(|| writes().next()), Some(read))
+                (missed_by(read).or_else(before).or_else(|| writes().next()), Some(read))
             }
             Some(write) if write.is_write() => {
                 let after = reads().find(|read| read.invoked_event > write.invoked_event);
                 (Some(write), after.or_else(|| reads().next_back()))
             }
-            _ => (writes().next_back(), reads().next_back()),
+            _ => {
+                let (write, read) = (writes().next_back(), reads().next_back());
+                let is_last = |read: &&OpRecord| write.is_none_or(|it| it.op < read.op);
+                (read.filter(is_last).and_then(missed_by).or(write), read)
+            }
         };
         let band = |record| Band::of(moment, record);
         Self { write: write.and_then(band), read: read.and_then(band) }

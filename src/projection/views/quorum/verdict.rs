@@ -151,13 +151,12 @@ impl Pair<'_> {
         }
         let shared = holders(names, bands.shared());
         let senders = holders(names, read.members.iter().filter(|it| self.sent_write(it)));
+        let stand_ins = [write, read]
+            .map(|band| holders(names, band.members.iter().filter(|it| it.replica.is_stand_in())));
+        let is_final = read.progress == Progress::Met && write.progress != Progress::Waiting;
         let (hue, finding) = match &got {
-            None if senders.is_empty() => {
-                let is_final =
-                    read.progress == Progress::Met && write.progress != Progress::Waiting;
-                (Hue::Neutral, Finding::Open { is_final })
-            }
-            None => (Hue::Neutral, Finding::Sent(&senders)),
+            None if senders.is_empty() => (Hue::Neutral, Finding::Open { is_final }),
+            None => (Hue::Neutral, Finding::Sent { by: &senders, is_final }),
             Some(got) if shows(read.record.record.as_deref(), write.record) => {
                 // The read can show this write and still miss another.
                 let is_stale = moment.index.stale.contains_key(&read.record.op);
@@ -171,7 +170,7 @@ impl Pair<'_> {
                     false => (hue, Finding::SeenAnyway(got, &senders)),
                 }
             }
-            Some(got) => self.unseen(moment, got, &senders),
+            Some(got) => self.unseen(moment, got, &senders, &stand_ins),
         };
         let mut sentences = words::finding(writing, reader, &shared, finding);
         if let (Finding::Missed(_), Some(all), Some(it)) =
@@ -190,8 +189,9 @@ impl Pair<'_> {
         moment: Moment<'_>,
         got: &'a str,
         senders: &'a [&'a str],
+        [for_write, for_read]: &'a [Vec<&'a str>; 2],
     ) -> (Hue, Finding<'a>) {
-        let Self { names, bands, write, read } = *self;
+        let Self { bands, write, read, .. } = *self;
         let versions = read.record.record.iter().flat_map(|record| &record.siblings);
         let mut writes = versions.filter_map(|version| moment.index.ledger.get(version.origin));
         let is_stale = moment.index.stale.contains_key(&read.record.op);
@@ -202,10 +202,6 @@ impl Pair<'_> {
         let is_saved = write
             .ended
             .is_some_and(|(end, how)| how == Outcome::Ok && end < read.record.invoked_event);
-        let stand_in = |band: &'a Band<'a>| {
-            let member = band.members.iter().find(|member| member.replica.is_stand_in())?;
-            Some(&**names.node(member.replica.holder))
-        };
         let finding = if !senders.is_empty() {
             Finding::Outvoted(got, senders)
         } else if bands.shared().next().is_some() {
@@ -219,10 +215,10 @@ impl Pair<'_> {
         } else if !is_saved {
             self.earlier_witness(moment)
                 .map_or(Finding::MissedUnconfirmed, Finding::MissedAfterSeen)
-        } else if let Some(node) = stand_in(write) {
-            Finding::MissedByStandIn(node, 'W')
-        } else if let Some(node) = stand_in(read) {
-            Finding::MissedByStandIn(node, 'R')
+        } else if !for_write.is_empty() {
+            Finding::MissedByStandIns(for_write, 'W')
+        } else if !for_read.is_empty() {
+            Finding::MissedByStandIns(for_read, 'R')
         } else {
             Finding::Missed(got)
         };

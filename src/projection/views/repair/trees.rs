@@ -214,6 +214,11 @@ impl Tree<'_> {
         // The widest name decides, so that all leaves use the same form.
         let room = cell.width - self.layout.units(3.0);
         let skipped = usize::from(font.width(words::WIDE_LEAF) > room);
+        let is_tight = font.width(words::SHORT_LEAF) > room;
+        let (font, room) = match is_tight {
+            true => (self.layout.font(0.875 * LETTERS, 500), cell.width),
+            false => (font, room),
+        };
         let text = texts[skipped..].iter().find(|text| font.width(text) <= room)?;
         let at = Point { y: cell.bottom() + self.layout.units(LINE / 2.0), ..cell.middle() };
         let marks = vec![Mark::Text(font.label(text, at, Anchor::Middle, Role::Muted))];

@@ -3,6 +3,7 @@
 use crate::app::{BranchMsg, LessonMsg};
 use crate::scene::PuzzleCard;
 use crate::text::page::lesson as words;
+use crate::ui::components::icons::{Icon, icon};
 use crate::ui::link::AppLink;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -27,6 +28,9 @@ pub(super) fn puzzle(card: &PuzzleCard, link: &AppLink) -> Html {
                 <p class="puzzle-still" hidden={!card.is_shown} data-testid="puzzle-shown">{ words::SOLUTION_SHOWN }</p>
                 <p class="puzzle-still" hidden={!card.is_checking} data-testid="puzzle-checking">{ words::CHECKING }</p>
                 <div class="puzzle-still" hidden={card.still.is_empty()} data-testid="puzzle-still">
+                    <b class="puzzle-met" hidden={card.met == 0} data-testid="puzzle-met">
+                        { icon(Icon::Check) }{ words::met(card.met, card.met + card.still.len()) }{ " " }
+                    </b>
                     <b>{ words::STILL }</b>
                     <ul>{ for card.still.iter().enumerate().map(line) }</ul>
                 </div>
